@@ -30,7 +30,7 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     const meeting = await createMeetingFixture(sql, plenum, 6, { admins: 2, allowrejoin: true })
     await enroll(sql, meeting, [0, 1, 2, 3, 4, 5])
     const other = await meeting.join(1, v1)
-    assert.equal(await ask(other, { type: 'rules', rules: { ...houseRules, secretVotes: true } }), 'done')
+    assert.equal(await ask(other, { type: 'rules', rules: houseRules }), 'done')
     if (items.length > 0) assert.equal(await ask(other, { type: 'items', items }), 'done')
     return { meeting, other, chair: await visit(t, browser, plenum, meeting, 0, { viewport: laptop }) }
   }
@@ -92,7 +92,9 @@ suite('preparing the agenda in the browser', { skip }, async () => {
 
     await press(button(chair, '2 The board'))
     await press(radio(chair, 'Election'))
-    await typeIn(chair.getByLabel('Seats'), '2')
+    await chair.getByLabel('Seats').selectOption('2')
+    await press(button(chair, 'Allow secret ballots in the rules'))
+    await chair.getByRole('radio', { name: 'Secret ballot', disabled: false }).waitFor()
     await press(radio(chair, 'Secret ballot'))
     await typeIn(chair.getByLabel('Add candidate'), meeting.name(4))
     await press(button(chair.getByRole('group', { name: 'Candidates' }), meeting.name(4)))
@@ -147,7 +149,10 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     await typeIn(chair.getByLabel('Title'), 'Annual fee')
     await press(radio(chair, 'Report'))
     await press(button(chair, 'Save the item'))
-    await chair.getByText('An amendment needs a motion').first().waitFor()
+    await chair
+      .getByRole('alert')
+      .getByText(/amendment needs/)
+      .waitFor()
     assert.equal(await chair.getByLabel('Title').inputValue(), 'Annual fee')
   })
 

@@ -67,7 +67,7 @@ export function usePrepare(state: State): Preparing {
 
               onClick={() => begin(name)}
             >
-              <span class={isDone ? 'mark done' : 'mark'} aria-hidden="true">
+              <span class={isDone ? 'stand done' : 'stand'} aria-hidden="true">
                 {isDone ? <Check /> : at + 1}
               </span>
               <strong>{t(name)}</strong>
@@ -87,7 +87,10 @@ export function usePrepare(state: State): Preparing {
   )
   return {
     view,
-    main: next ? { label: t(`step.${next.name}`), onPress: () => begin(next.name) } : null,
+    main:
+      next && next.name !== 'rules'
+        ? { label: t(`step.${next.name}`), onPress: () => begin(next.name) }
+        : null,
     isReady: !next,
   }
 }

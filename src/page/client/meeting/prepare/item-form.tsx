@@ -7,8 +7,9 @@ import type { Item } from '../agenda/items.ts'
 import type { ItemPatch } from '../assembly/protocol.ts'
 import { TermsForm } from '../desk/terms-form.tsx'
 import { termsOf, usualQuestion } from '../desk/terms.ts'
+import { useTools } from '../hooks.ts'
 import type { Command, Draft } from '../protocol.ts'
-import type { State } from '../state.ts'
+import { isChair, type State } from '../state.ts'
 import { type Candidacy, CandidateList, commandOf } from './candidates.tsx'
 import { List, Pills, TextField, Tick } from './fields.tsx'
 import { hasVote, kinds } from './kinds.ts'
@@ -90,6 +91,19 @@ function Place({ state, item, before, onChange }: PlaceProps): JSX.Element {
       ]}
       onChange={(chosen) => onChange(chosen === '' ? null : Number(chosen))}
     />
+  )
+}
+
+/** Whoever looks here for a secret ballot need not leave the form to allow it. */
+function AllowSecret({ state }: { state: State }): JSX.Element | null {
+  const { client } = useTools()
+  const { assembly } = state
+  if (!assembly?.forecast || assembly.rules.secretVotes || !isChair(state)) return null
+  const rules = { ...assembly.rules, secretVotes: true }
+  return (
+    <button type="button" class="link" onClick={() => client.give({ type: 'rules', rules })}>
+      {t('secret.allow')}
+    </button>
   )
 }
 
@@ -185,6 +199,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
               }}
             />
           )}
+          {hasVote(item) && <AllowSecret state={state} />}
         </div>
       </div>
     </Panel>

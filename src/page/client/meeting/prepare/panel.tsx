@@ -19,17 +19,19 @@ type Props = {
   onClose: () => void
   /** Makes the panel a form, which is saved or cancelled as a whole. */
   save?: Main
+  /** What the desk's main button does in place of closing a panel that is no form. */
+  instead?: Main
 }
 
 /** The frame of everything that is prepared: a title, the content, and a way out. */
-export function Panel({ title, children, tools, onClose, save }: Props): JSX.Element {
+export function Panel({ title, children, tools, onClose, save, instead }: Props): JSX.Element {
   const id = useId()
   const form = useRef<HTMLFormElement>(null)
   const frame = useRef<HTMLElement>(null)
   const setMain = useContext(MainContext)
-  const { label = t('done'), disabled = false } = save ?? {}
+  const { label = t('done'), disabled = false } = save ?? instead ?? {}
   const close = useRef(onClose)
-  close.current = onClose
+  close.current = instead?.onPress ?? onClose
   const onPress = (): void => (form.current ? form.current.requestSubmit() : close.current())
   useLayoutEffect(() => {
     setMain?.({ label, disabled, onPress })
@@ -46,12 +48,14 @@ export function Panel({ title, children, tools, onClose, save }: Props): JSX.Ele
         <h2 id={id} tabIndex={-1} dir="auto">
           {title}
         </h2>
-        {tools}
-        {(save || !setMain) && (
-          <button type="button" onClick={onClose}>
-            {save ? t('cancel') : t('close')}
-          </button>
-        )}
+        <div class="row">
+          {tools}
+          {(save || !setMain) && (
+            <button type="button" onClick={onClose}>
+              {save ? t('cancel') : t('close')}
+            </button>
+          )}
+        </div>
       </div>
       {save ? (
         <form

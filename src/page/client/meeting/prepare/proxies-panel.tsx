@@ -9,13 +9,14 @@ import type { State } from '../state.ts'
 import { ChosenMember } from './chosen-member.tsx'
 import { TextField } from './fields.tsx'
 import type { Named } from './member-picker.tsx'
-import { Panel, type PanelProps, useSend } from './panel.tsx'
+import { type Main, Panel, type PanelProps, useSend } from './panel.tsx'
 import { voidUnder } from './rules.ts'
 import { t } from './texts.ts'
 
 const maxListed = 50
 
-function Letter({ state }: { state: State }): JSX.Element {
+/** The form for a proxy on paper. `record` is there once it is filled in. */
+function useLetter(state: State): { form: JSX.Element; record: Main | null } {
   const [principal, setPrincipal] = useState<Named | null>(null)
   const [holder, setHolder] = useState<Named | null>(null)
   const [note, write] = useState('')
@@ -24,15 +25,20 @@ function Letter({ state }: { state: State }): JSX.Element {
     setHolder(null)
     write('')
   })
-  const canRecord = !isBusy && principal !== null && holder !== null
-  return (
+  const record = principal &&
+    holder && {
+      label: t('proxies.record'),
+      disabled: isBusy,
+      onPress: () => send({ type: 'mandate', principal: principal.id, holder: holder.id, note: note.trim() }),
+    }
+  const canRecord = record !== null && !isBusy
+  const form = (
     <form
       class="prepare-body"
       aria-label={t('proxies.letter')}
       onSubmit={(event) => {
         event.preventDefault()
-        if (canRecord)
-          send({ type: 'mandate', principal: principal.id, holder: holder.id, note: note.trim() })
+        if (canRecord) record.onPress()
       }}
     >
       <h3>{t('proxies.letter')}</h3>
@@ -60,6 +66,7 @@ function Letter({ state }: { state: State }): JSX.Element {
       <button aria-disabled={!canRecord}>{t('proxies.record')}</button>
     </form>
   )
+  return { form, record }
 }
 
 /** Why a proxy that the rules allow counts or not. Of a crowd the page does not know everybody who is here. */
@@ -74,6 +81,7 @@ export function ProxiesPanel({ state, onClose }: PanelProps): JSX.Element {
   const { assembly, mandates } = state
   const [search, write] = useState('')
   const [ending, ask] = useState<Mandate | null>(null)
+  const { form, record } = useLetter(state)
   const wanted = plain(search.trim())
   const found = wanted
     ? mandates.filter((one) => plain(`${one.principalName} ${one.holderName}`).includes(wanted))
@@ -81,10 +89,10 @@ export function ProxiesPanel({ state, onClose }: PanelProps): JSX.Element {
   const lost = new Set(assembly ? voidUnder(assembly.rules, mandates) : [])
   const isAllowed = assembly?.rules.mandates.allowed === true
   return (
-    <Panel title={t('proxies')} onClose={onClose}>
+    <Panel title={t('proxies')} onClose={onClose} {...(record && { instead: record })}>
       <p class="hint">{isAllowed ? t('proxies.more') : t('proxies.forbidden')}</p>
       <div class="prepare-columns">
-        {isAllowed && <Letter state={state} />}
+        {isAllowed && form}
         <div class="prepare-body">
           <h3>{t('proxies.given', { n: mandates.length })}</h3>
           {(mandates.length > maxListed || search !== '') && (

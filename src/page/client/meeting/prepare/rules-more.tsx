@@ -4,6 +4,7 @@ import { List, NumberField, TextField, Tick } from './fields.tsx'
 import { t } from './texts.ts'
 import { MajorityConditions, type RulesProps } from './rules-majorities.tsx'
 import { Section } from './section.tsx'
+import { Untimely } from './untimely.tsx'
 
 const methods = ['single', 'limited', 'approval', 'each', 'scottish', 'meek', 'schulze'] as const
 const signers = ['chair', 'secretary', 'checker', 'teller'] as const
@@ -84,6 +85,7 @@ function Reconvened({ rules, onChange }: RulesProps): JSX.Element {
           onChange={(date) => onChange({ ...rules, firstCallDate: date || undefined })}
         />
       )}
+      <Untimely rules={rules} />
     </Section>
   )
 }

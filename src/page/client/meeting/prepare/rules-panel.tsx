@@ -11,7 +11,6 @@ import { Majorities, type RulesProps } from './rules-majorities.tsx'
 import { MoreRules } from './rules-more.tsx'
 import { asOwn, fromPreset, plainRules, presetNames, presetOf, voidUnder } from './rules.ts'
 import { Section } from './section.tsx'
-import { Untimely } from './untimely.tsx'
 
 const maxNamed = 10
 
@@ -93,7 +92,6 @@ export function RulesPanel({
   return (
     <Panel title={t('rules')} onClose={onClose} {...(!isFixed && { save })}>
       {isFixed && <p class="hint">{t('rules.areFixed')}</p>}
-      <Untimely rules={rules} />
       <fieldset class="prepare-rules" disabled={isFixed}>
         {!isFixed && (
           <Section title={t('rules.preset')}>
@@ -127,7 +125,7 @@ export function RulesPanel({
             onChange={(secretVotes) => onChange({ ...rules, secretVotes })}
           />
         </Section>
-        <details>
+        <details open={known.call === 2 || undefined}>
           <summary>{t('rules.more')}</summary>
           <MoreRules {...fields} />
         </details>

@@ -1,5 +1,4 @@
-import { hasOffice } from '../../../../meeting/office/data.ts'
-import { isChair, type State } from '../state.ts'
+import type { State } from '../state.ts'
 import { quorumWords } from './rules-words.ts'
 import { t } from './texts.ts'
 
@@ -13,18 +12,18 @@ export function stepsOf(state: State, seen: readonly StepName[]): Step[] {
   const { assembly, agenda, details, offices, mandates } = state
   const rules = assembly?.rules
   const items = agenda.filter(({ label, parent }) => label !== '' && parent === null).length
-  const secretaries = offices.filter(({ user }) => hasOffice(offices, user, 'secretary'))
+  const secretary = offices.find(({ role }) => role === 'secretary')
   const association = details.association || rules?.association || details.place
   const isForbidden = rules?.mandates.allowed === false
   const step = (name: StepName, isSettled: boolean, says: string): Step => ({
     ...{ name, says },
     isDone: isSettled || seen.includes(name),
   })
-  const steps = [
+  return [
     step('rules', true, rules ? quorumWords(rules) : ''),
     step('agenda', items > 0, t('step.items', { n: items })),
     step('details', association !== '', association || t('step.forMinutes')),
-    step('roles', offices.length > 0, secretaries[0]?.name ?? t('step.noSecretary')),
+    step('roles', offices.length > 0, secretary?.name ?? t('step.noSecretary')),
     step(
       'proxies',
       isForbidden || mandates.length > 0,
@@ -32,5 +31,4 @@ export function stepsOf(state: State, seen: readonly StepName[]): Step[] {
     ),
     step('screen', false, t('step.forHall')),
   ]
-  return isChair(state) ? steps : steps.filter(({ name }) => name === 'agenda' || name === 'details')
 }

@@ -181,7 +181,7 @@ test('three of five are elected: a crash, a tie for the last seat, a hidden run-
   const { result } = (await back.next('welcome')).data
   assert.deepEqual((result as unknown as Ended | null)?.outcome, third.outcome)
   const page = await plenum.get(`/meeting/${meeting.id}/${meeting.key(1)}/record`)
-  assert.match(page.body, /Elected by lot: Dan, by 3 of 6 \(50\.0 %\)/)
+  assert.match(page.body, /Elected by lot: <bdi lang="">Dan<\/bdi>, 3 votes of 6 \(50%\)/)
 
   // The minutes have them too, and the verifier gets the same counts.
   assert.equal(await ask(await meeting.join(0, v1), { type: 'finish' }), 'done')

@@ -18,6 +18,8 @@ import { rawConnection } from '../support/raw-request.ts'
 import { startPlenum } from '../support/server.ts'
 import type { Answer, Plenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
+import { lineWords } from '../../src/meeting/record/line-words.ts'
+import { lineWordsIn } from '../../src/meeting/record/words.ts'
 
 // The permanent record as a page and as files; how the page looks is in record-browser.test.ts.
 
@@ -199,7 +201,9 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
     )
 
     const page = await plenum.get(pathOf(meeting, 'record', 2))
-    assert.deepEqual(shownLines(page.body), texts(record))
+    const worded = (line): string => (line.code ? lineWords(lineWordsIn('en'), line).join('') : line.text)
+    assert.deepEqual(shownLines(page.body), record.lines.map(worded))
+    assert.ok(shownLines(page.body).includes('New vote: Accept the report?'))
     assert.ok(!page.body.includes('class="provisional"'))
     const figures = page.body.split('<figure>').slice(1).map(readable)
     assert.equal(figures.length, 3)

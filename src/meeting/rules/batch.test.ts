@@ -18,11 +18,12 @@ import {
 import type { Attendee, Meeting } from '../model/view.ts'
 import { unavailable } from '../rejections.ts'
 import type { Credential } from './attendance.ts'
-import { batch, decideRun, type MeetingDecision, prioritize } from './batch.ts'
+import { batch, decideRun, type MeetingDecision, prioritize, factsOf } from './batch.ts'
 import type { CommandJob, Job, JoinJob, ScreenJob } from './jobs.ts'
 import type { Command } from './commands.ts'
 import type { SiteState } from './site.ts'
 import { apply, rememberedMs } from './view.ts'
+import { systemLine } from '../model/lines.ts'
 
 const now = 50_000
 const timing = { graceMs: 10_000, closeAfterMs: 300_000, joinWindowMs: null }
@@ -450,4 +451,19 @@ test('after ballot papers, other members’ lines go first, but overtake no othe
   assert.deepEqual(prioritize(paper(9), [paper(2), one, two, three]), [one], 'no line overtakes another')
   assert.deepEqual(prioritize(paper(9), [paper(8), one, command(1, kick), three]), [one])
   assert.deepEqual(prioritize(three, [paper(8), one]), [], 'papers have their turn too')
+})
+
+test('a stored line is told as a system line only if the decision or the store wrote one', () => {
+  const said = { sender: ada.id, text: 'Hello' }
+  const added = systemLine('voteFingerprint', { digest: '9f3a' })
+  const stored = [said, added].map(({ text }, id) => ({ id, t: '', time: '', date: '', message: text }))
+  const told = (more: object) =>
+    factsOf(meetingOf(), { write: { lines: [said] }, facts: [] }, { lines: stored, poll: null, ...more })
+      .flatMap((fact) => (fact.type === 'said' ? fact.lines : []))
+      .map(({ from, code }) => [from, code])
+  assert.deepEqual(told({ written: [said, added] }), [
+    [ada.id, undefined],
+    [-1, 'voteFingerprint'],
+  ])
+  assert.throws(() => told({}), /more lines were stored than written/)
 })

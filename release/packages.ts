@@ -22,6 +22,7 @@ export type BundledPackage = Readonly<{
 /** The licences allowed in a release, with a pattern that recognizes each text. */
 const knownLicences: Readonly<Record<string, RegExp>> = {
   MIT: /Permission is hereby granted, free of charge.*shall be\s+included in\s+all/s,
+  'MIT-0': /Permission is hereby granted, free of charge.*without restriction/s,
   'Apache-2.0': /Apache License\s+Version 2\.0, January 2004/,
   'BSD-2-Clause': /Redistribution and use in source and binary forms/,
   'BSD-3-Clause': /Redistribution and use in source and binary forms.*Neither the name/s,

@@ -3,6 +3,8 @@ import { initCommand, organiserCommand } from './access-commands.ts'
 import { organiseRoutes } from './api/routes.ts'
 import { associationEvents, associationMetrics, type Log } from './events.ts'
 import { type AssociationConfig, associationFlags } from './flags.ts'
+import { linksCommand } from './invitations/command.ts'
+import { Sender } from './invitations/sender.ts'
 import { importCommand, membersCommand } from './members/commands.ts'
 import { eraseCommand, scheduleCommand } from './meeting-commands.ts'
 import { associationSchema } from './schema.ts'
@@ -13,7 +15,15 @@ export const associationDoor = {
   name: 'association',
   title: "the organiser's pages",
   flags: associationFlags,
-  commands: [initCommand, organiserCommand, importCommand, membersCommand, scheduleCommand, eraseCommand],
+  commands: [
+    initCommand,
+    organiserCommand,
+    importCommand,
+    membersCommand,
+    scheduleCommand,
+    linksCommand,
+    eraseCommand,
+  ],
   schema: associationSchema,
   events: associationEvents,
   metrics: associationMetrics,
@@ -24,12 +34,13 @@ export const associationDoor = {
   async open(node, config) {
     const log: Log = node.log
     await rememberUrl(node.sql, config)
+    const sender = new Sender(node, config)
     return {
       stats: () => null,
       trouble: () => null,
       announce: () => log({ level: 'info', event: 'organiseServing' }),
-      drain: async () => undefined,
-      close: () => undefined,
+      drain: () => sender.drain(),
+      close: () => sender.close(),
     }
   },
 

@@ -1,4 +1,4 @@
-import { type EntryOf, type EventTable, info, type ServerEntry } from '../edge/events.ts'
+import { type EntryOf, type EventTable, info, type ServerEntry, warn } from '../edge/events.ts'
 import type { Log as LogOf } from '../edge/log.ts'
 import { metricTable } from '../edge/metric-table.ts'
 
@@ -9,6 +9,15 @@ export const associationEvents = {
   organiserRefused: info('somebody tried to sign in with an unknown link, or one that has ended', {
     address: 'text',
     request: 'text',
+  }),
+  mailServerFailed: warn(
+    "the mail server cannot be used, so invitations wait; the organiser's page says why",
+    {
+      cause: 'text',
+    },
+  ),
+  mailQueueFailed: warn('the queue of invitations could not be read or written; it is tried again', {
+    code: 'text',
   }),
 } as const satisfies EventTable
 

@@ -1,7 +1,7 @@
 import type { ISql } from 'postgres'
 
 export type LinkUse = Readonly<{
-  /** `exported`, `printed`, `shown`, `replaced` or `backup`. */
+  /** `exported`, `printed`, `mailed`, `shown`, `replaced` or `backup`. */
   action: string
   /** Null for all meetings. */
   meeting: number | null

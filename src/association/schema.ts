@@ -1,5 +1,6 @@
 import { pgeuSchema, siteTables } from '../db/site-tables.ts'
 import type { DoorSchema } from '../hub/door.ts'
+import { invitationTables } from './invitations/schema.ts'
 import { isOwn } from './settings.ts'
 
 // The site's tables are not referenced: this runs on a site's database too, where these tables stay empty.
@@ -79,6 +80,7 @@ export const associationSchema: DoorSchema = {
   migrations: {
     29: tables,
     30: papers,
+    31: invitationTables,
   },
   belongs: isOwn,
   outside: {

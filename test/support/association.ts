@@ -45,6 +45,8 @@ export class Association {
   readonly link: string
   plenum!: Plenum
   cookie = ''
+  /** For the server's process. */
+  env: Record<string, string> = {}
 
   constructor(db: Database, origin: string, link: string) {
     this.db = db
@@ -60,6 +62,7 @@ export class Association {
       listen: new URL(origin).host,
       origin,
       poll: 0.2,
+      env: this.env,
       flags,
     })
   }
@@ -154,12 +157,14 @@ export class Association {
 export async function openAssociation(
   t: { after: (end: () => Promise<void>) => void },
   flags: string[] = [],
+  env: Record<string, string> = {},
 ): Promise<Association> {
   const db = await createEmptyDatabase()
   const origin = `http://127.0.0.1:${await freePort()}`
   const { code, stdout, stderr } = await runPlenum(['init', '-dburl', db.url, '-origin', origin])
   assert.equal(code, 0, stderr)
   const association = new Association(db, origin, stdout.trim())
+  association.env = env
   await association.start(flags)
   t.after(async () => {
     await association.plenum.kill()

@@ -25,7 +25,7 @@ export function associationRoutes({ sql, transaction, config }: ApiDeps): Api {
           where now() at time zone zone <> localtimestamp) "recordZone",
         (select min(id) from membership_meeting) "firstMeeting",
         exists (select from membership_meeting where state > 0)
-          or exists (select from plenum.link_log where action in ('exported', 'printed')) "hasInvited"
+          or exists (select from plenum.link_log where action in ('exported', 'printed', 'mailed')) "hasInvited"
       from membership_member join plenum.member on member_id = user_id`
     const url = await baseUrl(sql, config)
     const { id, name } = c.var.organiser

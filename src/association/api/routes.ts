@@ -6,6 +6,9 @@ import { privateHeaders } from '../../edge/document.ts'
 import { refuseRequest } from '../../edge/notice.ts'
 import type { Edge } from '../../hub/door.ts'
 import type { AssociationConfig } from '../flags.ts'
+import { joinRoutes } from '../invitations/join.ts'
+import { mailRoutes } from '../invitations/mail-routes.ts'
+import { invitationRoutes } from '../invitations/routes.ts'
 import { memberRoutes } from '../members/routes.ts'
 import { Refusal } from '../refusal.ts'
 import { type ApiDeps, newApi } from './api.ts'
@@ -27,6 +30,8 @@ export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: 
   api.use(withSession(deps))
   api.route('/', associationRoutes(deps))
   api.route('/', memberRoutes(deps))
+  api.route('/', invitationRoutes(deps))
+  api.route('/', mailRoutes(deps))
   api.route('/', organiserRoutes(deps))
   api.route('/', meetingRoutes(deps))
   api.route('/', paperRoutes(deps))
@@ -47,6 +52,7 @@ export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: 
   app.post('/organise/session', (c) => signIn(c, deps))
   app.delete('/organise/session', (c) => signOut(c, deps))
   app.route('/organise/api', api)
+  app.route('/', joinRoutes(deps, served))
   return app
 }
 

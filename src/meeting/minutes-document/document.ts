@@ -7,6 +7,7 @@ import { attendance } from './attendance.ts'
 import { type Block, section } from './block.ts'
 import { decisions } from './decisions.ts'
 import { head } from './head.ts'
+import { links } from './links.ts'
 import { namedVotes } from './named-votes.ts'
 import { proof } from './proof.ts'
 import { rulesInForce } from './rules-in-force.ts'
@@ -36,6 +37,7 @@ export function minutesDocument(minutes: Minutes, t: MinutesTexts): Block[] {
     ...section('agenda', t('agenda'), items),
     ...section('other-votes', t('otherVotes'), others),
     ...section('rules', t('rules'), rulesInForce(facts.rules, majorities, t)),
+    ...section('links', t('links'), links(facts, wording)),
     ...section('corrections', t('corrections'), corrections(minutes, wording)),
     ...section('signatures', t('signatures'), signatures(minutes, t)),
     ...annexes.flatMap(({ title, blocks }, n) =>

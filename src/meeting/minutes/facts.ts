@@ -82,6 +82,8 @@ export type MinutesFacts = {
   meeting: { id: number; name: string; scheduled: Moment; timezone: string }
   /** Absent unless one of them was given. `timezone` is that of the place, while moments are written in the server's. */
   details?: { association: string; kind: string; place: string; timezone: string }
+  /** What organisers did with members' links since the opening; absent if nothing. Null is many members, and the command line. */
+  links?: { at: Moment; action: string; member: string | null; organiser: string | null }[]
   opened: Moment
   finished: Moment | null
   /** Who held the office; else the admins who put questions; else those who were there. */

@@ -7,6 +7,7 @@ import { shownOutcome } from '../election/withheld.ts'
 import type { MinutesFacts, MinutesPoll, Standing } from '../minutes/facts.ts'
 import { type RollHistory, type RollMark, rollMarks } from '../minutes/roll.ts'
 import { moment, readPolls, type RecordHead, type RecordPoll } from '../record/record.ts'
+import { readLinkLog } from './link-log.ts'
 import { readSeals } from './seals.ts'
 
 type PeopleRow = Pick<
@@ -210,6 +211,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     ...{ format: 'plenum-minutes-2', version: 1, previous: null, key: null },
     meeting: { id, name, scheduled, timezone },
     ...(await read(() => readDetails(sql, id))),
+    ...(await read(() => readLinkLog(sql, id, finished))),
     ...{ opened, finished, rules, opening, roll, ...people, polls, seals },
   }
 }

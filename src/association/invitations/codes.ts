@@ -1,0 +1,45 @@
+import { randomBytes } from 'node:crypto'
+import type { ISql } from 'postgres'
+
+// A code has 12 of 32 signs: 2^60 possibilities. At 1,000 tries a minute a year has 5.3 * 10^8, which find one of
+// 10,000 codes with a chance of 1 in 219,000 (docs/organiser/invitations.md).
+
+/** Crockford's Base32, which leaves out the letters that look like digits. */
+const signs = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
+const length = 12
+export const triesPerMinute = 1000
+
+export const newCode = (): string => Array.from(randomBytes(length), (byte) => signs[byte % 32]).join('')
+
+export const codeText = (code: string): string => code.replace(/.{4}(?!$)/g, '$&-')
+
+/** Reads a code as people type it. Returns null for what cannot be one. */
+export function readCode(typed: string): string | null {
+  const code = typed
+    .normalize('NFKC')
+    .toUpperCase()
+    .replace(/[\s\p{Pd}.]/gu, '')
+    .replaceAll('O', '0')
+    .replace(/[IL]/g, '1')
+  return new RegExp(`^[${signs}]{${length}}$`).test(code) ? code : null
+}
+
+/** Counts a try, and says whether it may be checked. */
+export async function mayTry(sql: ISql): Promise<boolean> {
+  const { count } = await sql`
+    insert into plenum.code_tries as known (minute, tries) values (now(), 1)
+    on conflict (one) do update
+      set tries = case when known.minute > now() - interval '1 minute' then known.tries + 1 else 1 end,
+        minute = case when known.minute > now() - interval '1 minute' then known.minute else now() end
+      where known.tries < ${triesPerMinute} or known.minute <= now() - interval '1 minute'`
+  return count > 0
+}
+
+/** A code ends with its meeting. */
+export async function findCode(sql: ISql, code: string): Promise<{ meeting: number; key: string } | null> {
+  const [found] = await sql<{ meeting: number; key: string }[]>`
+    select k.meeting_id meeting, k.key from plenum.invitation i
+      join membership_membermeetingkey k on k.id = i.key_id join membership_meeting m on m.id = k.meeting_id
+    where i.code = ${code} and m.state < 2`
+  return found ?? null
+}

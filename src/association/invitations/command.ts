@@ -1,0 +1,25 @@
+import { UsageError } from '../../config/flag.ts'
+import { onOwnDatabase } from '../own-command.ts'
+import { baseUrl } from '../settings.ts'
+import { exportLinks, linkTable } from './links.ts'
+import { readNotice } from './notice.ts'
+
+export const linksCommand = onOwnDatabase<number>({
+  name: 'links',
+  args: 'MEETING',
+  help: "print the members' links as CSV, for a mail merge",
+  manual:
+    "Prints CSV with the columns number, name, email and link, for everybody who is invited to the meeting. Whoever has a member's link can vote for them, so the export is logged, and is in the minutes if the meeting is open.",
+  parse([id = '', ...rest]) {
+    if (!/^[1-9]\d{0,14}$/.test(id) || rest.length > 0) throw new UsageError('links takes MEETING (its id)')
+    return Number(id)
+  },
+  async run(sql, meeting, { config }) {
+    await readNotice(sql, meeting)
+    const base = await baseUrl(sql, config)
+    const holders = await sql.begin((tx) =>
+      exportLinks(tx, 'exported', { meeting, whom: 'all', organiser: null }),
+    )
+    return { text: linkTable(holders, base, meeting).replaceAll('\r\n', '\n').trimEnd(), ok: true }
+  },
+})

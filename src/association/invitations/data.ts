@@ -1,0 +1,69 @@
+// What the API sends. The page imports this file.
+
+/** `unmailed` are those whom mail does not reach: they have no address, or it was refused. */
+export const groups = ['all', 'unsent', 'unused', 'used', 'unmailed'] as const
+export type Group = (typeof groups)[number]
+
+/** The furthest that a link has come. A mail that waits, or was refused, comes before what happened earlier. */
+export type Progress = 'waiting' | 'refused' | 'used' | 'sent' | 'printed' | 'exported' | 'none'
+
+export type Invited = Readonly<{
+  id: number
+  name: string
+  number: string | null
+  email: string | null
+  progress: Progress
+  /** The mail server's answer, if the last try failed. */
+  refusal: string | null
+}>
+
+export type Counts = Readonly<
+  Record<Group | 'waiting' | 'refused' | 'sent' | 'toInvite' | 'toRemind', number>
+>
+
+/** Why a mail was not taken. `answer` is what the mail server said, if that may be shown. */
+export type Trouble = Readonly<{
+  kind:
+    | 'host'
+    | 'connection'
+    | 'silent'
+    | 'wantsTls'
+    | 'wantsStarttls'
+    | 'noTls'
+    | 'certificate'
+    | 'password'
+    | 'login'
+    | 'sender'
+    | 'busy'
+    | 'later'
+    | 'recipient'
+    | 'other'
+  answer: string
+}>
+
+export const usualPorts = { starttls: 587, tls: 465, none: 25 } as const
+
+/** The password is never sent to the page. */
+export type MailServerData = Readonly<{
+  sender: string
+  host: string
+  port: number
+  security: keyof typeof usualPorts
+  username: string
+  hasPassword: boolean
+  perHour: number
+  trouble: Trouble | null
+}>
+
+export type InvitationList = Readonly<{
+  isOver: boolean
+  server: MailServerData | null
+  counts: Counts
+  found: number
+  invited: readonly Invited[]
+}>
+
+export const listedAtOnce = 50
+/** A browser takes minutes to lay out more pages than this. */
+export const printedAtOnce = 500
+export const maxPerHour = 360_000

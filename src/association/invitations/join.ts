@@ -1,0 +1,62 @@
+import { type Context, Hono, type MiddlewareHandler } from 'hono'
+import { privateHeaders } from '../../edge/document.ts'
+import { preferredLanguage } from '../../edge/language.ts'
+import { refuseRequest } from '../../edge/notice.ts'
+import { languages } from '../../texts/languages.ts'
+import { type ApiDeps, idOf, readBytes } from '../api/api.ts'
+import { readSettings } from '../settings.ts'
+import { findCode, mayTry, readCode } from './codes.ts'
+import { codePage, endedPage, linkPage, showPage } from './join-pages.ts'
+import { noteUse, ownerOf } from './links.ts'
+import { type InvitationTexts, knownLanguage, readNotice, textsIn } from './notice.ts'
+
+/** A key of any length, so that a link which a mail program has cut off gets its explanation. */
+const linkPath = '/join/:meeting{[0-9]+}/:key{[A-Za-z0-9_-]+}'
+
+const textsFor = (c: Context, language: string): InvitationTexts =>
+  textsIn(preferredLanguage(c.req.header('accept-language') ?? '', [knownLanguage(language), ...languages]))
+
+/** Where members' links and short codes lead. Mail scanners open links, so only a button goes on to the meeting. */
+export function joinRoutes(deps: ApiDeps, served: MiddlewareHandler): Hono {
+  const { sql, transaction, authThrottle, callerOf } = deps
+  /** `root` is the way up to the server's root, which a proxy may have put below a prefix. */
+  const enter = async (c: Context, root: string, meeting: number, key: string): Promise<Response> => {
+    await transaction((tx) => noteUse(tx, meeting, key))
+    return c.body(null, 303, { ...privateHeaders, location: `${root}meeting/${meeting}/${key}` })
+  }
+  const app = new Hono()
+  app.on(['GET', 'POST'], linkPath, served, async (c) => {
+    const [meeting, key] = [idOf(c, 'meeting'), c.req.param('key')]
+    const name = await ownerOf(sql, meeting, key)
+    if (name === null) {
+      if (!(await authThrottle.refused(callerOf(c).address)))
+        return refuseRequest(c, 429, 'too many wrong links')
+      const t = textsFor(c, (await readSettings(sql)).language)
+      return showPage(c, t, 404, endedPage(t))
+    }
+    if (c.req.method === 'POST') return await enter(c, '../../', meeting, key)
+    const notice = await readNotice(sql, meeting)
+    const t = textsFor(c, notice.language)
+    return showPage(c, t, 200, linkPage(notice, name, t))
+  })
+  app.on(['GET', 'POST'], '/join', served, async (c) => {
+    const { name, language } = await readSettings(sql)
+    const t = textsFor(c, language)
+    if (c.req.method !== 'POST') return showPage(c, t, 200, codePage(name, '', null, t))
+    const typed = new URLSearchParams((await readBytes(c, 1024)).toString()).get('code') ?? ''
+    const code = readCode(typed)
+    if (code === null) return showPage(c, t, 404, codePage(name, typed, t('code.malformed'), t))
+    const { address } = callerOf(c)
+    if (authThrottle.lockedMs('code', address) !== null || !(await transaction(mayTry)))
+      return showPage(c, t, 429, codePage(name, typed, t('code.throttled'), t))
+    const found = await findCode(sql, code)
+    if (!found) {
+      authThrottle.failed('code', address)
+      return showPage(c, t, 404, codePage(name, typed, t('code.wrong'), t))
+    }
+    // Everybody in a hall has one address, and some of them mistype.
+    authThrottle.proven('code', address)
+    return await enter(c, './', found.meeting, found.key)
+  })
+  return app
+}

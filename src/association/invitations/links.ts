@@ -1,0 +1,108 @@
+import type { ISql } from 'postgres'
+import { newKey } from '../../db/site-tables.ts'
+import { row } from '../../edge/csv.ts'
+import { logLinks } from '../link-log.ts'
+import { Refusal } from '../refusal.ts'
+import { lockRoll } from '../roll.ts'
+import { newCode } from './codes.ts'
+import { printedAtOnce } from './data.ts'
+import { chosen, type Whom } from './list.ts'
+
+/** It leads to a page with a button, not to the meeting. */
+export const linkOf = (base: string, meeting: number, key: string): string => `${base}/join/${meeting}/${key}`
+
+export type Holder = Readonly<{
+  keyId: number
+  key: string
+  name: string
+  number: string | null
+  email: string | null
+}>
+
+/** Who asks for whose links. `organiser` is null for the command line. */
+export type Asking = Readonly<{ meeting: number; whom: Whom; organiser: string | null }>
+
+export const notInvited = (): Refusal =>
+  new Refusal(404, 'notInvited', 'this member has no link to the meeting')
+
+export const logAsking = (tx: ISql, action: string, { meeting, whom, organiser }: Asking): Promise<void> =>
+  logLinks(tx, { action, meeting, member: typeof whom === 'string' ? null : whom.member, organiser })
+
+/** The only way to read links, so that none is read without an entry in the log. */
+async function takeLinks(
+  tx: ISql,
+  action: 'exported' | 'printed' | 'shown',
+  asking: Asking,
+  from = 0,
+): Promise<Holder[]> {
+  await lockRoll(tx)
+  const holders = await tx<Holder[]>`
+    select key_id "keyId", key, name, number, email from (${chosen(tx, asking.meeting, asking.whom)}) invited
+    order by name, id offset ${from} limit ${action === 'printed' ? printedAtOnce : null}`
+  if (holders.length > 0) await logAsking(tx, action, asking)
+  else if (typeof asking.whom !== 'string') throw notInvited()
+  return holders
+}
+
+/** `shown` is for one link that is handed over by other means. */
+export async function exportLinks(tx: ISql, action: 'exported' | 'shown', asking: Asking): Promise<Holder[]> {
+  const holders = await takeLinks(tx, action, asking)
+  await tx`
+    insert into plenum.invitation (key_id, meeting_id, member_id, exported_at)
+    select id, meeting_id, member_id, now() from membership_membermeetingkey
+    where id in (select unnest(${holders.map(({ keyId }) => keyId)}::int[]))
+    on conflict (key_id) do update set exported_at = now()`
+  return holders
+}
+
+export const linkTable = (holders: readonly Holder[], base: string, meeting: number): string =>
+  `number,name,email,link\r\n${holders
+    .map(({ number, name, email, key }) => row(number ?? '', name, email ?? '', linkOf(base, meeting, key)))
+    .join('')}`
+
+export type Card = Holder & Readonly<{ code: string }>
+
+/** A link keeps its short code, so that a second print does not end the first. */
+export async function printLinks(tx: ISql, asking: Asking, from: number): Promise<Card[]> {
+  const holders = await takeLinks(tx, 'printed', asking, from)
+  const rows = await tx<{ id: number; code: string }[]>`
+    insert into plenum.invitation as known (key_id, meeting_id, member_id, code, printed_at)
+    select id, meeting_id, member_id, code, now()
+    from unnest(${holders.map(({ keyId }) => keyId)}::int[], ${holders.map(newCode)}::text[]) given (id, code)
+      join membership_membermeetingkey using (id)
+    on conflict (key_id) do update set code = coalesce(known.code, excluded.code), printed_at = now()
+    returning key_id id, code`
+  const codes = new Map(rows.map(({ id, code }) => [id, code]))
+  return holders.map((holder) => ({ ...holder, code: codes.get(holder.keyId) ?? '' }))
+}
+
+/** Ends a link, with its short code and any mail that waits. The meeting's poller disconnects whoever is using it. */
+export async function replaceLink(
+  tx: ISql,
+  meeting: number,
+  member: number,
+  organiser: string,
+): Promise<void> {
+  await lockRoll(tx)
+  const { count } = await tx`
+    update membership_membermeetingkey set key = ${newKey()} where meeting_id = ${meeting} and member_id = ${member}`
+  if (count === 0) throw notInvited()
+  await tx`delete from plenum.invitation where meeting_id = ${meeting} and member_id = ${member}`
+  await logLinks(tx, { action: 'replaced', meeting, member, organiser })
+}
+
+/** The name of the member whose link this is. */
+export async function ownerOf(sql: ISql, meeting: number, key: string): Promise<string | null> {
+  const [owner] = await sql<{ name: string }[]>`
+    select p.fullname as name from membership_membermeetingkey k join membership_member p on p.user_id = k.member_id
+    where k.meeting_id = ${meeting} and k.key = ${key}`
+  return owner?.name ?? null
+}
+
+export async function noteUse(sql: ISql, meeting: number, key: string): Promise<void> {
+  await sql`
+    insert into plenum.invitation as known (key_id, meeting_id, member_id, used_at)
+    select id, meeting_id, member_id, now() from membership_membermeetingkey
+    where meeting_id = ${meeting} and key = ${key} for share
+    on conflict (key_id) do update set used_at = now() where known.used_at is null`
+}

@@ -1,0 +1,56 @@
+import type { ISql, PendingQuery, Row } from 'postgres'
+import { type Counts, type Group, type Invited, listedAtOnce } from './data.ts'
+
+/** `toInvite` have an address to which their link has not gone. `toRemind` got it there, and have not used it. */
+export type Whom = Group | 'toInvite' | 'toRemind' | { member: number }
+
+/** SQL for a table of everybody who has a key to the meeting, with a column that is true for each `Whom` they are. */
+const everybody = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
+  select k.id key_id, k.key, k.member_id id, p.fullname as name, e.number, e.email, i.refusal, i.code,
+    case when is_waiting then 'waiting' when is_refused then 'refused' when i.used_at is not null then 'used'
+      when is_sent then 'sent' when i.printed_at is not null then 'printed'
+      when i.exported_at is not null then 'exported' else 'none' end progress,
+    is_sent, true "all", i.used_at is not null used, i.used_at is null unused, e.email is null or is_refused unmailed,
+    not is_sent and not is_waiting and num_nonnulls(i.used_at, i.printed_at, i.exported_at) = 0 unsent,
+    e.email is not null and not is_sent and not is_waiting "toInvite",
+    is_sent and not is_waiting and i.used_at is null "toRemind"
+  from membership_membermeetingkey k
+    join membership_member p on p.user_id = k.member_id
+    join plenum.member e on e.member_id = k.member_id
+    left join plenum.invitation i on i.key_id = k.id
+    cross join lateral (select i.due_at is not null and e.email is not null is_waiting,
+      i.due_at is null and i.refusal is not null is_refused, coalesce(i.sent_to = e.email, false) is_sent) mail
+  where k.meeting_id = ${meeting}`
+
+/** SQL for a table of some of those who have a key. */
+export const chosen = (sql: ISql, meeting: number, whom: Whom): PendingQuery<Row[]> => sql`
+  select * from (${everybody(sql, meeting)}) invited
+  where ${typeof whom === 'string' ? sql`${sql(whom)}` : sql`id = ${whom.member}`}`
+
+export async function countInvited(sql: ISql, meeting: number): Promise<Counts> {
+  const [counts] = await sql<[Counts]>`
+    select count(*)::int "all", count(*) filter (where used)::int used, count(*) filter (where unused)::int unused,
+      count(*) filter (where unsent)::int unsent, count(*) filter (where unmailed)::int unmailed,
+      count(*) filter (where "toInvite")::int "toInvite", count(*) filter (where "toRemind")::int "toRemind",
+      count(*) filter (where is_sent)::int sent, count(*) filter (where progress = 'waiting')::int waiting,
+      count(*) filter (where progress = 'refused')::int refused
+    from (${everybody(sql, meeting)}) invited`
+  return counts
+}
+
+export type Search = Readonly<{ group: Group; search: string; from: number }>
+
+/** One page of the list, by name. Those whose mail was refused come first. */
+export async function findInvited(
+  sql: ISql,
+  meeting: number,
+  { group, search, from }: Search,
+): Promise<{ found: number; invited: Invited[] }> {
+  const [page] = await sql<[{ found: number; invited: Invited[] }]>`
+    with found as materialized (
+      select id, name, number, email, progress, refusal from (${chosen(sql, meeting, group)}) invited
+      where ${search} = '' or strpos(lower(concat_ws(' ', name, number, email)), lower(${search})) > 0)
+    select (select count(*)::int from found) found, coalesce(json_agg(page), '[]') invited
+    from (select * from found order by progress <> 'refused', name, id offset ${from} limit ${listedAtOnce}) page`
+  return page
+}

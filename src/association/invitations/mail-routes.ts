@@ -1,0 +1,54 @@
+import * as v from 'valibot'
+import { type Api, type ApiDeps, newApi, readJson } from '../api/api.ts'
+import { readSettings } from '../settings.ts'
+import {
+  Address,
+  describeMailServer,
+  MailServerFields,
+  noMailServer,
+  noteTrouble,
+  noteWorking,
+  readMailServer,
+  storeMailServer,
+} from './mail-server.ts'
+import { knownLanguage, textsIn } from './notice.ts'
+import { isOfOneMail } from './trouble.ts'
+
+/** Somebody is waiting for the test. Some servers pause for five seconds before they greet. */
+const patienceMs = 7000
+
+export function mailRoutes({ sql, transaction }: ApiDeps): Api {
+  const api = newApi()
+  api.get('/mail', async (c) => c.json({ server: await describeMailServer(sql) }))
+  api.put('/mail', async (c) => {
+    const server = await readJson(c, MailServerFields)
+    await transaction((tx) => storeMailServer(tx, server))
+    return c.json({})
+  })
+  api.delete('/mail', async (c) => {
+    await transaction(async (tx) => {
+      await tx`delete from plenum.mail_server`
+      await tx`update plenum.invitation set due_at = null, refusal = null where due_at is not null`
+    })
+    return c.json({})
+  })
+  api.post('/mail/test', async (c) => {
+    const { to } = await readJson(c, v.object({ to: Address }))
+    const server = await readMailServer(sql)
+    if (!server) throw noMailServer()
+    const { name, language } = await readSettings(sql)
+    const t = textsIn(knownLanguage(language))
+    const smtp = new (await import('./smtp.ts')).Smtp(patienceMs)
+    const mail = {
+      from: name,
+      to: { name: '', address: to },
+      subject: t('test.subject'),
+      text: t('test.text'),
+    }
+    const trouble = await smtp.send(server, mail)
+    smtp.close()
+    await transaction((tx) => (trouble && !isOfOneMail(trouble) ? noteTrouble(tx, trouble) : noteWorking(tx)))
+    return c.json({ trouble })
+  })
+  return api
+}

@@ -1,0 +1,72 @@
+import type { ISql } from 'postgres'
+import * as v from 'valibot'
+import { filledLine, line } from '../fields.ts'
+import { isAddress } from '../list/cells.ts'
+import { Refusal } from '../refusal.ts'
+import { type MailServerData, maxPerHour, type Trouble } from './data.ts'
+
+export const Address = v.pipe(filledLine(254), v.check(isAddress))
+const upTo = (max: number) => v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(max))
+
+export const MailServerFields = v.object({
+  sender: Address,
+  host: v.pipe(filledLine(253), v.regex(/^(?:[\w.-]+|[\da-f]*:[\da-f]*:[\da-f:.]+)$/i)),
+  port: upTo(65_535),
+  security: v.picklist(['starttls', 'tls', 'none']),
+  username: line(254),
+  /** Null keeps the stored one. */
+  password: v.nullish(v.pipe(v.string(), v.maxLength(2000), v.regex(/^\P{Cc}*$/u)), null),
+  perHour: upTo(maxPerHour),
+})
+
+export type MailServer = Omit<MailServerData, 'hasPassword' | 'trouble'> & Readonly<{ password: string }>
+
+export const noMailServer = (): Refusal => new Refusal(409, 'noMailServer', 'no mail server is set up')
+
+/** With the password: only for sending. */
+export async function readMailServer(sql: ISql): Promise<MailServer | null> {
+  const [server] = await sql<MailServer[]>`
+    select sender, host, port, security, username, password, per_hour "perHour" from plenum.mail_server`
+  return server ?? null
+}
+
+export async function describeMailServer(sql: ISql): Promise<MailServerData | null> {
+  const [server] = await sql<MailServerData[]>`
+    select sender, host, port, security, username, password <> '' "hasPassword", per_hour "perHour", trouble
+    from plenum.mail_server`
+  return server ?? null
+}
+
+/** A stored password is kept only for the same account: else an organiser could have it sent to a server of their own. */
+export async function storeMailServer(
+  tx: ISql,
+  given: v.InferOutput<typeof MailServerFields>,
+): Promise<void> {
+  const { sender, host, port, security, username, perHour } = given
+  const known = await readMailServer(tx)
+  const kept = given.password === null ? (known?.password ?? '') : ''
+  if (kept !== '' && (known?.host !== host || known.username !== username))
+    throw new Refusal(400, 'passwordAgain', 'another server or user name needs the password again')
+  const password = given.password ?? kept
+  if (security === 'none' && password !== '')
+    throw new Refusal(400, 'passwordInClear', 'a password is only sent encrypted')
+  await tx`
+    insert into plenum.mail_server (sender, host, port, security, username, password, per_hour)
+    values (${sender}, ${host}, ${port}, ${security}, ${username}, ${password}, ${perHour})
+    on conflict (one) do update set sender = excluded.sender, host = excluded.host, port = excluded.port,
+      security = excluded.security, username = excluded.username, password = excluded.password,
+      per_hour = excluded.per_hour, next_at = now(), trouble = null`
+}
+
+/** Makes all nodes leave the server alone for a while. Providers lock an account after many wrong passwords. */
+export async function noteTrouble(sql: ISql, trouble: Trouble): Promise<void> {
+  await sql`
+    update plenum.mail_server set trouble = ${JSON.stringify(trouble)}::text::jsonb,
+      next_at = greatest(next_at, now() + make_interval(secs => ${trouble.kind === 'password' ? 900 : 30}))`
+}
+
+export async function noteWorking(sql: ISql): Promise<void> {
+  await sql`
+    update plenum.mail_server set trouble = null, next_at = least(next_at, now() + interval '1 hour' / per_hour)
+    where trouble is not null`
+}

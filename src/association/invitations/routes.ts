@@ -1,0 +1,79 @@
+import type { Context } from 'hono'
+import * as v from 'valibot'
+import { byteOrderMark } from '../../edge/csv.ts'
+import { documentHeaders } from '../../edge/document.ts'
+import { type Api, type ApiDeps, check, idOf, newApi, readJson, type SignedIn } from '../api/api.ts'
+import { Id, line } from '../fields.ts'
+import { baseUrl } from '../settings.ts'
+import { groups, type InvitationList } from './data.ts'
+import { type Asking, exportLinks, linkOf, linkTable, printLinks, replaceLink } from './links.ts'
+import { countInvited, findInvited, type Whom } from './list.ts'
+import { describeMailServer } from './mail-server.ts'
+import { readNotice } from './notice.ts'
+import { queueMails, stopMails } from './queue.ts'
+
+const path = '/meetings/:meeting{[0-9]+}/invitations'
+
+const Digits = v.pipe(v.string(), v.regex(/^\d{1,9}$/), v.transform(Number))
+const Query = v.object({
+  group: v.optional(v.picklist(groups), 'all'),
+  member: v.optional(Digits),
+  search: v.optional(line(200), ''),
+  from: v.optional(Digits, '0'),
+  form: v.optional(v.picklist(['cards', 'letters']), 'cards'),
+})
+const OneMember = v.object({ member: Id })
+const Mailing = v.object({ whom: v.union([v.picklist(['toInvite', 'toRemind']), OneMember]) })
+
+const askingOf = (c: Context<SignedIn>, whom: Whom): Asking => ({
+  meeting: idOf(c, 'meeting'),
+  whom,
+  organiser: c.var.organiser.name,
+})
+
+export function invitationRoutes({ sql, transaction, config }: ApiDeps): Api {
+  const api = newApi()
+  api.get(path, async (c) => {
+    const query = check(Query, c.req.query())
+    const { id, isOver } = await readNotice(sql, idOf(c, 'meeting'))
+    const [server, counts] = [await describeMailServer(sql), await countInvited(sql, id)]
+    return c.json({ isOver, server, counts, ...(await findInvited(sql, id, query)) } satisfies InvitationList)
+  })
+  api.post(`${path}/mails`, async (c) => {
+    const { whom } = await readJson(c, Mailing)
+    return c.json({ queued: await transaction((tx) => queueMails(tx, askingOf(c, whom))) })
+  })
+  api.delete(`${path}/mails`, async (c) => {
+    await transaction((tx) => stopMails(tx, idOf(c, 'meeting')))
+    return c.json({})
+  })
+  api.get(`${path}/links.csv`, async (c) => {
+    const { group } = check(Query, c.req.query())
+    const { id } = await readNotice(sql, idOf(c, 'meeting'))
+    const holders = await transaction((tx) => exportLinks(tx, 'exported', askingOf(c, group)))
+    return c.body(byteOrderMark + linkTable(holders, await baseUrl(sql, config), id), 200, {
+      'content-type': 'text/csv; charset=utf-8',
+      'content-disposition': `attachment; filename="links-${id}.csv"`,
+    })
+  })
+  api.get(`${path}/print`, async (c) => {
+    const { group, member, from, form } = check(Query, c.req.query())
+    const notice = await readNotice(sql, idOf(c, 'meeting'))
+    const { printedPages, printPolicy } = await import('./print.ts')
+    const asking = askingOf(c, member === undefined ? group : { member })
+    const cards = await transaction((tx) => printLinks(tx, asking, from))
+    const pages = await printedPages(form, notice, cards, await baseUrl(sql, config))
+    return c.body(pages, 200, documentHeaders(printPolicy))
+  })
+  api.post(`${path}/link`, async (c) => {
+    const asking = askingOf(c, await readJson(c, OneMember))
+    const [holder] = await transaction((tx) => exportLinks(tx, 'shown', asking))
+    return c.json({ link: linkOf(await baseUrl(sql, config), asking.meeting, holder?.key ?? '') })
+  })
+  api.post(`${path}/replace`, async (c) => {
+    const { member } = await readJson(c, OneMember)
+    await transaction((tx) => replaceLink(tx, idOf(c, 'meeting'), member, c.var.organiser.name))
+    return c.json({})
+  })
+  return api
+}

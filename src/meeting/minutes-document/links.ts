@@ -1,0 +1,15 @@
+import type { MinutesFacts } from '../minutes/facts.ts'
+import { type Block, lines, table } from './block.ts'
+import type { Wording } from './wording.ts'
+
+/** Who got at members' links while the meeting was open, and so could have voted for them. */
+export function links(facts: MinutesFacts, { t, times }: Wording): Block[] {
+  const rows = (facts.links ?? []).map(({ at, action, member, organiser }) => [
+    times.short(at),
+    member === null ? t('links.all', { action }) : t('links.one', { action, name: member }),
+    organiser ?? t('links.command'),
+  ])
+  return rows.length === 0
+    ? []
+    : [...lines([t('links.about')]), ...table([t('time'), t('links.what'), t('links.by')], rows)]
+}

@@ -1,0 +1,136 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { type Group, type Invited, listedAtOnce } from '../../../../association/invitations/data.ts'
+import { addressOf, call, useAction } from '../api.ts'
+import { Asking, Fault } from '../controls.tsx'
+import type { ListProps } from './by-mail.tsx'
+import { GroupChoice } from './group-choice.tsx'
+import { t } from './texts.ts'
+
+export type Search = Readonly<{ group: Group; search: string; from: number }>
+
+type Props = ListProps & { search: Search; onSearch: (search: Search) => void }
+
+/** Who was sent a link and who has used it, a page at a time. */
+export function InvitedList({ search, onSearch, ...props }: Props): JSX.Element {
+  const { counts, found, invited } = props.list
+  const [opened, open] = useState<number | null>(null)
+  const { from } = search
+  const to = from + invited.length
+  return (
+    <section class="card stack">
+      <h3>{t('list')}</h3>
+      <p>{t('list.used', { used: counts.used, all: counts.all })}</p>
+      <div class="pair">
+        <input
+          type="search"
+          aria-label={t('list.search')}
+          placeholder={t('list.search')}
+          maxLength={200}
+          value={search.search}
+          onInput={(event) => onSearch({ ...search, search: event.currentTarget.value, from: 0 })}
+        />
+        <GroupChoice
+          label={t('list.show')}
+          group={search.group}
+          counts={counts}
+          onChoose={(group) => onSearch({ ...search, group, from: 0 })}
+        />
+      </div>
+      {found === 0 && <p>{t('list.nobody')}</p>}
+      <ul class="rows invited">
+        {invited.map((one) => (
+          <li key={one.id}>
+            <button
+              type="button"
+              aria-expanded={one.id === opened}
+              onClick={() => open(one.id === opened ? null : one.id)}
+            >
+              <span>
+                <bdi>{one.name}</bdi>
+                <span class="hint">
+                  {[one.number, one.email ?? t('list.noAddress')].filter(Boolean).join(' · ')}
+                </span>
+              </span>
+              <span class={`progress ${one.progress}`}>{t('progress', { progress: one.progress })}</span>
+            </button>
+            {one.refusal && <p class="hint">{t('answer', { answer: one.refusal })}</p>}
+            {one.id === opened && <OneLink {...props} invited={one} />}
+          </li>
+        ))}
+      </ul>
+      {(from > 0 || to < found) && (
+        <div class="row">
+          <button
+            type="button"
+            disabled={from === 0}
+            onClick={() => onSearch({ ...search, from: from - listedAtOnce })}
+          >
+            {t('list.earlier')}
+          </button>
+          <span>{t('list.range', { from: from + 1, to, found })}</span>
+          <button
+            type="button"
+            disabled={to >= found}
+            onClick={() => onSearch({ ...search, from: from + listedAtOnce })}
+          >
+            {t('list.later')}
+          </button>
+        </div>
+      )}
+    </section>
+  )
+}
+
+function OneLink({ path, list, onChange, invited }: ListProps & { invited: Invited }): JSX.Element {
+  const { id: member, name, email, progress } = invited
+  const action = useAction(t)
+  const [link, setLink] = useState<string | null>(null)
+  const [isReplaced, setReplaced] = useState(false)
+  const send = (): Promise<void> => call('POST', `${path}/mails`, { whom: { member } }).then(onChange)
+  const show = async (): Promise<void> =>
+    setLink((await call<{ link: string }>('POST', `${path}/link`, { member })).link)
+  const replace = async (): Promise<void> => {
+    await call('POST', `${path}/replace`, { member })
+    setLink(null)
+    setReplaced(true)
+    await onChange()
+  }
+  return (
+    <div class="stack">
+      {isReplaced && progress === 'none' && <p role="status">{t('one.replaced')}</p>}
+      <div class="row">
+        {email !== null && list.server && !list.isOver && (
+          <button type="button" aria-disabled={action.isBusy} onClick={() => action.run(send)}>
+            {t('one.send')}
+          </button>
+        )}
+        {!list.isOver && (
+          <a class="button" target="_blank" href={addressOf(`${path}/print?form=letters&member=${member}`)}>
+            {t('one.print')}
+          </a>
+        )}
+        <button type="button" onClick={() => action.run(show)}>
+          {t('one.show')}
+        </button>
+        <Asking
+          label={t('one.replace')}
+          title={t('one.replaceTitle', { name })}
+          yes={t('one.replace')}
+          onYes={replace}
+        >
+          <p>{t('one.replaceAbout')}</p>
+        </Asking>
+      </div>
+      <Fault>{action.fault}</Fault>
+      {link !== null && (
+        <input
+          readOnly
+          aria-label={t('one.link', { name })}
+          value={link}
+          onFocus={(event) => event.currentTarget.select()}
+        />
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,60 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { type Counts, type Group, printedAtOnce } from '../../../../association/invitations/data.ts'
+import { addressOf } from '../api.ts'
+import { GroupChoice } from './group-choice.tsx'
+import { t } from './texts.ts'
+
+/** Cards, letters, and the file for a mail merge. */
+export function OnPaper({ path, counts }: { path: string; counts: Counts }): JSX.Element {
+  const [{ group, start }, choose] = useState<{ group: Group; start: number }>({ group: 'all', start: 0 })
+  const found = counts[group]
+  // Those who are printed leave the group of the uninvited, so its next part is always the first.
+  const parts = group === 'unsent' ? 1 : Math.ceil(found / printedAtOnce)
+  const from = start < found ? start : 0
+  return (
+    <section class="card stack">
+      <h3>{t('onPaper')}</h3>
+      <p>{t('onPaper.about')}</p>
+      <div class="pair">
+        <GroupChoice
+          label={t('onPaper.for')}
+          group={group}
+          counts={counts}
+          onChoose={(one) => choose({ group: one, start: 0 })}
+        />
+        {found > printedAtOnce && (
+          <select
+            aria-label={t('onPaper.part')}
+            value={from}
+            onChange={(event) => choose({ group, start: Number(event.currentTarget.value) })}
+          >
+            {Array.from({ length: parts }, (_, part) => part * printedAtOnce).map((first) => (
+              <option key={first} value={first}>
+                {t('list.range', { from: first + 1, to: Math.min(first + printedAtOnce, found), found })}
+              </option>
+            ))}
+          </select>
+        )}
+      </div>
+      {found > 0 && (
+        <div class="row">
+          {(['cards', 'letters'] as const).map((form) => (
+            <a
+              key={form}
+              class="button"
+              target="_blank"
+              href={addressOf(`${path}/print?form=${form}&group=${group}&from=${from}`)}
+            >
+              {t(`onPaper.${form}`)}
+            </a>
+          ))}
+          <a class="button" href={addressOf(`${path}/links.csv?group=${group}`)} download>
+            {t('onPaper.file')}
+          </a>
+        </div>
+      )}
+      <p class="hint">{t('onPaper.logged')}</p>
+    </section>
+  )
+}

@@ -1,0 +1,124 @@
+import type { ComponentChildren, JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import {
+  type MailServerData,
+  maxPerHour,
+  type Trouble,
+  usualPorts,
+} from '../../../../association/invitations/data.ts'
+import { call, useAction } from '../api.ts'
+import { Field, Form } from '../controls.tsx'
+import { t, troubleText } from './texts.ts'
+
+type Props = {
+  server: MailServerData | null
+  onSaved: () => Promise<void>
+  /** The mail server has taken a test for this address. */
+  onWorks: (to: string) => void
+  beside?: ComponentChildren
+}
+
+type Security = MailServerData['security']
+const securities = Object.keys(usualPorts) as Security[]
+
+/** Below the 30 a minute that Microsoft 365 allows. */
+const usualPerHour = 1200
+
+export function ServerForm({ server, onSaved, onWorks, beside }: Props): JSX.Element {
+  const [security, setSecurity] = useState(server?.security ?? 'starttls')
+  const [typed, setTyped] = useState({
+    sender: server?.sender ?? '',
+    host: server?.host ?? '',
+    port: String(server?.port ?? usualPorts.starttls),
+    username: server?.username ?? '',
+    perHour: String(server?.perHour ?? usualPerHour),
+    password: '',
+    to: '',
+  })
+  const [trouble, setTrouble] = useState(server?.trouble ? troubleText(server.trouble, server) : null)
+  const action = useAction(t)
+  const bound = (name: keyof typeof typed) => ({
+    value: typed[name],
+    autocapitalize: 'off' as const,
+    spellcheck: false,
+    onInput: ({ currentTarget: { value } }: { currentTarget: HTMLInputElement }) =>
+      setTyped((known) => ({ ...known, [name]: value })),
+  })
+  const test = async (): Promise<void> => {
+    setTrouble(null)
+    const { to: other, ...fields } = typed
+    // Providers name a server as smtp.example.org:465.
+    const [, host = fields.host, port = fields.port] = /^([^:]+):(\d+)$/.exec(fields.host.trim()) ?? []
+    setTyped({ ...typed, host, port })
+    const password = security === 'none' ? '' : fields.password || null
+    const given = { ...fields, host, security, password, port: Number(port), perHour: Number(fields.perHour) }
+    await call('PUT', '/mail', given)
+    const to = other || fields.sender
+    const answer = await call<{ trouble: Trouble | null }>('POST', '/mail/test', { to })
+    await onSaved()
+    if (answer.trouble) setTrouble(troubleText(answer.trouble, given))
+    else onWorks(to)
+  }
+  return (
+    <Form
+      action={{ ...action, fault: action.fault ?? trouble }}
+      submit={t(action.isBusy ? 'server.testing' : 'server.test')}
+      onSubmit={test}
+      beside={beside}
+    >
+      <div class="pair">
+        <Field label={t('server.sender')}>
+          <input type="email" required {...bound('sender')} />
+        </Field>
+        <Field label={t('server.password')}>
+          <input
+            type="password"
+            autocomplete="new-password"
+            disabled={security === 'none'}
+            placeholder={server?.hasPassword ? t('server.kept') : ''}
+            {...bound('password')}
+          />
+        </Field>
+      </div>
+      <div class="pair">
+        <Field label={t('server.host')} hint={t('server.about')}>
+          <input required placeholder="smtp.example.org" {...bound('host')} />
+        </Field>
+        <Field label={t('server.security')}>
+          <select
+            value={security}
+            onChange={({ currentTarget }) => {
+              const chosen = currentTarget.value as Security
+              if (Number(typed.port) === usualPorts[security])
+                setTyped({ ...typed, port: String(usualPorts[chosen]) })
+              setSecurity(chosen)
+            }}
+          >
+            {securities.map((one) => (
+              <option key={one} value={one}>
+                {t('server.securityIs', { security: one })}
+              </option>
+            ))}
+          </select>
+        </Field>
+      </div>
+      <details class="columns">
+        <summary>{t('server.more')}</summary>
+        <div class="pair">
+          <Field label={t('server.port')}>
+            <input inputMode="numeric" {...bound('port')} />
+          </Field>
+          <Field label={t('server.username')}>
+            <input autocomplete="off" {...bound('username')} />
+          </Field>
+          <Field label={t('server.perHour')} hint={t('server.perHourHint')}>
+            <input inputMode="numeric" maxLength={String(maxPerHour).length} {...bound('perHour')} />
+          </Field>
+          <Field label={t('server.testTo')}>
+            <input inputMode="email" {...bound('to')} />
+          </Field>
+        </div>
+      </details>
+    </Form>
+  )
+}

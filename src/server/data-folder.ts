@@ -21,7 +21,7 @@ const firstSettings = `# Plenum's settings: one NAME=value a line. "plenum help"
 `
 
 /** Commands that may make a folder. For the others a missing one is a mistyped path. */
-const makers = new Set(['serve', 'init', 'migrate', 'check', 'restore'])
+const makers = new Set(['serve', 'init', 'restore'])
 
 /**
  * Opens the data folder for a command: makes what is missing, and starts its PostgreSQL unless that runs. The settings

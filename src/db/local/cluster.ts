@@ -35,7 +35,8 @@ export async function findCluster(path: string, machine: Machine, newMajor?: num
   await mkdir(join(path, 'socket'), { recursive: true, mode: 0o700 })
   const folder = await realpath(path)
   if (!account) return { folder, inside: folder, account, binaries }
-  for (const own of [folder, join(folder, 'socket')]) await lchown(own, account.uid, account.gid)
+  for (const own of [folder, join(folder, 'socket'), join(folder, 'log')])
+    if (await exists(own)) await lchown(own, account.uid, account.gid)
   if ((await outputOf('/bin/sh', ['-c', 'cd "$0"', folder], account)) !== null)
     return { folder, inside: folder, account, binaries }
   if (process.platform === 'linux') return { folder, inside: byDescriptor, account, binaries }
@@ -128,8 +129,12 @@ async function followLog(folder: string): Promise<() => Promise<string>> {
   const path = join(folder, 'log')
   const read = (): Promise<string> => readFile(path, 'utf8').catch(() => '')
   const { length } = await read()
-  return async () =>
-    `the end of ${path}:\n${(await read()).slice(length).trim().split('\n').slice(-8).join('\n')}`
+  return async () => {
+    const news = (await read()).slice(length).trim().split('\n').slice(-8).join('\n')
+    return news
+      ? `the end of ${path}:\n${news}`
+      : `it wrote nothing to ${path}: is the disk full, or the file another user's?`
+  }
 }
 
 // PostgreSQL mistakes any living process with the pid in these files for itself, and refuses to start. After a

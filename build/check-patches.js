@@ -13,7 +13,7 @@ export function checkPatches(root = new URL('../', import.meta.url)) {
     for (const [, path, hash] of patch.matchAll(/^diff --git a\/(\S+) .*\nindex \w+\.\.(\w+)/gm))
       if (!blobHash(readFileSync(new URL(path, root))).startsWith(hash))
         throw new Error(
-          `${path} is not as patches/${name} leaves it: run npm run postinstall, or npm ci where that does not help`,
+          `${path} is not as patches/${name} leaves it: run npm run prepare, or npm ci where that does not help`,
         )
   }
 }

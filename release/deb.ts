@@ -135,14 +135,13 @@ Architecture: all
 Maintainer: ${maintainer}
 Installed-Size: ${kibibytes}
 Depends: nodejs (>= ${oldestNode}), adduser
-Recommends: nginx
-Suggests: postgresql
+Recommends: postgresql, nginx
 Section: web
 Priority: optional
-Description: web meetings for pgeu-system
- The server behind the web meetings of an association that runs pgeu-system:
- members talk, vote in polls, and what is said in an open meeting becomes its
- record, in the association's own PostgreSQL database.
+Description: general assemblies of an association, in the browser
+ Agenda, quorum, proxies, open and secret votes, and minutes that anybody can
+ verify. It runs from one folder with a PostgreSQL of its own, or serves the
+ web meetings of pgeu-system from that site's database.
 `
 }
 

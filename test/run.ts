@@ -22,7 +22,7 @@ const onlyWithAll = ['deployment', 'faults', 'hostile', 'page'].map((folder) => 
 /** These files in other folders are treated likewise: brokers, failures of the database and of nodes, models, sealed urns. */
 const alsoOnlyWithAll = Object.entries({
   topic: 'amqp mqtt nats redis zmq zmq-publishers',
-  operations: 'database availability',
+  operations: 'database availability backup',
   nodes: 'assembly bus-away checker document presence takeover',
   meeting: 'model sealed',
   document: 'document-model',
@@ -38,7 +38,7 @@ const alwaysOnDeno = ['conformance']
  * and memory. The doors' rules are the same code on both, and run only on Node unless files are named.
  */
 const playedOnDeno = (
-  'bundle guards tls reload standby restart systemd profiles plenum-v1 chat document fuzz ' +
+  'data-folder backup bundle guards tls reload standby restart systemd profiles plenum-v1 chat document fuzz ' +
   'amqp mqtt nats redis zmq'
 ).split(' ')
 
@@ -51,7 +51,7 @@ const newestNode = process.env['PLENUM_NEWEST_NODE']
  * before them.
  */
 const lengthy = (
-  'page polls soak haproxy evening large-meeting nginx process presence restart adversary release ballot plenum-v1 amqp ' +
+  'npm page polls soak haproxy evening large-meeting nginx process presence restart adversary release ballot plenum-v1 amqp ' +
   'assembly-evening assembly-page costly container secrecy document-access lifecycle nats redis mqtt zmq document-page topics-page ' +
   'presence-page election-page page-polls database page-browsers page-habits status-page nodes kill assembly commands ' +
   'document-life fuzz tls model chat checker acknowledged faults conformance bundle service'

@@ -17,7 +17,7 @@ let pg: Postgres
 
 before(async () => {
   const library = readFileSync(new URL('connection.js', import.meta.resolve('postgres')), 'utf8')
-  assert.ok(library.includes('socket === null'), 'the library is not repaired: npm run postinstall')
+  assert.ok(library.includes('socket === null'), 'the library is not repaired: npm run prepare')
   pg = (await createCluster()).postgres
 })
 

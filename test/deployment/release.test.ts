@@ -274,8 +274,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
     assert.equal(fields.get('Version'), version)
     assert.equal(fields.get('Architecture'), 'all')
     assert.equal(fields.get('Depends'), 'nodejs (>= 20), adduser')
-    assert.equal(fields.get('Recommends'), 'nginx')
-    assert.equal(fields.get('Suggests'), 'postgresql')
+    assert.equal(fields.get('Recommends'), 'postgresql, nginx')
   })
 
   test('the package contains its files, all owned by root, and only the settings are not world-readable', async () => {
@@ -372,6 +371,33 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
       const left = await ask("find /etc /usr /var/lib -xdev -path '*/plenum*' -not -path '/usr/src/*'")
       assert.equal(left, '')
       assert.equal(existsSync('/usr/share/plenum'), installedHere)
+    },
+  )
+
+  test(
+    "the package runs from a folder on Debian's PostgreSQL, and a purge keeps that folder",
+    {
+      skip: noDebianMachine() || lacks('dpkg') || lacks('adduser') || lacks('curl') || lacks('pg_lsclusters'),
+    },
+    async (t) => {
+      const machine = await DebianMachine.open(t, base)
+      const { status, output } = await machine.run(`set -e
+        rm -f /var/lib/man-db/auto-update
+        dpkg --ignore-depends=nodejs --install /mnt/dist/${deb} >/dev/null
+        sed -i '/^PLENUM_DBURL/d; s/^# PLENUM_DATA/PLENUM_DATA/' /etc/default/plenum
+        mkdir -m 755 /run/node && cp '${process.execPath}' /run/node/ && PATH=/run/node:/usr/bin:/usr/sbin
+        install -d -o plenum /run/plenum
+        setpriv --reuid plenum --regid www-data --groups plenum plenum -config /etc/default/plenum >/run/said 2>&1 &
+        until curl -sf --unix-socket /run/plenum/socket http://localhost/readyz; do kill -0 $! || { cat /run/said; exit 1; }; sleep 0.2; done
+        plenum backup /run/club.plenum -data /var/lib/plenum
+        kill $! && wait $!
+        cat /run/said
+        dpkg --purge plenum >/dev/null
+        ls /var/lib/plenum`)
+      assert.equal(status, 0, output)
+      assert.match(output, /"event":"postgresStarted".*"program":"\/usr\/lib\/postgresql\//)
+      assert.match(output, /^ +https:\/\/www\.example\.org\/organise/m)
+      assert.match(output, /the backup is in [^]*\npostgres\nsettings\nsigning\.pem\n$/)
     },
   )
 })

@@ -5,7 +5,7 @@ export type Overview = Readonly<{
   name: string
   language: string
   zone: string | null
-  /** The zone in which records and minutes state times, if its clock differs from that of `zone`. */
+  /** The zone in which transcripts state times, if its clock differs from that of `zone`. */
   recordZone: string | null
   /** The address with which links begin. */
   url: string

@@ -52,6 +52,21 @@ export function MeetingForm({ association, meeting, earlier = [], onSaved }: Pro
           </Field>
         </div>
       )}
+      {earlier.length > 0 && (
+        <Field label={t('meeting.copy')} hint={t('meeting.copyHint')}>
+          <select
+            value={plan.copyOf ?? ''}
+            onChange={(event) => change({ copyOf: Number(event.currentTarget.value) || null })}
+          >
+            <option value="">{t('meeting.fresh')}</option>
+            {earlier.map(({ id, title, when }) => (
+              <option key={id} value={id}>
+                {t('meeting.copyOf', { title, day: when.slice(0, 10) })}
+              </option>
+            ))}
+          </select>
+        </Field>
+      )}
       <PeopleField
         label={t('meeting.chairs')}
         people={people}
@@ -87,21 +102,6 @@ export function MeetingForm({ association, meeting, earlier = [], onSaved }: Pro
           chosen={plan.members}
           onChange={(members) => change({ members })}
         />
-      )}
-      {earlier.length > 0 && (
-        <Field label={t('meeting.copy')} hint={t('meeting.copyHint')}>
-          <select
-            value={plan.copyOf ?? ''}
-            onChange={(event) => change({ copyOf: Number(event.currentTarget.value) || null })}
-          >
-            <option value="">{t('meeting.fresh')}</option>
-            {earlier.map(({ id, title, when }) => (
-              <option key={id} value={id}>
-                {t('meeting.copyOf', { title, day: when.slice(0, 10) })}
-              </option>
-            ))}
-          </select>
-        </Field>
       )}
     </Form>
   )

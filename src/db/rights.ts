@@ -50,9 +50,13 @@ async function missingGrants(sql: ISql, { of, needs }: ForeignTables): Promise<s
     order by n`
   const missing = rows.filter(({ there }) => !there)
   if (missing.length > 0) {
+    const advice =
+      missing.length === rows.length
+        ? `\n  for an association without ${of}, "plenum init" sets up an empty database`
+        : ''
     const names = new Set(missing.map(({ n }) => needs[n - 1]?.object))
     throw new SetupError(
-      `this is not the database of ${of}, or its tables are not in the search_path: missing ${[...names].join(', ')}\n  for an association without ${of}, "plenum init" sets up an empty database`,
+      `this is not the database of ${of}, or its tables are not in the search_path: missing ${[...names].join(', ')}${advice}`,
     )
   }
   return rows.flatMap(({ granted, n, role }) => {

@@ -1,54 +1,109 @@
 import type { JSX } from 'preact'
-import { Meter } from '../meeting/assembly/meter.tsx'
-import { sumsOf, turnoutOf } from './outcome.ts'
+import type { Item } from '../meeting/agenda/items.ts'
 import type { Assembly } from '../meeting/assembly/protocol.ts'
-import { hereOf } from '../meeting/assembly/sentences.ts'
-import { words } from '../meeting/assembly/words.ts'
-import { ruleOf, verdictSentence } from '../meeting/election/rule.ts'
-import { words as ofElections } from '../meeting/election/words.ts'
+import { candidatesOf } from '../meeting/election/names.ts'
+import { ItemList } from '../meeting/member/items.tsx'
+import { QuorumBadge } from '../meeting/member/quorum.tsx'
+import { t as ofMembers } from '../meeting/member/texts.ts'
 import type { Poll, Result } from '../meeting/protocol.ts'
+import type { State } from '../meeting/state.ts'
+import { Elected } from '../meeting/vote/result-elected.tsx'
+import { Stages } from '../meeting/vote/result-stages.tsx'
+import { AnswerTallies } from '../meeting/vote/result-tallies.tsx'
+import { SoFar } from '../meeting/vote/standing.tsx'
+import { wordingOf } from '../meeting/vote/step.tsx'
+import { termsLine } from '../meeting/vote/terms.ts'
+import { reasonsOf, turnoutOf, verdictOf } from '../meeting/vote/verdict.ts'
+import { Asked, Names } from './asked.tsx'
+import { t } from './texts.ts'
 
-export { spokenResult } from './outcome.ts'
-
-export const { numbered } = words
-export const candidatesTitle = ofElections.candidates.title
-
-/** Shows how many are present or represented, and whether that is a quorum. */
-export function QuorumFigure({ assembly }: { assembly: Assembly }): JSX.Element {
-  const { entitled, needed, quorate, rules } = assembly
-  const here = hereOf(assembly, rules)
-  const say = rules.quorum?.represented === false ? words.hereAlone : words.here
+/** The agenda before the opening and between items, or the decisions at the end. */
+export function Overview({ state: { agenda, meeting } }: { state: State }): JSX.Element {
+  const isOver = meeting?.state !== 'pending' && meeting?.state !== 'open'
+  const items = agenda.filter(({ outcome, proposed, state }) =>
+    isOver ? outcome : !proposed && state !== 'withdrawn',
+  )
   return (
-    <p class="figure quorum">
-      <span>
-        {say(here, entitled)}
-        {needed > 0 && `, ${words.needed(needed)}`}
-      </span>{' '}
-      <b class={quorate ? '' : 'missing'}>
-        {needed === 0 ? words.noneNeeded : quorate ? `✓ ${words.reached}` : words.notReached}
-      </b>
-    </p>
+    <section class="overview" aria-labelledby="question">
+      <p class="eyebrow" role="status">
+        {t(`standing.${meeting?.state ?? 'pending'}`)}
+      </p>
+      <Asked question={ofMembers(isOver ? 'end.decisions' : 'tab.agenda')} />
+      <ItemList items={items} />
+      {!isOver && <p class="ending">{t('takePart')}</p>}
+    </section>
   )
 }
 
-/** Shows the question's decision rule, if it has one. */
-export function Rule({ poll }: { poll: Poll }): JSX.Element | null {
-  return poll.kind ? <p class="rule">{ruleOf(poll)}</p> : null
+const Wording = ({ item }: { item: Item | undefined }): JSX.Element | null =>
+  item && item.text !== '' ? (
+    <p class="wording" dir="auto">
+      {wordingOf(item)}
+    </p>
+  ) : null
+
+const standingFor = (item: Item): readonly string[] =>
+  item.kind === 'election' ? candidatesOf(item).standing : []
+
+/** Whether an item has more to show than its title. */
+export const hasMatter = (item: Item): boolean => item.text !== '' || standingFor(item).length > 0
+
+export function Debate({ item }: { item: Item }): JSX.Element {
+  const candidates = standingFor(item)
+  return (
+    <section aria-labelledby="question">
+      {item.mover !== '' && <p class="eyebrow">{ofMembers('item.mover', { name: item.mover })}</p>}
+      {candidates.length > 0 && <p class="eyebrow">{ofMembers('names.title')}</p>}
+      <Asked question={item.title} />
+      <Wording item={item} />
+      {candidates.length > 0 && <Names names={candidates} />}
+    </section>
+  )
 }
 
-/** Shows a question's outcome, its arithmetic, and a bar that marks the required majority. */
-export function Decided({ result }: { result: Result }): JSX.Element | null {
-  const { kind, answers, outcome } = result
-  if (!kind || !outcome) return null
-  const { yes, of, needed, base, tally } = outcome
+export function Vote({ state, poll }: { state: State; poll: Poll }): JSX.Element {
   return (
-    <>
-      <p class="verdict">{verdictSentence(result)}</p>
-      {kind === 'motion' && base && of > 0 && <Meter value={yes} of={of} mark={needed} />}
-      <p class="rule">
-        {kind === 'motion' && `${sumsOf(answers, tally)} – `}
-        {turnoutOf(outcome)}
+    <section class="vote" aria-labelledby="question">
+      <p class="eyebrow">{termsLine(poll)}</p>
+      <Asked question={poll.question} />
+      <Wording item={state.agenda.find(({ id }) => id === poll.item)} />
+      {poll.kind !== 'motion' && <Names names={poll.answers} />}
+      <SoFar state={state} poll={poll} />
+      <p class="ending">
+        {t(poll.phase === 'closed' ? 'counting' : poll.phase === 'papers' ? 'papers' : 'voteNow')}
       </p>
-    </>
+    </section>
+  )
+}
+
+/** Of a transferable vote it shows the last stage: members have them all on their pages. */
+export function Decided({ result }: { result: Result }): JSX.Element {
+  const { question, answers, outcome, tally } = result
+  const { word, isWon } = verdictOf(result)
+  const counted = outcome?.election
+  const ranked = counted?.ranked
+  return (
+    <section class="decided" aria-labelledby="question">
+      <Asked question={question} />
+      <p class={`verdict${isWon ? '' : ' no'}${counted ? ' names' : ''}`} dir="auto">
+        {word}
+      </p>
+      {tally && !counted && <AnswerTallies terms={result} tally={tally} winner={outcome?.winner} />}
+      {counted && !ranked && <Elected result={result} counted={counted} />}
+      {ranked && <Stages answers={answers} count={ranked} />}
+      <p class="ending" dir="auto">
+        {[...reasonsOf(result), ...(outcome ? [turnoutOf(outcome)] : [])].join(' ')}
+      </p>
+    </section>
+  )
+}
+
+export function Attendance({ assembly }: { assembly: Assembly }): JSX.Element {
+  const { present, represented, entitled } = assembly
+  return (
+    <p class="figure quorum">
+      <span>{ofMembers('quorum.here', { present, represented, of: entitled })}</span>{' '}
+      <QuorumBadge assembly={assembly} />
+    </p>
   )
 }

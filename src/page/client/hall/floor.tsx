@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import type { Floor } from '../meeting/floor/floor.ts'
 import { TimeLeft } from '../meeting/member/time-left.tsx'
-import { words } from '../meeting/floor/words.ts'
+import { t } from './texts.ts'
 
 type SpeakerProps = { floor: Floor; speaker: Exclude<Floor['speaker'], null> }
 
@@ -13,14 +13,14 @@ export function SpeakerView({ floor, speaker }: SpeakerProps): JSX.Element {
   const next = floor.queue.slice(0, maxNext)
   return (
     <section class="speaker" aria-labelledby="speaker">
-      <p class="eyebrow">{words.kinds[speaker.kind]}</p>
+      <p class="eyebrow">{t(`speech.${speaker.kind}`)}</p>
       <h2 id="speaker" dir="auto">
         {speaker.name}
       </h2>
       <TimeLeft floor={floor} />
       {next.length > 0 && (
         <p class="ending">
-          {words.next}{' '}
+          {t('next')}{' '}
           {next.map(({ number, name }, index) => (
             <span key={number}>
               {index > 0 && ', '}
@@ -46,10 +46,10 @@ export const SpeakerFigure = ({ floor, speaker }: SpeakerProps): JSX.Element => 
 /** Shows the question of a show of hands and the count so far. */
 export const HandsView = ({ hands }: { hands: Exclude<Floor['hands'], null> }): JSX.Element => (
   <section aria-labelledby="hands">
-    <p class="eyebrow">{words.hands}</p>
+    <p class="eyebrow">{t('hands')}</p>
     <h2 id="hands" dir="auto">
       {hands.question}
     </h2>
-    <p class="verdict">{words.handsSoFar(hands.yes, hands.no)}</p>
+    <p class="verdict">{t('handsSoFar', { yes: hands.yes, no: hands.no })}</p>
   </section>
 )

@@ -4,9 +4,9 @@ import { ToolsContext } from '../meeting/hooks.ts'
 import { MeetingClient } from '../meeting/client.ts'
 import { keepInTab, keptInTab, replaceAddress } from '../kit/tab.ts'
 import { openVault } from '../kit/vault.ts'
-import { t } from '../meeting/texts.ts'
+import { t as ofMeeting } from '../meeting/texts.ts'
 import { Hall } from './hall.tsx'
-import { hallTextsFor } from './texts.ts'
+import { t } from './texts.ts'
 import { stayAwake } from './wake-lock.ts'
 
 /**
@@ -32,16 +32,15 @@ const address = takeAddress()
 const vault = openVault(address)
 const client = new MeetingClient(address, vault, () => '')
 document.documentElement.lang = t.language
-const words = hallTextsFor(navigator.languages)
 const showTitle = (): void => {
-  document.title = `${client.state.meeting?.name ?? t('meeting')} – ${words.screen}`
+  document.title = `${client.state.meeting?.name ?? ofMeeting('meeting')} – ${t('screen')}`
 }
 client.watch(showTitle)
 const page = document.getElementById('page')
 if (page)
   render(
     <ToolsContext.Provider value={{ language: tag, client, vault }}>
-      <Hall words={words} />
+      <Hall />
     </ToolsContext.Provider>,
     page,
   )

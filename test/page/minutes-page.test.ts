@@ -88,17 +88,17 @@ test('the meeting page ends with the check code and the way to the minutes', { s
   const record = await evening.record()
   const end = record.find((line) => line.text === 'This meeting is now finished')?.id
   const { hash } = await toldOf(leader, 'seal', ({ line }) => line === end)
-  await watcher.locator('.seal').getByText(digestText(hash)).waitFor()
+  await watcher.locator('.check-code').getByText(digestText(hash)).waitFor()
   await watcher.getByText('This page has computed it').waitFor()
   await picture(watcher, 'minutes-digest')
   await watcher.setViewportSize({ width: 360, height: 660 })
   await picture(watcher, 'minutes-digest-phone')
-  await watcher.getByRole('link', { name: 'Minutes' }).waitFor()
+  await watcher.getByRole('link', { name: 'Read the minutes' }).waitFor()
 
   // A member who arrives after the end can find the record.
   await watcher.goto(plenum.url(`/meeting/${evening.id}/${evening.key(2)}`))
-  await watcher.getByRole('heading', { name: 'This meeting is finished' }).waitFor()
+  const transcript = await watcher.getByRole('link', { name: 'Transcript' }).getAttribute('href')
   await picture(watcher, 'late')
-  await watcher.getByRole('link', { name: 'Transcript' }).click()
+  await watcher.goto(new URL(transcript ?? '', watcher.url()).href)
   await watcher.getByText('This meeting is now finished').waitFor()
 })

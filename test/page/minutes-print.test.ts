@@ -50,7 +50,7 @@ test(
       '6 Annual fee: Is the motion adopted? Carried: 5 for, 1 against.',
       '7 Boathouse: Is the roof renewed? Rejected: 2 for, 3 against.',
       'Elected: Ann Berg, Bob Costa, and Cy Dahl.',
-      'Elected: Fay Gill.',
+      'Elected: Fay Gill. The election was accepted by Fay Gill.',
     ])
       assert.ok(first.includes(said), `${said}\n${first}`)
     for (const [annex, printed] of [

@@ -163,6 +163,19 @@ suite('preparing an assembly in the browser', { skip }, async () => {
     )
   })
 
+  test('in German, too, the usual rules are set without scrolling', async (t) => {
+    const meeting = await createMeetingFixture(sql, plenum, 1)
+    await enroll(sql, meeting, [0])
+    const chair = await visit(t, browser, plenum, meeting, 0, { viewport: laptop, locale: 'de-DE' })
+    await press(button(chair, 'Mitgliederversammlung vorbereiten'))
+    await press(radio(chair, 'Deutschland'))
+    await press(chair.getByLabel('Zulässig: Sie wählen'))
+    await lookAt(chair, 'prepare-rules-de')
+    await press(button(chair, 'Diese Regeln verwenden'))
+    await button(chair, 'Tagesordnung eingeben').waitFor()
+    await lookAt(chair, 'prepare-checklist-de')
+  })
+
   test('a reconvened meeting that is too early is warned of, and speaking is limited', async (t) => {
     const { stored, chair } = await begin(t, houseRules)
     await press(button(chair, /^Rules/))

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { isAlike } from '../assembly/own.ts'
+import { isAlike } from '../prepare/rules.ts'
 import type { Majority, Rules } from '../assembly/protocol.ts'
 import type { Draft } from '../protocol.ts'
 import { List } from './fields.tsx'

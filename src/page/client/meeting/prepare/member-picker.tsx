@@ -81,7 +81,8 @@ export function MemberPicker(props: PickerProps): JSX.Element {
       />
       <div class="prepare-chips" role="group" aria-label={t('pick.found')}>
         {found.slice(0, maxShown).map((one) => (
-          <button key={one.id} type="button" onClick={() => take(one)}>
+          // The next name moves under the pointer, and a double click must not take it too.
+          <button key={one.id} type="button" onClick={({ detail }) => detail < 2 && take(one)}>
             <bdi>{labelOf(one)}</bdi>
           </button>
         ))}

@@ -20,21 +20,6 @@ export function RolesPanel({ state, onClose }: PanelProps): JSX.Element {
   }
   return (
     <Panel title={t('roles')} onClose={onClose}>
-      <Pills
-        label={t('roles.which')}
-        isLabelHidden
-        value={role}
-        options={roles.map((one) => [one, t(`role.${one}`)])}
-        onChange={choose}
-      />
-      <p class="hint">{t(`role.${role}.more`)}</p>
-      <MemberPicker
-        state={state}
-        label={t(`role.${role}.who`)}
-        isListed
-        but={holders(role).map(({ user }) => user)}
-        onPick={({ id }) => appoint(id, role, true)}
-      />
       <div aria-live="polite">
         {roles
           .filter((one) => holders(one).length > 0)
@@ -53,6 +38,21 @@ export function RolesPanel({ state, onClose }: PanelProps): JSX.Element {
             </Section>
           ))}
       </div>
+      <Pills
+        label={t('roles.which')}
+        isLabelHidden
+        value={role}
+        options={roles.map((one) => [one, t(`role.${one}`)])}
+        onChange={choose}
+      />
+      <p class="hint">{t(`role.${role}.more`)}</p>
+      <MemberPicker
+        state={state}
+        label={t(`role.${role}.who`)}
+        isListed
+        but={holders(role).map(({ user }) => user)}
+        onPick={({ id }) => appoint(id, role, true)}
+      />
     </Panel>
   )
 }

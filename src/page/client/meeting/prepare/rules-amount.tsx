@@ -23,7 +23,7 @@ function wayOf(amount: Amount): Way {
 export function FractionFields(props: { value: Fraction; onChange: (value: Fraction) => void }): JSX.Element {
   const [part, whole] = props.value
   return (
-    <>
+    <div class="row">
       <NumberField
         label={t('amount.part')}
         value={part || null}
@@ -36,7 +36,7 @@ export function FractionFields(props: { value: Fraction; onChange: (value: Fract
         max={1000}
         onChange={(typed) => props.onChange([part, typed ?? 0])}
       />
-    </>
+    </div>
   )
 }
 

@@ -6,6 +6,7 @@ import { noRules } from './assembly/commands.ts'
 import { missingIn } from './assembly/missing.ts'
 import { findMembers } from './assembly/roll.ts'
 import type { Meeting } from './model/view.ts'
+import { hasOffice } from './office/data.ts'
 import {
   type Absent,
   absentFrame,
@@ -75,7 +76,11 @@ export class Questions {
       const { search, skip } = question
       return presentFrame(await this.#searches(() => this.#queries.present(search, skip)))
     }
-    if (!meeting?.attendees.get(client.member)?.admin) return notPermitted
+    // A secretary names candidates and barred members, too.
+    const isForSecretary =
+      question.type === 'askMembers' &&
+      hasOffice(meeting?.assembly?.parts.office ?? [], client.member, 'secretary')
+    if (!meeting || !(isForSecretary || meeting.attendees.get(client.member)?.admin)) return notPermitted
     if (question.type === 'askMissing') return eventFrame('missing', missingIn(meeting))
     if (question.type === 'askMembers') {
       const { assembly, attendees, departed } = meeting

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { suite, test, type TestContext } from 'node:test'
 import type { Page } from 'playwright-core'
 import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
-import { noChromium, servePages, visit } from '../support/browser.ts'
+import { noChromium, picture, servePages, visit } from '../support/browser.ts'
 import { laptop, press } from '../support/in-sight.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { button, lookAt, radio, scrollAndPress, typeIn } from '../support/preparing.ts'
@@ -154,6 +154,21 @@ suite('preparing the agenda in the browser', { skip }, async () => {
       .getByText(/amendment needs/)
       .waitFor()
     assert.equal(await chair.getByLabel('Title').inputValue(), 'Annual fee')
+  })
+
+  test('a secretary adds an absent member as a candidate, under More', async (t) => {
+    const { meeting, other } = await begin(t, [{ title: 'Treasurer', kind: 'election' }])
+    assert.equal(await ask(other, { type: 'appoint', user: meeting.user(2), role: 'secretary' }), 'done')
+    assert.equal(await ask(await meeting.join(3, v1), { type: 'members', search: '' }), 'Permission denied')
+    const secretary = await visit(t, browser, plenum, meeting, 2, { viewport: laptop })
+    await press(button(secretary, 'More'))
+    await press(button(secretary, 'Agenda'))
+    await press(button(secretary.getByRole('table'), '1 Treasurer'))
+    await typeIn(secretary.getByLabel('Add candidate'), meeting.name(5))
+    await press(button(secretary, meeting.name(5)))
+    await picture(secretary, 'agenda-secretary')
+    await press(button(secretary, 'Save the item'))
+    await toldOf(other, 'agenda', ({ items }) => items[0]?.candidates?.[0]?.user === meeting.user(5))
   })
 
   test('among a hundred items the last is put first in one step, and the chair goes on from there', async (t) => {

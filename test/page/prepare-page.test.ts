@@ -225,7 +225,7 @@ suite('preparing an assembly in the browser', { skip }, async () => {
     await press(button(chair, 'Close'))
     await more(chair, 'People')
     await lookAt(chair, 'more-people')
-    await press(button(chair, `Remove ${meeting.name(2)}`))
+    await press(button(chair, `Remove ${meeting.name(2)} …`))
     await press(button(chair.getByRole('dialog'), `Remove ${meeting.name(2)}`))
     await member.next('disconnect')
     await press(button(chair, 'Close'))

@@ -50,7 +50,10 @@ export function useAgenda(state: State): Agenda {
         <Proposals state={state} />
         <KeptPolls state={state} />
         {state.agenda.some(({ proposed }) => !proposed) ? (
-          <AgendaTable state={state} onEdit={setOpen} />
+          <>
+            <AgendaTable state={state} onEdit={setOpen} />
+            <p class="hint">{t('agenda.more')}</p>
+          </>
         ) : (
           <p class="hint">{t('agenda.empty')}</p>
         )}

@@ -4,7 +4,8 @@ import type { Page } from 'playwright-core'
 import { ask, enroll } from '../support/assembly.ts'
 import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
 import { createDatabase } from '../support/database.ts'
-import { assertInSight, press, putBallotAside } from '../support/in-sight.ts'
+import { askAll, button } from '../support/desk-page.ts'
+import { assertInSight, laptop, press } from '../support/in-sight.ts'
 import { createMeetingFixture, type MeetingFixture } from '../support/meeting-fixture.ts'
 import { checkerOf, draw, secretMotion, secretPollOf, secretRules, stampOf } from '../support/secret-vote.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
@@ -14,14 +15,13 @@ const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the sa
 const v1 = { protocols: ['plenum.v1'] }
 const small = { width: 360, height: 660 }
 
-async function castAll(page: Page, papers: number): Promise<void> {
-  const answers = page.getByRole('radio', { name: 'Yes' })
-  for (let n = 0; n < papers; n++) await answers.nth(n).check()
-  await page.getByRole('button', { name: 'Review your vote …' }).click()
-  await page.getByRole('dialog').getByRole('button', { name: 'Into the urn', disabled: false }).click()
+async function castAll(page: Page): Promise<void> {
+  await press(page.getByRole('radio', { name: 'Yes' }))
+  await press(button(page, /^(Vote Yes|Cast 2 votes: Yes)$/))
   await page
-    .getByText('It is in the urn.')
-    .nth(papers - 1)
+    .getByRole('main')
+    .getByText(/ in the box$/)
+    .first()
     .waitFor()
 }
 
@@ -42,58 +42,44 @@ suite('accidents of an assembly in the browser', { skip }, async () => {
       beforehand: async (page) => void (await page.addInitScript('Math.random = () => 0')),
     })
 
-  test('the chair sees a latecomer at the door, and one click brings the waiting page in', async (t) => {
-    const meeting = await createMeetingFixture(db.sql, plenum, 3)
-    await enroll(db.sql, meeting, [0, 1])
-    const opener = await meeting.join(0, v1)
-    for (const command of [
-      { type: 'rules', rules: { ...secretRules, latecomersVote: false } },
-      { type: 'open' },
-    ])
-      assert.equal(await ask(opener, command), 'done')
-    const late = await visit(t, meeting, 1)
-    await late.getByRole('heading', { name: 'The chair has to let you in' }).waitFor()
-    await picture(late, 'lobby-waiting')
-    await meeting.connect(2, v1)
-    const chair = await visit(t, meeting, 0)
-    await chair.getByText(`At the door: ${meeting.name(2)} (not on the roll: no vote)`).waitFor()
-    await picture(chair, 'lobby-phone')
-    await assertAccessible(chair, 'latecomers at the door')
-    await chair.setViewportSize({ width: 1280, height: 720 })
-    await picture(chair, 'lobby-desk')
-    await chair.getByRole('button', { name: `Let in: ${meeting.name(1)}` }).click()
-    await late.getByText('2 of 2 here or represented').waitFor()
-    await chair.getByRole('button', { name: 'Later', exact: true }).click()
-    await chair.getByRole('button', { name: 'One more is at the door' }).waitFor()
-  })
-
-  test('a chair with a ballot in front still sees the door, and the desk names who has gone without voting', async (t) => {
-    const meeting = await createMeetingFixture(db.sql, plenum, 4)
+  test('the chair sees who is at the door during a vote, and one press brings the waiting page in', async (t) => {
+    const meeting = await createMeetingFixture(db.sql, plenum, 5)
     await enroll(db.sql, meeting, [0, 1, 2, 3])
-    const [opener, lost] = [await meeting.join(0, v1), await meeting.join(1, v1)]
-    await meeting.join(2, v1)
-    for (const command of [
+    const [opener, lost] = [await meeting.join(0, v1), await meeting.join(2, v1)]
+    await meeting.join(3, v1)
+    await askAll(
+      opener,
       { type: 'rules', rules: { ...secretRules, latecomersVote: false } },
       { type: 'open' },
       { type: 'newpoll', question: 'Tea?', kind: 'motion', minutes: 5 },
-    ])
-      assert.equal(await ask(opener, command), 'done')
+    )
     const chair = await visit(t, meeting, 0)
-    await chair.locator('.poll.front').waitFor()
-    await meeting.connect(3, v1)
-    const admit = chair.getByRole('button', { name: `Let in: ${meeting.name(3)}` })
-    await assertInSight(admit, chair.getByRole('radio', { name: 'Abstain' }), chair.getByRole('timer'))
-    await picture(chair, 'lobby-ballot')
-    await assertAccessible(chair, 'the door above a ballot')
+    const late = await visit(t, meeting, 1)
+    await late.getByRole('heading', { name: 'The chair has been told' }).waitFor()
+    await meeting.connect(4, v1)
+    await lost.reset()
+    const admit = button(chair, `Admit ${meeting.name(1)}`)
+    await button(chair, `2 at the door: ${meeting.name(1)}`).waitFor()
+    const missing = chair.getByText(
+      `Missing: ${meeting.name(2)} (connection lost), you, and ${meeting.name(3)}.`,
+    )
+    for (const viewport of [small, laptop]) {
+      await chair.setViewportSize(viewport)
+      await chair.getByRole('tablist').waitFor({ state: viewport === small ? 'visible' : 'detached' })
+      await assertInSight(
+        admit,
+        missing,
+        chair.getByRole('radio', { name: 'Abstain' }),
+        chair.getByRole('timer'),
+      )
+      await picture(chair, `door-${viewport.width}`)
+      await assertAccessible(chair, 'the door during a vote')
+    }
     await press(admit)
-    await chair.locator('.lobby').waitFor({ state: 'detached' })
-    await putBallotAside(chair)
-    await lost.close()
-    await press(chair.getByRole('tab').last())
-    await chair
-      .locator('details', { hasText: 'Gone without having voted: 1' })
-      .getByText(meeting.name(1))
-      .waitFor()
+    await late.locator('.member').waitFor()
+    await press(button(chair, `1 at the door: ${meeting.name(4)} (no vote)`))
+    await press(button(chair.locator('.desk-stage'), /^Admit/))
+    await chair.getByText('Nobody is waiting.').waitFor()
   })
 
   test('a holder casts the paper of a giver who has arrived, and pages that are reopened later check their ballots', async (t) => {
@@ -109,24 +95,23 @@ suite('accidents of an assembly in the browser', { skip }, async () => {
       assert.equal(await ask(chair, command), 'done')
     const checker = await checkerOf(meeting.id, await secretPollOf(chair))
     const { poll } = checker.vote
-    await holder.getByText('Your ballot paper is ready.').nth(1).waitFor()
-    await robbed.getByText('Your ballot paper is ready.').waitFor()
+    await holder.getByText('Your 2 ballot papers are ready').first().waitFor()
+    await robbed.getByText('Your ballot paper is ready').first().waitFor()
     await robbed.getByText(/^Stay with this device and window/).waitFor()
     await picture(robbed, 'paper-stay')
     const giver = await visit(t, meeting, 5)
-    await giver.getByText(`${meeting.name(3)} has drawn your ballot paper as your proxy`).waitFor()
+    await giver.getByText(`${meeting.name(3)} has your ballot paper as your proxy`).waitFor()
     await picture(giver, 'paper-with-proxy')
-    await assertInSight(giver.getByRole('tab', { name: /^Present/ }))
     const papers = await Promise.all(scripts.map((one, n) => draw(one, checker, meeting.user(n))))
     assert.match(await ask(chair, { type: 'openurn' }), /^done$|^The urn is open$/)
 
-    await castAll(robbed, 1)
+    await castAll(robbed)
     const [taken] = await db.sql<{ hash: Buffer }[]>`select hash from plenum.urn where poll_id = ${poll}`
-    await castAll(holder, 2)
+    await castAll(holder)
     const addresses = [holder.url(), robbed.url()] as const
     for (const page of [holder, robbed]) await page.goto('about:blank')
     for (const write of papers) await stampOf(plenum, poll, await write(0))
-    await giver.getByText(/^This page has counted all 6 ballots/).waitFor()
+    await giver.getByText(/This page has counted all 6 ballots/).waitFor()
     assert.equal(await giver.getByText(/in your name/).count(), 0)
 
     // One page returns during the next question, the other after the meeting, when its ballot has been removed.
@@ -135,22 +120,23 @@ suite('accidents of an assembly in the browser', { skip }, async () => {
       'done',
     )
     await holder.goto(addresses[0])
-    await putBallotAside(holder)
-    await holder.getByText(/^Your ballots are among the 6 that are counted/).waitFor()
+    await holder.getByText(/Your 2 ballots were counted/).waitFor()
     await picture(holder, 'recount-late')
     const keeps = (page: Page): Promise<boolean> =>
       page.evaluate('Object.keys(localStorage).some((name) => /:(ballot|vote)\\./.test(name))')
     await until('the ballots are forgotten', async () => !(await keeps(holder)))
     await db.sql`delete from plenum.ballot where hash = ${taken?.hash ?? ''}`
     await robbed.goto(addresses[1])
-    await robbed.locator('.poll.front').waitFor()
-    await assertInSight(robbed.locator('.recount.wrong strong'), robbed.getByRole('radio', { name: 'No' }))
+    await assertInSight(
+      robbed.getByText(/^This page has found a mistake/),
+      robbed.getByRole('radio', { name: 'No' }),
+    )
     await picture(robbed, 'recount-ballot')
     await robbed.goto('about:blank')
     assert.equal(await ask(chair, { type: 'finish' }), 'done')
     await robbed.goto(addresses[1])
     await robbed.getByText(/^This page has found a mistake in the count/).waitFor()
-    await robbed.getByRole('link', { name: 'What proves it' }).waitFor()
+    await robbed.getByText('Save the proof').waitFor()
     await picture(robbed, 'recount-after')
     assert.ok(await keeps(robbed))
   })

@@ -13,7 +13,7 @@ import {
   pollOf,
   v1,
 } from '../support/desk-page.ts'
-import { assertInSight, isInSight, laptop, press, smallPhone } from '../support/in-sight.ts'
+import { assertInSight, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { checkerOf, draw, secretPollOf, secretRules, stampOf } from '../support/secret-vote.ts'
 import { currentRuntime } from '../support/server.ts'
@@ -38,8 +38,12 @@ suite('the desk of an assembly', { skip }, async () => {
   const served = await servePages(() => ['-rate', '0'])
   const { sql, plenum, browser } = served
 
-  // Every press fails if its control is out of sight, so a step without `scrollTo` takes no scroll.
-  for (const viewport of [laptop, { width: 1920, height: 970 }, smallPhone])
+  // Every press fails if its control is out of sight, so the whole evening takes no scroll.
+  for (const viewport of [
+    laptop,
+    smallPhone,
+    ...(process.env['PLENUM_PICTURES'] ? [{ width: 1920, height: 970 }] : []),
+  ])
     test(`the main button leads from the arrival to the minutes, at ${viewport.width} px`, async (t) => {
       const { meeting, members, member, chair } = await atDesk(t, served, evening, { viewport })
       const isPhone = viewport === smallPhone
@@ -62,7 +66,7 @@ suite('the desk of an assembly', { skip }, async () => {
       await see('00-prepare')
       await press(button(chair, 'Skip the rest'))
       await goOn(chair, 'Next: the opening')
-      await chair.getByText('7 here, 0 represented, of 8').waitFor()
+      await chair.getByText('7 of 8 here').waitFor()
       await assertInSight(
         stage.getByText('There is a quorum: it takes 4, and you have 7.'),
         stage.getByText(/^The rules .* are fixed/),
@@ -175,9 +179,7 @@ suite('the desk of an assembly', { skip }, async () => {
       await castAll(everybody, /^The board/, [withIvan, withIvan, withIvan, withSean, withSean, withSean])
       await see('17-voting-election')
       await press(own.getByRole('checkbox', { name: 'Åsa Lindström' }))
-      const review = button(own, /^Review/)
-      if (isPhone && !(await isInSight(review))) await chair.evaluate('scrollTo(0, 9999)')
-      await press(review)
+      await press(button(own, /^Review/))
       await press(button(own, 'Cast my vote'))
       await mainButton(chair, /^Record that .* accepts/).waitFor()
       await see('18-election-tied')
@@ -243,6 +245,7 @@ suite('the desk of an assembly', { skip }, async () => {
       await picture(page, `desk-${viewport.width}-24-secretary`)
     }
     await page.keyboard.type('discharge.')
+    await page.getByText(/^Saved/).waitFor()
     await assertInSight(notesOn('1 Discharge of the board'))
     await assertAccessible(page, 'the secretary’s screen')
     await press(yes)

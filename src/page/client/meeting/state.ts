@@ -97,8 +97,6 @@ export type State = Reading &
     floor: Floor | null
     /** For each member whom the page saw on the floor, the id of the last line at that time. */
     spoke: ReadonlyMap<number, number>
-    /** The people who have gone since the newest poll began. */
-    gone: ReadonlyMap<number, Person>
     agenda: readonly Item[]
     offices: readonly Officer[]
     details: Details
@@ -152,7 +150,6 @@ export function firstState({ queue, refusals, seen, looking }: Given): State {
     seal: null,
     floor: null,
     spoke: new Map(),
-    gone: new Map(),
     agenda: [],
     offices: [],
     details: noDetails,
@@ -199,18 +196,6 @@ function welcome(state: State, data: Welcome, now: number): State {
   }
 }
 
-/** Takes a new list of attendees, and notes which of `leaving` have gone while a poll is under way. */
-function withPeople(
-  state: State,
-  people: State['people'],
-  leaving: Iterable<Person> = state.people.values(),
-): State {
-  if (!state.poll?.voted) return { ...state, people }
-  const gone = new Map(state.gone)
-  for (const person of leaving) if (!people.has(person.id)) gone.set(person.id, person)
-  return { ...state, people, gone }
-}
-
 /** Applies a server frame to the state. `now` is the page's monotonic time. */
 export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): State {
   switch (frame.type) {
@@ -218,14 +203,14 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
       return welcome(state, frame.data, now)
     case 'users': {
       const people = new Map(frame.data.users.map((person) => [person.id, person]))
-      return { ...withPeople(state, people), here: people.size < state.here ? state.here : 0 }
+      return { ...state, people, here: people.size < state.here ? state.here : 0 }
     }
     case 'adduser':
       return { ...state, people: new Map(state.people).set(frame.data.id, frame.data) }
     case 'removeuser': {
       const people = new Map(state.people)
       people.delete(frame.data.id)
-      return withPeople(state, people, [frame.data])
+      return { ...state, people }
     }
     case 'here':
       return { ...state, here: frame.data.count }
@@ -320,8 +305,7 @@ function isOvertaken({ command }: Refusal, { agenda, newestPoll }: State, poll: 
 function showPoll(state: State, poll: Poll): State {
   const left = state.refusals.filter((one) => !isOvertaken(one, state, poll))
   const refusals = left.length < state.refusals.length ? left : state.refusals
-  const gone = poll.id > state.newestPoll ? new Map() : state.gone
-  const shown = { ...state, poll, refusals, gone, newestPoll: Math.max(state.newestPoll, poll.id) }
+  const shown = { ...state, poll, refusals, newestPoll: Math.max(state.newestPoll, poll.id) }
   return dropLateVotes(shown, poll.id)
 }
 
@@ -478,13 +462,6 @@ export function missingVoters({ poll, people }: State): Person[] | null {
   if (!poll?.voted || poll.mode === 'secret') return null
   const voted = new Set(poll.voted)
   return [...people.values()].filter(({ id }) => !voted.has(id))
-}
-
-/** Those who have gone during the poll without having voted. No frame says who of them left on purpose. */
-export function goneVoters({ poll, people, gone }: State): Person[] {
-  if (!poll?.voted || poll.mode === 'secret') return []
-  const settled = new Set([...poll.voted, ...(poll.barred ?? [])])
-  return [...gone.values()].filter(({ id }) => !people.has(id) && !settled.has(id))
 }
 
 const find = (state: State, id: string): Entry | undefined => state.queue.find((entry) => entry.id === id)

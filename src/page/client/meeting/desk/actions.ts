@@ -7,7 +7,7 @@ import { itemAfter, itemNow, nameOf, openAmendments } from './order.ts'
 import { isTieOpen, type Local, type Phase, type Review } from './phase.ts'
 import { namesIn, reviewed } from './review.ts'
 import { blankTerms, termsOf } from './terms.ts'
-import type { Key } from './texts.ts'
+import { type Key, t } from './texts.ts'
 
 /** What a button says and does. With none of `give`, `set` and `opens` it says what is awaited, and cannot be pressed. */
 export type Action = {
@@ -87,7 +87,9 @@ function atItem(state: State, item: Item): Actions {
 }
 
 function atNominations(state: State, item: Item, seats: number | null): Actions {
-  const terms = termsOf(item, state)
+  const usual = termsOf(item, state)
+  const terms =
+    seats === null ? usual : { ...usual, question: t('usual.refill', { question: usual.question, n: seats }) }
   const hasNames = (item.candidates.length > 0 ? namesIn(item) : terms.answers).length > 0
   const election = terms.election && { ...terms.election, seats: seats ?? terms.election.seats }
   return {

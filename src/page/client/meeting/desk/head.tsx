@@ -23,7 +23,8 @@ export function Head({ state, assembly, connection, isMoreOpen, onMore, onDoor }
       <Logo />
       <h1 dir="auto">{state.meeting?.name}</h1>
       <p class="desk-here">
-        <span>{t('head.here', { present, represented, entitled })}</span> <Quorum assembly={assembly} />
+        <span>{t('head.here', { present, represented, entitled })}</span>{' '}
+        {assembly.needed > 0 && <Quorum assembly={assembly} />}
       </p>
       {connection}
       <div class="desk-door" aria-live="polite">
@@ -44,10 +45,10 @@ export function Head({ state, assembly, connection, isMoreOpen, onMore, onDoor }
 }
 
 /** Screen readers hear it when the quorum is reached or lost. */
-export function Quorum({ assembly: { needed, quorate } }: { assembly: Assembly }): JSX.Element {
+function Quorum({ assembly: { needed, quorate } }: { assembly: Assembly }): JSX.Element {
   return (
     <span class={quorate ? 'badge' : 'badge no'} role="status">
-      {needed === 0 ? t('quorum.none') : quorate ? t('quorum.there') : t('quorum.short', { needed })}
+      {quorate ? t('quorum.there') : t('quorum.short', { needed })}
     </span>
   )
 }

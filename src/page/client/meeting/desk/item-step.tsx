@@ -28,6 +28,7 @@ export function ItemHeading({ state, item }: ItemProps): JSX.Element {
       : proposed
         ? t('item.proposal')
         : t('item.label', { label }),
+    item.state !== 'now' && t('item.notNow'),
     kind === 'motion' && original !== undefined && t('item.asAmended'),
     isToPut && termsLine(terms, state.assembly?.rules),
     isToPut && barred > 0 && t('item.barred', { n: barred }),

@@ -24,27 +24,33 @@ export function Notes({ state, item: wanted }: { state: State; item: Item | unde
   const [unsaved, keep] = useKept<Unsaved>('notes', {})
   // What is in the field while it is in use: the server trims, which would swallow a space that was just typed.
   const [inUse, use] = useState<{ id: number; text: string | null } | null>(null)
-  const sent = useRef(new Map<number, string>())
+  const sent = useRef(new Map<string, { text: string; command: string; isRefused: boolean }>())
   const item = itemWith(agenda, inUse?.id) ?? wanted
   const isConnected = phase.type === 'in'
 
   useEffect(() => {
+    // The client's state is ahead of the one that is drawn.
+    const { queue, refusals } = client.state
+    for (const one of sent.current.values()) one.isRefused ||= refusals.some(({ key }) => key === one.command)
+    const isStored = ([id, text]: [string, string]): boolean => {
+      const last = sent.current.get(id)
+      return last?.text === text && !last.isRefused && !queue.some((entry) => entry.id === last.command)
+    }
     const entries = Object.entries(unsaved)
-    const left = entries.filter(([id, text]) => itemWith(agenda, Number(id))?.notes !== text.trim())
-    for (const id of sent.current.keys())
-      if (!left.some(([one]) => Number(one) === id)) sent.current.delete(id)
+    const left = entries.filter((entry) => !isStored(entry))
+    for (const [id] of entries.filter(isStored)) sent.current.delete(id)
     if (left.length < entries.length) return keep(Object.fromEntries(left))
-    const due = left.filter(([id, text]) => sent.current.get(Number(id)) !== text && text.length <= maxNotes)
+    const due = left.filter(([id, text]) => sent.current.get(id)?.text !== text && text.length <= maxNotes)
     if (!isConnected || due.length === 0) return
     const save = (): void => {
-      for (const [id, notes] of due) {
-        sent.current.set(Number(id), notes)
-        client.give({ type: 'item', item: Number(id), notes })
+      for (const [id, text] of due) {
+        const command = client.give({ type: 'item', item: Number(id), notes: text })
+        sent.current.set(id, { text, command, isRefused: false })
       }
     }
     const timer = setTimeout(save, inUse ? pauseMs : 0)
     return () => clearTimeout(timer)
-  }, [unsaved, agenda, isConnected, inUse === null])
+  }, [unsaved, state.queue, isConnected, inUse === null])
 
   if (!item) return <p class="hint">{t('notes.noItem')}</p>
   const { id } = item

@@ -1,10 +1,11 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Cross } from '../../kit/icons.tsx'
-import { PersonField } from '../assembly/person-field.tsx'
 import { type Floor, handsWritten, type Request } from '../floor/floor.ts'
 import { useTools } from '../hooks.ts'
+import { PersonPicker } from '../member/person-picker.tsx'
 import { TimeLeft } from '../member/time-left.tsx'
+import type { Person } from '../protocol.ts'
 import { isChair, type State } from '../state.ts'
 import { GiveButton } from './buttons.tsx'
 import { Text } from './fields.tsx'
@@ -172,6 +173,17 @@ export function AllSpeakers({ state, floor }: FloorProps): JSX.Element {
   )
   return (
     <>
+      {waiting > fewSpeakers && (
+        <>
+          {' '}
+          <h3>{t('floor.waiting', { n: waiting })}</h3>
+          <ol class="desk-rows">
+            {queue.map((request) => (
+              <Waiting key={request.number} state={state} request={request} />
+            ))}
+          </ol>
+        </>
+      )}
       {isChair(state) && <ChairsFloor state={state} floor={floor} />}
       <h3>{t('floor.yourself')}</h3>
       <p class="row">
@@ -184,19 +196,13 @@ export function AllSpeakers({ state, floor }: FloorProps): JSX.Element {
           />
         ))}
       </p>
-      <h3>{t('floor.waiting', { n: waiting })}</h3>
-      <ol class="desk-rows">
-        {queue.map((request) => (
-          <Waiting key={request.number} state={state} request={request} />
-        ))}
-      </ol>
     </>
   )
 }
 
 function ChairsFloor({ state, floor: { open, hands } }: FloorProps): JSX.Element {
   const { client } = useTools()
-  const [user, choose] = useState<number | null>(null)
+  const [person, choose] = useState<Person | null>(null)
   const [question, write] = useState('')
   return (
     <>
@@ -207,19 +213,6 @@ function ChairsFloor({ state, floor: { open, hands } }: FloorProps): JSX.Element
           says={t(open ? 'floor.close' : 'floor.open')}
         />
       </p>
-      <PersonField
-        id="floor-person"
-        label={t('floor.somebody')}
-        people={state.people}
-        chosen={user}
-        onChoose={choose}
-      />
-      {user !== null && (
-        <p class="row">
-          <GiveButton state={state} command={{ type: 'call', user }} says={t('floor.call')} />
-          <GiveButton state={state} command={{ type: 'enqueue', user }} says={t('floor.enlist')} />
-        </p>
-      )}
       {!hands && (
         <form
           class="desk-inline"
@@ -233,6 +226,24 @@ function ChairsFloor({ state, floor: { open, hands } }: FloorProps): JSX.Element
           <button aria-disabled={question.trim() === ''}>{t('hands.ask')}</button>
         </form>
       )}
+      <h3>{t('floor.somebody')}</h3>
+      <p class="row desk-somebody">
+        {person && (
+          <>
+            <GiveButton
+              state={state}
+              command={{ type: 'call', user: person.id }}
+              says={t('floor.callOne', { name: person.name })}
+            />
+            <GiveButton
+              state={state}
+              command={{ type: 'enqueue', user: person.id }}
+              says={t('floor.enlist')}
+            />
+          </>
+        )}
+      </p>
+      <PersonPicker state={state} but={[]} chosen={person} onChoose={choose} />
     </>
   )
 }

@@ -3,7 +3,7 @@ import { maxNames } from '../../../../meeting/election/marks.ts'
 import { isRanked } from '../../../../meeting/election/ranks.ts'
 import { Cross } from '../../kit/icons.tsx'
 import type { Item } from '../agenda/items.ts'
-import { nameIn } from '../assembly/person-field.tsx'
+import { nameIn } from '../assembly/names.ts'
 import { MemberPicker } from '../prepare/member-picker.tsx'
 import { excess, faultOf } from '../prepared.ts'
 import type { Draft, Limits } from '../protocol.ts'
@@ -33,7 +33,7 @@ export function TermsForm(props: FormProps): JSX.Element | null {
   const { assembly, limits } = state
   if (!assembly) return null
   const { rules } = assembly
-  const { kind = 'plain', election, mode, minutes } = terms
+  const { kind = 'plain', election, mode, minutes, barred = [] } = terms
   const isDecided = kind !== 'plain'
   const least = isDecided && mode === 'secret' ? secretMinutes : 1
   const times = Array.from(new Set([...usualMinutes, minutes]))
@@ -64,9 +64,17 @@ export function TermsForm(props: FormProps): JSX.Element | null {
         <MajorityField id={`${id}-majority`} rules={rules} terms={terms} onChange={onChange} />
       )}
       <div class="terms-pair">
-        {isDecided && <Barred {...props} />}
+        {isDecided && (
+          <MemberPicker
+            state={state}
+            label={t('form.barred')}
+            but={barred}
+            onPick={({ id }) => onChange({ ...terms, barred: [...barred, id] })}
+          />
+        )}
         {time}
       </div>
+      {isDecided && <Barred {...props} />}
       {(item?.kind !== 'election' || terms.repeats || item.candidates.length === 0) && <Answers {...props} />}
       {isDecided && mode === 'secret' && <Tellers terms={terms} onChange={onChange} />}
     </div>
@@ -97,30 +105,22 @@ function Modes({ id, terms, onChange, hasSecret }: FormProps & { hasSecret: bool
 function Barred({ state, terms, onChange }: FormProps): JSX.Element {
   const { barred = [] } = terms
   return (
-    <div class="terms-barred">
-      <MemberPicker
-        state={state}
-        label={t('form.barred')}
-        but={barred}
-        onPick={({ id }) => onChange({ ...terms, barred: [...barred, id] })}
-      />
-      <ul>
-        {barred.map((user) => {
-          const name = nameIn(state, user)
-          return (
-            <li key={user}>
-              <button
-                type="button"
-                aria-label={t('form.unbar', { name })}
-                onClick={() => onChange({ ...terms, barred: barred.filter((one) => one !== user) })}
-              >
-                <bdi>{name}</bdi> <Cross />
-              </button>
-            </li>
-          )
-        })}
-      </ul>
-    </div>
+    <ul class="terms-barred">
+      {barred.map((user) => {
+        const name = nameIn(state, user)
+        return (
+          <li key={user}>
+            <button
+              type="button"
+              aria-label={t('form.unbar', { name })}
+              onClick={() => onChange({ ...terms, barred: barred.filter((one) => one !== user) })}
+            >
+              <bdi>{name}</bdi> <Cross />
+            </button>
+          </li>
+        )
+      })}
+    </ul>
   )
 }
 

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks'
 import { plain } from '../../../../meeting/search-text.ts'
-import { everyone, labelsOf } from '../assembly/person-field.tsx'
+import { everyone, labelsOf } from '../assembly/names.ts'
 import { useSearch, useTools } from '../hooks.ts'
 import type { State } from '../state.ts'
 import './prepare.css'

@@ -1,0 +1,21 @@
+import type { State } from '../state.ts'
+
+type Named = Readonly<{ id: number; name: string }>
+
+/** Returns how to name each of these people: with their member number if somebody else has the same name. */
+export function labelsOf(all: Iterable<Named>): (person: Named) => string {
+  const counts = new Map<string, number>()
+  for (const { name } of all) counts.set(name, (counts.get(name) ?? 0) + 1)
+  return ({ id, name }) => ((counts.get(name) ?? 0) > 1 ? `${name} (#${id})` : name)
+}
+
+/** The members whom a chair can name, as far as the page knows them. */
+export const everyone = ({ people, members }: Pick<State, 'people' | 'members'>): Map<number, Named> =>
+  new Map([...members.people, ...people])
+
+/** Returns the name of a member whom a chair has chosen. */
+export function nameIn(state: State, id: number): string {
+  const all = everyone(state)
+  const person = all.get(id)
+  return person ? labelsOf(all.values())(person) : String(id)
+}

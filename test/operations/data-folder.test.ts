@@ -117,3 +117,17 @@ test('a mistyped folder, a file in its place and a second database are refused',
     assert.match(bound.stderr, /needs "deno run --allow-all"/)
   }
 })
+
+test("a first start that was killed is made up for, and the journal does not get the organiser's link", async (t) => {
+  const folder = await dataFolder(t)
+  const first = await folder.launch()
+  const isHalfMade = async () =>
+    (await readdir(join(folder.path, 'postgres')).catch(() => [])).some((name) => name.startsWith('data'))
+  await until('PostgreSQL makes its data', isHalfMade, 30_000)
+  await first.kill()
+  const server = await folder.start([], { stderrTo: 'journald', redirect: '>&2' })
+  await until('it names the command', () =>
+    server.stderr.some((line) => line.includes('plenum organiser -data')),
+  )
+  assert.ok(!server.stderr.some((line) => line.includes('/organise#')))
+})

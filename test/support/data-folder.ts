@@ -16,13 +16,29 @@ export async function dataFolder(t: TestContext, name = 'club', defaults: Launch
   const path = join(around, name)
   const cluster = join(path, 'postgres')
   const servers: Plenum[] = []
-  const launch = { ...(currentRuntime() === 'deno' ? { runtimeFlags: ['--allow-all'] } : {}), ...defaults }
+  const base = { ...(currentRuntime() === 'deno' ? { runtimeFlags: ['--allow-all'] } : {}), ...defaults }
   const postgres = () => runningServer(cluster)
   t.after(async () => {
     await Promise.all(servers.map((server) => server.kill()))
     await until('PostgreSQL has ended', async () => (await postgres()) === null, 30_000)
     await rm(around, { recursive: true, force: true, maxRetries: 10 })
   })
+  /** Starts a server, and does not wait for it. */
+  async function launch(flags: string[] = [], options: LaunchOptions = {}): Promise<Plenum> {
+    const listen = `127.0.0.1:${await freePort()}`
+    const all = ['-data', path, '-listen', listen, ...flags]
+    const server = await startPlenum({
+      ...base,
+      ...options,
+      database: '',
+      bare: true,
+      listen,
+      flags: all,
+      ready: false,
+    })
+    servers.push(server)
+    return server
+  }
   return {
     around,
     path,
@@ -30,20 +46,10 @@ export async function dataFolder(t: TestContext, name = 'club', defaults: Launch
     postgres,
     read: (file: string) => readFile(join(path, file), 'utf8'),
     run: (args: string[], options: LaunchOptions = {}) =>
-      runPlenum([...args, '-data', path], { ...launch, seconds: 90, ...options }),
+      runPlenum([...args, '-data', path], { ...base, seconds: 90, ...options }),
+    launch,
     async start(flags: string[] = [], options: LaunchOptions = {}): Promise<Plenum> {
-      const listen = `127.0.0.1:${await freePort()}`
-      const all = ['-data', path, '-listen', listen, ...flags]
-      const server = await startPlenum({
-        ...launch,
-        ...options,
-        database: '',
-        bare: true,
-        listen,
-        flags: all,
-        ready: false,
-      })
-      servers.push(server)
+      const server = await launch(flags, options)
       const isReady = async () => (await server.get('/readyz').catch(() => null))?.status === 200
       await until('the server is ready', async () => server.hasExited || (await isReady()), 90_000)
       if (server.hasExited) throw new Error(`the server has ended:\n${server.stderr.join('\n')}`)

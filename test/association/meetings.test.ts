@@ -38,6 +38,7 @@ test('a new meeting is an assembly with its details, for those who are entitled 
     place: 'Boathouse',
     timezone: 'Europe/Berlin',
     call: 'https://example.org/call',
+    begins: dateandtime.getTime(),
   })
   assert.notEqual(await ask(member, { type: 'open' }), 'done')
   assert.equal(await ask(chair, { type: 'rules', rules: houseRules }), 'done')

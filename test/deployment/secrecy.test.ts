@@ -201,29 +201,27 @@ suite('ballot secrecy', { skip: hasNginx ? false : 'there is no nginx here' }, a
       })
       const firefox = await FirefoxPage.open(address + pathOf(2), hurry)
       t.after(() => firefox.close())
-      await chromium.getByText('Open – on the record').waitFor()
-      await firefox.shows('Open – on the record')
+      await chromium.getByRole('heading', { name: 'The meeting is open' }).waitFor()
+      await firefox.shows('The meeting is open')
 
       assert.equal(await ask(chair, secretMotion), 'done')
       const checker = await checkerOf(meeting.id, await secretPollOf(chair))
       for (const [n, member] of [chair, ...scripts].entries())
         await draw(member, checker, meeting.user(n === 0 ? 0 : n + 2))
-      const ready = 'Your ballot paper is ready.'
+      const ready = 'Your ballot paper is ready'
       await chromium.getByText(ready).waitFor()
       await firefox.shows(ready)
       await ask(chair, { type: 'openurn' })
       await chromium.getByRole('radio', { name: 'Yes' }).check()
-      await chromium.getByRole('button', { name: 'Review your vote …' }).click()
-      await chromium.getByRole('button', { name: 'Into the urn', disabled: false }).click()
+      await chromium.getByRole('button', { name: 'Vote Yes' }).click()
       await firefox.click('label', 'No')
-      await firefox.click('button', 'Review your vote …')
-      await firefox.click('dialog button', 'Into the urn')
-      await chromium.getByText('It is in the urn.').waitFor()
-      await firefox.shows('It is in the urn.')
+      await firefox.click('button', 'Vote No')
+      await chromium.getByText('Your ballot is in the box').waitFor()
+      await firefox.shows('Your ballot is in the box')
 
       // The request for the list of ballots carries the key again.
       assert.equal(await ask(chair, { type: 'endpoll' }), 'done')
-      const counted = 'Your ballot is one of the 2 that are counted'
+      const counted = 'This page has counted all 2 ballots itself'
       await chromium.getByText(counted).waitFor()
       await firefox.shows(counted)
 

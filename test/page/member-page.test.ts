@@ -24,8 +24,12 @@ suite('a member’s page of an assembly', { skip }, async () => {
     })
     const call = 'https://video.example.org/agm'
     await chairs(fee, { type: 'item', title: 'Other business' }, proxy(3, 1), proxy(4, 1))
+    await served.sql`update membership_meeting set dateandtime = '2026-03-14 18:30Z' where id = ${meeting.id}`
     await chairs({ type: 'details', place: 'The boathouse', call })
-    const page = await enter(1, { permissions: ['clipboard-read', 'clipboard-write'] })
+    const page = await enter(1, {
+      timezoneId: 'Europe/Berlin',
+      permissions: ['clipboard-read', 'clipboard-write'],
+    })
     const link = page.getByRole('link', { name: 'Join the video call' })
     await assertFits(
       page,
@@ -34,6 +38,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
       said(page, 'You are in, as Zoë van den Berg'),
       said(page, 'You also vote for Siobhán O’Brien and Ivan Petrov.'),
       said(page, '2 here, 2 represented, of 5'),
+      said(page, /^Begins Sat,? 14 Mar.*19:30/),
       said(page, 'The boathouse'),
       said(page, '2 Other business'),
       link,

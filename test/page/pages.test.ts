@@ -5,6 +5,7 @@ import type { IncomingHttpHeaders } from 'node:http'
 import { after, before, suite, test } from 'node:test'
 import { brotliDecompressSync, gunzipSync } from 'node:zlib'
 import { newKey } from '../../src/meeting/rehearsal/association.ts'
+import { languages } from '../../src/texts/languages.ts'
 import { createDatabase } from '../support/database.ts'
 import type { Database } from '../support/database.ts'
 import { startPlenum } from '../support/server.ts'
@@ -140,9 +141,27 @@ suite('serving the meeting page', () => {
     const { status, headers, body } = await ask(`/meeting/11/${file}`, { 'accept-encoding': 'gzip' })
     assert.deepEqual([status, headers['content-type']], [200, 'text/javascript; charset=utf-8'])
     assert.equal(headers['cache-control'], 'public, max-age=31536000, immutable')
-    assert.ok(body.length < 75_000, `${body.length}`)
+
     assert.match(gunzipSync(body).toString(), /export\s*\{/)
     assert.equal((await ask(`/meeting/11/${file?.replace('.js', 'x.js')}`)).status, 404)
+  })
+
+  test('a member loads at most 100 KB before they can vote, in any language, a secret ballot included', async () => {
+    const [, listed = ''] = /PAGE_FILES=(\{.*?\})/.exec((await ask(path)).body.toString()) ?? []
+    const files = JSON.parse(listed) as Record<string, string>
+    for (const encoding of ['br', 'gzip'])
+      for (const language of languages) {
+        const parts = [`page.${language}`, 'assembly', `assembly.${language}`, 'ballot']
+        const sizes = []
+        for (const address of [path, ...parts.map((part) => `/meeting/11/${files[part]}`)]) {
+          const { status, body } = await ask(address, { 'accept-encoding': encoding })
+          assert.equal(status, 200, address)
+          sizes.push(body.length)
+        }
+        const sum = sizes.reduce((one, other) => one + other)
+        console.log(encoding, language, sum, sizes.join(' + '))
+        assert.ok(sum <= 100_000, `${encoding}, ${language}: ${sizes.join(' + ')}`)
+      }
   })
 
   test("the page is the same for every key, and anything but a meeting's address gets 404", async () => {

@@ -10,6 +10,8 @@ export type Details = Readonly<{
   timezone: string
   /** The address of a video call, with http or https. */
   call: string
+  /** The meeting's scheduled time, in Unix milliseconds. No command sets it. */
+  begins?: number
   /** PDF files, of an item or of the whole meeting. This is absent if there are none. */
   papers?: readonly Readonly<{ id: number; item: number | null; name: string }>[]
 }>

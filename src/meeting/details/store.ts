@@ -3,7 +3,7 @@ import type { PartStore } from '../store/part-store.ts'
 export const detailsStore: PartStore<'details'> = {
   stored: (sql) => sql`(
     select jsonb_build_object('association', d.association, 'kind', d.kind, 'place', d.place, 'timezone', d.timezone,
-      'call', d.call_url)
+      'call', d.call_url, 'begins', round(extract(epoch from m.dateandtime) * 1000))
       || coalesce((select jsonb_build_object('papers', jsonb_agg(jsonb_build_object('id', f.id, 'item', f.item_id, 'name', f.name)
         order by f.id)) from plenum.attachment f where f.meeting_id = m.id having count(*) > 0), '{}')
     from plenum.details d where d.meeting_id = m.id)`,

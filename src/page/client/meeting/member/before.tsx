@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { Papers } from '../papers.tsx'
+import { useTools } from '../hooks.ts'
 import type { State } from '../state.ts'
 import { MainButton, Title } from '../vote/step.tsx'
 import { Details } from './details.tsx'
@@ -9,12 +10,28 @@ import { Quorum } from './quorum.tsx'
 import type { Open } from './sheets.ts'
 import { t } from './texts.ts'
 
+/** In the reader's own zone, as are the times in the talk. */
+const dayAndTime: Intl.DateTimeFormatOptions = {
+  weekday: 'short',
+  day: 'numeric',
+  month: 'short',
+  hour: '2-digit',
+  minute: '2-digit',
+  timeZoneName: 'short',
+}
+
 /** The first screen, until the chair opens the meeting. */
 export function Before({ state, open }: { state: State; open: Open }): JSX.Element {
+  const { language } = useTools()
   const { you, assembly, agenda } = state
+  const { begins } = state.details
   return (
     <section class="step">
-      <p class="step-over">{t('before.over')}</p>
+      <p class="step-over">
+        {begins === undefined
+          ? t('before.over')
+          : t('before.begins', { when: new Date(begins).toLocaleString(language, dayAndTime) })}
+      </p>
       <Title>{t('youAre', { name: you?.name ?? '' })}</Title>
       <Proxies state={state} />
       <p>{t('before.more')}</p>

@@ -96,7 +96,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await assertAccessible(page, 'a result')
 
     // A new item clears the result, and the agenda keeps it.
-    chair.say('Thank you all')
+
     await chairs({ type: 'goto', item: 2 })
     await page.getByRole('heading', { name: 'Other business' }).waitFor()
     assert.equal(await said(page, 'Carried').count(), 0)
@@ -107,6 +107,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await press(tab(page, 'People'))
     await assertFits(page, 'people', said(page, 'A quorum needs 3.'))
     await assertAccessible(page, 'the people')
+    chair.say('Thank you all')
     await press(tab(page, 'Talk 1'))
     await assertInSight(page.getByRole('log').getByText('Thank you all'), page.getByLabel('Your message'))
     await picture(page, 'member-talk-phone')
@@ -202,6 +203,23 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await assertFits(page, 'amendment-moved', ...marks, said(page, 'Moved by Zoë van den Berg'))
     await chairs({ type: 'goto', item: 2 }, { ...motion, question: 'Is the amendment adopted?', item: 2 })
     await assertFits(page, 'amendment-vote', said(page, 'Is the amendment adopted?'), ...marks)
+
+    // A change at the end of a long text is on the ballot too.
+    const original = `${'The club has rowed on this lake for a hundred years. '.repeat(9)}${text}`
+    await chairs(
+      { type: 'abortpoll' },
+      { ...fee, text: original },
+      { type: 'amend', item: 3, original, text: original.replace('120', '110') },
+      { type: 'goto', item: 4 },
+      { ...motion, question: 'And this one?', item: 4 },
+    )
+    await assertFits(
+      page,
+      'amendment-late',
+      said(page, 'And this one?'),
+      ...marks,
+      page.getByRole('radio', { name: 'Abstain' }),
+    )
   })
 
   test('a barred member is told why, and what becomes of their proxies', async (t) => {
@@ -275,6 +293,8 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await user.isTold('Ihre Stimme ist abgegeben')
     await page.locator('#message:focus').waitFor()
     assert.equal(await message.inputValue(), 'Ich')
+    await assertFits(page, 'german', button(page, 'Stimme ändern'), tab(page, 'Leute'))
+    await assertNarrow(page, 'german')
   })
 
   test('a vote that is cast without a connection has no tick until it is stored', async (t) => {

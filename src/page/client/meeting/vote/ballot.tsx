@@ -6,7 +6,7 @@ import { Countdown } from './countdown.tsx'
 import { OpenVote, votesIn } from './open-vote.tsx'
 import { SecretVote } from './secret-vote.tsx'
 import { BarredProxies } from './standing.tsx'
-import { ClippedText, Title, wordingOf } from './step.tsx'
+import { ClippedText, fromFirstChange, Title, wordingOf } from './step.tsx'
 import { sealSentences } from './tellers.tsx'
 import { needsSentence } from './terms.ts'
 import { t } from './texts.ts'
@@ -65,7 +65,14 @@ function Question({ state, poll }: BallotProps): JSX.Element {
         </ul>
       )}
       <Title>{poll.question}</Title>
-      {item && item.text !== '' && <ClippedText lines={linesFor(poll)}>{wordingOf(item)}</ClippedText>}
+      {item && item.text !== '' && (
+        <ClippedText
+          lines={linesFor(poll)}
+          excerpt={item.kind === 'amendment' ? fromFirstChange(item) : undefined}
+        >
+          {wordingOf(item)}
+        </ClippedText>
+      )}
     </>
   )
 }

@@ -150,7 +150,7 @@ export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProp
       <p class="hidden" role="status">
         {excess > 0 && label()}
       </p>
-      <div class="step-foot">
+      <div class={excess > 0 ? 'step-foot wrong' : 'step-foot'}>
         <MainButton look={look} label={label()} onPress={choice === null || excess > 0 ? null : goOn} />
       </div>
     </>

@@ -21,8 +21,8 @@ export function Result({ result }: { result: Ended }): JSX.Element {
         {word}
       </p>
       {tally && !counted && <AnswerTallies terms={result} tally={tally} winner={outcome?.winner} />}
-      {counted && !counted.ranked && <Elected result={result} counted={counted} />}
       {reasons !== '' && <p dir="auto">{reasons}</p>}
+      {counted && !counted.ranked && <Elected result={result} counted={counted} />}
       {outcome && <p class="hint">{turnoutOf(outcome)}</p>}
       {outcome && result.mode === 'secret' && <OwnRecount poll={result.id} />}
       {counted?.ranked && <Ranked result={result} count={counted.ranked} />}

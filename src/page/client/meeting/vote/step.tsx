@@ -53,14 +53,29 @@ export const Alarm = ({ text }: { text: string }): JSX.Element => (
 export const wordingOf = ({ text, original }: Pick<Item, 'text' | 'original'>): ComponentChildren =>
   original === undefined ? linked(text) : <Changes before={original} after={text} />
 
-/** The text that is being decided, cut to a few lines until it is asked for, so that the answers stay in sight. */
-export function ClippedText({
-  lines,
-  children,
-}: {
+/** An amendment keeps this many characters before its first change. */
+const lead = 30
+
+/** A text from shortly before its first change, if that is not near its start. */
+export function fromFirstChange({ text, original }: Pick<Item, 'text' | 'original'>): ComponentChildren {
+  if (original === undefined || original === text) return undefined
+  let same = 0
+  while (text[same] === original[same]) same++
+  const from = text.slice(0, Math.max(0, same - lead)).search(/\s\S*$/) + 1
+  return from === 0 ? undefined : (
+    <Changes before={`… ${original.slice(from)}`} after={`… ${text.slice(from)}`} />
+  )
+}
+
+type ClippedProps = {
   lines: number
+  /** What is shown in place of the text's start. */
+  excerpt?: ComponentChildren
   children: ComponentChildren
-}): JSX.Element {
+}
+
+/** The text that is being decided, cut to a few lines until it is asked for, so that the answers stay in sight. */
+export function ClippedText({ lines, excerpt, children }: ClippedProps): JSX.Element {
   const text = useRef<HTMLDivElement>(null)
   const [isWhole, showWhole] = useState(false)
   const [isLong, setLong] = useState(false)
@@ -78,9 +93,9 @@ export function ClippedText({
   return (
     <div class={isLine ? 'step-text one-line' : 'step-text'}>
       <div ref={text} class={isWhole ? '' : 'clipped'} style={{ '--lines': lines }} dir="auto">
-        {children}
+        {isWhole ? children : (excerpt ?? children)}
       </div>
-      {isLong && (
+      {(isLong || excerpt !== undefined) && (
         <Link onPress={() => showWhole(!isWhole)}>
           {t(isWhole ? 'text.less' : isLine ? 'text.rest' : 'text.more')}
         </Link>

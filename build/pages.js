@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { resolve } from 'node:path'
 import { constants } from 'node:zlib'
 import { build } from 'esbuild'
 import { compress } from './compress.js'
@@ -95,6 +96,18 @@ const pagesModules = {
   },
 }
 
+/** Leaves out of a part the modules of which it uses nothing. Their tables are built by calls, so esbuild would keep them. */
+const onlyWhatIsUsed = {
+  name: 'only what a part uses',
+  setup({ onResolve }) {
+    onResolve({ filter: /^\..*\.ts$/ }, ({ path, resolveDir, kind }) =>
+      kind === 'entry-point' || path.endsWith('/index.ts')
+        ? undefined
+        : { path: resolve(resolveDir, path), sideEffects: false },
+    )
+  },
+}
+
 /**
  * Builds what a page has in its folder `parts` into a module each, which it loads once it needs it: a page is small for all who
  * do not. The name of the file has its content's hash, so that a page never gets a part of another version. A part that imports a style
@@ -112,7 +125,7 @@ async function buildPart(page, source, loaded) {
     ...script,
     entryPoints: [`${folder}/${page}/parts/${source}`],
     define: { 'process.env.NODE_ENV': '"production"', BUILT_AS: '"part"' },
-    plugins: [pagesModules, cataloguesByName],
+    plugins: [pagesModules, onlyWhatIsUsed, cataloguesByName],
   })
   const textOf = (end) => outputFiles.find(({ path }) => path.endsWith(end))?.text ?? ''
   const name = source.replace(/\.tsx?$/, '')

@@ -151,7 +151,9 @@ suite('serving the meeting page', () => {
     const files = JSON.parse(listed) as Record<string, string>
     for (const encoding of ['br', 'gzip'])
       for (const language of languages) {
-        const parts = [`page.${language}`, 'assembly', `assembly.${language}`, 'ballot']
+        const parts = [`page.${language}`, 'assembly', `assembly.${language}`]
+        // A secret ballot needs TLS, over which browsers take Brotli.
+        if (encoding === 'br') parts.push('ballot')
         const sizes = []
         for (const address of [path, ...parts.map((part) => `/meeting/11/${files[part]}`)]) {
           const { status, body } = await ask(address, { 'accept-encoding': encoding })

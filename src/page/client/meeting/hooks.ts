@@ -8,6 +8,10 @@ import type { MeetingClient } from './client.ts'
 import { draftOf } from './prepared.ts'
 import type { Draft } from './protocol.ts'
 
+// Parts take these from here, so that they need not bring the table of all lines a second time.
+export { announcedKeys } from './announced.ts'
+export { belongsInTalk } from './log.ts'
+
 /** The context shared by all components of the page. */
 export type Tools = { language: string; client: MeetingClient; vault: Vault }
 

@@ -2,7 +2,7 @@ import type { ComponentChildren, FunctionComponent, JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { wallNow } from '../clock.ts'
 import { useFollowing } from '../follow.ts'
-import { findLinks } from '../links.ts'
+import { linked } from '../linked.tsx'
 import { memo } from '../memo.ts'
 import { useDrawn } from './drawn.ts'
 import { runsOf } from './log.ts'
@@ -250,23 +250,6 @@ const colors = new Set(Array.from({ length: 10 }, (_, digit) => String(digit)))
 
 /** Returns the class for a person's color. Only a digit ever becomes part of it. */
 export const colorClass = (color: string): string => (colors.has(color) ? `c${color}` : 'c0')
-
-/**
- * Renders user text, never as markup, and links only web addresses. It is not a component, because thousands of lines
- * would each need one.
- */
-export function linked(text: string): ComponentChildren {
-  if (!text.includes('://')) return text
-  return findLinks(text).map(({ text, href }, index) =>
-    href === undefined ? (
-      text
-    ) : (
-      <a key={index} href={href} target="_blank" rel="noopener noreferrer nofollow">
-        {text}
-      </a>
-    ),
-  )
-}
 
 const formats = new Map<string, Intl.DateTimeFormat>()
 

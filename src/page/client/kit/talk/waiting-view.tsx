@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { linked } from './log-view.tsx'
+import { linked } from '../linked.tsx'
 import { t } from './texts.ts'
 
 type WaitingProps = {

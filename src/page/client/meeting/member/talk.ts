@@ -1,6 +1,6 @@
 import { useMemo, useRef } from 'preact/hooks'
 import { type Chunk, linesAfter, type Log } from '../../kit/talk/log.ts'
-import { belongsInTalk } from '../log.ts'
+import { belongsInTalk } from '../hooks.ts'
 import type { State } from '../state.ts'
 
 /** Chunks never change, so each is filtered once, and the log does not draw it again. */

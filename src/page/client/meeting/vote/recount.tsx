@@ -7,7 +7,7 @@ import { checkAddress } from '../addresses.ts'
 import { lastEnded, listAddress, redrawSecretViews, useSecretChanges, useSpentSecrets } from './secret.ts'
 import { type KeptVote, keptVotes, type Recount, votePrefix } from '../ballot/types.ts'
 import * as hooks from '../hooks.ts'
-import type * as part from '../parts/ballot.ts'
+import type * as part from '../parts/recount.ts'
 import type { Result } from '../protocol.ts'
 import type { State } from '../state.ts'
 import { Alarm } from './step.tsx'
@@ -62,7 +62,7 @@ async function countAgain(
 ): Promise<void> {
   const count: Count = { vote, found: null, isLate, isDismissed: false }
   counts.set(vote.poll, count)
-  const { recountKept } = await loadPart<typeof part>('ballot', hooks, () => undefined)
+  const { recountKept } = await loadPart<typeof part>('recount', hooks, () => undefined)
   let found: Count['found'] = 'unread'
   for (let attempt = 0; attempt < maxAttempts && found === 'unread'; attempt++) {
     await new Promise((resolve) => setTimeout(resolve, Math.random() * maxWaitMs))

@@ -8,7 +8,6 @@ import type * as part from '../parts/ballot.ts'
 import { finishedCode, type Poll } from '../protocol.ts'
 import { secondsLeft } from '../results.ts'
 import type { State } from '../state.ts'
-import { announcedKeys } from '../announced.ts'
 
 /** This browser's ballots by poll id. They outlive the view, because a ballot may still be on its way. */
 const opened = new Map<number, Ballots>()
@@ -79,7 +78,7 @@ export function storesNothing(): boolean {
 
 /** Returns the keys that seal a choice and those that the record announces, or undefined if the urn is not sealed. */
 export function sealOf({ log }: State, { tellers, number = 0 }: Poll): Seal | undefined {
-  return tellers && { tellers, announced: announcedKeys(log, 'tellerKey', number) }
+  return tellers && { tellers, announced: hooks.announcedKeys(log, 'tellerKey', number) }
 }
 
 /** The current question's papers and ballots, once that part of the page is loaded. */
@@ -93,9 +92,9 @@ export function useBallots(state: State, poll: Poll): { ballots: Ballots | null;
   // A paper names all its signers' keys, so wait until every key and its record line have arrived.
   const isComplete =
     !signers || (tellers.length === signers.length && (seal?.announced.length ?? 0) >= signers.length)
-  const announced = isComplete ? (announcedKeys(state.log, 'papersKey', number).at(-1) ?? null) : null
+  const announced = isComplete ? (hooks.announcedKeys(state.log, 'papersKey', number).at(-1) ?? null) : null
   // A stamp proves something only if everybody knows its key.
-  const stamps = announcedKeys(state.log, 'stampsKey', number).at(-1) ?? null
+  const stamps = hooks.announcedKeys(state.log, 'stampsKey', number).at(-1) ?? null
   useEffect(() => {
     if (stamps === null) return
     void loadPart<typeof part>('ballot', hooks, () => undefined).then(async ({ isNamedKey }) => {

@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { Changes } from '../../kit/changes.tsx'
-import { linked } from '../../kit/talk/log-view.tsx'
+import { linked } from '../../kit/linked.tsx'
 import type { Item } from '../agenda/items.ts'
 import { t } from './texts.ts'
 

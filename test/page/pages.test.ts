@@ -161,7 +161,6 @@ suite('serving the meeting page', () => {
           sizes.push(body.length)
         }
         const sum = sizes.reduce((one, other) => one + other)
-        console.log(encoding, language, sum, sizes.join(' + '))
         assert.ok(sum <= 100_000, `${encoding}, ${language}: ${sizes.join(' + ')}`)
       }
   })

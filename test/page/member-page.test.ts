@@ -133,8 +133,13 @@ suite('a member’s page of an assembly', { skip }, async () => {
     assert.equal(talk.filter((line) => line.includes(question)).length, 1)
     assert.doesNotMatch(talk.join('\n'), /KEY|[\da-f]{4}-[\da-f]{4}|voted/)
 
+    // A finished meeting lets nobody in again.
+    await press(tab(page, 'People'))
+    await press(button(page, 'Leave the meeting'))
+    await press(page.getByRole('dialog').getByRole('button', { name: 'Leave', disabled: false }))
+    await chair.line(`Member ${meeting.name(1)} left the meeting`)
     await page.reload()
-    await assertInSight(page.getByText(code), minutes)
+    await assertInSight(page.locator('.afterwards').getByText(code), minutes)
     await picture(page, 'member-afterwards-phone')
   })
 

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import type { Locator, Page } from 'playwright-core'
+import type { Locator } from 'playwright-core'
 
 // Playwright scrolls to a control before it presses it. A person does not know that there is something to scroll to.
 
@@ -48,7 +48,3 @@ export async function press(control: Locator): Promise<void> {
   if (typeof seen === 'string') assert.fail(`${String(control)}: ${seen}`)
   await control.page().mouse.click(seen.x, seen.y)
 }
-
-/** Folds the ballot that covers the page. */
-export const putBallotAside = (page: Page): Promise<void> =>
-  press(page.getByRole('button', { name: 'Put aside' }))

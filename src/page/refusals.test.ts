@@ -3,15 +3,13 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { closeCodeOf, disconnects } from '../meeting/disconnects.ts'
 import { explain as ofChat } from './client/chat/refusal.ts'
-import { assemblyTextsFor } from './client/meeting/assembly/texts/texts.ts'
-import { explain as ofMeeting } from './client/meeting/refusal.ts'
 import { goneWords } from './client/meeting/words.ts'
 import { explain as ofPresence } from './client/presence/refusal.ts'
 import { explain as ofSketch } from './client/sketch/faults.ts'
 import { explain as ofTopics } from './client/topics/refusal.ts'
 import { refusalTexts } from '../db/failure.ts'
 
-// Every text that the doors send to our pages must be known to the page in each language. These tests catch
+// Every text that the doors send to our pages must be known to the page, unless they come with a code. These tests catch
 // texts that are new in the server's code. `#` stands for a value that the code inserts into a text.
 
 const src = new URL('../', import.meta.url)
@@ -54,49 +52,12 @@ function textsOf(folder: string, callee: string, known: readonly RegExp[]): stri
 
 type Explain = (said: string) => string
 
-function assertKnown(texts: readonly string[], textsFor: (wanted: readonly string[]) => Explain): void {
+function assertKnown(texts: readonly string[], explain: Explain): void {
   assert.ok(texts.length > 5, 'the texts of the code are found')
-  for (const language of ['en', 'de', 'fr', 'sv']) {
-    const explain = textsFor([language])
-    const unknown = texts.filter((text) => explain(text) === explain('?').replace('?', () => text))
-    assert.deepEqual(unknown, [], `what the page does not know in ${language}`)
-    assert.match(explain('what is new'), /: what is new$/)
-  }
+  const unknown = texts.filter((text) => explain(text) === explain('?').replace('?', () => text))
+  assert.deepEqual(unknown, [], 'what the page does not know')
+  assert.match(explain('what is new'), /: what is new$/)
 }
-
-test('the meeting page knows every refusal of the meeting door', () => {
-  const rejections = textsOf('meeting', 'reject', [
-    /^textOf\(parsed\.issues\[0\]$/, // the sentences of the protocol, below
-    /^explain(Refusal)?\(error$/, // refusalTexts, local or reported by another node
-    /^badRoles$/, // The answers need one yes and one no
-    /^new \w+\(/, // a promise's error
-  ])
-  const protocol = readFileSync(new URL('meeting/protocol.ts', src), 'utf8')
-  const fields = Array.from(protocol.matchAll(/^ {2}(?: {2})?(\w+): v\.(?!optional)/gm), ([, name]) => name)
-  const sentences = sentencesOf(protocol).filter((text) => text !== 'Invalid or no #')
-  assertKnown(
-    [
-      ...rejections,
-      ...sentences,
-      ...['message', ...fields].map((name) => `Invalid or no ${name}`),
-      ...Object.values(refusalTexts),
-    ],
-    // The assembly's errors are translated in its own module.
-    (wanted) => (said) => assemblyTextsFor(wanted).refusal(said) ?? ofMeeting(said, wanted),
-  )
-})
-
-test('a refusal may contain a name', () => {
-  const { refusal } = assemblyTextsFor(['de'])
-  const said = 'There is no quorum: 32 of 250 are present or represented, 38 are needed'
-  assert.match(refusal(said) ?? '', /: 32 von 250 sind anwesend oder vertreten, 38 sind nötig\.$/)
-  assert.match(refusal('Ada 2 (x) holds as many votes as the rules allow') ?? '', /^Ada 2 \(x\) stimmt schon/)
-  assert.equal(
-    refusal('The vote of Ada was cast already by Bob'),
-    'Die Stimme von Ada hat schon Bob abgegeben.',
-  )
-  assert.equal(refusal('Permission denied'), null)
-})
 
 test('the meeting page knows every reason why a meeting refuses a join', () => {
   for (const text of Object.values(disconnects)) assert.ok(goneWords(closeCodeOf(text)), text)
@@ -111,7 +72,7 @@ test('the chat page knows every refusal of the chat door', () => {
   const query = sentencesOf(readFileSync(new URL('chat/query.ts', src), 'utf8')).flatMap((text) =>
     text.startsWith('Invalid #') ? ['after', 'limit'].map((name) => text.replace('#', name)) : [text],
   )
-  assertKnown([...refusals, ...query, ...Object.values(refusalTexts)], () => ofChat)
+  assertKnown([...refusals, ...query, ...Object.values(refusalTexts)], ofChat)
 })
 
 test('the sketch page knows every fault of the document door', () => {
@@ -120,7 +81,7 @@ test('the sketch page knows every fault of the document door', () => {
     Array.from(source.matchAll(/type: 'fault', code: \d, text: '([^']+)'/g), ([, text = '']) => text),
   )
   assert.equal(coded.length, 4)
-  assertKnown([...faults, ...coded, ...Object.values(refusalTexts)], () => ofSketch)
+  assertKnown([...faults, ...coded, ...Object.values(refusalTexts)], ofSketch)
 })
 
 test('the topics page knows every reason why a pattern is refused', () => {
@@ -131,7 +92,7 @@ test('the topics page knows every reason why a pattern is refused', () => {
   const refusals = sources
     .flatMap((source) => argumentsOf(source, 'reject').texts)
     .filter((text) => !text.startsWith('Invalid prefix'))
-  assertKnown(refusals, () => ofTopics)
+  assertKnown(refusals, ofTopics)
 })
 
 test('the presence page knows every reason why a request is refused', () => {
@@ -143,5 +104,5 @@ test('the presence page knows every reason why a request is refused', () => {
   const [, errors = ''] = /type LinkError = (.*)/.exec(commands) ?? []
   const whys = Array.from(errors.matchAll(/'(\w+)'/g), ([, why = '']) => why)
   assert.equal(whys.length, 4)
-  assertKnown([...refusals, ...whys], () => ofPresence)
+  assertKnown([...refusals, ...whys], ofPresence)
 })

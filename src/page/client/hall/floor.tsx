@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import type { Floor } from '../meeting/floor/floor.ts'
+import { t as ofMembers } from '../meeting/member/texts.ts'
 import { TimeLeft } from '../meeting/member/time-left.tsx'
 import { t } from './texts.ts'
 
@@ -36,9 +37,7 @@ export function SpeakerView({ floor, speaker }: SpeakerProps): JSX.Element {
 /** The one-line form of `SpeakerView`, used while something else is shown. */
 export const SpeakerFigure = ({ floor, speaker }: SpeakerProps): JSX.Element => (
   <p class="figure speaks">
-    <span>
-      <bdi>{speaker.name}</bdi>
-    </span>{' '}
+    <strong dir="auto">{ofMembers(`floor.speaks.${speaker.kind}`, { name: speaker.name })}</strong>{' '}
     <TimeLeft floor={floor} />
   </p>
 )

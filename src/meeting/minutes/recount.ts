@@ -1,3 +1,4 @@
+import { inSteps } from '../../counting/in-steps.ts'
 import type { Ties } from '../../counting/majority.ts'
 import { printable } from '../../edge/printable.ts'
 import { withoutDirections } from '../../hub/text.ts'
@@ -41,13 +42,14 @@ export async function recount(poll: MinutesPoll, facts: MinutesFacts): Promise<M
   if (!outcome) return [found(false, 'its result is missing')]
   if (!areElectors(poll, outcome))
     return [found(false, 'the votes are not those of who could vote, once each')]
-  const by = (ties: Ties): Outcome[] => outcomesOf(poll, decision, outcome, { choices, ties, facts })
-  const outcomes = by(poll.standing ? 'deciding' : 'level')
+  const by = async (ties: Ties): Promise<Outcome[]> =>
+    await inSteps(() => outcomesOf(poll, decision, outcome, { choices, ties, facts }), pause)
+  const outcomes = await by(poll.standing ? 'deciding' : 'level')
   const isRight = poll.standing
     ? isSame(outcomes, [...(poll.superseded ?? []), outcome])
     : isSame(outcomes.at(-1), outcome)
   if (!isRight) return [found(false, 'the result is not that of the votes and the rule')]
-  const isOldTie = outcomes[0]?.tied !== by('deciding')[0]?.tied
+  const isOldTie = !poll.standing && outcomes[0]?.tied !== (await by('deciding'))[0]?.tied
   return [
     found(true, `counted, and ${verdictOf(answers, outcome)}`),
     ...(isOldTie
@@ -65,6 +67,9 @@ function areElectors({ electors, votes, voters, present }: MinutesPoll, outcome:
     (votes ?? []).every(({ id = 0, name }) => names.get(id) === name && names.delete(id))
   )
 }
+
+/** Lets the server, or the page Check, do other work during a long count. */
+const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 0))
 
 /** The outcome at the end of the vote, and after each casting vote or lot that the rules allow. */
 function outcomesOf(

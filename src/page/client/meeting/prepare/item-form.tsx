@@ -140,7 +140,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
     )
   return (
     <Panel {...{ title, onClose, save }} tools={<Fate {...{ state, onClose }} item={known} />}>
-      <div class="prepare-columns">
+      <div class="prepare-columns of-item">
         <div class="prepare-body">
           <TextField
             label={t('item.title')}

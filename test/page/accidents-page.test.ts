@@ -119,18 +119,21 @@ suite('accidents of an assembly in the browser', { skip }, async () => {
       await ask(chair, { type: 'newpoll', question: 'Tea?', answers: ['Yes', 'No'], minutes: 5 }),
       'done',
     )
-    await holder.goto(addresses[0])
+    // A vote stays in front of everything until it is cast.
+    const comeBackAndVote = async (page: Page, address: string): Promise<void> => {
+      await page.goto(address)
+      await press(page.getByRole('radio', { name: 'No' }))
+      await press(button(page, 'Vote No'))
+    }
+    await comeBackAndVote(holder, addresses[0])
     await holder.getByText(/Your 2 ballots were counted/).waitFor()
     await picture(holder, 'recount-late')
     const keeps = (page: Page): Promise<boolean> =>
       page.evaluate('Object.keys(localStorage).some((name) => /:(ballot|vote)\\./.test(name))')
     await until('the ballots are forgotten', async () => !(await keeps(holder)))
     await db.sql`delete from plenum.ballot where hash = ${taken?.hash ?? ''}`
-    await robbed.goto(addresses[1])
-    await assertInSight(
-      robbed.getByText(/^This page has found a mistake/),
-      robbed.getByRole('radio', { name: 'No' }),
-    )
+    await comeBackAndVote(robbed, addresses[1])
+    await assertInSight(robbed.getByText(/^This page has found a mistake/))
     await picture(robbed, 'recount-ballot')
     await robbed.goto('about:blank')
     assert.equal(await ask(chair, { type: 'finish' }), 'done')

@@ -1,35 +1,66 @@
-import type { Sql } from 'postgres'
-import { presets } from '../src/meeting/assembly/presets.ts'
-import type { SampleMeeting } from '../src/meeting/rehearsal/association.ts'
+import type { ISql } from 'postgres'
+import { createMeeting } from '../src/association/meetings.ts'
+import { usualRules } from '../src/association/rules.ts'
+import { agenda } from './agenda.ts'
+import { people } from './people.ts'
 
-/** Half of the others must be present or represented. Three windows suffice, because two members gave proxies. */
 const rules = {
-  ...presets['pgeu'],
-  preset: null,
-  source: 'A sample: statutes ask for less, or for nothing.',
-  quorum: { at: 'opening', need: [5, 13], atLeast: true, represented: true },
+  ...usualRules,
+  quorum: { at: 'opening', need: [1, 2], atLeast: true, represented: true },
+  mandates: { ...usualRules.mandates, allowed: true },
+  secretVotes: true,
+  floor: { mode: 'free', quietFirst: false, seconds: { speak: 120 } },
 }
 
-/**
- * Gives the sample meeting rules, two proxies and an introduction by the chair, unless it already has rules or was
- * opened without them. The server's tables must exist.
- */
-export async function ensureRules(sql: Sql, { id, members }: SampleMeeting): Promise<void> {
-  const [chair, holder] = members
-  const givers = members.filter(({ proxyName }) => proxyName === null).slice(-2)
-  await sql.begin(async (tx) => {
-    const { count } = await tx`
-      insert into plenum.assembly (meeting_id, rules, changed_by)
-      select id, ${JSON.stringify(rules)}::text::jsonb, 0 from membership_meeting where id = ${id} and state = 0
-      on conflict do nothing`
-    if (count === 0 || !chair || !holder) return
-    for (const { memberId } of givers)
+/** Makes the sample assembly, ready to be opened, and returns its id. `members` has the ids of `people`. */
+export async function prepareAssembly(tx: ISql, members: number[]): Promise<number> {
+  const known = people.map((person, place) => ({ ...person, user: members[place] ?? 0 }))
+  const who = (id: string): { user: number; name: string } => {
+    const { user = 0, name = '' } = known.find((one) => one.id === id) ?? {}
+    return { user, name }
+  }
+  const [{ zone, when }] = await tx<[{ zone: string; when: string }]>`
+    select zone, to_char(now() at time zone zone, 'YYYY-MM-DD"T"HH24:MI') "when" from plenum.association`
+  const chairs = known.filter(({ part }) => part === 'chair').map(({ user }) => user)
+  const plan = {
+    title: 'Annual General Meeting',
+    when,
+    zone,
+    place: 'The boathouse',
+    call: '',
+    chairs,
+    members,
+  }
+  const meeting = await createMeeting(tx, plan, null)
+  await tx`update plenum.assembly set rules = ${JSON.stringify(rules)}::text::jsonb where meeting_id = ${meeting}`
+
+  for (const { user, name, part, holds } of known) {
+    if (part === 'secretary')
       await tx`
-        insert into plenum.mandate (meeting_id, principal_id, holder_id, source, note, granted_by)
-        values (${id}, ${memberId}, ${holder.memberId}, 'operator', 'sample', 0)`
-    await tx`
-      insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)
-      values (now(), 'Good evening! Once there is a quorum I open the meeting. Then we decide: shall the accounts of last year be approved?',
-        ${id}, ${chair.memberId})`
-  })
+        insert into plenum.office (meeting_id, member_id, name, role, appointed_by)
+        values (${meeting}, ${user}, ${name}, 'secretary', ${chairs[0] ?? 0})`
+    if (holds)
+      await tx`
+        insert into plenum.mandate (meeting_id, principal_id, holder_id, source, granted_by)
+        values (${meeting}, ${who(holds).user}, ${user}, 'self', ${who(holds).user})`
+  }
+
+  const items = agenda.map(
+    ({ kind, title, text, mover, draft, barred, standing = [], nominated = [] }, place) => ({
+      ...{ id: place + 1, kind, title, text },
+      mover: mover ? who(mover).name : '',
+      draft: draft && {
+        ...{ kind, minutes: 5, ...draft },
+        ...(kind === 'election' && { answers: [] }),
+        ...(barred && { barred: [who(barred).user] }),
+      },
+      candidates: [...standing, ...nominated].map((id) => ({ ...who(id), stands: standing.includes(id) })),
+    }),
+  )
+  await tx`
+    insert into plenum.item (meeting_id, id, position, label, kind, title, text, mover, draft, candidates)
+    select ${meeting}, id, id, id::text, kind, title, text, mover, draft, candidates
+    from json_to_recordset(${JSON.stringify(items)}::text::json)
+      as i (id int, kind text, title text, text text, mover text, draft jsonb, candidates jsonb)`
+  return meeting
 }

@@ -1,22 +1,90 @@
-import type { Sql } from 'postgres'
-import { ensureMeeting, type SampleMeeting } from '../src/meeting/rehearsal/association.ts'
+import type { ISql, Sql } from 'postgres'
+import { firstOrganiser, linkOrganiser } from '../src/association/organisers.ts'
+import { addMembers, giveKeys } from '../src/association/roll.ts'
+import { storeSettings } from '../src/association/settings.ts'
+import { hashOf } from '../src/edge/secret.ts'
+import { prepareAssembly } from './assembly.ts'
+import { people, type Person } from './people.ts'
 
-const people = [
-  { username: 'asa', name: 'Åsa Lindström', country: 'SE', isChair: true, proxyName: null },
-  { username: 'zoe', name: 'Zoë van den Berg', country: 'NL', isChair: false, proxyName: null },
-  { username: 'siobhan', name: "Siobhán O'Brien", country: 'IE', isChair: false, proxyName: null },
-  { username: 'jose', name: 'José Núñez', country: 'ES', isChair: false, proxyName: null },
-  { username: 'lukasz', name: 'Łukasz Żółkiewski', country: 'PL', isChair: false, proxyName: null },
-  { username: 'eleni', name: 'Ελένη Παπαδοπούλου', country: 'GR', isChair: false, proxyName: null },
-  { username: 'oksana', name: 'Оксана Ковальчук', country: 'UA', isChair: false, proxyName: null },
-  { username: 'haruto', name: '佐藤 陽翔', country: 'JP', isChair: false, proxyName: null },
-  { username: 'ivan', name: 'Ivan Petrov', country: 'BG', isChair: false, proxyName: 'Maria Dimitrova' },
-  { username: 'francois', name: 'François Lefèvre', country: 'FR', isChair: false, proxyName: null },
-  { username: 'grete', name: 'Grete Müller-Weiß', country: 'DE', isChair: false, proxyName: null },
-  { username: 'giulia', name: "Giulia D'Angelo", country: 'IT', isChair: false, proxyName: null },
-  { username: 'sean', name: 'Sean Smith', country: 'GB', isChair: false, proxyName: null },
-] as const
+export type Seat = Readonly<{ person: Person; memberId: number; name: string; key: string }>
+export type SampleMeeting = Readonly<{ id: number; chair: Seat; seats: readonly Seat[] }>
 
-/** The sample association with its meeting. */
-export const ensureAssociation = (sql: Sql): Promise<SampleMeeting> =>
-  ensureMeeting(sql, { name: 'Annual General Meeting', people })
+export type Sample = Readonly<{
+  /** Null once the user's own list has replaced the sample members. */
+  meeting: SampleMeeting | null
+  /** The secret of an organiser's link. */
+  organiser: string
+  hasOwnMembers: boolean
+}>
+
+/** What the demo has made. It plays nobody else, and in no other meeting, whatever the user adds. */
+type Made = { members: number[]; meeting: number | null; organiser: string }
+
+/** Names the association, and notes these ids as those of `people`. */
+export async function foundSample(tx: ISql, members: number[]): Promise<void> {
+  const [{ zone }] = await tx<[{ zone: string }]>`
+    select coalesce(min(name), 'UTC') zone from pg_timezone_names
+    where name = ${Intl.DateTimeFormat().resolvedOptions().timeZone}`
+  await storeSettings(tx, { name: 'Riverside Rowing Club', language: 'en', zone })
+  await tx`create schema demo`
+  await tx`create table demo.made as select ${members}::int[] members, null::int meeting, ''::text organiser`
+  await giveKeys(tx)
+}
+
+/** The sample association, with a meeting that is not finished. The database must be Plenum's own. */
+export const ensureSample = (sql: Sql): Promise<Sample> =>
+  sql.begin(async (tx) => {
+    const made = await ensureMembers(tx)
+    const organiser = await ensureOrganiser(tx, made)
+    const id = await ensureMeeting(tx, made)
+    await tx`update demo.made set meeting = ${id}, organiser = ${organiser}`
+    const [own] = await tx`select from plenum.member where member_id <> all(${made.members}::int[]) limit 1`
+    return {
+      meeting: id === null ? null : await seatsIn(tx, id, made),
+      organiser,
+      hasOwnMembers: own !== undefined,
+    }
+  })
+
+async function ensureMembers(tx: ISql): Promise<Made> {
+  const [isFounded] = await tx`select where to_regclass('demo.made') is not null`
+  if (!isFounded) {
+    const [anybody] = await tx`select from plenum.member limit 1`
+    if (anybody)
+      throw new Error('This folder holds an association that is no sample. Serve it by plenum -data.')
+    const listed = people.map(({ id, name }, place) => ({
+      name,
+      number: `S${place + 1}`,
+      email: `${id}@example.org`,
+    }))
+    await foundSample(tx, await addMembers(tx, listed))
+  }
+  const [made] = await tx<[Made]>`select members, meeting, organiser from demo.made`
+  return made
+}
+
+/** A new link would sign the organiser out, so the last one is kept while it works. */
+async function ensureOrganiser(tx: ISql, { organiser }: Made): Promise<string> {
+  const [works] = await tx`select from plenum.organiser where link_hash = ${hashOf(organiser)}`
+  return works ? organiser : await linkOrganiser(tx, firstOrganiser)
+}
+
+async function ensureMeeting(tx: ISql, { members, meeting }: Made): Promise<number | null> {
+  const [unfinished] = await tx`select from membership_meeting where id = ${meeting} and state < 2`
+  if (unfinished) return meeting
+  const entitled = await tx`
+    select from membership_member where user_id = any(${members}::int[]) and paiduntil >= current_date`
+  return entitled.length === people.length ? await prepareAssembly(tx, members) : null
+}
+
+async function seatsIn(tx: ISql, id: number, { members }: Made): Promise<SampleMeeting | null> {
+  const keys = await tx<Omit<Seat, 'person'>[]>`
+    select k.member_id "memberId", m.fullname as name, k.key
+    from membership_membermeetingkey k join membership_member m on m.user_id = k.member_id
+    where k.meeting_id = ${id} and k.member_id = any(${members}::int[])`
+  const seats = people.flatMap((person, place) =>
+    keys.filter(({ memberId }) => memberId === members[place]).map((seat) => ({ ...seat, person })),
+  )
+  const chair = seats.find(({ person }) => person.part === 'chair')
+  return chair ? { id, chair, seats } : null
+}

@@ -1,49 +1,78 @@
 import { networkInterfaces } from 'node:os'
-import type { SampleMeeting } from '../src/meeting/rehearsal/association.ts'
+import { organiserLink } from '../src/association/organisers.ts'
+import type { Sample, SampleMeeting, Seat } from './association.ts'
 import type { PresencePage } from './presence.ts'
 
-export type Samples = {
-  meeting: SampleMeeting
+type Samples = Sample & {
   chat: readonly { user: string; key: string }[]
   presence: readonly PresencePage[]
 }
 
-type Link = { path: string; words: string }
-type Group = { words: string; links: Link[] }
+const pathOf = ({ id }: SampleMeeting, { key }: Seat): string => `/meeting/${id}/${key}`
 
-/** Returns the demo's links, the main one first. */
-export function linksOf({ meeting, chat, presence }: Samples): [first: Link, ...Group[]] {
-  const memberPath = (key: string): string => `/meeting/${meeting.id}/${key}`
-  const memberLinks = meeting.members.map(({ name, key, isChair, proxyName }) => ({
-    isChair,
-    path: memberPath(key),
-    words: isChair ? `${name}, who chairs` : proxyName ? `${name}, for whom ${proxyName} comes` : name,
-  }))
-  const [first = { path: '/', words: '' }] = memberLinks.filter(({ isChair }) => isChair)
-  const anybody = meeting.members.at(-1)?.key ?? ''
+/** The few links for the terminal, the chair's first. */
+export function printedLinks({ meeting, organiser }: Sample, server: string): string {
+  const own = `  ${organiserLink(server, organiser)}\n`
+  if (!meeting) return `Your association, as its organiser:\n\n${own}\nMore is on ${server}/`
+  return `Open this, and chair a sample assembly. Its members come, speak and vote by themselves:
+
+  ${server}${pathOf(meeting, meeting.chair)}
+
+To go on with your own members and meeting, as the organiser:
+
+${own}
+A member's seat, the big screen and the minutes are on ${server}/`
+}
+
+/** The file for -home (docs/reference/flags.md). `isOpen`: other devices can read it. */
+export function homeFile(
+  { meeting, organiser, hasOwnMembers, chat, presence }: Samples,
+  isOpen: boolean,
+): string {
+  // The organiser sees the user's own member list, so their link is not shown to everybody.
+  const organise =
+    isOpen || hasOwnMembers
+      ? '/organise Organise your own members and meeting (by the link in the terminal)'
+      : `${organiserLink('', organiser)} Organise your own members and meeting`
   return [
-    first,
-    { words: `${meeting.name}: each link in a window of its own.`, links: memberLinks },
-    {
-      words: 'Beside it:',
-      links: [
-        { path: `${memberPath(anybody)}/hall`, words: 'The meeting on a big screen' },
-        { path: `${memberPath(anybody)}/record`, words: 'The record of the meeting' },
-        ...chat.map(({ user, key }) => ({ path: `/chat?session_key=${key}`, words: `Chat, as ${user}` })),
-        { path: '/document/demo#sketch', words: 'A sheet to draw on together' },
-        ...presence.map(({ user, path }) => ({ path, words: `Who is online, as ${user}` })),
-        { path: '/topics', words: 'What happens in the association, live' },
-        { path: '/status', words: 'What the operator sees' },
-      ],
-    },
+    ...(meeting ? [...mainLinks(meeting), organise, ...otherSeats(meeting)] : [organise]),
+    'For developers',
+    ...chat.map(({ user, key }) => `/chat?session_key=${key} Chat, as ${user}`),
+    '/document/demo#sketch A sheet to draw on together',
+    ...presence.map(({ user, path }) => `${path} Who is online, as ${user}`),
+    '/topics What happens in the association, live',
+    '/status What the operator sees',
+    '',
+  ].join('\n')
+}
+
+function mainLinks(meeting: SampleMeeting): string[] {
+  const { chair, seats } = meeting
+  const guest = seats.find(({ person }) => person.part === 'free') ?? chair
+  return [
+    'Try the sample assembly:',
+    `${pathOf(meeting, chair)} Chair it, as ${chair.name}`,
+    ...(guest === chair ? [] : [`${pathOf(meeting, guest)} Take part, as ${guest.name}`]),
+    `${pathOf(meeting, guest)}/hall The big screen`,
+    `${pathOf(meeting, guest)}/minutes The minutes`,
   ]
 }
 
-/** The file for -home (docs/reference/flags.md). */
-export const homeFile = (groups: readonly Group[]): string =>
-  groups
-    .map(({ words, links }) => [words, ...links.map(({ path, words }) => `${path} ${words}`), ''].join('\n'))
-    .join('\n')
+function otherSeats(meeting: SampleMeeting): string[] {
+  const having = (part: Seat['person']['part']): Seat[] =>
+    meeting.seats.filter(({ person }) => person.part === part)
+  const links = (seats: Seat[], what: string): string[] =>
+    seats.map((seat) => `${pathOf(meeting, seat)} ${seat.name}, ${what}`)
+  return [
+    'More seats. A sample member leaves theirs to whoever opens it:',
+    ...links(having('free').slice(1), 'a free seat'),
+    ...links(having('secretary'), 'the secretary'),
+    ...links(
+      having('member').filter(({ person }) => person.holds),
+      'who holds a proxy',
+    ),
+  ]
+}
 
 /** An address at which other devices on the network can reach this machine; null if it has no network. */
 export function lanAddress(): string | null {

@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process'
+import { execFile, spawn } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
@@ -8,16 +8,15 @@ import { get } from 'node:http'
 import { join, relative, resolve } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
-import { parseArgs } from 'node:util'
-import { ensureRules } from './assembly.ts'
-import { ensureAssociation } from './association.ts'
+import { parseArgs, promisify } from 'node:util'
+import { ensureSample, type Sample } from './association.ts'
 import { tellBus } from './bus.ts'
 import { ensureChat } from './chat.ts'
-import { homeFile, lanAddress, linksOf } from './links.ts'
-import type { Samples } from './links.ts'
+import { homeFile, lanAddress, printedLinks } from './links.ts'
 import { freePort } from './port.ts'
 import { preparePresence } from './presence.ts'
-import { fetchFormerData } from './former-data.ts'
+import { adoptFormerDatabase, fetchFormerData } from './former-data.ts'
+import { seatMembers } from './members.ts'
 import { localOptions } from '../src/db/local/address.ts'
 import { programFolders } from '../src/db/local/binaries.ts'
 import { LocalPostgres } from '../src/db/local/local-postgres.ts'
@@ -35,6 +34,7 @@ const home = join(folder, 'links')
 // An in-process bus that everybody can read. Publishing needs the key.
 const topicFlags = ['-topic', 'local:', '-topic-public', '#', '-topic-publish', '#']
 const busKey = randomBytes(32).toString('base64url')
+const env = { ...process.env, PLENUM_DBURL: '' }
 const telling = new AbortController()
 
 let database: LocalPostgres | undefined
@@ -88,22 +88,26 @@ async function start(): Promise<void> {
   database = await LocalPostgres.open(cluster, { machine, log, alone: false })
   await alone.close()
   const sql = openPool(localOptions(cluster), { max: 1, timezone: null })
-  const meeting = await ensureAssociation(sql)
+  await adoptFormerDatabase(sql, () =>
+    promisify(execFile)(process.execPath, [bundle, 'migrate', '-data', folder], { env }),
+  )
 
   const serverPort = await freePort(8199)
   const address = `http://${host}:${serverPort}`
-  const presence = await preparePresence(folder, address, async () => {
-    const [, ...groups] = linksOf({ meeting, chat, presence: await presence.pages() })
-    await writeFile(home, homeFile(groups))
-  })
+  const presence = await preparePresence(folder, address, () => writeHome())
   const child = launchServer(host, serverPort, presence.flags)
   server = child
   await untilReady(child)
-  await ensureRules(sql, meeting)
   child.once('exit', (code, signal) => void reportEnd(code ?? signal))
-  const chat = await ensureChat(sql)
+  const [sample, chat] = [await ensureSample(sql), await ensureChat(sql)]
+  const writeHome = async (): Promise<void> =>
+    await writeFile(home, homeFile({ ...sample, chat, presence: await presence.pages() }, isOpen), {
+      mode: 0o600,
+    })
+  await writeHome()
+  if (sample.meeting) await seatMembers(sample.meeting, address, telling.signal)
   void tellBus(sql, { server: address, key: busKey }, telling.signal)
-  if (!isStopping) await showLinks({ meeting, chat, presence: await presence.pages() }, address, folder)
+  if (!isStopping) showLinks(sample, address)
 }
 
 function launchServer(host: string, port: number, flags: readonly string[]): ChildProcess {
@@ -128,7 +132,7 @@ function launchServer(host: string, port: number, flags: readonly string[]): Chi
     stdio: ['ignore', log, log],
     detached: true, // we handle Ctrl-C: the server must stop before its database does
     // In the environment, so that it does not show up in process lists.
-    env: { ...process.env, PLENUM_DBURL: '', PLENUM_TOPIC_JWTKEY: busKey },
+    env: { ...env, PLENUM_TOPIC_JWTKEY: busKey },
   })
   closeSync(log)
   tether(child, 'TERM')
@@ -141,7 +145,7 @@ async function untilReady(child: ChildProcess): Promise<void> {
     const address = listenOf(await readLog())
     if (address !== null && (await isReady(address))) return
   }
-  throw new Error(`The server did not become ready. The end of .demo/plenum.log:\n${await endOfLog()}`)
+  throw new Error(`The server did not become ready. The end of ${logFile}:\n${await endOfLog()}`)
 }
 
 function listenOf(log: string): string | null {
@@ -159,25 +163,18 @@ function isReady(address: string): Promise<boolean> {
   })
 }
 
-/** Writes all links to the home page, and prints the first one. */
-async function showLinks(samples: Samples, server: string, data: string): Promise<void> {
-  const [first, ...groups] = linksOf(samples)
-  await writeFile(home, homeFile(groups), { mode: 0o600 })
-  const count = groups.reduce((sum, { links }) => sum + links.length, 0)
-  const inside = relative('.', data)
-  console.log(`Open this first, as ${first.words}:
+function showLinks(sample: Sample, server: string): void {
+  const inside = relative('.', folder)
+  console.log(`${printedLinks(sample, server)}
+${isOpen ? 'Everybody in your network can open that page, and be each of the sample members.' : 'For a phone, start it by npm start -- --lan.'}
 
-  ${server}${first.path}
-
-All ${count} links, to the seats of ${samples.meeting.members.length} members and more, are on ${server}/
-${isOpen ? 'Everybody in your network can open them, and be each of these members.\n' : 'For a phone, start it by npm start -- --lan.\n'}
-Ctrl-C stops everything, and the next start goes on with this meeting until it is finished.
-To begin anew, remove ${inside.startsWith('..') ? data : inside}.`)
+Ctrl-C stops everything.${sample.meeting ? ' The next start goes on with this meeting, or makes a new one once it is finished.' : ''}
+All data is in ${inside.startsWith('..') ? folder : inside}.`)
 }
 
 async function reportEnd(how: number | string | null): Promise<void> {
   if (isStopping) return
-  console.error(`The server has ended (${how}). The end of .demo/plenum.log:\n${await endOfLog()}`)
+  console.error(`The server has ended (${how}). The end of ${logFile}:\n${await endOfLog()}`)
   await stop(1)
 }
 

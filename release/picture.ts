@@ -1,111 +1,129 @@
-import { mkdir, writeFile } from 'node:fs/promises'
+import { mkdir, rm, writeFile } from 'node:fs/promises'
 import { fileURLToPath } from 'node:url'
-import { chromium } from 'playwright-core'
 import type { Page } from 'playwright-core'
-import { ensureAssociation } from '../demo/association.ts'
-import type { SampleMeeting } from '../src/meeting/rehearsal/association.ts'
-import { freePort } from '../demo/port.ts'
-import { chromiumPath } from '../test/support/browser.ts'
-import { createCluster } from '../test/support/database.ts'
-import { join } from '../test/support/meeting-client.ts'
-import type { Member } from '../test/support/meeting-client.ts'
-import { startPlenum } from '../test/support/server.ts'
+import { launchChromium } from '../test/support/browser.ts'
+import { type Demo, newDemoFolder, startDemo } from '../test/support/demo.ts'
+import { button, goOn, mainButton } from '../test/support/desk-page.ts'
 import { scaledTimeout } from '../test/support/timeouts.ts'
-import type { Plenum } from '../test/support/server.ts'
-import { type Studio, takeAssembly } from './assembly-pictures.ts'
 
-// Makes the pictures of the README and of docs/chair/assembly.md: the real pages in meetings of the sample association. It needs
-// Chromium, and the bundle that `npm run build` makes.
+// Makes the pictures of the README and the docs, by chairing the demo's assembly. It needs Chromium, and the bundle that
+// `npm run build` makes.
 
-const size = { width: 1160, height: 800 }
-const folder = fileURLToPath(new URL('../docs/images/', import.meta.url))
-/** The member whose page is shown, by their place in the list. */
-const watcher = 8
-const question = 'Approve the annual accounts?'
+type Size = { width: number; height: number }
+type Scheme = 'light' | 'dark'
 
-const cluster = await createCluster()
-const browser = await chromium.launch({ executablePath: chromiumPath ?? '', args: ['--no-sandbox'] })
+const images = fileURLToPath(new URL('../docs/images/', import.meta.url))
+const laptop = { width: 1280, height: 720 }
+const phone = { width: 360, height: 720 }
+
+const folder = await newDemoFolder()
+const demo = await startDemo(folder)
+const browser = await launchChromium()
 try {
-  await mkdir(folder, { recursive: true })
-  for (const takeAll of [takeMeeting, takeAssembly]) await inMeeting(takeAll)
+  await mkdir(images, { recursive: true })
+  await takeAll(demo)
 } finally {
   await browser.close()
-  await cluster.remove()
+  await demo.stop()
+  await rm(folder, { recursive: true, force: true })
 }
 
-/** Runs `takeAll` with a meeting that has not begun. */
-async function inMeeting(takeAll: (studio: Studio) => Promise<void>): Promise<void> {
-  const database = await cluster.createDatabase()
-  const meeting = await ensureAssociation(database.sql)
-  const listen = `127.0.0.1:${await freePort()}`
-  const plenum = await startPlenum({ database: database.url, listen, origin: `http://${listen}` })
-  const context = await browser.newContext({ locale: 'en-GB', viewport: size, deviceScaleFactor: 2 })
-  context.setDefaultTimeout(scaledTimeout(30_000))
-  const open = async (path: string, viewport = size): Promise<Page> => {
-    const page = await context.newPage()
-    await page.setViewportSize(viewport)
-    await page.goto(plenum.url(path))
-    return page
+async function open(address: string, viewport: Size): Promise<Page> {
+  const page = await browser.newPage({
+    locale: 'en-GB',
+    viewport,
+    deviceScaleFactor: 1.5,
+    reducedMotion: 'reduce',
+  })
+  page.setDefaultTimeout(scaledTimeout(60_000))
+  await page.goto(address)
+  return page
+}
+
+async function takeAll({ chair, organiser, home }: Demo): Promise<void> {
+  const desk = await open(chair, laptop)
+  const member = await open(home, phone)
+  await member.getByRole('link', { name: /^Take part/ }).click()
+  await member.getByRole('tab', { name: 'Agenda' }).waitFor()
+  const screen = await open(`${member.url()}/hall`, laptop)
+  const yes = (page: Page): Promise<void> =>
+    button(page, 'Yes')
+      .or(page.getByRole('radio', { name: 'Yes' }))
+      .click()
+  const voteYes = async (): Promise<void> => {
+    for (const page of [member, desk]) await yes(page)
   }
-  await takeAll({ plenum, meeting, open, take: takePictures })
-  await context.close()
-  await plenum.stop()
-  await database.drop()
-}
-
-/** Takes the README's screenshot. */
-async function takeMeeting({ plenum, meeting, open, take }: Studio): Promise<void> {
-  const page = await open(`/meeting/${meeting.id}/${meeting.members[watcher]?.key}`)
-  await page.getByText('Connected', { exact: true }).waitFor()
-  const present = await hold(plenum, meeting)
-  await page.getByRole('radio', { name: /^Yes/ }).check()
-  await page.getByText('Then we vote.').waitFor()
-  await take(page, 'meeting')
-  for (const { ws } of present) ws.close()
-}
-
-/** The others talk, the chair opens the meeting and a poll, and some of them vote. */
-async function hold(plenum: Plenum, meeting: SampleMeeting): Promise<Member[]> {
-  const present: Member[] = []
-  for (const { key } of meeting.members.slice(0, watcher)) {
-    const member = await join(plenum, meeting.id, key)
-    await member.next('messages')
-    present.push(member)
+  const hear = async (words: string): Promise<void> => {
+    await button(desk, /^Call/).first().click()
+    await desk.getByText(words).waitFor()
   }
-  const [chair, zoe, siobhan, jose, lukasz] = present as [Member, Member, Member, Member, Member]
-  const say = async (member: Member, message: string): Promise<void> => {
-    member.send({ type: 'message', message })
-    await chair.line(message)
-  }
-  chair.send({ type: 'open' })
-  await chair.line('This meeting is now open')
-  await say(chair, 'Good evening, everyone. The invitation went out in time, and we are enough to decide.')
-  await say(zoe, 'Good evening from Utrecht!')
-  await say(jose, 'The accounts are at https://example.org/accounts. Are there questions?')
-  await say(siobhan, 'How much is in the reserve now?')
-  await say(jose, '12,400 euros, a third more than a year ago.')
-  await say(lukasz, 'The auditors have no remarks.')
-  await say(chair, 'Then we vote.')
-  chair.send({ type: 'newpoll', question, answers: ['Yes', 'No', 'I abstain'], minutes: 5 })
-  await zoe.next('poll', ({ data }) => data !== null)
-  for (const [member, vote] of [
-    [zoe, 0],
-    [jose, 2],
-    [siobhan, 0],
-    [lukasz, 0],
-  ] as const)
-    member.send({ type: 'vote', question, vote })
-  await chair.next('poll', ({ data }) => data?.tally[0] === 3 && data.tally[2] === 1)
-  return present
+
+  await goOn(desk, 'Set up the big screen', 'Done', 'Next: the opening')
+  await screen.getByText(/^12 /).first().waitFor()
+  await goOn(desk, 'Open the meeting', /^Next: 1/, /^Next: 2/, 'Put to the vote', 'Start the vote')
+  await voteYes()
+  await goOn(desk, /^Next: 3/)
+  await desk.getByText('Eleni Papadopoulou').last().waitFor()
+  await hear('The fee has been')
+  await take('assembly-desk', desk)
+
+  await hear('a third more')
+  await goOn(desk, /^Next: amendment/, /^Put/, 'Start the vote')
+  await desk.getByText('10 of 12').first().waitFor()
+  await takeSideBySide('meeting', [desk, member])
+  await take('assembly-member', member)
+  await voteYes()
+  await screen.getByText('Carried').first().waitFor()
+  await take('assembly-screen', screen)
+
+  await goOn(desk, /motion/, /^Confirm/, 'Start the vote')
+  await voteYes()
+  await mainButton(desk, /^Next: 4/).waitFor()
+  const minutes = await open(`${member.url()}/minutes`, { width: 1160, height: 900 })
+  await take('assembly-minutes', minutes)
+
+  const organise = await open(organiser, { width: 1160, height: 720 })
+  await organise.locator('button.main').click()
+  await organise.locator('.top .tools').waitFor()
+  await organise.goto(new URL('/organise#members', home).href)
+  await organise.getByText('Eleni Papadopoulou').waitFor()
+  await take('organiser-members', organise)
 }
 
-/** Takes light and dark screenshots. It uses DevTools, because Playwright cannot write WebP. */
-async function takePictures(page: Page, name: string): Promise<void> {
-  await page.bringToFront()
+/** It uses DevTools, because Playwright cannot write WebP. */
+async function save(page: Page, name: string, scheme: Scheme): Promise<void> {
   const devtools = await page.context().newCDPSession(page)
+  const clip = { x: 0, y: 0, ...(page.viewportSize() ?? laptop), scale: 1.5 }
+  const { data } = await devtools.send('Page.captureScreenshot', { format: 'webp', quality: 80, clip })
+  await writeFile(`${images}${name}-${scheme}.webp`, Buffer.from(data, 'base64'))
+}
+
+async function take(name: string, page: Page): Promise<void> {
+  await page.mouse.move(0, 0)
   for (const colorScheme of ['light', 'dark'] as const) {
-    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
-    const { data } = await devtools.send('Page.captureScreenshot', { format: 'webp', quality: 76 })
-    await writeFile(`${folder}${name}-${colorScheme}.webp`, Buffer.from(data, 'base64'))
+    await page.emulateMedia({ colorScheme })
+    await save(page, name, colorScheme)
   }
+}
+
+async function takeSideBySide(name: string, pages: readonly Page[]): Promise<void> {
+  const sheet = await open('about:blank', {
+    width: laptop.width + phone.width + 72,
+    height: laptop.height + 48,
+  })
+  for (const colorScheme of ['light', 'dark'] as const) {
+    let shots = ''
+    for (const page of pages) {
+      await page.mouse.move(0, 0)
+      await page.emulateMedia({ colorScheme })
+      shots += `<img src="data:image/png;base64,${(await page.screenshot()).toString('base64')}">`
+    }
+    await sheet.setContent(`<style>
+      body { margin: 24px; display: flex; gap: 24px; background: ${colorScheme === 'light' ? '#fff' : '#0d1117'} }
+      img { height: ${laptop.height}px; border-radius: 8px; outline: 2px solid #888 }
+      img + img { border-radius: 20px; outline-width: 5px }
+    </style>${shots}`)
+    await save(sheet, name, colorScheme)
+  }
+  await sheet.close()
 }

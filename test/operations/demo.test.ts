@@ -1,38 +1,89 @@
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { chmod, mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { suite, test } from 'node:test'
+import { suite, test, type TestContext } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import type { Page } from 'playwright-core'
+import type { Sql } from 'postgres'
 import { lanAddress } from '../../demo/links.ts'
+import { people } from '../../demo/people.ts'
+import { addMembers, giveKeys } from '../../src/association/roll.ts'
+import { localOptions } from '../../src/db/local/address.ts'
+import { programFolders } from '../../src/db/local/binaries.ts'
+import { LocalPostgres } from '../../src/db/local/local-postgres.ts'
+import { openPool } from '../../src/db/pool.ts'
+import { ensureMeeting } from '../../src/meeting/rehearsal/association.ts'
 import { launchChromium, noChromium, phone, picture } from '../support/browser.ts'
+import { type Demo, demoScript, newDemoFolder, startDemo } from '../support/demo.ts'
+import { button, goOn, mainButton } from '../support/desk-page.ts'
+import { laptop, press } from '../support/in-sight.ts'
 import { scaledTimeout } from '../support/timeouts.ts'
 import { currentRuntime } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
-// Tests `npm start` without its build: the links that it prints can be opened, also from another device.
+// Tests `npm start` without its build.
 
-const start = fileURLToPath(new URL('../../demo/start.ts', import.meta.url))
 const skip = currentRuntime() !== 'node' && 'it starts the server on Node'
+
+/** A new folder for demos, which end with the test. */
+async function demoFolder(t: TestContext) {
+  const folder = await newDemoFolder()
+  const started: Demo[] = []
+  t.after(async () => {
+    for (const demo of started) await demo.stop()
+    await rm(folder, { recursive: true, force: true })
+  })
+  return {
+    async start(...flags: string[]): Promise<Demo> {
+      const demo = await startDemo(folder, ...flags)
+      started.push(demo)
+      return demo
+    },
+    async query<T>(work: (sql: Sql) => Promise<T>): Promise<T> {
+      const cluster = join(folder, 'postgres')
+      const program = fileURLToPath(new URL('../../dist/plenum.js', import.meta.url))
+      const machine = { folders: await programFolders(process.env['PATH'] ?? ''), program }
+      const postgres = await LocalPostgres.open(cluster, { machine, log: () => undefined, alone: false })
+      const sql = openPool(localOptions(cluster), { max: 1, timezone: null })
+      try {
+        return await work(sql)
+      } finally {
+        await sql.end({ timeout: 1 })
+        await postgres.close()
+      }
+    },
+  }
+}
+
+async function pages(t: TestContext) {
+  const browser = await launchChromium()
+  t.after(() => browser.close())
+  return async (address: string, viewport = laptop): Promise<Page> => {
+    const page = await browser.newPage({ locale: 'en-GB', viewport })
+    page.setDefaultTimeout(scaledTimeout(30_000))
+    // Secret ballots go without their random delay.
+    await page.addInitScript('Math.random = () => 0')
+    await page.goto(address)
+    return page
+  }
+}
+
+const readHome = async (home: string): Promise<string> =>
+  await (await fetch(home, { headers: { accept: 'text/html' } })).text()
 
 /** The second user comes online; the first one sees them and can link with them. */
 async function meetBen(ada: Page, ben: Page, home: string): Promise<void> {
-  ben.setDefaultTimeout(scaledTimeout(30_000))
-  await ben.goto(home)
   await ben.getByRole('link', { name: 'Who is online, as Ben' }).click()
   await ben.getByText('Online as Ben').waitFor()
   await ada.getByRole('button', { name: 'Link with Ben' }).click()
   await ben.getByLabel('Say something to Ada').waitFor()
   // After a logout the home page has a new link for that person.
-  const readHome = async (): Promise<string> =>
-    await (await fetch(home, { headers: { accept: 'text/html' } })).text()
-  const before = await readHome()
+  const before = await readHome(home)
   await ben.getByRole('button', { name: 'Log out' }).click()
   await ben.getByText('You have been logged out.').waitFor()
-  await until('the links are new', async () => (await readHome()) !== before)
+  await until('the links are new', async () => (await readHome(home)) !== before)
   await ben.goto(home)
   await ben.getByRole('link', { name: 'Who is online, as Ben' }).click()
   await ben.getByText('Online as Ben').waitFor()
@@ -42,44 +93,25 @@ suite('the demo', { skip }, () => {
   const noLan = lanAddress() === null && 'this machine is in no network'
 
   test(
-    'with --lan the demo is reachable at a network address, and its home page lists all links',
+    'with --lan the demo is reachable at a network address, and its home page leads to every door',
     { skip: noChromium || noLan },
     async (t) => {
-      const folder = await mkdtemp(join(tmpdir(), 'plenum-demo-'))
-      // When running as root, PostgreSQL's account needs access to this folder.
-      await chmod(folder, 0o755)
-      const demo = spawn(process.execPath, ['--import', 'tsx', start, '--lan', '--folder', folder])
-      const ended = once(demo, 'exit')
-      t.after(async () => {
-        demo.kill('SIGTERM')
-        await ended
-        await rm(folder, { recursive: true, force: true })
-      })
-      let said = ''
-      for (const stream of [demo.stdout, demo.stderr])
-        stream.on('data', (part: Buffer) => (said += part.toString()))
-      await until('the demo has said all', () => said.includes('Ctrl-C') || demo.exitCode !== null, 60_000)
-      const [, first = ''] = /^ {2}(http:\S+)$/m.exec(said) ?? []
-      const [, count, home = ''] = /^All (\d+) links, .* are on (http:\S+)$/m.exec(said) ?? []
+      const { chair: first, organiser, home } = await (await demoFolder(t)).start('--lan')
       assert.equal(new URL(first).hostname, lanAddress())
-      assert.equal(first.match(/http/g)?.length, 1)
+      assert.ok(!(await readHome(home)).includes(new URL(organiser).hash))
 
-      const browser = await launchChromium()
-      t.after(() => browser.close())
-      const page = await browser.newPage({ locale: 'en-GB', viewport: phone })
-      page.setDefaultTimeout(scaledTimeout(30_000))
-      await page.goto(home)
+      const open = await pages(t)
+      const page = await open(home, phone)
       const links = page.getByRole('link')
-      assert.equal(await links.count(), Number(count))
       await picture(page, 'demo-home')
       await links.first().click()
       assert.equal(page.url(), first)
       // A remote page without TLS is not a secure context, and has fewer APIs.
       assert.equal(await page.evaluate('isSecureContext'), false)
-      await page.getByText('Connected', { exact: true }).waitFor()
+      await page.locator('.desk-page').waitFor()
       await page.goto(home)
-      await page.getByRole('link', { name: 'The meeting on a big screen' }).click()
-      await page.getByText('The meeting has not been opened yet').waitFor()
+      await page.getByRole('link', { name: 'The big screen' }).click()
+      await page.getByText('Report of the board').waitFor()
       await page.goto(home)
       await page.getByRole('link', { name: 'A sheet to draw on together' }).click()
       await page.getByText('Connected', { exact: false }).first().waitFor()
@@ -89,12 +121,75 @@ suite('the demo', { skip }, () => {
       await page.goto(home)
       await page.getByRole('link', { name: 'Who is online, as Ada' }).click()
       await page.getByText('Online as Ada').waitFor()
-      await meetBen(page, await browser.newPage({ locale: 'en-GB' }), home)
+      await meetBen(page, await open(home), home)
     },
   )
 
+  test(
+    'sample members carry a vote and a secret vote, and a finished meeting is followed by a new one',
+    { skip: noChromium },
+    async (t) => {
+      const folder = await demoFolder(t)
+      const demo = await folder.start()
+      const open = await pages(t)
+      const desk = await open(demo.chair)
+      const count = async (sql: Sql): Promise<number> =>
+        (await sql`select from plenum.attendance where left_at is null`).length
+      await folder.query((sql) => until('all have come', async () => (await count(sql)) === 9))
+      await goOn(desk, 'Set up the big screen', 'Done', 'Next: the opening', 'Open the meeting')
+      await goOn(desk, /^Next: 1/, /^Next: 2/, 'Put to the vote', 'Start the vote')
+      await press(button(desk, 'Yes').or(desk.getByRole('radio', { name: 'Yes' })))
+      await desk.getByText('7 for, 2 against, 1 abstention').first().waitFor()
+
+      await goOn(desk, /^Next: 3/)
+      await mainButton(desk, /^Next: amendment 3\.1/).waitFor()
+      await press(button(desk, /Honorary membership/))
+      await goOn(desk, /^Begin/, 'Put to the vote', 'Start the vote')
+      await desk.getByText('10 of 11').first().waitFor()
+      await goOn(desk, 'End and count')
+      await press(button(desk.getByRole('dialog'), 'End and count'))
+      await mainButton(desk, /^Next: 5/).waitFor()
+      await desk.getByText('7 for, 2 against, 1 abstention').first().waitFor()
+      await desk.getByText('Carried', { exact: true }).last().waitFor()
+
+      await folder.query((sql) => sql`update membership_meeting set state = 2`)
+      await demo.stop()
+      const next = await folder.start()
+      assert.match(next.chair, /\/meeting\/2\//)
+      assert.equal(new URL(next.organiser).hash, new URL(demo.organiser).hash)
+    },
+  )
+
+  test('a folder of an earlier release starts, and the user’s own list ends the sample', async (t) => {
+    const folder = await demoFolder(t)
+    const former = people.map(({ id, name, part }) => ({
+      ...{ username: id, name, country: 'SE' },
+      ...{ isChair: part === 'chair', proxyName: null },
+    }))
+    const old = await folder.query((sql) =>
+      ensureMeeting(sql, { name: 'Annual General Meeting', people: former }),
+    )
+    const demo = await folder.start()
+    assert.match(demo.chair, /\/meeting\/2\//)
+    assert.equal((await fetch(demo.organiser)).status, 200)
+    assert.equal((await fetch(`${demo.home}meeting/${old.id}/${old.members[0]?.key}/record`)).status, 200)
+    assert.ok((await readHome(demo.home)).includes(new URL(demo.organiser).hash))
+
+    await folder.query((sql) =>
+      sql.begin(async (tx) => {
+        await tx`update plenum.member set entitled = false`
+        await addMembers(tx, [{ name: 'Ada Example' }])
+        await giveKeys(tx)
+      }),
+    )
+    await demo.stop()
+    const own = await folder.start()
+    assert.equal(own.chair, '')
+    assert.doesNotMatch(await readHome(own.home), /\/meeting\/|organise#/)
+  })
+
   test('the demo reports an unknown argument, and starts nothing', async () => {
-    const demo = spawn(process.execPath, ['--import', 'tsx', start, '--wlan'])
+    const demo = spawn(process.execPath, ['--import', 'tsx', demoScript, '--wlan'])
     let said = ''
     demo.stderr.on('data', (part: Buffer) => (said += part.toString()))
     const [code] = (await once(demo, 'close')) as [number]

@@ -33,6 +33,8 @@ export type AttendeeDeps = Readonly<{
   /** Whether the server is running. If not, refusals are expected. */
   isServed: () => boolean
   signal: AbortSignal
+  /** Is told each frame, once the attendee has taken it. */
+  onFrame?: (frame: { type: string }) => void
 }>
 
 /** These are the pages' own reconnect delays. */
@@ -143,7 +145,9 @@ export class Attendee {
       const prepare = (socket: WebSocket): void => {
         this.#socket = socket
         socket.on('message', (data: Buffer) => {
-          this.#take(JSON.parse(data.toString()) as Frame)
+          const frame = JSON.parse(data.toString()) as Frame
+          this.#take(frame)
+          this.#attendeeDeps.onFrame?.(frame)
           if (this.#isIn) resolve()
         })
         socket.on('close', () => {

@@ -47,10 +47,10 @@ export async function secretQuestion(play: Play): Promise<void> {
 }
 
 /** Draws a paper as a page does, and makes a choice on it. */
-async function fill(
+export async function fill(
   checker: Checker,
   one: Attendee,
-  { member, choice }: { member: number; choice: number },
+  { member, choice }: { member: number; choice: Ballot['choice'] },
 ): Promise<Ballot> {
   const { pk, key } = await makeBallotKey()
   const blinded = await blind(checker, pk)
@@ -67,7 +67,11 @@ async function cast({ attendeeDeps }: Play, poll: number, ballots: readonly Ball
   await Promise.all(ballots.map((ballot) => limit(() => castOne(attendeeDeps, poll, ballot))))
 }
 
-async function castOne({ front, signal }: Play['attendeeDeps'], poll: number, ballot: Ballot): Promise<void> {
+export async function castOne(
+  { front, signal }: Play['attendeeDeps'],
+  poll: number,
+  ballot: Ballot,
+): Promise<void> {
   let said = ''
   const isCast = async (): Promise<boolean> => {
     const answer = await front.ask(`/ballot/${poll}`, JSON.stringify(ballot)).catch(() => null)

@@ -1,0 +1,95 @@
+import type { ItemKind } from '../src/meeting/agenda/data.ts'
+
+/** An item, and what the sample members do about it. People are named by their `id`. */
+export type SampleItem = Readonly<{
+  kind: ItemKind
+  title: string
+  text: string
+  mover?: string
+  /** Its question, as far as it differs from the usual one. */
+  draft?: Readonly<{ question: string } & Record<string, unknown>>
+  /** Who may not vote, because it concerns them. */
+  barred?: string
+  standing?: readonly string[]
+  /** They answer when the item begins. */
+  nominated?: readonly string[]
+  amendment?: Readonly<{ by: string; text: string }>
+  /** Who raises a hand, and what they say when they are called. */
+  speeches?: Readonly<Record<string, string>>
+  /** What people write without being called. */
+  remarks?: Readonly<Record<string, string>>
+}>
+
+const fee = (euros: number): string =>
+  `From next year the annual fee is ${euros} euros for adults. Members under 18 pay half. The increase goes into a fund for a new boathouse roof.`
+
+export const agenda: readonly SampleItem[] = [
+  {
+    kind: 'report',
+    title: 'Report of the board',
+    text: 'We rowed 9,400 kilometres, taught twelve beginners and bought a second-hand four. The boathouse roof leaks, and will not last two more winters.',
+    speeches: {
+      siobhan: 'Thank you for the beginners’ course. Will there be another in spring?',
+      haruto: 'Two firms have looked at the roof. Both say about 8,000 euros.',
+    },
+  },
+  {
+    kind: 'motion',
+    title: 'Accounts and discharge',
+    text: 'The accounts of last year, with a surplus of 1,240 euros, are approved, and the treasurer is discharged.',
+    mover: 'grete',
+    draft: { question: 'Are the accounts approved, and the treasurer discharged?' },
+    barred: 'jose',
+    speeches: { oksana: 'I have audited the books, and found a receipt for everything.' },
+    remarks: { jose: 'I kept the books, so I do not vote on this one.' },
+  },
+  {
+    kind: 'motion',
+    title: 'Annual fee',
+    text: fee(120),
+    mover: 'jose',
+    draft: { question: 'Is the new annual fee adopted?' },
+    amendment: { by: 'lukasz', text: fee(110) },
+    speeches: {
+      jose: 'The fee has been 90 euros for eight years. With 120 we can pay for the roof.',
+      lukasz: 'That is a third more at once. I move 110, and that we do some of the work ourselves.',
+      eleni: 'Even 110 is a lot for students.',
+    },
+    remarks: { haruto: 'The two offers for the roof hang in the boathouse.' },
+  },
+  {
+    kind: 'motion',
+    title: 'Honorary membership',
+    text: 'Margit Holm, who coached our juniors for thirty years, becomes an honorary member.',
+    mover: 'siobhan',
+    draft: { question: 'Does Margit Holm become an honorary member?', mode: 'secret', majority: 'statutes' },
+    speeches: { siobhan: 'Half of this room learned to row from Margit.' },
+  },
+  {
+    kind: 'election',
+    title: 'Election of the treasurer',
+    text: 'For two years.',
+    draft: { question: 'Who shall be treasurer?', mode: 'secret', election: { method: 'single', seats: 1 } },
+    standing: ['jose'],
+    nominated: ['oksana'],
+    speeches: { jose: 'I would gladly keep the books for two more years.' },
+  },
+  {
+    kind: 'election',
+    title: 'Election of the committee',
+    text: 'Two members for the regatta committee. Rank the candidates in your order of preference.',
+    draft: {
+      question: 'Who shall be on the committee?',
+      mode: 'hidden',
+      election: { method: 'scottish', seats: 2 },
+    },
+    standing: ['grete', 'siobhan', 'haruto', 'lukasz'],
+  },
+  {
+    kind: 'other',
+    title: 'Any other business',
+    text: '',
+    speeches: { eleni: 'The boats go back on the water on the first Saturday of April. Bring gloves!' },
+    remarks: { grete: 'Thank you for chairing, Åsa.' },
+  },
+]

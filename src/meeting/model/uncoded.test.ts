@@ -43,6 +43,8 @@ const by = '20 of 31 (64.5 %), 21 needed of '
 /** As releases have stored them. */
 const ofAssembly = [
   'Members on the roll: 250',
+  'Ada accepts the election on item 8',
+  'Ada declines the election on item 8',
   `${here}at least 38 are needed: there is a quorum`,
   `${here}at least 38 are needed: there is no quorum`,
   `${here}the quorum of the opening holds`,

@@ -15,7 +15,13 @@ const stored = (id: number, message: string) => ({
 
 test('lines come after all other facts, with the name and color of a current or former attendee; system lines have none', () => {
   const meeting = meetingOf({ attendees: [ada], departed: [{ who: dan, lostAt: null }] })
-  const lines = [{ sender: 1, text: 'a' }, { sender: 4, text: 'b' }, system('c'), { sender: 9, text: 'd' }]
+  const said = { code: 'joined', values: { name: 'Cy' } }
+  const lines = [
+    { sender: 1, text: 'a' },
+    { sender: 4, text: 'b' },
+    { ...system('c'), ...said },
+    { sender: 9, text: 'd' },
+  ]
   const committed = { lines: lines.map(({ text }, n) => stored(n + 1, text)), poll: null }
   const facts = withoutMutation(meeting, (meeting) =>
     factsOf(meeting, { write: { lines }, facts: [{ type: 'stateChanged', state: 'open' }] }, committed),
@@ -28,7 +34,7 @@ test('lines come after all other facts, with the name and color of a current or 
       lines: [
         { id: 1, ...at, from: 1, fromname: 'Ada', color: '1', message: 'a' },
         { id: 2, ...at, from: 4, fromname: 'Dan', color: '4', message: 'b' },
-        { id: 3, ...at, from: -1, fromname: '', color: 'sys', message: 'c' },
+        { id: 3, ...at, from: -1, fromname: '', color: 'sys', message: 'c', ...said },
         { id: 4, ...at, from: 9, fromname: '', color: 'sys', message: 'd' },
       ],
       time: '2026-03-14 18:02:11.000004+00',
@@ -58,7 +64,7 @@ test("if nothing was written, the facts are those of the decision; a line that t
   assert.deepEqual(factsOf(meetingOf(), { write: null, facts: [{ type: 'vanished' }] }, null), [
     { type: 'vanished' },
   ])
-  const committed = { lines: [stored(1, 'x')], poll: null }
+  const committed = { lines: [stored(1, 'x')], written: [system('x')], poll: null }
   const [said] = factsOf(meetingOf(), { write: { lines: [] }, facts: [] }, committed)
   assert.deepEqual(said?.type === 'said' && said.lines.map(({ from, message }) => [from, message]), [
     [-1, 'x'],

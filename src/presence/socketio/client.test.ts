@@ -107,7 +107,7 @@ test('submergence events map to the same commands that all other clients use', (
     [null, { type: 'link', queryJson: '"bob"', mend: true }],
     [null, { ...peer, signal: { sdp: { type: 'offer', sdp: 'o' } } }],
     [null, { ...peer, signal: { ice: '{"candidate":"c"}' } }],
-    [null, reject('Invalid or no method')],
+    [null, reject('Invalid or no method', { code: 'missing', values: { field: 'method' } })],
     [null, reject('Unknown command')],
     [null, { type: 'leave' }],
   ])

@@ -186,9 +186,6 @@ suite('an election on a member’s page', { skip }, async () => {
       served.plenum,
       `/meeting/${meeting.id}/${meeting.key(0)}/hall`,
     )
-    await hall
-      .locator('.figure')
-      .getByText(/^2\s*have voted/i)
-      .waitFor()
+    await hall.locator('main').getByText('2 of 2 voted.').first().waitFor()
   })
 })

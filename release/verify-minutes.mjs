@@ -241,7 +241,8 @@ function checkWords({ facts, lines }, covered) {
   }
 }
 
-function wordsOf({ answers, tally, decision, superseded = [] }) {
+function wordsOf({ answers, tally, decision, superseded = [], hall }) {
+  if (decision?.outcome?.assent) return [`Question ${decision.number} is adopted without objection`]
   const counts = tally === null || tally.includes(null) ? [] : tally
   const told = counts.map((votes, n) => `Answer "${answers[n]}": ${votes} vote${votes === 1 ? '' : 's'}`)
   if (!decision?.outcome) return told
@@ -249,6 +250,11 @@ function wordsOf({ answers, tally, decision, superseded = [] }) {
   const begins = (text) => (line) => line.startsWith(text)
   const tie = (by, n) => (line) =>
     line.endsWith(` decided the tie ${by === 'lot' ? 'by lot' : 'as the chair'}: ${answers[n]}`)
+  if (hall && decision.outcome.hall) {
+    const { cast, voters } = decision.outcome.hall
+    const who = `entered by ${hall.enteredBy}, confirmed by ${hall.confirmedBy}`
+    told.unshift(`Question ${decision.number}: votes in the hall: ${cast} of ${voters}, ${who}`)
+  }
   told.push(`Question ${decision.number}: ${notVoted} of ${electors} did not vote`)
   if (election?.ranked)
     [...superseded, decision.outcome].forEach(({ election: { elected } }, n) => {
@@ -293,9 +299,10 @@ function checkPoll(poll, { meeting, rules }) {
   }
   const isSecret = decision?.mode === 'secret'
   need(isSecret ? list && !votes : votes && !list, `${of}the votes or ballots are missing`)
-  const choices = isSecret ? readBallots(poll, meeting, of) : votes.map(({ answer }) => answer)
+  const own = isSecret ? readBallots(poll, meeting, of) : votes.map(({ answer }) => answer)
   const isValid = (choice) => isChoice({ answers, election: decision?.election }, choice)
-  need(isSecret || choices.every(isValid), `${of}a vote is for no answer`)
+  need(isSecret || own.every(isValid), `${of}a vote is for no answer`)
+  const choices = [...own, ...readHall(poll, isValid, of)]
   need(choices.length === voters, `${of}the number of voters is not that of the votes`)
   if (!decision) {
     need(same(sums(answers, choices, 1), tally), `${of}the numbers are not those of the votes`)
@@ -317,7 +324,7 @@ function checkPoll(poll, { meeting, rules }) {
   need(same(outcome.tally, tally), `${of}the numbers are not those of the votes`)
   const isOldTie = outcomes[0].tied !== decide(poll, choices, rules, false)[0].tied
   const rule = isOldTie ? '; held under the rule of plenum-minutes-1 on ties: equal votes are one' : ''
-  return { verdict: verdictOf(answers, outcome) + rule, list, choices }
+  return { verdict: verdictOf(answers, outcome) + rule, list, choices: own }
 }
 
 /** Returns each ballot's choice; undefined for a void one. */
@@ -340,6 +347,72 @@ function readBallots({ id, question, answers, ballots: list, decision, present, 
   return choices
 }
 
+/** Returns the papers from the hall that name nobody, after checking that nobody can have voted both ways. */
+function readHall({ answers, hall, decision, electors, present, votes, ballots }, isValid, of) {
+  const wrong = `${of}the votes in the hall are not those of who could vote there`
+  const { manner, election, mode } = decision ?? {}
+  need(!manner || votes?.length === 0, wrong)
+  if (!hall) return []
+  const { voters, totals, rankings } = hall
+  const onPaper = new Set(voters)
+  need(electors.filter(({ id }) => onPaper.has(id)).length === voters.length, wrong)
+  need(!ballots?.papers.some(({ id }) => onPaper.has(id)), wrong)
+  const most = manner ? present : voters.length
+  if (manner ? manner === 'assent' : mode !== 'secret') {
+    need(!totals && !rankings, wrong)
+    return []
+  }
+  if (isRanked(election)) {
+    need(!totals && rankings?.length <= most && rankings.every(isValid), wrong)
+    return rankings
+  }
+  need(!rankings && totals?.papers <= most, wrong)
+  const { papers, blank, tally, against = tally.map(() => 0) } = totals
+  const isCount = (n) => Number.isSafeInteger(n) && n >= 0 && n <= papers
+  need([papers, blank, ...tally, ...against].every(isCount), wrong)
+  need(tally.length === answers.length && against.length === answers.length, wrong)
+  // Any papers with these totals give the same result, so the marks are dealt out in turn.
+  const marks = tally.flatMap((yes, n) =>
+    Array.from({ length: yes + against[n] }, (_, k) => [n, k < yes ? 1 : -1]),
+  )
+  const marked = papers - blank
+  if (!election) {
+    need(marks.length === marked && !against.some(Boolean), wrong)
+    return [...marks.map(([n]) => n), ...Array(blank).fill(null)]
+  }
+  need(marks.length >= marked && tally.every((yes, n) => yes + against[n] <= marked), wrong)
+  const dealt = Array.from({ length: papers }, () => answers.map(() => 0))
+  marks.forEach(([n, mark], turn) => (dealt[turn % marked][n] = mark))
+  need(dealt.every(isValid), wrong)
+  return dealt
+}
+
+/** Decides a poll like `decideAll`, and adds to each outcome which part of it came from the hall. */
+function decide(poll, choices, rules, isLevel) {
+  const { answers, decision, hall, votes, present } = poll
+  const { manner, roles, election } = decision
+  const outcomes = decideAll(poll, choices, rules, isLevel)
+  if (!hall) return outcomes
+  if (manner === 'assent') {
+    const [ifAllAgree] = decideAll(poll, Array(present).fill(roles.indexOf('yes')), rules, isLevel)
+    return [{ ...outcomes[0], carried: ifAllAgree.carried, assent: ifAllAgree.carried }]
+  }
+  const onPaper = new Set(hall.voters)
+  const nameless = hall.totals?.papers ?? hall.rankings?.length
+  const papers =
+    nameless === undefined
+      ? votes.filter(({ id }) => onPaper.has(id)).map(({ answer }) => answer)
+      : choices.slice(choices.length - nameless)
+  const blank = papers.filter((one) => one === null || (Array.isArray(one) && !one.some(Boolean))).length
+  return outcomes.map((outcome) => {
+    const shown = (mark) =>
+      sums(answers, papers, mark).map((one, n) => (outcome.tally[n] === null ? null : one))
+    const part = { voters: manner ? present : onPaper.size, cast: papers.length, tally: shown(1), blank }
+    if (hall.rankings) part.rankings = hall.rankings
+    return { ...outcome, hall: { ...part, ...(election?.method === 'each' && { against: shown(-1) }) } }
+  })
+}
+
 /** For each answer, how many have chosen it, or in an election have given it this mark. */
 const sums = (answers, choices, mark) =>
   answers.map((_, n) => choices.filter((one) => (Array.isArray(one) ? one[n] === mark : one === n)).length)
@@ -351,7 +424,7 @@ const neededOf = (of, { need: [part, whole], atLeast }) =>
  * Returns the outcome at the end of a vote, and after each casting vote or lot. `isLevel` chooses the rule on ties of
  * plenum-minutes-1.
  */
-function decide({ answers, decision, present: electors }, choices, rules, isLevel) {
+function decideAll({ answers, decision, present: electors }, choices, rules, isLevel) {
   const { majority, census, barred, election } = decision
   const read = choices.filter((choice) => choice !== undefined)
   const entitled = census.entitled - barred.length
@@ -500,7 +573,8 @@ function electByRanks({ election, outcome }, { answers, read, common }, rules) {
   })
 }
 
-function verdictOf(answers, { election, winner, carried, tiebreak, yes, of }) {
+function verdictOf(answers, { election, winner, carried, tiebreak, yes, of, assent }) {
+  if (assent) return 'adopted without objection'
   if (election) {
     const names = election.elected.map(
       (n) => `${quoted(answers[n])}${election.drawn.includes(n) ? ' (by lot)' : ''}`,

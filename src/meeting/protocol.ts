@@ -27,6 +27,7 @@ import { isReserved } from './rules/marks.ts'
 import { choicesIn, shownResult, tally } from './rules/poll.ts'
 import { rememberedMs } from './rules/view.ts'
 import { fault, invalid, missing, refuse } from './rejections.ts'
+import { DoorFields } from './hall/protocol.ts'
 
 /** The subprotocol of the v1 format (docs/clients/plenum-v1.md, plenum.v1). */
 export const subprotocol = 'plenum.v1'
@@ -93,12 +94,14 @@ export type Question =
   | { type: 'askPresent'; search: string; skip: number }
   | { type: 'askMembers'; search: string }
   | { type: 'askMissing' }
+  | { type: 'askDoor'; search: string; key?: string }
 
 export const isQuestion = (command: { type: string }): command is Question =>
   command.type === 'askEarlier' ||
   command.type === 'askAbsent' ||
   command.type === 'askPresent' ||
   command.type === 'askMembers' ||
+  command.type === 'askDoor' ||
   command.type === 'askMissing'
 
 /** A parsed frame: a command, a rejection, or null to ignore it. `id` is the client's id for the answer. */
@@ -162,6 +165,10 @@ function parseCommand(
     case 'present': {
       const parsed = isV1 ? readFields(PresentFields, json) : unknown
       return isRejection(parsed) ? parsed : { type: 'askPresent', ...parsed }
+    }
+    case 'door': {
+      const parsed = isV1 ? readFields(DoorFields, json) : unknown
+      return isRejection(parsed) ? parsed : { type: 'askDoor', ...parsed }
     }
     case 'members': {
       const parsed = isV1 ? readFields(PresentFields, json) : unknown

@@ -5,7 +5,7 @@ import type { Client } from './client.ts'
 import { noRules } from './assembly/commands.ts'
 import { missingIn } from './assembly/missing.ts'
 import { findMembers } from './assembly/roll.ts'
-import type { Meeting } from './model/view.ts'
+import { isInAssembly, type Meeting } from './model/view.ts'
 import { hasOffice } from './office/data.ts'
 import {
   type Absent,
@@ -16,12 +16,15 @@ import {
   type Question,
 } from './protocol.ts'
 import { busy, notPermitted, refusedAs, unavailable } from './rejections.ts'
+import { atDoor } from './hall/door.ts'
+import type { MemberId } from './model/member.ts'
 
 /** Database queries for a meeting's earlier lines, and for its present and absent members. */
 type Queries = {
   earlier: (client: Client, before: number) => Promise<Buffer>
   absent: () => Promise<Absent>
   present: (search: string, skip: number) => Promise<Present>
+  owners: (key: string) => Promise<MemberId[]>
   /** Reports a schema or privilege error, which the client cannot fix. */
   failed: (error: unknown) => void
 }
@@ -70,6 +73,18 @@ export class Questions {
       if (this.#reading.has(client)) return busy
       this.#reading.add(client)
       return await this.#queries.earlier(client, question.before).finally(() => this.#reading.delete(client))
+    }
+    if (question.type === 'askDoor') {
+      if (!meeting || !isInAssembly(meeting)) return noRules
+      const isUsher = hasOffice(meeting.assembly.parts.office, client.member, 'usher')
+      if (!isUsher && !meeting.attendees.get(client.member)?.admin) return notPermitted
+      const { key, search } = question
+      if (this.#searches.pendingCount >= maxSearches) return busy
+      // All wait in one line, so that answers come in the order of the questions.
+      const wanted = await this.#searches(async () =>
+        key === undefined ? search : await this.#queries.owners(key),
+      )
+      return eventFrame('door', atDoor(meeting, wanted))
     }
     if (question.type === 'askPresent') {
       if (this.#searches.pendingCount >= maxSearches) return busy

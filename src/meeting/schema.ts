@@ -12,6 +12,7 @@ import { minutesHistory, minutesTables } from './minutes/schema.ts'
 import { officeTables } from './office/schema.ts'
 import { detailsTable } from './details/schema.ts'
 import { electionColumns } from './election/schema.ts'
+import { hallTables } from './hall/schema.ts'
 
 /** The namespace of the per-meeting write locks. The second integer is the meeting's id. */
 const meetingLockSpace = lockSpace + 1
@@ -153,6 +154,7 @@ const migrations: Migrations = {
     "values" json not null,
     primary key (meeting_id, line_id)
   )`,
+  32: hallTables,
 }
 
 const site: ForeignTables = {

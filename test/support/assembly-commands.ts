@@ -38,7 +38,7 @@ export const assemblyCommands: Readonly<Record<string, (random: Random, known: K
   }),
   appoint: (random, { users }) => ({
     user: random.pick(users),
-    role: random.pick(['secretary', 'teller', 'checker']),
+    role: random.pick(['secretary', 'teller', 'checker', 'usher']),
     appointed: random.chance(0.5),
   }),
   raise: (random) => ({ kind: random.pick(kinds), note: 'A note' }),
@@ -80,6 +80,18 @@ export const assemblyCommands: Readonly<Record<string, (random: Random, known: K
   }),
   roll: (random, { users }) => ({ user: random.pick(users), entitled: random.chance(0.8), reason: 'Paid' }),
   census: () => ({}),
+  checkin: (random, { users }) => ({ user: random.pick(users), way: random.pick(['device', 'paper', null]) }),
+  papercount: (random, { users, poll }) => ({
+    poll,
+    ...random.pick<Values>([
+      { votes: [{ member: random.pick(users), answer: [1, 0, 0] }] },
+      { totals: { papers: 1, tally: [1, 0, 0], blank: 0 } },
+      { rankings: [[1, 2, 0]] },
+    ]),
+  }),
+  confirmcount: (random, { poll }) => ({ poll, version: 1 + random.below(2) }),
+  adopt: (_, { poll }) => ({ poll }),
+  object: (_, { poll }) => ({ poll }),
   rules: () => ({ rules: secretRules }),
   paper: (random, { users, poll }) => ({
     ...{ poll, for: random.pick(users), blinded: signable },

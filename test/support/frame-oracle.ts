@@ -205,6 +205,10 @@ function strip(frame: Frame): Record<string, unknown> & { type: string } {
     case 'assembly':
     case 'mandates':
     case 'lobby':
+    case 'hall':
+    case 'checkin':
+    case 'papercount':
+    case 'door':
     case 'details':
     case 'members':
     case 'missing':

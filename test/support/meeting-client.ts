@@ -13,6 +13,7 @@ import type {
 } from '../../src/meeting/assembly/data.ts'
 import { Deadline, scaledTimeout } from './timeouts.ts'
 import { once } from 'node:events'
+import type { DoorData } from '../../src/meeting/hall/data.ts'
 
 export interface Line {
   id: number
@@ -99,6 +100,10 @@ export type Frame =
   | { type: 'votes'; data: VotesData }
   | { type: 'details'; data: PartEvents['details'] }
   | { type: 'lobby'; data: PartEvents['lobby'] }
+  | { type: 'hall'; data: PartEvents['hall'] }
+  | { type: 'checkin'; data: PartEvents['checkin'] }
+  | { type: 'papercount'; data: PartEvents['papercount'] }
+  | { type: 'door'; data: DoorData }
   | { type: 'paper'; data: PaperData }
   | { type: 'countersign'; data: CountersignData }
 

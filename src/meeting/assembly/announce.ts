@@ -66,6 +66,11 @@ function tellRules(meeting: Meeting, fact: Fact | null): Telling[] {
     members.flatMap((member) => assembly.mandates.get(member)?.holder ?? [])
   if (fact.type === 'assembly') return tellFact(meeting, assembly, fact.fact)
   if (fact.type === 'pollOpened') return tellVotes(meeting)
+  if (fact.type === 'part' && fact.part === 'hall') {
+    const moved = fact.fact.type === 'checkedIn' ? [fact.fact.member] : fact.fact.added
+    const sums: Telling[] = fact.fact.type === 'checkedIn' ? [] : [{ type: 'sums', soon: false }]
+    return [...tellVotes(meeting, [...moved, ...holdersOf(moved)]), ...sums]
+  }
   if (fact.type === 'voted') {
     const concerned = fact.votes.flatMap(({ member, by = member }) => [member, by])
     return tellVotes(meeting, concerned)

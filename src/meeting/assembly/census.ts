@@ -9,26 +9,34 @@ export type People = Readonly<{
   attendees: ReadonlyMap<MemberId, Pick<Attendee, 'proxyName'>>
   mandates: ReadonlyMap<MemberId, Pick<Mandate, 'holder'>>
   barred?: readonly MemberId[]
+  /** Whoever is checked in is present, with or without a connection. */
+  hall?: ReadonlyMap<MemberId, unknown> | undefined
 }>
 
 /** Returns the people who can cast votes now, optionally on a given question. */
 export const peopleIn = (
   { attendees, assembly }: Pick<Meeting, 'attendees' | 'assembly'>,
   question?: { barred: readonly MemberId[] },
-): People => ({ attendees, mandates: assembly?.valid ?? new Map(), barred: question?.barred ?? [] })
+): People => ({
+  attendees,
+  mandates: assembly?.valid ?? new Map(),
+  barred: question?.barred ?? [],
+  hall: assembly?.parts.hall,
+})
 
 /**
  * Returns how a member could vote now: in person, through somebody using their key, or through a mandate holder who is
  * present in person and not barred. Returns null if they could not.
  */
 export function standingOf(
-  { attendees, mandates, barred = [] }: People,
+  { attendees, mandates, barred = [], hall }: People,
   member: MemberId,
 ): 'present' | MemberId | null {
-  if (attendees.has(member)) return 'present'
+  if (attendees.has(member) || hall?.has(member)) return 'present'
   const mandate = mandates.get(member)
   const holder = mandate && attendees.get(mandate.holder)
-  return holder && !holder.proxyName && !barred.includes(mandate.holder) ? mandate.holder : null
+  const isHere = mandate && (hall?.has(mandate.holder) || (holder && !holder.proxyName))
+  return isHere && !barred.includes(mandate.holder) ? mandate.holder : null
 }
 
 /** Builds the census. `reached` means that the quorum was met when required, and cannot be lost. */

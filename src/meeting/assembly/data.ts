@@ -13,6 +13,7 @@ import type { LobbyData } from '../lobby/data.ts'
 import type { SealData } from '../minutes/data.ts'
 import type { OfficesData } from '../office/data.ts'
 import type { Fraction, Majority, Rules } from './rules.ts'
+import type { CheckInData, HallData, HallSums, Manner, PaperCountData } from '../hall/data.ts'
 
 export type { Elected, Fraction, Majority, RankedCount, Rules, SealData, SettledTie, Stage }
 
@@ -75,6 +76,10 @@ export type Outcome = {
   tiebreak: Tiebreak | null
   /** An election's result. `carried` then means that all seats are filled, and `tied` a tie for the last seat. */
   election?: Elected
+  /** The part of these numbers that was counted in the hall. */
+  hall?: HallSums
+  /** Set if it was adopted without objection, and so without a count. */
+  assent?: true
 }
 
 /**
@@ -128,6 +133,8 @@ export type QuestionTerms = {
   seal?: 'tellers'
   /** The tellers who must countersign the papers of a sealed vote, if any. */
   signers?: readonly Signer[]
+  /** Set if nobody votes online. `mode` is then `hidden`. */
+  manner?: Manner
 }
 
 /** A teller who countersigns the papers of a secret vote. */
@@ -157,6 +164,8 @@ export type QuestionData = QuestionTerms & {
   /** The number of votes cast. `tally` is null while a hidden or secret vote is running. */
   cast: number
   electors: number
+  /** Set if votes are cast in the hall. They are in `cast` once they are confirmed. */
+  hall?: { voters: number; cast: number; isConfirmed: boolean }
 } & Partial<BallotData>
 
 /** The extra fields of `poll` for a secret ballot. */
@@ -184,14 +193,15 @@ export type BallotData = {
 
 /**
  * The `votes` event lists the recipient's votes in the current question, their own first. It follows `poll` and every
- * change. `open`: not cast; `drawn`: they have the paper; `taken`: somebody else cast it or has the paper.
+ * change. `open`: not cast; `drawn`: they have the paper; `taken`: somebody else cast it or has the paper; `hall`: it is
+ * cast in the hall.
  */
 export type VotesData = {
   poll: number
   votes: {
     for: MemberId
     name: string
-    state: 'open' | 'cast' | 'drawn' | 'taken'
+    state: 'open' | 'cast' | 'drawn' | 'taken' | 'hall'
     answer: Choice | null
     /** The name of whoever has taken the vote. */
     by?: string
@@ -210,6 +220,9 @@ export type MissingData = {
 /** The data of the parts' events, by event name. */
 export type PartEvents = {
   offices: OfficesData
+  hall: HallData
+  checkin: CheckInData
+  papercount: PaperCountData
   agenda: AgendaData
   floor: FloorData
   seal: SealData

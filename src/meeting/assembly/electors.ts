@@ -4,6 +4,7 @@ import type { Elector, Question } from '../model/question.ts'
 import type { Meeting } from '../model/view.ts'
 import { peopleIn, type People, standingOf } from './census.ts'
 import { entitledBy, isEntitled } from './roll.ts'
+import { isInHall } from '../hall/voters.ts'
 
 /** The current electors apart from the given ones, each with the holder of their vote if they are absent. */
 export function electorsBut(
@@ -78,7 +79,8 @@ function lookAtMember(meeting: Meeting, assembly: Assembly, member: MemberId): v
   represented.delete(member)
   late.delete(member)
   if (isOnRoll && standing !== null) {
-    const isHere = standing === 'present' && !attendees.get(member)?.proxyName
+    const isHere =
+      standing === 'present' && (assembly.parts.hall.has(member) || !attendees.get(member)?.proxyName)
     if (isHere) present.add(member)
     else represented.add(member)
   }
@@ -87,7 +89,10 @@ function lookAtMember(meeting: Meeting, assembly: Assembly, member: MemberId): v
   const isElector = question.electors.has(member)
   const voter = standingOf(peopleIn(meeting, question), member)
   const isAwaited =
-    isElector && !poll.votes.has(member) && (voter !== null || isCutOff(meeting, question, member))
+    isElector &&
+    !poll.votes.has(member) &&
+    !isInHall(question, member) &&
+    (voter !== null || isCutOff(meeting, question, member))
   if (isAwaited) awaited.voters.add(member)
   else awaited.voters.delete(member)
   if (!isOnRoll || voter === null || isElector) return

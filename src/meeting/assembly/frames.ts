@@ -8,6 +8,7 @@ import { ballotData } from '../ballot/frames.ts'
 import { peopleIn, standingOf } from './census.ts'
 import type { AssemblyData, Mandate, MandatesData, QuestionData, VotesData } from './data.ts'
 import { termsOf } from './question.ts'
+import { hallData, isInHall, namelessIn } from '../hall/voters.ts'
 
 const none = { mandates: new Map<MemberId, Mandate>() }
 
@@ -26,8 +27,14 @@ export function questionData(
   question: Question,
   audience: 'admins' | 'members',
 ): QuestionData {
-  const cast = question.secret?.urn.size ?? votes.size
-  return { ...termsOf(question), cast, electors: question.electors.size, ...ballotData(question, audience) }
+  const cast = (question.secret?.urn.size ?? votes.size) + namelessIn(question).length
+  return {
+    ...termsOf(question),
+    cast,
+    electors: question.electors.size,
+    ...ballotData(question, audience),
+    ...hallData(question),
+  }
 }
 
 /** Returns null until the roll is known. */
@@ -83,6 +90,7 @@ export function votesIn(
       .filter((of) => electors.has(of))
       .map((of) => {
         const vote = { for: of, name: nameOf(of) }
+        if (isInHall(question, of)) return { ...vote, state: 'hall', answer: votes.get(of) ?? null }
         const user = userOf(of)
         if (user === undefined) return { ...vote, state: 'open', answer: null }
         if (user !== member) return { ...vote, state: 'taken', answer: null, by: nameOf(user) }

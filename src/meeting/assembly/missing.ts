@@ -2,6 +2,7 @@ import type { MemberId } from '../model/member.ts'
 import type { Meeting } from '../model/view.ts'
 import { peopleIn, standingOf } from './census.ts'
 import type { MissingData } from './data.ts'
+import { isInHall } from '../hall/voters.ts'
 
 const maxListed = 30
 
@@ -24,7 +25,7 @@ export function missingIn(meeting: Meeting): MissingData | null {
     return (departed.get(member)?.lostAt ?? null) === null ? 'left' : 'lost'
   }
   const missing = Array.from(electors)
-    .filter(isMissing)
+    .filter((member) => isMissing(member) && !isInHall(question, member))
     .map((id) => {
       const standing = standingOf(people, id)
       const holder = standing === 'present' ? undefined : (standing ?? assembly.valid.get(id)?.holder)

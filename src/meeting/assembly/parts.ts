@@ -12,8 +12,9 @@ import { type Attendee, type InAssembly, isInAssembly, type Meeting } from '../m
 import { office } from '../office/office.ts'
 import type { Fact } from '../model/facts.ts'
 import type { Due, Part, Right } from '../model/part.ts'
+import { hall } from '../hall/hall.ts'
 
-export const parts: Parts = { office, agenda, floor, minutes, lobby, details }
+export const parts: Parts = { office, hall, agenda, floor, minutes, lobby, details }
 
 type Parts = { readonly [Name in PartName]: Part<Name> }
 

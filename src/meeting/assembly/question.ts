@@ -28,14 +28,17 @@ export const termsOf = (question: QuestionTerms): QuestionTerms => {
     ...(election && { election }),
     ...(seal && { seal }),
     ...(signers && { signers }),
+    ...(question.manner && { manner: question.manner }),
   }
 }
 
 /** The members whose votes `holder` has cast on this question, or whose ballot papers they have drawn. */
-export function votesUsedBy({ casters, secret }: Question, holder: MemberId): MemberId[] {
+export function votesUsedBy({ casters, secret, hall }: Question, holder: MemberId): MemberId[] {
   const used: MemberId[] = []
   for (const [member, by] of casters) if (by === holder) used.push(member)
   for (const { member, by } of secret?.papers.values() ?? [])
     if (by === holder && member !== holder) used.push(member)
+  for (const [id, by] of Object.entries(hall?.voters ?? {}))
+    if (by === holder && Number(id) !== holder && !casters.has(Number(id))) used.push(Number(id))
   return used
 }

@@ -21,6 +21,8 @@ import { outcomeOf, withUnread } from './outcome.ts'
 import { isEntitled } from './roll.ts'
 import type { Listed } from '../model/wording.ts'
 import { refuse } from '../rejections.ts'
+import { withHallOf } from '../hall/voters.ts'
+import { mannerLines, hallRefusal } from '../hall/put.ts'
 
 function quorumRefusal(census: Census): Rejection {
   const { entitled, needed, presentAlone } = census
@@ -49,11 +51,12 @@ export function putQuestion(
   if (!assembly) return noRules
   const { rules, roll, isFixed, census, questions, recorded, valid } = assembly
   if (!roll || !isFixed || !census || recorded === null) return refuse('rollNotRead')
-  const { kind, mode, roles, repeats, anyway, election } = draft
+  const { kind, roles, repeats, anyway, election, manner } = draft
+  const mode = manner ? 'hidden' : draft.mode
   const { item = defaultItem(assembly.parts.agenda) } = draft
   const notNow = item === null ? null : putRefusal(assembly.parts.agenda, item, election && answers)
   if (notNow) return notNow
-  if (mode === 'secret' && !rules.secretVotes) return refuse('noSecretVotes')
+  if ((mode === 'secret' || manner === 'paper') && !rules.secretVotes) return refuse('noSecretVotes')
   const majority = majorityFor(rules, draft)
   if (majority === undefined) return refuse('invalidMajority')
   const repeated = repeats === null ? null : questions.get(repeats)
@@ -73,13 +76,17 @@ export function putQuestion(
     ...(item !== null && { item }),
     ...(election && { election }),
     ...ofSecret,
+    ...(manner && { manner }),
   }
   const question = { ...terms, electors: new Set(electors.map(({ member }) => member)), casters: new Map() }
+  const notInHall = hallRefusal(assembly, { ...question, answers }, people)
+  if (notInHall) return notInHall
   const lines = [
     censusLine(asked),
     ...(asked.quorate ? [] : [systemLine('withoutQuorum', { by: by.name })]),
     ...rulesOf(question, answers.length),
     ...(mode === 'secret' ? signingLines(terms) : []),
+    ...mannerLines(terms),
     ...(repeated === null ? [] : [systemLine('repeats', { number, earlier: repeated })]),
     ...barred.map((member) => systemLine('barred', { name: roll.get(member)?.name ?? '', number })),
     ...listLines(
@@ -105,7 +112,12 @@ export function endQuestion(
 ): { outcome: Outcome; lines: SystemLine[] } {
   const { answers, votes } = poll
   const counted = outcomeOf({ ...question, answers }, choicesIn(poll))
-  const outcome = markWithheld(withUnread(counted, unreadIn(question.secret)), rules)
+  const outcome = withHallOf(
+    markWithheld(withUnread(counted, unreadIn(question.secret)), rules),
+    poll,
+    question,
+  )
+  if (outcome.assent) return { outcome, lines: [systemLine('assented', { number: question.number })] }
   const nameOf = (member: MemberId): string => roll?.get(member)?.name ?? `member ${member}`
   const disclosed = question.mode === 'hidden' ? disclosureLines({ answers, votes }, question, nameOf) : []
   const blanks = outcome.blank

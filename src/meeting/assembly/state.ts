@@ -12,6 +12,7 @@ import { lookAtAll, lookAtSome, noStandings } from './electors.ts'
 import { allowedMandates } from './mandate.ts'
 import { buildParts, packParts } from './parts.ts'
 import { isEntitled, type PackedRoll, packRoll, rollOf } from './roll.ts'
+import { votersOnline } from '../hall/voters.ts'
 
 /** The stored form of an assembly. */
 export type StoredAssembly = Pick<Assembly, 'rules' | 'isFixed' | 'recorded'> & {
@@ -110,13 +111,13 @@ const noAssembly = {
 function applyToBallot(poll: Poll | null, fact: BallotFact, now: Millis): void {
   const question = poll?.assembly
   if (!poll || !question?.secret) return
-  const { secret, electors } = question
+  const { secret } = question
   switch (fact.type) {
     case 'paperDrawn': {
       // Repeated requests for the same paper must not delay the opening of the urn.
       const isNew = !secret.papers.has(fact.paper.member)
       secret.papers.set(fact.paper.member, fact.paper)
-      if (isNew && secret.papers.size === electors.size) question.completeAt = now
+      if (isNew && secret.papers.size === votersOnline(question)) question.completeAt = now
       return
     }
     case 'papersSigned':
@@ -124,14 +125,14 @@ function applyToBallot(poll: Poll | null, fact: BallotFact, now: Millis): void {
         const paper = secret.papers.get(member)
         if (paper) secret.papers.set(member, withSignature(paper, fact.place, signed))
       }
-      if (secret.papers.size === electors.size) question.completeAt = now
+      if (secret.papers.size === votersOnline(question)) question.completeAt = now
       return
     case 'tellerJoined':
       secret.tellers = [
         ...(secret.tellers ?? []).filter(({ member }) => member !== fact.teller.member),
         fact.teller,
       ].sort((one, other) => one.member - other.member)
-      if (secret.papers.size === electors.size) question.completeAt = now
+      if (secret.papers.size === votersOnline(question)) question.completeAt = now
       return
     case 'urnOpened':
     case 'urnClosed':

@@ -36,6 +36,8 @@ export const decisionFields = {
   seal: v.exactOptional(v.picklist(['tellers'], invalid('seal'))),
   /** Whether the tellers countersign the papers of a sealed vote. */
   signers: v.exactOptional(v.boolean(invalid('signers'))),
+  /** Set for a vote that is held wholly in the hall. */
+  manner: v.exactOptional(v.picklist(['hands', 'paper', 'assent'], invalid('manner'))),
   election: v.exactOptional(
     v.object(
       {
@@ -63,6 +65,11 @@ const termsWith = ({ entries }: typeof PollFields) =>
       fault('rankedMajority'),
     ),
     v.check(({ mode, seal }) => seal === undefined || mode === 'secret', invalid('seal')),
+    v.check(
+      ({ manner, mode, kind }) =>
+        !manner || (mode !== 'secret' && (manner !== 'assent' || kind === 'motion')),
+      invalid('manner'),
+    ),
     v.check(({ signers, seal }) => !signers || seal !== undefined, invalid('signers')),
     v.check(({ kind, roles, answers }) => {
       const hasOne = (role: string): boolean => roles?.filter((one) => one === role).length === 1

@@ -5,6 +5,7 @@ import { peopleIn, standingOf } from './census.ts'
 import { tooManyProxies } from './mandate.ts'
 import { votesUsedBy } from './question.ts'
 import { refuse } from '../rejections.ts'
+import { isInHall } from '../hall/voters.ts'
 
 const notHeld = refuse('notHeld')
 const mayNotVote = refuse('mayNotVote')
@@ -15,6 +16,8 @@ export function voteRefusal(meeting: Meeting, by: MemberId, member: MemberId): R
   const question = poll?.assembly
   const isOwn = by === member
   if (!assembly || !question) return isOwn ? null : notHeld
+  const isOnPaper = assembly.parts.hall.get(by) === 'paper' && !poll.votes.has(member)
+  if (isOnPaper || isInHall(question, member)) return refuse('votesInHall')
   const caster = question.casters.get(member)
   // Nobody but the member who cast a vote may change it.
   if (poll.votes.has(member) && (caster ?? member) !== by) {

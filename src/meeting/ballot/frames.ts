@@ -3,6 +3,7 @@ import type { MemberId } from '../model/member.ts'
 import type { Question } from '../model/question.ts'
 import type { Meeting } from '../model/view.ts'
 import { unsignedIn } from './state.ts'
+import { isInHall } from '../hall/voters.ts'
 
 /** Returns a lookup of each teller's unsigned papers. `only` restricts it to the papers of these members. */
 export function unsignedFor(
@@ -25,13 +26,13 @@ export function unsignedFor(
 
 /** Returns the public data of a secret vote. Chairs also learn who has no paper. */
 export function ballotData(
-  { secret, electors }: Question,
+  { secret, electors, ...question }: Question,
   audience: 'admins' | 'members',
 ): BallotData | Record<string, never> {
   if (!secret) return {}
   const { phase, key, keyHash, stampKey, papers, tellers } = secret
   const unsigned = unsignedIn(secret)
-  const without = Array.from(electors).filter((member) => !papers.has(member))
+  const without = Array.from(electors).filter((member) => !papers.has(member) && !isInHall(question, member))
   return {
     ...{ phase, key, keyHash, stampKey, papers: papers.size },
     ...(audience === 'admins' && { without }),

@@ -17,11 +17,17 @@ type Row = Pick<Published, 'question' | 'answers' | 'electors' | 'papers'> & {
 
 /**
  * Reuses the count made when a sealed urn was opened, rather than recounting per request. The stored outcome withholds
- * nothing.
+ * nothing. The list has only what was cast online.
  */
-const countedIn = ({ tally, blank, unread = 0, election }: Outcome) => ({
-  ...{ tally: tally.map((votes) => votes ?? 0), blank, unread },
-  ...(election && { against: election.counts.map((count) => count?.no ?? 0) }),
+const countedIn = ({ tally, blank, unread = 0, election, hall }: Outcome) => ({
+  ...{
+    tally: tally.map((votes, n) => (votes ?? 0) - (hall?.tally[n] ?? 0)),
+    blank: blank - (hall?.blank ?? 0),
+    unread,
+  },
+  ...(election && {
+    against: election.counts.map((count, n) => (count?.no ?? 0) - (hall?.against?.[n] ?? 0)),
+  }),
 })
 
 /** Reads the published list of a secret vote (docs/member/verify.md). Returns null unless the vote exists and has ended. */

@@ -16,6 +16,8 @@ import { modulusOf } from './sign.ts'
 import { closingOf, hasEnoughVoters, isFull, isWhole, tooFew, tooManyTellers, unsignedIn } from './state.ts'
 import { fromBase64url, digestText, tellerText } from './texts.ts'
 import { refuse } from '../rejections.ts'
+import { isInHall, votersOnline } from '../hall/voters.ts'
+import type { Question } from '../model/question.ts'
 
 /** The urn opens automatically this long after the last paper was issued. */
 const restMs = 10_000
@@ -169,7 +171,7 @@ function openUrn(
 ): Change {
   const { number = 0, electors = [] } = question ?? {}
   const without = Array.from(electors)
-    .filter((member) => !papers.has(member))
+    .filter((member) => !papers.has(member) && !isInHall(question ?? {}, member))
     .map((member) => assembly?.roll?.get(member)?.name ?? '')
   const lines = [
     systemLine('urnOpened', { number, papers: papers.size }),
@@ -191,10 +193,10 @@ export function urnDue(meeting: Meeting, now: Millis): Change | null {
 
 /** Returns when the urn opens, or null while a paper is missing or no teller has a key. */
 export function urnDueAt(
-  question: { electors: ReadonlySet<MemberId>; secret?: SecretVote; completeAt?: Millis } | undefined,
+  question: Pick<Question, 'electors' | 'secret' | 'completeAt' | 'hall'> | undefined,
 ): Millis | null {
-  const { secret, electors, completeAt } = question ?? {}
-  if (secret?.phase !== 'papers' || !electors || secret.papers.size < electors.size) return null
+  const { secret, completeAt } = question ?? {}
+  if (secret?.phase !== 'papers' || !question || secret.papers.size < votersOnline(question)) return null
   if (secret.tellers?.length === 0 || !Array.from(secret.papers.values()).every(isWhole)) return null
   return hasEnoughVoters(secret) ? (completeAt ?? 0) + restMs : null
 }

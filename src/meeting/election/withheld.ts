@@ -29,9 +29,17 @@ export function shownOutcome(outcome: Outcome): Outcome {
   if (!outcome.election?.withheld && !outcome.election?.piles) return outcome
   const { piles: _, ...election } = outcome.election
   const { withheld, counts, ranked } = election
+  const { hall } = outcome
   return {
     ...outcome,
     tally: shownOf(outcome.tally, outcome),
+    ...(hall && {
+      hall: {
+        ...hall,
+        tally: shownOf(hall.tally, outcome),
+        ...(hall.against && { against: shownOf(hall.against, outcome) }),
+      },
+    }),
     election: {
       ...election,
       counts: shownOf(counts, outcome),

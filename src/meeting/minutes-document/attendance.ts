@@ -14,8 +14,9 @@ const titled = (title: string, blocks: Block[]): Block[] =>
   blocks.length === 0 ? [] : [{ type: 'part', number: title, title: '' }, ...blocks]
 
 function stays({ attendance, rollChanges }: MinutesFacts, { t, times }: Wording): Block[] {
-  const stay = ({ came, went, via }: Attendee['stays'][number]): string => {
+  const stay = ({ came, went, via, hall }: Attendee['stays'][number]): string => {
     const span = spanText(times, came, went, t('untilEnd'))
+    if (hall) return t('hall.stay', { span, way: hall })
     return via === null ? span : t('byProxy', { what: span, name: via })
   }
   const said = (isEntitled: boolean): string => t(isEntitled ? 'yes' : 'no')

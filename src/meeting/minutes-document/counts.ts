@@ -9,12 +9,16 @@ type Column = readonly [head: string, cell: (answer: number) => number | null | 
 /** The votes for each answer. A decided motion with the usual answers has them in its result. */
 export function counts({ answers, tally, decision }: MinutesPoll, t: MinutesTexts): Block[] {
   const { election, majority, roles, outcome } = decision ?? {}
+  if (outcome?.assent) return []
   if (roles && majority && outcome && answers.every(isUsualAnswer)) return []
   if (tally === null) return lines(election ? [t.list(answers)] : [])
   const each = outcome?.election?.counts
   const columns: Column[] = [[t(isRanked(election?.method) ? 'firsts' : 'votes'), (n) => tally[n]]]
   if (each && election?.method === 'each') columns.push([t('against'), (n) => each[n]?.no])
   if (each && majority) columns.push([t('neededColumn'), (n) => each[n]?.needed])
+  // The table of both parts has these numbers.
+  if (outcome?.hall && !decision?.manner && !(each && majority))
+    return lines(tally.includes(null) ? [t('withheld')] : [])
   const number = (votes: number | null = null): string => (votes === null ? '–' : t.number(votes))
   return [
     ...table(

@@ -23,7 +23,7 @@ export function head(facts: MinutesFacts, wording: Wording): Block[] {
     [t('place'), details?.place ?? ''],
     [t('participation'), rules.participation ?? ''],
     [t('role.chair'), holdersOf(facts, 'chair', wording) || chairs.join(', ')],
-    ...(['secretary', 'teller', 'checker'] as const).map(
+    ...(['secretary', 'teller', 'usher', 'checker'] as const).map(
       (role) => [t(`role.${role}`), holdersOf(facts, role, wording)] as const,
     ),
     [

@@ -18,12 +18,13 @@ export const namedVotes = (votes: readonly Vote[], t: MinutesTexts): Block[] =>
 
 type Group = readonly [label: string, names: string[]]
 
-function groupsOf({ answers, votes, electors = [], decision }: MinutesPoll, t: MinutesTexts): Group[] {
-  if (!votes) return []
-  const voters = votes.map(({ name, answer, by }) => ({
-    name: by === null ? name : t('byProxy', { what: name, name: by }),
-    answer,
-  }))
+function groupsOf({ answers, votes, electors = [], decision, hall }: MinutesPoll, t: MinutesTexts): Group[] {
+  if (!votes || decision?.manner) return []
+  const onPaper = new Set(hall?.voters)
+  const voters = votes.map(({ id = 0, name: own, answer, by }) => {
+    const name = onPaper.has(id) ? t('hall.voter', { name: own }) : own
+    return { name: by === null ? name : t('byProxy', { what: name, name: by }), answer }
+  })
   const who = (isOne: (choice: Choice) => boolean): string[] =>
     voters.flatMap(({ name, answer }) => (isOne(answer) ? [name] : []))
   const marked = (n: number, mark: number): string[] => who((one) => Array.isArray(one) && one[n] === mark)

@@ -20,6 +20,7 @@ export const answerText = (answer: string, t: MinutesTexts): string =>
 export function verdictText({ answers, decision }: Asked, t: MinutesTexts): string | null {
   if (!decision?.outcome) return null
   const { outcome, roles, election } = decision
+  if (outcome.assent) return t('assented')
   const { carried, yes, no, abstain, winner, tiebreak } = outcome
   if (election && outcome.election) return electedText(answers, election.seats, outcome, outcome.election, t)
   if (winner !== null) return t('chosen', { answer: answerText(answers[winner] ?? '', t), count: yes })

@@ -12,6 +12,7 @@ import { spanText } from './times.ts'
 import { verdictText } from './verdict.ts'
 import type { Vote } from './votes.ts'
 import type { MinutesTexts, Wording } from './wording.ts'
+import { bothParts, hallTexts } from './hall.ts'
 
 export const voteHeading = ({ poll, number }: Vote, t: MinutesTexts): Block => ({
   type: 'part',
@@ -25,12 +26,19 @@ export function voteBlocks(vote: Vote, wording: Wording): Block[] {
   const { poll, item } = vote
   const { standing } = poll
   const hadOtherText = standing && poll.item !== null && standing.text !== item?.text
-  const terms = [...howHeld(vote, wording), ...rule(poll, t), ...electorate(vote, t), ...turnout(poll, t)]
+  const terms = [
+    ...howHeld(vote, wording),
+    ...rule(poll, t),
+    ...electorate(vote, t),
+    ...turnout(poll, t),
+    ...hallTexts(poll, t),
+  ]
   const result = resultOf(poll, t)
   return [
     voteHeading(vote, t),
     ...(hadOtherText ? written(t('asPut'), standing.text) : []),
     { type: 'lines', texts: [terms.join(' ')], look: 'terms' },
+    ...bothParts(poll, t),
     ...counts(poll, t),
     ...rankedBlocks(poll, t),
     ...(result === null ? [] : [{ type: 'lines', texts: [result], look: 'result' } satisfies Block]),
@@ -42,7 +50,7 @@ function howHeld({ poll, repeats }: Vote, { t, times }: Wording): string[] {
   const { decision, ballots, by, opened, ended } = poll
   const tellers = ballots?.tellers?.map(({ name }) => name) ?? []
   return [
-    t(`mode.${decision?.mode ?? 'plain'}`),
+    decision?.manner ? t('manner', { manner: decision.manner }) : t(`mode.${decision?.mode ?? 'plain'}`),
     ...(tellers.length > 0 ? [t('sealedBy', { names: t.list(tellers) })] : []),
     t('putBy', { name: by.name ?? t('someone'), span: spanText(times, opened, ended, '…') }),
     ...(repeats === undefined ? [] : [t('repeats', { number: repeats })]),
@@ -81,7 +89,7 @@ function electorate({ poll: { decision, standing }, censusBefore }: Vote, t: Min
 
 /** Accounts for each vote that is not in the result. */
 function turnout({ voters, present, ending, decision, ballots }: MinutesPoll, t: MinutesTexts): string[] {
-  if (ending === null || ending === 'aborted') return []
+  if (ending === null || ending === 'aborted' || decision?.outcome?.assent) return []
   const { blank = 0, unread = 0 } = decision?.outcome ?? {}
   const notCast = ballots ? ballots.papers.length - ballots.ballots.length : 0
   return [
@@ -98,6 +106,7 @@ function resultOf(poll: MinutesPoll, t: MinutesTexts): string | null {
   if (ending === null) return t('underWay')
   if (ending === 'aborted') return t('aborted')
   const verdict = verdictText(poll, t)
+  if (decision?.outcome?.assent) return verdict
   if (!decision?.outcome || !decision.majority || decision.election || decision.outcome.tied) return verdict
   const { needed, minimum } = decision.outcome
   return `${verdict} ${t('needed', { count: Math.max(needed, minimum?.needed ?? 0) })}`

@@ -124,6 +124,8 @@ const begins =
 /** The lines that tell a poll. Stored records have them in these words, so they do not follow the code that writes them. */
 function wordsOf(poll: MinutesPoll): Test[] {
   const { answers, tally, decision } = poll
+  if (decision?.outcome?.assent)
+    return [postedLine(poll), `Question ${decision.number} is adopted without objection`].map(is)
   const counts = tally?.includes(null) ? [] : (tally ?? [])
   const told = [
     postedLine(poll),
@@ -135,6 +137,12 @@ function wordsOf(poll: MinutesPoll): Test[] {
     (how: string, answer: number): Test =>
     (line) =>
       line.endsWith(` decided the tie ${how}: ${answers[answer]}`)
+  if (poll.hall && decision.outcome.hall) {
+    const { cast, voters } = decision.outcome.hall
+    const { enteredBy, confirmedBy } = poll.hall
+    const counted = `${cast} of ${voters}, entered by ${enteredBy}, confirmed by ${confirmedBy}`
+    told.splice(1, 0, is(`Question ${decision.number}: votes in the hall: ${counted}`))
+  }
   told.push(is(`Question ${decision.number}: ${notVoted} of ${electors} did not vote`))
   if (election?.ranked) {
     const lots = lotsIn(election.ranked)

@@ -5,14 +5,15 @@ import type { SealData } from './data.ts'
 import type { RollMark } from './roll.ts'
 import type { Officer } from '../office/data.ts'
 import type { Moment, RecordPoll } from '../record/record.ts'
+import type { HallFacts, Way } from '../hall/data.ts'
 
 /** Somebody who attended. `isEntitled` means that they are on the roll. */
 export type Attendee = {
   id: number
   name: string
   isEntitled: boolean
-  /** Each arrival and departure. `went` is null if they stayed to the end; `via` names a proxy from the site. */
-  stays: { came: Moment; went: Moment | null; via: string | null }[]
+  /** Each arrival and departure. `went` is null if they stayed to the end; `via` names a proxy from the site, and `hall` is set for a check-in. */
+  stays: { came: Moment; went: Moment | null; via: string | null; hall?: Way }[]
 }
 
 export type GivenMandate = {
@@ -64,6 +65,8 @@ export type MinutesPoll = Omit<RecordPoll, 'decision'> & {
   votes: { id?: number; name: string; answer: Choice; by: string | null }[] | null
   /** The published ballots of a secret vote. */
   ballots: Published | null
+  /** What was counted in the hall, if anything. */
+  hall?: HallFacts
 }
 
 export const formats = ['plenum-minutes-1', 'plenum-minutes-2'] as const

@@ -12,6 +12,7 @@ import { markWithheld, shownOf, shownOutcome } from '../election/withheld.ts'
 import type { Read } from '../model/secret.ts'
 import type { MinutesCheck, MinutesFacts, MinutesPoll } from './facts.ts'
 import { canonical } from './hashes.ts'
+import { namelessPapers, withHallIn } from './recount-hall.ts'
 
 type Decision = Exclude<MinutesPoll['decision'], undefined>
 
@@ -29,11 +30,14 @@ export async function recount(poll: MinutesPoll, facts: MinutesFacts): Promise<M
       ? [found(false, 'it has a result, although it was not counted')]
       : [found(null, ending ? 'aborted, without a result' : 'still under way')]
   const isSecret = decision?.mode === 'secret'
-  const choices = isSecret ? ballots && (await readChoices(ballots)) : votes?.map(({ answer }) => answer)
-  if (!choices || (isSecret ? votes : ballots)) return [found(false, 'its votes or ballots are missing')]
+  const own = isSecret ? ballots && (await readChoices(ballots)) : votes?.map(({ answer }) => answer)
+  if (!own || (isSecret ? votes : ballots)) return [found(false, 'its votes or ballots are missing')]
   const asked = { answers, ...(decision?.election && { election: decision.election }) }
-  if (!isSecret && !choices.every((choice) => choice !== 'unread' && isChoice(asked, choice)))
+  if (!isSecret && !own.every((choice) => choice !== 'unread' && isChoice(asked, choice)))
     return [found(false, 'a vote is for no answer')]
+  const nameless = namelessPapers(poll)
+  if (!nameless) return [found(false, 'the votes in the hall are not those of who could vote there')]
+  const choices = [...own, ...nameless]
   const counted = countBallots(asked, choices).tally
   if (!isSame(shownOf(counted, decision?.outcome), tally) || choices.length !== poll.voters)
     return [found(false, 'the numbers are not those of the votes')]
@@ -73,15 +77,19 @@ const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 
 
 /** The outcome at the end of the vote, and after each casting vote or lot that the rules allow. */
 function outcomesOf(
-  { answers }: MinutesPoll,
+  poll: MinutesPoll,
   decision: Decision,
   { electors: size, tiebreak, election: elected }: Outcome,
   { choices, ties, facts }: { choices: readonly Read[]; ties: Ties; facts: MinutesFacts },
 ): Outcome[] {
   const { election, majority, roles } = decision
-  const terms = { ...decision, answers, electors: { size } }
+  const terms = { ...decision, answers: poll.answers, electors: { size } }
   const read: (Choice | null)[] = choices.filter((choice) => choice !== 'unread')
-  const first = withUnread(outcomeOf(terms, read, ties), choices.length - read.length)
+  const first = withHallIn(poll, withUnread(outcomeOf(terms, read, ties), choices.length - read.length))
+  if (first.assent) {
+    const allYes = Array.from({ length: size }, () => roles?.indexOf('yes') ?? 0)
+    return roles && outcomeOf(terms, allYes).carried ? [first] : []
+  }
   if (!election) {
     const isAllowed =
       tiebreak?.by === majority?.tie && ['yes', 'no'].includes(roles?.[tiebreak?.answer ?? -1] ?? '')
@@ -98,6 +106,7 @@ function outcomesOf(
 function verdictOf(answers: readonly string[], outcome: Outcome): string {
   const { carried, election, winner, tiebreak, yes, of } = outcome
   const named = (answer: number): string => printable(answers[answer] ?? '')
+  if (outcome.assent) return 'adopted without objection'
   if (election) {
     const names = election.elected.map(
       (one) => `${named(one)}${election.drawn.includes(one) ? ' (by lot)' : ''}`,

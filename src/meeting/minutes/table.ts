@@ -56,7 +56,7 @@ export const questionTable = ({ facts, wrong }: Minutes): string =>
             election?.ranked ? '' : ((election ? count : outcome)?.needed ?? ''),
             outcome?.electors ?? present ?? '',
             answer,
-            tally?.[n] ?? '',
+            outcome?.assent ? '' : (tally?.[n] ?? ''),
           ],
           ...[election?.drawn.includes(n) ? 'by lot' : yesOrNo(isElected), count?.no ?? '', blank],
           ...[

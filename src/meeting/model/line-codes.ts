@@ -72,7 +72,12 @@ export const phrases = {
     lot: 'by lot',
     order: 'by the order of the paper, which changes no seat',
   },
-  role: { chair: 'chair', secretary: 'secretary', teller: 'teller', checker: 'checker' },
+  role: { chair: 'chair', secretary: 'secretary', teller: 'teller', checker: 'checker', usher: 'usher' },
+  manner: {
+    hands: 'by show of hands',
+    paper: 'on ballot papers in the hall',
+    assent: 'by asking for objections',
+  },
   state: { withdrawn: 'withdrawn', postponed: 'postponed', now: 'now', done: 'done' },
 } as const
 
@@ -158,6 +163,17 @@ export const lineCodes = {
   keyGivenUp: notice("{by} stopped waiting for a teller's key"),
   urnNeverOpened: notice('The urn was never opened: the vote has no result'),
   keysLost: notice("The urn cannot be opened: no teller's key is left"),
+
+  checkedIn: presence('Member {name} was checked in by {by}'),
+  checkedInOnPaper: presence('Member {name} was checked in by {by}, to vote on paper'),
+  checkedOut: presence('Member {name} was checked out by {by}'),
+  heldInHall: poll('Question {number:n} is decided {manner:phrase}'),
+  onPaper: poll('Question {number:n}: voting on paper: {people:list}'),
+  hallCounted: poll(
+    'Question {number:n}: votes in the hall: {papers:n} of {voters:n}, entered by {name}, confirmed by {by}',
+  ),
+  objected: notice('Member {name} objected to question {number:n}'),
+  assented: result('Question {number:n} is adopted without objection'),
 
   votesFor: poll('Votes for {answer}: {people:list}'),
   votesAgainst: poll('Votes against {answer}: {people:list}'),

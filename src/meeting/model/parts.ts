@@ -5,10 +5,12 @@ import type { FloorTypes } from '../floor/types.ts'
 import type { LobbyTypes } from '../lobby/types.ts'
 import type { MinutesTypes } from '../minutes/types.ts'
 import type { OfficeTypes } from '../office/types.ts'
+import type { HallTypes } from '../hall/types.ts'
 
 /** Each part's types: commands, facts, state, stored state and writes. */
 export type PartTypes = {
   office: OfficeTypes
+  hall: HallTypes
   agenda: AgendaTypes
   floor: FloorTypes
   minutes: MinutesTypes

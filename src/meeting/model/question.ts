@@ -3,6 +3,7 @@ import type { QuestionTerms } from '../assembly/data.ts'
 import type { Terms } from '../assembly/terms.ts'
 import type { MemberId } from './member.ts'
 import type { PackedSecret, SecretVote } from './secret.ts'
+import type { HallVote } from '../hall/data.ts'
 
 /** The terms beyond those of a plain poll. `anyway`: whether to put the question even without a quorum. */
 export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes'> & { anyway: boolean }
@@ -14,6 +15,7 @@ export type Question = QuestionTerms & {
   /** For each vote cast by proxy, the member who cast it. */
   casters: Map<MemberId, MemberId>
   secret?: SecretVote
+  hall?: HallVote
   /** The time since which every elector of a secret vote has a paper. */
   completeAt?: Millis
 }
@@ -23,6 +25,7 @@ export type PackedQuestion = QuestionTerms & {
   electors: MemberId[]
   casters: [MemberId, MemberId][]
   secret?: PackedSecret
+  hall?: HallVote
 }
 
 /**

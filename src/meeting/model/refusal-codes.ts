@@ -199,6 +199,54 @@ export const refusalCodes = {
     "`finish`, if rules decide the question; `goto`; and `item`, `nominate` or `stand` on the question's item",
   ),
   noSecretVotes: forPeople('The rules of this meeting have no secret votes', 'its rules lack `secretVotes`'),
+  cannotCheckIn: forPeople(
+    '{name} may not vote, and cannot be checked in',
+    '`checkin` of somebody who is struck off the roll, or banned',
+    { label: 'Cannot be checked in' },
+  ),
+  votesInHall: forPeople(
+    'This vote is cast in the hall, not online',
+    '`vote` or `paper` for a vote that is on paper, or by show of hands',
+  ),
+  hallAwaited: forPeople(
+    'The votes in the hall are not confirmed yet',
+    '`endpoll` before `confirmcount` or `adopt`',
+  ),
+  nothingToCount: forPeople('Nobody votes in the hall on this question', '`papercount`, `confirmcount`'),
+  notCounted: forPeople('A number of votes is a whole number, and not below 0', '`papercount`'),
+  tooManyPapers: forPeople(
+    'These are {papers:n} votes, but only {voters:n} can be cast in the hall',
+    '`papercount`',
+    { label: 'More votes than voters in the hall' },
+  ),
+  totalsImpossible: forPeople(
+    'These totals cannot come from {papers:n} papers',
+    '`papercount` with sums that do not add up, or with more or fewer marks than the papers can have',
+    { label: 'Impossible totals' },
+  ),
+  notOnPaper: forPeople('Only those who vote on paper can be entered, once each', '`papercount` by name'),
+  nothingEntered: forPeople('No count has been entered', '`confirmcount` before `papercount`'),
+  countChanged: forPeople('The count has been changed meanwhile', '`confirmcount` of an older `version`'),
+  ownCount: forPeople(
+    'A second teller or the chair confirms the count',
+    '`confirmcount` by the teller who entered it',
+  ),
+  countConfirmed: forPeople(
+    'The count in the hall is confirmed, and cannot be changed',
+    '`papercount`, `confirmcount`, `adopt`, `object`',
+  ),
+  notByAssent: forPeople(
+    'This question is decided by a vote',
+    '`adopt` or `object`, unless the question has the `manner` `assent`',
+  ),
+  tooFewToAssent: forPeople(
+    'Too few are here to carry this motion, even if all agree',
+    '`newpoll` with `manner: "assent"`',
+  ),
+  tooFewOnline: forPeople(
+    'A secret ballot needs at least {min:n} voters with a device: hold it on ballot papers',
+    '`newpoll`, if too many vote on paper',
+  ),
   tooFewVoters: forPeople(
     'A secret ballot needs at least {min:n} voters',
     '`newpoll`, and `openurn` with fewer papers; the limit is 5',

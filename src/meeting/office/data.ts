@@ -3,10 +3,10 @@
 import type { MemberId } from '../model/member.ts'
 
 /**
- * The offices: a secretary keeps agenda and notes, tellers confirm the count, checkers sign the minutes. The chair is who
- * the minutes name as such; the chair's commands are for the site's admins.
+ * The offices: a secretary keeps agenda and notes, tellers confirm the count, checkers sign the minutes, ushers check
+ * members in. The chair is who the minutes name as such; the chair's commands are for the site's admins.
  */
-export type Role = 'chair' | 'secretary' | 'teller' | 'checker'
+export type Role = 'chair' | 'secretary' | 'teller' | 'checker' | 'usher'
 
 export type Officer = { user: MemberId; name: string; role: Role }
 

@@ -5,6 +5,6 @@ import { invalid, missing } from '../rejections.ts'
 
 export const Appoint = v.object({
   user: idField(missing('user')),
-  role: v.picklist(['chair', 'secretary', 'teller', 'checker'], missing('role')),
+  role: v.picklist(['chair', 'secretary', 'teller', 'checker', 'usher'], missing('role')),
   appointed: v.optional(v.boolean(invalid('appointed')), true),
 }) satisfies v.GenericSchema<unknown, Appointment>

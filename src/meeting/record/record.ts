@@ -11,6 +11,7 @@ import { marks } from '../rules/marks.ts'
 import { stateOf } from '../store/states.ts'
 import type { MessageData } from '../model/lines.ts'
 import { saidOf, storedCode } from '../store/line-codes.ts'
+import type { Manner } from '../hall/data.ts'
 
 /** A moment in the zone of the record, in ISO 8601 with its offset: 2026-03-14T19:02:11+01:00. */
 export type Moment = string
@@ -291,13 +292,17 @@ async function readLines(
 }
 
 type Decision = Exclude<RecordPoll['decision'], undefined>
-type StoredDecision = Omit<Decision, 'election'> & { election: Election | null }
+type StoredDecision = Omit<Decision, 'election' | 'manner'> & {
+  election: Election | null
+  manner: Manner | null
+}
 
 /** Omits `election` if the question is not an election. */
-const decisionFrom = ({ election, ...decision }: StoredDecision): Decision => ({
+const decisionFrom = ({ election, manner, ...decision }: StoredDecision): Decision => ({
   ...decision,
   outcome: decision.outcome && shownOutcome(decision.outcome),
   ...(election && { election }),
+  ...(manner && { manner }),
 })
 
 /** Reads a page of the polls whose ids are above `after`. */
@@ -314,12 +319,14 @@ export async function readPolls(sql: ISql, meeting: number, after: number): Prom
       ${moment(sql, 'o.opened_at')} opened, ${moment(sql, 'o.closes_at')} closes, ${moment(sql, 'o.ended_at')} ended,
       (select count(*)::int from plenum.vote v where v.poll_id = o.id)
         + (select count(*)::int from plenum.urn u where u.poll_id = o.id)
-        + (select count(*)::int from plenum.ballot b where b.poll_id = o.id) voters,
+        + (select count(*)::int from plenum.ballot b where b.poll_id = o.id)
+        + case when o.hall -> 'confirmedBy' is null then 0
+          else coalesce((o.hall #>> '{count,totals,papers}')::int, jsonb_array_length(o.hall #> '{count,rankings}'), 0) end voters,
       case when o.ended_at is null then plenum.electorate(o.id) else o.present end present,
       ${storedChoices(sql)} choices,
       case when o.number is not null then json_build_object('number', o.number, 'kind', o.kind, 'mode', o.mode,
         'roles', o.roles, 'majority', o.majority, 'census', o.census, 'outcome', o.outcome,
-        'election', o.election) end decision
+        'election', o.election, 'manner', o.manner) end decision
     from plenum.poll o left join membership_member p on p.user_id = o.opened_by
     where o.meeting_id = ${meeting} and o.id > ${after} order by o.id limit ${page.polls}`
   return rows.map(({ opened_by: id, opener: name, choices, decision, ...poll }) => ({

@@ -1,10 +1,11 @@
 import type { MemberId } from '../model/member.ts'
 import type { Poll } from '../model/poll.ts'
 import type { Awaited, Meeting } from '../model/view.ts'
+import { isInHall } from '../hall/voters.ts'
 
 /** Whether an attendee's vote is still missing. */
 const isMissing = ({ votes, assembly }: Poll, id: MemberId): boolean =>
-  !votes.has(id) && (assembly?.electors.has(id) ?? true)
+  !votes.has(id) && (!assembly || (assembly.electors.has(id) && !isInHall(assembly, id)))
 
 /** Completes a newly built view. */
 export function withAwaited(view: Omit<Meeting, 'awaited'>): Meeting {

@@ -20,6 +20,7 @@ import { depart } from './attendance.ts'
 import type { CastVote } from '../model/facts.ts'
 import { hasOffice, type Role } from '../office/data.ts'
 import { castVote, endingLines, sameQuestionMs, type Vote } from './poll.ts'
+import { awaitsHall } from '../hall/voters.ts'
 
 /** A command about the running poll may name it: it is then refused if that poll is over. */
 export type OfPoll = { poll?: number }
@@ -141,7 +142,7 @@ export function decide(
     case 'kick':
       return kick(meeting, by, command.target)
     case 'endPoll':
-      return endEarly(meeting, by, command.to, now)
+      return awaitsHall(meeting) ? refuse('hallAwaited') : endEarly(meeting, by, command.to, now)
     case 'extendPoll':
       return extendPoll(meeting, command.minutes, now)
     case 'ballot':

@@ -10,6 +10,7 @@ import { closingOf, endingAtDeadline, isFull } from '../ballot/state.ts'
 import { assemblyDue, assemblyNextDue } from '../assembly/due.ts'
 import { isAnyVoterHere } from '../assembly/electors.ts'
 import { endPoll } from './commands.ts'
+import { awaitsHall } from '../hall/voters.ts'
 
 const departureOf = (id: MemberId): string => `departure of ${id}`
 const endOf = (poll: Poll): string => `end of poll ${poll.id}`
@@ -48,14 +49,20 @@ export function due(
   if (ofRules) return { names: [ofAssembly], change: ofRules }
   if (poll && !postponed.has(endOf(poll))) {
     const names = [endOf(poll)]
-    if (Math.max(closingOf(poll), heldUntil) <= now)
+    const isAwaiting = awaitsHall(meeting)
+    if (!isAwaiting && Math.max(closingOf(poll), heldUntil) <= now)
       return { names, change: endPoll(poll, endingAtDeadline(poll), assembly) }
     // The site has ended the meeting without knowing about the poll.
     const isSealed = poll.assembly?.secret?.phase === 'closed'
     if (state !== 'open' && !isSealed) return { names, change: endPoll(poll, 'finished', assembly) }
     // An empty meeting does not mean that everybody has voted: a network outage must not end a poll early.
     const secret = poll.assembly?.secret
-    if (secret ? isFull(secret) : awaited.voters.size === 0 && isAnyVoterHere(meeting))
+    if (
+      !isAwaiting &&
+      (secret
+        ? isFull(secret)
+        : awaited.voters.size === 0 && (poll.assembly?.manner || isAnyVoterHere(meeting)))
+    )
       return { names, change: endPoll(poll, 'voted', assembly) }
   }
   const closesAt = closingTime(meeting, closeAfterMs)
@@ -104,7 +111,8 @@ export function nextDue(
   if (closesAt !== null && !postponed.has(closing)) times.push(closesAt)
   const ofRules = postponed.has(ofAssembly) ? null : assemblyNextDue(meeting)
   if (ofRules !== null) times.push(ofRules)
-  if (poll && !postponed.has(endOf(poll))) times.push(Math.max(closingOf(poll), heldUntil))
+  if (poll && !postponed.has(endOf(poll)) && !awaitsHall(meeting))
+    times.push(Math.max(closingOf(poll), heldUntil))
   const [first] = absences(meeting, postponed)
   if (first) times.push(first.until)
   return times.length === 0 ? null : times.reduce((min, time) => Math.min(min, time))

@@ -11,6 +11,7 @@ import type { Millis } from '../../hub/telling.ts'
 import type { Poll, PollEnding, PollResult } from '../model/poll.ts'
 import { type SystemLine, systemLine } from '../model/lines.ts'
 import { refuse } from '../rejections.ts'
+import { namelessIn } from '../hall/voters.ts'
 
 /**
  * A vote as it was sent. `answer` is null if the frame had no valid one, `poll` if it named none. `for`: the principal,
@@ -71,10 +72,12 @@ function textOf({ answers, assembly }: Poll, choice: Choice | null): string | Re
 }
 
 /** The readable choices cast so far. Null is a blank ballot in a secret vote. */
-export const choicesIn = ({ votes, assembly }: Pick<Poll, 'votes' | 'assembly'>): (Choice | null)[] =>
-  assembly?.secret
+export const choicesIn = ({ votes, assembly }: Pick<Poll, 'votes' | 'assembly'>): (Choice | null)[] => [
+  ...(assembly?.secret
     ? Array.from(assembly.secret.urn.values()).flatMap(({ choice }) => (choice === 'unread' ? [] : [choice]))
-    : Array.from(votes.values())
+    : votes.values()),
+  ...namelessIn(assembly),
+]
 
 /** The number of votes for each of the poll's answers. */
 export const tally = (poll: Poll): number[] =>
@@ -98,9 +101,9 @@ export function endingLines(poll: Poll, ending: PollEnding, outcome?: Outcome): 
   if (ending === 'aborted') return [systemLine('pollAborted')]
   const counts = tally(poll)
   // In a secret vote all issued papers may be in while some attendees never drew one.
-  const isByAll = ending === 'voted' && !poll.assembly?.secret
+  const isByAll = ending === 'voted' && !poll.assembly?.secret && !poll.assembly?.hall
   // Pages add these lines up, so write all or none. The result carries the numbers that are shown.
-  const answers = outcome?.election?.withheld ? [] : poll.answers
+  const answers = outcome?.election?.withheld || outcome?.assent ? [] : poll.answers
   return [
     systemLine(isByAll ? 'allVoted' : 'pollEnded'),
     ...answers.map((answer, index) => systemLine('tally', { answer, votes: counts[index] ?? 0 })),

@@ -148,6 +148,8 @@ export function apply(meeting: Meeting, fact: Fact, now: Millis): void {
   if (fact.type === 'vanished' || fact.type === 'pollOpened' || fact.type === 'pollEnded')
     countAssembly(meeting, now)
   if (isInAssembly(meeting)) applyToParts(meeting, fact, now)
+  if (fact.type === 'part' && fact.part === 'hall')
+    countAssembly(meeting, now, fact.fact.type === 'checkedIn' ? [fact.fact.member] : fact.fact.added)
 }
 
 function applyFact(meeting: Meeting, fact: Fact, now: Millis): void {

@@ -10,6 +10,7 @@ import type { Elector, PackedQuestion, Put } from '../model/question.ts'
 import type { AssemblyWrite, MandateWrite } from '../model/writes.ts'
 import { storedParts } from './parts.ts'
 import { secretFrom, storedSecret, type StoredSecret } from './ballot.ts'
+import type { HallVote, Manner } from '../hall/data.ts'
 
 const json = (value: unknown): string => JSON.stringify(value)
 
@@ -160,6 +161,7 @@ export async function writeQuestion(tx: ISql, poll: number, { terms, electors }:
     election,
     seal = null,
     signers,
+    manner = null,
   } = terms
   await requireOne(
     tx,
@@ -168,7 +170,7 @@ export async function writeQuestion(tx: ISql, poll: number, { terms, electors }:
       update plenum.poll set number = ${number}, kind = ${kind}, mode = ${mode}, roles = ${roles}::text[],
         majority = ${majority && json(majority)}::text::jsonb, repeats = ${repeats}::int,
         census = ${json(census)}::text::jsonb, item_id = ${item}::int, minutes = ${minutes}::int,
-        election = ${election ? json(election) : null}::text::jsonb, seal = ${seal}::text,
+        election = ${election ? json(election) : null}::text::jsonb, seal = ${seal}::text, manner = ${manner}::text,
         signers = ${signers ? json(signers) : null}::text::jsonb
       where id = ${poll}`,
   )
@@ -257,11 +259,11 @@ export async function readAssembly(sql: ISql, meeting: number): Promise<StoredAs
 export const storedTerms = (sql: ISql): PendingQuery<Row[]> => sql`
   json_build_object('number', o.number, 'kind', o.kind, 'mode', o.mode, 'roles', o.roles, 'majority', o.majority,
     'repeats', o.repeats, 'census', o.census, 'outcome', o.outcome, 'item', o.item_id, 'election', o.election, 'seal', o.seal, 'signers', o.signers,
-    'minutes', o.minutes, 'barred', coalesce((select json_agg(e.member_id) from plenum.elector e where e.poll_id = o.id and e.barred), '[]'))`
+    'manner', o.manner, 'minutes', o.minutes, 'barred', coalesce((select json_agg(e.member_id) from plenum.elector e where e.poll_id = o.id and e.barred), '[]'))`
 
 /** SQL for the running question: its terms, its electors, and who has voted for others. */
 export const storedQuestion = (sql: ISql): PendingQuery<Row[]> => sql`
-  case when o.number is not null then json_build_object('terms', ${storedTerms(sql)},
+  case when o.number is not null then json_build_object('terms', ${storedTerms(sql)}, 'hall', o.hall,
     'electors', coalesce((select json_agg(e.member_id order by e.member_id)
       from plenum.elector e where e.poll_id = o.id and not e.barred), '[]'),
     'casters', coalesce((select json_agg(json_build_array(v.member_id, v.by_id))
@@ -273,15 +275,20 @@ export type StoredQuestion = {
   electors: MemberId[]
   casters: [MemberId, MemberId][]
   secret: StoredSecret | null
+  hall: HallVote | null
 }
 
 /** A question's terms as stored: the optional fields are null rather than absent. */
-export type StoredTerms = Omit<QuestionResult, 'item' | 'election' | 'seal' | 'signers' | 'minutes'> & {
+export type StoredTerms = Omit<
+  QuestionResult,
+  'item' | 'election' | 'seal' | 'signers' | 'minutes' | 'manner'
+> & {
   minutes: number | null
   signers: QuestionResult['signers'] | null
   item: number | null
   election: Election | null
   seal: 'tellers' | null
+  manner: Manner | null
 }
 
 export const termsFrom = ({
@@ -290,19 +297,21 @@ export const termsFrom = ({
   seal,
   signers,
   minutes,
+  manner,
   ...terms
 }: StoredTerms): QuestionResult => ({
   ...terms,
   ...(minutes !== null && { minutes }),
   ...(seal && { seal }),
+  ...(manner && { manner }),
   ...(signers && { signers }),
   ...(item !== null && { item }),
   ...(election && { election }),
 })
 
-export const questionFrom = ({ terms, secret, ...people }: StoredQuestion): PackedQuestion => {
+export const questionFrom = ({ terms, secret, hall, ...people }: StoredQuestion): PackedQuestion => {
   const { outcome: _, ...fixed } = termsFrom(terms)
-  return { ...fixed, ...people, ...(secret && { secret: secretFrom(secret) }) }
+  return { ...fixed, ...people, ...(hall && { hall }), ...(secret && { secret: secretFrom(secret) }) }
 }
 
 /** Removes bidirectional controls from the names. */

@@ -47,6 +47,7 @@ async function keepNames(tx: TransactionSql, meeting: number): Promise<void> {
     select ${meeting}::bigint, s.member_id, coalesce((select fullname from membership_member where user_id = s.member_id), '')
     from (
       select member_id from plenum.attendance where meeting_id = ${meeting}
+      union select member_id from plenum.check_in where meeting_id = ${meeting}
       union select unnest(array[principal_id, holder_id]) from plenum.mandate where meeting_id = ${meeting}
       except select member_id from plenum.roll where meeting_id = ${meeting}) s
     on conflict do nothing`

@@ -9,6 +9,7 @@ import { type RollHistory, type RollMark, rollMarks } from '../minutes/roll.ts'
 import { moment, readPolls, type RecordHead, type RecordPoll } from '../record/record.ts'
 import { readLinkLog } from './link-log.ts'
 import { readSeals } from './seals.ts'
+import type { HallFacts, HallVote } from '../hall/data.ts'
 
 type PeopleRow = Pick<
   MinutesFacts,
@@ -75,9 +76,10 @@ async function readPeople(
           'stays', a.stays) order by a.name, a.id)
         from (select s.member_id id, ${nameOf(sql, sql`s.member_id`)} as name,
             json_agg(json_build_object('came', ${moment(sql, 's.came')},
-              'went', case when s.went < ${end} then ${moment(sql, 's.went')} end, 'via', s.via)
-              order by s.came) stays
-          from plenum.stay s
+              'went', case when s.went < ${end} then ${moment(sql, 's.went')} end, 'via', s.via)::jsonb
+              || jsonb_strip_nulls(jsonb_build_object('hall', s.way)) order by s.came) stays
+          from (select meeting_id, member_id, came, went, via, null way from plenum.stay
+            union all select meeting_id, member_id, came, went, null, way from plenum.check_in) s
           where s.meeting_id = y.meeting_id and s.came < ${end}
             and coalesce(s.went, 'infinity') >= ${opened}::text::timestamptz
           group by s.member_id) a), '[]') attendance,
@@ -126,6 +128,7 @@ export async function readBasis(sql: ISql, meeting: number): Promise<Basis | nul
 
 type VotesRow = Required<Pick<MinutesPoll, 'votes' | 'item' | 'electors'>> & {
   opener: string
+  hall: HallVote | null
   barred: string[]
   repeats: number | null
   superseded: Outcome[]
@@ -136,6 +139,7 @@ type VotesRow = Required<Pick<MinutesPoll, 'votes' | 'item' | 'electors'>> & {
 const readVotes = (sql: ISql, meeting: number, poll: number): PendingQuery<VotesRow[]> => sql<VotesRow[]>`
   ${withNames(sql, meeting)}
   select o.repeats, o.item_id item, o.superseded, ${nameOf(sql, sql`o.opened_by`)} opener,
+    case when o.outcome is not null then o.hall end hall,
     case when o.ended_at is not null and o.ending <> 'aborted' and o.mode <> 'secret' then coalesce((
       select json_agg(json_build_object('id', v.member_id, 'name', ${nameOf(sql, sql`v.member_id`)},
         'answer', coalesce(to_json(v.answer), to_json(v.choices)),
@@ -157,6 +161,13 @@ const readVotes = (sql: ISql, meeting: number, poll: number): PendingQuery<Votes
           join plenum.mandate d on d.id = valid.id::bigint), '[]')) end standing
   from plenum.poll o where o.id = ${poll}`
 
+function hallFacts(vote: HallVote | null): { hall?: HallFacts } {
+  if (vote?.confirmedBy === undefined) return {}
+  const { voters, count: { votes: _, ...nameless } = {}, entered, confirmedBy } = vote
+  const members = Object.keys(voters).map(Number)
+  return { hall: { voters: members, ...nameless, enteredBy: entered?.name ?? null, confirmedBy } }
+}
+
 async function completePoll(
   sql: ISql,
   basis: Basis,
@@ -164,7 +175,7 @@ async function completePoll(
 ): Promise<MinutesPoll> {
   const [row] = await readVotes(sql, basis.meeting.id, poll.id)
   if (!row) throw new Error('a poll was deleted while the minutes were read')
-  const { votes, barred, repeats, item, electors, opener, superseded, standing } = bare(row)
+  const { votes, barred, repeats, item, electors, opener, superseded, standing, hall } = bare(row)
   return {
     ...{ ...poll, item, votes },
     by: { id: poll.by.id, name: opener || null },
@@ -178,6 +189,7 @@ async function completePoll(
       },
       superseded: superseded.map(shownOutcome),
     }),
+    ...hallFacts(hall),
     ballots: decision?.mode === 'secret' ? await readBallots(sql, basis.meeting.id, poll.id) : null,
   }
 }

@@ -7,9 +7,11 @@ import { minutesStore } from '../minutes/store.ts'
 import type { PartName, PartTypes, PartWrites } from '../model/parts.ts'
 import { officeStore } from '../office/store.ts'
 import type { PartStore } from './part-store.ts'
+import { hallStore } from '../hall/store.ts'
 
 const stores: { readonly [Name in PartName]: PartStore<Name> } = {
   office: officeStore,
+  hall: hallStore,
   agenda: agendaStore,
   floor: floorStore,
   minutes: minutesStore,

@@ -136,6 +136,11 @@ export class MeetingClient {
     this.#ask({ type: 'missing' })
   }
 
+  /** Looks a member up for an usher, by name or by the key on their card. The answer appears in the state. */
+  askDoor(wanted: { search: string } | { key: string }): void {
+    this.#ask({ type: 'door', ...wanted })
+  }
+
   /** Sets whether the user is looking at the end of the log. */
   look(looking: boolean): void {
     this.#update(look(this.state, looking))

@@ -8,6 +8,7 @@ import type {
   Assembly,
   Choice,
   Details,
+  Hall,
   Mandate,
   Missing,
   Officer,
@@ -51,7 +52,13 @@ export type Refusal = { key: string; text: string; code?: string; values?: Value
 /** The members whom a chair can name, present or not. `isPart`: there are more, which the server finds by name. */
 export type Members = Readonly<{ people: ReadonlyMap<number, Absent['people'][number]>; isPart: boolean }>
 
-type Joining = { poll: Poll | null; vote: Choice | null; mandates: readonly Mandate[]; details: Details }
+type Joining = {
+  poll: Poll | null
+  vote: Choice | null
+  mandates: readonly Mandate[]
+  details: Details
+  hall: Hall
+}
 
 export type State = Reading &
   Papers & {
@@ -100,6 +107,7 @@ export type State = Reading &
     agenda: readonly Item[]
     offices: readonly Officer[]
     details: Details
+    hall: Hall
     /** The latecomers whom a chair has to let in. */
     lobby: readonly Waiting[]
     limits: Limits
@@ -153,6 +161,7 @@ export function firstState({ queue, refusals, seen, looking }: Given): State {
     agenda: [],
     offices: [],
     details: noDetails,
+    hall: {},
     lobby: [],
     limits: {
       message: 10_000,
@@ -186,7 +195,7 @@ function welcome(state: State, data: Welcome, now: number): State {
     you,
     meeting,
     clock: sameZone ? state.clock : new WallClock(zoneOf(timezone, utcOffset)),
-    joining: { poll: null, vote, mandates: [], details: noDetails },
+    joining: { poll: null, vote, mandates: [], details: noDetails, hall: {} },
     result,
     lobby: [],
     limits,
@@ -256,6 +265,10 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
     case 'agenda':
     case 'offices':
     case 'lobby':
+    case 'hall':
+    case 'checkin':
+    case 'papercount':
+    case 'door':
     case 'details':
       return receiveOfAssembly(state, frame, now)
     default:
@@ -326,7 +339,7 @@ function dropLateVotes(state: State, poll: number | null): State {
   }
 }
 
-function completeJoin(state: State, { poll, vote, mandates, details }: Joining, now: number): State {
+function completeJoin(state: State, { poll, vote, mandates, details, hall }: Joining, now: number): State {
   const inside: State = {
     ...state,
     phase: { type: 'in' },
@@ -337,6 +350,7 @@ function completeJoin(state: State, { poll, vote, mandates, details }: Joining, 
     poll: null,
     mandates,
     details,
+    hall,
     // An election's choice is in `votes`.
     vote: poll && typeof vote === 'number' ? { poll: poll.id, answer: vote } : null,
     queue: commandQueue.joined(state.queue, momentAt(state, now), freshFor(state.rememberedMs)),

@@ -33,6 +33,7 @@ export type {
   Role,
   Rules,
 } from '../../../../meeting/assembly/data.ts'
+import type { Count, DoorData, Way } from '../../../../meeting/hall/data.ts'
 
 export type Base = Majority['base']
 export type Assembly = AssemblyData
@@ -55,6 +56,13 @@ export type Answers = { answers: readonly string[] }
 export type Waiting = Extract<PartEvent, { type: 'lobby' }>['data'][number]
 
 export type Details = Extract<PartEvent, { type: 'details' }>['data']
+
+/** The last of each event about the hall. */
+export type Hall = {
+  [
+    Frame in Extract<AssemblyFrame, { type: 'hall' | 'checkin' | 'papercount' | 'door' }> as Frame['type']
+  ]?: Frame['data']
+}
 
 export type Officer = Extract<PartEvent, { type: 'offices' }>['data'][number]
 
@@ -99,6 +107,10 @@ export type AssemblyCommand =
   | { type: 'stand'; item: number; accept: boolean; user?: number; name?: string }
   | { type: 'accept'; item: number; name: string; accepts: boolean }
   | { type: 'tiebreak'; poll: number; answer: number; by: 'chair' | 'lot' }
+  | { type: 'checkin'; user: number; way: Way | null }
+  | ({ type: 'papercount'; poll: number } & Count)
+  | { type: 'confirmcount'; poll: number; version: number }
+  | { type: 'adopt' | 'object'; poll: number }
   | FloorCommand
 
 /** A search result: the number of matches, and the first few by name. */
@@ -112,6 +124,7 @@ export type AssemblyFrame =
   | { type: 'countersign'; data: CountersignData }
   | { type: 'floor'; data: FloorData }
   | { type: 'members'; data: Found }
+  | { type: 'door'; data: DoorData }
   | { type: 'missing'; data: Missing | null }
   | { type: 'seal'; data: Seal }
   | PartEvent

@@ -39,6 +39,16 @@ export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: numbe
       return state.joining
         ? { ...state, joining: { ...state.joining, details: frame.data } }
         : { ...state, details: frame.data }
+    case 'hall':
+    case 'checkin':
+    case 'papercount':
+    case 'door':
+      return state.joining
+        ? {
+            ...state,
+            joining: { ...state.joining, hall: { ...state.joining.hall, [frame.type]: frame.data } },
+          }
+        : { ...state, hall: { ...state.hall, [frame.type]: frame.data } }
     case 'offices':
       return { ...state, offices: frame.data }
     case 'floor': {

@@ -73,13 +73,11 @@ export async function recountKept(
     isRight:
       isThis && isAnnounced && isNamed && missing.length === 0 && checks.every(({ ok }) => ok !== false),
     checks,
-    gives: (count) =>
-      isCountOf(
-        count,
-        election,
-        answers.length,
-        Array.from(found?.ballots.values() ?? [], ({ says }) => says),
-      ),
+    gives: (count, onPaper = []) =>
+      isCountOf(count, election, answers.length, [
+        ...Array.from(found?.ballots.values() ?? [], ({ says }) => says),
+        ...onPaper,
+      ]),
     isStray: named.has(`${member}`) && hasNoPaper(kept[member]),
     isUnsent: own.some((one) => one.stamp === null && !isThere(one)),
     ballots: found?.ballots.size ?? 0,

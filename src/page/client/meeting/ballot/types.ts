@@ -87,7 +87,7 @@ export interface Recount {
   /** Whether the list has a paper for this page's member which neither the page nor a proxy got: it may be forged. */
   isStray: boolean
   /** Whether the list's ballots, with the lots of this count, give this count. */
-  gives: (count: RankedCount) => boolean
+  gives: (count: RankedCount, onPaper?: number[][]) => boolean
 }
 
 export interface Options {

@@ -48,10 +48,14 @@ function compareRanks(count: Count, result: Result | null): boolean {
   if (found === null || typeof found === 'string' || !found.isRight) return false
   if (result?.id !== vote.poll || !isRanked(vote.election?.method)) return false
   const ranked = result.outcome?.election?.ranked
-  if (ranked && found.gives(ranked)) return false
+  if (ranked && found.gives(ranked, result.outcome?.hall?.rankings)) return false
   count.found = { ...found, isRight: false }
   return true
 }
+
+/** The list of ballots has only those that were cast online. */
+const onlineTally = ({ tally, outcome }: Result): (number | null)[] =>
+  (tally ?? []).map((votes, n) => votes && votes - (outcome?.hall?.tally[n] ?? 0))
 
 /** What shows a fault stays in the browser until the user has dismissed it. `result` is null if it is not known. */
 async function countAgain(
@@ -66,7 +70,7 @@ async function countAgain(
   let found: Count['found'] = 'unread'
   for (let attempt = 0; attempt < maxAttempts && found === 'unread'; attempt++) {
     await new Promise((resolve) => setTimeout(resolve, Math.random() * maxWaitMs))
-    found = await recountKept(listAddress(vote.poll), vote, result && (result.tally ?? []), vault).then(
+    found = await recountKept(listAddress(vote.poll), vote, result && onlineTally(result), vault).then(
       (recount) => recount ?? (result ? 'unread' : 'unlisted'),
       () => 'unread' as const,
     )

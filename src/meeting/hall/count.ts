@@ -1,0 +1,131 @@
+import { isRejection, type Rejection } from '../../hub/rejection.ts'
+import { votersLines } from '../assembly/lines.ts'
+import { isChoice } from '../assembly/method.ts'
+import { isRanked } from '../election/ranks.ts'
+import { marksRefusal } from '../election/vote.ts'
+import { both, type Change, change } from '../model/change.ts'
+import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
+import type { MemberId } from '../model/member.ts'
+import { changeIn } from '../model/part.ts'
+import type { Poll } from '../model/poll.ts'
+import type { Question } from '../model/question.ts'
+import type { Attendee, InAssembly } from '../model/view.ts'
+import { refuse } from '../rejections.ts'
+import type { Count, HallVote } from './data.ts'
+import { areTotals, papersIn } from './papers.ts'
+import type { HallCommand } from './types.ts'
+import { votersInHall } from './voters.ts'
+
+export const changeVote = (
+  poll: number,
+  vote: HallVote,
+  lines: SystemLine[] = [],
+  added: MemberId[] = [],
+): Change => changeIn('hall', lines, { poll, vote }, { type: 'hallVoteChanged', vote, added })
+
+/** An open vote is entered by name. Any other is entered as totals, or paper by paper if these are ranked. */
+export function formOf({ mode, manner, election }: Question): keyof Count {
+  if (mode !== 'secret' && !manner) return 'votes'
+  return isRanked(election?.method) ? 'rankings' : 'totals'
+}
+
+/** Decides a command about the hall's part of the running vote. */
+export function decideCount(
+  meeting: InAssembly,
+  by: Attendee,
+  command: Exclude<HallCommand, { type: 'checkin' }>,
+): Change | Rejection {
+  const { poll } = meeting
+  const question = poll?.assembly
+  if (!poll || !question) return refuse('noPoll')
+  if (poll.id !== command.poll) return refuse('otherPoll')
+  if (question.hall?.confirmedBy !== undefined) return refuse('countConfirmed')
+  const isAssent = question.manner === 'assent'
+  if (command.type === 'papercount' || command.type === 'confirmcount') {
+    if (isAssent || votersInHall(question) === 0) return refuse('nothingToCount')
+    return command.type === 'papercount'
+      ? enter(poll, question, by, command)
+      : confirm(meeting, poll, question, by, command.version)
+  }
+  if (!isAssent) return refuse('notByAssent')
+  if (command.type === 'adopt') return changeVote(poll.id, { voters: {}, confirmedBy: by.name })
+  if (!question.electors.has(by.id) && !holdsVote(meeting, question, by.id)) return refuse('mayNotVote')
+  const lines = [
+    systemLine('objected', { name: by.name, number: question.number }),
+    systemLine('pollAborted'),
+  ]
+  return change(
+    { lines, endPoll: { id: poll.id, ending: 'aborted' } },
+    { type: 'pollEnded', ending: 'aborted' },
+  )
+}
+
+const holdsVote = ({ assembly }: InAssembly, { electors, barred }: Question, member: MemberId): boolean =>
+  !barred.includes(member) &&
+  Array.from(assembly.valid.values()).some(
+    ({ principal, holder }) => holder === member && electors.has(principal),
+  )
+
+function enter(poll: Poll, question: Question, { id, name }: Attendee, given: Count): Change | Rejection {
+  const count = checked(poll, question, given)
+  if (isRejection(count)) return count
+  const { voters = {}, entered } = question.hall ?? {}
+  const version = (entered?.version ?? 0) + 1
+  return changeVote(poll.id, { voters, count, entered: { member: id, name, version } })
+}
+
+/** Returns the count as it is stored, or why it cannot be right. */
+function checked({ answers }: Poll, question: Question, given: Count): Count | Rejection {
+  const form = formOf(question)
+  const { votes, totals, rankings } = given
+  if (!given[form] || [votes, totals, rankings].filter(Boolean).length > 1)
+    return refuse('invalid', { field: form })
+  const [papers, voters] = [papersIn(given), votersInHall(question)]
+  if (papers > voters) return refuse('tooManyPapers', { papers, voters })
+  const asked = { ...question, answers }
+  if (totals) return areTotals(asked, totals) ? { totals } : refuse('totalsImpossible', { papers })
+  for (const choice of rankings ?? votes?.map(({ answer }) => answer) ?? []) {
+    const refused = question.election && marksRefusal(question.election, answers.length, choice)
+    if (refused) return refused
+    if (!isChoice(asked, choice)) return refuse('invalid', { field: 'vote' })
+  }
+  // The order in which papers were handed in must not be kept.
+  if (rankings) return { rankings: rankings.toSorted((one, other) => (String(one) < String(other) ? -1 : 1)) }
+  const members = new Set(votes?.map(({ member }) => member))
+  const areVoters = Array.from(members).every((member) => question.hall?.voters[member] !== undefined)
+  return votes && members.size === papers && areVoters ? { votes } : refuse('notOnPaper')
+}
+
+function confirm(
+  { assembly }: InAssembly,
+  { id, answers }: Poll,
+  question: Question,
+  by: Attendee,
+  version: number,
+): Change | Rejection {
+  const { hall, number, mode, election } = question
+  if (!hall?.count || !hall.entered) return refuse('nothingEntered')
+  const { voters, count, entered } = hall
+  if (entered.version !== version) return refuse('countChanged')
+  if (entered.member === by.id && !by.admin) return refuse('ownCount')
+  const nameOf = (member: MemberId): string => assembly.roll?.get(member)?.name ?? ''
+  const cast = (count.votes ?? []).map((vote) => {
+    const holder = voters[vote.member] ?? vote.member
+    return { ...vote, ...(holder !== vote.member && { by: holder }) }
+  })
+  const named = cast.map(({ member, answer, by }) => ({
+    ...{ name: nameOf(member), answer },
+    by: by === undefined ? null : nameOf(by),
+  }))
+  const sums = { number, papers: papersIn(count), voters: votersInHall(question) }
+  const lines = [
+    ...listLines(Object.keys(voters).map(Number).map(nameOf), (people) =>
+      systemLine('onPaper', { number, people }),
+    ),
+    systemLine('hallCounted', { ...sums, name: entered.name, by: by.name }),
+    ...(mode === 'named' ? votersLines(answers, named, election) : []),
+  ]
+  const confirmed = changeVote(id, { ...hall, confirmedBy: by.name }, lines)
+  if (cast.length === 0) return confirmed
+  return both(confirmed, change({ lines: [], votes: { poll: id, cast } }, { type: 'voted', votes: cast }))
+}

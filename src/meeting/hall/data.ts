@@ -1,0 +1,71 @@
+// The data about the hall that is sent to `plenum.v1` clients (docs/clients/hall-protocol.md). Pages import these types.
+
+import type { MemberId } from '../model/member.ts'
+
+/** How somebody who is checked in votes: on a device of their own, or on paper. */
+export type Way = 'device' | 'paper'
+
+/** How a vote is held wholly in the hall: by show of hands, on ballot papers, or by asking for objections. */
+export type Manner = 'hands' | 'paper' | 'assent'
+
+/** The sums of papers without names. `against` is for yes or no to each name. `papers` includes the blank ones. */
+export type Totals = { papers: number; tally: number[]; against?: number[]; blank: number }
+
+/** What tellers enter: one of these three. */
+export type Count = {
+  votes?: { member: MemberId; answer: number | number[] }[]
+  totals?: Totals
+  rankings?: number[][]
+}
+
+/** The hall's part of a running question. */
+export type HallVote = {
+  /** The members whose votes are on paper, each with whoever casts it. A vote never leaves this list. */
+  voters: Readonly<Record<MemberId, MemberId>>
+  count?: Count
+  /** `version` grows with each entry, so that nobody confirms numbers that they have not seen. */
+  entered?: { member: MemberId; name: string; version: number }
+  /** Once this is set, nothing changes. */
+  confirmedBy?: string
+}
+
+/** The hall's part of an outcome: how many could vote there, how many did, and how. */
+export type HallSums = {
+  voters: number
+  cast: number
+  tally: (number | null)[]
+  against?: (number | null)[]
+  blank: number
+  /** The papers of a ranked vote that name nobody, so that pages can repeat its count. */
+  rankings?: number[][]
+}
+
+/** A confirmed count in the minutes. Votes by name are among the poll's votes. `voters` is empty if all vote there. */
+export type HallFacts = Pick<Count, 'totals' | 'rankings'> & {
+  voters: MemberId[]
+  enteredBy: string | null
+  confirmedBy: string
+}
+
+/** The `hall` event goes to chairs, ushers and tellers. */
+export type HallData = { checkedIn: number; onPaper: number }
+
+/** The `checkin` event tells a member how they are checked in. */
+export type CheckInData = { way: Way | null }
+
+/** The `papercount` event goes to chairs and tellers. `by` names the holder of a vote. */
+export type PaperCountData = Omit<HallVote, 'voters'> & {
+  poll: number
+  form: keyof Count
+  /** The number of votes, and of the people who cast them. */
+  size: number
+  people: number
+  /** Empty if all vote in the hall. */
+  voters: { member: MemberId; name: string; by?: string }[]
+}
+
+/** The `door` event answers an usher. `thisVote` is set if the running vote cannot follow the member's way any more. */
+export type DoorData = {
+  count: number
+  people: { id: MemberId; name: string; way: Way | null; isOnline: boolean; thisVote?: Way }[]
+}

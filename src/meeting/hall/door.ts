@@ -1,0 +1,66 @@
+import type { Rejection } from '../../hub/rejection.ts'
+import { revokeOnJoin } from '../assembly/mandate.ts'
+import { findMembers, isEntitled } from '../assembly/roll.ts'
+import { both, type Change } from '../model/change.ts'
+import { systemLine } from '../model/lines.ts'
+import type { MemberId } from '../model/member.ts'
+import { changeIn } from '../model/part.ts'
+import type { Attendee, InAssembly } from '../model/view.ts'
+import { refuse } from '../rejections.ts'
+import type { DoorData, Way } from './data.ts'
+
+/** Marks a member as present in the hall, or as gone. */
+export function checkIn(
+  meeting: InAssembly,
+  by: Attendee,
+  member: MemberId,
+  way: Way | null,
+): Change | Rejection {
+  const { assembly, state, banned } = meeting
+  const { roll, parts } = assembly
+  if (state === 'finished') return refuse('alreadyFinished')
+  if (!roll) return refuse('rollNotRead')
+  const before = parts.hall.get(member) ?? null
+  const name = roll.get(member)?.name
+  if (name === undefined) return refuse('noMember')
+  if (before === way) return changeIn('hall', [])
+  if (way && (!isEntitled(roll, member) || banned.has(member))) return refuse('cannotCheckIn', { name })
+  const code = way === null ? 'checkedOut' : way === 'paper' ? 'checkedInOnPaper' : 'checkedIn'
+  const made = changeIn(
+    'hall',
+    [systemLine(code, { name, by: by.name })],
+    { member, way, by: by.id },
+    { type: 'checkedIn', member, way },
+  )
+  const revoked = before === null && revokeOnJoin(meeting, [member])
+  return revoked ? both(made, revoked) : made
+}
+
+const maxListed = 30
+
+/** The members on the roll whom an usher looks for: by a part of their name, or the one whose card was read. */
+export function atDoor(meeting: InAssembly, wanted: string | readonly MemberId[]): DoorData {
+  const { assembly, attendees, poll } = meeting
+  const { roll, parts } = assembly
+  const ofCard =
+    typeof wanted !== 'string' && new Map(Array.from(roll ?? []).filter(([id]) => wanted.includes(id)))
+  const { count, people } = findMembers(ofCard || roll, [], typeof wanted === 'string' ? wanted : '')
+  const fixedWay = (member: MemberId): Way | null => {
+    if (poll?.assembly?.hall?.voters[member] !== undefined) return 'paper'
+    const isUsed = poll?.assembly && (poll.votes.has(member) || poll.assembly.secret?.papers.has(member))
+    return isUsed ? 'device' : null
+  }
+  return {
+    count,
+    people: people.slice(0, maxListed).map(({ id, name }) => {
+      const [way = null, thisVote] = [parts.hall.get(id), fixedWay(id)]
+      return {
+        id,
+        name,
+        way,
+        isOnline: attendees.has(id),
+        ...(way && thisVote && thisVote !== way && { thisVote }),
+      }
+    }),
+  }
+}

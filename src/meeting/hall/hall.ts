@@ -1,0 +1,47 @@
+import { readFields } from '../../hub/json.ts'
+import type { Part } from '../model/part.ts'
+import { changeVote, decideCount } from './count.ts'
+import { checkIn } from './door.ts'
+import { greetInHall, tellHall } from './frames.ts'
+import { Assent, CheckIn, ConfirmCount, EnterCount } from './protocol.ts'
+import { newOnPaper } from './voters.ts'
+
+/** Who is present in the hall, and the votes that are cast there without a device. */
+export const hall: Part<'hall'> = {
+  commands: {
+    checkin: { for: 'usher', read: (json) => readFields(CheckIn, json) },
+    papercount: { for: 'teller', read: (json) => readFields(EnterCount, json) },
+    confirmcount: { for: 'teller', read: (json) => readFields(ConfirmCount, json) },
+    adopt: { for: 'chair', read: (json) => readFields(Assent, json) },
+    object: { for: 'everybody', read: (json) => readFields(Assent, json) },
+  },
+  decide: (meeting, by, command) =>
+    command.type === 'checkin'
+      ? checkIn(meeting, by, command.user, command.way)
+      : decideCount(meeting, by, command),
+  build: (stored = []) => new Map(stored),
+  pack: (state) => Array.from(state).sort(([one], [other]) => one - other),
+  apply({ assembly, poll }, whole, now) {
+    if (whole.type !== 'part' || whole.part !== 'hall') return
+    const { fact } = whole
+    if (fact.type === 'checkedIn') {
+      if (fact.way) assembly.parts.hall.set(fact.member, fact.way)
+      else assembly.parts.hall.delete(fact.member)
+    } else if (poll?.assembly) {
+      poll.assembly.hall = fact.vote
+      // They may have been the last for whose ballots the urn was waiting.
+      if (poll.assembly.secret && fact.added.length > 0) poll.assembly.completeAt = now
+    }
+  },
+  due(meeting) {
+    const { poll } = meeting
+    const added = newOnPaper(meeting)
+    if (!poll || added.length === 0) return null
+    const before = poll.assembly?.hall
+    const vote = { ...before, voters: { ...before?.voters, ...Object.fromEntries(added) } }
+    const members = added.map(([member]) => member)
+    return { at: -Infinity, change: () => changeVote(poll.id, vote, [], members) }
+  },
+  tell: tellHall,
+  greet: greetInHall,
+}

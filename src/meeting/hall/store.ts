@@ -1,0 +1,42 @@
+import type { ISql } from 'postgres'
+import { Conflict } from '../../hub/room-rules.ts'
+import type { MemberId } from '../model/member.ts'
+import type { PartStore } from '../store/part-store.ts'
+
+export const hallStore: PartStore<'hall'> = {
+  stored: (sql) => sql`coalesce((
+    select json_agg(json_build_array(c.member_id, c.way) order by c.member_id)
+    from plenum.check_in c where c.meeting_id = m.id and c.went is null), '[]')`,
+
+  async write(tx, meeting, write) {
+    if ('poll' in write) {
+      const { count } = await tx`
+        update plenum.poll set hall = ${JSON.stringify(write.vote)}::text::jsonb
+        where id = ${write.poll} and ended_at is null`
+      if (count === 0) throw new Conflict('the poll was ended elsewhere')
+      return
+    }
+    const { member, way, by } = write
+    const ended = await tx`
+      update plenum.check_in set went = clock_timestamp()
+      where meeting_id = ${meeting} and member_id = ${member} and went is null`
+    const { count } = way
+      ? await tx`
+          insert into plenum.check_in (meeting_id, member_id, way, checked_by)
+          values (${meeting}, ${member}, ${way}, ${by})`
+      : ended
+    await tx`select plenum.require_rows('plenum.check_in', ${count}, 1)`
+    // Whoever has been let in at the door need not wait in the lobby too.
+    if (way)
+      await tx`
+        update membership_membermeetingkey set allowrejoin = true
+        where meeting_id = ${meeting} and member_id = ${member} and not allowrejoin`
+  },
+}
+
+/** Whose key to the meeting this is. */
+export async function ownersOfKey(sql: ISql, meeting: number, key: string): Promise<MemberId[]> {
+  const rows = await sql<{ member: MemberId }[]>`
+    select member_id member from membership_membermeetingkey where meeting_id = ${meeting} and key = ${key}`
+  return rows.map(({ member }) => member)
+}

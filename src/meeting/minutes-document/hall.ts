@@ -1,0 +1,43 @@
+import type { MinutesPoll } from '../minutes/facts.ts'
+import { type Block, table } from './block.ts'
+import { answerText } from './verdict.ts'
+import type { MinutesTexts } from './wording.ts'
+
+/** How many voted on paper, and who vouches for their count. */
+export function hallTexts({ hall, decision }: MinutesPoll, t: MinutesTexts): string[] {
+  const sums = decision?.outcome?.hall
+  if (!hall || !sums) return []
+  return [
+    ...(decision.manner ? [] : [t('hall.turnout', { cast: sums.cast, voters: sums.voters })]),
+    t('hall.counted', { name: hall.enteredBy ?? '', by: hall.confirmedBy }),
+  ]
+}
+
+/** The votes online and on paper, with their sums; nothing unless a vote had both. */
+export function bothParts({ answers, decision }: MinutesPoll, t: MinutesTexts): Block[] {
+  const { outcome, election, manner } = decision ?? {}
+  if (!outcome?.hall || manner) return []
+  const { hall, tally, blank } = outcome
+  const row = (label: string, all: number | null = null, paper: number | null = null): string[] => [
+    label,
+    ...(all === null || paper === null ? ['–', '–', '–'] : [all - paper, paper, all].map((n) => t.number(n))),
+  ]
+  const rows = answers.flatMap((name, n) =>
+    hall.against
+      ? [
+          row(t('forName', { name }), tally[n], hall.tally[n]),
+          row(t('againstName', { name }), outcome.election?.counts[n]?.no, hall.against[n]),
+        ]
+      : [row(election ? name : answerText(name, t), tally[n], hall.tally[n])],
+  )
+  return table(
+    [
+      t(outcome.election?.ranked ? 'firsts' : election ? 'name' : 'answerColumn'),
+      t('hall.online'),
+      t('hall.paper'),
+      t('hall.sum'),
+    ],
+    [...rows, ...(blank > 0 ? [row(t('blank'), blank, hall.blank)] : [])],
+    'counts',
+  )
+}

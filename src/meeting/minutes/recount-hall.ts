@@ -1,0 +1,47 @@
+import type { Choice, Outcome } from '../assembly/data.ts'
+import { type Asked, isChoice } from '../assembly/method.ts'
+import { isRanked } from '../election/ranks.ts'
+import { areTotals, namelessOf, withAssent, withHall } from '../hall/papers.ts'
+import type { MinutesPoll } from './facts.ts'
+
+const askedIn = ({ answers, decision }: MinutesPoll): Asked => ({ answers, election: decision?.election })
+
+const votersOf = ({ hall, decision, present }: MinutesPoll): number =>
+  decision?.manner ? (present ?? 0) : (hall?.voters.length ?? 0)
+
+/** The papers from the hall that name nobody; null if they cannot be right, or somebody may have voted both ways. */
+export function namelessPapers(poll: MinutesPoll): (Choice | null)[] | null {
+  const { hall, decision, electors = [], votes, ballots } = poll
+  if (decision?.manner && votes?.length !== 0) return null
+  if (!hall) return []
+  const { voters, totals, rankings } = hall
+  const onPaper = new Set(voters)
+  if (electors.filter(({ id }) => onPaper.has(id)).length !== voters.length) return null
+  if (ballots?.papers.some(({ id }) => onPaper.has(id))) return null
+  const isNameless = decision?.manner ? decision.manner !== 'assent' : decision?.mode === 'secret'
+  if (!isNameless) return totals || rankings ? null : []
+  const asked = askedIn(poll)
+  const isRight = isRanked(asked.election?.method)
+    ? !totals &&
+      rankings &&
+      rankings.length <= votersOf(poll) &&
+      rankings.every((one) => isChoice(asked, one))
+    : !rankings && totals && totals.papers <= votersOf(poll) && areTotals(asked, totals)
+  return isRight ? namelessOf(asked, hall) : null
+}
+
+/** Completes a recounted outcome with the hall's part. */
+export function withHallIn(poll: MinutesPoll, outcome: Outcome): Outcome {
+  const { hall, decision, votes } = poll
+  if (!hall) return outcome
+  if (decision?.manner === 'assent') return withAssent(outcome)
+  const onPaper = new Set(hall.voters)
+  const named = (votes ?? []).flatMap(({ id = 0, answer }) => (onPaper.has(id) ? [answer] : []))
+  return withHall(
+    outcome,
+    askedIn(poll),
+    votersOf(poll),
+    [...named, ...namelessOf(askedIn(poll), hall)],
+    hall,
+  )
+}

@@ -38,7 +38,7 @@ async function takeLinks(
   await lockRoll(tx)
   const holders = await tx<Holder[]>`
     select key_id "keyId", key, name, number, email from (${chosen(tx, asking.meeting, asking.whom)}) invited
-    order by name, id offset ${from} limit ${action === 'printed' ? printedAtOnce : null}`
+    order by lower(normalize(name, nfd)), id offset ${from} limit ${action === 'printed' ? printedAtOnce : null}`
   if (holders.length > 0) await logAsking(tx, action, asking)
   else if (typeof asking.whom !== 'string') throw notInvited()
   return holders

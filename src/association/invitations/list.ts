@@ -51,6 +51,6 @@ export async function findInvited(
       select id, name, number, email, progress, refusal from (${chosen(sql, meeting, group)}) invited
       where ${search} = '' or strpos(lower(concat_ws(' ', name, number, email)), lower(${search})) > 0)
     select (select count(*)::int from found) found, coalesce(json_agg(page), '[]') invited
-    from (select * from found order by progress <> 'refused', name, id offset ${from} limit ${listedAtOnce}) page`
+    from (select * from found order by progress <> 'refused', lower(normalize(name, nfd)), id offset ${from} limit ${listedAtOnce}) page`
   return page
 }

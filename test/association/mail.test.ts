@@ -204,6 +204,20 @@ test('mails that wait can be stopped, and none goes with a link that was replace
   )
 })
 
+test('a mail that was stopped while a node died with it can be sent again', async (t) => {
+  const smtp = await openMailServer(t)
+  await club.ok('PUT', '/mail', smtp.settings)
+  const meeting = await invite([ada])
+  await sql`
+    insert into plenum.invitation (key_id, meeting_id, member_id, claim, due_at)
+    select id, meeting_id, member_id, gen_random_uuid(), 'infinity' from membership_membermeetingkey
+    where meeting_id = ${meeting.id}`
+  await club.ok('DELETE', `${meeting.path}/mails`)
+  assert.equal(await meeting.send(), 1)
+  await meeting.waits(0)
+  assert.equal(smtp.received.length, 1)
+})
+
 test('two nodes share the queue and its rate', async (t) => {
   const smtp = await openMailServer(t)
   const other = await startPlenum({

@@ -27,7 +27,9 @@ async function openTab(link: Locator): Promise<Page> {
 async function scan(page: Page, format: string): Promise<string[][]> {
   const folder = mkdtempSync(join(tmpdir(), 'plenum-scan-'))
   try {
-    execFileSync('pdftoppm', ['-r', '150', '-gray', '-', join(folder, 'sheet')], { input: await page.pdf({ format }) })
+    execFileSync('pdftoppm', ['-r', '150', '-gray', '-', join(folder, 'sheet')], {
+      input: await page.pdf({ format }),
+    })
     return readdirSync(folder)
       .sort()
       .map((file) => spawnSync('zbarimg', ['-q', '--raw', '-Sdisable', '-Sqr.enable', join(folder, file)]))
@@ -39,13 +41,24 @@ async function scan(page: Page, format: string): Promise<string[][]> {
 
 suite('the invitations of a meeting', { skip }, async () => {
   const club = await openAssociation({ after }, [], trustingMail)
-  await club.ok('PUT', '/association', { name: 'Riverside Rowing Club', language: 'en', zone: 'Europe/Berlin' })
+  await club.ok('PUT', '/association', {
+    name: 'Riverside Rowing Club',
+    language: 'en',
+    zone: 'Europe/Berlin',
+  })
   const [ada, , , zoe] = await club.addMembers([
     { name: 'Ada Müller', number: '007', email: 'ada@example.org' },
     { name: '<b>Bo</b> & "Co"', email: 'gone@example.org' },
-    { name: 'María del Carmen Fernández de Córdoba y Lindström', number: '2024-0419', email: 'maria@example.org' },
+    {
+      name: 'María del Carmen Fernández de Córdoba y Lindström',
+      number: '2024-0419',
+      email: 'maria@example.org',
+    },
     { name: 'Zoë van den Berg', number: '421' },
-    ...['Åsa', 'Cy', 'Dan', 'Eve', 'Fay'].map((name) => ({ name: `${name} Holm`, email: 'holm@example.org' })),
+    ...['Åsa', 'Cy', 'Dan', 'Eve', 'Fay'].map((name) => ({
+      name: `${name} Holm`,
+      email: 'holm@example.org',
+    })),
   ])
   const browser = await launchChromium()
   after(() => browser.close())
@@ -82,7 +95,10 @@ suite('the invitations of a meeting', { skip }, async () => {
       await see('3-password')
       await page.getByLabel('Its password').fill(account.password)
       await press(button(page, 'Save and send a test to me'))
-      await assertInSight(page.getByText(`The test is sent to ${account.sender}.`), button(page, 'Send 8 invitations'))
+      await assertInSight(
+        page.getByText(`The test is sent to ${account.sender}.`),
+        button(page, 'Send 8 invitations'),
+      )
       await see('4-tested')
       await press(button(page, 'Send 8 invitations'))
       await page.getByText('7 invitations are sent.', { exact: true }).waitFor()
@@ -110,27 +126,31 @@ suite('the invitations of a meeting', { skip }, async () => {
       await picture(page, `invitations-7-all-${viewport.width}`, true)
     })
 
-  test('a scanner reads every printed card and letter, on A4 and on Letter', { skip: noDecoder }, async (t) => {
-    const id = await schedule()
-    const keys = await club.keys(id)
-    const linkOf = (key) => `${club.origin}/join/${id}/${key}`
-    const page = await club.visit(t, browser, `meeting/${id}/invitations`, { colorScheme: 'dark' })
-    const cards = await openTab(page.getByRole('link', { name: 'Print cards' }))
-    await picture(cards, 'invitations-cards', true)
-    for (const format of ['A4', 'Letter']) {
-      const sheets = await scan(cards, format)
-      assert.deepEqual(
-        sheets.map(({ length }) => length),
-        [8, 1],
-      )
-      assert.deepEqual(sheets.flat().sort(), [...keys.values()].map(linkOf).sort())
-    }
-    assert.equal(await cards.getByRole('heading', { name: '<b>Bo</b> & "Co"' }).count(), 1)
-    await page.getByLabel('For whom').selectOption('Not reached by e-mail (1)')
-    const letters = await openTab(page.getByRole('link', { name: 'Print letters' }))
-    await picture(letters, 'invitations-letter', true)
-    assert.deepEqual(await scan(letters, 'A4'), [[linkOf(keys.get(zoe))]])
-  })
+  test(
+    'a scanner reads every printed card and letter, on A4 and on Letter',
+    { skip: noDecoder },
+    async (t) => {
+      const id = await schedule()
+      const keys = await club.keys(id)
+      const linkOf = (key) => `${club.origin}/join/${id}/${key}`
+      const page = await club.visit(t, browser, `meeting/${id}/invitations`, { colorScheme: 'dark' })
+      const cards = await openTab(page.getByRole('link', { name: 'Print cards' }))
+      await picture(cards, 'invitations-cards', true)
+      for (const format of ['A4', 'Letter']) {
+        const sheets = await scan(cards, format)
+        assert.deepEqual(
+          sheets.map(({ length }) => length),
+          [8, 1],
+        )
+        assert.deepEqual(sheets.flat().sort(), [...keys.values()].map(linkOf).sort())
+      }
+      assert.equal(await cards.getByRole('heading', { name: '<b>Bo</b> & "Co"' }).count(), 1)
+      await page.getByLabel('For whom').selectOption('Not reached by e-mail (1)')
+      const letters = await openTab(page.getByRole('link', { name: 'Print letters' }))
+      await picture(letters, 'invitations-letter', true)
+      assert.deepEqual(await scan(letters, 'A4'), [[linkOf(keys.get(zoe))]])
+    },
+  )
 
   test('a typed code leads to the meeting, and a scanner that opens the link pushes nobody out', async (t) => {
     const id = await schedule()
@@ -153,7 +173,10 @@ suite('the invitations of a meeting', { skip }, async () => {
     const sockets: string[] = []
     const beforehand = async (scanner: Page) => void scanner.on('websocket', (one) => sockets.push(one.url()))
     for (const member of [ada, zoe]) {
-      const scanner = await openPage(t, browser, club.plenum, `/join/${id}/${keys.get(member)}`, { ...options, beforehand })
+      const scanner = await openPage(t, browser, club.plenum, `/join/${id}/${keys.get(member)}`, {
+        ...options,
+        beforehand,
+      })
       await assertInSight(button(scanner, 'Go to the meeting'))
       await lookAt(scanner, 'join-link')
     }

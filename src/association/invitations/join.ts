@@ -1,4 +1,5 @@
 import { type Context, Hono, type MiddlewareHandler } from 'hono'
+import { isUnavailable } from '../../db/failure.ts'
 import { privateHeaders } from '../../edge/document.ts'
 import { preferredLanguage } from '../../edge/language.ts'
 import { refuseRequest } from '../../edge/notice.ts'
@@ -25,6 +26,10 @@ export function joinRoutes(deps: ApiDeps, served: MiddlewareHandler): Hono {
     return c.body(null, 303, { ...privateHeaders, location: `${root}meeting/${meeting}/${key}` })
   }
   const app = new Hono()
+  app.onError((error, c) => {
+    if (!isUnavailable(error)) throw error
+    return refuseRequest(c, 503, 'the database does not answer')
+  })
   app.on(['GET', 'POST'], linkPath, served, async (c) => {
     const [meeting, key] = [idOf(c, 'meeting'), c.req.param('key')]
     const name = await ownerOf(sql, meeting, key)

@@ -18,7 +18,7 @@ const style = `${commonStyle}
 .sheet { box-sizing: content-box; width: 184mm; margin: 0 auto 1rem; padding: 10mm; background: #fff; color: #000; font-size: 10.5pt; line-height: 1.35; break-after: page; }
 .sheet:last-of-type { break-after: auto; }
 .cards { display: grid; grid-template-columns: 92mm 92mm; }
-.cards article { display: grid; align-content: space-between; gap: 1mm; min-height: 62mm; padding: 3mm 4mm; border: .2mm dashed #888; font-size: 8.5pt; break-inside: avoid; }
+.cards article { display: grid; align-content: space-between; gap: 1mm; min-height: 62mm; padding: 3mm 4mm; border: .2mm dashed #888; font-size: 8pt; break-inside: avoid; }
 h2 { font-size: 12pt; line-height: 1.2; }
 h2 small { font-size: 8.5pt; font-weight: 400; }
 .access { display: grid; grid-template-columns: auto minmax(0, 1fr); align-items: center; gap: 2mm; break-inside: avoid; }

@@ -24,7 +24,7 @@ export async function queueMails(tx: ISql, asking: Asking): Promise<number> {
     from (${chosen(tx, meeting, whom)}) invited where email is not null
     on conflict (key_id) do update
       set due_at = excluded.due_at, is_reminder = excluded.is_reminder, tries = 0, refusal = null
-      where known.claim is null`
+      where known.claim is null or known.due_at is null`
   if (count > 0) await logAsking(tx, 'mailed', asking)
   return count
 }

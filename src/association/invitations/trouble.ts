@@ -46,6 +46,6 @@ function kindOfSilence({ code, command, message = '' }: Failure, { security }: M
   if (/wrong version number|packet length too long|corrupt message|InvalidContentType/i.test(message))
     return 'wantsStarttls'
   if (/Greeting never received/.test(message)) return security === 'tls' ? 'silent' : 'wantsTls'
-  if (code === 'ETIMEDOUT') return 'silent'
+  if (code === 'ETIMEDOUT' || /EPERM|EACCES|net access/.test(message)) return 'silent'
   return /ECONNREFUSED|refused|UNREACH/i.test(message) ? 'connection' : 'other'
 }

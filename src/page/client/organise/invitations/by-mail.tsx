@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { InvitationList, MailServerData } from '../../../../association/invitations/data.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
 import { call, useAction } from '../api.ts'
@@ -14,9 +14,21 @@ export function ByMail(props: ListProps): JSX.Element {
   const [isSettingUp, setSettingUp] = useState(false)
   const [tested, setTested] = useState<string | null>(null)
   const setUp = (): void => setSettingUp(true)
+  const card = useRef<HTMLElement>(null)
+  // The form is longer than a phone's window, both when it comes and when it goes.
+  useLayoutEffect(() => {
+    if (isSettingUp || tested !== null) card.current?.scrollIntoView({ block: 'nearest' })
+  }, [isSettingUp])
   return (
-    <section class="card stack">
-      <h3>{t('byMail')}</h3>
+    <section class="card stack" ref={card}>
+      <div class="spread">
+        <h3>{t('byMail')}</h3>
+        {isSettingUp && (
+          <button type="button" class="link" onClick={() => setSettingUp(false)}>
+            {t('cancel')}
+          </button>
+        )}
+      </div>
       {isSettingUp ? (
         <ServerForm
           server={server}
@@ -25,11 +37,6 @@ export function ByMail(props: ListProps): JSX.Element {
             setTested(to)
             setSettingUp(false)
           }}
-          beside={
-            <button type="button" onClick={() => setSettingUp(false)}>
-              {t('cancel')}
-            </button>
-          }
         />
       ) : server ? (
         <Mailing {...props} server={server} tested={tested} onSetUp={setUp} />
@@ -50,7 +57,7 @@ export function ByMail(props: ListProps): JSX.Element {
 type MailingProps = ListProps & { server: MailServerData; tested: string | null; onSetUp: () => void }
 
 function Mailing({ path, list, onChange, server, tested, onSetUp }: MailingProps): JSX.Element {
-  const { sent, waiting, toInvite, toRemind, unmailed } = list.counts
+  const { sent, waiting, toInvite, toRemind, unmailed, refused } = list.counts
   const action = useAction(t)
   const [isAsking, setAsking] = useState(false)
   const ask = (method: string, body?: unknown): void =>
@@ -69,11 +76,11 @@ function Mailing({ path, list, onChange, server, tested, onSetUp }: MailingProps
         {toInvite > 0 && (
           <button
             type="button"
-            class={toInvite > list.counts.refused ? 'main' : ''}
+            class={toInvite > refused ? 'main' : ''}
             aria-disabled={action.isBusy}
             onClick={() => ask('POST', { whom: 'toInvite' })}
           >
-            {t('byMail.send', { n: toInvite })}
+            {t(toInvite > refused ? 'byMail.send' : 'byMail.retry', { n: toInvite })}
           </button>
         )}
         {toRemind > 0 && (

@@ -66,6 +66,7 @@ test('settings that are not given have the documented defaults', () => {
     logLevel: 'info',
     logFormat: 'auto',
     doors: {
+      association: { url: 'https://a.example', ownUrl: 'http://127.0.0.1:8199' },
       meeting: {
         graceMs: 10_000,
         closeAfterMs: 300_000,
@@ -233,7 +234,7 @@ test('unknown flags and surplus arguments are refused', () => {
   assert.match(refusal(['migrate', 'now']), /^migrate takes only flags/)
   assert.match(
     refusal(['start']),
-    /a command \(serve, migrate, check, health, backup, restore, status, meetings, kick, unban, admit, rules, mandate, agenda, rehearse, verify, count, keygen, version, help\)/,
+    /a command \(serve, migrate, check, health, backup, restore, status, meetings, kick, unban, admit, rules, mandate, agenda, init, organiser, import, members, schedule, links, erase, rehearse, verify, count, keygen, version, help\)/,
   )
   assert.match(refusal(['']), /a command/)
 })

@@ -8,12 +8,16 @@ export type CertificateKind = 'rsa' | 'ec'
 export function makeCertificate(
   folder: string,
   kind: CertificateKind = 'rsa',
+  extensions: string[] = [],
 ): { cert: string; key: string } {
   const place = mkdtempSync(join(folder, 'certificate-'))
   const [cert, key] = [join(place, 'certificate.pem'), join(place, 'key.pem')]
   const how = kind === 'rsa' ? ['rsa:2048'] : ['ec', '-pkeyopt', 'ec_paramgen_curve:P-256']
   const what = ['-nodes', '-days', '2', '-subj', '/CN=localhost']
-  const names = ['-addext', 'subjectAltName=DNS:localhost,IP:127.0.0.1']
+  const names = ['subjectAltName=DNS:localhost,IP:127.0.0.1', ...extensions].flatMap((one) => [
+    '-addext',
+    one,
+  ])
   execFileSync(
     'openssl',
     ['req', '-x509', '-newkey', ...how, ...what, ...names, '-keyout', key, '-out', cert],

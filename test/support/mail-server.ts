@@ -9,7 +9,8 @@ import { until } from './until.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'plenum-mail-'))
 process.on('exit', () => rmSync(folder, { recursive: true }))
-const trusted = makeCertificate(folder, 'ec')
+// Deno refuses a server whose own certificate is that of an authority.
+const trusted = makeCertificate(folder, 'ec', ['basicConstraints=critical,CA:FALSE'])
 
 /** The environment of a Plenum that trusts these mail servers. */
 export const trustingMail = { NODE_EXTRA_CA_CERTS: trusted.cert, DENO_CERT: trusted.cert }

@@ -211,7 +211,7 @@ suite('the record of a meeting', { concurrency: 3 }, () => {
       figures[0] ?? '',
       /Accept the report\?[^]*Yes Most votes\s*2\s*66\.7%[^]*No\s*1\s*33\.3%[^]*3 of the 3 present voted/,
     )
-    assert.match(figures[1] ?? '', /Aborted: there is no result/)
+    assert.match(figures[1] ?? '', /Cancelled: there is no result/)
     assert.ok(!/ voted|%/.test(figures[1] ?? ''))
 
     const lines = rowsOf((await plenum.get(pathOf(meeting, 'record.csv'))).body)
@@ -620,6 +620,12 @@ suite('the content of a record', () => {
     assert.match(text, /From 14 March 2026, 19:00:11 to 19:00:40\./)
     assert.match(text, /From 14 March 2026, 19:00 to 19:01\./)
     assert.match(page, /<time datetime="2026-03-14T19:01:15\+01:00">19:01<\/time>/)
+
+    await db.sql`insert into plenum.details (meeting_id, timezone) values (${meeting.id}, 'Asia/Tokyo')`
+    const inTokyo = (await plenum.get(pathOf(meeting, 'record'))).body
+    assert.match(readable(inTokyo), /Opened\s*15 March 2026, 03:00\s.*Time zone\s*Asia\/Tokyo/s)
+    assert.match(readable(inTokyo), /From 15 March 2026, 03:00 to 03:01\./)
+    assert.match(inTokyo, /<time datetime="2026-03-15T03:01:15\+09:00">03:01<\/time>/)
   })
 })
 

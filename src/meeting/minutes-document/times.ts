@@ -1,5 +1,6 @@
 import { dayOf, type Formats } from '../record/formats.ts'
 import type { Moment } from '../record/record.ts'
+import { localIn } from '../record/zone.ts'
 import type { MinutesFacts } from '../minutes/facts.ts'
 
 /** How one set of minutes writes its times. */
@@ -15,21 +16,10 @@ type Zone = Readonly<{ zone: string; local: (moment: Moment) => Moment }>
 
 /** The zone of the meeting's place, if it has one that this runtime knows; otherwise the one that the facts are in. */
 function zoneOf({ meeting, details }: MinutesFacts): Zone {
-  const stored: Zone = { zone: meeting.timezone, local: (moment) => moment }
-  const zone = details?.timezone
-  if (!zone) return stored
-  try {
-    const offsets = new Intl.DateTimeFormat('en', { timeZone: zone, timeZoneName: 'longOffset' })
-    const local = (moment: Moment): Moment => {
-      const instant = Date.parse(moment)
-      const [offset = '+00:00'] = /[+-]\d\d:\d\d/.exec(offsets.format(instant)) ?? []
-      const ahead = -Date.parse(`1970-01-01T00:00:00${offset}`)
-      return new Date(instant + ahead).toISOString().slice(0, 19) + offset
-    }
-    return { zone, local }
-  } catch {
-    return stored
-  }
+  const local = localIn(details?.timezone)
+  return details && local
+    ? { zone: details.timezone, local }
+    : { zone: meeting.timezone, local: (moment) => moment }
 }
 
 const offsetOf = (moment: Moment): string => moment.slice(19)

@@ -3,7 +3,7 @@ import { brandingStyle, documentHeader, noticeHeader } from '../../edge/branding
 import { inlinePolicy } from '../../edge/document.ts'
 import { beginning, ending, saying } from '../../edge/html.ts'
 import { Markup, markup } from '../../edge/markup.ts'
-import { censusLine } from '../assembly/lines.ts'
+import { censusLine, percent } from '../assembly/lines.ts'
 import { resultLines } from '../election/lines.ts'
 import type { Said } from '../model/line-codes.ts'
 import { baseName } from './file-name.ts'
@@ -142,7 +142,7 @@ function pollFigure(poll: RecordPoll, number: number, words: Words, formats: For
   const from = moment(opened)
   const until = ended !== null && dayOf(ended) === dayOf(opened) ? clock(ended) : ended && moment(ended)
   return markup`<figure>
-<figcaption><p class="number">${words('poll', { number: formats.number(number) })}</p><h3 lang="" dir="auto">${question}</h3></figcaption>
+<figcaption><p class="number">${words('poll', { number: formats.number(poll.decision?.number ?? number) })}</p><h3 lang="" dir="auto">${question}</h3></figcaption>
 ${tally === null ? answerList(poll) : resultTable(poll, tally, words, formats)}<p class="${ending === 'aborted' ? 'aborted' : 'how'}">${words(`endings.${ending ?? (tally === null ? 'hidden' : 'underWay')}`)}${
     tally === null
       ? null
@@ -182,7 +182,8 @@ function resultTable(
   const leading = ended === null ? null : tally.filter(leads).length > 1 ? words('tied') : words('most')
   const rows = answers.map((answer, index) => {
     const votes = tally[index] ?? 0
-    const share = all === 0 ? 0 : votes / all
+    // A decision's own sentence stands below the table, and does not round up.
+    const share = all === 0 ? 0 : decision ? percent(votes, all) / 100 : votes / all
     const mark = leads(votes) ? new Markup(' class="most"') : null
     const said = leads(votes) && leading !== null ? markup` <span class="leading">${leading}</span>` : null
     const [sum, part] = shown[index] === null ? ['–', '–'] : [formats.number(votes), formats.percent(share)]

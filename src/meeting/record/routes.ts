@@ -14,6 +14,7 @@ import { notice, recordPage, recordPolicy } from './page.ts'
 import { address, type Readers, readerHeaders, refuseThrottled } from './readers.ts'
 import { lineTable, pollTable } from './table.ts'
 import { chooseWords, type Words } from './words.ts'
+import { inOwnZone } from './zone.ts'
 import type { Credential } from '../rules/attendance.ts'
 
 export type RecordRouteDeps = { sql: Sql; connectionLimits: ConnectionLimits; readers: Readers }
@@ -42,7 +43,9 @@ const form = (path: string, file: string | null, type: string, write: Write): Do
   file,
   type,
   async open(sql, read, { meeting }) {
-    const record = await openRecord(sql, read, meeting)
+    const stored = await openRecord(sql, read, meeting)
+    // Files are for programs, and each of their times has its offset.
+    const record = stored && file === null ? await inOwnZone(sql, read, stored) : stored
     return record && { head: record.head, write: (words, brand) => write(record, words, brand) }
   },
 })

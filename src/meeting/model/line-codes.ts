@@ -8,6 +8,8 @@ export type Kind =
   | 'milestone'
   /** What everybody should learn, and a page shows nowhere else. */
   | 'notice'
+  /** A step of the agenda that the pages show themselves. */
+  | 'step'
   | 'presence'
   /** The one line with which each vote begins. */
   | 'asked'
@@ -28,7 +30,7 @@ const of =
   <const English extends string>(english: English) => ({ kind, audience, english })
 
 const [milestone, notice, asked, poll] = [of('milestone'), of('notice'), of('asked'), of('poll')]
-const [tally, result, proof] = [of('tally'), of('result'), of('proof')]
+const [step, tally, result, proof] = [of('step'), of('tally'), of('result'), of('proof')]
 const [presence, vote] = [of('presence', 'admins'), of('vote', 'admins')]
 
 export const phrases = {
@@ -211,17 +213,17 @@ export const lineCodes = {
   tieSettled: poll('A tie is settled {settled:phrase}: {name} {fate:phrase}'),
 
   itemBegun: notice('Item {item:label}: {title}'),
-  itemClosed: notice('Item {item:label} is closed'),
+  itemClosed: step('Item {item:label} is closed'),
   itemLeft: notice('Item {item:label} was {state:phrase}'),
-  itemAmended: notice('The text of item {item:label} is confirmed as amended'),
-  candidates: notice('Candidates on item {item:label}: {people:list}'),
-  nominated: notice('{by} nominated {name} on item {item:label}'),
-  stands: notice('{name} stands for election on item {item:label}'),
-  standsRecorded: notice('{by} recorded that {name} stands for election on item {item:label}'),
-  declines: notice('{name} does not stand for election on item {item:label}'),
-  acceptsElection: notice('{name} accepts the election on item {item:label}'),
-  declinesElection: notice('{name} declines the election on item {item:label}'),
-  declinesRecorded: notice('{by} recorded that {name} does not stand for election on item {item:label}'),
+  itemAmended: step('The text of item {item:label} is confirmed as amended'),
+  candidates: step('Candidates on item {item:label}: {people:list}'),
+  nominated: step('{by} nominated {name} on item {item:label}'),
+  stands: step('{name} stands for election on item {item:label}'),
+  standsRecorded: step('{by} recorded that {name} stands for election on item {item:label}'),
+  declines: step('{name} does not stand for election on item {item:label}'),
+  acceptsElection: step('{name} accepts the election on item {item:label}'),
+  declinesElection: step('{name} declines the election on item {item:label}'),
+  declinesRecorded: step('{by} recorded that {name} does not stand for election on item {item:label}'),
   appointed: notice('{name} is {role:phrase}'),
   dismissed: notice('{name} is {role:phrase} no more'),
   floorGiven: notice('{name} has the floor'),

@@ -45,6 +45,7 @@ export function addEarlier(log: Log, lines: readonly Given[], clock: WallClock, 
 const styles: Readonly<Record<Kind, LineKind>> = {
   milestone: 'milestone',
   notice: 'system',
+  step: 'system',
   presence: 'presence',
   asked: 'poll',
   vote: 'vote',

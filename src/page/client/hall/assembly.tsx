@@ -92,7 +92,7 @@ export function Decided({ result }: { result: Result }): JSX.Element {
       {counted && !ranked && <Elected result={result} counted={counted} />}
       {ranked && <Stages answers={answers} count={ranked} />}
       <p class="ending" dir="auto">
-        {[...reasonsOf(result), ...(outcome ? [turnoutOf(outcome)] : [])].join(' ')}
+        {[...(outcome ? [turnoutOf(outcome)] : []), ...reasonsOf(result)].join(' ')}
       </p>
     </section>
   )

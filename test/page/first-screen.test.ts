@@ -73,7 +73,7 @@ suite('first screens', { skip }, async () => {
     const meeting = await createMeetingFixture(db.sql, plenum, 5, { state: 1, allowrejoin: true })
     await meeting.joinAll(0, 1, 2)
     const page = await visit(t, browser, plenum, meeting, 3, { viewport: desktop })
-    await page.getByText('Admins and those who spoke lately').waitFor()
+    await page.getByText('Chairs and those who spoke lately').waitFor()
     await page.getByRole('heading', { name: 'Present 4' }).waitFor()
     const people = page.locator('.people li')
     assert.equal(await people.count(), 2)

@@ -116,7 +116,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     await chair.getByRole('button', { name: 'Start the poll “Accept the annual report?”' }).click()
     for (const page of [ben, cleo]) {
       await page.getByRole('heading', { name: 'Accept the annual report?' }).waitFor()
-      assert.match(await page.title(), /^● Poll! – /)
+      assert.match(await page.title(), /^● Vote! – /)
       assert.match(await page.getByRole('timer').innerText(), /^(5:00|4:5\d)$/)
     }
     await picture(ben, 'poll-phone')
@@ -427,7 +427,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     await ben.getByRole('heading', { name: 'By keyboard?' }).waitFor()
     await ben.keyboard.type('ing')
     assert.equal(await ben.getByLabel('Your message').inputValue(), 'I am writing')
-    await announced(ben, 'A poll begins: By keyboard? Answers: Yes, No, and Abstain.', 'assertive')
+    await announced(ben, 'A vote begins: By keyboard? Answers: Yes, No, and Abstain.', 'assertive')
     await tabTo(ben, /^Abstain/, 'Shift+Tab')
     await ben.keyboard.press('ArrowUp')
     await tabTo(ben, 'Vote “No”')

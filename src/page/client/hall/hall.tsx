@@ -13,6 +13,7 @@ import { clockText, secondsLeft, sumOf } from '../meeting/results.ts'
 import { currentResult } from '../meeting/state.ts'
 import type { Phase } from '../meeting/state.ts'
 import { t as ofMeeting } from '../meeting/texts.ts'
+import { answersOf } from '../meeting/vote/terms.ts'
 import { spokenResult } from '../meeting/vote/verdict.ts'
 import { goneWords } from '../meeting/words.ts'
 import { Attendance, Debate, Decided, hasMatter, Overview, Vote } from './assembly.tsx'
@@ -106,7 +107,7 @@ export function Hall(): JSX.Element {
           {t('lost')}
         </p>
       )}
-      <Announcer readsLines={false} spokenResult={spokenResult} />
+      <Announcer readsLines={false} wording={{ answersOf, spokenResult }} />
     </div>
   )
 }

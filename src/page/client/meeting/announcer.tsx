@@ -6,7 +6,7 @@ import { useTools } from './hooks.ts'
 import { noticesOf } from './notices.ts'
 import type { LogLine } from '../kit/talk/log.ts'
 import { resultSentence } from './poll-view.tsx'
-import type { Result } from './protocol.ts'
+import type { Poll, Result } from './protocol.ts'
 import { ballotKey, secondsLeft } from './results.ts'
 import { t } from './texts.ts'
 import { inWords } from './translated.ts'
@@ -18,29 +18,30 @@ const maxLines = 3
 const maxCharacters = 300
 const keptMs = 8000
 
-/** Returns a system line as the log shows it. */
-
 type Said = { key: number; text: string }
 
 type AnnouncerProps = {
   readsLines: boolean
-  /** Describes a result that rules decided; returns null for others. */
-  spokenResult: ((result: Result) => string | null) | undefined
+  /** How an assembly's pages word things. `spokenResult` returns null for a result that rules did not decide. */
+  wording:
+    | { answersOf: (poll: Poll) => readonly string[]; spokenResult: (result: Result) => string | null }
+    | null
+    | undefined
 }
 
 /**
  * Announces to screen readers what others see: polls immediately, everything else after the current sentence. The log
  * itself is silent, as its history would be read out line by line.
  */
-export function Announcer({ readsLines, spokenResult }: AnnouncerProps): JSX.Element {
+export function Announcer({ readsLines, wording }: AnnouncerProps): JSX.Element {
   const { client } = useTools()
   const [urgent, setUrgent] = useState<Said[]>([])
   const [calm, setCalm] = useState<Said[]>([])
   const count = useRef(0)
   const reads = useRef(readsLines)
   reads.current = readsLines
-  const sayResult = useRef(spokenResult)
-  sayResult.current = spokenResult
+  const words = useRef(wording)
+  words.current = wording
   useEffect(() => {
     let lines: LogLine[] = []
     let isKeyTold = false
@@ -68,7 +69,10 @@ export function Announcer({ readsLines, spokenResult }: AnnouncerProps): JSX.Ele
           case 'pollBegan':
             tell(
               setUrgent,
-              t('tell.poll', { question: notice.poll.question, answers: t.list(notice.poll.answers) }),
+              t('tell.poll', {
+                question: notice.poll.question,
+                answers: t.list(words.current?.answersOf(notice.poll) ?? notice.poll.answers),
+              }),
             )
             if (!isKeyTold) tell(setCalm, t('ballotKey', { key: ballotKey }))
             isKeyTold = true
@@ -78,7 +82,7 @@ export function Announcer({ readsLines, spokenResult }: AnnouncerProps): JSX.Ele
               setCalm,
               t('tell.result', {
                 question: notice.result.question,
-                sentence: sayResult.current?.(notice.result) ?? resultSentence(notice.result),
+                sentence: words.current?.spokenResult(notice.result) ?? resultSentence(notice.result),
               }),
             )
             break

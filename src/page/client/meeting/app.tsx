@@ -75,7 +75,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   const around = (page: JSX.Element): JSX.Element => (
     <>
       {page}
-      <Announcer readsLines={readsLines} spokenResult={(part ?? desk)?.spokenResult} />
+      <Announcer readsLines={readsLines} wording={part ?? desk} />
       {ask && !isGone && <Asking ask={ask} state={state} onClose={() => setAsk(null)} />}
     </>
   )

@@ -140,8 +140,10 @@ function Answers({ id, state, item, terms, onChange }: FormProps): JSX.Element {
   const isFree = item?.kind !== 'motion' && item?.kind !== 'amendment'
   const kinds: Kind[] = isFree ? ['motion', 'choice', 'election', 'plain'] : ['motion', 'choice']
   const fault = faultInAnswers(terms, state.limits)
+  // An election item takes its names from its candidates, so a second place for them is not on show.
+  const isFolded = kind === 'motion' || (item?.kind === 'election' && answers.length === 0)
   return (
-    <details open={kind !== 'motion' || fault !== null || undefined}>
+    <details open={!isFolded || fault !== null || undefined}>
       <summary>{t(kind === 'election' ? 'form.namesTitle' : 'form.answersTitle')}</summary>
       {item?.kind !== 'election' && item?.kind !== 'amendment' && (
         <List

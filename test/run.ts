@@ -51,7 +51,7 @@ const newestNode = process.env['PLENUM_NEWEST_NODE']
  * before them.
  */
 const lengthy = (
-  'npm page polls soak haproxy evening large-meeting nginx process presence restart adversary release ballot plenum-v1 amqp ' +
+  'npm page polls soak haproxy large-meeting nginx process presence restart adversary release ballot plenum-v1 amqp ' +
   'assembly-evening assembly-page costly container secrecy document-access lifecycle nats redis mqtt zmq document-page topics-page ' +
   'presence-page election-page page-polls database page-browsers page-habits status-page nodes kill assembly commands ' +
   'document-life fuzz tls model chat checker acknowledged faults conformance bundle service'

@@ -203,4 +203,18 @@ suite('the terms of a question at the desk', { skip }, async () => {
     await goOn(chair, 'Begin: 3 Other business')
     await mainButton(chair, 'Next: 2 Budget').waitFor()
   })
+
+  test('of several amendments the chair is told which to take first, and picks it', async (t) => {
+    const original = 'The fee is 120.'
+    const { chair } = await atDesk(t, served, [
+      { type: 'rules', rules: secretRules },
+      { type: 'item', title: 'The fee', kind: 'motion', text: original },
+      ...['110', '50'].map((sum) => ({ type: 'amend', item: 1, original, text: `The fee is ${sum}.` })),
+      ...underWay,
+    ])
+    await assertInSight(chair.getByText('Take the most far-reaching one first.'))
+    await press(button(chair, /^Begin: .*50/))
+    await mainButton(chair, 'Vote on the amendment').waitFor()
+    await assertInSight(chair.locator('.desk-stage ins', { hasText: '50' }))
+  })
 })

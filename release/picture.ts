@@ -46,12 +46,12 @@ async function takeAll({ chair, organiser, home }: Demo): Promise<void> {
   await member.getByRole('link', { name: /^Take part/ }).click()
   await member.getByRole('tab', { name: 'Agenda' }).waitFor()
   const screen = await open(`${member.url()}/hall`, laptop)
-  const yes = (page: Page): Promise<void> =>
-    button(page, 'Yes')
-      .or(page.getByRole('radio', { name: 'Yes' }))
-      .click()
+  const markYes = (page: Page): Promise<void> => page.getByRole('radio', { name: 'Yes', exact: true }).check()
   const voteYes = async (): Promise<void> => {
-    for (const page of [member, desk]) await yes(page)
+    for (const page of [member, desk]) {
+      await markYes(page)
+      await button(page, 'Vote Yes').click()
+    }
   }
   const hear = async (words: string): Promise<void> => {
     await button(desk, /^Call/).first().click()
@@ -59,7 +59,7 @@ async function takeAll({ chair, organiser, home }: Demo): Promise<void> {
   }
 
   await goOn(desk, 'Set up the big screen', 'Done', 'Next: the opening')
-  await screen.getByText(/^12 /).first().waitFor()
+  await desk.getByText('10 here, 2 represented').waitFor()
   await goOn(desk, 'Open the meeting', /^Next: 1/, /^Next: 2/, 'Put to the vote', 'Start the vote')
   await voteYes()
   await goOn(desk, /^Next: 3/)
@@ -68,8 +68,9 @@ async function takeAll({ chair, organiser, home }: Demo): Promise<void> {
   await take('assembly-desk', desk)
 
   await hear('a third more')
-  await goOn(desk, /^Next: amendment/, /^Put/, 'Start the vote')
+  await goOn(desk, /^Next: amendment/, 'Vote on the amendment', 'Start the vote')
   await desk.getByText('10 of 12').first().waitFor()
+  await markYes(member)
   await takeSideBySide('meeting', [desk, member])
   await take('assembly-member', member)
   await voteYes()

@@ -73,6 +73,19 @@ async function pages(t: TestContext) {
 const readHome = async (home: string): Promise<string> =>
   await (await fetch(home, { headers: { accept: 'text/html' } })).text()
 
+async function voteNo(desk: Page): Promise<void> {
+  await desk.getByRole('radio', { name: 'No', exact: true }).check()
+  await press(button(desk, /^Vote No|^Cast/))
+}
+
+/** The verdict of a motion and its three numbers, once its vote has ended. */
+async function counted(desk: Page): Promise<unknown[]> {
+  await mainButton(desk, /^Next/).waitFor()
+  const shown = await desk.locator('#desk-now').innerText()
+  const [, verdict, ...numbers] = /(\w+)\s+Yes\s+(\d+)\s+No\s+(\d+)\s+Abstain\s+(\d+)/.exec(shown) ?? []
+  return [verdict, ...numbers.map(Number)]
+}
+
 /** The second user comes online; the first one sees them and can link with them. */
 async function meetBen(ada: Page, ben: Page, home: string): Promise<void> {
   await ben.getByRole('link', { name: 'Who is online, as Ben' }).click()
@@ -138,19 +151,16 @@ suite('the demo', { skip }, () => {
       await folder.query((sql) => until('all have come', async () => (await count(sql)) === 9))
       await goOn(desk, 'Set up the big screen', 'Done', 'Next: the opening', 'Open the meeting')
       await goOn(desk, /^Next: 1/, /^Next: 2/, 'Put to the vote', 'Start the vote')
-      await press(button(desk, 'Yes').or(desk.getByRole('radio', { name: 'Yes' })))
-      await desk.getByText('7 for, 2 against, 1 abstention').first().waitFor()
+      await voteNo(desk)
+      assert.deepEqual(await counted(desk), ['Carried', 6, 3, 1])
 
       await goOn(desk, /^Next: 3/)
       await mainButton(desk, /^Next: amendment 3\.1/).waitFor()
       await press(button(desk, /Honorary membership/))
       await goOn(desk, /^Begin/, 'Put to the vote', 'Start the vote')
-      await desk.getByText('10 of 11').first().waitFor()
-      await goOn(desk, 'End and count')
-      await press(button(desk.getByRole('dialog'), 'End and count'))
-      await mainButton(desk, /^Next: 5/).waitFor()
-      await desk.getByText('7 for, 2 against, 1 abstention').first().waitFor()
-      await desk.getByText('Carried', { exact: true }).last().waitFor()
+      await desk.getByText(/Secret ballot/).first().waitFor()
+      await voteNo(desk)
+      assert.deepEqual(await counted(desk), ['Carried', 7, 3, 1])
 
       await folder.query((sql) => sql`update membership_meeting set state = 2`)
       await demo.stop()

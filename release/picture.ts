@@ -55,7 +55,7 @@ async function takeAll({ chair, organiser, home }: Demo): Promise<void> {
   }
   const hear = async (words: string): Promise<void> => {
     await button(desk, /^Call/).first().click()
-    await desk.getByText(words).waitFor()
+    await desk.getByText(words).first().waitFor()
   }
 
   await goOn(desk, 'Set up the big screen', 'Done', 'Next: the opening')

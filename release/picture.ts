@@ -68,6 +68,7 @@ async function takeAll({ chair, organiser, home }: Demo): Promise<void> {
   await take('assembly-desk', desk)
 
   await hear('a third more')
+  await button(desk, 'End the speech').waitFor({ state: 'hidden' })
   await goOn(desk, /^Next: amendment/, 'Vote on the amendment', 'Start the vote')
   await desk.getByText('10 of 12').first().waitFor()
   await markYes(member)

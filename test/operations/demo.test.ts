@@ -73,9 +73,9 @@ async function pages(t: TestContext) {
 const readHome = async (home: string): Promise<string> =>
   await (await fetch(home, { headers: { accept: 'text/html' } })).text()
 
-async function voteNo(desk: Page): Promise<void> {
-  await desk.getByRole('radio', { name: 'No', exact: true }).check()
-  await press(button(desk, /^Vote No|^Cast/))
+async function vote(page: Page, answer: string): Promise<void> {
+  await page.getByRole('radio', { name: answer, exact: true }).check()
+  await press(button(page, new RegExp(`^(Vote|Cast 2 votes:) ${answer}$`)))
 }
 
 /** The verdict of a motion and its three numbers, once its vote has ended. */
@@ -151,16 +151,24 @@ suite('the demo', { skip }, () => {
       await folder.query((sql) => until('all have come', async () => (await count(sql)) === 9))
       await goOn(desk, 'Set up the big screen', 'Done', 'Next: the opening', 'Open the meeting')
       await goOn(desk, /^Next: 1/, /^Next: 2/, 'Put to the vote', 'Start the vote')
-      await voteNo(desk)
+      await vote(desk, 'No')
       assert.deepEqual(await counted(desk), ['Carried', 6, 3, 1])
 
       await goOn(desk, /^Next: 3/)
       await mainButton(desk, /^Next: amendment 3\.1/).waitFor()
       await press(button(desk, /Honorary membership/))
+      // A person takes a sample member's seat, with its proxy.
+      const member = await open(demo.home, phone)
+      await member.getByRole('link', { name: /^Siobhán/ }).click()
+      await member.getByRole('tab', { name: 'Agenda' }).waitFor()
       await goOn(desk, /^Begin/, 'Put to the vote', 'Start the vote')
-      await desk.getByText(/Secret ballot/).first().waitFor()
-      await voteNo(desk)
-      assert.deepEqual(await counted(desk), ['Carried', 7, 3, 1])
+      await desk
+        .getByText(/Secret ballot/)
+        .first()
+        .waitFor()
+      await vote(desk, 'Yes')
+      await vote(member, 'Abstain')
+      assert.deepEqual(await counted(desk), ['Carried', 6, 2, 3])
 
       await folder.query((sql) => sql`update membership_meeting set state = 2`)
       await demo.stop()

@@ -86,7 +86,10 @@ function describe(list, choices, expected) {
     }),
     `${blank}  blank`,
     ...(unread ? [`${unread}  void: they cannot be read`] : []),
-    ...(isRanked(list.election) ? [describeRanks(list, choices)] : []),
+    ...(list.onPaper
+      ? [`${Number(list.onPaper)} more votes were cast on paper: the minutes have the whole result`]
+      : []),
+    ...(isRanked(list.election) && !list.onPaper ? [describeRanks(list, choices)] : []),
     `The papers were signed by key ${short(keyHash(list))}${expected ? ', as expected' : ': is it that of the record?'}`,
     ...tellers.map(
       ({ name, key, signs }) =>

@@ -26,7 +26,7 @@ export function inlinePolicy(style: string, script: string | null = null, hasFor
 const hashOf = (text: string): string => `'sha256-${createHash('sha256').update(text).digest('base64')}'`
 
 /** The headers of each HTML document that Plenum serves; `policy` is its Content-Security-Policy. */
-export function documentHeaders(policy: string): Record<string, string> {
+export function documentHeaders(policy: string, hasCamera = false): Record<string, string> {
   return {
     ...privateHeaders,
     'content-type': 'text/html; charset=utf-8',
@@ -34,8 +34,7 @@ export function documentHeaders(policy: string): Record<string, string> {
     'x-frame-options': 'DENY',
     'cross-origin-opener-policy': 'same-origin',
     'cross-origin-embedder-policy': 'require-corp',
-    'permissions-policy':
-      'camera=(), display-capture=(), geolocation=(), microphone=(), payment=(), usb=(), browsing-topics=()',
+    'permissions-policy': `camera=(${hasCamera ? 'self' : ''}), display-capture=(), geolocation=(), microphone=(), payment=(), usb=(), browsing-topics=()`,
   }
 }
 

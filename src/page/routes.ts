@@ -83,7 +83,8 @@ export function servePage(name: string): (c: Context) => Promise<Response> {
     const { policy, tag, text } = await pageFor(brandOf(c))
     const encoding = chooseEncoding(c.req.header('accept-encoding') ?? '')
     const headers = {
-      ...documentHeaders(policy),
+      // An usher reads members' cards with the camera.
+      ...documentHeaders(policy, name === 'meeting'),
       // Revalidated on each request, mostly with a 304, so that a new build takes effect at the next reload.
       'cache-control': 'no-cache',
       vary: 'accept-encoding',

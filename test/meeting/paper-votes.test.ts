@@ -97,6 +97,8 @@ test('votes in the hall are added to those cast online, and the minutes prove th
     )
     await counts(chair, 8, 1)
     await toldOf(usher, 'hall', ({ checkedIn, onPaper }) => checkedIn === 4 && onPaper === 3)
+    await give(chair, { type: 'absent' })
+    assert.equal((await chair.next('absent')).data.count, 5)
     await toldOf(member, 'checkin', ({ way }) => way === 'device')
     const found = {
       count: 1,
@@ -329,6 +331,7 @@ test('votes in the hall are added to those cast online, and the minutes prove th
   const file = JSON.parse(await read('minutes.json'))
 
   await t.test('the minutes show both parts, who counted, and who was in the hall', async () => {
+    assert.match(await read('record'), /class="decision">.*adopted without objection/s)
     const text = await read('minutes.txt')
     for (const said of [
       /Yes\W+2\W+2\W+4/,

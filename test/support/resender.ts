@@ -157,6 +157,10 @@ export class Resender {
       case 'missing':
       case 'votes':
       case 'lobby':
+      case 'hall':
+      case 'checkin':
+      case 'papercount':
+      case 'door':
       case 'details':
       case 'countersign':
     }

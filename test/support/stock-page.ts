@@ -170,6 +170,10 @@ export class StockPage {
       case 'assembly':
       case 'mandates':
       case 'lobby':
+      case 'hall':
+      case 'checkin':
+      case 'papercount':
+      case 'door':
       case 'details':
       case 'members':
       case 'missing':

@@ -90,8 +90,9 @@ export function votesIn(
       .filter((of) => electors.has(of))
       .map((of) => {
         const vote = { for: of, name: nameOf(of) }
-        if (isInHall(question, of)) return { ...vote, state: 'hall', answer: votes.get(of) ?? null }
         const user = userOf(of)
+        if (isInHall(question, of) || (user === undefined && people.hall?.get(member) === 'paper'))
+          return { ...vote, state: 'hall', answer: votes.get(of) ?? null }
         if (user === undefined) return { ...vote, state: 'open', answer: null }
         if (user !== member) return { ...vote, state: 'taken', answer: null, by: nameOf(user) }
         return { ...vote, state: secret ? 'drawn' : 'cast', answer: votes.get(of) ?? null }

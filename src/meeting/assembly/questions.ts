@@ -117,7 +117,6 @@ export function endQuestion(
     poll,
     question,
   )
-  if (outcome.assent) return { outcome, lines: [systemLine('assented', { number: question.number })] }
   const nameOf = (member: MemberId): string => roll?.get(member)?.name ?? `member ${member}`
   const disclosed = question.mode === 'hidden' ? disclosureLines({ answers, votes }, question, nameOf) : []
   const blanks = outcome.blank

@@ -64,6 +64,7 @@ export async function readBallots(sql: ISql, meeting: number, poll: number): Pro
           ...countedIn(outcome),
         }
       : countBallots({ answers, ...(election && { election }) }, ballots.map(choiceIn))),
+    ...(outcome?.hall && { onPaper: outcome.hall.cast }),
     ballots,
   }
 }

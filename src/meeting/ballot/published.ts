@@ -54,6 +54,8 @@ const PublishedFields = v.object({
     ),
   ),
   unread: v.exactOptional(count),
+  /** How many more votes were cast on paper. They are in the minutes, and not in this list. */
+  onPaper: v.exactOptional(count),
 })
 export type Published = v.InferOutput<typeof PublishedFields>
 type Stamped = Published['ballots'][number]
@@ -233,7 +235,7 @@ function countAll(list: Published, read: readonly Read[]): Check[] {
     {
       check: 'numbers',
       ok: ballots.length <= drawn && drawn === papers.length && drawn <= electors,
-      text: `${ballots.length} ballots, ${papers.length} papers, ${electors} who could vote`,
+      text: `${ballots.length} ballots, ${papers.length} papers, ${electors} who could vote${list.onPaper ? `; ${list.onPaper} more votes on paper are in the minutes` : ''}`,
     },
     {
       check: 'result',

@@ -45,6 +45,7 @@ export const resultLines = (
 function decisionLines(question: Decided, answers: readonly string[], outcome: Outcome): SystemLine[] {
   const { election, majority, number } = question
   const { election: result, tied } = outcome
+  if (outcome.assent) return [systemLine('assented', { number })]
   if (!election || !result) return outcomeLines(question, answers, outcome)
   const { elected, runOff, counts, drawn, withheld, ranked } = result
   const turnout = turnoutLine(number, outcome)

@@ -24,7 +24,7 @@ test('every line has words in every language, with each of its phrases', () => {
         assert.doesNotMatch(lineWords(t, { code, values } as Said).join(''), /[{}]|undefined|NaN/, code)
         for (const name of Object.keys(values).filter((one) => one in phrases))
           assert.ok(
-            ['bound', 'role', 'state'].includes(name) || t.has(`${name}.${String(values[name])}`),
+            ['bound', 'role', 'state', 'manner'].includes(name) || t.has(`${name}.${String(values[name])}`),
             name,
           )
       }

@@ -133,7 +133,9 @@ async function* pollSection(record: MeetingRecord, words: Words, formats: Format
 }
 
 function pollFigure(poll: RecordPoll, number: number, words: Words, formats: Formats): Markup {
-  const { question, tally, voters, present, by, opened, ended, ending } = poll
+  const { question, voters, present, by, opened, ended, ending } = poll
+  const isAssent = poll.decision?.outcome?.assent
+  const tally = isAssent ? null : poll.tally
   // Show seconds if start and end are in the same minute.
   const [clock, moment] =
     ended !== null && minuteOf(ended) === minuteOf(opened)
@@ -143,7 +145,7 @@ function pollFigure(poll: RecordPoll, number: number, words: Words, formats: For
   const until = ended !== null && dayOf(ended) === dayOf(opened) ? clock(ended) : ended && moment(ended)
   return markup`<figure>
 <figcaption><p class="number">${words('poll', { number: formats.number(poll.decision?.number ?? number) })}</p><h3 lang="" dir="auto">${question}</h3></figcaption>
-${tally === null ? answerList(poll) : resultTable(poll, tally, words, formats)}<p class="${ending === 'aborted' ? 'aborted' : 'how'}">${words(`endings.${ending ?? (tally === null ? 'hidden' : 'underWay')}`)}${
+${isAssent ? null : tally === null ? answerList(poll) : resultTable(poll, tally, words, formats)}<p class="${ending === 'aborted' ? 'aborted' : 'how'}">${isAssent ? null : words(`endings.${ending ?? (tally === null ? 'hidden' : 'underWay')}`)}${
     tally === null
       ? null
       : ` ${present === null ? words('voters', { n: voters }) : words('votersOf', { n: voters, present })}`

@@ -20,7 +20,7 @@ export async function* pollTable({ polls }: MeetingRecord): AsyncGenerator<strin
   )
   for await (const page of polls())
     yield page
-      .map(({ id, question, answers, tally, voters, by, opened, ended, ending }) =>
+      .map(({ id, question, answers, tally, voters, by, opened, ended, ending, decision }) =>
         answers
           .map((answer, index) =>
             row(
@@ -32,7 +32,7 @@ export async function* pollTable({ polls }: MeetingRecord): AsyncGenerator<strin
               by.name ?? '',
               voters,
               answer,
-              tally?.[index] ?? '',
+              decision?.outcome?.assent ? '' : (tally?.[index] ?? ''),
             ),
           )
           .join(''),

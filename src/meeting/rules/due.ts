@@ -50,6 +50,8 @@ export function due(
   if (poll && !postponed.has(endOf(poll))) {
     const names = [endOf(poll)]
     const isAwaiting = awaitsHall(meeting)
+    // A vote in the hall takes the time that it takes.
+    if (!isAwaiting && poll.assembly?.manner) return { names, change: endPoll(poll, 'voted', assembly) }
     if (!isAwaiting && Math.max(closingOf(poll), heldUntil) <= now)
       return { names, change: endPoll(poll, endingAtDeadline(poll), assembly) }
     // The site has ended the meeting without knowing about the poll.
@@ -57,12 +59,7 @@ export function due(
     if (state !== 'open' && !isSealed) return { names, change: endPoll(poll, 'finished', assembly) }
     // An empty meeting does not mean that everybody has voted: a network outage must not end a poll early.
     const secret = poll.assembly?.secret
-    if (
-      !isAwaiting &&
-      (secret
-        ? isFull(secret)
-        : awaited.voters.size === 0 && (poll.assembly?.manner || isAnyVoterHere(meeting)))
-    )
+    if (!isAwaiting && (secret ? isFull(secret) : awaited.voters.size === 0 && isAnyVoterHere(meeting)))
       return { names, change: endPoll(poll, 'voted', assembly) }
   }
   const closesAt = closingTime(meeting, closeAfterMs)

@@ -14,6 +14,8 @@ export async function readAbsent(sql: ISql, meeting: number): Promise<Absent> {
     where k.meeting_id = ${meeting}
       and not exists (select from plenum.attendance a
         where a.meeting_id = k.meeting_id and a.member_id = k.member_id and a.left_at is null)
+      and not exists (select from plenum.check_in c
+        where c.meeting_id = k.meeting_id and c.member_id = k.member_id and c.went is null)
       and not exists (select from plenum.ban b where b.meeting_id = k.meeting_id and b.member_id = k.member_id)
     order by p.fullname, k.member_id limit ${max}`
   return {

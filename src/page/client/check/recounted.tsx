@@ -18,7 +18,7 @@ function pollText(poll: MinutesPoll): string {
   return verdictText(poll, words) ?? tallyText(answers, tally ?? [])
 }
 
-function listLines({ answers, tally, against, blank, unread = 0, election }: Published): string[] {
+function listLines({ answers, tally, against, blank, unread = 0, election, onPaper }: Published): string[] {
   const votes = tallyText(answers, tally)
   return [
     isRanked(election?.method) ? labelled(words('firsts'), votes) : votes,
@@ -27,6 +27,7 @@ function listLines({ answers, tally, against, blank, unread = 0, election }: Pub
       : []),
     ...(blank > 0 ? [labelled(words('blank'), blank)] : []),
     ...(unread > 0 ? [labelled(t('void'), unread)] : []),
+    ...(onPaper ? [t('onPaper', { n: onPaper })] : []),
   ]
 }
 

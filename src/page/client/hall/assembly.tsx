@@ -16,6 +16,8 @@ import { termsLine } from '../meeting/vote/terms.ts'
 import { reasonsOf, turnoutOf, verdictOf } from '../meeting/vote/verdict.ts'
 import { Asked, Names } from './asked.tsx'
 import { t } from './texts.ts'
+import { BothParts } from '../meeting/vote/result-parts.tsx'
+import { t as ofVotes } from '../meeting/vote/texts.ts'
 
 /** The agenda before the opening and between items, or the decisions at the end. */
 export function Overview({ state: { agenda, meeting } }: { state: State }): JSX.Element {
@@ -70,7 +72,9 @@ export function Vote({ state, poll }: { state: State; poll: Poll }): JSX.Element
       {poll.kind !== 'motion' && <Names names={poll.answers} />}
       <SoFar state={state} poll={poll} />
       <p class="ending">
-        {t(poll.phase === 'closed' ? 'counting' : poll.phase === 'papers' ? 'papers' : 'voteNow')}
+        {poll.manner
+          ? ofVotes(`hall.${poll.manner}`)
+          : t(poll.phase === 'closed' ? 'counting' : poll.phase === 'papers' ? 'papers' : 'voteNow')}
       </p>
     </section>
   )
@@ -88,11 +92,14 @@ export function Decided({ result }: { result: Result }): JSX.Element {
       <p class={`verdict${isWon ? '' : ' no'}${counted ? ' names' : ''}`} dir="auto">
         {word}
       </p>
-      {tally && !counted && <AnswerTallies terms={result} tally={tally} winner={outcome?.winner} />}
+      {tally && !counted && !outcome?.assent && (
+        <AnswerTallies terms={result} tally={tally} winner={outcome?.winner} />
+      )}
       {counted && !ranked && <Elected result={result} counted={counted} />}
       {ranked && <Stages answers={answers} count={ranked} />}
+      <BothParts result={result} />
       <p class="ending" dir="auto">
-        {[...(outcome ? [turnoutOf(outcome)] : []), ...reasonsOf(result)].join(' ')}
+        {[...(outcome && !outcome.assent ? [turnoutOf(outcome)] : []), ...reasonsOf(result)].join(' ')}
       </p>
     </section>
   )

@@ -8,6 +8,7 @@ import { isTieOpen, type Local, type Phase, type Review } from './phase.ts'
 import { namesIn, reviewed } from './review.ts'
 import { blankTerms, termsOf } from './terms.ts'
 import { type Key, t } from './texts.ts'
+import { countIn } from '../hall/load.ts'
 
 /** What a button says and does. With none of `give`, `set` and `opens` it says what is awaited, and cannot be pressed. */
 export type Action = {
@@ -122,7 +123,11 @@ function start(state: State, review: Review): Action {
   }
 }
 
-function atVote({ id: poll, phase, cast = 0, electors = 0, papers = electors }: Poll): Actions {
+function atVote(
+  state: State,
+  { id: poll, phase, cast = 0, electors = 0, papers, hall, manner }: Poll,
+): Actions {
+  const online = electors - (hall?.voters ?? 0)
   const abort: Action = {
     says: 'do.abort',
     give: [{ type: 'abortpoll', poll }],
@@ -133,9 +138,13 @@ function atVote({ id: poll, phase, cast = 0, electors = 0, papers = electors }: 
     values: { n: minutes },
     give: [{ type: 'extendpoll', poll, minutes }],
   })
+  if (manner === 'assent') {
+    const objected: Action = { says: 'do.objected', give: [{ type: 'abortpoll', poll }] }
+    return { main: { says: 'do.adopt', give: [{ type: 'adopt', poll }] }, beside: objected, links: [] }
+  }
   if (phase === 'papers') {
     const ask = { title: 'ask.openBox', more: 'ask.openBoxMore', yes: 'do.openBox' } as const
-    const values = { n: electors - papers }
+    const values = { n: online - (papers ?? 0) }
     return { main: { says: 'do.openBox', values, give: [{ type: 'openurn', poll }], ask }, links: [abort] }
   }
   if (phase === 'closed') {
@@ -143,7 +152,14 @@ function atVote({ id: poll, phase, cast = 0, electors = 0, papers = electors }: 
     const giveUp: Action = { says: 'do.giveUp', give: [{ type: 'endpoll', poll, to: 'giveup' }], ask }
     return { main: { says: 'wait.key' }, beside: extend(1), links: [giveUp] }
   }
-  const n = papers - cast
+  if (hall && !hall.isConfirmed) {
+    const version = countIn(state)?.entered?.version
+    const main: Action = version
+      ? { says: 'do.confirmCount', give: [{ type: 'confirmcount', poll, version }] }
+      : { says: 'wait.hall' }
+    return manner ? { main, links: [abort] } : { main, beside: extend(1), links: [extend(5), abort] }
+  }
+  const n = (papers ?? online) - (cast - (hall?.cast ?? 0))
   return {
     main: {
       ...{ says: 'do.count', values: { n }, give: [{ type: 'endpoll', poll, to: 'count' }] },
@@ -247,7 +263,7 @@ function forChair(state: State, phase: Phase): Actions {
         links: [],
       }
     case 'voting':
-      return atVote(phase.poll)
+      return atVote(state, phase.poll)
     case 'result':
       return atResult(state, phase.result)
     case 'end':

@@ -43,14 +43,18 @@ export function ArrivalStep({ state, assembly }: { state: State; assembly: Assem
 }
 
 /** Those who are neither here nor represented. */
-function Absent({ state: { absent, mandates, people, here, phase } }: { state: State }): JSX.Element | null {
+function Absent({
+  state: { absent, mandates, people, here, phase, hall },
+}: {
+  state: State
+}): JSX.Element | null {
   const { client } = useTools()
   const isConnected = phase.type === 'in'
   useEffect(() => {
     if (!isConnected) return
     const timer = setTimeout(() => client.askAbsent(), absent ? askAgainMs : 0)
     return () => clearTimeout(timer)
-  }, [people.size, here, isConnected])
+  }, [people.size, here, hall.hall, isConnected])
   const represented = new Set(mandates.flatMap(({ principal, counts }) => (counts ? [principal] : [])))
   const names = (absent?.people ?? []).filter(({ id }) => !represented.has(id)).map(({ name }) => name)
   if (!absent || names.length === 0) return null

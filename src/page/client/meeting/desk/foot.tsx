@@ -35,7 +35,7 @@ export function MainButtons({ state, actions: { main, beside }, onChange }: Main
 /** The commands whose refusal is of no use once the desk has gone on. */
 const ofTheStep: ReadonlySet<Command['type'] | undefined> = new Set([
   ...(['newpoll', 'goto', 'open', 'finish', 'endpoll', 'openurn', 'extendpoll'] as const),
-  ...(['abortpoll', 'tiebreak', 'amend', 'accept'] as const),
+  ...(['abortpoll', 'tiebreak', 'amend', 'accept', 'papercount', 'confirmcount', 'adopt'] as const),
 ])
 
 /** Why the server has refused something, above the main button. `step` changes whenever the desk goes on. */

@@ -8,6 +8,8 @@ import { Door } from './head.tsx'
 import { itemWith } from './order.ts'
 import { AllSpeakers } from './speakers.tsx'
 import { t } from './texts.ts'
+import { mayCheckIn } from '../hall/load.ts'
+import { CheckIn } from './hall.tsx'
 
 /** The name of a panel, or the id of the item that is being edited. */
 export type Panel = string | number
@@ -22,7 +24,7 @@ type MoreProps = {
 
 /** The other panels are forms, which bring their own buttons. */
 export const needsWayBack = (panel: Panel | null): boolean =>
-  panel === 'menu' || panel === 'door' || panel === 'speakers'
+  panel === 'menu' || panel === 'checkIn' || panel === 'door' || panel === 'speakers'
 
 /** All that is seldom needed. It takes the place of the step. */
 export function More({ state, panel, settings, onOpen, onFinish }: MoreProps): JSX.Element {
@@ -33,6 +35,7 @@ export function More({ state, panel, settings, onOpen, onFinish }: MoreProps): J
   const common = { state, onClose: () => onOpen(null) }
   if (View) return <View {...common} />
   if (item) return <ItemForm key={item.id} {...common} item={item} />
+  if (panel === 'checkIn') return <CheckIn state={state} />
   if (panel === 'ownProxy') return <Form {...common} sheet={{ type: 'proxy' }} />
   if (panel === 'door')
     return (
@@ -64,6 +67,11 @@ export function More({ state, panel, settings, onOpen, onFinish }: MoreProps): J
             {title()}
           </button>
         ))}
+        {mayCheckIn(state) && (
+          <button type="button" onClick={() => onOpen('checkIn')}>
+            {t('more.checkIn')}
+          </button>
+        )}
         {isOpen && (
           <button type="button" onClick={() => onOpen('speakers')}>
             {t('floor.title')}

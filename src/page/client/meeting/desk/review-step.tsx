@@ -11,6 +11,7 @@ import type { Review } from './phase.ts'
 import { reviewed } from './review.ts'
 import { TermsForm } from './terms-form.tsx'
 import { t } from './texts.ts'
+import { FewOnPaper } from './hall.tsx'
 
 type ReviewProps = { state: State; item: Item | undefined; review: Review; onChange: Change }
 
@@ -51,6 +52,7 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
       )}
       {amendments.length > 0 && <Warning>{t('review.amendments', { n: amendments.length })}</Warning>}
       {unfilled > 0 && <Warning>{t('review.unfilled', { n: unfilled })}</Warning>}
+      {terms.mode === 'secret' && <FewOnPaper people={state.hall.hall?.onPaper ?? 0} />}
       {lacksTeller && <Warning>{t('review.teller')}</Warning>}
       {isUnopposed && (
         <Tick isOn={review.asksEach} onTick={(asksEach) => onChange({ review: { ...review, asksEach } })}>
@@ -66,8 +68,16 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
           onChange={(changed) => onChange({ review: { ...review, terms: changed } })}
         />
         <section aria-labelledby="review-paper">
-          <h3 id="review-paper">{t('review.paper')}</h3>
-          <PaperPreview terms={terms} rules={rules} text={item?.text} />
+          {terms.manner && terms.kind !== 'plain' ? (
+            <p id="review-paper" class="step-text">
+              {t('review.manner', { manner: terms.manner })}
+            </p>
+          ) : (
+            <>
+              <h3 id="review-paper">{t('review.paper')}</h3>
+              <PaperPreview terms={terms} rules={rules} text={item?.text} />
+            </>
+          )}
           {terms.election && !terms.repeats && isDrawn(rules) && <p class="hint">{t('review.drawn')}</p>}
         </section>
       </div>

@@ -14,6 +14,7 @@ import { MajorityField } from './majority-field.tsx'
 import { type Kind, secretMinutes, withKind, withMode } from './terms.ts'
 import './terms-form.css'
 import { t } from './texts.ts'
+import { MannerField } from './hall.tsx'
 
 type FormProps = {
   /** The prefix of the fields' ids. */
@@ -58,7 +59,8 @@ export function TermsForm(props: FormProps): JSX.Element | null {
         fault={over > 0 ? t('fault.long', { max: limits.question }) : null}
         onWrite={(question) => onChange({ ...terms, question })}
       />
-      {isDecided && <Modes {...props} hasSecret={rules.secretVotes === true} />}
+      {isDecided && isInHall(props) && <MannerField {...props} />}
+      {isDecided && !terms.manner && <Modes {...props} hasSecret={rules.secretVotes === true} />}
       {election && <ElectionFields id={id} terms={terms} election={election} onChange={onChange} />}
       {isDecided && !isRanked(election?.method) && (
         <MajorityField id={`${id}-majority`} rules={rules} terms={terms} onChange={onChange} />
@@ -72,7 +74,7 @@ export function TermsForm(props: FormProps): JSX.Element | null {
             onPick={({ id }) => onChange({ ...terms, barred: [...barred, id] })}
           />
         )}
-        {time}
+        {!(isDecided && terms.manner) && time}
       </div>
       {isDecided && <Barred {...props} />}
       {(item?.kind !== 'election' || terms.repeats || item.candidates.length === 0) && <Answers {...props} />}
@@ -80,6 +82,10 @@ export function TermsForm(props: FormProps): JSX.Element | null {
     </div>
   )
 }
+
+/** Unless a meeting checks members in, the ways to vote in the hall are folded away. */
+const isInHall = ({ state, terms }: Pick<FormProps, 'state' | 'terms'>): boolean =>
+  Boolean(terms.manner ?? state.hall.hall?.checkedIn)
 
 function Modes({ id, terms, onChange, hasSecret }: FormProps & { hasSecret: boolean }): JSX.Element {
   const { mode = 'named' } = terms
@@ -145,6 +151,9 @@ function Answers({ id, state, item, terms, onChange }: FormProps): JSX.Element {
   return (
     <details open={!isFolded || fault !== null || undefined}>
       <summary>{t(kind === 'election' ? 'form.namesTitle' : 'form.answersTitle')}</summary>
+      {kind !== 'plain' && !isInHall({ state, terms }) && (
+        <MannerField id={id} state={state} terms={terms} onChange={onChange} />
+      )}
       {item?.kind !== 'election' && item?.kind !== 'amendment' && (
         <List
           id={`${id}-kind`}

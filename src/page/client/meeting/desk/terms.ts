@@ -40,6 +40,8 @@ export function termsOf(item: Item, { assembly }: Pick<State, 'assembly'>): Draf
 /** Names do not carry over as answers, nor the reverse. */
 export function withKind(terms: Draft, kind: Kind, rules: Rules | undefined): Draft {
   const { election: _, ...rest } = terms
+  // Only a motion can be adopted without objection.
+  if (rest.manner === 'assent') delete rest.manner
   if (kind === 'election')
     return withMethod({ ...rest, kind, answers: [], roles: null }, rules?.elections?.method ?? 'limited', 1)
   const keeps = terms.kind !== 'election' && terms.kind !== 'motion' && kind !== 'motion'

@@ -9,6 +9,7 @@ import { answersOf, Ballot, Countdown, Gauge, termsLine } from '../vote/index.ts
 import { Heading, Wording } from './heading.tsx'
 import { itemWith } from './order.ts'
 import { t } from './texts.ts'
+import { HallCount } from './hall.tsx'
 
 type VoteProps = { state: State; poll: Poll }
 
@@ -26,10 +27,14 @@ export function VotingStep({ state, poll }: VoteProps): JSX.Element {
         title={poll.question}
       />
       {item && isShort && <Wording item={item} />}
-      <div class="desk-voting">
-        <Count state={state} poll={poll} />
-        <Ballot key={poll.id} state={state} poll={poll} compact />
-      </div>
+      {poll.manner === 'assent' && <p>{t('hall.ask')}</p>}
+      {!poll.manner && (
+        <div class="desk-voting">
+          <Count state={state} poll={poll} />
+          <Ballot key={poll.id} state={state} poll={poll} compact />
+        </div>
+      )}
+      <HallCount state={state} poll={poll} />
       {item && !isShort && <Wording item={item} />}
     </>
   )
@@ -39,6 +44,7 @@ function Count({ state, poll }: VoteProps): JSX.Element {
   const { phase, tally, election, tellers = [], signers = [], papers = 0 } = poll
   const { cast = sumOf(tally ?? []), electors = state.here || state.people.size } = poll
   const done = phase === 'papers' ? papers : cast
+  const all = electors - (phase === 'papers' ? (poll.hall?.voters ?? 0) : 0)
   const unsigned = signers.filter(
     ({ member }) => (tellers.find((one) => one.member === member)?.unsigned ?? 1) > 0,
   )
@@ -48,11 +54,11 @@ function Count({ state, poll }: VoteProps): JSX.Element {
       <p class="spread">
         <span>
           <span class="huge">{t.number(done)}</span>{' '}
-          {t(phase === 'papers' ? 'voting.papers' : 'voting.voted', { n: done, all: electors })}
+          {t(phase === 'papers' ? 'voting.papers' : 'voting.voted', { n: done, all })}
         </span>
         {phase !== 'papers' && <Countdown endsAt={state.pollEndsAt} />}
       </p>
-      <Gauge value={done} of={electors} />
+      <Gauge value={done} of={all} />
       {tally && !election && (
         <p dir="auto">
           {answersOf(poll)

@@ -18,6 +18,8 @@ import type { Sheet } from './sheets.ts'
 import { type Tab, Tabs } from './tabs.tsx'
 import { useTalk } from './talk.ts'
 import { t } from './texts.ts'
+import { HallDuties, hasHallDuty } from './hall.tsx'
+import { countIn } from '../hall/load.ts'
 
 /** What every meeting's page has, and so need not be loaded a second time. */
 export type Common = {
@@ -40,7 +42,9 @@ export function MemberPage({
   const isWide = useMedia('(min-width: 60rem)')
   const [wanted, setTab] = useState<Tab>('now')
   const [sheet, open] = useState<Sheet | null>(null)
-  const tab = isWide && wanted === 'talk' ? 'now' : wanted
+  const tabs: Tab[] = isWide ? ['now', 'agenda', 'people'] : ['now', 'agenda', 'talk', 'people']
+  if (hasHallDuty(state)) tabs.push('hall')
+  const tab = tabs.includes(wanted) ? wanted : 'now'
   const show = (next: Tab): void => {
     open(null)
     setTab(next)
@@ -77,16 +81,15 @@ export function MemberPage({
         </p>
         {connection}
       </header>
-      <Tabs
-        tabs={isWide ? ['now', 'agenda', 'people'] : ['now', 'agenda', 'talk', 'people']}
-        shown={tab}
-        unread={talk.unseen}
-        isToVote={isToVote}
-        onShow={show}
-      />
+      <Tabs tabs={tabs} shown={tab} unread={talk.unseen} isToVote={isToVote} onShow={show} />
       <main>
         <div class="stage">
           <Notices state={state} isToVote={isToVote} />
+          {tab !== 'hall' && !isToVote && countIn(state) && !poll?.hall?.isConfirmed && (
+            <div class="to-count">
+              <MainButton label={t('toCount')} onPress={() => show('hall')} />
+            </div>
+          )}
           {sheet && (
             <Form key={JSON.stringify(sheet)} state={state} sheet={sheet} onClose={() => open(null)} />
           )}
@@ -97,6 +100,9 @@ export function MemberPage({
           <div {...panel('agenda')}>
             {tab === 'agenda' && <Agenda state={state} open={open} instead={backToVote} />}
           </div>
+          {tabs.includes('hall') && (
+            <div {...panel('hall')}>{tab === 'hall' && <HallDuties state={state} />}</div>
+          )}
           <div {...panel('people')}>
             {tab === 'people' && (
               <People state={state} open={open} settings={settings} instead={backToVote}>

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { t } from './texts.ts'
 
-export type Tab = 'now' | 'agenda' | 'talk' | 'people'
+export type Tab = 'now' | 'agenda' | 'talk' | 'people' | 'hall'
 
 type TabsProps = {
   tabs: readonly Tab[]

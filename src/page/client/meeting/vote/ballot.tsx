@@ -5,7 +5,7 @@ import type { State } from '../state.ts'
 import { Countdown } from './countdown.tsx'
 import { OpenVote, votesIn } from './open-vote.tsx'
 import { SecretVote } from './secret-vote.tsx'
-import { BarredProxies } from './standing.tsx'
+import { BarredProxies, OnPaper } from './standing.tsx'
 import { ClippedText, fromFirstChange, Title, wordingOf } from './step.tsx'
 import { sealSentences } from './tellers.tsx'
 import { needsSentence } from './terms.ts'
@@ -25,6 +25,7 @@ export function Ballot({ state, poll, compact = false }: BallotProps): JSX.Eleme
     <section class={compact ? 'step vote compact' : 'step vote'} aria-label={t('yours')}>
       {compact ? <b>{t('yours')}</b> : <Question state={state} poll={poll} />}
       <BarredProxies state={state} poll={poll} />
+      {votesIn(state, poll).length > 0 && <OnPaper state={state} />}
       <Vote state={state} poll={poll} isCompact={compact} />
     </section>
   )
@@ -52,10 +53,10 @@ function Question({ state, poll }: BallotProps): JSX.Element {
             aria-expanded={isExplained}
             onClick={() => explain(!isExplained)}
           >
-            {t(poll.kind ? `mode.${mode}` : 'mode.plain')}
+            {t(poll.kind ? `mode.${poll.manner ?? mode}` : 'mode.plain')}
           </button>
         </span>
-        {phase === 'urn' && <Countdown endsAt={state.pollEndsAt} />}
+        {phase === 'urn' && !poll.manner && <Countdown endsAt={state.pollEndsAt} />}
       </p>
       {isExplained && (
         <ul class="dots hint">
@@ -80,6 +81,7 @@ function Question({ state, poll }: BallotProps): JSX.Element {
 /** Who can learn how somebody has voted. */
 function explanationOf(poll: Poll, hasVote: boolean): string[] {
   const { mode = 'named', election } = poll
+  if (poll.manner) return [t(`hall.${poll.manner}`)]
   if (mode !== 'secret') return [t(`about.${mode}`)]
   return [
     ...(['secret', 'operator', 'added', 'candidate', 'shoulder'] as const).map((key) => t(`about.${key}`)),

@@ -14,10 +14,11 @@ import { t } from './texts.ts'
 
 export type VoteProps = { state: State; poll: Poll; isCompact: boolean }
 
-/** The user's votes on this question. In a plain poll everybody has their own, and no other. */
+/** The votes that the user casts on a device. In a plain poll everybody has their own, and no other. */
 export function votesIn(state: State, poll: Poll): readonly Vote[] {
   const { you, votes } = state
-  if (poll.number !== undefined) return votes?.poll === poll.id ? votes.votes : []
+  if (poll.number !== undefined)
+    return votes?.poll === poll.id ? votes.votes.filter((one) => one.state !== 'hall') : []
   return you ? [{ for: you.id, name: you.name, state: 'open', answer: ownVote(state) }] : []
 }
 

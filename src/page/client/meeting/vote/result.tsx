@@ -5,6 +5,7 @@ import { Elected } from './result-elected.tsx'
 import { Ranked } from './result-ranked.tsx'
 import { AnswerTallies } from './result-tallies.tsx'
 import { reasonsOf, turnoutOf, verdictOf } from './verdict.ts'
+import { BothParts } from './result-parts.tsx'
 
 /** A longer verdict is set in smaller type. */
 const shortVerdict = 14
@@ -20,10 +21,13 @@ export function Result({ result }: { result: Ended }): JSX.Element {
       <p class={`huge${isWon ? '' : ' no'}${word.length > shortVerdict ? ' long' : ''}`} dir="auto">
         {word}
       </p>
-      {tally && !counted && <AnswerTallies terms={result} tally={tally} winner={outcome?.winner} />}
+      {tally && !counted && !outcome?.assent && (
+        <AnswerTallies terms={result} tally={tally} winner={outcome?.winner} />
+      )}
+      <BothParts result={result} />
       {reasons !== '' && <p dir="auto">{reasons}</p>}
       {counted && !counted.ranked && <Elected result={result} counted={counted} />}
-      {outcome && <p class="hint">{turnoutOf(outcome)}</p>}
+      {outcome && !outcome.assent && <p class="hint">{turnoutOf(outcome)}</p>}
       {outcome && result.mode === 'secret' && <OwnRecount poll={result.id} />}
       {counted?.ranked && <Ranked result={result} count={counted.ranked} />}
     </div>

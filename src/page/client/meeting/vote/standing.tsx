@@ -6,6 +6,8 @@ import type { State } from '../state.ts'
 import { Gauge } from './gauge.tsx'
 import { answersOf } from './terms.ts'
 import { t } from './texts.ts'
+import { useGive } from '../member/send.ts'
+import { MainButton } from './step.tsx'
 
 type StandingProps = { sign?: 'tick' | 'wait'; word: string; children?: ComponentChildren }
 
@@ -21,15 +23,20 @@ export const Standing = ({ sign, word, children }: StandingProps): JSX.Element =
 )
 
 /** How many have voted, and how if that is shown live; or how many have their ballot paper. */
-export function SoFar({ state, poll }: { state: State; poll: Poll }): JSX.Element {
-  const { tally } = poll
+export function SoFar({ state, poll }: { state: State; poll: Poll }): JSX.Element | null {
+  const { tally, hall } = poll
+  if (poll.manner) return null
   const isPapers = poll.phase === 'papers'
   const n = isPapers ? (poll.papers ?? 0) : (poll.cast ?? sumOf(poll.tally ?? []))
-  const of = Math.max(n, poll.electors ?? (state.here || state.people.size))
+  const of = Math.max(
+    n,
+    (poll.electors ?? (state.here || state.people.size)) - (isPapers ? (hall?.voters ?? 0) : 0),
+  )
   return (
     <p class="so-far hint">
       <Gauge value={n} of={of} />
       <span>{t(isPapers ? 'soFar.papers' : 'soFar.voted', { n, of })}</span>
+      {hall && !hall.isConfirmed && <span>{t('soFar.hall', { n: hall.voters })}</span>}
       {tally && !poll.election && n > 0 && (
         <span dir="auto">
           {answersOf(poll)
@@ -41,15 +48,31 @@ export function SoFar({ state, poll }: { state: State; poll: Poll }): JSX.Elemen
   )
 }
 
-/** Why the user has no vote on this question, and what becomes of their proxies. */
-export function NoVote({
-  state: { you, mandates, votes },
-  poll,
-}: {
-  state: State
-  poll: Poll
-}): JSX.Element | null {
+/** Whose votes the user casts in the hall. */
+export function OnPaper({ state: { votes } }: { state: State }): JSX.Element | null {
+  const names = (votes?.votes ?? []).flatMap(({ state, name }) => (state === 'hall' ? [name] : []))
+  return names.length === 0 ? null : <p class="hint">{t('hall.for', { names: t.list(names) })}</p>
+}
+
+/** Why the user casts no vote on this device, and what becomes of their proxies. */
+export function NoVote({ state, poll }: { state: State; poll: Poll }): JSX.Element | null {
+  const { you, mandates, votes } = state
+  const give = useGive(state)
   if (votes?.poll !== poll.id) return null
+  if (votes.votes.length > 0)
+    return (
+      <Standing word={t(`hall.${poll.manner ?? 'own'}`)}>
+        {poll.manner === 'assent' ? (
+          <MainButton
+            look="other"
+            label={t('hall.object')}
+            onPress={give({ type: 'object', poll: poll.id })}
+          />
+        ) : (
+          votes.votes.some((vote) => vote.for !== you?.id) && <OnPaper state={state} />
+        )}
+      </Standing>
+    )
   const isBarred = you !== null && (poll.barred ?? []).includes(you.id)
   const n = mandates.filter(({ holder, counts }) => holder === you?.id && counts).length
   return (

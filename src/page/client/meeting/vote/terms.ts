@@ -2,6 +2,7 @@ import { majorityFor } from '../../../../meeting/assembly/needed.ts'
 import { isByPairs, isRanked } from '../../../../meeting/election/ranks.ts'
 import type { Election, Fraction, Majority, Mode, Role, Rules } from '../assembly/protocol.ts'
 import { t } from './texts.ts'
+import type { Manner } from '../../../../meeting/hall/data.ts'
 
 /** What a prepared question, a vote under way and a result have in common. Without a kind it is a plain poll. */
 export type Asked = Readonly<{
@@ -9,6 +10,7 @@ export type Asked = Readonly<{
   answers: readonly string[]
   kind?: 'motion' | 'choice' | 'election' | 'plain' | undefined
   mode?: Mode | undefined
+  manner?: Manner | undefined
   roles?: readonly Role[] | null | undefined
   majority?: Majority | string | null | undefined
   election?: Election | undefined
@@ -89,9 +91,11 @@ export function termsLine(terms: Asked, rules?: Rules): string {
       : baseOf(terms, majority) === 'decided' && isHalf(majority)
         ? t('short.simple')
         : shareOf(majority.need, majority.atLeast)
-  return [t(`mode.${mode}`), ...(election ? [t('short.seats', { n: election.seats })] : []), needs].join(
-    ' · ',
-  )
+  return [
+    t(`mode.${terms.manner ?? mode}`),
+    ...(election ? [t('short.seats', { n: election.seats })] : []),
+    needs,
+  ].join(' · ')
 }
 
 /** How an election's paper is marked. */

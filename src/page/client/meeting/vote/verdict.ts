@@ -36,6 +36,7 @@ function decisionSentences(result: Result, outcome: Outcome): string[] {
         answer: answersOf(result)[tiebreak.answer] ?? '',
       }),
     ]
+  if (outcome.assent) return [t('result.assent')]
   if (of === 0) return [t('result.nobodyVoted')]
   if (carried === null) return [t(result.majority?.tie === 'lot' ? 'tie.lot' : 'tie.chair')]
   return [
@@ -88,6 +89,7 @@ export const turnoutOf = ({ electors, notVoted, blank, unread = 0 }: Outcome): s
 export function spokenResult(result: Result): string | null {
   const { outcome } = result
   if (!outcome) return null
+  if (outcome.assent) return t('result.assent')
   const sums = outcome.election
     ? []
     : answersOf(result).map((answer, index) => `${answer} ${outcome.tally[index] ?? 0}.`)

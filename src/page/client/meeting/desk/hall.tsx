@@ -1,0 +1,53 @@
+import type { JSX } from 'preact'
+import { countIn, useHall } from '../hall/load.ts'
+import type { Draft, Poll } from '../protocol.ts'
+import type { State } from '../state.ts'
+import { List } from './fields.tsx'
+import { Warning } from './heading.tsx'
+import { withMode } from './terms.ts'
+import { t } from './texts.ts'
+
+export function CheckIn({ state }: { state: State }): JSX.Element | null {
+  const part = useHall(true)
+  return part && <part.Door state={state} />
+}
+
+/** Among fewer people than this, the totals of their papers may tell how each has voted. */
+const few = 5
+
+export const FewOnPaper = ({ people }: { people: number }): JSX.Element | null =>
+  people > 0 && people < few ? <Warning>{t('hall.few', { n: people })}</Warning> : null
+
+/** The hall's part of the running vote. */
+export function HallCount({ state, poll }: { state: State; poll: Poll }): JSX.Element | null {
+  const told = countIn(state)
+  const part = useHall(told !== undefined)
+  if (!told) return null
+  return (
+    <>
+      {(poll.mode === 'secret' || poll.manner === 'paper') && <FewOnPaper people={told.people} />}
+      {part && <part.Counting key={poll.id} state={state} poll={poll} told={told} isAtDesk />}
+    </>
+  )
+}
+
+type MannerProps = { id: string; state: State; terms: Draft; onChange: (terms: Draft) => void }
+
+/** Whether members vote on their devices, or all in the hall. */
+export function MannerField({ id, state, terms, onChange }: MannerProps): JSX.Element {
+  const { manner, ...rest } = terms
+  const manners = [
+    ...(['devices', 'hands'] as const),
+    ...(state.assembly?.rules.secretVotes ? (['paper'] as const) : []),
+    ...(terms.kind === 'motion' ? (['assent'] as const) : []),
+  ]
+  return (
+    <List
+      id={`${id}-manner`}
+      label={t('form.manner')}
+      chosen={manner ?? 'devices'}
+      options={manners.map((one) => [one, t(`manner.${one}`)])}
+      onChoose={(next) => onChange(next === 'devices' ? rest : { ...withMode(rest, 'named'), manner: next })}
+    />
+  )
+}

@@ -1,0 +1,130 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { Count, PaperCountData } from '../../../../meeting/hall/data.ts'
+import { useKept } from '../hooks.ts'
+import { useGive, useSend } from '../member/send.ts'
+import type { Poll } from '../protocol.ts'
+import { isChair, type State } from '../state.ts'
+import { choiceText } from '../vote/paper.tsx'
+import { Link, MainButton } from '../vote/step.tsx'
+import { papersIn } from './entry.ts'
+import { NamesEntry, RankingsEntry, voterText } from './papers.tsx'
+import { t } from './texts.ts'
+import { noTotals, rowsOf, TotalsEntry } from './totals.tsx'
+
+type CountingProps = { state: State; poll: Poll; told: PaperCountData; isAtDesk?: boolean }
+
+/** Enters the votes that were cast in the hall, and shows them to whoever confirms them. */
+export function Counting(props: CountingProps): JSX.Element {
+  const { state, poll, told, isAtDesk = false } = props
+  const { count, entered, confirmedBy, size } = told
+  const give = useGive(state)
+  // A chair has the form at once only if nobody votes online, and so there is nothing else to watch.
+  const [isWanted, want] = useState<boolean | null>(null)
+  const isWriting =
+    confirmedBy === undefined && (isWanted ?? (!count && (!isAtDesk || poll.manner !== undefined)))
+  const isOwn = entered?.member === state.you?.id
+  return (
+    <section class={isAtDesk ? 'step hall-count at-desk' : 'step hall-count'} aria-label={t('count.title')}>
+      <p class="spread">
+        <b>{t('count.title')}</b> <span class="hint">{t('count.size', { n: size })}</span>
+      </p>
+      {!isAtDesk && <p dir="auto">{poll.question}</p>}
+      {isWriting ? (
+        <Writing {...props} onDone={() => want(false)} />
+      ) : (
+        <>
+          {count && <Entered poll={poll} told={told} count={count} />}
+          <p role="status">
+            {confirmedBy !== undefined
+              ? t('count.confirmed', { name: confirmedBy })
+              : !entered
+                ? t('count.awaited')
+                : t(isOwn && !isChair(state) ? 'count.own' : 'count.check', { name: entered.name })}{' '}
+            {confirmedBy === undefined && (
+              <Link onPress={() => want(true)}>{t(count ? 'count.correct' : 'count.enter')}</Link>
+            )}
+          </p>
+          {entered && confirmedBy === undefined && !isOwn && !isChair(state) && (
+            <div class="step-foot">
+              <MainButton
+                label={t('count.confirm')}
+                onPress={give({ type: 'confirmcount', poll: poll.id, version: entered.version })}
+              />
+            </div>
+          )}
+        </>
+      )}
+      {!isWriting && told.form !== 'votes' && told.voters.length > 0 && <Voters told={told} />}
+    </section>
+  )
+}
+
+const Voters = ({ told }: { told: PaperCountData }): JSX.Element => (
+  <details>
+    <summary>{t('count.who')}</summary>
+    <p dir="auto">{t.list(told.voters.map(voterText))}</p>
+  </details>
+)
+
+function Writing({
+  state,
+  poll,
+  told,
+  isAtDesk,
+  onDone,
+}: CountingProps & { onDone: () => void }): JSX.Element {
+  const { form, voters, count, size } = told
+  // A phone that sleeps while papers are counted may load the page anew.
+  const [kept, keep] = useKept<{ poll: number; entry: Count } | null>('paperCount', null)
+  const empty = form === 'totals' ? { totals: noTotals(poll) } : { [form]: [] }
+  const entry = kept?.poll === poll.id ? kept.entry : (count ?? empty)
+  const close = (): void => {
+    keep(null)
+    onDone()
+  }
+  const send = useSend(state, close)
+  const common = { poll, entry, onChange: (next: Count) => keep({ poll: poll.id, entry: next }) }
+  return (
+    <>
+      {form !== 'votes' && voters.length > 0 && <Voters told={told} />}
+      {form === 'votes' && <NamesEntry {...common} voters={voters} />}
+      {form === 'totals' && <TotalsEntry {...common} />}
+      {form === 'rankings' && <RankingsEntry {...common} />}
+      <div class="step-foot">
+        {count && (
+          <button type="button" class={isAtDesk ? 'slim' : 'big'} onClick={close}>
+            {t('count.cancel')}
+          </button>
+        )}
+        <MainButton
+          look={isAtDesk ? 'slim' : 'main'}
+          label={t('count.send', { n: Math.max(0, papersIn(entry)), of: size })}
+          onPress={send && (() => send({ type: 'papercount', poll: poll.id, ...entry }))}
+        />
+      </div>
+    </>
+  )
+}
+
+function Entered({ poll, told, count }: { poll: Poll; told: PaperCountData; count: Count }): JSX.Element {
+  const { votes, totals, rankings = [] } = count
+  const named = told.voters.map((voter) => {
+    const answer = votes?.find(({ member }) => member === voter.member)?.answer
+    return [voterText(voter), answer === undefined ? '–' : choiceText(poll, answer)] as const
+  })
+  const rows = votes
+    ? named
+    : totals
+      ? rowsOf(poll, totals).map(([label, value]) => [label, t.number(value)] as const)
+      : rankings.map((ranks, n) => [t.number(n + 1), choiceText(poll, ranks)] as const)
+  return (
+    <ul class="hall-entered">
+      {rows.map(([label, value], n) => (
+        <li key={n} class="spread">
+          <bdi>{label}</bdi> <b dir="auto">{value}</b>
+        </li>
+      ))}
+    </ul>
+  )
+}

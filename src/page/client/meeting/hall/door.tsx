@@ -1,0 +1,113 @@
+import type { JSX } from 'preact'
+import { useEffect, useId, useRef, useState } from 'preact/hooks'
+import type { DoorData, Way } from '../../../../meeting/hall/data.ts'
+import { useTools } from '../hooks.ts'
+import type { State } from '../state.ts'
+import { Camera, canScan } from './camera.tsx'
+import { t } from './texts.ts'
+
+/** The code on a card holds the member's link, which ends in their key. */
+const keyIn = (text: string): string | undefined => /\/\d+\/([\w-]+)\/?$/.exec(text.trim())?.[1]
+
+const askAfterMs = 200
+
+/** Finds a member by name or by their card, and checks them in or out. */
+export function Door({ state }: { state: State }): JSX.Element {
+  const { client } = useTools()
+  const id = useId()
+  const field = useRef<HTMLInputElement>(null)
+  const [typed, type] = useState('')
+  /** The key of the card that was read last; '' for a code that is no card. */
+  const [card, setCard] = useState<string | null>(null)
+  const [isScanning, scan] = useState(false)
+  const { hall: sums, door } = state.hall
+  const isConnected = state.phase.type === 'in'
+  // A hand scanner types the link, which is no name to look for.
+  const search = /^http|\//i.test(typed) ? null : typed.trim()
+  useEffect(() => {
+    const wanted = card === null ? search !== null && { search } : card !== '' && { key: card }
+    if (!isConnected || !wanted) return
+    const timer = setTimeout(() => client.askDoor(wanted), 'search' in wanted && search ? askAfterMs : 0)
+    return () => clearTimeout(timer)
+  }, [search, card, sums, isConnected, state.poll?.id])
+  const read = (text: string): void => {
+    setCard(keyIn(text) ?? '')
+    type('')
+  }
+  const mark = (user: number, way: Way | null): void => {
+    client.give({ type: 'checkin', user, way })
+    // The next name or card replaces this one.
+    if (!isScanning && (typed !== '' || card !== null)) field.current?.select()
+  }
+  const { count = 0, people = [] } = (card !== '' && door) || {}
+  return (
+    <section class="step hall-door" aria-labelledby={`${id}-title`}>
+      <p class="spread">
+        <b id={`${id}-title`}>{t('door.title')}</b>
+        <span class="hint" role="status">
+          {t('door.sums', { n: sums?.checkedIn ?? 0, paper: sums?.onPaper ?? 0 })}
+        </span>
+      </p>
+      <div class="hall-find">
+        <input
+          ref={field}
+          type="search"
+          value={typed}
+          maxLength={200}
+          autocomplete="off"
+          aria-label={t('door.find')}
+          placeholder={t('door.find')}
+          onInput={({ currentTarget }) => {
+            setCard(null)
+            type(currentTarget.value)
+          }}
+          onKeyDown={({ key, currentTarget: { value } }) =>
+            key === 'Enter' && value.includes('/') && read(value)
+          }
+        />
+        {canScan && (
+          <button type="button" aria-pressed={isScanning} onClick={() => scan(!isScanning)}>
+            {t('door.camera')}
+          </button>
+        )}
+      </div>
+      {isScanning && <Camera onRead={read} />}
+      <ul class="hall-rows">
+        {people.map((one) => (
+          <Found key={one.id} one={one} onMark={isConnected ? (way) => mark(one.id, way) : null} />
+        ))}
+      </ul>
+      <p class="hint" role="status">
+        {count > people.length && t('door.more', { n: count - people.length })}
+        {door && count === 0 && t(card === null ? 'door.none' : 'door.noCard')}
+      </p>
+    </section>
+  )
+}
+
+type FoundProps = { one: DoorData['people'][number]; onMark: ((way: Way | null) => void) | null }
+
+function Found({ one: { name, way, isOnline, thisVote }, onMark }: FoundProps): JSX.Element {
+  return (
+    <li>
+      <p class="spread">
+        <bdi>{name}</bdi>
+        {isOnline && <span class="badge plain">{t('door.online')}</span>}
+      </p>
+      <div class="hall-choices" role="group" aria-label={name}>
+        {(['device', 'paper', null] as const).map((next) => (
+          <button
+            key={next}
+            type="button"
+            aria-pressed={next === null ? undefined : next === way}
+            aria-disabled={!onMark || (next === null && way === null)}
+            onClick={() => next !== way && onMark?.(next)}
+          >
+            {t(`door.${next ?? 'gone'}`)}
+          </button>
+        ))}
+      </div>
+      {thisVote && <p class="alarm">{t('door.thisVote', { way: thisVote })}</p>}
+    </li>
+  )
+}

@@ -1,0 +1,108 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { PaperCountData } from '../../../../meeting/hall/data.ts'
+import type { Choice } from '../assembly/protocol.ts'
+import type { Poll } from '../protocol.ts'
+import { choiceText, noMarks, Paper } from '../vote/paper.tsx'
+import { answersOf } from '../vote/terms.ts'
+import type { EntryProps } from './entry.ts'
+import { t } from './texts.ts'
+
+export const voterText = ({ name, by }: PaperCountData['voters'][number]): string =>
+  by === undefined ? name : t('names.by', { name, by })
+
+/** The paper of an election, to copy one that was handed in. */
+function Copy({ poll, onTake }: { poll: Poll; onTake: (marks: number[]) => void }): JSX.Element {
+  const [choice, choose] = useState<Choice | null>(null)
+  const take = (): void => {
+    onTake(Array.isArray(choice) ? choice : noMarks(poll))
+    choose(null)
+  }
+  return (
+    <fieldset class="hall-paper">
+      <legend class="hidden">{poll.question}</legend>
+      <Paper name="copy" terms={poll} choice={choice} onChoose={choose} />
+      <button type="button" onClick={({ detail }) => detail < 2 && take()}>
+        {t(choice === null ? 'papers.addBlank' : 'papers.add')}
+      </button>
+    </fieldset>
+  )
+}
+
+/** A vote for each of those who vote on paper. */
+export function NamesEntry({
+  poll,
+  entry,
+  onChange,
+  voters,
+}: EntryProps & Pick<PaperCountData, 'voters'>): JSX.Element {
+  const [copying, copy] = useState<number | null>(null)
+  const { votes = [] } = entry
+  const set = (member: number, answer: Choice | null): void => {
+    const others = votes.filter((vote) => vote.member !== member)
+    onChange({ votes: answer === null ? others : [...others, { member, answer }] })
+    copy(null)
+  }
+  return (
+    <div class="hall-rows hall-names">
+      {voters.map((voter) => {
+        const { member } = voter
+        const answer = votes.find((vote) => vote.member === member)?.answer
+        return (
+          <div key={member} role="group" aria-label={voterText(voter)}>
+            <bdi>{voterText(voter)}</bdi>
+            {!poll.election ? (
+              <div class="hall-choices">
+                {answersOf(poll).map((text, n) => (
+                  <button
+                    key={n}
+                    type="button"
+                    aria-pressed={answer === n}
+                    onClick={() => set(member, answer === n ? null : n)}
+                  >
+                    <bdi>{text}</bdi>
+                  </button>
+                ))}
+              </div>
+            ) : copying === member ? (
+              <Copy poll={poll} onTake={(marks) => set(member, marks)} />
+            ) : (
+              <p class="spread">
+                <b dir="auto">{answer !== undefined && choiceText(poll, answer)}</b>
+                <button
+                  type="button"
+                  class="slim"
+                  onClick={() => (answer === undefined ? copy(member) : set(member, null))}
+                >
+                  {t(answer === undefined ? 'papers.copy' : 'papers.remove')}
+                </button>
+              </p>
+            )}
+          </div>
+        )
+      })}
+    </div>
+  )
+}
+
+/** Ranked papers, one by one. */
+export function RankingsEntry({ poll, entry: { rankings = [] }, onChange }: EntryProps): JSX.Element {
+  const rows = rankings.map((ranks, n) => (
+    <li key={n} class="spread">
+      <bdi>{t('papers.one', { n: n + 1, marks: choiceText(poll, ranks) })}</bdi>
+      <button
+        type="button"
+        class="slim"
+        onClick={({ detail }) => detail < 2 && onChange({ rankings: rankings.toSpliced(n, 1) })}
+      >
+        {t('papers.remove')}
+      </button>
+    </li>
+  ))
+  return (
+    <>
+      <Copy poll={poll} onTake={(ranks) => onChange({ rankings: [...rankings, ranks] })} />
+      <ul class="hall-rows">{rows.toReversed()}</ul>
+    </>
+  )
+}

@@ -1,0 +1,67 @@
+import type { JSX } from 'preact'
+import type { Totals } from '../../../../meeting/hall/data.ts'
+import type { Poll } from '../protocol.ts'
+import { sumOf } from '../results.ts'
+import { answersOf } from '../vote/terms.ts'
+import type { EntryProps } from './entry.ts'
+import { t } from './texts.ts'
+
+export function noTotals({ answers, election }: Poll): Totals {
+  const zeros = answers.map(() => 0)
+  return { papers: 0, tally: zeros, ...(election?.method === 'each' && { against: zeros }), blank: 0 }
+}
+
+/** Where a paper can have several marks, the number of papers does not follow from the totals. */
+const hasManyMarks = ({ election }: Poll): boolean => election !== undefined && election.method !== 'single'
+
+type Row = readonly [label: string, value: number, changed: (value: number) => Partial<Totals>]
+
+export function rowsOf(poll: Poll, { papers, tally, against, blank }: Totals): Row[] {
+  const names = answersOf(poll).flatMap((name, n): Row[] => [
+    [against ? t('totals.for', { name }) : name, tally[n] ?? 0, (value) => ({ tally: tally.with(n, value) })],
+    ...(against
+      ? [
+          [
+            t('totals.against', { name }),
+            against[n] ?? 0,
+            (value) => ({ against: against.with(n, value) }),
+          ] satisfies Row,
+        ]
+      : []),
+  ])
+  const isHands = poll.manner === 'hands'
+  const rest: Row[] = [
+    [t(isHands ? 'totals.nobody' : 'totals.blank'), blank, (value) => ({ blank: value })],
+    [t(isHands ? 'totals.voters' : 'totals.papers'), papers, (value) => ({ papers: value })],
+  ]
+  return [...names, ...rest.slice(0, hasManyMarks(poll) ? 2 : isHands && poll.roles ? 0 : 1)]
+}
+
+/** A number for each answer. */
+export function TotalsEntry({ poll, entry, onChange }: EntryProps): JSX.Element {
+  const totals = entry.totals ?? noTotals(poll)
+  const change = (changes: Partial<Totals>): void => {
+    const next = { ...totals, ...changes }
+    onChange({ totals: hasManyMarks(poll) ? next : { ...next, papers: sumOf(next.tally) + next.blank } })
+  }
+  return (
+    <div class="hall-totals">
+      {rowsOf(poll, totals).map(([label, value, changed], n) => (
+        <label key={n}>
+          <bdi>{label}</bdi>
+          <input
+            inputMode="numeric"
+            autocomplete="off"
+            placeholder="0"
+            defaultValue={value === 0 ? '' : String(value)}
+            aria-invalid={!Number.isInteger(value) || value < 0}
+            // What is no number must not pass for none: the server refuses it in words.
+            onInput={({ currentTarget: { value } }) =>
+              change(changed(/^\s*\d*\s*$/.test(value) ? Number(value) : -1))
+            }
+          />
+        </label>
+      ))}
+    </div>
+  )
+}

@@ -1,0 +1,42 @@
+import type { JSX } from 'preact'
+import type { Result } from '../protocol.ts'
+import { answersOf } from './terms.ts'
+import { t } from './texts.ts'
+
+/** The votes online and on paper, with their sums; nothing unless a vote had both. */
+export function BothParts({ result }: { result: Result }): JSX.Element | null {
+  const { outcome, manner } = result
+  if (!outcome?.hall || manner) return null
+  const { hall, tally, election } = outcome
+  const cell = (n: number, of: (all: number, paper: number) => number): string => {
+    const [all = null, paper] = [tally[n], hall.tally[n]]
+    if (all === null) return '–'
+    const yes = of(all, paper ?? 0)
+    const no = of(election?.counts[n]?.no ?? 0, hall.against?.[n] ?? 0)
+    return hall.against ? t('result.yesNo', { yes, no }) : t.number(yes)
+  }
+  return (
+    <table class="both-parts">
+      <thead>
+        <tr>
+          <td>{election?.ranked && t('parts.firsts')}</td>
+          {(['online', 'paper', 'sum'] as const).map((part) => (
+            <th key={part}>{t(`parts.${part}`)}</th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {answersOf(result).map((name, n) => (
+          <tr key={n}>
+            <th scope="row">
+              <bdi>{name}</bdi>
+            </th>
+            <td>{cell(n, (all, paper) => all - paper)}</td>
+            <td>{cell(n, (_, paper) => paper)}</td>
+            <td>{cell(n, (all) => all)}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}

@@ -16,6 +16,7 @@ import { t as ofMeeting } from '../meeting/texts.ts'
 import { answersOf } from '../meeting/vote/terms.ts'
 import { spokenResult } from '../meeting/vote/verdict.ts'
 import { goneWords } from '../meeting/words.ts'
+import { asDebated } from './debated.ts'
 import { Attendance, Debate, Decided, hasMatter, Overview, Vote } from './assembly.tsx'
 import { HandsView, SpeakerFigure, SpeakerView } from './floor.tsx'
 import { PlainPoll, PlainResult } from './poll.tsx'
@@ -63,7 +64,7 @@ export function Hall(): JSX.Element {
     if (floor?.hands) return <HandsView hands={floor.hands} />
     if (last) return isPlain ? <PlainResult result={last} /> : <Decided result={last} />
     if (floor && speaker && isSpeakerLarge) return <SpeakerView floor={floor} speaker={speaker} />
-    if (item) return <Debate item={item} />
+    if (item) return <Debate item={asDebated(agenda, item)} />
     const hasOverview = agenda.some(({ outcome }) => outcome || isOpen || meeting.state === 'pending')
     return hasOverview ? <Overview state={state} /> : <Standing>{t(`standing.${meeting.state}`)}</Standing>
   }

@@ -32,3 +32,9 @@ export function asAmended(
   }
   return merged + original.slice(Math.max(end, 0))
 }
+
+/** A motion's text with these amendments worked in, except those that a person has to word. */
+export const withAmendments = (
+  text: string,
+  amendments: readonly { text: string; original?: string }[],
+): string => amendments.reduce((sofar, one) => asAmended(sofar, one) ?? sofar, text)

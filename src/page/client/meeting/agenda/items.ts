@@ -9,3 +9,6 @@ export function takeItems(known: readonly Item[], { items, order }: AgendaData):
   for (const item of items) all.set(item.id, { ...all.get(item.id), ...item } as Item)
   return (order ?? known.map(({ id }) => id)).flatMap((id) => all.get(id) ?? [])
 }
+
+export const carriedAmendments = (agenda: readonly Item[], motion: Item): Item[] =>
+  agenda.filter(({ parent, outcome }) => parent === motion.id && outcome?.verdict === 'carried')

@@ -1,5 +1,5 @@
-import { asAmended } from '../../kit/amended.ts'
-import type { Item } from '../agenda/items.ts'
+import { asAmended, withAmendments } from '../../kit/amended.ts'
+import { carriedAmendments, type Item } from '../agenda/items.ts'
 import type { Draft, Poll, Result } from '../protocol.ts'
 import { currentResult, isChair, type State } from '../state.ts'
 import { itemAfter, itemNow, itemWith } from './order.ts'
@@ -58,9 +58,9 @@ export function isTieOpen({ result, meeting, people }: State): boolean {
 }
 
 function amendedOf({ agenda, result }: State, item: Item, wording: string | undefined): Phase {
-  const carried = agenda.filter(({ parent, outcome }) => parent === item.id && outcome?.verdict === 'carried')
+  const carried = carriedAmendments(agenda, item)
   const last = itemWith(carried, result?.item) ?? carried.at(-1)
-  const text = carried.reduce((sofar, one) => asAmended(sofar, one) ?? sofar, item.text)
+  const text = withAmendments(item.text, carried)
   const toWord = last && asAmended(text, last) === null ? last : null
   return { type: 'amended', item, text: wording ?? text, toWord }
 }

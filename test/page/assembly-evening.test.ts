@@ -106,7 +106,8 @@ async function club(t: TestContext) {
         // Secret ballots go without their random delay.
         beforehand: async (page) => void (await page.addInitScript(`Math.random = () => 0; ${script}`)),
       }),
-    read: async (path: string): Promise<string> => (await plenum.get(path)).body,
+    read: async (path: string, language = 'en'): Promise<string> =>
+      (await plenum.get(path, { 'accept-language': language })).body,
     crash: async (): Promise<void> => {
       await plenum.kill()
       await fixture.restart(plenum)
@@ -288,7 +289,7 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
   await press(button(late, 'Move an amendment'))
   await typeIn(late.getByLabel(/^Edit the text/), fee.replace('120', '110'))
   await press(button(late, 'Move it'))
-  await assertInSight(stage.getByText(`Moved by ${asa}`))
+  await assertInSight(stage.getByRole('listitem').filter({ hasText: `Moved by ${asa}` }))
   await see('08-moved', { desk, late, german })
   const amending = chair.begins('an amendment, then the motion')
   await chair.goesOn(/^Next: amendment/, 'Vote on the amendment', 'Start the vote')
@@ -312,6 +313,8 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
   chair.begins(amending)
   await chair.goesOn('Back to the motion')
   assert.equal(await desk.getByLabel(/^The text as amended/).inputValue(), fee.replace('120', '110'))
+  await screen.getByRole('heading', { name: 'Annual fee', exact: true }).waitFor()
+  await assertInSight(screen.locator('ins', { hasText: '110' }))
   await see('10-amended', { desk, secretary, holder, screen })
   await chair.goesOn('Confirm and put to the vote', 'Start the vote')
   await radio(holder, 'Yes').waitFor()
@@ -417,7 +420,8 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
   const transcript = await read(`${address(zoe)}/record`)
   for (const text of ['Vote 6', 'Europe/Berlin', '66.6%', 'Check code of all decisions'])
     assert.ok(transcript.includes(text), text)
-  assert.doesNotMatch(transcript, /66\.7/)
+  assert.doesNotMatch(transcript, /66\.7%/)
+  assert.match(await read(`${address(grete)}/record`, 'de'), />Enthaltung</)
 
   const overGoal = chair.efforts.filter(
     ({ task, clicks, scrolls }) => scrolls > 0 || clicks > (goals[task] ?? 0),

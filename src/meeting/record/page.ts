@@ -166,6 +166,12 @@ const answerList = ({ answers }: RecordPoll): Markup => markup`<ul class="answer
 ${answers.map((answer) => markup`<li dir="auto">${answer}</li>\n`)}</ul>
 `
 
+const usualAnswers = new Map<string, 'answer.yes' | 'answer.no' | 'answer.abstain'>([
+  ['Yes', 'answer.yes'],
+  ['No', 'answer.no'],
+  ['Abstain', 'answer.abstain'],
+])
+
 /** The bars are decorative: the cells hold the same information. */
 function resultTable(
   { answers, ended, decision, voters }: RecordPoll,
@@ -189,7 +195,8 @@ function resultTable(
     const mark = leads(votes) ? new Markup(' class="most"') : null
     const said = leads(votes) && leading !== null ? markup` <span class="leading">${leading}</span>` : null
     const [sum, part] = shown[index] === null ? ['–', '–'] : [formats.number(votes), formats.percent(share)]
-    return markup`<tr${mark}><th scope="row"><span lang="" dir="auto">${answer}</span>${said}${bar(share)}</th><td>${sum}</td><td>${part}</td></tr>
+    const usual = decision && !decision.election ? usualAnswers.get(answer) : undefined
+    return markup`<tr${mark}><th scope="row"><span lang="" dir="auto">${usual ? words(usual) : answer}</span>${said}${bar(share)}</th><td>${sum}</td><td>${part}</td></tr>
 `
   })
   return markup`<table>

@@ -38,6 +38,7 @@ export function checkMinutes(text, digest, { key, code } = {}) {
         ...changes,
         signed,
         ...counted.map(({ verdict }, n) => `${quoted(facts.polls[n].question)}: ${verdict}`),
+        ...(facts.guestHolders ?? []).map((holder) => checkGuestHolder(holder, facts)),
         ...limitsOf(facts, covered),
         ...findDigest(minutes, covered, digest),
         ...(code === undefined ? [] : [findBallot(lists, code)]),
@@ -427,7 +428,7 @@ const neededOf = (of, { need: [part, whole], atLeast }) =>
 function decideAll({ answers, decision, present: electors }, choices, rules, isLevel) {
   const { majority, census, barred, election } = decision
   const read = choices.filter((choice) => choice !== undefined)
-  const entitled = census.entitled - barred.length
+  const entitled = census.entitled - barred.length + (census.barredGuests ?? 0)
   /** Holds votes against the majority. `isOneShort`: they are exactly the share of the votes that has to be exceeded. */
   const weigh = (yes, no) => {
     const of = { decided: yes + no, cast: read.length, present: electors, entitled }[majority.base]
@@ -586,6 +587,26 @@ function verdictOf(answers, { election, winner, carried, tiebreak, yes, of, asse
   if (winner !== null) return `chosen: ${quoted(answers[winner])}`
   const tie = tiebreak ? `, the tie decided by ${tiebreak.by === 'lot' ? 'lot' : 'the chair'}` : ''
   return `${carried === null ? 'tied' : carried ? 'carried' : 'not carried'}: ${yes} of ${of}${tie}`
+}
+
+/** Checks that a proxy holder who is no member had no votes but those that were given to them. */
+function checkGuestHolder({ id, name, principals }, { rules, polls, mandates }) {
+  const who = `${quoted(name)} is no member, and`
+  need(rules.mandates.guests === true, `${who} the rules let only members hold proxies`)
+  const needProxy = (member) =>
+    need(
+      mandates.some(({ principal, holder }) => holder === name && principal === member.name),
+      `${who} had a vote without a proxy for it`,
+    )
+  for (const member of principals) needProxy(member)
+  for (const { electors = [], votes } of polls) {
+    for (const elector of electors) {
+      need(elector.id !== id, `${who} had a vote of their own`)
+      if (elector.holder === name) needProxy(elector)
+    }
+    for (const vote of votes ?? []) if (vote.by === name) needProxy(vote)
+  }
+  return `${who} had only the votes of ${principals.map((one) => quoted(one.name)).join(', ')}`
 }
 
 const questionsOf = (polls) => polls.map(({ question }) => quoted(question)).join(', ')

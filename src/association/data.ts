@@ -40,12 +40,15 @@ export type MeetingSummary = Readonly<{
 
 export type Paper = Readonly<{ id: number; item: number | null; name: string; bytes: number }>
 
+export type Guest = Readonly<{ id: number; name: string; email: string | null }>
+
 export type MeetingData = MeetingSummary &
   Readonly<{
     /** Null if the meeting is for all members. */
     members: readonly number[] | null
     agenda: readonly Readonly<{ id: number; label: string; title: string }>[]
     papers: readonly Paper[]
+    guests: readonly Guest[]
   }>
 
 export type OrganiserData = Readonly<{ id: number; name: string; sessions: number }>

@@ -73,6 +73,11 @@ export async function eraseMember(tx: ISql, id: number): Promise<void> {
   if (!member) throw new Refusal(404, 'noMember', 'there is no such member')
   if (member.isEntitled) throw new Refusal(409, 'stillMember', 'only a member who has left can be erased')
   if (member.isInMeeting) throw new Refusal(409, 'inMeeting', 'they are invited to a meeting that is open')
+  await eraseFromComing(tx, id)
+}
+
+/** Erases somebody from everything but the meetings that have been opened. */
+export async function eraseFromComing(tx: ISql, id: number): Promise<void> {
   const toCome = () => tx`meeting_id in (select id from membership_meeting where state = ${pending})`
   for (const found of await findColumns(tx, ...memberColumns)) {
     const { table, column, isOfMeeting } = found

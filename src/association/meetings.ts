@@ -108,7 +108,7 @@ async function storeChairs(tx: ISql, id: number, chairs: number[]): Promise<void
     throw new Refusal(
       409,
       'chairWithoutVote',
-      'a chair has to be a member who may vote in the meeting',
+      'a chair has to be a member who may vote in the meeting, or one of its guests',
       without,
     )
   await tx`
@@ -125,7 +125,8 @@ export async function listMeetings(sql: ISql, only: number | null = null): Promi
     select m.id, m.name title, to_char(m.dateandtime at time zone z.zone, 'YYYY-MM-DD"T"HH24:MI') "when", z.zone,
       coalesce(d.place, '') place, coalesce(d.call_url, '') call,
       case m.state when ${pending} then 'pending' when ${open} then 'open' else 'over' end state,
-      (select count(*)::int from membership_membermeetingkey where meeting_id = m.id) invited,
+      (select count(*)::int from membership_membermeetingkey where meeting_id = m.id)
+        - (select count(*)::int from plenum.invited_guest where meeting_id = m.id) invited,
       (select coalesce(json_agg(json_build_object('id', p.user_id, 'name', p.fullname, 'number', e.number) order by a.id), '[]')
         from membership_meeting_meetingadmins a join membership_membermeetingkey using (meeting_id, member_id)
           join membership_member p on p.user_id = a.member_id left join plenum.member e on e.member_id = a.member_id
@@ -148,7 +149,9 @@ export async function readMeeting(sql: ISql, id: number): Promise<MeetingData> {
       (select coalesce(json_agg(json_build_object('id', id, 'label', label, 'title', title) order by position), '[]')
         from plenum.item where meeting_id = m.id and label <> '') agenda,
       (select coalesce(json_agg(json_build_object('id', id, 'item', item_id, 'name', name, 'bytes', octet_length(body)) order by id), '[]')
-        from plenum.attachment where meeting_id = m.id) papers
+        from plenum.attachment where meeting_id = m.id) papers,
+      (select coalesce(json_agg(json_build_object('id', user_id, 'name', fullname, 'email', email) order by user_id), '[]')
+        from plenum.invited_guest join membership_member on user_id = member_id where meeting_id = m.id) guests
     from membership_meeting m where m.id = ${id}`
   if (!summary || !more) throw noMeeting(id)
   return { ...summary, ...more }

@@ -61,7 +61,8 @@ export async function giveKeys(tx: ISql): Promise<void> {
       await tx`
         delete from membership_membermeetingkey where meeting_id = ${id} and member_id in (
           select member_id from membership_membermeetingkey where meeting_id = ${id}
-          except select member_id from plenum.entitled(${id}::bigint))`
+          except select member_id from plenum.entitled(${id}::bigint)
+          except select member_id from plenum.invited_guest where meeting_id = ${id})`
     const missing = await tx<{ id: number }[]>`
       select member_id::int id from plenum.entitled(${id}::bigint)
       except select member_id from membership_membermeetingkey where meeting_id = ${id}

@@ -75,12 +75,22 @@ const papers = `
   end $$;
   create trigger detach_papers after delete on plenum.item for each row execute function plenum.detach_papers()`
 
+const guests = `
+  -- Beside a row of membership_member that is never paid up, and has a key to this one meeting.
+  create table plenum.invited_guest (
+    member_id integer primary key,
+    meeting_id bigint not null,
+    email text
+  );
+  create index invited_guest_meeting on plenum.invited_guest (meeting_id)`
+
 /** What the site's tables lack. */
 export const associationSchema: DoorSchema = {
   migrations: {
     29: tables,
     30: papers,
     31: invitationTables,
+    33: guests,
   },
   belongs: isOwn,
   outside: {

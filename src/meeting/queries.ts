@@ -5,6 +5,7 @@ import type { Client } from './client.ts'
 import { noRules } from './assembly/commands.ts'
 import { missingIn } from './assembly/missing.ts'
 import { findMembers } from './assembly/roll.ts'
+import { invitedTo } from './guests/people.ts'
 import { isInAssembly, type Meeting } from './model/view.ts'
 import { hasOffice } from './office/data.ts'
 import {
@@ -100,7 +101,8 @@ export class Questions {
     if (question.type === 'askMembers') {
       const { assembly, attendees, departed } = meeting
       if (!assembly) return noRules
-      return eventFrame('members', findMembers(assembly.roll, [...departed, ...attendees], question.search))
+      const others = [...invitedTo(assembly), ...departed, ...attendees]
+      return eventFrame('members', findMembers(assembly.roll, others, question.search))
     }
     this.#absent ??= this.#queries.absent().finally(() => {
       this.#absent = null

@@ -204,6 +204,7 @@ function strip(frame: Frame): Record<string, unknown> & { type: string } {
     case 'present':
     case 'assembly':
     case 'mandates':
+    case 'guest':
     case 'lobby':
     case 'hall':
     case 'checkin':

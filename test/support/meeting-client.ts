@@ -98,6 +98,7 @@ export type Frame =
   | { type: 'missing'; data: MissingData | null }
   | { type: 'members'; data: { count: number; people: { id: number; name: string }[] } }
   | { type: 'votes'; data: VotesData }
+  | { type: 'guest'; data: PartEvents['guest'] }
   | { type: 'details'; data: PartEvents['details'] }
   | { type: 'lobby'; data: PartEvents['lobby'] }
   | { type: 'hall'; data: PartEvents['hall'] }

@@ -156,6 +156,7 @@ export class Resender {
       case 'members':
       case 'missing':
       case 'votes':
+      case 'guest':
       case 'lobby':
       case 'hall':
       case 'checkin':

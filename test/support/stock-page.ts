@@ -169,6 +169,7 @@ export class StockPage {
       case 'present':
       case 'assembly':
       case 'mandates':
+      case 'guest':
       case 'lobby':
       case 'hall':
       case 'checkin':

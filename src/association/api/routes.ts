@@ -15,6 +15,7 @@ import { type ApiDeps, newApi } from './api.ts'
 import { associationRoutes } from './association.ts'
 import { backupRoutes } from './backup.ts'
 import { erasingRoutes } from './erasing.ts'
+import { guestRoutes } from './guests.ts'
 import { meetingRoutes } from './meetings.ts'
 import { organiserRoutes } from './organisers.ts'
 import { paperRoutes } from './papers.ts'
@@ -34,6 +35,7 @@ export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: 
   api.route('/', mailRoutes(deps))
   api.route('/', organiserRoutes(deps))
   api.route('/', meetingRoutes(deps))
+  api.route('/', guestRoutes(deps))
   api.route('/', paperRoutes(deps))
   api.route('/', erasingRoutes(deps))
   api.route('/', backupRoutes(deps))

@@ -17,6 +17,7 @@ export type Holder = Readonly<{
   name: string
   number: string | null
   email: string | null
+  isGuest?: boolean
 }>
 
 /** Who asks for whose links. `organiser` is null for the command line. */
@@ -37,7 +38,7 @@ async function takeLinks(
 ): Promise<Holder[]> {
   await lockRoll(tx)
   const holders = await tx<Holder[]>`
-    select key_id "keyId", key, name, number, email from (${chosen(tx, asking.meeting, asking.whom)}) invited
+    select key_id "keyId", key, name, number, email, "isGuest" from (${chosen(tx, asking.meeting, asking.whom)}) invited
     order by lower(normalize(name, nfd)), id offset ${from} limit ${action === 'printed' ? printedAtOnce : null}`
   if (holders.length > 0) await logAsking(tx, action, asking)
   else if (typeof asking.whom !== 'string') throw notInvited()

@@ -4,9 +4,14 @@ import { type Counts, type Group, type Invited, listedAtOnce } from './data.ts'
 /** `toInvite` have an address to which their link has not gone. `toRemind` got it there, and have not used it. */
 export type Whom = Group | 'toInvite' | 'toRemind' | { member: number }
 
+/** SQL for a table of members and guests, with their numbers and addresses. */
+export const addressees = (sql: ISql): PendingQuery<Row[]> => sql`(
+  select member_id, number, email, false "isGuest" from plenum.member
+  union all select member_id, null, email, true from plenum.invited_guest)`
+
 /** SQL for a table of everybody who has a key to the meeting, with a column that is true for each `Whom` they are. */
 const everybody = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
-  select k.id key_id, k.key, k.member_id id, p.fullname as name, e.number, e.email, i.refusal, i.code,
+  select k.id key_id, k.key, k.member_id id, p.fullname as name, e.number, e.email, e."isGuest", i.refusal, i.code,
     case when is_waiting then 'waiting' when is_refused then 'refused' when i.used_at is not null then 'used'
       when is_sent then 'sent' when i.printed_at is not null then 'printed'
       when i.exported_at is not null then 'exported' else 'none' end progress,
@@ -16,7 +21,7 @@ const everybody = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
     is_sent and not is_waiting and i.used_at is null "toRemind"
   from membership_membermeetingkey k
     join membership_member p on p.user_id = k.member_id
-    join plenum.member e on e.member_id = k.member_id
+    join ${addressees(sql)} e on e.member_id = k.member_id
     left join plenum.invitation i on i.key_id = k.id
     cross join lateral (select i.due_at is not null and e.email is not null is_waiting,
       i.due_at is null and i.refusal is not null is_refused, coalesce(i.sent_to = e.email, false) is_sent) mail

@@ -11,7 +11,13 @@ export type Mail = Readonly<{
   calendar?: string
 }>
 
-export type Addressee = Readonly<{ name: string; email: string; key: string; isReminder: boolean }>
+export type Addressee = Readonly<{
+  name: string
+  email: string
+  key: string
+  isReminder: boolean
+  isGuest?: boolean
+}>
 
 const paragraphs = (...all: string[][]): string =>
   all
@@ -22,7 +28,7 @@ const paragraphs = (...all: string[][]): string =>
 /** It is plain text, in which no name can become markup. Families share an address, so the subject names the member. */
 export function invitationMail(
   notice: Notice,
-  { name, email, key, isReminder }: Addressee,
+  { name, email, key, isReminder, isGuest }: Addressee,
   base: string,
 ): Mail {
   const t = textsIn(notice.language)
@@ -34,7 +40,7 @@ export function invitationMail(
     [t(isReminder ? 'notice.reminds' : 'notice.invites')],
     [title, ...facts],
     [t('mail.link'), linkOf(base, notice.id, key)],
-    [t('mail.personal', { name })],
+    [isGuest ? t('notice.guest') : t('mail.personal', { name })],
     agenda,
     [association],
   )

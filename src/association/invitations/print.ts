@@ -47,9 +47,9 @@ function qrCode(link: string): Markup {
 const nameOf = ({ name, number }: Card, t: InvitationTexts): Markup =>
   markup`<bdi>${name}</bdi>${number === null ? null : markup` <small>${t('print.number', { number })}</small>`}`
 
-const access = ({ key, code }: Card, meeting: number, base: string, t: InvitationTexts): Markup =>
+const access = ({ key, code, isGuest }: Card, meeting: number, base: string, t: InvitationTexts): Markup =>
   markup`<div class="access">${qrCode(linkOf(base, meeting, key))}<div><p>${t('print.how')}</p>
-<p><b>${base.replace(/^https:\/\//, '')}/join</b></p><p class="code">${codeText(code)}</p><p>${t('print.personal')}</p></div></div>`
+<p><b>${base.replace(/^https:\/\//, '')}/join</b></p><p class="code">${codeText(code)}</p><p>${t(isGuest ? 'notice.guest' : 'print.personal')}</p></div></div>`
 
 function cardsFor(notice: Notice, base: string, t: InvitationTexts): (card: Card) => Markup {
   const head = markup`<p><b>${notice.association}</b><br>${notice.title}<br>${whenText(notice, t)}</p>`

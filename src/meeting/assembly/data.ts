@@ -30,6 +30,8 @@ export type Census = {
   call: 1 | 2
   /** This is set if represented members do not count towards the quorum. */
   presentAlone?: true
+  /** In a question: how many of its `barred` are not on the roll, but hold proxies. Absent if none. */
+  barredGuests?: number
 }
 
 /** A proxy mandate: one member (the principal) has given their vote to another. */
@@ -225,6 +227,7 @@ export type PartEvents = {
   papercount: PaperCountData
   agenda: AgendaData
   floor: FloorData
+  guest: { isGuest: boolean }
   seal: SealData
   lobby: LobbyData
   details: Details

@@ -1,3 +1,4 @@
+import { nameIn } from '../guests/people.ts'
 import type { Assembly } from '../model/assembly.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Poll } from '../model/poll.ts'
@@ -75,7 +76,7 @@ export function votesIn(
   /** Who has cast this vote or drawn its paper. It stays theirs, whatever happens to the mandate. */
   const userOf = (of: MemberId): MemberId | undefined =>
     secret ? secret.papers.get(of)?.by : votes.has(of) ? (casters.get(of) ?? of) : undefined
-  const nameOf = (member: MemberId): string => assembly?.roll?.get(member)?.name ?? ''
+  const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
   const heldBy = new Map<MemberId, MemberId[]>()
   for (const [principal, { holder }] of mandates)
     if (userOf(principal) === holder || standingOf(people, principal) === holder)

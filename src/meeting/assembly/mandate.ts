@@ -1,3 +1,4 @@
+import { nameIn } from '../guests/people.ts'
 import type { Assembly, Roll } from '../model/assembly.ts'
 import { type Change, changeOf } from '../model/change.ts'
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
@@ -43,7 +44,7 @@ export function mandateRefusal(
  * were given, and the roll is not final before the opening.
  */
 export function allowedMandates(
-  { allowed, perHolder }: Rules['mandates'],
+  { allowed, perHolder, guests = false }: Rules['mandates'],
   roll: Roll | null,
   mandates: ReadonlyMap<MemberId, Mandate>,
 ): Map<MemberId, Mandate> {
@@ -54,7 +55,7 @@ export function allowedMandates(
     const { holder } = mandate
     const others = held.get(holder) ?? 0
     const isFull = perHolder !== null && others >= perHolder
-    if (isFull || !isEntitled(roll, principal) || !isEntitled(roll, holder)) continue
+    if (isFull || !isEntitled(roll, principal) || !(guests || isEntitled(roll, holder))) continue
     held.set(holder, others + 1)
     valid.set(principal, mandate)
   }
@@ -81,10 +82,11 @@ export function endInvalid({ mandates, valid }: Assembly): Change | null {
 
 /** Gives a mandate, replacing any older one, or revokes it. */
 export function changeMandate(
-  { state, attendees, poll }: Meeting,
+  meeting: Meeting,
   { rules, roll, mandates }: Assembly,
   asked: MandateWrite,
 ): Change | Rejection {
+  const { state, attendees, poll } = meeting
   const { principal, holder, source, note, by } = asked
   const before = mandates.get(principal)
   const principalName = roll?.get(principal)?.name
@@ -104,10 +106,12 @@ export function changeMandate(
     )
   }
   if (!roll) return refuse('rollNotRead')
-  const holderName = roll.get(holder)?.name
+  const holderName = nameIn(meeting, holder)
   if (principalName === undefined || !isEntitled(roll, principal))
     return source === 'self' ? refuse('notOnRoll') : refuse('noMember')
-  if (holderName === undefined || !isEntitled(roll, holder)) return refuse('noMember')
+  if (holderName === undefined) return refuse('noMember')
+  if (!rules.mandates.guests && !isEntitled(roll, holder))
+    return refuse('holderNotOnRoll', { name: holderName })
   if (before?.holder === holder) return changeOf({ lines: [] })
   const refused = mandateRefusal(rules.mandates, mandates, { principal, holder, holderName }, [
     ...(poll?.assembly ? votesUsedBy(poll.assembly, holder) : []),

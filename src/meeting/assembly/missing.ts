@@ -1,3 +1,4 @@
+import { nameIn } from '../guests/people.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Meeting } from '../model/view.ts'
 import { peopleIn, standingOf } from './census.ts'
@@ -16,7 +17,7 @@ export function missingIn(meeting: Meeting): MissingData | null {
   if (!poll || !question || !assembly) return null
   const { secret, electors } = question
   const people = peopleIn(meeting, question)
-  const nameOf = (member: MemberId): string => assembly.roll?.get(member)?.name ?? ''
+  const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
   const isMissing = (member: MemberId): boolean =>
     secret ? secret.phase === 'papers' && !secret.papers.has(member) : !poll.votes.has(member)
   const connectionOf = (member: MemberId): 'here' | 'lost' | 'left' => {

@@ -17,7 +17,10 @@ export function outcomeOf(
   const { roles, majority, election, census, barred, electors } = question
   const count = countChoices(question, choices)
   const terms = { ...election, ...layoutOf(question), roles, majority, ties }
-  const basis = { electors: electors.size, entitled: census.entitled - barred.length }
+  const basis = {
+    electors: electors.size,
+    entitled: census.entitled - barred.length + (census.barredGuests ?? 0),
+  }
   return {
     ...methodOf(question).decide(terms, count, basis),
     tally: count.yes,

@@ -4,6 +4,7 @@ import type { Millis } from '../../hub/telling.ts'
 import { agenda } from '../agenda/agenda.ts'
 import { details } from '../details/details.ts'
 import { floor } from '../floor/floor.ts'
+import { guests } from '../guests/guests.ts'
 import { lobby } from '../lobby/lobby.ts'
 import { minutes } from '../minutes/minutes.ts'
 import type { Change } from '../model/change.ts'
@@ -14,7 +15,7 @@ import type { Fact } from '../model/facts.ts'
 import type { Due, Part, Right } from '../model/part.ts'
 import { hall } from '../hall/hall.ts'
 
-export const parts: Parts = { office, hall, agenda, floor, minutes, lobby, details }
+export const parts: Parts = { office, hall, agenda, floor, guests, minutes, lobby, details }
 
 type Parts = { readonly [Name in PartName]: Part<Name> }
 

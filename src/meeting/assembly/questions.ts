@@ -18,6 +18,7 @@ import { electorsBut } from './electors.ts'
 import { censusLine, disclosureLines, heldVotes } from './lines.ts'
 import { majorityFor, quorumFor } from './needed.ts'
 import { outcomeOf, withUnread } from './outcome.ts'
+import { nameIn } from '../guests/people.ts'
 import { isEntitled } from './roll.ts'
 import type { Listed } from '../model/wording.ts'
 import { refuse } from '../rejections.ts'
@@ -63,7 +64,9 @@ export function putQuestion(
   if (repeated === undefined) return refuse('invalid', { field: 'repeats' })
   const asked = { ...census, ...quorumFor(majority, census, countedIn(census)) }
   if (!asked.quorate && !anyway) return quorumRefusal(asked)
-  const excluded = new Set(draft.barred.filter((member) => isEntitled(roll, member)))
+  const holders = new Set(Array.from(valid.values(), ({ holder }) => holder))
+  const excluded = new Set(draft.barred.filter((member) => isEntitled(roll, member) || holders.has(member)))
+  const barredGuests = Array.from(excluded).filter((member) => !isEntitled(roll, member)).length
   const barred = Array.from(excluded)
   const electors = electorsBut(roll, peopleIn(meeting, { barred }), (member) => excluded.has(member))
   if (electors.length === 0) return refuse('noElectors')
@@ -72,7 +75,17 @@ export function putQuestion(
   if (isRejection(ofSecret)) return ofSecret
   const number = questions.size + 1
   const terms = {
-    ...{ number, kind, mode, roles, majority, repeats, barred, minutes, census: asked },
+    ...{
+      number,
+      kind,
+      mode,
+      roles,
+      majority,
+      repeats,
+      barred,
+      minutes,
+      census: { ...asked, ...(barredGuests > 0 && { barredGuests }) },
+    },
     ...(item !== null && { item }),
     ...(election && { election }),
     ...ofSecret,
@@ -88,7 +101,7 @@ export function putQuestion(
     ...(mode === 'secret' ? signingLines(terms) : []),
     ...mannerLines(terms),
     ...(repeated === null ? [] : [systemLine('repeats', { number, earlier: repeated })]),
-    ...barred.map((member) => systemLine('barred', { name: roll.get(member)?.name ?? '', number })),
+    ...barred.map((member) => systemLine('barred', { name: nameIn(meeting, member) ?? '', number })),
     ...listLines(
       heldVotes(Array.from(valid.values()).filter(({ holder }) => excluded.has(holder))),
       (people) => systemLine('proxiesBarred', { number, people }),

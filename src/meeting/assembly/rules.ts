@@ -97,6 +97,8 @@ export const RulesFields = v.strictObject({
     until: v.picklist(['opening', 'end']),
     /** The effect on a mandate when its principal joins. */
     presence: v.picklist(['suspends', 'revokes']),
+    /** Whether somebody who is not on the roll may hold proxies. */
+    guests: v.optional(v.boolean()),
   }),
   latecomersVote: v.boolean(),
   /** The roles that sign the minutes by hand, in this order. */

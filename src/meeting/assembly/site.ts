@@ -3,6 +3,8 @@ import { difference, itemOf } from '../agenda/items.ts'
 import type { Agenda } from '../agenda/types.ts'
 import type { Details } from '../details/data.ts'
 import { followDetails } from '../details/details.ts'
+import { followGuests } from '../guests/guests.ts'
+import type { Invited } from '../guests/types.ts'
 import { canonical } from '../minutes/hashes.ts'
 import type { MandateChanges } from '../model/assembly.ts'
 import { both, type Change, changeOf } from '../model/change.ts'
@@ -21,6 +23,7 @@ export type SiteAssembly = {
   /** The agenda is included only before the opening. */
   agenda?: Agenda | null
   details?: Details | null
+  guests?: Invited
 }
 
 /** All that the operator can change, in a form that is equal wherever they have changed nothing. */
@@ -50,7 +53,7 @@ function followAgenda(planned: Agenda, stored: Agenda): Change | null {
  */
 export function followAssembly(
   { assembly }: Meeting,
-  { rules, mandates, agenda, details }: SiteAssembly,
+  { rules, mandates, agenda, details, guests }: SiteAssembly,
   asOf: number,
 ): Change | null {
   if (assembly && assembly.revision > asOf) return null
@@ -68,7 +71,8 @@ export function followAssembly(
   const ofMandates = operatorsMandates({ given, ended })
   const ofRules = facts.length === 0 ? null : changeOf({ lines: [] }, ...facts)
   const ofDetails = followDetails(assembly?.parts.details, details ?? undefined)
-  const changes = [ofRules, ofMandates, ofAgenda, ofDetails].filter((one) => one !== null)
+  const ofGuests = followGuests(assembly?.parts.guests.invited, guests)
+  const changes = [ofRules, ofMandates, ofAgenda, ofDetails, ofGuests].filter((one) => one !== null)
   return changes.length === 0 ? null : changes.reduce((all, one) => both(all, one))
 }
 

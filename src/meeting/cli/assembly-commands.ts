@@ -99,7 +99,8 @@ async function runMandate(sql: Sql, { meeting, words }: Given): Promise<Outcome>
       `both names are those of ${printable(giver.name)}, and a vote cannot be passed on to oneself`,
     )
   const roll = assembly.roll && rollOf(assembly.roll)
-  const stranger = roll && [giver, taker].find(({ id }) => !isEntitled(roll, id))
+  const parties = assembly.rules.mandates.guests ? [giver] : [giver, taker]
+  const stranger = roll && parties.find(({ id }) => !isEntitled(roll, id))
   if (stranger) return failed(`${printable(stranger.name)} is not on the roll`)
   const mandates = new Map(assembly.mandates.map((mandate) => [mandate.principal, mandate]))
   const refused = mandateRefusal(assembly.rules.mandates, mandates, {

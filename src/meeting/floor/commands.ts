@@ -3,7 +3,7 @@ import type { Millis } from '../../hub/telling.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
 import { notPermitted, refuse } from '../rejections.ts'
 import type { MemberId } from '../model/member.ts'
-import type { Request, RequestKind } from './data.ts'
+import { isInHall, type Request, type RequestKind } from './data.ts'
 import type { FloorFact, FloorWrite } from './facts.ts'
 import { inOrder } from './order.ts'
 import { type FloorRules, defaultFloor } from './rules.ts'
@@ -35,7 +35,7 @@ const nobodySpeaks = refuse('nobodySpeaks')
 
 /** The requests of waiting attendees, in speaking order. Losing the connection does not lose the place. */
 export function waitingIn({ attendees, floor, rules = defaultFloor, item }: InFloor): Request[] {
-  const here = Array.from(floor.requests.values()).filter(({ user }) => attendees.has(user))
+  const here = Array.from(floor.requests.values()).filter(({ user }) => isInHall(user) || attendees.has(user))
   return inOrder(here, rules.quietFirst ? floor.turns.get(item) : undefined)
 }
 
@@ -60,6 +60,11 @@ export function decideFloor(
       const attendee = meeting.attendees.get(user)
       if (!attendee) return noMember
       return requestOf(floor, user, kind) ? nothing : enlist(floor, attendee, kind, '')
+    }
+    case 'enqueueGuest': {
+      const { name, kind } = command
+      const id = floor.guests.get(name) ?? -(floor.last + 1)
+      return requestOf(floor, id, kind) ? nothing : enlist(floor, { id, name }, kind, '')
     }
     case 'pause':
       return pause(floor, command.isPaused, now)
@@ -94,7 +99,9 @@ function requestOf({ requests, speech }: Floor, user: MemberId, kind: RequestKin
   return speech && isThat(speech.request) ? speech.request : Array.from(requests.values()).find(isThat)
 }
 
-const requestFor = ({ last }: Floor, { id, name }: Attendee, kind: RequestKind, note: string): Request => ({
+type Named = Pick<Attendee, 'id' | 'name'>
+
+const requestFor = ({ last }: Floor, { id, name }: Named, kind: RequestKind, note: string): Request => ({
   number: last + 1,
   user: id,
   name,
@@ -103,7 +110,7 @@ const requestFor = ({ last }: Floor, { id, name }: Attendee, kind: RequestKind, 
 })
 
 /** Adds the attendee to the speakers' list. */
-function enlist(floor: Floor, attendee: Attendee, kind: RequestKind, note: string): Done {
+function enlist(floor: Floor, attendee: Named, kind: RequestKind, note: string): Done {
   const request = requestFor(floor, attendee, kind, note)
   const { name } = attendee
   const order = note ? systemLine('pointOfOrderOn', { name, note }) : systemLine('pointOfOrder', { name })

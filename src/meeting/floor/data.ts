@@ -10,11 +10,14 @@ export type RequestKind = 'speak' | 'order' | 'reply' | 'question'
 export type Request = {
   /** Sequence number within the meeting; earlier requests have lower ones. */
   number: number
+  /** Negative for a guest in the hall, who has no key. */
   user: MemberId
   name: string
   kind: RequestKind
   note: string
 }
+
+export const isInHall = (user: MemberId): boolean => user < 0
 
 /** The `floor` event is sent on joining and after changes. */
 export type FloorData = {

@@ -41,6 +41,7 @@ export type StoredFloor = {
   speech: { request: Request; leftMs: number | null; isPaused: boolean } | null
   /** How often each member has spoken on each item. */
   turns: [user: MemberId, item: number | null, count: number][]
+  guests?: [name: string, user: MemberId][]
   isOpen: boolean
   hands: { question: string; shown: [user: MemberId, isYes: boolean][] } | null
 }

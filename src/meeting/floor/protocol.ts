@@ -5,6 +5,7 @@ import { atMost, foldText, idField, textField } from '../fields.ts'
 import { invalid, missing } from '../rejections.ts'
 
 const maxNote = 200
+const maxName = 200
 const maxQuestion = 500
 
 const shortText = (message: string, max: number) =>
@@ -21,6 +22,10 @@ const fields = {
   lower: v.object({ user: v.optional(v.nullable(user), null), kind: v.optional(v.nullable(kind), null) }),
   call: v.object({ user: v.optional(v.nullable(user), null) }),
   enqueue: v.object({ user, kind: v.optional(kind, 'speak') }),
+  enqueueGuest: v.object({
+    name: v.pipe(shortText(missing('name'), maxName), v.nonEmpty(missing('name'))),
+    kind: v.optional(kind, 'speak'),
+  }),
   pause: v.object({ paused: v.optional(v.boolean(invalid('paused')), true) }),
   queue: v.object({ open: v.boolean(missing('open')) }),
   hand: v.object({ yes: v.boolean(missing('yes')) }),
@@ -29,6 +34,8 @@ const fields = {
   }),
 } as const
 
+const enqueue = reading(fields.enqueue, (asked) => ({ type: 'enqueue', ...asked }))
+const enqueueGuest = reading(fields.enqueueGuest, (asked) => ({ type: 'enqueueGuest', ...asked }))
 const showHand = reading(fields.hand, ({ yes }) => ({ type: 'showHand', isYes: yes }))
 const askHands = reading(fields.hands, ({ question }) => ({ type: 'askHands', question }))
 
@@ -37,7 +44,10 @@ export const floorCommands = {
   raise: { for: 'everybody', read: reading(fields.raise, (asked) => ({ type: 'raise', ...asked })) },
   lower: { for: 'everybody', read: reading(fields.lower, (asked) => ({ type: 'lower', ...asked })) },
   call: { for: 'chair', read: reading(fields.call, ({ user }) => ({ type: 'call', user })) },
-  enqueue: { for: 'chair', read: reading(fields.enqueue, (asked) => ({ type: 'enqueue', ...asked })) },
+  enqueue: {
+    for: 'chair',
+    read: (json) => ('name' in json && !('user' in json) ? enqueueGuest(json) : enqueue(json)),
+  },
   pause: { for: 'chair', read: reading(fields.pause, ({ paused }) => ({ type: 'pause', isPaused: paused })) },
   endspeech: { for: 'everybody', read: () => ({ type: 'endSpeech' }) },
   queue: { for: 'chair', read: reading(fields.queue, ({ open }) => ({ type: 'setList', isOpen: open })) },

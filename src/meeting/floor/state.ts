@@ -1,5 +1,6 @@
 import type { Millis } from '../../hub/telling.ts'
 import type { MemberId } from '../model/member.ts'
+import { isInHall } from './data.ts'
 import type { FloorFact, StoredFloor } from './facts.ts'
 import type { Floor, SpeakingTime } from './types.ts'
 
@@ -28,6 +29,7 @@ export function buildFloor(stored: StoredFloor = nothing, now: Millis): Floor {
     last,
     speech: speech && { request: speech.request, time: timeOf(speech.leftMs, speech.isPaused, now) },
     turns: new Map(),
+    guests: new Map(stored.guests),
     isOpen,
     hands: hands && { question: hands.question, shown: new Map(hands.shown) },
     // Clients may have missed the last stored change.
@@ -39,7 +41,7 @@ export function buildFloor(stored: StoredFloor = nothing, now: Millis): Floor {
 }
 
 export const packFloor = (
-  { requests, last, speech, turns, isOpen, hands }: Floor,
+  { requests, last, speech, turns, guests, isOpen, hands }: Floor,
   now: Millis,
 ): StoredFloor => ({
   requests: Array.from(requests.values()),
@@ -52,6 +54,7 @@ export const packFloor = (
   turns: Array.from(turns, ([item, users]) =>
     Array.from(users, ([user, count]): [number, number | null, number] => [user, item, count]),
   ).flat(),
+  ...(guests.size > 0 && { guests: Array.from(guests) }),
   isOpen,
   hands: hands && { question: hands.question, shown: Array.from(hands.shown) },
 })
@@ -64,6 +67,7 @@ export function applyToFloor(floor: Floor, fact: FloorFact, now: Millis): void {
   switch (fact.type) {
     case 'requested':
       floor.requests.set(fact.request.number, fact.request)
+      if (isInHall(fact.request.user)) floor.guests.set(fact.request.name, fact.request.user)
       floor.last = Math.max(floor.last, fact.request.number)
       return
     case 'withdrawn':

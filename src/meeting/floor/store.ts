@@ -1,9 +1,9 @@
 import type { ISql, Row, RowList } from 'postgres'
 import type { PartStore } from '../store/part-store.ts'
-import type { Request } from './data.ts'
+import { isInHall, type Request } from './data.ts'
 
 const fields = (sql: ISql) =>
-  sql`'number', r.number, 'user', r.member_id, 'name', p.fullname, 'kind', r.kind, 'note', r.note`
+  sql`'number', r.number, 'user', r.member_id, 'name', coalesce(p.fullname, g.name), 'kind', r.kind, 'note', r.note`
 
 /** The tables of the floor (see schema.ts). */
 export const floorStore: PartStore<'floor'> = {
@@ -20,12 +20,14 @@ export const floorStore: PartStore<'floor'> = {
         select s.member_id, s.item_id, count(*) from plenum.request s
         where s.meeting_id = m.id and s.called_at is not null and s.kind <> 'order'
         group by s.member_id, s.item_id) t), '[]'),
+      'guests', coalesce(jsonb_agg(distinct jsonb_build_array(g.name, g.member_id)) filter (where g.name is not null), '[]'),
       'isOpen', coalesce((select f.open from plenum.floor f where f.meeting_id = m.id), true),
       'hands', (select json_build_object('question', f.question, 'shown', coalesce((
           select json_agg(json_build_array(h.member_id, h.yes)) from plenum.hand h where h.meeting_id = m.id), '[]'))
         from plenum.floor f where f.meeting_id = m.id and f.question is not null))
-    from plenum.request r join membership_member p on p.user_id = r.member_id
-    where r.meeting_id = m.id)`,
+    from plenum.request r left join membership_member p on p.user_id = r.member_id
+      left join plenum.guest g on g.meeting_id = r.meeting_id and g.member_id = r.member_id and g.member_id < 0
+    where r.meeting_id = m.id and coalesce(p.fullname, g.name) is not null)`,
 
   async write(tx, meeting, { requests = [], ended, called, time, isOpen, question, hand }) {
     const changed = async (table: string, rows: RowList<Row[]>, expected = 1): Promise<void> => {
@@ -36,6 +38,10 @@ export const floorStore: PartStore<'floor'> = {
       values (${meeting}, ${number}, ${user}, ${kind}, ${note})
       on conflict (meeting_id, number) do nothing`
     for (const request of requests) await changed('plenum.request', await insert(request))
+    for (const { user, name } of requests.filter((one) => isInHall(one.user)))
+      await tx`
+        insert into plenum.guest (meeting_id, member_id, name) values (${meeting}, ${user}, ${name})
+        on conflict do nothing`
     // End the old speech first, because there can be only one speaker.
     if (ended)
       await changed(

@@ -18,6 +18,8 @@ export type Floor = {
   speech: { request: Request; time: SpeakingTime } | null
   /** How often each member has spoken, per agenda item. */
   turns: Map<number | null, Map<MemberId, number>>
+  /** The guests in the hall who were ever put on the list, by name. */
+  guests: Map<string, MemberId>
   isOpen: boolean
   hands: { question: string; shown: Map<MemberId, boolean> } | null
   /** The urgency of the changes that clients have not been sent yet. */
@@ -32,6 +34,7 @@ export type FloorCommand =
   /** A null `user` means the next speaker. */
   | { type: 'call'; user: MemberId | null }
   | { type: 'enqueue'; user: MemberId; kind: RequestKind }
+  | { type: 'enqueueGuest'; name: string; kind: RequestKind }
   | { type: 'pause'; isPaused: boolean }
   | { type: 'endSpeech' }
   | { type: 'setList'; isOpen: boolean }

@@ -1,11 +1,13 @@
 import type { Attendee, MinutesFacts } from '../minutes/facts.ts'
 import { type Block, table } from './block.ts'
+import { isGuestIn } from './guests.ts'
 import { spanText } from './times.ts'
 import type { Wording } from './wording.ts'
 
 /** Who was there and when, who held whose vote, and how the voting list changed. */
 export const attendance = (facts: MinutesFacts, wording: Wording): Block[] => [
   ...stays(facts, wording),
+  ...titled(wording.t('guests'), guests(facts, wording)),
   ...titled(wording.t('proxies'), mandates(facts, wording)),
   ...titled(wording.t('listChanges'), rollChanges(facts, wording)),
 ]
@@ -13,12 +15,18 @@ export const attendance = (facts: MinutesFacts, wording: Wording): Block[] => [
 const titled = (title: string, blocks: Block[]): Block[] =>
   blocks.length === 0 ? [] : [{ type: 'part', number: title, title: '' }, ...blocks]
 
-function stays({ attendance, rollChanges }: MinutesFacts, { t, times }: Wording): Block[] {
-  const stay = ({ came, went, via, hall }: Attendee['stays'][number]): string => {
-    const span = spanText(times, came, went, t('untilEnd'))
-    if (hall) return t('hall.stay', { span, way: hall })
-    return via === null ? span : t('byProxy', { what: span, name: via })
-  }
+const staysText = ({ stays }: Attendee, { t, times }: Wording): string =>
+  stays
+    .map(({ came, went, via, hall }) => {
+      const span = spanText(times, came, went, t('untilEnd'))
+      if (hall) return t('hall.stay', { span, way: hall })
+      return via === null ? span : t('byProxy', { what: span, name: via })
+    })
+    .join(', ')
+
+function stays(facts: MinutesFacts, wording: Wording): Block[] {
+  const { attendance, rollChanges } = facts
+  const { t, times } = wording
   const said = (isEntitled: boolean): string => t(isEntitled ? 'yes' : 'no')
   const mayVote = ({ id, isEntitled }: Attendee): string => {
     const changes = rollChanges.filter((change) => change.id === id)
@@ -29,7 +37,27 @@ function stays({ attendance, rollChanges }: MinutesFacts, { t, times }: Wording)
   }
   return table(
     [t('name'), t('mayVote'), t('there')],
-    attendance.map((one) => [one.name, mayVote(one), one.stays.map(stay).join(', ')]),
+    attendance
+      .filter((one) => !isGuestIn(facts, one))
+      .map((one) => [one.name, mayVote(one), staysText(one, wording)]),
+  )
+}
+
+function guests(facts: MinutesFacts, wording: Wording): Block[] {
+  const { attendance, guestSpeakers = [], guestHolders = [] } = facts
+  const { t } = wording
+  const votesOf = ({ id }: Attendee): string => {
+    const names = guestHolders.find((holder) => holder.id === id)?.principals.map(({ name }) => name)
+    return names ? t('guest.onlyFor', { names: t.list(names) }) : t('no')
+  }
+  return table(
+    [t('name'), t('mayVote'), t('there')],
+    [
+      ...attendance
+        .filter((one) => isGuestIn(facts, one))
+        .map((one) => [one.name, votesOf(one), staysText(one, wording)]),
+      ...guestSpeakers.map((name) => [name, t('no'), t('guest.spoke')]),
+    ],
   )
 }
 

@@ -2,6 +2,7 @@ import type { MinutesFacts } from '../minutes/facts.ts'
 import type { Officer } from '../office/data.ts'
 import { type Block, facts as factBlocks } from './block.ts'
 import { censusText, quorumText } from './census.ts'
+import { guestsText } from './guests.ts'
 import { spanText } from './times.ts'
 import type { Wording } from './wording.ts'
 
@@ -34,6 +35,7 @@ export function head(facts: MinutesFacts, wording: Wording): Block[] {
     ],
     [t('atOpening'), opening ? censusText(opening, t) : ''],
     [t('quorum'), opening ? quorumText(opening, t) : ''],
+    [t('guests'), guestsText(facts, t)],
   ])
 }
 

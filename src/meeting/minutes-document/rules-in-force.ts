@@ -17,7 +17,10 @@ export function rulesInForce(rules: Rules, used: readonly (Majority | null)[], t
     [
       t('proxies'),
       mandates.allowed
-        ? t('rule.proxies', { count: mandates.perHolder ?? 0, until: mandates.until })
+        ? [
+            t('rule.proxies', { count: mandates.perHolder ?? 0, until: mandates.until }),
+            ...(mandates.guests ? [t('rule.guestHolders')] : []),
+          ].join(' ')
         : t('rule.noProxies'),
     ],
     ...majorities.map(([name, majority]): Fact => [

@@ -87,6 +87,10 @@ export type MinutesFacts = {
   details?: { association: string; kind: string; place: string; timezone: string }
   /** What organisers did with members' links since the opening; absent if nothing. Null is many members, and the command line. */
   links?: { at: Moment; action: string; member: string | null; organiser: string | null }[]
+  /** The guests in the hall who had the floor; absent if none had. Guests with a key are in `attendance`. */
+  guestSpeakers?: string[]
+  /** Those who were given proxies and were never on the roll; absent if there are none, or the rules allow none. */
+  guestHolders?: { id: number; name: string; principals: { id: number; name: string }[] }[]
   opened: Moment
   finished: Moment | null
   /** Who held the office; else the admins who put questions; else those who were there. */

@@ -5,6 +5,7 @@ import { digestLetters, digestText, shortHash } from '../ballot/texts.ts'
 import { type Agreement, compare } from './agreement.ts'
 import { addLine, beginChain } from './chain.ts'
 import { formats, type MinutesCheck, type MinutesFacts, type MinutesPoll } from './facts.ts'
+import { checkGuestHolders } from './guest-holders.ts'
 import { forgedNote } from './notes.ts'
 import { checkSecret, recount } from './recount.ts'
 import { checkSeals } from './seals.ts'
@@ -76,6 +77,7 @@ export async function checkMinutes(
     checks.push(...checkFacts(facts, minutes, agreement))
     for (const poll of facts.polls) checks.push(...(await recount(poll, facts)))
     for (const poll of facts.polls) if (poll.ballots) checks.push(await checkSecret(poll, facts))
+    checks.push(...checkGuestHolders(facts))
     return [...checks, ...findDigest(facts, minutes, agreement, digest)]
   } catch {
     // Most of the facts have not been validated.

@@ -2,6 +2,7 @@ import type { Rejection } from '../../hub/rejection.ts'
 import type { AgendaTypes } from '../agenda/types.ts'
 import type { DetailsTypes } from '../details/types.ts'
 import type { FloorTypes } from '../floor/types.ts'
+import type { GuestsTypes } from '../guests/types.ts'
 import type { LobbyTypes } from '../lobby/types.ts'
 import type { MinutesTypes } from '../minutes/types.ts'
 import type { OfficeTypes } from '../office/types.ts'
@@ -13,6 +14,7 @@ export type PartTypes = {
   hall: HallTypes
   agenda: AgendaTypes
   floor: FloorTypes
+  guests: GuestsTypes
   minutes: MinutesTypes
   lobby: LobbyTypes
   details: DetailsTypes

@@ -113,6 +113,10 @@ export const refusalCodes = {
   ),
   notOnRoll: forPeople('You are not on the roll', '`delegate`'),
   noProxies: forPeople('Proxies are not allowed in this meeting', 'under its rules'),
+  holderNotOnRoll: forPeople(
+    '{name} is not on the roll, and may not hold a proxy',
+    'the rules do not have `mandates.guests`',
+  ),
   proxyTooLate: forPeople(
     'It is too late to give a proxy',
     'under its rules, or because the meeting is over',

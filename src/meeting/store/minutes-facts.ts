@@ -11,6 +11,7 @@ import { readLinkLog } from './link-log.ts'
 import { readSeals } from './seals.ts'
 import type { HallFacts, HallVote } from '../hall/data.ts'
 
+type GuestFacts = Pick<MinutesFacts, 'guestSpeakers' | 'guestHolders'>
 type PeopleRow = Pick<
   MinutesFacts,
   'entitled' | 'chairs' | 'officers' | 'offices' | 'items' | 'rollChanges' | 'attendance' | 'mandates'
@@ -97,6 +98,24 @@ async function readDetails(sql: ISql, meeting: number): Promise<Pick<MinutesFact
     select association, kind, place, timezone from plenum.details
     where meeting_id = ${meeting} and association || kind || place || timezone <> ''`
   return details ? { details: bare(details) } : {}
+}
+
+async function readGuests(sql: ISql, meeting: number): Promise<GuestFacts> {
+  const [{ guests }] = await sql<[{ guests: GuestFacts }]>`
+    ${withNames(sql, meeting)}
+    select json_strip_nulls(json_build_object(
+      'guestSpeakers', (select json_agg(g.name order by g.member_id desc) from plenum.guest g
+        where g.meeting_id = ${meeting} and g.member_id < 0 and exists (select from plenum.request r
+          where r.meeting_id = g.meeting_id and r.member_id = g.member_id and r.called_at is not null)),
+      'guestHolders', (select json_agg(h order by h.id) from (
+        select d.holder_id id, ${nameOf(sql, sql`d.holder_id`)} as name, json_agg(json_build_object('id', d.principal_id,
+          'name', ${nameOf(sql, sql`d.principal_id`)}) order by d.principal_id) principals
+        from (select distinct holder_id, principal_id from plenum.mandate join plenum.assembly using (meeting_id)
+          where meeting_id = ${meeting} and rules #>> '{mandates,guests}' = 'true'
+            and coalesce(ended_at, 'infinity') > roll_fixed_at) d
+        where not exists (select from plenum.roll r where r.meeting_id = ${meeting} and r.member_id = d.holder_id)
+        group by d.holder_id) h))) guests`
+  return bare(guests)
 }
 
 /** What the meeting was opened with. `rollAfter` gives the roll as it was after a change. */
@@ -223,6 +242,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     ...{ format: 'plenum-minutes-2', version: 1, previous: null, key: null },
     meeting: { id, name, scheduled, timezone },
     ...(await read(() => readDetails(sql, id))),
+    ...(await read(() => readGuests(sql, id))),
     ...(await read(() => readLinkLog(sql, id, finished))),
     ...{ opened, finished, rules, opening, roll, ...people, polls, seals },
   }

@@ -2,6 +2,7 @@ import type { ISql, PendingQuery, Row, TransactionSql } from 'postgres'
 import { agendaStore } from '../agenda/store.ts'
 import { detailsStore } from '../details/store.ts'
 import { floorStore } from '../floor/store.ts'
+import { guestsStore } from '../guests/store.ts'
 import { lobbyStore } from '../lobby/store.ts'
 import { minutesStore } from '../minutes/store.ts'
 import type { PartName, PartTypes, PartWrites } from '../model/parts.ts'
@@ -14,6 +15,7 @@ const stores: { readonly [Name in PartName]: PartStore<Name> } = {
   hall: hallStore,
   agenda: agendaStore,
   floor: floorStore,
+  guests: guestsStore,
   minutes: minutesStore,
   lobby: lobbyStore,
   details: detailsStore,

@@ -3,6 +3,8 @@ import { agendaStore } from '../agenda/store.ts'
 import type { Agenda } from '../agenda/types.ts'
 import type { Details } from '../details/data.ts'
 import { detailsStore } from '../details/store.ts'
+import { guestsStore } from '../guests/store.ts'
+import type { Invited } from '../guests/types.ts'
 import type { Mandate } from '../assembly/data.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Rules } from '../assembly/rules.ts'
@@ -63,7 +65,13 @@ type SiteRow = {
       proxyName: string | null
       isProxyForbidden: boolean
     }[]
-    assembly: { rules: Rules; mandates: Mandate[]; agenda: Agenda | null; details: Details | null } | null
+    assembly: {
+      rules: Rules
+      mandates: Mandate[]
+      agenda: Agenda | null
+      details: Details | null
+      guests: Invited
+    } | null
   } | null
 }
 
@@ -111,7 +119,7 @@ function news(sql: ISql, watched: readonly Watched[]): PendingQuery<Row[]> {
             join membership_member p on p.user_id = k.member_id
           where k.meeting_id = m.id and t.left_at is null), '[]'),
         'assembly', (select json_build_object('rules', y.rules, 'mandates', ${validMandates(sql)},
-            'details', ${detailsStore.stored(sql)},
+            'details', ${detailsStore.stored(sql)}, 'guests', ${guestsStore.stored(sql)},
             'agenda', case when m.state = ${codeOf('pending')} then ${agendaStore.stored(sql)} end)
           from plenum.assembly y where y.meeting_id = m.id)) details
       from membership_meeting m where m.id = w.id and m.meetingtype = 1 limit 1) d on true

@@ -108,6 +108,7 @@ export type State = Reading &
     offices: readonly Officer[]
     details: Details
     hall: Hall
+    isGuest: boolean
     /** The latecomers whom a chair has to let in. */
     lobby: readonly Waiting[]
     limits: Limits
@@ -163,6 +164,7 @@ export function firstState({ queue, refusals, seen, looking }: Given): State {
     details: noDetails,
     hall: {},
     lobby: [],
+    isGuest: false,
     limits: {
       message: 10_000,
       question: 500,
@@ -198,6 +200,7 @@ function welcome(state: State, data: Welcome, now: number): State {
     joining: { poll: null, vote, mandates: [], details: noDetails, hall: {} },
     result,
     lobby: [],
+    isGuest: false,
     limits,
     here: 0,
     rememberedMs: rememberedSeconds * 1000,
@@ -270,6 +273,7 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
     case 'papercount':
     case 'door':
     case 'details':
+    case 'guest':
       return receiveOfAssembly(state, frame, now)
     default:
       // Frames from later protocol versions are ignored.

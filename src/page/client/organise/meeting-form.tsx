@@ -37,6 +37,7 @@ export function MeetingForm({ association, meeting, earlier = [], onSaved }: Pro
     await call('PUT', `/meetings/${meeting.id}`, plan)
     await onSaved(meeting.id)
   }
+  const guests = (meeting?.guests ?? []).map(({ id, name }) => ({ id, name, number: t('guests.one') }))
   const isOpen = meeting?.state === 'open'
   return (
     <Form action={action} submit={meeting ? t('save') : t('meeting.create')} onSubmit={save}>
@@ -69,7 +70,7 @@ export function MeetingForm({ association, meeting, earlier = [], onSaved }: Pro
       )}
       <PeopleField
         label={t('meeting.chairs')}
-        people={people}
+        people={[...guests, ...people]}
         chosen={plan.chairs}
         onChange={(chairs) => change({ chairs: [...chairs] })}
       />

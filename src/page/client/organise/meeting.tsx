@@ -3,6 +3,7 @@ import { useEffect } from 'preact/hooks'
 import type { MeetingData } from '../../../association/data.ts'
 import { call, useLoaded } from './api.ts'
 import { Asking, Fault, Places } from './controls.tsx'
+import { Guests } from './guests.tsx'
 import { Invitations } from './invitations/index.tsx'
 import { MeetingForm } from './meeting-form.tsx'
 import { Standing, Visit } from './meeting-parts.tsx'
@@ -40,6 +41,8 @@ export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab:
         <MeetingForm association={props.association} meeting={meeting} onSaved={saved} />
       ) : tab === 'papers' ? (
         <Papers meeting={meeting} onChange={reload} />
+      ) : tab === 'guests' ? (
+        <Guests meeting={meeting} onChange={reload} />
       ) : tab === 'invitations' ? (
         <>
           {meeting.state === 'pending' && meeting.items === 0 && (
@@ -96,6 +99,7 @@ function Overview({
       <dl class="facts">
         {[
           [t('meeting.chairs'), t.list(chairs.map(({ name }) => name))],
+          [t('guests'), t.list(meeting.guests.map(({ name }) => name))],
           [t('fact.place'), place],
           [t('fact.call'), meeting.call],
         ].map(
@@ -112,6 +116,11 @@ function Overview({
         {state !== 'over' && (
           <a class="button" href={`#meeting/${id}/change`}>
             {t('meeting.change')}
+          </a>
+        )}
+        {state !== 'over' && (
+          <a class="button" href={`#meeting/${id}/guests`}>
+            {t(meeting.guests.length > 0 ? 'guests' : 'guests.invite')}
           </a>
         )}
         {state !== 'open' && (

@@ -49,6 +49,8 @@ export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: numbe
             joining: { ...state.joining, hall: { ...state.joining.hall, [frame.type]: frame.data } },
           }
         : { ...state, hall: { ...state.hall, [frame.type]: frame.data } }
+    case 'guest':
+      return { ...state, isGuest: frame.data.isGuest }
     case 'offices':
       return { ...state, offices: frame.data }
     case 'floor': {

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Cross } from '../../kit/icons.tsx'
-import { type Floor, handsWritten, type Request } from '../floor/floor.ts'
+import { type Floor, handsWritten, isInHall, type Request } from '../floor/floor.ts'
 import { useTools } from '../hooks.ts'
 import { PersonPicker } from '../member/person-picker.tsx'
 import { TimeLeft } from '../member/time-left.tsx'
@@ -70,7 +70,8 @@ function Speaker({
 
 function Waiting({ state, request }: { state: State; request: Request }): JSX.Element {
   const { client } = useTools()
-  const { user, name, kind, note } = request
+  const { user, kind, note } = request
+  const name = isInHall(user) ? t('floor.guest', { name: request.name }) : request.name
   return (
     <li class={kind === 'order' ? 'urgent' : ''}>
       <span dir="auto">
@@ -200,6 +201,27 @@ export function AllSpeakers({ state, floor }: FloorProps): JSX.Element {
   )
 }
 
+/** Puts somebody on the list who has no link to the meeting. */
+function GuestSpeaker(): JSX.Element {
+  const { client } = useTools()
+  const [typed, write] = useState('')
+  const name = typed.trim()
+  return (
+    <form
+      class="desk-inline"
+      onSubmit={(event) => {
+        event.preventDefault()
+        if (name === '') return
+        client.give({ type: 'enqueue', name })
+        write('')
+      }}
+    >
+      <Text id="guest-speaker" label={t('floor.guestName')} value={typed} onWrite={write} />
+      <button aria-disabled={name === ''}>{t('floor.addGuest')}</button>
+    </form>
+  )
+}
+
 function ChairsFloor({ state, floor: { open, hands } }: FloorProps): JSX.Element {
   const { client } = useTools()
   const [person, choose] = useState<Person | null>(null)
@@ -226,6 +248,7 @@ function ChairsFloor({ state, floor: { open, hands } }: FloorProps): JSX.Element
           <button aria-disabled={question.trim() === ''}>{t('hands.ask')}</button>
         </form>
       )}
+      <GuestSpeaker />
       <h3>{t('floor.somebody')}</h3>
       <p class="row desk-somebody">
         {person && (

@@ -1,5 +1,6 @@
 import { type FloorData, handInWords } from '../../../../meeting/floor/data.ts'
 
+export { isInHall } from '../../../../meeting/floor/data.ts'
 export type { FloorData, Request, RequestKind } from '../../../../meeting/floor/data.ts'
 
 /** The latest floor data, with its arrival time on the monotonic clock. */
@@ -10,6 +11,7 @@ export type FloorCommand =
   | { type: 'lower'; user?: number; kind?: FloorData['yourKinds'][number] }
   | { type: 'call'; user: number }
   | { type: 'enqueue'; user: number }
+  | { type: 'enqueue'; name: string }
   | { type: 'pause'; paused: boolean }
   | { type: 'endspeech' }
   | { type: 'queue'; open: boolean }

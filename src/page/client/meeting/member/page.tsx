@@ -77,7 +77,8 @@ export function MemberPage({
         {brand?.logo && <Logo />}
         <h1 dir="auto">{meeting?.name}</h1>
         <p class="who" dir="auto">
-          <span>{you?.name}</span> {proxies > 0 && <span>{t('who.proxies', { n: proxies })}</span>}
+          <span>{state.isGuest ? t('who.guest', { name: you?.name ?? '' }) : you?.name}</span>{' '}
+          {proxies > 0 && <span>{t('who.proxies', { n: proxies })}</span>}
         </p>
         {connection}
       </header>

@@ -15,7 +15,7 @@ const givenBy = ({ mandates, you }: State): Mandate | undefined =>
 /** A proxy cannot be passed on, so its holder gives none. */
 export function canGiveProxy(state: State): boolean {
   const { assembly, meeting } = state
-  if (!assembly || givenBy(state) || proxiesOf(state).length > 0) return false
+  if (!assembly || state.isGuest || givenBy(state) || proxiesOf(state).length > 0) return false
   const { allowed, until } = assembly.rules.mandates
   return (
     allowed &&
@@ -24,7 +24,7 @@ export function canGiveProxy(state: State): boolean {
   )
 }
 
-/** For whom the user votes, and who votes for them. */
+/** For whom the user votes, if at all, and who votes for them. */
 export function Proxies({ state }: { state: State }): JSX.Element {
   const give = useGive(state)
   const given = givenBy(state)
@@ -33,7 +33,10 @@ export function Proxies({ state }: { state: State }): JSX.Element {
   const [counting, resting] = [namesOf(true), namesOf(false)]
   return (
     <>
-      {counting.length > 0 && <p dir="auto">{t('proxy.holds', { names: t.list(counting) })}</p>}
+      {state.isGuest && <p>{t('youAreGuest')}</p>}
+      {counting.length > 0 && (
+        <p dir="auto">{t(state.isGuest ? 'proxy.holdsOnly' : 'proxy.holds', { names: t.list(counting) })}</p>
+      )}
       {resting.length > 0 && (
         <p dir="auto">{t('proxy.rests', { names: t.list(resting), n: resting.length })}</p>
       )}

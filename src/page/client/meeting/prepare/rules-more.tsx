@@ -196,6 +196,13 @@ export function MoreRules(props: RulesProps): JSX.Element {
             }
           />
           <Tick
+            label={t('proxies.guests')}
+            value={mandates.guests === true}
+            onChange={(guests) =>
+              onChange({ ...rules, mandates: { ...mandates, guests: guests || undefined } })
+            }
+          />
+          <Tick
             label={t('proxies.revokes')}
             value={mandates.presence === 'revokes'}
             onChange={(ends) =>

@@ -56,7 +56,7 @@ export function OnPaper({ state: { votes } }: { state: State }): JSX.Element | n
 
 /** Why the user casts no vote on this device, and what becomes of their proxies. */
 export function NoVote({ state, poll }: { state: State; poll: Poll }): JSX.Element | null {
-  const { you, mandates, votes } = state
+  const { you, mandates, votes, isGuest } = state
   const give = useGive(state)
   if (votes?.poll !== poll.id) return null
   if (votes.votes.length > 0)
@@ -78,7 +78,8 @@ export function NoVote({ state, poll }: { state: State; poll: Poll }): JSX.Eleme
   return (
     <Standing word={t('none.title')}>
       <p>
-        {t(isBarred ? 'none.barred' : 'none.notListed')} {isBarred && n > 0 && t('none.proxies', { n })}
+        {t(isBarred ? 'none.barred' : isGuest ? 'none.guest' : 'none.notListed')}{' '}
+        {isBarred && n > 0 && t('none.proxies', { n })}
       </p>
     </Standing>
   )

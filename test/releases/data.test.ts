@@ -3,6 +3,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join as joinPath } from 'node:path'
 import { after, before, suite, test } from 'node:test'
+import { fileURLToPath } from 'node:url'
+import { createEmptyDatabase } from '../support/association.ts'
 import { ask } from '../support/assembly.ts'
 import { ChatClient } from '../support/chat-client.ts'
 import { connect, createDatabase } from '../support/database.ts'
@@ -28,6 +30,15 @@ function within(now: unknown, then: unknown): unknown {
 
 /** `asOf` is the time of the download. */
 const parse = (text: string): unknown => ({ ...JSON.parse(text), asOf: null })
+
+async function assertDownloads(plenum, downloads) {
+  for (const [path, then] of Object.entries(downloads)) {
+    const { status, body } = await plenum.get(path)
+    assert.equal(status, 200, path)
+    if (path.endsWith('.json')) assert.deepEqual(within(parse(body), parse(then)), parse(then), path)
+    else assert.equal(body, then, path)
+  }
+}
 
 async function verify(text: string): Promise<string> {
   const file = joinPath(await presenceFolder(), 'file.json')
@@ -68,12 +79,7 @@ for (const name of readdirSync(folder).flatMap((file) => /^(.*)\.sql$/.exec(file
     })
 
     test('what was finished is downloaded as it was', async () => {
-      for (const [path, then] of Object.entries(downloads)) {
-        const { status, body } = await plenum.get(path)
-        assert.equal(status, 200, path)
-        if (path.endsWith('.json')) assert.deepEqual(within(parse(body), parse(then)), parse(then), path)
-        else assert.equal(body, then, path)
-      }
+      await assertDownloads(plenum, downloads)
     })
 
     test('a running poll goes on with its votes, and a ban holds', async () => {
@@ -135,4 +141,25 @@ for (const name of readdirSync(folder).flatMap((file) => /^(.*)\.sql$/.exec(file
         [],
       )
     })
+  })
+
+for (const name of readdirSync(folder).flatMap((file) => /^(.*)\.backup$/.exec(file)?.[1] ?? []))
+  test(`a backup of ${name} is restored, and what was finished is downloaded as it was`, async (t) => {
+    const db = await createEmptyDatabase()
+    const file = fileURLToPath(new URL(`${name}.backup`, folder))
+    const { code, stderr } = await runPlenum([
+      'restore',
+      file,
+      '-dburl',
+      db.url,
+      '-files',
+      await presenceFolder(),
+    ])
+    assert.equal(code, 0, stderr)
+    const plenum = await startPlenum({ database: db.url, flags: [...doorFlags, ...(await signingFlags())] })
+    t.after(async () => {
+      await plenum.kill()
+      await db.drop()
+    })
+    await assertDownloads(plenum, JSON.parse(read(`${name}.json`)).downloads)
   })

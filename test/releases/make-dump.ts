@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { writeFile } from 'node:fs/promises'
+import { fileURLToPath } from 'node:url'
 import { findPgDump } from '../support/postgres.ts'
 import { createCluster } from '../support/database.ts'
 import { runPlenum, startPlenum } from '../support/server.ts'
@@ -31,6 +32,12 @@ try {
   // A released dump is never replaced. Only psql knows the lines that begin with a backslash.
   await writeFile(file('sql'), dump.replaceAll(/^\\(?:un)?restrict .*\n/gm, ''), { flag: 'wx' })
   await writeFile(file('json'), `${JSON.stringify(left, null, 2)}\n`, { flag: 'wx' })
+  // Only a database that is Plenum's own has such a backup.
+  if ((await runPlenum(['help'])).stdout.includes('restore')) {
+    await sql`insert into plenum.association (name) values ('Rowing Club')`
+    const { code, stderr } = await runPlenum(['backup', fileURLToPath(file('backup')), '-dburl', url])
+    if (code !== 0) throw new Error(stderr)
+  }
   await sql.end()
 } finally {
   await cluster.remove()

@@ -64,7 +64,7 @@ test('a brand and a home page keep their letters in Windows-1252 and UTF-16', as
   for (const encoding of ['windows-1252', 'utf16'])
     assert.equal(readBrand(saved(`brand-${encoding}.json`)).name, 'Bergverein Süd')
   const page = async (name: string) => {
-    const home = homePage({ en: '', de: '', fr: '', sv: '' }, saved(name), Date.now, assert.fail)
+    const home = homePage(() => '', saved(name), Date.now, assert.fail)
     return await (await new Hono().get('/', home).request('/', { headers: { accept: 'text/html' } })).text()
   }
   for (const encoding of ['windows-1252', 'utf16'])

@@ -99,7 +99,9 @@ test('details are set at the desk or in their table, and reach those who are in 
   const given = { kind: 'Annual general meeting', timezone: 'Europe/Berlin', call: 'https://example.org/agm' }
   assert.equal(await set(given), 'done')
   await sql`update plenum.details set place = 'Boathouse' where meeting_id = ${meeting.id}`
-  const all = { ...given, association: 'Rowing Club', place: 'Boathouse' }
+  const [{ begins }] =
+    await sql`select round(extract(epoch from dateandtime) * 1000)::float8 begins from membership_meeting where id = ${meeting.id}`
+  const all = { ...given, association: 'Rowing Club', place: 'Boathouse', begins }
   assert.deepEqual(await toldOf(ben, 'details', ({ place }) => place !== ''), all)
   assert.deepEqual(await toldOf(await meeting.join(2, v1), 'details'), all)
   await assert.rejects(sql`update plenum.details set call_url = 'javascript:alert(1)'`, { code: '23514' })

@@ -20,6 +20,7 @@ import { graceHasPassed } from '../support/server-timers.ts'
 import { shortenPolls } from '../support/short-polls.ts'
 import { until } from '../support/until.ts'
 import { changeAt, leavesOf, signedAgain, verifyBoth } from '../support/verifiers.ts'
+import { recount } from '../../src/meeting/minutes/recount.ts'
 
 const v1 = { protocols: ['plenum.v1'] }
 const inHall = 'This vote is cast in the hall, not online'
@@ -345,6 +346,18 @@ test('votes in the hall are added to those cast online, and the minutes prove th
       assert.ok(typeof said === 'string' ? text.includes(said) : said.test(text), `${said} in ${text}`)
   })
 
+  await t.test(
+    'the recount refuses a member who was on paper and drew a ballot, or too many papers',
+    async () => {
+      const board = file.facts.polls.find(({ question }) => question === 'Board')
+      const { voters } = board.hall
+      for (const changed of [voters.with(0, meeting.user(4)), voters.slice(1)]) {
+        const [found] = await recount({ ...board, hall: { ...board.hall, voters: changed } }, file.facts)
+        assert.match(found?.text ?? '', /the votes in the hall are not those of who could vote there/)
+      }
+    },
+  )
+
   await t.test('both verifiers recompute the hall’s part, and find any change to it', async () => {
     const { status, texts } = await verifyBoth(file)
     assert.equal(status, 0, texts.join('\n'))
@@ -357,6 +370,25 @@ test('votes in the hall are added to those cast online, and the minutes prove th
       assert.equal((await verifyBoth(changed, {}, path.join('.'))).status, 1, path.join('.'))
     }
   })
+})
+
+test('a guest who holds a proxy casts it on paper', async (t) => {
+  const { sql, plenum } = await startSigning(t)
+  const mandates = { ...secretRules.mandates, guests: true }
+  const { meeting, chair, teller, usher, checkIn, put, count } = await openHall(sql, plenum, { mandates })
+  const proxy = { type: 'mandate', principal: meeting.user(8), holder: meeting.user(12) }
+  await give(chair, { type: 'open' })
+  await chair.next('assembly', ({ data }) => data !== null && !data.forecast)
+  await (await meeting.join(12, v1)).close()
+  await give(chair, proxy)
+  await give(usher, { type: 'door', key: meeting.key(12) }, checkIn(12, 'paper'))
+  assert.equal((await usher.next('door')).data.people[0]?.name, meeting.name(12))
+  const poll = await put('Fee?')
+  const { voters } = await toldOf(teller, 'papercount')
+  assert.deepEqual(voters, [{ member: meeting.user(8), name: meeting.name(8), by: meeting.name(12) }])
+  await count(poll, { votes: [{ member: meeting.user(8), answer: 0 }] })
+  await give(chair, { type: 'endpoll' })
+  assert.deepEqual((await outcomeOf(chair, poll)).tally, [1, 0, 0])
 })
 
 test('check-ins and a count outlast a sleeping phone and the death of every node', async (t) => {

@@ -115,8 +115,15 @@ suite('a meeting in a hall', { skip }, async () => {
       screen.getByText('Adopted without objection.', { exact: true }),
     )
 
-    // An open vote: the teller enters the papers by name.
-    await goOn(chair, /^Next: 2/, 'Put to the vote', 'Start the vote')
+    // A guest speaks on the fee. In the open vote the teller enters the papers by name.
+    await goOn(chair, /^Next: 2/)
+    await press(button(chair, 'Options'))
+    await write(field(chair, 'Name of a guest in the hall'), 'Greta Gast')
+    await press(button(chair, 'Add the guest'))
+    await press(chair.locator('.desk-speakers').getByRole('button', { name: 'Greta Gast (guest)' }).first())
+    await screen.getByText('Greta Gast').first().waitFor()
+    await press(button(chair, 'Back to the meeting'))
+    await goOn(chair, 'Put to the vote', 'Start the vote')
     await castAll(
       members,
       /^Fee/,
@@ -177,6 +184,7 @@ suite('a meeting in a hall', { skip }, async () => {
     await write(field(teller, 'Ben Bright'), '7')
     await write(field(teller, 'Cy Clark'), '1')
     await write(field(teller, 'Blank papers'), '1')
+    assert.equal(await teller.locator('.notice.wrong').count(), 0)
     await picture(teller, 'hall-totals-phone')
     await press(button(teller, 'Enter 9 of 9 votes'))
     await assertInSight(said(teller, /^Entered\. A second teller/))
@@ -201,6 +209,7 @@ suite('a meeting in a hall', { skip }, async () => {
       /26 for, 4 against/,
       /Ben Bright\W+10\W+7\W+17/,
       /Elected: Ben Bright/,
+      /Greta Gast/,
     ])
       assert.match(text, part)
     assert.equal(text.match(/\(in the hall, on paper\)/g)?.length, 8)

@@ -15,6 +15,7 @@ import type { Count, HallVote } from './data.ts'
 import { areTotals, papersIn } from './papers.ts'
 import type { HallCommand } from './types.ts'
 import { votersInHall } from './voters.ts'
+import { nameIn } from '../guests/people.ts'
 
 export const changeVote = (
   poll: number,
@@ -97,7 +98,7 @@ function checked({ answers }: Poll, question: Question, given: Count): Count | R
 }
 
 function confirm(
-  { assembly }: InAssembly,
+  meeting: InAssembly,
   { id, answers }: Poll,
   question: Question,
   by: Attendee,
@@ -108,7 +109,7 @@ function confirm(
   const { voters, count, entered } = hall
   if (entered.version !== version) return refuse('countChanged')
   if (entered.member === by.id && !by.admin) return refuse('ownCount')
-  const nameOf = (member: MemberId): string => assembly.roll?.get(member)?.name ?? ''
+  const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
   const cast = (count.votes ?? []).map((vote) => {
     const holder = voters[vote.member] ?? vote.member
     return { ...vote, ...(holder !== vote.member && { by: holder }) }

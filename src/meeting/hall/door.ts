@@ -8,6 +8,11 @@ import { changeIn } from '../model/part.ts'
 import type { Attendee, InAssembly } from '../model/view.ts'
 import { refuse } from '../rejections.ts'
 import type { DoorData, Way } from './data.ts'
+import { nameIn } from '../guests/people.ts'
+
+/** A holder of proxies may be a guest, who is not on the roll. */
+const holdersIn = ({ assembly }: InAssembly): MemberId[] =>
+  Array.from(assembly.valid.values(), ({ holder }) => holder)
 
 /** Marks a member as present in the hall, or as gone. */
 export function checkIn(
@@ -21,10 +26,11 @@ export function checkIn(
   if (state === 'finished') return refuse('alreadyFinished')
   if (!roll) return refuse('rollNotRead')
   const before = parts.hall.get(member) ?? null
-  const name = roll.get(member)?.name
+  const name = nameIn(meeting, member)
   if (name === undefined) return refuse('noMember')
   if (before === way) return changeIn('hall', [])
-  if (way && (!isEntitled(roll, member) || banned.has(member))) return refuse('cannotCheckIn', { name })
+  const hasVote = isEntitled(roll, member) || holdersIn(meeting).includes(member)
+  if (way && (!hasVote || banned.has(member))) return refuse('cannotCheckIn', { name })
   const code = way === null ? 'checkedOut' : way === 'paper' ? 'checkedInOnPaper' : 'checkedIn'
   const made = changeIn(
     'hall',
@@ -38,13 +44,15 @@ export function checkIn(
 
 const maxListed = 30
 
-/** The members on the roll whom an usher looks for: by a part of their name, or the one whose card was read. */
+/** The people whom an usher looks for: by a part of their name, or the one whose card was read. */
 export function atDoor(meeting: InAssembly, wanted: string | readonly MemberId[]): DoorData {
   const { assembly, attendees, poll } = meeting
   const { roll, parts } = assembly
-  const ofCard =
-    typeof wanted !== 'string' && new Map(Array.from(roll ?? []).filter(([id]) => wanted.includes(id)))
-  const { count, people } = findMembers(ofCard || roll, [], typeof wanted === 'string' ? wanted : '')
+  const known = new Set([...(roll?.keys() ?? []), ...holdersIn(meeting), ...parts.hall.keys()])
+  const [search, ids] =
+    typeof wanted === 'string' ? [wanted, known] : ['', wanted.filter((id) => known.has(id))]
+  const named = Array.from(ids, (id) => [id, { name: nameIn(meeting, id) ?? '' }] as const)
+  const { count, people } = findMembers(null, named, search)
   const fixedWay = (member: MemberId): Way | null => {
     if (poll?.assembly?.hall?.voters[member] !== undefined) return 'paper'
     const isUsed = poll?.assembly && (poll.votes.has(member) || poll.assembly.secret?.papers.has(member))

@@ -6,6 +6,7 @@ import type { InAssembly } from '../model/view.ts'
 import { hasOffice, type Role } from '../office/data.ts'
 import { formOf } from './count.ts'
 import { votersInHall } from './voters.ts'
+import { nameIn } from '../guests/people.ts'
 
 function sumsOf({ assembly }: InAssembly): PartEvent {
   const ways = Array.from(assembly.parts.hall.values())
@@ -16,11 +17,12 @@ function sumsOf({ assembly }: InAssembly): PartEvent {
 }
 
 /** Null unless the running vote has something for tellers to count. */
-function countOf({ assembly, poll }: InAssembly): PartEvent | null {
+function countOf(meeting: InAssembly): PartEvent | null {
+  const { poll } = meeting
   const question = poll?.assembly
   if (!poll || !question || question.manner === 'assent' || votersInHall(question) === 0) return null
   const { voters = {}, ...entry } = question.hall ?? {}
-  const nameOf = (member: MemberId): string => assembly.roll?.get(member)?.name ?? ''
+  const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
   const listed = Object.entries(voters).map(([id, by]) => {
     const member = Number(id)
     return { member, name: nameOf(member), ...(by !== member && { by: nameOf(by) }) }

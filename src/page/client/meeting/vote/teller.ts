@@ -28,7 +28,7 @@ export function useTeller(state: State, poll: Poll): TellerStanding | null {
   const own = tellers.find(({ member }) => member === you)
   const isTeller = signers
     ? signers.some(({ member }) => member === you)
-    : own !== undefined || hasOffice(state.offices, you, 'teller')
+    : own !== undefined || (poll.seal !== undefined && hasOffice(state.offices, you, 'teller'))
   const isGiven = keys !== null && keys !== undefined && tellers.some(({ key }) => key === keys.key)
   useEffect(() => {
     if (!isTeller) return

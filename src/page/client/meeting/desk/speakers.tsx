@@ -228,6 +228,7 @@ function ChairsFloor({ state, floor: { open, hands } }: FloorProps): JSX.Element
   const [question, write] = useState('')
   return (
     <>
+      <GuestSpeaker />
       <p>
         <GiveButton
           state={state}
@@ -248,7 +249,6 @@ function ChairsFloor({ state, floor: { open, hands } }: FloorProps): JSX.Element
           <button aria-disabled={question.trim() === ''}>{t('hands.ask')}</button>
         </form>
       )}
-      <GuestSpeaker />
       <h3>{t('floor.somebody')}</h3>
       <p class="row desk-somebody">
         {person && (

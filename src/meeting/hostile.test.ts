@@ -57,7 +57,7 @@ function whoMay(command: Command | V1Command, random: Random): number {
 
 test('any command in an assembly is either done or refused, even in secret votes that tellers seal and sign', () => {
   const done = new Set<string>()
-  for (let seed = 0; seed < meetings; seed++) {
+  for (let seed = 0; seed <= meetings; seed++) {
     const random = new Random(seed)
     const meeting = openMeeting()
     for (let n = 1; n <= 5000 && meeting.state === 'open'; n++) {
@@ -68,6 +68,8 @@ test('any command in an assembly is either done or refused, even in secret votes
       // These commands would end the meeting and its questions too soon.
       if (command.type === 'finish' || command.type === 'kick' || command.type === 'abortPoll') continue
       if (command.type === 'endPoll' && meeting.poll?.assembly?.secret?.phase === 'papers') continue
+      // With members on paper too few would be left for a secret vote, so only the last meeting has a hall.
+      if (command.type === 'part' && command.part === 'hall' && seed < meetings) continue
       const member = random.chance(0.8) ? whoMay(command, random) : random.pick(users)
       const job: CommandJob = { type: 'command', subscriber: 100 + member, member, command, id: null }
       const decision = decideRun(meeting, [job], now, timing)
@@ -80,7 +82,7 @@ test('any command in an assembly is either done or refused, even in secret votes
     }
   }
   if (isQuick) return
-  const expected = ['sealUrn', 'drawPaper', 'countersign', 'urn', 'nominate', 'stand']
+  const expected = ['sealUrn', 'drawPaper', 'countersign', 'urn', 'nominate', 'stand', 'checkin']
   assert.deepEqual(
     expected.filter((name) => !done.has(name)),
     [],

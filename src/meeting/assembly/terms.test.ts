@@ -80,6 +80,7 @@ function randomTerms(random: Random): Terms {
     ...(kind === 'election' && {
       election: { method, seats: method === 'single' ? 1 : 1 + random.below(3) },
     }),
+    ...(mode !== 'secret' && random.chance(0.3) && { manner: random.pick(['hands', 'paper']) }),
     ...(isSealed && { seal: 'tellers', signers: random.chance(0.5) }),
   })
   assert.ok(!isRejection(terms))

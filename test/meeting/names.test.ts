@@ -76,7 +76,8 @@ suite('names with text direction marks', { concurrency: 3 }, () => {
       assert.ok(
         form === 'record.polls.csv'
           ? body.includes('Yes or no?')
-          : body.includes(form === 'record' ? '<bdi>שם</bdi> voted' : 'שם voted') && body.includes(said),
+          : body.includes(form === 'record' ? '<bdi lang="">שם</bdi> voted' : 'שם voted') &&
+              body.includes(said),
         form,
       )
     }

@@ -7,13 +7,12 @@ import { useMedia } from '../kit/media.ts'
 import { t as ofTalk } from '../kit/talk/texts.ts'
 import { recordAddress } from './addresses.ts'
 import { Announcer } from './announcer.tsx'
-import { useAssembly } from './assembly/load.ts'
 import { Asking } from './asking.tsx'
 import { keptVotes } from './ballot/types.ts'
 import { HowConnected } from './connection.tsx'
-import { DeskView } from './desk-view.tsx'
 import type { Ask } from './desk-view.tsx'
-import { isAtDesk, useDesk } from './desk/load.ts'
+import { isAtDesk } from './desk/who.ts'
+import { usePart } from './use-part.ts'
 import { Gone } from './gone.tsx'
 import { useKept, useTools } from './hooks.ts'
 import { MemberFrame } from './member-frame.tsx'
@@ -62,8 +61,12 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   const chair = isChair(state)
   const isGone = phase.type === 'ended' || phase.type === 'left'
   const isOver = wasAssembly && phase.type === 'ended' && phase.code === finishedCode
-  const { part, isMissing } = useAssembly(isGone ? hasBallots || wasAssembly : isAssembly && !isAtDesk(state))
-  const { desk, isMissing: isDeskMissing } = useDesk(isAtDesk(state) || wantsRules)
+  const { part, isMissing } = usePart(
+    'assembly',
+    isGone ? hasBallots || wasAssembly : isAssembly && !isAtDesk(state),
+  )
+  const { part: desk, isMissing: isDeskMissing } = usePart('desk', isAtDesk(state) || wantsRules)
+  const { part: polls, isMissing: arePollsMissing } = usePart('polls', chair && state.assembly === null)
   const Page = isAtDesk(state) ? desk?.Desk : part?.MemberPage
   // Until an assembly's own page is loaded, and once the member is out of it, this one shows neither talk nor polls.
   const isIn = state.wasIn && !isAssembly
@@ -214,7 +217,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
           </p>
         )}
         {!isGone && isIn && meeting?.state === 'pending' && <PendingView chair={chair} />}
-        {(isMissing || isDeskMissing) && (
+        {(isMissing || isDeskMissing || arePollsMissing) && (
           <p class="trouble" role="alert">
             {t('partMissing')}
           </p>
@@ -250,13 +253,15 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
             >
               {shown === 'desk' ? (
                 <section aria-label={t('desk')}>
-                  <DeskView
-                    state={state}
-                    onAsk={setAsk}
-                    refused={refused}
-                    onTaken={() => setRefused(null)}
-                    onRules={() => wantRules(true)}
-                  />
+                  {polls && (
+                    <polls.DeskView
+                      state={state}
+                      onAsk={setAsk}
+                      refused={refused}
+                      onTaken={() => setRefused(null)}
+                      onRules={() => wantRules(true)}
+                    />
+                  )}
                 </section>
               ) : (
                 <section aria-label={t('present')}>

@@ -1,0 +1,7 @@
+import { hasOffice } from '../../../../meeting/office/data.ts'
+import { isChair, type State } from '../state.ts'
+
+/** Whether the user is a chair or a secretary of an assembly, whose page is the desk. */
+export const isAtDesk = (state: State): boolean =>
+  state.assembly !== null &&
+  (isChair(state) || (state.you !== null && hasOffice(state.offices, state.you.id, 'secretary')))

@@ -1,0 +1,28 @@
+import { useEffect, useState } from 'preact/hooks'
+import { loadPart } from '../kit/part.ts'
+import * as hooks from './hooks.ts'
+import type * as assembly from './parts/assembly.ts'
+import type * as desk from './parts/desk.ts'
+import type * as polls from './parts/polls.ts'
+
+/** The member's page of an assembly, its desk, and the chair's tools in a meeting without rules. */
+type Parts = { assembly: typeof assembly; desk: typeof desk; polls: typeof polls }
+
+/** After this many failures the page suggests a reload. */
+const manyTimes = 3
+
+/** Loads a part once it is needed. `isMissing` means that loading has failed repeatedly. */
+export function usePart<Name extends keyof Parts>(
+  name: Name,
+  isNeeded: boolean,
+): { part: Parts[Name] | null; isMissing: boolean } {
+  const [part, set] = useState<Parts[Name] | null>(null)
+  const [failures, fail] = useState(0)
+  const [isAsked, ask] = useState(false)
+  useEffect(() => {
+    if (!isNeeded || isAsked) return
+    ask(true)
+    void loadPart<Parts[Name]>(name, hooks, fail).then(set)
+  }, [isNeeded])
+  return { part, isMissing: part === null && failures >= manyTimes }
+}

@@ -16,7 +16,7 @@ import { Conflict } from '../hub/room-rules.ts'
 import { Poller } from './poller.ts'
 import type { MeetingRoom } from './room.ts'
 import { allowJoin, deleteBan, insertOperatorsBan } from './cli/operate.ts'
-import { meetingSchema } from './schema.ts'
+import { doors } from '../doors.ts'
 import { commit } from './store/meeting-store.ts'
 import { nextGeneration, type Fence, readMeeting } from './store/load.ts'
 
@@ -28,7 +28,10 @@ before(async () => {
   const options = parseDatabaseUrl(pg.url('postgres'), {}, { osUser: '', home: '', readFile: () => null })
   sql = openPool(options, { max: 2, timezone: null })
   await sql.unsafe(pgeuSchema)
-  await migrate(sql, [meetingSchema.migrations])
+  await migrate(
+    sql,
+    doors.map(({ schema }) => schema.migrations),
+  )
 })
 
 after(async () => {

@@ -8,7 +8,7 @@ import { openPool } from '../../db/pool.ts'
 import { migrate } from '../../db/schema.ts'
 import { pgeuSchema } from '../../db/site-tables.ts'
 import { openRecord, readHead } from '../record/record.ts'
-import { meetingSchema } from '../schema.ts'
+import { doors } from '../../doors.ts'
 import { readFacts } from '../store/minutes-facts.ts'
 import { sealRecord } from '../store/seals.ts'
 
@@ -80,7 +80,10 @@ test('the minutes and the record read each row a few times, however large the me
     await postgres.remove()
   })
   await sql.unsafe(pgeuSchema)
-  await migrate(sql, [meetingSchema.migrations])
+  await migrate(
+    sql,
+    doors.map(({ schema }) => schema.migrations),
+  )
   const tooMany: string[] = []
   for (const [members, questions] of [
     [100, 100],

@@ -15,7 +15,7 @@ import { leftOutState, migrate, outdatedState } from '../../db/schema.ts'
 import { Batcher } from '../../hub/batcher.ts'
 import type { Meeting } from '../model/view.ts'
 import { pgeuSchema } from '../../db/site-tables.ts'
-import { meetingSchema } from '../schema.ts'
+import { doors } from '../../doors.ts'
 import { allSettled } from './changes.ts'
 import {
   type LineWrite,
@@ -45,7 +45,10 @@ before(async () => {
   bulkhead = open(pg.url('postgres'), 4)
   sql = bulkhead.sql
   await sql.unsafe(`${pgeuSchema} insert into country values ('SE', 'Sweden')`)
-  await migrate(sql, [meetingSchema.migrations])
+  await migrate(
+    sql,
+    doors.map(({ schema }) => schema.migrations),
+  )
   await sql`insert into plenum.lease (door, epoch) values ('meetings', 1)`
   sender = (await createAssociation(sql, 1))[0]?.id ?? 0
 })

@@ -191,3 +191,24 @@ test('a secretary can lead through the agenda, but starts and ends no vote', () 
   assert.deepEqual(offered({}), ['do.next', 'do.postpone', 'do.withdraw'])
   assert.deepEqual(offered({ poll: { id: 7 } as Poll }), [])
 })
+
+test('a motion to change the statutes is put with their majority, unless the chair has chosen another', () => {
+  const majorityOf = (more: Partial<Item>, rules = presets.de) => {
+    const assembly = { ...census, rules, forecast: false }
+    return pollIn(desk(stateOf([motion({ state: 'now', ...more })], { assembly }), 1).give).majority
+  }
+  for (const title of [
+    ...['Satzungsänderung § 7', 'Neufassung der Satzung', 'Amendment of the club’s constitution'],
+    ...['Bylaws amendment', 'Modification des statuts', 'Ändring av stadgarna', 'Reforma de los estatutos'],
+  ])
+    assert.equal(majorityOf({ title }), 'statutes', title)
+  for (const title of [
+    'Beitragsänderung nach § 5 der Satzung',
+    'New fees under the statutes',
+    'Auflösung der Rücklage',
+  ])
+    assert.equal(majorityOf({ title }), null, title)
+  assert.equal(majorityOf({ title: 'Auflösung des Vereins' }), 'dissolution')
+  assert.equal(majorityOf({ title: 'Auflösung des Vereins' }, presets.fr), null)
+  assert.equal(majorityOf({ title: 'Satzungsänderung', draft: { majority: 'ordinary' } }), 'ordinary')
+})

@@ -1,6 +1,7 @@
 import { isRanked } from '../../../../meeting/election/ranks.ts'
 import type { Item } from '../agenda/items.ts'
 import type { Election, Mode, Rules } from '../assembly/protocol.ts'
+import { mattersOf } from '../prepare/kinds.ts'
 import type { Draft } from '../protocol.ts'
 import type { State } from '../state.ts'
 import { t } from './texts.ts'
@@ -25,10 +26,17 @@ export function usualQuestion({ kind, title }: Pick<Item, 'kind' | 'title'>): st
   return t(kind === 'amendment' ? 'usual.amendment' : 'usual.motion', { title })
 }
 
+/** A motion to change the statutes, or the like, begins with the majority that the rules have for that. */
+function usualMajority({ kind, title }: Item, rules: Rules | undefined): string | null {
+  if (kind !== 'motion' || !rules) return null
+  return mattersOf(title).find((name) => name in rules.majorities) ?? null
+}
+
 /** An item's question, with defaults for all that was not prepared. */
 export function termsOf(item: Item, { assembly }: Pick<State, 'assembly'>): Draft {
+  const majority = usualMajority(item, assembly?.rules)
   // Only a desk can have written the draft, and the server validates it when the question is put.
-  const known: Draft = { ...blankTerms(), ...(item.draft as Partial<Draft> | null) }
+  const known: Draft = { ...blankTerms(), majority, ...(item.draft as Partial<Draft> | null) }
   const terms = { ...known, question: known.question.trim() || usualQuestion(item) }
   // The item's kind may have changed since the draft was written.
   const isOpenKind = item.kind === 'other' || item.kind === 'report'

@@ -78,4 +78,32 @@ suite('the floor on a member’s page', { skip }, async () => {
     await press(button(page, 'Lower hand'))
     await assertInSight(button(page, 'Raise hand'), page.getByLabel('Your message'))
   })
+
+  test('a speaker sees the result of a vote during their speech, and the floor over an earlier one', async (t) => {
+    const floor = { mode: 'free', quietFirst: false, seconds: { speak: 600, order: 60 } }
+    const { meeting, chairs, enter } = await stageAssembly(t, served, 3, { floor })
+    await chairs({ type: 'item', title: 'Accounts of 2025' }, { type: 'open' }, { type: 'goto', item: 1 })
+    const page = await enter(1)
+    const speak = async (): Promise<void> => {
+      await press(button(page, 'Raise hand'))
+      await button(page, 'Lower hand').waitFor()
+      await chairs({ type: 'call', user: meeting.user(1) })
+      await said(page, 'You have the floor').waitFor()
+    }
+    await speak()
+    await chairs({
+      type: 'newpoll',
+      kind: 'motion',
+      question: 'Approved?',
+      answers: ['Yes', 'No'], roles: ['yes', 'no'],
+      minutes: 5,
+    })
+    await press(page.getByRole('radio', { name: 'Yes' }))
+    await press(button(page, 'Vote Yes'))
+    await said(page, 'Your vote is cast').waitFor()
+    await chairs({ type: 'endpoll', to: 'count' })
+    await assertFits(page, 'speaker-result', said(page, 'Carried'), button(page, 'I have finished'))
+    await press(button(page, 'I have finished'))
+    await speak()
+  })
 })

@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact'
-import { useLayoutEffect } from 'preact/hooks'
+import { useLayoutEffect, useMemo } from 'preact/hooks'
 import type { Item } from '../agenda/items.ts'
 import type { Floor } from '../floor/floor.ts'
 import { useKept } from '../hooks.ts'
@@ -28,7 +28,10 @@ export function Now({ state, open }: NowProps): JSX.Element {
   const { meeting, floor, agenda } = state
   const item = agenda.find((one) => one.state === 'now')
   const result = currentResult(state)
-  const isTurn = hasFloor(state)
+  const isSpeaker = hasFloor(state)
+  // The floor hides an earlier result, but not that of a vote during the speech.
+  const earlier = useMemo(() => result?.id, [isSpeaker])
+  const isTurn = isSpeaker && (!result || result.id === earlier || result.id === closed)
   useLayoutEffect(() => {
     if (document.getElementById('panel-now')?.hidden === false) window.scrollTo(0, 0)
   }, [meeting?.state, item?.id, result?.id, isTurn])

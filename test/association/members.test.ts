@@ -133,6 +133,27 @@ suite('the list of members', async () => {
     )
   })
 
+  test('members without a vote are listed after those who have one', async () => {
+    for (const [name, entitled] of [
+      ['Anna', false],
+      ['Cy', true],
+      ['Bo', true],
+    ] as const)
+      await club.ok('POST', '/members', {
+        name,
+        number: null,
+        email: null,
+        entitled,
+        left: null,
+        weight: '1',
+      })
+    const { members } = await club.ok('GET', '/members?search=')
+    assert.deepEqual(
+      members.map(({ name }: { name: string }) => name),
+      ['Bo', 'Cy', 'Anna'],
+    )
+  })
+
   test('an import is refused if the members have changed since its preview', async () => {
     const request = { members: [listed('Anna')], answers: {}, keepsOthers: false }
     const { stamp } = await club.ok('POST', '/members/import', request)

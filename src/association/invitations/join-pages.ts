@@ -8,7 +8,7 @@ import { agendaLines, factLines, type InvitationTexts, type Notice } from './not
 
 const look = `${commonStyle}
 main { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; max-width: 32rem; margin: 0 auto; padding: min(8vh, 8vw) 1.25rem 3rem; }
-h1 { font-size: 1.6rem; font-weight: 650; line-height: 1.2; }
+h1 { font-size: clamp(1.25rem, 6vw, 1.6rem); font-weight: 650; line-height: 1.2; }
 h2 { font-size: 1.1rem; }
 form { display: grid; gap: .6rem; }
 button { min-height: 3.25rem; font-size: 1.125rem; }

@@ -2,7 +2,7 @@
 import type { Listed } from '../list/types.ts'
 import type { Answers, Change, Doubt, Member } from './match.ts'
 
-/** Some of the members that a search has found, in the order of their names. */
+/** Some of the members that a search has found: those who may vote first, then by name. */
 export type Found = Readonly<{ members: Member[]; found: number; hasWeights: boolean }>
 
 /** With `stamp`, which a preview has given, the import is made; without, it is only previewed. */

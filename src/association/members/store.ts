@@ -22,7 +22,7 @@ export async function findMembers(sql: ISql, search: string, skipped: number): P
     (${members(sql)}) m where strpos(lower(concat_ws(' ', name, number, email)), lower(${search})) > 0`
   const page = await sql<
     Member[]
-  >`select * from ${matching()} order by lower(normalize(name, nfd)), id limit ${pageSize} offset ${skipped}`
+  >`select * from ${matching()} order by not entitled, lower(normalize(name, nfd)), id limit ${pageSize} offset ${skipped}`
   const [{ found, hasWeights }] = await sql<[Omit<Found, 'members'>]>`
     select count(*)::int found, exists (select from plenum.member where weight <> 1) "hasWeights" from ${matching()}`
   return { members: page, found, hasWeights }

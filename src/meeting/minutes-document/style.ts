@@ -63,7 +63,7 @@ ins { background: var(--accent-soft); font-weight: 650; }
   .minutes .part { margin-top: 7pt; break-after: avoid; }
   .minutes tr, .minutes .counts, #rules, #signatures { break-inside: avoid; }
   .terms { break-after: avoid; }
-  .result { break-before: avoid; }
+  .result, #signatures { break-before: avoid; }
   #annex-1 { break-before: page; }
 }
 `

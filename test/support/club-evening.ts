@@ -65,8 +65,7 @@ export async function holdClubEvening(server) {
     marks,
   )
   await begin(9)
-  for (const name of ['Fay Gill', 'Gus Holm'])
-    await give(0, { type: 'nominate', item: 9, name, stands: true })
+  for (const name of ['Fay Gill', 'Gus Holm']) await give(0, { type: 'stand', item: 9, name })
   const auditor = { kind: 'election', item: 9, answers: ['Fay Gill', 'Gus Holm'] }
   const choices = ['10', '10', '10', '10', '01'].map((one) => Array.from(one, Number))
   await vote('Who is the auditor?', { ...auditor, election: { method: 'single', seats: 1 } }, choices)

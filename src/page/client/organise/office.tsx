@@ -60,8 +60,7 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
             <AssociationForm {...props} submit={t('step.toMembers')} onSaved={() => goTo('members')} />
           </>
         ) : section === 'members' ? (
-          <>
-            <Members {...props} />
+          <Members {...props}>
             {association.entitled > 0 && association.firstMeeting === null && (
               <div class="foot">
                 <a class="button main" href="#new">
@@ -69,7 +68,7 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
                 </a>
               </div>
             )}
-          </>
+          </Members>
         ) : section === 'new' ? (
           <NewMeeting {...props} />
         ) : section === 'meeting' ? (

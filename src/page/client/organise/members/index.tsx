@@ -1,4 +1,4 @@
-import type { JSX } from 'preact'
+import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Member } from '../../../../association/members/match.ts'
 import type { Sheet } from '../../../../association/list/types.ts'
@@ -15,8 +15,12 @@ type Step =
   | { type: 'import'; sheets: readonly Sheet[] }
   | { type: 'edit'; member: Member | null; hasWeights: boolean }
 
-/** The section "Members": the list, one member's form, and the steps of an import. */
-export function Members({ association, onChange }: SectionProps): JSX.Element {
+/** The section "Members": the list, one member's form, and the steps of an import. `children` stand below the list. */
+export function Members({
+  association,
+  onChange,
+  children,
+}: SectionProps & { children: ComponentChildren }): JSX.Element {
   const [step, go] = useState<Step>({ type: 'list' })
   const isEmpty = association.members === 0
   const back = (): void => go({ type: 'list' })
@@ -52,6 +56,7 @@ export function Members({ association, onChange }: SectionProps): JSX.Element {
           {t('importList')}
         </button>
       </MemberList>
+      {children}
     </section>
   )
 }

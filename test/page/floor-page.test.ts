@@ -95,13 +95,14 @@ suite('the floor on a member’s page', { skip }, async () => {
       type: 'newpoll',
       kind: 'motion',
       question: 'Approved?',
-      answers: ['Yes', 'No'], roles: ['yes', 'no'],
+      answers: ['Yes', 'No'],
+      roles: ['yes', 'no'],
       minutes: 5,
     })
     await press(page.getByRole('radio', { name: 'Yes' }))
     await press(button(page, 'Vote Yes'))
     await said(page, 'Your vote is cast').waitFor()
-    await chairs({ type: 'endpoll', to: 'count' })
+    await chairs({ type: 'endpoll' })
     await assertFits(page, 'speaker-result', said(page, 'Carried'), button(page, 'I have finished'))
     await press(button(page, 'I have finished'))
     await speak()

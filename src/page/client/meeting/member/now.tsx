@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact'
-import { useLayoutEffect, useMemo } from 'preact/hooks'
+import { useLayoutEffect } from 'preact/hooks'
 import type { Item } from '../agenda/items.ts'
 import type { Floor } from '../floor/floor.ts'
 import { useKept } from '../hooks.ts'
@@ -30,7 +30,10 @@ export function Now({ state, open }: NowProps): JSX.Element {
   const result = currentResult(state)
   const isSpeaker = hasFloor(state)
   // The floor hides an earlier result, but not that of a vote during the speech.
-  const earlier = useMemo(() => result?.id, [isSpeaker])
+  const [earlier, setEarlier] = useKept('resultBeforeSpeech', 0)
+  useLayoutEffect(() => {
+    if (!isSpeaker) setEarlier(result?.id ?? 0)
+  }, [isSpeaker, result?.id])
   const isTurn = isSpeaker && (!result || result.id === earlier || result.id === closed)
   useLayoutEffect(() => {
     if (document.getElementById('panel-now')?.hidden === false) window.scrollTo(0, 0)

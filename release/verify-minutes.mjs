@@ -257,6 +257,10 @@ function wordsOf({ answers, tally, decision, superseded = [], hall }) {
     told.unshift(`Question ${decision.number}: votes in the hall: ${cast} of ${voters}, ${who}`)
   }
   told.push(`Question ${decision.number}: ${notVoted} of ${electors} did not vote`)
+  const { shares, thresholds } = decision.outcome
+  told.push(...(shares?.tally ?? []).map((one, n) => `Shares for "${answers[n]}": ${one}`))
+  for (const one of thresholds ?? [])
+    told.push(begins(`Question ${decision.number} by ${one.by}: ${one.yes} of ${one.of}, `))
   if (election?.ranked)
     [...superseded, decision.outcome].forEach(({ election: { elected } }, n) => {
       if (n > 0) told.push(tie('lot', lotsOf(election)[n - 1]))
@@ -271,7 +275,12 @@ function wordsOf({ answers, tally, decision, superseded = [], hall }) {
     )
   else if (winner !== null) told.push(begins(`Chosen: ${answers[winner]}, `))
   else if (!decision.roles || !decision.majority) told.push(begins('No answer has the '))
-  else told.push(begins(tied ? 'Tied: ' : `${carried ? 'Carried' : 'Not carried'}: ${yes} of ${of} `))
+  else
+    told.push(
+      begins(
+        tied ? 'Tied: ' : `${carried ? 'Carried' : 'Not carried'}: ${thresholds ? '' : `${yes} of ${of} `}`,
+      ),
+    )
   return tiebreak ? [...told, tie(tiebreak.by, tiebreak.answer)] : told
 }
 
@@ -395,8 +404,19 @@ function decide(poll, choices, rules, isLevel) {
   const outcomes = decideAll(poll, choices, rules, isLevel)
   if (!hall) return outcomes
   if (manner === 'assent') {
-    const [ifAllAgree] = decideAll(poll, Array(present).fill(roles.indexOf('yes')), rules, isLevel)
-    return [{ ...outcomes[0], carried: ifAllAgree.carried, assent: ifAllAgree.carried }]
+    const [ifAllAgree] = decideAll(
+      { ...poll, votes: poll.electors },
+      Array(present).fill(roles.indexOf('yes')),
+      rules,
+      isLevel,
+    )
+    return [
+      {
+        ...without(outcomes[0], 'thresholds', 'shares'),
+        carried: ifAllAgree.carried,
+        assent: ifAllAgree.carried,
+      },
+    ]
   }
   const onPaper = new Set(hall.voters)
   const nameless = hall.totals?.papers ?? hall.rankings?.length
@@ -410,7 +430,10 @@ function decide(poll, choices, rules, isLevel) {
       sums(answers, papers, mark).map((one, n) => (outcome.tally[n] === null ? null : one))
     const part = { voters: manner ? present : onPaper.size, cast: papers.length, tally: shown(1), blank }
     if (hall.rankings) part.rankings = hall.rankings
-    return { ...outcome, hall: { ...part, ...(election?.method === 'each' && { against: shown(-1) }) } }
+    return {
+      ...withPaperShares(poll, outcome, part),
+      hall: { ...part, ...(election?.method === 'each' && { against: shown(-1) }) },
+    }
   })
 }
 
@@ -425,7 +448,8 @@ const neededOf = (of, { need: [part, whole], atLeast }) =>
  * Returns the outcome at the end of a vote, and after each casting vote or lot. `isLevel` chooses the rule on ties of
  * plenum-minutes-1.
  */
-function decideAll({ answers, decision, present: electors }, choices, rules, isLevel) {
+function decideAll(poll, choices, rules, isLevel) {
+  const { answers, decision, present: electors } = poll
   const { majority, census, barred, election } = decision
   const read = choices.filter((choice) => choice !== undefined)
   const entitled = census.entitled - barred.length + (census.barredGuests ?? 0)
@@ -452,6 +476,7 @@ function decideAll({ answers, decision, present: electors }, choices, rules, isL
     ...(read.length < choices.length && { unread: choices.length - read.length }),
   }
   const count = { answers, read, weigh, common, isLevel }
+  if (!election && (majority?.by === 'shares' || majority?.and)) return decideByThresholds(poll, count)
   if (isRanked(election)) return electByRanks(decision, count, rules)
   return election ? elect(decision, count, rules) : decideQuestion(decision, count)
 }
@@ -476,6 +501,105 @@ function decideQuestion(
   const tied = !isEnough && isEven && yes > 0 && majority.tie !== 'fails'
   const first = { ...counted, tied, carried: tied ? null : isEnough }
   const role = roles[tiebreak?.answer]
+  const isBroken = tied && tiebreak?.by === majority.tie && ['yes', 'no'].includes(role)
+  return isBroken ? [first, { ...first, tiebreak, carried: role === 'yes' }] : [first]
+}
+
+/** Shares are computed in whole millionths. */
+const unit = 10n ** 6n
+const total = (amounts) => amounts.reduce((all, one) => all + one, 0n)
+const written = (amount) =>
+  `${amount / unit}.${String(unit + (amount % unit)).slice(1)}`.replace(/\.?0*$/, '')
+
+function amountOf(text) {
+  const [, whole, decimals = ''] = /^(0|[1-9]\d*)(?:\.(\d{0,5}[1-9]))?$/.exec(isText(text) ? text : '') ?? []
+  need(whole, 'a number of shares is damaged')
+  return BigInt(whole) * unit + BigInt(decimals.padEnd(6, '0'))
+}
+
+/** Returns the shares of each choice, of the electors, and of all who may vote. Choices with names come first. */
+function weightsOf({ electors, votes, decision: { census } }, read) {
+  const weights = new Map(electors.map(({ id, weight }) => [id, amountOf(weight)]))
+  const all = [...weights.values()]
+  need(votes?.length >= read.length || new Set(all).size === 1, 'weights differ in a vote without names')
+  const entitled = amountOf(census.shares?.entitled) - amountOf(census.shares.barred ?? '0')
+  need(total(all) <= entitled, 'the electors have more shares than there are')
+  return {
+    each: read.map((_, n) => (votes?.[n] ? weights.get(votes[n].id) : all[0])),
+    present: total(all),
+    entitled,
+  }
+}
+
+/** Adds which part of an outcome's shares was cast on paper. `tally` has the heads on paper. */
+function withPaperShares({ electors, votes, hall }, outcome, { tally }) {
+  const { shares } = outcome
+  if (!shares) return outcome
+  const onPaper = new Set(hall.voters)
+  const weights = new Map(electors.map(({ id, weight }) => [id, amountOf(weight)]))
+  const paper = tally.map((heads, n) =>
+    hall.totals
+      ? BigInt(heads) * amountOf(electors[0].weight)
+      : total(votes.flatMap(({ id, answer }) => (onPaper.has(id) && answer === n ? [weights.get(id)] : []))),
+  )
+  const online = paper.map((amount, n) => written(amountOf(shares.tally[n]) - amount))
+  return { ...outcome, shares: { ...shares, parts: { online, paper: paper.map(written) } } }
+}
+
+/** Decides a motion or a choice whose majority counts shares, or has a second threshold. */
+function decideByThresholds(poll, count) {
+  const { majority, roles, census, barred, outcome } = poll.decision
+  const { answers, read, weigh } = count
+  const [counted] = decideQuestion(poll.decision, count)
+  const asked = majority.and ? [majority, majority.and] : [majority]
+  const heads = {
+    each: read.map(() => unit),
+    present: BigInt(poll.present) * unit,
+    entitled: BigInt(census.entitled - barred.length + (census.barredGuests ?? 0)) * unit,
+  }
+  const shares = asked.some(({ by }) => by === 'shares') && weightsOf(poll, read)
+  const sum = ({ each }, isIn) => total(each.filter((_, n) => isIn(read[n])))
+  const tallyIn = (measure) => answers.map((_, n) => sum(measure, (choice) => choice === n))
+  const deciding = tallyIn(majority.by === 'shares' ? shares : heads)
+  const most = deciding.reduce((one, other) => (other > one ? other : one))
+  const ahead = roles ? roles.indexOf('yes') : deciding.indexOf(most)
+  const thresholds = asked.map(({ by = 'heads', base, need: fraction, atLeast }) => {
+    const measure = by === 'shares' ? shares : heads
+    const yes = sum(measure, (choice) => choice === ahead)
+    const decided = sum(measure, (choice) => choice !== null && roles?.[choice] !== 'abstain')
+    const of = { ...measure, decided, cast: total(measure.each) }[base]
+    const [part, whole] = fraction.map(BigInt)
+    const met = of > 0n && (atLeast ? yes * whole >= of * part : yes * whole > of * part)
+    const bound =
+      by === 'heads'
+        ? { reach: 'atLeast', limit: String(neededOf(Number(of / unit), { need: fraction, atLeast })) }
+        : {
+            reach: atLeast ? 'atLeast' : 'above',
+            limit: written((of * part + (atLeast ? whole - 1n : 0n)) / whole),
+          }
+    return { by, base, need: fraction, atLeast, yes: written(yes), of: written(of), ...bound, met }
+  })
+  const [{ met, base, need: fraction, yes: pro, of }, second] = thresholds
+  const yes = counted.tally[ahead]
+  const { minimum } = weigh(yes, 0)
+  const isRestMet = second?.met !== false && minimum?.met !== false
+  const isHalf = fraction[0] * 2 === fraction[1] && pro !== '0' && amountOf(pro) * 2n === amountOf(of)
+  const mayTie = roles !== null && majority.tie !== 'fails' && ['decided', 'cast'].includes(base)
+  const tied = mayTie && isHalf && !met && isRestMet
+  const carried = met && isRestMet && (roles !== null || deciding.lastIndexOf(most) === ahead)
+  const first = { ...counted, yes, minimum, thresholds, tied, carried: tied ? null : carried }
+  if (!roles) Object.assign(first, { no: read.length - counted.blank - yes, winner: carried ? ahead : null })
+  if (majority.by === 'shares') first.needed = 0
+  if (shares)
+    first.shares = {
+      tally: tallyIn(shares).map(written),
+      blank: written(sum(shares, (choice) => choice === null)),
+      notVoted: written(shares.present - total(shares.each)),
+      electors: written(shares.present),
+      entitled: written(shares.entitled),
+    }
+  const { tiebreak } = outcome
+  const role = roles?.[tiebreak?.answer]
   const isBroken = tied && tiebreak?.by === majority.tie && ['yes', 'no'].includes(role)
   return isBroken ? [first, { ...first, tiebreak, carried: role === 'yes' }] : [first]
 }
@@ -574,7 +698,7 @@ function electByRanks({ election, outcome }, { answers, read, common }, rules) {
   })
 }
 
-function verdictOf(answers, { election, winner, carried, tiebreak, yes, of, assent }) {
+function verdictOf(answers, { election, winner, carried, tiebreak, thresholds, yes, of, assent }) {
   if (assent) return 'adopted without objection'
   if (election) {
     const names = election.elected.map(
@@ -586,7 +710,8 @@ function verdictOf(answers, { election, winner, carried, tiebreak, yes, of, asse
   }
   if (winner !== null) return `chosen: ${quoted(answers[winner])}`
   const tie = tiebreak ? `, the tie decided by ${tiebreak.by === 'lot' ? 'lot' : 'the chair'}` : ''
-  return `${carried === null ? 'tied' : carried ? 'carried' : 'not carried'}: ${yes} of ${of}${tie}`
+  const each = thresholds?.map((one) => `${one.yes} of ${one.of} ${one.by} (${one.met ? 'met' : 'not met'})`)
+  return `${carried === null ? 'tied' : carried ? 'carried' : 'not carried'}: ${each?.join(', ') ?? `${yes} of ${of}`}${tie}`
 }
 
 /** Checks that a proxy holder who is no member had no votes but those that were given to them. */

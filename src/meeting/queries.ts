@@ -1,4 +1,5 @@
 import pLimit from 'p-limit'
+import { usesShares } from './assembly/needed.ts'
 import { explainRefusal, isRefused, isSchemaFault } from '../db/failure.ts'
 import type { Rejection } from '../hub/rejection.ts'
 import type { Client } from './client.ts'
@@ -102,7 +103,10 @@ export class Questions {
       const { assembly, attendees, departed } = meeting
       if (!assembly) return noRules
       const others = [...invitedTo(assembly), ...departed, ...attendees]
-      return eventFrame('members', findMembers(assembly.roll, others, question.search))
+      return eventFrame(
+        'members',
+        findMembers(assembly.roll, others, question.search, usesShares(assembly.rules)),
+      )
     }
     this.#absent ??= this.#queries.absent().finally(() => {
       this.#absent = null

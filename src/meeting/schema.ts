@@ -1,4 +1,5 @@
 import { lockSpace, type Migrations, outdatedState } from '../db/schema.ts'
+import { weightTables } from './shares/schema.ts'
 import type { ForeignTables } from '../db/rights.ts'
 import { checkSite } from './site-check.ts'
 import { ballotExposure } from './store/ballot.ts'
@@ -155,6 +156,7 @@ const migrations: Migrations = {
     primary key (meeting_id, line_id)
   )`,
   32: hallTables,
+  34: weightTables,
 }
 
 const site: ForeignTables = {

@@ -12,7 +12,8 @@ export type Texts<English extends Catalogue> = {
   (key: keyof English & string, values?: Values): string
   readonly language: Language
   has: (key: string) => key is keyof English & string
-  number: (n: number) => string
+  /** A decimal that is given as a text keeps all its digits. */
+  number: (n: number | string) => string
   percent: (part: number) => string
   list: (items: readonly string[]) => string
 }
@@ -47,7 +48,8 @@ export function textsOf<English extends Catalogue>(
   return Object.assign(say, {
     language,
     has: (key: string): key is keyof English & string => find(key) !== undefined,
-    number: (n: number) => formatters.getNumberFormat(language, { maximumFractionDigits: 6 }).format(n),
+    number: (n: number | string) =>
+      formatters.getNumberFormat(language, { maximumFractionDigits: 6 }).format(n as number),
     percent: (part: number) =>
       formatters.getNumberFormat(language, { style: 'percent', maximumFractionDigits: 1 }).format(part),
     list: (items: readonly string[]) => listFormat(language).format(items),

@@ -1,7 +1,8 @@
 import type { Attendee, Meeting } from '../model/view.ts'
+import { reaches } from '../../counting/shares.ts'
 import type { Census, Mandate } from './data.ts'
 import type { MemberId } from '../model/member.ts'
-import { quorumOf } from './needed.ts'
+import { quorumOf, sharesCounted } from './needed.ts'
 import type { Rules } from './rules.ts'
 
 /** `mandates`: the valid ones. `barred`: the members who may not vote on this question. */
@@ -42,13 +43,18 @@ export function standingOf(
 /** Builds the census. `reached` means that the quorum was met when required, and cannot be lost. */
 export function censusOf(
   { quorum, call }: Pick<Rules, 'quorum' | 'call'>,
-  sums: Pick<Census, 'entitled' | 'present' | 'represented'>,
+  sums: Pick<Census, 'entitled' | 'present' | 'represented' | 'shares'>,
   reached: boolean,
 ): Census {
   const counted = { ...sums, ...(quorum?.represented === false && { presentAlone: true as const }) }
   const needed = quorumOf({ quorum, call }, sums.entitled)
-  return { ...counted, needed, quorate: reached || countedIn(counted) >= needed, call }
+  return { ...counted, needed, quorate: reached || isQuorate({ ...counted, needed }), call }
 }
+
+/** Whether those who are here now make a quorum. */
+export const isQuorate = (census: Omit<Census, 'quorate' | 'call'>): boolean =>
+  countedIn(census) >= census.needed &&
+  (!census.shares?.quorum || reaches(sharesCounted(census), census.shares.quorum))
 
 /** Returns the number of members who count towards the quorum. */
 export const countedIn = ({

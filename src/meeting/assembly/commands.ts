@@ -1,4 +1,6 @@
 import type { Assembly } from '../model/assembly.ts'
+import type { GivenWeights } from '../shares/protocol.ts'
+import { usesShares } from './needed.ts'
 import { type Change, changeOf } from '../model/change.ts'
 import { type SystemLine, systemLine } from '../model/lines.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
@@ -14,11 +16,13 @@ import type { Rules } from './rules.ts'
 import { refuse } from '../rejections.ts'
 
 type Checked<Fields> = Fields | Rejection
+type RollChange = { member: MemberId; entitled: boolean; reason: string; weight?: string }
 
 /** The commands specific to assemblies. As elsewhere, a chair's command carries its own validation error. */
 export type AssemblyCommand =
   | { type: 'setRules'; rules: Checked<Rules> }
-  | { type: 'changeRoll'; change: Checked<{ member: MemberId; entitled: boolean; reason: string }> }
+  | { type: 'changeRoll'; change: Checked<RollChange> }
+  | { type: 'setWeights'; given: Checked<{ weights: GivenWeights }> }
   | { type: 'census' }
   | { type: 'delegate'; holder: MemberId | null }
   | { type: 'mandate'; mandate: Checked<{ principal: MemberId; holder: MemberId | null; note: string }> }
@@ -35,6 +39,8 @@ export function decideAssembly(meeting: Meeting, by: Attendee, command: Assembly
   switch (command.type) {
     case 'changeRoll':
       return changeRoll(meeting, assembly, by, command.change)
+    case 'setWeights':
+      return setWeights(meeting, assembly, by, command.given)
     case 'census':
       return sayCensus(assembly)
     case 'delegate':
@@ -58,30 +64,50 @@ function setRules({ assembly, state }: Meeting, by: Attendee, rules: Checked<Rul
   return changeOf({ ...write, lines: [] }, { type: 'rulesSet', rules })
 }
 
+function setWeights(
+  { state }: Meeting,
+  { roll, isFixed }: Assembly,
+  by: Attendee,
+  given: Checked<{ weights: GivenWeights }>,
+): Change | Rejection {
+  if (isRejection(given)) return given
+  if (isFixed || state !== 'pending') return refuse('weightsFixed')
+  if (!roll) return refuse('rollNotRead')
+  if (!given.weights.every(({ user }) => roll.has(user))) return noMember
+  return changeOf({
+    lines: [],
+    assembly: { weights: { given: given.weights, by: by.id }, readRoll: 'forecast' },
+  })
+}
+
 /**
  * Adds somebody to the roll, or strikes them off it. A member whose name is unknown here was never in the
  * meeting.
  */
 function changeRoll(
   { attendees, departed, poll }: Meeting,
-  { roll, isFixed }: Assembly,
+  { roll, isFixed, rules }: Assembly,
   by: Attendee,
-  asked: Checked<{ member: MemberId; entitled: boolean; reason: string }>,
+  asked: Checked<RollChange>,
 ): Change | Rejection {
   if (isRejection(asked)) return asked
   if (!roll || !isFixed) return refuse('rollNotFixed')
   // A question fixes the number of entitled members.
   if (poll?.assembly) return refuse('rollDuringVote')
-  const { member, entitled, reason } = asked
+  const { member, entitled, reason, weight } = asked
   const enrolled = roll.get(member)
   const name = enrolled?.name ?? attendees.get(member)?.name ?? departed.get(member)?.name
   if (name === undefined || (!enrolled && !entitled)) return noMember
+  if (enrolled && weight !== undefined) return refuse('weightsFixed')
+  if (!enrolled && weight === undefined && usesShares(rules)) return refuse('weightMissing')
   // Nothing changes.
   if (enrolled && enrolled.struck === !entitled) return changeOf({ lines: [] })
   const line = systemLine(entitled ? 'enrolled' : 'struck', { by: by.name, name, reason })
+  const weighed = weight !== undefined && { weight }
+  const lines = [line, ...(weighed ? [systemLine('weighed', { name, shares: weighed.weight })] : [])]
   return changeOf(
-    { lines: [line], assembly: { roll: { member, name, entitled, reason, by: by.id } } },
-    { type: 'rollChanged', member, name, entitled },
+    { lines, assembly: { roll: { member, name, entitled, reason, by: by.id, ...weighed } } },
+    { type: 'rollChanged', member, name, entitled, ...weighed },
   )
 }
 

@@ -2,6 +2,7 @@
 // must import nothing server-only.
 
 import type { RankedCount, SettledTie, Stage } from '../../counting/ranked.ts'
+import type { CensusShares, Decimal, SharesCast, ThresholdResult } from '../shares/data.ts'
 import type { Marking } from '../../counting/marks.ts'
 import type { Elected } from '../../counting/method.ts'
 import type { RankedMethodName } from '../../counting/ranked-methods.ts'
@@ -32,6 +33,8 @@ export type Census = {
   presentAlone?: true
   /** In a question: how many of its `barred` are not on the roll, but hold proxies. Absent if none. */
   barredGuests?: number
+  /** Set if the rules count shares, or the question's majority does. `needed` is always a number of members. */
+  shares?: CensusShares
 }
 
 /** A proxy mandate: one member (the principal) has given their vote to another. */
@@ -73,6 +76,10 @@ export type Outcome = {
   needed: number
   /** The additional minimum of yes votes among all entitled members, or null if the rules have none. */
   minimum: { needed: number; met: boolean } | null
+  /** Set if the majority counts shares or has two thresholds. They decide; the other numbers here are heads. */
+  thresholds?: ThresholdResult[]
+  /** Set if the majority counts shares. */
+  shares?: SharesCast
   /** The index of the winning answer of a choice. */
   winner: number | null
   tiebreak: Tiebreak | null
@@ -205,6 +212,8 @@ export type VotesData = {
     name: string
     state: 'open' | 'cast' | 'drawn' | 'taken' | 'hall'
     answer: Choice | null
+    /** The shares that the vote carries, if the majority counts them. */
+    weight?: Decimal
     /** The name of whoever has taken the vote. */
     by?: string
   }[]

@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { Millis } from '../../hub/telling.ts'
 import type { Assembly } from '../model/assembly.ts'
 import { type Change, changeOf } from '../model/change.ts'
@@ -79,6 +80,7 @@ function tellingTime({ crowd }: Meeting, { census, told, toldAt }: Assembly): Mi
     told.represented === census.represented &&
     told.entitled === census.entitled &&
     told.needed === census.needed &&
+    isDeepStrictEqual(told.shares, census.shares) &&
     told.call === census.call
   return isSame ? null : toldAt + (crowd.isOne ? tellCrowdEveryMs : tellEveryMs)
 }

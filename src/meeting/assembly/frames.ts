@@ -1,5 +1,8 @@
 import { nameIn } from '../guests/people.ts'
 import type { Assembly } from '../model/assembly.ts'
+import { inShares } from '../../counting/shares.ts'
+import { weightOf } from '../shares/weights.ts'
+import { countsShares } from './needed.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Poll } from '../model/poll.ts'
 import type { Question } from '../model/question.ts'
@@ -90,7 +93,10 @@ export function votesIn(
     votes: [member, ...(heldBy.get(member) ?? [])]
       .filter((of) => electors.has(of))
       .map((of) => {
-        const vote = { for: of, name: nameOf(of) }
+        const weight = countsShares(question.majority) && {
+          weight: inShares(weightOf(assembly?.roll ?? null, of)),
+        }
+        const vote = { for: of, name: nameOf(of), ...weight }
         const user = userOf(of)
         if (isInHall(question, of) || (user === undefined && people.hall?.get(member) === 'paper'))
           return { ...vote, state: 'hall', answer: votes.get(of) ?? null }

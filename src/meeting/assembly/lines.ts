@@ -1,4 +1,5 @@
 import type { Poll } from '../model/poll.ts'
+import { sharesCensusLine, thresholdLines } from '../shares/lines.ts'
 import type { Question } from '../model/question.ts'
 import type { Census, Choice, Election, Mandate, Outcome, Tiebreak } from './data.ts'
 import { markedIn } from '../election/marks.ts'
@@ -19,6 +20,8 @@ export const percent = (part: number, of: number): number =>
 
 /** Returns the line that says how many count towards the quorum, and whether it is met. */
 export function censusLine(census: Census): SystemLine {
+  const byShares = sharesCensusLine(census)
+  if (byShares) return byShares
   const { entitled, represented, needed, quorate, call, presentAlone } = census
   const here = countedIn(census)
   const counted = { here, entitled, percent: percent(here, entitled), represented }
@@ -41,9 +44,15 @@ export function ruleLines(
 ): SystemLine[] {
   const asked = { number, electors: electors.size }
   if (!majority) return [systemLine('byMostVotes', asked)]
-  const { minimum } = majority
+  const { minimum, by, and } = majority
   return [
-    systemLine('byMajority', { ...asked, ...partOf(majority), base: base ?? majority.base }),
+    by === 'shares'
+      ? systemLine('byShares', { ...asked, ...partOf(majority), pool: majority.base })
+      : systemLine('byMajority', { ...asked, ...partOf(majority), base: base ?? majority.base }),
+    ...(and?.by === 'shares' ? [systemLine('alsoByShares', { number, ...partOf(and), pool: and.base })] : []),
+    ...(and && and.by !== 'shares'
+      ? [systemLine('alsoByHeads', { number, ...partOf(and), base: and.base })]
+      : []),
     ...(minimum ? [systemLine('byMinimum', { number, ...partOf(minimum) })] : []),
   ]
 }
@@ -59,6 +68,7 @@ export function outcomeLines(
 ): SystemLine[] {
   const { carried, tied, yes, no, abstain, of, needed, winner, minimum } = outcome
   const turnout = turnoutLine(number, outcome)
+  if (outcome.thresholds) return [turnout, ...thresholdLines({ number, majority, roles }, answers, outcome)]
   const won = winner === null ? null : { answer: answers[winner] ?? '' }
   if (!majority) return [turnout, won ? systemLine('chosenByMost', won) : systemLine('noneHasMost')]
   const share = { yes, of, percent: percent(yes, of), needed, base: majority.base }

@@ -2,6 +2,7 @@
 // must import nothing server-only.
 
 import { neededOf } from '../../counting/majority.ts'
+import { millionths } from '../../counting/shares.ts'
 import type { Census } from './data.ts'
 import type { Majority, Rules } from './rules.ts'
 import type { Terms } from './terms.ts'
@@ -30,8 +31,8 @@ export function majorityFor(
 /** The number of members that the meeting's quorum asks for. */
 export function quorumOf({ quorum, call }: Pick<Rules, 'quorum' | 'call'>, entitled: number): number {
   if (!quorum || call === 2) return 0
-  const { need, atLeast = true, persons = 0 } = quorum
-  return Math.max(persons, need ? neededOf(entitled, { need, atLeast }) : 0)
+  const { need, atLeast = true, persons = 0, by } = quorum
+  return Math.max(persons, need && by !== 'shares' ? neededOf(entitled, { need, atLeast }) : 0)
 }
 
 /** The quorum for a question with this majority. `here` is the number of members who count towards it. */
@@ -46,3 +47,40 @@ export function quorumFor(
   // The meeting's quorum may hold since the opening, with fewer here than it asked for.
   return { needed: isShort && quorate ? stricter : Math.max(stricter, needed), quorate: quorate && !isShort }
 }
+
+export const countsShares = (majority: Majority | null | undefined): boolean =>
+  majority?.by === 'shares' || majority?.and?.by === 'shares'
+
+/** Whether one count of heads cannot decide by this majority. */
+export const hasThresholds = (majority: Majority | null | undefined): majority is Majority =>
+  majority?.by === 'shares' || majority?.and !== undefined
+
+export const usesShares = ({ quorum, majorities }: Rules): boolean =>
+  quorum?.by === 'shares' || Object.values(majorities).some(countsShares)
+
+type Obstacle = 'electionByShares' | 'mostVotesByShares' | 'secretByShares'
+
+/** What keeps a question from being counted by shares, or null. `areEqual` says whether all have the same weight. */
+export function obstacleTo(
+  rules: Rules,
+  terms: Pick<Terms, 'kind' | 'mode' | 'manner' | 'majority' | 'election'>,
+  areEqual: () => boolean,
+): Obstacle | null {
+  const majority = majorityFor(rules, terms)
+  const { kind, mode, manner } = terms
+  const isNameless = manner ? manner !== 'assent' : mode === 'secret'
+  if (kind === 'election' && hasThresholds(majority)) return 'electionByShares'
+  // Without a majority heads are counted, which nobody expects where an ordinary motion is decided by shares.
+  if (
+    kind !== 'motion' &&
+    terms.majority === null &&
+    countsShares(rules.majorities['ordinary']) &&
+    !areEqual()
+  )
+    return kind === 'election' ? 'electionByShares' : 'mostVotesByShares'
+  return countsShares(majority) && isNameless && !areEqual() ? 'secretByShares' : null
+}
+
+/** Returns the shares that count towards the quorum, in millionths. */
+export const sharesCounted = ({ shares, presentAlone }: Pick<Census, 'shares' | 'presentAlone'>): bigint =>
+  shares ? millionths(shares.present) + (presentAlone ? 0n : millionths(shares.represented)) : 0n

@@ -1,4 +1,6 @@
 import type { Ties } from '../../counting/majority.ts'
+import { byThresholds, type Weights } from '../shares/thresholds.ts'
+import { hasThresholds } from './needed.ts'
 import type { Question } from '../model/question.ts'
 import type { Choice, Outcome, Tiebreak } from './data.ts'
 import { type Asked, countChoices, layoutOf, methodOf } from './method.ts'
@@ -13,6 +15,7 @@ export function outcomeOf(
   question: DecidingTerms,
   choices: readonly (Choice | null)[],
   ties: Ties = 'deciding',
+  weights?: Weights,
 ): Outcome {
   const { roles, majority, election, census, barred, electors } = question
   const count = countChoices(question, choices)
@@ -21,7 +24,7 @@ export function outcomeOf(
     electors: electors.size,
     entitled: census.entitled - barred.length + (census.barredGuests ?? 0),
   }
-  return {
+  const outcome = {
     ...methodOf(question).decide(terms, count, basis),
     tally: count.yes,
     blank: count.blank,
@@ -32,6 +35,8 @@ export function outcomeOf(
     atLeast: majority?.atLeast ?? false,
     tiebreak: null,
   }
+  if (election || !hasThresholds(majority)) return outcome
+  return byThresholds(outcome, { majority, roles, entitled: basis.entitled }, choices, weights)
 }
 
 /** Adds unreadable papers to an outcome: their voters have voted, but the papers do not count. */

@@ -16,7 +16,7 @@ const common = {
  * The named rule presets. They are not legal advice: an association's statutes take precedence. `source` gives each
  * one's origin, which the minutes also state.
  */
-export const presets: Readonly<Record<'pgeu' | 'de' | 'fr' | 'sv', Rules>> = {
+export const presets: Readonly<Record<'pgeu' | 'de' | 'fr' | 'sv' | 'de-weg' | 'fr-copro', Rules>> = {
   pgeu: {
     ...common,
     preset: 'pgeu',
@@ -71,6 +71,38 @@ export const presets: Readonly<Record<'pgeu' | 'de' | 'fr' | 'sv', Rules>> = {
       ordinary: { base: 'decided', ...moreThanHalf, tie: 'chair' },
       persons: { base: 'decided', ...moreThanHalf, tie: 'lot' },
       statutes: { ...ofDecided, need: [2, 3], atLeast: true },
+    },
+  },
+  'de-weg': {
+    ...common,
+    preset: 'de-weg',
+    source:
+      'Germany, WEG: § 25 (one vote a head, also for joint owners together; majority of the votes cast; no quorum; proxies), § 21 (2) (all bear the cost of a building change: more than two thirds of the votes cast and half of all shares, read as at least half), § 23 (1a) (three quarters for meetings wholly online). Left out: voting by shares or by units under the owners’ own agreement, and its limits on proxies.',
+    quorum: null,
+    mandates: { allowed: true, perHolder: null, until: 'end', presence: 'suspends' },
+    majorities: {
+      ordinary: { ...ofDecided, ...moreThanHalf },
+      building: {
+        ...{ ...ofDecided, need: [2, 3], atLeast: false },
+        and: { base: 'entitled', need: [1, 2], atLeast: true, by: 'shares' },
+      },
+      online: { ...ofDecided, need: [3, 4], atLeast: true },
+    },
+  },
+  'fr-copro': {
+    ...common,
+    preset: 'fr-copro',
+    source:
+      'France, loi du 10 juillet 1965: article 22 (votes are shares; three proxies), 24 (majority of the votes cast), 25 (majority of all shares), 26 (most owners and two thirds of all shares). Left out: the second votes of articles 25-1 and 26-1, which the chair puts; cutting an owner of more than half down to the others’ sum; more than three proxies within 10 % of the votes; postal votes; charges of a part of the building.',
+    quorum: null,
+    mandates: { allowed: true, perHolder: 3, until: 'end', presence: 'suspends' },
+    majorities: {
+      ordinary: { ...ofDecided, ...moreThanHalf, by: 'shares' },
+      article25: { base: 'entitled', ...moreThanHalf, tie: 'fails', by: 'shares' },
+      article26: {
+        ...{ base: 'entitled', ...moreThanHalf, tie: 'fails' },
+        and: { base: 'entitled', need: [2, 3], atLeast: true, by: 'shares' },
+      },
     },
   },
 }

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { WeightField, WeightsFields } from '../shares/protocol.ts'
 import type { MemberId } from '../model/member.ts'
 import { readFields } from '../../hub/json.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
@@ -28,8 +29,9 @@ const fields = {
       user: idField(missing('user')),
       entitled: v.boolean(missing('entitled')),
       reason: v.pipe(note(fault('noReason')), v.nonEmpty(fault('noReason'))),
+      weight: v.exactOptional(WeightField),
     }),
-    v.transform(({ user, entitled, reason }) => ({ member: user, entitled, reason })),
+    v.transform(({ user, ...change }) => ({ member: user, ...change })),
   ),
   delegate: v.object({ holder: v.nullable(idField(missing('holder'))) }),
   mandate: v.object({
@@ -116,6 +118,8 @@ export function parseV1(type: string, json: object): V1Command | Rejection | nul
     }
     case 'roll':
       return ofAssembly({ type: 'changeRoll', change: readFields(fields.roll, json) })
+    case 'weights':
+      return ofAssembly({ type: 'setWeights', given: readFields(WeightsFields, json) })
     case 'census':
       return ofAssembly({ type: 'census' })
     case 'delegate': {

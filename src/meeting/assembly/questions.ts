@@ -1,4 +1,6 @@
 import type { Assembly } from '../model/assembly.ts'
+import { withPaperShares } from '../shares/thresholds.ts'
+import { sharesAsked, sharesRefusal, weightOf, weightsCast } from '../shares/weights.ts'
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
 import type { Poll, PollDraft } from '../model/poll.ts'
 import type { Elector, Put, Question, QuestionDraft } from '../model/question.ts'
@@ -27,6 +29,7 @@ import { mannerLines, hallRefusal } from '../hall/put.ts'
 
 function quorumRefusal(census: Census): Rejection {
   const { entitled, needed, presentAlone } = census
+  if (countedIn(census) >= needed) return refuse('noQuorumShares')
   return refuse(presentAlone ? 'noQuorumPresent' : 'noQuorum', { here: countedIn(census), entitled, needed })
 }
 
@@ -62,12 +65,15 @@ export function putQuestion(
   if (majority === undefined) return refuse('invalidMajority')
   const repeated = repeats === null ? null : questions.get(repeats)
   if (repeated === undefined) return refuse('invalid', { field: 'repeats' })
-  const asked = { ...census, ...quorumFor(majority, census, countedIn(census)) }
-  if (!asked.quorate && !anyway) return quorumRefusal(asked)
   const holders = new Set(Array.from(valid.values(), ({ holder }) => holder))
   const excluded = new Set(draft.barred.filter((member) => isEntitled(roll, member) || holders.has(member)))
   const barredGuests = Array.from(excluded).filter((member) => !isEntitled(roll, member)).length
   const barred = Array.from(excluded)
+  const notByShares = sharesRefusal(roll, assembly, { ...draft, barred })
+  if (notByShares) return notByShares
+  const shares = sharesAsked(roll, assembly, { majority, barred })
+  const asked = { ...census, ...shares, ...quorumFor(majority, census, countedIn(census)) }
+  if (!asked.quorate && !anyway) return quorumRefusal(asked)
   const electors = electorsBut(roll, peopleIn(meeting, { barred }), (member) => excluded.has(member))
   if (electors.length === 0) return refuse('noElectors')
   const people = new Set(electors.map(({ member, holder }) => holder ?? member))
@@ -124,12 +130,19 @@ export function endQuestion(
   { roll, rules }: Partial<Pick<Assembly, 'roll' | 'rules'>> = {},
 ): { outcome: Outcome; lines: SystemLine[] } {
   const { answers, votes } = poll
-  const counted = outcomeOf({ ...question, answers }, choicesIn(poll))
-  const outcome = withHallOf(
+  const choices = choicesIn(poll)
+  const weights = weightsCast(roll ?? null, votes.keys(), question, choices.length)
+  const counted = outcomeOf({ ...question, answers }, choices, 'deciding', weights)
+  const inParts = withHallOf(
     markWithheld(withUnread(counted, unreadIn(question.secret)), rules),
     poll,
     question,
   )
+  const onPaper = (question.hall?.count?.votes ?? []).map(({ member, answer }) => ({
+    answer,
+    weight: weightOf(roll ?? null, member),
+  }))
+  const outcome = withPaperShares(inParts, onPaper)
   const nameOf = (member: MemberId): string => roll?.get(member)?.name ?? `member ${member}`
   const disclosed = question.mode === 'hidden' ? disclosureLines({ answers, votes }, question, nameOf) : []
   const blanks = outcome.blank

@@ -1,6 +1,7 @@
 // Pages import this file, so it must import nothing server-only.
 
 import type { Outcome, QuestionResult, QuestionTerms } from './data.ts'
+import { millionths } from '../../counting/shares.ts'
 import type { Terms } from './terms.ts'
 
 export type { Terms }
@@ -34,7 +35,7 @@ export function runOffOf(terms: Terms, poll: number, outcome: Outcome): Terms | 
   const { runOff = [], elected = [], ranked } = outcome.election ?? {}
   // Those who are level in a ranked count need not be the only ones who can still win.
   if (ranked) return null
-  const left = kind === 'choice' && !outcome.carried ? leadersIn(outcome.tally) : runOff
+  const left = kind === 'choice' && !outcome.carried ? leadersIn(outcome) : runOff
   if (left.length === 0) return null
   return {
     ...repeatOf(terms, poll),
@@ -44,8 +45,9 @@ export function runOffOf(terms: Terms, poll: number, outcome: Outcome): Terms | 
 }
 
 /** The two answers with the most votes, and all that are level with the second. */
-function leadersIn(tally: Outcome['tally']): number[] {
-  const votes = tally.map((count) => count ?? 0)
-  const [first = 0, second = 0] = votes.toSorted((a, b) => b - a)
-  return first === 0 ? [] : votes.flatMap((count, answer) => (count >= second ? [answer] : []))
+function leadersIn({ tally, shares, thresholds }: Outcome): number[] {
+  const isByShares = shares && thresholds?.[0]?.by === 'shares'
+  const votes = isByShares ? shares.tally.map(millionths) : tally.map((count) => BigInt(count ?? 0))
+  const [first = 0n, second = 0n] = votes.toSorted((a, b) => Number(b - a))
+  return first === 0n ? [] : votes.flatMap((count, answer) => (count >= second ? [answer] : []))
 }

@@ -1,15 +1,23 @@
-import type { Roll } from '../model/assembly.ts'
+import type { Enrolled, Roll } from '../model/assembly.ts'
+import { type Decimal, inShares, millionths, oneShare } from '../../counting/shares.ts'
 import type { MemberId } from '../model/member.ts'
 import { plain } from '../search-text.ts'
 
-/** A `Roll` as plain data: member, name, and whether they are struck off. */
-export type PackedRoll = [member: MemberId, name: string, struck: boolean][]
+/** A `Roll` as plain data: member, name, whether they are struck off, and their weight, by default 1. */
+export type PackedRoll = [member: MemberId, name: string, struck: boolean, weight?: Decimal][]
+
+export const enrolled = (name: string, struck: boolean, weight: Decimal = '1'): Enrolled => ({
+  ...{ name, struck },
+  ...(weight !== '1' && { weight: millionths(weight) }),
+})
 
 export const rollOf = (people: PackedRoll): Roll =>
-  new Map(people.map(([member, name, struck]) => [member, { name, struck }]))
+  new Map(people.map(([member, name, struck, weight]) => [member, enrolled(name, struck, weight)]))
 
 export const packRoll = (roll: Roll): PackedRoll =>
-  Array.from(roll, ([member, { name, struck }]) => [member, name, struck])
+  Array.from(roll, ([member, { name, struck, weight }]) =>
+    weight === undefined ? [member, name, struck] : [member, name, struck, inShares(weight)],
+  )
 
 export const isEntitled = (roll: Roll, member: MemberId): boolean => roll.get(member)?.struck === false
 
@@ -23,18 +31,24 @@ const maxFound = 100
 
 /**
  * Searches the members whom a chair can name: those on the roll, and present or former attendees. `count` is
- * the number with `search` in their name; `people` lists the first matches, ordered by name.
+ * the number with `search` in their name; `people` lists the first matches, ordered by name. With `isWeighed`,
+ * those on the roll have their weight.
  */
 export function findMembers(
   roll: Roll | null,
   others: Iterable<readonly [MemberId, { name: string }]>,
   search: string,
-): { count: number; people: { id: MemberId; name: string }[] } {
+  isWeighed = false,
+): { count: number; people: { id: MemberId; name: string; weight?: Decimal }[] } {
   const wanted = plain(search)
   const found = Array.from(new Map([...others, ...(roll ?? [])]), ([id, { name }]) => ({
     ...{ id, name },
     plain: plain(name),
   })).filter((one) => one.plain.includes(wanted))
   found.sort((a, b) => (a.plain < b.plain ? -1 : a.plain > b.plain ? 1 : a.id - b.id))
-  return { count: found.length, people: found.slice(0, maxFound).map(({ id, name }) => ({ id, name })) }
+  const people = found.slice(0, maxFound).map(({ id, name }) => {
+    const known = isWeighed && roll?.get(id)
+    return { id, name, ...(known && { weight: inShares(known.weight ?? oneShare) }) }
+  })
+  return { count: found.length, people }
 }

@@ -23,6 +23,14 @@ const ThresholdFields = v.pipe(
   v.check((one) => isPossible(one)),
 )
 
+/** Whether each member counts once, which is the default, or with their weight. */
+const by = v.exactOptional(v.picklist(['heads', 'shares']))
+const base = v.picklist(['decided', 'cast', 'present', 'entitled'])
+const SecondThreshold = v.pipe(
+  v.strictObject({ base, ...Threshold, by }),
+  v.check((one) => isPossible(one)),
+)
+
 /** A number of members. */
 const persons = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(1_000_000))
 const Persons = v.strictObject({ persons })
@@ -30,7 +38,7 @@ const Persons = v.strictObject({ persons })
 /** A majority's own quorum: at least this share of the entitled members, or so many of them. */
 const OwnQuorum = v.lazy((input) => (Array.isArray(input) ? Fraction : Persons))
 
-/** The meeting's quorum: a share of the entitled members, a number of them, or both. */
+/** The meeting's quorum: a share of the entitled members, a number of them, or both. `by` is about `need`. */
 const Quorum = v.pipe(
   v.strictObject({
     at: v.picklist(['opening', 'vote']),
@@ -38,9 +46,10 @@ const Quorum = v.pipe(
     atLeast: v.exactOptional(v.boolean()),
     persons: v.exactOptional(persons),
     represented: v.boolean(),
+    by,
   }),
   v.forward(
-    v.check(({ need, persons }) => need !== undefined || persons !== undefined),
+    v.check(({ need, persons, by }) => need !== undefined || (persons !== undefined && by !== 'shares')),
     ['need'],
   ),
   v.forward(
@@ -54,12 +63,14 @@ const Quorum = v.pipe(
  * The majority that carries a question. `base` names the total of which a share is needed: `decided` counts yes and no,
  * `cast` adds abstentions, `present` counts all electors, and `entitled` adds absent members. `minimum` is a share of
  * all entitled members who must also vote yes. `quorum` is stricter than the meeting's. A second call waives it, and
- * needs `quorumAtSecondCall` if there is one.
+ * needs `quorumAtSecondCall` if there is one. These three count heads. `and` is a second threshold that must be met too.
  */
 const MajorityFields = v.pipe(
   v.strictObject({
-    base: v.picklist(['decided', 'cast', 'present', 'entitled']),
+    base,
     ...Threshold,
+    by,
+    and: v.optional(SecondThreshold),
     tie: v.picklist(['chair', 'lot', 'fails']),
     minimum: v.optional(ThresholdFields),
     quorum: v.optional(OwnQuorum),

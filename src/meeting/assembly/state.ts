@@ -1,4 +1,6 @@
 import type { Assembly, MandateChanges } from '../model/assembly.ts'
+import { sharesIn } from '../shares/weights.ts'
+import { usesShares } from './needed.ts'
 import type { AssemblyFact, BallotFact } from '../model/facts.ts'
 import type { StoredParts } from '../model/parts.ts'
 import type { Poll } from '../model/poll.ts'
@@ -11,7 +13,7 @@ import { censusOf } from './census.ts'
 import { lookAtAll, lookAtSome, noStandings } from './electors.ts'
 import { allowedMandates } from './mandate.ts'
 import { buildParts, packParts } from './parts.ts'
-import { isEntitled, type PackedRoll, packRoll, rollOf } from './roll.ts'
+import { enrolled, isEntitled, type PackedRoll, packRoll, rollOf } from './roll.ts'
 import { votersOnline } from '../hall/voters.ts'
 
 /** The stored form of an assembly. */
@@ -93,7 +95,8 @@ export function countAssembly(meeting: Meeting, now: Millis, members?: readonly 
   }
   const { rules, roll, recorded, standings } = assembly
   const { entitled, present, represented } = standings
-  const sums = { entitled, present: present.size, represented: represented.size }
+  const shares = roll && usesShares(rules) && { shares: sharesIn(roll, assembly) }
+  const sums = { entitled, present: present.size, represented: represented.size, ...shares }
   assembly.census = roll && censusOf(rules, sums, rules.quorum?.at === 'opening' && recorded === true)
   const isNews = recorded !== null && assembly.census !== null && assembly.census.quorate !== recorded
   assembly.crossedAt = isNews ? (assembly.crossedAt ?? now) : null
@@ -148,13 +151,13 @@ function applyToBallot(poll: Poll | null, fact: BallotFact, now: Millis): void {
 function changeRoll(
   meeting: Meeting,
   assembly: Assembly,
-  { member, name, entitled }: Extract<AssemblyFact, { type: 'rollChanged' }>,
+  { member, name, entitled, weight }: Extract<AssemblyFact, { type: 'rollChanged' }>,
   now: Millis,
 ): void {
   const { roll, standings } = assembly
   if (!roll) return
   standings.entitled += Number(entitled) - Number(isEntitled(roll, member))
-  roll.set(member, { name, struck: !entitled })
+  roll.set(member, { ...roll.get(member), ...enrolled(name, !entitled, weight) })
   countAssembly(meeting, now, judgeMandates(assembly, [member]))
 }
 

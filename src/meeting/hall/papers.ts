@@ -67,4 +67,7 @@ export function withHall(
 }
 
 /** The outcome of a motion to which nobody has objected. Nothing was counted, so its numbers stay zero. */
-export const withAssent = (outcome: Outcome): Outcome => ({ ...outcome, carried: true, assent: true })
+export function withAssent(outcome: Outcome): Outcome {
+  const { thresholds: _, shares: __, ...uncounted } = outcome
+  return { ...uncounted, carried: true, assent: true }
+}

@@ -7,10 +7,11 @@ import { type SystemLine, systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Question } from '../model/question.ts'
 import { refuse } from '../rejections.ts'
+import { weightsCast } from '../shares/weights.ts'
 
 /** Why a question cannot be put to this hall, or null. `people` are those who cast its votes. */
 export function hallRefusal(
-  { parts }: Assembly,
+  { parts, roll }: Assembly,
   question: Question & { answers: readonly string[] },
   people: ReadonlySet<MemberId>,
 ): Rejection | null {
@@ -19,7 +20,8 @@ export function hallRefusal(
   if (mode === 'secret' && online < minVoters) return refuse('tooFewOnline', { min: minVoters })
   if (manner !== 'assent') return null
   const allYes = Array.from(electors, () => roles?.indexOf('yes') ?? 0)
-  return outcomeOf(question, allYes).carried ? null : refuse('tooFewToAssent')
+  const weights = weightsCast(roll, electors, question, electors.size)
+  return outcomeOf(question, allYes, 'deciding', weights).carried ? null : refuse('tooFewToAssent')
 }
 
 export const mannerLines = ({ number, manner }: Pick<QuestionTerms, 'number' | 'manner'>): SystemLine[] =>

@@ -35,11 +35,13 @@ function stays(facts: MinutesFacts, wording: Wording): Block[] {
     )
     return [said(changes[0] ? !changes[0].isEntitled : isEntitled), ...later].join(' → ')
   }
+  const isWeighed = attendance.some(({ weight }) => weight !== undefined)
+  const shares = ({ weight }: Attendee): string[] => (isWeighed ? [weight ? t.number(weight) : '–'] : [])
   return table(
-    [t('name'), t('mayVote'), t('there')],
+    [t('name'), ...(isWeighed ? [t('shares')] : []), t('mayVote'), t('there')],
     attendance
       .filter((one) => !isGuestIn(facts, one))
-      .map((one) => [one.name, mayVote(one), staysText(one, wording)]),
+      .map((one) => [one.name, ...shares(one), mayVote(one), staysText(one, wording)]),
   )
 }
 

@@ -1,13 +1,24 @@
-import { countedIn } from '../assembly/census.ts'
+import { inShares, millionths } from '../../counting/shares.ts'
+import { isQuorate } from '../assembly/census.ts'
 import type { Census } from '../assembly/data.ts'
 import type { MinutesTexts } from './wording.ts'
 
-export const censusText = ({ present, represented, entitled }: Census, t: MinutesTexts): string =>
-  t('census', { present, represented, entitled })
+export function censusText({ present, represented, entitled, shares }: Census, t: MinutesTexts): string {
+  const census = t('census', { present, represented, entitled })
+  if (!shares) return census
+  const here = inShares(millionths(shares.present) + millionths(shares.represented))
+  return t('census.shares', { census, here: t.number(here), all: t.number(shares.entitled) })
+}
 
 export function quorumText(census: Census, t: MinutesTexts): string {
   const { needed, quorate, call, presentAlone } = census
-  if (needed === 0) return t(call === 2 ? 'quorum.reconvened' : 'quorum.none')
-  if (quorate && countedIn(census) < needed) return t('quorum.holds')
+  const byShares = census.shares?.quorum
+  if (needed === 0 && !byShares) return t(call === 2 ? 'quorum.reconvened' : 'quorum.none')
+  if (quorate && !isQuorate(census)) return t('quorum.holds')
+  if (byShares)
+    return t('quorum.shares', {
+      ...{ met: String(quorate), needed, who: presentAlone ? 'inPerson' : 'all' },
+      ...{ reach: byShares.reach, limit: t.number(byShares.limit) },
+    })
   return t(quorate ? 'quorum.met' : 'quorum.missed', { needed, who: presentAlone ? 'inPerson' : 'all' })
 }

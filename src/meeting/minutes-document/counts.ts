@@ -1,4 +1,5 @@
 import { isRanked } from '../election/ranks.ts'
+import { sharesTable } from './shares.ts'
 import type { MinutesPoll } from '../minutes/facts.ts'
 import { type Block, lines, table } from './block.ts'
 import { answerText, isUsualAnswer } from './verdict.ts'
@@ -7,9 +8,11 @@ import type { MinutesTexts } from './wording.ts'
 type Column = readonly [head: string, cell: (answer: number) => number | null | undefined]
 
 /** The votes for each answer. A decided motion with the usual answers has them in its result. */
-export function counts({ answers, tally, decision }: MinutesPoll, t: MinutesTexts): Block[] {
+export function counts(poll: MinutesPoll, t: MinutesTexts): Block[] {
+  const { answers, tally, decision } = poll
   const { election, majority, roles, outcome } = decision ?? {}
   if (outcome?.assent) return []
+  if (outcome?.shares) return sharesTable(poll, t)
   if (roles && majority && outcome && answers.every(isUsualAnswer)) return []
   if (tally === null) return lines(election ? [t.list(answers)] : [])
   const each = outcome?.election?.counts

@@ -30,6 +30,17 @@ export function bothParts({ answers, decision }: MinutesPoll, t: MinutesTexts): 
         ]
       : [row(election ? name : answerText(name, t), tally[n], hall.tally[n])],
   )
+  const { parts, tally: inAll = [] } = outcome.shares ?? {}
+  const inShares = answers.flatMap((name, n) =>
+    parts
+      ? [
+          [
+            t('shares.of', { answer: answerText(name, t) }),
+            ...[parts.online, parts.paper, inAll].map((one) => t.number(one[n] ?? 0)),
+          ],
+        ]
+      : [],
+  )
   return table(
     [
       t(outcome.election?.ranked ? 'firsts' : election ? 'name' : 'answerColumn'),
@@ -37,7 +48,7 @@ export function bothParts({ answers, decision }: MinutesPoll, t: MinutesTexts): 
       t('hall.paper'),
       t('hall.sum'),
     ],
-    [...rows, ...(blank > 0 ? [row(t('blank'), blank, hall.blank)] : [])],
+    [...rows, ...(blank > 0 ? [row(t('blank'), blank, hall.blank)] : []), ...inShares],
     'counts',
   )
 }

@@ -21,8 +21,13 @@ type Group = readonly [label: string, names: string[]]
 function groupsOf({ answers, votes, electors = [], decision, hall }: MinutesPoll, t: MinutesTexts): Group[] {
   if (!votes || decision?.manner) return []
   const onPaper = new Set(hall?.voters)
+  const weights = new Map(electors.map(({ id, weight }) => [id, weight]))
+  const weighed = (name: string, id = 0): string => {
+    const weight = weights.get(id)
+    return weight === undefined ? name : `${name} [${t.number(weight)}]`
+  }
   const voters = votes.map(({ id = 0, name: own, answer, by }) => {
-    const name = onPaper.has(id) ? t('hall.voter', { name: own }) : own
+    const name = onPaper.has(id) ? t('hall.voter', { name: weighed(own, id) }) : weighed(own, id)
     return { name: by === null ? name : t('byProxy', { what: name, name: by }), answer }
   })
   const who = (isOne: (choice: Choice) => boolean): string[] =>
@@ -39,7 +44,7 @@ function groupsOf({ answers, votes, electors = [], decision, hall }: MinutesPoll
   return [
     ...(isRanked(decision?.election?.method) ? rankings(answers, voters) : answers.flatMap(groupsFor)),
     [t('blank'), who((one) => Array.isArray(one) && one.every((mark) => mark === 0))],
-    [t('notVoted'), electors.flatMap(({ id, name }) => (voted.has(id) ? [] : [name]))],
+    [t('notVoted'), electors.flatMap(({ id, name }) => (voted.has(id) ? [] : [weighed(name, id)]))],
   ]
 }
 

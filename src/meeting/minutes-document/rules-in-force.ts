@@ -44,9 +44,9 @@ function sourceOf(rules: Rules, t: MinutesTexts): string {
 function quorumOf({ quorum, call }: Rules, t: MinutesTexts): string {
   if (call === 2) return t('quorum.reconvened')
   if (!quorum) return t('quorum.none')
-  const { need, atLeast = true, persons, represented, at } = quorum
+  const { need, atLeast = true, persons, represented, at, by = 'heads' } = quorum
   const needed = t.list([
-    ...(need ? [shareText({ need, atLeast }, 'entitled', t)] : []),
+    ...(need ? [shareText({ need, atLeast, by }, 'entitled', t)] : []),
     ...(persons ? [t('atLeastMembers', { count: persons })] : []),
   ])
   return t('rule.quorum', { needed, who: represented ? 'all' : 'inPerson', at })

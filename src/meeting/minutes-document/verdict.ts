@@ -17,7 +17,22 @@ export const answerText = (answer: string, t: MinutesTexts): string =>
   isUsualAnswer(answer) ? t(usual[answer]) : answer
 
 /** What a vote has decided, in a sentence or two; null if it has no outcome. */
-export function verdictText({ answers, decision }: Asked, t: MinutesTexts): string | null {
+export function verdictText(poll: Asked, t: MinutesTexts): string | null {
+  const thresholds = (poll.decision?.outcome?.thresholds ?? []).map(({ by, yes, of, reach, limit, met }) =>
+    t('threshold', {
+      by,
+      reach,
+      met: String(met),
+      yes: t.number(yes),
+      of: t.number(of),
+      limit: t.number(limit),
+    }),
+  )
+  const verdict = byHeads(poll, t)
+  return verdict && [verdict, ...thresholds].join(' ')
+}
+
+function byHeads({ answers, decision }: Asked, t: MinutesTexts): string | null {
   if (!decision?.outcome) return null
   const { outcome, roles, election } = decision
   if (outcome.assent) return t('assented')

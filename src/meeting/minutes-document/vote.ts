@@ -81,7 +81,7 @@ function electorate({ poll: { decision, standing }, censusBefore }: Vote, t: Min
   const uncast = (standing?.proxies ?? []).flatMap(({ principal, isBarred }) => (isBarred ? [principal] : []))
   return [
     ...(isNews ? [t('atVote', { census: censusText(census, t) })] : []),
-    ...(isNews && census.needed > 0 ? [quorumText(census, t)] : []),
+    ...(isNews && (census.needed > 0 || census.shares?.quorum) ? [quorumText(census, t)] : []),
     ...(barred.length > 0 ? [t('barred', { names: t.list(barred) })] : []),
     ...(uncast.length > 0 ? [t('barredProxies', { names: t.list(uncast) })] : []),
   ]
@@ -108,6 +108,7 @@ function resultOf(poll: MinutesPoll, t: MinutesTexts): string | null {
   const verdict = verdictText(poll, t)
   if (decision?.outcome?.assent) return verdict
   if (!decision?.outcome || !decision.majority || decision.election || decision.outcome.tied) return verdict
-  const { needed, minimum } = decision.outcome
+  const { needed, minimum, thresholds } = decision.outcome
+  if (thresholds) return minimum ? `${verdict} ${t('neededHeads', { count: minimum.needed })}` : verdict
   return `${verdict} ${t('needed', { count: Math.max(needed, minimum?.needed ?? 0) })}`
 }

@@ -144,6 +144,10 @@ function wordsOf(poll: MinutesPoll): Test[] {
     told.splice(1, 0, is(`Question ${decision.number}: votes in the hall: ${counted}`))
   }
   told.push(is(`Question ${decision.number}: ${notVoted} of ${electors} did not vote`))
+  const { shares, thresholds } = decision.outcome
+  told.push(...(shares?.tally ?? []).map((one, n) => is(`Shares for "${answers[n]}": ${one}`)))
+  for (const one of thresholds ?? [])
+    told.push(begins(`Question ${decision.number} by ${one.by}: ${one.yes} of ${one.of}, `))
   if (election?.ranked) {
     const lots = lotsIn(election.ranked)
     const electedAt = [...(poll.superseded ?? []), decision.outcome].map((one) => one.election?.elected ?? [])
@@ -164,7 +168,8 @@ function wordsOf(poll: MinutesPoll): Test[] {
     )
   if (winner !== null) return [...told, begins(`Chosen: ${answers[winner]}, `)]
   if (!decision.roles || !decision.majority) return [...told, begins('No answer has the ')]
-  if (!tied) return [...told, begins(`${carried ? 'Carried' : 'Not carried'}: ${yes} of ${of} `)]
+  const sums = thresholds ? '' : `${yes} of ${of} `
+  if (!tied) return [...told, begins(`${carried ? 'Carried' : 'Not carried'}: ${sums}`)]
   const how = tiebreak?.by === 'lot' ? 'by lot' : 'as the chair'
   return [...told, begins('Tied: '), ...(tiebreak ? [decidedBy(how, tiebreak.answer)] : [])]
 }

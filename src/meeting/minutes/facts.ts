@@ -12,6 +12,8 @@ export type Attendee = {
   id: number
   name: string
   isEntitled: boolean
+  /** Their shares, if the rules count shares and they are on the roll. */
+  weight?: string
   /** Each arrival and departure. `went` is null if they stayed to the end; `via` names a proxy from the site, and `hall` is set for a check-in. */
   stays: { came: Moment; went: Moment | null; via: string | null; hall?: Way }[]
 }
@@ -56,8 +58,8 @@ export type Standing = {
 export type MinutesPoll = Omit<RecordPoll, 'decision'> & {
   decision?: Omit<QuestionResult, 'barred'> & { barred: string[] }
   item: number | null
-  /** Who could vote on a question, and who held their vote when they were counted in. */
-  electors?: { id: number; name: string; holder: string | null }[]
+  /** Who could vote on a question, and who held their vote when they were counted in. `weight` is there if its majority counts shares. */
+  electors?: { id: number; name: string; holder: string | null; weight?: string }[]
   /** Absent while the poll runs, and if it ended before records had fingerprints. */
   standing?: Standing
   /** The outcomes before each casting vote or lot. */

@@ -1,4 +1,6 @@
 import { inSteps } from '../../counting/in-steps.ts'
+import { weightsIn, withPaperSharesIn } from './recount-shares.ts'
+import { asOne, type Weights } from '../shares/thresholds.ts'
 import type { Ties } from '../../counting/majority.ts'
 import { printable } from '../../edge/printable.ts'
 import { withoutDirections } from '../../hub/text.ts'
@@ -46,8 +48,10 @@ export async function recount(poll: MinutesPoll, facts: MinutesFacts): Promise<M
   if (!outcome) return [found(false, 'its result is missing')]
   if (!areElectors(poll, outcome))
     return [found(false, 'the votes are not those of who could vote, once each')]
+  const weights = weightsIn(poll, choices.filter((choice) => choice !== 'unread').length)
+  if (weights === null) return [found(false, 'its weights are damaged, or differ in a vote without names')]
   const by = async (ties: Ties): Promise<Outcome[]> =>
-    await inSteps(() => outcomesOf(poll, decision, outcome, { choices, ties, facts }), pause)
+    await inSteps(() => outcomesOf(poll, decision, outcome, { choices, ties, facts, weights }), pause)
   const outcomes = await by(poll.standing ? 'deciding' : 'level')
   const isRight = poll.standing
     ? isSame(outcomes, [...(poll.superseded ?? []), outcome])
@@ -80,15 +84,21 @@ function outcomesOf(
   poll: MinutesPoll,
   decision: Decision,
   { electors: size, tiebreak, election: elected }: Outcome,
-  { choices, ties, facts }: { choices: readonly Read[]; ties: Ties; facts: MinutesFacts },
+  {
+    choices,
+    ties,
+    facts,
+    weights,
+  }: { choices: readonly Read[]; ties: Ties; facts: MinutesFacts; weights: Weights | undefined },
 ): Outcome[] {
   const { election, majority, roles } = decision
   const terms = { ...decision, answers: poll.answers, electors: { size } }
   const read: (Choice | null)[] = choices.filter((choice) => choice !== 'unread')
-  const first = withHallIn(poll, withUnread(outcomeOf(terms, read, ties), choices.length - read.length))
+  const counted = withUnread(outcomeOf(terms, read, ties, weights), choices.length - read.length)
+  const first = withPaperSharesIn(poll, withHallIn(poll, counted))
   if (first.assent) {
     const allYes = Array.from({ length: size }, () => roles?.indexOf('yes') ?? 0)
-    return roles && outcomeOf(terms, allYes).carried ? [first] : []
+    return roles && outcomeOf(terms, allYes, ties, asOne(weights)).carried ? [first] : []
   }
   if (!election) {
     const isAllowed =
@@ -117,7 +127,10 @@ function verdictOf(answers: readonly string[], outcome: Outcome): string {
   if (winner !== null) return `chosen by its rule: ${named(winner)}`
   const result = carried === null ? 'tied' : carried ? 'carried' : 'not carried'
   const tie = tiebreak ? `, the tie decided by ${tiebreak.by === 'lot' ? 'lot' : 'the chair'}` : ''
-  return `${result} by its rule: ${yes} of ${of}${tie}`
+  const each = outcome.thresholds?.map(
+    (one) => `${one.yes} of ${one.of} ${one.by} (${one.met ? 'met' : 'not met'})`,
+  )
+  return `${result} by its rule: ${each?.join(', ') ?? `${yes} of ${of}`}${tie}`
 }
 
 /** Checks the ballots as "plenum verify" does with their own list, and that they were cast on this question. */

@@ -13,11 +13,15 @@ export const attendanceTable = ({ attendance }: MinutesFacts): string =>
     ),
   ].join('')
 
+const hasShares = ({ polls }: MinutesFacts): boolean =>
+  polls.some(({ decision }) => decision?.outcome?.shares)
+
 const yesOrNo = (isSo: boolean | null = null): string => (isSo === null ? '' : isSo ? 'yes' : 'no')
 
 /**
  * Returns the questions as CSV, with one row per answer. In an election `carried` and `needed` are about that row's
  * candidate; in a ranked one `votes` are first preferences. `warning` is empty unless the minutes are not valid.
+ * `shares` follows it only if a question was counted by shares.
  */
 export const questionTable = ({ facts, wrong }: Minutes): string =>
   [
@@ -36,6 +40,7 @@ export const questionTable = ({ facts, wrong }: Minutes): string =>
           'votes',
         ],
         ...['elected', 'against', 'blank', 'void', 'not_voted', 'warning'],
+        ...(hasShares(facts) ? ['shares'] : []),
       ),
     ...facts.polls.flatMap(({ question, answers, tally, ended, decision, present }) => {
       const { number = '', kind = 'plain', mode = 'named', outcome } = decision ?? {}
@@ -53,7 +58,9 @@ export const questionTable = ({ facts, wrong }: Minutes): string =>
             yesOrNo(isElected ?? outcome?.carried),
           ],
           ...[
-            election?.ranked ? '' : ((election ? count : outcome)?.needed ?? ''),
+            election?.ranked || decision?.majority?.by === 'shares'
+              ? ''
+              : ((election ? count : outcome)?.needed ?? ''),
             outcome?.electors ?? present ?? '',
             answer,
             outcome?.assent ? '' : (tally?.[n] ?? ''),
@@ -63,6 +70,7 @@ export const questionTable = ({ facts, wrong }: Minutes): string =>
             outcome ? (outcome.unread ?? 0) : '',
             notVoted,
             wrong.length > 0 ? 'These minutes are not valid' : '',
+            ...(hasShares(facts) ? [outcome?.shares?.tally[n] ?? ''] : []),
           ],
         )
       })

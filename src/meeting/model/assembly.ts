@@ -5,8 +5,8 @@ import type { MemberId } from './member.ts'
 import type { PartStates } from './parts.ts'
 import type { Elector } from './question.ts'
 
-/** Somebody on the roll; once struck off they may no longer vote. */
-export type Enrolled = { name: string; struck: boolean }
+/** Somebody on the roll; once struck off they may no longer vote. `weight` is in millionths, and absent for one share. */
+export type Enrolled = { name: string; struck: boolean; weight?: bigint }
 
 /** The voting roll of a meeting, by member. */
 export type Roll = Map<MemberId, Enrolled>

@@ -82,8 +82,8 @@ export type Fact =
 export type AssemblyFact =
   | { type: 'rulesSet'; rules: Rules }
   /** If `people` is null, the roll must be read again. */
-  | { type: 'rollRead'; people: [MemberId, string, boolean][] | null; isFixed: boolean }
-  | { type: 'rollChanged'; member: MemberId; name: string; entitled: boolean }
+  | { type: 'rollRead'; people: [MemberId, string, boolean, string?][] | null; isFixed: boolean }
+  | { type: 'rollChanged'; member: MemberId; name: string; entitled: boolean; weight?: string }
   /** `ended` holds the mandates that ended or went to another holder. */
   | { type: 'mandated'; given: Mandate[]; ended: Mandate[] }
   /** The quorum state that the record now shows. */

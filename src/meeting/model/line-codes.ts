@@ -1,7 +1,7 @@
 import { fill, fits, type ValuesOf } from './wording.ts'
 
 // Every system line. Its English is stored and sealed, and is all that the site's page gets, so it never changes:
-// readers get the wording of the catalogue `lines`. Pages use this file too.
+// readers get the wording of the catalogues `lines` and `workings`. Pages use this file too.
 
 export type Kind =
   /** The record's beginning and end. */
@@ -43,6 +43,20 @@ export const phrases = {
     papers: 'all papers',
   },
   bound: { above: 'more than', atLeast: 'at least' },
+  reach: { above: 'more than', atLeast: 'at least' },
+  measure: { heads: 'heads', shares: 'shares' },
+  success: { met: 'met', missed: 'not met' },
+  standing: {
+    met: 'there is a quorum',
+    missed: 'there is no quorum',
+    holds: 'the quorum of the opening holds',
+  },
+  pool: {
+    decided: 'the shares that vote yes or no',
+    cast: 'the shares that vote, with abstentions',
+    present: 'the shares present or represented',
+    entitled: 'all shares',
+  },
   quorum: { met: 'a quorum', missed: 'no quorum' },
   waiver: {
     none: 'no quorum is needed',
@@ -125,6 +139,23 @@ export const lineCodes = {
   censusWaived: poll(`${attendance}; {waiver:phrase}`),
   presentCensus: poll(`${presentAlone}; ${quorum}`),
   presentCensusWaived: poll(`${presentAlone}; {waiver:phrase}`),
+
+  weighed: notice('Shares of {name}: {shares:decimal}'),
+  sharesCensus: poll(
+    'For the quorum count {here:n} of {entitled:n} members, with {shares:decimal} of {all:decimal} shares; shares needed: {reach:phrase} {limit:decimal}, members needed: {needed:n}; {standing:phrase}',
+  ),
+  byShares: poll(`Question {number:n} needs ${part} of {pool:phrase}; may vote: {electors:n}`),
+  alsoByShares: poll(`Question {number:n} needs besides ${part} of {pool:phrase}`),
+  alsoByHeads: poll(`Question {number:n} needs besides, by heads, ${part} of {base:phrase}`),
+  sharesFor: poll('Shares for "{answer}": {shares:decimal}'),
+  threshold: poll(
+    'Question {number:n} by {measure:phrase}: {yes:decimal} of {of:decimal}, {reach:phrase} {limit:decimal} needed: {success:phrase}',
+  ),
+  carriedByThresholds: result('Carried: every threshold is met'),
+  notCarriedByThresholds: result('Not carried: a threshold is not met'),
+  tiedByThresholds: result('Tied: exactly half is for it; {decider:phrase} decides'),
+  chosenByThresholds: result('Chosen: {answer}, which meets every threshold'),
+  noneByThresholds: result('No answer has the majority at every threshold'),
 
   proxies: poll('Proxies: {people:list}'),
   proxiesEnded: notice('Proxies that ended, as the rules or the roll do not allow them: {people:list}'),

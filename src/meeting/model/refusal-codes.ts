@@ -92,6 +92,35 @@ export const refusalCodes = {
   ),
   rulesNotObject: forClients('Invalid rules: an object is expected', '`rules`'),
   rulesFixed: forPeople('The roll is fixed, its rules cannot be changed', '`rules` after the opening'),
+  invalidWeight: forPeople(
+    'A weight is a number that is not negative, with at most 12 digits and 6 decimals',
+    '`weights` or `roll` with another `weight`',
+  ),
+  weightsFixed: forPeople(
+    'The weights were fixed with the roll',
+    '`weights` after the opening, or `roll` with a `weight` for somebody on the roll',
+  ),
+  weightMissing: forPeople(
+    'Who is added to the roll needs a weight',
+    '`roll` without `weight`, where the rules count shares',
+  ),
+  noQuorumShares: forPeople(
+    'There is no quorum: too few shares count towards it',
+    '`newpoll` without `anyway`, where the quorum counts shares',
+    { label: 'There is no quorum' },
+  ),
+  secretByShares: forPeople(
+    'Shares that differ can only be counted in a vote by name',
+    '`newpoll` of a vote without names whose majority counts shares, unless all weights are equal',
+  ),
+  electionByShares: forPeople(
+    'An election is counted by heads, with one threshold: put a choice, or a motion for each name',
+    'its majority counts shares or has `and`; or it names none, the ordinary one counts shares, and weights differ',
+  ),
+  mostVotesByShares: forPeople(
+    'A choice by shares needs a majority',
+    'it names none, the ordinary one counts shares, and weights differ',
+  ),
   rollNotFixed: forPeople('The roll is fixed when the meeting is opened', '`roll` before the opening'),
   rollNotRead: forPeople(
     'The roll has not been read yet, please try again',

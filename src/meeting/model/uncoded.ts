@@ -20,6 +20,7 @@ const escaped = (words: string): string => words.replaceAll(/[.()/]/g, String.ra
 const sources: Partial<Record<Form, string>> = {
   n: String.raw`(\d{1,15})`,
   percent: String.raw`(\d{1,15}\.\d)`,
+  decimal: String.raw`(\d{1,20}(?:\.\d{1,6})?)`,
   votes: String.raw`(\d{1,15}) votes?`,
   label: String.raw`(\d[\d.]{0,15})`,
   hex: String.raw`([\da-f-]{1,80})`,

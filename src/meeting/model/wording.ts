@@ -8,6 +8,8 @@ type Forms = {
   n: number
   /** Written with one decimal. */
   percent: number
+  /** Shares, or heads beside them: digits with a point, as a text. */
+  decimal: string
   /** Written with its noun: "1 vote". */
   votes: number
   /** The number of an agenda item, such as 6.1. */
@@ -88,6 +90,7 @@ function isListed(one: unknown): boolean {
 function isOfForm({ name, form }: Place, value: unknown, phrases: Phrases): boolean {
   if (form === 'list') return Array.isArray(value) && value.every(isListed)
   if (form === 'n' || form === 'votes') return typeof value === 'number'
+  if (form === 'decimal') return isText(value) && /^\d+(\.\d+)?$/.test(value)
   if (form === 'percent') return typeof value === 'number' && Number(value.toFixed(1)) === value
   return isText(value) && (form !== 'phrase' || Object.hasOwn(phrases[name] ?? {}, value))
 }

@@ -48,7 +48,8 @@ export type AssemblyWrite = {
   quorate?: boolean
   /** The attendance when the meeting was opened. */
   opening?: Census
-  roll?: { member: MemberId; name: string; entitled: boolean; reason: string; by: MemberId }
+  roll?: { member: MemberId; name: string; entitled: boolean; reason: string; by: MemberId; weight?: string }
+  weights?: { given: readonly { user: MemberId; weight: string }[]; by: MemberId }
   mandates?: MandateWrite[]
   /** The mandates whose changes by the operator are now in the record. */
   said?: Pick<Mandate, 'principal' | 'holder'>[]

@@ -7,7 +7,16 @@ import { templateOf } from '../model/wording.ts'
 import { lineWords } from './line-words.ts'
 import { lineWordsIn } from './words.ts'
 
-const samples = { n: 2, percent: 12.5, votes: 2, label: '3.1', hex: '9f3a', text: 'Ada', list: ['Ada'] }
+const samples = {
+  n: 2,
+  decimal: '12.5',
+  percent: 12.5,
+  votes: 2,
+  label: '3.1',
+  hex: '9f3a',
+  text: 'Ada',
+  list: ['Ada'],
+}
 
 test('every line has words in every language, with each of its phrases', () => {
   for (const [code, { english }] of Object.entries(lineCodes))

@@ -1,17 +1,18 @@
-import type english from '../../texts/en/lines.json'
-import type { Texts } from '../../texts/texts.ts'
+import type { Catalogue, Texts, Values as Filled } from '../../texts/texts.ts'
 import { lineCodes, type Said } from '../model/line-codes.ts'
 import { type Listed, templateOf, type Values } from '../model/wording.ts'
 
 // Shared by the transcript and the meeting page, so it imports no server code.
 
-type Words = Texts<typeof english>
-
 /** Stands around the index of a user's text while a message is formatted. The database stores no such character. */
 const mark = '\0'
 
 /** Words a system line for its reader. Every second piece is a user's text, whose language and direction are unknown. */
-export function lineWords(t: Words, { code, values }: Said): string[] {
+export function lineWords<English extends Catalogue>(
+  texts: Texts<English>,
+  { code, values }: Said,
+): string[] {
+  const t = (key: string, filled?: Filled): string => (texts.has(key) ? texts(key, filled) : key)
   const own: string[] = []
   const apart = (text: string): string => `${mark}${own.push(text) - 1}${mark}`
   const listed = (one: Listed): string => {
@@ -25,17 +26,18 @@ export function lineWords(t: Words, { code, values }: Said): string[] {
   for (const { name, form } of templateOf(lineCodes[code].english).places) {
     const value = (values as Values)[name] ?? ''
     if (typeof value === 'object') filled[name] = value.map(listed).join(', ')
-    else if (typeof value === 'number') filled[name] = form === 'percent' ? t.percent(value / 100) : value
+    else if (typeof value === 'number') filled[name] = form === 'percent' ? texts.percent(value / 100) : value
+    else if (form === 'decimal') filled[name] = texts.number(value)
     else if (form !== 'phrase') filled[name] = form === 'label' ? value : apart(value)
     else {
       // A phrase without a message of its own selects one of the line's sentences.
       const key = `${name}.${value}`
-      filled[name] = t.has(key) ? t(key) : value
+      filled[name] = texts.has(key) ? t(key) : value
     }
   }
   if ('bound' in values) {
     const named = `share.${values.bound}.${values.numerator}/${values.denominator}`
-    filled['share'] = t(t.has(named) ? named : `share.${values.bound}`, filled)
+    filled['share'] = t(texts.has(named) ? named : `share.${values.bound}`, filled)
   }
   return t(code, filled)
     .split(mark)

@@ -1,4 +1,5 @@
 import type { ISql, PendingQuery, Row, TransactionSql } from 'postgres'
+import { entitledWithWeights, storeWeights } from '../shares/store.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Election, Mandate, QuestionResult } from '../assembly/data.ts'
 import { withoutDirections } from '../../hub/text.ts'
@@ -36,6 +37,7 @@ export async function writeAssembly(
   if (planned !== undefined) await requirePlan(tx, meeting, planned)
   if (rules && !(await storeRules(tx, meeting, rules.rules, rules.by)))
     throw new Conflict('the roll was fixed elsewhere')
+  if (write.weights) await storeWeights(tx, meeting, write.weights)
   if (quorate !== undefined)
     await requireOne(
       tx,
@@ -47,13 +49,13 @@ export async function writeAssembly(
       update plenum.assembly set opening = ${json(opening)}::text::jsonb
       where meeting_id = ${meeting} and opening is null`
   if (roll) {
-    const { member, name, entitled, reason, by } = roll
+    const { member, name, entitled, reason, by, weight = '1' } = roll
     await requireOne(
       tx,
       'plenum.roll',
       await tx`
-        insert into plenum.roll (meeting_id, member_id, name, struck, reason, changed_by)
-        values (${meeting}, ${member}, ${name}, ${!entitled}, ${reason}, ${by})
+        insert into plenum.roll (meeting_id, member_id, name, struck, reason, changed_by, weight)
+        values (${meeting}, ${member}, ${name}, ${!entitled}, ${reason}, ${by}, ${weight}::text::numeric)
         on conflict (meeting_id, member_id) do update set struck = excluded.struck, reason = excluded.reason,
           changed_by = excluded.changed_by`,
     )
@@ -189,19 +191,23 @@ async function extendPoll(tx: ISql, poll: number, minutes: number, isLastCall = 
 async function takeRoll(tx: ISql, meeting: number, isFixed: boolean): Promise<PackedRoll> {
   if (isFixed) {
     await tx`
-      insert into plenum.roll (meeting_id, member_id, name)
-      select ${meeting}::bigint, member_id, name from plenum.entitled(${meeting}::bigint)
+      insert into plenum.roll (meeting_id, member_id, name, weight)
+      select ${meeting}::bigint, member_id, name, weight from (${entitledWithWeights(tx, meeting)}) entitled
       on conflict do nothing`
     const stored = await tx`
       update plenum.assembly set roll_fixed_at = now() where meeting_id = ${meeting} and roll_fixed_at is null`
     if (stored.count === 0) throw new Conflict('the roll was fixed elsewhere')
   }
-  const rows = isFixed
-    ? await tx<{ member: number; name: string }[]>`
-        select member_id member, name from plenum.roll where meeting_id = ${meeting} order by member_id`
-    : await tx<{ member: number; name: string }[]>`
-        select member_id member, name from plenum.entitled(${meeting}::bigint) order by member_id`
-  return rows.map(({ member, name }) => [member, withoutDirections(name), false])
+  const people = isFixed
+    ? tx`select member_id, name, weight from plenum.roll where meeting_id = ${meeting}`
+    : entitledWithWeights(tx, meeting)
+  const rows = await tx<{ member: number; name: string; weight: string }[]>`
+    select member_id member, name, trim_scale(weight)::text weight from (${people}) people order by member_id`
+  return rows.map(({ member, name, weight }) =>
+    weight === '1'
+      ? [member, withoutDirections(name), false]
+      : [member, withoutDirections(name), false, weight],
+  )
 }
 
 /** Writes an assembly's arrivals and departures, in the same commit as plenum.attendance. */
@@ -228,7 +234,8 @@ export async function writeStays(
 export const storedAssembly = (sql: ISql): PendingQuery<Row[]> => sql`(
   select json_build_object('rules', y.rules, 'isFixed', y.roll_fixed_at is not null, 'recorded', y.quorate,
     'roll', case when y.roll_fixed_at is not null then coalesce((
-      select json_agg(json_build_array(r.member_id, r.name, r.struck) order by r.member_id)
+      select json_agg(case when r.weight = 1 then json_build_array(r.member_id, r.name, r.struck)
+        else json_build_array(r.member_id, r.name, r.struck, trim_scale(r.weight)::text) end order by r.member_id)
       from plenum.roll r where r.meeting_id = m.id), '[]') end,
     'mandates', ${validMandates(sql)},
     'unsaid', json_build_object('given', ${mandatesWhere(sql, sql`d.unsaid and d.ended_at is null`)},
@@ -323,7 +330,8 @@ export const mandateFrom = (mandate: Mandate): Mandate => ({
 
 export const assemblyFrom = (stored: StoredAssembly): StoredAssembly => ({
   ...stored,
-  roll: stored.roll && stored.roll.map(([member, name, struck]) => [member, withoutDirections(name), struck]),
+  roll:
+    stored.roll && stored.roll.map(([member, name, ...rest]) => [member, withoutDirections(name), ...rest]),
   mandates: stored.mandates.map(mandateFrom),
   unsaid: {
     given: stored.unsaid?.given.map(mandateFrom) ?? [],

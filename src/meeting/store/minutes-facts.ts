@@ -1,4 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { countsShares, usesShares } from '../assembly/needed.ts'
 import type { Retry } from '../../db/contention.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Outcome } from '../assembly/data.ts'
@@ -123,25 +124,33 @@ export type Basis = Pick<MinutesFacts, 'rules' | 'opening'> & {
   meeting: { id: number }
   roll: RollMark
   rollAfter: (change: number) => RollMark
+  /** Adds to somebody on the roll their weight. */
+  weighed: <One extends { id: number }>(one: One) => One & { weight?: string }
 }
 
 /** Returns null if the meeting has no rules. */
 export async function readBasis(sql: ISql, meeting: number): Promise<Basis | null> {
   const [row] = await sql<(Pick<Basis, 'rules' | 'opening'> & RollHistory)[]>`
     select y.rules, y.opening,
-      coalesce((select json_agg(json_build_object('id', member_id, 'name', name, 'struck', struck) order by member_id)
+      coalesce((select json_agg(json_build_object('id', member_id, 'name', name, 'struck', struck,
+          'weight', trim_scale(weight)::text) order by member_id)
         from plenum.roll where meeting_id = y.meeting_id), '[]') members,
       coalesce((select json_agg(json_build_object('change', id, 'id', member_id, 'isEntitled', entitled) order by id)
         from plenum.roll_change where meeting_id = y.meeting_id), '[]') changes
     from plenum.assembly y where y.meeting_id = ${meeting}`
   if (!row) return null
   const rollAfter = rollMarks(row)
+  const weights = new Map(row.members.map(({ id, weight }) => [id, weight]))
   return {
     meeting: { id: meeting },
     rules: bare(row.rules),
     opening: row.opening,
     roll: rollAfter(0),
     rollAfter,
+    weighed(one) {
+      const weight = weights.get(one.id)
+      return weight === undefined ? one : { ...one, weight }
+    },
   }
 }
 
@@ -198,7 +207,10 @@ async function completePoll(
   return {
     ...{ ...poll, item, votes },
     by: { id: poll.by.id, name: opener || null },
-    ...(decision && { decision: { ...decision, repeats, barred }, electors }),
+    ...(decision && {
+      decision: { ...decision, repeats, barred },
+      electors: countsShares(decision.majority) ? electors.map(basis.weighed) : electors,
+    }),
     ...(standing && {
       standing: {
         roll: basis.rollAfter(standing.change),
@@ -238,6 +250,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     for (const poll of page) polls.push(await read(() => completePoll(sql, basis, poll)))
   }
   const { rules, opening, roll } = basis
+  if (usesShares(rules)) people.attendance = people.attendance.map(basis.weighed)
   return {
     ...{ format: 'plenum-minutes-2', version: 1, previous: null, key: null },
     meeting: { id, name, scheduled, timezone },

@@ -10,6 +10,7 @@ import type { State } from '../meeting/state.ts'
 import { Elected } from '../meeting/vote/result-elected.tsx'
 import { Stages } from '../meeting/vote/result-stages.tsx'
 import { AnswerTallies } from '../meeting/vote/result-tallies.tsx'
+import { sharesHere, Thresholds } from '../meeting/vote/shares.tsx'
 import { SoFar } from '../meeting/vote/standing.tsx'
 import { wordingOf } from '../meeting/vote/step.tsx'
 import { termsLine } from '../meeting/vote/terms.ts'
@@ -92,8 +93,9 @@ export function Decided({ result }: { result: Result }): JSX.Element {
       <p class={`verdict${isWon ? '' : ' no'}${counted ? ' names' : ''}`} dir="auto">
         {word}
       </p>
+      <Thresholds outcome={outcome} />
       {tally && !counted && !outcome?.assent && (
-        <AnswerTallies terms={result} tally={tally} winner={outcome?.winner} />
+        <AnswerTallies terms={result} tally={tally} outcome={outcome} />
       )}
       {counted && !ranked && <Elected result={result} counted={counted} />}
       {ranked && <Stages answers={answers} count={ranked} />}
@@ -110,6 +112,7 @@ export function Attendance({ assembly }: { assembly: Assembly }): JSX.Element {
   return (
     <p class="figure quorum">
       <span>{ofMembers('quorum.here', { present, represented, of: entitled })}</span>{' '}
+      {assembly.shares && <span>{sharesHere(assembly)} </span>}
       <QuorumBadge assembly={assembly} />
     </p>
   )

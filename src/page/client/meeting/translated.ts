@@ -8,7 +8,7 @@ const t = catalogue(english)
 
 /** A system line in the reader's words, as `lineWords` gives it; null for a line that has only its English. */
 export const translated = ({ said }: Pick<LogLine, 'said'>): string[] | null =>
-  said ? lineWords(t, said as Said) : null
+  said && t.has(said.code) ? lineWords(t, said as Said) : null
 
 export const inWords = (line: Pick<LogLine, 'said' | 'text'>): string =>
   translated(line)?.join('') ?? line.text

@@ -83,7 +83,8 @@ export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes' | 'ki
 
 export type AssemblyCommand =
   | { type: 'rules'; rules: Rules }
-  | { type: 'roll'; user: number; entitled: boolean; reason: string }
+  | { type: 'roll'; user: number; entitled: boolean; reason: string; weight?: string }
+  | { type: 'weights'; weights: { user: number; weight: string }[] }
   | { type: 'census' }
   | { type: 'delegate'; holder: number | null }
   | { type: 'mandate'; principal: number; holder: number | null; note: string }
@@ -114,7 +115,7 @@ export type AssemblyCommand =
   | FloorCommand
 
 /** A search result: the number of matches, and the first few by name. */
-export type Found = { count: number; people: { id: number; name: string }[] }
+export type Found = { count: number; people: { id: number; name: string; weight?: string }[] }
 
 export type AssemblyFrame =
   | { type: 'assembly'; data: Assembly | null }

@@ -3,7 +3,7 @@ import { useEffect } from 'preact/hooks'
 import type { Assembly } from '../assembly/protocol.ts'
 import { useTools } from '../hooks.ts'
 import { isChair, type State } from '../state.ts'
-import { Gauge } from '../vote/index.ts'
+import { Gauge, sharesHere } from '../vote/index.ts'
 import { Heading, Warning } from './heading.tsx'
 import { t } from './texts.ts'
 
@@ -30,7 +30,10 @@ export function ArrivalStep({ state, assembly }: { state: State; assembly: Assem
         ))}
       </ul>
       <Gauge value={here} of={entitled} mark={needed || undefined} tone={quorate ? 'yes' : 'no'} />
-      {quorate ? (
+      {assembly.shares && <p>{sharesHere(assembly)}</p>}
+      {assembly.shares?.quorum && here >= needed ? (
+        !quorate && <Warning>{t('quorum.missed')}</Warning>
+      ) : quorate ? (
         <p>{needed === 0 ? t('arrival.noQuorumNeeded') : t('arrival.quorum', { here, needed })}</p>
       ) : (
         <Warning>{t('arrival.short', { here, needed })}</Warning>

@@ -2,6 +2,7 @@ import type { ComponentChildren, JSX } from 'preact'
 import { Logo } from '../../kit/brand.tsx'
 import type { Assembly, Waiting } from '../assembly/protocol.ts'
 import type { State } from '../state.ts'
+import { needsQuorum } from '../vote/index.ts'
 import { GiveButton } from './buttons.tsx'
 import { t } from './texts.ts'
 
@@ -24,7 +25,7 @@ export function Head({ state, assembly, connection, isMoreOpen, onMore, onDoor }
       <h1 dir="auto">{state.meeting?.name}</h1>
       <p class="desk-here">
         <span>{t('head.here', { present, represented, entitled })}</span>{' '}
-        {assembly.needed > 0 && <Quorum assembly={assembly} />}
+        {needsQuorum(assembly) && <Quorum assembly={assembly} />}
       </p>
       {connection}
       <div class="desk-door" aria-live="polite">
@@ -45,10 +46,10 @@ export function Head({ state, assembly, connection, isMoreOpen, onMore, onDoor }
 }
 
 /** Screen readers hear it when the quorum is reached or lost. */
-function Quorum({ assembly: { needed, quorate } }: { assembly: Assembly }): JSX.Element {
+function Quorum({ assembly: { needed, quorate, shares } }: { assembly: Assembly }): JSX.Element {
   return (
     <span class={quorate ? 'badge' : 'badge no'} role="status">
-      {quorate ? t('quorum.there') : t('quorum.short', { needed })}
+      {quorate ? t('quorum.there') : t(shares?.quorum ? 'quorum.missed' : 'quorum.short', { needed })}
     </span>
   )
 }

@@ -11,9 +11,14 @@ type FieldProps = { id: string; rules: Rules; terms: Draft; onChange: (terms: Dr
 const unnamed = '\n'
 
 /** A majority in a few words. The share comes first, because a narrow list cuts off the end. */
-function shareOf({ need: [part, whole], atLeast, base }: Majority): string {
+function shareOf({ need: [part, whole], atLeast, base, by, and }: Omit<Majority, 'tie'>): string {
   const share = whole === 100 ? t.percent(part / whole) : `${part}/${whole}`
-  return t('majority.share', { share, atLeast: String(atLeast), base })
+  const first = t(by === 'shares' ? 'majority.shares' : 'majority.share', {
+    share,
+    atLeast: String(atLeast),
+    base,
+  })
+  return and ? `${first} + ${shareOf(and)}` : first
 }
 
 /** The choice of a question's majority. That of a repeated question is spelled out, and may have no name. */

@@ -29,7 +29,9 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
             ? t('review.side', { item: nameOf(now) })
             : t('review.title')}
       </h2>
-      {short && <Warning>{t('review.short', short)}</Warning>}
+      {short && (
+        <Warning>{t(short.here < short.needed ? 'review.short' : 'review.shortOfShares', short)}</Warning>
+      )}
       {item && silent.length > 0 && (
         <Warning>
           <p>{t('review.silent', { n: silent.length })}</p>

@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { Assembly } from '../assembly/protocol.ts'
 import { Gauge } from '../vote/gauge.tsx'
+import { needsQuorum, sharesHere } from '../vote/shares.tsx'
 import { t } from './texts.ts'
 
 type QuorumProps = { assembly: Assembly }
@@ -10,9 +11,11 @@ type QuorumProps = { assembly: Assembly }
 const hereOf = ({ present, represented, rules }: Assembly): number =>
   rules.quorum?.represented === false ? present : present + represented
 
-export const QuorumBadge = ({ assembly: { needed, quorate } }: QuorumProps): JSX.Element | null =>
-  needed === 0 ? null : (
-    <span class={quorate ? 'badge' : 'badge no'}>{t(quorate ? 'quorum.yes' : 'quorum.no')}</span>
+export const QuorumBadge = ({ assembly }: QuorumProps): JSX.Element | null =>
+  !needsQuorum(assembly) ? null : (
+    <span class={assembly.quorate ? 'badge' : 'badge no'}>
+      {t(assembly.quorate ? 'quorum.yes' : 'quorum.no')}
+    </span>
   )
 
 /** Attendance against the quorum. */
@@ -26,7 +29,9 @@ export function Quorum({ assembly }: QuorumProps): JSX.Element {
         <QuorumBadge assembly={assembly} />
       </p>
       {needed > 0 && <Gauge value={hereOf(assembly)} of={entitled} mark={needed} />}
-      <p class="hint">{needed > 0 ? t(asked, { n: needed }) : t('quorum.none')}</p>
+      {assembly.shares && <p class="hint">{sharesHere(assembly)}</p>}
+      {needed > 0 && <p class="hint">{t(asked, { n: needed })}</p>}
+      {!needsQuorum(assembly) && <p class="hint">{t('quorum.none')}</p>}
     </div>
   )
 }
@@ -55,7 +60,11 @@ export function QuorumAnnouncer({ assembly }: QuorumProps): JSX.Element {
   const before = useRef(quorate)
   useEffect(() => {
     if (before.current !== quorate)
-      speak(t(quorate ? 'quorum.reached' : 'quorum.lost', { n: hereOf(assembly), needed }))
+      speak(
+        assembly.shares?.quorum
+          ? `${t(quorate ? 'quorum.yes' : 'quorum.no')}. ${sharesHere(assembly)}`
+          : t(quorate ? 'quorum.reached' : 'quorum.lost', { n: hereOf(assembly), needed }),
+      )
     before.current = quorate
   }, [quorate])
   return region

@@ -11,12 +11,13 @@ import { RolesPanel } from './roles-panel.tsx'
 import { RulesPanel } from './rules-panel.tsx'
 import { Untimely } from './untimely.tsx'
 import { ScreenPanel } from './screen-panel.tsx'
+import { SharesPanel } from './shares-panel.tsx'
 import { type StepName, stepsOf } from './steps.ts'
 import { t } from './texts.ts'
 
 const panels = {
   ...{ rules: RulesPanel, details: DetailsPanel, roles: RolesPanel },
-  ...{ proxies: ProxiesPanel, screen: ScreenPanel },
+  ...{ proxies: ProxiesPanel, screen: ScreenPanel, shares: SharesPanel },
 }
 
 /** `main` is the next open step, or the action of the form in use; null when nothing is left to prepare. */

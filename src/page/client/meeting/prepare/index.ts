@@ -9,6 +9,7 @@ import { ProxiesPanel } from './proxies-panel.tsx'
 import { RolesPanel } from './roles-panel.tsx'
 import { RollPanel } from './roll-panel.tsx'
 import { RulesPanel } from './rules-panel.tsx'
+import { SharesPanel } from './shares-panel.tsx'
 import { t } from './texts.ts'
 
 export { Candidates } from './candidates.tsx'
@@ -17,7 +18,7 @@ export { FirstRules } from './first-rules.tsx'
 export { ItemForm } from './item-form.tsx'
 export { MemberPicker } from './member-picker.tsx'
 
-type PanelName = 'agenda' | 'rules' | 'roles' | 'roll' | 'proxies' | 'details' | 'people'
+type PanelName = 'agenda' | 'rules' | 'roles' | 'roll' | 'shares' | 'proxies' | 'details' | 'people'
 
 export type MorePanel = {
   id: PanelName
@@ -39,6 +40,7 @@ export const morePanels: readonly MorePanel[] = [
   panel('rules', RulesPanel, isChair),
   panel('roles', RolesPanel, isChair),
   panel('roll', RollPanel, isChair),
+  panel('shares', SharesPanel, (state) => isChair(state) && state.assembly?.shares !== undefined),
   panel('proxies', ProxiesPanel, isChair),
   panel('details', DetailsPanel, isUnderWay),
   panel('people', PeoplePanel, () => true),

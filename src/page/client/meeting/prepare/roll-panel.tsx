@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { useTools } from '../hooks.ts'
+import type { Found } from '../assembly/protocol.ts'
 import type { State } from '../state.ts'
 import { ChosenMember } from './chosen-member.tsx'
 import { Pills, TextField } from './fields.tsx'
@@ -46,11 +47,15 @@ function Correction({ state }: { state: State }): JSX.Element {
   const [person, choose] = useState<Named | null>(null)
   const [way, setWay] = useState<'add' | 'remove'>('add')
   const [reason, write] = useState('')
+  const [weight, weigh] = useState('')
+  const known: Found['people'][number] | undefined = state.members.people.get(person?.id ?? 0)
+  const isNew = Boolean(person && state.assembly?.shares) && way === 'add' && known?.weight === undefined
   const [said, say] = useState('')
   const { send, isBusy } = useSend(state, () => {
     say(t(`roll.${way}Done`, { name: person?.name ?? '' }))
     choose(null)
     write('')
+    weigh('')
   })
   return (
     <form
@@ -60,12 +65,19 @@ function Correction({ state }: { state: State }): JSX.Element {
         event.preventDefault()
         say('')
         if (person && !isBusy)
-          send({ type: 'roll', user: person.id, entitled: way === 'add', reason: reason.trim() })
+          send({
+            type: 'roll',
+            user: person.id,
+            entitled: way === 'add',
+            reason: reason.trim(),
+            ...(isNew && { weight }),
+          })
       }}
     >
       <h3>{t('roll.correct')}</h3>
       <ChosenMember state={state} label={t('roll.member')} chosen={person} onChoose={choose} />
       <TextField label={t('roll.reason')} value={reason} limit={500} isRequired onChange={write} />
+      {isNew && <TextField label={t('shares')} value={weight} isRequired onChange={weigh} />}
       <Pills
         label={t('roll.correct')}
         isLabelHidden

@@ -5,6 +5,7 @@ import type { Majority, Rules } from '../assembly/protocol.ts'
 import { List, Tick } from './fields.tsx'
 import { t } from './texts.ts'
 import { AmountField, FractionFields } from './rules-amount.tsx'
+import { baseName, bases, secondWords, Thresholds } from './rules-shares.tsx'
 import { majorityName, type Share, shareName } from './rules-words.ts'
 
 export type RulesProps = { rules: Rules; onChange: (rules: Rules) => void }
@@ -17,7 +18,6 @@ const usual: readonly Share[] = [
   { need: [4, 5], atLeast: true },
   { need: [1, 1], atLeast: true },
 ]
-const bases = ['decided', 'cast', 'present', 'entitled'] as const
 const maxMajorities = 20
 
 /** The ordinary one comes first: stored rules have them in any order. */
@@ -63,7 +63,7 @@ function MajorityRow({
         label={t('majority.base')}
         isLabelHidden
         value={majority.base}
-        options={bases.map((base) => [base, t(`base.${base}`)])}
+        options={bases.map((base) => [base, baseName({ ...majority, base })])}
         onChange={(base) => onChange({ ...majority, base })}
       />
       {name !== 'ordinary' && (
@@ -87,6 +87,7 @@ function MajorityRow({
           />
         </div>
       )}
+      {majority.and && <div class="row hint">{secondWords(majority.and)}</div>}
     </div>
   )
 }
@@ -146,7 +147,7 @@ export function Majorities({ rules, onChange }: RulesProps): JSX.Element {
 
 function Conditions({ name, majority, onChange }: OneProps): JSX.Element {
   const { tie, quorum, quorumAtSecondCall, minimum } = majority
-  const isSet = Boolean(quorum ?? quorumAtSecondCall ?? minimum)
+  const isSet = Boolean(quorum ?? quorumAtSecondCall ?? minimum ?? majority.by ?? majority.and)
   return (
     <details open={isSet || name === 'ordinary'}>
       <summary>
@@ -159,6 +160,7 @@ function Conditions({ name, majority, onChange }: OneProps): JSX.Element {
           options={(['fails', 'chair', 'lot'] as const).map((one) => [one, t(`tie.${one}`)])}
           onChange={(chosen) => onChange({ ...majority, tie: chosen })}
         />
+        <Thresholds value={majority} onChange={onChange} />
         <AmountField
           label={t('majority.quorum')}
           value={quorum}

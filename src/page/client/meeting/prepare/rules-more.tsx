@@ -3,6 +3,7 @@ import type { Rules } from '../assembly/protocol.ts'
 import { List, NumberField, TextField, Tick } from './fields.tsx'
 import { t } from './texts.ts'
 import { MajorityConditions, type RulesProps } from './rules-majorities.tsx'
+import { CountedBy } from './rules-shares.tsx'
 import { Section } from './section.tsx'
 import { Untimely } from './untimely.tsx'
 
@@ -28,6 +29,7 @@ function QuorumCount({ rules, onChange }: RulesProps): JSX.Element | null {
       />
       {quorum.need && (
         <>
+          <CountedBy value={quorum} onChange={(counted) => onChange({ ...rules, quorum: counted })} />
           <Tick
             label={t('share.isEnough')}
             value={quorum.atLeast ?? true}

@@ -15,10 +15,17 @@ import { Section } from './section.tsx'
 const maxNamed = 10
 
 function Quorum({ rules, onChange, entitled }: RulesProps & { entitled: number }): JSX.Element {
-  const { need, persons, atLeast = true, at = 'opening', represented = true } = rules.quorum ?? {}
+  const { need, persons, atLeast = true, at = 'opening', represented = true, by } = rules.quorum ?? {}
   function quorumFor(amount: Amount): Rules['quorum'] {
     if (!Array.isArray(amount)) return amount ? { at, represented, ...amount } : null
-    return { at, represented, need: amount, atLeast, ...(need && persons !== undefined && { persons }) }
+    return {
+      at,
+      represented,
+      need: amount,
+      atLeast,
+      ...(by && { by }),
+      ...(need && persons !== undefined && { persons }),
+    }
   }
   const needed = need?.includes(0) ? 0 : quorumOf(rules, entitled)
   return (
@@ -29,6 +36,7 @@ function Quorum({ rules, onChange, entitled }: RulesProps & { entitled: number }
         value={need ?? (persons === undefined ? undefined : { persons })}
         onChange={(amount) => onChange({ ...rules, quorum: quorumFor(amount) })}
       />
+      {by === 'shares' && <p class="hint">{t('quorum.byShares')}</p>}
       {entitled > 0 && needed > 0 && (
         <p class={needed > entitled ? 'fault' : 'hint'}>{t('quorum.means', { needed, entitled })}</p>
       )}
@@ -111,6 +119,9 @@ export function RulesPanel({
               }}
             />
             <p class="hint">{choice === 'own' ? t('rules.ownMore') : t('rules.presetMore')}</p>
+            {(choice === 'de-weg' || choice === 'fr-copro') && (
+              <p class="hint">{t(`preset.${choice}.more`)}</p>
+            )}
           </Section>
         )}
         <Quorum {...fields} entitled={state.assembly?.entitled ?? 0} />

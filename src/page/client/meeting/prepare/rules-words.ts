@@ -20,9 +20,15 @@ export function majorityName(name: string): string {
 /** The quorum in a few words. */
 export function quorumWords({ quorum, call }: Rules): string {
   if (!quorum || call === 2) return t('quorum.isNone')
-  const { need, atLeast = true, persons } = quorum
+  const { need, atLeast = true, persons, by } = quorum
   const parts = [
-    ...(need ? [shareName({ need, atLeast })] : []),
+    ...(need
+      ? [
+          by === 'shares'
+            ? `${shareName({ need, atLeast })} ${t('pool.entitled')}`
+            : shareName({ need, atLeast }),
+        ]
+      : []),
     ...(persons ? [t('members', { n: persons })] : []),
   ]
   return t('quorum.is', { quorum: t.list(parts) })

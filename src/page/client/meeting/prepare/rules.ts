@@ -16,7 +16,7 @@ export function asOwn(rules: Rules): Rules {
   return { ...rules, preset: null, source: isBorrowed ? '' : rules.source }
 }
 
-export const presetNames = ['de', 'fr', 'sv', 'pgeu'] as const
+export const presetNames = ['de', 'fr', 'sv', 'pgeu', 'de-weg', 'fr-copro'] as const
 export type PresetName = (typeof presetNames)[number]
 
 /** What the form begins with. */

@@ -2,7 +2,7 @@ import type { State } from '../state.ts'
 import { quorumWords } from './rules-words.ts'
 import { t } from './texts.ts'
 
-export type StepName = 'rules' | 'agenda' | 'details' | 'roles' | 'proxies' | 'screen'
+export type StepName = 'rules' | 'shares' | 'agenda' | 'details' | 'roles' | 'proxies' | 'screen'
 
 /** A step of the checklist. `says` is how it stands, in a few words. */
 export type Step = { name: StepName; isDone: boolean; says: string }
@@ -10,7 +10,7 @@ export type Step = { name: StepName; isDone: boolean; says: string }
 /** `seen`: the steps that this chair has looked at, or skipped. The rules are always done: without them there is no desk. */
 export function stepsOf(state: State, seen: readonly StepName[]): Step[] {
   const { assembly, agenda, details, offices, mandates } = state
-  const rules = assembly?.rules
+  const { rules, shares } = assembly ?? {}
   const items = agenda.filter(({ label, parent }) => label !== '' && parent === null).length
   const secretary = offices.find(({ role }) => role === 'secretary')
   const association = details.association || rules?.association || details.place
@@ -21,6 +21,15 @@ export function stepsOf(state: State, seen: readonly StepName[]): Step[] {
   })
   return [
     step('rules', true, rules ? quorumWords(rules) : ''),
+    ...(shares
+      ? [
+          step(
+            'shares',
+            shares.entitled !== String(assembly?.entitled),
+            t('step.inAll', { shares: t.number(shares.entitled) }),
+          ),
+        ]
+      : []),
     step('agenda', items > 0, t('step.items', { n: items })),
     step('details', association !== '', association || t('step.forMinutes')),
     step('roles', offices.length > 0, secretary?.name ?? t('step.noSecretary')),

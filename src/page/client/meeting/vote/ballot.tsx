@@ -1,10 +1,12 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import { hasThresholds } from '../../../../meeting/assembly/needed.ts'
 import type { Poll } from '../protocol.ts'
 import type { State } from '../state.ts'
 import { Countdown } from './countdown.tsx'
 import { OpenVote, votesIn } from './open-vote.tsx'
 import { SecretVote } from './secret-vote.tsx'
+import { ownShares } from './shares.tsx'
 import { BarredProxies, OnPaper } from './standing.tsx'
 import { ClippedText, fromFirstChange, Title, wordingOf } from './step.tsx'
 import { sealSentences } from './tellers.tsx'
@@ -24,6 +26,14 @@ export function Ballot({ state, poll, compact = false }: BallotProps): JSX.Eleme
   return (
     <section class={compact ? 'step vote compact' : 'step vote'} aria-label={t('yours')}>
       {compact ? <b>{t('yours')}</b> : <Question state={state} poll={poll} />}
+      {hasThresholds(poll.majority) && (
+        <div class="hint">
+          {!compact && <p>{needsSentence(poll)}</p>}
+          <p>
+            <b>{ownShares(votesIn(state, poll), state.you?.id)}</b>
+          </p>
+        </div>
+      )}
       <BarredProxies state={state} poll={poll} />
       {votesIn(state, poll).length > 0 && <OnPaper state={state} />}
       <Vote state={state} poll={poll} isCompact={compact} />
@@ -32,8 +42,8 @@ export function Ballot({ state, poll, compact = false }: BallotProps): JSX.Eleme
 }
 
 /** The lines of an item's text for which a small phone has room beside the answers. */
-function linesFor({ answers, question }: Poll): number {
-  if (answers.length > 3) return 1
+function linesFor({ answers, question, majority }: Poll): number {
+  if (answers.length > 3 || hasThresholds(majority)) return 1
   return question.length > 120 ? 2 : 3
 }
 

@@ -7,7 +7,7 @@ import { t } from './texts.ts'
 export function BothParts({ result }: { result: Result }): JSX.Element | null {
   const { outcome, manner } = result
   if (!outcome?.hall || manner) return null
-  const { hall, tally, election } = outcome
+  const { hall, tally, election, shares } = outcome
   const cell = (n: number, of: (all: number, paper: number) => number): string => {
     const [all = null, paper] = [tally[n], hall.tally[n]]
     if (all === null) return '–'
@@ -36,6 +36,19 @@ export function BothParts({ result }: { result: Result }): JSX.Element | null {
             <td>{cell(n, (all) => all)}</td>
           </tr>
         ))}
+        {answersOf(result).map(
+          (answer, n) =>
+            shares?.parts && (
+              <tr key={`shares ${n}`}>
+                <th scope="row" dir="auto">
+                  {t('shares.of', { answer })}
+                </th>
+                {[shares.parts.online, shares.parts.paper, shares.tally].map((part, at) => (
+                  <td key={at}>{t.number(part[n] ?? 0)}</td>
+                ))}
+              </tr>
+            ),
+        )}
       </tbody>
     </table>
   )

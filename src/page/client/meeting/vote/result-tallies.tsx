@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import type { Outcome } from '../assembly/protocol.ts'
 import { sumOf } from '../results.ts'
 import { Gauge, type Tone } from './gauge.tsx'
 import { answersOf, type Asked } from './terms.ts'
@@ -33,10 +34,12 @@ export const Tallies = ({ rows }: { rows: readonly Tally[] }): JSX.Element => (
   </ul>
 )
 
-type AnswerProps = { terms: Asked; tally: readonly (number | null)[]; winner?: number | null | undefined }
+type AnswerProps = { terms: Asked; tally: readonly (number | null)[]; outcome?: Outcome | null | undefined }
 
 /** The votes for each answer of a motion or a choice. */
-export function AnswerTallies({ terms, tally, winner = null }: AnswerProps): JSX.Element {
+export function AnswerTallies({ terms, tally, outcome }: AnswerProps): JSX.Element {
+  const { winner = null, shares } = outcome ?? {}
+  const bars = shares ? shares.tally.map(Number) : tally
   const toneOf = (index: number): Tone => {
     const role = terms.roles?.[index]
     if (role) return role === 'abstain' ? 'plain' : role
@@ -44,7 +47,10 @@ export function AnswerTallies({ terms, tally, winner = null }: AnswerProps): JSX
   }
   const rows = answersOf(terms).map((name, index) => {
     const value = tally[index] ?? 0
-    return { name, said: t.number(value), value, of: sumOf(tally), tone: toneOf(index) }
+    const said = shares
+      ? t('shares.row', { n: value, shares: t.number(shares.tally[index] ?? 0) })
+      : t.number(value)
+    return { name, said, value: bars[index] ?? 0, of: sumOf(bars), tone: toneOf(index) }
   })
   return <Tallies rows={rows} />
 }

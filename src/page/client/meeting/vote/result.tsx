@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { Thresholds } from './shares.tsx'
 import type { Result as Ended } from '../protocol.ts'
 import { OwnRecount } from './recount.tsx'
 import { Elected } from './result-elected.tsx'
@@ -21,8 +22,9 @@ export function Result({ result }: { result: Ended }): JSX.Element {
       <p class={`huge${isWon ? '' : ' no'}${word.length > shortVerdict ? ' long' : ''}`} dir="auto">
         {word}
       </p>
+      <Thresholds outcome={outcome} />
       {tally && !counted && !outcome?.assent && (
-        <AnswerTallies terms={result} tally={tally} winner={outcome?.winner} />
+        <AnswerTallies terms={result} tally={tally} outcome={outcome} />
       )}
       <BothParts result={result} />
       {reasons !== '' && <p dir="auto">{reasons}</p>}

@@ -67,13 +67,18 @@ export function needsSentence(terms: Asked, rules?: Rules): string {
   if (election && isRanked(election.method)) return t(`method.${election.method}`)
   const majority = majorityOf(terms, rules)
   if (!majority) return t('needs.most')
-  const { need, atLeast, minimum, tie, base } = majority
+  const { need, atLeast, minimum, tie, base, by, and } = majority
   const canTie = kind === 'motion' && isHalf(majority) && (base === 'decided' || base === 'cast')
   const of = baseOf(terms, majority)
   return [
-    of === 'decided' && isHalf(majority)
-      ? t('needs.simple')
-      : t(`needs.${of}`, { share: shareOf(need, atLeast) }),
+    by === 'shares'
+      ? t('needs.shares', { share: shareOf(need, atLeast), base })
+      : of === 'decided' && isHalf(majority)
+        ? t('needs.simple')
+        : t(`needs.${of}`, { share: shareOf(need, atLeast) }),
+    ...(and
+      ? [t(`needs.and.${and.by ?? 'heads'}`, { share: shareOf(and.need, and.atLeast), base: and.base })]
+      : []),
     ...(minimum ? [t('needs.besides', { share: shareOf(minimum.need, minimum.atLeast) })] : []),
     ...(canTie && tie !== 'fails' ? [t(`needs.tie.${tie}`)] : []),
   ].join(' ')
@@ -91,10 +96,12 @@ export function termsLine(terms: Asked, rules?: Rules): string {
       : baseOf(terms, majority) === 'decided' && isHalf(majority)
         ? t('short.simple')
         : shareOf(majority.need, majority.atLeast)
+  const counted = majority?.and ? [t('short.double')] : majority?.by === 'shares' ? [t('short.shares')] : []
   return [
     t(`mode.${terms.manner ?? mode}`),
     ...(election ? [t('short.seats', { n: election.seats })] : []),
     needs,
+    ...counted,
   ].join(' · ')
 }
 

@@ -1,6 +1,7 @@
 import type { Outcome } from '../assembly/protocol.ts'
 import type { Result } from '../protocol.ts'
 import { sumOf } from '../results.ts'
+import { sharesTurnout, thresholdSentence } from './shares.tsx'
 import { answersOf, shareOf } from './terms.ts'
 import { t } from './texts.ts'
 
@@ -37,10 +38,12 @@ function decisionSentences(result: Result, outcome: Outcome): string[] {
       }),
     ]
   if (outcome.assent) return [t('result.assent')]
-  if (of === 0) return [t('result.nobodyVoted')]
+  if (of === 0 && !outcome.thresholds) return [t('result.nobodyVoted')]
   if (carried === null) return [t(result.majority?.tie === 'lot' ? 'tie.lot' : 'tie.chair')]
   return [
-    ...(need ? [t('result.needed', { n: needed, share: shareOf(need, atLeast), of })] : []),
+    ...(need && !outcome.thresholds
+      ? [t('result.needed', { n: needed, share: shareOf(need, atLeast), of })]
+      : []),
     ...(minimum ? [t('result.minimum', { n: minimum.needed })] : []),
   ]
 }
@@ -78,11 +81,12 @@ export function reasonsOf(result: Result): string[] {
   return (outcome.election ? electionSentences : decisionSentences)(result, outcome)
 }
 
-export const turnoutOf = ({ electors, notVoted, blank, unread = 0 }: Outcome): string =>
+export const turnoutOf = ({ electors, notVoted, blank, unread = 0, ...outcome }: Outcome): string =>
   [
     t('result.turnout', { n: electors - notVoted, of: electors }),
     ...(blank > 0 ? [t('result.blank', { n: blank })] : []),
     ...(unread > 0 ? [t('result.void', { n: unread })] : []),
+    ...sharesTurnout(outcome),
   ].join(' ')
 
 /** A result for screen readers, or null if no rule decided it. */
@@ -93,5 +97,11 @@ export function spokenResult(result: Result): string | null {
   const sums = outcome.election
     ? []
     : answersOf(result).map((answer, index) => `${answer} ${outcome.tally[index] ?? 0}.`)
-  return [`${verdictOf(result).word}.`, ...sums, ...reasonsOf(result), turnoutOf(outcome)].join(' ')
+  return [
+    `${verdictOf(result).word}.`,
+    ...sums,
+    ...(outcome.thresholds ?? []).map(thresholdSentence),
+    ...reasonsOf(result),
+    turnoutOf(outcome),
+  ].join(' ')
 }

@@ -24,6 +24,35 @@ const regulars = [0, 1, 2, 3, 4]
 /** They first come after the opening, if at all. */
 const latecomers = [5, 6, 7, 8]
 
+/** They have no device, and are in the hall for the open votes. */
+const onPaper = [9, 10]
+/** Each member's weight, as a fraction. */
+const weights = [
+  [1n, 10n],
+  [1n, 5n],
+  [3n, 10n],
+  [25n, 2n],
+  [1n, 1_000_000n],
+  [7n, 1n],
+  [33n, 8n],
+  [0n, 1n],
+  [9n, 4n],
+  [101n, 20n],
+  [3n, 1n],
+]
+const sharesOf = (members: number[]): bigint[] =>
+  members.reduce(([a, b], one) => [a * weights[one][1] + weights[one][0] * b, b * weights[one][1]], [0n, 1n])
+const compare = ([a, b]: bigint[], [c, d]: bigint[]): number => Math.sign(Number(a * d - c * b))
+function fractionOf(text: string): bigint[] {
+  const [whole, decimals = ''] = text.split('.')
+  return [BigInt(whole + decimals), 10n ** BigInt(decimals.length)]
+}
+/** More than two fifths of the electors' shares, and at least a third of the heads that vote. */
+const majority = {
+  ...{ base: 'present', need: [2, 5], atLeast: false, tie: 'fails', by: 'shares' },
+  and: { base: 'cast', need: [1, 3], atLeast: true },
+}
+
 type Mode = 'named' | 'hidden' | 'secret'
 type Use = { by: number; answer: number; paper?: Awaited<ReturnType<typeof makePaper>>; ballot?: Ballot }
 
@@ -60,7 +89,15 @@ class Assembly {
 
   async play(): Promise<void> {
     for (const one of regulars) await this.#come(one)
-    for (const command of [{ type: 'rules', rules: secretRules }, { type: 'open' }])
+    const given = weights.map(([a, b], one) => ({
+      user: this.#meeting.user(one),
+      weight: Number(a) / Number(b),
+    }))
+    for (const command of [
+      { type: 'rules', rules: secretRules },
+      { type: 'weights', weights: given },
+      { type: 'open' },
+    ])
       await this.#chair(command)
     for (const mode of ['named', 'secret', 'hidden', 'secret'] as const) await this.#decide(mode)
     for (const member of this.#here.values()) await member.close()
@@ -69,6 +106,12 @@ class Assembly {
   async #decide(mode: Mode): Promise<void> {
     for (const one of regulars) await this.#come(one)
     for (const _ of latecomers) await this.#changeProxy()
+    for (const one of onPaper)
+      await this.#chair({
+        type: 'checkin',
+        user: this.#meeting.user(one),
+        way: mode === 'secret' ? null : 'paper',
+      })
     const question = `Question after ${this.#poll.id}?`
     await this.#chair({
       type: 'newpoll',
@@ -77,12 +120,14 @@ class Assembly {
       mode,
       question,
       minutes: 30,
+      ...(mode !== 'secret' && { majority }),
     })
     const told = await secretPollOf(this.#page(0), question)
     const checker = mode === 'secret' ? await checkerOf(this.#meeting.id, told) : null
     this.#poll = { id: told.id, question, checker, isUrnOpen: false, isOver: false }
     this.#electors = new Set()
     this.#used = new Map()
+    if (!checker) await this.#countPapers()
     await this.#settle()
     await this.#playPhase()
     if (checker) {
@@ -95,6 +140,47 @@ class Assembly {
       )
     } else if (!this.#poll.isOver) await this.#chair({ type: 'endpoll', poll: told.id, to: 'count' })
     await this.#checkResult()
+  }
+
+  async #countPapers(): Promise<void> {
+    const { id: poll } = this.#poll
+    const votes = onPaper.map((one) => {
+      const answer = (poll + one) % 3
+      this.#electors.add(one)
+      this.#used.set(one, { by: one, answer })
+      return { member: this.#meeting.user(one), answer }
+    })
+    await this.#chair({ type: 'papercount', poll, votes })
+    await this.#chair({ type: 'confirmcount', poll, version: 1 })
+  }
+
+  #checkShares({ shares, thresholds, winner }): void {
+    const voters = [0, 1, 2].map((n) =>
+      [...this.#used].flatMap(([one, { answer }]) => (answer === n ? [one] : [])),
+    )
+    const assertShares = (told: string, members: number[]): void =>
+      assert.equal(
+        compare(fractionOf(told), sharesOf(members)),
+        0,
+        `${told} are the shares of ${members.join()}`,
+      )
+    for (const [n, members] of voters.entries()) {
+      assertShares(shares.tally[n], members)
+      assertShares(
+        shares.parts.paper[n],
+        members.filter((one) => onPaper.includes(one)),
+      )
+    }
+    assertShares(shares.electors, [...this.#electors])
+    const [first, second] = voters.toSorted((one, other) => compare(sharesOf(other), sharesOf(one)))
+    const [all, per] = sharesOf([...this.#electors])
+    const met = [compare(sharesOf(first), [all * 2n, per * 5n]) > 0, first.length * 3 >= this.#used.size]
+    assert.deepEqual(
+      thresholds.map((one) => one.met),
+      met,
+    )
+    const isWon = !met.includes(false) && compare(sharesOf(first), sharesOf(second)) > 0
+    assert.equal(winner, isWon ? voters.indexOf(first) : null)
   }
 
   /** Accidents happen while people vote. Then those who are cut off, or have something to do, come back and do it. */
@@ -231,6 +317,7 @@ class Assembly {
     this.#poll.isOver = true
     const user = (one: number): number => this.#meeting.user(one)
     if (!checker) {
+      this.#checkShares(data.outcome)
       const stored = await sql`
         select member_id::int member, coalesce(by_id, member_id)::int by, answer from plenum.vote
         where poll_id = ${id} order by member_id`
@@ -318,8 +405,8 @@ test('whatever accidents happen, each member is offered their votes, and each vo
   const target = { socketUrl: (path: string) => server.now.socketUrl(path) }
   const seen = new Map<string, number>()
   for (const seed of seeds) {
-    const meeting = await createMeetingFixture(fixture.db.sql, target, everybody.length)
-    await enroll(fixture.db.sql, meeting, everybody)
+    const meeting = await createMeetingFixture(fixture.db.sql, target, weights.length)
+    await enroll(fixture.db.sql, meeting, [...everybody, ...onPaper])
     await new Assembly(fixture, server, meeting, new Random(seed), seen).play().catch((cause: unknown) => {
       throw new Error(`the assembly of seed ${seed} went wrong`, { cause })
     })

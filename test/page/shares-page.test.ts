@@ -68,6 +68,7 @@ suite('flat owners in the browser', { skip }, async () => {
     const screen = await openPage(t, browser, plenum, `/meeting/${meeting.id}/${meeting.key(0)}/hall`, {
       viewport: laptop,
     })
+    await picture(webers, 'shares-dbg')
     await assertFits(webers, 'shares-before', said(webers, 'Shares: 930 of 1,000.'))
     await goOn(chair, 'Next: the opening')
     await lookAt(chair, 'shares-arrival')

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { refusalCodes } from '../../../meeting/model/refusal-codes.ts'
 import { templateOf } from '../../../meeting/model/wording.ts'
-import { refusalText } from './refusals.ts'
+import { deskRefusalText as refusalText } from './desk/refusals.ts'
 
 test('every refusal for people has words that take its values', () => {
   for (const [code, { audience, english }] of Object.entries(refusalCodes)) {

@@ -1,9 +1,10 @@
 import type { CodeFor } from '../../../meeting/model/refusal-codes.ts'
 import english from '../../../texts/en/refusals.json' with { type: 'json' }
+import type rulings from '../../../texts/en/rulings.json'
 import { catalogue } from '../kit/texts.ts'
 import type { Refusal } from './state.ts'
 
-const t = catalogue(english satisfies Record<CodeFor<'people'>, string>)
+const t = catalogue(english satisfies Record<Exclude<CodeFor<'people'>, keyof typeof rulings>, string>)
 
 /** The refusals of requests that this page never sends: it is then older or newer than the server. */
 const misunderstood: Record<CodeFor<'clients'>, true> = {

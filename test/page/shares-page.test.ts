@@ -68,7 +68,8 @@ suite('flat owners in the browser', { skip }, async () => {
     const screen = await openPage(t, browser, plenum, `/meeting/${meeting.id}/${meeting.key(0)}/hall`, {
       viewport: laptop,
     })
-    await picture(webers, 'shares-dbg')
+    await said(webers, 'Shares: 930 of 1,000.').waitFor()
+    await screen.getByText('Shares: 930 of 1,000.').waitFor()
     await assertFits(webers, 'shares-before', said(webers, 'Shares: 930 of 1,000.'))
     await goOn(chair, 'Next: the opening')
     await lookAt(chair, 'shares-arrival')
@@ -98,7 +99,7 @@ suite('flat owners in the browser', { skip }, async () => {
     await castAll(others, /lift/, [0, 0, 0, 0, 0, 1, 1, 2])
     await lookAt(chair, 'shares-voting')
     await press(radio(chair, 'Yes'))
-    await press(button(chair, /^Cast/))
+    await press(button(chair, 'Vote Yes'))
 
     const heads = 'By heads: 8 of 10 for, at least 7 needed: met.'
     const shares = 'By shares: 430 of 1,000 for, at least 500 needed: not met.'

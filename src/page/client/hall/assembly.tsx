@@ -112,7 +112,7 @@ export function Attendance({ assembly }: { assembly: Assembly }): JSX.Element {
   return (
     <p class="figure quorum">
       <span>{ofMembers('quorum.here', { present, represented, of: entitled })}</span>{' '}
-      {assembly.shares && <span>{sharesHere(assembly)} </span>}
+      {assembly.shares && <span>· {sharesHere(assembly)} </span>}
       <QuorumBadge assembly={assembly} />
     </p>
   )

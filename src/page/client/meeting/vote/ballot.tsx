@@ -23,17 +23,11 @@ type BallotProps = {
 /** All that a voter needs. It draws papers and does a teller's duties, so it stays mounted during the whole vote. */
 export function Ballot({ state, poll, compact = false }: BallotProps): JSX.Element {
   const Vote = poll.mode === 'secret' ? SecretVote : OpenVote
+  const shares = ownShares(votesIn(state, poll), state.you?.id)
   return (
     <section class={compact ? 'step vote compact' : 'step vote'} aria-label={t('yours')}>
       {compact ? <b>{t('yours')}</b> : <Question state={state} poll={poll} />}
-      {hasThresholds(poll.majority) && (
-        <div class="hint">
-          {!compact && <p>{needsSentence(poll)}</p>}
-          <p>
-            <b>{ownShares(votesIn(state, poll), state.you?.id)}</b>
-          </p>
-        </div>
-      )}
+      {shares !== '' && <b>{shares}</b>}
       <BarredProxies state={state} poll={poll} />
       {votesIn(state, poll).length > 0 && <OnPaper state={state} />}
       <Vote state={state} poll={poll} isCompact={compact} />

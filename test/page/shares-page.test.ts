@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { enroll } from '../support/assembly.ts'
 import { noChromium, openPage, picture, servePages, visit } from '../support/browser.ts'
-import { askAll, button, castAll, confirm, goOn, mainButton, v1 } from '../support/desk-page.ts'
+import { askAll, button, castAll, goOn, mainButton, v1 } from '../support/desk-page.ts'
 import { assertInSight, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { assertFits, said } from '../support/member-page.ts'
@@ -110,9 +110,7 @@ suite('flat owners in the browser', { skip }, async () => {
     await picture(screen, 'shares-screen')
     await lookAt(chair, 'shares-result')
 
-    await press(button(chair, 'More'))
-    await press(button(chair, 'Finish the meeting …'))
-    await confirm(chair, 'Finish the meeting')
+    await goOn(chair, 'Next: the end of the meeting', 'Finish the meeting')
     await others[0]?.line('This meeting is now finished')
     const { text, path } = await verifiedMinutes(plenum, meeting)
     assert.ok(

@@ -582,7 +582,7 @@ function decideByThresholds(poll, count) {
   const [{ met, base, need: fraction, yes: pro, of }, second] = thresholds
   const yes = counted.tally[ahead]
   const { minimum } = weigh(yes, 0)
-  const isRestMet = second?.met !== false && minimum?.met !== false
+  const isRestMet = (!second || second.met) && minimum?.met !== false
   const isHalf = fraction[0] * 2 === fraction[1] && pro !== '0' && amountOf(pro) * 2n === amountOf(of)
   const mayTie = roles !== null && majority.tie !== 'fails' && ['decided', 'cast'].includes(base)
   const tied = mayTie && isHalf && !met && isRestMet

@@ -198,6 +198,8 @@ suite('the desk of an assembly', { skip }, async () => {
       await see('19-elected')
       await goOn(chair, /^Record that .* accepts/, 'Next: 5 Budget')
       await member.line('Ivan Petrov accepts the election on item 4')
+      // A new item brings the tab Now to the front.
+      await stage.getByRole('heading', { name: 'Budget' }).waitFor()
       await show(/^Agenda/)
       await assertInSight(
         button(chair, '1 Discharge of the board Carried'),

@@ -67,6 +67,15 @@ export function kindOf(line: LogLine): Kind | 'said' {
 export const belongsInTalk = (line: LogLine): boolean =>
   ['said', 'milestone', 'notice', 'asked'].includes(kindOf(line))
 
+/** Whether a chair has ended this secret vote, and has given no more time since. Only a line says so. */
+export function isLastCall({ chunks }: Log, number: number): boolean {
+  const said = chunks
+    .slice(-2)
+    .flatMap(({ lines }) => lines.map(saidBy))
+    .findLast((one) => one?.code === 'lastCall' || one?.code === 'pollExtended')
+  return said?.code === 'lastCall' && said.values.number === number
+}
+
 /** The answers in these lines, each with its votes. */
 export const talliesOf = (lines: readonly LogLine[]): { answer: string; votes: number }[] =>
   lines.map(saidBy).flatMap((said) => (said?.code === 'tally' ? [said.values] : []))

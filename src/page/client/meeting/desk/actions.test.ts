@@ -212,3 +212,22 @@ test('a motion to change the statutes is put with their majority, unless the cha
   assert.equal(majorityOf({ title: 'Auflösung des Vereins' }, presets.fr), null)
   assert.equal(majorityOf({ title: 'Satzungsänderung', draft: { majority: 'ordinary' } }), 'ordinary')
 })
+
+test('before a vote is ended the chair hears of their own missing vote, and of a secret vote’s last seconds', () => {
+  const during = (poll: object, more: object = {}) =>
+    desk(
+      stateOf([motion({ state: 'now' })], {
+        poll: { id: 7, number: 2, cast: 4, electors: 6, ...poll } as Poll,
+        ...more,
+      }),
+    )
+  const own = (state: string) => ({ votes: { poll: 7, votes: [{ state }] } })
+  assert.equal(during({}, own('open')).main.ask?.more, 'ask.countYours')
+  assert.equal(during({}).main.ask?.more, 'ask.countMore')
+  const after = (...all: object[]) =>
+    during({ phase: 'urn', papers: 6 }, { log: { chunks: [{ lines: all.map((said) => ({ said })) }] } }).main
+  const lastCall = (number: number) => ({ code: 'lastCall', values: { number } })
+  assert.equal(after(lastCall(1)).ask?.more, 'ask.countSecret')
+  assert.deepEqual(after(lastCall(2)), { says: 'wait.ballots' })
+  assert.equal(after(lastCall(2), { code: 'pollExtended', values: { minutes: 1 } }).says, 'do.count')
+})

@@ -1,7 +1,8 @@
 import type { Item } from '../agenda/items.ts'
+import { isLastCall } from '../log.ts'
 import { draftOf } from '../prepared.ts'
 import type { Command, Draft, Poll, Result } from '../protocol.ts'
-import { isChair, type State } from '../state.ts'
+import { isAsked, isChair, type State } from '../state.ts'
 import { aftermathOf } from './aftermath.ts'
 import { itemAfter, itemNow, nameOf, openAmendments } from './order.ts'
 import { isTieOpen, type Local, type Phase, type Review } from './phase.ts'
@@ -125,7 +126,7 @@ function start(state: State, review: Review): Action {
 
 function atVote(
   state: State,
-  { id: poll, phase, cast = 0, electors = 0, papers, hall, manner }: Poll,
+  { id: poll, number = 0, phase, cast = 0, electors = 0, papers, hall, manner }: Poll,
 ): Actions {
   const online = electors - (hall?.voters ?? 0)
   const abort: Action = {
@@ -159,11 +160,14 @@ function atVote(
       : { says: 'wait.hall' }
     return manner ? { main, links: [abort] } : { main, beside: extend(1), links: [extend(5), abort] }
   }
+  if (phase === 'urn' && isLastCall(state.log, number))
+    return { main: { says: 'wait.ballots' }, beside: extend(1), links: [extend(5), abort] }
+  const more = phase === 'urn' ? 'ask.countSecret' : isAsked(state) ? 'ask.countYours' : 'ask.countMore'
   const n = (papers ?? online) - (cast - (hall?.cast ?? 0))
   return {
     main: {
       ...{ says: 'do.count', values: { n }, give: [{ type: 'endpoll', poll, to: 'count' }] },
-      ...(n > 0 && { ask: { title: 'ask.count', more: 'ask.countMore', yes: 'do.count' } }),
+      ...(n > 0 && { ask: { title: 'ask.count', more, yes: 'do.count' } }),
     },
     beside: extend(1),
     links: [extend(5), abort],

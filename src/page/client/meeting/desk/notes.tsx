@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { minutesAddress } from '../addresses.ts'
 import type { Item } from '../agenda/items.ts'
 import { useKept, useTools } from '../hooks.ts'
@@ -28,7 +28,8 @@ export function Notes({ state, item: wanted }: { state: State; item: Item | unde
   const item = itemWith(agenda, inUse?.id) ?? wanted
   const isConnected = phase.type === 'in'
 
-  useEffect(() => {
+  // An effect that ran later could miss a key that was pressed meanwhile, and take the newer words for stored.
+  useLayoutEffect(() => {
     // The client's state is ahead of the one that is drawn.
     const { queue, refusals } = client.state
     for (const one of sent.current.values()) one.isRefused ||= refusals.some(({ key }) => key === one.command)

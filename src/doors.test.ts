@@ -30,6 +30,19 @@ const released = [
   'bca2d3101b7293e3',
   'f165e6e6d42f7f27',
   '09c41ee8ae8bc82d',
+  'ad40871f5c95f11c',
+  'd950061e47df5c1c',
+  '921fe8a784ead149',
+  '2c8c71c242e235d2',
+  '6ef2f3de277b1032',
+  '278a88df1846b22d',
+  'b01b5bf0b79c521e',
+  '63ca80fceaa2ddb6',
+  'ea04f1b1347c612e',
+  '85f71ed56e038500',
+  'deffaa70eaa66604',
+  '8080f3ca710b9327',
+  '33658c92ad039317',
 ]
 
 test('migrations are numbered from 1 without gaps, and released ones are unchanged', () => {

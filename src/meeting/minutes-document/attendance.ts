@@ -35,12 +35,14 @@ function stays(facts: MinutesFacts, wording: Wording): Block[] {
     )
     return [said(changes[0] ? !changes[0].isEntitled : isEntitled), ...later].join(' → ')
   }
+  const collator = new Intl.Collator(t.language)
   const isWeighed = attendance.some(({ weight }) => weight !== undefined)
   const shares = ({ weight }: Attendee): string[] => (isWeighed ? [weight ? t.number(weight) : '–'] : [])
   return table(
     [t('name'), ...(isWeighed ? [t('shares')] : []), t('mayVote'), t('there')],
     attendance
       .filter((one) => !isGuestIn(facts, one))
+      .sort((one, other) => collator.compare(one.name, other.name))
       .map((one) => [one.name, ...shares(one), mayVote(one), staysText(one, wording)]),
   )
 }

@@ -9,7 +9,7 @@ import { isTieOpen, type Local, type Phase, type Review } from './phase.ts'
 import { namesIn, reviewed } from './review.ts'
 import { blankTerms, termsOf } from './terms.ts'
 import { type Key, t } from './texts.ts'
-import { countIn } from '../hall/load.ts'
+import { countIn } from '../hall/duties.ts'
 
 /** What a button says and does. With none of `give`, `set` and `opens` it says what is awaited, and cannot be pressed. */
 export type Action = {

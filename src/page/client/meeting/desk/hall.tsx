@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
-import { countIn, useHall } from '../hall/load.ts'
+import { countIn } from '../hall/duties.ts'
+import { usePart } from '../use-part.ts'
 import type { Draft, Poll } from '../protocol.ts'
 import type { State } from '../state.ts'
 import { List } from './fields.tsx'
@@ -8,7 +9,7 @@ import { withMode } from './terms.ts'
 import { t } from './texts.ts'
 
 export function CheckIn({ state }: { state: State }): JSX.Element | null {
-  const part = useHall(true)
+  const { part } = usePart('hall', true)
   return part && <part.Door state={state} />
 }
 
@@ -21,7 +22,7 @@ export const FewOnPaper = ({ people }: { people: number }): JSX.Element | null =
 /** The hall's part of the running vote. */
 export function HallCount({ state, poll }: { state: State; poll: Poll }): JSX.Element | null {
   const told = countIn(state)
-  const part = useHall(told !== undefined)
+  const { part } = usePart('hall', told !== undefined)
   if (!told) return null
   return (
     <>

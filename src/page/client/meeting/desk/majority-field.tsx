@@ -12,7 +12,7 @@ const unnamed = '\n'
 
 /** A majority in a few words. The share comes first, because a narrow list cuts off the end. */
 function shareOf({ need: [part, whole], atLeast, base, by, and }: Omit<Majority, 'tie'>): string {
-  const share = whole === 100 ? t.percent(part / whole) : `${part}/${whole}`
+  const share = whole === 100 || part === whole ? t.percent(part / whole) : `${part}/${whole}`
   const first = t(by === 'shares' ? 'majority.shares' : 'majority.share', {
     share,
     atLeast: String(atLeast),

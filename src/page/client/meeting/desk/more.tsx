@@ -8,7 +8,7 @@ import { Door } from './head.tsx'
 import { itemWith } from './order.ts'
 import { AllSpeakers } from './speakers.tsx'
 import { t } from './texts.ts'
-import { mayCheckIn } from '../hall/load.ts'
+import { mayCheckIn } from '../hall/duties.ts'
 import { CheckIn } from './hall.tsx'
 
 /** The name of a panel, or the id of the item that is being edited. */

@@ -1,12 +1,13 @@
 import type { JSX } from 'preact'
-import { countIn, mayCheckIn, useHall } from '../hall/load.ts'
+import { countIn, mayCheckIn } from '../hall/duties.ts'
+import { usePart } from '../use-part.ts'
 import type { State } from '../state.ts'
 
 /** Whether the user has something to do in the hall, as an usher or a teller. */
 export const hasHallDuty = (state: State): boolean => mayCheckIn(state) || countIn(state) !== undefined
 
 export function HallDuties({ state }: { state: State }): JSX.Element | null {
-  const part = useHall(true)
+  const { part } = usePart('hall', true)
   const [{ poll }, told] = [state, countIn(state)]
   return (
     part && (

@@ -19,7 +19,7 @@ import { type Tab, Tabs } from './tabs.tsx'
 import { useTalk } from './talk.ts'
 import { t } from './texts.ts'
 import { HallDuties, hasHallDuty } from './hall.tsx'
-import { countIn } from '../hall/load.ts'
+import { countIn } from '../hall/duties.ts'
 
 /** What every meeting's page has, and so need not be loaded a second time. */
 export type Common = {

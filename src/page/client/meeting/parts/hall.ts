@@ -1,4 +1,4 @@
-/** The entry point of what ushers and tellers do in the hall: see hall/load.ts. */
+/** The entry point of what ushers and tellers do in the hall: see use-part.ts. */
 import '../hall/hall.css'
 export { Counting } from '../hall/counting.tsx'
 export { Door } from '../hall/door.tsx'

@@ -5,8 +5,6 @@ export type Overview = Readonly<{
   name: string
   language: string
   zone: string | null
-  /** The zone in which transcripts state times, if its clock differs from that of `zone`. */
-  recordZone: string | null
   /** The address with which links begin. */
   url: string
   /** The name is empty until the first organiser has given theirs. */

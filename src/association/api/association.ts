@@ -17,12 +17,8 @@ const SettingsFields = v.object({
 export function associationRoutes({ sql, transaction, config }: ApiDeps): Api {
   const api = newApi()
   api.get('/association', async (c) => {
-    const [counts] = await sql<
-      Pick<Overview, 'members' | 'entitled' | 'firstMeeting' | 'hasInvited' | 'recordZone'>[]
-    >`
+    const [counts] = await sql<Pick<Overview, 'members' | 'entitled' | 'firstMeeting' | 'hasInvited'>[]>`
       select count(*)::int members, (count(*) filter (where paiduntil >= current_date))::int entitled,
-        (select current_setting('timezone') from plenum.association
-          where now() at time zone zone <> localtimestamp) "recordZone",
         (select min(id) from membership_meeting) "firstMeeting",
         exists (select from membership_meeting where state > 0)
           or exists (select from plenum.link_log where action in ('exported', 'printed', 'mailed')) "hasInvited"

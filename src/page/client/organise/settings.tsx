@@ -14,7 +14,7 @@ import { momentOf } from './when.ts'
 export function Settings(props: SectionProps): JSX.Element {
   const [isSaved, setSaved] = useState(false)
   const log = useLoaded<LogEntry[]>('/log')
-  const { recordZone, url } = props.association
+  const { url } = props.association
   return (
     <>
       <h2>{t('settings')}</h2>
@@ -22,7 +22,6 @@ export function Settings(props: SectionProps): JSX.Element {
         <h3>{t('association')}</h3>
         <AssociationForm {...props} submit={t(isSaved ? 'saved' : 'save')} onSaved={() => setSaved(true)} />
         <p class="hint">{t('association.url', { url })}</p>
-        {recordZone !== null && <p class="hint">{t('association.recordZone', { zone: recordZone })}</p>}
       </section>
       <MailSettings {...props} />
       <Organisers {...props} />

@@ -78,8 +78,9 @@ export function servePage(name: string): (c: Context) => Promise<Response> {
   const part = serveParts()
 
   return async function page(c) {
-    const file = c.req.query('file')
-    if (file !== undefined) return await (part(c, file) ?? c.notFound())
+    // Any other value is somebody's own parameter, which pages ignore.
+    const file = c.req.query('file') ?? ''
+    if (/^[a-z]+-[\w-]{22}\.js$/.test(file)) return await (part(c, file) ?? c.notFound())
     const { policy, tag, text } = await pageFor(brandOf(c))
     const encoding = chooseEncoding(c.req.header('accept-encoding') ?? '')
     const headers = {

@@ -169,6 +169,7 @@ suite('serving the meeting page', () => {
     const one = await ask(path)
     const other = await ask(`/meeting/999999/${newKey()}`)
     assert.ok(one.body.equals(other.body))
+    assert.ok(one.body.equals((await ask(`${path}?file=agenda.pdf`)).body))
     for (const wrong of [
       '/meeting/',
       '/meeting/11',

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { createMeetingFixture, settle, serves } from '../support/meeting-fixture.ts'
+import { socketFolder } from '../support/database.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 
 suite('database address', { concurrency: 4 }, () => {
@@ -42,10 +43,9 @@ suite('database address', { concurrency: 4 }, () => {
     test(`the server connects to the database using ${what}`, async (t) => {
       const fixture = await openServerFixture(t)
       const { sql, name, url } = fixture.db
-      const [setting] = await sql<{ folder: string }[]>`
-        select current_setting('unix_socket_directories') folder`
+      const sockets = await socketFolder(sql)
       const { port, password } = new URL(url)
-      const plenum = await fixture.start(form({ url, name, port, password, folder: setting?.folder ?? '' }))
+      const plenum = await fixture.start(form({ url, name, port, password, folder: sockets }))
       await serves(fixture.db.sql, plenum)
       const [sessions] = await sql<{ plenum: number; tcp: number }[]>`
         select count(*)::int plenum, count(client_addr)::int tcp from pg_stat_activity

@@ -20,6 +20,7 @@ import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { freePort } from '../../demo/port.ts'
 import { serves } from '../support/meeting-fixture.ts'
+import { socketFolder } from '../support/database.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { builtBundle, currentRuntime, denoPermissions, runPlenum } from '../support/server.ts'
 
@@ -173,10 +174,9 @@ suite('Deno permissions', { concurrency: 4, skip: isDeno ? false : 'they are abo
     const fixture = await openServerFixture(t)
     const { sql, name, url } = fixture.db
     const listen = join(await folder(t), 'socket')
-    const [setting] = await sql<{ folder: string }[]>`
-      select current_setting('unix_socket_directories') folder`
+    const sockets = await socketFolder(sql)
     const { port } = new URL(url)
-    const files = [listen, `${setting?.folder}/.s.PGSQL.${port}`]
+    const files = [listen, `${sockets}/.s.PGSQL.${port}`]
     const runtimeFlags = flags({
       net: files.map((file) => `unix:${file}`),
       read: files,
@@ -184,7 +184,7 @@ suite('Deno permissions', { concurrency: 4, skip: isDeno ? false : 'they are abo
       env,
       sys,
     })
-    const database = `host=${setting?.folder} port=${port} user=postgres dbname=${name}`
+    const database = `host=${sockets} port=${port} user=postgres dbname=${name}`
     // Run twice, so that the second server finds the first one's file.
     for (const end of ['kill', 'stop'] as const) {
       const plenum = await fixture.start({ listen, database, runtimeFlags })

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { mkdir, mkdtemp } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { promisify } from 'node:util'
 import postgres from 'postgres'
 import type { Options, Sql } from 'postgres'
@@ -229,4 +229,11 @@ function urlOf(clusterUrl: string, database: string): string {
   const url = new URL(clusterUrl)
   url.pathname = `/${database}`
   return url.href
+}
+
+/** The folder of the cluster's Unix socket. Its setting is relative to the data. */
+export async function socketFolder(sql: Sql): Promise<string> {
+  const [{ data, sockets }] = await sql`
+    select current_setting('data_directory') data, current_setting('unix_socket_directories') sockets`
+  return resolve(data, sockets)
 }

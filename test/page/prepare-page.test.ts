@@ -234,6 +234,6 @@ suite('preparing an assembly in the browser', { skip }, async () => {
     await chair.keyboard.insertText('Any other business')
     await lookAt(chair, 'more-add')
     await press(button(chair, 'Add one item'))
-    await button(chair, '1 Any other business').waitFor()
+    await button(chair.getByRole('table', { name: 'Agenda' }), '1 Any other business').waitFor()
   })
 })

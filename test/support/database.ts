@@ -233,7 +233,7 @@ function urlOf(clusterUrl: string, database: string): string {
 
 /** The folder of the cluster's Unix socket. Its setting is relative to the data. */
 export async function socketFolder(sql: Sql): Promise<string> {
-  const [{ data, sockets }] = await sql`
+  const [{ data, sockets }] = await sql<[{ data: string; sockets: string }]>`
     select current_setting('data_directory') data, current_setting('unix_socket_directories') sockets`
   return resolve(data, sockets)
 }

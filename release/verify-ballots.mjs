@@ -23,6 +23,10 @@ export function checkList(text, code, key) {
     checkBallots(list)
     const choices = readChoices(list)
     checkSums(list, choices)
+    need(
+      list.root === undefined || list.root === rootOf(list),
+      'ballots and papers have another root than the list names',
+    )
     need(key === undefined || isKey(list.key, key), `the papers are not signed by the key ${key}`)
     const found = code === undefined ? [] : [findBallot([{ list, choices }], code)]
     return { status: 0, lines: [...describe(list, choices, key), ...found], choices }
@@ -65,13 +69,39 @@ export function checkMissing(text, code, key) {
   }
 }
 
-function isStamped(
-  { meeting, poll },
-  { pk, prefix, paper, countersigned = [], choice, signature, stamp },
-  key,
-) {
-  const cover = ['plenum-stamp-1', meeting, poll, pk, prefix, paper, choice ?? 'blank', signature]
-  return verify(null, sha256([...cover, ...countersigned].join('\n')), key, bytes(stamp, 64))
+function stampedLines({ meeting, poll }, { pk, prefix, paper, countersigned = [], choice, signature }) {
+  return ['plenum-stamp-1', meeting, poll, pk, prefix, paper, choice ?? 'blank', signature, ...countersigned]
+}
+
+const isStamped = (vote, ballot, key) =>
+  verify(null, sha256(stampedLines(vote, ballot).join('\n')), key, bytes(ballot.stamp, 64))
+
+/** The Merkle Tree Hash of RFC 9162, 2.1.1, for at least one leaf. */
+function treeHash(leaves) {
+  if (leaves.length === 1) return sha256(Buffer.concat([Buffer.of(0), leaves[0]]))
+  let half = 1
+  while (half * 2 < leaves.length) half *= 2
+  return sha256(Buffer.concat([Buffer.of(1), treeHash(leaves.slice(0, half)), treeHash(leaves.slice(half))]))
+}
+
+function leavesOf(entries) {
+  const groups = Array.from({ length: Math.max(1, Math.floor(entries.length / 64)) }, () => [])
+  for (const hash of entries.map((lines) => sha256(lines.join('\n'))).sort((a, b) => a.compare(b)))
+    groups[hash.readUInt32BE() % groups.length].push(hash)
+  return groups.map((hashes) => Buffer.concat(hashes))
+}
+
+/** The root of a list's ballots and papers, as the record writes it. */
+export function rootOf(list) {
+  const { meeting, poll, ballots, papers, tellers = [] } = list
+  const head = treeHash([
+    ...leavesOf(ballots.map((ballot) => [...stampedLines(list, ballot), ...tellers.map(({ key }) => key)])),
+    ...leavesOf(papers.map(({ id }) => ['plenum-drawn-1', meeting, poll, id])),
+  ])
+  const text = ['plenum-list-1', meeting, poll, ballots.length, papers.length, head.toString('hex')].join(
+    '\n',
+  )
+  return sha256(text).toString('hex').match(/.{4}/g).join('-')
 }
 
 const short = (hash) => hash.slice(0, 32).replace(/(.{4})(?=.)/g, '$1-')
@@ -95,6 +125,7 @@ function describe(list, choices, expected) {
       ({ name, key, signs }) =>
         `They were sealed${signs ? ', and their papers signed,' : ''} with key ${short(sha256(signs ? `${key}\n${signs}` : key).toString('hex'))} of ${JSON.stringify(name)}: is that in the record too?`,
     ),
+    ...(list.root ? [`Ballots and papers have the root ${list.root}: is it that of the record?`] : []),
     'Not proven by the list alone: that no ballot is missing, who had a paper, and what was decided',
   ]
 }

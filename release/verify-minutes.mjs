@@ -7,7 +7,16 @@ import { createHash, createPublicKey, verify } from 'node:crypto'
 import { realpathSync } from 'node:fs'
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
-import { checkList, countRanks, findBallot, isChoice, isKey, isRanked, run } from './verify-ballots.mjs'
+import {
+  checkList,
+  countRanks,
+  findBallot,
+  isChoice,
+  isKey,
+  isRanked,
+  rootOf,
+  run,
+} from './verify-ballots.mjs'
 
 /** Returns the report on minutes and the exit status. `digest` is a digest that somebody has kept, `key`
  * the expected key, and `code` that of a ballot to look for. */
@@ -30,6 +39,7 @@ export function checkMinutes(text, digest, { key, code } = {}) {
     const covered = checkFingerprints(minutes)
     const counted = facts.polls.map((poll) => checkPoll(poll, facts))
     checkWords(minutes, covered)
+    checkRoots(minutes)
     const lists = counted.filter(({ list }) => list)
     return {
       status: 0,
@@ -239,6 +249,23 @@ function checkWords({ facts, lines }, covered) {
     const number = Number(/^Question (\d+): \d+ of \d+ did not vote$/.exec(line)?.[1])
     const found = () => facts.polls.filter(({ decision }) => decision?.outcome && decision.number === number)
     need(!number || found().length === 1, `question ${number} is missing, or there twice`)
+  }
+}
+
+/** Checks that each list of ballots has the root that the record names for it, if it names one. */
+function checkRoots({ facts, lines }) {
+  for (const { sender, text } of lines) {
+    const [, number, named] =
+      /^The list of question (\d+) has the root ([0-9a-f-]{79}; ballots: \d{1,9}, papers: \d{1,9})$/.exec(
+        text,
+      ) ?? []
+    if (sender !== null || !named) continue
+    for (const { question, decision, ballots: list } of facts.polls)
+      if (list && decision?.number === Number(number))
+        need(
+          named === `${rootOf(list)}; ballots: ${list.ballots.length}, papers: ${list.papers.length}`,
+          `in ${quoted(question)} the ballots have not the root that the record names`,
+        )
   }
 }
 

@@ -110,7 +110,7 @@ test('a sealed urn: nobody can count the votes until a teller’s key is provide
 
   const path = `/meeting/${meeting.id}/${meeting.key(1)}`
   const checked = await checkBallots((await plenum.get(`${path}/ballots/${poll}.json`)).body)
-  assert.equal(checked?.checks.length, 8)
+  assert.equal(checked?.checks.length, 9)
   assert.deepEqual(
     checked.checks.filter(({ ok }) => !ok),
     [],

@@ -11,8 +11,10 @@ import {
   checkerOf,
   countersign,
   draw,
+  lookUp,
   makeTeller,
   post,
+  rootOf,
   secretMotion,
   secretPollOf,
   secretRules,
@@ -219,8 +221,12 @@ test('a sealed vote with papers signed by tellers, on two nodes: everybody is co
   const checked = await checkBallots(body)
   assert.deepEqual(
     checked?.checks.map(({ ok }) => ok),
-    Array(8).fill(true),
+    Array(9).fill(true),
   )
+  // This node has taken the vote over, and the line that it wrote leads to each ballot.
+  const named = await rootOf(cy, 1)
+  for (const ballot of ballots)
+    assert.equal((await lookUp(second, checker.vote, named, { ballot, tellers: keys ?? [] })).isListed, true)
 })
 
 test('a latecomer at one node is shown to a chair at the other, who lets them in', async (t) => {

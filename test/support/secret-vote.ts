@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import type { Choice, Election } from '../../src/meeting/assembly/data.ts'
 import { type Checker, openChecker } from '../../src/meeting/ballot/check.ts'
+import { isListed, type Root, rootsIn, type Sought } from '../../src/meeting/ballot/root.ts'
 import { makeSealKey, sealChoice, type SealKey } from '../../src/meeting/ballot/sealed.ts'
 import { makeBallotKeys, openSigner, signBlinded } from '../../src/meeting/ballot/sign.ts'
 import { type Ballot, fromBase64url, toBase64url } from '../../src/meeting/ballot/texts.ts'
@@ -70,6 +71,39 @@ export async function stampOf(plenum: Pick<Plenum, 'url'>, poll: number, ballot:
   const { status, text } = await post(plenum, poll, ballot)
   assert.equal(status, 200, text)
   return (JSON.parse(text) as { stamp: string }).stamp
+}
+
+/** Waits for the record's line that names the root of a question's list. */
+export async function rootOf(member: Member, number: number): Promise<Root> {
+  const { data } = await member.next('message', ({ data }) => rootsIn([data.message], number).length > 0)
+  return rootsIn([data.message], number)[0] ?? assert.fail()
+}
+
+/**
+ * Looks for a ballot or a paper as a page does in a large vote. `isListed` is null if the proof does not lead to the
+ * root; `bytes` counts the response with its headers.
+ */
+export async function lookUp(
+  plenum: Pick<Plenum, 'url'>,
+  vote: { meeting: number; poll: number },
+  named: Root,
+  sought: Ballot | Sought,
+): Promise<{ isListed: boolean | null; bytes: number }> {
+  let bytes = 0
+  const found = await isListed(
+    vote,
+    named,
+    'pk' in sought ? { ballot: sought, tellers: [] } : sought,
+    async (group) => {
+      const body = JSON.stringify({ root: named.root, group })
+      const answer = await fetch(plenum.url(`/ballot/${vote.poll}/proof`), { method: 'POST', body })
+      const text = await answer.text()
+      bytes =
+        text.length + Array.from(answer.headers, ([name, value]) => `${name}: ${value}\r\n`).join('').length
+      return answer.ok ? JSON.parse(text) : null
+    },
+  )
+  return { isListed: found, bytes }
 }
 
 /** Marks a choice on a ballot paper, and seals it with the keys of `tellers`. */

@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { ISql } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Election, Outcome } from '../assembly/data.ts'
@@ -12,7 +13,18 @@ type Row = Pick<Published, 'question' | 'answers' | 'electors' | 'papers'> & {
   tellers: (Omit<Teller, 'signs'> & { signs: string | null })[] | null
   key: Buffer
   stamp_key: Buffer
-  ballots: { body: string; stamp: string }[]
+}
+
+const sliceMs = 10
+
+/** Returns a function to await in each round of a long loop. It yields to the event loop when a slice of time is used up. */
+export function inSlices(): () => Promise<void> {
+  let begun = performance.now()
+  return async () => {
+    if (performance.now() - begun < sliceMs) return
+    await nextTurn()
+    begun = performance.now()
+  }
 }
 
 /**
@@ -39,18 +51,19 @@ export async function readBallots(sql: ISql, meeting: number, poll: number): Pro
         from plenum.paper p left join plenum.roll r on r.meeting_id = o.meeting_id and r.member_id = p.member_id
         where p.poll_id = o.id), '[]') papers,
       case when o.seal is not null then (select json_agg(json_build_object('name', t.name, 'key', t.public_key,
-          'opens', t.private_key, 'signs', t.signing_key) order by t.member_id) from plenum.teller_key t where t.poll_id = o.id) end tellers,
-      coalesce((select json_agg(json_build_object('body', convert_from(b.body, 'UTF8'),
-          'stamp', encode(b.stamp, 'hex')) order by b.hash)
-        from plenum.ballot b where b.poll_id = o.id), '[]') ballots
+          'opens', t.private_key, 'signs', t.signing_key) order by t.member_id) from plenum.teller_key t where t.poll_id = o.id) end tellers
     from plenum.poll o join plenum.ballot_key k on k.poll_id = o.id
     where o.id = ${poll} and o.meeting_id = ${meeting} and o.ended_at is not null and o.ending <> 'aborted'`
   if (!row) return null
   const { question, answers, electors, election, tellers, outcome } = row
-  const ballots = row.ballots.map(({ body, stamp }) => ({
-    ...(JSON.parse(body) as Ballot),
-    stamp: Buffer.from(stamp, 'hex').toString('base64url'),
-  }))
+  const stored = await sql<{ body: string; stamp: Buffer }[]>`
+    select convert_from(body, 'UTF8') body, stamp from plenum.ballot where poll_id = ${poll} order by hash`
+  const pause = inSlices()
+  const ballots: Published['ballots'] = []
+  for (const { body, stamp } of stored) {
+    await pause()
+    ballots.push({ ...(JSON.parse(body) as Ballot), stamp: stamp.toString('base64url') })
+  }
   return {
     format: 'plenum-ballots-1',
     ...{ meeting, poll, question, answers, electors },

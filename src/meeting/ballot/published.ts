@@ -6,6 +6,7 @@ import { type Checker, hexOf, isPaper, isSigned, isStamped, openChecker, sha256 
 import { type Asked, countChoices } from '../assembly/method.ts'
 import { unrankedReadings } from '../election/marks.ts'
 import { BallotFields, bytes, der } from './fields.ts'
+import { treeOf } from './root.ts'
 import { choiceIn, isPair, mayBeChoice, openAll } from './sealed.ts'
 import { codeOf, digestText, tellerText } from './texts.ts'
 
@@ -56,13 +57,25 @@ const PublishedFields = v.object({
   unread: v.exactOptional(count),
   /** How many more votes were cast on paper. They are in the minutes, and not in this list. */
   onPaper: v.exactOptional(count),
+  /** The root that the record names. Minutes leave it out, since they have the record's line. */
+  root: v.exactOptional(v.string()),
 })
 export type Published = v.InferOutput<typeof PublishedFields>
 type Stamped = Published['ballots'][number]
 
 /** `ok` is null if the check is not possible here. */
 export type Check = Readonly<{
-  check: 'form' | 'papers' | 'choices' | 'signatures' | 'stamps' | 'seal' | 'once' | 'numbers' | 'result'
+  check:
+    | 'form'
+    | 'papers'
+    | 'choices'
+    | 'signatures'
+    | 'stamps'
+    | 'seal'
+    | 'once'
+    | 'root'
+    | 'numbers'
+    | 'result'
   ok: boolean | null
   text: string
 }>
@@ -106,6 +119,7 @@ export async function checkBallots(text: string): Promise<Checked | null> {
     ...(await checkEach(checker, ballots)),
     ...(tellers ? [await checkSeal(list, tellers)] : []),
     orderCheck(inOrder),
+    ...(list.root === undefined ? [] : [await checkRoot(list)]),
     ...countAll(list, said),
   ]
   // Null means a blank ballot.
@@ -213,6 +227,17 @@ const orderCheck = (ok: boolean): Check => ({
     ? 'No paper was used twice, and the order of the list tells nothing'
     : 'The ballots are not in the order of their hashes, each once',
 })
+
+async function checkRoot(list: Published): Promise<Check> {
+  const { root } = (await treeOf(list)).named
+  return root === list.root
+    ? { check: 'root', ok: true, text: `Ballots and papers have the root ${root}` }
+    : {
+        check: 'root',
+        ok: false,
+        text: `Ballots and papers have the root ${root}, not the one that the list names`,
+      }
+}
 
 export function countBallots(
   asked: Asked,

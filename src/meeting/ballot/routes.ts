@@ -6,11 +6,11 @@ import { parseObject } from '../../hub/json.ts'
 import type { Retry } from '../../db/contention.ts'
 import { address, denyReader, type Readers, readerHeaders as headers } from '../record/readers.ts'
 import type { CastJob, OpenJob } from '../rules/jobs.ts'
+import { BallotLists } from '../store/ballot-lists.ts'
 import { readRankedPapers } from '../store/ranked-papers.ts'
 import { BallotBox, type Receipt } from './box.ts'
 import { BallotFields, bytes } from './fields.ts'
-import { readBallots } from './list.ts'
-import { type Opening, openUrn } from './opener.ts'
+import { openUrn } from './opener.ts'
 import pLimit from 'p-limit'
 import * as v from 'valibot'
 
@@ -25,6 +25,7 @@ type Deps = {
 const maxBytes = 8192
 const Cast = v.strictObject(BallotFields)
 const Key = v.strictObject({ key: BallotFields.pk, opens: bytes(32) })
+const Asked = v.strictObject({ root: v.string(), group: v.pipe(v.number(), v.safeInteger(), v.minValue(0)) })
 
 const refusals = {
   unknown: [404, 'There is no such ballot'],
@@ -35,6 +36,7 @@ const refusals = {
   unavailable: [503, 'The urn is not here at the moment, please try again'],
   early: [409, 'The urn is not closed yet'],
   noKey: [403, 'This key does not open the urn'],
+  noProof: [404, 'There is no such proof'],
 } as const satisfies Record<Extract<Receipt, string>, readonly [number, string]> & Record<string, unknown>
 
 /** The routes at which ballots are cast anonymously, and at which they are published (docs/member/secret.md). */
@@ -45,6 +47,7 @@ export function ballotRoutes(deps: Deps): Hono {
   const inTurn = pLimit(1)
   const retry: Retry = (work) => inTurn(() => lookUp(work))
   const box = new BallotBox(() => ({ sql, retry, cast: cast() }))
+  const lists = new BallotLists(sql, retry, (work) => readers.read(work))
   const app = new Hono()
   app.use('/ballot/*', async (c, next) => {
     suppressLogging(c)
@@ -71,6 +74,19 @@ export function ballotRoutes(deps: Deps): Hono {
     const [status, text] = refusals[opening === 'foreign' ? 'noKey' : opening]
     return c.text(`${text}\n`, status, headers)
   })
+  app.post('/ballot/:poll{[0-9]{1,9}}/proof', limit, async (c) => {
+    const read = v.safeParse(Asked, parseObject(await c.req.text()))
+    const poll = Number(c.req.param('poll'))
+    const proof = read.success ? await orNot(lists.proof(poll, read.output.root, read.output.group)) : null
+    if (proof !== null && proof !== 'unavailable') return c.json(proof, 200, headers)
+    const [status, text] = refusals[proof ?? 'noProof']
+    return c.text(`${text}\n`, status, headers)
+  })
+  app.get(`${address}/roots/:poll{[0-9]{1,9}}`, async (c) => {
+    const root = await readers.open(c, ({ meeting }) => lists.root(meeting, Number(c.req.param('poll'))))
+    if (typeof root === 'string') return denyReader(c, root, 'The record names no root for this vote')
+    return c.json(root, 200, headers)
+  })
   const savePapers = async (c: Context, poll: number): Promise<Response> => {
     const file = await readers.open(c, ({ meeting }) =>
       readers.read(() => readRankedPapers(sql, meeting, poll)),
@@ -84,13 +100,13 @@ export function ballotRoutes(deps: Deps): Hono {
     const file = c.req.param('file')
     const poll = Number.parseInt(file, 10)
     if (file.endsWith('.blt')) return await savePapers(c, poll)
-    const list = await readers.open(c, ({ meeting }) => readers.read(() => readBallots(sql, meeting, poll)))
-    return typeof list === 'string' ? denyReader(c, list, refusals.unknown[1]) : c.json(list, 200, headers)
+    const list = await readers.open(c, ({ meeting }) => lists.json(meeting, poll))
+    if (typeof list === 'string') return denyReader(c, list, refusals.unknown[1])
+    return c.body(list, 200, { ...headers, 'content-type': 'application/json' })
   })
   return app
 }
 
 /** Failures are not logged either. */
-const orNot = async <Answer extends Receipt | Opening>(
-  asked: Promise<Answer>,
-): Promise<Answer | 'unavailable'> => await asked.catch(() => 'unavailable' as const)
+const orNot = async <Answer>(asked: Promise<Answer>): Promise<Answer | 'unavailable'> =>
+  await asked.catch(() => 'unavailable' as const)

@@ -8,6 +8,7 @@ import type { Choice, Outcome } from '../assembly/data.ts'
 import { isChoice } from '../assembly/method.ts'
 import { breakTie, outcomeOf, withUnread } from '../assembly/outcome.ts'
 import { checkBallots, countBallots, readChoices } from '../ballot/published.ts'
+import { hasRoots, rootsIn } from '../ballot/root.ts'
 import { drawFor } from '../election/outcome.ts'
 import { lotsIn } from '../election/ranks.ts'
 import { markWithheld, shownOf, shownOutcome } from '../election/withheld.ts'
@@ -133,8 +134,15 @@ function verdictOf(answers: readonly string[], outcome: Outcome): string {
   return `${result} by its rule: ${each?.join(', ') ?? `${yes} of ${of}`}${tie}`
 }
 
-/** Checks the ballots as "plenum verify" does with their own list, and that they were cast on this question. */
-export async function checkSecret(poll: MinutesPoll, { meeting }: MinutesFacts): Promise<MinutesCheck> {
+/**
+ * Checks the ballots as "plenum verify" does with their own list, that they were cast on this question, and that they
+ * have the root that the record names, if any. `said` are the record's system lines.
+ */
+export async function checkSecret(
+  poll: MinutesPoll,
+  { meeting }: MinutesFacts,
+  said: readonly string[],
+): Promise<MinutesCheck> {
   const { id, question, answers, ballots, decision, present, electors } = poll
   const check = 'ballots'
   const checked = await checkBallots(JSON.stringify(ballots))
@@ -148,6 +156,8 @@ export async function checkSecret(poll: MinutesPoll, { meeting }: MinutesFacts):
     ) &&
     (!electors || ballots?.papers.every((paper) => mayVote.has(paper.id)))
   if (!isThis) wrong.push('they are not those of this question and its voters')
+  if (checked?.list && !(await hasRoots(checked.list, rootsIn(said, Number(decision?.number)))))
+    wrong.push('they have not the root that the record names')
   return wrong.length === 0
     ? { check, ok: true, text: `${printable(question)}: each ballot is right` }
     : { check, ok: false, text: `${printable(question)}: ballots ${['are wrong', ...wrong].join('; ')}` }

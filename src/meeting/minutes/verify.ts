@@ -76,7 +76,8 @@ export async function checkMinutes(
     const agreement = compare(facts, minutes.lines)
     checks.push(...checkFacts(facts, minutes, agreement))
     for (const poll of facts.polls) checks.push(...(await recount(poll, facts)))
-    for (const poll of facts.polls) if (poll.ballots) checks.push(await checkSecret(poll, facts))
+    const said = minutes.lines.flatMap(({ sender, text }) => (sender === null ? [text] : []))
+    for (const poll of facts.polls) if (poll.ballots) checks.push(await checkSecret(poll, facts, said))
     checks.push(...checkGuestHolders(facts))
     return [...checks, ...findDigest(facts, minutes, agreement, digest)]
   } catch {

@@ -193,6 +193,9 @@ export const lineCodes = {
   lastCall: poll('The urn of question {number:n} is about to be closed'),
   urnClosed: poll("The urn of question {number:n} is closed; it waits for a teller's key"),
   urnUnsealed: proof('The urn of question {number:n} was opened with the key of {name}'),
+  listRoot: proof(
+    'The list of question {number:n} has the root {root:hex}; ballots: {ballots:n}, papers: {papers:n}',
+  ),
   keyGivenUp: notice("{by} stopped waiting for a teller's key"),
   urnNeverOpened: notice('The urn was never opened: the vote has no result'),
   keysLost: notice("The urn cannot be opened: no teller's key is left"),

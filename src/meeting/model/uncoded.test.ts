@@ -131,6 +131,7 @@ const ofAssembly = [
   'Digest up to here: 1c9e-07c1-55be-2d10-9f3a-07c1-55be-2d10',
   'Fingerprint of the rules and the roll: 1c9e-07c1-55be-2d10-9f3a-07c1-55be-2d10',
   'Fingerprint of this vote: 1c9e-07c1-55be-2d10-9f3a-07c1-55be-2d10',
+  `The list of question 3 has the root ${'1c9e-'.repeat(15)}07c1; ballots: 31, papers: 33`,
   'Fingerprint of the minutes: 1c9e-07c1-55be-2d10-9f3a-07c1-55be-2d10',
   'The minutes are not valid: the stored facts do not match the record',
   'The record does not match its digest of line 70412',

@@ -1,9 +1,10 @@
 import type { TransactionSql } from 'postgres'
 import { closingLine, openingLine, pollLines } from '../minutes/fingerprints.ts'
 import { canonical } from '../minutes/hashes.ts'
-import type { LineDraft, SystemLine } from '../model/lines.ts'
+import { type LineDraft, type SystemLine, systemLine } from '../model/lines.ts'
 import type { Write } from '../model/writes.ts'
 import { readHead } from '../record/record.ts'
+import { buildListTree } from './ballot-lists.ts'
 import { readBasis, readFacts, readPoll } from './minutes-facts.ts'
 
 /** Whether an assembly's write decides something of which the record gets a fingerprint. */
@@ -11,8 +12,9 @@ export const isFingerprinted = ({ endPoll, assembly, state }: Write): boolean =>
   Boolean(endPoll ?? assembly?.outcome ?? assembly?.opening) || state?.to === 'finished'
 
 /**
- * Stores a write's `changes`, and returns its lines with the fingerprints of what was stored. They are committed
- * together, so that there is no moment at which a decision could be changed unnoticed.
+ * Stores a write's `changes`, and returns its lines with the fingerprints of what was stored, and the root of a
+ * secret vote's list. They are committed together, so that there is no moment at which a decision could be changed
+ * unnoticed.
  */
 export async function withFingerprints<Changed>(
   tx: TransactionSql,
@@ -32,6 +34,10 @@ export async function withFingerprints<Changed>(
   const added = assembly?.opening ? [openingLine(basis)] : []
   for (const id of [assembly?.outcome?.poll, endPoll?.id]) {
     const poll = id === undefined ? null : await readPoll(tx, basis, id)
+    if (poll?.ballots && poll.decision && id === endPoll?.id) {
+      const { named } = await buildListTree(poll.ballots)
+      added.push(systemLine('listRoot', { number: poll.decision.number, ...named }))
+    }
     if (poll) added.push(...pollLines(basis, poll).slice(-1))
   }
   if (state?.to !== 'finished') return [[...lines, ...added], changed]

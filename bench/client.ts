@@ -29,9 +29,11 @@ const idMark = Buffer.from('{"id":')
  */
 const chatAt = 4
 const chatIdMark = Buffer.from('","id":')
-const [quote, letterM, letterS, letterT, hash, at, zero, ping] = [
-  0x22, 0x6d, 0x73, 0x74, 0x23, 0x40, 0x30, 0x9,
+const [quote, letterM, letterS, letterT, hash, at, zero, newline] = [
+  0x22, 0x6d, 0x73, 0x74, 0x23, 0x40, 0x30, 0x0a,
 ]
+/** In the first byte of a frame. */
+const [continuation, ping, opcodeBits, finalBit] = [0x0, 0x9, 0xf, 0x80]
 /**
  * A benchmark client's line ends with `#IIIIII@TTTTTTTTTTTTTTTT"}}`: the client's number and the send time
  * (microseconds).
@@ -66,6 +68,8 @@ export class Client {
   #rest: Buffer | null = null
   /** Bytes of a frame that can be skipped. */
   #skip = 0
+  /** The beginning of a message that comes in several frames, unless it is skipped. */
+  #fragments: Buffer[] | null = null
   #seen = 0
   /** With a long history, the join is complete when this line arrives. */
   readonly #historyEnd: number
@@ -76,6 +80,8 @@ export class Client {
   startedAt = 0
   firstFrameAt = 0
   joinedAt = 0
+  /** When the newest line arrived (microseconds). */
+  heardAt = 0
   /** Lines with ids above `after`: how many and the sum of their ids. */
   after: number
   count = 0
@@ -109,6 +115,7 @@ export class Client {
     this.#joined = false
     this.#rest = null
     this.#skip = 0
+    this.#fragments = null
     const where =
       'port' in this.target ? { port: this.target.port, host: '127.0.0.1' } : { path: this.target.socketPath }
     const socket = connect({
@@ -185,6 +192,7 @@ export class Client {
       // A bare server sends no history.
       if (this.#historyEnd < 0) this.#markJoined()
     }
+    const { cursor } = this
     let from = 0
     if (this.#skip > 0) {
       from = Math.min(this.#skip, data.length)
@@ -205,6 +213,7 @@ export class Client {
       if (end > data.length) {
         // User lists can be long, so they are skipped.
         if (
+          ((data[from] ?? 0) & opcodeBits) !== continuation &&
           data.length - start > afterMessage &&
           data[start + typeAt] !== letterM &&
           data[start + chatAt] !== letterM
@@ -218,6 +227,7 @@ export class Client {
       this.#take(data, from, start, end)
       from = end
     }
+    if (this.cursor > cursor) this.heardAt = microseconds()
     if (from < data.length) this.#rest = Buffer.from(data.subarray(from))
   }
 
@@ -226,13 +236,27 @@ export class Client {
   }
 
   #take(data: Buffer, frame: number, start: number, end: number): void {
-    if (((data[frame] ?? 0) & 0xf) === ping) {
+    const opcode = (data[frame] ?? 0) & opcodeBits
+    if (opcode === ping) {
       // Reply with a pong that has the same payload and a zero mask.
       const words = data.subarray(start, end)
       this.#socket?.write(Buffer.concat([Buffer.from([0x8a, 0x80 | words.length, 0, 0, 0, 0]), words]))
       return
     }
     this.#begin()
+    const isFinal = ((data[frame] ?? 0) & finalBit) !== 0
+    if (opcode !== continuation) {
+      if (isFinal) return this.#message(data, start, end)
+      this.#fragments = []
+    }
+    this.#fragments?.push(Buffer.from(data.subarray(start, end)))
+    if (!isFinal || !this.#fragments) return
+    const whole = Buffer.concat(this.#fragments)
+    this.#fragments = null
+    this.#message(whole, 0, whole.length)
+  }
+
+  #message(data: Buffer, start: number, end: number): void {
     if (data[start + chatAt] === letterM) {
       const id = data.lastIndexOf(chatIdMark, end)
       this.#line(readNumber(data, id + chatIdMark.length))
@@ -245,7 +269,8 @@ export class Client {
     if (data[start + typeAt] !== letterM) return
     if (data[start + afterMessage] === quote) {
       this.#line(readNumber(data, start + messageIdAt))
-      this.#stamped(data, end - tail - timeDigits)
+      // pgeu-meetingserver ends each message with a newline.
+      this.#stamped(data, end - (data[end - 1] === newline ? 1 : 0) - tail - timeDigits)
     } else if (data[start + afterMessage] === letterS) {
       let found = start - 1
       while ((found = data.indexOf(idMark, found + 1)) >= 0 && found < end)

@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises'
-import { Client, type Listeners } from './client.ts'
+import { Client, type Listeners, microseconds } from './client.ts'
 import type { Answer, Report, Work } from './crowd.ts'
 import { Histogram } from '../src/edge/histogram.ts'
 
@@ -7,6 +7,8 @@ import { Histogram } from '../src/edge/histogram.ts'
 
 const clients: Client[] = []
 const retryMs = 2000
+/** Clients stop waiting for a server from which none of them has had a line or a history for this long. */
+const stalledMs = 30_000
 let returns = false
 let connecting = new Set<Client>()
 let whenConnected: () => void = () => undefined
@@ -46,7 +48,7 @@ async function work(order: Work): Promise<Answer> {
       const connected = new Promise<void>((resolve) => (whenConnected = resolve))
       waiting = fresh.slice(order.atOnce)
       for (const client of fresh.slice(0, order.atOnce)) client.connect()
-      await connected
+      await unlessStalled(connected)
       return { times: timesOf(fresh), refused: fresh.filter((client) => !client.isJoined).length }
     }
     case 'speak': {
@@ -70,12 +72,19 @@ async function work(order: Work): Promise<Answer> {
       pumped = { until: performance.now() + order.seconds * 1000, length: order.length, lines: 0, underWay }
       const done = new Promise<void>((resolve) => (whenPumped = resolve))
       for (const client of clients) for (let i = 0; i < order.inFlight; i++) client.say(order.length)
-      await done
+      await unlessStalled(done)
       return { said: pumped.lines }
     }
     case 'command':
       clients[order.client]?.send(order.command)
       return {}
+    case 'commandAll': {
+      const begun = microseconds()
+      for (const [n, client] of clients.entries())
+        client.send(order.commands[n % order.commands.length] ?? '')
+      while (clients.some(({ count }) => count < order.lines) && !isStalled(begun)) await wait(20)
+      return { seconds: (lastHeardAt() - begun) / 1e6 }
+    }
     case 'measure':
       listeners.latencies.clear()
       ended = 0
@@ -101,6 +110,22 @@ async function work(order: Work): Promise<Answer> {
       for (const client of clients.splice(0)) client.close()
       return {}
   }
+}
+
+const lastHeardAt = (): number => clients.reduce((last, one) => Math.max(last, one.heardAt, one.joinedAt), 0)
+
+const isStalled = (begun: number): boolean =>
+  microseconds() - Math.max(begun, lastHeardAt()) > stalledMs * 1000
+
+/** A server that has lost a line, or has ended, would otherwise be waited for without end. */
+async function unlessStalled(done: Promise<void>): Promise<void> {
+  const begun = microseconds()
+  let timer: NodeJS.Timeout | undefined
+  const stalled = new Promise<void>(
+    (resolve) => (timer = setInterval(() => isStalled(begun) && resolve(), 1000)),
+  )
+  await Promise.race([done, stalled])
+  clearInterval(timer)
 }
 
 function timesOf(some: readonly Client[]): { startedAt: number; firstFrameAt: number; joinedAt: number }[] {

@@ -15,6 +15,7 @@ export type Work =
   | { do: 'speak'; speakers: number[]; atOnce: number; everyMs: number; length: number; seconds: number }
   | { do: 'pump'; inFlight: number; length: number; seconds: number }
   | { do: 'command'; client: number; command: string }
+  | { do: 'commandAll'; commands: string[]; lines: number }
   | { do: 'measure'; after: Record<number, number> }
   | { do: 'pause'; clients: number[] }
   | { do: 'awaitReturn'; seconds: number }
@@ -29,6 +30,7 @@ export type Answer = {
   times?: { startedAt: number; firstFrameAt: number; joinedAt: number }[]
   refused?: number
   said?: number
+  seconds?: number
   report?: Report
 }
 
@@ -88,7 +90,7 @@ export class Crowd {
       atOnce,
       returns,
     })
-    if (refused) throw new Error(`${refused} of ${clients.length} were refused`)
+    if (refused) throw new Error(`${refused} of ${clients.length} were refused, or got no history`)
     return summary(times)
   }
 
@@ -118,6 +120,17 @@ export class Crowd {
 
   async command(client: number, command: object): Promise<void> {
     await this.#ask({ do: 'command', client, command: JSON.stringify(command) })
+  }
+
+  /**
+   * All clients send a command at once, taking `commands` in turn, and wait until they have counted `lines` lines. Returns
+   * the seconds until the last line arrived.
+   */
+  async commandAll(commands: readonly object[], lines: number): Promise<number> {
+    const texts = commands.map((command) => JSON.stringify(command))
+    const { seconds = 0 } = await this.#ask({ do: 'commandAll', commands: texts, lines })
+    if (seconds <= 0) throw new Error(`no line followed ${texts[0]}`)
+    return seconds
   }
 
   /** Starts counting the lines with ids above `after`, per room. */

@@ -4,8 +4,10 @@ import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
 import { noChromium } from '../test/support/browser.ts'
-import { type Comparison, playAgainst } from './against.ts'
+import { type Compared, playAgainst, type Sides } from './against.ts'
 import { draw } from './plot.ts'
+import { median } from './process.ts'
+import { type Rival, rivalAt } from './rival.ts'
 import { isReached, type Outcome, type Scenario, defaultRounds } from './scenario.ts'
 import { attacks } from './scenarios/attacks.ts'
 import { burst } from './scenarios/burst.ts'
@@ -42,10 +44,12 @@ import { start } from './scenarios/start.ts'
 import { takeover } from './scenarios/takeover.ts'
 import { topics } from './scenarios/topic.ts'
 import { turns } from './scenarios/turns.ts'
+import { vote } from './scenarios/vote.ts'
 import { Stage } from './stage.ts'
 
 // Arguments: [--runtime node|deno] [--profile FOLDER, for the server's CPU profiles, on Node] [scenario ...]
 //   --against FOLDER: runs each scenario alternately with that checkout's dist/plenum.js, [--rounds N] times
+//   --against PROGRAM: the same with another server of the meeting protocol; without names, the four headline scenarios
 //   --quick: one round of the main scenarios, in a minute
 //   attack, optionally followed by a hyphen and the name of one attack; runs only when named
 //   turns, leftovers and stalled, which run only when named
@@ -79,8 +83,9 @@ const all: Scenario[] = [
   busyRoom,
   hotRoom,
   quietRoom,
-  joinStorm(1000, 0.6),
-  joinStorm(3000, 1.8),
+  joinStorm(1000),
+  joinStorm(3000),
+  vote,
   restart,
   manyRooms,
   burst(300, 40),
@@ -115,24 +120,31 @@ const all: Scenario[] = [
 ]
 const onlyNamed = [...attacks, growth, ...turns, leftovers, stalledRecord, stalledDocument]
 const quickNames = ['start', 'fan-out', 'hot-room', 'join-storm-1000', 'burst-300', 'document-rate']
+const headlineNames = ['fan-out', 'hot-room', 'join-storm-1000', 'vote']
+const rival = values.against === undefined ? null : readRival(values.against)
+const hasPeer = rival !== null && 'peer' in rival
+const defaultNames = hasPeer ? headlineNames : values.quick ? quickNames : null
 const known = [...all, ...onlyNamed]
 /** An argument names one scenario, or else all scenarios whose names begin with it. */
 const isNamed = ({ name }: Scenario, argument: string): boolean =>
   known.some((other) => other.name === argument) ? name === argument : name.startsWith(argument)
 const chosen =
   positionals.length === 0
-    ? all.filter(({ name }) => !values.quick || quickNames.includes(name))
+    ? all.filter(({ name }) => defaultNames?.includes(name) ?? true)
     : known.filter((scenario) => positionals.some((argument) => isNamed(scenario, argument)))
 const isStress = stress.teachers >= 1 && stress.students >= 0 && stress.seconds > 0
-if (!isStress) {
-  console.error('--teachers takes a number from 1 on, --students from 0 on, --seconds one above 0')
-  process.exit(2)
-}
-const { runtime, against, profile = null } = values
-if (chosen.length === 0 || (runtime !== 'node' && runtime !== 'deno')) {
-  console.error(`scenarios: ${known.map(({ name }) => name).join(', ')}; --runtime takes node or deno`)
-  process.exit(2)
-}
+if (!isStress) refuse('--teachers takes a number from 1 on, --students from 0 on, --seconds one above 0')
+const { runtime, profile = null } = values
+if (chosen.length === 0 || (runtime !== 'node' && runtime !== 'deno'))
+  refuse(`scenarios: ${namesOf(known)}; --runtime takes node or deno`)
+const rounds = Number(values.rounds)
+if (!Number.isInteger(rounds) || rounds < 1) refuse('--rounds takes a whole number from 1 on')
+const unsuited = chosen.filter(({ suitsPeers }) => !suitsPeers)
+if (hasPeer && unsuited.length > 0)
+  refuse(
+    `only Plenum can play ${namesOf(unsuited)}; ` +
+      `another server can play ${namesOf(known.filter(({ suitsPeers }) => suitsPeers))}`,
+  )
 
 let failures = 0
 if (values.url !== undefined) {
@@ -146,26 +158,21 @@ const [cpu] = cpus()
 console.log(
   `${cpus().length} cores (${cpu?.model.trim()}), server on ${runtime}, load and PostgreSQL beside it`,
 )
-const now = await Stage.open({
+const ours = await Stage.open({
   runtime,
   profileFolder: profile,
-  rounds: against === undefined && !values.quick ? defaultRounds : 1,
+  rounds: rival === null && !values.quick ? defaultRounds : 1,
 })
-const before =
-  against === undefined
-    ? null
-    : await Stage.open({
-        runtime,
-        bundle: resolve(against, 'dist/plenum.js'),
-        profileFolder: profile && join(profile, 'before'),
-        rounds: 1,
-      })
+const theirs =
+  rival &&
+  (await Stage.open({ ...rival, runtime, profileFolder: profile && join(profile, 'before'), rounds: 1 }))
+const names = { ours: hasPeer ? 'Plenum' : 'this build', theirs: rival?.name ?? '' }
 try {
   for (const scenario of chosen) {
     try {
-      if (before) printRatios(scenario, await playAgainst(scenario, { before, now }, Number(values.rounds)))
+      if (theirs) printRatios(scenario, names, await playAgainst(scenario, { ours, theirs }, names, rounds))
       else {
-        const outcome = await scenario.play(now)
+        const outcome = await scenario.play(ours)
         print(scenario, outcome)
         if (values.plot !== undefined && outcome.plots) writeFileSync(values.plot, draw(outcome.plots))
       }
@@ -173,15 +180,32 @@ try {
       failures++
       console.log(`\n${scenario.name}: failed:`, error)
     }
-    await now.clear()
+    await ours.clear()
   }
 } finally {
-  await now.close()
-  await before?.close()
+  await ours.close()
+  await theirs?.close()
 }
 console.log(`\n${((performance.now() - begun) / 1000).toFixed(0)} s in all`)
 // Goals depend on the machine and its load, but a lost or repeated line is a failure anywhere.
 process.exit(failures > 0 ? 1 : 0)
+
+function refuse(why: string): never {
+  console.error(why)
+  process.exit(2)
+}
+
+function readRival(path: string): Rival {
+  try {
+    return rivalAt(resolve(path))
+  } catch (error) {
+    return refuse((error as Error).message)
+  }
+}
+
+function namesOf(scenarios: readonly Scenario[]): string {
+  return scenarios.map(({ name }) => name).join(', ')
+}
 
 function print(
   { name, about }: Pick<Scenario, 'name' | 'about'>,
@@ -202,21 +226,30 @@ function print(
   console.log(JSON.stringify({ scenario: name, ...server, ...rounded, lost, repeated, reached }))
 }
 
-/** Prints each figure for both builds, with their ratio and its range over the rounds. */
+/** Prints each figure for both sides, with their ratio and its range over the rounds. */
 function printRatios(
   { name, about }: Scenario,
-  { comparisons, wrong }: { comparisons: Comparison[]; wrong: number },
+  names: Sides<string>,
+  { comparisons, wrong }: Compared,
 ): void {
   console.log(`\n${name}: ${about}`)
   const width = Math.max(...comparisons.map(({ name }) => name.length))
-  for (const { name, before, now, ratio, ratios } of comparisons) {
-    const [min, max] = [Math.min(...ratios), Math.max(...ratios)].map((value) => value.toFixed(2))
-    const medians = [before, now].map((value) => String(round(value)).padStart(9)).join('')
-    console.log(`  ${name.padEnd(width)}${medians}  ${ratio.toFixed(3)} (${min} to ${max})`)
+  const column = Math.max(10, names.theirs.length)
+  const row = (name: string, theirs: string | number, ours: string | number, ratio: string): void =>
+    console.log(
+      `  ${name.padEnd(width)}  ${String(theirs).padStart(column)}  ${String(ours).padStart(10)}  ${ratio}`.trimEnd(),
+    )
+  row('', names.theirs, names.ours, `${names.ours} / ${names.theirs} (range)`)
+  for (const { name, ours, theirs, ratios } of comparisons) {
+    const [ratio, min, max] = [median(ratios), Math.min(...ratios), Math.max(...ratios)].map(round)
+    row(name, round(theirs), round(ours), ratios.length === 0 ? '' : `${ratio} (${min} to ${max})`)
   }
-  if (wrong > 0) {
-    failures++
-    console.log(`  WRONG    lost or repeated: ${wrong}`)
+  for (const side of ['theirs', 'ours'] as const) {
+    const { lost, repeated } = wrong[side]
+    const isWrong = lost + repeated > 0
+    console.log(`  ${isWrong ? 'WRONG  ' : 'reached'}  ${names[side]} lost ${lost}, repeated ${repeated}`)
+    // What a peer loses is a finding about it, and no failure of Plenum.
+    if (isWrong && (side === 'ours' || !hasPeer)) failures++
   }
 }
 

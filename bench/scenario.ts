@@ -1,13 +1,16 @@
 import type { Plot } from './plot.ts'
 import type { Stage } from './stage.ts'
 
-/** A target for a figure: at most or at least `limit`. */
+/**
+ * A limit for a count, or for a ratio of two figures of the same run. Times, rates and memory depend on the machine, and
+ * have none.
+ */
 export type Goal =
   | { name: string; value: number; atMost: number }
   | { name: string; value: number; atLeast: number }
 
 export type Outcome = {
-  /** All measurements, keyed by names that include the unit. */
+  /** All measurements, keyed by names that include the unit, and the ratios that have no goal. */
   figures: Record<string, number>
   goals: Goal[]
   lost: number
@@ -15,7 +18,13 @@ export type Outcome = {
   plots?: Plot[]
 }
 
-export type Scenario = { name: string; about: string; play: (stage: Stage) => Promise<Outcome> }
+export type Scenario = {
+  name: string
+  about: string
+  /** It needs only one meeting at a time and the protocol of pgeu-meetingserver, so another server can play it. */
+  suitsPeers?: true
+  play: (stage: Stage) => Promise<Outcome>
+}
 
 /** How many rounds a scenario measures to get the medians of its figures. */
 export const defaultRounds = 3

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtemp, rm } from 'node:fs/promises'
+import { mkdtemp, readFile, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
@@ -22,6 +22,7 @@ import type { Target } from './client.ts'
 import type { Door } from './document/client.ts'
 import { DocumentCrowd } from './document/crowd.ts'
 import { Crowd, type Expected, type Guest } from './crowd.ts'
+import { type Server, startPeer } from './rival.ts'
 
 const floors = {
   floor: 'bench/floor.ts',
@@ -30,6 +31,7 @@ const floors = {
   relayFloor: 'bench/relay-floor.ts',
   socketIo: 'bench/presence/socketio.ts',
 }
+const peerLog = 'peer.log'
 const collects = './bench/collect.js'
 
 export type Floor = { pid: number; target: Target; stop: () => Promise<void> }
@@ -40,6 +42,8 @@ type Given = {
   runtime: Runtime
   /** The server's bundle, if it is not this build's. */
   bundle?: string
+  /** The program of another server, which plays in place of Plenum. */
+  peer?: string
   /** How many rounds a scenario measures to get its own medians. */
   rounds: number
   /** The folder for the server's CPU profile (Node only). */
@@ -82,6 +86,9 @@ export class Stage {
       logLevel: 'warning',
     })
     const cluster = await openPostgres({ folder: join(folder, 'postgres') })
+    // The cluster's password has one iteration, and the driver of pgeu-meetingserver refuses fewer than 1,000.
+    const { password } = new URL(cluster.url('postgres'))
+    await cluster.exec('postgres', `set scram_iterations = 1000; alter role postgres password '${password}'`)
     await createTemplate(cluster)
     const { sql, url: database } = await createDatabase({ clusterUrl: cluster.url('postgres') })
     const members = await createAssociation(sql, 5000)
@@ -171,6 +178,10 @@ export class Stage {
     return { runtime, ...(bundle === undefined ? {} : { bundle }) }
   }
 
+  get hasPeer(): boolean {
+    return this.#setting.peer !== undefined
+  }
+
   get sql(): Sql {
     return this.#setting.sql
   }
@@ -220,7 +231,34 @@ export class Stage {
     return meetings
   }
 
+  /** Starts the server under test, Plenum or a peer. */
+  async server(): Promise<Server> {
+    const { peer, folder } = this.#setting
+    if (peer === undefined) return await this.plenum()
+    const server = await startPeer(peer, this.database, join(folder, peerLog))
+    this.#ends.push(server.stop)
+    return server
+  }
+
+  /** The end of what the peer has printed, if there is one. */
+  async peerOutput(): Promise<string> {
+    return (await readFile(join(this.#setting.folder, peerLog), 'utf8').catch(() => '')).slice(-1000)
+  }
+
+  /** Lets the members of a meeting in, and waits until each has the lines about all arrivals. */
+  async gather({ port }: Pick<Server, 'port'>, meeting: Meeting): Promise<Crowd> {
+    const crowd = this.crowd({ port })
+    const first = await this.lastId(meeting.id)
+    const guests = guestsOf(meeting, first)
+    // The chair comes first: pgeu-meetingserver opens a database connection for everybody who finds a meeting empty.
+    await crowd.connect(guests.slice(0, 1))
+    if (guests.length > 1) await crowd.connect(guests.slice(1))
+    await crowd.report({ 0: await this.expected(meeting.id, first, guests.length) })
+    return crowd
+  }
+
   async plenum(options: Partial<Omit<PlenumOptions, 'runtime'>> = {}): Promise<Plenum> {
+    if (this.hasPeer) throw new Error('this scenario needs Plenum')
     const { flags = [], database = this.database, ...others } = options
     const { runtime, profileFolder } = this.#setting
     const profile = profileFolder === null ? [] : ['--cpu-prof', `--cpu-prof-dir=${profileFolder}`]

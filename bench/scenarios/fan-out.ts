@@ -10,18 +10,18 @@ function compare(
   about: string,
   attendees: number,
   given: Talk,
-  limits: { cpuOfFloor: number; p99OfFloor?: number; p99Ms?: number },
+  limits: { cpuOfFloor: number; p99OfFloor?: number },
 ): Scenario {
   return {
     name,
     about,
+    suitsPeers: true,
     async play(stage) {
       const { ours, floors } = await sideBySide(stage, attendees, given)
       const ratio = (pick: (round: Round) => number): number =>
         median(ours.map((round, index) => pick(round) / pick(floors[index] as Round)))
       const of = (list: Round[], pick: (round: Round) => number): number => median(list.map(pick))
-      const sum = (pick: (round: Round) => number): number =>
-        [...ours, ...floors].reduce((all, one) => all + pick(one), 0)
+      const sum = (pick: (round: Round) => number): number => ours.reduce((all, one) => all + pick(one), 0)
       return {
         figures: {
           'deliveries a second': of(ours, ({ delivered }) => delivered) / given.seconds,
@@ -37,9 +37,6 @@ function compare(
           { name: 'cpu a delivery, of the floor', value: ratio(({ cpu }) => cpu), atMost: limits.cpuOfFloor },
           ...(limits.p99OfFloor
             ? [{ name: 'p99, of the floor', value: ratio(({ p99 }) => p99), atMost: limits.p99OfFloor }]
-            : []),
-          ...(limits.p99Ms
-            ? [{ name: 'p99 ms', value: of(ours, ({ p99 }) => p99), atMost: limits.p99Ms }]
             : []),
           { name: 'connections that ended', value: sum(({ ended }) => ended), atMost: 0 },
         ],
@@ -71,7 +68,7 @@ export const busyRoom = compare(
   '5,000 attendees, 20 lines a second',
   5000,
   { speakers: 10, perSecond: 2, seconds: 4, length: lineLength },
-  { cpuOfFloor: 0.9, p99Ms: 250 },
+  { cpuOfFloor: 0.9 },
 )
 
 /**
@@ -113,12 +110,12 @@ export const slowReaders: Scenario = {
         'p99 ms with them': rest.p99,
         'memory MB before': memory / 2 ** 20,
         'memory MB at most': during.peak / 2 ** 20,
+        'memory, of that before': during.peak / memory,
         dropped,
       },
       goals: [
         { name: "the others' p99, of that without them", value: rest.p99 / p99, atMost: 1.5 },
         { name: 'dropped', value: dropped, atLeast: slow.length },
-        { name: 'memory growth, MB', value: (during.peak - memory) / 2 ** 20, atMost: 150 },
       ],
       lost: rest.lost + before.reduce((sum, { lost }) => sum + lost, 0),
       repeated: rest.repeated + before.reduce((sum, { repeated }) => sum + repeated, 0),

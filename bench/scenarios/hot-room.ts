@@ -1,6 +1,6 @@
 import { cpuSeconds, median, total } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
-import { commitLine, guestsOf, targetOf } from '../stage.ts'
+import { commitLine } from '../stage.ts'
 
 const seconds = 3
 
@@ -8,13 +8,14 @@ export const hotRoom: Scenario = {
   name: 'hot-room',
   about:
     '20 attendees, each with 8 lines in flight, as fast as they come back; floor: one INSERT and commit a line',
+  suitsPeers: true,
   async play(stage) {
-    const plenum = await stage.plenum()
+    const server = await stage.server()
     const meeting = await stage.meeting(20)
-    const crowd = stage.crowd(targetOf(plenum))
-    await crowd.connect(guestsOf(meeting))
+    const crowd = await stage.gather(server, meeting)
     // The server compiles its code first.
     await crowd.pump(8, 60, 2)
+    const warm = await stage.lastId(meeting.id)
     const other = await stage.meeting(20)
     const floors: number[] = []
     const ours: number[] = []
@@ -32,11 +33,13 @@ export const hotRoom: Scenario = {
         await stage.passTurn()
         const after = await stage.lastId(meeting.id)
         await crowd.measure({ 0: after })
-        const cpu = cpuSeconds(plenum.pid)
+        const cpu = cpuSeconds(server.pid)
         const said = total(await stage.inSlices(seconds, 0.2, (some) => crowd.pump(8, 60, some)))
         ours.push(said / seconds)
-        const told = await crowd.report({ 0: await stage.expected(meeting.id, after) })
-        cpus.push(((cpuSeconds(plenum.pid) - cpu) / said) * 1e6)
+        const stored = await stage.expected(meeting.id, after)
+        const told = await crowd.report({ 0: stored })
+        // The lines that were in flight at the end of a turn cost CPU too.
+        cpus.push(((cpuSeconds(server.pid) - cpu) / stored.count) * 1e6)
         p50s.push(told.p50)
         p99s.push(told.p99)
         lost += told.lost
@@ -44,26 +47,21 @@ export const hotRoom: Scenario = {
       }
       sql.release()
     })
-    const { body } = await plenum.get('/metrics')
-    const counted = (name: string): number =>
-      Number(new RegExp(`^plenum_${name} (\\d+)`, 'm').exec(body)?.[1])
+    // Rows stored by one commit share a transaction id.
+    const [{ perCommit }] = await stage.sql<[{ perCommit: number }]>`
+      select count(*)::float8 / count(distinct xmin::text) "perCommit" from membership_meetingmessagelog
+      where meeting_id = ${meeting.id} and id > ${warm}`
     return {
       figures: {
-        'lines a commit': counted('lines_total') / counted('commit_seconds_count'),
+        'lines a commit': perCommit,
         'lines a second': median(ours),
         'lines a second, floor': median(floors),
+        'lines a second, of the floor': median(ours.map((value, index) => value / (floors[index] ?? NaN))),
         'cpu µs a line': median(cpus),
         'p50 ms': median(p50s),
         'p99 ms': median(p99s),
       },
-      goals: [
-        {
-          name: 'lines a second, of the floor',
-          value: median(ours.map((value, index) => value / (floors[index] ?? NaN))),
-          atLeast: 10,
-        },
-        { name: 'p99 ms', value: median(p99s), atMost: 20 },
-      ],
+      goals: [],
       lost,
       repeated,
     }

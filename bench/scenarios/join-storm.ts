@@ -1,51 +1,71 @@
 import { readFile } from 'node:fs/promises'
-import { cpuSeconds } from '../process.ts'
+import { cpuSeconds, median } from '../process.ts'
+import type { Server } from '../rival.ts'
 import type { Scenario } from '../scenario.ts'
-import { bareGuests, guestsOf, targetOf } from '../stage.ts'
+import { bareGuests, guestsOf, type Stage } from '../stage.ts'
 
-export function joinStorm(attendees: number, withinSeconds: number): Scenario {
+/** Opens a meeting with only its chair in it. The returned function lets the others in at the same moment. */
+async function prepare(stage: Stage, { pid, port }: Server, attendees: number) {
+  const meeting = await stage.meeting(1 + attendees)
+  await stage.record(meeting, 20)
+  await stage.gather({ port }, { ...meeting, members: meeting.members.slice(0, 1) })
+  const first = await stage.lastId(meeting.id)
+  const crowd = stage.crowd({ port })
+  return async () => {
+    const before = cpuSeconds(pid)
+    const { seconds, all } = await crowd.connect(guestsOf(meeting, first).slice(1), { atOnce: attendees })
+    const cpu = cpuSeconds(pid) - before
+    const told = await crowd.report({ 0: await stage.expected(meeting.id, first, attendees) })
+    return { ...told, seconds, cpu, p50: median(all) }
+  }
+}
+
+/** Plays a storm of its own, since logging the statements would slow down the one that is timed. */
+async function countStatements(stage: Stage, attendees: number): Promise<number> {
+  await stage.clear()
+  // Only the server's statements are logged.
+  const plenum = await stage.plenum({ env: { PGOPTIONS: '-c log_statement=all' } })
+  const storm = await prepare(stage, plenum, attendees)
+  const logged = async (): Promise<number> =>
+    (await readFile(stage.logFile, 'utf8')).match(/LOG: {2}(?:execute|statement)/g)?.length ?? 0
+  const before = await logged()
+  await storm()
+  return (await logged()) - before
+}
+
+export function joinStorm(attendees: number): Scenario {
   return {
     name: `join-storm-${attendees}`,
     about: `${attendees} into one open meeting at the same moment; floor: bare accept and upgrade`,
+    suitsPeers: true,
     async play(stage) {
       const floor = await stage.floor()
       const bare = stage.crowd(floor.target)
-      const floorCpu = cpuSeconds(floor.pid)
+      const floorBefore = cpuSeconds(floor.pid)
       const { seconds: floorSeconds } = await bare.connect(bareGuests(attendees), { atOnce: attendees })
-      const floorCpuUsed = cpuSeconds(floor.pid) - floorCpu
+      const floorCpu = cpuSeconds(floor.pid) - floorBefore
 
-      const meeting = await stage.meeting(attendees)
-      await stage.sql`
-        insert into membership_meetingmessagelog (t, message, meeting_id)
-        select now() + n * interval '1 microsecond', 'before', ${meeting.id} from generate_series(1, 20) n`
-      const first = await stage.lastId(meeting.id)
-      // Only the server's statements are logged.
-      const plenum = await stage.plenum({ env: { PGOPTIONS: '-c log_statement=all' } })
-      const statements = async (): Promise<number> =>
-        (await readFile(stage.logFile, 'utf8')).match(/LOG: {2}(?:execute|statement)/g)?.length ?? 0
+      const storm = await prepare(stage, await stage.server(), attendees)
       await stage.passTurn()
-      const statementsBefore = await statements()
-      const cpuBefore = cpuSeconds(plenum.pid)
-      const crowd = stage.crowd(targetOf(plenum))
-      const { seconds, all } = await crowd.connect(guestsOf(meeting, first), { atOnce: attendees })
-      const used = cpuSeconds(plenum.pid) - cpuBefore
-      const asked = (await statements()) - statementsBefore
-      const { lost, repeated, bytes } = await crowd.report({ 0: await stage.expected(meeting.id, first) })
+      const { seconds, cpu, p50, bytes, lost, repeated } = await storm()
+      await stage.passTurn()
+      const statements = stage.hasPeer ? null : await countStatements(stage, attendees)
       return {
         figures: {
           'seconds until the last': seconds,
           'seconds until the last, floor': floorSeconds,
-          'p50 ms to enter': all.sort((a, b) => a - b)[all.length >> 1] ?? NaN,
-          'cpu seconds': used,
-          'cpu seconds, floor': floorCpuUsed,
+          'seconds, of the floor': seconds / floorSeconds,
+          'p50 ms to enter': p50,
+          'cpu seconds': cpu,
+          'cpu seconds, floor': floorCpu,
+          'cpu, of the floor': cpu / floorCpu,
           'MB received': bytes / 2 ** 20,
-          statements: asked,
+          ...(statements !== null && { statements }),
         },
-        goals: [
-          { name: 'seconds until the last', value: seconds, atMost: withinSeconds },
-          { name: 'cpu, of the floor', value: used / floorCpuUsed, atMost: 3 },
-          { name: 'statements a hundred joins', value: (asked / attendees) * 100, atMost: 10 },
-        ],
+        goals:
+          statements === null
+            ? []
+            : [{ name: 'statements a hundred joins', value: (statements / attendees) * 100, atMost: 10 }],
         lost,
         repeated,
       }

@@ -10,11 +10,11 @@ const given: Talk = { speakers: 1, perSecond: 10, seconds: 3, length: 60 }
 export const quietRoom: Scenario = {
   name: 'quiet-room',
   about: '20 attendees, now and then one says a line; floors: INSERT and commit of a line, and a bare server',
+  suitsPeers: true,
   async play(stage) {
     const commit = median(await commitTimes(stage))
     const { ours, floors } = await sideBySide(stage, attendees, given)
     const of = (list: Round[], pick: (round: Round) => number): number => median(list.map(pick))
-    const rounds = [...ours, ...floors]
     const p50 = of(ours, (round) => round.p50)
     const bare = of(floors, (round) => round.p50)
     return {
@@ -26,8 +26,8 @@ export const quietRoom: Scenario = {
       },
       // No server can be faster than the two floors combined.
       goals: [{ name: 'p50, of both floors', value: p50 / (commit + bare), atMost: 1.5 }],
-      lost: rounds.reduce((sum, { lost }) => sum + lost, 0),
-      repeated: rounds.reduce((sum, { repeated }) => sum + repeated, 0),
+      lost: ours.reduce((sum, { lost }) => sum + lost, 0),
+      repeated: ours.reduce((sum, { repeated }) => sum + repeated, 0),
     }
   },
 }

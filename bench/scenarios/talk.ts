@@ -1,6 +1,7 @@
 import type { Crowd, Expected } from '../crowd.ts'
 import { cpuSeconds, total } from '../process.ts'
-import { bareGuests, guestsOf, type Stage, targetOf } from '../stage.ts'
+import type { Outcome } from '../scenario.ts'
+import { bareGuests, type Stage } from '../stage.ts'
 
 export type Talk = { speakers: number; perSecond: number; seconds: number; length: number }
 export type Round = {
@@ -48,10 +49,9 @@ export async function sideBySide(
   const floor = await stage.floor()
   const bare = stage.crowd(floor.target)
   await bare.connect(bareGuests(attendees))
-  const plenum = await stage.plenum()
+  const server = await stage.server()
   const meeting = await stage.meeting(attendees)
-  const crowd = stage.crowd(targetOf(plenum))
-  await crowd.connect(guestsOf(meeting))
+  const crowd = await stage.gather(server, meeting)
 
   const ours: Round[] = []
   const floors: Round[] = []
@@ -62,17 +62,24 @@ export async function sideBySide(
       told += said
       return linesOfFloor(from, said)
     }
-    floors.push(await talk(stage, { pid: floor.pid, crowd: bare, expected, from }, given))
+    floors.push(checkFloor(await talk(stage, { pid: floor.pid, crowd: bare, expected, from }, given)))
     const after = await stage.lastId(meeting.id)
     ours.push(
       await talk(
         stage,
-        { pid: plenum.pid, crowd, expected: (said) => stage.expected(meeting.id, after, said), from: after },
+        { pid: server.pid, crowd, expected: (said) => stage.expected(meeting.id, after, said), from: after },
         given,
       ),
     )
   }
   return { ours, floors }
+}
+
+/** Returns a round of a floor. Its faults spoil the measurement, and must not count against the server under test. */
+export function checkFloor<One extends Pick<Outcome, 'lost' | 'repeated'>>(round: One): One {
+  const { lost, repeated } = round
+  if (lost + repeated > 0) throw new Error(`the floor lost ${lost} lines and repeated ${repeated}`)
+  return round
 }
 
 /** The floor numbers each room's lines itself, starting here. */

@@ -56,7 +56,7 @@ export async function sideBySide(
   const ours: Round[] = []
   const floors: Round[] = []
   let told = floorStartId
-  for (let round = 0; round < stage.rounds; round++) {
+  for (let round = 0; round <= stage.rounds; round++) {
     const from = told
     const expected = async (said: number): Promise<Expected> => {
       told += said
@@ -72,7 +72,8 @@ export async function sideBySide(
       ),
     )
   }
-  return { ours, floors }
+  // In the first round the servers warm up.
+  return { ours: ours.slice(1), floors: floors.slice(1) }
 }
 
 /** Returns a round of a floor. Its faults spoil the measurement, and must not count against the server under test. */

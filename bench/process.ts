@@ -11,10 +11,6 @@ export function cpuSeconds(pid: number): number {
   return nanoseconds.reduce((sum, one) => sum + one, 0) / 1e9
 }
 
-/** Milliseconds for which this thread has waited for a core so far (Linux). */
-export const waitedForCoreMs = (): number =>
-  Number(readFileSync('/proc/thread-self/schedstat', 'latin1').split(' ')[1]) / 1e6
-
 /** Confines all threads of these processes to one core (Linux). */
 export function pin(pids: readonly number[], core: number): void {
   for (const pid of pids)

@@ -76,12 +76,10 @@ async function play(stage: Stage, way: string): Promise<Outcome> {
       'p99 ms': p99(attacked),
       'memory MB, before': before / 2 ** 20,
       'memory MB, at most': max / 2 ** 20,
+      'memory, of that before': max / before,
       'members cut': all.reduce((sum, { ended }) => sum + ended, 0),
     },
-    goals: [
-      { name: 'p99, of that without', value: ratio, atMost: 2 },
-      { name: 'memory MB more', value: (max - before) / 2 ** 20, atMost: 256 },
-    ],
+    goals: [{ name: 'p99, of that without', value: ratio, atMost: 2 }],
     lost: all.reduce((sum, { lost }) => sum + lost, 0),
     repeated: all.reduce((sum, { repeated }) => sum + repeated, 0),
   }

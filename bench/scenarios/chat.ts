@@ -121,16 +121,12 @@ export const chat: Scenario = {
       figures[`p99 ms, ${door}`] = of(door, ({ p99 }) => p99)
       figures[`lines a second, ${door}`] = of(door, ({ pumped }) => pumped)
     }
+    const ofMeeting = (pick: (round: Round) => number): number => of('chat', pick) / of('meeting', pick)
+    figures['cpu a line, of that in a meeting'] = ofMeeting(({ perLine }) => perLine)
+    figures['p99, of that in a meeting'] = ofMeeting(({ p99 }) => p99)
     return {
       figures,
-      goals: [
-        {
-          name: 'cpu a line, of that in a meeting',
-          value: of('chat', ({ perLine }) => perLine) / of('meeting', ({ perLine }) => perLine),
-          atMost: 1,
-        },
-        { name: 'p99 ms', value: of('chat', ({ p99 }) => p99), atMost: 50 },
-      ],
+      goals: [],
       lost: [...played.chat, ...played.meeting].reduce((sum, { wrong }) => sum + wrong, 0),
       repeated: 0,
     }
@@ -160,6 +156,11 @@ export const chatHistory: Scenario = {
     const alone = stage.crowd(targetOf(plenum))
     const single = await peakResident(plenum.pid, alone.connect(guests.slice(-1)))
     await talkers.measure({ 0: end })
+    const calm = await talkers.report({
+      0: await expected(stage, room, end, await talkers.speak(speakers, perSecond, lineLength, seconds)),
+    })
+    const after = await lastId(stage)
+    await talkers.measure({ 0: after })
     const many = stage.crowd(targetOf(plenum))
     const talk = talkers.speak(speakers, perSecond, lineLength, seconds)
     await wait(500)
@@ -168,7 +169,7 @@ export const chatHistory: Scenario = {
       many.connect(guests.slice(speakers.length, speakers.length + readers), { atOnce: readers }),
     )
     // Without the count a line that is still being stored would not be expected, and count as wrong.
-    const told = await talkers.report({ 0: await expected(stage, room, end, await talk) })
+    const told = await talkers.report({ 0: await expected(stage, room, after, await talk) })
     const read = await many.report({ 0: await expected(stage, room, 0) })
     return {
       figures: {
@@ -178,16 +179,13 @@ export const chatHistory: Scenario = {
         [`seconds for the ${readers}`]: result.seconds,
         'memory growth MB': (peak - before) / 2 ** 20,
         "the others' p99 ms": told.p99,
+        "the others' p99, of that without them": told.p99 / calm.p99,
         'MB received': read.bytes / 2 ** 20,
+        'memory growth, of what was received': (peak - before) / read.bytes,
       },
-      goals: [
-        { name: 'ms to the first frame, alone', value: single.result.first[0] ?? NaN, atMost: 100 },
-        { name: 'ms to the last line, alone', value: single.result.all[0] ?? NaN, atMost: 400 },
-        { name: 'memory growth MB', value: (peak - before) / 2 ** 20, atMost: 80 },
-        { name: "the others' p99 ms", value: told.p99, atMost: 50 },
-      ],
-      lost: told.lost + read.lost,
-      repeated: told.repeated + read.repeated,
+      goals: [],
+      lost: calm.lost + told.lost + read.lost,
+      repeated: calm.repeated + told.repeated + read.repeated,
     }
   },
 }

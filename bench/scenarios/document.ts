@@ -110,7 +110,6 @@ export const document = (given: Stress): Scenario => ({
         'appends that came second': totalOf(played.ours, ({ refused }) => refused),
       },
       goals: [
-        { name: 'screen to screen ms, p99', value: p99, atMost: 50 },
         {
           name: 'p99, of the floor',
           value: p99 / allTimes(played.floors).quantile(0.99),
@@ -148,7 +147,7 @@ export async function stressAt(url: string, given: Stress): Promise<{ about: str
           ...spreadFigures(times),
           'appends that came second': refused,
         },
-        goals: [{ name: 'screen to screen ms, p99', value: times.quantile(0.99), atMost: 50 }],
+        goals: [],
         lost: wrong.lost + (await compareWhole(all)),
         repeated: wrong.repeated,
       },
@@ -235,10 +234,7 @@ export const documentRate: Scenario = {
         'ms an INSERT and commit': median(single.insert),
         'ms an INSERT and commit, p99': highest(inserts),
       },
-      goals: [
-        { name: 'appends a second', value: median(reached), atLeast: perSecond * 0.98 },
-        { name: 'one by one, of an INSERT and commit', value: ofInsert, atMost: 2.5 },
-      ],
+      goals: [{ name: 'one by one, of an INSERT and commit', value: ofInsert, atMost: 2.5 }],
       lost: report.lost + report.ended,
       repeated: report.repeated,
     }

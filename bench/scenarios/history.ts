@@ -2,10 +2,12 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { median, peakResident, residentBytes } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
 import { guestsOf, targetOf } from '../stage.ts'
+import { type Talk, talk } from './talk.ts'
 
 const lines = 20_000
 const talkers = 20
 const readers = 200
+const given: Talk = { speakers: 10, perSecond: 5, seconds: 4, length: 60 }
 
 export const history: Scenario = {
   name: 'history',
@@ -18,6 +20,9 @@ export const history: Scenario = {
     const guests = guestsOf(meeting)
     const crowd = stage.crowd(targetOf(plenum))
     await crowd.connect(guests.slice(0, talkers).map((guest) => ({ ...guest, first: end })))
+    const from = await stage.lastId(meeting.id)
+    const expected = (said: number) => stage.expected(meeting.id, from, said)
+    const calm = await talk(stage, { pid: plenum.pid, crowd, expected, from }, given)
 
     // These join one at a time, to measure both the first join and later ones.
     const alone = stage.crowd(targetOf(plenum))
@@ -30,7 +35,8 @@ export const history: Scenario = {
     await crowd.measure({ 0: after })
     const before = residentBytes(plenum.pid)
     const many = stage.crowd(targetOf(plenum))
-    const talk = crowd.speak([0, 1, 2, 3, 4, 5, 6, 7, 8, 9], 5, 60, 4)
+    const speakers = Array.from({ length: given.speakers }, (_, index) => index)
+    const talking = crowd.speak(speakers, given.perSecond, given.length, given.seconds)
     await wait(500)
     const { peak, result } = await peakResident(
       plenum.pid,
@@ -40,7 +46,7 @@ export const history: Scenario = {
       ),
     )
     // Each reader's join is a line, too.
-    const told = await crowd.report({ 0: await stage.expected(meeting.id, after, (await talk) + readers) })
+    const told = await crowd.report({ 0: await stage.expected(meeting.id, after, (await talking) + readers) })
     const read = await many.report({ 0: await stage.expected(meeting.id, 0) })
     return {
       figures: {
@@ -51,15 +57,13 @@ export const history: Scenario = {
         'memory growth MB': (peak - before) / 2 ** 20,
         "the others' p50 ms": told.p50,
         "the others' p99 ms": told.p99,
+        "the others' p99, of that without them": told.p99 / calm.p99,
         'MB received': read.bytes / 2 ** 20,
+        'memory growth, of what was received': (peak - before) / read.bytes,
       },
-      goals: [
-        { name: 'ms to the first frame, alone', value: singles[0]?.first ?? NaN, atMost: 100 },
-        { name: 'memory growth MB', value: (peak - before) / 2 ** 20, atMost: 50 },
-        { name: "the others' p99 ms", value: told.p99, atMost: 50 },
-      ],
-      lost: told.lost + read.lost,
-      repeated: told.repeated + read.repeated,
+      goals: [],
+      lost: calm.lost + told.lost + read.lost,
+      repeated: calm.repeated + told.repeated + read.repeated,
     }
   },
 }

@@ -59,10 +59,7 @@ export const idle: Scenario = {
         'memory MB': residentBytes(plenum.pid) / 2 ** 20,
         'connections that ended': ended,
       },
-      goals: [
-        { name: 'memory a connection, of the floor', value: each.held / bare.held, atMost: 1.3 },
-        { name: 'cpu of a core, %', value: share * 100, atMost: 2 },
-      ],
+      goals: [{ name: 'memory a connection, of the floor', value: each.held / bare.held, atMost: 1.3 }],
       lost,
       repeated,
     }

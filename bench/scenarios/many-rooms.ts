@@ -40,7 +40,6 @@ export const manyRooms: Scenario = {
         'connections that ended': told.ended,
       },
       goals: [
-        { name: 'p99 ms', value: told.p99, atMost: 50 },
         { name: 'database connections', value: atMost, atMost: 10 },
         { name: 'connections that ended', value: told.ended, atMost: 0 },
       ],

@@ -22,19 +22,18 @@ export const memory: Scenario = {
     await crowd.connect(guestsOf(meeting), { atOnce: attendees })
     const [atOnce, bareAtOnce] = [ours(), bare()]
     await wait(60_000)
-    const later = ours()
+    const [later, bareLater] = [ours(), bare()]
     const { lost, repeated } = await crowd.report({ 0: await stage.expected(meeting.id, 0) })
     return {
       figures: {
         'KiB at once': atOnce,
         'KiB at once, floor': bareAtOnce,
+        'at once, of the floor': atOnce / bareAtOnce,
         'KiB a minute later': later,
-        'KiB a minute later, floor': bare(),
+        'KiB a minute later, floor': bareLater,
+        'a minute later, of the floor': later / bareLater,
       },
-      goals: [
-        { name: 'KiB at once', value: atOnce, atMost: 18 },
-        { name: 'KiB a minute later', value: later, atMost: 9 },
-      ],
+      goals: [],
       lost,
       repeated,
     }

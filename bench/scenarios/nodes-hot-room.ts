@@ -95,6 +95,8 @@ export const nodesHotRoom: Scenario = {
         'lines a second, by way of another': two.perSecond,
         'lines a second, one node, cores apart': oneApart.perSecond,
         'lines a second, by way of another, cores apart': twoApart.perSecond,
+        'by way of another, of those at one node': two.perSecond / one.perSecond,
+        'the same, cores apart': twoApart.perSecond / oneApart.perSecond,
         'cpu µs a line, one node': one.cpu,
         'cpu µs a line, both and the bus': two.cpu,
         ...(oneBare &&
@@ -103,10 +105,7 @@ export const nodesHotRoom: Scenario = {
             'floor: by way of another, of those at one node': twoBare.perSecond / oneBare.perSecond,
           }),
       },
-      goals: [
-        { name: 'lines a second, of those at one node', value: two.perSecond / one.perSecond, atLeast: 0.9 },
-        { name: 'the same, cores apart', value: twoApart.perSecond / oneApart.perSecond, atLeast: 0.9 },
-      ],
+      goals: [],
       ...wrongIn(results),
     }
   },

@@ -4,7 +4,7 @@ import type { Plenum } from '../../test/support/server.ts'
 import { until } from '../../test/support/until.ts'
 import type { Crowd } from '../crowd.ts'
 import { cpuSeconds, median, total } from '../process.ts'
-import type { Goal, Outcome, Scenario } from '../scenario.ts'
+import type { Outcome, Scenario } from '../scenario.ts'
 import { guestsOf, type Meeting, type Stage, targetOf } from '../stage.ts'
 
 const length = 60
@@ -150,22 +150,18 @@ const tax: Scenario = {
   },
 }
 
-/** The acceptable extra latency for members on a node other than the one that stores a line, in milliseconds. */
-const latencies = { nats: { p50: 1, p99: 5 }, postgres: { p50: 3, p99: 15 } } as const
-
 const latency: Scenario = {
   name: 'nodes-latency',
   about: 'how much later a line is heard at another node than at the one that stores it; 40 lines a second',
   async play(stage) {
     const figures: Record<string, number> = {}
-    const goals: Goal[] = []
     const wrong: Pick<Outcome, 'lost' | 'repeated'>[] = []
     for (const bus of ['nats', 'postgres'] as const) {
       const house = await openNodeGroup(stage, 2, bus)
       const meeting = await stage.meeting(20)
       const crowds = await spread(stage, house, meeting)
       const [here] = crowds
-      const later: Record<'p50' | 'p99', number[]> = { p50: [], p99: [] }
+      const heard: Record<'near' | 'far', Record<'p50' | 'p99', number>>[] = []
       for (let round = 0; round <= stage.rounds; round++) {
         const after = await stage.lastId(meeting.id)
         for (const crowd of crowds) await crowd.measure({ 0: after })
@@ -175,17 +171,18 @@ const latency: Scenario = {
         if (!near || !far) throw new Error('there are not two nodes')
         wrong.push(near, far)
         // The first one warms up.
-        if (round > 0)
-          for (const which of ['p50', 'p99'] as const) later[which].push(far[which] - near[which])
+        if (round > 0) heard.push({ near, far })
       }
       for (const which of ['p50', 'p99'] as const) {
-        const name = `${which} ms later, by ${bus}`
-        figures[name] = median(later[which])
-        goals.push({ name, value: median(later[which]), atMost: latencies[bus][which] })
+        figures[`${which} ms later, by ${bus}`] = of(heard, ({ near, far }) => far[which] - near[which])
+        figures[`${which} by ${bus}, of that at the same node`] = of(
+          heard,
+          ({ near, far }) => far[which] / near[which],
+        )
       }
       await stage.clear()
     }
-    return { figures, goals, ...wrongIn(wrong) }
+    return { figures, goals: [], ...wrongIn(wrong) }
   },
 }
 

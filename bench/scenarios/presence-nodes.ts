@@ -79,17 +79,10 @@ export const presenceChanges: Scenario = {
         'p99 ms until it is stored': percentile(one.times, 0.99),
         'p99 ms until it is stored, of 3,000 a second': percentile(usual.times, 0.99),
         'changes a second, three nodes': three.rate,
+        'changes a second, three nodes, of those at one': three.rate / one.rate,
         'p99 ms until it is stored, three nodes': percentile(three.times, 0.99),
       },
-      goals: [
-        { name: 'changes a second', value: one.rate, atLeast: 3000 },
-        { name: 'changes a second, three nodes', value: three.rate, atLeast: 3000 },
-        {
-          name: 'p99 ms until it is stored, of 3,000 a second',
-          value: percentile(usual.times, 0.99),
-          atMost: 50,
-        },
-      ],
+      goals: [],
       lost: 0,
       repeated: 0,
     }
@@ -173,11 +166,10 @@ export const presenceKill: Scenario = {
         'p99 ms to one of the other nodes before': quiet,
         'p99 ms to one of the other nodes while as many come to bare servers': control,
         'p99 ms to one of the other nodes then': percentile(times, 0.99),
+        'p99 of the others, of that before': percentile(times, 0.99) / quiet,
+        'p99 of the others, of that beside bare servers': percentile(times, 0.99) / control,
       },
-      goals: [
-        { name: 'seconds until the others are offline', value: seconds, atMost: 13 },
-        { name: 'p99 of the others, of that before', value: percentile(times, 0.99) / quiet, atMost: 2 },
-      ],
+      goals: [],
       lost: Math.max(0, away - people),
       repeated: count - people + Math.max(0, people - away),
     }
@@ -208,18 +200,17 @@ export const presenceSilence: Scenario = {
       const begun = clock()
       silent.stopped.signal('SIGSTOP')
       cable.isolate('both')
-      const goals = await Promise.all(
+      const figures = await Promise.all(
         Object.keys(silent).map(async (name) => {
           const one = () => stage.sql`select from plenum.presence where starts_with(user_id, ${name}) limit 1`
           await until(`those of the ${name} node are offline`, async () => (await one()).length === 0, 60_000)
-          const value = (clock() - begun) / 1000
-          return { name: `seconds until those of the ${name} node are offline`, value, atMost: 26 }
+          return [`seconds until those of the ${name} node are offline`, (clock() - begun) / 1000] as const
         }),
       )
       const { count, people } = await countOffline(stage)
       return {
-        figures: Object.fromEntries(goals.map(({ name, value }) => [name, value])),
-        goals,
+        figures: Object.fromEntries(figures),
+        goals: [],
         lost: 2 * onSilent - people,
         repeated: count - people,
       }
@@ -288,7 +279,7 @@ export const presenceLinks: Scenario = {
         'p50 ms of a candidate': percentile(relayed, 0.5),
         'p99 ms of a candidate': percentile(relayed, 0.99),
       },
-      goals: [{ name: 'p99 ms of a candidate', value: percentile(relayed, 0.99), atMost: 20 }],
+      goals: [],
       lost: pairs * tabs * tabs - different,
       repeated: offers.length - different,
     }

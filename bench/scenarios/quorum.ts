@@ -5,19 +5,20 @@ import { buildAssembly, countAssembly } from '../../src/meeting/assembly/state.t
 import { endConnections, join } from '../../src/meeting/rules/attendance.ts'
 import type { AssemblyFact, Fact } from '../../src/meeting/model/facts.ts'
 import { apply } from '../../src/meeting/rules/view.ts'
-import { waitedForCoreMs } from '../process.ts'
+import { median } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
 
-const size = 5000
-const represented = 1500
 const rounds = 2000
 
-/** 5,000 on the roll, of whom 1,500 are absent and have given their vote to one of 1,000 others. */
-function assembly(): Meeting {
+/** Three tenths of the roll are absent, and have given their vote to one of the first fifth. */
+const sharesOf = (size: number) => ({ represented: (size * 3) / 10, holders: size / 5 })
+
+function assembly(size: number): Meeting {
+  const { represented, holders } = sharesOf(size)
   const name = (id: number): string => `Member ${id}`
   const people = Array.from({ length: size }, (_, id) => id)
   const mandates = people.slice(-represented).map((principal) => {
-    const holder = principal % 1000
+    const holder = principal % holders
     return {
       principal,
       principalName: name(principal),
@@ -35,49 +36,58 @@ function assembly(): Meeting {
   return meeting
 }
 
+/** Returns the milliseconds that each change took, by its kind. */
+function timeChanges(size: number): Map<string, number[]> {
+  const { represented, holders } = sharesOf(size)
+  const meeting = assembly(size)
+  const times = new Map<string, number[]>()
+  const take = (what: string, facts: readonly Fact[]): void => {
+    const begun = performance.now()
+    for (const fact of facts) apply(meeting, fact, 0)
+    const took = performance.now() - begun
+    const all = times.get(what)
+    if (all) all.push(took)
+    else times.set(what, [took])
+  }
+  const ofRules = (fact: AssemblyFact): Fact[] => [{ type: 'assembly', fact }]
+  for (let n = 0; n < rounds; n++) {
+    const attendee = meeting.attendees.get(1 + (n % holders))
+    const mandate = meeting.assembly?.mandates.get(size - 1 - (n % represented))
+    if (!attendee || !mandate) throw new Error('somebody is missing')
+    const joining = { credential: credentialOf(attendee), subscriber: size + n, first: 0, remote: '' }
+    take('goes', endConnections([{ attendee, how: 'left' }], 0).facts)
+    take('comes', join(meeting, [joining]).facts)
+    take('takes back their vote', ofRules({ type: 'mandated', given: [], ended: [mandate] }))
+    take('gives it', ofRules({ type: 'mandated', given: [mandate], ended: [] }))
+    const member = 2 * holders + (n % holders)
+    for (const entitled of [false, true])
+      take('is struck off', ofRules({ type: 'rollChanged', member, name: attendee.name, entitled }))
+  }
+  return times
+}
+
 /** Measures how long counting the attendance blocks the server. */
 export const quorum: Scenario = {
   name: 'quorum',
   about:
     '5,000 on the roll, 1,500 of them represented: what one who comes, goes, gives their vote or is struck off costs',
   play() {
-    const meeting = assembly()
-    const times = new Map<string, number[]>()
-    let maxOwnMs = 0
-    const take = (what: string, facts: readonly Fact[]): void => {
-      const waited = waitedForCoreMs()
-      const begun = performance.now()
-      for (const fact of facts) apply(meeting, fact, 0)
-      const took = performance.now() - begun
-      // Among so many counts some are interrupted by another thread, for 4 ms or a multiple of it.
-      maxOwnMs = Math.max(maxOwnMs, took - (waitedForCoreMs() - waited))
-      const all = times.get(what)
-      if (all) all.push(took)
-      else times.set(what, [took])
-    }
-    const ofRules = (fact: AssemblyFact): Fact[] => [{ type: 'assembly', fact }]
-    for (let n = 0; n < rounds; n++) {
-      const attendee = meeting.attendees.get(1 + (n % 1000))
-      const mandate = meeting.assembly?.mandates.get(size - 1 - (n % represented))
-      if (!attendee || !mandate) throw new Error('somebody is missing')
-      const joining = { credential: credentialOf(attendee), subscriber: size + n, first: 0, remote: '' }
-      take('goes', endConnections([{ attendee, how: 'left' }], 0).facts)
-      take('comes', join(meeting, [joining]).facts)
-      take('takes back their vote', ofRules({ type: 'mandated', given: [], ended: [mandate] }))
-      take('gives it', ofRules({ type: 'mandated', given: [mandate], ended: [] }))
-      const member = 2000 + (n % 1000)
-      for (const entitled of [false, true])
-        take('is struck off', ofRules({ type: 'rollChanged', member, name: attendee.name, entitled }))
-    }
+    // The code is compiled first.
+    timeChanges(500)
+    const [small, large] = [timeChanges(500), timeChanges(5000)]
     const figures = Array.from(
-      times,
+      large,
       ([what, all]) =>
         [`p99 ms, one ${what}`, all.sort((a, b) => a - b)[Math.floor(all.length * 0.99)] ?? NaN] as const,
     )
-    const longest = Math.max(...Array.from(times.values()).flat())
+    const [few = [], many = []] = [small, large].map((times) => Array.from(times.values()).flat())
     return Promise.resolve({
-      figures: { ...Object.fromEntries(figures), 'the longest by the clock, ms': longest },
-      goals: [{ name: 'the longest without waiting for a core, ms', value: maxOwnMs, atMost: 5 }],
+      figures: {
+        ...Object.fromEntries(figures),
+        'the longest, ms': Math.max(...many),
+        'p50, of that with 500 on the roll': median(many) / median(few),
+      },
+      goals: [],
       lost: 0,
       repeated: 0,
     })

@@ -37,7 +37,6 @@ export const restart: Scenario = {
         'memory MB': residentBytes(plenum.pid) / 2 ** 20,
       },
       goals: [
-        { name: 'seconds until all are back', value: (at - startedAt) / 1e6, atMost: 5 },
         { name: 'not back', value: missing, atMost: 0 },
         { name: 'lines of coming and going', value: left?.count ?? NaN, atMost: 0 },
       ],

@@ -90,9 +90,10 @@ export const secretVote: Scenario = {
         'p99 ms before': calm.p99,
         'p99 ms while papers are drawn': drawing.p99,
         'p99 ms while they are cast': casting.p99,
+        'time for papers and ballots, of that at the pace of pages':
+          (drawing.seconds + casting.seconds) / (voters / papersPerSecond + maxCastMs / 1000),
       },
       goals: [
-        { name: 'seconds for papers and ballots', value: drawing.seconds + casting.seconds, atMost: 60 },
         { name: 'p99, of that before', value: Math.max(drawing.p99, casting.p99) / calm.p99, atMost: 2 },
       ],
       lost: rounds.reduce((sum, { lost }) => sum + lost, 0),

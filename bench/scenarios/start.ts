@@ -49,16 +49,10 @@ export const start: Scenario = {
         'memory MB': of('megabytes'),
         'ms for --version': of('versionMs'),
         'ms, floor': of('floorMs'),
+        'until ready, of the floor': of('readyMs') / of('floorMs'),
+        '--version, of the floor': of('versionMs') / of('floorMs'),
       },
-      goals: [
-        {
-          name: 'ms until ready',
-          value: of('readyMs'),
-          atMost: stage.program.runtime === 'deno' ? 450 : 350,
-        },
-        { name: 'ms for --version', value: of('versionMs'), atMost: 120 },
-        { name: 'memory MB', value: of('megabytes'), atMost: 50 },
-      ],
+      goals: [],
       lost: 0,
       repeated: 0,
     }

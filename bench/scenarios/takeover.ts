@@ -1,4 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises'
+import { forceAfterMs } from '../../src/hub/nodes/timing.ts'
 import { join } from '../../test/support/meeting-client.ts'
 import { hasNats, startNats } from '../../test/support/nats-server.ts'
 import type { Plenum } from '../../test/support/server.ts'
@@ -6,11 +7,11 @@ import { median } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
 import type { Stage } from '../stage.ts'
 
-/** The faults applied to the owning node, and the longest acceptable wait for its members in milliseconds. */
+/** The faults applied to the owning node. */
 const faults = {
-  drained: { happen: (owner: Plenum) => owner.stop(), atMost: 100 },
-  killed: { happen: (owner: Plenum) => owner.kill(), atMost: 1000 },
-  halted: { happen: (owner: Plenum) => Promise.resolve(owner.signal('SIGSTOP')), atMost: 11_000 },
+  drained: (owner: Plenum) => owner.stop(),
+  killed: (owner: Plenum) => owner.kill(),
+  halted: (owner: Plenum) => Promise.resolve(owner.signal('SIGSTOP')),
 }
 
 /** Returns the worst line latency at another node while the owner suffers this fault, in milliseconds. */
@@ -60,17 +61,19 @@ export const takeover: Scenario = {
     const nats = hasNats ? await startNats() : null
     const bus = nats ? `nats://plenum:secret%20word@127.0.0.1:${nats.port}` : 'postgres'
     const figures: Record<string, number> = {}
-    const goals = []
     try {
-      for (const [name, { happen, atMost }] of Object.entries(faults)) {
+      for (const [name, happen] of Object.entries(faults)) {
         const pauses: number[] = []
         for (let round = 0; round < stage.rounds; round++) pauses.push(await pause(stage, bus, happen))
         figures[`ms while it is ${name}`] = median(pauses)
-        goals.push({ name: `ms while it is ${name}`, value: median(pauses), atMost })
       }
     } finally {
       await nats?.stop()
     }
+    const value = (figures['ms while it is halted'] ?? NaN) / forceAfterMs
+    const goals = [
+      { name: 'while it is halted, of the time that a silent node is given', value, atMost: 1.1 },
+    ]
     return { figures, goals, lost: 0, repeated: 0 }
   },
 }

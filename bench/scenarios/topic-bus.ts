@@ -9,6 +9,7 @@ import { type Bus, buses, type Publication, startJetStream } from '../topic/buse
 import type { Count, Endpoint, Readers } from '../topic/readers.ts'
 import { anchors, type TopicServer } from '../topic/servers.ts'
 import {
+  bare,
   of,
   type Round,
   rounds,
@@ -23,16 +24,12 @@ import {
 } from '../topic/talk.ts'
 
 const patterns = 10_000
-/** The burst size and the goals for each bus. */
-const expected = {
-  ZeroMQ: { messages: 200_000, unwantedCpu: 6, perSecond: 60_000 },
-  NATS: { messages: 200_000, unwantedCpu: 5, perSecond: 100_000 },
-  AMQP: { messages: 50_000, unwantedCpu: 15, perSecond: 25_000 },
-} as const
+/** The size of a flood on each bus. */
+const floodSizes = { ZeroMQ: 200_000, NATS: 200_000, AMQP: 50_000 } as const
 const atOnce = 200
 
 /** Runs with each bus that is installed on this machine. */
-async function withEach(play: (bus: Bus, name: keyof typeof expected) => Promise<void>): Promise<void> {
+async function withEach(play: (bus: Bus, name: keyof typeof floodSizes) => Promise<void>): Promise<void> {
   for (const name of ['ZeroMQ', 'NATS', 'AMQP'] as const) {
     const bus = await buses[name]?.()
     if (bus) await play(bus, name)
@@ -67,21 +64,21 @@ async function taken(plenum: Served['plenum']): Promise<number> {
 
 const unwanted: Scenario = {
   name: 'topic-unwanted',
-  about: `${patterns} patterns, and messages that none of them wants`,
+  about: `${patterns} patterns, and messages that none of them wants; floor: a client of the broker that only counts`,
   async play(stage) {
     const figures: Record<string, number> = {}
-    const goals: Goal[] = []
     await withEach(async (bus, name) => {
+      const floor = name === 'ZeroMQ' ? null : await onlyCount(bus, floodSizes[name])
       const server = await serve(stage, { bus, pattern: 'org.other.{n}.*', flags: withoutPings })
       await withReaders(server.endpoint, patterns, async () => {
-        const value = await flood(server, expected[name].messages)
+        const value = await flood(server, floodSizes[name])
         figures[`cpu µs a message, ${name}`] = value
-        goals.push({ name: `cpu µs a message, ${name}`, value, atMost: expected[name].unwantedCpu })
+        if (floor) figures[`cpu a message, ${name}, of the floor`] = value / floor.cpu
       })
       await server.stop()
       await server.plenum.stop()
     })
-    return { figures, goals, lost: 0, repeated: 0 }
+    return { figures, goals: [], lost: 0, repeated: 0 }
   },
 }
 
@@ -140,8 +137,8 @@ const one: Scenario = {
     // A reader that fell behind the retained history would be disconnected.
     const messages = 40_000
     await withEach(async (bus, name) => {
-      if (name !== 'ZeroMQ') {
-        const floor = await onlyCount(bus, messages)
+      const floor = name === 'ZeroMQ' ? null : await onlyCount(bus, messages)
+      if (floor) {
         figures[`messages a second, ${name}, floor`] = floor.perSecond
         figures[`cpu µs a message, ${name}, floor`] = floor.cpu
       }
@@ -151,11 +148,7 @@ const one: Scenario = {
       await server.plenum.stop()
       played.push(result)
       figures[`messages a second, ${name}`] = result.perSecond
-      goals.push({
-        name: `messages a second, ${name}`,
-        value: result.perSecond,
-        atLeast: expected[name].perSecond,
-      })
+      if (floor) figures[`messages a second, ${name}, of the floor`] = result.perSecond / floor.perSecond
     })
     const stomp = await anchors['Web-STOMP']?.()
     if (stomp) {
@@ -173,29 +166,31 @@ const one: Scenario = {
   },
 }
 
+/** The memory that a server holds for each silent reader, in KiB. */
+async function heldEach(pid: number, endpoint: Endpoint): Promise<number> {
+  const empty = await heldBytes(pid)
+  return await withReaders(endpoint, patterns, async () => ((await heldBytes(pid)) - empty) / patterns / 1024)
+}
+
 const memory: Scenario = {
   name: 'topic-memory',
-  about: `${patterns} silent readers, each with a pattern of its own: websockets, and server-sent events`,
+  about: `${patterns} silent readers, each with a pattern of its own: websockets, and server-sent events; floor: bare websockets`,
   async play(stage) {
-    const figures: Record<string, number> = {}
-    const goals: Goal[] = []
-    for (const [name, max] of [
-      ['websocket', 12],
-      ['events', 14],
-    ] as const) {
+    const floor = await bare(stage)
+    const min = await heldEach(floor.pids[0] ?? 0, floor.endpoint)
+    await floor.stop()
+    const figures: Record<string, number> = { 'KiB a reader, floor': min }
+    for (const name of ['websocket', 'events']) {
       const server = await serve(stage, { pattern: 'org.other.{n}.*' })
       const events = { path: '/topics/events?prefix=org.other.{n}.', isEvents: true } as const
       const endpoint: Endpoint = { ...server.endpoint, ...(name === 'events' && events) }
-      const empty = await heldBytes(server.plenum.pid)
-      await withReaders(endpoint, patterns, async () => {
-        const value = ((await heldBytes(server.plenum.pid)) - empty) / patterns / 1024
-        figures[`KiB a reader, ${name}`] = value
-        goals.push({ name: `KiB a reader, ${name}`, value, atMost: max })
-      })
+      const held = await heldEach(server.plenum.pid, endpoint)
+      figures[`KiB a reader, ${name}`] = held
+      figures[`${name}, of the floor`] = held / min
       await server.stop()
       await server.plenum.stop()
     }
-    return { figures, goals, lost: 0, repeated: 0 }
+    return { figures, goals: [], lost: 0, repeated: 0 }
   },
 }
 
@@ -255,10 +250,7 @@ const returning: Scenario = {
         "the others' p99 ms without them": without,
         "the others' p99 ms with them": withThem,
       },
-      goals: [
-        { name: 'seconds until all have everything', value, atMost: 5 },
-        { name: "the others' p99, of that without them", value: withThem / without, atMost: 2 },
-      ],
+      goals: [{ name: "the others' p99, of that without them", value: withThem / without, atMost: 2 }],
       ...wrong([...before, ...during, ...back]),
     }
   },

@@ -27,7 +27,8 @@ async function castAll(page: Page): Promise<void> {
 
 suite('accidents of an assembly in the browser', { skip }, async () => {
   const db = await createDatabase()
-  const plenum = await startPlenum({ database: db.url, origin: '*', grace: 0, flags: ['-rate', '0'] })
+  const settings = { database: db.url, origin: '*', grace: 0, flags: ['-rate', '0'] }
+  let plenum = await startPlenum(settings)
   const browser = await launchChromium()
   after(async () => {
     await browser.close()
@@ -132,11 +133,14 @@ suite('accidents of an assembly in the browser', { skip }, async () => {
       page.evaluate('Object.keys(localStorage).some((name) => /:(ballot|vote)\\./.test(name))')
     await until('the ballots are forgotten', async () => !(await keeps(holder)))
     await db.sql`delete from plenum.ballot where hash = ${taken?.hash ?? ''}`
+    // The running server has its own copy of the list.
+    await plenum.kill()
+    plenum = await startPlenum({ ...settings, listen: plenum.listen })
     await comeBackAndVote(robbed, addresses[1])
     await assertInSight(robbed.getByText(/^This page has found a mistake/))
     await picture(robbed, 'recount-ballot')
     await robbed.goto('about:blank')
-    assert.equal(await ask(chair, { type: 'finish' }), 'done')
+    assert.equal(await ask(await meeting.join(0, v1), { type: 'finish' }), 'done')
     await robbed.goto(addresses[1])
     await robbed.getByText(/^This page has found a mistake in the count/).waitFor()
     await robbed.getByText('Save the proof').waitFor()

@@ -14,13 +14,16 @@ import {
   unblind,
 } from '../../../../meeting/ballot/blind.ts'
 
+/** A ballot, and the keys that its choice is sealed for, if any. */
+type Written = { ballot: Ballot; tellers?: readonly string[] | undefined }
+
 /** One vote as stored in the browser. The key, and its link to the requested paper, are deleted after use. */
 export type Kept =
   | { step: 'asked'; blinded: Blinded; key: OneTimeKey }
   | ({ step: 'ready'; key: OneTimeKey } & SignedPaper)
-  | { step: 'sealed'; ballot: Ballot }
-  | { step: 'cast'; ballot: Ballot; stamp: string; code: string }
-  | { step: 'failed'; reason: Failure; ballot?: Ballot }
+  | ({ step: 'sealed' } & Written)
+  | ({ step: 'cast'; stamp: string; code: string } & Written)
+  | ({ step: 'failed'; reason: Failure } & Partial<Written>)
   | { step: 'withProxy' }
 
 /** Requests for papers are spread out to this rate. */
@@ -121,10 +124,10 @@ export class OwnBallots implements Ballots {
     const kept = this.#kept[member]
     if (kept?.step !== 'ready') return
     const { step: _, key, ...paper } = kept
+    const tellers = seal?.tellers.map(({ key }) => key)
     const write = async (): Promise<Ballot | null> => {
       const { vote } = this.#checker
       if (seal && !(await isAnnounced(seal, vote.signers))) return null
-      const tellers = seal?.tellers.map(({ key }) => key)
       const written = tellers ? await sealChoice({ ...vote, tellers }, paper.pk, choice) : choice
       return await signBallot(this.#checker, { ...paper, choice: written }, key)
     }
@@ -134,7 +137,7 @@ export class OwnBallots implements Ballots {
         this.#isSealWrong = true
         return this.#options.changed()
       }
-      this.#keep(member, { step: 'sealed', ballot })
+      this.#keep(member, { step: 'sealed', ballot, tellers })
       const latest = secondsLeft > hurrySeconds ? maxCastMs : 0
       this.#later(member, Math.min(Math.random() * latest, (secondsLeft - hurrySeconds) * 1000))
     })
@@ -176,19 +179,19 @@ export class OwnBallots implements Ballots {
     })
       .then(async (answer) => {
         if (answer.ok)
-          return await this.#stamped(member, ballot, ((await answer.json()) as { stamp: string }).stamp)
+          return await this.#stamped(member, kept, ((await answer.json()) as { stamp: string }).stamp)
         if (answer.status >= 500 || answer.status === 429) return again()
-        this.#keep(member, { step: 'failed', reason: answer.status === 409 ? 'closed' : 'refused', ballot })
+        this.#keep(member, { ...kept, step: 'failed', reason: answer.status === 409 ? 'closed' : 'refused' })
       })
       .catch(again)
   }
 
-  async #stamped(member: number, ballot: Ballot, stamp: string): Promise<void> {
+  async #stamped(member: number, { ballot, tellers }: Written, stamp: string): Promise<void> {
     const isWrong = (await isStamped(this.#checker, ballot, stamp)) === false
     const code = codeOf(await sha256(ballot.pk))
     this.#keep(
       member,
-      isWrong ? { step: 'failed', reason: 'unstamped' } : { step: 'cast', ballot, stamp, code },
+      isWrong ? { step: 'failed', reason: 'unstamped' } : { step: 'cast', ballot, tellers, stamp, code },
     )
   }
 

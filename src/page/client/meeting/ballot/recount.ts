@@ -1,6 +1,7 @@
 import type { Election, RankedCount } from '../../../../meeting/assembly/data.ts'
 import { sha256 } from '../../../../meeting/ballot/check.ts'
 import { checkBallots, signersOf } from '../../../../meeting/ballot/published.ts'
+import { hasRoots, type Root } from '../../../../meeting/ballot/root.ts'
 import { type Ballot, codeOf } from '../../../../meeting/ballot/texts.ts'
 import { electByRanks, pilesOf } from '../../../../meeting/election/ranked-count.ts'
 import { isRanked, lotsIn } from '../../../../meeting/election/ranks.ts'
@@ -10,28 +11,38 @@ import type { Kept } from './ballots.ts'
 import { signedFor } from './teller.ts'
 
 /** One of the user's ballots. It has no stamp if the page was closed before the urn answered, or the urn refused it. */
-type Own = { ballot: Ballot; code: string; stamp: string | null }
+type Own = { ballot: Ballot; tellers: readonly string[]; code: string; stamp: string | null }
 
-const ownOf = async (kept: Kept): Promise<Own[]> =>
-  'ballot' in kept
-    ? [
-        {
-          ballot: kept.ballot,
-          code: codeOf(await sha256(kept.ballot.pk)),
-          stamp: 'stamp' in kept ? kept.stamp : null,
-        },
-      ]
-    : []
+/** This browser's papers and ballots of a vote, by member. */
+export const keptIn = (vault: Pick<Vault, 'read'>, poll: number): Record<string, Kept> =>
+  vault.read(`${ballotsPrefix}${poll}`, {})
+
+export async function ownOf(kept: Record<string, Kept>): Promise<Own[]> {
+  const own: Own[] = []
+  for (const one of Object.values(kept)) {
+    if (!('ballot' in one)) continue
+    const { ballot, tellers = [] } = one
+    own.push({
+      ballot,
+      tellers,
+      code: codeOf(await sha256(ballot.pk)),
+      stamp: 'stamp' in one ? one.stamp : null,
+    })
+  }
+  return own
+}
 
 /**
  * Verifies and counts the list at `address`, and looks in it for the ballots and countersigned papers that this browser
- * keeps. Returns null if the server has no such list, and throws if it cannot be fetched.
+ * keeps. `roots` are those that the record names. Returns null if the server has no such list, and throws if it cannot
+ * be fetched.
  */
 export async function recountKept(
   address: string,
   { meeting, poll, key, stampKey, question, answers, election, signers = [], member }: KeptVote,
   announced: Announced,
   vault: Pick<Vault, 'read'>,
+  roots: readonly Root[] = [],
 ): Promise<Recount | null> {
   const answer = await fetch(address, { cache: 'no-store' })
   if (answer.status === 404) return null
@@ -52,8 +63,10 @@ export async function recountKept(
   // A server could publish the true ballots, and announce different sums to the meeting.
   const isAnnounced =
     !announced || (list?.tally.every((sum, n) => announced[n] === null || announced[n] === sum) ?? false)
-  const kept = vault.read<Record<string, Kept>>(`${ballotsPrefix}${poll}`, {})
-  const own = (await Promise.all(Object.values(kept).map(ownOf))).flat()
+  // Pages that check only their own ballots rely on this.
+  const isRooted = isThis && (await hasRoots(list, roots))
+  const kept = keptIn(vault, poll)
+  const own = await ownOf(kept)
   const isThere = ({ code, ballot }: Own): boolean => {
     const there = found?.ballots.get(code)
     return (
@@ -71,7 +84,8 @@ export async function recountKept(
   const checks = found?.checks ?? []
   return {
     isRight:
-      isThis && isAnnounced && isNamed && missing.length === 0 && checks.every(({ ok }) => ok !== false),
+      isRooted && isAnnounced && isNamed && missing.length === 0 && checks.every(({ ok }) => ok !== false),
+    isWhole: true,
     checks,
     gives: (count, onPaper = []) =>
       isCountOf(count, election, answers.length, [
@@ -111,5 +125,5 @@ export function isCountOf(
   return ranked !== undefined && textOf(ranked) === textOf(told)
 }
 
-const hasNoPaper = (kept: Kept | undefined): boolean =>
+export const hasNoPaper = (kept: Kept | undefined): boolean =>
   !kept || kept.step === 'asked' || (kept.step === 'failed' && kept.reason === 'unsigned')

@@ -28,6 +28,8 @@ export const keptVotes = (vault: { names: () => string[] }): number[] =>
 export interface SecretVote {
   meeting: number
   poll: number
+  /** The question's number, by which the record names it. */
+  number?: number
   question: string
   answers: readonly string[]
   /** SPKI in base64url: the key that signs papers, and the one that stamps ballots. */
@@ -72,8 +74,10 @@ export interface Vault {
 
 /** The result of checking the published list. */
 export interface Recount {
-  /** Whether the list is valid and contains all of the user's ballots. */
+  /** Whether the list is valid, as far as it was checked, and contains all of the user's ballots. */
   isRight: boolean
+  /** Whether all ballots were checked and counted, and not only this browser's looked for. */
+  isWhole: boolean
   /** The checks performed, described in English. */
   checks: readonly { ok: boolean | null; text: string }[]
   ballots: number
@@ -89,6 +93,9 @@ export interface Recount {
   /** Whether the list's ballots, with the lots of this count, give this count. */
   gives: (count: RankedCount, onPaper?: number[][]) => boolean
 }
+
+/** `unread`: the list cannot be fetched; `unlisted`: there is none, for a vote whose result the page was not told. */
+export type Finding = Recount | 'unread' | 'unlisted'
 
 export interface Options {
   vote: SecretVote

@@ -1,2 +1,2 @@
 /** Checks the list of a secret vote's ballots. Nobody needs that before they have voted. */
-export { recountKept } from '../ballot/recount.ts'
+export { checkVote } from '../ballot/check-vote.ts'

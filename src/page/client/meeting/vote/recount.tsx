@@ -1,31 +1,37 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { isRanked } from '../../../../meeting/election/ranks.ts'
+import { hasOffice } from '../../../../meeting/office/data.ts'
 import { loadPart } from '../../kit/part.ts'
 import type { Vault } from '../../kit/vault.ts'
 import { checkAddress } from '../addresses.ts'
-import { lastEnded, listAddress, redrawSecretViews, useSecretChanges, useSpentSecrets } from './secret.ts'
-import { type KeptVote, keptVotes, type Recount, votePrefix } from '../ballot/types.ts'
+import {
+  lastEnded,
+  listAddress,
+  redrawSecretViews,
+  rootAddress,
+  urnAddress,
+  useSecretChanges,
+  useSpentSecrets,
+} from './secret.ts'
+import { type Finding, type KeptVote, keptVotes, votePrefix } from '../ballot/types.ts'
 import * as hooks from '../hooks.ts'
 import type * as part from '../parts/recount.ts'
 import type { Result } from '../protocol.ts'
-import type { State } from '../state.ts'
-import { Alarm } from './step.tsx'
+import { isChair, type State } from '../state.ts'
+import { Alarm, Link } from './step.tsx'
 import { t } from './texts.ts'
 
-/** A random delay keeps pages from all fetching the list at once. */
-const maxWaitMs = 5000
-const maxAttempts = 3
-
 /**
- * `found` is null while the count is under way, and `unlisted` if there is no list for a vote whose result the page was
- * not told. `isLate`: the page has no result card for it.
+ * `found` is null while the count is under way. `isLate`: the page has no result card for it. `countAll` is set if the
+ * page began by checking only its own ballots.
  */
 type Count = {
   vote: KeptVote
-  found: Recount | 'unread' | 'unlisted' | null
+  found: Finding | null
   isLate: boolean
   isDismissed: boolean
+  countAll?: () => void
 }
 
 /** Recounts by poll id. They outlive the result card, which the next question removes. */
@@ -59,26 +65,37 @@ const onlineTally = ({ tally, outcome }: Result): (number | null)[] =>
 
 /** What shows a fault stays in the browser until the user has dismissed it. `result` is null if it is not known. */
 async function countAgain(
-  vault: Vault,
+  { vault, client }: hooks.Tools,
   vote: KeptVote,
   result: Result | null,
-  isLate: boolean,
 ): Promise<void> {
-  const count: Count = { vote, found: null, isLate, isDismissed: false }
-  counts.set(vote.poll, count)
-  const { recountKept } = await loadPart<typeof part>('recount', hooks, () => undefined)
-  let found: Count['found'] = 'unread'
-  for (let attempt = 0; attempt < maxAttempts && found === 'unread'; attempt++) {
-    await new Promise((resolve) => setTimeout(resolve, Math.random() * maxWaitMs))
-    found = await recountKept(listAddress(vote.poll), vote, result && onlineTally(result), vault).then(
-      (recount) => recount ?? (result ? 'unread' : 'unlisted'),
-      () => 'unread' as const,
-    )
+  const { state } = client
+  const { poll, member } = vote
+  const count: Count = { vote, found: null, isLate: !result || state.poll !== null, isDismissed: false }
+  counts.set(poll, count)
+  const take = (found: Count['found']): void => {
+    count.found = found
+    compareRanks(count, result)
+    if (isAlarming(count)) redrawSecretViews()
+    else forget(vault, poll)
   }
-  count.found = found
-  compareRanks(count, result)
-  if (isAlarming(count)) redrawSecretViews()
-  else forget(vault, vote.poll)
+  const { checkVote } = await loadPart<typeof part>('recount', hooks, () => undefined)
+  const { found, all } = await checkVote({
+    ...{ vote, vault, log: () => client.state.log, announced: result && onlineTally(result) },
+    sawEnd: state.endedDuring?.poll === poll,
+    isOfficer:
+      isChair(state) ||
+      hasOffice(state.offices, member, 'chair') ||
+      hasOffice(state.offices, member, 'teller'),
+    addresses: { list: listAddress(poll), root: rootAddress(poll), urn: urnAddress(poll) },
+  })
+  if (all)
+    count.countAll = () => {
+      count.found = null
+      redrawSecretViews()
+      void all().then(take)
+    }
+  take(found)
 }
 
 /**
@@ -86,19 +103,22 @@ async function countAgain(
  * findings that no result card shows.
  */
 export function Recounts({ state }: { state: State }): JSX.Element {
-  const { vault } = hooks.useTools()
+  const tools = hooks.useTools()
+  const { vault } = tools
   useSpentSecrets(state)
   const changes = useSecretChanges()
   const ended = lastEnded(state)
   useEffect(() => {
+    // The record's lines and the offices come after the result.
+    if (state.joining) return
     for (const poll of keptVotes(vault)) {
       const vote = vault.read<KeptVote | null>(`${votePrefix}${poll}`, null)
       if (!vote || poll > ended || counts.has(poll)) continue
       const result = state.result?.id === poll ? state.result : null
       if (result && !result.outcome) forget(vault, poll)
-      else void countAgain(vault, vote, result, result === null || state.poll !== null)
+      else void countAgain(tools, vote, result)
     }
-  }, [ended, changes])
+  }, [ended, changes, state.joining])
   // Each lot takes the count on, and brings a new result.
   const last = counts.get(state.result?.id ?? 0)
   useEffect(() => {
@@ -111,7 +131,7 @@ export function Recounts({ state }: { state: State }): JSX.Element {
   return (
     <>
       {Array.from(counts.values())
-        .filter((count) => isAlarming(count) || (count.isLate && count.found !== null))
+        .filter((count) => isAlarming(count) || (count.isLate && (count.found ?? count.countAll)))
         .filter((count) => !count.isDismissed && !shown.has(count.vote.poll))
         .map((count) => (
           <section key={count.vote.poll} class="recounted apart" aria-label={count.vote.question}>
@@ -145,7 +165,7 @@ export function OwnRecount({ poll }: { poll: number }): JSX.Element {
 }
 
 function Findings({ poll }: { poll: number }): JSX.Element {
-  const found = counts.get(poll)?.found
+  const { found, countAll } = counts.get(poll) ?? {}
   if (found === 'unlisted') return <Alarm text={t('recount.unlisted')} />
   const recount = found === 'unread' ? null : found
   return (
@@ -159,9 +179,10 @@ function Findings({ poll }: { poll: number }): JSX.Element {
         {recount?.isRight && recount.counted.length > 0 && (
           <span class="badge">✓ {t('recount.counted', { n: recount.counted.length })}</span>
         )}{' '}
-        {recount?.isRight && t('recount.same', { n: recount.ballots })}
+        {recount?.isRight && t(recount.isWhole ? 'recount.same' : 'recount.own', { n: recount.ballots })}
       </p>
       <p class="step-links">
+        {countAll && found && !recount?.isWhole && <Link onPress={countAll}>{t('recount.all')}</Link>}
         {recount?.proof && (
           <a
             class="link"

@@ -59,6 +59,9 @@ export function useSpentSecrets(state: State): void {
 /** The address of the ballot list, which is published when the vote ends. */
 export const listAddress = (poll: number): string => `${pagePath}/ballots/${poll}.json`
 
+/** The address of what the record says of that list. */
+export const rootAddress = (poll: number): string => `${pagePath}/roots/${poll}`
+
 /** The address of the papers of a ranked election that has ended. */
 export const bltAddress = (poll: number): string => `${pagePath}/ballots/${poll}.blt`
 
@@ -105,7 +108,7 @@ export function useBallots(state: State, poll: Poll): { ballots: Ballots | null;
     if (announced === null || opened.has(id)) return
     void loadPart<typeof part>('ballot', hooks, () => undefined).then(async ({ openBallots }) => {
       const vote = {
-        ...{ meeting: state.meeting?.id ?? 0, poll: id, question, answers, key, stampKey, electors },
+        ...{ meeting: state.meeting?.id ?? 0, poll: id, number, question, answers, key, stampKey, electors },
         ...(election && { election }),
         ...(signers && { signers: tellers.flatMap(({ signs = [] }) => signs) }),
       }

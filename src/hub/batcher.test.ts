@@ -35,6 +35,20 @@ test('if two queries may be in flight, the first two requests go immediately and
   assert.deepEqual(asked, [[1], [2], [3, 4]])
 })
 
+test('many waiting requests do not wait for an answer, until twice as many queries are in flight', async () => {
+  const asked: (readonly number[])[] = []
+  const ask = async (numbers: readonly number[]): Promise<readonly number[]> => {
+    asked.push(numbers)
+    return numbers
+  }
+  const batcher = new Batcher(ask, 500, 2, 0, 3)
+  const numbers = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]
+  const answers = Promise.all(numbers.map((number) => batcher.ask(number)))
+  assert.deepEqual(asked, [[1], [2], [3, 4, 5], [6, 7, 8]])
+  assert.deepEqual(await answers, numbers)
+  assert.deepEqual(asked.slice(4), [[9, 10, 11, 12]])
+})
+
 test('a request that the database refuses does not affect the others; if it does not answer, all of them fail', async () => {
   const batcher = new Batcher<number, number>(async (numbers) => {
     if (numbers.includes(0)) throw new Error('away')

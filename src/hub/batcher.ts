@@ -15,6 +15,7 @@ export class Batcher<Question, Answer> {
   readonly #max: number
   readonly #atOnce: number
   readonly #gatherMs: number
+  readonly #many: number
   #waiting: Asked<Question, Answer>[] = []
   #asking = 0
 
@@ -22,24 +23,28 @@ export class Batcher<Question, Answer> {
    * `ask` gets up to `max` questions and returns their answers in order. `atOnce`: how many calls may run concurrently.
    * With 1, the first question waits for others from the same turn of the event loop; with more it is sent at once.
    * `gatherMs`: how long questions that arrived during a call wait for more, unless they fill a batch.
+   * `many`: while this many questions wait, twice as many calls may run.
    */
   constructor(
     ask: (questions: readonly Question[]) => Promise<readonly Answer[]>,
     max = 500,
     atOnce = 1,
     gatherMs = 0,
+    many = Infinity,
   ) {
     this.#ask = ask
     this.#max = max
     this.#atOnce = atOnce
     this.#gatherMs = gatherMs
+    this.#many = many
   }
 
   /** Rejects if `ask` does. */
   ask(question: Question): Promise<Answer> {
     return new Promise((answered, failed) => {
       this.#waiting.push({ question, answered, failed })
-      if (this.#asking < this.#atOnce) void this.#run()
+      const allowed = this.#waiting.length < this.#many ? this.#atOnce : 2 * this.#atOnce
+      if (this.#asking < allowed) void this.#run()
     })
   }
 

@@ -285,6 +285,12 @@ function lineOf({ id, t, message }: LineRow): StoredLine {
 /** Maximum numbers of meetings per statement, and of concurrent statements. */
 const [maxTogether, statementsAtOnce] = [500, 2]
 
+/**
+ * This many waiting meetings get a further statement. No answer is read until a whole burst has been, and the database
+ * would be idle meanwhile.
+ */
+const manyWaiting = 100
+
 /** How long a shared statement waits for a foreign lock on one of its meetings. */
 const defaultLockTimeoutMs = 20
 
@@ -297,6 +303,8 @@ export function writeTogether(sql: Sql): Together {
     (writes) => insertTogether(sql, writes),
     maxTogether,
     statementsAtOnce,
+    0,
+    manyWaiting,
   )
   return (write) => batcher.ask(write)
 }

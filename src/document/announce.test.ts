@@ -39,7 +39,7 @@ test('an append is broadcast in each version’s format, acknowledged to its sen
   assert.deepEqual(heard(told.v1), [{ kind: 5, type: 'append', offset: 3, data: Buffer.from('abc') }])
   assert.equal(told.except?.subscriber, ann)
   assert.deepEqual(heard(told.except?.frame ?? null), [{ kind: 0x81, type: 'answer', status: 1, length: 6 }])
-  assert.equal(told.long, undefined)
+  assert.equal(told.isLong, false)
 })
 
 test('an empty append is broadcast, but is not part of the record', () => {
@@ -97,7 +97,7 @@ test('a long message is prepared in advance in its recipients’ format, and is 
   const listeners = new Map([one(1, 2, null), one(2, 3, 0)])
   await prepare([fact], listeners, () => true)
   const told = toldToAll(opened(), fact)
-  assert.equal(told.long, data.length + 10)
+  assert.equal(told.isLong, true)
   assert.deepEqual(heard(told.stock), [{ kind: 2, type: 'append', offset: 0, data }])
   assert.deepEqual(heard(told.v1), [{ kind: 5, type: 'append', offset: 0, data }])
   const short: Fact = { type: 'appended', by: ann, at: 0, data: Buffer.alloc(200 * 1024) }

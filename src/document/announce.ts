@@ -63,10 +63,10 @@ export function tell(view: View, fact: Fact): Telling[] {
       const { by, at, data } = fact
       const id = at + data.length
       // Destructured because spreading took as long as everything else here.
-      const { to, stock, v1, long } = framesOfAppend(fact)
+      const { to, stock, v1, isLong } = framesOfAppend(fact)
       const except = { subscriber: by, frame: binaryFrame([appendAnswer('accepted', id)]) }
-      if (data.length === 0) return [{ type: 'all', to, stock, v1, long, except }]
-      return [{ type: 'line', id, item: data, to, stock, v1, long, except }]
+      if (data.length === 0) return [{ type: 'all', to, stock, v1, isLong, except }]
+      return [{ type: 'line', id, item: data, to, stock, v1, isLong, except }]
     }
     case 'keySet': {
       const { by, request, key } = fact
@@ -132,7 +132,7 @@ async function prepareAll(
 function framesOfAppend(fact: Fact & { type: 'appended' }): ReturnType<typeof toLive> {
   const { at, data } = fact
   if (data.length <= maxShortAppend)
-    return { to: 'live', stock: appendFrame(2, at, data), v1: appendFrame(3, at, data), long: undefined }
+    return { to: 'live', stock: appendFrame(2, at, data), v1: appendFrame(3, at, data), isLong: false }
   const told = prepared.get(fact) ?? appendOf(at, data)
   return toLive(told[2], told[3])
 }
@@ -146,7 +146,7 @@ const appendOf = (at: number, data: Buffer): Told => ({
 function toLive(message: Message, v1Message = message) {
   const { frame: stock, length } = message
   const v1 = v1Message === message ? stock : v1Message.frame
-  return { to: 'live', stock, v1, long: length > longBytes ? length : undefined } as const
+  return { to: 'live', stock, v1, isLong: length > longBytes } as const
 }
 
 function messagesOf({ fault, answer }: ErrorReply): Buffer[] {

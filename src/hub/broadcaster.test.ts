@@ -128,3 +128,24 @@ test('a message is fragmented for subscribers with a frame size limit', () => {
   broadcaster.flush()
   assert.deepEqual(writes, { ann: ['<64>'], bob: ['<100>'] })
 })
+
+test('a long share may be added to the backlog, unless the subscriber is far behind already', () => {
+  const { seats, broadcaster } = room({ ann: admin, bob: member, cy: member })
+  const allowed: Record<string, number[]> = { ann: [], bob: [], cy: [] }
+  for (const [name, { socket }] of seats) socket.allowBacklog = (bytes) => void allowed[name]?.push(bytes)
+  Object.assign(seats.get('cy')?.socket ?? {}, { unsentBytes: 2 ** 20 + 1 })
+  for (let line = 0; line < 300; line++) broadcaster.send('members', Buffer.alloc(1000))
+  broadcaster.send('everyone', frame('short'))
+  broadcaster.flush()
+  assert.deepEqual(allowed, { ann: [], bob: [300_005], cy: [] })
+})
+
+test('frames for single sockets are written without a look at the other subscribers', (t) => {
+  const { writes, seats, broadcaster } = room({ ann: admin, bob: member })
+  const looks = t.mock.method(seats, 'values')
+  const { socket } = seats.get('bob') ?? assert.fail()
+  broadcaster.sendTo(socket, frame('a'))
+  broadcaster.sendTo(socket, frame('b'))
+  broadcaster.flush()
+  assert.deepEqual([writes, looks.mock.callCount()], [{ ann: [], bob: ['ab'] }, 0])
+})

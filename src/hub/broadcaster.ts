@@ -15,6 +15,13 @@ export type Entry<Audience extends string> = {
 }
 
 /**
+ * A longer share is added to the backlog that a subscriber may have, unless it is already behind by `maxUnread`. The names
+ * behind a large vote, or a long change of a document, would otherwise cut off everybody on a slow line.
+ */
+const longBytes = 256 * 1024
+const maxUnread = 1024 * 1024
+
+/**
  * Collects a room's frames in order and hands each socket its share in one write at the end of the event-loop turn. An
  * audience shares the same bytes. Call `flush` before changing subscribers or their audiences, so that a frame goes to
  * those who were subscribed when it was sent.
@@ -63,6 +70,15 @@ export class Broadcaster<Audience extends string> {
     this.#queue = []
     const begun = performance.now()
     const exceptions = exceptionsOf(queue)
+    // An answer to one member must not cost a look at each of thousands.
+    const deliveries = queue.every(({ to }) => to === null)
+      ? writeOwn(exceptions)
+      : this.#writeAll(queue, exceptions)
+    this.#flushed(performance.now() - begun, deliveries)
+  }
+
+  /** Returns the number of frames written. */
+  #writeAll(queue: readonly Entry<Audience>[], exceptions: ReadonlyMap<Socket, Exceptions>): number {
     const shareOf = sharesOf(queue)
     let deliveries = 0
     for (const subscriber of this.#subscribers.values()) {
@@ -70,10 +86,12 @@ export class Broadcaster<Audience extends string> {
       const share = shareOf(subscriber)
       const own = exceptions.size > 0 && exceptions.get(socket)
       const { bytes, frames } = own ? replace(share, own) : share
+      const length = share.bytes[0]?.length ?? 0
+      if (length > longBytes && socket.unsentBytes <= maxUnread) socket.allowBacklog(length)
       if (bytes.length > 0) socket.write(bytes)
       deliveries += frames
     }
-    this.#flushed(performance.now() - begun, deliveries)
+    return deliveries
   }
 
   #push(entry: Entry<Audience>): Entry<Audience> {
@@ -99,6 +117,16 @@ function exceptionsOf(queue: readonly Entry<string>[]): Map<Socket, Exceptions> 
     else exceptions.set(except.socket, [{ at, frame: except.frame }])
   }
   return exceptions
+}
+
+/** Writes a queue that has no broadcasts, and returns the number of frames. */
+function writeOwn(exceptions: ReadonlyMap<Socket, Exceptions>): number {
+  let deliveries = 0
+  for (const [socket, own] of exceptions) {
+    socket.write(own.flatMap(({ frame }) => frame ?? []))
+    deliveries += own.length
+  }
+  return deliveries
 }
 
 type Addressed<Audience extends string> = Omit<Entry<Audience>, 'except'>

@@ -58,7 +58,7 @@ function tell(_: View, fact: Fact): Telling<Audience, string, One>[] {
     case 'unset':
       return [{ ...all(`${fact.keys.join()}=`), lastOf: fact.keys }]
     case 'long':
-      return [{ ...all(fact.text), long: fact.text.length }]
+      return [{ ...all(fact.text), isLong: true }]
     case 'missed':
       return [{ type: 'missed', after: fact.after }]
   }
@@ -243,12 +243,10 @@ test('if a value changes more than once in a turn, only the newest is sent; a re
 test('a long message is sent on its own, after everything that preceded it', () => {
   const { join, publish } = play()
   const { socket } = join(null)
-  const backlogs: number[] = []
-  socket.allowBacklog = (...bytes: number[]) => void backlogs.push(...bytes)
   publish(
     { type: 'set', key: 'a', value: '1' },
     { type: 'long', text: 'long' },
     { type: 'set', key: 'a', value: '2' },
   )
-  assert.deepEqual([socket.heard(), backlogs], [['a=1', 'long'], [4]])
+  assert.deepEqual(socket.heard(), ['a=1', 'long'])
 })

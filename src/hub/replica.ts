@@ -59,8 +59,6 @@ export type ReplicaDeps<One, Item extends Sized = string> = {
 const sumsEveryMs = (subscribers: number): number => Math.min(1000, Math.max(100, subscribers))
 /** Minimum interval between broadcasts of a reloaded view that has not changed. */
 const tellReloadedEveryMs = 10_000
-/** A subscriber with at most this many unsent bytes is allowed extra backlog for a long message. */
-const maxUnread = 1024 * 1024
 
 /**
  * The listening half of a room: its view and its subscribers. It is the only place that changes the view and that
@@ -286,11 +284,10 @@ export class Replica<
   }
 
   #tellAll(told: ToAll<Audience>): void {
-    const { to, stock, v1, except, newestOf, lastOf, long } = told
+    const { to, stock, v1, except, newestOf, lastOf, isLong } = told
     // The common case.
-    if (!except && newestOf === undefined && !lastOf && long === undefined)
-      return this.#broadcaster.send(to, stock, v1)
-    if (long !== undefined) this.#makeRoom(to, long)
+    if (!except && newestOf === undefined && !lastOf && !isLong) return this.#broadcaster.send(to, stock, v1)
+    if (isLong) this.#broadcaster.flush()
     const socket = except && this.#subscribers.get(except.subscriber)?.socket
     const entry = this.#broadcaster.sendExcept(to, stock, v1, socket ? { socket, frame: except.frame } : null)
     for (const name of lastOf ?? []) this.#newest.delete(name)
@@ -299,15 +296,7 @@ export class Replica<
       if (older) this.#broadcaster.withdraw(older)
       this.#newest.set(newestOf, entry)
     }
-    if (long !== undefined) this.#broadcaster.flush()
-  }
-
-  /** Flushes before a long message, and allows extra backlog for it so that ordinary readers are not cut off. */
-  #makeRoom(to: Audience | 'everyone', bytes: number): void {
-    this.#broadcaster.flush()
-    for (const { socket, audiences } of this.#subscribers.values())
-      if (socket.unsentBytes <= maxUnread && (to === 'everyone' || audiences.includes(to)))
-        socket.allowBacklog(bytes)
+    if (isLong) this.#broadcaster.flush()
   }
 
   #tellLine(line: Telling<Audience, Word, One, Item> & { type: 'line' }): void {

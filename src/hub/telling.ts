@@ -33,8 +33,8 @@ export type ToAll<Audience extends string> = {
   newestOf?: string
   /** Coalescing keys whose queued broadcasts must be delivered, whatever follows in the same turn. */
   lastOf?: readonly string[]
-  /** Size in bytes of a long message, which is flushed separately to avoid another copy. */
-  long?: number | undefined
+  /** A long message is flushed separately, to avoid another copy. */
+  isLong?: boolean
 }
 
 /** An instruction to the replica, derived from a fact. A subscriber is identified by its socket's id. */

@@ -9,37 +9,41 @@ import { minutesDocument, minutesTexts } from '../minutes-document/document.ts'
 import { minutesPage, minutesPolicy } from '../minutes-document/page.ts'
 import { textOf } from '../minutes-document/text.ts'
 import { address, denyReader, readerHeaders as headers } from '../record/readers.ts'
-import { readHead, type RecordHead } from '../record/record.ts'
+import { readHead } from '../record/record.ts'
 import { type DocumentForm, pageType, type RecordRouteDeps, tableType } from '../record/routes.ts'
 import type { Words } from '../record/words.ts'
 import type { Credential } from '../rules/attendance.ts'
-import { addNote, hasApproved, maxNotes, mayAddNotes, openMinutes } from '../store/minutes.ts'
+import { addNote, hasApproved, maxNotes, mayAddNotes } from '../store/minutes.ts'
 import { readRecordChain, readSeals } from '../store/seals.ts'
-import type { Minutes } from './facts.ts'
 import { canonical } from './hashes.ts'
+import { type Opened, Shelf } from './shelf.ts'
 import type { Signer } from './sign.ts'
 import { attendanceTable, questionTable } from './table.ts'
 
-type Found = Readonly<{ minutes: Minutes; head: RecordHead; reader: Credential; sql: Sql; read: Retry }>
-type Write = (found: Found, words: Words, brand: Brand | null) => Iterable<string> | AsyncIterable<string>
+type Found = Opened & Readonly<{ reader: Credential; sql: Sql; read: Retry; shelf: Shelf }>
+type Piece = string | Uint8Array
+type Write = (found: Found, words: Words, brand: Brand | null) => Iterable<Piece> | AsyncIterable<Piece>
 
-const page: Write = async function* ({ minutes, head, reader, sql, read }, words, brand) {
+const page: Write = async function* ({ minutes, head, reader, sql, read, shelf }, words, brand) {
   const mayAdd = minutes.text !== null && minutes.wrong.length === 0 && (await mayAddNotes(sql, read, reader))
   const adding = mayAdd
     ? { hasApproved: await read(() => hasApproved(sql, reader.meeting, minutes.facts.version, reader.id)) }
     : null
-  yield minutesPage(head, minutes, { words, brand, adding })
+  const form = JSON.stringify(['page', words.language, adding, brand])
+  yield shelf.written(minutes, form, () => minutesPage(head, minutes, { words, brand, adding }))
 }
 
-const text: Write = ({ minutes }, { language }) => {
+const text: Write = ({ minutes, shelf }, { language }) => {
   const t = minutesTexts(language)
-  return [textOf(minutes.facts.meeting.name, minutesDocument(minutes, t), t)]
+  const write = (): string => textOf(minutes.facts.meeting.name, minutesDocument(minutes, t), t)
+  return [shelf.written(minutes, `text ${language}`, write)]
 }
 
 /** Streams the minutes as JSON (docs/member/verify.md), with the record lines that the digest covers. */
-async function* data(found: Found): AsyncGenerator<string> {
+async function* data(found: Found): AsyncGenerator<Piece> {
   const { facts, text, signature, notes } = found.minutes
-  yield `{"format":${JSON.stringify(facts.format)},"facts":${text ?? canonical(facts)}`
+  yield `{"format":${JSON.stringify(facts.format)},"facts":`
+  yield found.shelf.written(found.minutes, 'facts', () => text ?? canonical(facts))
   yield `,"signature":${JSON.stringify(signature)},"notes":${JSON.stringify(notes)},"lines":`
   yield* lineList(found, facts.seals.at(-1)?.line)
   yield '}\n'
@@ -47,7 +51,7 @@ async function* data(found: Found): AsyncGenerator<string> {
 
 /** Streams the record up to a sealed line as a JSON array. */
 async function* lineList(
-  { head, sql, read }: Omit<Found, 'minutes'>,
+  { head, sql, read }: Pick<Found, 'head' | 'sql' | 'read'>,
   last: number | undefined,
 ): AsyncGenerator<string> {
   yield '['
@@ -65,25 +69,22 @@ const sealedLines: DocumentForm = {
   async open(sql, read, reader) {
     const { head } = (await read(() => readHead(sql, reader.meeting))) ?? {}
     const last = (await read(() => readSeals(sql, reader.meeting))).at(-1)
-    return head && last ? { head, write: () => lineList({ head, reader, sql, read }, last.id) } : null
+    return head && last ? { head, write: () => lineList({ head, sql, read }, last.id) } : null
   },
 }
 
 /** The minutes of an assembly: a page, a text, and files (docs/chair/assembly.md). */
 export function minutesForms(signer: Signer | null): readonly DocumentForm[] {
+  const shelf = new Shelf(signer)
   const form = (path: string, file: string | null, type: string, write: Write): DocumentForm => ({
     ...{ path, file, type, policy: minutesPolicy },
     async open(sql, read, reader) {
-      const { head: now } = (await read(() => readHead(sql, reader.meeting))) ?? {}
-      const minutes = now && (await openMinutes(sql, read, now, signer))
-      if (!minutes || (write === signature && !minutes.signature)) return null
-      // The site may have renamed or moved the meeting since.
-      const { name, scheduled } = minutes.facts.meeting
-      const head = { ...now, name, scheduled }
+      const opened = await shelf.open(sql, read, reader.meeting)
+      if (!opened || (write === signature && !opened.minutes.signature)) return null
       return {
-        head,
+        head: opened.head,
         async *write(words, brand) {
-          yield* write({ minutes, head, reader, sql, read }, words, brand)
+          yield* write({ ...opened, reader, sql, read, shelf }, words, brand)
         },
       }
     },
@@ -94,7 +95,9 @@ export function minutesForms(signer: Signer | null): readonly DocumentForm[] {
   return [
     form('minutes', null, pageType, page),
     form('minutes.txt', 'minutes.txt', 'text/plain; charset=utf-8', text),
-    form('minutes.csv', 'attendance.csv', tableType, ({ minutes }) => [attendanceTable(minutes.facts)]),
+    form('minutes.csv', 'attendance.csv', tableType, ({ minutes }) => [
+      shelf.written(minutes, 'attendance', () => attendanceTable(minutes.facts)),
+    ]),
     form('minutes.questions.csv', 'questions.csv', tableType, ({ minutes }) => [questionTable(minutes)]),
     form('minutes.json', 'minutes.json', 'application/json', data),
     form('minutes.sig', 'minutes.sig', 'text/plain; charset=utf-8', signature),

@@ -20,7 +20,10 @@ import type { Credential } from '../rules/attendance.ts'
 export type RecordRouteDeps = { sql: Sql; connectionLimits: ConnectionLimits; readers: Readers }
 
 /** An opened document, ready to stream. */
-type Opened = { head: RecordHead; write: (words: Words, brand: Brand | null) => AsyncGenerator<string> }
+type Opened = {
+  head: RecordHead
+  write: (words: Words, brand: Brand | null) => AsyncGenerator<string | Uint8Array>
+}
 
 /** A document about a meeting, at an address of its own. */
 export type DocumentForm = Readonly<{

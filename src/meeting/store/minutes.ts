@@ -1,3 +1,5 @@
+import { isDeepStrictEqual } from 'node:util'
+import { LRUCache } from 'lru-cache'
 import type { ISql, PendingQuery, Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
 import { closingIn, compare } from '../minutes/agreement.ts'
@@ -103,6 +105,28 @@ function damageOf({ facts, text, signature, notes }: Minutes, end: readonly Chai
   ]
 }
 
+/** Everything in the database from which stored minutes are made and checked. */
+type Source = Readonly<{ stored: Stored; notes: Note[]; end: ChainLine[] }>
+
+/** Parsing and checking the minutes of 10,000 takes a second. They are reused only while their source is the same. */
+const checked = new LRUCache<number, { source: Source; minutes: Minutes }>({
+  max: 4,
+  ttl: 60_000,
+  ttlAutopurge: true,
+})
+
+function minutesFrom(meeting: number, source: Source): Minutes {
+  const known = checked.get(meeting, { updateAgeOnGet: true })
+  if (known && isDeepStrictEqual(known.source, source)) return known.minutes
+  const { stored, notes, end } = source
+  const { text, key, signature } = stored
+  const signed = key !== null && signature !== null ? { key, signature } : null
+  const read = { facts: JSON.parse(text) as MinutesFacts, text, signature: signed, notes, wrong: [] }
+  const minutes = { ...read, wrong: damageOf(read, end) }
+  checked.set(meeting, { source, minutes })
+  return minutes
+}
+
 const isSameTime = (one: string | null, other: string | null): boolean =>
   one === other || (one !== null && other !== null && Date.parse(one) === Date.parse(other))
 
@@ -124,17 +148,14 @@ export async function openMinutes(
   const assemblies = await read(() => sql`select from plenum.assembly where meeting_id = ${meeting}`)
   if (assemblies.count === 0) return null
   const find = async (): Promise<Minutes | null> => {
-    const [newest] = await read(() => readNewest(sql, meeting))
-    const facts = newest && (JSON.parse(newest.text) as MinutesFacts)
-    // Compare instants, not strings: the server's time zone may have changed.
-    if (!facts || !isSameTime(facts.finished, finished)) return null
-    const { text, version, line, key, signature } = newest
+    const [stored] = await read(() => readNewest(sql, meeting))
     // A meeting can be opened and finished again within the second that `finished` names.
-    if (await read(() => isFinishedAfter(sql, meeting, line))) return null
-    const notes = await read(() => readNotes(sql, meeting, version))
-    const signed = key !== null && signature !== null ? { key, signature } : null
-    const minutes = { facts, text, signature: signed, notes, wrong: [] }
-    return { ...minutes, wrong: damageOf(minutes, await read(() => readEnd(sql, meeting, line))) }
+    if (!stored || (await read(() => isFinishedAfter(sql, meeting, stored.line)))) return null
+    const notes = [...(await read(() => readNotes(sql, meeting, stored.version)))]
+    const end = [...(await read(() => readEnd(sql, meeting, stored.line)))]
+    const minutes = minutesFrom(meeting, { stored, notes, end })
+    // Compare instants, not strings: the server's time zone may have changed.
+    return isSameTime(minutes.facts.finished, finished) ? minutes : null
   }
   if (final) {
     const known = await find()

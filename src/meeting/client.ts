@@ -34,7 +34,12 @@ export type ClientRoom = {
 }
 
 /** The options given in a connection's URL. */
-export type Visit = { screenKey?: string; page?: string | null; wantsNewestFirst?: boolean }
+export type Visit = {
+  screenKey?: string
+  page?: string | null
+  wantsNewestFirst?: boolean
+  wantsBrief?: boolean
+}
 
 const maxEarlyLength = 64 * 1024
 const tooFast = refuse('tooFast')
@@ -46,6 +51,7 @@ const notText = refuse('notText')
  */
 export class Client implements SocketHandlers, Listening<Audience, DisconnectWord> {
   readonly socket: Socket
+  readonly format: Format
   /** Whether it is a display that shows the meeting without attending. */
   readonly isScreen: boolean
   /** The member key that a screen uses; '' for other clients. Never show or log it. */
@@ -54,6 +60,8 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
    * Whether its history starts with the newest lines. Once it has joined, it gets every line that it misses.
    */
   wantsNewestFirst: boolean
+  /** Whether in a crowd it does without the lines that list voters and proxies. */
+  readonly wantsBrief: boolean
   behind: number | null = null
   audiences: readonly Audience[] = []
   /** How the connection ended; null while it has not. */
@@ -73,12 +81,14 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
   constructor(
     socket: Socket,
     deps: ClientDeps,
-    { screenKey = '', page = null, wantsNewestFirst = false }: Visit = {},
+    { screenKey = '', page = null, wantsNewestFirst = false, wantsBrief = false }: Visit = {},
   ) {
     this.socket = socket
+    this.format = socket.protocol === subprotocol ? 'v1' : 'stock'
     this.isScreen = screenKey !== ''
     this.screenKey = screenKey
     this.wantsNewestFirst = wantsNewestFirst && this.format === 'v1'
+    this.wantsBrief = wantsBrief && this.format === 'v1'
     this.#deps = deps
     this.#page = this.format === 'stock' ? page : null
   }
@@ -86,10 +96,6 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
   /** False once the connection has ended or is being closed. */
   get open(): boolean {
     return this.#open
-  }
-
-  get format(): Format {
-    return this.socket.protocol === subprotocol ? 'v1' : 'stock'
   }
 
   /** The client's member id, once a room is assigned. */

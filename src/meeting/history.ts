@@ -4,7 +4,7 @@ import type { Client } from './client.ts'
 import type { Meeting } from './model/view.ts'
 import { earlierFrame, messagesFrame } from './protocol.ts'
 import type { MeetingRoomDeps } from './room-deps.ts'
-import { hearsOfEach } from './rules/crowd.ts'
+import { readingOf } from './rules/crowd.ts'
 import { type PageQuery, readPage } from './store/page.ts'
 
 type HistoryDeps = Pick<MeetingRoomDeps, 'sql' | 'pages' | 'retryReading'> & {
@@ -47,13 +47,14 @@ export class History {
     return (await this.#read(client, { after: 0, upTo, from: 'aligned' })).frame
   }
 
-  async #read({ member, format }: Client, range: Omit<PageQuery, 'isWhole' | 'hasCodes'>): Promise<Page> {
+  async #read(client: Client, range: Omit<PageQuery, 'reading' | 'hasCodes'>): Promise<Page> {
     const { sql, pages, retryReading, meeting, view, generation, onRead } = this.#deps
-    const isWhole = hearsOfEach(view(), member)
+    const { format } = client
+    const reading = readingOf(view(), client)
     const isForward = range.from === 'oldest'
     const start = `${range.from} ${isForward ? range.after : range.upTo}`
-    const page = await pages.get(`${meeting} ${generation()} ${start} ${isWhole} ${format}`, async () => {
-      const query = { ...range, isWhole, hasCodes: format === 'v1' }
+    const page = await pages.get(`${meeting} ${generation()} ${start} ${reading} ${format}`, async () => {
+      const query = { ...range, reading, hasCodes: format === 'v1' }
       const read = () => retryReading(() => readPage(sql, meeting, query))
       const { json, last, full } = await (range.from === 'aligned' ? inTurn(read) : read())
       return { frame: isForward ? messagesFrame(json) : earlierFrame(json, full), last, full }

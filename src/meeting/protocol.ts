@@ -272,7 +272,7 @@ export function statusFrame(meeting: Meeting): Buffer {
 }
 
 /** The meeting's data for clients of `plenum.v1`, sent on joining and when it changes. */
-function meetingData({ id, name, state, attendees }: Meeting): object {
+export function meetingData({ id, name, state, attendees }: Meeting): object {
   const admins = Array.from(attendees.values()).flatMap(({ admin, id }) => (admin ? [id] : []))
   return { id, name, state, admins }
 }
@@ -283,7 +283,10 @@ export const meetingFrame = (meeting: Meeting): Buffer => eventFrame('meeting', 
 const ownVote = (poll: Poll | null, member: MemberId): Choice | undefined =>
   poll?.assembly?.casters.has(member) ? undefined : poll?.votes.get(member)
 
-/** The first frame for a client of `plenum.v1`. `member` is null for a screen; `now` is wall-clock milliseconds. */
+/**
+ * The first frame for a client of `plenum.v1`. `member` is null for a screen; `now` is wall-clock milliseconds. Those who
+ * join together can share `data`, which takes a look at every attendee.
+ */
 export function welcomeFrame(
   meeting: Meeting,
   member: MemberId | null,
@@ -295,6 +298,7 @@ export function welcomeFrame(
     graceMs: number
     ratePerSecond: () => number
   },
+  data: object = meetingData(meeting),
 ): Buffer {
   const { version, now, timezone, utcOffset, graceMs, ratePerSecond } = server
   const you = member === null ? null : meeting.attendees.get(member)
@@ -304,7 +308,7 @@ export function welcomeFrame(
     timezone,
     utcOffset,
     you: you && person(you),
-    meeting: meetingData(meeting),
+    meeting: data,
     vote: (you && ownVote(meeting.poll, you.id)) ?? null,
     result: meeting.result && shownResult(meeting.result),
     graceSeconds: graceMs / 1000,

@@ -24,7 +24,7 @@ import { type Server, serverOf } from './rules/server.ts'
 import type { Credential } from './rules/attendance.ts'
 import type { Answer, CastJob, Job, JoinJob, OpenJob, ScreenJob } from './rules/jobs.ts'
 import type { Command, V1Command } from './rules/commands.ts'
-import { hearsOfEach, linesFor } from './rules/crowd.ts'
+import { linesFor, readingOf } from './rules/crowd.ts'
 import type { Fact } from './model/facts.ts'
 import { isUrgent, markInTime } from './rules/in-time.ts'
 import { siteFingerprint } from './rules/view.ts'
@@ -85,7 +85,7 @@ export class MeetingRoom implements ClientRoom {
       sendPage: ({ socket }, { frame }) => socket.write([frame]),
       sendTail: (client, lines) =>
         client.socket.write(
-          messageFrames(linesIn(client.format, linesFor(hearsOfEach(this.view, client.member), lines))),
+          messageFrames(linesIn(client.format, linesFor(readingOf(this.view, client), lines))),
         ),
       onFailedRead: (client, error) => this.#readFailed(client, error),
       onError: (error) => this.#fail(error),

@@ -30,8 +30,14 @@ export function meetingRoutes(deps: MeetingRouteDeps): Hono {
         const first = isScreen ? rest.slice(screen.length) : rest
         const page = publicUrl && `${publicUrl}/meeting/${meeting}/${key}`
         const wantsNewestFirst = first === '0' && c.req.query('history') === 'newest'
+        const wantsBrief = c.req.query('crowd') === 'brief'
         return (socket) => {
-          const client = new Client(socket, deps, { screenKey: isScreen ? key : '', page, wantsNewestFirst })
+          const client = new Client(socket, deps, {
+            screenKey: isScreen ? key : '',
+            page,
+            wantsNewestFirst,
+            wantsBrief,
+          })
           const serving = hub()
           if (serving) serving.join({ client, meeting: toId(meeting), key, first: toId(first) })
           else client.close()

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { Member } from '../support/meeting-client.ts'
+import { ask, enroll, houseRules } from '../support/assembly.ts'
+import type { Line, Member } from '../support/meeting-client.ts'
 import { createMeetingFixture, type MeetingFixture, settle } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 
@@ -104,4 +105,48 @@ test("in a crowd, only admins are notified of members' arrivals, departures and 
   sixth.send({ type: 'present', id: 'broken' })
   await sixth.next('error', ({ id }) => id === 'broken')
   assert.match(String((await server.logged(({ event }) => event === 'readFailed'))['error']), /proxyname/)
+})
+
+test('in a crowd a client can do without the lines that list voters and proxies; others still get them', async (t) => {
+  const fixture = await openServerFixture(t, { flags: ['-rate', '0', '-crowd', '3'] })
+  const { sql } = fixture.db
+  const server = await fixture.start()
+  const meeting = await createMeetingFixture(sql, server, 8, { allowrejoin: true })
+  await enroll(sql, meeting, [0, 1, 2, 3, 4, 5, 6, 7])
+  const brief = { ...v1, first: '0?crowd=brief' }
+  const [chair, early] = [await meeting.join(0, brief), await meeting.join(1, brief)]
+  const done = async (member: Member, command: object) => assert.equal(await ask(member, command), 'done')
+  const record = (principal: number, holder: number) =>
+    done(chair, {
+      type: 'mandate',
+      principal: meeting.user(principal),
+      holder: meeting.user(holder),
+      note: '',
+    })
+  await done(chair, { type: 'rules', rules: { ...houseRules, quorum: null } })
+  await chair.next('assembly')
+  await record(6, 1)
+  await early.line(`${meeting.name(6)} gave ${meeting.name(1)} a proxy (recorded by ${meeting.name(0)})`)
+
+  const [full, stock] = [await meeting.join(2, v1), await meeting.join(3, { first: brief.first })]
+  await record(7, 2)
+  await done(chair, { type: 'open' })
+  await chair.next('message', ({ data }) => data.code === 'proxies')
+  await done(chair, { type: 'newpoll', kind: 'motion', mode: 'hidden', question: asked, minutes: 5 })
+  await done(early, { type: 'vote', question: asked, vote: 0 })
+  await done(chair, { type: 'endpoll' })
+  await settle(chair, early, full, stock)
+
+  const rostersOf = (lines: Line[]) =>
+    lines.flatMap(({ message }) => /gave|^Proxies|^Votes (held|for)/.exec(message)?.[0] ?? [])
+  const all = ['gave', 'gave', 'Proxies', 'Votes held', 'Votes for']
+  for (const member of [chair, full, stock]) assert.deepEqual(rostersOf(member.lines()), all)
+  assert.deepEqual(rostersOf(early.lines()), ['gave'], 'which came before the crowd')
+  const late = await meeting.join(4, brief)
+  late.send({ type: 'earlier', before: 2 ** 40 })
+  for (const lines of [late.lines(), (await late.next('earlier')).data.lines]) {
+    assert.deepEqual(rostersOf(lines), [])
+    assert.ok(lines.some(({ code }) => code === 'carried'))
+  }
+  assert.deepEqual(rostersOf((await meeting.join(5, v1)).lines()), all)
 })

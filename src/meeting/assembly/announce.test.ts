@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test, type TestContext } from 'node:test'
+import { castersOf } from '../model/by-holder.ts'
+import { newSecret, unpackSecret } from '../ballot/state.ts'
 import type { Question } from '../model/question.ts'
 import type { Telling } from '../model/telling.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
@@ -22,6 +24,7 @@ import { announcer } from '../rules/announce.ts'
 import type { Fact } from '../model/facts.ts'
 import { apply } from '../rules/view.ts'
 import { assemblyDue, assemblyNextDue } from './due.ts'
+import { voteRefusal } from './vote-refusal.ts'
 import { countAssembly } from './state.ts'
 
 const now = 40_000
@@ -48,7 +51,7 @@ function assemblyOf(
   const census = { entitled: size, present: 3, represented: 0, needed: 0, quorate: true, call: 1 } as const
   const asked: Question = {
     ...{ number: 1, kind: 'choice', mode: 'hidden', roles: null, majority: null, repeats: null, barred: [] },
-    ...{ census, electors: new Set(ids), casters: new Map() },
+    ...{ census, electors: new Set(ids), casters: castersOf() },
     ...question,
   }
   const meeting = meetingOf({
@@ -91,7 +94,7 @@ function greeted(meeting: Meeting, who: Attendee): Map<string, unknown> {
 }
 
 test('a member who joins is not shown how their proxy voted in a hidden vote', () => {
-  const question = { casters: new Map([[2, 3]]) }
+  const question = { casters: castersOf([[2, 3]]) }
   const meeting = assemblyOf(3, [ada, eve], [mandateOf(2, 3)], question)
   const hello = greeted(meeting, bob)
   assert.equal((hello.get('welcome') as { vote: unknown }).vote, null)
@@ -168,25 +171,18 @@ test('however many people join and leave, chairs are sent the full list of manda
   ])
 })
 
-/** Counts how often it is iterated in full. */
-class Walked<Key, Value> extends Map<Key, Value> {
-  walks = 0
-  override [Symbol.iterator](): MapIterator<[Key, Value]> {
-    this.walks++
-    return super[Symbol.iterator]()
-  }
-  override values(): MapIterator<Value> {
-    this.walks++
-    return super.values()
-  }
+/** Returns a count of how often these maps are iterated in full from now on. */
+function walksOf(t: TestContext, ...maps: Map<MemberId, unknown>[]): () => number {
+  const ways = [Symbol.iterator, 'keys', 'values'] as const
+  const mocks = maps.flatMap((map) => ways.map((way) => t.mock.method(map, way as 'values')))
+  return () => mocks.reduce((sum, { mock }) => sum + mock.callCount(), 0)
 }
 
-test('the cost of sending everybody their votes does not grow as mandates times people', () => {
+test('the cost of sending everybody their votes does not grow as mandates times people', (t) => {
   const people = Array.from({ length: 300 }, (_, index) => attendeeOf(index + 1))
   const meeting = assemblyOf(400, people, [mandateOf(301, 2)], {})
   assert.ok(meeting.assembly)
-  const mandates = new Walked(meeting.assembly.mandates)
-  meeting.assembly.mandates = mandates
+  const walks = walksOf(t, meeting.assembly.mandates)
   const told = toldAlone(rules.reloaded(meeting, meeting, now), 'votes')
   assert.equal(told.length, 300)
   const [, ben] = told[1] ?? []
@@ -194,5 +190,25 @@ test('the cost of sending everybody their votes does not grow as mandates times 
     (ben as { votes: { for: number }[] }).votes.map((vote) => vote.for),
     [2, 301],
   )
-  assert.ok(mandates.walks < 10, `${mandates.walks} walks`)
+  assert.ok(walks() < 10, `${walks()} walks`)
+})
+
+test("a ballot paper is checked, issued and sent without a look at others' papers or mandates", (t) => {
+  const secret = unpackSecret({ ...newSecret(65), key: '', stampKey: '', keyHash: '' })
+  const meeting = assemblyOf(9, [ada, bob], [mandateOf(8, 1), mandateOf(9, 2)], { mode: 'secret', secret })
+  assert.ok(meeting.assembly)
+  meeting.assembly.rules = houseRules
+  const walks = walksOf(t, meeting.assembly.mandates, secret.papers)
+  assert.equal(voteRefusal(meeting, 2, 9), null)
+  const paper = { member: 9, by: 2, blinded: 'b', signed: 's' }
+  const fact: Fact = { type: 'assembly', fact: { type: 'paperDrawn', paper } }
+  apply(meeting, fact, now)
+  const [[, told] = []] = toldAlone(rules.tell(meeting, fact, now), 'votes')
+  assert.deepEqual((told as { votes: object[] }).votes[1], {
+    for: 9,
+    name: 'Member 9',
+    state: 'drawn',
+    answer: null,
+  })
+  assert.equal(walks(), 0)
 })

@@ -214,7 +214,9 @@ export function greeterInAssembly(
   const greetOfParts = greeterOfParts(meeting, wallAt)
   const votesOf = poll?.assembly && votesIn(meeting, poll, poll.assembly)
   const unsignedOf = poll?.assembly?.signers && unsignedFor(meeting)
-  const papers = papersIn(meeting).filter(isWhole)
+  const papers = poll?.assembly?.secret?.papers
+  const drawnBy = (member: MemberId): Paper[] =>
+    papers?.heldBy(member).flatMap((of) => papers.get(of) ?? []) ?? []
   return (member, format) => {
     if (format === 'stock') return { before: [], after: [] }
     const unsigned = unsignedOf?.(member)
@@ -228,7 +230,9 @@ export function greeterInAssembly(
         ...(votesOf ? [votesFrame(votesOf(member))] : []),
         ...(unsigned ? [countersignFrame(unsigned)] : []),
         // The page may have been away when its papers were sent.
-        ...papers.filter(({ by }) => by === member).map((paper) => frameOfPaper(meeting, paper)),
+        ...drawnBy(member)
+          .filter(isWhole)
+          .map((paper) => frameOfPaper(meeting, paper)),
       ],
     }
   }

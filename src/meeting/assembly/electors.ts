@@ -41,9 +41,7 @@ export function lookAtAll(meeting: Meeting, assembly: Assembly): void {
 
 /** Updates the standing of members who arrived, left, or gave or took a mandate, and of their principals. */
 export function lookAtSome(meeting: Meeting, assembly: Assembly, members: readonly MemberId[]): void {
-  const changed = new Set(members)
-  for (const { principal, holder } of assembly.mandates.values())
-    if (changed.has(holder)) changed.add(principal)
+  const changed = new Set([...members, ...members.flatMap((member) => assembly.mandates.heldBy(member))])
   for (const member of changed) lookAtMember(meeting, assembly, member)
 }
 

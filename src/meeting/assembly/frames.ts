@@ -1,5 +1,6 @@
 import { nameIn } from '../guests/people.ts'
 import type { Assembly } from '../model/assembly.ts'
+import { mandatesOf } from '../model/by-holder.ts'
 import { inShares } from '../../counting/shares.ts'
 import { weightOf } from '../shares/weights.ts'
 import { countsShares } from './needed.ts'
@@ -14,7 +15,7 @@ import type { AssemblyData, Mandate, MandatesData, QuestionData, VotesData } fro
 import { termsOf } from './question.ts'
 import { hallData, isInHall, namelessIn } from '../hall/voters.ts'
 
-const none = { mandates: new Map<MemberId, Mandate>() }
+const none = { mandates: mandatesOf<Mandate>() }
 
 /**
  * Returns the tally shown during voting. A hidden vote shows only the total: `isV1` clients have a field for it, and
@@ -47,20 +48,14 @@ export function assemblyData({ rules, isFixed, told, census }: Assembly): Assemb
   return counted && { rules, ...counted, forecast: !isFixed }
 }
 
-/**
- * Returns a lookup of all mandates, or of those that a member gave or holds. Shared work is done once for all
- * recipients.
- */
+/** Returns a lookup of all mandates, or of those that a member gave or holds. */
 export function mandatesIn(meeting: Meeting): (member: MemberId | 'all') => MandatesData {
   const { mandates } = meeting.assembly ?? none
   const people = peopleIn(meeting)
-  const byMember = new Map<MemberId, Mandate[]>()
-  for (const mandate of mandates.values()) {
-    addTo(byMember, mandate.principal, mandate)
-    addTo(byMember, mandate.holder, mandate)
-  }
+  const ownOf = (member: MemberId): Mandate[] =>
+    [member, ...mandates.heldBy(member)].flatMap((principal) => mandates.get(principal) ?? [])
   return (member) =>
-    (member === 'all' ? Array.from(mandates.values()) : (byMember.get(member) ?? [])).map((mandate) => ({
+    (member === 'all' ? Array.from(mandates.values()) : ownOf(member)).map((mandate) => ({
       ...mandate,
       counts: standingOf(people, mandate.principal) === mandate.holder,
     }))
@@ -80,17 +75,15 @@ export function votesIn(
   const userOf = (of: MemberId): MemberId | undefined =>
     secret ? secret.papers.get(of)?.by : votes.has(of) ? (casters.get(of) ?? of) : undefined
   const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
-  const heldBy = new Map<MemberId, MemberId[]>()
-  for (const [principal, { holder }] of mandates)
-    if (userOf(principal) === holder || standingOf(people, principal) === holder)
-      addTo(heldBy, holder, principal)
-  for (const principal of (secret?.papers ?? casters).keys()) {
-    const user = userOf(principal) ?? principal
-    if (user !== principal && mandates.get(principal)?.holder !== user) addTo(heldBy, user, principal)
-  }
+  const heldBy = (holder: MemberId): MemberId[] => [
+    ...mandates.heldBy(holder).filter((of) => userOf(of) === holder || standingOf(people, of) === holder),
+    ...(secret?.papers ?? casters)
+      .heldBy(holder)
+      .filter((of) => of !== holder && mandates.get(of)?.holder !== holder),
+  ]
   return (member) => ({
     poll: id,
-    votes: [member, ...(heldBy.get(member) ?? [])]
+    votes: [member, ...heldBy(member)]
       .filter((of) => electors.has(of))
       .map((of) => {
         const weight = countsShares(question.majority) && {
@@ -105,10 +98,4 @@ export function votesIn(
         return { ...vote, state: secret ? 'drawn' : 'cast', answer: votes.get(of) ?? null }
       }),
   })
-}
-
-function addTo<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
-  const list = lists.get(key)
-  if (list) list.push(item)
-  else lists.set(key, [item])
 }

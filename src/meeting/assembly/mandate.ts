@@ -1,5 +1,6 @@
 import { nameIn } from '../guests/people.ts'
 import type { Assembly, Roll } from '../model/assembly.ts'
+import type { ByHolder } from '../model/by-holder.ts'
 import { type Change, changeOf } from '../model/change.ts'
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
 import type { Meeting } from '../model/view.ts'
@@ -23,18 +24,14 @@ export const tooManyProxies = (holderName: string): Rejection =>
  */
 export function mandateRefusal(
   { allowed, perHolder }: Rules['mandates'],
-  mandates: ReadonlyMap<MemberId, Pick<Mandate, 'holder'>>,
+  mandates: Pick<ByHolder<unknown>, 'has' | 'heldBy'>,
   { principal, holder, holderName }: Pick<Mandate, 'principal' | 'holder' | 'holderName'>,
   besides: readonly MemberId[] = [],
 ): Rejection | null {
   if (!allowed) return refuse('noProxies')
-  const others = Array.from(mandates).filter(([giver]) => giver !== principal)
-  const isChain = mandates.has(holder) || others.some(([, mandate]) => mandate.holder === principal)
+  const isChain = mandates.has(holder) || mandates.heldBy(principal).length > 0
   if (holder === principal || isChain) return refuse('proxyChain')
-  const held = new Set([
-    ...others.flatMap(([giver, one]) => (one.holder === holder ? [giver] : [])),
-    ...besides,
-  ])
+  const held = new Set([...mandates.heldBy(holder), ...besides])
   held.delete(principal)
   return perHolder !== null && held.size >= perHolder ? tooManyProxies(holderName) : null
 }

@@ -1,3 +1,4 @@
+import { castersOf } from '../model/by-holder.ts'
 import type { PackedQuestion, Question } from '../model/question.ts'
 import type { QuestionTerms } from './data.ts'
 import type { MemberId } from '../model/member.ts'
@@ -14,7 +15,7 @@ export const unpackQuestion = ({ electors, casters, secret, ...terms }: PackedQu
   ...terms,
   ...(secret && { secret: unpackSecret(secret) }),
   electors: new Set(electors),
-  casters: new Map(casters),
+  casters: castersOf(casters),
 })
 
 /** Returns the terms that were fixed when the question was put. */
@@ -34,10 +35,8 @@ export const termsOf = (question: QuestionTerms): QuestionTerms => {
 
 /** The members whose votes `holder` has cast on this question, or whose ballot papers they have drawn. */
 export function votesUsedBy({ casters, secret, hall }: Question, holder: MemberId): MemberId[] {
-  const used: MemberId[] = []
-  for (const [member, by] of casters) if (by === holder) used.push(member)
-  for (const { member, by } of secret?.papers.values() ?? [])
-    if (by === holder && member !== holder) used.push(member)
+  const drawn = secret?.papers.heldBy(holder).filter((member) => member !== holder) ?? []
+  const used = [...casters.heldBy(holder), ...drawn]
   for (const [id, by] of Object.entries(hall?.voters ?? {}))
     if (by === holder && Number(id) !== holder && !casters.has(Number(id))) used.push(Number(id))
   return used

@@ -1,4 +1,5 @@
 import type { Assembly } from '../model/assembly.ts'
+import { castersOf } from '../model/by-holder.ts'
 import { withPaperShares } from '../shares/thresholds.ts'
 import { sharesAsked, sharesRefusal, weightOf, weightsCast } from '../shares/weights.ts'
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
@@ -97,7 +98,7 @@ export function putQuestion(
     ...ofSecret,
     ...(manner && { manner }),
   }
-  const question = { ...terms, electors: new Set(electors.map(({ member }) => member)), casters: new Map() }
+  const question = { ...terms, electors: new Set(electors.map(({ member }) => member)), casters: castersOf() }
   const notInHall = hallRefusal(assembly, { ...question, answers }, people)
   if (notInHall) return notInHall
   const lines = [

@@ -1,4 +1,5 @@
 import type { Assembly, MandateChanges } from '../model/assembly.ts'
+import { mandatesOf } from '../model/by-holder.ts'
 import { sharesIn } from '../shares/weights.ts'
 import { usesShares } from './needed.ts'
 import type { AssemblyFact, BallotFact } from '../model/facts.ts'
@@ -30,7 +31,7 @@ export function buildAssembly(stored: StoredAssembly, revision: number, now: Mil
   const assembly = {
     ...{ rules, isFixed, recorded, revision },
     roll: roll && rollOf(roll),
-    mandates: new Map(mandates.map((mandate) => [mandate.principal, mandate])),
+    mandates: mandatesOf(mandates),
     unsaid: stored.unsaid ?? { given: [], ended: [] },
     questions: new Map(questions),
     census: null,
@@ -72,11 +73,16 @@ export const unpackAssembly = ({ census, told, ...stored }: PackedAssembly, now:
  */
 function judgeMandates({ rules, roll, mandates, valid }: Assembly, members: readonly MemberId[]): MemberId[] {
   const holders = new Set(
-    members.flatMap((member) => [member, mandates.get(member)?.holder, valid.get(member)?.holder]),
+    members.flatMap((member) => [
+      member,
+      mandates.get(member)?.holder ?? member,
+      valid.get(member)?.holder ?? member,
+    ]),
   )
   const concerned = new Map<MemberId, Mandate>()
-  for (const mandate of mandates.values())
-    if (holders.has(mandate.holder)) concerned.set(mandate.principal, mandate)
+  for (const holder of holders)
+    for (const principal of mandates.heldBy(holder))
+      concerned.set(principal, mandates.get(principal) as Mandate)
   const judged = [...members, ...concerned.keys()]
   for (const member of judged) valid.delete(member)
   for (const [principal, mandate] of allowedMandates(rules.mandates, roll, concerned))

@@ -71,11 +71,11 @@ export function decideBallot(meeting: Meeting, by: Attendee, command: BallotComm
 type PaperAsked = { by: MemberId; paper: AskedPaper | Rejection }
 
 /** The maximum number of papers per commit. Signing one takes 1 ms (12 ms on Deno) and delays other commands. */
-const maxPapers = 4
+export const maxPapers = 4
 
 /**
- * Decides a run of paper requests. It stops after `maxPapers`, or before a repeated request. `answers` holds a
- * rejection or null for each request handled.
+ * Decides a run of paper requests. It stops before a repeated request. `answers` holds a rejection or null for
+ * each request handled.
  */
 export function drawPapers(
   meeting: Meeting,
@@ -86,7 +86,7 @@ export function drawPapers(
   const again: Paper[] = []
   for (const one of asked) {
     const drawn = drawPaper(meeting, one)
-    if (!isRejection(drawn) && (papers.has(drawn.member) || papers.size === maxPapers)) break
+    if (!isRejection(drawn) && papers.has(drawn.member)) break
     answers.push(isRejection(drawn) ? drawn : null)
     if (isRejection(drawn)) continue
     if ('signed' in drawn) again.push(drawn)

@@ -1,5 +1,6 @@
 import type { QuestionTerms } from '../assembly/data.ts'
 import type { Rejection } from '../../hub/rejection.ts'
+import { ByHolder } from '../model/by-holder.ts'
 import type { Poll } from '../model/poll.ts'
 import type { PackedSecret, Paper, PublishedKeys, SecretVote } from '../model/secret.ts'
 import { maxTellers } from './sealed.ts'
@@ -15,7 +16,10 @@ export const packSecret = ({ papers, urn, ...rest }: SecretVote): PackedSecret =
 
 export const unpackSecret = ({ papers, urn, ...rest }: PackedSecret): SecretVote => ({
   ...rest,
-  papers: new Map(papers.map((paper) => [paper.member, paper])),
+  papers: new ByHolder(
+    ({ by }) => by,
+    papers.map((paper) => [paper.member, paper]),
+  ),
   urn: new Map(urn.map((ballot) => [ballot.hash, ballot])),
 })
 

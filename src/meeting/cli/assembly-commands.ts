@@ -5,6 +5,7 @@ import { printable } from '../../edge/printable.ts'
 import { FileError } from '../../edge/text-file.ts'
 import type { DoorCommand, Outcome } from '../../hub/door.ts'
 import { chooseMember, matching, type MemberName, takeName } from '../member-names.ts'
+import { mandatesOf } from '../model/by-holder.ts'
 import { type Candidate, findMeeting, listMembers } from './operate.ts'
 import { readRules } from './rules-file.ts'
 import { readAssembly, storeMandate, storeRules } from '../store/assembly.ts'
@@ -102,7 +103,7 @@ async function runMandate(sql: Sql, { meeting, words }: Given): Promise<Outcome>
   const parties = assembly.rules.mandates.guests ? [giver] : [giver, taker]
   const stranger = roll && parties.find(({ id }) => !isEntitled(roll, id))
   if (stranger) return failed(`${printable(stranger.name)} is not on the roll`)
-  const mandates = new Map(assembly.mandates.map((mandate) => [mandate.principal, mandate]))
+  const mandates = mandatesOf(assembly.mandates)
   const refused = mandateRefusal(assembly.rules.mandates, mandates, {
     ...{ principal: giver.id, holder: taker.id, holderName: taker.name },
   })

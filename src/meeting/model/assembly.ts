@@ -1,6 +1,7 @@
 import type { Millis } from '../../hub/telling.ts'
 import type { Census, Mandate } from '../assembly/data.ts'
 import type { Rules } from '../assembly/rules.ts'
+import type { ByHolder } from './by-holder.ts'
 import type { MemberId } from './member.ts'
 import type { PartStates } from './parts.ts'
 import type { Elector } from './question.ts'
@@ -33,7 +34,7 @@ export type Assembly = {
   /** Until it is fixed, the roll shows who would be on it if the meeting opened now. */
   isFixed: boolean
   /** All mandates, keyed by principal. */
-  mandates: Map<MemberId, Mandate>
+  mandates: ByHolder<Mandate>
   /** The mandates that the rules and the roll allow. Only these count. */
   valid: Map<MemberId, Mandate>
   /** The operator's changes that were loaded with `mandates`, and are not in the record yet. */

@@ -1,6 +1,7 @@
 import type { Millis } from '../../hub/telling.ts'
 import type { QuestionTerms } from '../assembly/data.ts'
 import type { Terms } from '../assembly/terms.ts'
+import type { ByHolder } from './by-holder.ts'
 import type { MemberId } from './member.ts'
 import type { PackedSecret, SecretVote } from './secret.ts'
 import type { HallVote } from '../hall/data.ts'
@@ -13,7 +14,7 @@ export type Question = QuestionTerms & {
   /** The members who may vote on it; latecomers may be added. */
   electors: Set<MemberId>
   /** For each vote cast by proxy, the member who cast it. */
-  casters: Map<MemberId, MemberId>
+  casters: ByHolder<MemberId>
   secret?: SecretVote
   hall?: HallVote
   /** The time since which every elector of a secret vote has a paper. */

@@ -4,9 +4,18 @@ import type { MemberId } from './member.ts'
 
 /**
  * `attendees`: everybody but screens; `others`: attendees who are not admins; `readers`: attendees who have all older
- * lines; `readingAdmins`: the admins among those; `members`: all who get the members' form of a tally.
+ * lines; `readingAdmins`: the admins among those; `fullReaders`: those and the readers who have not asked for brief lines;
+ * `members`: all who get the members' form of a tally.
  */
-export type Audience = 'attendees' | 'others' | 'readers' | 'readingAdmins' | 'admins' | 'members' | 'screens'
+export type Audience =
+  | 'attendees'
+  | 'others'
+  | 'readers'
+  | 'fullReaders'
+  | 'readingAdmins'
+  | 'admins'
+  | 'members'
+  | 'screens'
 
 export type Telling = HubTelling<Audience, DisconnectWord, Member>
 
@@ -19,5 +28,6 @@ export type Member = {
   isScreen: boolean
   format: 'stock' | 'v1'
   first: number
+  wantsBrief: boolean
   behind: number | null
 }

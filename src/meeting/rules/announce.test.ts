@@ -206,9 +206,9 @@ test('new lines go to subscribers that have all older ones, and admin data to ad
   assert.deepEqual(
     [audiencesOf(1, null), audiencesOf(1, 5), audiencesOf(2, null), audiencesOf(2, 5)],
     [
-      ['attendees', 'admins', 'readers', 'readingAdmins'],
+      ['attendees', 'admins', 'readers', 'fullReaders', 'readingAdmins'],
       ['attendees', 'admins'],
-      ['attendees', 'others', 'members', 'readers'],
+      ['attendees', 'others', 'members', 'readers', 'fullReaders'],
       ['attendees', 'others', 'members'],
     ],
   )
@@ -216,7 +216,7 @@ test('new lines go to subscribers that have all older ones, and admin data to ad
   assert.equal(audiencesOf(2, null), audiencesOf(3, null))
   const person = { member: 2, name: 'Bob', admin: true, proxyName: null, isRenamed: false }
   apply(meeting, { type: 'attendeesChanged', people: [person] }, now)
-  assert.deepEqual(audiencesOf(2, null), ['attendees', 'admins', 'readers', 'readingAdmins'])
+  assert.deepEqual(audiencesOf(2, null), ['attendees', 'admins', 'readers', 'fullReaders', 'readingAdmins'])
 })
 
 test('polls: totals are sent immediately at the start and the end, and with a short delay after votes', () => {

@@ -5,6 +5,7 @@ import type { Millis } from '../../hub/telling.ts'
 import type { Recent } from '../../hub/tail.ts'
 import { type DisconnectWord, disconnects, kickedForGood } from '../disconnects.ts'
 import type { Poll } from '../model/poll.ts'
+import { type Reading, shortestWith } from '../model/reading.ts'
 import type { Audience, Member, Telling } from '../model/telling.ts'
 import { type Meeting, type Person, subscriberOf } from '../model/view.ts'
 import {
@@ -13,6 +14,7 @@ import {
   encodeLine,
   hereFrame,
   linesIn,
+  meetingData,
   meetingFrame,
   messageFrame,
   messagesFrame,
@@ -32,14 +34,23 @@ import {
   tellAssembly,
 } from '../assembly/announce.ts'
 import { type Server, wallFrom } from './server.ts'
-import { isForAdmins, isShown, linesFor, markForAdmins, shownIn } from './crowd.ts'
+import { isShown, linesFor, marked, readingOf, shownIn } from './crowd.ts'
 import type { Fact } from '../model/facts.ts'
 import { apply } from './view.ts'
 
 const audiences = {
-  admin: { reads: ['attendees', 'admins', 'readers', 'readingAdmins'], lags: ['attendees', 'admins'] },
-  member: { reads: ['attendees', 'others', 'members', 'readers'], lags: ['attendees', 'others', 'members'] },
+  admin: {
+    reads: ['attendees', 'admins', 'readers', 'fullReaders', 'readingAdmins'],
+    lags: ['attendees', 'admins'],
+  },
+  member: {
+    reads: ['attendees', 'others', 'members', 'readers', 'fullReaders'],
+    lags: ['attendees', 'others', 'members'],
+  },
+  brief: { reads: ['attendees', 'others', 'members', 'readers'], lags: ['attendees', 'others', 'members'] },
 } as const satisfies Record<string, Record<string, readonly Audience[]>>
+/** Who gets a line in a crowd, by the shortest reading that has it. */
+const readersOf = { all: 'readingAdmins', common: 'fullReaders', brief: 'readers' } as const
 /** Screens get tallies as members do, but no lines and no names. */
 const screenAudiences = ['members', 'screens'] as const satisfies readonly Audience[]
 
@@ -107,10 +118,11 @@ function tellPresence<One extends Person & { admin: boolean }>(
 export function announcer(server: Server): ReplicaRules<Meeting, Fact, Audience, DisconnectWord, Member> {
   return {
     apply,
-    audiences: ({ attendees }, { member, isScreen, behind }) =>
-      isScreen
-        ? screenAudiences
-        : audiences[attendees.get(member)?.admin ? 'admin' : 'member'][behind === null ? 'reads' : 'lags'],
+    audiences({ attendees }, { member, isScreen, wantsBrief, behind }) {
+      if (isScreen) return screenAudiences
+      const role = wantsBrief ? 'brief' : 'member'
+      return audiences[attendees.get(member)?.admin ? 'admin' : role][behind === null ? 'reads' : 'lags']
+    },
     readsRecord: ({ isScreen }) => !isScreen,
     changesAudience: ({ type }) => changesAudience.has(type),
     tell: (meeting, fact, now) => [
@@ -190,7 +202,7 @@ function tell(server: Server, meeting: Meeting, fact: Fact, now: Millis): Tellin
 function tellLines({ crowd, attendees }: Meeting, lines: readonly MessageData[]): Telling[] {
   const tellings: Telling[] = []
   for (const data of lines) {
-    const isPersonal = isForAdmins(data)
+    const shortest = shortestWith(data.code)
     const line = encodeLine(data)
     const frame = messageFrame(line)
     const speaker =
@@ -200,9 +212,9 @@ function tellLines({ crowd, attendees }: Meeting, lines: readonly MessageData[])
       tellings.push(...[removeUserFrame(speaker), addUserFrame(speaker)].map(telling('others')))
     tellings.push({
       type: 'line',
-      to: crowd.isOne && isPersonal ? 'readingAdmins' : 'readers',
+      to: crowd.isOne ? readersOf[shortest] : 'readers',
       id: data.id,
-      item: isPersonal ? markForAdmins(line) : line,
+      item: marked(line, shortest),
       stock: data.code ? messageFrame(stockLine(line)) : frame,
       v1: frame,
     })
@@ -302,10 +314,12 @@ function greeter(
   now: Millis,
 ) {
   const greetInAssembly = greeterInAssembly(meeting, wallFrom(server, now))
+  const data = meetingData(meeting)
   const rests = new Map<string, { rest: Buffer[]; isBehind: boolean }>()
   const restOf = (
     { first, format }: Member,
     admin: boolean,
+    reading: Reading,
     tail: Recent<string>,
   ): { rest: Buffer[]; isBehind: boolean } => {
     const { poll } = meeting
@@ -313,20 +327,18 @@ function greeter(
     if (poll) frames.push(framesOf(server, poll, admin ? 'admins' : 'members', now)[format])
     const rest: Buffer[] = [Buffer.concat(frames)]
     const isBehind = !tail.covers(first)
-    if (!isBehind)
-      rest.push(
-        messagesFrame(linesIn(format, linesFor(admin || !meeting.crowd.isOne, tail.since(first))).join(',')),
-      )
+    if (!isBehind) rest.push(messagesFrame(linesIn(format, linesFor(reading, tail.since(first))).join(',')))
     return { rest, isBehind }
   }
   return (one: Member, tail: Recent<string>) => {
     const { member, first, format } = one
     const admin = meeting.attendees.get(member)?.admin === true
-    const kind = `${first} ${admin} ${format}`
-    const known = rests.get(kind) ?? restOf(one, admin, tail)
+    const reading = readingOf(meeting, one)
+    const kind = `${first} ${admin} ${reading} ${format}`
+    const known = rests.get(kind) ?? restOf(one, admin, reading, tail)
     rests.set(kind, known)
     const hello = { ...server, now: server.wallClock() }
-    const welcome = format === 'v1' ? [welcomeFrame(meeting, member, hello)] : []
+    const welcome = format === 'v1' ? [welcomeFrame(meeting, member, hello, data)] : []
     const howMany = format === 'v1' && meeting.crowd.isOne && !admin ? [hereFrame(meeting)] : []
     const { before, after } = greetInAssembly(member, format)
     return {

@@ -3,7 +3,7 @@ import type { LineDraft, MessageData } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import { revokeOnJoin } from '../assembly/mandate.ts'
 import type { Decision } from '../../hub/room-rules.ts'
-import { castBallots, drawPapers } from '../ballot/rules.ts'
+import { castBallots, drawPapers, maxPapers } from '../ballot/rules.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import type { Millis, Origin } from '../../hub/telling.ts'
 import { silenceOf } from '../floor/silence.ts'
@@ -48,8 +48,9 @@ export function batch(jobs: readonly Job[]): number {
     return Math.min(1, jobs.length)
   const seen = new Set<string>()
   const highest = new Map<number, number>()
-  const end = jobs.findIndex((job) => {
-    if (kind(job) !== kind(first)) return true
+  const most = kind(first) === 'drawPaper' ? maxPapers : Infinity
+  const end = jobs.findIndex((job, n) => {
+    if (n === most || kind(job) !== kind(first)) return true
     if (job.type === 'command' && job.origin) {
       const { node, n } = job.origin
       if (n <= (highest.get(node) ?? 0)) return true

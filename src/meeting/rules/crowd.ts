@@ -1,7 +1,8 @@
 import type { MessageData } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Attendee, Crowd, Meeting } from '../model/view.ts'
-import { lineCodes } from '../model/line-codes.ts'
+import type { Reading } from '../model/reading.ts'
+import type { Member } from '../model/telling.ts'
 
 const systemSender = -1
 /** The number of recent speakers in the list that members get. */
@@ -40,9 +41,14 @@ export function hearSpeakers({ crowd }: Meeting, lines: readonly MessageData[]):
   }
 }
 
-/** Whether this member is sent every arrival, departure and vote. */
-export const hearsOfEach = (meeting: Meeting | null, member: MemberId): boolean =>
-  !meeting?.crowd.isOne || meeting.attendees.get(member)?.admin === true
+/** Which lines a client is sent. */
+export function readingOf(
+  meeting: Meeting | null,
+  { member, wantsBrief }: Pick<Member, 'member' | 'wantsBrief'>,
+): Reading {
+  if (!meeting?.crowd.isOne || meeting.attendees.get(member)?.admin) return 'all'
+  return wantsBrief ? 'brief' : 'common'
+}
 
 /** Whether this attendee is shown to everybody in a crowd. */
 export const isShown = ({ crowd }: Meeting, { id, admin }: { id: MemberId; admin: boolean }): boolean =>
@@ -58,16 +64,15 @@ export function shownIn({ attendees, crowd }: Meeting): Attendee[] {
   return [...new Set([...admins, ...speakers])]
 }
 
-/** Whether only admins get this line in a crowd. */
-export const isForAdmins = ({ code }: Pick<MessageData, 'code'>): boolean =>
-  code !== undefined && lineCodes[code].audience === 'admins'
+/** Trailing white space is valid JSON, and cheap to test. */
+const marks = { all: '  ', common: ' ', brief: '' } as const
 
-/**
- * Marks an encoded line as admin-only in a crowd, with a trailing space. That is valid JSON, and cheap to
- * test.
- */
-export const markForAdmins = (line: string): string => `${line} `
+/** Marks an encoded line with the shortest reading that has it. */
+export const marked = (line: string, shortest: Reading): string => line + marks[shortest]
 
-/** Filters encoded lines for a recipient, given their result of `hearsOfEach`. */
-export const linesFor = (hearsOfEach: boolean, lines: readonly string[]): readonly string[] =>
-  hearsOfEach ? lines : lines.filter((line) => !line.endsWith(' '))
+/** Filters marked lines for a recipient. */
+export function linesFor(reading: Reading, lines: readonly string[]): readonly string[] {
+  if (reading === 'all') return lines
+  const tooLong = reading === 'brief' ? marks.common : marks.all
+  return lines.filter((line) => !line.endsWith(tooLong))
+}

@@ -1,6 +1,7 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
-import { lineCodes, type Said } from '../model/line-codes.ts'
+import type { Said } from '../model/line-codes.ts'
+import { leftOut, type Reading } from '../model/reading.ts'
 import { aboutOne, saidIn } from '../model/uncoded.ts'
 
 // The code and values of a system line are in plenum.line, because the site's tables get no columns of ours.
@@ -38,12 +39,8 @@ export const storedCode = (sql: ISql): PendingQuery<Row[]> => sql`
 export const saidOf = (text: string, stored: string | null): Said | null =>
   saidIn(text, stored === null ? {} : (JSON.parse(withoutDirections(stored)) as object))
 
-const forAdmins = Object.entries(lineCodes).flatMap(([code, { audience }]) =>
-  audience === 'admins' ? [code] : [],
-)
-
-/** SQL condition that in a crowd only admins get the system line in row `l`. */
-export const isForAdmins = (sql: ISql): PendingQuery<Row[]> => sql`coalesce(
-  (select c.code = any (${forAdmins}::text[]) from plenum.line c
+/** SQL condition that a reading leaves out the system line in row `l`. */
+export const isLeftOut = (sql: ISql, reading: Exclude<Reading, 'all'>): PendingQuery<Row[]> => sql`coalesce(
+  (select c.code = any (${leftOut[reading]}::text[]) from plenum.line c
     where c.meeting_id = l.meeting_id and c.line_id = l.id),
   l.message ~ ${aboutOne})`

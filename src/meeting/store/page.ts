@@ -1,7 +1,8 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { directionMarks } from '../../hub/text.ts'
 import type { MessageData } from '../model/lines.ts'
-import { isForAdmins, saidOf, storedCode } from './line-codes.ts'
+import type { Reading } from '../model/reading.ts'
+import { isLeftOut, saidOf, storedCode } from './line-codes.ts'
 
 /** How many lines, and about how many bytes of them, are read at once. */
 const page = { lines: 500, bytes: 64 * 1024 }
@@ -10,8 +11,7 @@ const page = { lines: 500, bytes: 64 * 1024 }
 export type PageQuery = Readonly<{
   after: number
   upTo: number
-  /** Whether to include the lines that in a crowd are for admins only. */
-  isWhole: boolean
+  reading: Reading
   hasCodes: boolean
   /** Which lines the page holds if not all fit. 'aligned' also takes the newest: see `alignment`. */
   from: 'oldest' | 'newest' | 'aligned'
@@ -36,7 +36,7 @@ const alignment = (sql: ISql): PendingQuery<Row[]> => sql`
 export async function readPage(
   sql: ISql,
   meeting: number,
-  { after, upTo, isWhole, hasCodes, from }: PageQuery,
+  { after, upTo, reading, hasCodes, from }: PageQuery,
 ): Promise<{ json: string; last: number; full: boolean }> {
   const order = from === 'oldest' ? sql`id` : sql`id desc`
   const [row] = await sql<{ json: string | null; last: number | null; lines: number; found: number }[]>`
@@ -44,7 +44,7 @@ export async function readPage(
       select *, row_number() over w n, sum(octet_length(message)) over w - octet_length(message) bytes_before
       from (select * from membership_meetingmessagelog l
         where meeting_id = ${meeting} and id > ${after} and id <= ${upTo}
-          ${isWhole ? sql`` : sql`and (sender_id is not null or not ${isForAdmins(sql)})`} order by ${order} limit ${page.lines}) l
+          ${reading === 'all' ? sql`` : sql`and (sender_id is not null or not ${isLeftOut(sql, reading)})`} order by ${order} limit ${page.lines}) l
       window w as (order by ${order}))
     select string_agg(row_to_json(line)::text, ',' order by line.id) json, max(line.id) last, count(*)::int lines,
       (select count(*)::int from found) found

@@ -183,7 +183,7 @@ export class MeetingClient {
       this.#update({ ...this.state, phase: { type: 'connecting', again: this.state.wasIn } })
     this.#probes.clear()
     this.#askedEarlier = null
-    return new WebSocket(`${this.#address}/${this.state.log.last}?history=newest`, subprotocol)
+    return new WebSocket(`${this.#address}/${this.state.log.last}?history=newest&crowd=brief`, subprotocol)
   }
 
   #heard(text: string): void {

@@ -12,10 +12,13 @@ export type Listeners = {
   returned: (client: Client) => void
   /** The connection is gone. */
   gone: (client: Client) => void
+  /** With this the clients speak `plenum.v1`. It gets all frames but lines and lists of users, and must not keep them. */
+  event?: (client: Client, frame: Buffer) => void
 }
 
-const request = (path: string): string =>
+const request = (path: string, isV1: boolean): string =>
   `GET ${path} HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n` +
+  (isV1 ? 'Sec-WebSocket-Protocol: plenum.v1\r\n' : '') +
   'Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n'
 
 /** Byte positions that distinguish `{"type":"message","data":{"id":` from `{"type":"messages"`. */
@@ -29,8 +32,8 @@ const idMark = Buffer.from('{"id":')
  */
 const chatAt = 4
 const chatIdMark = Buffer.from('","id":')
-const [quote, letterM, letterS, letterT, hash, at, zero, newline] = [
-  0x22, 0x6d, 0x73, 0x74, 0x23, 0x40, 0x30, 0x0a,
+const [quote, letterM, letterS, letterT, letterU, hash, at, zero, newline] = [
+  0x22, 0x6d, 0x73, 0x74, 0x75, 0x23, 0x40, 0x30, 0x0a,
 ]
 /** In the first byte of a frame. */
 const [continuation, ping, opcodeBits, finalBit] = [0x0, 0x9, 0xf, 0x80]
@@ -128,7 +131,10 @@ export class Client {
         },
       },
     })
-    socket.once('connect', () => socket.write(request(this.path.replace('{first}', String(this.cursor)))))
+    const isV1 = this.#listeners.event !== undefined
+    socket.once('connect', () =>
+      socket.write(request(this.path.replace('{first}', String(this.cursor)), isV1)),
+    )
     socket.on('error', () => undefined)
     socket.once('close', () => {
       if (this.#socket !== socket) return
@@ -156,6 +162,13 @@ export class Client {
 
   pause(): void {
     this.#socket?.pause()
+  }
+
+  /** Closes with a close frame, as a page does when its member leaves. */
+  leave(): void {
+    const socket = this.#socket
+    this.#socket = null
+    socket?.end(Buffer.from([0x88, 0x80, 0, 0, 0, 0]))
   }
 
   close(): void {
@@ -216,7 +229,8 @@ export class Client {
           ((data[from] ?? 0) & opcodeBits) !== continuation &&
           data.length - start > afterMessage &&
           data[start + typeAt] !== letterM &&
-          data[start + chatAt] !== letterM
+          data[start + chatAt] !== letterM &&
+          (!this.#listeners.event || data[start + typeAt] === letterU)
         ) {
           this.#begin()
           this.#skip = end - data.length
@@ -266,7 +280,11 @@ export class Client {
     }
     // The chat's `{"authenticated":true}`.
     if (data[start + chatAt] === letterT && this.cursor >= this.#historyEnd) this.#markJoined()
-    if (data[start + typeAt] !== letterM) return
+    // The third letter tells `message` from `meeting`, `members` and `mandates`.
+    if (data[start + typeAt] !== letterM || data[start + typeAt + 2] !== letterS) {
+      if (data[start + typeAt] !== letterU) this.#listeners.event?.(this, data.subarray(start, end))
+      return
+    }
     if (data[start + afterMessage] === quote) {
       this.#line(readNumber(data, start + messageIdAt))
       // pgeu-meetingserver ends each message with a newline.

@@ -23,6 +23,11 @@ export function residentBytes(pid: number): number {
   return Number(kilobytes) * 1024
 }
 
+/** The most resident memory that a process has had, in bytes (Linux). */
+export function peakBytes(pid: number): number {
+  return Number(/^VmHWM:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'latin1'))?.[1]) * 1024
+}
+
 /** Returns a server's resident memory in bytes, after garbage collection. */
 export async function heldBytes(pid: number): Promise<number> {
   process.kill(pid, 'SIGUSR2')

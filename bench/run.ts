@@ -16,6 +16,7 @@ import { clusterSize } from './scenarios/cluster-size.ts'
 import { count } from './scenarios/count.ts'
 import { importing } from './scenarios/import.ts'
 import { document, documentRate, documentSize, stressAt, defaultStress } from './scenarios/document.ts'
+import { evenings } from './scenarios/evening.ts'
 import { bigRoom, busyRoom, fanOut, slowReaders } from './scenarios/fan-out.ts'
 import { growth } from './scenarios/growth.ts'
 import { leftovers, stalledDocument, stalledRecord } from './scenarios/held-memory.ts'
@@ -25,6 +26,7 @@ import { idle } from './scenarios/idle.ts'
 import { joinStorm } from './scenarios/join-storm.ts'
 import { manyRooms } from './scenarios/many-rooms.ts'
 import { memory } from './scenarios/memory.ts'
+import { minutes } from './scenarios/minutes.ts'
 import { nodes } from './scenarios/nodes.ts'
 import { nodesHotRoom } from './scenarios/nodes-hot-room.ts'
 import { phone } from './scenarios/phone.ts'
@@ -52,7 +54,7 @@ import { Stage } from './stage.ts'
 //   --against PROGRAM: the same with another server of the meeting protocol; without names, the four headline scenarios
 //   --quick: one round of the main scenarios, in a minute
 //   attack, optionally followed by a hyphen and the name of one attack; runs only when named
-//   turns, leftovers and stalled, which run only when named
+//   evening, evening-nodes, evening-default, minutes, turns, leftovers and stalled, which run only when named
 //   growth, which takes minutes and runs only when named; it and nodes-tax accept [--plot FILE.svg]
 //   document [--teachers N] [--students N] [--seconds N, per round] [--url ws://host:port/path, for any other server]
 process.chdir(fileURLToPath(new URL('..', import.meta.url)))
@@ -118,7 +120,16 @@ const all: Scenario[] = [
   nodesHotRoom,
   clusterSize,
 ]
-const onlyNamed = [...attacks, growth, ...turns, leftovers, stalledRecord, stalledDocument]
+const onlyNamed = [
+  ...evenings,
+  minutes,
+  ...attacks,
+  growth,
+  ...turns,
+  leftovers,
+  stalledRecord,
+  stalledDocument,
+]
 const quickNames = ['start', 'fan-out', 'hot-room', 'join-storm-1000', 'burst-300', 'document-rate']
 const headlineNames = ['fan-out', 'hot-room', 'join-storm-1000', 'vote']
 const rival = values.against === undefined ? null : readRival(values.against)

@@ -10,20 +10,21 @@ import { guestsOf, type Meeting, type Stage, targetOf } from '../stage.ts'
 const length = 60
 
 /** The nodes of one database, and all processes whose CPU time counts for them. */
-type NodeGroup = Readonly<{ nodes: readonly Plenum[]; pids: readonly number[] }>
+export type NodeGroup = Readonly<{ nodes: readonly Plenum[]; pids: readonly number[] }>
 
 /** Starts `count` nodes connected by `bus`. A single node has no bus. */
 export async function openNodeGroup(
   stage: Stage,
   count: number,
   bus: 'nats' | 'postgres' = 'nats',
+  flags: readonly string[] = [],
 ): Promise<NodeGroup> {
   const nats = count > 1 && bus === 'nats' && hasNats ? await startNats() : null
   if (nats) stage.after(() => nats.stop())
   const address = nats ? `nats://plenum:secret%20word@127.0.0.1:${nats.port}` : 'postgres'
   const nodes: Plenum[] = []
   while (nodes.length < count)
-    nodes.push(await stage.plenum({ flags: count > 1 ? ['-bus', address] : [], grace: 60 }))
+    nodes.push(await stage.plenum({ flags: [...flags, ...(count > 1 ? ['-bus', address] : [])], grace: 60 }))
   return {
     nodes,
     pids: [...nodes.map(({ pid }) => pid), ...(nats ? [nats.pid] : [])],

@@ -52,8 +52,10 @@ test('a guest is told so, counts for nothing, holds no proxy, and is listed apar
   assert.deepEqual(await toldOf(guest, 'guest'), { isGuest: true })
   assert.equal(
     await ask(chair, { type: 'mandate', principal: meeting.user(1), holder: meeting.user(4) }),
-    `${meeting.name(4)} is not on the roll, and may not hold a proxy`,
+    'There is no such member',
   )
+  const { code, values } = chair.frames.findLast((frame) => frame.type === 'error') ?? {}
+  assert.deepEqual([code, values], ['holderNotOnRoll', { name: meeting.name(4) }])
   await give(guest, { type: 'raise' })
   await give(chair, { type: 'call' }, { ...motion, question: 'Fees?' })
   assert.equal(await ask(guest, { type: 'vote', question: 'Fees?', vote: 0 }), mayNotVote)

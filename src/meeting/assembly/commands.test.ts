@@ -127,7 +127,7 @@ test('a vote can be delegated only to somebody who can use it', () => {
     isRejection(ended) ? '' : (ended.write.lines[0]?.text ?? ''),
     / back \(recorded by Ada: by mail\)$/,
   )
-  assert.equal(refusal(withMandates(), give(bob, 7)), 'Gil is not on the roll, and may not hold a proxy')
+  assert.equal(refusal(withMandates(), give(bob, 7)), 'There is no such member')
   assert.equal(refusal(withMandates(), give(gil, 2)), 'You are not on the roll')
   const represented = { ...bob, proxyName: 'Ivan' }
   const meeting = assemblyIn('open', { attendees: [ada, represented, eve] })

@@ -142,10 +142,13 @@ export const refusalCodes = {
   ),
   notOnRoll: forPeople('You are not on the roll', '`delegate`'),
   noProxies: forPeople('Proxies are not allowed in this meeting', 'under its rules'),
-  holderNotOnRoll: forPeople(
-    '{name} is not on the roll, and may not hold a proxy',
-    'the rules do not have `mandates.guests`',
-  ),
+  holderNotOnRoll: {
+    ...forPeople(
+      'There is no such member',
+      'the holder of a proxy, whose name is the value `name`, is known but not on the roll, and the rules do not have `mandates.guests`',
+    ),
+    unsaid: '{name}' as const,
+  },
   proxyTooLate: forPeople(
     'It is too late to give a proxy',
     'under its rules, or because the meeting is over',
@@ -414,7 +417,12 @@ export type RefusalCode = keyof typeof refusalCodes
 export type CodeFor<Audience> = {
   [Code in RefusalCode]: (typeof refusalCodes)[Code]['audience'] extends Audience ? Code : never
 }[RefusalCode]
-export type RefusalValues<Code extends RefusalCode> = ValuesOf<(typeof refusalCodes)[Code]['english']>
+/** `unsaid` has the values that only the catalogue's wording takes. */
+export type RefusalValues<Code extends RefusalCode> = ValuesOf<
+  (typeof refusalCodes)[Code] extends { unsaid: infer Unsaid }
+    ? Unsaid
+    : (typeof refusalCodes)[Code]['english']
+>
 
 /** When a field is refused with the code `invalid`. */
 export const invalidFields: Readonly<Record<string, string>> = {

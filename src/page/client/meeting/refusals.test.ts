@@ -5,8 +5,10 @@ import { templateOf } from '../../../meeting/model/wording.ts'
 import { deskRefusalText as refusalText } from './desk/refusals.ts'
 
 test('every refusal for people has words that take its values', () => {
-  for (const [code, { audience, english }] of Object.entries(refusalCodes)) {
-    const given = templateOf(english).places.map(({ name }, n) => [name, 700 + n] as const)
+  for (const [code, { audience, english, ...more }] of Object.entries(refusalCodes)) {
+    const given = templateOf('unsaid' in more ? more.unsaid : english).places.map(
+      ({ name }, n) => [name, 700 + n] as const,
+    )
     const said = refusalText({ code, values: Object.fromEntries(given), text: 'as sent' })
     assert.doesNotMatch(said, /as sent/, code)
     assert.equal(said === refusalText({ code: 'unknownCommand' }), audience === 'clients', code)

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import type { Page } from 'playwright-core'
+import { ask } from '../support/assembly.ts'
 import { noChromium, picture, servePages, visit } from '../support/browser.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { currentRuntime } from '../support/server.ts'
@@ -165,6 +166,26 @@ suite('polls and conversation on one screen', { skip }, async () => {
     await chair.getByRole('radio', { name: 'Ann' }).check()
     await chair.getByRole('button', { name: 'Vote “Ann”' }).click()
     await chair.getByText('was held').waitFor()
+  })
+
+  test('deleting a prepared poll leaves another one held that ended meanwhile', async (t) => {
+    const meeting = await createMeetingFixture(sql, plenum, 2, { state: 1, allowrejoin: true })
+    const member = await meeting.join(1, { protocols: ['plenum.v1'] })
+    const chair = await visit(t, browser, plenum, meeting, 0)
+    await chair.getByRole('tab', { name: 'Chair’s desk' }).click()
+    for (const question of ['Who?', 'Where?']) {
+      await chair.getByLabel('Question').fill(question)
+      await chair.getByRole('button', { name: 'Keep for later' }).click()
+    }
+    await chair.getByRole('button', { name: 'Start the poll “Who?”' }).click()
+    await chair.getByRole('radio', { name: 'Yes' }).check()
+    await chair.getByRole('button', { name: 'Vote “Yes”' }).click()
+    await chair.getByRole('button', { name: 'Delete “Where?” …' }).click()
+    assert.equal(await ask(member, { type: 'vote', question: 'Who?', vote: 0 }), 'done')
+    await chair.getByText('was held').waitFor()
+    await chair.getByRole('dialog').getByRole('button', { name: 'Delete', disabled: false }).click()
+    await chair.getByRole('button', { name: 'Delete “Where?” …' }).waitFor({ state: 'detached' })
+    assert.deepEqual(await chair.locator('.prepared-question').allTextContents(), ['Who? was held'])
   })
 
   test('sending a line scrolls to it from any position; resizing the log keeps it at the end', async (t) => {

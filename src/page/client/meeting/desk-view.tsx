@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { Bin, Down, Pen, Up } from '../kit/icons.tsx'
 import { hallAddress } from './addresses.ts'
-import { useFocusAfter, useKept, useStart } from './hooks.ts'
+import { useFocusAfter, useKept, useStart, useTools } from './hooks.ts'
 import { MissingView } from './missing-view.tsx'
 import { PollForm } from './poll-form.tsx'
 import { draftOf, holdOf, isSame, keep, move, remove } from './prepared.ts'
@@ -122,6 +122,10 @@ function PollUnderWay({ state, onAsk }: Pick<DeskProps, 'state' | 'onAsk'>): JSX
 
 function PollDesk({ state, onAsk, refused, onTaken }: DeskProps): JSX.Element {
   const [polls, keepPolls] = useKept<PreparedPolls>('prepared', [])
+  const { vault } = useTools()
+  // An effect or a dialog runs later than it was drawn, and `polls` may be out of date by then.
+  const change = (edit: (kept: PreparedPolls) => PreparedPolls): void =>
+    keepPolls(edit(vault.read<PreparedPolls>('prepared', [])))
   const [edited, setEdited] = useState<Prepared | null>(null)
   /** Each poll has its own form: opening or finishing one moves the focus to the first field. */
   const edit = (poll: Prepared | null): void => {
@@ -133,13 +137,14 @@ function PollDesk({ state, onAsk, refused, onTaken }: DeskProps): JSX.Element {
     if (!refused) return
     const known = polls.find((poll) => isSame(poll, refused))
     const poll = { ...draftOf(refused), id: known?.id ?? randomId(), held: false }
-    keepPolls(keep(polls, poll))
+    change((kept) => keep(kept, poll))
     edit(poll)
     onTaken()
   }, [refused])
   // An aborted poll does not count as held.
   useEffect(() => {
-    if (state.result?.tally) keepPolls(holdOf(polls, state.result))
+    const { result } = state
+    if (result?.tally) change((kept) => holdOf(kept, result))
   }, [state.result?.id])
   const canStart =
     state.phase.type === 'in' &&
@@ -182,7 +187,7 @@ function PollDesk({ state, onAsk, refused, onTaken }: DeskProps): JSX.Element {
                     class="bare"
                     aria-label={t('up', { question: poll.question })}
                     aria-disabled={index === 0}
-                    onClick={() => keepPolls(move(polls, poll.id, -1))}
+                    onClick={() => change((kept) => move(kept, poll.id, -1))}
                   >
                     <Up />
                   </button>
@@ -191,7 +196,7 @@ function PollDesk({ state, onAsk, refused, onTaken }: DeskProps): JSX.Element {
                     class="bare"
                     aria-label={t('down', { question: poll.question })}
                     aria-disabled={index === polls.length - 1}
-                    onClick={() => keepPolls(move(polls, poll.id, 1))}
+                    onClick={() => change((kept) => move(kept, poll.id, 1))}
                   >
                     <Down />
                   </button>
@@ -212,7 +217,7 @@ function PollDesk({ state, onAsk, refused, onTaken }: DeskProps): JSX.Element {
                         type: 'remove',
                         question: poll.question,
                         onYes() {
-                          keepPolls(remove(polls, poll.id))
+                          change((kept) => remove(kept, poll.id))
                           heading.current?.focus()
                         },
                       })
@@ -233,7 +238,9 @@ function PollDesk({ state, onAsk, refused, onTaken }: DeskProps): JSX.Element {
         limits={state.limits}
         canStart={canStart}
         onKeep={(draft) => {
-          keepPolls(keep(polls, { ...draft, id: edited?.id ?? randomId(), held: edited?.held ?? false }))
+          change((kept) =>
+            keep(kept, { ...draft, id: edited?.id ?? randomId(), held: edited?.held ?? false }),
+          )
           if (edited) edit(null)
         }}
         onStart={start}

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
+import type { WebSocketRoute } from 'playwright-core'
 import { presets } from '../../src/meeting/assembly/presets.ts'
 import { toldOf } from '../support/assembly.ts'
 import { assertAccessible, noChromium, picture, servePages } from '../support/browser.ts'
@@ -153,6 +154,34 @@ suite('the terms of a question at the desk', { skip }, async () => {
     await goOn(chair, 'Nominate for the empty seat', 'Close nominations', 'Start the vote')
     const { answers } = (await member.next('poll', ({ data }) => data?.answers.length === 1)).data ?? {}
     assert.deepEqual(answers, ['Ben Brown'])
+  })
+
+  test('the names of the missing are not shown beside a count that has overtaken them', async (t) => {
+    let isAnswered = true
+    const withhold = (route: WebSocketRoute): void => {
+      route.connectToServer().onMessage((text) => {
+        if (isAnswered || JSON.parse(String(text)).type !== 'missing') route.send(text)
+      })
+    }
+    const { meeting, members, chair } = await atDesk(
+      t,
+      served,
+      [
+        { type: 'rules', rules: secretRules },
+        { type: 'open' },
+        { type: 'newpoll', kind: 'motion', question: 'Tea?', minutes: 5 },
+      ],
+      { beforehand: (page) => page.routeWebSocket(/\/ws\//, withhold) },
+    )
+    await chair.getByText(/^Missing: you, /).waitFor()
+    isAnswered = false
+    await castAll(members, /^Tea/, [0, 0, 0, 0])
+    await chair.getByText('4 of 6 have voted').waitFor()
+    assert.equal(await chair.getByText(/^Missing/).isVisible(), false)
+    await picture(chair, 'terms-missing-outdated')
+    isAnswered = true
+    await assertInSight(chair.getByText(`Missing: you and ${meeting.name(5)}.`))
+    await picture(chair, 'terms-missing')
   })
 
   test('the chair calls somebody who has not asked, closes the list, and asks for a show of hands', async (t) => {

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
-import { useEffect } from 'preact/hooks'
+import { useEffect, useRef, useState } from 'preact/hooks'
+import { steadyNow } from '../../kit/clock.ts'
 import type { Missing } from '../assembly/protocol.ts'
 import { useTools } from '../hooks.ts'
 import type { Poll } from '../protocol.ts'
@@ -7,6 +8,7 @@ import { sumOf } from '../results.ts'
 import { isChair, type State } from '../state.ts'
 import { answersOf, Ballot, Countdown, Gauge, termsLine } from '../vote/index.ts'
 import { Heading, Wording } from './heading.tsx'
+import { missingNow } from './missing.ts'
 import { itemWith } from './order.ts'
 import { t } from './texts.ts'
 import { HallCount } from './hall.tsx'
@@ -45,6 +47,8 @@ function Count({ state, poll }: VoteProps): JSX.Element {
   const { cast = sumOf(tally ?? []), electors = state.here || state.people.size } = poll
   const done = phase === 'papers' ? papers : cast
   const all = electors - (phase === 'papers' ? (poll.hall?.voters ?? 0) : 0)
+  const left =
+    electors - (poll.hall?.voters ?? 0) - (phase === 'papers' ? papers : cast - (poll.hall?.cast ?? 0))
   const unsigned = signers.filter(
     ({ member }) => (tellers.find((one) => one.member === member)?.unsigned ?? 1) > 0,
   )
@@ -73,7 +77,7 @@ function Count({ state, poll }: VoteProps): JSX.Element {
       {phase === 'urn' && <p class="hint">{t('voting.secret')}</p>}
       {phase === 'closed' && <p>{t('voting.closed', { names: namesOf(tellers) })}</p>}
       {isChair(state) && poll.kind && (phase ?? 'papers') === 'papers' && (
-        <WhoIsMissing state={state} poll={poll} done={done} />
+        <WhoIsMissing state={state} poll={poll} left={left} />
       )}
     </section>
   )
@@ -81,22 +85,32 @@ function Count({ state, poll }: VoteProps): JSX.Element {
 
 /** No frame says that a connection is lost, so the desk asks again and again. */
 const askEveryMs = 2000
-/** While votes come in, it asks once they pause. */
-const pauseMs = 200
+/** It asks sooner for a list that the count has outdated, but well within the limit of commands. */
+const soonestMs = 400
 const fewNames = 8
 
-function WhoIsMissing({ state, poll, done }: VoteProps & { done: number }): JSX.Element | null {
+/** `left` is the number of votes that the count still lacks, without those of the hall. */
+function WhoIsMissing({ state, poll, left }: VoteProps & { left: number }): JSX.Element | null {
   const { client } = useTools()
-  const { missing, you } = state
+  const { you } = state
+  const told = state.missing?.poll === poll.id ? state.missing : null
+  const current = told && missingNow(told, left)
+  const askedAt = useRef(-Infinity)
+  const [asked, setAsked] = useState(0)
+  const gap = current ? askEveryMs : soonestMs
   useEffect(() => {
-    const timer = setInterval(() => client.askMissing(), askEveryMs)
-    return () => clearInterval(timer)
-  }, [])
-  useEffect(() => {
-    const timer = setTimeout(() => client.askMissing(), pauseMs)
+    const ask = (): void => {
+      askedAt.current = steadyNow()
+      client.askMissing()
+      setAsked(asked + 1)
+    }
+    const timer = setTimeout(ask, Math.max(0, askedAt.current + gap - steadyNow()))
     return () => clearTimeout(timer)
-  }, [poll.id, done])
-  if (missing?.poll !== poll.id || missing.count === 0) return null
+  }, [asked, gap])
+  const missing = current ?? told
+  if (!missing || missing.count === 0 || left === 0) return null
+  // An outdated list keeps its room, so that the ballot below it does not jump.
+  const style = current ? {} : { visibility: 'hidden' }
   const nameOf = ({ id, name, holder, connection }: Missing['people'][number]): string => {
     const who = id === you?.id ? t('voting.you') : holder ? t('proxyFor', { proxy: holder, name }) : name
     return connection === 'here' ? who : t(`voting.${connection}`, { name: who })
@@ -108,12 +122,16 @@ function WhoIsMissing({ state, poll, done }: VoteProps & { done: number }): JSX.
   const few = t('voting.missing', { names: listOf(missing.people.slice(0, fewNames)) })
   return (
     <>
-      <p class="desk-missing" dir="auto">
+      <p class="desk-missing" dir="auto" style={style}>
         {few}
       </p>
-      {missing.lost > 0 && <p class="hint">{t('voting.waitsForLost', { n: missing.lost })}</p>}
+      {missing.lost > 0 && (
+        <p class="hint" style={style}>
+          {t('voting.waitsForLost', { n: missing.lost })}
+        </p>
+      )}
       {missing.count > fewNames && (
-        <details>
+        <details style={style}>
           <summary>{t('voting.moreNames')}</summary>
           <p dir="auto">{listOf(missing.people)}</p>
         </details>

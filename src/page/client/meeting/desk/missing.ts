@@ -1,0 +1,12 @@
+import type { Missing } from '../assembly/protocol.ts'
+
+/**
+ * The list of missing votes as it can stand beside a count that lacks `left`; null if it cannot. The two come in
+ * different frames, so either may be the older one. In a crowd the list is only a sample, and takes its number from the
+ * count.
+ */
+export function missingNow(told: Missing, left: number): Missing | null {
+  if (told.count === left) return told
+  const isSample = Math.min(told.count, left) > told.people.length
+  return isSample ? { ...told, count: left, lost: Math.min(told.lost, left) } : null
+}

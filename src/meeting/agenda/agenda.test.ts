@@ -290,6 +290,20 @@ test('a list of speakers that was closed is open again on the next item', () => 
   )
 })
 
+test('a speech ends with its item, and those who wait keep their places', () => {
+  const { meeting, ask } = agendaOf('open')
+  const { floor } = meeting.assembly.parts
+  for (const title of ['Fees', 'Travel']) ask(add(title))
+  ask({ type: 'goto', item: 1 })
+  ask({ type: 'raise' }, bob)
+  ask({ type: 'call', user: eve.id }, ada)
+  ask({ type: 'queue', open: false }, ada)
+  ask({ type: 'goto', item: 1 })
+  assert.equal(floor.speech?.request.user, eve.id)
+  ask({ type: 'goto', item: 2 })
+  assert.deepEqual([floor.speech, floor.isOpen, floor.requests.size], [null, true, 1])
+})
+
 test('a name that two members share is the candidacy of neither', () => {
   const { meeting, ask } = agendaOf('open')
   meeting.attendees.set(ada.id, { ...ada, name: eve.name })

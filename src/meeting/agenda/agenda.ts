@@ -6,6 +6,7 @@ import { changeIn, type Part, type PartTelling } from '../model/part.ts'
 import type { Attendee, InAssembly } from '../model/view.ts'
 import { hasOffice } from '../office/data.ts'
 import type { AgendaData, ItemOutcome } from './data.ts'
+import type { Floor } from '../floor/types.ts'
 import type { Fact } from '../model/facts.ts'
 import type { MemberId } from '../model/member.ts'
 import { recordAcceptance } from './acceptance.ts'
@@ -99,7 +100,23 @@ function standingLine({ label, candidates }: Item): SystemLine[] {
   return names.length > 0 ? [systemLine('candidates', { item: label, people: names })] : []
 }
 
-function go({ assembly, state, poll }: InAssembly, id: number | null): Change | Rejection {
+/** A speech, and the closing of the list of speakers, belong to the debate on the item that is left. */
+function leaveDebate({ speech, isOpen }: Floor, by: Attendee, reopens: boolean): Change | null {
+  const opens = reopens && !isOpen
+  if (!speech && !opens) return null
+  return changeIn(
+    'floor',
+    [],
+    {
+      ...(speech && { ended: { requests: [speech.request.number], by: by.id } }),
+      ...(opens && { isOpen: true }),
+    },
+    ...(speech ? [{ type: 'speechEnded' } as const] : []),
+    ...(opens ? [{ type: 'listSet', isOpen: true } as const] : []),
+  )
+}
+
+function go({ assembly, state, poll }: InAssembly, by: Attendee, id: number | null): Change | Rejection {
   if (state !== 'open') return notOpen
   const before = assembly.parts.agenda
   const now = itemNow(before)
@@ -114,14 +131,13 @@ function go({ assembly, state, poll }: InAssembly, id: number | null): Change | 
       ? [systemLine('itemBegun', { item: next.label, title: next.title }), ...standingLine(next)]
       : []),
   ])
-  if (isRejection(gone) || !next || assembly.parts.floor.isOpen) return gone
-  // The list of speakers was closed for the debate on another item.
-  return both(gone, changeIn('floor', [], { isOpen: true }, { type: 'listSet', isOpen: true }))
+  const left = leaveDebate(assembly.parts.floor, by, next !== undefined)
+  return isRejection(gone) || !left ? gone : both(gone, left)
 }
 
 /** Closes the current item when the meeting is finished. */
-export function closeItem(meeting: InAssembly): Change {
-  const closed = go({ ...meeting, poll: null }, null)
+export function closeItem(meeting: InAssembly, by: Attendee): Change {
+  const closed = go({ ...meeting, poll: null }, by, null)
   return isRejection(closed) ? changeIn('agenda', []) : closed
 }
 
@@ -217,7 +233,7 @@ export const agenda: Part<'agenda'> = {
       case 'items':
         return importItems(meeting, command)
       case 'goto':
-        return go(meeting, command.item)
+        return go(meeting, by, command.item)
       case 'propose':
         return propose(meeting, by, { title: command.title, text: command.text })
       case 'amend':

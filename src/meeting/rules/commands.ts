@@ -134,7 +134,7 @@ export function decide(
     case 'open':
       return open(meeting, by)
     case 'finish':
-      return finish(meeting)
+      return finish(meeting, by)
     case 'newPoll':
       return openPoll(meeting, by, command.draft, now)
     case 'abortPoll':
@@ -161,7 +161,7 @@ function open({ state }: Meeting, by: Attendee): Change | Rejection {
   return change({ lines, state: { from: state, to: 'open' } }, { type: 'stateChanged', state: 'open' })
 }
 
-function finish(meeting: Meeting): Change | Rejection {
+function finish(meeting: Meeting, by: Attendee): Change | Rejection {
   const { state, poll, assembly } = meeting
   if (state === 'finished') return refuse('alreadyFinished')
   if (state === 'pending') return refuse('notOpen')
@@ -170,7 +170,7 @@ function finish(meeting: Meeting): Change | Rejection {
   if (isTieOpen(meeting)) return tieFirst
   const { write, facts } = both(
     poll ? endPoll(poll, 'finished', assembly) : change({ lines: [] }),
-    isInAssembly(meeting) ? closeItem(meeting) : change({ lines: [] }),
+    isInAssembly(meeting) ? closeItem(meeting, by) : change({ lines: [] }),
   )
   return {
     write: {

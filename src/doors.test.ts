@@ -43,6 +43,7 @@ const released = [
   'deffaa70eaa66604',
   '8080f3ca710b9327',
   '33658c92ad039317',
+  'c97d840d02d2cf81',
 ]
 
 test('migrations are numbered from 1 without gaps, and released ones are unchanged', () => {

@@ -5,7 +5,7 @@ import { checkSite } from './site-check.ts'
 import { ballotExposure } from './store/ballot.ts'
 import type { Trial } from '../db/trial.ts'
 import type { DoorSchema } from '../hub/door.ts'
-import { itemCandidates, itemOriginal, itemTables } from './agenda/schema.ts'
+import { itemCandidates, itemNominations, itemOriginal, itemTables } from './agenda/schema.ts'
 import { countersignedPapers, lastCalls, sealedUrns } from './ballot/schema.ts'
 import { assemblyTables, unsaidMandates } from './assembly/schema.ts'
 import { floorTables } from './floor/schema.ts'
@@ -157,6 +157,7 @@ const migrations: Migrations = {
   )`,
   32: hallTables,
   34: weightTables,
+  35: itemNominations,
 }
 
 const site: ForeignTables = {

@@ -3,7 +3,7 @@ import { suite, test } from 'node:test'
 import type { WebSocketRoute } from 'playwright-core'
 import { presets } from '../../src/meeting/assembly/presets.ts'
 import { toldOf } from '../support/assembly.ts'
-import { assertAccessible, noChromium, picture, servePages } from '../support/browser.ts'
+import { assertAccessible, noChromium, picture, servePages, visit } from '../support/browser.ts'
 import { askAll, atDesk, button, castAll, confirm, goOn, mainButton, pollOf } from '../support/desk-page.ts'
 import { assertInSight, press, smallPhone } from '../support/in-sight.ts'
 import { secretRules } from '../support/secret-vote.ts'
@@ -154,6 +154,31 @@ suite('the terms of a question at the desk', { skip }, async () => {
     await goOn(chair, 'Nominate for the empty seat', 'Close nominations', 'Start the vote')
     const { answers } = (await member.next('poll', ({ data }) => data?.answers.length === 1)).data ?? {}
     assert.deepEqual(answers, ['Ben Brown'])
+  })
+
+  test('a phone offers to stand only while nominations are open', async (t) => {
+    const { meeting, chair } = await atDesk(t, served, [
+      { type: 'rules', rules: secretRules },
+      { type: 'item', title: 'Treasurer', kind: 'election' },
+      { type: 'stand', item: 1, name: 'Ada Lovelace' },
+      ...underWay,
+    ])
+    const phone = await visit(t, served.browser, served.plenum, meeting, 6, { viewport: smallPhone })
+    const stand = button(phone, 'Stand for election')
+    await assertInSight(stand)
+    await goOn(chair, 'Close nominations')
+    await stand.waitFor({ state: 'detached' })
+    assert.equal(await button(phone, /^Nominate/).count(), 0)
+    await picture(phone, 'terms-closed-phone')
+    const [stored] =
+      await served.sql`select nominations_closed from plenum.item where meeting_id = ${meeting.id}`
+    assert.deepEqual({ ...stored }, { nominations_closed: true })
+    await press(button(chair, 'Back'))
+    await mainButton(chair, 'Put to the vote').waitFor()
+    await picture(chair, 'terms-closed')
+    await press(button(chair, 'Reopen nominations'))
+    await assertInSight(stand)
+    await assertInSight(mainButton(chair, 'Close nominations'))
   })
 
   test('the names of the missing are not shown beside a count that has overtaken them', async (t) => {

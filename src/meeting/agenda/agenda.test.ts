@@ -304,6 +304,23 @@ test('a speech ends with its item, and those who wait keep their places', () => 
   assert.deepEqual([floor.speech, floor.isOpen, floor.requests.size], [null, true, 1])
 })
 
+test('closed nominations take no new name from a member, but answers, withdrawals and the desk’s entries', () => {
+  const { meeting, ask } = agendaOf('open')
+  const names = () => meeting.assembly.parts.agenda[0]?.candidates.map(({ name, stands }) => [name, stands])
+  ask(add('The board', { kind: 'election' }))
+  ask({ type: 'item', item: 1, closed: true })
+  assert.equal(ask({ type: 'stand', item: 1 }, eve), 'Nominations are closed')
+  assert.equal(ask({ type: 'nominate', item: 1, user: ada.id }, eve), 'Nominations are closed')
+  ask({ type: 'nominate', item: 1, user: eve.id })
+  ask({ type: 'stand', item: 1 }, eve)
+  assert.deepEqual(names(), [['Eve', true]])
+  ask({ type: 'stand', item: 1, accept: false }, eve)
+  assert.deepEqual(names(), [])
+  ask({ type: 'item', item: 1, closed: false })
+  ask({ type: 'stand', item: 1 }, eve)
+  assert.deepEqual(names(), [['Eve', true]])
+})
+
 test('a name that two members share is the candidacy of neither', () => {
   const { meeting, ask } = agendaOf('open')
   meeting.attendees.set(ada.id, { ...ada, name: eve.name })

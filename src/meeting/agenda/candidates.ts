@@ -17,6 +17,7 @@ type Person = Pick<Candidate, 'user' | 'name'> & { hasNamesake: boolean }
 const noElection = refuse('noElection')
 const noMember = refuse('noMember')
 const sameName = refuse('sameName')
+const closed = refuse('nominationsClosed')
 const tooMany = refuse('tooManyCandidates', { max: maxNames })
 
 /**
@@ -101,6 +102,7 @@ export function changeCandidates(
   const isOwn = person.user === by.id
   if (command.type === 'stand' && !isOwn && !atDesk) return notPermitted
   const leaves = command.type === 'stand' && !command.accept
+  if (item.closed && !atDesk && !leaves && !candidates.some((one) => isSame(one, person))) return closed
   // Nominating oneself counts as accepting.
   const stands = command.type === 'stand' || isOwn
   const after = leaves ? without(candidates, person) : withCandidate(candidates, person, stands)

@@ -54,6 +54,8 @@ export type ItemData = {
   seats?: number
   /** An election's candidates, in order of nomination. */
   candidates: readonly Candidate[]
+  /** Whether nominations are closed; absent until that is said. */
+  closed?: boolean
 }
 
 /** The fields that only chairs and secretaries see. */

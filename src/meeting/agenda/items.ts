@@ -8,7 +8,7 @@ import { refuse } from '../rejections.ts'
 
 /** A requested change to an item. Omitted fields stay unchanged. */
 export type Patch = Partial<
-  Pick<Item, 'kind' | 'parent' | 'title' | 'text' | 'original' | 'mover' | 'notes' | 'draft'> & {
+  Pick<Item, 'kind' | 'parent' | 'title' | 'text' | 'original' | 'mover' | 'notes' | 'draft' | 'closed'> & {
     state: Exclude<ItemState, 'now' | 'done'>
     /** The item to place it before, or null for the end. */
     before: number | null

@@ -51,6 +51,7 @@ export const ItemFields = v.object({
   notes: v.exactOptional(text('notes', maxNotes)),
   draft: v.exactOptional(v.nullable(Draft)),
   state: v.exactOptional(v.picklist(['planned', 'withdrawn', 'postponed'], invalid('state'))),
+  closed: v.exactOptional(v.boolean(invalid('closed'))),
   before: v.exactOptional(v.nullable(id('before'))),
 })
 

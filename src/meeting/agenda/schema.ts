@@ -36,3 +36,6 @@ export const itemCandidates = "alter table plenum.item add column candidates jso
 
 /** Adds the text that an item's text is a change of. */
 export const itemOriginal = 'alter table plenum.item add column original_text text'
+
+/** Adds whether an election's nominations are closed; null until a chair has said so. */
+export const itemNominations = 'alter table plenum.item add column nominations_closed boolean'

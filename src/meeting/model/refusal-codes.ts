@@ -360,6 +360,10 @@ export const refusalCodes = {
     'There is no election to come on this item',
     '`nominate` and `stand` on an item of another `kind`, on one that is done, or after the meeting',
   ),
+  nominationsClosed: forPeople(
+    'Nominations are closed',
+    '`nominate` or `stand` by a member, for somebody who is no candidate yet, on an item that is `closed`',
+  ),
   sameName: forPeople(
     'Another candidate has this name',
     '`nominate`, `stand`; the two could not be told apart on the ballot paper, so an admin or a secretary has to enter one of them under a different name',
@@ -446,6 +450,7 @@ export const invalidFields: Readonly<Record<string, string>> = {
   state: '`item`',
   draft:
     '`item`: the draft has no `question`, has more than 10,000 characters, or contains something that no question can have',
+  closed: '`item`',
   replace: '`items`',
   details: '`details`',
   accept: '`stand`; `accepts` of `accept`',

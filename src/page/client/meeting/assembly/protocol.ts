@@ -68,7 +68,7 @@ export type Officer = Extract<PartEvent, { type: 'offices' }>['data'][number]
 
 /** A chair's or secretary's change to an item. Without `item` it creates one. */
 export type ItemPatch = Partial<
-  Pick<Item, 'title' | 'text' | 'kind' | 'parent' | 'mover' | 'notes' | 'draft'>
+  Pick<Item, 'title' | 'text' | 'kind' | 'parent' | 'mover' | 'notes' | 'draft' | 'closed'>
 > & {
   item?: number
   state?: 'planned' | 'postponed' | 'withdrawn'

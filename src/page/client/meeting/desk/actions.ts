@@ -88,6 +88,10 @@ function atItem(state: State, item: Item): Actions {
   }
 }
 
+const nominations = ({ id }: Item, closed: boolean): Pick<Action, 'give'> => ({
+  give: [{ type: 'item', item: id, closed }],
+})
+
 function atNominations(state: State, item: Item, seats: number | null): Actions {
   const usual = termsOf(item, state)
   const terms =
@@ -97,11 +101,16 @@ function atNominations(state: State, item: Item, seats: number | null): Actions 
   return {
     main: hasNames
       ? {
-          says: 'do.closeNominations',
+          ...(item.closed ? { says: 'do.put' } : { says: 'do.closeNominations', ...nominations(item, true) }),
           set: toReview({ ...terms, ...(election && { election }), item: item.id }),
         }
       : { says: 'wait.candidate' },
-    links: [{ ...goOn(state, item), says: 'do.skip' }, anotherQuestion(null), ...dropping(state, item)],
+    links: [
+      ...(item.closed ? [{ says: 'do.reopenNominations', ...nominations(item, false) } as const] : []),
+      { ...goOn(state, item), says: 'do.skip' },
+      anotherQuestion(null),
+      ...dropping(state, item),
+    ],
   }
 }
 
@@ -189,7 +198,14 @@ function atResult(state: State, result: Result): Actions {
   const next = goOn(state, now)
   const refill: Action[] =
     emptySeats > 0 && now?.kind === 'election' && !tie
-      ? [{ says: 'do.refill', values: { n: emptySeats }, set: { isResultClosed: true, seats: emptySeats } }]
+      ? [
+          {
+            says: 'do.refill',
+            values: { n: emptySeats },
+            ...nominations(now, false),
+            set: { isResultClosed: true, seats: emptySeats },
+          },
+        ]
       : []
   const unasked = elected.filter(({ accepts }) => accepts === undefined)
   const accept = now

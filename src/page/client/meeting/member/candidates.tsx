@@ -53,9 +53,11 @@ export function CandidacyLinks({
   const say = (accept: boolean) => (): void => give({ type: 'stand', item: item.id, accept })?.()
   return (
     <>
-      {!own && offersStand && <Link onPress={say(true)}>{t('names.stand')}</Link>}
+      {!own && !item.closed && offersStand && <Link onPress={say(true)}>{t('names.stand')}</Link>}
       {own?.stands && <Link onPress={say(false)}>{t('names.withdraw')}</Link>}
-      <Link onPress={() => open({ type: 'nominate', item: item.id })}>{t('names.nominate')}</Link>
+      {!item.closed && (
+        <Link onPress={() => open({ type: 'nominate', item: item.id })}>{t('names.nominate')}</Link>
+      )}
     </>
   )
 }

@@ -170,6 +170,7 @@ function Debate({ state, open, item }: NowProps & { item: Item | undefined }): J
         }
         button={
           isNominating &&
+          !item.closed &&
           !candidacyOf(item, state) && (
             <MainButton
               label={t('names.stand')}

@@ -6,6 +6,7 @@ import { toldOf } from '../support/assembly.ts'
 import { assertAccessible, noChromium, picture, servePages, visit } from '../support/browser.ts'
 import { askAll, atDesk, button, castAll, confirm, goOn, mainButton, pollOf } from '../support/desk-page.ts'
 import { assertInSight, press, smallPhone } from '../support/in-sight.ts'
+import { lookAt } from '../support/preparing.ts'
 import { secretRules } from '../support/secret-vote.ts'
 import { currentRuntime } from '../support/server.ts'
 
@@ -154,6 +155,24 @@ suite('the terms of a question at the desk', { skip }, async () => {
     await goOn(chair, 'Nominate for the empty seat', 'Close nominations', 'Start the vote')
     const { answers } = (await member.next('poll', ({ data }) => data?.answers.length === 1)).data ?? {}
     assert.deepEqual(answers, ['Ben Brown'])
+  })
+
+  test('a pasted election with sub-items is stored as one for each office, unless the chair keeps it whole', async (t) => {
+    const { member, chair } = await atDesk(t, served, [{ type: 'rules', rules: secretRules }])
+    await press(button(chair, 'Add items').first())
+    await chair
+      .getByLabel(/^One item a line/)
+      .fill('1. Begrüßung\n2. Neuwahlen\n  a) Vorsitz\n  b) Kasse\n3. Verschiedenes')
+    await lookAt(chair, 'agenda-offices')
+    await press(chair.getByLabel('One election for each office'))
+    await mainButton(chair, 'Add 3 items').waitFor()
+    await press(chair.getByLabel('One election for each office'))
+    await goOn(chair, 'Add 4 items')
+    const { items } = await toldOf(member, 'agenda', (told) => told.items.length > 0)
+    assert.deepEqual(
+      items.map(({ title, kind }) => `${title} ${kind}`),
+      ['Begrüßung other', 'Neuwahlen: Vorsitz election', 'Neuwahlen: Kasse election', 'Verschiedenes other'],
+    )
   })
 
   test('a phone offers to stand only while nominations are open', async (t) => {

@@ -9,6 +9,7 @@ import { isKept, pairUp } from '../../../../meeting/agenda/invitation/replace.ts
 import { AskDialog } from '../../kit/dialog.tsx'
 import { List, TextField, Tick } from './fields.tsx'
 import { type Kind, kindOf, kinds } from './kinds.ts'
+import { byOffice } from './offices.ts'
 import { Panel, type PanelProps, useSend } from './panel.tsx'
 import { t } from './texts.ts'
 
@@ -33,10 +34,13 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
   const [text, write] = useState('')
   const [corrected, correct] = useState<ReadonlyMap<string, Kind>>(new Map())
   const [wantsReplace, setReplace] = useState(false)
+  const [isByOffice, setByOffice] = useState(true)
   const [isAsking, setAsking] = useState(false)
   const { send, isBusy } = useSend(state, onClose)
   const read = useMemo(() => (text.trim() === '' ? '' : understand(text)), [text])
-  const { items = [], leftOut = 0 } = typeof read === 'string' ? {} : read
+  const { items: invited = [], leftOut = 0 } = typeof read === 'string' ? {} : read
+  const apart = invited.flatMap(byOffice)
+  const items = isByOffice ? apart : invited
   const mayReplace = state.meeting?.state === 'pending' && agenda.some(({ proposed }) => !proposed)
   const replace = wantsReplace && mayReplace
   const twins = replace ? pairUp(agenda, items) : []
@@ -71,6 +75,9 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
             isFirst
             onChange={write}
           />
+          {apart.length > invited.length && (
+            <Tick label={t('paste.byOffice')} value={isByOffice} onChange={setByOffice} />
+          )}
           {mayReplace && <Tick label={t('paste.instead')} value={replace} onChange={setReplace} />}
         </div>
         <div>
@@ -79,8 +86,8 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
           </p>
           {items.length > 0 && (
             <ol class="prepare-found" aria-label={found}>
-              {items.map(({ title, text, number, line }, at) => (
-                <li key={line}>
+              {items.map(({ title, text, number }, at) => (
+                <li key={at}>
                   <span class="hint">{first + at}</span>
                   <div>
                     <bdi>{title}</bdi>

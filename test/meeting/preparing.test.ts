@@ -45,9 +45,9 @@ test('a member amends a motion by editing its text, and the text as moved outlas
   )) ?? { id: 0 }
   assert.deepEqual(
     [kind, parent, title, mover, proposed, moved.text, moved.original],
-    ['amendment', 2, '120 → 110', meeting.name(1), true, text, original],
+    ['amendment', 2, 'Fee: 120 → 110', meeting.name(1), true, text, original],
   )
-  assert.equal((await itemTold(chair, ({ id }) => id === 5))?.title, '+ Juniors pay half.')
+  assert.equal((await itemTold(chair, ({ id }) => id === 5))?.title, 'Fee: + Juniors pay half.')
 
   assert.equal(await ask(chair, { type: 'item', item: 4, state: 'planned' }), 'done')
   const carry = async (item: number): Promise<void> => {

@@ -138,10 +138,10 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     assert.equal(await waiting.getByRole('insertion').innerText(), '110')
     await lookAt(chair, 'agenda-proposals')
     await press(button(chair, 'Decline “Summer party”'))
-    await press(button(chair, 'Accept “120 → 110”'))
+    await press(button(chair, 'Accept “Fee: 120 → 110”'))
     await assertRows(chair, [
       '1 Fee Motion more than half',
-      '1.1 120 → 110 Amendment more than half',
+      '1.1 Fee: 120 → 110 Amendment more than half',
       'Summer party withdrawn',
     ])
 

@@ -139,7 +139,7 @@ suite('the desk of an assembly', { skip }, async () => {
       await toldOf(member, 'agenda', ({ items }) =>
         items.some(({ id, text }) => id === 2 && text === amended),
       )
-      await castAll(everybody, /Annual fee/, [0, 0, 0, 1, 1, 1])
+      await castAll(everybody, /^Annual fee/, [0, 0, 0, 1, 1, 1])
       await vote('Abstain')
       await chair.getByRole('button', { name: 'Decide the tie first', disabled: true }).waitFor()
       await see('11-tie')

@@ -204,7 +204,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await assertFits(page, 'amend', ...marks, button(page, 'Move it'))
     await assertAccessible(page, 'an amendment being written')
     await press(button(page, 'Move it'))
-    await press(said(page, '120 → 110'))
+    await press(said(page, 'Annual fee: 120 → 110'))
     await assertFits(page, 'amendment-moved', ...marks, said(page, 'Moved by Zoë van den Berg'))
     await chairs({ type: 'goto', item: 2 }, { ...motion, question: 'Is the amendment adopted?', item: 2 })
     await assertFits(page, 'amendment-vote', said(page, 'Is the amendment adopted?'), ...marks)

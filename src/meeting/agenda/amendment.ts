@@ -8,16 +8,18 @@ const isOutdated = refuse('motionChanged')
 const changesNothing = refuse('amendsNothing')
 
 const maxQuoted = 40
+/** Of the motion's title, so that all of it stays within the limit of a title. */
+const maxNamed = 80
 
-function quoted(words: readonly string[]): string {
+function quoted(words: readonly string[], max = maxQuoted): string {
   const letters = Array.from(words.join(' '))
-  return (letters.length > maxQuoted ? [...letters.slice(0, maxQuoted - 1), '…'] : letters).join('')
+  return (letters.length > max ? [...letters.slice(0, max - 1), '…'] : letters).join('')
 }
 
 const wordsOf = (text: string): string[] => text.match(/\S+/g) ?? []
 
-/** A title in no language, from the first word that differs to the last: "120 → 110". Null if none does. */
-function titleOf(before: string, after: string): string | null {
+/** The change in no language, from the first word that differs to the last: "120 → 110". Null if none does. */
+function changeOf(before: string, after: string): string | null {
   const [old, edited] = [wordsOf(before), wordsOf(after)]
   const shorter = Math.min(old.length, edited.length)
   let [head, tail] = [0, 0]
@@ -40,7 +42,8 @@ export function amendmentOf(
   if (motion.voted) return wasVotedOn
   if (asked === item) return underVote
   if (original !== undefined && original !== motion.text) return isOutdated
-  const change = titleOf(motion.text, text)
+  const change = changeOf(motion.text, text)
   if (change === null) return changesNothing
-  return { kind: 'amendment', parent: item, title: title ?? foldText(change), text, original: motion.text }
+  const usual = foldText(`${quoted(wordsOf(motion.title), maxNamed)}: ${change}`)
+  return { kind: 'amendment', parent: item, title: title ?? usual, text, original: motion.text }
 }

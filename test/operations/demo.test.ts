@@ -9,6 +9,7 @@ import type { Page } from 'playwright-core'
 import type { Sql } from 'postgres'
 import { lanAddress } from '../../demo/links.ts'
 import { people } from '../../demo/people.ts'
+import { readMembers } from '../../src/association/members/store.ts'
 import { addMembers, giveKeys } from '../../src/association/roll.ts'
 import { localOptions } from '../../src/db/local/address.ts'
 import { programFolders } from '../../src/db/local/binaries.ts'
@@ -193,13 +194,19 @@ suite('the demo', { skip }, () => {
     assert.equal((await fetch(`${demo.home}meeting/${old.id}/${old.members[0]?.key}/record`)).status, 200)
     assert.ok((await readHome(demo.home)).includes(new URL(demo.organiser).hash))
 
+    const names = (): Promise<string[]> =>
+      folder.query(async (sql) => (await readMembers(sql)).map(({ name }) => name))
     await folder.query((sql) =>
       sql.begin(async (tx) => {
+        await tx`update membership_meeting set state = 1 where id = 2`
+        await tx`update membership_member set fullname = 'Ben Example' where fullname = 'Sean Smith'`
         await tx`update plenum.member set entitled = false`
         await addMembers(tx, [{ name: 'Ada Example' }])
         await giveKeys(tx)
       }),
     )
+    await until('the sample members are erased', async () => (await names()).length === 2)
+    assert.deepEqual(await names(), ['Ben Example', 'Ada Example'])
     await demo.stop()
     const own = await folder.start()
     assert.equal(own.chair, '')

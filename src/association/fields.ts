@@ -1,11 +1,16 @@
 import * as v from 'valibot'
 import { cleanText, isAtMost, withoutDirections } from '../hub/text.ts'
+import { withoutColours } from './list/cells.ts'
 
 /** Text of one line, with at most `max` characters. It may be empty. */
 export const line = (max: number) =>
   v.pipe(
     v.string(),
-    v.transform((text) => withoutDirections(cleanText(text)).replace(/\s+/g, ' ').trim()),
+    v.transform((text) =>
+      withoutDirections(cleanText(withoutColours(text)))
+        .replace(/\s+/g, ' ')
+        .trim(),
+    ),
     v.check((text) => isAtMost(text, max)),
   )
 

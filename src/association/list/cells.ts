@@ -1,10 +1,15 @@
 import { limits } from './remark.ts'
 
+/** Removes a terminal's colours and other control sequences (ECMA-48), which a program's output brings along. */
+export const withoutColours = (text: string): string =>
+  // oxlint-disable-next-line no-control-regex -- a control character begins them
+  text.replace(/(?:\u001b\[|\u009b)[0-?]*[ -/]*[@-~]|\u001b\(B/g, '')
+
 /** A cell as one line of text, without what cannot be seen, and without the guards that exports put against formulas. */
 export const cleaned = (cell: string | undefined): string =>
   cell === undefined || cell === ''
     ? ''
-    : cell
+    : withoutColours(cell)
         .replace(/[\u00ad\u200b\u2060\ufeff\u202a-\u202e\u2066-\u2069]/g, '')
         .replace(/[\s\p{Cc}]+/gu, ' ')
         .trim()

@@ -179,3 +179,10 @@ test('a file past a limit is refused', async () => {
   )
   await refused(zipSync({ ...files, 'xl/worksheets/sheet1.xml': strToU8(far) }), 'sheetTooLarge')
 })
+
+test('a terminal’s colours are no part of a name, and their semicolons part no cells', async () => {
+  const list =
+    '\u001b[1mName\u001b[m;E-mail\n\u001b[1;31mAda Berg\u001b(B\u001b[0m\u001b[K;ada@example.org\nBen [2m] Lind;'
+  assert.deepEqual(await column(list, 'name'), ['Ada Berg', 'Ben [2m] Lind'])
+  assert.equal((await column(list, 'email'))[0], 'ada@example.org')
+})

@@ -1,5 +1,6 @@
 import Papa from 'papaparse'
 import { decodeText, FileError, mib } from '../../edge/text-file.ts'
+import { withoutColours } from './cells.ts'
 import { limits, ListError } from './remark.ts'
 import type { Rows, Sheet } from './types.ts'
 import { readWorkbook } from './workbook.ts'
@@ -41,7 +42,8 @@ export function sheetOfText(whole: string): Sheet {
     throw new ListError('notAList')
   // Excel's hint stands in a line of its own, which stays as an empty row, so that rows keep their numbers.
   const [hint = '', named] = /^"?sep=(.)"?(?=\r?\n)/.exec(whole) ?? []
-  const text = whole.slice(hint.length).replace(/\r\n?/g, '\n')
+  // Colours go first, since they have semicolons.
+  const text = withoutColours(whole.slice(hint.length)).replace(/\r\n?/g, '\n')
   const delimiter = named ?? delimiterOf(text)
   const rows: string[][] = []
   let filled = 0

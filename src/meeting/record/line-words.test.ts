@@ -80,3 +80,17 @@ test('numbers and majorities are written as the reader would', () => {
   assert.equal(needs(2, 3), 'Vote 3 needs two thirds of the ballots; may vote: 1,200')
   assert.equal(needs(3, 5), 'Vote 3 needs at least 3/5 of the ballots; may vote: 1,200')
 })
+
+test('the three usual answers are in the reader’s language, and nothing else that reads like one', () => {
+  const said = (name: string, answer: string) =>
+    lineWords(lineWordsIn('de'), systemLine('voted', { name, answer })).join('')
+  assert.deepEqual(
+    [said('No', 'Yes'), said('Ada', 'No'), said('Ada', 'Abstain'), said('Ada', 'Yes, later')],
+    [
+      'No hat abgestimmt: Ja',
+      'Ada hat abgestimmt: Nein',
+      'Ada hat abgestimmt: Enthaltung',
+      'Ada hat abgestimmt: Yes, later',
+    ],
+  )
+})

@@ -28,12 +28,11 @@ export function lineWords<English extends Catalogue>(
     if (typeof value === 'object') filled[name] = value.map(listed).join(', ')
     else if (typeof value === 'number') filled[name] = form === 'percent' ? texts.percent(value / 100) : value
     else if (form === 'decimal') filled[name] = texts.number(value)
-    else if (form !== 'phrase') filled[name] = form === 'label' ? value : apart(value)
-    else {
-      // A phrase without a message of its own selects one of the line's sentences.
-      const key = `${name}.${value}`
-      filled[name] = texts.has(key) ? t(key) : value
-    }
+    // The three usual answers are stored in English.
+    else if ((form === 'phrase' || name === 'answer') && texts.has(`${name}.${value}`))
+      filled[name] = t(`${name}.${value}`)
+    // A phrase without a message of its own selects one of the line's sentences.
+    else filled[name] = form === 'phrase' || form === 'label' ? value : apart(value)
   }
   if ('bound' in values) {
     const named = `share.${values.bound}.${values.numerator}/${values.denominator}`

@@ -145,7 +145,7 @@ function pollFigure(poll: RecordPoll, number: number, words: Words, formats: For
   const until = ended !== null && dayOf(ended) === dayOf(opened) ? clock(ended) : ended && moment(ended)
   return markup`<figure>
 <figcaption><p class="number">${words('poll', { number: formats.number(poll.decision?.number ?? number) })}</p><h3 lang="" dir="auto">${question}</h3></figcaption>
-${isAssent ? null : tally === null ? answerList(poll) : resultTable(poll, tally, words, formats)}<p class="${ending === 'aborted' ? 'aborted' : 'how'}">${isAssent ? null : words(`endings.${ending ?? (tally === null ? 'hidden' : 'underWay')}`)}${
+${isAssent ? null : tally === null ? answerList(poll, words) : resultTable(poll, tally, words, formats)}<p class="${ending === 'aborted' ? 'aborted' : 'how'}">${isAssent ? null : words(`endings.${ending ?? (tally === null ? 'hidden' : 'underWay')}`)}${
     tally === null
       ? null
       : ` ${present === null ? words('voters', { n: voters }) : words('votersOf', { n: voters, present })}`
@@ -162,15 +162,15 @@ function decisionOf({ decision, answers }: RecordPoll, words: Words): Markup | n
   return markup`<div class="decision">${lines.map((line) => systemLine(line, words))}</div>\n`
 }
 
-const answerList = ({ answers }: RecordPoll): Markup => markup`<ul class="answers" lang="">
-${answers.map((answer) => markup`<li dir="auto">${answer}</li>\n`)}</ul>
+const answerList = (poll: RecordPoll, words: Words): Markup => markup`<ul class="answers" lang="">
+${poll.answers.map((answer) => markup`<li dir="auto">${answerIn(poll.decision, answer, words)}</li>\n`)}</ul>
 `
 
-const usualAnswers = new Map<string, 'answer.yes' | 'answer.no' | 'answer.abstain'>([
-  ['Yes', 'answer.yes'],
-  ['No', 'answer.no'],
-  ['Abstain', 'answer.abstain'],
-])
+/** The three usual answers are in the reader's language, as in the lines. */
+function answerIn(decision: RecordPoll['decision'], answer: string, { language }: Words): string {
+  const t = lineWordsIn(language)
+  return !decision?.election && t.has(`answer.${answer}`) ? t(`answer.${answer}`) : answer
+}
 
 /** The bars are decorative: the cells hold the same information. */
 function resultTable(
@@ -195,8 +195,7 @@ function resultTable(
     const mark = leads(votes) ? new Markup(' class="most"') : null
     const said = leads(votes) && leading !== null ? markup` <span class="leading">${leading}</span>` : null
     const [sum, part] = shown[index] === null ? ['–', '–'] : [formats.number(votes), formats.percent(share)]
-    const usual = decision && !decision.election ? usualAnswers.get(answer) : undefined
-    return markup`<tr${mark}><th scope="row"><span lang="" dir="auto">${usual ? words(usual) : answer}</span>${said}${bar(share)}</th><td>${sum}</td><td>${part}</td></tr>
+    return markup`<tr${mark}><th scope="row"><span lang="" dir="auto">${answerIn(decision, answer, words)}</span>${said}${bar(share)}</th><td>${sum}</td><td>${part}</td></tr>
 `
   })
   return markup`<table>

@@ -1,6 +1,6 @@
 import type { ISql } from 'postgres'
 import * as v from 'valibot'
-import { UsageError } from '../config/flag.ts'
+import { isMeetingId, UsageError } from '../config/flag.ts'
 import { printable } from '../edge/printable.ts'
 import type { Person } from './data.ts'
 import { eraseMeeting } from './erase.ts'
@@ -74,7 +74,7 @@ export const eraseCommand: AssociationCommand<number> = {
   manual:
     "Removes all that Plenum holds about a meeting, for good: transcript, attendance, votes, papers, links and minutes. Minutes that were downloaded stay valid. A meeting that is open is refused. On a site's database it takes a meeting that the site has deleted.",
   parse([id = '', ...rest]) {
-    if (!/^[1-9]\d{0,14}$/.test(id) || rest.length > 0) throw new UsageError('erase takes MEETING (its id)')
+    if (!isMeetingId(id) || rest.length > 0) throw new UsageError('erase takes MEETING (its id)')
     return Number(id)
   },
   run: (sql, id) =>

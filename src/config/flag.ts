@@ -238,3 +238,6 @@ export function withReason<T>(parse: () => T): T {
 export function envTwin(name: string): string {
   return `PLENUM_${name.toUpperCase().replaceAll('-', '_')}`
 }
+
+/** Whether a command's argument is the id of a meeting. Fifteen digits are exact as a number. */
+export const isMeetingId = (text: string): boolean => /^[1-9]\d{0,14}$/.test(text)

@@ -1,4 +1,4 @@
-import { UsageError } from '../../config/flag.ts'
+import { isMeetingId, UsageError } from '../../config/flag.ts'
 import { onOwnDatabase } from '../own-command.ts'
 import { baseUrl } from '../settings.ts'
 import { exportLinks, linkTable } from './links.ts'
@@ -11,7 +11,7 @@ export const linksCommand = onOwnDatabase<number>({
   manual:
     "Prints CSV with the columns number, name, email and link, for everybody who is invited to the meeting. Whoever has a member's link can vote for them, so the export is logged, and is in the minutes if the meeting is open.",
   parse([id = '', ...rest]) {
-    if (!/^[1-9]\d{0,14}$/.test(id) || rest.length > 0) throw new UsageError('links takes MEETING (its id)')
+    if (!isMeetingId(id) || rest.length > 0) throw new UsageError('links takes MEETING (its id)')
     return Number(id)
   },
   async run(sql, meeting, { config }) {

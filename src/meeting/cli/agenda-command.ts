@@ -1,5 +1,5 @@
 import type { Sql } from 'postgres'
-import { onOff, UsageError } from '../../config/flag.ts'
+import { isMeetingId, onOff, UsageError } from '../../config/flag.ts'
 import { printable } from '../../edge/printable.ts'
 import { readBytes } from '../../edge/read-file.ts'
 import { decodeText, FileError } from '../../edge/text-file.ts'
@@ -140,7 +140,7 @@ export const agendaCommand: DoorCommand<Asked> = {
     preview: { ...onOff, help: 'print the items, and change nothing' },
   },
   parse([meeting = '', file, ...rest], flags) {
-    if (!/^[1-9]\d{0,14}$/.test(meeting) || !file || rest.length > 0)
+    if (!isMeetingId(meeting) || !file || rest.length > 0)
       throw new UsageError(
         'agenda takes MEETING (its id) and a file with the invitation, and perhaps -preview and -replace',
       )

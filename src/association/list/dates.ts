@@ -40,3 +40,7 @@ export function readDate(cell: string): Readings {
   const month = (plain(text).match(/[a-z]{3,}/g) ?? []).map(monthOf).findLast((one) => one > 0)
   return sure(month !== undefined && numbers.length === 2 ? day(b, month, a) : null)
 }
+
+/** The day in the association's zone, as YYYY-MM-DD. */
+export const todayIn = (zone: string | null): string =>
+  new Date().toLocaleDateString('sv', zone === null ? {} : { timeZone: zone })

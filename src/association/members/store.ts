@@ -85,7 +85,3 @@ export async function importList(tx: ISql, request: ImportRequest): Promise<{ pl
   await giveKeys(tx)
   return { plan, isMade: true }
 }
-
-/** The day in the association's zone, as YYYY-MM-DD. */
-export const todayIn = (zone: string | null): string =>
-  new Date().toLocaleDateString('sv', zone === null ? {} : { timeZone: zone })

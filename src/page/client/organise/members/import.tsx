@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useMemo, useState } from 'preact/hooks'
 import type { ImportRequest, Preview } from '../../../../association/members/data.ts'
+import { todayIn } from '../../../../association/list/dates.ts'
 import { guessLayout, hasName, likeliestSheet } from '../../../../association/list/layout.ts'
 import { type List, readList } from '../../../../association/list/list.ts'
 import { ListError } from '../../../../association/list/remark.ts'
@@ -76,12 +77,7 @@ function SheetImport({
   const [isSending, setSending] = useState(false)
   const list = useMemo((): List | ListError => {
     try {
-      return readList(
-        sheet,
-        layout,
-        choices,
-        new Date().toLocaleDateString('sv', zone ? { timeZone: zone } : {}),
-      )
+      return readList(sheet, layout, choices, todayIn(zone))
     } catch (error) {
       if (error instanceof ListError) return error
       throw error

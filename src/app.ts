@@ -17,7 +17,7 @@ import { type Caller, clientAddress, type ProxyTrust } from './edge/remote.ts'
 import { isLiteralPath } from './edge/target.ts'
 import { createWebSockets, isUpgrade, type WebSocketOptions } from './edge/websocket.ts'
 import type { About, Door } from './hub/door.ts'
-import { serveModule, servePage, serveParts, statusPageRoutes } from './page/routes.ts'
+import { serveModule, servePage, servePart, statusPageRoutes } from './page/routes.ts'
 import type { ServedDoor } from './server/owned-doors.ts'
 import type { Serving } from './server/serving.ts'
 
@@ -144,7 +144,7 @@ function routeDoor(
     prepared: () => serving.prepared && serving.has(door.name),
     databaseAnswers: async () => (await databaseAnswers()) === null,
     page: servePage,
-    part: serveParts(),
+    part: servePart,
     module: serveModule,
   }
   app.route(

@@ -75,12 +75,10 @@ export function servePage(name: string): (c: Context) => Promise<Response> {
     return page()
   }
 
-  const part = serveParts()
-
   return async function page(c) {
     // Any other value is somebody's own parameter, which pages ignore.
     const file = c.req.query('file') ?? ''
-    if (/^[a-z]+-[\w-]{22}\.js$/.test(file)) return await (part(c, file) ?? c.notFound())
+    if (/^[a-z]+-[\w-]{22}\.js$/.test(file)) return await (servePart(c, file) ?? c.notFound())
     const { policy, tag, text } = await pageFor(brandOf(c))
     const encoding = chooseEncoding(c.req.header('accept-encoding') ?? '')
     const headers = {
@@ -97,22 +95,21 @@ export function servePage(name: string): (c: Context) => Promise<Response> {
   }
 }
 
-/** Serves the lazily loaded parts of pages by file name. Returns null if there is no such part. */
-export function serveParts(): (c: Context, file: string) => Promise<Response> | null {
-  const opened = new Map<string, Text>()
-  return function part(c, file) {
-    const brotli = Object.hasOwn(PLENUM_PARTS, file) ? PLENUM_PARTS[file] : undefined
-    if (brotli === undefined) return null
-    const text = opened.get(file) ?? openText(brotli)
-    opened.set(file, text)
-    return send(c, text, chooseEncoding(c.req.header('accept-encoding') ?? ''), {
-      'content-type': 'text/javascript; charset=utf-8',
-      // A new build has a new file name.
-      'cache-control': 'public, max-age=31536000, immutable',
-      vary: 'accept-encoding',
-      ...privateHeaders,
-    })
-  }
+const openedParts = new Map<string, Text>()
+
+/** Serves a lazily loaded part of a page by its file name. Returns null if there is no such part. */
+export function servePart(c: Context, file: string): Promise<Response> | null {
+  const brotli = Object.hasOwn(PLENUM_PARTS, file) ? PLENUM_PARTS[file] : undefined
+  if (brotli === undefined) return null
+  const text = openedParts.get(file) ?? openText(brotli)
+  openedParts.set(file, text)
+  return send(c, text, chooseEncoding(c.req.header('accept-encoding') ?? ''), {
+    'content-type': 'text/javascript; charset=utf-8',
+    // A new build has a new file name.
+    'cache-control': 'public, max-age=31536000, immutable',
+    vary: 'accept-encoding',
+    ...privateHeaders,
+  })
 }
 
 async function send(

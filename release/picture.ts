@@ -3,7 +3,8 @@ import { fileURLToPath } from 'node:url'
 import type { Page } from 'playwright-core'
 import { launchChromium } from '../test/support/browser.ts'
 import { type Demo, newDemoFolder, startDemo } from '../test/support/demo.ts'
-import { button, goOn, mainButton } from '../test/support/desk-page.ts'
+import { goOn, mainButton } from '../test/support/desk-page.ts'
+import { button } from '../test/support/in-sight.ts'
 import { scaledTimeout } from '../test/support/timeouts.ts'
 
 // Makes the pictures of the README and the docs, by chairing the demo's assembly. It needs Chromium, and the bundle that

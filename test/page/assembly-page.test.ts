@@ -2,18 +2,8 @@ import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { ask as order, enroll, houseRules, toldOf } from '../support/assembly.ts'
 import { assertAccessible, noChromium, picture, servePages, visit } from '../support/browser.ts'
-import {
-  askAll,
-  atDesk,
-  button,
-  castAll,
-  confirm,
-  goOn,
-  mainButton,
-  pollOf,
-  v1,
-} from '../support/desk-page.ts'
-import { assertInSight, laptop, press, smallPhone } from '../support/in-sight.ts'
+import { askAll, atDesk, castAll, confirm, goOn, mainButton, pollOf, v1 } from '../support/desk-page.ts'
+import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { checkerOf, draw, secretPollOf, secretRules, stampOf } from '../support/secret-vote.ts'
 import { currentRuntime } from '../support/server.ts'

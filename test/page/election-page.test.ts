@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { ask } from '../support/assembly.ts'
 import { assertAccessible, desktop, noChromium, openPage, picture, servePages } from '../support/browser.ts'
-import { assertInSight, isInSight, press } from '../support/in-sight.ts'
+import { assertInSight, button, isInSight, press } from '../support/in-sight.ts'
 import { KeyboardUser } from '../support/keyboard.ts'
-import { assertFits, assertNarrow, button, said, stageAssembly, v1 } from '../support/member-page.ts'
+import { assertFits, assertNarrow, said, stageAssembly, v1 } from '../support/member-page.ts'
 import { currentRuntime } from '../support/server.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
@@ -37,8 +37,13 @@ suite('an election on a member’s page', { skip }, async () => {
       button(page, 'Leave it blank'),
     )
     for (const box of boxes.slice(0, 4)) await press(box)
-    await press(button(page, 'One name too many'))
-    await assertFits(page, 'election-too-many', ...boxes, button(page, 'One name too many'))
+    await press(button(page, 'One name too many', { disabled: true }))
+    await assertFits(
+      page,
+      'election-too-many',
+      ...boxes,
+      button(page, 'One name too many', { disabled: true }),
+    )
     await assertAccessible(page, 'the paper of an election')
     await assertNarrow(page, 'election')
     await press(page.getByRole('checkbox', { name: 'Dan Brown' }))
@@ -102,7 +107,12 @@ suite('an election on a member’s page', { skip }, async () => {
         Array.from({ length: 30 }, (_, n) => `Member ${n + 101} Example`),
       ),
     )
-    await assertFits(page, 'election-long', said(page, '30 names for 1 seat.'), button(page, 'Mark a name'))
+    await assertFits(
+      page,
+      'election-long',
+      said(page, '30 names for 1 seat.'),
+      button(page, 'Mark a name', { disabled: true }),
+    )
     const last = page.getByRole('radio', { name: 'Member 130' })
     assert.equal(await isInSight(last), false)
     await page.evaluate('scrollTo(0, document.body.scrollHeight)')

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { ask } from '../support/assembly.ts'
 import { assertAccessible, noChromium, openPage, picture, servePages, setClock } from '../support/browser.ts'
-import { assertInSight, laptop, press } from '../support/in-sight.ts'
+import { assertInSight, button, laptop, press } from '../support/in-sight.ts'
 import { KeyboardUser } from '../support/keyboard.ts'
-import { assertFits, button, said, stageAssembly, tab, v1 } from '../support/member-page.ts'
+import { assertFits, said, stageAssembly, tab, v1 } from '../support/member-page.ts'
 import { currentRuntime } from '../support/server.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')

@@ -4,8 +4,8 @@ import type { Locator, Page } from 'playwright-core'
 import { openAssociation } from '../support/association.ts'
 import { launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
 import { askAll } from '../support/desk-page.ts'
-import { assertInSight, isInSight, laptop, press, smallPhone } from '../support/in-sight.ts'
-import { assertFits, button, said } from '../support/member-page.ts'
+import { assertInSight, button, isInSight, laptop, press, smallPhone } from '../support/in-sight.ts'
+import { assertFits, said } from '../support/member-page.ts'
 import { secretRules } from '../support/secret-vote.ts'
 
 /** Turns the wheel as a person does, until the control can be seen, and presses it. */

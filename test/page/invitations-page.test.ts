@@ -7,9 +7,9 @@ import { after, suite, test } from 'node:test'
 import type { Locator, Page } from 'playwright-core'
 import { openAssociation } from '../support/association.ts'
 import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
-import { assertInSight, laptop, press, smallPhone } from '../support/in-sight.ts'
+import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { account, openMailServer, trustingMail } from '../support/mail-server.ts'
-import { button, lookAt, scrollAndPress, typeIn } from '../support/preparing.ts'
+import { lookAt, scrollAndPress, typeIn } from '../support/preparing.ts'
 import { currentRuntime } from '../support/server.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')

@@ -3,9 +3,9 @@ import { suite, test } from 'node:test'
 import { announced } from '../support/announcements.ts'
 import { ask, houseRules } from '../support/assembly.ts'
 import { assertAccessible, noChromium, picture, servePages } from '../support/browser.ts'
-import { assertInSight, laptop, press } from '../support/in-sight.ts'
+import { assertInSight, button, laptop, press } from '../support/in-sight.ts'
 import { KeyboardUser } from '../support/keyboard.ts'
-import { assertFits, assertNarrow, button, said, stageAssembly, tab, v1 } from '../support/member-page.ts'
+import { assertFits, assertNarrow, said, stageAssembly, tab, v1 } from '../support/member-page.ts'
 import { currentRuntime } from '../support/server.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')

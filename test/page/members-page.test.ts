@@ -4,11 +4,10 @@ import { fileURLToPath } from 'node:url'
 import type { Page } from 'playwright-core'
 import { openAssociation } from '../support/association.ts'
 import { assertAccessible, launchChromium, noChromium, picture } from '../support/browser.ts'
-import { assertInSight, laptop, press, smallPhone } from '../support/in-sight.ts'
+import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { currentRuntime } from '../support/server.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the page is the same on both runtimes')
-const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true, disabled: false })
 
 async function choose(page: Page, name: string): Promise<void> {
   const chooser = page.waitForEvent('filechooser')

@@ -4,9 +4,9 @@ import type { Page } from 'playwright-core'
 import type { Rules } from '../../src/meeting/assembly/rules.ts'
 import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
 import { noChromium, picture, servePages, visit } from '../support/browser.ts'
-import { laptop, press } from '../support/in-sight.ts'
+import { button, laptop, press } from '../support/in-sight.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
-import { button, lookAt, radio, scrollAndPress, typeIn } from '../support/preparing.ts'
+import { lookAt, radio, scrollAndPress, typeIn } from '../support/preparing.ts'
 import { currentRuntime } from '../support/server.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')

@@ -5,9 +5,9 @@ import { checkBallots } from '../../src/meeting/ballot/published.ts'
 import { ask, enroll } from '../support/assembly.ts'
 import { assertAccessible, launchChromium, noChromium, openPage } from '../support/browser.ts'
 import { createDatabase } from '../support/database.ts'
-import { assertInSight, press, smallPhone } from '../support/in-sight.ts'
+import { assertInSight, button, press, smallPhone } from '../support/in-sight.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
-import { assertFits, button, said, stageAssembly, tab, v1 } from '../support/member-page.ts'
+import { assertFits, said, stageAssembly, tab, v1 } from '../support/member-page.ts'
 import { checkerOf, draw, secretMotion, secretPollOf, secretRules, stampOf } from '../support/secret-vote.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
 import { openTcpProxy } from '../support/tcp-proxy.ts'
@@ -85,7 +85,7 @@ suite('a secret vote on a member’s page', { skip }, async () => {
       said(member, question),
       said(member, text),
       ...answers,
-      button(member, 'Choose an answer'),
+      button(member, 'Choose an answer', { disabled: true }),
     )
     assert.equal(await member.getByRole('radio').count(), 3)
     await press(button(member, 'Secret ballot'))

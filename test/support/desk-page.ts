@@ -4,16 +4,12 @@ import type { Browser, Locator, Page } from 'playwright-core'
 import type { Sql } from 'postgres'
 import { ask, enroll } from './assembly.ts'
 import { type Visit, visit } from './browser.ts'
-import { laptop, press } from './in-sight.ts'
+import { button, laptop, press } from './in-sight.ts'
 import type { Member } from './meeting-client.ts'
 import { createMeetingFixture } from './meeting-fixture.ts'
 import type { Plenum } from './server.ts'
 
 export const v1 = { protocols: ['plenum.v1'] }
-
-/** A button that can be pressed. */
-export const button = (within: Page | Locator, name: string | RegExp): Locator =>
-  within.getByRole('button', { name, exact: true, disabled: false })
 
 /** The desk's main button, once it says this and can be pressed. */
 export const mainButton = (page: Page, name: string | RegExp): Locator =>

@@ -1,10 +1,14 @@
 import assert from 'node:assert/strict'
-import type { Locator } from 'playwright-core'
+import type { Locator, Page } from 'playwright-core'
 
 // Playwright scrolls to a control before it presses it. A person does not know that there is something to scroll to.
 
 export const smallPhone = { width: 360, height: 660 }
 export const laptop = { width: 1280, height: 720 }
+
+/** A button that can be pressed, or with `disabled` one that cannot. */
+export const button = (within: Page | Locator, name: string | RegExp, { disabled = false } = {}): Locator =>
+  within.getByRole('button', { name, exact: true, disabled })
 
 /** Runs in the page, and returns the middle of a control if all of it can be seen, or else the reason why not. */
 const lookAt = `(control) => {

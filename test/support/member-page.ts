@@ -83,9 +83,6 @@ export async function stageAssembly(
   }
 }
 
-export const button = (page: Page | Locator, name: string | RegExp): Locator =>
-  page.getByRole('button', { name, exact: true })
-
 export const tab = (page: Page, name: string): Locator => page.getByRole('tab', { name })
 
 /** A text of the step, and not its echo in the talk or for screen readers. */

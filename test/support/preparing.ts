@@ -3,9 +3,6 @@ import type { Locator, Page } from 'playwright-core'
 import { assertAccessible, picture } from './browser.ts'
 import { laptop, press, smallPhone } from './in-sight.ts'
 
-export const button = (page: Page | Locator, name: string | RegExp): Locator =>
-  page.getByRole('button', { name, exact: true, disabled: false })
-
 export const radio = (page: Page | Locator, name: string): Locator =>
   page.getByRole('radio', { name, exact: true })
 

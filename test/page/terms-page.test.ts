@@ -175,6 +175,42 @@ suite('the terms of a question at the desk', { skip }, async () => {
     )
   })
 
+  test('a phone shows the terms, a double majority whole, and what members get, all at once', async (t) => {
+    const { chair } = await atDesk(
+      t,
+      served,
+      [
+        { type: 'rules', rules: presets['de-weg'] },
+        {
+          type: 'item',
+          title: 'A lift',
+          kind: 'motion',
+          text: 'A lift is built in the yard, at the cost of all.',
+        },
+        ...underWay,
+      ],
+      { viewport: smallPhone },
+    )
+    await goOn(chair, 'Put to the vote')
+    const majority = chair.getByLabel('Majority')
+    await picture(chair, 'terms-usual-phone')
+    await majority.selectOption('building')
+    await lookAt(chair, 'terms-double')
+    await chair.setViewportSize(smallPhone)
+    await chair.getByRole('tablist').waitFor()
+    const paper = chair.getByRole('region', { name: 'What members get' })
+    const [shown, list] = [chair.locator('.wrapped > span'), await majority.boundingBox()]
+    assert.equal(
+      await shown.innerText(),
+      'Over 2/3 of yes and no + At least 1/2 of all shares (Building change at the cost of all)',
+    )
+    const box = await shown.boundingBox()
+    assert.ok(
+      box && list && box.y + box.height < list.y + list.height && box.x + box.width < list.x + list.width,
+    )
+    await assertInSight(majority, paper.getByRole('radio', { name: 'Abstain' }))
+  })
+
   test('a phone offers to stand only while nominations are open', async (t) => {
     const { meeting, chair } = await atDesk(t, served, [
       { type: 'rules', rules: secretRules },

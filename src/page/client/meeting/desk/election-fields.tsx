@@ -19,6 +19,7 @@ export function ElectionFields({ id, terms, election, onChange }: FieldsProps): 
       <div class="terms-pair">
         <List
           id={`${id}-method`}
+          isWrapped
           label={t('form.method')}
           chosen={method}
           options={methods

@@ -5,13 +5,15 @@ type ListProps<Value extends string> = {
   label: string
   chosen: Value
   options: readonly (readonly [value: Value, text: string])[]
+  /** Whether the chosen text is shown in full, on several lines. A browser's list cuts it off. */
+  isWrapped?: boolean
   onChoose: (value: Value) => void
 }
 
 export function List<Value extends string>(props: ListProps<Value>): JSX.Element {
-  const { id, label, chosen, options, onChoose } = props
+  const { id, label, chosen, options, isWrapped = false, onChoose } = props
   return (
-    <div class="field">
+    <div class={isWrapped ? 'field wrapped' : 'field'}>
       <label for={id}>{label}</label>
       <select id={id} value={chosen} onChange={({ currentTarget }) => onChoose(currentTarget.value as Value)}>
         {options.map(([value, text]) => (
@@ -20,6 +22,7 @@ export function List<Value extends string>(props: ListProps<Value>): JSX.Element
           </option>
         ))}
       </select>
+      {isWrapped && <span aria-hidden="true">{options.find(([value]) => value === chosen)?.[1]}</span>}
     </div>
   )
 }

@@ -10,7 +10,7 @@ type FieldProps = { id: string; rules: Rules; terms: Draft; onChange: (terms: Dr
 /** The option for a majority that the rules do not name. No name has a line break. */
 const unnamed = '\n'
 
-/** A majority in a few words. The share comes first, because a narrow list cuts off the end. */
+/** A majority in a few words. The share comes first, because a narrow list of options may cut off the end. */
 function shareOf({ need: [part, whole], atLeast, base, by, and }: Omit<Majority, 'tie'>): string {
   const share = whole === 100 || part === whole ? t.percent(part / whole) : `${part}/${whole}`
   const first = t(by === 'shares' ? 'majority.shares' : 'majority.share', {
@@ -43,6 +43,7 @@ export function MajorityField({ id, rules, terms, onChange }: FieldProps): JSX.E
       id={id}
       label={t('form.majority')}
       chosen={chosen}
+      isWrapped
       options={[
         ...(spelled && chosen === unnamed ? [[unnamed, shareOf(spelled)] as const] : []),
         ...(isLikeMotion ? [] : [['', usual] as const]),

@@ -15,7 +15,7 @@ export function PaperPreview({ terms, rules, text }: PreviewProps): JSX.Element 
         {question}
       </p>
       {text && <ClippedText lines={2}>{text}</ClippedText>}
-      <p class="hint">
+      <p class={election ? 'hint' : 'hint needs'}>
         {election && howTo(election, answers.length)} {needsSentence(terms, rules)}
       </p>
       <fieldset disabled>

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { presets } from '../../src/meeting/assembly/presets.ts'
 import { codeOf } from '../../src/meeting/ballot/texts.ts'
+import { addLine, beginChain } from '../../src/meeting/minutes/chain.ts'
 import { sha256 } from '../../src/meeting/minutes/hashes.ts'
 import { toldOf } from '../support/assembly.ts'
 import { openAssembly, startSigning } from '../support/decided-meeting.ts'
@@ -79,6 +80,48 @@ test('minutes prove what they print', async (t) => {
         assert.match(text, /"Board": .*elected.*: "Bob"; not every seat is filled$/m)
         assert.match(text, new RegExp(`Ballot ${code}`))
         assert.doesNotMatch(text, /^\?|Not (proven|checked)|does not cover/m)
+      }
+    },
+  )
+
+  await t.test(
+    'a record that names another root than the ballots have is wrong, although it is sealed',
+    async () => {
+      const at = file.lines.findIndex(({ text }) => text.startsWith('The list of question 5 has the root '))
+      const naming = (change) =>
+        signedAgain(file, (copy) => {
+          const { facts } = copy
+          // The vote's fingerprint follows the root.
+          const lines = (copy.lines = copy.lines.slice(0, at + 2))
+          lines[at].text = change(lines[at].text)
+          const hash = lines.reduce(addLine, beginChain(facts.meeting.id, lines[0].id))
+          facts.seals = facts.seals.filter(({ line }) => line < lines[at].id)
+          facts.seals.push({
+            line: lines.at(-1).id,
+            hash: Buffer.from(hash).toString('hex'),
+            isChanged: false,
+          })
+          facts.polls = facts.polls.slice(0, 5)
+        })
+      assert.equal(
+        (
+          await verifyBoth(
+            naming((text) => text),
+            {},
+          )
+        ).status,
+        0,
+      )
+      for (const [right, wrong] of [
+        [/root [\da-f-]{9}/, 'root 0000-0000'],
+        ['ballots: 5', 'ballots: 500'],
+      ]) {
+        const { status, texts } = await verifyBoth(
+          naming((text) => text.replace(right, wrong)),
+          {},
+        )
+        assert.equal(status, 1)
+        for (const text of texts) assert.match(text, /not the root that the record names/)
       }
     },
   )

@@ -27,7 +27,7 @@ const spared = withLot(2 ** 32 - 1)
 suite('a large secret vote on members’ pages', { skip }, async () => {
   const db = await createDatabase()
   // One page connects through a proxy, which has its own port.
-  const plenum = await startPlenum({ database: db.url, origin: '*', flags: ['-rate', '0'] })
+  const plenum = await startPlenum({ database: db.url, origin: '*', grace: 0, flags: ['-rate', '0'] })
   const browser = await launchChromium()
   after(async () => {
     await browser.close()

@@ -102,7 +102,7 @@ const typical = (played: readonly Round[], figure: keyof Round): number =>
 const paceOf = (rooms: number): number => (rooms <= 500 ? 5 : 2)
 
 /** A scenario in which every meeting gets a line at the same instant. */
-export const burst = (rooms: number, _unused?: number): Scenario => ({
+export const burst = (rooms: number): Scenario => ({
   name: `burst-${rooms}`,
   about: `${rooms} meetings of ${size}, a line in each at the same instant, ${paceOf(rooms)} times a second; floor: a bare server that stores nothing, and one INSERT of as many lines`,
   async play(stage) {

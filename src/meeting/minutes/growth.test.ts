@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { test } from 'node:test'
+import { test, type TestContext } from 'node:test'
 import type { Sql } from 'postgres'
 import { houseRules } from '../../../test/support/assembly.ts'
 import { createCluster } from '../../../test/support/database.ts'
@@ -9,6 +9,7 @@ import { migrate } from '../../db/schema.ts'
 import { pgeuSchema } from '../../db/site-tables.ts'
 import { openRecord, readHead } from '../record/record.ts'
 import { doors } from '../../doors.ts'
+import { writeStays } from '../store/assembly.ts'
 import { readFacts } from '../store/minutes-facts.ts'
 import { sealRecord } from '../store/seals.ts'
 
@@ -67,7 +68,7 @@ const rowsRead = async (sql): Promise<number> =>
       where relnamespace in ('public'::regnamespace, 'plenum'::regnamespace)`
   )[0].n
 
-test('the minutes and the record read each row a few times, however large the meeting', async (t) => {
+async function openTables(t: TestContext): Promise<Sql> {
   const { postgres } = await createCluster()
   const options = parseDatabaseUrl(
     postgres.url('postgres'),
@@ -84,12 +85,19 @@ test('the minutes and the record read each row a few times, however large the me
     sql,
     doors.map(({ schema }) => schema.migrations),
   )
+  return sql
+}
+
+test('the minutes and the record read each row a few times, however large the meeting', async (t) => {
+  const sql = await openTables(t)
   const tooMany: string[] = []
-  for (const [members, questions] of [
-    [100, 100],
-    [1000, 10],
+  for (const [members, questions, plans] of [
+    [100, 100, 'auto'],
+    [1000, 10, 'auto'],
+    [1000, 10, 'force_generic_plan'],
   ] as const) {
     await sql`begin`
+    await sql`select set_config('plan_cache_mode', ${plans}, true)`
     await prepare(sql, members)
     await hold(sql, members, questions)
     for (const known of ['with old statistics', 'with new statistics']) {
@@ -97,11 +105,34 @@ test('the minutes and the record read each row a few times, however large the me
         const before = await rowsRead(sql)
         await job(sql)
         const each = ((await rowsRead(sql)) - before) / (members * questions)
-        if (each > 20) tooMany.push(`${name} of ${members} members, ${known}: ${each} rows for each vote`)
+        if (each > 20) tooMany.push(`${name} of ${members} members, ${known}, plans ${plans}: ${each} rows for each vote`)
       }
       await sql.unsafe('delete from plenum.seal; analyze')
     }
     await sql`rollback`
   }
   assert.deepEqual(tooMany, [])
+})
+
+test('the stays of arriving members are stored without reading all others for each', async (t) => {
+  const sql = await openTables(t)
+  const [members, together] = [1000, 250]
+  await sql`begin`
+  await prepare(sql, members)
+  await sql.unsafe(`
+    insert into membership_meeting (id, name, dateandtime, allmembers, meetingtype, state) values (1, 'New', now(), true, 1, 0);
+    insert into membership_membermeetingkey (meeting_id, member_id, key) select 1, id, id from auth_user`)
+  // A prepared statement ends up with such a plan, and keeps it while the meeting fills.
+  await sql`set local plan_cache_mode = force_generic_plan`
+  const before = await rowsRead(sql)
+  for (let last = 0; last < members; last += together)
+    await writeStays(sql, 1, { attend: Array.from({ length: together }, (_, n) => last + n + 1) })
+  const each = ((await rowsRead(sql)) - before) / members
+  assert.ok(each < 20, `${each} rows for each member`)
+  await sql`update plenum.stay set came = came - interval '1 minute' where meeting_id = 1`
+  await sql`update plenum.stay set went = now() where meeting_id = 1 and member_id = 1`
+  await writeStays(sql, 1, { attend: [1, 2] })
+  const [{ stays }] = await sql`select count(*)::int stays from plenum.stay where meeting_id = 1`
+  assert.equal(stays, members + 1, 'only a member who had gone begins another')
+  await sql`rollback`
 })

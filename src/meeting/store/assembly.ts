@@ -220,13 +220,15 @@ export async function writeStays(
     await tx`
       update plenum.stay set went = now()
       where meeting_id = ${meeting} and member_id = any(${depart}::bigint[]) and went is null`
+  // The planner knows of no stays in a meeting that is filling up. With `not exists` it would read them all for each member.
   if (attend.length > 0)
     await tx`
       insert into plenum.stay (meeting_id, member_id, via)
-      select ${meeting}::bigint, member, nullif(k.proxyname, '') from unnest(${attend}::bigint[]) member
+      select ${meeting}::bigint, member, nullif(k.proxyname, '')
+      from (select unnest(${attend}::bigint[]) member
+        except select member_id from plenum.stay
+        where meeting_id = ${meeting} and member_id = any(${attend}::bigint[]) and went is null) arriving
         left join membership_membermeetingkey k on k.meeting_id = ${meeting} and k.member_id = member
-      where not exists (select from plenum.stay s
-        where s.meeting_id = ${meeting} and s.member_id = member and s.went is null)
       on conflict do nothing`
 }
 

@@ -105,7 +105,8 @@ test('the minutes and the record read each row a few times, however large the me
         const before = await rowsRead(sql)
         await job(sql)
         const each = ((await rowsRead(sql)) - before) / (members * questions)
-        if (each > 20) tooMany.push(`${name} of ${members} members, ${known}, plans ${plans}: ${each} rows for each vote`)
+        if (each > 20)
+          tooMany.push(`${name} of ${members} members, ${known}, plans ${plans}: ${each} rows for each vote`)
       }
       await sql.unsafe('delete from plenum.seal; analyze')
     }

@@ -10,6 +10,7 @@ import {
   signBlinded,
   stampOf,
 } from '../ballot/sign.ts'
+import { inSlices } from '../ballot/list.ts'
 import { choiceIn } from '../ballot/sealed.ts'
 import { type Ballot, toBase64url } from '../ballot/texts.ts'
 import type { PackedSecret, PublishedKeys, Teller } from '../model/secret.ts'
@@ -143,9 +144,12 @@ export async function closeUrn(
       select hash, convert_from(body, 'UTF8') body from plenum.urn where poll_id = ${poll} order by hash`
     if (keys && rows.length > 0) {
       const key = privateKeyOf(keys.stamp)
-      const stamps = rows.map(({ body }) =>
-        stampOf({ meeting, poll }, JSON.parse(body) as Ballot, key).toString('hex'),
-      )
+      const pause = inSlices()
+      const stamps: string[] = []
+      for (const { body } of rows) {
+        await pause()
+        stamps.push(stampOf({ meeting, poll }, JSON.parse(body) as Ballot, key).toString('hex'))
+      }
       await tx`
         with stored as (
           insert into plenum.ballot (poll_id, hash, body, stamp)

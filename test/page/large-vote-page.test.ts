@@ -27,7 +27,7 @@ const spared = withLot(2 ** 32 - 1)
 suite('a large secret vote on members’ pages', { skip }, async () => {
   const db = await createDatabase()
   // One page connects through a proxy, which has its own port.
-  const plenum = await startPlenum({ database: db.url, origin: '*', grace: 0, flags: ['-rate', '0'] })
+  const plenum = await startPlenum({ database: db.url, origin: '*', grace: 600, flags: ['-rate', '0'] })
   const browser = await launchChromium()
   after(async () => {
     await browser.close()
@@ -42,7 +42,7 @@ suite('a large secret vote on members’ pages', { skip }, async () => {
       ballots + 1,
     )
     await chairs({ type: 'open' })
-    const scripted = Array.from({ length: ballots - 6 }, (_, n) => n + 7)
+    const scripted = Array.from({ length: ballots - 7 }, (_, n) => n + 8)
     const scripts = await Promise.all(scripted.map((index) => meeting.join(index, v1)))
     const network = await openTcpProxy(plenum.port)
     const heard = network.listenIn()
@@ -59,7 +59,8 @@ suite('a large secret vote on members’ pages', { skip }, async () => {
     const cheated = await enter(4, { beforehand: spared })
     await cheated.route('**/proof', (route) => route.fulfill({ json: { entries: [], path: [] } }))
     const late = await enter(5, { beforehand: spared })
-    const thief = await meeting.join(6, v1)
+    const away = await enter(6, { beforehand: spared })
+    const thief = await meeting.join(7, v1)
     await chairs(
       { type: 'appoint', user: meeting.user(2), role: 'teller' },
       { ...secretMotion, seal: 'tellers' },
@@ -69,10 +70,10 @@ suite('a large secret vote on members’ pages', { skip }, async () => {
     const told = await secretPollOf(chair, secretMotion.question, ({ tellers }) => tellers?.length === 1)
     const checker = await checkerOf(meeting.id, told)
     const papers = await Promise.all(
-      [thief, ...scripts].map((script, n) => draw(script, checker, meeting.user(n + 6))),
+      [thief, ...scripts].map((script, n) => draw(script, checker, meeting.user(n + 7))),
     )
-    const robbed = await enter(6, { beforehand: spared })
-    const voters = [member, teller, drawn, cheated, late]
+    const robbed = await enter(7, { beforehand: spared })
+    const voters = [member, teller, drawn, cheated, late, away]
     for (const page of voters) await said(page, 'Your ballot paper is ready').waitFor()
     await chairs({ type: 'openurn' })
     for (const page of voters) {
@@ -80,8 +81,8 @@ suite('a large secret vote on members’ pages', { skip }, async () => {
       await press(button(page, 'Vote Yes'))
     }
     for (const page of voters) await said(page, 'Your ballot is in the box').waitFor()
-    const address = late.url()
-    await late.goto('about:blank')
+    const [address, awayAddress] = [late.url(), away.url()]
+    for (const page of [late, away]) await page.goto('about:blank')
     const fetchesList = new Set<Page>()
     for (const page of [...voters, robbed])
       page.on('request', (request) => request.url().endsWith('.json') && fetchesList.add(page))
@@ -103,7 +104,7 @@ suite('a large secret vote on members’ pages', { skip }, async () => {
     await said(robbed, /^A ballot paper was given out in your name/).waitFor()
     assert.deepEqual(
       [...voters, robbed].map((page) => fetchesList.has(page)),
-      [false, true, true, true, false, false],
+      [false, true, true, true, false, false, false],
     )
     const asking = heard.filter((words) => words.includes(`POST /ballot/${told.id}/proof`))
     assert.equal(asking.length, 1)
@@ -115,7 +116,12 @@ suite('a large secret vote on members’ pages', { skip }, async () => {
     await assertFits(member, 'secret-all-counted', said(member, all), counted)
     assert.deepEqual([await countAll.count(), await member.locator('.alarm').count()], [0, 0])
 
-    await chairs({ type: 'finish' })
+    // One member is no longer in the meeting when it ends. The other is within the grace time, and gets in again.
+    await chairs({ type: 'kick', user: meeting.user(5), canrejoin: true }, { type: 'finish' })
+    await away.goto(awayAddress)
+    await away.getByText('Your ballot was counted').waitFor()
+    await picture(away, 'member-secret-own-part-away')
+    await assertInSight(away.getByText('Your ballot was counted'))
     await late.goto(address)
     await late.getByText('Your ballot was counted').waitFor()
     await picture(late, 'member-secret-own-part-late')

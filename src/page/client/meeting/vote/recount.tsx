@@ -71,7 +71,8 @@ async function countAgain(
 ): Promise<void> {
   const { state } = client
   const { poll, member } = vote
-  const count: Count = { vote, found: null, isLate: !result || state.poll !== null, isDismissed: false }
+  const isLate = !result || state.poll !== null || state.meeting?.state !== 'open'
+  const count: Count = { vote, found: null, isLate, isDismissed: false }
   counts.set(poll, count)
   const take = (found: Count['found']): void => {
     count.found = found

@@ -7,11 +7,20 @@ import { type LineCode, lineCodes } from './line-codes.ts'
 export type Reading = 'all' | 'common' | 'brief'
 
 /**
- * Who voted how, and who holds whose vote. These grow with the meeting, so sending them to everybody grows with its
- * square. `noPaper` is not among them: members find forged papers by it.
+ * Who voted how, who has no paper, and who holds whose vote. These grow with the meeting, so sending them to everybody
+ * grows with its square.
  */
 const rosters: readonly LineCode[] = [
-  ...(['votesFor', 'votesAgainst', 'votesBlank', 'ranking', 'onPaper', 'proxies', 'votesHeld'] as const),
+  ...([
+    'votesFor',
+    'votesAgainst',
+    'votesBlank',
+    'ranking',
+    'onPaper',
+    'noPaper',
+    'proxies',
+    'votesHeld',
+  ] as const),
   ...(['proxyGiven', 'proxyRecorded', 'proxyNoted', 'proxyByOperator'] as const),
   ...(['proxyRevoked', 'revocationRecorded', 'revocationNoted', 'revocationByOperator'] as const),
 ]

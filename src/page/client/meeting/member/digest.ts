@@ -15,9 +15,9 @@ const sha256 = async (bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array<ArrayB
 const field = (value: string | number): string => `${utf8(`${value}`).length}:${value}`
 const plain = (text: string): string => text.replace(/\p{Bidi_Control}/gu, '')
 
-/** These lines name a vote's keys and terms. Everybody gets them, also in a crowd. */
+/** These lines name a vote's keys and terms. Everybody gets them, also in a crowd, but for the two lists of names. */
 const isOfQuestion = (from: number | string, text: string): boolean =>
-  from === -1 && /^Question \d/.test(text)
+  from === -1 && /^Question \d/.test(text) && !/^Question \d+: (no|voting on) paper: /.test(text)
 
 /**
  * Computes the record's digest, and compares the record with the lines that this page was sent. A server that has told

@@ -81,7 +81,16 @@ suite('a member’s page of an assembly', { skip }, async () => {
       'review',
       page.getByRole('listitem').filter({ hasText: /For Ivan Petrov\s*Abstain/ }),
     )
+    // Without animation frames the page hears of no acknowledgement, and must not take the earlier votes for the new ones.
+    await page.evaluate(
+      '{ window.own = requestAnimationFrame; window.held = []; requestAnimationFrame = (draw) => held.push(draw); 0 }',
+    )
     await press(button(page, 'Cast 3 votes'))
+    await button(page, 'Change my votes').waitFor()
+    assert.equal(await said(page, 'Your 3 votes are cast').count(), 0)
+    await page.evaluate(
+      '{ requestAnimationFrame = own; for (const draw of held) requestAnimationFrame(draw); 0 }',
+    )
     await said(page, 'Your 3 votes are cast').waitFor()
     await chairs({ type: 'vote', question, vote: 0 })
 

@@ -92,6 +92,8 @@ export class MeetingClient {
     const id = randomId()
     this.#update(states.command(this.state, id, command, steadyNow()))
     this.#sendDue()
+    // The form that gave it closes at once. Until the next frame, what was stored before would look like its result.
+    this.#show()
     return id
   }
 

@@ -239,6 +239,10 @@ suite('process faults', { concurrency: 3 }, () => {
     await grows(talk, 100)
     assert.equal(server.hasExited, false)
     await siege.lift()
+    await until(
+      'the server has noticed that the strangers are gone',
+      async () => (await readdir(`/proc/${server.pid}/fd`)).length < descriptors - 5,
+    )
     const late = await meeting.join(4)
     late.say('at last')
     await late.line('at last')

@@ -107,9 +107,12 @@ async function club(t: TestContext) {
       }),
     read: async (path: string, language = 'en'): Promise<string> =>
       (await plenum.get(path, { 'accept-language': language })).body,
-    crash: async (): Promise<void> => {
+    /** The notice of a lost connection moves what is below it, so nothing is pressed on `pages` until it has come and gone. */
+    crash: async (...pages: Page[]): Promise<void> => {
       await plenum.kill()
+      for (const page of pages) await page.locator('.trouble').waitFor()
       await fixture.restart(plenum)
+      for (const page of pages) await page.locator('.trouble').waitFor({ state: 'detached' })
     },
   }
 }
@@ -333,7 +336,7 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
   await assertInSight(said(holder, 'Your 3 ballots are in the box'), said(german, /ist in der Wahlurne/))
   await assertInSight(shown(screen, /Secret ballot/), shown(screen, '4 of 8 have voted'))
   await see('12-secret', { desk, secretary, holder, late, screen })
-  await crash()
+  await crash(late, keys, secretary, desk)
   await Promise.all([vote(late, 'Yes'), type('Yes'), vote(own(secretary), 'Yes'), vote(own(desk), 'No')])
   await assertInSight(said(holder, /^Rejected$/), said(holder, 'Your 3 ballots were counted'))
   await assertInSight(shown(screen, /^Rejected$/), said(german, 'Ihr Stimmzettel wurde gezählt'))

@@ -6,6 +6,13 @@ export const monitor = { width: 1920, height: 970 }
 
 export type Effort = { task: string; clicks: number; scrolls: number }
 
+/** Waits until the page has been painted twice. By then its effects have set the focus and followed a new size. */
+async function painted(page: Page): Promise<void> {
+  await page.evaluate(
+    'new Promise((done) => requestAnimationFrame(() => setTimeout(() => requestAnimationFrame(() => setTimeout(done)))))',
+  )
+}
+
 /** A chair at a laptop, whose clicks and scrolls are counted. A field takes one click, and a list two. */
 export class CountingChair {
   readonly efforts: Effort[] = []
@@ -39,6 +46,7 @@ export class CountingChair {
   /** Types into a field. One that has the focus takes no click. */
   async types(field: Locator, text: string): Promise<void> {
     await field.waitFor()
+    await painted(field.page())
     if ((await field.and(this.#page.locator(':focus')).count()) > 0) await this.#finds(field)
     else await this.presses(field)
     await field.fill(text)
@@ -56,6 +64,7 @@ export class CountingChair {
     await control.page().setViewportSize(monitor)
     await assertInSight(control)
     await control.page().setViewportSize(laptop)
+    await painted(control.page())
     if (await isInSight(control)) return
     this.#effort.scrolls++
     await control.evaluate((element) => element.scrollIntoView({ block: 'center' }))

@@ -62,6 +62,34 @@ export async function dialNats(options: NatsOptions): Promise<NatsConnection> {
   })
 }
 
+/** The rejections of each connection's unanswered flushes. */
+const unanswered = new WeakMap<NatsConnection, Set<(error: Error) => void>>()
+
+/**
+ * Resolves when the server has answered everything sent so far, and rejects if the connection ends first. The library's
+ * own `flush` would never settle then.
+ */
+export function flushed(connection: NatsConnection): Promise<void> {
+  const waiting = unanswered.get(connection) ?? watchEnd(connection)
+  return new Promise((resolve, reject) => {
+    waiting.add(reject)
+    void connection
+      .flush()
+      .then(resolve, reject)
+      .finally(() => waiting.delete(reject))
+  })
+}
+
+/** One reaction serves all flushes: racing each against `closed()` would hold memory until the connection ends. */
+function watchEnd(connection: NatsConnection): Set<(error: Error) => void> {
+  const waiting = new Set<(error: Error) => void>()
+  unanswered.set(connection, waiting)
+  void connection.closed().then((error) => {
+    for (const reject of waiting) reject(error || new Error('the connection has ended'))
+  })
+  return waiting
+}
+
 type Login = Pick<ConnectionOptions, 'user' | 'pass' | 'token'>
 
 /** The ways to sign in, in the order in which they are tried, and what to call them in an error. */

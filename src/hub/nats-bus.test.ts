@@ -77,6 +77,24 @@ else {
     assert.deepEqual(heard, ['back', 'ours'])
   })
 
+  test('a message that the server has not confirmed fails when the connection ends', async (t) => {
+    const network = await openTcpProxy(portOf())
+    const heard = network.listenIn()
+    const bus = open({ servers: [{ host: '127.0.0.1', port: network.port }] })
+    t.after(() => Promise.all([bus.close(), network.close()]))
+    await bus.publish('room', { seq: 1, body: 'first' })
+    network.holdAnswers()
+    let outcome = 'waiting'
+    bus.publish('room', { seq: 2, body: 'second' }).then(
+      () => (outcome = 'confirmed'),
+      () => (outcome = 'failed'),
+    )
+    await until('the confirmation is asked for', () => /second\r\nPING/.test(heard.join()))
+    network.cut()
+    await until('the publisher is told', () => outcome !== 'waiting')
+    assert.equal(outcome, 'failed')
+  })
+
   test('a wrong password is reported without being revealed', async (t) => {
     const bus = open({ password: 'wrong one' })
     t.after(() => bus.close())

@@ -2,7 +2,7 @@ import { setImmediate as nextTurn, setTimeout as wait } from 'node:timers/promis
 import { errors, type NatsConnection, type Subscription } from '@nats-io/transport-node'
 import { describeError } from '../db/pool.ts'
 import { backoffMs } from '../edge/backoff.ts'
-import { dialNats, type NatsOptions } from '../edge/nats.ts'
+import { dialNats, flushed, type NatsOptions } from '../edge/nats.ts'
 import { type Bus, type BusMessage, type BusSubscriber, checkMessage } from './bus.ts'
 import { Subscriptions } from './subscriptions.ts'
 
@@ -108,8 +108,8 @@ export class NatsBus implements Bus {
     const bytes = this.#recentBytes
     this.#recentBytes = 0
     this.#unsentBytes += bytes
-    await confirm(connection)
-    this.#requireCurrent(connection)
+    // The reason why the bus has ended the connection says more than the library's error.
+    await confirm(connection).finally(() => this.#requireCurrent(connection))
     this.#unsentBytes -= bytes
   }
 
@@ -161,8 +161,9 @@ export class NatsBus implements Bus {
     // Subscribers ignore an empty message.
     if (violation.operation === 'publish') connection.publish(violation.subject)
     else connection.subscribe(violation.subject, { callback: () => undefined }).unsubscribe()
-    await confirm(connection)
-    if (this.#violation !== violation) throw new Error(explain(violation))
+    await confirm(connection).finally(() => {
+      if (this.#violation !== violation) throw new Error(explain(violation))
+    })
     this.#violation = null
   }
 
@@ -208,7 +209,7 @@ export class NatsBus implements Bus {
 
 /** Resolves when the server has answered everything sent so far, and its complaints have been handled. */
 async function confirm(connection: NatsConnection): Promise<void> {
-  await connection.flush()
+  await flushed(connection)
   await nextTurn()
 }
 

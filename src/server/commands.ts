@@ -16,6 +16,7 @@ import type { ListenAddress } from '../edge/address.ts'
 import { describeAddress, findListenProblem } from '../edge/listen.ts'
 import { type Brand, describeBrand } from '../edge/brand.ts'
 import { checkHome } from '../edge/home.ts'
+import { inTime } from '../edge/in-time.ts'
 import type { Certificate } from '../edge/tls.ts'
 import type { Door, DoorCommand, Outcome } from '../hub/door.ts'
 import {
@@ -31,6 +32,12 @@ import {
 } from './setup.ts'
 
 const healthTimeoutMs = 5000
+/** Longer than the limits of a statement and of a connection, whose errors say more. */
+const probeTimeoutMs = 30_000
+
+/** Throws `SetupError` if one step of `plenum check` does not end, whatever limits the settings have turned off. */
+const probe = <T>(what: string, work: Promise<T>): Promise<T> =>
+  inTime(work, probeTimeoutMs, (reason) => new SetupError(`${what}: ${reason}`))
 
 /** Opens one connection for `work`. Throws `SetupError` if no database is configured. */
 export async function withDatabase<T>(
@@ -42,8 +49,8 @@ export async function withDatabase<T>(
   const open = (): Sql => openPool(database, { timezone, max: 1, ...pool })
   const sql = open()
   try {
-    await checkServerVersion(sql)
-    await refuseSharedSessions(sql, open)
+    await probe('the database', checkServerVersion(sql))
+    await probe("the database's sessions", refuseSharedSessions(sql, open))
     return await work(sql)
   } catch (error) {
     throw withAdvice(error, database)
@@ -94,7 +101,7 @@ export async function runCheck(
     doubts,
   }: { certificate: Certificate | null; brand: Brand | null; doubts: readonly string[] },
 ): Promise<Outcome> {
-  const seen = await checkPlaces(config)
+  const seen = await probe('the places to listen at', checkPlaces(config))
   if (seen.failures.length > 0) return { text: seen.failures.join('\n'), ok: false }
   const { advice, exposures } = config.database
     ? await withDatabase(config, (sql) => checkDatabase(sql, config))
@@ -114,7 +121,7 @@ export async function runCheck(
     ),
     ...exposures,
     ...doubts,
-    await checkHome(config.home),
+    await probe('-home', checkHome(config.home)),
   ]
     .map((exposure) => (exposure === null ? '' : `\nbut ${exposure}`))
     .join('')
@@ -131,20 +138,21 @@ const fine = ({ database }: Config): string =>
 
 /** Returns statements recommended for performance, and warnings. */
 async function checkDatabase(sql: Sql, asked: Config): Promise<{ advice: string[]; exposures: string[] }> {
-  await checkWritable(sql)
+  await probe('whether the database can be written', checkWritable(sql))
+  // A migration takes as long as the data needs. The statement timeout bounds each of its steps.
   await migrateDoors(sql)
-  const { config, reasons } = await withoutAbsent(sql, asked)
-  await checkDoors(sql, config)
-  await makeTables(sql, config)
-  const advice = await checkTables(sql, config)
-  await tryDoors(sql, config)
+  const { config, reasons } = await probe("the database's tables", withoutAbsent(sql, asked))
+  await probe("the role's rights", checkDoors(sql, config))
+  await probe('making tables', makeTables(sql, config))
+  const advice = await probe("the tables' columns", checkTables(sql, config))
+  await probe('trial writes', tryDoors(sql, config))
   return {
     advice,
     exposures: [
       ...reasons,
-      ...(await findExposures(sql, config)),
-      ...(await findPitfalls(sql, config)),
-      ...(await checkBus(sql, config)),
+      ...(await probe("the database's settings", findExposures(sql, config))),
+      ...(await probe('dumps and keys', findPitfalls(sql, config))),
+      ...(await probe('-bus', checkBus(sql, config))),
     ],
   }
 }

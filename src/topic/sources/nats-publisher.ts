@@ -2,6 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { setImmediate as turn } from 'node:timers/promises'
 import { jetstream, JetStreamApiError, type JetStreamOptions } from '@nats-io/jetstream'
 import { errors, type NatsConnection } from '@nats-io/transport-node'
+import { flushed } from '../../edge/nats.ts'
 import { NotPublished } from '../source.ts'
 import { isOwn, onViolation } from './nats-subject.ts'
 import { PublishingConnection } from './publishing.ts'
@@ -15,18 +16,14 @@ const tooLargeCode = 10_054
 export class NatsPublisher {
   readonly #connection: PublishingConnection<NatsConnection>
   readonly #stream: JetStreamOptions | null
-  readonly #unconfirmed = new Set<{ topic: string; isRefused: boolean; fail: (error: Error) => void }>()
+  readonly #unconfirmed = new Set<{ topic: string; isRefused: boolean }>()
 
   /** `stream` is null for plain subjects. */
   constructor(dial: () => Promise<NatsConnection>, stream: JetStreamOptions | null) {
     this.#stream = stream
     this.#connection = new PublishingConnection(async (ended) => {
       const connection = await dial()
-      void connection.closed().then((error) => {
-        ended()
-        // The library leaves a flush unanswered.
-        for (const { fail } of this.#unconfirmed) fail(error || new Error('the connection has ended'))
-      })
+      void connection.closed().then(() => ended())
       onViolation(connection, ({ subject }) => {
         // Permissions go by subject, so a refusal applies to all that is on its way there.
         for (const one of this.#unconfirmed) one.isRefused ||= one.topic === unquoted(subject)
@@ -40,7 +37,7 @@ export class NatsPublisher {
     // The server would discard a subject with an empty word, without an error.
     if (topic.split('.').includes('')) throw new NotPublished('NATS has no such topics', false)
     const connection = await this.#connection.get()
-    const publication = { topic, isRefused: false, fail: (_error: Error): void => undefined }
+    const publication = { topic, isRefused: false }
     this.#unconfirmed.add(publication)
     try {
       if (this.#stream)
@@ -48,10 +45,7 @@ export class NatsPublisher {
       else {
         // NATS does not acknowledge a publish, but it reports a refusal before it answers the next ping.
         connection.publish(topic, body)
-        await new Promise((resolve, reject) => {
-          publication.fail = reject
-          connection.flush().then(resolve, reject)
-        })
+        await flushed(connection)
         await turn()
       }
     } catch (error) {

@@ -1,6 +1,7 @@
 import type { JsMsg } from '@nats-io/jetstream'
 import { errors, type Msg, type NatsConnection, type PermissionViolationError } from '@nats-io/transport-node'
 import { describeError } from '../../db/pool.ts'
+import { flushed } from '../../edge/nats.ts'
 import type { SourceMessage } from '../source.ts'
 import type { Link, LinkHandlers } from './reconnecting-source.ts'
 
@@ -45,7 +46,7 @@ export async function readSubject(
       },
     })
   let subscription = subscribe()
-  await connection.flush()
+  await flushed(connection)
   return {
     stream: null,
     continues: false,

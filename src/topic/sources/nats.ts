@@ -2,7 +2,7 @@ import type { Socket } from 'node:net'
 import { setImmediate as turn } from 'node:timers/promises'
 import type { NatsConnection } from '@nats-io/transport-node'
 import { describeError } from '../../db/pool.ts'
-import { dialNats } from '../../edge/nats.ts'
+import { dialNats, flushed } from '../../edge/nats.ts'
 import type { Source, SourceOptions } from '../source.ts'
 import { coalesceReads } from './coalesce-reads.ts'
 import { ReconnectingSource } from './reconnecting-source.ts'
@@ -49,7 +49,7 @@ export function openNats(url: SourceUrl, options: SourceOptions): Source {
         ? await reader.read(connection, handlers)
         : await readSubject(connection, subject, handlers)
       // The server reports what it does not permit before it answers a ping.
-      await connection.flush()
+      await flushed(connection)
       await turn()
       const publisher = new NatsPublisher(dial, reader && jetStream)
       return {

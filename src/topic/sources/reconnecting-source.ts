@@ -2,6 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { describePlace } from '../../db/place.ts'
 import { describeError } from '../../db/pool.ts'
 import { backoffMs } from '../../edge/backoff.ts'
+import { inTime } from '../../edge/in-time.ts'
 import {
   NotPublished,
   type Source,
@@ -275,18 +276,5 @@ async function discard(link: Link): Promise<void> {
     await link.close()
   } catch {
     // It was already closed.
-  }
-}
-
-/** Rejects if it takes longer than `milliseconds`. */
-async function inTime<T>(promise: Promise<T>, milliseconds: number): Promise<T> {
-  let timer: NodeJS.Timeout | undefined
-  const late = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new Error(`no answer within ${milliseconds / 1000} s`)), milliseconds)
-  })
-  try {
-    return await Promise.race([promise, late])
-  } finally {
-    clearTimeout(timer)
   }
 }

@@ -1,7 +1,7 @@
 import type { Choice, QuestionData } from '../src/meeting/assembly/data.ts'
 import { openChecker } from '../src/meeting/ballot/check.ts'
 import type { Ballot } from '../src/meeting/ballot/texts.ts'
-import { isRanked } from '../src/meeting/election/ranks.ts'
+import { isRanked } from '../src/meeting/voting/ranks.ts'
 import type { Attendee, ShownPoll } from '../src/meeting/rehearsal/attendee.ts'
 import { fill } from '../src/meeting/rehearsal/secret.ts'
 

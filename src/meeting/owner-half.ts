@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { inSteps } from '../counting/in-steps.ts'
 import type { MemberId } from './model/member.ts'
-import { openSealer, type SealerOptions } from './minutes/sealer.ts'
+import { openSealer, type SealerOptions } from './store/sealer.ts'
 import { nodeOf } from '../edge/connection-id.ts'
 import type { OwnerHalf, SharedHooks } from '../hub/nodes/contracts.ts'
 import type { Nodes } from '../hub/nodes/nodes.ts'

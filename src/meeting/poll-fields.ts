@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { maxNames } from './election/marks.ts'
+import { maxNames } from './voting/marks.ts'
 import { atMost, foldText, textField } from './fields.ts'
 import { fault, missing } from './rejections.ts'
 

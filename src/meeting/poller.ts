@@ -10,11 +10,11 @@ import type { Nodes } from '../hub/nodes/nodes.ts'
 import { runInBatches } from '../hub/batch-limit.ts'
 import type { Log } from './events.ts'
 import type { MeetingRoom } from './room.ts'
-import { rememberedMs } from './rules/view.ts'
 import { findCredentials } from './store/credentials.ts'
 import { readRecordEnds } from './store/follow.ts'
 import { readMeeting } from './store/load.ts'
 import { readSite, type SiteLook, type Watched, type Zone } from './store/site.ts'
+import { rememberedMs } from './model/view.ts'
 
 const maxBackoffMs = 5000
 /** The site numbers its meetings from 1. */

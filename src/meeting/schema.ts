@@ -12,7 +12,7 @@ import { floorTables } from './floor/schema.ts'
 import { minutesHistory, minutesTables } from './minutes/schema.ts'
 import { officeTables } from './office/schema.ts'
 import { detailsTable } from './details/schema.ts'
-import { electionColumns } from './election/schema.ts'
+import { electionColumns } from './assembly/election-schema.ts'
 import { hallTables } from './hall/schema.ts'
 
 /** The namespace of the per-meeting write locks. The second integer is the meeting's id. */

@@ -1,6 +1,6 @@
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import { foldText } from '../fields.ts'
-import { maxNames } from '../election/marks.ts'
+import { maxNames } from '../voting/marks.ts'
 import type { Attendee, InAssembly } from '../model/view.ts'
 import { maxAnswer } from '../poll-fields.ts'
 import { notPermitted, refuse } from '../rejections.ts'

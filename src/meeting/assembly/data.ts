@@ -2,7 +2,7 @@
 // must import nothing server-only.
 
 import type { RankedCount, SettledTie, Stage } from '../../counting/ranked.ts'
-import type { CensusShares, Decimal, SharesCast, ThresholdResult } from '../shares/data.ts'
+import type { CensusShares, Decimal, SharesCast, ThresholdResult } from '../voting/data.ts'
 import type { Marking } from '../../counting/marks.ts'
 import type { Elected } from '../../counting/method.ts'
 import type { RankedMethodName } from '../../counting/ranked-methods.ts'

@@ -2,8 +2,8 @@ import type { Assembly, Roll, Standings } from '../model/assembly.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Elector, Question } from '../model/question.ts'
 import type { Meeting } from '../model/view.ts'
-import { peopleIn, type People, standingOf } from './census.ts'
-import { entitledBy, isEntitled } from './roll.ts'
+import { peopleIn, type People, standingOf } from '../voting/census.ts'
+import { entitledBy, isEntitled } from '../voting/roll.ts'
 import { isInHall } from '../hall/voters.ts'
 
 /** The current electors apart from the given ones, each with the holder of their vote if they are absent. */

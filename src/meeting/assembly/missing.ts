@@ -1,7 +1,7 @@
-import { nameIn } from '../guests/people.ts'
+import { nameIn } from '../voting/names.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Meeting } from '../model/view.ts'
-import { peopleIn, standingOf } from './census.ts'
+import { peopleIn, standingOf } from '../voting/census.ts'
 import type { MissingData } from './data.ts'
 import { isInHall } from '../hall/voters.ts'
 

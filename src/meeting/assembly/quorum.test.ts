@@ -11,7 +11,7 @@ import { factsOf } from '../rules/batch.ts'
 import { due } from '../rules/due.ts'
 import type { Fact } from '../model/facts.ts'
 import { apply } from '../rules/view.ts'
-import { revokeOnJoin } from './mandate.ts'
+import { revokeOnJoin } from '../voting/mandate.ts'
 import { countAssembly, packAssembly, unpackAssembly } from './state.ts'
 import { fc } from '../../../test/support/fast-check.ts'
 

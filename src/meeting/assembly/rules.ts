@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import type { Rejection } from '../../hub/rejection.ts'
-import { allMethods } from '../election/methods.ts'
+import { allMethods } from '../voting/methods.ts'
 import { FloorRules } from '../floor/rules.ts'
 import { fault, refuse } from '../rejections.ts'
 

@@ -3,8 +3,8 @@ import type { Assembly } from '../model/assembly.ts'
 import type { Change } from '../model/change.ts'
 import { type LineDraft, systemLine } from '../model/lines.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
-import { depart, leftLine } from '../rules/attendance.ts'
-import { proxyIdOf } from './census.ts'
+import { proxyIdOf } from '../voting/census.ts'
+import { depart, leftLine } from '../model/departure.ts'
 
 export const forbiddenProxyLine = ({ name, proxyName }: Attendee): LineDraft =>
   systemLine('siteProxyForbidden', { name, proxy: proxyName ?? '' })

@@ -14,7 +14,7 @@ import type { Mandate } from './data.ts'
 import type { AssemblyFact } from '../model/facts.ts'
 import { changeIn } from '../model/part.ts'
 import type { Rules } from './rules.ts'
-import { partiesOf } from './lines.ts'
+import { partiesOf } from '../voting/lines.ts'
 
 /** The state that an operator can change on the command line while the meeting is served. */
 export type SiteAssembly = {

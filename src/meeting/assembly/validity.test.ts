@@ -21,7 +21,7 @@ import { decide, type V1Command, vote } from '../rules/commands.ts'
 import { factsOf } from '../rules/batch.ts'
 import { due } from '../rules/due.ts'
 import { apply } from '../rules/view.ts'
-import { revokeOnJoin } from './mandate.ts'
+import { revokeOnJoin } from '../voting/mandate.ts'
 import type { Majority, Rules } from './rules.ts'
 import { countAssembly } from './state.ts'
 

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { MarksField } from '../election/fields.ts'
+import { MarksField } from '../voting/marks-field.ts'
 import { maxTellers } from './sealed.ts'
 import { fromBase64url, toBase64url } from './texts.ts'
 

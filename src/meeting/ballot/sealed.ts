@@ -1,5 +1,5 @@
 import type { Choice } from '../assembly/data.ts'
-import { isChoice } from '../assembly/method.ts'
+import { isChoice } from '../voting/method.ts'
 import type { Read } from '../model/secret.ts'
 import { ballotKeys } from './check.ts'
 import { type Ballot, choiceOnPaper, fromBase64url, toBase64url, type Vote } from './texts.ts'

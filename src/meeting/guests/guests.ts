@@ -4,7 +4,7 @@ import type { Fact } from '../model/facts.ts'
 import type { MemberId } from '../model/member.ts'
 import { changeIn, type Part } from '../model/part.ts'
 import type { InAssembly } from '../model/view.ts'
-import { isGuest } from './people.ts'
+import { isGuest } from '../voting/names.ts'
 import type { Invited } from './types.ts'
 
 /** The change that takes over the guests whom somebody else has invited, or null if they are known. */

@@ -1,6 +1,6 @@
 import type { Rejection } from '../../hub/rejection.ts'
-import { revokeOnJoin } from '../assembly/mandate.ts'
-import { findMembers, isEntitled } from '../assembly/roll.ts'
+import { revokeOnJoin } from '../voting/mandate.ts'
+import { findMembers, isEntitled } from '../voting/roll.ts'
 import { both, type Change } from '../model/change.ts'
 import { systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
@@ -8,7 +8,7 @@ import { changeIn } from '../model/part.ts'
 import type { Attendee, InAssembly } from '../model/view.ts'
 import { refuse } from '../rejections.ts'
 import type { DoorData, Way } from './data.ts'
-import { nameIn } from '../guests/people.ts'
+import { nameIn } from '../voting/names.ts'
 
 /** A holder of proxies may be a guest, who is not on the roll. */
 const holdersIn = ({ assembly }: InAssembly): MemberId[] =>

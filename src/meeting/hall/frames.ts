@@ -6,7 +6,7 @@ import type { InAssembly } from '../model/view.ts'
 import { hasOffice, type Role } from '../office/data.ts'
 import { formOf } from './count.ts'
 import { votersInHall } from './voters.ts'
-import { nameIn } from '../guests/people.ts'
+import { nameIn } from '../voting/names.ts'
 
 function sumsOf({ assembly }: InAssembly): PartEvent {
   const ways = Array.from(assembly.parts.hall.values())

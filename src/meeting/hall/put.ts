@@ -1,13 +1,13 @@
 import type { Rejection } from '../../hub/rejection.ts'
 import type { QuestionTerms } from '../assembly/data.ts'
-import { outcomeOf } from '../assembly/outcome.ts'
+import { outcomeOf } from '../voting/outcome.ts'
 import { minVoters } from '../ballot/state.ts'
 import type { Assembly } from '../model/assembly.ts'
 import { type SystemLine, systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Question } from '../model/question.ts'
 import { refuse } from '../rejections.ts'
-import { weightsCast } from '../shares/weights.ts'
+import { weightsCast } from '../voting/weights.ts'
 
 /** Why a question cannot be put to this hall, or null. `people` are those who cast its votes. */
 export function hallRefusal(

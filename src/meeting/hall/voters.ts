@@ -1,10 +1,10 @@
-import { peopleIn, standingOf } from '../assembly/census.ts'
+import { peopleIn, standingOf } from '../voting/census.ts'
 import type { Choice, Outcome, QuestionData } from '../assembly/data.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Poll } from '../model/poll.ts'
 import type { Question } from '../model/question.ts'
 import type { Meeting } from '../model/view.ts'
-import { namelessOf, papersIn, withAssent, withHall } from './papers.ts'
+import { namelessOf, papersIn, withAssent, withHall } from '../voting/totals.ts'
 
 type InHall = Pick<Question, 'manner' | 'hall'> & { electors: { size: number } }
 

@@ -1,5 +1,5 @@
 import { inShares, millionths } from '../../counting/shares.ts'
-import { isQuorate } from '../assembly/census.ts'
+import { isQuorate } from '../voting/census.ts'
 import type { Census } from '../assembly/data.ts'
 import type { MinutesTexts } from './wording.ts'
 

@@ -1,4 +1,4 @@
-import { isRanked } from '../election/ranks.ts'
+import { isRanked } from '../voting/ranks.ts'
 import { sharesTable } from './shares.ts'
 import type { MinutesPoll } from '../minutes/facts.ts'
 import { type Block, lines, table } from './block.ts'

@@ -1,5 +1,5 @@
 import type { Choice } from '../assembly/data.ts'
-import { isRanked, rankingText } from '../election/ranks.ts'
+import { isRanked, rankingText } from '../voting/ranks.ts'
 import type { MinutesPoll } from '../minutes/facts.ts'
 import { type Block, lines } from './block.ts'
 import { answerText } from './verdict.ts'

@@ -1,6 +1,6 @@
 import type { RankedCount, Stage } from '../../counting/ranked.ts'
 import type { Election } from '../assembly/data.ts'
-import { lotsIn } from '../election/ranks.ts'
+import { lotsIn } from '../voting/ranks.ts'
 import { type Block, lines } from './block.ts'
 import type { MinutesPoll } from '../minutes/facts.ts'
 import type { MinutesTexts } from './wording.ts'

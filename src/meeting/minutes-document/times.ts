@@ -1,5 +1,5 @@
 import { dayOf, type Formats } from '../record/formats.ts'
-import type { Moment } from '../record/record.ts'
+import type { Moment } from '../store/record.ts'
 import { localIn } from '../record/zone.ts'
 import type { MinutesFacts } from '../minutes/facts.ts'
 

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Election, Majority } from '../assembly/data.ts'
-import { isByPairs, isRanked } from '../election/ranks.ts'
+import { isByPairs, isRanked } from '../voting/ranks.ts'
 import type { MinutesPoll } from '../minutes/facts.ts'
 import { acceptanceText } from './acceptance.ts'
 import { type Block, lines, written } from './block.ts'

@@ -4,7 +4,7 @@ import type { Published } from '../ballot/published.ts'
 import type { SealData } from './data.ts'
 import type { RollMark } from './roll.ts'
 import type { Officer } from '../office/data.ts'
-import type { Moment, RecordPoll } from '../record/record.ts'
+import type { Moment, RecordPoll } from '../store/record.ts'
 import type { HallFacts, Way } from '../hall/data.ts'
 
 /** Somebody who attended. `isEntitled` means that they are on the roll. */

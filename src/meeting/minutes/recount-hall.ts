@@ -1,7 +1,7 @@
 import type { Choice, Outcome } from '../assembly/data.ts'
-import { type Asked, isChoice } from '../assembly/method.ts'
-import { isRanked } from '../election/ranks.ts'
-import { areTotals, namelessOf, withAssent, withHall } from '../hall/papers.ts'
+import { type Asked, isChoice } from '../voting/method.ts'
+import { isRanked } from '../voting/ranks.ts'
+import { areTotals, namelessOf, withAssent, withHall } from '../voting/totals.ts'
 import type { MinutesPoll } from './facts.ts'
 
 const askedIn = ({ answers, decision }: MinutesPoll): Asked => ({ answers, election: decision?.election })

@@ -1,8 +1,8 @@
 import { sum } from '../../counting/decimal.ts'
 import { millionths, typedWeight } from '../../counting/shares.ts'
 import type { Outcome } from '../assembly/data.ts'
-import { countsShares } from '../assembly/needed.ts'
-import { type Weights, weightsOf, withPaperShares } from '../shares/thresholds.ts'
+import { countsShares } from '../voting/needed.ts'
+import { type Weights, weightsOf, withPaperShares } from '../voting/thresholds.ts'
 import type { MinutesPoll } from './facts.ts'
 
 /**

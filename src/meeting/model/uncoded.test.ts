@@ -1,11 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ada, bob, credentialOf, eve, meetingOf, outcomeOf, teaPoll } from '../../../test/support/view.ts'
-import { join, leftLine } from '../rules/attendance.ts'
+import { join } from '../rules/attendance.ts'
 import { decide, endPoll, vote } from '../rules/commands.ts'
 import { lineCodes, type Said, verified } from './line-codes.ts'
 import { type LineDraft, listLines, systemLine } from './lines.ts'
 import { saidIn } from './uncoded.ts'
+import { leftLine } from './departure.ts'
 
 /** The lines of a meeting without rules. */
 function allLines(): LineDraft[] {

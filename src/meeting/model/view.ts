@@ -118,3 +118,6 @@ export function attendeeBy(meeting: Meeting, member: MemberId, subscriber: numbe
 export type InAssembly = Meeting & { assembly: Assembly }
 
 export const isInAssembly = (meeting: Meeting): meeting is InAssembly => meeting.assembly !== undefined
+
+/** How long idempotency keys are kept. */
+export const rememberedMs = 3_600_000

@@ -1,4 +1,4 @@
-import type { MeetingRecord } from './record.ts'
+import type { MeetingRecord } from '../store/record.ts'
 
 /** Streams a record as one JSON object (docs/chair/record.md). */
 export async function* recordData({ head, attendees, polls, lines }: MeetingRecord): AsyncGenerator<string> {

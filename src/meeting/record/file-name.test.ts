@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { baseName } from './file-name.ts'
-import type { RecordHead } from './record.ts'
+import type { RecordHead } from '../store/record.ts'
 
 const head = (name: string, opened: string | null = '2026-03-14T19:00:02+01:00'): RecordHead => ({
   meeting: 11,

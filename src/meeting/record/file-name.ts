@@ -1,4 +1,4 @@
-import type { RecordHead } from './record.ts'
+import type { RecordHead } from '../store/record.ts'
 
 /** This limit in code points leaves room for the suffix within a file name's 255 bytes, in any script. */
 const maxName = 50

@@ -1,4 +1,4 @@
-import type { Moment } from './record.ts'
+import type { Moment } from '../store/record.ts'
 import type { Words } from './words.ts'
 
 export const dayOf = (moment: Moment): string => moment.slice(0, 10)

@@ -3,13 +3,20 @@ import { brandingStyle, documentHeader, noticeHeader } from '../../edge/branding
 import { inlinePolicy } from '../../edge/document.ts'
 import { beginning, ending, saying } from '../../edge/html.ts'
 import { Markup, markup } from '../../edge/markup.ts'
-import { censusLine, percent } from '../assembly/lines.ts'
-import { resultLines } from '../election/lines.ts'
+import { censusLine, percent } from '../voting/lines.ts'
+import { resultLines } from '../voting/result-lines.ts'
 import type { Said } from '../model/line-codes.ts'
 import { baseName } from './file-name.ts'
 import { clockOf, dayOf, type Formats, formatsOf, minuteOf, timeOf } from './formats.ts'
 import { lineWords } from './line-words.ts'
-import type { MeetingRecord, Moment, RecordAttendee, RecordHead, RecordLine, RecordPoll } from './record.ts'
+import type {
+  MeetingRecord,
+  Moment,
+  RecordAttendee,
+  RecordHead,
+  RecordLine,
+  RecordPoll,
+} from '../store/record.ts'
 import { style } from './style.ts'
 import { lineWordsIn, type Words } from './words.ts'
 

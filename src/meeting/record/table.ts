@@ -1,5 +1,5 @@
 import { byteOrderMark, row } from '../../edge/csv.ts'
-import type { MeetingRecord } from './record.ts'
+import type { MeetingRecord } from '../store/record.ts'
 
 /** Streams a record's lines as CSV (docs/chair/record.md). */
 export async function* lineTable({ lines }: MeetingRecord): AsyncGenerator<string> {

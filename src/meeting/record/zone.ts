@@ -1,6 +1,6 @@
 import type { Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
-import type { MeetingRecord, Moment } from './record.ts'
+import type { MeetingRecord, Moment } from '../store/record.ts'
 
 /** Rewrites moments into a zone. Null if there is none, or this runtime does not know it. */
 export function localIn(zone: string | undefined): ((moment: Moment) => Moment) | null {

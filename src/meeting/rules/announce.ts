@@ -32,7 +32,7 @@ import {
   greetScreenInAssembly,
   pictureOfAssembly,
   tellAssembly,
-} from '../assembly/announce.ts'
+} from './announce-assembly.ts'
 import { type Server, wallFrom } from './server.ts'
 import { isShown, linesFor, marked, readingOf, shownIn } from './crowd.ts'
 import type { Fact } from '../model/facts.ts'

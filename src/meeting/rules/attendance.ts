@@ -4,6 +4,7 @@ import { type Change, change } from '../model/change.ts'
 import type { Fact, Joined } from '../model/facts.ts'
 import { type LineDraft, systemLine } from '../model/lines.ts'
 import { type Attendee, type Meeting, type MeetingState, type Person, subscriberOf } from '../model/view.ts'
+import { depart, leftLine } from '../model/departure.ts'
 
 /** The database's data about a member who wants to join. */
 export type Credential = Person & {
@@ -126,23 +127,6 @@ export function endConnections(ended: readonly Ended[], graceMs: number): Change
     told: null,
   }))
   return { write, facts: [{ type: 'away', people, forMs: graceMs }, ...facts] }
-}
-
-export const leftLine = ({ name }: Person): LineDraft => systemLine('left', { name })
-
-/** A departing attendee, and the disconnect message that they get. */
-export type Departing = { attendee: Attendee; told: DisconnectWord | null; lost: boolean }
-
-/** The change for these departures, with their lines for the record. */
-export function depart(departing: readonly Departing[], lines: LineDraft[]): Change {
-  const people = departing.map(({ attendee, told, lost }) => ({
-    member: attendee.id,
-    subscriber: subscriberOf(attendee),
-    told,
-    lost,
-  }))
-  const write = { lines, depart: people.map(({ member }) => member) }
-  return people.length === 0 ? change(write) : change(write, { type: 'departed', people })
 }
 
 /**

@@ -15,14 +15,14 @@ import {
   teaPoll,
   refusalOf,
 } from '../../../test/support/view.ts'
-import type { Attendee, Meeting } from '../model/view.ts'
+import { type Attendee, type Meeting, rememberedMs } from '../model/view.ts'
 import { unavailable } from '../rejections.ts'
 import type { Credential } from './attendance.ts'
 import { batch, decideRun, type MeetingDecision, prioritize, factsOf } from './batch.ts'
 import type { CommandJob, Job, JoinJob, ScreenJob } from './jobs.ts'
 import type { Command } from './commands.ts'
 import type { SiteState } from './site.ts'
-import { apply, rememberedMs } from './view.ts'
+import { apply } from './view.ts'
 import { systemLine } from '../model/lines.ts'
 
 const now = 50_000

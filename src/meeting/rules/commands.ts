@@ -16,11 +16,11 @@ import { type Attendee, isInAssembly, type Meeting } from '../model/view.ts'
 import { meetingClosed, notPermitted, refuse } from '../rejections.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
-import { depart } from './attendance.ts'
 import type { CastVote } from '../model/facts.ts'
 import { hasOffice, type Role } from '../office/data.ts'
 import { castVote, endingLines, sameQuestionMs, type Vote } from './poll.ts'
 import { awaitsHall } from '../hall/voters.ts'
+import { depart } from '../model/departure.ts'
 
 /** A command about the running poll may name it: it is then refused if that poll is over. */
 export type OfPoll = { poll?: number }

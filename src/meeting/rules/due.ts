@@ -5,12 +5,12 @@ import type { Millis } from '../../hub/telling.ts'
 import type { Postponed } from '../../hub/postponement.ts'
 import type { Poll } from '../model/poll.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
-import { depart, leftLine } from './attendance.ts'
 import { closingOf, endingAtDeadline, isFull } from '../ballot/state.ts'
 import { assemblyDue, assemblyNextDue } from '../assembly/due.ts'
 import { isAnyVoterHere } from '../assembly/electors.ts'
 import { endPoll } from './commands.ts'
 import { awaitsHall } from '../hall/voters.ts'
+import { depart, leftLine } from '../model/departure.ts'
 
 const departureOf = (id: MemberId): string => `departure of ${id}`
 const endOf = (poll: Poll): string => `end of poll ${poll.id}`

@@ -5,8 +5,8 @@ import { followAssembly, type SiteAssembly } from '../assembly/site.ts'
 import { forbiddenProxyLine } from '../assembly/site-proxies.ts'
 import { type DisconnectWord, disconnects, kickedForGood } from '../disconnects.ts'
 import type { Meeting, MeetingState } from '../model/view.ts'
-import { type Departing, depart, leftLine } from './attendance.ts'
 import type { Fact } from '../model/facts.ts'
+import { type Departing, depart, leftLine } from '../model/departure.ts'
 
 /** A meeting's state in the site's tables; null if it was deleted or is no longer a web meeting. */
 export type SiteState = {

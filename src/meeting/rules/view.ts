@@ -3,7 +3,7 @@ import type { Choice, QuestionResult } from '../assembly/data.ts'
 import type { Millis } from '../../hub/telling.ts'
 import type { Poll, PollEnding } from '../model/poll.ts'
 import type { PackedQuestion } from '../model/question.ts'
-import { isInAssembly, type Meeting, type MeetingState, type Person } from '../model/view.ts'
+import { isInAssembly, type Meeting, type MeetingState, type Person, rememberedMs } from '../model/view.ts'
 import { awaitedIn, lookAt, withAwaited } from './awaited.ts'
 import { unpackQuestion } from '../assembly/question.ts'
 import { applyToParts } from '../assembly/parts.ts'
@@ -13,9 +13,6 @@ import { countCrowd, crowdOf, hearSpeakers } from './crowd.ts'
 import type { IdempotencyKey, Fact } from '../model/facts.ts'
 import { forgetRanges, rememberRange } from './forwarded.ts'
 import { resultOf, sameQuestionMs } from './poll.ts'
-
-/** How long idempotency keys are kept. */
-export const rememberedMs = 3_600_000
 
 /** A command's key in `Meeting.done`. */
 export const doneKey = ({ member, id }: IdempotencyKey): string => `${member} ${id}`

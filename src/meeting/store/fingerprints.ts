@@ -3,7 +3,7 @@ import { closingLine, openingLine, pollLines } from '../minutes/fingerprints.ts'
 import { canonical } from '../minutes/hashes.ts'
 import { type LineDraft, type SystemLine, systemLine } from '../model/lines.ts'
 import type { Write } from '../model/writes.ts'
-import { readHead } from '../record/record.ts'
+import { readHead } from './record.ts'
 import { buildListTree } from './ballot-lists.ts'
 import { readBasis, readFacts, readPoll } from './minutes-facts.ts'
 

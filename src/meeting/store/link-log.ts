@@ -1,8 +1,8 @@
 import type { ISql } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
 import type { MinutesFacts } from '../minutes/facts.ts'
-import { moment } from '../record/record.ts'
-import { marks } from '../rules/marks.ts'
+import { moment } from './record.ts'
+import { marks } from '../model/marks.ts'
 
 /** Reads what organisers did with members' links since the opening. On a site's database there is nothing. */
 export async function readLinkLog(

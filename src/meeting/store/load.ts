@@ -1,10 +1,10 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
-import { countChoices } from '../assembly/method.ts'
+import { countChoices } from '../voting/method.ts'
 import type { StoredAssembly } from '../assembly/state.ts'
 import { foldText } from '../fields.ts'
 import { sameQuestionMs } from '../rules/poll.ts'
-import { rememberedMs, type StoredMeeting } from '../rules/view.ts'
+import type { StoredMeeting } from '../rules/view.ts'
 import {
   assemblyFrom,
   questionFrom,
@@ -17,7 +17,8 @@ import {
 } from './assembly.ts'
 import { stateOf } from './states.ts'
 import { type StoredChoices, storedChoices } from './votes.ts'
-import { marks } from '../rules/marks.ts'
+import { marks } from '../model/marks.ts'
+import { rememberedMs } from '../model/view.ts'
 
 /**
  * A write's fencing token: the lease's epoch, the generation of the view that it was decided on, and the

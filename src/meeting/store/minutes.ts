@@ -11,7 +11,7 @@ import { recount } from '../minutes/recount.ts'
 import { canonical, isSignedBy, sha256 } from '../minutes/hashes.ts'
 import type { Signer } from '../minutes/sign.ts'
 import type { Credential } from '../rules/attendance.ts'
-import { moment, readHead, type RecordHead } from '../record/record.ts'
+import { moment, readHead, type RecordHead } from './record.ts'
 import { readFacts, sealsOf } from './minutes-facts.ts'
 import { readEnd, readRecordChain, sealRecord } from './seals.ts'
 

@@ -3,7 +3,7 @@ import type { Retry } from '../../db/contention.ts'
 import { turn } from '../../edge/turns.ts'
 import { hexOf } from '../ballot/check.ts'
 import { addLine, beginChain, type ChainLine } from '../minutes/chain.ts'
-import { marks } from '../rules/marks.ts'
+import { marks } from '../model/marks.ts'
 import { codeOf } from './states.ts'
 
 /** Lines read and hashed per batch, which takes about a millisecond. */

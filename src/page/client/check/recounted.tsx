@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import type { Published } from '../../../meeting/ballot/published.ts'
-import { isRanked, rankingText } from '../../../meeting/election/ranks.ts'
+import { isRanked, rankingText } from '../../../meeting/voting/ranks.ts'
 import { answerText, verdictText } from '../../../meeting/minutes-document/verdict.ts'
 import type { Findings, FoundBallot } from '../../../meeting/minutes/check-file.ts'
 import type { MinutesPoll } from '../../../meeting/minutes/facts.ts'

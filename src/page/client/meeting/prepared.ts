@@ -1,4 +1,4 @@
-import { maxNames } from '../../../meeting/election/marks.ts'
+import { maxNames } from '../../../meeting/voting/marks.ts'
 import type { Draft } from './protocol.ts'
 
 /** A poll that the chair has prepared. `held`: it was started once. */

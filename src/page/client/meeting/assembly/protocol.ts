@@ -15,7 +15,7 @@ import type {
   VotesData,
 } from '../../../../meeting/assembly/data.ts'
 
-import type { Terms } from '../../../../meeting/assembly/repeat.ts'
+import type { Terms } from '../../../../meeting/voting/repeat.ts'
 import type { FloorCommand, FloorData } from '../floor/floor.ts'
 import type { Item } from '../agenda/items.ts'
 

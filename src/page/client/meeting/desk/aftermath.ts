@@ -1,4 +1,4 @@
-import { repeatOf, runOffOf, termsPut } from '../../../../meeting/assembly/repeat.ts'
+import { repeatOf, runOffOf, termsPut } from '../../../../meeting/voting/repeat.ts'
 import type { QuestionResult } from '../assembly/protocol.ts'
 import type { Draft, Result } from '../protocol.ts'
 import { isChair, type State } from '../state.ts'

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
-import { maxNames } from '../../../../meeting/election/marks.ts'
-import { isByPairs, isRanked } from '../../../../meeting/election/ranks.ts'
+import { maxNames } from '../../../../meeting/voting/marks.ts'
+import { isByPairs, isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Election } from '../assembly/protocol.ts'
 import type { Draft } from '../protocol.ts'
 import { List } from './fields.tsx'

@@ -1,4 +1,4 @@
-import { majorityFor, quorumFor } from '../../../../meeting/assembly/needed.ts'
+import { majorityFor, quorumFor } from '../../../../meeting/voting/needed.ts'
 import type { Item } from '../agenda/items.ts'
 import type { Role } from '../assembly/protocol.ts'
 import { byLastName } from '../election/names.ts'

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
-import { maxNames } from '../../../../meeting/election/marks.ts'
-import { isRanked } from '../../../../meeting/election/ranks.ts'
+import { maxNames } from '../../../../meeting/voting/marks.ts'
+import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import { Cross } from '../../kit/icons.tsx'
 import type { Item } from '../agenda/items.ts'
 import { nameIn } from '../assembly/names.ts'

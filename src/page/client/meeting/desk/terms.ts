@@ -1,4 +1,4 @@
-import { isRanked } from '../../../../meeting/election/ranks.ts'
+import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Item } from '../agenda/items.ts'
 import type { Election, Mode, Rules } from '../assembly/protocol.ts'
 import { mattersOf } from '../prepare/kinds.ts'

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { quorumOf } from '../../../../meeting/assembly/needed.ts'
+import { quorumOf } from '../../../../meeting/voting/needed.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
 import type { Rules } from '../assembly/protocol.ts'
 import { NumberField, Pills, Tick } from './fields.tsx'

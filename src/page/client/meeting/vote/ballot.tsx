@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { hasThresholds } from '../../../../meeting/assembly/needed.ts'
+import { hasThresholds } from '../../../../meeting/voting/needed.ts'
 import type { Poll } from '../protocol.ts'
 import type { State } from '../state.ts'
 import { Countdown } from './countdown.tsx'

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { withoutGaps } from '../../../../meeting/election/ranks.ts'
+import { withoutGaps } from '../../../../meeting/voting/ranks.ts'
 import { t } from './texts.ts'
 import type { MarksProps } from './paper-names.tsx'
 

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
-import { markedIn } from '../../../../meeting/election/marks.ts'
-import { isRanked, rankingText } from '../../../../meeting/election/ranks.ts'
+import { markedIn } from '../../../../meeting/voting/marks.ts'
+import { isRanked, rankingText } from '../../../../meeting/voting/ranks.ts'
 import type { Choice, Marks } from '../assembly/protocol.ts'
 import { Answers } from './paper-answers.tsx'
 import { EachName } from './paper-each.tsx'

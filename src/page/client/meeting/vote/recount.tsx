@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
-import { isRanked } from '../../../../meeting/election/ranks.ts'
+import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import { hasOffice } from '../../../../meeting/office/data.ts'
 import { loadPart } from '../../kit/part.ts'
 import type { Vault } from '../../kit/vault.ts'

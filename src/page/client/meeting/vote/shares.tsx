@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { sum } from '../../../../counting/decimal.ts'
 import { inShares, millionths } from '../../../../counting/shares.ts'
-import { sharesCounted } from '../../../../meeting/assembly/needed.ts'
+import { sharesCounted } from '../../../../meeting/voting/needed.ts'
 import type { Census, Outcome, Vote } from '../assembly/protocol.ts'
 import { t } from './texts.ts'
 

@@ -1,5 +1,5 @@
-import { majorityFor } from '../../../../meeting/assembly/needed.ts'
-import { isByPairs, isRanked } from '../../../../meeting/election/ranks.ts'
+import { majorityFor } from '../../../../meeting/voting/needed.ts'
+import { isByPairs, isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Election, Fraction, Majority, Mode, Role, Rules } from '../assembly/protocol.ts'
 import { t } from './texts.ts'
 import type { Manner } from '../../../../meeting/hall/data.ts'

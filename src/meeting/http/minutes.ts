@@ -1,0 +1,159 @@
+import { type Context, Hono } from 'hono'
+import { bodyLimit } from 'hono/body-limit'
+import type { Sql } from 'postgres'
+import type { Retry } from '../../db/contention.ts'
+import type { Brand } from '../../edge/brand.ts'
+import { readForm } from '../../edge/form.ts'
+import { cleanText } from '../../hub/text.ts'
+import { minutesDocument, minutesTexts } from '../minutes-document/document.ts'
+import { minutesPage, minutesPolicy } from '../minutes-document/page.ts'
+import { textOf } from '../minutes-document/text.ts'
+import { address, denyReader, readerHeaders as headers } from '../record/readers.ts'
+import { readHead } from '../store/record.ts'
+import { type DocumentForm, pageType, type RecordRouteDeps, tableType } from '../record/routes.ts'
+import type { Words } from '../record/words.ts'
+import type { Credential } from '../rules/attendance.ts'
+import { addNote, hasApproved, maxNotes, mayAddNotes } from '../store/minutes.ts'
+import { readRecordChain, readSeals } from '../store/seals.ts'
+import { canonical } from '../minutes/hashes.ts'
+import { type Opened, Shelf } from './shelf.ts'
+import type { Signer } from '../minutes/sign.ts'
+import { attendanceTable, questionTable } from '../minutes-document/table.ts'
+
+type Found = Opened & Readonly<{ reader: Credential; sql: Sql; read: Retry; shelf: Shelf }>
+type Piece = string | Uint8Array
+type Write = (found: Found, words: Words, brand: Brand | null) => Iterable<Piece> | AsyncIterable<Piece>
+
+const page: Write = async function* ({ minutes, head, reader, sql, read, shelf }, words, brand) {
+  const mayAdd = minutes.text !== null && minutes.wrong.length === 0 && (await mayAddNotes(sql, read, reader))
+  const adding = mayAdd
+    ? { hasApproved: await read(() => hasApproved(sql, reader.meeting, minutes.facts.version, reader.id)) }
+    : null
+  const form = JSON.stringify(['page', words.language, adding, brand])
+  yield shelf.written(minutes, form, () => minutesPage(head, minutes, { words, brand, adding }))
+}
+
+const text: Write = ({ minutes, shelf }, { language }) => {
+  const t = minutesTexts(language)
+  const write = (): string => textOf(minutes.facts.meeting.name, minutesDocument(minutes, t), t)
+  return [shelf.written(minutes, `text ${language}`, write)]
+}
+
+/** Streams the minutes as JSON (docs/member/verify.md), with the record lines that the digest covers. */
+async function* data(found: Found): AsyncGenerator<Piece> {
+  const { facts, text, signature, notes } = found.minutes
+  yield `{"format":${JSON.stringify(facts.format)},"facts":`
+  yield found.shelf.written(found.minutes, 'facts', () => text ?? canonical(facts))
+  yield `,"signature":${JSON.stringify(signature)},"notes":${JSON.stringify(notes)},"lines":`
+  yield* lineList(found, facts.seals.at(-1)?.line)
+  yield '}\n'
+}
+
+/** Streams the record up to a sealed line as a JSON array. */
+async function* lineList(
+  { head, sql, read }: Pick<Found, 'head' | 'sql' | 'read'>,
+  last: number | undefined,
+): AsyncGenerator<string> {
+  yield '['
+  let begun = false
+  for await (const lines of readRecordChain(sql, read, head.meeting, last)) {
+    yield `${begun ? ',' : ''}\n${lines.map((line) => JSON.stringify(line)).join(',\n')}`
+    begun = true
+  }
+  yield ']'
+}
+
+/** The sealed lines alone, from which the meeting page computes the digest. */
+const sealedLines: DocumentForm = {
+  ...{ path: 'minutes.lines.json', file: 'lines.json', type: 'application/json' },
+  async open(sql, read, reader) {
+    const { head } = (await read(() => readHead(sql, reader.meeting))) ?? {}
+    const last = (await read(() => readSeals(sql, reader.meeting))).at(-1)
+    return head && last ? { head, write: () => lineList({ head, sql, read }, last.id) } : null
+  },
+}
+
+/** The minutes of an assembly: a page, a text, and files (docs/chair/assembly.md). */
+export function minutesForms(signer: Signer | null): readonly DocumentForm[] {
+  const shelf = new Shelf(signer)
+  const form = (path: string, file: string | null, type: string, write: Write): DocumentForm => ({
+    ...{ path, file, type, policy: minutesPolicy },
+    async open(sql, read, reader) {
+      const opened = await shelf.open(sql, read, reader.meeting)
+      if (!opened || (write === signature && !opened.minutes.signature)) return null
+      return {
+        head: opened.head,
+        async *write(words, brand) {
+          yield* write({ ...opened, reader, sql, read, shelf }, words, brand)
+        },
+      }
+    },
+  })
+  const signature: Write = ({ minutes }) => [
+    `${Buffer.from(minutes.signature?.signature ?? '', 'base64url').toString('base64')}\n`,
+  ]
+  return [
+    form('minutes', null, pageType, page),
+    form('minutes.txt', 'minutes.txt', 'text/plain; charset=utf-8', text),
+    form('minutes.csv', 'attendance.csv', tableType, ({ minutes }) => [
+      shelf.written(minutes, 'attendance', () => attendanceTable(minutes.facts)),
+    ]),
+    form('minutes.questions.csv', 'questions.csv', tableType, ({ minutes }) => [questionTable(minutes)]),
+    form('minutes.json', 'minutes.json', 'application/json', data),
+    form('minutes.sig', 'minutes.sig', 'text/plain; charset=utf-8', signature),
+    sealedLines,
+  ]
+}
+
+const maxBytes = 64 * 1024
+const maxNote = 10_000
+
+/** The routes for correcting and approving minutes, and for the public signing key. */
+export function minutesRoutes(deps: RecordRouteDeps, signer: Signer | null): Hono {
+  const { sql, readers } = deps
+  const app = new Hono()
+  app.get('/.well-known/plenum-signing-key', (c) =>
+    signer ? c.text(signer.pem, 200) : c.text('minutes are not signed here\n', 404),
+  )
+  const limit = bodyLimit({
+    maxSize: maxBytes,
+    onError: (c) => c.text(`at most ${maxBytes} bytes\n`, 413, headers),
+  })
+  const takeNote = async (c: Context, reader: Credential): Promise<Response> => {
+    if (!(await mayAddNotes(sql, readers.read, reader)))
+      return c.text('Only who chairs the meeting and its secretary may do this\n', 403, headers)
+    const form = await readForm(c.req.header('content-type'), Buffer.from(await c.req.arrayBuffer()))
+    const kind = form?.get('kind')?.toString()
+    const text = cleanText(form?.get('text')?.toString() ?? '').trim()
+    if (
+      (kind !== 'correction' && kind !== 'approval') ||
+      text.length > maxNote ||
+      (kind === 'correction') === (text === '')
+    )
+      return c.text(
+        `A correction needs a text of at most ${maxNote} characters, an approval none\n`,
+        422,
+        headers,
+      )
+    const result = await addNote(
+      sql,
+      readers.read,
+      { meeting: reader.meeting, kind, text, by: reader },
+      signer,
+    )
+    if (result === 'otherKey')
+      return c.text(
+        'The server lacks the key that signed these minutes: give it that key, or open and finish the meeting again\n',
+        409,
+        headers,
+      )
+    if (result === 'closed')
+      return c.text(`The meeting has to be finished first, and has ${maxNotes} notes at most\n`, 409, headers)
+    return c.body(null, 303, { ...headers, location: 'minutes' })
+  }
+  app.post(`${address}/minutes`, limit, async (c) => {
+    const answer = await readers.open(c, (reader) => takeNote(c, reader))
+    return typeof answer === 'string' ? denyReader(c, answer, 'There are no minutes here') : answer
+  })
+  return app
+}

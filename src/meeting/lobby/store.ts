@@ -1,8 +1,0 @@
-import { setAllowRejoin } from '../store/credentials.ts'
-import type { PartStore } from '../store/part-store.ts'
-
-/** Only admissions are stored. A page that waits keeps asking, so the list fills again after a restart. */
-export const lobbyStore: PartStore<'lobby'> = {
-  stored: (sql) => sql`'[]'::json`,
-  write: (tx, meeting, { admitted }) => setAllowRejoin(tx, meeting, [admitted], true),
-}

@@ -1,0 +1,74 @@
+import type { Attendee, Meeting } from '../model/view.ts'
+import { reaches } from '../../counting/shares.ts'
+import type { Census, Mandate } from '../assembly/data.ts'
+import type { MemberId } from '../model/member.ts'
+import { quorumOf, sharesCounted } from './needed.ts'
+import type { Rules } from '../assembly/rules.ts'
+
+/** `mandates`: the valid ones. `barred`: the members who may not vote on this question. */
+export type People = Readonly<{
+  attendees: ReadonlyMap<MemberId, Pick<Attendee, 'proxyName'>>
+  mandates: ReadonlyMap<MemberId, Pick<Mandate, 'holder'>>
+  barred?: readonly MemberId[]
+  /** Whoever is checked in is present, with or without a connection. */
+  hall?: ReadonlyMap<MemberId, unknown> | undefined
+}>
+
+/** Returns the people who can cast votes now, optionally on a given question. */
+export const peopleIn = (
+  { attendees, assembly }: Pick<Meeting, 'attendees' | 'assembly'>,
+  question?: { barred: readonly MemberId[] },
+): People => ({
+  attendees,
+  mandates: assembly?.valid ?? new Map(),
+  barred: question?.barred ?? [],
+  hall: assembly?.parts.hall,
+})
+
+/**
+ * Returns how a member could vote now: in person, through somebody using their key, or through a mandate holder who is
+ * present in person and not barred. Returns null if they could not.
+ */
+export function standingOf(
+  { attendees, mandates, barred = [], hall }: People,
+  member: MemberId,
+): 'present' | MemberId | null {
+  if (attendees.has(member) || hall?.has(member)) return 'present'
+  const mandate = mandates.get(member)
+  const holder = mandate && attendees.get(mandate.holder)
+  const isHere = mandate && (hall?.has(mandate.holder) || (holder && !holder.proxyName))
+  return isHere && !barred.includes(mandate.holder) ? mandate.holder : null
+}
+
+/** Builds the census. `reached` means that the quorum was met when required, and cannot be lost. */
+export function censusOf(
+  { quorum, call }: Pick<Rules, 'quorum' | 'call'>,
+  sums: Pick<Census, 'entitled' | 'present' | 'represented' | 'shares'>,
+  reached: boolean,
+): Census {
+  const counted = { ...sums, ...(quorum?.represented === false && { presentAlone: true as const }) }
+  const needed = quorumOf({ quorum, call }, sums.entitled)
+  return { ...counted, needed, quorate: reached || isQuorate({ ...counted, needed }), call }
+}
+
+/** Whether those who are here now make a quorum. */
+export const isQuorate = (census: Omit<Census, 'quorate' | 'call'>): boolean =>
+  countedIn(census) >= census.needed &&
+  (!census.shares?.quorum || reaches(sharesCounted(census), census.shares.quorum))
+
+/** Returns the number of members who count towards the quorum. */
+export const countedIn = ({
+  present,
+  represented,
+  presentAlone,
+}: Pick<Census, 'present' | 'represented' | 'presentAlone'>): number =>
+  presentAlone ? present : present + represented
+
+/** A proxy named on the site has nothing but a name, so equal names count as one person. */
+export const proxyIdOf = (name: string): string => name.replace(/\s+/g, '').toLowerCase()
+
+/** The members for whom a proxy of the site attends under this name. */
+export const representedBy = (attendees: People['attendees'], name: string): MemberId[] =>
+  Array.from(attendees).flatMap(([member, { proxyName }]) =>
+    proxyName && proxyIdOf(proxyName) === proxyIdOf(name) ? [member] : [],
+  )

@@ -1,0 +1,148 @@
+import type { Poll } from '../model/poll.ts'
+import { sharesCensusLine, thresholdLines } from './threshold-lines.ts'
+import type { Question } from '../model/question.ts'
+import type { Census, Choice, Election, Mandate, Outcome, Tiebreak } from '../assembly/data.ts'
+import { markedIn } from './marks.ts'
+import { isRanked, rankingText } from './ranks.ts'
+import type { MemberId } from '../model/member.ts'
+import { countedIn } from './census.ts'
+import type { Threshold } from '../assembly/rules.ts'
+import type { LineValues } from '../model/line-codes.ts'
+import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
+import type { Listed } from '../model/wording.ts'
+
+export const tieLine = ({ name, by, answer }: Tiebreak, answers: readonly string[]): SystemLine =>
+  systemLine('tieDecided', { by: name, how: by, answer: answers[answer] ?? '' })
+
+/** A percentage, truncated to one decimal: two thirds are not 66.7 %. */
+export const percent = (part: number, of: number): number =>
+  of === 0 ? 0 : Math.floor((part * 1000) / of) / 10
+
+/** Returns the line that says how many count towards the quorum, and whether it is met. */
+export function censusLine(census: Census): SystemLine {
+  const byShares = sharesCensusLine(census)
+  if (byShares) return byShares
+  const { entitled, represented, needed, quorate, call, presentAlone } = census
+  const here = countedIn(census)
+  const counted = { here, entitled, percent: percent(here, entitled), represented }
+  const code = presentAlone ? 'presentCensus' : 'census'
+  if (needed === 0)
+    return systemLine(`${code}Waived`, { ...counted, waiver: call === 2 ? 'secondCall' : 'none' })
+  if (quorate && here < needed) return systemLine(`${code}Waived`, { ...counted, waiver: 'opening' })
+  return systemLine(code, { ...counted, needed, quorum: quorate ? 'met' : 'missed' })
+}
+
+const partOf = ({ need: [numerator, denominator], atLeast }: Threshold) =>
+  ({ bound: atLeast ? 'atLeast' : 'above', numerator, denominator }) as const
+
+export type Base = LineValues<'byMajority'>['base']
+
+/** Returns the lines that announce a question's rule before voting starts. An election may have another `base`. */
+export function ruleLines(
+  { number, majority, electors }: Pick<Question, 'number' | 'majority'> & { electors: { size: number } },
+  base?: Base,
+): SystemLine[] {
+  const asked = { number, electors: electors.size }
+  if (!majority) return [systemLine('byMostVotes', asked)]
+  const { minimum, by, and } = majority
+  return [
+    by === 'shares'
+      ? systemLine('byShares', { ...asked, ...partOf(majority), pool: majority.base })
+      : systemLine('byMajority', { ...asked, ...partOf(majority), base: base ?? majority.base }),
+    ...(and?.by === 'shares' ? [systemLine('alsoByShares', { number, ...partOf(and), pool: and.base })] : []),
+    ...(and && and.by !== 'shares'
+      ? [systemLine('alsoByHeads', { number, ...partOf(and), base: and.base })]
+      : []),
+    ...(minimum ? [systemLine('byMinimum', { number, ...partOf(minimum) })] : []),
+  ]
+}
+
+export const turnoutLine = (number: number, { notVoted, electors }: Outcome): SystemLine =>
+  systemLine('turnout', { number, silent: notVoted, electors })
+
+/** Returns the lines that state a question's outcome and its arithmetic. */
+export function outcomeLines(
+  { number, majority, roles }: Pick<Question, 'number' | 'majority' | 'roles'>,
+  answers: readonly string[],
+  outcome: Outcome,
+): SystemLine[] {
+  const { carried, tied, yes, no, abstain, of, needed, winner, minimum } = outcome
+  const turnout = turnoutLine(number, outcome)
+  if (outcome.thresholds) return [turnout, ...thresholdLines({ number, majority, roles }, answers, outcome)]
+  const won = winner === null ? null : { answer: answers[winner] ?? '' }
+  if (!majority) return [turnout, won ? systemLine('chosenByMost', won) : systemLine('noneHasMost')]
+  const share = { yes, of, percent: percent(yes, of), needed, base: majority.base }
+  const sums = minimum ? [turnout, systemLine('minimum', { yes, needed: minimum.needed })] : [turnout]
+  if (won) return [...sums, systemLine('chosen', { ...won, ...share })]
+  if (!roles) return [...sums, systemLine('noneHasMajority', share)]
+  if (!tied) return [...sums, systemLine(carried ? 'carried' : 'notCarried', { ...share, abstain })]
+  const decider = majority.tie === 'lot' ? 'lot' : 'chair'
+  return [
+    ...sums,
+    yes === no
+      ? systemLine('tied', { yes, no, decider })
+      : systemLine('tiedWithAbstentions', { yes, of, decider }),
+  ]
+}
+
+type Parties = Pick<Mandate, 'holderName' | 'principalName'>
+
+export const partiesOf = ({ principalName, holderName }: Parties): LineValues<'proxyGiven'> => ({
+  principal: principalName,
+  holder: holderName,
+})
+
+/** Lists each mandate's holder and principal, for `listLines`. */
+export const heldVotes = (mandates: Iterable<Parties>): Listed[] =>
+  Array.from(mandates, ({ holderName, principalName }) => ({ name: holderName, for: principalName }))
+
+/** The lines that list each voter's answer or marks; `by`: the holder who cast the vote for them. */
+export function votersLines(
+  answers: readonly string[],
+  votes: readonly { name: string; answer: Choice; by: string | null }[],
+  election?: Election,
+): SystemLine[] {
+  const voterOf = ({ name, by }: (typeof votes)[number]): Listed =>
+    by === null ? name : { name: by, for: name }
+  const who = (isOne: (choice: Choice) => boolean): Listed[] =>
+    votes.filter(({ answer }) => isOne(answer)).map(voterOf)
+  const list = (
+    code: 'ranking' | 'votesFor' | 'votesAgainst',
+    answer: string,
+    voters: Listed[],
+  ): SystemLine[] => listLines(voters, (people) => systemLine(code, { answer, people }))
+  const blank = listLines(
+    who((choice) => typeof choice !== 'number' && markedIn(choice) === 0),
+    (people) => systemLine('votesBlank', { people }),
+  )
+  if (isRanked(election?.method)) {
+    const rankings = new Map<string, Listed[]>()
+    for (const vote of votes) {
+      const text = typeof vote.answer === 'number' ? '' : rankingText(answers, vote.answer)
+      if (text !== '' && !rankings.get(text)?.push(voterOf(vote))) rankings.set(text, [voterOf(vote)])
+    }
+    return [...[...rankings].flatMap(([text, voters]) => list('ranking', text, voters)), ...blank]
+  }
+  const marking = (index: number, mark: 1 | -1): Listed[] =>
+    who((choice) => (typeof choice === 'number' ? choice === index && mark === 1 : choice[index] === mark))
+  return [
+    ...answers.flatMap((answer, index) => [
+      ...list('votesFor', answer, marking(index, 1)),
+      ...list('votesAgainst', answer, marking(index, -1)),
+    ]),
+    ...blank,
+  ]
+}
+
+/** The same lines as `votersLines`, for a hidden vote that has ended. */
+export function disclosureLines(
+  { answers, votes }: Pick<Poll, 'answers' | 'votes'>,
+  { casters, election }: Question,
+  nameOf: (member: MemberId) => string,
+): SystemLine[] {
+  const named = Array.from(votes, ([member, answer]) => {
+    const caster = casters.get(member)
+    return { name: nameOf(member), answer, by: caster === undefined ? null : nameOf(caster) }
+  })
+  return votersLines(answers, named, election)
+}

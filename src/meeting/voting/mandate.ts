@@ -1,0 +1,153 @@
+import { nameIn } from './names.ts'
+import type { Assembly, Roll } from '../model/assembly.ts'
+import type { ByHolder } from '../model/by-holder.ts'
+import { type Change, changeOf } from '../model/change.ts'
+import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
+import type { Meeting } from '../model/view.ts'
+import type { MandateWrite } from '../model/writes.ts'
+import type { Mandate } from '../assembly/data.ts'
+import type { MemberId } from '../model/member.ts'
+import type { Rejection } from '../../hub/rejection.ts'
+import { representedBy } from './census.ts'
+import { heldVotes, partiesOf } from './lines.ts'
+import { votesUsedBy } from '../assembly/question.ts'
+import type { Rules } from '../assembly/rules.ts'
+import { isEntitled } from './roll.ts'
+import { refuse } from '../rejections.ts'
+
+export const tooManyProxies = (holderName: string): Rejection =>
+  refuse('tooManyProxies', { name: holderName })
+
+/**
+ * Why somebody may not hold another member's vote; null if they may. There are no chains: a principal cannot be a
+ * holder, nor a holder a principal. `besides`: members whose votes the holder has in another way.
+ */
+export function mandateRefusal(
+  { allowed, perHolder }: Rules['mandates'],
+  mandates: Pick<ByHolder<unknown>, 'has' | 'heldBy'>,
+  { principal, holder, holderName }: Pick<Mandate, 'principal' | 'holder' | 'holderName'>,
+  besides: readonly MemberId[] = [],
+): Rejection | null {
+  if (!allowed) return refuse('noProxies')
+  const isChain = mandates.has(holder) || mandates.heldBy(principal).length > 0
+  if (holder === principal || isChain) return refuse('proxyChain')
+  const held = new Set([...mandates.heldBy(holder), ...besides])
+  held.delete(principal)
+  return perHolder !== null && held.size >= perHolder ? tooManyProxies(holderName) : null
+}
+
+/**
+ * Returns the mandates that the rules and the roll allow, preferring the oldest. The rules may have changed since they
+ * were given, and the roll is not final before the opening.
+ */
+export function allowedMandates(
+  { allowed, perHolder, guests = false }: Rules['mandates'],
+  roll: Roll | null,
+  mandates: ReadonlyMap<MemberId, Mandate>,
+): Map<MemberId, Mandate> {
+  const valid = new Map<MemberId, Mandate>()
+  if (!roll || !allowed) return valid
+  const held = new Map<MemberId, number>()
+  for (const [principal, mandate] of mandates) {
+    const { holder } = mandate
+    const others = held.get(holder) ?? 0
+    const isFull = perHolder !== null && others >= perHolder
+    if (isFull || !isEntitled(roll, principal) || !(guests || isEntitled(roll, holder))) continue
+    held.set(holder, others + 1)
+    valid.set(principal, mandate)
+  }
+  return valid
+}
+
+/** Ends the mandates that are invalid once the roll is fixed. Returns null if there are none. */
+export function endInvalid({ mandates, valid }: Assembly): Change | null {
+  if (mandates.size === valid.size) return null
+  const ended = Array.from(mandates.values()).filter(({ principal }) => !valid.has(principal))
+  const lines = listLines(heldVotes(ended), (people) => systemLine('proxiesEnded', { people }))
+  return changeOf(
+    {
+      lines,
+      assembly: {
+        mandates: ended.map(({ principal }) => ({
+          ...{ principal, holder: null, source: 'operator', note: '', by: 0 },
+        })),
+      },
+    },
+    { type: 'mandated', given: [], ended },
+  )
+}
+
+/** Gives a mandate, replacing any older one, or revokes it. */
+export function changeMandate(
+  meeting: Meeting,
+  { rules, roll, mandates }: Assembly,
+  asked: MandateWrite,
+): Change | Rejection {
+  const { state, attendees, poll } = meeting
+  const { principal, holder, source, note, by } = asked
+  const before = mandates.get(principal)
+  const principalName = roll?.get(principal)?.name
+  const lineOf = (what: 'proxy' | 'revocation', parties: ReturnType<typeof partiesOf>): SystemLine => {
+    if (source === 'self') return systemLine(what === 'proxy' ? 'proxyGiven' : 'proxyRevoked', parties)
+    const recorded = { ...parties, by: attendees.get(by)?.name ?? '' }
+    return note ? systemLine(`${what}Noted`, { ...recorded, note }) : systemLine(`${what}Recorded`, recorded)
+  }
+  if (holder === null) {
+    if (!before) return changeOf({ lines: [] })
+    return changeOf(
+      {
+        lines: [lineOf('revocation', partiesOf(before))],
+        assembly: { mandates: [asked] },
+      },
+      { type: 'mandated', given: [], ended: [before] },
+    )
+  }
+  if (!roll) return refuse('rollNotRead')
+  const holderName = nameIn(meeting, holder)
+  if (principalName === undefined || !isEntitled(roll, principal))
+    return source === 'self' ? refuse('notOnRoll') : refuse('noMember')
+  if (holderName === undefined) return refuse('noMember')
+  if (!rules.mandates.guests && !isEntitled(roll, holder))
+    return refuse('holderNotOnRoll', { name: holderName })
+  if (before?.holder === holder) return changeOf({ lines: [] })
+  const refused = mandateRefusal(rules.mandates, mandates, { principal, holder, holderName }, [
+    ...(poll?.assembly ? votesUsedBy(poll.assembly, holder) : []),
+    ...representedBy(attendees, holderName),
+  ])
+  if (refused) return refused
+  if (state === 'finished' || (state === 'open' && rules.mandates.until === 'opening'))
+    return refuse('proxyTooLate')
+  if (attendees.get(principal)?.proxyName)
+    return source === 'self' ? refuse('ownSiteProxy') : refuse('siteProxy', { name: principalName })
+  const mandate = { principal, principalName, holder, holderName, source }
+  return changeOf(
+    {
+      lines: [lineOf('proxy', partiesOf(mandate))],
+      assembly: { mandates: [asked] },
+    },
+    { type: 'mandated', given: [mandate], ended: before ? [before] : [] },
+  )
+}
+
+/**
+ * Revokes the mandates of joining members, if the rules end a mandate when its principal arrives. A reconnection or a
+ * second connection is not an arrival.
+ */
+export function revokeOnJoin({ assembly, attendees }: Meeting, joining: readonly MemberId[]): Change | null {
+  if (assembly?.rules.mandates.presence !== 'revokes') return null
+  const ended = joining.flatMap((member) =>
+    attendees.has(member) ? [] : (assembly.mandates.get(member) ?? []),
+  )
+  if (ended.length === 0) return null
+  return changeOf(
+    {
+      lines: ended.map((one) => systemLine('proxyRevoked', partiesOf(one))),
+      assembly: {
+        mandates: ended.map(({ principal }) => ({
+          ...{ principal, holder: null, source: 'self', note: '', by: principal },
+        })),
+      },
+    },
+    { type: 'mandated', given: [], ended },
+  )
+}

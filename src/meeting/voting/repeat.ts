@@ -1,0 +1,53 @@
+// Pages import this file, so it must import nothing server-only.
+
+import type { Outcome, QuestionResult, QuestionTerms } from '../assembly/data.ts'
+import { millionths } from '../../counting/shares.ts'
+import type { Terms } from '../assembly/terms.ts'
+
+export type { Terms }
+
+/** A question that has ended. `tally` and `ending` are there because every poll's result has them. */
+type Ended = QuestionTerms &
+  Pick<Terms, 'question' | 'answers'> &
+  Partial<Pick<QuestionResult, 'outcome'>> & {
+    id: number
+    tally?: unknown
+    ending?: unknown
+    present?: unknown
+  }
+
+/**
+ * The terms on which a question was put: its result, less what came of it. The majority is spelled out, so that no
+ * default can replace it. `minutes` serves for a result that does not say for how long it was put.
+ */
+export function termsPut(result: Ended, minutes: number): Terms {
+  const { id: _id, number: _number, census: _census, outcome: _outcome, ...rest } = result
+  const { tally: _tally, ending: _ending, present: _present, item = null, signers, ...terms } = rest
+  return { minutes, ...terms, item, ...(signers && { signers: true }) }
+}
+
+/** The terms for voting once more on what `poll` asked. */
+export const repeatOf = (terms: Terms, poll: number): Terms => ({ ...terms, repeats: poll })
+
+/** The terms for a run-off after `poll`, for the seats that are left. Null if its outcome calls for none. */
+export function runOffOf(terms: Terms, poll: number, outcome: Outcome): Terms | null {
+  const { kind, answers, election } = terms
+  const { runOff = [], elected = [], ranked } = outcome.election ?? {}
+  // Those who are level in a ranked count need not be the only ones who can still win.
+  if (ranked) return null
+  const left = kind === 'choice' && !outcome.carried ? leadersIn(outcome) : runOff
+  if (left.length === 0) return null
+  return {
+    ...repeatOf(terms, poll),
+    answers: answers.filter((_, index) => left.includes(index)),
+    ...(election && { election: { ...election, seats: election.seats - elected.length } }),
+  }
+}
+
+/** The two answers with the most votes, and all that are level with the second. */
+function leadersIn({ tally, shares, thresholds }: Outcome): number[] {
+  const isByShares = shares && thresholds?.[0]?.by === 'shares'
+  const votes = isByShares ? shares.tally.map(millionths) : tally.map((count) => BigInt(count ?? 0))
+  const [first = 0n, second = 0n] = votes.toSorted((a, b) => Number(b - a))
+  return first === 0n ? [] : votes.flatMap((count, answer) => (count >= second ? [answer] : []))
+}

@@ -1,0 +1,149 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { sum } from '../../counting/decimal.ts'
+import { boundOf, millionths, typedWeight } from '../../counting/shares.ts'
+import { outcomeOf } from './outcome.ts'
+import { presets } from '../assembly/presets.ts'
+import { runOffOf } from './repeat.ts'
+import { type Majority, parseRules } from '../assembly/rules.ts'
+
+const half: Majority = { base: 'decided', need: [1, 2], atLeast: false, tie: 'fails', by: 'shares' }
+
+/** Each vote is an answer and a weight. `absent` are the weights of those who are not there. */
+function decide(majority, votes: [number, string][], absent: string[] = [], isMotion = true) {
+  const each = votes.map(([, weight]) => millionths(weight))
+  const terms = {
+    ...{ answers: { length: 3 }, majority, barred: [], electors: { size: votes.length } },
+    roles: isMotion ? ['yes', 'no', 'abstain'] : null,
+    census: { entitled: votes.length + absent.length },
+  }
+  const weights = { each, electors: sum(each), entitled: sum([...each, ...absent.map(millionths)]) }
+  return outcomeOf(
+    terms as never,
+    votes.map(([answer]) => answer),
+    'deciding',
+    weights,
+  )
+}
+
+test('a weight is typed with a comma or a point, and is nothing else', () => {
+  const typed = ['12,5', ' 012.500 ', '0', '100', '999999999999.999999']
+  assert.deepEqual(typed.map(typedWeight), ['12.5', '12.5', '0', '100', '999999999999.999999'])
+  for (const text of ['-1', '', 'many', '1e3', '1.000,5', '0.0000001', '1000000000000', 'NaN'])
+    assert.equal(typedWeight(text), null, text)
+})
+
+test('sums are exact where floating point is not', () => {
+  const level = decide({ ...half, tie: 'chair' }, [
+    [0, '0.1'],
+    [0, '0.2'],
+    [1, '0.3'],
+  ])
+  assert.deepEqual([level.carried, level.tied, level.shares?.tally], [null, true, ['0.3', '0.3', '0']])
+  const [more, less] = ['999999999999.999999', '999999999999.999998']
+  assert.equal(
+    decide(half, [
+      [0, more],
+      [1, less],
+    ]).carried,
+    true,
+  )
+  assert.equal(
+    decide(half, [
+      [0, more],
+      [1, more],
+    ]).carried,
+    false,
+  )
+})
+
+test('a bound is rounded towards the side that decides as the fraction does', () => {
+  assert.deepEqual(boundOf(millionths('1000'), [2, 3], true), { reach: 'atLeast', limit: '666.666667' })
+  assert.deepEqual(boundOf(millionths('1000'), [2, 3], false), { reach: 'above', limit: '666.666666' })
+})
+
+test('French article 26 needs most owners and two thirds of all shares', () => {
+  const { article26 } = presets['fr-copro'].majorities
+  const met = (votes, absent) => {
+    const { carried, thresholds = [] } = decide(article26, votes, absent)
+    return [carried, ...thresholds.map((one) => one.met)]
+  }
+  assert.deepEqual(
+    met(
+      [
+        [0, '100'],
+        [0, '100'],
+      ],
+      ['100'],
+    ),
+    [true, true, true],
+  )
+  assert.deepEqual(
+    met(
+      [
+        [0, '100'],
+        [0, '100'],
+      ],
+      ['100.000001'],
+    ),
+    [false, true, false],
+  )
+  assert.deepEqual(
+    met(
+      [
+        [0, '800'],
+        [1, '100'],
+      ],
+      ['100'],
+    ),
+    [false, false, true],
+  )
+})
+
+test('nothing is carried by no shares, and a casting vote does not make up for the second threshold', () => {
+  assert.equal(decide({ ...half, atLeast: true }, [[0, '0']]).carried, false)
+  const and = { base: 'entitled', need: [3, 4], atLeast: true }
+  const { carried, tied } = decide({ ...half, tie: 'chair', and }, [
+    [0, '5'],
+    [1, '5'],
+  ])
+  assert.deepEqual([carried, tied], [false, false])
+})
+
+test('the leaders of a choice by shares are those with the most shares', () => {
+  const won = decide(
+    half,
+    [
+      [0, '1'],
+      [0, '1'],
+      [2, '2.5'],
+    ],
+    [],
+    false,
+  )
+  assert.deepEqual([won.winner, won.yes, won.no], [2, 1, 2])
+  const open = decide(
+    half,
+    [
+      [0, '1'],
+      [0, '1'],
+      [1, '3'],
+      [2, '4'],
+    ],
+    [],
+    false,
+  )
+  assert.deepEqual(runOffOf({ kind: 'choice', answers: ['A', 'B', 'C'] } as never, 1, open)?.answers, [
+    'B',
+    'C',
+  ])
+})
+
+test('rules gain no field by being read, and impossible thresholds are refused', () => {
+  for (const rules of Object.values(presets)) assert.deepEqual(parseRules(rules), rules)
+  const fault = (changes) => (parseRules({ ...presets.de, ...changes }) as { text?: string }).text ?? ''
+  const and = { base: 'cast', need: [1, 1], atLeast: false }
+  assert.match(fault({ majorities: { ordinary: { ...half, and } } }), /majorities\.ordinary\.and/)
+  assert.match(fault({ majorities: { ordinary: { ...half, by: 'flats' } } }), /majorities\.ordinary\.by/)
+  assert.match(fault({ quorum: { at: 'vote', persons: 3, represented: true, by: 'shares' } }), /quorum\.need/)
+})

@@ -1,8 +1,7 @@
-import { fork, type ChildProcess } from 'node:child_process'
-import { fileURLToPath } from 'node:url'
-import { tether } from '../src/edge/tether.ts'
+import type { ChildProcess } from 'node:child_process'
 import type { Target } from './client.ts'
 import { Histogram } from '../src/edge/histogram.ts'
+import { forkWorker } from './worker.ts'
 
 /**
  * `path` may contain `{first}`. Guests with the same `room` get the same lines. `historyEnd` is an id that the history
@@ -53,9 +52,7 @@ export class Crowd {
 
   constructor(target: Target) {
     this.#target = target
-    const worker = fileURLToPath(new URL('crowd-worker.ts', import.meta.url))
-    this.#child = fork(worker, { execArgv: ['--import', 'tsx'] })
-    tether(this.#child, 'KILL')
+    this.#child = forkWorker('bench/crowd-worker.ts')
     this.#child.on(
       'message',
       ({ number, answer, error }: { number: number; answer?: Answer; error?: string }) => {

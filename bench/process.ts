@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { readdirSync, readFileSync } from 'node:fs'
 import { setTimeout as wait } from 'node:timers/promises'
+import { shortened } from './size.ts'
 
 /** Processor seconds that the threads of a process have used so far, as its scheduler counts them (Linux). */
 export function cpuSeconds(pid: number): number {
@@ -31,7 +32,7 @@ export function peakBytes(pid: number): number {
 /** Returns a server's resident memory in bytes, after garbage collection. */
 export async function heldBytes(pid: number): Promise<number> {
   process.kill(pid, 'SIGUSR2')
-  await wait(1500)
+  await wait(shortened(1500))
   return residentBytes(pid)
 }
 

@@ -3,56 +3,20 @@ import { cpus } from 'node:os'
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { parseArgs } from 'node:util'
-import { noChromium } from '../test/support/browser.ts'
 import { type Compared, playAgainst, type Sides } from './against.ts'
 import { draw } from './plot.ts'
 import { median } from './process.ts'
 import { type Rival, rivalAt } from './rival.ts'
 import { isReached, type Outcome, type Scenario, defaultRounds } from './scenario.ts'
-import { attacks } from './scenarios/attacks.ts'
-import { burst } from './scenarios/burst.ts'
-import { chat, chatHistory } from './scenarios/chat.ts'
-import { clusterSize } from './scenarios/cluster-size.ts'
-import { count } from './scenarios/count.ts'
-import { importing } from './scenarios/import.ts'
-import { document, documentRate, documentSize, stressAt, defaultStress } from './scenarios/document.ts'
-import { evenings } from './scenarios/evening.ts'
-import { bigRoom, busyRoom, fanOut, slowReaders } from './scenarios/fan-out.ts'
-import { growth } from './scenarios/growth.ts'
-import { leftovers, stalledDocument, stalledRecord } from './scenarios/held-memory.ts'
-import { history } from './scenarios/history.ts'
-import { hotRoom } from './scenarios/hot-room.ts'
-import { idle } from './scenarios/idle.ts'
-import { joinStorm } from './scenarios/join-storm.ts'
-import { manyRooms } from './scenarios/many-rooms.ts'
-import { memory } from './scenarios/memory.ts'
-import { minutes } from './scenarios/minutes.ts'
-import { nodes } from './scenarios/nodes.ts'
-import { nodesHotRoom } from './scenarios/nodes-hot-room.ts'
-import { phone } from './scenarios/phone.ts'
-import {
-  presenceChanges,
-  presenceKill,
-  presenceLinks,
-  presenceSilence,
-  presenceSocketIo,
-} from './scenarios/presence-nodes.ts'
-import { presenceCrowd, presenceEvents, presenceLoss } from './scenarios/presence.ts'
-import { quietRoom } from './scenarios/quiet-room.ts'
-import { quorum } from './scenarios/quorum.ts'
-import { restart } from './scenarios/restart.ts'
-import { secretVote } from './scenarios/secret-vote.ts'
-import { start } from './scenarios/start.ts'
-import { takeover } from './scenarios/takeover.ts'
-import { topics } from './scenarios/topic.ts'
-import { turns } from './scenarios/turns.ts'
-import { vote } from './scenarios/vote.ts'
+import { onlyNamed, usualScenarios } from './scenarios/all.ts'
+import { defaultStress, stressAt } from './scenarios/document.ts'
 import { Stage } from './stage.ts'
 
 // Arguments: [--runtime node|deno] [--profile FOLDER, for the server's CPU profiles, on Node] [scenario ...]
 //   --against FOLDER: runs each scenario alternately with that checkout's dist/plenum.js, [--rounds N] times
 //   --against PROGRAM: the same with another server of the meeting protocol; without names, the four headline scenarios
 //   --quick: one round of the main scenarios, in a minute
+//   --tiny: a few clients and short times, to see that a scenario works; without names, every scenario
 //   attack, optionally followed by a hyphen and the name of one attack; runs only when named
 //   evening, evening-nodes, evening-default, minutes, turns, leftovers and stalled, which run only when named
 //   growth, which takes minutes and runs only when named; it and nodes-tax accept [--plot FILE.svg]
@@ -62,6 +26,7 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     runtime: { type: 'string', default: 'node' },
+    tiny: { type: 'boolean', default: false },
     quick: { type: 'boolean', default: false },
     profile: { type: 'string' },
     against: { type: 'string' },
@@ -78,58 +43,7 @@ const stress = {
   students: Number(values.students),
   seconds: Number(values.seconds),
 }
-const all: Scenario[] = [
-  start,
-  fanOut,
-  bigRoom,
-  busyRoom,
-  hotRoom,
-  quietRoom,
-  joinStorm(1000),
-  joinStorm(3000),
-  vote,
-  restart,
-  manyRooms,
-  burst(300),
-  burst(2000),
-  idle,
-  memory,
-  slowReaders,
-  history,
-  ...(noChromium ? [] : [phone]),
-  chat,
-  chatHistory,
-  document(stress),
-  documentRate,
-  documentSize,
-  ...topics,
-  presenceCrowd,
-  presenceEvents,
-  presenceLoss,
-  presenceChanges,
-  presenceKill,
-  presenceSilence,
-  presenceLinks,
-  presenceSocketIo,
-  quorum,
-  secretVote,
-  count,
-  importing,
-  takeover,
-  ...nodes,
-  nodesHotRoom,
-  clusterSize,
-]
-const onlyNamed = [
-  ...evenings,
-  minutes,
-  ...attacks,
-  growth,
-  ...turns,
-  leftovers,
-  stalledRecord,
-  stalledDocument,
-]
+const all = usualScenarios(stress)
 const quickNames = ['start', 'fan-out', 'hot-room', 'join-storm-1000', 'burst-300', 'document-rate']
 const headlineNames = ['fan-out', 'hot-room', 'join-storm-1000', 'vote']
 const rival = values.against === undefined ? null : readRival(values.against)
@@ -141,7 +55,7 @@ const isNamed = ({ name }: Scenario, argument: string): boolean =>
   known.some((other) => other.name === argument) ? name === argument : name.startsWith(argument)
 const chosen =
   positionals.length === 0
-    ? all.filter(({ name }) => defaultNames?.includes(name) ?? true)
+    ? (values.tiny ? known : all).filter(({ name }) => defaultNames?.includes(name) ?? true)
     : known.filter((scenario) => positionals.some((argument) => isNamed(scenario, argument)))
 const isStress = stress.teachers >= 1 && stress.students >= 0 && stress.seconds > 0
 if (!isStress) refuse('--teachers takes a number from 1 on, --students from 0 on, --seconds one above 0')
@@ -172,7 +86,7 @@ console.log(
 const ours = await Stage.open({
   runtime,
   profileFolder: profile,
-  rounds: rival === null && !values.quick ? defaultRounds : 1,
+  rounds: rival === null && !values.quick && !values.tiny ? defaultRounds : 1,
 })
 const theirs =
   rival &&

@@ -5,7 +5,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { setTimeout as wait } from 'node:timers/promises'
-import { build } from 'esbuild'
 import type { Sql } from 'postgres'
 import { openPostgres } from '../test/support/postgres.ts'
 import { tether } from '../src/edge/tether.ts'
@@ -23,6 +22,8 @@ import type { Door } from './document/client.ts'
 import { DocumentCrowd } from './document/crowd.ts'
 import { Crowd, type Expected, type Guest } from './crowd.ts'
 import { type Server, startPeer } from './rival.ts'
+import { isTiny, sized } from './size.ts'
+import { bundleOf } from './worker.ts'
 
 const floors = {
   floor: 'bench/floor.ts',
@@ -73,25 +74,13 @@ export class Stage {
 
   static async open(given: Given): Promise<Stage> {
     const folder = await mkdtemp(join(tmpdir(), 'plenum-bench-'))
-    await build({
-      entryPoints: floors,
-      outdir: folder,
-      outExtension: { '.js': '.mjs' },
-      bundle: true,
-      platform: 'node',
-      format: 'esm',
-      banner: {
-        js: "import { createRequire } from 'node:module'\nconst require = createRequire(import.meta.url)",
-      },
-      logLevel: 'warning',
-    })
-    const cluster = await openPostgres({ folder: join(folder, 'postgres') })
+    const cluster = await openPostgres({ folder: join(folder, 'postgres'), durable: !isTiny })
     // The cluster's password has one iteration, and the driver of pgeu-meetingserver refuses fewer than 1,000.
     const { password } = new URL(cluster.url('postgres'))
     await cluster.exec('postgres', `set scram_iterations = 1000; alter role postgres password '${password}'`)
     await createTemplate(cluster)
     const { sql, url: database } = await createDatabase({ clusterUrl: cluster.url('postgres') })
-    const members = await createAssociation(sql, 5000)
+    const members = await createAssociation(sql, sized(5000, 100))
     const remove = async (): Promise<void> => {
       await sql.end({ timeout: 1 })
       await cluster.remove()
@@ -286,8 +275,8 @@ export class Stage {
   }
 
   async #spawn(kind: keyof typeof floors, given: string[]) {
-    const { runtime, folder } = this.#setting
-    const floorBundle = join(folder, `${kind}.mjs`)
+    const { runtime } = this.#setting
+    const floorBundle = bundleOf(floors[kind])
     const [file, ...args] =
       runtime === 'deno'
         ? [denoBinary, 'run', '--quiet', '--no-config', '-A', '--preload', collects, floorBundle]

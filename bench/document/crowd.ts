@@ -1,6 +1,5 @@
-import { type ChildProcess, fork } from 'node:child_process'
-import { fileURLToPath } from 'node:url'
-import { tether } from '../../src/edge/tether.ts'
+import type { ChildProcess } from 'node:child_process'
+import { forkWorker } from '../worker.ts'
 import type { Door } from './client.ts'
 import type { Spread } from './times.ts'
 
@@ -45,9 +44,7 @@ export class DocumentCrowd {
 
   constructor(door: Door) {
     this.#door = door
-    const worker = fileURLToPath(new URL('worker.ts', import.meta.url))
-    this.#child = fork(worker, { execArgv: ['--import', 'tsx'] })
-    tether(this.#child, 'KILL')
+    this.#child = forkWorker('bench/document/worker.ts')
     this.#child.on(
       'message',
       ({ number, answer, error }: { number: number; answer?: Answer; error?: string }) => {

@@ -1,18 +1,17 @@
-import { fork } from 'node:child_process'
 import { once } from 'node:events'
-import { fileURLToPath } from 'node:url'
 import { setTimeout as wait } from 'node:timers/promises'
-import { tether } from '../../src/edge/tether.ts'
 import { median, peakResident, residentBytes } from '../process.ts'
 import type { Outcome, Scenario } from '../scenario.ts'
+import { shortened, sized } from '../size.ts'
 import { guestsOf, type Stage, targetOf } from '../stage.ts'
+import { forkWorker } from '../worker.ts'
 import { type Round, talk } from './talk.ts'
 
 const people = 20
-const rounds = 3
-const given = { speakers: people, perSecond: 20, seconds: 4, length: 60 }
+const rounds = sized(3, 1)
+const given = { speakers: people, perSecond: 20, seconds: shortened(4), length: 60 }
 /** An attack runs this long before its effect is measured. */
-const aheadMs = 1500
+const aheadMs = shortened(1500)
 
 const ways = {
   tinyFrames: 'a document message of one-byte frames, never whole, on 3 connections',
@@ -52,12 +51,12 @@ async function play(stage: Stage, way: string): Promise<Outcome> {
   for (let n = 0; n < rounds; n++) {
     quiet.push(await round())
     const seconds = aheadMs / 1000 + given.seconds
-    const attacker = fork(
-      fileURLToPath(new URL('../attacker.ts', import.meta.url)),
-      [way, String(plenum.port), stage.database, String(seconds)],
-      { execArgv: ['--import', 'tsx'] },
-    )
-    tether(attacker, 'KILL')
+    const attacker = forkWorker('bench/attacker.ts', [
+      way,
+      String(plenum.port),
+      stage.database,
+      String(seconds),
+    ])
     const ended = once(attacker, 'exit')
     await wait(aheadMs)
     const { result, peak } = await peakResident(plenum.pid, round())

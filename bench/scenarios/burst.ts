@@ -2,16 +2,17 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { Crowd, Expected } from '../crowd.ts'
 import { cpuSeconds, median, total } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
+import { sized } from '../size.ts'
 import { bareGuests, guestsOf, type Meeting, type Stage, targetOf } from '../stage.ts'
 import { floorStartId, linesOfFloor, type Round } from './talk.ts'
 
 /** The number of members per meeting. Only the first one speaks. */
 const size = 2
 const length = 60
-const roundSeconds = 2
+const roundSeconds = sized(2, 0.3)
 /** A round's p99 is nearly that of its worst burst, so the figures are medians of several rounds. */
-const rounds = 5
-const warmUpRounds = 2
+const rounds = sized(5, 1)
+const warmUpRounds = sized(2, 0)
 
 type Load = { rooms: number; perSecond: number }
 type ByRoom<Value> = Record<number, Value>
@@ -106,8 +107,8 @@ export const burst = (rooms: number): Scenario => ({
   name: `burst-${rooms}`,
   about: `${rooms} meetings of ${size}, a line in each at the same instant, ${paceOf(rooms)} times a second; floor: a bare server that stores nothing, and one INSERT of as many lines`,
   async play(stage) {
-    const load = { rooms, perSecond: paceOf(rooms) }
-    const meetings = await stage.meetings(rooms, size)
+    const load = { rooms: sized(rooms, 3), perSecond: paceOf(rooms) }
+    const meetings = await stage.meetings(load.rooms, size)
     const floor = await playFloor(stage, load)
     const { ours, commits } = await playOurs(stage, meetings, load)
     const commitMs = await sharedCommitMs(stage, meetings, load)

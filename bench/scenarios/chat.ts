@@ -2,14 +2,15 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { Crowd, Expected, Guest } from '../crowd.ts'
 import { cpuSeconds, median, peakResident, residentBytes, total } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
+import { shortened, sized } from '../size.ts'
 import { guestsOf, type Stage, targetOf } from '../stage.ts'
 
-const people = 200
+const people = sized(200, 10)
 const speakers = Array.from({ length: 10 }, (_, index) => index)
 const perSecond = 5
-const seconds = 4
+const seconds = shortened(4)
 const lineLength = 60
-const pumping = 20
+const pumping = sized(20, 2)
 
 let lastRoom = 0
 
@@ -133,8 +134,8 @@ export const chat: Scenario = {
   },
 }
 
-const historyLines = 100_000
-const readers = 20
+const historyLines = sized(100_000, 200)
+const readers = sized(20, 2)
 
 export const chatHistory: Scenario = {
   name: 'chat-history',
@@ -163,7 +164,7 @@ export const chatHistory: Scenario = {
     await talkers.measure({ 0: after })
     const many = stage.crowd(targetOf(plenum))
     const talk = talkers.speak(speakers, perSecond, lineLength, seconds)
-    await wait(500)
+    await wait(shortened(500))
     const { peak, result } = await peakResident(
       plenum.pid,
       many.connect(guests.slice(speakers.length, speakers.length + readers), { atOnce: readers }),

@@ -7,10 +7,11 @@ import { meetingCodec } from '../../src/meeting/codec.ts'
 import { due, nextDue } from '../../src/meeting/rules/due.ts'
 import { cpuSeconds, heldBytes } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
+import { shortened, sized } from '../size.ts'
 import { guestsOf, type Stage, targetOf } from '../stage.ts'
 
 /** The extrapolated setup: one meeting of this size, on ten machines with a node on each of eight cores. */
-const members = 200_000
+const members = sized(200_000, 200)
 const nodes = 10 * 8
 /** The share of a core that a node may use under sustained load. */
 const load = 0.7
@@ -19,7 +20,7 @@ const load = 0.7
 const silentMs = 1900
 
 /** The size of the measured sample. */
-const attendees = 1000
+const attendees = sized(1000, 6)
 const lines = 40
 
 /** CPU seconds for the same work on the owner, the members' node, and a node that only listens. */
@@ -42,16 +43,16 @@ async function measure(stage: Stage, bus: string) {
     const pids = [owner, door, listener].map(({ pid }) => pid)
     const before = pids.map(cpuSeconds)
     await work()
-    await wait(500)
+    await wait(shortened(500))
     const [first = 0, second = 0, third = 0] = pids.map((pid, n) => cpuSeconds(pid) - (before[n] ?? 0))
     return { owner: first, door: second, listener: third }
   }
   const memory = await heldBytes(listener.pid)
   const entry = await costOf(() => crowd.connect(others.map((guest, index) => ({ ...guest, index }))))
   const held = ((await heldBytes(listener.pid)) - memory) / attendees
-  const line = await costOf(() => crowd.speak([0, 1, 2, 3], lines / 16, 60, 4))
+  const line = await costOf(() => crowd.speak([0, 1, 2, 3], lines / 16, 60, shortened(4)))
   await chairs.command(0, { type: 'newpoll', question: 'Is it so?', answers: ['Yes', 'No'], minutes: 5 })
-  await wait(500)
+  await wait(shortened(500))
   const vote = await costOf(async () => {
     for (let n = 0; n < attendees; n++)
       await crowd.command(n, { type: 'vote', question: 'Is it so?', vote: n % 2 })

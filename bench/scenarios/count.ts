@@ -3,8 +3,9 @@ import type { RankedPaper } from '../../src/counting/ranked.ts'
 import { rankedMethods } from '../../src/counting/ranked-methods.ts'
 import { Random } from '../../test/support/random.ts'
 import type { Outcome, Scenario } from '../scenario.ts'
+import { sized } from '../size.ts'
 
-const voters = 100_000
+const voters = sized(100_000, 100)
 const terms = { candidates: 30, seats: 5 }
 
 /** Every paper ranks everybody, the first names more often high than the last. */

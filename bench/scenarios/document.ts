@@ -4,15 +4,20 @@ import { DocumentCrowd, type Report, type Taken } from '../document/crowd.ts'
 import { Times } from '../document/times.ts'
 import { cpuSeconds, heldBytes, median, peakResident, total } from '../process.ts'
 import { type Outcome, type Scenario, defaultRounds } from '../scenario.ts'
+import { shortened, sized } from '../size.ts'
 import type { Stage } from '../stage.ts'
 
 export type Stress = { teachers: number; students: number; seconds: number }
 
-export const defaultStress: Stress = { teachers: 5, students: 1000, seconds: 6 }
+export const defaultStress: Stress = {
+  teachers: sized(5, 2),
+  students: sized(1000, 3),
+  seconds: shortened(6),
+}
 
 const changeSize = 200
 /** One change a second per writer, as in the reference's own stress tester. */
-const pace = { mean: 1000, deviation: 500 }
+const pace = { mean: shortened(1000), deviation: shortened(500) }
 
 const doorAt = (port: number): Door => ({ host: '127.0.0.1', port, path: '/socket' })
 const newId = (): string => `bench-${randomBytes(8).toString('hex')}`
@@ -163,10 +168,10 @@ async function documentFloor(stage: Stage): Promise<{ pid: number; door: Door }>
   return { pid, door: doorAt(target.port) }
 }
 
-const perSecond = 1000
-const rateSeconds = 3
+const perSecond = sized(1000, 50)
+const rateSeconds = sized(3, 0.2)
 const inFlight = 64
-const aloneCount = 200
+const aloneCount = sized(200, 3)
 
 export const documentRate: Scenario = {
   name: 'document-rate',
@@ -262,7 +267,7 @@ async function insertFloor(stage: Stage): Promise<(count: number) => Promise<num
   }
 }
 
-const sizes = { '1 KB': 2 ** 10, '1 MB': 2 ** 20, '50 MB': 50 * 2 ** 20 } as const
+const sizes = { '1 KB': 2 ** 10, '1 MB': 2 ** 20, '50 MB': sized(50 * 2 ** 20, 2 ** 20) } as const
 const piece = 4 * 2 ** 20
 
 /** The part sizes in which 50 MB of incompressible data are appended. */

@@ -4,12 +4,13 @@ import { checkVote, voteSecretly } from '../assembly/secret.ts'
 import { type Result, Sitting } from '../assembly/sitting.ts'
 import { peakBytes } from '../process.ts'
 import type { Goal, Outcome, Scenario } from '../scenario.ts'
+import { sized } from '../size.ts'
 import type { Stage } from '../stage.ts'
 import { type NodeGroup, openNodeGroup, wrongIn } from './nodes.ts'
 
-const [small, large] = [1000, 10_000]
+const [small, large] = sized([1000, 10_000], [50, 50])
 /** How many members open the minutes at the same moment. */
-const readers = 200
+const readers = sized(200, 2)
 const candidates = ['Ada', 'Ben', 'Cy', 'Dan', 'Eve', 'Fay', 'Gil', 'Hal']
 
 type Played = Pick<Outcome, 'lost' | 'repeated'> & {
@@ -99,7 +100,7 @@ const evening = (name: string, nodes: number, crowd: number): Scenario => ({
 
 /** With `-crowd 500` both sizes are crowds, and do the same for each member. By default the first 5,000 hear of each other. */
 export const evenings = [
-  evening('evening', 1, 500),
-  evening('evening-nodes', 2, 500),
+  evening('evening', 1, sized(500, 20)),
+  evening('evening-nodes', 2, sized(500, 20)),
   evening('evening-default', 1, 5000),
 ]

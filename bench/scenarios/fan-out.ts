@@ -1,5 +1,6 @@
 import { median, peakResident, residentBytes } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
+import { shortened, sized } from '../size.ts'
 import { guestsOf, targetOf } from '../stage.ts'
 import { type Round, sideBySide, type Talk, talk } from './talk.ts'
 
@@ -50,24 +51,24 @@ function compare(
 export const fanOut = compare(
   'fan-out',
   '1,000 attendees, 10 of them say 5 lines a second each',
-  1000,
-  { speakers: 10, perSecond: 5, seconds: 4, length: lineLength },
+  sized(1000, 10),
+  { speakers: 10, perSecond: 5, seconds: shortened(4), length: lineLength },
   { cpuOfFloor: 0.95, p99OfFloor: 1.5 },
 )
 
 export const bigRoom = compare(
   'big-room',
   '5,000 attendees, 2 lines a second',
-  5000,
-  { speakers: 2, perSecond: 1, seconds: 4, length: lineLength },
+  sized(5000, 10),
+  { speakers: 2, perSecond: 1, seconds: shortened(4), length: lineLength },
   { cpuOfFloor: 1.15 },
 )
 
 export const busyRoom = compare(
   'busy-room',
   '5,000 attendees, 20 lines a second',
-  5000,
-  { speakers: 10, perSecond: 2, seconds: 4, length: lineLength },
+  sized(5000, 10),
+  { speakers: 10, perSecond: 2, seconds: shortened(4), length: lineLength },
   { cpuOfFloor: 0.9 },
 )
 
@@ -79,13 +80,13 @@ export const slowReaders: Scenario = {
   name: 'slow-readers',
   about: '1,000 attendees, 50 of whom stop reading; 50 lines of 2,000 characters a second',
   async play(stage) {
-    const attendees = 1000
-    const given: Talk = { speakers: 10, perSecond: 5, seconds: 4, length: 2000 }
+    const attendees = sized(1000, 12)
+    const given: Talk = { speakers: 10, perSecond: 5, seconds: shortened(4), length: 2000 }
     const plenum = await stage.plenum({ listen: stage.socketPath('plenum.sock') })
     const meeting = await stage.meeting(attendees)
     const crowd = stage.crowd(targetOf(plenum))
     await crowd.connect(guestsOf(meeting))
-    const slow = Array.from({ length: 50 }, (_, index) => attendees - 1 - index)
+    const slow = Array.from({ length: sized(50, 2) }, (_, index) => attendees - 1 - index)
     const window = async (seconds: number, except: number[]): Promise<Round> => {
       const after = await stage.lastId(meeting.id)
       const expected = (said: number) => stage.expected(meeting.id, after, said)
@@ -100,7 +101,7 @@ export const slowReaders: Scenario = {
     for (let round = 0; round < stage.rounds; round++) before.push(await window(given.seconds, []))
     const memory = residentBytes(plenum.pid)
     await crowd.pause(slow)
-    const during = await peakResident(plenum.pid, window(20, slow))
+    const during = await peakResident(plenum.pid, window(sized(20, 0.5), slow))
     const rest = during.result
     const p99 = median(before.map((round) => round.p99))
     const dropped = plenum.logs.filter(({ event }) => event === 'slowReader').length

@@ -1,18 +1,19 @@
 import { cpuSeconds, median } from '../process.ts'
 import type { Plot } from '../plot.ts'
 import type { Scenario } from '../scenario.ts'
+import { shortened, sized } from '../size.ts'
 import { guestsOf, type Stage, targetOf } from '../stage.ts'
 import { type Round, type Talk, sideBySide, talk } from './talk.ts'
 
 const length = 60
-const attendees = [10, 30, 100, 300, 1000, 3000]
-const rates = [2, 10, 50, 200, 500]
-const meetings = [1, 5, 20, 100, 500]
+const attendees = sized([10, 30, 100, 300, 1000, 3000], [10])
+const rates = sized([2, 10, 50, 200, 500], [10])
+const meetings = sized([1, 5, 20, 100, 500], [2])
 /** A server that has just been started is slower. */
-const warmUpSeconds = 3
+const warmUpSeconds = shortened(3)
 /** How long each rate and each number of meetings is measured. */
-const seconds = 6
-const records = [100, 1000, 10_000, 100_000]
+const seconds = shortened(6)
+const records = sized([100, 1000, 10_000, 100_000], [100])
 
 /** The plots and delivery errors of a series of measurements. */
 type Row = { plots: Plot[]; rounds: Pick<Round, 'lost' | 'repeated'>[] }
@@ -55,7 +56,7 @@ const line = (title: string, x: string, points: [number, number][]): Plot => ({
 })
 
 async function byAttendees(stage: Stage): Promise<Row> {
-  const given: Talk = { speakers: 10, perSecond: 2, seconds: 4, length }
+  const given: Talk = { speakers: 10, perSecond: 2, seconds: shortened(4), length }
   const sizes: { size: number; ours: Round[]; floors: Round[] }[] = []
   for (const size of attendees) {
     sizes.push({ size, ...(await sideBySide(stage, size, given)) })
@@ -79,7 +80,7 @@ async function byAttendees(stage: Stage): Promise<Row> {
 }
 
 async function byRate(stage: Stage): Promise<Row> {
-  const size = 100
+  const size = sized(100, 10)
   const plenum = await stage.plenum()
   const meeting = await stage.meeting(size)
   const crowd = stage.crowd(targetOf(plenum))
@@ -130,7 +131,7 @@ async function byMeetings(stage: Stage): Promise<Row> {
 async function byJoining(stage: Stage): Promise<Row> {
   const points: [number, number][] = []
   for (const size of attendees) {
-    const [others, meeting] = [await stage.meeting(300), await stage.meeting(size)]
+    const [others, meeting] = [await stage.meeting(sized(300, 3)), await stage.meeting(size)]
     const plenum = await stage.plenum()
     await stage.crowd(targetOf(plenum)).connect(guestsOf(others))
     const before = cpuSeconds(plenum.pid)
@@ -143,7 +144,7 @@ async function byJoining(stage: Stage): Promise<Row> {
 }
 
 async function byRecord(stage: Stage): Promise<Row> {
-  const guests = 12
+  const guests = sized(12, 1)
   const [first, all]: [[number, number][], [number, number][]] = [[], []]
   const rounds: Row['rounds'] = []
   for (const lines of records) {

@@ -13,9 +13,10 @@ import { openRawWebSocket, upgradeRequest } from '../../test/support/raw-connect
 import { rawConnection } from '../../test/support/raw-request.ts'
 import { heldBytes, peakResident } from '../process.ts'
 import type { Outcome, Scenario } from '../scenario.ts'
+import { shortened, sized } from '../size.ts'
 
 const mebibyte = 2 ** 20
-const [wrongKeys, frames] = [1000, 10_000]
+const [wrongKeys, frames] = sized([1000, 10_000], [3, 20])
 
 export const leftovers: Scenario = {
   name: 'leftovers',
@@ -76,7 +77,7 @@ export const stalledRecord: Scenario = {
     await stage.sql`
       insert into membership_meetingmessagelog (t, message, meeting_id)
       values (now() - interval '1 day', 'This meeting is now open', ${meeting.id})`
-    await stage.record(meeting, 40_000)
+    await stage.record(meeting, sized(40_000, 100))
     const plenum = await stage.plenum()
     const path = `/meeting/${meeting.id}/${[...meeting.keys.values()][0]}/record.json`
     const { body } = await plenum.get(path)
@@ -95,11 +96,12 @@ export const stalledDocument: Scenario = {
   async play(stage) {
     const plenum = await stage.plenum({ flags: ['-document'] })
     const id = newId()
+    const parts = sized(100, 2)
     await stage.sql`
-      with made as (insert into plenum.document (id, length) values (${id}, ${100 * mebibyte}) returning number)
+      with made as (insert into plenum.document (id, length) values (${id}, ${parts * mebibyte}) returning number)
       insert into plenum.document_part
-      select number, n * 1048576, decode(repeat(md5(n::text), 65536), 'hex') from made, generate_series(0, 99) n`
-    return await stalled(plenum.pid, 5, 100 * mebibyte, async () => {
+      select number, n * 1048576, decode(repeat(md5(n::text), 65536), 'hex') from made, generate_series(0, ${parts - 1}::int) n`
+    return await stalled(plenum.pid, 5, parts * mebibyte, async () => {
       const client = await new DocumentClient(plenum).opened()
       client.send(initMessage(id))
       client.ws.pause()
@@ -119,7 +121,7 @@ async function stalled(
   const asked = Promise.all(Array.from({ length: readers }, ask))
   const { peak } = await peakResident(
     pid,
-    asked.then(() => wait(5000)),
+    asked.then(() => wait(shortened(5000))),
   )
   const [grown, buffered] = [peak - before, readers * bytes]
   return {

@@ -1,13 +1,14 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { median, peakResident, residentBytes } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
+import { shortened, sized } from '../size.ts'
 import { guestsOf, targetOf } from '../stage.ts'
 import { type Talk, talk } from './talk.ts'
 
-const lines = 20_000
-const talkers = 20
-const readers = 200
-const given: Talk = { speakers: 10, perSecond: 5, seconds: 4, length: 60 }
+const lines = sized(20_000, 200)
+const talkers = sized(20, 10)
+const readers = sized(200, 2)
+const given: Talk = { speakers: 10, perSecond: 5, seconds: shortened(4), length: 60 }
 
 export const history: Scenario = {
   name: 'history',
@@ -37,7 +38,7 @@ export const history: Scenario = {
     const many = stage.crowd(targetOf(plenum))
     const speakers = Array.from({ length: given.speakers }, (_, index) => index)
     const talking = crowd.speak(speakers, given.perSecond, given.length, given.seconds)
-    await wait(500)
+    await wait(shortened(500))
     const { peak, result } = await peakResident(
       plenum.pid,
       many.connect(

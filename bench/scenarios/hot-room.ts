@@ -1,8 +1,9 @@
 import { cpuSeconds, median, total } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
+import { shortened } from '../size.ts'
 import { commitLine } from '../stage.ts'
 
-const seconds = 3
+const seconds = shortened(3)
 
 export const hotRoom: Scenario = {
   name: 'hot-room',
@@ -14,7 +15,7 @@ export const hotRoom: Scenario = {
     const meeting = await stage.meeting(20)
     const crowd = await stage.gather(server, meeting)
     // The server compiles its code first.
-    await crowd.pump(8, 60, 2)
+    await crowd.pump(8, 60, shortened(2))
     const warm = await stage.lastId(meeting.id)
     const other = await stage.meeting(20)
     const floors: number[] = []

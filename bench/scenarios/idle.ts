@@ -4,10 +4,11 @@ import type { Target } from '../client.ts'
 import type { Crowd, Guest } from '../crowd.ts'
 import { cpuSeconds, heldBytes, residentBytes } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
+import { shortened, sized } from '../size.ts'
 import { bareGuests, guestsOf, type Stage, targetOf } from '../stage.ts'
 
-const attendees = 5000
-const seconds = 10
+const attendees = sized(5000, 5)
+const seconds = sized(10, 0.2)
 
 async function heapBytes(plenum: Plenum): Promise<number> {
   return Number(/^\w*nodejs_heap_size_used_bytes (\d+)/m.exec((await plenum.get('/metrics')).body)?.[1])
@@ -22,7 +23,7 @@ async function memoryEach(
   const crowd = stage.crowd(target)
   const empty = await heldBytes(pid)
   await crowd.connect(guests)
-  await wait(2000)
+  await wait(shortened(2000))
   const resident = (residentBytes(pid) - empty) / guests.length
   return { resident, held: ((await heldBytes(pid)) - empty) / guests.length, crowd }
 }

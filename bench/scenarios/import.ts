@@ -7,6 +7,7 @@ import { pipeline } from 'node:stream/promises'
 import { connect } from '../../test/support/database.ts'
 import { launch, runPlenum } from '../../test/support/server.ts'
 import type { Scenario } from '../scenario.ts'
+import { sized } from '../size.ts'
 import type { Stage } from '../stage.ts'
 
 type Measured = { ms: number; copyMs: number; megabytes: number }
@@ -61,7 +62,10 @@ export const importing: Scenario = {
   async play(stage) {
     const folder = await mkdtemp(join(tmpdir(), 'plenum-import-'))
     stage.after(() => rm(folder, { recursive: true }))
-    const [small, large] = [await measure(stage, folder, 10_000), await measure(stage, folder, 100_000)]
+    const [small, large] = [
+      await measure(stage, folder, sized(10_000, 10)),
+      await measure(stage, folder, sized(100_000, 100)),
+    ]
     return {
       figures: {
         'floor: ms to COPY 10,000': small.copyMs,

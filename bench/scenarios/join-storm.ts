@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises'
 import { cpuSeconds, median } from '../process.ts'
 import type { Server } from '../rival.ts'
 import type { Scenario } from '../scenario.ts'
+import { sized } from '../size.ts'
 import { bareGuests, guestsOf, type Stage } from '../stage.ts'
 
 /** Opens a meeting with only its chair in it. The returned function lets the others in at the same moment. */
@@ -33,9 +34,10 @@ async function countStatements(stage: Stage, attendees: number): Promise<number>
   return (await logged()) - before
 }
 
-export function joinStorm(attendees: number): Scenario {
+export function joinStorm(size: number): Scenario {
+  const attendees = sized(size, 5)
   return {
-    name: `join-storm-${attendees}`,
+    name: `join-storm-${size}`,
     about: `${attendees} into one open meeting at the same moment; floor: bare accept and upgrade`,
     suitsPeers: true,
     async play(stage) {

@@ -1,11 +1,12 @@
 import type { Sql } from 'postgres'
 import { cpuSeconds, residentBytes } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
+import { shortened, sized } from '../size.ts'
 import { guestsOf, targetOf } from '../stage.ts'
 
-const rooms = 500
-const size = 20
-const seconds = 8
+const rooms = sized(500, 3)
+const size = sized(20, 3)
+const seconds = shortened(8)
 
 export const manyRooms: Scenario = {
   name: 'many-rooms',

@@ -1,9 +1,10 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { residentBytes } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
+import { sized } from '../size.ts'
 import { bareGuests, guestsOf, targetOf } from '../stage.ts'
 
-const attendees = 1000
+const attendees = sized(1000, 5)
 
 export const memory: Scenario = {
   name: 'memory',
@@ -21,7 +22,7 @@ export const memory: Scenario = {
     const crowd = stage.crowd(targetOf(plenum))
     await crowd.connect(guestsOf(meeting), { atOnce: attendees })
     const [atOnce, bareAtOnce] = [ours(), bare()]
-    await wait(60_000)
+    await wait(sized(60_000, 0))
     const [later, bareLater] = [ours(), bare()]
     const { lost, repeated } = await crowd.report({ 0: await stage.expected(meeting.id, 0) })
     return {

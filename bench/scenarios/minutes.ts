@@ -1,17 +1,18 @@
 import { type Cost, Meter } from '../assembly/meter.ts'
 import { Sitting } from '../assembly/sitting.ts'
 import type { Goal, Outcome, Scenario } from '../scenario.ts'
+import { sized } from '../size.ts'
 import type { Stage } from '../stage.ts'
 import { type NodeGroup, openNodeGroup, wrongIn } from './nodes.ts'
 
-const base = { members: 300, questions: 20 }
+const base = sized({ members: 300, questions: 20 }, { members: 5, questions: 1 })
 const larger = {
-  'ten times the questions': { ...base, questions: 200 },
-  'ten times the members': { ...base, members: 3000 },
+  'ten times the questions': { ...base, questions: sized(200, 2) },
+  'ten times the members': { ...base, members: sized(3000, 10) },
 }
 const documents = ['minutes', 'minutes.json', 'record', 'record.json']
 /** Each document is read this often. */
-const readings = 5
+const readings = sized(5, 1)
 
 type Played = Pick<Outcome, 'lost' | 'repeated'> & { costs: ReadonlyMap<string, Cost> }
 
@@ -41,7 +42,7 @@ export const minutes: Scenario = {
   about:
     '300 members hold 20 named votes, finish, and read minutes and record; then with ten times the questions, or members',
   async play(stage) {
-    const group = await openNodeGroup(stage, 1, 'nats', ['-crowd', '50', '-maxperaddress', '0'])
+    const group = await openNodeGroup(stage, 1, 'nats', ['-crowd', sized('50', '2'), '-maxperaddress', '0'])
     // The first meeting would also pay for compiling the server's code.
     const all = [await play(stage, group, base)]
     const small = await play(stage, group, base)

@@ -3,12 +3,14 @@ import type { Target } from '../client.ts'
 import { cpuSeconds, median, pin, total } from '../process.ts'
 import type { RelayFloor } from '../relay-floor.ts'
 import type { Outcome, Scenario } from '../scenario.ts'
+import { sized } from '../size.ts'
 import { guestsOf, type Meeting, type Stage, targetOf } from '../stage.ts'
 import { openNodeGroup, wrongIn } from './nodes.ts'
 
 const length = 60
+const roundSeconds = sized(4, 0.2)
 /** With this many lines in flight a commit has hundreds. */
-const inFlight = 50
+const inFlight = sized(50, 1)
 
 /** `bare` is bench/relay-floor.ts; `apart` is Plenum with the owner and its database on a core of their own. */
 type Variant = Readonly<{ count: number; kind: 'shared' | 'apart' | 'bare' }>
@@ -51,7 +53,7 @@ async function playVariant(stage: Stage, { count, kind }: Variant) {
   const crowd = stage.crowd(other)
   await crowd.connect(others.map((guest, index) => ({ ...guest, index })))
   // Code that runs once per commit is compiled only after several seconds.
-  await crowd.pump(inFlight, length, 10)
+  await crowd.pump(inFlight, length, sized(10, 0.1))
   if (kind === 'apart') {
     // As on two machines: the other node, the bus and the load take no time from the owner and its database.
     const sessions = await stage.sql<{ pid: number }[]>`
@@ -66,10 +68,12 @@ async function playVariant(stage: Stage, { count, kind }: Variant) {
     const after = await stage.lastId(meeting.id)
     await crowd.measure({ 0: after })
     const before = used()
-    const lines = total(await stage.inSlices(4, 1, (seconds) => crowd.pump(inFlight, length, seconds)))
+    const lines = total(
+      await stage.inSlices(roundSeconds, 1, (seconds) => crowd.pump(inFlight, length, seconds)),
+    )
     const cpu = ((used() - before) / lines) * 1e6
     const { lost, repeated } = await crowd.report({ 0: await stage.expected(meeting.id, after) })
-    rounds.push({ lost, repeated, perSecond: lines / 4, cpu })
+    rounds.push({ lost, repeated, perSecond: lines / roundSeconds, cpu })
   }
   return {
     perSecond: total(rounds.map(({ perSecond }) => perSecond)) / rounds.length,

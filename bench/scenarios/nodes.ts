@@ -5,6 +5,7 @@ import { until } from '../../test/support/until.ts'
 import type { Crowd } from '../crowd.ts'
 import { cpuSeconds, median, total } from '../process.ts'
 import type { Outcome, Scenario } from '../scenario.ts'
+import { shortened, sized } from '../size.ts'
 import { guestsOf, type Meeting, type Stage, targetOf } from '../stage.ts'
 
 const length = 60
@@ -94,20 +95,21 @@ export const wrongIn = (
   repeated: rounds.reduce((sum, { repeated }) => sum + repeated, 0),
 })
 
-const attendees = 2000
+const attendees = sized(2000, 8)
 
 const tax: Scenario = {
   name: 'nodes-tax',
   about: `${attendees} in one meeting, 20 lines a second, at one node, two and four (with NATS)`,
   async play(stage) {
-    const rows = await stage.compare([1, 2, 4], async (stage, count) => {
+    const rows = await stage.compare(sized([1, 2, 4], [1, 2]), async (stage, count) => {
       const house = await openNodeGroup(stage, count)
       const meeting = await stage.meeting(attendees)
       const given = { crowds: await spread(stage, house, meeting), meeting, perSecond: 20 }
       // Each node compiles its code first.
-      await talk(stage, house, { ...given, perSecond: 400, seconds: 5 })
+      await talk(stage, house, { ...given, perSecond: sized(400, 20), seconds: sized(5, 0.2) })
       const rounds: Round[] = []
-      while (rounds.length < 5 * stage.rounds) rounds.push(await talk(stage, house, { ...given, seconds: 1 }))
+      while (rounds.length < sized(5, 1) * stage.rounds)
+        rounds.push(await talk(stage, house, { ...given, seconds: sized(1, 0.3) }))
       return { count, rounds }
     })
     const ratios = rows.map(({ rounds }) =>
@@ -166,7 +168,7 @@ const latency: Scenario = {
       for (let round = 0; round <= stage.rounds; round++) {
         const after = await stage.lastId(meeting.id)
         for (const crowd of crowds) await crowd.measure({ 0: after })
-        const said = (await here?.speak([0, 1, 2, 3], 10, length, 4)) ?? 0
+        const said = (await here?.speak([0, 1, 2, 3], 10, length, shortened(4))) ?? 0
         const expected = { 0: await stage.expected(meeting.id, after, said) }
         const [near, far] = await Promise.all(crowds.map((crowd) => crowd.report(expected)))
         if (!near || !far) throw new Error('there are not two nodes')
@@ -187,7 +189,7 @@ const latency: Scenario = {
   },
 }
 
-const rooms = 500
+const rooms = sized(500, 4)
 const size = 4
 
 /** Waits until the database has this many lines from members. */
@@ -202,6 +204,7 @@ const manyRooms: Scenario = {
   about: `${rooms} meetings of ${size}, a line a second in each, then as fast as they come back: at one node, each at one of two, and each at both`,
   async play(stage) {
     const wrong: Pick<Outcome, 'lost' | 'repeated'>[] = []
+    const measuredSeconds = shortened(4) * stage.rounds
     const placements = [
       { count: 1, nodeOf: () => 0 },
       { count: 2, nodeOf: (room: number) => room % 2 },
@@ -224,18 +227,20 @@ const manyRooms: Scenario = {
         }),
       )
       // The first node claimed the running meetings. Wait for each to move to its members' node.
-      if (house.nodes.length > 1) await wait(5000)
+      if (house.nodes.length > 1) await wait(shortened(5000))
       const speaking = crowds.filter(({ speakers }) => speakers.length > 0)
       // Each node compiles its code first.
       const warm = total(
-        await Promise.all(speaking.map(({ crowd, speakers }) => crowd.speak(speakers, 4, length, 6))),
+        await Promise.all(
+          speaking.map(({ crowd, speakers }) => crowd.speak(speakers, 4, length, shortened(6))),
+        ),
       )
       // A line that arrived between reading the last ids and starting to count would be counted as lost.
       await untilStored(stage, warm)
       const begun = await stage.lastIds(meetings)
       for (const { crowd } of crowds) await crowd.measure(begun)
       let [lines, used] = [0, 0]
-      await stage.inSlices(4 * stage.rounds, 1, async (seconds) => {
+      await stage.inSlices(measuredSeconds, 1, async (seconds) => {
         const before = usedBy(house)
         const said = await Promise.all(
           speaking.map(({ crowd, speakers }) => crowd.speak(speakers, 1, length, seconds)),
@@ -245,14 +250,14 @@ const manyRooms: Scenario = {
       })
       // No line may be in flight when the closed loop begins.
       await untilStored(stage, warm + lines)
-      await wait(1000)
-      const pumped = await stage.inSlices(4 * stage.rounds, 2, async (seconds) =>
+      await wait(shortened(1000))
+      const pumped = await stage.inSlices(measuredSeconds, 2, async (seconds) =>
         total(await Promise.all(crowds.map(({ crowd }) => crowd.pump(1, length, seconds)))),
       )
       await stage.passTurn()
       const expected = await stage.expectedIn(meetings, begun, 0)
       wrong.push(...(await Promise.all(crowds.map(({ crowd }) => crowd.report(expected)))))
-      return { cpu: (used / lines) * 1e6, perSecond: total(pumped) / (4 * stage.rounds) }
+      return { cpu: (used / lines) * 1e6, perSecond: total(pumped) / measuredSeconds }
     })
     if (!one || !hashed || !mixed) throw new Error('nothing was measured')
     return {

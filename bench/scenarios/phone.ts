@@ -2,12 +2,13 @@ import type { Browser, Page } from 'playwright-core'
 import { launchChromium, phone as viewport } from '../../test/support/browser.ts'
 import type { Plenum } from '../../test/support/server.ts'
 import type { Scenario } from '../scenario.ts'
+import { sized } from '../size.ts'
 import type { Stage } from '../stage.ts'
 
-const lines = 20_000
+const lines = sized(20_000, 60)
 /** Enough to scroll for five seconds. */
-const fewLines = 400
-const slowdown = 6
+const fewLines = sized(400, 30)
+const slowdown = sized(6, 1)
 
 /** Records in `shown` when the first line and the newest line appeared (ms since the page was requested). */
 const watchLines = `window.shown = {}
@@ -30,7 +31,7 @@ const scrollBack = (page: Page): Promise<number> =>
       const now = performance.now()
       log.scrollTop -= now - last
       last = now
-      if (now - begun > 5000) return resolve(frames / (now - begun) * 1000)
+      if (now - begun > ${sized(5000, 100)}) return resolve(frames / (now - begun) * 1000)
       frames++
       requestAnimationFrame(step)
     }

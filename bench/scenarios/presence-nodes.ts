@@ -1,4 +1,3 @@
-import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { createRequire } from 'node:module'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -12,7 +11,9 @@ import { BenchPage, kinds, openAll, percentile, post } from '../presence/page.ts
 import type { Order } from '../presence/returning-worker.ts'
 import { clearPresence } from '../presence/tables.ts'
 import type { Scenario } from '../scenario.ts'
+import { shortened, sized } from '../size.ts'
 import { portOf, type Stage } from '../stage.ts'
+import { forkWorker } from '../worker.ts'
 
 const v1 = kinds['plenum.v1']
 const clock = (): number => performance.now()
@@ -43,7 +44,7 @@ async function comeAndGo(
   const end = clock() + seconds * 1000
   await Promise.all(
     registrars.flatMap((registrar, node) =>
-      Array.from({ length: 600 / nodes }, async (_, n) => {
+      Array.from({ length: sized(600, 6) / nodes }, async (_, n) => {
         const key = { domain: 'bench', user: `user-${node}-${n}`, client: 'default' }
         await wait(Math.random() * pauseMs)
         while (clock() < end) {
@@ -70,9 +71,10 @@ export const presenceChanges: Scenario = {
     await clearPresence(stage)
     // Starting a server creates the tables.
     await stage.plenum({ flags: await presenceFlags() })
-    const [one, three] = [await comeAndGo(stage, 1, 5, 1), await comeAndGo(stage, 3, 5, 1)]
+    const seconds = shortened(5)
+    const [one, three] = [await comeAndGo(stage, 1, seconds, 1), await comeAndGo(stage, 3, seconds, 1)]
     // Each pause is followed by four changes.
-    const usual = await comeAndGo(stage, 1, 5, 800)
+    const usual = await comeAndGo(stage, 1, seconds, shortened(800))
     return {
       figures: {
         'changes a second': one.rate,
@@ -89,8 +91,8 @@ export const presenceChanges: Scenario = {
   },
 }
 
-const onKilled = 10_000
-const onOthers = 2000
+const onKilled = sized(10_000, 10)
+const onOthers = sized(2000, 4)
 const away = onKilled / 10
 
 async function countOffline({ sql }: Stage): Promise<{ count: number; people: number }> {
@@ -101,7 +103,7 @@ async function countOffline({ sql }: Stage): Promise<{ count: number; people: nu
 
 /** Starts a process for a crowd. Returns a function that connects it, and resolves to the seconds that this took. */
 function openCrowd(stage: Stage): (order: Order) => Promise<number> {
-  const child = fork('bench/presence/returning-worker.ts', { execArgv: ['--import', 'tsx'] })
+  const child = forkWorker('bench/presence/returning-worker.ts')
   const exited = new AbortController()
   child.once('exit', () => exited.abort())
   stage.after(async () => child.kill())
@@ -139,16 +141,16 @@ export const presenceKill: Scenario = {
       }
     })()
     // The nodes compile their code first.
-    await wait(3000)
+    await wait(shortened(3000))
     times.length = 0
-    await wait(4000)
+    await wait(shortened(4000))
     const quiet = percentile(times.splice(0), 0.99)
     // The control shows how much the same crowd affects the others just by using the machine's cores.
     const floors = [await stage.floor(), await stage.floor()]
     const connectControl = openCrowd(stage)
     await connectControl({ count: onKilled - away, ports: floors.map(portOf) })
     const control = percentile(times.splice(0), 0.99)
-    await wait(1000)
+    await wait(shortened(1000))
     times.length = 0
     const begun = clock()
     await killed.kill()
@@ -157,7 +159,7 @@ export const presenceKill: Scenario = {
     const seconds = (clock() - begun) / 1000
     isOver = true
     await telling
-    await wait(2000)
+    await wait(shortened(2000))
     const { count, people } = await countOffline(stage)
     return {
       figures: {
@@ -176,7 +178,7 @@ export const presenceKill: Scenario = {
   },
 }
 
-const onSilent = 1000
+const onSilent = sized(1000, 3)
 
 export const presenceSilence: Scenario = {
   name: 'presence-silence',
@@ -221,7 +223,7 @@ export const presenceSilence: Scenario = {
   },
 }
 
-const pairs = 100
+const pairs = sized(100, 2)
 const tabs = 3
 
 export const presenceLinks: Scenario = {
@@ -286,7 +288,7 @@ export const presenceLinks: Scenario = {
   },
 }
 
-const oldClients = 5000
+const oldClients = sized(5000, 3)
 /** One in this many clients uses the real library. The rest are scripted, which is far cheaper. */
 const sampleEvery = 100
 

@@ -6,16 +6,18 @@ import { cpuSeconds, heldBytes } from '../process.ts'
 import { BenchPage, type Kind, kinds, openAll, percentile, post } from '../presence/page.ts'
 import { clearPresence } from '../presence/tables.ts'
 import type { Scenario } from '../scenario.ts'
+import { shortened, sized } from '../size.ts'
 import { portOf, type Stage } from '../stage.ts'
 
-const connections = 10_000
-const people = 8000
+const connections = sized(10_000, 10)
+const people = sized(8000, 8)
 /** The limit on concurrent requests. With more, this process would be the bottleneck. */
 const atOnce = 2000
-const later = 500
-const targets = 1000
+const later = sized(500, 2)
+const targets = sized(1000, 3)
 /** Events that are not timed, while both processes compile their code and open connections. */
-const warmUp = 5000
+const warmUp = sized(5000, 5)
+const broadcasts = sized(50, 2)
 
 type Server = Readonly<{ pid: number; port: number }>
 type JoinResult = {
@@ -63,7 +65,7 @@ async function come(
 
 const leave = async (pages: readonly BenchPage[]): Promise<void> => {
   for (const { ws } of pages) ws.terminate()
-  await wait(1000)
+  await wait(shortened(1000))
 }
 
 export const presenceCrowd: Scenario = {
@@ -120,7 +122,7 @@ async function tell(pid: number, pages: readonly BenchPage[], send: (to: number[
   const sent: Promise<unknown>[] = []
   const sentAt: number[][] = []
   let begun = performance.now()
-  for (let n = 0; n < warmUp + 3000; n++) {
+  for (let n = 0; n < warmUp + sized(3000, 10); n++) {
     if (n === warmUp) {
       // The backlog from when the code was cold must not delay the timed events.
       await Promise.all(sent)
@@ -141,9 +143,9 @@ async function tell(pid: number, pages: readonly BenchPage[], send: (to: number[
   const before = cpuSeconds(pid)
   const count = (): number => pages.reduce((sum, { events }) => sum + events, 0)
   const heard = count()
-  for (let n = 0; n < 50; n++) await send(all)
-  await until('all have all', () => count() === heard + 50 * pages.length)
-  const cpu = ((cpuSeconds(pid) - before) / 50 / pages.length) * 1e6
+  for (let n = 0; n < broadcasts; n++) await send(all)
+  await until('all have all', () => count() === heard + broadcasts * pages.length)
+  const cpu = ((cpuSeconds(pid) - before) / broadcasts / pages.length) * 1e6
   const warm = times.slice(warmUp)
   return { p50: percentile(warm, 0.5), p99: percentile(warm, 0.99), cpu }
 }
@@ -188,11 +190,11 @@ export const presenceEvents: Scenario = {
     const floor = await stage.floor()
     const pages = await join(portOf(floor), kinds.bare)
     const before = cpuSeconds(floor.pid)
-    for (let n = 0; n < 50; n++) {
+    for (let n = 0; n < broadcasts; n++) {
       pages[0]?.ws.send(JSON.stringify({ message: x }))
       await until('all have it', () => pages.every(({ events }) => events === n + 1))
     }
-    const bare = ((cpuSeconds(floor.pid) - before) / 50 / targets) * 1e6
+    const bare = ((cpuSeconds(floor.pid) - before) / broadcasts / targets) * 1e6
 
     const rival = (): Promise<Server> => stage.socketIo(jwtSecret)
     const other = await tellBy(stage, kinds['Socket.IO'], await rival())
@@ -227,8 +229,9 @@ export const presenceEvents: Scenario = {
   },
 }
 
-const returning = 5000
-const losses = 10
+const returning = sized(5000, 5)
+const atATime = sized(1000, returning)
+const losses = sized(10, 1)
 
 export const presenceLoss: Scenario = {
   name: 'presence-loss',
@@ -255,10 +258,10 @@ export const presenceLoss: Scenario = {
     const [before, seq] = [await rows(), await lastSeq(stage)]
     const tabs: BenchPage[] = []
     let [second, bare, greeted] = [0, 0, 0]
-    for (let from = 0; from < returning; from += 1000) {
-      bare += (await openAll(1000, 500, async () => void tabs.push(await openBare()))).seconds
-      greeted += (await openAll(1000, 500, async (n) => void tabs.push(await greetBare(n)))).seconds
-      second += (await openAll(1000, 500, async (n) => void tabs.push(await open(from + n)))).seconds
+    for (let from = 0; from < returning; from += atATime) {
+      bare += (await openAll(atATime, 500, async () => void tabs.push(await openBare()))).seconds
+      greeted += (await openAll(atATime, 500, async (n) => void tabs.push(await greetBare(n)))).seconds
+      second += (await openAll(atATime, 500, async (n) => void tabs.push(await open(from + n)))).seconds
       await leave(tabs.splice(0))
     }
     const times: number[] = []

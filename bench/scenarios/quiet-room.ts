@@ -1,11 +1,12 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { median } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
+import { shortened } from '../size.ts'
 import { commitLine, type Stage } from '../stage.ts'
 import { type Round, sideBySide, type Talk } from './talk.ts'
 
 const attendees = 20
-const given: Talk = { speakers: 1, perSecond: 10, seconds: 3, length: 60 }
+const given: Talk = { speakers: 1, perSecond: 10, seconds: shortened(3), length: 60 }
 
 export const quietRoom: Scenario = {
   name: 'quiet-room',

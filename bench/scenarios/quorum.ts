@@ -7,8 +7,9 @@ import type { AssemblyFact, Fact } from '../../src/meeting/model/facts.ts'
 import { apply } from '../../src/meeting/rules/view.ts'
 import { median } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
+import { sized } from '../size.ts'
 
-const rounds = 2000
+const rounds = sized(2000, 5)
 
 /** Three tenths of the roll are absent, and have given their vote to one of the first fifth. */
 const sharesOf = (size: number) => ({ represented: (size * 3) / 10, holders: size / 5 })
@@ -74,7 +75,7 @@ export const quorum: Scenario = {
   play() {
     // The code is compiled first.
     timeChanges(500)
-    const [small, large] = [timeChanges(500), timeChanges(5000)]
+    const [small, large] = [timeChanges(500), timeChanges(sized(5000, 500))]
     const figures = Array.from(
       large,
       ([what, all]) =>

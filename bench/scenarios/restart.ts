@@ -2,21 +2,22 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { microseconds } from '../client.ts'
 import { residentBytes } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
+import { shortened, sized } from '../size.ts'
 import { guestsOf, targetOf } from '../stage.ts'
 
 export const restart: Scenario = {
   name: 'restart',
   about: '1,000 attendees who talk, kill -9, start again; pages retry after 2 s',
   async play(stage) {
-    const attendees = 1000
+    const attendees = sized(1000, 5)
     const meeting = await stage.meeting(attendees)
     const before = await stage.plenum()
     const crowd = stage.crowd(targetOf(before))
     await crowd.connect(guestsOf(meeting), { returns: true })
     const after = await stage.lastId(meeting.id)
     await crowd.measure({ 0: after })
-    const talk = crowd.speak([0, 1, 2, 3, 4], 4, 60, 8)
-    await wait(1500)
+    const talk = crowd.speak([0, 1, 2, 3, 4], 4, 60, sized(8, 1))
+    await wait(shortened(1500))
     await before.kill()
     const startedAt = microseconds()
     const plenum = await stage.plenum({ listen: before.listen })

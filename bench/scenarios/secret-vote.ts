@@ -12,15 +12,16 @@ import {
   stampOf,
 } from '../../test/support/secret-vote.ts'
 import type { Scenario } from '../scenario.ts'
+import { shortened, sized } from '../size.ts'
 import { type Stage, targetOf } from '../stage.ts'
 import { type Round, talk } from './talk.ts'
 
-const voters = 500
-const speakers = 20
+const voters = sized(500, 6)
+const speakers = sized(20, 2)
 /** Like real pages, clients request papers at this rate and cast ballots within this time. */
 const papersPerSecond = 50
-const maxCastMs = 30_000
-const calmSeconds = 5
+const maxCastMs = sized(30_000, 300)
+const calmSeconds = shortened(5)
 const lines = { speakers, perSecond: 10, length: 60 }
 
 /** 500 people vote secretly while 20 others talk. */

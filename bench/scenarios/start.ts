@@ -3,9 +3,10 @@ import { freePort } from '../../demo/port.ts'
 import { runPlenum, startPlenum } from '../../test/support/server.ts'
 import { cpuSeconds, median, residentBytes } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
+import { sized } from '../size.ts'
 import type { Stage } from '../stage.ts'
 
-const startsPerRound = 3
+const startsPerRound = sized(3, 1)
 
 async function millisecondsOf(work: () => Promise<unknown>): Promise<number> {
   const begun = performance.now()

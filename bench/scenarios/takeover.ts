@@ -5,6 +5,7 @@ import { hasNats, startNats } from '../../test/support/nats-server.ts'
 import type { Plenum } from '../../test/support/server.ts'
 import { median } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
+import { shortened, sized } from '../size.ts'
 import type { Stage } from '../stage.ts'
 
 /** The faults applied to the owning node. */
@@ -32,7 +33,7 @@ async function pause(
   let begun = Infinity
   let fault: Promise<unknown> | null = null
   let isOver = false
-  for (let n = 0; !isOver || performance.now() < begun + 1000; n++) {
+  for (let n = 0; !isOver || performance.now() < begun + shortened(1000); n++) {
     const id = `line-${n}`
     const said = performance.now()
     for (let isStored = false; !isStored;) {
@@ -43,7 +44,7 @@ async function pause(
       ])
     }
     if (fault) longest = Math.max(longest, performance.now() - said)
-    if (n !== 200) continue
+    if (n !== sized(200, 2)) continue
     begun = performance.now()
     fault = happen(owner).finally(() => (isOver = true))
   }

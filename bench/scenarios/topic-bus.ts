@@ -1,10 +1,11 @@
-import { fork } from 'node:child_process'
 import { once } from 'node:events'
 import { setTimeout as wait } from 'node:timers/promises'
 import { WebSocket } from 'ws'
 import { hasNats } from '../../test/support/nats-server.ts'
+import { until } from '../../test/support/until.ts'
 import { cpuSeconds, heldBytes, median } from '../process.ts'
 import type { Goal, Scenario } from '../scenario.ts'
+import { shortened, sized } from '../size.ts'
 import { type Bus, buses, type Publication, startJetStream } from '../topic/buses.ts'
 import type { Count, Endpoint, Readers } from '../topic/readers.ts'
 import { anchors, type TopicServer } from '../topic/servers.ts'
@@ -22,11 +23,12 @@ import {
   withReaders,
   wrong,
 } from '../topic/talk.ts'
+import { forkWorker } from '../worker.ts'
 
-const patterns = 10_000
+const patterns = sized(10_000, 5)
 /** The size of a flood on each bus. */
-const floodSizes = { ZeroMQ: 200_000, NATS: 200_000, AMQP: 50_000 } as const
-const atOnce = 200
+const floodSizes = sized({ ZeroMQ: 200_000, NATS: 200_000, AMQP: 50_000 }, { ZeroMQ: 20, NATS: 20, AMQP: 20 })
+const atOnce = sized(200, 10)
 
 /** Runs with each bus that is installed on this machine. */
 async function withEach(play: (bus: Bus, name: keyof typeof floodSizes) => Promise<void>): Promise<void> {
@@ -45,7 +47,7 @@ async function flood({ plenum, bus }: Served, messages: number): Promise<number>
     // A bus without retention drops messages that arrive faster than they are read.
     for (let last = -1, now = before; now > last; now = await taken(plenum)) {
       last = now
-      await wait(1000)
+      await wait(shortened(1000))
     }
     return (await taken(plenum)) - before
   }
@@ -105,9 +107,7 @@ async function onlyCount(
   { url, publishMany }: Bus,
   messages: number,
 ): Promise<{ perSecond: number; cpu: number }> {
-  const child = fork('bench/topic/counter-worker.ts', [url, String(messages)], {
-    execArgv: ['--import', 'tsx'],
-  })
+  const child = forkWorker('bench/topic/counter-worker.ts', [url, String(messages)])
   const told = (): Promise<unknown> => once(child, 'message', { signal: AbortSignal.timeout(60_000) })
   const rates: number[] = []
   const costs: number[] = []
@@ -135,7 +135,7 @@ const one: Scenario = {
     const goals: Goal[] = []
     const played: Pick<Round, 'lost' | 'repeated'>[] = []
     // A reader that fell behind the retained history would be disconnected.
-    const messages = 40_000
+    const messages = sized(40_000, 40)
     await withEach(async (bus, name) => {
       const floor = name === 'ZeroMQ' ? null : await onlyCount(bus, messages)
       if (floor) {
@@ -208,11 +208,11 @@ const returning: Scenario = {
     'a node ends; its 1,000 readers come to another one at once, each 1,000 messages behind, where 1,000 have been before',
   async play(stage) {
     const bus = await startJetStream()
-    const [count, missed, perSecond] = [1000, 1000, 50]
+    const [count, missed, perSecond] = sized([1000, 1000, 50], [3, 40, 50])
     const ending = await serve(stage, { bus })
     const server = await serve(stage, { bus })
     await bus.publishMany(say(atOnce))
-    await wait(500)
+    await until('the node has read them', async () => (await taken(ending.plenum)) >= atOnce)
     const after = await cursorOf(ending.plenum)
     await ending.plenum.stop()
     const hello = [JSON.stringify({ type: 'subscribe', id: '1', topics: ['#'], after })]
@@ -226,7 +226,7 @@ const returning: Scenario = {
       // The rounds' messages count as missed too.
       const since = missed - rounds * perSecond * seconds
       for (let said = 0; said < since; said += atOnce) await bus.publishMany(say(atOnce))
-      await wait(1000)
+      await wait(shortened(1000))
       const comeBack = (work: (readers: Readers) => Promise<void>): Promise<void> =>
         withReaders({ ...endpoint, hello: [] }, 0, work)
       await comeBack(async (readers) => {

@@ -1,6 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { cpuSeconds, median, residentBytes } from '../process.ts'
 import type { Goal, Outcome, Scenario } from '../scenario.ts'
+import { shortened, sized } from '../size.ts'
 import type { Readers } from '../topic/readers.ts'
 import { anchors, type TopicServer } from '../topic/servers.ts'
 import {
@@ -48,7 +49,7 @@ function compare(name: string, count: number, perSecond: number, goal: number, b
       for (const [anchor, start] of Object.entries(beside ? anchors : {})) {
         const server = await start()
         await withReaders(server.endpoint, count, async (readers) => {
-          await wait(1000)
+          await wait(shortened(1000))
           const round = await talk(server, readers, { perSecond, count })
           figures[`cpu µs a delivery, ${anchor}`] = round.perDelivery
           figures[`p99 ms, ${anchor}`] = round.p99
@@ -77,7 +78,7 @@ const ownPatterns: Scenario = {
   name: 'topic-own',
   about: '10,000 readers, each with a pattern of its own, 2,000 messages a second, each for one of them',
   async play(stage) {
-    const [count, perSecond] = [10_000, 2000]
+    const [count, perSecond] = sized([10_000, 2000], [5, 50])
     const pattern = 'org.example.{n}.*'
     const server = await serve(stage, { pattern, flags: withoutPings })
     const floor = await bareTopics(stage, pattern)
@@ -89,7 +90,7 @@ const ownPatterns: Scenario = {
         // Both compile their code first.
         await talk(server, ours, { perSecond, count, topics: count })
         await talk(floor, theirs, { perSecond, count, topics: count })
-        for (let round = 0; round < 5; round++) {
+        for (let round = 0; round < sized(5, 1); round++) {
           played.push(await talk(server, ours, { perSecond, count, topics: count }))
           bares.push(await talk(floor, theirs, { perSecond, count, topics: count }))
           // Idle connections cost CPU time too.
@@ -124,7 +125,7 @@ const storm: Scenario = {
   name: 'topic-storm',
   about: '10,000 readers enter and subscribe at once',
   async play(stage) {
-    const count = 10_000
+    const count = sized(10_000, 5)
     const floor = await bare(stage)
     const min = await withReaders(floor.endpoint, count, async (_readers, seconds) => seconds, count)
     await floor.stop()
@@ -177,7 +178,7 @@ const refused: Scenario = {
 
 /** Makes 1,000 refused clients retry continuously, and measures after each has tried once. */
 async function beRefused(readers: Readers, { pids: [pid = 0], endpoint }: TopicServer, path: string) {
-  const [count, first, during] = [1000, 5, 60]
+  const [count, first, during] = sized([1000, 5, 60], [2, 0.1, 0.2])
   const insisting = readers.retryRefused(endpoint.port, path, count, first + during)
   await wait(first * 1000)
   const before = cpuSeconds(pid)
@@ -191,7 +192,7 @@ const stopped: Scenario = {
   about: '1,000 readers of everything, 100 of whom stop reading; 50 messages a second',
   async play(stage) {
     const server = await serve(stage)
-    const [count, except, perSecond] = [1000, 100, 50]
+    const [count, except, perSecond] = sized([1000, 100, 50], [4, 1, 50])
     return await withReaders(server.endpoint, count, async (readers) => {
       const before: Round[] = []
       const during: Round[] = []
@@ -200,7 +201,7 @@ const stopped: Scenario = {
       const memory = residentBytes(server.pids[0] ?? 0)
       await readers.pause(except)
       // Send more than the kernel buffers for them.
-      for (let said = 0; said < 200; said++) {
+      for (let said = 0; said < sized(200, 3); said++) {
         server.publish('org.example.0.end', `"${'x'.repeat(50_000)}"`)
         await wait(20)
       }
@@ -223,9 +224,9 @@ const stopped: Scenario = {
 
 /** The topic door's scenarios, compared with a bare server and with Debian's brokers and servers. */
 export const topics: readonly Scenario[] = [
-  compare('topic-fan-out', 1000, 50, 1.1, true),
-  compare('topic-big', 5000, 10, 1.1, false),
-  compare('topic-fast', 1000, 500, 0.3, false),
+  compare('topic-fan-out', sized(1000, 3), 50, 1.1, true),
+  compare('topic-big', sized(5000, 3), 10, 1.1, false),
+  compare('topic-fast', sized(1000, 3), 500, 0.3, false),
   ownPatterns,
   storm,
   refused,

@@ -9,6 +9,7 @@ import { setKeyMessage } from '../../test/support/document-client.ts'
 import { type Plenum, type PlenumOptions, startPlenum } from '../../test/support/server.ts'
 import { median } from '../process.ts'
 import type { Goal, Outcome, Scenario } from '../scenario.ts'
+import { isTiny, sized } from '../size.ts'
 import type { Stage } from '../stage.ts'
 
 /** How long a turn of the event loop may be, in floors. */
@@ -64,7 +65,7 @@ async function longestTurns(stage: Stage, { options, cases }: Costly): Promise<O
   const goals: Goal[] = []
   for await (const { what, play, allowance = 1 } of cases({ plenum, sql: stage.sql, url: stage.database })) {
     // The first time includes compiling.
-    await play(ask)
+    if (!isTiny) await play(ask)
     const longest: number[] = []
     while (longest.length < stage.rounds) {
       await ask()
@@ -73,6 +74,8 @@ async function longestTurns(stage: Stage, { options, cases }: Costly): Promise<O
     }
     figures[`ms, ${what}`] = median(longest)
     goals.push({ name: `${what}, in floors`, value: median(longest) / floor, atMost: maxFloors * allowance })
+    // The tests play every case without the probe.
+    if (isTiny) break
   }
   return { figures, goals, lost: 0, repeated: 0 }
 }
@@ -82,16 +85,18 @@ async function visits(stage: Stage): Promise<Outcome> {
   const [bare, full] = [newId(), newId()]
   await open(plenum, bare)
   const owner = await open(plenum, full)
-  for (let n = 0; n < 9_900; n++)
+  const keys = sized(9_900, 10)
+  for (let n = 0; n < keys; n++)
     owner.send(setKeyMessage({ stored: n % 2 === 0, old: 0, version: 1, name: `key ${n}`, value: 'v' }))
-  await owner.hears('keyAnswer', 9_900, 20_000)
+  await owner.hears('keyAnswer', keys, 20_000)
   const msEach = async (id: string, count: number): Promise<number> => {
     await ask()
     for (let n = 0; n < count; n++) await (await flooder(plenum, id)).connection.reset()
     return (await ask()).cpuMs / count
   }
-  for (const id of [bare, full]) await msEach(id, 30)
-  const [without, withKeys] = [await msEach(bare, 60), await msEach(full, 60)]
+  const visitors = sized(60, 2)
+  for (const id of [bare, full]) await msEach(id, visitors / 2)
+  const [without, withKeys] = [await msEach(bare, visitors), await msEach(full, visitors)]
   return {
     figures: { 'CPU ms a visit, without keys': without, 'CPU ms a visit': withKeys },
     goals: [{ name: 'CPU a visit, of that without keys', value: withKeys / without, atMost: 3 }],

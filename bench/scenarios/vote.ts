@@ -2,10 +2,11 @@ import type { Crowd } from '../crowd.ts'
 import { cpuSeconds, median, total } from '../process.ts'
 import type { RelayFloor } from '../relay-floor.ts'
 import type { Outcome, Scenario } from '../scenario.ts'
+import { sized } from '../size.ts'
 import { bareGuests, type Meeting, type Stage } from '../stage.ts'
 import { checkFloor } from './talk.ts'
 
-const voters = 1000
+const voters = sized(1000, 4)
 const answers = ['Yes', 'No']
 
 type Hall = { pid: number; crowd: Crowd; meeting: Meeting }

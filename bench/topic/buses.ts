@@ -1,11 +1,12 @@
 import { once } from 'node:events'
-import { connect, type Socket } from 'node:net'
+import { connect } from 'node:net'
 import { jetstreamManager } from '@nats-io/jetstream'
 import { connect as connectNats } from '@nats-io/transport-node'
 import { connect as connectAmqp } from 'amqplib'
 import { hasNats, startNats } from '../../test/support/nats-server.ts'
 import { hasRabbit, startRabbit } from '../../test/support/rabbitmq.ts'
-import { startPublisher, zmqMessage } from './servers.ts'
+import { isTiny } from '../size.ts'
+import { startPublisher, writeAll, zmqMessage } from './servers.ts'
 
 export type Publication = readonly [topic: string, body: string]
 
@@ -24,7 +25,8 @@ export type Bus = Readonly<{
 export const buses: Readonly<Record<string, () => Promise<Bus>>> = {
   ZeroMQ: startZeroMq,
   ...(hasNats && { NATS: () => startNatsBus('subject=org.%3E') }),
-  ...(hasRabbit && { AMQP: startAmqp }),
+  // RabbitMQ takes longer to start than a tiny scenario does to run.
+  ...(hasRabbit && !isTiny && { AMQP: startAmqp }),
 }
 
 async function startZeroMq(): Promise<Bus> {
@@ -50,7 +52,8 @@ async function startNatsBus(query: string): Promise<Bus> {
   await manager.close()
   const socket = connect({ port, host: '127.0.0.1', noDelay: true })
   socket.on('error', () => undefined)
-  socket.resume()
+  // The server ends a connection that leaves its pings unanswered.
+  socket.on('data', (data) => data.includes('PING') && socket.write('PONG\r\n'))
   socket.write('CONNECT {"verbose":false,"user":"plenum","pass":"secret word"}\r\n')
   const frameOf = ([topic, body]: Publication): string => `PUB ${topic} ${body.length}\r\n${body}\r\n`
   return {
@@ -83,8 +86,4 @@ async function startAmqp(): Promise<Bus> {
       await broker.stop()
     },
   }
-}
-
-async function writeAll(socket: Socket, text: string): Promise<void> {
-  if (!socket.write(text)) await once(socket, 'drain')
 }

@@ -10,6 +10,8 @@ import { type Count, mark, markLength, type Order } from './readers.ts'
 const latencies = new Histogram()
 /** All sockets of the process share this buffer: each read is handled before the next. */
 const buffer = Buffer.allocUnsafe(1024 * 1024)
+/** After this silence the rest counts as lost. */
+const stalledMs = 10_000
 const alive = 'are you there'
 /** The times of the measurement's start and of the last arrival, in microseconds. */
 let begun = 0
@@ -23,7 +25,7 @@ class Reader {
   #last = 0
   #rest: Buffer | null = null
   /** The awaited text and its callback. */
-  #awaited: { text: string; found: () => void } | null = null
+  #awaited: { text: string; found: () => void; fail: (error: Error) => void } | null = null
 
   constructor(port: number) {
     this.socket = connect({
@@ -39,11 +41,14 @@ class Reader {
       },
     })
     this.socket.on('error', () => undefined)
-    this.socket.on('close', () => (this.ended = true))
+    this.socket.on('close', () => {
+      this.ended = true
+      this.#awaited?.fail(new Error('the server has ended a reader before it was in'))
+    })
   }
 
   async sees(text: string): Promise<void> {
-    await new Promise<void>((found) => (this.#awaited = { text, found }))
+    await new Promise<void>((found, fail) => (this.#awaited = { text, found, fail }))
   }
 
   clear(): void {
@@ -163,11 +168,9 @@ async function work(order: Order): Promise<Count | number> {
       const judged = readers.slice(order.except)
       const of = (pick: (reader: Reader) => number): number =>
         judged.reduce((sum, reader) => sum + pick(reader), 0)
-      // Keep waiting while messages are still arriving.
-      for (let before = -1, now = 0; before !== now && now < order.expected; now = of(({ count }) => count)) {
-        before = now
-        await wait(1000)
-      }
+      const asked = microseconds()
+      const isStalled = (): boolean => microseconds() - Math.max(asked, lastAt) > stalledMs * 1000
+      while (of(({ count }) => count) < order.expected && !isStalled()) await wait(50)
       return {
         delivered: of(({ count }) => count),
         repeated: of(({ repeated }) => repeated),

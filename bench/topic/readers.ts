@@ -1,8 +1,7 @@
-import { type ChildProcess, fork } from 'node:child_process'
+import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
-import { fileURLToPath } from 'node:url'
-import { tether } from '../../src/edge/tether.ts'
 import { microseconds } from '../client.ts'
+import { forkWorker } from '../worker.ts'
 
 /** A server's websocket endpoint. `{n}` stands for the reader's number. */
 export type Endpoint = Readonly<{
@@ -45,11 +44,11 @@ export function stampedBody(number: number, length: number): string {
 /** Many readers of topics in a process of their own. */
 export class Readers {
   readonly #child: ChildProcess
+  readonly #exited = new AbortController()
 
   constructor() {
-    const worker = fileURLToPath(new URL('readers-worker.ts', import.meta.url))
-    this.#child = fork(worker, { execArgv: ['--import', 'tsx'] })
-    tether(this.#child, 'KILL')
+    this.#child = forkWorker('bench/topic/readers-worker.ts')
+    this.#child.once('exit', () => this.#exited.abort(new Error('the readers have ended')))
   }
 
   /** Returns how many seconds it took until all were connected. */
@@ -84,7 +83,9 @@ export class Readers {
   }
 
   async #ask(order: Order): Promise<Count | number> {
-    const answered = once(this.#child, 'message') as Promise<[{ answer?: Count | number; error?: string }]>
+    const answered = once(this.#child, 'message', this.#exited) as Promise<
+      [{ answer?: Count | number; error?: string }]
+    >
     this.#child.send(order)
     const [{ answer, error }] = await answered
     if (answer === undefined) throw new Error(error)

@@ -10,6 +10,7 @@ import { freePort } from '../../demo/port.ts'
 import { type Broker, hasProgram, startBroker } from '../../test/support/broker.ts'
 import { hasRabbit, startRabbit } from '../../test/support/rabbitmq.ts'
 import { until } from '../../test/support/until.ts'
+import { isTiny } from '../size.ts'
 import type { Endpoint } from './readers.ts'
 
 /** A server that relays a bus to browsers, with a function for publishing. */
@@ -25,7 +26,7 @@ export type TopicServer = Readonly<{
 export const anchors: Readonly<Record<string, () => Promise<TopicServer>>> = {
   ...(hasProgram('nats-server') && { 'nats-server': startNats }),
   ...(hasProgram('mosquitto') && { mosquitto: startMosquitto }),
-  ...(hasRabbit && { 'Web-STOMP': startWebStomp }),
+  ...(hasRabbit && !isTiny && { 'Web-STOMP': startWebStomp }),
   ...(existsSync('/usr/lib/nginx/modules/ngx_nchan_module.so') && { nchan: startNchan }),
   ...(hasProgram('pushpin') && { pushpin: startPushpin }),
 }
@@ -271,13 +272,18 @@ export async function startPublisher(): Promise<Publisher> {
     },
     async publishMany(messages) {
       const bytes = Buffer.concat(messages)
-      for (const socket of sockets) if (!socket.write(bytes)) await once(socket, 'drain')
+      for (const socket of sockets) await writeAll(socket, bytes)
     },
     close() {
       for (const socket of sockets) socket.destroy()
       server.close()
     },
   }
+}
+
+/** Resolves when the bytes have been sent. Unlike a wait for `drain`, it fails if the connection has ended. */
+export function writeAll(socket: Socket, bytes: Buffer | string): Promise<void> {
+  return new Promise((resolve, reject) => socket.write(bytes, (error) => (error ? reject(error) : resolve())))
 }
 
 /** Two parts, as on the wire. */

@@ -5,14 +5,15 @@ import type { Plenum } from '../../test/support/server.ts'
 import { until } from '../../test/support/until.ts'
 import { cpuSeconds, median } from '../process.ts'
 import type { Outcome } from '../scenario.ts'
+import { shortened, sized } from '../size.ts'
 import type { Stage } from '../stage.ts'
 import { type Bus, buses, type Publication } from './buses.ts'
 import { type Count, type Endpoint, Readers, stampedBody } from './readers.ts'
 import { startPublisher, type TopicServer } from './servers.ts'
 
 export const bodyLength = 500
-export const rounds = 3
-export const seconds = 4
+export const rounds = sized(3, 1)
+export const seconds = sized(4, 0.4)
 /** Flags for measuring the cost of a message: 10,000 pings would fall into some rounds and not into others. */
 export const withoutPings = ['-ping', '3600']
 
@@ -104,7 +105,7 @@ export async function talk(
     for (; said < due; said++) for (const [topic, body] of say(1, topics)) server.publish(topic, body)
     await wait(1)
   }
-  await wait(300)
+  await wait(shortened(300))
   const cpu = (used() - before) * 1e6
   const expected = (said * (count - except)) / topics
   const heard = await readers.count(expected, except)

@@ -1,0 +1,95 @@
+import { noChromium } from '../../test/support/browser.ts'
+import type { Scenario } from '../scenario.ts'
+import { attacks } from './attacks.ts'
+import { burst } from './burst.ts'
+import { chat, chatHistory } from './chat.ts'
+import { clusterSize } from './cluster-size.ts'
+import { count } from './count.ts'
+import { importing } from './import.ts'
+import { defaultStress, document, documentRate, documentSize } from './document.ts'
+import { evenings } from './evening.ts'
+import { bigRoom, busyRoom, fanOut, slowReaders } from './fan-out.ts'
+import { growth } from './growth.ts'
+import { leftovers, stalledDocument, stalledRecord } from './held-memory.ts'
+import { history } from './history.ts'
+import { hotRoom } from './hot-room.ts'
+import { idle } from './idle.ts'
+import { joinStorm } from './join-storm.ts'
+import { manyRooms } from './many-rooms.ts'
+import { memory } from './memory.ts'
+import { minutes } from './minutes.ts'
+import { nodes } from './nodes.ts'
+import { nodesHotRoom } from './nodes-hot-room.ts'
+import { phone } from './phone.ts'
+import {
+  presenceChanges,
+  presenceKill,
+  presenceLinks,
+  presenceSilence,
+  presenceSocketIo,
+} from './presence-nodes.ts'
+import { presenceCrowd, presenceEvents, presenceLoss } from './presence.ts'
+import { quietRoom } from './quiet-room.ts'
+import { quorum } from './quorum.ts'
+import { restart } from './restart.ts'
+import { secretVote } from './secret-vote.ts'
+import { start } from './start.ts'
+import { takeover } from './takeover.ts'
+import { topics } from './topic.ts'
+import { turns } from './turns.ts'
+import { vote } from './vote.ts'
+
+/** The scenarios that run when none is named. */
+export const usualScenarios = (stress = defaultStress): Scenario[] => [
+  start,
+  fanOut,
+  bigRoom,
+  busyRoom,
+  hotRoom,
+  quietRoom,
+  joinStorm(1000),
+  joinStorm(3000),
+  vote,
+  restart,
+  manyRooms,
+  burst(300),
+  burst(2000),
+  idle,
+  memory,
+  slowReaders,
+  history,
+  ...(noChromium ? [] : [phone]),
+  chat,
+  chatHistory,
+  document(stress),
+  documentRate,
+  documentSize,
+  ...topics,
+  presenceCrowd,
+  presenceEvents,
+  presenceLoss,
+  presenceChanges,
+  presenceKill,
+  presenceSilence,
+  presenceLinks,
+  presenceSocketIo,
+  quorum,
+  secretVote,
+  count,
+  importing,
+  takeover,
+  ...nodes,
+  nodesHotRoom,
+  clusterSize,
+]
+
+export const onlyNamed: readonly Scenario[] = [
+  ...evenings,
+  minutes,
+  ...attacks,
+  growth,
+  ...turns,
+  leftovers,
+  stalledRecord,
+  stalledDocument,
+]

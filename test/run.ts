@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process'
 import { randomInt } from 'node:crypto'
 import { mkdtemp, readFile, readdir, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
-import { basename, join } from 'node:path'
+import { join } from 'node:path'
 import { run } from 'node:test'
 import { spec } from 'node:test/reporters'
 import { setTimeout as wait } from 'node:timers/promises'
@@ -10,60 +10,18 @@ import { fileURLToPath } from 'node:url'
 import { parseArgs, promisify } from 'node:util'
 import { folderOwner, openPostgres } from './support/postgres.ts'
 import { checkQuickly, runScript } from './support/check.ts'
+import { warmCodeCache } from './support/code-cache.ts'
 import { compileTests, type Place } from './support/compile.ts'
 import { copyCluster, createTemplate, templateName } from './support/database.ts'
+import { readDurations, writeDurations } from './support/durations.ts'
 import { idleMeter } from './support/idle.ts'
+import { type Choice, type Job, listJobs, titleOf } from './support/jobs.ts'
 import { publishSlowness } from './support/timeouts.ts'
-import { builtBundle, type Runtime } from './support/server.ts'
+import { builtBundle } from './support/server.ts'
 import { isSummary, Tally } from './support/tally.ts'
+import { Watchdog } from './support/watchdog.ts'
 
-/** These folders are slow and rarely break. They run with --all, or when files are named. */
-const onlyWithAll = ['deployment', 'faults', 'hostile', 'page'].map((folder) => join('test', folder, '/'))
-/** These files in other folders are treated likewise: brokers, failures of the database and of nodes, models, sealed urns. */
-const alsoOnlyWithAll = Object.entries({
-  topic: 'amqp mqtt nats redis zmq zmq-publishers',
-  operations: 'database availability backup',
-  nodes: 'assembly bus-away checker document presence takeover',
-  meeting: 'model sealed',
-  document: 'document-model',
-}).flatMap(([folder, names]) => names.split(' ').map((name) => join('test', folder, `${name}.test.ts`)))
-/** Browser tests are the most expensive. Without --all they cover only a meeting, an assembly and a chat. */
-const pagesAlways = 'page pages browser assembly-page chat-page'.split(' ')
-
-/** These files always run on Deno as well. */
-const alwaysOnDeno = ['conformance']
-
-/**
- * With --all, Deno also runs the tests of what can differ from Node: bundle, sockets, TLS, signals, files, processes
- * and memory. The doors' rules are the same code on both, and run only on Node unless files are named.
- */
-const playedOnDeno = (
-  'data-folder backup bundle guards tls reload standby restart systemd profiles plenum-v1 chat document fuzz ' +
-  'amqp mqtt nats redis zmq'
-).split(' ')
-
-/** With --all, these files also run with the server on the Node that PLENUM_NEWEST_NODE names. */
-const playedOnNewest = 'doors guards refused-requests upgrade-with-body conformance'.split(' ')
 const newestNode = process.env['PLENUM_NEWEST_NODE']
-
-/**
- * These slow files start early, longest first, so that none runs alone at the end. Shared unit-test processes start
- * before them.
- */
-const lengthy = (
-  'npm page polls soak haproxy large-meeting nginx process presence restart adversary release ballot plenum-v1 amqp ' +
-  'assembly-evening assembly-page costly container secrecy document-access lifecycle nats redis mqtt zmq document-page topics-page ' +
-  'presence-page election-page page-polls database page-browsers page-habits status-page nodes kill assembly commands ' +
-  'document-life fuzz tls model chat checker acknowledged faults conformance bundle service'
-).split(' ')
-
-/** Unit tests are spread over this many processes, because a single one would leave a core idle. */
-const unitProcesses = 4
-
-/** --quick runs these files, and the unit tests that need no PostgreSQL. */
-const quickFiles = [join('test', 'operations', 'doors.test.ts')]
-/** --quick leaves out these unit tests of tellers, whose cryptography takes a tenth of its time. */
-const notQuick = ['teller', 'sealed']
 
 /** The time that a process takes to start on an idle machine like the one this was written on. */
 const quietStartMs = 60
@@ -71,15 +29,27 @@ const quietStartMs = 60
 const measurements: number[] = []
 const maxMeasurements = 6
 
+/** A little more than the tests' own timeouts, whose errors say more. */
+const minSilenceSeconds = 75
+/** What is assumed of a file that has no recorded duration yet. It starts early. */
+const unknown = { seconds: 60, longestStep: 60 }
+
+/** These tests are about the program's file and its start, so they run it as users do. */
+const withoutCodeCache = /^test.(deployment|releases|operations.(bundle|log|demo))/
+
 const idleLookMs = 500
 /** Another test process starts when at least this share of CPU time is idle. */
 const enoughIdle = 0.1
 
 // --prepare checks and builds first; `npm test` passes it. Arguments: [--prepare] [--quick | --all] [--runtime
-// node|deno|newest] [--long] [--seed N] [--pictures] [--concurrency N] [part of a test file's path ...]
+// node|deno|newest] [--long] [--seed N] [--pictures] [--concurrency N] [--record] [--strict] [part of a test
+// file's path ...]
 process.chdir(fileURLToPath(new URL('..', import.meta.url)))
 const options = readArguments()
-const jobs = await listJobs()
+const durations = readDurations()
+const recorded = (job: Job): typeof unknown => durations.get(titleOf(job)) ?? unknown
+// The longest jobs start first, so that none runs alone at the end.
+const jobs = (await listJobs(options)).toSorted((a, b) => recorded(b).seconds - recorded(a).seconds)
 if (jobs.length === 0) {
   const { patterns } = options
   console.error(`no test file matches ${patterns.join(', ') || 'src/**/*.test.ts or test/**/*.test.ts'}`)
@@ -149,6 +119,7 @@ try {
   if (await checked) {
     await measureSlowness(3)
     measured = keepMeasuring()
+    if (jobs.some(({ name }) => name.startsWith('test'))) await warmCodeCache(join(folder, 'code-cache'))
     await runJobs()
   }
 } finally {
@@ -158,6 +129,8 @@ try {
   await cluster.remove()
 }
 if (!(await checked)) process.exit(1)
+if (options.record) writeDurations(new Map([...(options.all ? [] : durations), ...tally.durations]))
+if (options.strict) tally.failUnexpectedSkips()
 for (const line of tally.report()) console.log(line)
 if (options.seed !== undefined) console.log(`to repeat: --seed ${options.seed}`)
 const idlePercent = Math.round(idleInAll() * 100)
@@ -167,14 +140,12 @@ console.log(
 if (interruption.signal.aborted) console.error('interrupted')
 process.exit(tally.failed > 0 || interruption.signal.aborted ? 1 : 0)
 
-/** What the server runs on. `newest` is a Node other than the one that runs the tests. */
-type Host = Runtime | 'newest'
-
-type Options = {
+type Options = Choice & {
   prepare: boolean
-  quick: boolean
-  all: boolean
-  runtimes: Host[]
+  /** Whether to save what each job took. */
+  record: boolean
+  /** Whether a test that is skipped for a missing program fails the run. */
+  strict: boolean
   long: boolean
   /** Replaces the fixed seed of randomized tests. */
   seed: string | undefined
@@ -182,7 +153,6 @@ type Options = {
   pictures: boolean
   /** The minimum and maximum number of files that run concurrently. */
   concurrency: { min: number; max: number }
-  patterns: string[]
 }
 
 function readArguments(): Options {
@@ -192,6 +162,8 @@ function readArguments(): Options {
       prepare: { type: 'boolean', default: false },
       quick: { type: 'boolean', default: false },
       all: { type: 'boolean', default: false },
+      record: { type: 'boolean', default: false },
+      strict: { type: 'boolean', default: false },
       runtime: { type: 'string' },
       long: { type: 'boolean', default: false },
       seed: { type: 'string' },
@@ -199,7 +171,7 @@ function readArguments(): Options {
       concurrency: { type: 'string' },
     },
   })
-  const { prepare, quick, all, long, pictures } = values
+  const { long } = values
   const runtimes = (['node', 'deno', 'newest'] as const).filter((name) => (values.runtime ?? name) === name)
   if (runtimes.length === 0) throw new Error('--runtime takes node, deno or newest')
   const seed = values.seed ?? (long ? String(randomInt(2 ** 31)) : undefined)
@@ -210,77 +182,13 @@ function readArguments(): Options {
     if (!Number.isInteger(given) || given < 1) throw new Error('--concurrency takes a number')
     concurrency = { min: given, max: given }
   }
-  return { prepare, quick, all, runtimes, long, seed, pictures, concurrency, patterns: positionals }
+  return { ...values, runtimes, seed, concurrency, patterns: positionals }
 }
 
 /** Resolves to whether the code passes the check that was asked for. */
 async function check(): Promise<boolean> {
   if (!options.prepare) return true
   return await (options.quick ? checkQuickly() : runScript('check'))
-}
-
-/** The work of one process: one file, or several that can share a process. */
-type Job = { name: string; files: string[]; runtime: Host }
-
-/** Returns the jobs in starting order. */
-async function listJobs(): Promise<Job[]> {
-  const { quick, runtimes } = options
-  const units = await testFiles('src')
-  const blackBox = quick ? quickFiles : await testFiles('test')
-  const jobs: Job[] = []
-  for (const runtime of quick ? (['node'] as const) : runtimes)
-    for (const file of blackBox)
-      if (isPlayedOn(runtime, file)) jobs.push({ name: file, files: [file], runtime })
-  // Starting a process for each unit test file would take longer than the tests.
-  const together: string[] = []
-  for (const file of units) {
-    const text = await readFile(file, 'utf8')
-    const startsPostgres = text.includes('createCluster')
-    const needsPostgres = /support\/(database|presence-service)\.ts/.test(text)
-    if (quick && (needsPostgres || notQuick.includes(basename(file, '.test.ts')))) continue
-    // While timers are mocked, those of other tests in the same process can be neither set nor cleared.
-    if (startsPostgres || /mock\.timers|simulated-nodes/.test(text))
-      jobs.push({ name: file, files: [file], runtime: 'node' })
-    else together.push(file)
-  }
-  for (let part = 0; part < Math.min(unitProcesses, together.length); part++) {
-    const files = together.filter((_, index) => index % unitProcesses === part)
-    jobs.push({ name: `${files.length} unit tests, part ${part + 1}`, files, runtime: 'node' })
-  }
-  return jobs.toSorted((a, b) => place(a) - place(b))
-}
-
-function isPlayedOn(runtime: Host, file: string): boolean {
-  const { all, patterns, runtimes } = options
-  const name = basename(file, '.test.ts')
-  if (runtime === 'newest') {
-    const isAskedFor = runtimes.length === 1
-    return playedOnNewest.includes(name) ? all || isAskedFor : isAskedFor && patterns.length > 0
-  }
-  // Faults affect the server in the same way on both runtimes.
-  if (runtime === 'deno' && file.startsWith(join('test', 'faults', '/'))) return false
-  if (patterns.length > 0) return true
-  const isLeftOut = onlyWithAll.some((folder) => file.startsWith(folder)) || alsoOnlyWithAll.includes(file)
-  if (!all && isLeftOut && !pagesAlways.includes(name)) return false
-  if (runtime === 'node') return true
-  return alwaysOnDeno.includes(name) || (all && playedOnDeno.includes(name))
-}
-
-function place({ name, files }: Job): number {
-  // With --quick the other files mostly wait, and would leave the cores idle at the end.
-  if (files.length > 1) return options.quick ? lengthy.length + 1 : -1
-  const found = lengthy.indexOf(basename(name, '.test.ts'))
-  return found < 0 ? lengthy.length : found
-}
-
-async function testFiles(root: string): Promise<string[]> {
-  const { patterns } = options
-  const entries = await readdir(root, { recursive: true })
-  return entries
-    .map((entry) => join(root, entry))
-    .filter((file) => file.endsWith('.test.ts'))
-    .filter((file) => patterns.length === 0 || patterns.some((pattern) => file.includes(pattern)))
-    .toSorted()
 }
 
 /** Most files wait more than they work, so another one starts whenever a core has been idle for a moment. */
@@ -309,20 +217,18 @@ async function runJobs(): Promise<void> {
 
 /** Runs a job and prints its output at the end, so that jobs do not interleave. */
 async function runJob(job: Job): Promise<void> {
-  const { name, runtime } = job
+  const title = titleOf(job)
   const begun = performance.now()
-  const what = `server on ${runtime === 'newest' ? 'the newest Node' : runtime}`
-  if (runtime === 'newest' && !newestNode)
-    return tally.skip(`${name}, ${what}`, 'PLENUM_NEWEST_NODE is not set')
+  if (job.runtime === 'newest' && !newestNode) return tally.skip(title, 'PLENUM_NEWEST_NODE is not set')
   const interrupted = new AbortController()
   const interrupt = (): void => interrupted.abort()
   interruption.signal.addEventListener('abort', interrupt)
-  // Tests have their own timeouts. This one catches hangs outside them.
-  let minutesLeft = options.long ? 180 : 15
-  const watchdog = setInterval(() => {
-    minutesLeft -= 1 / 60 / slowness()
-    if (minutesLeft < 0) interrupt()
-  }, 1000)
+  const silenceSeconds =
+    options.long || options.record ? 1800 : Math.max(minSilenceSeconds, 3 * recorded(job).longestStep)
+  const watchdog = new Watchdog(silenceSeconds * 1000, (reason) => {
+    tally.fail(title, reason)
+    interrupt()
+  })
   const reporter = new spec()
   let text = ''
   reporter.setEncoding('utf8').on('data', (part: string) => (text += part))
@@ -330,19 +236,20 @@ async function runJob(job: Job): Promise<void> {
   for await (const event of run({ files: [starter], signal: interrupted.signal })) {
     const { data } = event as { data?: Partial<Place> }
     if (data?.file) Object.assign(data, await compiled.source({ line: 1, column: 1, ...data } as Place))
+    watchdog.see(event)
     // An interrupted test has not failed.
-    if (!interruption.signal.aborted) tally.count(event, name, what)
+    if (!interrupted.signal.aborted) tally.count(event, title)
     if (!isSummary(event)) reporter.write(event)
   }
   reporter.end()
   await new Promise((resolve) => reporter.once('end', resolve))
-  clearInterval(watchdog)
+  watchdog.stop()
   interruption.signal.removeEventListener('abort', interrupt)
   // A killed process reports no CPU time.
   const cpu = Number(await readFile(cpuFile, 'utf8').catch(() => 0))
   const seconds = (performance.now() - begun) / 1000
-  tally.took(name, what, seconds, cpu)
-  process.stdout.write(`\n${name}, ${what}: ${seconds.toFixed(1)} s, ${cpu.toFixed(1)} s of a core\n${text}`)
+  tally.durations.set(title, { seconds, cpu, longestStep: watchdog.longestStep })
+  process.stdout.write(`\n${title}: ${seconds.toFixed(1)} s, ${cpu.toFixed(1)} s of a core\n${text}`)
 }
 
 /** The runtime is set inside the process, because jobs for the other runtime start concurrently. */
@@ -356,6 +263,7 @@ async function writeStarter({ name, files, runtime }: Job): Promise<{ starter: s
     `process.on('exit', () => writeFileSync('${cpuFile}', String(cpuSeconds())))`,
     `process.setSourceMapsEnabled(true)`,
     `process.env.PLENUM_RUNTIME = '${runtime}'`,
+    withoutCodeCache.test(name) ? `delete process.env.PLENUM_TEST_CODE_CACHE` : '',
     files.length === 1
       ? `await import(${addresses})`
       : `await (await import('${compiled.address(sharedProcess)}')).loadTogether([${addresses}])`,

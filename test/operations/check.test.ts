@@ -1,9 +1,14 @@
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
-import { existsSync } from 'node:fs'
 import { test } from 'node:test'
 import { findPgDump } from '../support/postgres.ts'
-import { createAssociation, createDatabase, createMeeting, createRole } from '../support/database.ts'
+import {
+  createAssociation,
+  createCluster,
+  createDatabase,
+  createMeeting,
+  createRole,
+} from '../support/database.ts'
 import { runPlenum } from '../support/server.ts'
 
 const pgDump = await findPgDump()
@@ -12,9 +17,10 @@ const check = (url: string, ...flags: string[]) =>
   runPlenum(['check', '-origin', '*', '-dburl', url, ...flags])
 
 /** A site that has a role of its own, and another role for Plenum with the documented rights. */
-async function install(t) {
-  const db = await createDatabase({ isNew: true })
-  t.after(() => db.drop())
+async function install(t, major?: number) {
+  const cluster = major === undefined ? null : await createCluster({}, major)
+  const db = await createDatabase({ isNew: true, clusterUrl: cluster?.postgres.url('postgres') })
+  t.after(() => db.drop().then(() => cluster?.remove()))
   const [site, own] = [await createRole(db), await createRole(db)]
   await db.sql.unsafe(`
     alter database ${db.name} owner to ${site.role};
@@ -31,11 +37,11 @@ async function install(t) {
 
 test(
   "check finds that the site's role cannot dump the database, and each choice that it prints works",
-  { skip: !existsSync(pgDump) && 'there is no pg_dump' },
+  { skip: !pgDump && 'there is no pg_dump' },
   async (t) => {
-    const { db, site, own } = await install(t)
+    const { db, site, own } = await install(t, pgDump.suitsTests ? undefined : pgDump.major)
     const dumps = (...args: string[]) =>
-      spawnSync(pgDump, [...args, site.url], { stdio: 'ignore' }).status === 0
+      spawnSync(pgDump.program, [...args, site.url], { stdio: 'ignore' }).status === 0
     assert.ok(dumps())
     const { code, stdout } = await check(own.url, '-chat')
     assert.equal(code, 0)

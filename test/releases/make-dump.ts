@@ -25,9 +25,14 @@ try {
   await plenum.stop()
   const [{ version }] = await sql`select max(version) as version from plenum.migration`
   const pgDump = await findPgDump()
-  const dump = execFileSync(pgDump, ['--rows-per-insert=1000', '--no-owner', '--no-privileges', url], {
-    encoding: 'utf8',
-  })
+  if (!pgDump?.suitsTests) throw new Error("there is no pg_dump of the tests' PostgreSQL")
+  const dump = execFileSync(
+    pgDump.program,
+    ['--rows-per-insert=1000', '--no-owner', '--no-privileges', url],
+    {
+      encoding: 'utf8',
+    },
+  )
   const file = (ending: string): URL => new URL(`dumps/schema-${version}.${ending}`, import.meta.url)
   // A released dump is never replaced. Only psql knows the lines that begin with a backslash.
   await writeFile(file('sql'), dump.replaceAll(/^\\(?:un)?restrict .*\n/gm, ''), { flag: 'wx' })

@@ -132,11 +132,17 @@ export async function createRole(
 /** Creates a private PostgreSQL, for tests that stop, crash or freeze it. */
 export async function createCluster(
   settings: Record<string, string> = {},
+  major?: number,
 ): Promise<{ postgres: Postgres; createDatabase(): Promise<Database>; remove(): Promise<void> }> {
   const folder = await mkdtemp(join(tmpdir(), 'plenum-test-'))
-  const pristine = process.env['PLENUM_TEST_PRISTINE']
+  const pristine = major === undefined ? process.env['PLENUM_TEST_PRISTINE'] : undefined
   if (pristine) await copyCluster(pristine, folder)
-  const cluster = await openPostgres({ folder, durable: false, settings })
+  const cluster = await openPostgres({
+    folder,
+    durable: false,
+    settings,
+    ...(major !== undefined && { major }),
+  })
   if (!pristine) await createTemplate(cluster)
   return {
     postgres: cluster,

@@ -1,17 +1,16 @@
 import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { existsSync } from 'node:fs'
 import { findPgDump } from './postgres.ts'
 import { holdTransaction } from './held-transaction.ts'
 
 /** Dumps a database, holding a snapshot and locks on all tables while `during` runs. */
 export async function dump(url: string, during: () => Promise<void>): Promise<void> {
-  const program = await findPgDump()
-  if (!existsSync(program)) return await imitateDump(url, during)
+  const pgDump = await findPgDump()
+  if (!pgDump?.suitsTests) return await imitateDump(url, during)
   // INSERT statements are longer than COPY rows. They fill the pipe, so the program blocks with its
   // transaction open.
-  const child = spawn(program, ['--column-inserts', url], { stdio: ['ignore', 'pipe', 'inherit'] })
+  const child = spawn(pgDump.program, ['--column-inserts', url], { stdio: ['ignore', 'pipe', 'inherit'] })
   const exited = once(child, 'exit')
   await during()
   child.stdout.resume()

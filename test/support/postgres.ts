@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process'
 import { randomBytes } from 'node:crypto'
 import { once } from 'node:events'
 import { chown, readFile, rm, writeFile } from 'node:fs/promises'
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
 import postgres from 'postgres'
 import { freePort } from '../../demo/port.ts'
 import { exists } from '../../src/db/local/account.ts'
@@ -19,9 +19,22 @@ const machine = async (): Promise<Machine> => ({
   program: join(process.cwd(), 'package.json'),
 })
 
-/** The path of pg_dump, which does not exist if PostgreSQL is npm's copy. */
-export const findPgDump = async (): Promise<string> =>
-  join(dirname((await findBinaries(await machine(), major)).postgres), 'pg_dump')
+/**
+ * The machine's pg_dump, and the version of the server that it belongs to: it refuses newer ones. That of the tests'
+ * own version is preferred. npm's copy has none.
+ */
+export async function findPgDump(): Promise<{ program: string; major: number; suitsTests: boolean } | null> {
+  const { folders } = await machine()
+  const found = []
+  // A folder on the PATH may have links to the server alone, so every folder is asked.
+  for (const folder of folders) {
+    const program = join(folder, 'pg_dump')
+    const server = await findBinaries({ folders: [folder], program: '/' }, null).catch(() => null)
+    if (server && (await exists(program)))
+      found.push({ program, major: server.major, suitsTests: server.major === major })
+  }
+  return found.find(({ suitsTests }) => suitsTests) ?? found[0] ?? null
+}
 
 /** One PostgreSQL server process on a data folder of its own. */
 export interface Postgres {
@@ -53,13 +66,15 @@ export interface PostgresOptions {
   folder: string
   /** Whether to sync to disk. Without it the server is fast and survives process crashes, but not machine crashes. */
   durable?: boolean
+  /** Another version than that of the tests, which the machine must have. */
+  major?: number
   /** More server settings, as in postgresql.conf. */
   settings?: Record<string, string>
 }
 
 /** Opens the cluster in a folder, creating it if needed, and starts the server, which ends with this process. */
 export async function openPostgres(options: PostgresOptions): Promise<Postgres> {
-  const cluster = await findCluster(options.folder, await machine(), major)
+  const cluster = await findCluster(options.folder, await machine(), options.major ?? major)
   const { folder } = cluster
   await writeFile(join(folder, 'owner'), String(process.pid))
   if (!(await exists(join(folder, 'data')))) await initialise(cluster)
@@ -170,7 +185,8 @@ async function initialise(cluster: Cluster): Promise<void> {
   await createData(cluster, [
     `--pwfile=${join(inside, 'password')}`,
     '--auth-host=scram-sha-256',
-    '--set=scram_iterations=1', // stretching is for guessable passwords; this one is random, and connecting stays cheap
+    // Stretching is for guessable passwords. This one is random, and connecting stays cheap.
+    ...(cluster.binaries.major >= 16 ? ['--set=scram_iterations=1'] : []),
     '--no-sync',
   ])
 }

@@ -28,6 +28,7 @@ export const denoPermissions = [
 /** PLENUM_BUNDLE selects another build, to check that a test fails on it. */
 export const builtBundle =
   process.env['PLENUM_BUNDLE'] ?? fileURLToPath(new URL('../../dist/plenum.js', import.meta.url))
+const fromCache = fileURLToPath(new URL('from-cache.cjs', import.meta.url))
 export const denoBinary = fileURLToPath(new URL('../../node_modules/.bin/deno', import.meta.url))
 
 export interface LaunchOptions {
@@ -245,9 +246,13 @@ export async function runPlenum(
   options: LaunchOptions & { seconds?: number } = {},
 ): Promise<{ code: number | null; stdout: string; stderr: string }> {
   const plenum = new Plenum(launch(args, options), '')
-  const timer = setTimeout(() => plenum.signal('SIGKILL'), scaledTimeout((options.seconds ?? 20) * 1000))
+  const deadline = new Deadline((options.seconds ?? 20) * 1000)
+  let isLate = false
+  const timer = setInterval(() => (isLate ||= deadline.isOver) && plenum.signal('SIGKILL'), 500)
   const { code } = await plenum.exited
-  clearTimeout(timer)
+  clearInterval(timer)
+  if (isLate)
+    throw new Error(`"plenum ${args.join(' ')}" did not end; its stderr:\n${plenum.stderr.join('\n')}`)
   return { code, stdout: plenum.stdout.join('\n'), stderr: plenum.stderr.join('\n') }
 }
 
@@ -287,12 +292,18 @@ export function nodeBinary(): string {
   return (PLENUM_RUNTIME === 'newest' && PLENUM_NEWEST_NODE) || process.execPath
 }
 
+/** What makes Node start the server from the runner's code cache, if that is of this bundle and this Node. */
+function cacheArguments(bundle: string): string[] {
+  const cache = process.env['PLENUM_TEST_CODE_CACHE']
+  return cache && bundle === builtBundle && nodeBinary() === process.execPath ? [fromCache, cache] : []
+}
+
 export function launch(args: string[], options: LaunchOptions): ChildProcess {
   const { bundle = builtBundle, passedSockets = [], passedNames, descriptors } = options
   const isDeno = (options.runtime ?? currentRuntime()) === 'deno'
   const command = [
     ...(isDeno ? [denoBinary, 'run', '--quiet', '--no-prompt', '--no-config'] : [nodeBinary()]),
-    ...(options.runtimeFlags ?? (isDeno ? denoPermissions : [])),
+    ...(options.runtimeFlags ?? (isDeno ? denoPermissions : cacheArguments(bundle))),
     bundle,
     ...args,
   ]

@@ -1,5 +1,6 @@
 import { relative } from 'node:path'
 import type { EventData } from 'node:test'
+import type { Duration } from './durations.ts'
 
 /** The fields used from the events of node:test's `run`. */
 export type TestEvent = { type: string; data?: unknown }
@@ -8,29 +9,42 @@ type Ended = EventData.TestPass | EventData.TestFail
 const slowestShown = 10
 const reasonLines = 12
 
+/** Reasons to skip that CI's machine may have, whatever it installs. */
+const machineLimits = [
+  'podman has no generator here (it came with 4.4)',
+  'no network namespaces can be made here',
+  'a small file system cannot be mounted by this user',
+  'this machine has no address but loopback',
+  'this machine is in no network',
+  'there is no lintian',
+]
+
 /** Counts the tests of many files, for the summary of a run. */
 export class Tally {
   passed = 0
   failed = 0
+  /** What each job took, by its title. */
+  readonly durations = new Map<string, Duration>()
   readonly #failures: string[] = []
   /** The names of skipped tests, by reason. */
   readonly #skipped = new Map<string, string[]>()
-  readonly #files: { name: string; seconds: number; cpu: number }[] = []
+  /** The names of the tests and suites that ran, on any runtime. */
+  readonly #played = new Set<string>()
 
-  count({ type, data }: TestEvent, file: string, what: string): void {
+  count({ type, data }: TestEvent, job: string): void {
     if (type !== 'test:pass' && type !== 'test:fail') return
     const { name, skip, todo, details } = data as Ended
     const isSuite = details.type === 'suite'
+    if (skip === undefined) this.#played.add(name)
     if (skip !== undefined) this.skip(name, typeof skip === 'string' ? skip : 'no reason is given')
     else if (type === 'test:fail' && !todo) {
       // A suite fails whenever its tests do, so it counts only if the suite itself failed.
       const cause = (details as EventData.TestFail['details']).error as Error & { failureType?: string }
       if (isSuite && cause.failureType === 'subtestsFailed') return
-      this.failed++
       // If files share a process, name the one that has the test.
       const { file: place = '' } = data as { file?: string }
-      const named = place.endsWith('.test.ts') ? relative('', place) : file
-      this.#failures.push(`${named}, ${what}: ${name}\n${reasonOf(cause)}`)
+      const named = place.endsWith('.test.ts') ? job.replace(/.*(?=, server on)/, relative('', place)) : job
+      this.fail(named, `${name}\n${reasonOf(cause)}`)
     } else if (!isSuite) this.passed++
   }
 
@@ -38,16 +52,26 @@ export class Tally {
     this.#skipped.set(reason, [...(this.#skipped.get(reason) ?? []), name])
   }
 
-  /** Records a file's wall time and its CPU time, including child processes. */
-  took(file: string, what: string, seconds: number, cpu: number): void {
-    this.#files.push({ name: `${file}, ${what}`, seconds, cpu })
+  fail(job: string, reason: string): void {
+    this.failed++
+    this.#failures.push(`${job}: ${reason}`)
+  }
+
+  /** Counts as failed what ran on no runtime, unless the machine cannot run it. */
+  failUnexpectedSkips(): void {
+    for (const [reason, names] of this.#skipped)
+      for (const name of names)
+        if (!this.#played.has(name) && !machineLimits.includes(reason))
+          this.fail(name, `skipped, as ${reason}`)
   }
 
   /** The lines for the end of a run: the slowest files, what was skipped and why, what failed, and the numbers. */
   report(): string[] {
     const lines = ['', 'slowest files, with what they take of a core:']
-    const slowest = this.#files.toSorted((a, b) => b.seconds - a.seconds).slice(0, slowestShown)
-    for (const { name, seconds, cpu } of slowest)
+    const slowest = [...this.durations]
+      .toSorted(([, a], [, b]) => b.seconds - a.seconds)
+      .slice(0, slowestShown)
+    for (const [name, { seconds, cpu }] of slowest)
       lines.push(`  ${column(seconds)} s ${column(cpu)} s  ${name}`)
     let skipped = 0
     for (const [reason, names] of this.#skipped) {

@@ -1,0 +1,54 @@
+import type { TestEvent } from './tally.ts'
+import { slowness } from './timeouts.ts'
+
+/** A job's own tests slow a process start down by up to this much. More is the load of other programs. */
+const usualSlowness = 4
+const lookEveryMs = 1000
+
+/** Notices a job in which no test begins or ends any more. It catches what waits without a timeout. */
+export class Watchdog {
+  /** The longest time between two events so far, in seconds. */
+  longestStep = 0
+  readonly #underWay = new Set<string>()
+  readonly #timer: NodeJS.Timeout
+  #lastEventAt = performance.now()
+  #silentMs = 0
+
+  /** `onHang` is called once, with a sentence that names what was waited for. */
+  constructor(limitMs: number, onHang: (reason: string) => void) {
+    const everyMs = Math.min(lookEveryMs, limitMs)
+    this.#timer = setInterval(() => {
+      this.#silentMs += everyMs / Math.max(1, slowness() / usualSlowness)
+      if (this.#silentMs < limitMs) return
+      this.stop()
+      onHang(`nothing began or ended for ${limitMs / 1000} s; it waited for ${this.#awaited()}`)
+    }, everyMs)
+  }
+
+  see({ type, data }: TestEvent): void {
+    if (!['test:dequeue', 'test:complete', 'test:pass', 'test:fail'].includes(type)) return
+    const { name } = data as { name: string }
+    // The first event is about the file that starts the job.
+    if (type === 'test:dequeue' && !name.endsWith('.mjs')) this.#underWay.add(name)
+    else this.#underWay.delete(name)
+    this.#step()
+  }
+
+  stop(): void {
+    this.#step()
+    clearInterval(this.#timer)
+  }
+
+  #step(): void {
+    const now = performance.now()
+    this.longestStep = Math.max(this.longestStep, (now - this.#lastEventAt) / 1000)
+    this.#lastEventAt = now
+    this.#silentMs = 0
+  }
+
+  #awaited(): string {
+    if (this.#underWay.size === 0)
+      return "the file's set-up, or for something that its tests have left running"
+    return Array.from(this.#underWay, (name) => `"${name}"`).join(' and ')
+  }
+}

@@ -339,7 +339,8 @@ function checkPoll(poll, { meeting, rules }) {
   const own = isSecret ? readBallots(poll, meeting, of) : votes.map(({ answer }) => answer)
   const isValid = (choice) => isChoice({ answers, election: decision?.election }, choice)
   need(isSecret || own.every(isValid), `${of}a vote is for no answer`)
-  const choices = [...own, ...readHall(poll, isValid, of)]
+  const whole = poll.hall?.together ? { ...poll, hall: ownCountOf(poll, own, of) } : poll
+  const choices = [...own, ...readHall(whole, isValid, of)]
   need(choices.length === voters, `${of}the number of voters is not that of the votes`)
   if (!decision) {
     need(same(sums(answers, choices, 1), tally), `${of}the numbers are not those of the votes`)
@@ -353,13 +354,13 @@ function checkPoll(poll, { meeting, rules }) {
     voters <= present && (!electors || areElectors()),
     `${of}the votes are not those of who could vote, once each`,
   )
-  const outcomes = decide(poll, choices, rules, !poll.standing)
+  const outcomes = decide(whole, choices, rules, !poll.standing)
   const isRight = poll.standing
     ? same(outcomes, [...poll.superseded, outcome])
     : same(outcomes.at(-1), outcome)
   need(isRight, `${of}the result is not that of the rule`)
   need(same(outcome.tally, tally), `${of}the numbers are not those of the votes`)
-  const isOldTie = outcomes[0].tied !== decide(poll, choices, rules, false)[0].tied
+  const isOldTie = outcomes[0].tied !== decide(whole, choices, rules, false)[0].tied
   const rule = isOldTie ? '; held under the rule of plenum-minutes-1 on ties: equal votes are one' : ''
   return { verdict: verdictOf(answers, outcome) + rule, list, choices: own }
 }
@@ -383,6 +384,31 @@ function readBallots({ id, question, answers, ballots: list, decision, present, 
   )
   return choices
 }
+
+/** Where few voted on paper, the minutes count all papers `together`. Returns the hall with what the ballots leave of that. */
+function ownCountOf({ answers, hall, decision }, ballots, of) {
+  const wrong = `${of}the votes in the hall are not those of who could vote there`
+  const { totals, rankings } = hall.together
+  need(decision?.mode === 'secret' && !hall.totals && !hall.rankings && !totals !== !rankings, wrong)
+  const read = ballots.filter((choice) => choice !== undefined)
+  if (rankings) {
+    const rest = new Map()
+    for (const paper of rankings) rest.set(canonical(paper), (rest.get(canonical(paper)) ?? 0) + 1)
+    for (const ballot of read.map(canonical))
+      need(rest.set(ballot, rest.get(ballot) - 1).get(ballot) >= 0, wrong)
+    return { ...hall, rankings: [...rest].flatMap(([paper, times]) => Array(times).fill(JSON.parse(paper))) }
+  }
+  const less = (all, online) => all?.map((votes, n) => votes - online[n])
+  const own = {
+    papers: totals.papers - read.length,
+    blank: totals.blank - read.filter(isBlank).length,
+    tally: less(totals.tally, sums(answers, read, 1)),
+    against: less(totals.against, sums(answers, read, -1)),
+  }
+  return { ...hall, totals: own }
+}
+
+const isBlank = (choice) => choice === null || (Array.isArray(choice) && !choice.some(Boolean))
 
 /** Returns the papers from the hall that name nobody, after checking that nobody can have voted both ways. */
 function readHall({ answers, hall, decision, electors, present, votes, ballots }, isValid, of) {
@@ -451,11 +477,13 @@ function decide(poll, choices, rules, isLevel) {
     nameless === undefined
       ? votes.filter(({ id }) => onPaper.has(id)).map(({ answer }) => answer)
       : choices.slice(choices.length - nameless)
-  const blank = papers.filter((one) => one === null || (Array.isArray(one) && !one.some(Boolean))).length
+  const blank = papers.filter(isBlank).length
   return outcomes.map((outcome) => {
     const shown = (mark) =>
       sums(answers, papers, mark).map((one, n) => (outcome.tally[n] === null ? null : one))
     const part = { voters: manner ? present : onPaper.size, cast: papers.length, tally: shown(1), blank }
+    if (hall.together)
+      return { ...outcome, hall: { ...part, tally: answers.map(() => null), blank: null, isHidden: true } }
     if (hall.rankings) part.rankings = hall.rankings
     return {
       ...withPaperShares(poll, outcome, part),

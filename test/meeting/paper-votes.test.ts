@@ -185,7 +185,7 @@ test('votes in the hall are added to those cast online, and the minutes prove th
     choices: unknown[],
     before: (poll: number) => Promise<void>,
   ) => {
-    await give(chair, { type: 'newpoll', mode: 'secret', question, minutes: 5, ...terms })
+    await give(chair, { type: 'newpoll', mode: 'secret', question, minutes: 5, fewAgree: true, ...terms })
     const checker = await checkerOf(meeting.id, await secretPollOf(chair, question))
     const { poll } = checker.vote
     const key = terms.seal && (await makeSealKey())
@@ -264,15 +264,21 @@ test('votes in the hall are added to those cast online, and the minutes prove th
       [0, 1, 0],
       [0, 1, 0],
     ]
-    const outcome = await secretly('Chair', election('scottish'), ranks, async (poll) => {
-      assert.match(await ask(teller, { type: 'papercount', poll, rankings: [[1, 3, 0]] }), /without a gap/)
-      await count(poll, {
-        rankings: [
-          [0, 2, 1],
-          [0, 1, 0],
-        ],
-      })
-    })
+    await give(usher, checkIn(9, 'paper'), checkIn(10, 'paper'))
+    const outcome = await secretly(
+      'Chair',
+      { ...election('scottish'), fewAgree: false },
+      ranks,
+      async (poll) => {
+        assert.match(await ask(teller, { type: 'papercount', poll, rankings: [[1, 3, 0]] }), /without a gap/)
+        await count(poll, {
+          rankings: [
+            [0, 2, 1],
+            [0, 1, 0],
+          ],
+        })
+      },
+    )
     assert.deepEqual(
       [outcome.election?.elected, outcome.hall?.rankings],
       [
@@ -284,6 +290,69 @@ test('votes in the hall are added to those cast online, and the minutes prove th
       ],
     )
   })
+
+  await t.test(
+    'a secret vote with few on paper starts only if the chair records that they agree',
+    async () => {
+      const motion = { type: 'newpoll', kind: 'motion', mode: 'secret', question: 'Few?', minutes: 5 }
+      const few = /^Fewer than 5 people vote on paper/
+      assert.match(await ask(chair, { ...motion, barred: [meeting.user(10)] }), few)
+      // Four people with five votes.
+      await give(usher, checkIn(10, null))
+      assert.match(await ask(chair, motion), few)
+      await give(usher, checkIn(9, null))
+      const barred = [0, 1, 2, 3].map((index) => meeting.user(index))
+      assert.match(await ask(chair, { ...motion, mode: 'hidden', manner: 'paper', barred }), few)
+      const ranks = Array.from(online, (_, n) => (n < 3 ? [1, 2, 0] : [0, 1, 0]))
+      const rankings = [
+        [0, 1, 0],
+        [0, 2, 1],
+      ]
+      const outcome = await secretly('Deputy', election('scottish'), ranks, (poll) =>
+        count(poll, { rankings }),
+      )
+      assert.deepEqual(outcome.election?.elected, [1])
+      assert.deepEqual(outcome.hall, {
+        voters: 4,
+        cast: 2,
+        tally: [null, null, null],
+        blank: null,
+        isHidden: true,
+      })
+    },
+  )
+
+  await t.test(
+    'nobody is put on paper alone during a secret vote, unless the chair records that',
+    async () => {
+      await give(usher, ...[5, 6, 7].map((index) => checkIn(index, 'device')))
+      const terms = { kind: 'motion', fewAgree: false }
+      await give(chair, { type: 'newpoll', mode: 'secret', question: 'Alone?', minutes: 5, ...terms })
+      const checker = await checkerOf(meeting.id, await secretPollOf(chair, 'Alone?'))
+      const { poll } = checker.vote
+      const papers = await Promise.all(online.map((one, n) => draw(one, checker, meeting.user(n))))
+      const [refusal, agreed] = [/^Fewer than 5 people would be on paper/, { fewAgree: true }]
+      assert.match(await ask(usher, checkIn(9, 'paper')), refusal)
+      assert.match(await ask(usher, { ...checkIn(6, 'paper'), ...agreed }), refusal)
+      assert.match(await ask(chair, checkIn(6, 'paper')), refusal)
+      await give(usher, { type: 'door', key: meeting.key(6) })
+      assert.equal((await usher.next('door')).data.people[0]?.isFew, true)
+      // A member who has drawn their ballot risks nothing, until a proxy gives them another vote.
+      await give(usher, checkIn(4, 'paper'))
+      await give(chair, { type: 'mandate', principal: meeting.user(11), holder: meeting.user(4) })
+      await give(chair, { ...checkIn(6, 'paper'), ...agreed }, { type: 'openurn' })
+      const { voters } = await toldOf(teller, 'papercount', (one) => one.poll === poll && one.size > 0)
+      assert.deepEqual(voters, [{ member: meeting.user(6), name: meeting.name(6) }])
+      await Promise.all(papers.map(async (write, n) => stampOf(plenum, poll, await write(n < 3 ? 0 : 1))))
+      await count(poll, { totals: { papers: 1, tally: [0, 1, 0] } })
+      const { tally, hall } = await outcomeOf(member, poll)
+      assert.deepEqual([tally, hall?.voters, hall?.tally], [[3, 3, 0], 1, [null, null, null]])
+      await give(chair, { type: 'tiebreak', poll, answer: 0 })
+      assert.equal((await outcomeOf(member, poll)).hall?.blank, null)
+      await give(chair, { type: 'mandate', principal: meeting.user(11), holder: null })
+      await give(usher, checkIn(4, 'device'), ...[5, 7].map((index) => checkIn(index, 'paper')))
+    },
+  )
 
   await t.test('a show of hands takes no vote online, and its tie is decided like any other', async () => {
     const poll = await put('Break?', { manner: 'hands' })
@@ -336,7 +405,7 @@ test('votes in the hall are added to those cast online, and the minutes prove th
     const text = await read('minutes.txt')
     for (const said of [
       /Yes\W+2\W+2\W+4/,
-      /Cy\W+1\W+3\W+4/,
+      /Ben\W+2\W+1\W+3/,
       `entered by ${meeting.name(1)} and confirmed by ${meeting.name(0)}`,
       `${meeting.name(6)} (on paper)`,
       'By show of hands.',
@@ -344,6 +413,24 @@ test('votes in the hall are added to those cast online, and the minutes prove th
       '(in the hall, on paper)',
     ])
       assert.ok(typeof said === 'string' ? text.includes(said) : said.test(text), `${said} in ${text}`)
+  })
+
+  await t.test('where few were on paper, the minutes have only the sum, and who agreed', async () => {
+    const text = await read('minutes.txt')
+    assert.equal(text.match(/only\s+the\s+sum\s+of\s+all\s+votes/g)?.length, 4)
+    assert.doesNotMatch(text, /Cy\W+1\W+3\W+4|No\W+2\W+1\W+3/)
+    const { hall } = file.facts.polls.find(({ question }) => question === 'Alone?')
+    assert.deepEqual(
+      [hall.totals, hall.together],
+      [undefined, { totals: { papers: 6, tally: [3, 3, 0], blank: 0 } }],
+    )
+    const deputy = file.facts.polls.find(({ question }) => question === 'Deputy')
+    assert.deepEqual([deputy.hall.rankings, deputy.hall.together.rankings.length], [undefined, 7])
+    const agreed = file.lines.flatMap(({ text }) => /were told .* and agree: (.*)/.exec(text)?.[1] ?? [])
+    assert.deepEqual(agreed.slice(-2), [
+      [5, 6, 7].map((index) => meeting.name(index)).join(', '),
+      meeting.name(6),
+    ])
   })
 
   await t.test(

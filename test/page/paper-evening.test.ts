@@ -219,6 +219,47 @@ suite('a meeting in a hall', { skip }, async () => {
     await picture(screen, 'hall-minutes', true)
   })
 
+  test('a chair records that the few on paper agree, and no page shows their part', async (t) => {
+    const { meeting, chairs } = await stageAssembly(t, served, 8)
+    await chairs({ type: 'checkin', user: meeting.user(6), way: 'paper' })
+    const members = await Promise.all([1, 2, 3, 4].map((index) => meeting.join(index, v1)))
+    await chairs({ type: 'open' })
+    const chair = await visit(t, browser, plenum, meeting, 0, { viewport: laptop, beforehand: noDelay })
+    await press(button(chair, 'Ask another question'))
+    await write(field(chair, 'Question'), 'Sell?')
+    await press(chair.getByRole('radio', { name: 'Secret ballot' }))
+    await goOn(chair, 'Start the vote')
+    await assertInSight(chair.getByText(/Fewer than 5 people vote on paper/))
+    await picture(chair, 'hall-few-refused')
+    await press(chair.getByRole('checkbox', { name: /^I have told them/ }))
+    await goOn(chair, 'Start the vote')
+    const poll = await secretPollOf(members[0] ?? assert.fail(), 'Sell?')
+    const checker = await checkerOf(meeting.id, poll)
+    const ballots = await Promise.all(members.map((one, n) => draw(one, checker, meeting.user(n + 1))))
+    await press(button(chair, 'More'))
+    await press(button(chair, 'Check-in at the door'))
+    await write(chair.getByRole('searchbox'), meeting.name(7))
+    await group(chair, meeting.name(6)).waitFor({ state: 'detached' })
+    await press(button(group(chair, meeting.name(7)), 'On paper'))
+    await picture(chair, 'hall-few-door')
+    await chair.setViewportSize(smallPhone)
+    await picture(chair, 'hall-few-door-phone')
+    await chair.setViewportSize(laptop)
+    await press(button(chair, 'Was told, and agrees: on paper'))
+    await chair.getByText('2 in the hall, 2 on paper').waitFor()
+    await press(button(chair, 'Back to the meeting'))
+    await press(chair.getByRole('radio', { name: 'Yes' }).or(button(chair, 'Yes')))
+    await press(button(chair, /^Cast/))
+    await Promise.all(ballots.map(async (fill) => stampOf(plenum, poll.id, await fill(0))))
+    await press(button(chair, 'Enter them yourself'))
+    await write(field(chair, 'No'), '2')
+    await press(button(chair, 'Enter 2 of 2 votes'))
+    await goOn(chair, 'Confirm the count in the hall')
+    await chair.getByText('This page has checked the 5 ballots that were cast online').waitFor()
+    assert.equal(await chair.getByRole('columnheader', { name: 'On paper' }).count(), 0)
+    await picture(chair, 'hall-few-result')
+  })
+
   test('tellers copy the papers of elections, and the desk warns where few vote on paper', async (t) => {
     const { meeting, chairs, enter } = await stageAssembly(t, served, 8)
     const election = { type: 'newpoll', kind: 'election', answers: ['Ada', 'Ben', 'Cy'], minutes: 5 }
@@ -236,7 +277,12 @@ suite('a meeting in a hall', { skip }, async () => {
       await press(button(second, 'Confirm this count'))
     }
     await chairs({ type: 'open' })
-    const ranked = { question: 'Chair', manner: 'paper', election: { method: 'scottish', seats: 1 } }
+    const ranked = {
+      question: 'Chair',
+      manner: 'paper',
+      fewAgree: true,
+      election: { method: 'scottish', seats: 1 },
+    }
     await both(
       ranked,
       async () => {

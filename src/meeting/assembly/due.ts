@@ -96,7 +96,7 @@ export function assemblyNextDue(meeting: Meeting): Millis | null {
   const times = [
     tellingTime(meeting, assembly),
     mandatesTime(assembly),
-    urnDueAt(poll?.assembly),
+    urnDueAt(poll?.assembly, meeting.attendees),
     dueInParts(meeting)?.at ?? null,
   ]
   if (state === 'open' && assembly.crossedAt !== null) times.push(assembly.crossedAt + steadyMs)

@@ -151,8 +151,11 @@ export function parseV1(type: string, json: object): V1Command | Rejection | nul
   }
 }
 
-/** Whether to put a question without a quorum. It is no term: the chair decides it anew each time. */
-const AnywayFields = v.object({ anyway: v.optional(v.boolean(invalid('anyway')), false) })
+/** Whether to put a question without a quorum, or with few on paper. These are no terms: the chair decides them anew each time. */
+const AnywayFields = v.object({
+  anyway: v.optional(v.boolean(invalid('anyway')), false),
+  fewAgree: v.exactOptional(v.boolean(invalid('fewAgree'))),
+})
 
 /** Parses `newpoll` from a client that may request a question decided by rules. */
 export function parseDraft(json: Readonly<Record<string, unknown>>): PollDraft | Rejection {

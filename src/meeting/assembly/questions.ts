@@ -11,11 +11,11 @@ import type { MemberId } from '../model/member.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import { putRefusal, defaultItem } from '../agenda/items.ts'
 import { putSecretly, signingLines } from '../ballot/put.ts'
-import { unreadIn } from '../ballot/state.ts'
+import { minVoters, unreadIn } from '../ballot/state.ts'
 import { choicesIn } from '../rules/poll.ts'
 import { resultLines, rulesOf } from '../voting/result-lines.ts'
 import { markWithheld } from '../voting/withheld.ts'
-import { countedIn, peopleIn } from '../voting/census.ts'
+import { countedIn, peopleIn, personsAmong } from '../voting/census.ts'
 import { noRules } from './commands.ts'
 import { electorsBut } from './electors.ts'
 import { censusLine, disclosureLines, heldVotes } from '../voting/lines.ts'
@@ -26,7 +26,8 @@ import { isEntitled } from '../voting/roll.ts'
 import type { Listed } from '../model/wording.ts'
 import { refuse } from '../rejections.ts'
 import { withHallOf } from '../hall/voters.ts'
-import { mannerLines, hallRefusal } from '../hall/put.ts'
+import { agreedLines } from '../hall/few.ts'
+import { fewOnPaper, mannerLines, hallRefusal } from '../hall/put.ts'
 
 function quorumRefusal(census: Census): Rejection {
   const { entitled, needed, presentAlone } = census
@@ -78,7 +79,7 @@ export function putQuestion(
   const electors = electorsBut(roll, peopleIn(meeting, { barred }), (member) => excluded.has(member))
   if (electors.length === 0) return refuse('noElectors')
   const people = new Set(electors.map(({ member, holder }) => holder ?? member))
-  const ofSecret = putSecretly(meeting, draft, { people: people.size, minutes })
+  const ofSecret = putSecretly(meeting, draft, { people: personsAmong(meeting.attendees, people), minutes })
   if (isRejection(ofSecret)) return ofSecret
   const number = questions.size + 1
   const terms = {
@@ -99,14 +100,17 @@ export function putQuestion(
     ...(manner && { manner }),
   }
   const question = { ...terms, electors: new Set(electors.map(({ member }) => member)), casters: castersOf() }
-  const notInHall = hallRefusal(assembly, { ...question, answers }, people)
+  const notInHall = hallRefusal({ ...meeting, assembly }, { ...question, answers }, people)
   if (notInHall) return notInHall
+  const agreed = fewOnPaper({ ...meeting, assembly }, terms, people)
+  if (agreed.length > 0 && !draft.fewAgree) return refuse('fewOnPaper', { min: minVoters })
   const lines = [
     censusLine(asked),
     ...(asked.quorate ? [] : [systemLine('withoutQuorum', { by: by.name })]),
     ...rulesOf(question, answers.length),
     ...(mode === 'secret' ? signingLines(terms) : []),
     ...mannerLines(terms),
+    ...agreedLines(meeting, by, number, agreed),
     ...(repeated === null ? [] : [systemLine('repeats', { number, earlier: repeated })]),
     ...barred.map((member) => systemLine('barred', { name: nameIn(meeting, member) ?? '', number })),
     ...listLines(
@@ -119,6 +123,7 @@ export function putQuestion(
     question: {
       terms,
       electors: [...electors, ...barred.map((member) => ({ member, holder: null, barred: true }))],
+      ...(agreed.length > 0 && !manner && { hall: { voters: {}, agreed } }),
     },
     lines,
   }

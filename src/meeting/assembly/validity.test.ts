@@ -102,6 +102,19 @@ function refusal(meeting: Meeting, by: Attendee, command: Parameters<typeof deci
   return isRejection(made) ? made.text : 'done'
 }
 
+test('a proxy of the site who attends for several members is one person in a secret vote', () => {
+  const people = (proxies: string[]): Meeting => {
+    const attendees = [ada, bob, eve, ...proxies.map((proxyName, n) => attendeeOf(4 + n, { proxyName }))]
+    const roll = attendees.map(({ id, name }): [number, string, boolean] => [id, name, false])
+    const assembly = assemblyWith({ rules: { ...houseRules, secretVotes: true }, roll })
+    const meeting = meetingOf({ attendees, assembly })
+    countAssembly(meeting, 0)
+    return meeting
+  }
+  assert.equal(refusal(people(['Ivan', 'Olga']), ada, motion({ mode: 'secret' })), 'done')
+  assert.match(refusal(people(['Ivan', 'ivan']), ada, motion({ mode: 'secret' })), /at least 5 voters/)
+})
+
 test('a network failure does not end a question as fully voted, however many ineligible attendees remain', () => {
   const meeting = assemblyOf([ada, away(bob, 10), away(eve, 10)])
   put(meeting, { barred: [1] })

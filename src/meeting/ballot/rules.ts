@@ -52,7 +52,7 @@ export function decideBallot(meeting: Meeting, by: Attendee, command: BallotComm
     if (secret.tellers?.length === 0) return refuse('notSealedYet')
     const { name } = secret.tellers?.[unsignedIn(secret).findIndex((count) => count > 0)] ?? {}
     if (name !== undefined) return refuse('papersUnsigned', { name })
-    return hasEnoughVoters(secret) ? openUrn(meeting, poll, secret) : tooFew
+    return hasEnoughVoters(secret, meeting.attendees) ? openUrn(meeting, poll, secret) : tooFew
   }
   if (command.type === 'sealUrn') {
     const { seal } = command
@@ -186,7 +186,7 @@ function openUrn(
 /** Opens the urn once everybody who may vote has had a paper for a while. */
 export function urnDue(meeting: Meeting, now: Millis): Change | null {
   const { poll } = meeting
-  const dueAt = urnDueAt(poll?.assembly)
+  const dueAt = urnDueAt(poll?.assembly, meeting.attendees)
   if (!poll?.assembly?.secret || dueAt === null || dueAt > now) return null
   return openUrn(meeting, poll, poll.assembly.secret)
 }
@@ -194,11 +194,12 @@ export function urnDue(meeting: Meeting, now: Millis): Change | null {
 /** Returns when the urn opens, or null while a paper is missing or no teller has a key. */
 export function urnDueAt(
   question: Pick<Question, 'electors' | 'secret' | 'completeAt' | 'hall'> | undefined,
+  attendees: Meeting['attendees'] = new Map(),
 ): Millis | null {
   const { secret, completeAt } = question ?? {}
   if (secret?.phase !== 'papers' || !question || secret.papers.size < votersOnline(question)) return null
   if (secret.tellers?.length === 0 || !Array.from(secret.papers.values()).every(isWhole)) return null
-  return hasEnoughVoters(secret) ? (completeAt ?? 0) + restMs : null
+  return hasEnoughVoters(secret, attendees) ? (completeAt ?? 0) + restMs : null
 }
 
 /** The urn stays open this long after a chair ends a secret vote. */

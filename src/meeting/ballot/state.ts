@@ -1,3 +1,4 @@
+import { type People, personsAmong } from '../voting/census.ts'
 import type { QuestionTerms } from '../assembly/data.ts'
 import type { Rejection } from '../../hub/rejection.ts'
 import { ByHolder } from '../model/by-holder.ts'
@@ -78,8 +79,11 @@ export const isFull = ({ phase, urn, papers }: SecretVote): boolean =>
 /** With fewer voters, everybody could tell how each voted. */
 export const minVoters = 5
 /** Whether enough different people have papers to hide how each of them votes. */
-export const hasEnoughVoters = ({ papers }: SecretVote): boolean =>
-  new Set(Array.from(papers.values(), ({ by }) => by)).size >= minVoters
+export const hasEnoughVoters = ({ papers }: SecretVote, attendees: People['attendees']): boolean =>
+  personsAmong(
+    attendees,
+    Array.from(papers.values(), ({ by }) => by),
+  ) >= minVoters
 export const tooFew = refuse('tooFewVoters', { min: minVoters })
 
 export const tooManyTellers = refuse('tooManyTellers', { max: maxTellers })

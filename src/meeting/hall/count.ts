@@ -70,9 +70,9 @@ const holdsVote = ({ assembly }: InAssembly, { electors, barred }: Question, mem
 function enter(poll: Poll, question: Question, { id, name }: Attendee, given: Count): Change | Rejection {
   const count = checked(poll, question, given)
   if (isRejection(count)) return count
-  const { voters = {}, entered } = question.hall ?? {}
+  const { entered } = question.hall ?? {}
   const version = (entered?.version ?? 0) + 1
-  return changeVote(poll.id, { voters, count, entered: { member: id, name, version } })
+  return changeVote(poll.id, { voters: {}, ...question.hall, count, entered: { member: id, name, version } })
 }
 
 /** Returns the count as it is stored, or why it cannot be right. */

@@ -22,6 +22,8 @@ export type Count = {
 export type HallVote = {
   /** The members whose votes are on paper, each with whoever casts it. A vote never leaves this list. */
   voters: Readonly<Record<MemberId, MemberId>>
+  /** The people who were told that they are too few for a secret, and agree to vote on paper. */
+  agreed?: readonly MemberId[]
   count?: Count
   /** `version` grows with each entry, so that nobody confirms numbers that they have not seen. */
   entered?: { member: MemberId; name: string; version: number }
@@ -35,13 +37,17 @@ export type HallSums = {
   cast: number
   tally: (number | null)[]
   against?: (number | null)[]
-  blank: number
+  blank: number | null
+  /** Set if few voted on paper in a secret vote. What is published then has null for their numbers, and no rankings. */
+  isHidden?: true
   /** The papers of a ranked vote that name nobody, so that pages can repeat its count. */
   rankings?: number[][]
 }
 
 /** A confirmed count in the minutes. Votes by name are among the poll's votes. `voters` is empty if all vote there. */
 export type HallFacts = Pick<Count, 'totals' | 'rankings'> & {
+  /** In place of the hall's own count, if that is hidden: the count of all readable papers, online and in the hall. */
+  together?: Pick<Count, 'totals' | 'rankings'>
   voters: MemberId[]
   enteredBy: string | null
   confirmedBy: string
@@ -54,7 +60,7 @@ export type HallData = { checkedIn: number; onPaper: number }
 export type CheckInData = { way: Way | null }
 
 /** The `papercount` event goes to chairs and tellers. `by` names the holder of a vote. */
-export type PaperCountData = Omit<HallVote, 'voters'> & {
+export type PaperCountData = Omit<HallVote, 'voters' | 'agreed'> & {
   poll: number
   form: keyof Count
   /** The number of votes, and of the people who cast them. */
@@ -64,8 +70,11 @@ export type PaperCountData = Omit<HallVote, 'voters'> & {
   voters: { member: MemberId; name: string; by?: string }[]
 }
 
-/** The `door` event answers an usher. `thisVote` is set if the running vote cannot follow the member's way any more. */
+/**
+ * The `door` event answers an usher. `thisVote` is set if the running vote cannot follow the member's way any more, and
+ * `isFew` if its result could show how they vote on paper.
+ */
 export type DoorData = {
   count: number
-  people: { id: MemberId; name: string; way: Way | null; isOnline: boolean; thisVote?: Way }[]
+  people: { id: MemberId; name: string; way: Way | null; isOnline: boolean; thisVote?: Way; isFew?: true }[]
 }

@@ -1,13 +1,18 @@
 import type { Rejection } from '../../hub/rejection.ts'
 import { revokeOnJoin } from '../voting/mandate.ts'
 import { findMembers, isEntitled } from '../voting/roll.ts'
+import { minVoters } from '../ballot/state.ts'
 import { both, type Change } from '../model/change.ts'
 import { systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import { changeIn } from '../model/part.ts'
+import type { Poll } from '../model/poll.ts'
 import type { Attendee, InAssembly } from '../model/view.ts'
 import { refuse } from '../rejections.ts'
+import { changeVote } from './count.ts'
 import type { DoorData, Way } from './data.ts'
+import { agreedLines, wouldBeExposed } from './few.ts'
+import type { HallCommand } from './types.ts'
 import { nameIn } from '../voting/names.ts'
 
 /** A holder of proxies may be a guest, who is not on the roll. */
@@ -18,28 +23,37 @@ const holdersIn = ({ assembly }: InAssembly): MemberId[] =>
 export function checkIn(
   meeting: InAssembly,
   by: Attendee,
-  member: MemberId,
-  way: Way | null,
+  { user: member, way, fewAgree }: Extract<HallCommand, { type: 'checkin' }>,
 ): Change | Rejection {
-  const { assembly, state, banned } = meeting
+  const { assembly, state, banned, poll } = meeting
   const { roll, parts } = assembly
   if (state === 'finished') return refuse('alreadyFinished')
   if (!roll) return refuse('rollNotRead')
   const before = parts.hall.get(member) ?? null
   const name = nameIn(meeting, member)
   if (name === undefined) return refuse('noMember')
-  if (before === way) return changeIn('hall', [])
+  const isExposed = way === 'paper' && wouldBeExposed(meeting, member)
+  const agreed = isExposed && fewAgree && by.admin && poll ? recordAgreed(meeting, poll, by, member) : null
+  if (before === way) return agreed ?? changeIn('hall', [])
   const hasVote = isEntitled(roll, member) || holdersIn(meeting).includes(member)
   if (way && (!hasVote || banned.has(member))) return refuse('cannotCheckIn', { name })
+  if (isExposed && !agreed) return refuse('fewOnPaperNow', { min: minVoters })
   const code = way === null ? 'checkedOut' : way === 'paper' ? 'checkedInOnPaper' : 'checkedIn'
-  const made = changeIn(
+  const checkedIn = changeIn(
     'hall',
     [systemLine(code, { name, by: by.name })],
     { member, way, by: by.id },
     { type: 'checkedIn', member, way },
   )
+  const made = agreed ? both(checkedIn, agreed) : checkedIn
   const revoked = before === null && revokeOnJoin(meeting, [member])
   return revoked ? both(made, revoked) : made
+}
+
+function recordAgreed(meeting: InAssembly, { id, assembly }: Poll, by: Attendee, member: MemberId): Change {
+  const { number = 0, hall = { voters: {} } } = assembly ?? {}
+  const agreed = [...(hall.agreed ?? []), member]
+  return changeVote(id, { ...hall, agreed }, agreedLines(meeting, by, number, [member]))
 }
 
 const maxListed = 30
@@ -68,6 +82,7 @@ export function atDoor(meeting: InAssembly, wanted: string | readonly MemberId[]
         way,
         isOnline: attendees.has(id),
         ...(way && thisVote && thisVote !== way && { thisVote }),
+        ...(wouldBeExposed(meeting, id) && { isFew: true as const }),
       }
     }),
   }

@@ -21,7 +21,7 @@ function countOf(meeting: InAssembly): PartEvent | null {
   const { poll } = meeting
   const question = poll?.assembly
   if (!poll || !question || question.manner === 'assent' || votersInHall(question) === 0) return null
-  const { voters = {}, ...entry } = question.hall ?? {}
+  const { voters = {}, agreed: _, ...entry } = question.hall ?? {}
   const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
   const listed = Object.entries(voters).map(([id, by]) => {
     const member = Number(id)

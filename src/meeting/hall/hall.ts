@@ -16,9 +16,7 @@ export const hall: Part<'hall'> = {
     object: { for: 'everybody', read: (json) => readFields(Assent, json) },
   },
   decide: (meeting, by, command) =>
-    command.type === 'checkin'
-      ? checkIn(meeting, by, command.user, command.way)
-      : decideCount(meeting, by, command),
+    command.type === 'checkin' ? checkIn(meeting, by, command) : decideCount(meeting, by, command),
   build: (stored = []) => new Map(stored),
   pack: (state) => Array.from(state).sort(([one], [other]) => one - other),
   apply({ assembly, poll }, whole, now) {

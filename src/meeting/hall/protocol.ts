@@ -12,6 +12,7 @@ export const CheckIn = v.object({
   type: v.literal('checkin'),
   user: idField(missing('user')),
   way: v.nullable(v.picklist(['device', 'paper'], invalid('way'))),
+  fewAgree: v.exactOptional(v.boolean(invalid('fewAgree'))),
 })
 
 const NamedVote = v.object(

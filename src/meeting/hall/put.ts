@@ -1,27 +1,44 @@
 import type { Rejection } from '../../hub/rejection.ts'
+import { personsAmong } from '../voting/census.ts'
 import type { QuestionTerms } from '../assembly/data.ts'
 import { outcomeOf } from '../voting/outcome.ts'
 import { minVoters } from '../ballot/state.ts'
-import type { Assembly } from '../model/assembly.ts'
 import { type SystemLine, systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Question } from '../model/question.ts'
+import type { InAssembly } from '../model/view.ts'
 import { refuse } from '../rejections.ts'
 import { weightsCast } from '../voting/weights.ts'
+import { hasFewOnPaper } from './few.ts'
 
 /** Why a question cannot be put to this hall, or null. `people` are those who cast its votes. */
 export function hallRefusal(
-  { parts, roll }: Assembly,
+  { assembly: { parts, roll }, attendees }: Pick<InAssembly, 'assembly' | 'attendees'>,
   question: Question & { answers: readonly string[] },
   people: ReadonlySet<MemberId>,
 ): Rejection | null {
   const { mode, manner, roles, electors } = question
-  const online = Array.from(people).filter((member) => parts.hall.get(member) !== 'paper').length
+  const online = personsAmong(
+    attendees,
+    Array.from(people).filter((member) => parts.hall.get(member) !== 'paper'),
+  )
   if (mode === 'secret' && online < minVoters) return refuse('tooFewOnline', { min: minVoters })
   if (manner !== 'assent') return null
   const allYes = Array.from(electors, () => roles?.indexOf('yes') ?? 0)
   const weights = weightsCast(roll, electors, question, electors.size)
   return outcomeOf(question, allYes, 'deciding', weights).carried ? null : refuse('tooFewToAssent')
+}
+
+/** Those of `people` who would vote secretly on paper, if they are too few for that to be a secret. Otherwise nobody. */
+export function fewOnPaper(
+  { assembly, attendees }: Pick<InAssembly, 'assembly' | 'attendees'>,
+  question: Pick<Question, 'mode' | 'manner'>,
+  people: ReadonlySet<MemberId>,
+): MemberId[] {
+  const all = Array.from(people)
+  if (question.manner === 'paper') return personsAmong(attendees, all) < minVoters ? all : []
+  const onPaper = all.filter((member) => assembly.parts.hall.get(member) === 'paper')
+  return hasFewOnPaper(question, onPaper) ? onPaper : []
 }
 
 export const mannerLines = ({ number, manner }: Pick<QuestionTerms, 'number' | 'manner'>): SystemLine[] =>

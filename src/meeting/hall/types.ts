@@ -2,7 +2,7 @@ import type { MemberId } from '../model/member.ts'
 import type { Count, HallVote, Way } from './data.ts'
 
 export type HallCommand =
-  | { type: 'checkin'; user: MemberId; way: Way | null }
+  | { type: 'checkin'; user: MemberId; way: Way | null; fewAgree?: boolean }
   | ({ type: 'papercount'; poll: number } & Count)
   | { type: 'confirmcount'; poll: number; version: number }
   | { type: 'adopt' | 'object'; poll: number }

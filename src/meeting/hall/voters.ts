@@ -4,7 +4,8 @@ import type { MemberId } from '../model/member.ts'
 import type { Poll } from '../model/poll.ts'
 import type { Question } from '../model/question.ts'
 import type { Meeting } from '../model/view.ts'
-import { namelessOf, papersIn, withAssent, withHall } from '../voting/totals.ts'
+import { hasFewOnPaper } from './few.ts'
+import { markHidden, namelessOf, papersIn, withAssent, withHall } from '../voting/totals.ts'
 
 type InHall = Pick<Question, 'manner' | 'hall'> & { electors: { size: number } }
 
@@ -19,7 +20,7 @@ export const votersOnline = (question: InHall): number => question.electors.size
 
 /**
  * The votes that go on paper now, each with whoever casts it: that person is checked in on paper, and the vote has not
- * been cast online, nor its ballot drawn.
+ * been cast online, nor its ballot drawn. If that leaves few on paper in a secret vote, they must have agreed.
  */
 export function newOnPaper(meeting: Meeting): [member: MemberId, by: MemberId][] {
   const { assembly, poll } = meeting
@@ -36,14 +37,18 @@ export function newOnPaper(meeting: Meeting): [member: MemberId, by: MemberId][]
     const by = standing === 'present' ? member : standing
     if (by !== null && assembly.parts.hall.get(by) === 'paper') found.push([member, by])
   }
-  return found
+  const isFew = hasFewOnPaper(
+    question,
+    found.map(([, by]) => by),
+  )
+  return isFew ? found.filter(([, by]) => hall?.agreed?.includes(by)) : found
 }
 
 /** Whether the running vote waits for the hall. Until that is confirmed it can only be aborted. */
 export function awaitsHall(meeting: Meeting): boolean {
   const question = meeting.poll?.assembly
   if (!question || question.hall?.confirmedBy !== undefined) return false
-  return question.manner !== undefined || question.hall !== undefined || newOnPaper(meeting).length > 0
+  return question.manner !== undefined || votersInHall(question) > 0 || newOnPaper(meeting).length > 0
 }
 
 /** The confirmed papers that name nobody. Those with names are among the poll's votes. */
@@ -62,7 +67,8 @@ export function withHallOf(
   if (hall?.confirmedBy === undefined) return outcome
   if (manner === 'assent') return withAssent(outcome)
   const choices = hall.count?.votes?.map(({ answer }) => answer) ?? namelessIn(question)
-  return withHall(outcome, { ...question, answers }, votersInHall(question), choices, hall.count)
+  const whole = withHall(outcome, { ...question, answers }, votersInHall(question), choices, hall.count)
+  return hasFewOnPaper(question) ? markHidden(whole) : whole
 }
 
 /** What everybody is told about the hall's part of a running vote. */

@@ -9,14 +9,15 @@ export function hallTexts({ hall, decision }: MinutesPoll, t: MinutesTexts): str
   if (!hall || !sums) return []
   return [
     ...(decision.manner ? [] : [t('hall.turnout', { cast: sums.cast, voters: sums.voters })]),
+    ...(sums.isHidden ? [t('hall.hidden')] : []),
     t('hall.counted', { name: hall.enteredBy ?? '', by: hall.confirmedBy }),
   ]
 }
 
-/** The votes online and on paper, with their sums; nothing unless a vote had both. */
+/** The votes online and on paper, with their sums; nothing unless a vote had both, and shows them. */
 export function bothParts({ answers, decision }: MinutesPoll, t: MinutesTexts): Block[] {
   const { outcome, election, manner } = decision ?? {}
-  if (!outcome?.hall || manner) return []
+  if (!outcome?.hall || outcome.hall.isHidden || manner) return []
   const { hall, tally, blank } = outcome
   const row = (label: string, all: number | null = null, paper: number | null = null): string[] => [
     label,

@@ -1,13 +1,24 @@
 import type { Choice, Outcome } from '../assembly/data.ts'
 import { type Asked, isChoice } from '../voting/method.ts'
 import { isRanked } from '../voting/ranks.ts'
-import { areTotals, namelessOf, withAssent, withHall } from '../voting/totals.ts'
+import { areTotals, markHidden, namelessOf, withAssent, withHall } from '../voting/totals.ts'
+import { apartFrom } from '../hall/together.ts'
+import type { Read } from '../model/secret.ts'
 import type { MinutesPoll } from './facts.ts'
 
 const askedIn = ({ answers, decision }: MinutesPoll): Asked => ({ answers, election: decision?.election })
 
 const votersOf = ({ hall, decision, present }: MinutesPoll): number =>
   decision?.manner ? (present ?? 0) : (hall?.voters.length ?? 0)
+
+/** The poll with the hall's own count, where the minutes have only that of all papers together. Null if there is none. */
+export function withOwnCount(poll: MinutesPoll, online: readonly Read[]): MinutesPoll | null {
+  const { hall, decision } = poll
+  if (!hall?.together) return poll
+  if (decision?.mode !== 'secret' || hall.totals || hall.rankings) return null
+  const count = apartFrom(askedIn(poll), hall.together, online)
+  return count && { ...poll, hall: { ...hall, ...count } }
+}
 
 /** The papers from the hall that name nobody; null if they cannot be right, or somebody may have voted both ways. */
 export function namelessPapers(poll: MinutesPoll): (Choice | null)[] | null {
@@ -37,11 +48,12 @@ export function withHallIn(poll: MinutesPoll, outcome: Outcome): Outcome {
   if (decision?.manner === 'assent') return withAssent(outcome)
   const onPaper = new Set(hall.voters)
   const named = (votes ?? []).flatMap(({ id = 0, answer }) => (onPaper.has(id) ? [answer] : []))
-  return withHall(
+  const whole = withHall(
     outcome,
     askedIn(poll),
     votersOf(poll),
     [...named, ...namelessOf(askedIn(poll), hall)],
     hall,
   )
+  return hall.together ? markHidden(whole) : whole
 }

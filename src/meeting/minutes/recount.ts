@@ -15,7 +15,7 @@ import { markWithheld, shownOf, shownOutcome } from '../voting/withheld.ts'
 import type { Read } from '../model/secret.ts'
 import type { MinutesCheck, MinutesFacts, MinutesPoll } from './facts.ts'
 import { canonical } from './hashes.ts'
-import { namelessPapers, withHallIn } from './recount-hall.ts'
+import { namelessPapers, withHallIn, withOwnCount } from './recount-hall.ts'
 
 type Decision = Exclude<MinutesPoll['decision'], undefined>
 
@@ -38,8 +38,10 @@ export async function recount(poll: MinutesPoll, facts: MinutesFacts): Promise<M
   const asked = { answers, ...(decision?.election && { election: decision.election }) }
   if (!isSecret && !own.every((choice) => choice !== 'unread' && isChoice(asked, choice)))
     return [found(false, 'a vote is for no answer')]
-  const nameless = namelessPapers(poll)
-  if (!nameless) return [found(false, 'the votes in the hall are not those of who could vote there')]
+  const whole = withOwnCount(poll, own)
+  const nameless = whole && namelessPapers(whole)
+  if (!whole || !nameless)
+    return [found(false, 'the votes in the hall are not those of who could vote there')]
   const choices = [...own, ...nameless]
   const counted = countBallots(asked, choices).tally
   if (!isSame(shownOf(counted, decision?.outcome), tally) || choices.length !== poll.voters)
@@ -52,7 +54,7 @@ export async function recount(poll: MinutesPoll, facts: MinutesFacts): Promise<M
   const weights = weightsIn(poll, choices.filter((choice) => choice !== 'unread').length)
   if (weights === null) return [found(false, 'its weights are damaged, or differ in a vote without names')]
   const by = async (ties: Ties): Promise<Outcome[]> =>
-    await inSteps(() => outcomesOf(poll, decision, outcome, { choices, ties, facts, weights }), pause)
+    await inSteps(() => outcomesOf(whole, decision, outcome, { choices, ties, facts, weights }), pause)
   const outcomes = await by(poll.standing ? 'deciding' : 'level')
   const isRight = poll.standing
     ? isSame(outcomes, [...(poll.superseded ?? []), outcome])
@@ -104,7 +106,8 @@ function outcomesOf(
   if (!election) {
     const isAllowed =
       tiebreak?.by === majority?.tie && ['yes', 'no'].includes(roles?.[tiebreak?.answer ?? -1] ?? '')
-    return tiebreak && first.tied && isAllowed ? [first, breakTie(first, decision, tiebreak)] : [first]
+    const broken = tiebreak && first.tied && isAllowed ? [breakTie(first, decision, tiebreak)] : []
+    return [first, ...broken].map(shownOutcome)
   }
   let last = markWithheld(first, facts.rules)
   const outcomes = [last]

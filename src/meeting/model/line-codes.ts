@@ -205,6 +205,9 @@ export const lineCodes = {
   checkedOut: presence('Member {name} was checked out by {by}'),
   heldInHall: poll('Question {number:n} is decided {manner:phrase}'),
   onPaper: poll('Question {number:n}: voting on paper: {people:list}'),
+  fewAgreed: notice(
+    'Question {number:n}: {by} recorded that these voters were told that so few papers may show how they vote, and agree: {people:list}',
+  ),
   hallCounted: poll(
     'Question {number:n}: votes in the hall: {papers:n} of {voters:n}, entered by {name}, confirmed by {by}',
   ),

@@ -6,8 +6,14 @@ import type { MemberId } from './member.ts'
 import type { PackedSecret, SecretVote } from './secret.ts'
 import type { HallVote } from '../hall/data.ts'
 
-/** The terms beyond those of a plain poll. `anyway`: whether to put the question even without a quorum. */
-export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes'> & { anyway: boolean }
+/**
+ * The terms beyond those of a plain poll. `anyway`: whether to put the question even without a quorum. `fewAgree`: those
+ * on paper were told that they are too few for a secret, and agree.
+ */
+export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes'> & {
+  anyway: boolean
+  fewAgree?: boolean
+}
 
 /** A poll that is decided by rules. */
 export type Question = QuestionTerms & {
@@ -36,4 +42,4 @@ export type PackedQuestion = QuestionTerms & {
 export type Elector = { member: MemberId; holder: MemberId | null; barred: boolean }
 
 /** A question as it is put. */
-export type Put = { terms: QuestionTerms; electors: Elector[] }
+export type Put = { terms: QuestionTerms; electors: Elector[]; hall?: HallVote }

@@ -283,6 +283,14 @@ export const refusalCodes = {
     'A secret ballot needs at least {min:n} voters with a device: hold it on ballot papers',
     '`newpoll`, if too many vote on paper',
   ),
+  fewOnPaper: forPeople(
+    'Fewer than {min:n} people vote on paper, so the result may show how: give them devices, have more vote on paper, or record that they were told and agree',
+    '`newpoll` of a secret vote, or with `manner: "paper"`, without `fewAgree`',
+  ),
+  fewOnPaperNow: forPeople(
+    'Fewer than {min:n} people would be on paper in this secret vote, so the result may show how they vote: give them a device, wait for its end, or have the chair record that they were told and agree',
+    '`checkin` on paper during a secret vote, unless a chair sends `fewAgree`',
+  ),
   tooFewVoters: forPeople(
     'A secret ballot needs at least {min:n} voters',
     '`newpoll`, and `openurn` with fewer papers; the limit is 5',
@@ -441,6 +449,7 @@ export const invalidFields: Readonly<Record<string, string>> = {
   barred: '`newpoll`: at most 100 ids',
   repeats: 'that poll was not a question decided by rules',
   anyway: '`newpoll`',
+  fewAgree: '`newpoll`, `checkin`',
   election: '`newpoll`: `method`, `seats` or `unranked` is invalid, or `election` and `kind` do not match',
   seal: '`newpoll`: it must be `tellers`, and is only for secret votes',
   signers: '`newpoll`: it must be `true` or `false`, and is only for sealed urns',

@@ -63,6 +63,7 @@ const ofAssembly = [
   "Votes held for others, to be cast on Plenum's page: Ada 2, Eve 1",
   'Of all entitled members 20 were for it, 63 needed',
   'Ada put this question without a quorum',
+  'Question 3: Ada recorded that these voters were told that so few papers may show how they vote, and agree: Bob',
   'Question 3 is decided by the most votes; may vote: 41',
   'Question 3 needs more than 1/2 of all votes with abstentions; may vote: 41',
   'Question 3 also needs the yes of at least 1/4 of all entitled members',

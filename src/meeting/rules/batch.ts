@@ -353,6 +353,7 @@ export function factsOf(
       ...assembly.terms,
       electors: assembly.electors.flatMap(({ member, barred }) => (barred ? [] : [member])),
       casters: [],
+      ...(assembly.hall && { hall: assembly.hall }),
       ...(committed.keys && {
         secret: { ...committed.keys, ...newSecret(write.openPoll.minutes, assembly.terms) },
       }),

@@ -93,7 +93,7 @@ export function resultOf(poll: Poll, ending: PollEnding, outcome?: Outcome): Pol
 /** A result as it is sent to clients. */
 export function shownResult(result: PollResult): PollResult {
   const outcome = result.outcome && shownOutcome(result.outcome)
-  return outcome?.election ? { ...result, tally: outcome.tally, outcome } : result
+  return outcome ? { ...result, ...(outcome.election && { tally: outcome.tally }), outcome } : result
 }
 
 /** The lines that end a poll in the record. */

@@ -149,7 +149,7 @@ async function insertElectors(tx: ISql, poll: number, electors: readonly Elector
 }
 
 /** Stores the extra data of a poll that the assembly's rules decide. */
-export async function writeQuestion(tx: ISql, poll: number, { terms, electors }: Put): Promise<void> {
+export async function writeQuestion(tx: ISql, poll: number, { terms, electors, hall }: Put): Promise<void> {
   const {
     number,
     kind,
@@ -173,7 +173,7 @@ export async function writeQuestion(tx: ISql, poll: number, { terms, electors }:
         majority = ${majority && json(majority)}::text::jsonb, repeats = ${repeats}::int,
         census = ${json(census)}::text::jsonb, item_id = ${item}::int, minutes = ${minutes}::int,
         election = ${election ? json(election) : null}::text::jsonb, seal = ${seal}::text, manner = ${manner}::text,
-        signers = ${signers ? json(signers) : null}::text::jsonb
+        signers = ${signers ? json(signers) : null}::text::jsonb, hall = ${hall ? json(hall) : null}::text::jsonb
       where id = ${poll}`,
   )
   await insertElectors(tx, poll, electors)

@@ -4,6 +4,7 @@ import type { Retry } from '../../db/contention.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Outcome } from '../assembly/data.ts'
 import { readBallots } from '../ballot/list.ts'
+import { type Published, readChoices } from '../ballot/published.ts'
 import { shownOutcome } from '../voting/withheld.ts'
 import type { MinutesFacts, MinutesPoll, Standing } from '../minutes/facts.ts'
 import { type RollHistory, type RollMark, rollMarks } from '../minutes/roll.ts'
@@ -11,6 +12,7 @@ import { moment, readPolls, type RecordHead, type RecordPoll } from './record.ts
 import { readLinkLog } from './link-log.ts'
 import { readSeals } from './seals.ts'
 import type { HallFacts, HallVote } from '../hall/data.ts'
+import { togetherWith } from '../hall/together.ts'
 
 type GuestFacts = Pick<MinutesFacts, 'guestSpeakers' | 'guestHolders'>
 type PeopleRow = Pick<
@@ -189,11 +191,18 @@ const readVotes = (sql: ISql, meeting: number, poll: number): PendingQuery<Votes
           join plenum.mandate d on d.id = valid.id::bigint), '[]')) end standing
   from plenum.poll o where o.id = ${poll}`
 
-function hallFacts(vote: HallVote | null): { hall?: HallFacts } {
+/** `hiddenAmong` are the ballots of a vote whose hall's part is hidden. */
+async function hallFacts(
+  vote: HallVote | null,
+  hiddenAmong: Published | null,
+): Promise<{ hall?: HallFacts }> {
   if (vote?.confirmedBy === undefined) return {}
   const { voters, count: { votes: _, ...nameless } = {}, entered, confirmedBy } = vote
   const members = Object.keys(voters).map(Number)
-  return { hall: { voters: members, ...nameless, enteredBy: entered?.name ?? null, confirmedBy } }
+  const count = hiddenAmong
+    ? { together: togetherWith(hiddenAmong, nameless, await readChoices(hiddenAmong)) }
+    : nameless
+  return { hall: { voters: members, ...count, enteredBy: entered?.name ?? null, confirmedBy } }
 }
 
 async function completePoll(
@@ -204,6 +213,7 @@ async function completePoll(
   const [row] = await readVotes(sql, basis.meeting.id, poll.id)
   if (!row) throw new Error('a poll was deleted while the minutes were read')
   const { votes, barred, repeats, item, electors, opener, superseded, standing, hall } = bare(row)
+  const ballots = decision?.mode === 'secret' ? await readBallots(sql, basis.meeting.id, poll.id) : null
   return {
     ...{ ...poll, item, votes },
     by: { id: poll.by.id, name: opener || null },
@@ -220,8 +230,8 @@ async function completePoll(
       },
       superseded: superseded.map(shownOutcome),
     }),
-    ...hallFacts(hall),
-    ballots: decision?.mode === 'secret' ? await readBallots(sql, basis.meeting.id, poll.id) : null,
+    ...(await hallFacts(hall, decision?.outcome?.hall?.isHidden ? ballots : null)),
+    ballots,
   }
 }
 

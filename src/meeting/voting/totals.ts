@@ -66,6 +66,20 @@ export function withHall(
   return { ...outcome, hall }
 }
 
+/** Marks the hall's part as hidden. Its numbers are removed only on output: a sealed urn's list takes its sums from them. */
+export const markHidden = (outcome: Outcome): Outcome =>
+  outcome.hall ? { ...outcome, hall: { ...outcome.hall, isHidden: true } } : outcome
+
+/** An outcome without the numbers of a hidden part. */
+export function withoutHidden(outcome: Outcome): Outcome {
+  if (!outcome.hall?.isHidden) return outcome
+  const { voters, cast, tally } = outcome.hall
+  const hall: HallSums = { voters, cast, tally: tally.map(() => null), blank: null, isHidden: true }
+  if (!outcome.shares) return { ...outcome, hall }
+  const { parts: _, ...shares } = outcome.shares
+  return { ...outcome, hall, shares }
+}
+
 /** The outcome of a motion to which nobody has objected. Nothing was counted, so its numbers stay zero. */
 export function withAssent(outcome: Outcome): Outcome {
   const { thresholds: _, shares: __, ...uncounted } = outcome

@@ -2,6 +2,7 @@ import { neededOf } from '../../counting/majority.ts'
 import type { RankedCount } from '../../counting/ranked.ts'
 import type { Outcome } from '../assembly/data.ts'
 import type { Rules } from '../assembly/rules.ts'
+import { withoutHidden } from './totals.ts'
 
 /**
  * Marks the candidates whose counts the rules withhold. The numbers are removed only on output, because a sealed urn's
@@ -25,7 +26,8 @@ export const shownOf = <T>(all: readonly T[], outcome: Outcome | null | undefine
   all.map((one, name) => (outcome?.election?.withheld?.includes(name) ? null : one))
 
 /** An outcome in its published form. */
-export function shownOutcome(outcome: Outcome): Outcome {
+export function shownOutcome(whole: Outcome): Outcome {
+  const outcome = withoutHidden(whole)
   if (!outcome.election?.withheld && !outcome.election?.piles) return outcome
   const { piles: _, ...election } = outcome.election
   const { withheld, counts, ranked } = election

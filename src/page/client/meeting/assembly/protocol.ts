@@ -79,6 +79,7 @@ export type ItemPatch = Partial<
 export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes' | 'kind'> & {
   kind: Terms['kind'] | 'plain'
   anyway: boolean
+  fewAgree?: boolean
 }
 
 export type AssemblyCommand =
@@ -108,7 +109,7 @@ export type AssemblyCommand =
   | { type: 'stand'; item: number; accept: boolean; user?: number; name?: string }
   | { type: 'accept'; item: number; name: string; accepts: boolean }
   | { type: 'tiebreak'; poll: number; answer: number; by: 'chair' | 'lot' }
-  | { type: 'checkin'; user: number; way: Way | null }
+  | { type: 'checkin'; user: number; way: Way | null; fewAgree?: boolean }
   | ({ type: 'papercount'; poll: number } & Count)
   | { type: 'confirmcount'; poll: number; version: number }
   | { type: 'adopt' | 'object'; poll: number }

@@ -61,8 +61,11 @@ export async function recountKept(
     list.answers.join('\n') === answers.join('\n') &&
     signersOf(list).join() === signers.join()
   // A server could publish the true ballots, and announce different sums to the meeting.
-  const isAnnounced =
-    !announced || (list?.tally.every((sum, n) => announced[n] === null || announced[n] === sum) ?? false)
+  const fits = (sum: number, n: number): boolean => {
+    const told = announced?.[n]
+    return told === null || (typeof told === 'object' ? told.least <= sum && sum <= told.most : told === sum)
+  }
+  const isAnnounced = !announced || (list?.tally.every(fits) ?? false)
   // Pages that check only their own ballots rely on this.
   const isRooted = isThis && (await hasRoots(list, roots))
   const kept = keptIn(vault, poll)

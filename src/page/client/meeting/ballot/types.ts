@@ -114,8 +114,11 @@ export interface Options {
   changed: () => void
 }
 
-/** The announced tally, or null if this page was not told. A count that the rules withhold is null. */
-export type Announced = readonly (number | null)[] | null
+/**
+ * The announced tally of the ballots, or null if this page was not told. A count that the rules withhold is null, and one
+ * that was announced only together with votes on paper is a range.
+ */
+export type Announced = readonly (number | { least: number; most: number } | null)[] | null
 
 export interface Ballots {
   /** The paper for this member's vote. */

@@ -3,7 +3,7 @@ import { countIn } from '../hall/duties.ts'
 import { usePart } from '../use-part.ts'
 import type { Draft, Poll } from '../protocol.ts'
 import type { State } from '../state.ts'
-import { List } from './fields.tsx'
+import { List, Tick } from './fields.tsx'
 import { Warning } from './heading.tsx'
 import { withMode } from './terms.ts'
 import { t } from './texts.ts'
@@ -13,23 +13,23 @@ export function CheckIn({ state }: { state: State }): JSX.Element | null {
   return part && <part.Door state={state} />
 }
 
-/** Among fewer people than this, the totals of their papers may tell how each has voted. */
-const few = 5
+type FewProps = { people: number | undefined; areAgreed: boolean; onAgree: (areAgreed: boolean) => void }
 
-export const FewOnPaper = ({ people }: { people: number }): JSX.Element | null =>
-  people > 0 && people < few ? <Warning>{t('hall.few', { n: people })}</Warning> : null
+/** A secret vote with few on paper starts only if the chair ticks that they know what that means. */
+export const FewOnPaper = ({ people, areAgreed, onAgree }: FewProps): JSX.Element => (
+  <Warning>
+    <p>{people === undefined ? t('hall.fewAll') : t('hall.few', { n: people })}</p>
+    <Tick isOn={areAgreed} onTick={onAgree}>
+      {t('hall.fewAgree')}
+    </Tick>
+  </Warning>
+)
 
 /** The hall's part of the running vote. */
 export function HallCount({ state, poll }: { state: State; poll: Poll }): JSX.Element | null {
   const told = countIn(state)
   const { part } = usePart('hall', told !== undefined)
-  if (!told) return null
-  return (
-    <>
-      {(poll.mode === 'secret' || poll.manner === 'paper') && <FewOnPaper people={told.people} />}
-      {part && <part.Counting key={poll.id} state={state} poll={poll} told={told} isAtDesk />}
-    </>
-  )
+  return told && part ? <part.Counting key={poll.id} state={state} poll={poll} told={told} isAtDesk /> : null
 }
 
 type MannerProps = { id: string; state: State; terms: Draft; onChange: (terms: Draft) => void }

@@ -4,8 +4,11 @@ import type { Draft, Poll, Result } from '../protocol.ts'
 import { currentResult, isChair, type State } from '../state.ts'
 import { itemAfter, itemNow, itemWith } from './order.ts'
 
-/** A question under review. `asksEach`: whether an unopposed election asks yes or no for each name. */
-export type Review = { terms: Draft; asksEach: boolean }
+/**
+ * A question under review. `asksEach`: whether an unopposed election asks yes or no for each name. `fewAgree`: whether
+ * the chair has ticked that the few on paper agree.
+ */
+export type Review = { terms: Draft; asksEach: boolean; fewAgree?: boolean }
 
 /** An amendment that the desk is writing. `known` is the highest item id when it began. */
 export type Amending = { text: string; mover: string; known: number }

@@ -17,9 +17,18 @@ type ReviewProps = { state: State; item: Item | undefined; review: Review; onCha
 
 /** The last look before a vote: its terms, the ballot as members get it, and whatever speaks against starting. */
 export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.Element {
-  const { terms, short, silent, isUnopposed, unfilled, amendments, lacksTeller } = reviewed(state, review)
+  const { terms, short, silent, isUnopposed, unfilled, amendments, lacksTeller, few } = reviewed(
+    state,
+    review,
+  )
   const rules = state.assembly?.rules
   const now = itemNow(state.agenda)
+  const { result } = state
+  // A run-off asks something else, and a vote that was stopped has published nothing.
+  const isSecretAgain =
+    (result?.mode === 'secret' || result?.manner === 'paper') &&
+    result.id === terms.repeats &&
+    result.tally?.length === terms.answers.length
   return (
     <>
       <h2 class="step-over" dir="auto">
@@ -54,7 +63,14 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
       )}
       {amendments.length > 0 && <Warning>{t('review.amendments', { n: amendments.length })}</Warning>}
       {unfilled > 0 && <Warning>{t('review.unfilled', { n: unfilled })}</Warning>}
-      {terms.mode === 'secret' && <FewOnPaper people={state.hall.hall?.onPaper ?? 0} />}
+      {few && (
+        <FewOnPaper
+          people={few.people}
+          areAgreed={review.fewAgree === true}
+          onAgree={(fewAgree) => onChange({ review: { ...review, fewAgree } })}
+        />
+      )}
+      {isSecretAgain && <Warning>{t('review.secretAgain')}</Warning>}
       {lacksTeller && <Warning>{t('review.teller')}</Warning>}
       {isUnopposed && (
         <Tick isOn={review.asksEach} onTick={(asksEach) => onChange({ review: { ...review, asksEach } })}>

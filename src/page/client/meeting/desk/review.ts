@@ -23,6 +23,8 @@ export type Reviewed = {
   /** The amendments that would lapse with the vote on their motion. */
   amendments: Item[]
   lacksTeller: boolean
+  /** Set if too few for a secret would vote on paper. `people` is their number, if the desk knows it. */
+  few: { people?: number } | null
 }
 
 /** An item's candidates, less those whom an earlier ballot has elected. */
@@ -50,7 +52,18 @@ function shortOf({ assembly }: State, terms: Draft): Reviewed['short'] {
   return quorate ? null : { here, needed }
 }
 
-export function reviewed(state: State, { terms: given, asksEach }: Review): Reviewed {
+/** Among fewer people than this, the totals of their papers may tell how each has voted. */
+const isFew = (people: number): boolean => people > 0 && people < 5
+
+/** The desk knows how many are checked in, but not which of them cast a vote. So it also goes by the server's refusal. */
+function fewOf({ assembly, hall, refusals }: State, { mode, manner }: Draft): Reviewed['few'] {
+  if (manner ? manner !== 'paper' : mode !== 'secret') return null
+  const people = (manner ? assembly?.present : hall.hall?.onPaper) ?? 0
+  if (isFew(people)) return manner ? {} : { people }
+  return refusals.some(({ code }) => code === 'fewOnPaper') ? {} : null
+}
+
+export function reviewed(state: State, { terms: given, asksEach, fewAgree }: Review): Reviewed {
   const item = itemWith(state.agenda, given.item)
   const tidied = tidy(given)
   const isFirst = tidied.election !== undefined && !tidied.repeats
@@ -68,11 +81,12 @@ export function reviewed(state: State, { terms: given, asksEach }: Review): Revi
     }),
   }
   const short = shortOf(state, asked)
+  const few = fewOf(state, asked)
   const hasTeller = state.offices.some(({ role, user }) => role === 'teller' && state.people.has(user))
   return {
-    terms: { ...asked, roles: rolesOf(asked), anyway: short !== null },
+    terms: { ...asked, roles: rolesOf(asked), anyway: short !== null, ...(few && fewAgree && { fewAgree }) },
     fault: faultOf(asked, state.limits),
-    ...{ short, isUnopposed },
+    ...{ short, isUnopposed, few },
     silent: listed?.candidates.filter(({ stands }) => !stands) ?? [],
     unfilled: election ? election.seats - seats : 0,
     amendments: item && !item.voted ? openAmendments(state.agenda, item) : [],

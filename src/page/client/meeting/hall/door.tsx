@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useEffect, useId, useRef, useState } from 'preact/hooks'
 import type { DoorData, Way } from '../../../../meeting/hall/data.ts'
 import { useTools } from '../hooks.ts'
-import type { State } from '../state.ts'
+import { isChair, type State } from '../state.ts'
 import { Camera, canScan } from './camera.tsx'
 import { t } from './texts.ts'
 
@@ -34,8 +34,8 @@ export function Door({ state }: { state: State }): JSX.Element {
     setCard(keyIn(text) ?? '')
     type('')
   }
-  const mark = (user: number, way: Way | null): void => {
-    client.give({ type: 'checkin', user, way })
+  const mark = (user: number, way: Way | null, fewAgree?: true): void => {
+    client.give({ type: 'checkin', user, way, ...(fewAgree && { fewAgree }) })
     // The next name or card replaces this one.
     if (!isScanning && (typed !== '' || card !== null)) field.current?.select()
   }
@@ -74,7 +74,12 @@ export function Door({ state }: { state: State }): JSX.Element {
       {isScanning && <Camera onRead={read} />}
       <ul class="hall-rows">
         {people.map((one) => (
-          <Found key={one.id} one={one} onMark={isConnected ? (way) => mark(one.id, way) : null} />
+          <Found
+            key={one.id}
+            one={one}
+            mayRecord={isChair(state)}
+            onMark={isConnected ? (way, fewAgree) => mark(one.id, way, fewAgree) : null}
+          />
         ))}
       </ul>
       <p class="hint" role="status">
@@ -85,9 +90,23 @@ export function Door({ state }: { state: State }): JSX.Element {
   )
 }
 
-type FoundProps = { one: DoorData['people'][number]; onMark: ((way: Way | null) => void) | null }
+type FoundProps = {
+  one: DoorData['people'][number]
+  /** Whether the user may record that somebody agrees to be one of few on paper. */
+  mayRecord: boolean
+  onMark: ((way: Way | null, fewAgree?: true) => void) | null
+}
 
-function Found({ one: { name, way, isOnline, thisVote }, onMark }: FoundProps): JSX.Element {
+function Found({
+  one: { name, way, isOnline, thisVote, isFew },
+  mayRecord,
+  onMark,
+}: FoundProps): JSX.Element {
+  const [isPaperWanted, wantPaper] = useState(false)
+  const choose = (next: Way | null): void => {
+    wantPaper(next === 'paper')
+    if (next !== way && !(next === 'paper' && isFew && mayRecord)) onMark?.(next)
+  }
   return (
     <li>
       <p class="spread">
@@ -101,13 +120,28 @@ function Found({ one: { name, way, isOnline, thisVote }, onMark }: FoundProps): 
             type="button"
             aria-pressed={next === null ? undefined : next === way}
             aria-disabled={!onMark || (next === null && way === null)}
-            onClick={() => next !== way && onMark?.(next)}
+            onClick={() => choose(next)}
           >
             {t(`door.${next ?? 'gone'}`)}
           </button>
         ))}
       </div>
       {thisVote && <p class="alarm">{t('door.thisVote', { way: thisVote })}</p>}
+      {isFew && (isPaperWanted || way === 'paper') && (
+        <p class="alarm">
+          {t('door.few')}{' '}
+          {mayRecord && (
+            <button
+              type="button"
+              class="slim"
+              aria-disabled={!onMark}
+              onClick={() => onMark?.('paper', true)}
+            >
+              {t('door.fewAgree')}
+            </button>
+          )}
+        </p>
+      )}
     </li>
   )
 }

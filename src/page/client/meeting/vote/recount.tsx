@@ -14,7 +14,7 @@ import {
   useSecretChanges,
   useSpentSecrets,
 } from './secret.ts'
-import { type Finding, type KeptVote, keptVotes, votePrefix } from '../ballot/types.ts'
+import { type Announced, type Finding, type KeptVote, keptVotes, votePrefix } from '../ballot/types.ts'
 import * as hooks from '../hooks.ts'
 import type * as part from '../parts/recount.ts'
 import type { Result } from '../protocol.ts'
@@ -31,6 +31,8 @@ type Count = {
   found: Finding | null
   isLate: boolean
   isDismissed: boolean
+  /** Whether the result has votes on paper that it does not show apart. */
+  hasHidden: boolean
   countAll?: () => void
 }
 
@@ -53,15 +55,23 @@ function compareRanks(count: Count, result: Result | null): boolean {
   const { found, vote } = count
   if (found === null || typeof found === 'string' || !found.isRight) return false
   if (result?.id !== vote.poll || !isRanked(vote.election?.method)) return false
+  // Only the minutes have all the rankings then.
+  if (result.outcome?.hall?.isHidden) return false
   const ranked = result.outcome?.election?.ranked
   if (ranked && found.gives(ranked, result.outcome?.hall?.rankings)) return false
   count.found = { ...found, isRight: false }
   return true
 }
 
-/** The list of ballots has only those that were cast online. */
-const onlineTally = ({ tally, outcome }: Result): (number | null)[] =>
-  (tally ?? []).map((votes, n) => votes && votes - (outcome?.hall?.tally[n] ?? 0))
+/** The list of ballots has only those that were cast online. Of a hidden part, any paper may be for any answer. */
+function onlineTally({ tally, outcome }: Result): Announced {
+  const { hall } = outcome ?? {}
+  return (tally ?? []).map((votes, n) =>
+    votes !== null && hall?.isHidden
+      ? { least: votes - hall.cast, most: votes }
+      : votes && votes - (hall?.tally[n] ?? 0),
+  )
+}
 
 /** What shows a fault stays in the browser until the user has dismissed it. `result` is null if it is not known. */
 async function countAgain(
@@ -72,7 +82,13 @@ async function countAgain(
   const { state } = client
   const { poll, member } = vote
   const isLate = !result || state.poll !== null || state.meeting?.state !== 'open'
-  const count: Count = { vote, found: null, isLate, isDismissed: false }
+  const count: Count = {
+    vote,
+    found: null,
+    isLate,
+    isDismissed: false,
+    hasHidden: result?.outcome?.hall?.isHidden === true,
+  }
   counts.set(poll, count)
   const take = (found: Count['found']): void => {
     count.found = found
@@ -166,7 +182,7 @@ export function OwnRecount({ poll }: { poll: number }): JSX.Element {
 }
 
 function Findings({ poll }: { poll: number }): JSX.Element {
-  const { found, countAll } = counts.get(poll) ?? {}
+  const { found, countAll, hasHidden } = counts.get(poll) ?? {}
   if (found === 'unlisted') return <Alarm text={t('recount.unlisted')} />
   const recount = found === 'unread' ? null : found
   return (
@@ -180,7 +196,10 @@ function Findings({ poll }: { poll: number }): JSX.Element {
         {recount?.isRight && recount.counted.length > 0 && (
           <span class="badge">✓ {t('recount.counted', { n: recount.counted.length })}</span>
         )}{' '}
-        {recount?.isRight && t(recount.isWhole ? 'recount.same' : 'recount.own', { n: recount.ballots })}
+        {recount?.isRight &&
+          t(!recount.isWhole ? 'recount.own' : hasHidden ? 'recount.online' : 'recount.same', {
+            n: recount.ballots,
+          })}
       </p>
       <p class="step-links">
         {countAll && found && !recount?.isWhole && <Link onPress={countAll}>{t('recount.all')}</Link>}

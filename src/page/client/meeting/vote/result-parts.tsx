@@ -3,10 +3,10 @@ import type { Result } from '../protocol.ts'
 import { answersOf } from './terms.ts'
 import { t } from './texts.ts'
 
-/** The votes online and on paper, with their sums; nothing unless a vote had both. */
+/** The votes online and on paper, with their sums; nothing unless a vote had both, and shows them. */
 export function BothParts({ result }: { result: Result }): JSX.Element | null {
   const { outcome, manner } = result
-  if (!outcome?.hall || manner) return null
+  if (!outcome?.hall || outcome.hall.isHidden || manner) return null
   const { hall, tally, election, shares } = outcome
   const cell = (n: number, of: (all: number, paper: number) => number): string => {
     const [all = null, paper] = [tally[n], hall.tally[n]]

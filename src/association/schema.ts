@@ -1,5 +1,6 @@
 import { pgeuSchema, siteTables } from '../db/site-tables.ts'
 import type { DoorSchema } from '../hub/door.ts'
+import { withoutPassword } from './invitations/mail-server.ts'
 import { invitationTables } from './invitations/schema.ts'
 import { isOwn } from './settings.ts'
 
@@ -93,6 +94,7 @@ export const associationSchema: DoorSchema = {
     33: guests,
   },
   belongs: isOwn,
+  withheld: { 'plenum.mail_server': withoutPassword },
   outside: {
     find: async (sql) => ((await isOwn(sql)) ? [{ schema: null, tables: siteTables }] : []),
     create: (sql) => sql.unsafe(pgeuSchema),

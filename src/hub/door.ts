@@ -2,6 +2,7 @@ import type { ChildProcess } from 'node:child_process'
 import type { Context, Hono } from 'hono'
 import type { ISql, Sql, TransactionSql } from 'postgres'
 import type { Flag, FlagTable } from '../config/flag.ts'
+import type { Withheld } from '../db/backup/backup.ts'
 import type { OutsideTables } from '../db/backup/catalog.ts'
 import type { DatabaseOptions } from '../db/conninfo.ts'
 import type { Bulkhead } from '../db/contention.ts'
@@ -28,6 +29,8 @@ export type DoorSchema<Config = unknown> = Readonly<{
   foreign?: ForeignTables
   /** What it makes outside schema plenum, for backups. */
   outside?: OutsideTables
+  /** What the backup that an organiser downloads leaves out. */
+  withheld?: Withheld
   /** Why a copy of the database would hold secrets at this moment that are gone later; null if it would not. */
   secretsAtHand?(sql: ISql): Promise<string | null>
   /** Whether the door belongs on this database. If not, it is left out without a warning. */

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import type { Sql } from 'postgres'
 import { type Backup, BackupRefused, takeBackup } from '../db/backup/backup.ts'
+import { type Contents, contentsOf, readContents } from '../db/backup/contents.ts'
 import { BadBackup, openBackup, type Opened } from '../db/backup/file.ts'
 import { checkRestorable, NotEmpty, restoreBackup } from '../db/backup/restore.ts'
 import { codeOf, openPool } from '../db/pool.ts'
@@ -23,18 +24,23 @@ const isOfFile = (error: unknown): error is Error =>
   error instanceof Error && 'syscall' in error && codeOf(error) !== 'ECONNRESET'
 
 /** Takes a backup of the database, and of these files by their names in a data folder. */
-function take(sql: Sql, paths: Readonly<Record<string, string>>, version: string): Promise<Backup> {
+function take(
+  sql: Sql,
+  paths: Readonly<Record<string, string>>,
+  version: string,
+  reader: 'operator' | 'organiser',
+): Promise<Backup> {
   const files = Object.entries(paths).map(([name, path]) => {
     const text = readSetting(path)
     if (text === null) throw new SetupError(`${path} cannot be read: ${whyUnreadable(path)}`)
     return [name, text] as const
   })
-  return takeBackup(sql, doors, { plenum: version, files: Object.fromEntries(files) })
+  return takeBackup(sql, doors, { plenum: version, files: Object.fromEntries(files), reader })
 }
 
 /**
- * A backup for somebody who is not the operator: without the settings, and not while it would hold a vote's secrets.
- * It has a connection of its own until the stream ends or is cancelled.
+ * A backup for somebody who is not the operator: without settings and passwords, and not while it would hold a vote's
+ * secrets. It has a connection of its own until the stream ends or is cancelled.
  *
  * @throws BackupRefused
  */
@@ -43,7 +49,7 @@ export async function streamBackup(config: Config, version: string): Promise<Rea
   const sql = openPool(config.database, { timezone: null, max: 1, ...noTimeout })
   const end = (): Promise<void> => sql.end({ timeout: 0 })
   try {
-    const { warnings, bytes } = await take(sql, config.keyFiles, version)
+    const { warnings, bytes } = await take(sql, config.keyFiles, version, 'organiser')
     if (warnings.length > 0) throw new BackupRefused(warnings.join('; '))
     return new ReadableStream({
       async pull(controller) {
@@ -75,9 +81,9 @@ export async function runBackup(
     ...config.keyFiles,
     ...(config.data !== null && settings ? { [settingsName]: settings } : {}),
   }
-  if (file !== '-') await refuseOtherFile(file)
   const work = async (sql: Sql): Promise<Outcome<string | null>> => {
-    const { leftOut, warnings, bytes } = await take(sql, paths, version)
+    if (file !== '-') await refuseOtherFile(file, await contentsOf(sql))
+    const { leftOut, warnings, bytes } = await take(sql, paths, version, 'operator')
     try {
       if (file === '-') for await (const part of bytes) await writeOut(part)
       else await writeWhole(file, bytes, { replace: true })
@@ -105,13 +111,19 @@ function writeOut(part: Uint8Array): Promise<void> {
   )
 }
 
-/** Only an earlier backup is replaced: a slip of the hand must not cost the member list. */
-async function refuseOtherFile(file: string): Promise<void> {
+/** Only an earlier backup of the same association is replaced: a slip of the hand must not cost the member list. */
+async function refuseOtherFile(file: string, ours: Contents): Promise<void> {
   const found = await stat(file).catch(() => null)
   if (!found || (found.isFile() && found.size === 0)) return
-  const opened = found.isFile() ? await openBackup(createReadStream(file)).catch(() => null) : null
-  if (!opened) throw new SetupError(`${file} exists and is not a backup: choose another name`)
-  await opened.close()
+  const refusal = (what: string): SetupError =>
+    new SetupError(`${file} exists and ${what}: choose another name, or delete it`)
+  if (!found.isFile()) throw refusal('is not a backup')
+  const theirs = await readContents(createReadStream(file)).catch((error: unknown) => {
+    if (error instanceof BadBackup) throw refusal(error.message.replace(/: [^:)]*$/, ''))
+    throw refusal(`cannot be read (${whyUnreadable(file)})`)
+  })
+  if (theirs.id !== ours.id) throw refusal('is the backup of another association')
+  if (ours.isEmpty && !theirs.isEmpty) throw refusal('has members or meetings, while this database has none')
 }
 
 /** Runs `work`, and puts the file's name before what is wrong with it. */

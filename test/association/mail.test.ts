@@ -1,7 +1,12 @@
 import assert from 'node:assert/strict'
+import { mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { after, test } from 'node:test'
+import { gunzipSync } from 'node:zlib'
 import { freePort } from '../../demo/port.ts'
-import { openAssociation } from '../support/association.ts'
+import { untilTurn } from '../../src/association/invitations/queue.ts'
+import { Association, createEmptyDatabase, openAssociation } from '../support/association.ts'
 import { account, openMailServer, trustingMail } from '../support/mail-server.ts'
 import { startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
@@ -258,5 +263,47 @@ test('a kill in the middle loses no mail, and repeats only the one in flight', a
   assert.deepEqual(
     smtp.received.map(({ link }) => link.slice(-54)).sort(),
     [...keys, smtp.received[9].link.slice(-54)].sort(),
+  )
+})
+
+test('a downloaded backup has no password, and after its restore mails wait until it is typed again', async (t) => {
+  const smtp = await openMailServer(t)
+  await club.ok('PUT', '/mail', smtp.settings)
+  const meeting = await invite([ada])
+  const headers = { origin: club.origin, cookie: club.cookie }
+  const answer = await fetch(`${club.origin}/organise/api/backup`, { method: 'POST', headers })
+  const bytes = Buffer.from(await answer.arrayBuffer())
+  const text = gunzipSync(bytes).toString()
+  const [{ secret }] = await sql`select encode(secret, 'hex') secret from plenum.cluster`
+  assert.deepEqual(
+    [account.sender, account.password, secret].map((part) => text.includes(part)),
+    [true, false, false],
+  )
+
+  const folder = await mkdtemp(join(tmpdir(), 'plenum-download-'))
+  const restored = new Association(await createEmptyDatabase(), `http://127.0.0.1:${await freePort()}`, '')
+  t.after(async () => {
+    await restored.plenum?.kill()
+    await Promise.all([restored.db.drop(), rm(folder, { recursive: true })])
+  })
+  await writeFile(join(folder, 'backup'), bytes)
+  assert.equal((await restored.run('restore', join(folder, 'backup'))).code, 0)
+  await restored.db.sql`update plenum.invitation set due_at = null`
+  Object.assign(restored, { env: trustingMail, cookie: club.cookie })
+  await restored.start()
+  const { server } = await restored.ok('GET', '/mail')
+  assert.deepEqual([server.hasPassword, server.trouble.kind], [false, 'restored'])
+  await restored.ok('POST', `${meeting.path}/mails`, { whom: 'toInvite' })
+  assert.ok((await untilTurn(restored.db.sql))! > 365 * 86_400_000)
+  for (const refused of [
+    await restored.call('PUT', '/mail', { ...smtp.settings, password: null }),
+    await restored.call('POST', '/mail/test', { to: account.sender }),
+  ])
+    assert.equal(refused.json.error, 'passwordRestored')
+  await restored.ok('PUT', '/mail', smtp.settings)
+  await until(
+    'the mail has gone',
+    async () => (await restored.ok('GET', meeting.path)).counts.sent === 1,
+    30_000,
   )
 })

@@ -197,6 +197,25 @@ suite('backup and restore', () => {
     )
   })
 
+  test('a backup is not replaced by that of another association, of an empty one, or when it is cut', async (t) => {
+    const former = await readFile(file)
+    const refused = async (url: string, said: RegExp, to = file) => {
+      const { code, stderr } = await runPlenum(['backup', to, '-dburl', url])
+      assert.match(stderr, said)
+      assert.equal(code, 1)
+    }
+    const { sql, url, args } = await target(t)
+    assert.equal((await runPlenum(args(file))).code, 0)
+    const cut = join(folder, 'cut.plenum')
+    await writeFile(cut, former.subarray(0, -20))
+    await refused(url, /exists and is incomplete, its end is missing: choose another name/, cut)
+    await sql`truncate membership_member, membership_meeting cascade`
+    await refused(url, /has members or meetings, while this database has none/)
+    await sql`update plenum.cluster set id = gen_random_uuid()`
+    await refused(url, /is the backup of another association/)
+    assert.deepEqual(await readFile(file), former)
+  })
+
   test('a restore that is killed half way leaves the database empty, for the next one', async (t) => {
     const { sql, url, args } = await target(t)
     const pipe = join(folder, 'pipe')

@@ -32,6 +32,7 @@ export type Trouble = Readonly<{
     | 'noTls'
     | 'certificate'
     | 'password'
+    | 'restored'
     | 'login'
     | 'sender'
     | 'busy'

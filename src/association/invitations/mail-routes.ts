@@ -9,6 +9,7 @@ import {
   noteTrouble,
   noteWorking,
   readMailServer,
+  requirePassword,
   storeMailServer,
 } from './mail-server.ts'
 import { knownLanguage, textsIn } from './notice.ts'
@@ -36,6 +37,7 @@ export function mailRoutes({ sql, transaction }: ApiDeps): Api {
     const { to } = await readJson(c, v.object({ to: Address }))
     const server = await readMailServer(sql)
     if (!server) throw noMailServer()
+    await requirePassword(sql)
     const { name, language } = await readSettings(sql)
     const t = textsIn(knownLanguage(language))
     const smtp = new (await import('./smtp.ts')).Smtp(patienceMs)

@@ -23,6 +23,23 @@ export type MailServer = Omit<MailServerData, 'hasPassword' | 'trouble'> & Reado
 
 export const noMailServer = (): Refusal => new Refusal(409, 'noMailServer', 'no mail server is set up')
 
+/** The row in a backup that an organiser downloads. After its restore, mails wait until the password is typed again. */
+export const withoutPassword = {
+  password: `''`,
+  trouble: `case when t.password = '' then t.trouble else '{"kind":"restored","answer":""}' end`,
+  next_at: `case when t.password = '' then t.next_at else '9999-01-01' end`,
+}
+
+/** Throws if a restore has left the mail server without its password. */
+export async function requirePassword(sql: ISql): Promise<void> {
+  if ((await describeMailServer(sql))?.trouble?.kind === 'restored')
+    throw new Refusal(
+      409,
+      'passwordRestored',
+      'the restored backup had no password: it has to be given again',
+    )
+}
+
 /** With the password: only for sending. */
 export async function readMailServer(sql: ISql): Promise<MailServer | null> {
   const [server] = await sql<MailServer[]>`
@@ -43,6 +60,7 @@ export async function storeMailServer(
   given: v.InferOutput<typeof MailServerFields>,
 ): Promise<void> {
   const { sender, host, port, security, username, perHour } = given
+  if (given.password === null) await requirePassword(tx)
   const known = await readMailServer(tx)
   const kept = given.password === null ? (known?.password ?? '') : ''
   if (kept !== '' && (known?.host !== host || known.username !== username))

@@ -4,6 +4,9 @@ import { lockSpace, locks, type Migrations, quoteName, SetupError } from '../sch
 import { listSequences, listTables, type OutsideTables, qualified, type Table } from './catalog.ts'
 import { type End, format, type Head, type Named, pack } from './file.ts'
 
+/** By table and column, the SQL that stands in for a secret which only the operator may have. The row is `t`. */
+export type Withheld = Readonly<Record<string, Readonly<Record<string, string>>>>
+
 /** What backups need to know of a door. */
 export type StoredDoor = Readonly<{
   name: string
@@ -11,6 +14,7 @@ export type StoredDoor = Readonly<{
     migrations: Migrations
     foreign?: ForeignTables
     outside?: OutsideTables
+    withheld?: Withheld
     secretsAtHand?(sql: ISql): Promise<string | null>
   }>
 }>
@@ -30,6 +34,10 @@ export type Backup = Readonly<{
 const fetchBytes = 4_000_000
 const maxFetch = 5000
 
+const ownWithheld: Withheld = {
+  'plenum.cluster': { secret: 'uuid_send(gen_random_uuid()) || uuid_send(gen_random_uuid())' },
+}
+
 /**
  * Takes a snapshot of the database, which `bytes` then reads while others go on writing. `sql` must be a single
  * connection without timeouts, which the caller ends afterwards.
@@ -39,7 +47,7 @@ const maxFetch = 5000
 export async function takeBackup(
   sql: Sql,
   doors: readonly StoredDoor[],
-  about: Pick<Head, 'plenum' | 'files'>,
+  { reader, ...about }: Pick<Head, 'plenum' | 'files'> & { reader: 'operator' | 'organiser' },
 ): Promise<Backup> {
   // No migration runs between the snapshot and the locks: a table that it rewrote would seem empty.
   await sql`select pg_advisory_lock(${lockSpace}, ${locks.migration})`
@@ -78,19 +86,27 @@ export async function takeBackup(
     schema: state?.schema ?? 0,
     outside,
   }
+  const withheld = reader === 'operator' ? [] : [ownWithheld, ...doors.map(({ schema }) => schema.withheld)]
   return {
     leftOut: all.filter((table) => !names.has(table)).map(({ schema, name }) => `${schema}.${name}`),
     warnings,
-    bytes: pack(linesOf(sql, head, names)),
+    bytes: pack(
+      linesOf(sql, head, names, Object.fromEntries(withheld.flatMap((one = {}) => Object.entries(one)))),
+    ),
   }
 }
 
-async function* linesOf(sql: Sql, head: Head, names: ReadonlyMap<Table, Named>): AsyncGenerator<string> {
+async function* linesOf(
+  sql: Sql,
+  head: Head,
+  names: ReadonlyMap<Table, Named>,
+  withheld: Withheld,
+): AsyncGenerator<string> {
   yield `${JSON.stringify(head)}\n`
   let rows = 0
   for (const [table, { schema, name }] of names) {
     yield `${JSON.stringify({ table: { schema, name, columns: table.columns.map(({ name }) => name) } })}\n`
-    for await (const lines of rowsOf(sql, table)) {
+    for await (const lines of rowsOf(sql, table, withheld[`${table.schema}.${name}`] ?? {})) {
       rows += lines.length
       yield `${lines.join('\n')}\n`
     }
@@ -99,7 +115,7 @@ async function* linesOf(sql: Sql, head: Head, names: ReadonlyMap<Table, Named>):
 }
 
 /** In the order of the key, which does not tell when a row was written. A cursor does not outlive the snapshot. */
-async function* rowsOf(sql: Sql, table: Table): AsyncGenerator<string[]> {
+async function* rowsOf(sql: Sql, table: Table, instead: Withheld[string]): AsyncGenerator<string[]> {
   const from = `${qualified(table)} t`
   const sizes = table.columns.map(
     ({ name, type }) =>
@@ -110,7 +126,7 @@ async function* rowsOf(sql: Sql, table: Table): AsyncGenerator<string[]> {
   )
   if (widest === null) return
   const atOnce = Math.max(1, Math.min(maxFetch, Math.floor(fetchBytes / widest)))
-  const values = table.columns.map(({ name }) => `t.${quoteName(name)}::text`).join()
+  const values = table.columns.map(({ name }) => `(${instead[name] ?? `t.${quoteName(name)}`})::text`).join()
   const order =
     table.key.length > 0 ? `order by ${table.key.map((name) => `t.${quoteName(name)}`).join()}` : ''
   await sql.unsafe(

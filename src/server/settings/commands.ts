@@ -37,7 +37,7 @@ export const backupCommands = [
     args: 'FILE',
     help: 'write everything into one file, the signing key included',
     manual:
-      "Writes all of Plenum's tables as they are at one moment, the key of -signkey and, with -data, the settings into FILE, or to standard output for -. The server may run meanwhile. An earlier backup is replaced once the new one is whole; no other file is. A site's database is refused: it needs pg_dump.",
+      "Writes all of Plenum's tables as they are at one moment, the key of -signkey and, with -data, the settings into FILE, or to standard output for -. The server may run meanwhile. An earlier backup of the same association is replaced once the new one is whole, unless the association has become empty; no other file is. A site's database is refused: it needs pg_dump.",
   },
   {
     name: 'restore',

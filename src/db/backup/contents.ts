@@ -1,0 +1,42 @@
+import type { ISql } from 'postgres'
+import { openBackup } from './file.ts'
+
+/** Whose data a database or a backup holds. */
+export type Contents = Readonly<{
+  /** Drawn when the database got its tables. A restore keeps it. */
+  id: string | null
+  /** Whether it has neither members nor meetings. */
+  isEmpty: boolean
+}>
+
+const filled = ['membership_member', 'membership_meeting']
+
+export async function contentsOf(sql: ISql): Promise<Contents> {
+  const has = async (table: string): Promise<boolean> =>
+    (await sql`select where to_regclass(${table}) is not null`).length > 0 &&
+    (await sql`select from ${sql(table)} limit 1`).length > 0
+  let isEmpty = true
+  for (const table of filled) if (await has(table)) isEmpty = false
+  const [cluster] = (await has('plenum.cluster'))
+    ? await sql<{ id: string }[]>`select id from plenum.cluster`
+    : []
+  return { id: cluster?.id ?? null, isEmpty }
+}
+
+/** Reads a backup to its end. Throws `BadBackup` unless it is whole. */
+export async function readContents(bytes: AsyncIterable<Uint8Array>): Promise<Contents> {
+  const { entries } = await openBackup(bytes)
+  const found = { id: null as string | null, isEmpty: true }
+  let [table, idAt] = ['', -1]
+  for await (const entry of entries) {
+    if ('table' in entry) {
+      const { schema, name, columns } = entry.table
+      table = schema === null ? name : `${schema}.${name}`
+      idAt = columns.indexOf('id')
+    } else if ('rows' in entry) {
+      if (filled.includes(table)) found.isEmpty = false
+      if (table === 'plenum.cluster') found.id = (JSON.parse(entry.rows) as string[][])[0]?.[idAt] ?? null
+    }
+  }
+  return found
+}

@@ -28,6 +28,8 @@ export type AppDeps = Omit<UpgradeDeps, 'callerOf' | 'upgradeWebSocket'> & {
   proxy: ProxyTrust
   registry: MetricsRegistry
   readiness: Readiness
+  /** Resolves to what somebody has to see to, though the server is ready; otherwise to null. */
+  worry: () => Promise<string | null>
   /** Resolves to null if the database responds, otherwise to the reason. */
   databaseAnswers: () => Promise<string | null>
   report: () => unknown
@@ -168,7 +170,11 @@ function routeOperators(admin: Hono, deps: AppDeps): void {
   const operators = new Hono()
   operators.route(
     '/',
-    healthRoutes(deps.readiness, () => (serving.nodes?.isIsolated ? serving.nodes.trouble : null)),
+    healthRoutes(
+      deps.readiness,
+      () => (serving.nodes?.isIsolated ? serving.nodes.trouble : null),
+      deps.worry,
+    ),
   )
   operators.route('/', deps.registry.routes())
   for (const { door } of doors)

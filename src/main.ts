@@ -3,7 +3,8 @@ import { fstatSync, realpathSync } from 'node:fs'
 import { homedir, userInfo } from 'node:os'
 import process from 'node:process'
 import { isatty } from 'node:tty'
-import { runBackup, runRestore } from './server/backup.ts'
+import { AutoBackups } from './server/auto-backups.ts'
+import { filesOf, runBackup, runRestore } from './server/backup.ts'
 import { runCheck, runCommand, runHealth, runMigrate } from './server/commands.ts'
 import {
   type Config,
@@ -14,9 +15,8 @@ import {
 } from './server/settings/config.ts'
 import { UsageError } from './config/flag.ts'
 import type { Settings } from './server/settings/settings.ts'
-import { openFolder, initialiseFolder } from './server/data-folder.ts'
+import { type DataFolder, initialiseFolder, openFolder, runRebuild } from './server/data-folder.ts'
 import { programFolders } from './db/local/binaries.ts'
-import type { LocalPostgres } from './db/local/local-postgres.ts'
 import { cannotRead } from './db/place.ts'
 import { describeError } from './db/pool.ts'
 import { SetupError } from './db/schema.ts'
@@ -120,7 +120,8 @@ async function serve(
     log({ level: 'error', event: 'unexpected', where: 'unhandled rejection', error: stackOf(error) })
   })
   const signals = new Signals()
-  folder?.logTo(log)
+  logTo(log)
+  const backups = folder?.backups ?? autoBackups(config, settings)
   const running = await startNode(config, {
     version: PLENUM_VERSION,
     runtime: runtimeName(),
@@ -128,12 +129,14 @@ async function serve(
     certificate,
     brand,
     log,
+    backups,
+    lostKeys: folder?.lostKeys ?? null,
     logLost: () => sink.lost,
     onFatal: fail,
   })
   tell = running.log
+  logTo(running.log)
   if (folder) {
-    folder.logTo(running.log)
     folder.postgres.watch(fail)
     welcome(folder.link, settings)
   }
@@ -147,7 +150,7 @@ async function serve(
       supervisor.stopping()
       const stopped = running
         .stop()
-        .then(() => folder?.postgres.close())
+        .then(async () => void (await (folder ? folder.close(backups) : backups.atStop())))
         .then(() => sink.flushed(flushMs))
       void stopped.then(() => process.exit(0), fail)
     },
@@ -240,7 +243,7 @@ async function runStaged(
   })
   const { command, input } = invocation.staged
   const succeeded = await command.run(stage, input)
-  await folder?.postgres.close()
+  await folder?.close(folder.backups)
   process.exit(succeeded ? process.exitCode : 1)
 }
 
@@ -253,6 +256,8 @@ function say(text: string): void {
 
 async function run(prepared: Prepared): Promise<void> {
   const { invocation, certificate, brand } = prepared
+  if ('config' in invocation && ['migrate', 'check', 'init'].includes(nameOf(invocation)))
+    await autoBackups(invocation.config, invocation.settings).beforeMigration()
   switch (invocation.command) {
     case 'serve':
       return await serve(invocation.config, invocation.settings, prepared)
@@ -273,6 +278,10 @@ async function run(prepared: Prepared): Promise<void> {
     }
     case 'restore':
       return await finish(runRestore(invocation.config, invocation))
+    case 'rebuild':
+      return orUsage(() => {
+        throw new UsageError('rebuild takes -data, the folder to move')
+      })
     case 'version':
       return say(`plenum ${PLENUM_VERSION} (${runtimeName()})${PLENUM_COMMIT_NOTE}\n`)
     case 'help':
@@ -311,14 +320,37 @@ type Prepared = {
   folder: Folder | null
 }
 
-/** An open data folder. */
-type Folder = {
-  postgres: LocalPostgres
+type Folder = DataFolder & {
+  backups: AutoBackups
   /** The organiser's link, at the first start. */
   link: string | null
-  /** Sends its entries to `log`, beginning with those from before there was one. */
-  logTo: (log: Log) => void
 }
+
+/** Entries from before there was a log. */
+const early: ServerEntry[] = []
+let currentLog: Log = (entry) => void early.push(entry)
+const logSoon: Log = (entry) => currentLog(entry)
+
+/** Sends the entries of `logSoon` to `log`, beginning with those from before. */
+function logTo(log: Log): void {
+  currentLog = log
+  for (const entry of early.splice(0)) log(entry)
+}
+
+/** A command has no log, so it prints what must not go unsaid. */
+const printEntry: Log = (entry) => {
+  if ('reason' in entry && /^(backupFailed|keyLost|keyRecovered|postgresRebuilt)$/.test(entry.event))
+    complain(entry.reason ?? '')
+}
+
+const takeTime = (ms: number): void => new Supervisor(supervisorOptions(), () => undefined).extend(ms)
+
+function autoBackups(config: Config, settings: Settings): AutoBackups {
+  const paths = filesOf(config, settings.config.value as string | null)
+  return new AutoBackups(config, { version: PLENUM_VERSION, paths, log: logSoon, takeTime })
+}
+
+const nameOf = ({ command }: Invocation): string => (typeof command === 'string' ? command : command.name)
 
 /** The command line, and what the start adds to it. */
 const args = process.argv.slice(2)
@@ -364,25 +396,27 @@ function orUsage<T>(read: () => T): T {
 /** Runs the command; with -data, on the folder's PostgreSQL. */
 async function runInFolder(prepared: Prepared): Promise<void> {
   const first = prepared.invocation
+  const name = nameOf(first)
+  if (name !== 'serve') logTo(printEntry)
   if (!('config' in first) || first.config.data === null || first.command === 'health')
     return await run(prepared)
   if (!mayRunPrograms())
     throw new SetupError('-data starts PostgreSQL: on Deno it needs "deno run --allow-all"')
   const { data, listen } = first.config
-  const name = typeof first.command === 'string' ? first.command : first.command.name
-  const early: ServerEntry[] = []
-  let log: Log = (entry) => void early.push(entry)
-  const postgres = await openFolder(data, name, {
-    machine: {
-      folders: await programFolders(process.env['PATH'] ?? ''),
-      program: realpathSync(process.argv[1] ?? '.'),
-    },
-    log: (entry) => log(entry),
-  })
-  const logTo = (next: Log): void => {
-    log = next
-    for (const entry of early.splice(0)) next(entry)
+  const machine = {
+    folders: await programFolders(process.env['PATH'] ?? ''),
+    program: realpathSync(process.argv[1] ?? '.'),
   }
+  const [config, deps] = [
+    { ...first.config, data },
+    { machine, log: logSoon, takeTime },
+  ]
+  if (first.command === 'rebuild')
+    return await finish(
+      runRebuild(config, first.file, { ...deps, backups: autoBackups(config, first.settings) }),
+    )
+  const folder = await openFolder(config, name, deps)
+  const backups = autoBackups(config, first.settings)
   let serves = false
   try {
     // The port is part of the origin and of the link. A start that cannot listen must not use up the link.
@@ -392,10 +426,13 @@ async function runInFolder(prepared: Prepared): Promise<void> {
     }
     const invocation = orUsage(parse)
     const link = invocation.command === 'serve' ? await initialiseFolder(invocation.config) : null
-    await run({ ...prepared, invocation, folder: { postgres, link, logTo } })
+    await run({ ...prepared, invocation, folder: { ...folder, backups, link } })
     serves = name === 'serve'
   } finally {
-    if (!serves) await postgres.close()
+    if (!serves) {
+      logTo(printEntry)
+      await folder.close(backups)
+    }
   }
 }
 

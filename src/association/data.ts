@@ -17,6 +17,18 @@ export type Overview = Readonly<{
   hasInvited: boolean
 }>
 
+/** How the server is looked after. */
+export type UpkeepData = Readonly<{
+  disk: 'fine' | 'low' | 'full'
+  isKeyLost: boolean
+  /** The backups that the server makes by itself. */
+  backups: 'off' | 'on' | 'waiting' | 'failing'
+  lastBackup: string | null
+  lastDownload: string | null
+  /** Whether there are minutes that no organiser has downloaded a backup of. */
+  isCopyDue: boolean
+}>
+
 export type Person = Readonly<{ id: number; name: string; number: string | null }>
 
 export type MeetingSummary = Readonly<{

@@ -94,6 +94,14 @@ export const associationSchema: DoorSchema = {
     33: guests,
   },
   belongs: isOwn,
+  async progress(sql) {
+    if (!(await isOwn(sql))) return null
+    const [row] = await sql<{ finished: string; isUnderWay: boolean }[]>`
+      select count(*) filter (where state > 1) || ' ' || (select count(*) from plenum.minutes) as finished,
+        count(*) filter (where state = 1) > 0 as "isUnderWay"
+      from membership_meeting`
+    return row ?? null
+  },
   withheld: { 'plenum.mail_server': withoutPassword },
   outside: {
     find: async (sql) => ((await isOwn(sql)) ? [{ schema: null, tables: siteTables }] : []),

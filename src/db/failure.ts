@@ -28,6 +28,8 @@ const unavailableCodes = new Set([
 // error, read-only server, and rollbacks to retry.
 const unavailableStates = /^(?:08...|40...|53...|57...|58...|25006|25P0[34]|55006|55P03)$/
 
+export const diskFullState = '53100'
+
 /**
  * Whether a transaction was rolled back because it used a statement that was prepared before its table changed. Its later
  * statements fail with 25P02. The driver forgets the statement, but retries by itself only outside a transaction.

@@ -208,6 +208,13 @@ export async function requireMigrated(sql: Sql, ofDoors: readonly Migrations[]):
     throw new SetupError(`schema plenum is at version ${version}, and this Plenum needs ${latest}; ${advice}`)
 }
 
+/** Whether schema `plenum` is there, but lacks some of the common and the doors' migrations. */
+export async function lacksMigrations(sql: Sql, ofDoors: readonly Migrations[]): Promise<boolean> {
+  const [there] = await sql`select where to_regclass('plenum.migration') is not null`
+  if (!there) return false
+  return (await sql`select from plenum.migration`).length < inOrder([ownMigrations, ...ofDoors]).length
+}
+
 /** Groups migrations by ascending version. Within a version they keep the given order. */
 export function inOrder(migrations: readonly Migrations[]): { version: number; statements: string[] }[] {
   const versions = new Set(migrations.flatMap((steps) => Object.keys(steps).map(Number)))

@@ -93,6 +93,34 @@ export const serverEvents = {
     'with `-data`, the PostgreSQL of the folder has ended, or cannot be started again. Plenum keeps trying',
     { reason: 'text' },
   ),
+  postgresOutdated: warn(
+    "with `-data`, the machine has a newer PostgreSQL than the folder's; gives the command that [moves it](../operator/folder.md)",
+    { reason: 'text' },
+  ),
+  postgresRebuilt: warn(
+    "with `-data`, the folder's PostgreSQL is gone from the machine, so the folder [has moved](../operator/folder.md) to another, with all its data",
+    { reason: 'text' },
+  ),
+  backupMade: info('[a backup](../operator/backup.md) has been made and read back', {
+    occasion: 'text',
+    file: 'text',
+  }),
+  backupPutOff: info('a backup is due, and waits for the end of a secret vote', { reason: 'text' }),
+  backupFailed: error('a backup could not be made. The earlier ones stay, and Plenum tries again', {
+    reason: 'text',
+  }),
+  keyRecovered: warn('with `-data`, the signing key was missing, and has been taken from a backup', {
+    reason: 'text',
+  }),
+  keyLost: error(
+    'with `-data`, [the signing key](../operator/signing.md) was lost, and a new one is in use',
+    { reason: 'text' },
+  ),
+  diskFull: {
+    levels: ['warn', 'error'],
+    meaning: "the database's disk is nearly full, or full",
+    values: { reason: 'text' },
+  },
   fileMade: info('with `-data`, a missing file of the folder has been made, such as the signing key', {
     file: 'text',
   }),

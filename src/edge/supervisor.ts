@@ -42,6 +42,11 @@ export class Supervisor {
     this.#told = this.#told.then(() => this.#send(`--status=${text}`))
   }
 
+  /** Asks for this much time from now on, during a start or a stop. */
+  extend(ms: number): void {
+    void this.#send(`EXTEND_TIMEOUT_USEC=${ms * 1000}`)
+  }
+
   stopping(): void {
     if (this.#timer) clearInterval(this.#timer)
     // systemd may kill systemd-notify along with the service.

@@ -33,6 +33,8 @@ export type DoorSchema<Config = unknown> = Readonly<{
   withheld?: Withheld
   /** Why a copy of the database would hold secrets at this moment that are gone later; null if it would not. */
   secretsAtHand?(sql: ISql): Promise<string | null>
+  /** A text that changes when something is finished that deserves a backup, and whether people wait for this server. */
+  progress?(sql: ISql): Promise<Readonly<{ finished: string; isUnderWay: boolean }> | null>
   /** Whether the door belongs on this database. If not, it is left out without a warning. */
   belongs?(sql: ISql): Promise<boolean>
   /** Creates what is missing outside schema plenum, and returns a description of what it created. */
@@ -137,6 +139,23 @@ export type PlainNode = Readonly<{
   ratePerSecond: () => number
 }>
 
+/** How it stands with what an administrator would look after. */
+export type Standing = Readonly<{
+  disk: 'fine' | 'low' | 'full'
+  /** Whether a new signing key has replaced a lost one, and nobody has accepted that yet. */
+  isKeyLost: boolean
+  /** The backups that make themselves. They wait during a secret vote. */
+  backups: 'off' | 'on' | 'waiting' | 'failing'
+  lastBackup: string | null
+}>
+
+export type Upkeep = Readonly<{
+  standing(sql: ISql): Promise<Standing>
+  /** It works without the database. */
+  disk(): Promise<Standing['disk']>
+  acceptKey(): Promise<void>
+}>
+
 /** What the node provides to a door that uses the database. */
 export type Node = PlainNode &
   Bulkhead &
@@ -144,6 +163,7 @@ export type Node = PlainNode &
     pollMs: number
     /** A backup to download, with the signing key. Throws `BackupRefused` while a secret vote is under way. */
     backup: () => Promise<ReadableStream<Uint8Array>>
+    upkeep: Upkeep
     /** Options for a connection outside the pool of `sql`, for example for LISTEN. */
     database: Readonly<{ options: DatabaseOptions; pool: Omit<PoolOptions, 'max'> }>
   }>

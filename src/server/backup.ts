@@ -15,7 +15,7 @@ import { whyUnwritable, writeWhole } from '../edge/write-file.ts'
 import type { Outcome } from '../hub/door.ts'
 import { withDatabase } from './commands.ts'
 import type { Config } from './settings/config.ts'
-import { folderFiles, settingsName } from './settings/folder-defaults.ts'
+import { folderFiles, hasFile, settingsName } from './settings/folder-defaults.ts'
 
 const noTimeout = { statementTimeoutMs: 0 }
 
@@ -32,7 +32,7 @@ function take(
 ): Promise<Backup> {
   const files = Object.entries(paths).map(([name, path]) => {
     const text = readSetting(path)
-    if (text === null) throw new SetupError(`${path} cannot be read: ${whyUnreadable(path)}`)
+    if (text === null) throw new BackupRefused(`${path} cannot be read: ${whyUnreadable(path)}`)
     return [name, text] as const
   })
   return takeBackup(sql, doors, { plenum: version, files: Object.fromEntries(files), reader })
@@ -72,15 +72,21 @@ export async function streamBackup(config: Config, version: string): Promise<Rea
   }
 }
 
-/** `plenum backup FILE`. `settings` is the file of -config, which only a data folder takes back. */
+/** The files that the operator's backups hold, by their names in a data folder. Only such a folder takes settings back. */
+export function filesOf({ data, keyFiles }: Config, settings: string | null): Record<string, string> {
+  if (data === null) return keyFiles
+  const own = Object.fromEntries(folderFiles.map(({ name }) => [name, join(data, name)]))
+  return { ...own, ...keyFiles, [settingsName]: settings ?? join(data, settingsName) }
+}
+
+/** `plenum backup FILE`. `settings` is the file of -config. */
 export async function runBackup(
   config: Config,
   { file, settings, version }: { file: string; settings: string | null; version: string },
 ): Promise<Outcome<string | null>> {
-  const paths = {
-    ...config.keyFiles,
-    ...(config.data !== null && settings ? { [settingsName]: settings } : {}),
-  }
+  const paths = Object.fromEntries(
+    Object.entries(filesOf(config, settings)).filter(([, path]) => hasFile(path)),
+  )
   const work = async (sql: Sql): Promise<Outcome<string | null>> => {
     if (file !== '-') await refuseOtherFile(file, await contentsOf(sql))
     const { leftOut, warnings, bytes } = await take(sql, paths, version, 'operator')
@@ -141,7 +147,7 @@ async function naming<T>(file: string, work: () => Promise<T>): Promise<T> {
 /** `plenum restore FILE`. Without -data, the backup's files go into `filesTo`. */
 export async function runRestore(
   config: Config,
-  { file, filesTo }: { file: string; filesTo: string },
+  { file, filesTo, withFiles = true }: { file: string; filesTo: string; withFiles?: boolean },
 ): Promise<Outcome> {
   return await naming(file, async () => {
     const opened = await openBackup(file === '-' ? process.stdin : createReadStream(file))
@@ -149,7 +155,7 @@ export async function runRestore(
       checkRestorable(opened.head, doors)
       return await withDatabase(
         config,
-        (sql) => restore(sql, config, opened, config.data ?? filesTo),
+        (sql) => restore(sql, config, opened, withFiles ? (config.data ?? filesTo) : null),
         noTimeout,
       )
     } finally {
@@ -158,14 +164,16 @@ export async function runRestore(
   })
 }
 
-async function restore(sql: Sql, config: Config, opened: Opened, folder: string): Promise<Outcome> {
+async function restore(sql: Sql, config: Config, opened: Opened, folder: string | null): Promise<Outcome> {
   const { files, made } = opened.head
   const notes: string[] = []
   // Files come first: without the commit they do no harm, and the next attempt finds them as it needs them.
   const writeFiles = async (): Promise<void> => {
-    for (const { flag, name } of folderFiles) {
-      const text = files[name]
+    if (folder === null) return
+    for (const { flag, name, make } of folderFiles) {
       const set = config.keyFiles[name]
+      // A folder's first start would take a missing key for a lost one.
+      const text = files[name] ?? (config.data !== null && set === undefined ? make() : undefined)
       if (text === undefined || (set !== undefined && readSetting(set) === text)) continue
       const path = join(folder, name)
       if (!(await put(path, text)))

@@ -1,16 +1,37 @@
-import { mkdir, stat } from 'node:fs/promises'
+import { chmod, mkdir, stat } from 'node:fs/promises'
 import { join } from 'node:path'
+import type { Sql } from 'postgres'
+import { contentsOf } from '../db/backup/contents.ts'
+import { listShelved, ownerOf } from '../db/backup/shelf.ts'
 import { exists } from '../db/local/account.ts'
-import { LocalPostgres, type LocalOptions } from '../db/local/local-postgres.ts'
+import { type Machine, MajorGone } from '../db/local/binaries.ts'
+import { majorOf } from '../db/local/cluster.ts'
+import { LocalPostgres } from '../db/local/local-postgres.ts'
+import { currentBackup, positionOf, readSeal, type Seal, writeSeal } from '../db/local/seal.ts'
+import { describeError } from '../db/pool.ts'
 import { lacksAll } from '../db/rights.ts'
 import { SetupError } from '../db/schema.ts'
 import { doors } from '../doors.ts'
-import { whyUnwritable, writeWhole } from '../edge/write-file.ts'
-import type { Door } from '../hub/door.ts'
+import type { Log } from '../edge/log.ts'
+import { whyUnwritable } from '../edge/write-file.ts'
+import type { Door, Outcome } from '../hub/door.ts'
+import { type AutoBackups, maxBackupMs } from './auto-backups.ts'
 import { runCommand, withDatabase } from './commands.ts'
+import { LostKeys, makeMissing, replaceLost } from './folder-keys.ts'
+import {
+  commandOn,
+  describeLoss,
+  type FolderConfig,
+  rebuild,
+  rebuildUnasked,
+  requireTarget,
+  settleRebuild,
+  shelvesOf,
+  targetOf,
+} from './rebuild.ts'
 import { doorCommands } from './settings/commands.ts'
 import type { Config } from './settings/config.ts'
-import { folderFiles, postgresName, settingsName } from './settings/folder-defaults.ts'
+import { backupsName, folderFiles, postgresName, settingsName } from './settings/folder-defaults.ts'
 
 const firstSettings = `# Plenum's settings: one NAME=value a line. "plenum help" lists the variables. Restart Plenum after a change.
 # Where it listens. :8199 lets the other devices of your network in:
@@ -22,6 +43,23 @@ const firstSettings = `# Plenum's settings: one NAME=value a line. "plenum help"
 
 /** Commands that may make a folder. For the others a missing one is a mistyped path. */
 const makers = new Set(['serve', 'init', 'restore'])
+/** Commands that need the folder for themselves. */
+const loners = new Set(['serve', 'restore', 'rebuild'])
+
+export type FolderDeps = Readonly<{
+  machine: Machine
+  log: Log
+  /** Tells a supervisor that the next step may take this long. */
+  takeTime: (ms: number) => void
+}>
+
+/** An open data folder. */
+export type DataFolder = Readonly<{
+  postgres: LocalPostgres
+  lostKeys: LostKeys
+  /** The last user backs up what has changed, and stops PostgreSQL. A server makes its backup in any case. */
+  close: (backups: AutoBackups) => Promise<void>
+}>
 
 /**
  * Opens the data folder for a command: makes what is missing, and starts its PostgreSQL unless that runs. The settings
@@ -30,31 +68,168 @@ const makers = new Set(['serve', 'init', 'restore'])
  * @throws SetupError
  */
 export async function openFolder(
-  folder: string,
+  config: FolderConfig,
   command: string,
-  { machine, log }: Omit<LocalOptions, 'alone'>,
-): Promise<LocalPostgres> {
-  const postgres = join(folder, postgresName)
+  deps: FolderDeps,
+): Promise<DataFolder> {
+  const folder = config.data
+  let postgres: LocalPostgres | undefined
   try {
-    if (makers.has(command)) await mkdir(folder, { recursive: true, mode: 0o700 })
-    else await stat(join(postgres, 'data'))
-    const alone = command === 'serve' || command === 'restore'
-    const local = await LocalPostgres.open(postgres, { machine, log, alone })
+    await prepare(folder, command)
+    const opened = (postgres = await openPostgres(config, command, deps))
     // A restore brings its own files.
-    if (!makers.has(command) || command === 'restore') return local
-    for (const { name, make } of [...folderFiles, { name: settingsName, make: () => firstSettings }]) {
-      const file = join(folder, name)
-      if (!(await exists(file)) && (await writeWhole(file, [make()], { replace: false, asFolder: true })))
-        log({ level: 'info', event: 'fileMade', file })
-    }
-    return local
+    if (command !== 'restore') await makeFiles(config, command, deps.log)
+    if (command === 'serve') await warnOfAge(folder, deps)
+    const lostKeys = await LostKeys.find(folder, deps.log)
+    return { postgres, lostKeys, close: (backups) => close(config, opened, backups, { ...deps, command }) }
   } catch (error) {
-    if (!(error instanceof Error && 'syscall' in error)) throw error
-    if ('code' in error && error.code === 'ENOENT' && !makers.has(command))
-      throw new SetupError(
-        `-data: ${folder} is not a folder of Plenum's; "plenum -data" or "plenum init -data" makes a new one`,
-      )
-    throw new SetupError(`-data: ${folder} cannot be used: ${whyUnwritable(error)}`, { cause: error })
+    await postgres?.close()
+    throw explain(error, folder)
+  }
+}
+
+function explain(error: unknown, folder: string): unknown {
+  if (!(error instanceof Error && 'syscall' in error)) return error
+  return new SetupError(`-data: ${folder} cannot be used: ${whyUnwritable(error)}`, { cause: error })
+}
+
+async function prepare(folder: string, command: string): Promise<void> {
+  if (makers.has(command)) await mkdir(folder, { recursive: true, mode: 0o700 })
+  await settleRebuild(folder)
+  const data = await stat(join(folder, postgresName, 'data')).catch((error: NodeJS.ErrnoException) => {
+    if (error.code !== 'ENOENT') throw error
+  })
+  if (!data && !makers.has(command))
+    throw new SetupError(
+      `-data: ${folder} is not a folder of Plenum's; "plenum -data" or "plenum init -data" makes a new one`,
+    )
+  // A copy that has lost its modes shows keys and backups to every user.
+  if (data && (data.mode & 0o007) !== 0) await chmod(folder, 0o700)
+}
+
+async function openPostgres(config: FolderConfig, command: string, deps: FolderDeps): Promise<LocalPostgres> {
+  const { machine, log } = deps
+  const open = (): Promise<LocalPostgres> =>
+    LocalPostgres.open(join(config.data, postgresName), { machine, log, alone: loners.has(command) })
+  try {
+    return await open()
+  } catch (error) {
+    if (!(error instanceof MajorGone) || command === 'restore') throw error
+    deps.takeTime(maxBackupMs)
+    log({ level: 'warn', event: 'postgresRebuilt', reason: await rebuildUnasked(config, machine, error) })
+    return await open()
+  }
+}
+
+async function makeFiles(config: FolderConfig, command: string, log: Log): Promise<void> {
+  const folder = config.data
+  const make = async (name: string, text: () => string): Promise<void> => {
+    const file = join(folder, name)
+    if (!(await exists(file)) && (await makeMissing(file, text())))
+      log({ level: 'info', event: 'fileMade', file })
+  }
+  if (makers.has(command)) await refuseFreshStart(config)
+  for (const key of folderFiles) {
+    if (await exists(join(folder, key.name))) continue
+    // An association has had its key from the start, unless a flag names another.
+    const owner = key.name in config.keyFiles ? null : await withDatabase(config, associationIn)
+    const backups = (await listShelved(...shelvesOf(config))).filter((one) => one.owner === owner)
+    if (owner !== null) await replaceLost(folder, key, backups, log)
+    else if (makers.has(command) || command === 'migrate') await make(key.name, key.make)
+  }
+  if (makers.has(command)) await make(settingsName, () => firstSettings)
+}
+
+/** The mark on the backups of the database's association; null if it has none yet. */
+async function associationIn(sql: Sql): Promise<string | null> {
+  const found = await Promise.all(doors.map(async ({ schema }: Door) => await schema.belongs?.(sql)))
+  return found.includes(true) ? ownerOf(await contentsOf(sql)) : null
+}
+
+/** A folder that has backups but no data has lost it, and must not become a new association in silence. */
+async function refuseFreshStart(config: FolderConfig): Promise<void> {
+  const shelf = join(config.data, backupsName)
+  const [newest] = await listShelved(shelf)
+  if (newest && (await withDatabase(config, contentsOf)).id === null)
+    throw new SetupError(
+      `${config.data} has backups, but its database is missing or empty. This brings back the newest:\n  ${commandOn(config.data, 'restore', newest.path)}\nTo begin a new association instead, move ${shelf} away`,
+    )
+}
+
+/** A system's upgrade removes the older PostgreSQL sooner or later. */
+async function warnOfAge(folder: string, { machine, log }: FolderDeps): Promise<void> {
+  const [major, target] = [await majorOf(join(folder, postgresName)), await targetOf(folder, machine)]
+  if (major === null || !target || target.major <= major) return
+  const reason = `this folder runs on PostgreSQL ${major}, and the machine has ${target.major}. To move it, stop Plenum and run: ${commandOn(folder, 'rebuild')}`
+  log({ level: 'warn', event: 'postgresOutdated', reason })
+}
+
+async function close(
+  config: FolderConfig,
+  postgres: LocalPostgres,
+  backups: AutoBackups,
+  { command, log }: FolderDeps & { command: string },
+): Promise<void> {
+  const cluster = join(config.data, postgresName)
+  const failed = (error: unknown): null => {
+    log({
+      level: 'error',
+      event: 'backupFailed',
+      reason: `the backup at the stop has failed: ${describeError(error)}`,
+    })
+    return null
+  }
+  const isLast = await postgres.leave()
+  if (!isLast && command === 'serve') await backups.atStop()
+  const current = isLast ? await backUpAll(config, backups).catch(failed) : null
+  await postgres.close()
+  if (current) await writeSeal(cluster, current).catch(failed)
+}
+
+/** Resolves to a backup after which nothing was written; null if there is none. */
+async function backUpAll(config: FolderConfig, backups: AutoBackups): Promise<Omit<Seal, 'control'> | null> {
+  const known = await readSeal(join(config.data, postgresName))
+  return await withDatabase(config, async (sql) => {
+    let position = await positionOf(sql)
+    if (known?.position === position) return known
+    // PostgreSQL's own housekeeping writes too, now and then.
+    for (let tries = 0; tries < 3; tries++) {
+      const made = await backups.atStop()
+      if (!made?.isComplete) break
+      const before = position
+      position = await positionOf(sql)
+      if (position === before) return { backup: made.path, position }
+    }
+    return null
+  })
+}
+
+/** `plenum rebuild`: from `file`, or else with everything that the folder holds. */
+export async function runRebuild(
+  config: FolderConfig,
+  file: string | null,
+  deps: FolderDeps & { backups: AutoBackups },
+): Promise<Outcome> {
+  const { data: folder } = config
+  const { machine } = deps
+  const cluster = join(folder, postgresName)
+  try {
+    await prepare(folder, 'rebuild')
+    const target = await requireTarget(folder, machine)
+    if (file !== null)
+      return { ok: true, text: await rebuild(config, { machine, target, backup: file, withFiles: true }) }
+    // If the old version is gone, opening it is all that is needed.
+    await (await openFolder(config, 'rebuild', deps)).close(deps.backups)
+    if ((await majorOf(cluster)) === target.major)
+      return {
+        ok: true,
+        text: `the folder runs on PostgreSQL ${target.major}, the newest that this machine has`,
+      }
+    const backup = await currentBackup(cluster)
+    if (backup === null) return { ok: false, text: await describeLoss(config, target) }
+    return { ok: true, text: await rebuild(config, { machine, target, backup, withFiles: false }) }
+  } catch (error) {
+    throw explain(error, folder)
   }
 }
 

@@ -2,6 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import type { MiddlewareHandler } from 'hono'
 import type { Sql } from 'postgres'
 import { createApps } from '../app.ts'
+import type { AutoBackups } from './auto-backups.ts'
 import { streamBackup } from './backup.ts'
 import type { ServedDatabase } from './cluster.ts'
 import { type Config, servedDoors } from './settings/config.ts'
@@ -26,10 +27,12 @@ import type { Brand } from '../edge/brand.ts'
 import type { Certificate } from '../edge/tls.ts'
 import type { About, Door, Node, PlainNode } from '../hub/door.ts'
 import { nodesMetrics } from '../hub/nodes/figures.ts'
+import type { LostKeys } from './folder-keys.ts'
 import { Listeners } from './listeners.ts'
 import { report } from './report.ts'
 import type { ServedDoor } from './owned-doors.ts'
 import { Serving } from './serving.ts'
+import { Caretaker } from './upkeep.ts'
 
 export const maxDatabaseConnections = 10
 /** Connections reserved for the lease and the health check. The doors share the rest. */
@@ -56,6 +59,9 @@ export type NodeDeps = {
   /** The name, logo and color that pages show. */
   brand: Brand | null
   log: Log<LogEntry>
+  backups: AutoBackups
+  /** Null without a data folder. */
+  lostKeys: LostKeys | null
   /** Number of dropped log entries. */
   logLost: () => number
   /** Called on errors that only the operator can fix. */
@@ -93,6 +99,7 @@ export class RunningNode {
   readonly #authThrottle: AuthThrottle
   readonly #doors: readonly ServedDoor[]
   readonly #serving: Serving
+  readonly #caretaker: Caretaker
   readonly #listeners: Listeners
   /** Whether status and health have a listener of their own. */
   readonly #adminApart: boolean
@@ -105,6 +112,7 @@ export class RunningNode {
     this.#deps = deps
     this.#adjusted = config
     this.#brand = deps.brand
+    this.#caretaker = new Caretaker(config, { ...deps, log: this.log })
     this.#about = { version, runtime, upSince: new Date() }
     this.#adminApart = config.adminListen !== null || passed.admin.length > 0
     this.#database = config.database && this.#openDatabase(config.database)
@@ -132,6 +140,7 @@ export class RunningNode {
       clock: this.#clock,
       log: this.log,
       database: this.#database,
+      beforeMigration: () => deps.backups.beforeMigration(),
       self: {
         figures: () => ({ version, connections: this.#connectionLimits.connections }),
         // Without -bus, export no cluster metrics: an alert would mistake them for a lost bus.
@@ -155,6 +164,7 @@ export class RunningNode {
   readonly log: Log<LogEntry> = (entry) => {
     this.#registry.count(entry)
     this.#recent.add(entry)
+    this.#caretaker.note(entry)
     this.#deps.log(entry)
   }
 
@@ -173,6 +183,7 @@ export class RunningNode {
       for (const exposed of door.exposures?.(config) ?? []) this.log({ level: 'warn', ...exposed })
     this.#serving
       .prepare()
+      .then(() => this.#database && this.#caretaker.start(this.#database.control))
       .catch((error: unknown) => onFatal(error instanceof Error ? error : new Error(String(error))))
   }
 
@@ -197,6 +208,7 @@ export class RunningNode {
   /** Shuts down gracefully: finishes in-flight work, closes all connections and releases all resources. */
   async stop(): Promise<void> {
     this.#stopping = true
+    const lookedAfter = this.#caretaker.stop()
     await this.#serving.forewarn()
     this.#serving.stop()
     await this.#listeners.close()
@@ -207,6 +219,7 @@ export class RunningNode {
     this.#refusals.close()
     this.#sampler.close()
     await Promise.all([this.#serving.close(), ...this.#pools.map((sql) => sql.end({ timeout: 1 }))])
+    await lookedAfter
     this.log({ level: 'info', event: 'stopped' })
   }
 
@@ -262,7 +275,7 @@ export class RunningNode {
       return {
         door,
         config: own,
-        node: { ...node, ...bulkhead, pollMs, backup, database: { options, pool } },
+        node: { ...node, ...bulkhead, pollMs, backup, upkeep: this.#caretaker, database: { options, pool } },
       }
     })
   }
@@ -283,7 +296,9 @@ export class RunningNode {
       keepalive: this.#keepalive,
       connectionLimits: this.#connectionLimits,
       databaseAnswers: () => this.#databaseAnswers(),
-      readiness: async () => serving.waiting() ?? (await this.#databaseAnswers()),
+      readiness: async () =>
+        (await this.#caretaker.obstacle()) ?? serving.waiting() ?? (await this.#databaseAnswers()),
+      worry: () => this.#caretaker.worry(),
       home: this.#config.home,
       report: () =>
         report({

@@ -21,6 +21,7 @@ export type ServingDeps = Readonly<{
   /** Null if there is no database. */
   database: ServedDatabase | null
   self: NodeSelf
+  beforeMigration: () => Promise<void>
 }>
 
 /**
@@ -154,6 +155,7 @@ export class Serving {
     const { log } = this.#deps
     await checkServerVersion(control)
     await refuseSharedSessions(control, openOne)
+    await this.#deps.beforeMigration()
     const steps = await migrateDoors(control)
     if (steps > 0) log({ level: 'info', event: 'migrated', steps })
     const { config, reasons } = await withoutAbsent(control, this.#deps.config)

@@ -2,7 +2,7 @@ import type { Sql } from 'postgres'
 import { type Config, servedDoors } from './settings/config.ts'
 import { findBrokenDumps } from '../db/dump-rights.ts'
 import { checkRights, lacksAll } from '../db/rights.ts'
-import { migrate, requireMigrated } from '../db/schema.ts'
+import { lacksMigrations, migrate, requireMigrated } from '../db/schema.ts'
 import { tryWrites } from '../db/trial.ts'
 import { doors } from '../doors.ts'
 
@@ -11,6 +11,14 @@ import { doors } from '../doors.ts'
  */
 export async function migrateDoors(sql: Sql): Promise<number> {
   return await migrate(
+    sql,
+    doors.map(({ schema }) => schema.migrations),
+  )
+}
+
+/** Whether schema plenum is there, and `migrateDoors` would change it. */
+export async function isBehind(sql: Sql): Promise<boolean> {
+  return await lacksMigrations(
     sql,
     doors.map(({ schema }) => schema.migrations),
   )

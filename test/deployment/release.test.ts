@@ -397,7 +397,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
       assert.equal(status, 0, output)
       assert.match(output, /"event":"postgresStarted".*"program":"\/usr\/lib\/postgresql\//)
       assert.match(output, /^ +https:\/\/www\.example\.org\/organise/m)
-      assert.match(output, /the backup is in [^]*\npostgres\nsettings\nsigning\.pem\n$/)
+      assert.match(output, /the backup is in [^]*\nbackups\npostgres\nsettings\nsigning\.pem\n$/)
     },
   )
 })

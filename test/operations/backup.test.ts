@@ -157,6 +157,14 @@ suite('backup and restore', () => {
     assert.equal((await runPlenum(args(to))).code, 0)
     assert.equal((await runPlenum(['migrate', '-dburl', url])).stdout, 'schema plenum is up to date')
     assert.deepEqual((await contents(sql))['plenum.ballot'], expected['plenum.ballot'])
+
+    await old.sql`update plenum.ballot_key set private_key = null`
+    const shelf = join(folder, 'before-upgrades')
+    for (const said of [/steps done/, /up to date$/])
+      assert.match((await runPlenum(['migrate', '-dburl', old.url, '-backups', shelf])).stdout, said)
+    const [name, ...more] = await readdir(shelf)
+    assert.deepEqual([name.includes('-upgrade-'), more], [true, []])
+    assert.match(gunzipSync(await readFile(join(shelf, name))).toString(), /^.*"schema":26,/)
   })
 
   test('a damaged, cut, newer or foreign file is named, and nothing is restored', async (t) => {

@@ -47,6 +47,16 @@ export async function dataFolder(t: TestContext, name = 'club', defaults: Launch
     read: (file: string) => readFile(join(path, file), 'utf8'),
     run: (args: string[], options: LaunchOptions = {}) =>
       runPlenum([...args, '-data', path], { ...base, seconds: 90, ...options }),
+    /** Starts a command, and does not wait for it. */
+    begin: (args: string[], options: LaunchOptions = {}) =>
+      startPlenum({
+        ...base,
+        ...options,
+        database: '',
+        bare: true,
+        ready: false,
+        flags: [...args, '-data', path],
+      }),
     launch,
     async start(flags: string[] = [], options: LaunchOptions = {}): Promise<Plenum> {
       const server = await launch(flags, options)

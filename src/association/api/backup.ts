@@ -2,6 +2,7 @@ import type { HttpBindings } from '@hono/node-server'
 import { BackupRefused } from '../../db/backup/backup.ts'
 import { streamOf } from '../../edge/body.ts'
 import { stackOf } from '../../edge/log.ts'
+import type { UpkeepData } from '../data.ts'
 import type { Log } from '../events.ts'
 import { logLinks } from '../link-log.ts'
 import { Refusal } from '../refusal.ts'
@@ -12,9 +13,19 @@ async function* piecesOf(stream: ReadableStream<Uint8Array>): AsyncGenerator<Uin
 }
 
 export function backupRoutes(deps: ApiDeps): Api {
-  const { backup, transaction, connectionLimits } = deps
+  const { backup, upkeep, sql, transaction, connectionLimits } = deps
   const log: Log = deps.log
   const api = newApi()
+  api.get('/upkeep', async (c) => {
+    const [copies] = await sql<Pick<UpkeepData, 'lastDownload' | 'isCopyDue'>[]>`
+      select at "lastDownload", exists (select from plenum.minutes where at is null or made_at > at) "isCopyDue"
+      from (select max(done_at) at from plenum.link_log where action = 'backup' and organiser is not null) last`
+    return c.json({ ...(await upkeep.standing(sql)), ...copies })
+  })
+  api.post('/upkeep/key', async (c) => {
+    await upkeep.acceptKey()
+    return c.json({})
+  })
   // Not GET: the answer to a HEAD is never read, and would keep the backup's connection.
   api.post('/backup', async (c) => {
     const stream = await backup().catch((error: unknown) => {

@@ -1,6 +1,6 @@
 import { type Context, Hono, type MiddlewareHandler } from 'hono'
 import type { TransactionSql } from 'postgres'
-import { isUnavailable } from '../../db/failure.ts'
+import { diskFullState, isUnavailable } from '../../db/failure.ts'
 import { codeOf } from '../../db/pool.ts'
 import { privateHeaders } from '../../edge/document.ts'
 import { refuseRequest } from '../../edge/notice.ts'
@@ -47,7 +47,7 @@ export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: 
       : refuseRequest(c, 503, 'the database does not answer')
   }
   const app = new Hono()
-  app.onError(answerRefusal)
+  app.onError((error, c) => answerRefusal(error, c, edge))
   app.get('/organise', served, edge.page('organise'))
   for (const path of ['/organise/session', '/organise/api/*'])
     app.use(path, served, keepPrivate, fromOwnPage(deps))
@@ -65,9 +65,11 @@ const keepPrivate: MiddlewareHandler = async (c, next) => {
 }
 
 /** Any other error goes on to the app, which logs it. */
-function answerRefusal(error: Error, c: Context): Response {
+async function answerRefusal(error: Error, c: Context, { upkeep }: Edge): Promise<Response> {
   if (error instanceof Refusal)
     return c.json({ error: error.code, values: error.values, message: error.message }, error.status)
   if (!isUnavailable(error) && codeOf(error) !== '55P03') throw error
+  if (codeOf(error) === diskFullState || (await upkeep.disk()) === 'full')
+    return c.json({ error: 'diskFull', values: {}, message: "the server's disk is full" }, 503)
   return c.json({ error: 'unavailable', values: {}, message: 'the database does not answer' }, 503)
 }

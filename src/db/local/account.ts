@@ -32,7 +32,9 @@ export async function serverAccount(folder: string): Promise<Account | undefined
     if (!owner) continue
     if (uid === 0 && owner.uid !== 0) return { uid: owner.uid, gid: owner.gid }
     if (uid !== 0 && owner.uid !== uid)
-      throw new SetupError(`${path} belongs to user ${owner.uid}: run this as that user, or as root`)
+      throw new SetupError(
+        `${path} belongs to user ${owner.uid}: run this as that user or as root, or make the data folder yours with "sudo chown -R ${uid}"`,
+      )
   }
   if (uid !== 0) return undefined
   for (const name of ['postgres', 'nobody']) {

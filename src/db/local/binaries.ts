@@ -4,7 +4,10 @@ import process from 'node:process'
 import { SetupError } from '../schema.ts'
 import { type Account, claim, exists, outputOf, privatePath } from './account.ts'
 
-const oldestMajor = 14
+export const oldestMajor = 14
+
+/** The machine lacks the version of PostgreSQL that made the data. */
+export class MajorGone extends SetupError {}
 
 export type Binaries = Readonly<{
   initdb: string
@@ -64,7 +67,17 @@ export async function findBinaries(
   }
   const packaged = await packagedBinaries(program, account)
   if (suits(packaged)) return { ...packaged, packaged: true }
-  throw new SetupError(missing(major))
+  throw new (major === null ? SetupError : MajorGone)(missing(major))
+}
+
+/** The newest PostgreSQL of the machine's own that is new enough; null if there is none. */
+export async function newestOwn({ folders }: Machine, account?: Account): Promise<Binaries | null> {
+  let newest: Binaries | null = null
+  for (const folder of folders) {
+    const found = await inspect(folder, account)
+    if (found && found.major > (newest?.major ?? oldestMajor - 1)) newest = found
+  }
+  return newest
 }
 
 function missing(major: number | null): string {
@@ -74,7 +87,7 @@ function missing(major: number | null): string {
       : `sudo apt install postgresql${major === null ? '' : `-${major}`}   (on Fedora: sudo dnf install postgresql${major ?? ''}-server)`
   return major === null
     ? `-data needs PostgreSQL ${oldestMajor} or newer, and this machine has none. Install it with\n  ${command}`
-    : `this folder was made by PostgreSQL ${major}, which this machine does not have. Install it with\n  ${command}\nor restore a backup into a new folder, which takes any version`
+    : `this folder was made by PostgreSQL ${major}, which this machine does not have. To keep everything, install it and start again (apt.postgresql.org and conda-forge have every version):\n  ${command}`
 }
 
 async function inspect(folder: string, account?: Account): Promise<Binaries | null> {

@@ -27,11 +27,15 @@ const byDescriptor = '/proc/self/fd/3'
 /** The server did not start because another one, or what is left of it, holds the data. */
 export class DataHeld extends SetupError {}
 
+/** The version of PostgreSQL that made the data; null if there is no data. */
+export async function majorOf(folder: string): Promise<number | null> {
+  return await readFile(join(folder, 'data', 'PG_VERSION'), 'utf8').then(Number, () => null)
+}
+
 /** Makes the folder if it is missing, and finds the account and the programs for it. Throws `SetupError`. */
 export async function findCluster(path: string, machine: Machine, newMajor?: number): Promise<Cluster> {
   const account = await serverAccount(path)
-  const made = await readFile(join(path, 'data', 'PG_VERSION'), 'utf8').catch(() => null)
-  const binaries = await findBinaries(machine, made === null ? (newMajor ?? null) : Number(made), account)
+  const binaries = await findBinaries(machine, (await majorOf(path)) ?? newMajor ?? null, account)
   await mkdir(join(path, 'socket'), { recursive: true, mode: 0o700 })
   const folder = await realpath(path)
   if (!account) return { folder, inside: folder, account, binaries }
@@ -156,11 +160,18 @@ export async function runningServer(folder: string): Promise<number | null> {
   return pid > 0 && (await isServer(pid, folder)) ? pid : null
 }
 
+/** Whether the process that a lock file in `folder` names is its server, and not that of a folder of which this is a copy. */
 export async function isServer(pid: number, folder: string): Promise<boolean> {
   const command = await readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() =>
     isAlive(pid) ? outputOf('ps', ['-ww', '-o', 'command=', '-p', String(pid)]) : null,
   )
-  return command?.replaceAll('\0', ' ').includes(`plenum.folder=${folder} -c`) ?? false
+  const [, startedOn] = /plenum\.folder=(.*?) -c [a-z_]+=/s.exec(command?.replaceAll('\0', ' ') ?? '') ?? []
+  if (startedOn === undefined || startedOn === folder) return startedOn === folder
+  // If its lock file is no longer where it began, the folder has been moved.
+  return await readFile(join(startedOn, 'data', 'postmaster.pid'), 'utf8').then(
+    (text) => Number.parseInt(text, 10) !== pid,
+    (error: NodeJS.ErrnoException) => error.code === 'ENOENT',
+  )
 }
 
 async function pidFile(folder: string): Promise<string[]> {

@@ -1,4 +1,5 @@
 import { realpath } from 'node:fs/promises'
+import { join } from 'node:path'
 import process from 'node:process'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Sql } from 'postgres'
@@ -7,10 +8,11 @@ import { sendSignal } from '../../edge/processes.ts'
 import { tetherProcess } from '../../edge/tether.ts'
 import { codeOf, describeError, openPool } from '../pool.ts'
 import { lockSpace, SetupError } from '../schema.ts'
-import { serverAccount } from './account.ts'
+import { exists, serverAccount } from './account.ts'
 import { databaseName, linkSocket, localOptions } from './address.ts'
 import type { Machine } from './binaries.ts'
 import { createData, DataHeld, findCluster, isServer, launch, runningServer } from './cluster.ts'
+import { repairCopy } from './repair.ts'
 
 /** Advisory locks in the database `postgres`: every user shares the first, and one at most has the second. */
 const locks = { user: 0, alone: 1 } as const
@@ -51,6 +53,9 @@ export class LocalPostgres {
   readonly #options: LocalOptions
   /** The session that holds the locks; null while there is none. */
   #session: Sql | null = null
+  /** The process of PostgreSQL, and its folder then: that may be moved. */
+  #server: { pid: number; folder: string } | null = null
+  #leaving: Promise<boolean> | null = null
   /** Each keeps PostgreSQL from being stopped when this process ends. */
   #release = { started: (): void => undefined, joined: (): void => undefined }
   readonly #closing = new AbortController()
@@ -77,8 +82,16 @@ export class LocalPostgres {
       let told = ''
       while (await wait(checkMs, true, { signal }).catch(() => false)) {
         try {
+          // Joining would make a new, empty one there.
+          if (!(await exists(join(this.#folder, 'data'))))
+            throw new SetupError(
+              `${this.#folder} has been moved or removed: move it back, or restart Plenum on its new place`,
+            )
           await linkSocket(this.#folder)
-          if (this.#session) continue
+          if (this.#session) {
+            told = ''
+            continue
+          }
           if (told === '') log({ level: 'warn', event: 'postgresLost', reason: (told = 'it has ended') })
           await this.#join()
           told = ''
@@ -92,22 +105,31 @@ export class LocalPostgres {
     })()
   }
 
+  /** The first half of `close`. Resolves to whether this is the last user; if so, new ones wait until it has closed. */
+  leave(): Promise<boolean> {
+    return (this.#leaving ??= (async () => {
+      this.#closing.abort()
+      await Promise.race([this.#watching, wait(stopMs, undefined, { ref: false })])
+      const sql = this.#session
+      if (!sql) return false
+      // In two steps: of two that leave together, at least one finds the other's lock gone.
+      const last = await sql`select pg_advisory_unlock_shared(${lockSpace}, ${locks.user})`
+        .then(() => sql`select where pg_try_advisory_lock(${lockSpace}, ${locks.user})`)
+        .catch(() => [])
+      return last.length > 0
+    })())
+  }
+
   /** Leaves PostgreSQL to its other users, or stops it if there are none. */
   async close(): Promise<void> {
-    this.#closing.abort()
-    await Promise.race([this.#watching, wait(stopMs, undefined, { ref: false })])
+    const server = (await this.leave()) ? this.#server : null
     const sql = this.#session
     if (!sql) return
-    // In two steps: of two that leave together, at least one finds the other's lock gone.
-    const last = await sql`select pg_advisory_unlock_shared(${lockSpace}, ${locks.user})`
-      .then(() => sql`select where pg_try_advisory_lock(${lockSpace}, ${locks.user})`)
-      .catch(() => [])
-    const real = await realpath(this.#folder).catch(() => this.#folder)
-    const pid = last.length > 0 ? await runningServer(real) : null
     for (const release of Object.values(this.#release)) release()
-    if (pid !== null) {
+    if (server) {
+      const { pid, folder } = server
       sendSignal(pid, 'SIGINT')
-      for (const end = performance.now() + stopMs; await isServer(pid, real); await wait(20))
+      for (const end = performance.now() + stopMs; await isServer(pid, folder); await wait(20))
         if (performance.now() > end) sendSignal(pid, 'SIGKILL')
     }
     await sql.end({ timeout: 1 })
@@ -130,6 +152,7 @@ export class LocalPostgres {
       }
       if ((await runningServer(await realpath(this.#folder).catch(() => this.#folder))) !== null) continue
       const cluster = await findCluster(this.#folder, machine)
+      await repairCopy(cluster.folder, cluster.account)
       await createData(cluster)
       try {
         this.#release.started = (await launch(cluster, settings)).release
@@ -144,7 +167,7 @@ export class LocalPostgres {
         log({
           level: 'warn',
           event: 'postgresFromNpm',
-          reason: `this machine has no suitable PostgreSQL, so npm's copy runs, which a third party builds and the system does not update: install PostgreSQL ${cluster.binaries.major}`,
+          reason: `this machine has no suitable PostgreSQL, so npm's copy runs: a third party's beta build, which the system does not update. It is for trying Plenum. For real data, install PostgreSQL (sudo apt install postgresql), stop Plenum, and run "plenum rebuild" with the same -data`,
         })
     }
   }
@@ -171,9 +194,11 @@ export class LocalPostgres {
       await sql`select pg_advisory_lock_shared(${lockSpace}, ${locks.user})`
       if (this.#options.alone) await this.#keepOthersOut(sql)
       await createDatabase(sql)
-      const pid = this.#options.alone ? await runningServer(await realpath(this.#folder)) : null
+      const folder = await realpath(this.#folder)
+      const pid = await runningServer(folder)
       if (hasEnded) throw Object.assign(new Error('the connection has ended'), { code: 'ECONNRESET' })
-      if (pid !== null) this.#release.joined = tetherProcess(pid, 'INT')
+      this.#server = pid === null ? null : { pid, folder }
+      if (pid !== null && this.#options.alone) this.#release.joined = tetherProcess(pid, 'INT')
       this.#session = sql
     } catch (error) {
       // It is the other process's PostgreSQL, even if this one started it.

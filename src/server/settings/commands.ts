@@ -88,6 +88,13 @@ export const commands: readonly Command[] = [
     manual: 'Asks the server at -adminlisten, or else -listen, whether it is ready.',
   },
   ...backupCommands,
+  {
+    name: 'rebuild',
+    args: '[FILE]',
+    help: "move the folder of -data to the machine's newest PostgreSQL",
+    manual:
+      "Moves the folder of -data to the newest PostgreSQL of this machine, by a backup and a restore, and keeps the old files. The server must be stopped. With FILE, the folder gets that backup's data instead of its own.",
+  },
   ...doorCommands,
   ...stagedCommands,
   ...localCommands,

@@ -56,6 +56,7 @@ export type Invocation =
   | { command: 'serve' | 'migrate' | 'check' | 'health'; config: Config; settings: Settings }
   | { command: DoorCommand; input: unknown; config: Config; settings: Settings }
   | { command: 'backup' | 'restore'; file: string; filesTo: string; config: Config; settings: Settings }
+  | { command: 'rebuild'; file: string | null; config: Config; settings: Settings }
   | { command: 'local'; local: LocalInvocation }
   | { command: 'staged'; staged: Staged; config: Config; settings: Settings }
   | { command: 'version' }
@@ -90,6 +91,11 @@ export function parseInvocation(args: readonly string[], env: Env, host: Host): 
     const filesTo = (readOwnFlags(own ?? {}, texts, host)['files'] as string | null) ?? '.'
     const settings = readSettings(texts, env, host)
     return { command: backup.name, file, filesTo, config: toConfig(told, settings), settings }
+  }
+  if (told === 'rebuild') {
+    if (positional.length > 1) throw new UsageError('rebuild takes at most one FILE')
+    const settings = readSettings(texts, env, host)
+    return { command: told, file: positional[0] ?? null, config: toConfig(told, settings), settings }
   }
   const input = command?.parse
     ? command.parse(positional, readOwnFlags(command.flags ?? {}, texts, host))

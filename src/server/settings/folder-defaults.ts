@@ -5,9 +5,10 @@ import { localUrl } from '../../db/local/address.ts'
 import type { ListenAddress } from '../../edge/address.ts'
 import { flagsByName } from './flags.ts'
 
-/** In a data folder: the file that -config defaults to, and the folder of PostgreSQL. */
+/** In a data folder: the file that -config defaults to, and the folders of PostgreSQL and of backups. */
 export const settingsName = 'settings'
 export const postgresName = 'postgres'
+export const backupsName = 'backups'
 
 /** The files that flags name and a data folder holds. */
 export const folderFiles = Array.from(flagsByName).flatMap(([flag, { inFolder }]) =>
@@ -21,7 +22,10 @@ export function folderDefaults(
   folder: string,
   valueOf: (flag: 'listen' | 'tlscert') => unknown,
 ): Map<string, string> {
-  const defaults = new Map([['dburl', localUrl(join(folder, postgresName))]])
+  const defaults = new Map([
+    ['dburl', localUrl(join(folder, postgresName))],
+    ['backups', join(folder, backupsName)],
+  ])
   for (const { flag, name } of folderFiles)
     if (hasFile(join(folder, name))) defaults.set(flag, join(folder, name))
   const origins = ownOrigins(valueOf('listen') as ListenAddress, valueOf('tlscert') !== null)

@@ -30,6 +30,8 @@ export type ServerConfig = Readonly<{
   database: DatabaseOptions | null
   /** The absolute path of the folder whose PostgreSQL has that database; null if it is the operator's. */
   data: string | null
+  /** The absolute path of the folder for the backups that make themselves; null if none are made. */
+  backups: string | null
   listen: ListenAddress
   socketMode: number
   /** The certificate files for `listen`; null means plain HTTP. */
@@ -119,6 +121,19 @@ export const serverFlags = {
     parse(text): string | null {
       const path = file.parse(text)
       return path === null ? null : resolve(path)
+    },
+  }),
+  backups: flag({
+    ...file,
+    value: 'DIR',
+    filled: true,
+    help: 'folder for backups: daily, at a stop, after a meeting, before an upgrade; or none',
+    meaning:
+      'The folder in which Plenum [makes backups by itself](../operator/backup.md): daily, at a stop, after each meeting and before a migration. With `-data` it defaults to `backups` in that folder. `none` turns them off',
+    takes: 'a folder, or none',
+    parse(text): string | null {
+      const path = file.parse(text)
+      return path === null || text === 'none' ? null : resolve(path)
     },
   }),
   listen: flag({
@@ -293,6 +308,7 @@ export function toServerConfig(
     trustedHops: values.trustedhops,
     database: values.dburl,
     data: values.data,
+    backups: values.backups,
     listen: values.listen,
     socketMode: values.socketmode,
     tls: readFiles(values),

@@ -154,7 +154,7 @@ export function compareSettings(
   read: Settings,
 ): { taken: Record<string, string>; later: string[]; settings: Settings } {
   const changed = Array.from(flagsByName.keys()).filter(
-    (name) => !isDeepStrictEqual(running[name]?.value, read[name]?.value),
+    (name) => !isDeepStrictEqual(comparable(running[name]?.value), comparable(read[name]?.value)),
   )
   // The certificate files can change at run time, but turning TLS on or off needs a restart.
   const takes = (name: string): boolean =>
@@ -167,4 +167,11 @@ export function compareSettings(
     later: changed.filter((name) => !takes(name)),
     settings: { ...running, ...Object.fromEntries(taken.map((name) => [name, read[name]])) } as Settings,
   }
+}
+
+/** A value without its own functions, which are made anew by each reading. */
+function comparable(value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Object.getPrototypeOf(value) !== Object.prototype)
+    return value
+  return Object.entries(value).filter(([, part]) => typeof part !== 'function')
 }

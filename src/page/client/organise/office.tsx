@@ -9,6 +9,7 @@ import { Members } from './members/index.tsx'
 import { goTo, type SectionProps } from './section.ts'
 import { Settings } from './settings.tsx'
 import { t } from './texts.ts'
+import { Alarms } from './upkeep.tsx'
 
 /** What a new association has to do, in order. */
 function stepsOf({ name, members, firstMeeting, hasInvited }: Overview): Place[] {
@@ -53,6 +54,7 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
         />
       )}
       <main class="stack">
+        <Alarms key={section} remindsOfCopy={section === 'meetings'} />
         {section === 'name' ? (
           <>
             <h2>{t('welcome')}</h2>

@@ -1,14 +1,14 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { LogEntry } from '../../../association/data.ts'
-import { wallNow } from '../kit/clock.ts'
-import { call, type Loaded, useAction, useLoaded } from './api.ts'
+import { type Loaded, useLoaded } from './api.ts'
 import { AssociationForm } from './association-form.tsx'
 import { Fault } from './controls.tsx'
 import { MailSettings } from './invitations/index.tsx'
 import { Organisers } from './organisers.tsx'
 import type { SectionProps } from './section.ts'
 import { t } from './texts.ts'
+import { Backup } from './upkeep.tsx'
 import { momentOf } from './when.ts'
 
 export function Settings(props: SectionProps): JSX.Element {
@@ -28,30 +28,6 @@ export function Settings(props: SectionProps): JSX.Element {
       <Backup onMade={log.reload} />
       <LinkLog {...log} />
     </>
-  )
-}
-
-/** The file is saved only when all of it has arrived. */
-function Backup({ onMade }: { onMade: () => Promise<void> }): JSX.Element {
-  const { run, isBusy, fault } = useAction()
-  const save = async (): Promise<void> => {
-    const href = URL.createObjectURL(await call<Blob>('POST', '/backup'))
-    const download = `backup-${new Date(wallNow()).toISOString().slice(0, 10)}.plenum`
-    Object.assign(document.createElement('a'), { href, download }).click()
-    setTimeout(() => URL.revokeObjectURL(href), 60_000)
-    await onMade()
-  }
-  return (
-    <section class="card stack">
-      <h3>{t('backup')}</h3>
-      <p>{t('backup.about')}</p>
-      <div class="row">
-        <button type="button" aria-disabled={isBusy} onClick={() => run(save)}>
-          {t(isBusy ? 'busy' : 'backup.download')}
-        </button>
-        <Fault>{fault}</Fault>
-      </div>
-    </section>
   )
 }
 

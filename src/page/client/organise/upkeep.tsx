@@ -1,0 +1,90 @@
+import type { JSX } from 'preact'
+import type { UpkeepData } from '../../../association/data.ts'
+import { wallNow } from '../kit/clock.ts'
+import { call, useAction, useLoaded } from './api.ts'
+import { Fault } from './controls.tsx'
+import { t } from './texts.ts'
+import { momentOf } from './when.ts'
+
+/** What an organiser has to know about the server. It shows nothing while all is well. */
+export function Alarms({ remindsOfCopy }: { remindsOfCopy: boolean }): JSX.Element | null {
+  const { data, reload } = useLoaded<UpkeepData>('/upkeep')
+  const { run, fault } = useAction()
+  if (!data) return null
+  const accept = async (): Promise<void> => {
+    await call('POST', '/upkeep/key')
+    await reload()
+  }
+  return (
+    <>
+      <Fault>
+        {data.disk === 'fine' ? null : t(data.disk === 'full' ? 'refused.diskFull' : 'upkeep.diskLow')}
+      </Fault>
+      <Fault>{data.backups === 'failing' ? t('backup.failing') : null}</Fault>
+      {data.isKeyLost && (
+        <section class="card stack">
+          <Fault>{t('upkeep.keyLost')}</Fault>
+          <div class="row">
+            <button type="button" onClick={() => run(accept)}>
+              {t('upkeep.acceptKey')}
+            </button>
+            <Fault>{fault}</Fault>
+          </div>
+        </section>
+      )}
+      {remindsOfCopy && data.isCopyDue && (
+        <section class="card stack">
+          <p>{t('backup.due')}</p>
+          <Download onMade={reload} />
+        </section>
+      )}
+    </>
+  )
+}
+
+export function Backup({ onMade }: { onMade: () => Promise<void> }): JSX.Element {
+  const { data, reload } = useLoaded<UpkeepData>('/upkeep')
+  return (
+    <section class="card stack">
+      <h3>{t('backup')}</h3>
+      <p>{t('backup.about')}</p>
+      {data && <p>{standingOf(data)}</p>}
+      <Download onMade={() => Promise.all([reload(), onMade()])} />
+    </section>
+  )
+}
+
+function standingOf({ backups, lastBackup, lastDownload }: UpkeepData): string {
+  return [
+    backups === 'off'
+      ? t('backup.off')
+      : lastBackup === null
+        ? t('backup.soon')
+        : t('backup.last', { when: momentOf(lastBackup) }),
+    backups === 'waiting' && t('backup.waiting'),
+    t('backup.away'),
+    lastDownload !== null && t('backup.downloaded', { when: momentOf(lastDownload) }),
+  ]
+    .filter(Boolean)
+    .join(' ')
+}
+
+/** The file is saved only when all of it has arrived. */
+function Download({ onMade }: { onMade: () => Promise<unknown> }): JSX.Element {
+  const { run, isBusy, fault } = useAction()
+  const save = async (): Promise<void> => {
+    const href = URL.createObjectURL(await call<Blob>('POST', '/backup'))
+    const download = `backup-${new Date(wallNow()).toISOString().slice(0, 10)}.plenum`
+    Object.assign(document.createElement('a'), { href, download }).click()
+    setTimeout(() => URL.revokeObjectURL(href), 60_000)
+    await onMade()
+  }
+  return (
+    <div class="row">
+      <button type="button" aria-disabled={isBusy} onClick={() => run(save)}>
+        {t(isBusy ? 'busy' : 'backup.download')}
+      </button>
+      <Fault>{fault}</Fault>
+    </div>
+  )
+}

@@ -1,0 +1,213 @@
+import { createReadStream } from 'node:fs'
+import { chown, mkdir, rm, stat } from 'node:fs/promises'
+import { dirname } from 'node:path'
+import process from 'node:process'
+import type { ISql, Sql } from 'postgres'
+import { takeBackup } from '../db/backup/backup.ts'
+import { contentsOf, readContents } from '../db/backup/contents.ts'
+import { BadBackup } from '../db/backup/file.ts'
+import {
+  dayMs,
+  listShelved,
+  type Occasion,
+  ownerOf,
+  type Shelved,
+  shelve,
+  surplus,
+} from '../db/backup/shelf.ts'
+import { codeOf, describeError, openPool } from '../db/pool.ts'
+import { SetupError } from '../db/schema.ts'
+import { doors } from '../doors.ts'
+import type { Log } from '../edge/log.ts'
+import { readSetting } from '../edge/read-file.ts'
+import { whyUnwritable, writeWhole } from '../edge/write-file.ts'
+import type { Door, Standing } from '../hub/door.ts'
+import { freeBytes, spareBytes } from './disk.ts'
+import type { Config } from './settings/config.ts'
+import { isBehind } from './setup.ts'
+
+/** How long a backup may take. Whoever restarts a server during a meeting needs it back at once. */
+export const maxBackupMs = 600_000
+const maxInMeetingMs = 4000
+
+/** How many looks pass before a backup that was put off, or failed, is tried again. */
+const pauses = { on: 0, waiting: 6, failing: 60 } as const
+
+export type BackupsDeps = Readonly<{
+  version: string
+  /** The files that belong into a backup, by their names in a data folder. */
+  paths: Readonly<Record<string, string>>
+  log: Log
+  /** Tells a supervisor that the next step may take this long. */
+  takeTime: (ms: number) => void
+}>
+
+/** A backup that was read back. It is not complete if the database has tables that Plenum did not make. */
+export type Made = Readonly<{ path: string; isComplete: boolean }>
+
+/** The backups that Plenum makes by itself. A failure is logged, and stops nothing else. */
+export class AutoBackups {
+  readonly #config: Config
+  readonly #deps: BackupsDeps
+  /** As last read, so that a key which is deleted while in use is still saved. */
+  readonly #files: Record<string, string> = {}
+  #state: keyof typeof pauses = 'on'
+  #told = ''
+  #pause = 0
+  /** What had been finished at the last backup, or at the start. */
+  #finished: string | null = null
+  /** Ends the backup that is being made. */
+  #cancel = (): void => undefined
+
+  constructor(config: Config, deps: BackupsDeps) {
+    this.#config = config
+    this.#deps = deps
+    this.#readFiles()
+  }
+
+  get isFailing(): boolean {
+    return this.#state === 'failing'
+  }
+
+  async standing(sql: ISql): Promise<Pick<Standing, 'backups' | 'lastBackup'>> {
+    if (this.#config.backups === null) return { backups: 'off', lastBackup: null }
+    const [last] = await this.#own(sql)
+    return { backups: this.#state, lastBackup: last?.made.toISOString() ?? null }
+  }
+
+  /** Notes what is finished already. */
+  async begin(sql: ISql): Promise<void> {
+    if (this.#config.backups !== null) this.#finished = (await progressOf(sql)).finished
+  }
+
+  /** Makes a backup if a meeting has ended, or a day has passed. */
+  async look(sql: ISql, stopping: AbortSignal): Promise<void> {
+    if (this.#config.backups === null || this.#pause-- > 0) return
+    const { finished } = await progressOf(sql)
+    const daily = (await this.#own(sql)).find(({ occasion }) => occasion === 'daily')
+    const hasEnded = finished !== (this.#finished ?? finished)
+    // One from the future is of a clock that was wrong.
+    const isDue = hasEnded || !daily || Math.abs(Date.now() - daily.made.getTime()) > dayMs
+    if (stopping.aborted) return
+    if (!isDue || (await this.#make(hasEnded ? 'meeting' : 'daily'))) this.#finished = finished
+    this.#pause = isDue ? pauses[this.#state] : 0
+  }
+
+  /** Ends the backup that `look` is making. */
+  cancel(): void {
+    this.#cancel()
+  }
+
+  async beforeMigration(): Promise<void> {
+    await this.#make('upgrade', isBehind)
+  }
+
+  atStop(): Promise<Made | null> {
+    return this.#make('stop')
+  }
+
+  async #own(sql: ISql): Promise<Shelved[]> {
+    const all = await listShelved(this.#config.backups ?? '')
+    const owner = ownerOf(await contentsOf(sql))
+    return all.filter((one) => one.owner === owner)
+  }
+
+  #readFiles(): Record<string, string> {
+    for (const [name, path] of Object.entries(this.#deps.paths)) {
+      const text = readSetting(path)
+      if (text !== null) this.#files[name] = text
+    }
+    return this.#files
+  }
+
+  async #make(occasion: Occasion, isNeeded?: (sql: Sql) => Promise<boolean>): Promise<Made | null> {
+    const { database, backups: folder } = this.#config
+    if (!database || folder === null) return null
+    const sql = openPool(database, { timezone: null, max: 1, statementTimeoutMs: 0 })
+    let ended: 'cancelled' | 'late' | null = null
+    const end = (why: typeof ended): void => {
+      ended ??= why
+      void sql.end({ timeout: 0 })
+    }
+    this.#cancel = () => end('cancelled')
+    let timer = setTimeout(end, maxInMeetingMs * 2, 'late')
+    try {
+      if (isNeeded && !(await isNeeded(sql))) return null
+      const isUrgent = occasion === 'stop' && (await progressOf(sql)).isUnderWay
+      clearTimeout(timer)
+      timer = setTimeout(end, isUrgent ? maxInMeetingMs : maxBackupMs, 'late')
+      if (occasion === 'stop' || occasion === 'upgrade') this.#deps.takeTime(maxBackupMs)
+      return await this.#write(sql, folder, occasion)
+    } catch (error) {
+      if (ended !== 'cancelled')
+        this.#tell(
+          'failing',
+          `no backup was made in ${folder}: ${ended ? 'it took too long' : explain(error)}`,
+        )
+      return null
+    } finally {
+      clearTimeout(timer)
+      await sql.end({ timeout: 0 })
+    }
+  }
+
+  async #write(sql: Sql, folder: string, occasion: Occasion): Promise<Made | null> {
+    const { version, log } = this.#deps
+    const contents = await contentsOf(sql)
+    if (contents.id === null) return null
+    const about = { plenum: version, files: this.#readFiles(), reader: 'operator' } as const
+    const { warnings, leftOut, bytes } = await takeBackup(sql, doors, about)
+    if (warnings.length > 0) {
+      this.#tell('waiting', `no backup is made now: ${warnings.join('; ')}`)
+      return null
+    }
+    await makeFolder(folder)
+    const all = await listShelved(folder)
+    const size = all[0] ? (await stat(all[0].path)).size : 0
+    if ((await freeBytes(folder)) < size + spareBytes) throw new SetupError('the disk is too full for it')
+    const fresh = shelve(folder, new Date(), occasion, contents)
+    await writeWhole(fresh.path, bytes, { replace: true, asFolder: true })
+    await readContents(createReadStream(fresh.path)).catch(async (error: unknown) => {
+      await rm(fresh.path, { force: true })
+      throw error
+    })
+    for (const { path } of surplus(all, fresh)) await rm(path, { force: true })
+    this.#state = 'on'
+    this.#told = ''
+    log({ level: 'info', event: 'backupMade', occasion, file: fresh.path })
+    return { path: fresh.path, isComplete: leftOut.length === 0 }
+  }
+
+  /** Logs each reason once in a row. */
+  #tell(state: 'waiting' | 'failing', reason: string): void {
+    this.#state = state
+    if (reason === this.#told) return
+    this.#told = reason
+    if (state === 'waiting') this.#deps.log({ level: 'info', event: 'backupPutOff', reason })
+    else this.#deps.log({ level: 'error', event: 'backupFailed', reason })
+  }
+}
+
+async function progressOf(sql: ISql): Promise<{ finished: string; isUnderWay: boolean }> {
+  const all = await Promise.all(doors.map(async ({ schema }: Door) => await schema.progress?.(sql)))
+  return { finished: all.map((one) => one?.finished).join(), isUnderWay: all.some((one) => one?.isUnderWay) }
+}
+
+/** Not its parents: if they are missing, a disk is not mounted or the data folder has been moved. */
+async function makeFolder(folder: string): Promise<void> {
+  try {
+    await mkdir(folder, { mode: 0o700 })
+  } catch (error) {
+    if (codeOf(error) === 'EEXIST') return
+    throw error
+  }
+  const { uid, gid } = await stat(dirname(folder))
+  if (process.getuid?.() === 0) await chown(folder, uid, gid)
+}
+
+function explain(error: unknown): string {
+  if (error instanceof BadBackup) return 'what was written could not be read back'
+  const isOfFile =
+    error instanceof Error && 'syscall' in error && !/^(connect|read)$/.test(String(error.syscall))
+  return isOfFile ? whyUnwritable(error) : describeError(error)
+}

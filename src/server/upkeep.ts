@@ -1,0 +1,109 @@
+import { setTimeout as wait } from 'node:timers/promises'
+import type { ISql } from 'postgres'
+import { diskFullState } from '../db/failure.ts'
+import type { Log, LogEntry } from '../edge/log.ts'
+import type { Standing, Upkeep } from '../hub/door.ts'
+import type { AutoBackups } from './auto-backups.ts'
+import { freeBytes, megabyte, spareBytes } from './disk.ts'
+import type { LostKeys } from './folder-keys.ts'
+import type { Config } from './settings/config.ts'
+
+/** Disk and backups are looked after once in this many intervals of -poll. */
+const pollsPerLook = 5
+const lowBytes = 200 * megabyte
+/** How long PostgreSQL's word counts that its disk is full. */
+const rememberedMs = 60_000
+
+const diskWords = {
+  low: 'the disk is nearly full: make room on it',
+  full: 'the disk is full, so nothing can be stored: make room on it',
+} as const
+
+export type CaretakerDeps = Readonly<{ backups: AutoBackups; lostKeys: LostKeys | null; log: Log }>
+
+/** Looks after what an administrator would: backups, room on the disk, the signing key. */
+export class Caretaker implements Upkeep {
+  readonly #config: Config
+  readonly #deps: CaretakerDeps
+  readonly #stopping = new AbortController()
+  #running: Promise<void> = Promise.resolve()
+  #refusedAt = -Infinity
+  #toldDisk: Standing['disk'] = 'fine'
+
+  constructor(config: Config, deps: CaretakerDeps) {
+    this.#config = config
+    this.#deps = deps
+  }
+
+  start(sql: ISql): void {
+    const { signal } = this.#stopping
+    const { backups } = this.#deps
+    // A database that does not answer is logged by those who serve from it.
+    const ignore = (): void => undefined
+    this.#running = (async () => {
+      if (!signal.aborted) await backups.begin(sql).catch(ignore)
+      while (await wait(this.#config.pollMs * pollsPerLook, true, { signal }).catch(() => false)) {
+        await this.#tellDisk()
+        await backups.look(sql, signal).catch(ignore)
+      }
+    })()
+  }
+
+  /** It resolves at the latest when the pool that `start` was given has ended. */
+  async stop(): Promise<void> {
+    this.#stopping.abort()
+    this.#deps.backups.cancel()
+    await this.#running
+  }
+
+  /** Sees every entry of the log, where each door reports what the database has refused. */
+  note(entry: LogEntry): void {
+    const said = 'error' in entry ? entry.error : 'reason' in entry ? entry.reason : ''
+    if (typeof said === 'string' && said.startsWith(`${diskFullState}:`)) this.#refusedAt = performance.now()
+  }
+
+  async disk(): Promise<Standing['disk']> {
+    const { data } = this.#config
+    const wasRefused = performance.now() - this.#refusedAt < rememberedMs
+    if (data === null) return wasRefused ? 'full' : 'fine'
+    const free = await freeBytes(data)
+    return free < (wasRefused ? spareBytes : megabyte) ? 'full' : free < lowBytes ? 'low' : 'fine'
+  }
+
+  async standing(sql: ISql): Promise<Standing> {
+    const { backups, lostKeys } = this.#deps
+    const isKeyLost = (await lostKeys?.any()) ?? false
+    return { disk: await this.disk(), isKeyLost, ...(await backups.standing(sql)) }
+  }
+
+  async acceptKey(): Promise<void> {
+    await this.#deps.lostKeys?.accept()
+  }
+
+  /** Why this process is not ready; null if it is. Nodes that share a full disk elsewhere must not all be dropped. */
+  async obstacle(): Promise<string | null> {
+    return this.#config.data !== null && (await this.disk()) === 'full' ? diskWords.full : null
+  }
+
+  /** What somebody has to see to, though the server serves; null if nothing. */
+  async worry(): Promise<string | null> {
+    const disk = await this.disk()
+    const worries = [
+      disk !== 'fine' && diskWords[disk],
+      (await this.#deps.lostKeys?.any()) && 'the signing key was lost, and a new one signs the minutes',
+      this.#deps.backups.isFailing && 'backups fail',
+    ]
+    return worries.filter(Boolean).join('; ') || null
+  }
+
+  async #tellDisk(): Promise<void> {
+    const disk = await this.disk()
+    if (disk !== this.#toldDisk && disk !== 'fine')
+      this.#deps.log({
+        level: disk === 'full' ? 'error' : 'warn',
+        event: 'diskFull',
+        reason: diskWords[disk],
+      })
+    this.#toldDisk = disk
+  }
+}

@@ -3,10 +3,15 @@
 #     podman build --format docker --tag localhost/plenum .
 #     podman build --format docker --tag localhost/plenum --target deno .
 #
+# The target "data" also has PostgreSQL, and runs everything from the volume at /data.
+#
+#     podman build --format docker --tag localhost/plenum-data --target data .
+#
 # --format docker keeps HEALTHCHECK, which the OCI format lacks. With Docker, pass --file Containerfile instead.
 ARG BUILD_IMAGE=docker.io/library/node:24-trixie-slim
 ARG NODE_IMAGE=gcr.io/distroless/nodejs24-debian13
 ARG DENO_IMAGE=docker.io/denoland/deno:distroless-2.9.5
+ARG POSTGRES_IMAGE=docker.io/library/postgres:18-trixie
 
 FROM ${BUILD_IMAGE} AS build
 WORKDIR /build
@@ -40,6 +45,19 @@ HEALTHCHECK --interval=30s --timeout=10s --start-period=30s \
   CMD ["deno", "run", "--quiet", "--no-prompt", "--no-config", "--no-code-cache", "--allow-net", \
   "--allow-env=PLENUM_*,PG*,LISTEN_PID,LISTEN_FDS,LISTEN_FDNAMES,NOTIFY_SOCKET,WATCHDOG_USEC,WATCHDOG_PID,JOURNAL_STREAM,WS_NO_BUFFER_UTIL", \
   "--allow-sys=uid,gid,userInfo,homedir", "--allow-read", "--allow-write", "/plenum.js", "health"]
+
+FROM ${POSTGRES_IMAGE} AS data
+LABEL org.opencontainers.image.title="Plenum" org.opencontainers.image.licenses="MIT"
+COPY --from=build /usr/local/bin/node /usr/local/bin/node
+COPY --from=build /build/dist/plenum.js /plenum.js
+# A new volume takes the owner of this folder. PostgreSQL needs a user with an account: 999 is that of its image.
+RUN ["install", "-d", "-o", "999", "-g", "999", "-m", "700", "/data"]
+ENV PLENUM_DATA=/data/plenum
+USER 999:999
+STOPSIGNAL SIGTERM
+ENTRYPOINT ["node", "/plenum.js"]
+CMD ["serve"]
+HEALTHCHECK --interval=30s --timeout=10s --start-period=30s CMD ["node", "/plenum.js", "health"]
 
 # The last stage is built unless --target says otherwise. The comments above apply here too.
 FROM ${NODE_IMAGE} AS node

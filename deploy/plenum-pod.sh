@@ -16,6 +16,13 @@ postgres=${POSTGRES_IMAGE:-docker.io/library/postgres:18}
 network=${POD_OPTIONS:---publish=127.0.0.1:8199:8199}
 
 [ -z "$backup" ] || [ -r "$backup" ] || { echo "$backup cannot be read" >&2; exit 1; }
+if [ -n "$backup" ] && podman container exists plenum-server; then
+  echo "a restore needs new volumes, and this pod has data; nothing is changed. Save that data with" >&2
+  echo "  (umask 077; podman exec plenum-server node /plenum.js backup - > before.plenum)" >&2
+  echo "then delete it, and run this again:" >&2
+  echo "  podman pod rm --force plenum && podman volume rm plenum-database plenum-keys" >&2
+  exit 1
+fi
 
 run_plenum() {
   podman run --pod plenum --read-only --cap-drop all --security-opt no-new-privileges --volume plenum-keys:/keys:U \

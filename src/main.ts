@@ -157,12 +157,12 @@ async function serve(
   })
 }
 
-/** Prints the organiser's link, if this is a folder's first start. The journal is a log, and gets no secret. */
+/** Prints the organiser's link, if this is a folder's first start. The journal and a container's output are logs, and get no secret. */
 function welcome(link: string | null, settings: Settings): void {
   if (link === null) return
   const command = `plenum organiser -data ${JSON.stringify(settings.data.value)}`
   say(
-    isJournal(stdoutFd)
+    isJournal(stdoutFd) || (process.pid === 1 && !isatty(stdoutFd))
       ? `This command prints the organiser's link: ${command}\n`
       : `\nOpen the organiser's link, and keep it to yourself:\n\n  ${link}\n\nIf it is lost, this prints a new one: ${command}\n\n`,
   )

@@ -1,26 +1,29 @@
 import assert from 'node:assert/strict'
-import { execFileSync } from 'node:child_process'
+import { execFile, execFileSync } from 'node:child_process'
 import { once } from 'node:events'
-import { chmod, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises'
+import { chmod, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { connect, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { after, before, suite, test } from 'node:test'
 import type { TestContext } from 'node:test'
 import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
 import { freePort } from '../../demo/port.ts'
+import { newestOwn, programFolders } from '../../src/db/local/binaries.ts'
 import { createDatabase } from '../support/database.ts'
 import type { Database } from '../support/database.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { confined, limits, Podman } from '../support/podman.ts'
 import { runPlenum, currentRuntime, denoPermissions } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
-import { commandOf } from '../support/systemd-unit.ts'
+import { commandOf, podmanArguments, readSection } from '../support/systemd-unit.ts'
 import { until } from '../support/until.ts'
 
 const image = 'localhost/plenum:latest'
 const found = await Podman.find()
 const skip = found.lack ?? false
+const debians = await newestOwn({ folders: await programFolders(''), program: '/' })
 const file = (path: string): string => fileURLToPath(new URL(`../../${path}`, import.meta.url))
 
 type ImageConfig = {
@@ -167,6 +170,79 @@ suite('in a container', () => {
       const { uid, gid } = await stat(plenum.listen)
       assert.deepEqual({ uid, gid }, { uid: 65532, gid: (await stat(ours)).gid })
       await serves(podman, 'plenum', plenum, db)
+    },
+  )
+
+  test(
+    'the quadlet with a database keeps an association in its volume, and a restore checks before it stops anything',
+    { skip: skip || (!debians && "there is no PostgreSQL of Debian's") },
+    async (t) => {
+      const podman = found.podman!
+      await podman.buildData('localhost/plenum-data:latest', dirname(debians!.postgres))
+      const folder = await mkdtemp(join(tmpdir(), 'plenum-quadlet-'))
+      t.after(() => podman.ask('rm', '--force', '--ignore', '--time=0', 'plenum'))
+      t.after(() => rm(folder, { recursive: true, force: true }))
+      const listen = `127.0.0.1:${await freePort()}`
+      await writeFile(join(folder, 'settings'), `PLENUM_LISTEN=${listen}\n`)
+      const [image, ...options] = readSection(
+        await readFile(file('deploy/plenum-data.container'), 'utf8'),
+        'Container',
+      )
+        .flatMap(([key, value]) => podmanArguments(key, value))
+        .filter((part) => !part.startsWith('--ulimit='))
+        .map((part) => part.replace('=/etc/default/plenum', `=${folder}/settings`))
+      // Stand-ins on the PATH: this test's podman, and a systemctl that does what the generated unit would.
+      const programs = {
+        podman: `if [ "$1" = run ]; then shift; set -- run --timeout=240 ${limits.join(' ')} "$@"; fi; exec ${podman.command} "$@"`,
+        systemctl: `echo "$1" >>${folder}/asked
+          if [ "$1" = stop ]; then podman stop plenum; else podman run --detach --replace --log-driver=k8s-file ${options.join(' ')} ${image}; fi`,
+      }
+      for (const [name, text] of Object.entries(programs))
+        await writeFile(join(folder, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 })
+      const env = { ...process.env, PATH: `${folder}:${process.env['PATH']}` }
+      const shell = (script: string) => promisify(execFile)('sh', ['-ec', script], { cwd: folder, env })
+      const get = async (path: string) => await (await fetch(`http://${listen}${path}`)).text()
+      const ready = () =>
+        until('it is ready', async () => (await get('/readyz').catch(() => '')).startsWith('ok'), 60_000)
+      const exec = 'podman exec plenum node /plenum.js'
+
+      await shell('systemctl start plenum')
+      await ready()
+      const key = await get('/.well-known/plenum-signing-key')
+      assert.match(key, /BEGIN PUBLIC KEY/)
+      const log = await podman.must('logs', 'plenum')
+      assert.ok(log.includes('plenum organiser') && !log.includes('/organise#'), log)
+      const { stdout: link } = await shell(
+        `${exec} organiser Ada; ${exec} backup - >good; head -c 900 good >cut; ${exec} organiser Ada >/dev/null`,
+      )
+      const signIn = async () => {
+        const [headers, body] = [
+          { origin: `http://${listen}` },
+          JSON.stringify({ link: new URL(link).hash.slice(1) }),
+        ]
+        return (await fetch(`http://${listen}/organise/session`, { method: 'POST', headers, body })).status
+      }
+
+      await assert.rejects(
+        shell(`${file('deploy/plenum-restore.sh')} cut`),
+        /is incomplete[^]*has not been touched/,
+      )
+      assert.deepEqual([await readFile(join(folder, 'asked'), 'utf8'), await signIn()], ['start\n', 401])
+      const { stdout } = await shell(`${file('deploy/plenum-restore.sh')} good`)
+      await ready()
+      assert.deepEqual([await signIn(), await get('/.well-known/plenum-signing-key')], [200, key])
+      const volume = (
+        await podman.must('volume', 'inspect', '--format={{.Mountpoint}}', 'plenum-data')
+      ).trim()
+      const [former] = /before-[\d-]+/.exec(stdout)!
+      assert.match((await readdir(join(volume, former, 'backups'))).join(), /-stop-/)
+
+      await podman.must('rename', 'plenum', 'plenum-server')
+      t.after(() => podman.ask('rm', '--force', '--ignore', '--time=0', 'plenum-server'))
+      await assert.rejects(
+        shell(`${file('deploy/plenum-pod.sh')} https://example.org good`),
+        /nothing is changed/,
+      )
     },
   )
 })

@@ -13,7 +13,7 @@ import { createDatabase } from '../support/database.ts'
 import type { Database } from '../support/database.ts'
 import { currentRuntime, denoPermissions, startPlenum } from '../support/server.ts'
 import type { Plenum, PlenumOptions } from '../support/server.ts'
-import { commandOf, readSection } from '../support/systemd-unit.ts'
+import { commandOf, podmanArguments, readSection } from '../support/systemd-unit.ts'
 import { until } from '../support/until.ts'
 
 const deploy = fileURLToPath(new URL('../../deploy', import.meta.url))
@@ -24,32 +24,6 @@ const addedByQuadlet = [
   ...['--replace', '--rm', '--detach', '--pull=never'],
   ...['--sdnotify=conmon', '--cgroups=no-conmon', '--log-driver=passthrough'],
 ]
-
-/** Translates a [Container] key. A single unknown key makes the generator skip the whole unit. */
-function podmanArguments(key: string, value: string): string[] {
-  switch (key) {
-    case 'Image':
-      return [value]
-    case 'ContainerName':
-      return [`--name=${value}`]
-    case 'PodmanArgs':
-      return value.split(' ')
-    case 'Volume':
-      return [`--volume=${value}`]
-    case 'Network':
-      return [`--network=${value}`]
-    case 'DropCapability':
-      return [`--cap-drop=${value}`]
-    case 'ReadOnly':
-      return value === 'yes' ? ['--read-only'] : []
-    case 'NoNewPrivileges':
-      return value === 'yes' ? ['--security-opt=no-new-privileges'] : []
-    case 'RunInit':
-      return value === 'yes' ? ['--init'] : []
-    default:
-      throw new Error(`podman 4.4 knows no ${key}, or this test does not`)
-  }
-}
 
 const has = (program: string, ...args: string[]): boolean => spawnSync(program, args).status === 0
 
@@ -273,10 +247,12 @@ suite('under systemd', { concurrency: 3 }, () => {
       const folder = await mkdtemp(join(tmpdir(), 'plenum-units-'))
       t.after(() => rm(folder, { recursive: true, force: true }))
       await copyFile(join(deploy, 'plenum.container'), join(folder, 'plenum.container'))
+      await copyFile(join(deploy, 'plenum-data.container'), join(folder, 'data.container'))
       const env = { ...process.env, QUADLET_UNIT_DIRS: folder }
       const made = spawnSync(generator ?? '', ['-dryrun'], { env, encoding: 'utf8' })
       assert.equal(made.status, 0, made.stderr)
       assert.match(made.stdout, /^ExecStart=.*podman run .*localhost\/plenum:latest$/m)
+      assert.match(made.stdout, /^ExecStart=.*podman run .*localhost\/plenum-data:latest$/m)
     },
   )
 })

@@ -1,9 +1,9 @@
 import { execFile, execFileSync, spawn, spawnSync } from 'node:child_process'
-import { cp, mkdir, mkdtemp, readFile, realpath, rm, symlink } from 'node:fs/promises'
+import { cp, mkdir, mkdtemp, readFile, realpath, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { currentRuntime, denoBinary, Plenum } from './server.ts'
+import { builtBundle, currentRuntime, denoBinary, Plenum } from './server.ts'
 
 /** A working podman, or the reason why containers cannot run here. */
 export type Found = { podman: Podman; lack?: never } | { podman?: never; lack: string }
@@ -72,6 +72,49 @@ export class Podman {
       `--build-arg=${target.toUpperCase()}_IMAGE=${runtimeBase}`,
       checkout,
     )
+  }
+
+  /** Builds the target `data` on the PostgreSQL in `bin`, with the bundle of this checkout in place of the build stage. */
+  async buildData(image: string, bin: string): Promise<void> {
+    const stage = join(this.#folder, 'stage')
+    await cp(builtBundle, join(stage, 'build/dist/plenum.js'))
+    await cp(await realpath(process.execPath), join(stage, 'usr/local/bin/node'))
+    const accounts = join(this.#folder, 'passwd')
+    await writeFile(accounts, 'root:x:0:0::/:/bin/sh\npostgres:x:999:999::/:/bin/sh\n')
+    const same = (...paths: string[]) => Object.fromEntries(paths.map((path) => [path, path]))
+    const [home, tools] = [dirname(bin), ['sh', 'install', 'rm', 'mv', 'date']]
+    await this.#import('localhost/postgres-base', {
+      programs: {
+        ...same(`${bin}/postgres`, `${bin}/initdb`, `${home}/lib/plpgsql.so`, `${home}/lib/dict_snowball.so`),
+        ...same(...tools.map((name) => `/bin/${name}`)),
+        // For its libraries.
+        '/opt/node': process.execPath,
+      },
+      files: {
+        ...same(home.replace('/lib/', '/share/'), '/usr/share/zoneinfo/Etc', '/usr/share/zoneinfo/UTC'),
+        '/etc/passwd': accounts,
+      },
+      links: {},
+      env: { PATH: '/usr/local/bin:/bin' },
+    })
+    await this.must(
+      ...[
+        'build',
+        '--format=docker',
+        '--layers=false',
+        '--network=host',
+        ...limits,
+        '--target=data',
+        `--tag=${image}`,
+      ],
+      ...[`--build-context=build=${stage}`, `--build-arg=BUILD_IMAGE=${buildBase}`],
+      ...['--build-arg=POSTGRES_IMAGE=localhost/postgres-base', checkout],
+    )
+  }
+
+  /** This podman as a command of the shell. */
+  get command(): string {
+    return [execFileSync('which', ['podman'], { encoding: 'utf8' }).trim(), ...this.#globals].join(' ')
   }
 
   /** Lists the files of an image that are not in its base. */

@@ -14,3 +14,31 @@ export function commandOf(unit: string, key: string): string[] {
   if (!found || /["']/.test(found[1])) throw new Error(`the unit has no plain ${key}`)
   return found[1].split(/\s+/)
 }
+
+/** Translates a [Container] key. A single unknown key makes the generator skip the whole unit. */
+export function podmanArguments(key: string, value: string): string[] {
+  switch (key) {
+    case 'Image':
+      return [value]
+    case 'ContainerName':
+      return [`--name=${value}`]
+    case 'PodmanArgs':
+      return value.split(' ')
+    case 'Volume':
+      return [`--volume=${value}`]
+    case 'Network':
+      return [`--network=${value}`]
+    case 'DropCapability':
+      return [`--cap-drop=${value}`]
+    case 'AddCapability':
+      return [`--cap-add=${value}`]
+    case 'ReadOnly':
+      return value === 'yes' ? ['--read-only'] : []
+    case 'NoNewPrivileges':
+      return value === 'yes' ? ['--security-opt=no-new-privileges'] : []
+    case 'RunInit':
+      return value === 'yes' ? ['--init'] : []
+    default:
+      throw new Error(`podman 4.4 knows no ${key}, or this test does not`)
+  }
+}

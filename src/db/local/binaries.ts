@@ -81,6 +81,10 @@ export async function newestOwn({ folders }: Machine, account?: Account): Promis
 }
 
 function missing(major: number | null): string {
+  if (process.pid === 1)
+    return major === null
+      ? '-data needs PostgreSQL, which this image does not have: build it with --target data'
+      : `this folder was made by PostgreSQL ${major}, which this image does not have. To keep everything, start and stop it once with the former image`
   const command =
     process.platform === 'darwin'
       ? `brew install postgresql@${major ?? 18}`

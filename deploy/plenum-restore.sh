@@ -1,0 +1,30 @@
+#!/bin/sh
+# Restores a backup under plenum-data.container:
+#
+#     plenum-restore.sh BACKUP
+#
+# The backup is restored beside the running server, which is stopped only once that has worked. The former folder stays
+# in the volume.
+set -eu
+
+backup=${1:?usage: plenum-restore.sh BACKUP}
+[ -f "$backup" ] && [ -r "$backup" ] || { echo "$backup cannot be read" >&2; exit 1; }
+
+in_volume() {
+  podman run --rm --interactive --network none --read-only --cap-drop all --security-opt no-new-privileges \
+    --log-driver none --volume plenum-data:/data --entrypoint sh localhost/plenum-data -ec "$1"
+}
+
+in_volume 'rm -rf /data/restored; node /plenum.js restore - -data /data/restored || { rm -rf /data/restored; exit 1; }' <"$backup" ||
+  { echo "the server has not been touched" >&2; exit 1; }
+
+systemctl stop plenum
+trap 'systemctl start plenum' EXIT
+# shellcheck disable=SC2016
+in_volume 'cd /data
+  if [ -e plenum ]; then
+    former=before-$(date +%Y%m%d-%H%M%S)
+    mv plenum "$former"
+    echo "the former data is in $former, in the volume plenum-data"
+  fi
+  mv restored plenum' </dev/null

@@ -137,5 +137,12 @@ test(
       ],
     )
     assert.equal((await verifyBoth(file, { key: file.signature.key })).status, 0)
+
+    await page.setViewportSize(smallPhone)
+    await press(link('Meetings'))
+    await page.getByText('There are new minutes.').waitFor()
+    await picture(page, 'first-meeting-copy-due')
+    await Promise.all([page.waitForEvent('download'), press(button(page, 'Download a backup'))])
+    await page.getByText('There are new minutes.').waitFor({ state: 'detached' })
   },
 )

@@ -20,7 +20,7 @@ export async function prepareAssembly(tx: ISql, members: number[]): Promise<numb
     return { user, name }
   }
   const [{ zone, when }] = await tx<[{ zone: string; when: string }]>`
-    select zone, to_char(now() at time zone zone, 'YYYY-MM-DD"T"HH24:MI') "when" from plenum.association`
+    select zone, to_char(now() at time zone plenum.known_zone(zone), 'YYYY-MM-DD"T"HH24:MI') "when" from plenum.association`
   const chairs = known.filter(({ part }) => part === 'chair').map(({ user }) => user)
   const plan = {
     title: 'Annual General Meeting',

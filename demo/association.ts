@@ -22,9 +22,9 @@ type Made = { members: number[]; meeting: number | null; organiser: string }
 
 /** Names the association, and notes these ids as those of `people`. */
 export async function foundSample(tx: ISql, members: number[]): Promise<void> {
-  const [{ zone }] = await tx<[{ zone: string }]>`
-    select coalesce(min(name), 'UTC') zone from pg_timezone_names
-    where name = ${Intl.DateTimeFormat().resolvedOptions().timeZone}`
+  const here = Intl.DateTimeFormat().resolvedOptions().timeZone
+  const [isKnown] = await tx`select where plenum.known_zone(${here}) is not null`
+  const zone = isKnown ? here : 'UTC'
   await storeSettings(tx, { name: 'Riverside Rowing Club', language: 'en', zone })
   await tx`create schema demo`
   await tx`create table demo.made as select ${members}::int[] members, null::int meeting, ''::text organiser`

@@ -70,7 +70,12 @@ export type LogEntry = Readonly<{
   action: string
   meeting: string | null
   member: string | null
+  /** How many it is about, if they are too many to name. */
+  members: number | null
   organiser: string | null
 }>
+
+/** What a change of members does to one meeting: to links that have gone out, and to its chairs. */
+export type Touched = Readonly<{ meeting: string; suspended: number; replaced: number; chairs: string[] }>
 
 export const maxPaperMegabytes = 20

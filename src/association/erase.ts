@@ -4,7 +4,7 @@ import { lockMeeting, open, pending } from './meetings.ts'
 import { Refusal } from './refusal.ts'
 import { lockRoll } from './roll.ts'
 import { associationSchema } from './schema.ts'
-import { isOwn } from './settings.ts'
+import { isOwn, today } from './settings.ts'
 
 // Tables are found by their columns, so that a new one cannot be forgotten.
 
@@ -66,7 +66,7 @@ async function eraseFromSiteTables(tx: ISql, id: number): Promise<number> {
 export async function eraseMember(tx: ISql, id: number): Promise<void> {
   await lockRoll(tx)
   const [member] = await tx<{ isEntitled: boolean | null; isInMeeting: boolean }[]>`
-    select paiduntil >= current_date "isEntitled",
+    select paiduntil >= ${today(tx)} "isEntitled",
       exists (select from membership_membermeetingkey k join membership_meeting m on m.id = k.meeting_id
         where k.member_id = ${id} and m.state = ${open}) "isInMeeting"
     from membership_member join plenum.member on member_id = user_id where user_id = ${id}`

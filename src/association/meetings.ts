@@ -2,6 +2,7 @@ import type { ISql } from 'postgres'
 import * as v from 'valibot'
 import type { MeetingData, MeetingSummary } from './data.ts'
 import { filledLine, Id, line, Zone } from './fields.ts'
+import { type Actor, logLinks } from './link-log.ts'
 import { Refusal } from './refusal.ts'
 import { giveKeys, lockRoll } from './roll.ts'
 import { copyPreparation, giveUsualRules } from './rules.ts'
@@ -57,12 +58,14 @@ export async function createMeeting(tx: ISql, plan: Plan, copyOf: number | null)
     await lockMeeting(tx, copyOf)
     await copyPreparation(tx, copyOf, id)
   }
-  await changeMeeting(tx, id, plan)
+  await changeMeeting(tx, id, plan, null)
+  // The log tells of changes, and not of how a meeting began.
+  await tx`delete from plenum.link_log where meeting_id = ${id}`
   return id
 }
 
 /** Once a meeting is open, only its place, its video call and its chairs change. */
-export async function changeMeeting(tx: ISql, id: number, plan: Plan): Promise<void> {
+export async function changeMeeting(tx: ISql, id: number, plan: Plan, organiser: Actor): Promise<void> {
   await lockRoll(tx)
   const state = await lockMeeting(tx, id)
   if (state > open) throw new Refusal(409, 'over', 'the meeting is over')
@@ -70,8 +73,8 @@ export async function changeMeeting(tx: ISql, id: number, plan: Plan): Promise<v
   else if (!isSameNotice(await readMeeting(tx, id), plan))
     throw new Refusal(409, 'opened', 'the meeting is open: its title, time and members are fixed')
   await tx`update plenum.details set place = ${plan.place}, call_url = ${plan.call} where meeting_id = ${id}`
-  await giveKeys(tx)
-  await storeChairs(tx, id, plan.chairs)
+  await giveKeys(tx, organiser)
+  await storeChairs(tx, id, plan.chairs, organiser)
 }
 
 const isSameNotice = (known: MeetingData, { title, when, members }: Plan): boolean =>
@@ -85,11 +88,11 @@ async function storeNotice(
   id: number,
   { title, when, zone, chairs, members }: Plan,
 ): Promise<void> {
-  await requireZone(tx, zone)
+  const known = await requireZone(tx, zone)
   const [{ exists }] = await tx<[{ exists: boolean }]>`
     update membership_meeting
-    set name = ${title}, dateandtime = ${when}::text::timestamp at time zone ${zone}, allmembers = ${members === null}
-    where id = ${id} returning dateandtime at time zone ${zone} = ${when}::text::timestamp as exists`
+    set name = ${title}, dateandtime = ${when}::text::timestamp at time zone ${known}, allmembers = ${members === null}
+    where id = ${id} returning dateandtime at time zone ${known} = ${when}::text::timestamp as exists`
   if (!exists) throw new Refusal(400, 'noSuchTime', `the clocks skip ${when} in ${zone}`)
   await tx`update plenum.details set timezone = ${zone} where meeting_id = ${id}`
   await tx`delete from membership_meeting_members where meeting_id = ${id}`
@@ -99,7 +102,7 @@ async function storeNotice(
       select ${id}, member_id from plenum.member where member_id in (select unnest(${[...members, ...chairs]}::int[]))`
 }
 
-async function storeChairs(tx: ISql, id: number, chairs: number[]): Promise<void> {
+async function storeChairs(tx: ISql, id: number, chairs: number[], organiser: Actor): Promise<void> {
   const [without] = await tx<{ name: string }[]>`
     select coalesce(p.fullname, chair::text) as name
     from unnest(${chairs}::int[]) chair left join membership_member p on p.user_id = chair
@@ -111,18 +114,21 @@ async function storeChairs(tx: ISql, id: number, chairs: number[]): Promise<void
       'a chair has to be a member who may vote in the meeting, or one of its guests',
       without,
     )
-  await tx`
-    delete from membership_meeting_meetingadmins where meeting_id = ${id} and member_id <> all(${chairs}::int[])`
-  await tx`
+  const gone = await tx<{ member: number }[]>`
+    delete from membership_meeting_meetingadmins where meeting_id = ${id} and member_id <> all(${chairs}::int[])
+    returning member_id member`
+  const come = await tx<{ member: number }[]>`
     insert into membership_meeting_meetingadmins (meeting_id, member_id)
-    select ${id}, unnest(${chairs}::int[]) on conflict do nothing`
+    select ${id}, unnest(${chairs}::int[]) on conflict do nothing returning member_id member`
+  for (const { member } of gone) await logLinks(tx, { action: 'unchair', meeting: id, member, organiser })
+  for (const { member } of come) await logLinks(tx, { action: 'chair', meeting: id, member, organiser })
 }
 
 /** All meetings, the latest first, or only one. */
 export async function listMeetings(sql: ISql, only: number | null = null): Promise<MeetingSummary[]> {
   return await sql<MeetingSummary[]>`
-    with known as materialized (select name from pg_timezone_names)
-    select m.id, m.name title, to_char(m.dateandtime at time zone z.zone, 'YYYY-MM-DD"T"HH24:MI') "when", z.zone,
+    select m.id, m.name title, to_char(m.dateandtime at time zone coalesce(known, current_setting('timezone')), 'YYYY-MM-DD"T"HH24:MI') "when",
+      case when known is null then current_setting('timezone') else d.timezone end zone,
       coalesce(d.place, '') place, coalesce(d.call_url, '') call,
       case m.state when ${pending} then 'pending' when ${open} then 'open' else 'over' end state,
       (select count(*)::int from membership_membermeetingkey where meeting_id = m.id)
@@ -135,7 +141,7 @@ export async function listMeetings(sql: ISql, only: number | null = null): Promi
       exists (select from plenum.seal where meeting_id = m.id) "hasMinutes"
     from membership_meeting m left join plenum.details d on d.meeting_id = m.id
       -- The desk takes any zone that browsers know.
-      cross join lateral (select coalesce((select name from known where name = d.timezone), current_setting('timezone')) zone) z
+      cross join plenum.known_zone(d.timezone) known
     where ${only}::int is null or m.id = ${only}
     order by m.dateandtime desc, m.id desc`
 }

@@ -1,16 +1,12 @@
 import type { ISql } from 'postgres'
-import { lockSpace } from '../db/schema.ts'
-import { newKey } from '../db/site-tables.ts'
+import { settleKeys } from './keys.ts'
+import { type Actor, logMembers } from './link-log.ts'
+import { lockRoll } from './roll-lock.ts'
+
+export { lockRoll }
 
 /** The site's members must have a country. ISO 3166 leaves this code to its users. */
 export const noCountry = 'ZZ'
-
-const rollLock = 40
-
-/** Makes transactions that change members or meetings run one after another. Call it before reading what will change. */
-export async function lockRoll(tx: ISql): Promise<void> {
-  await tx`select pg_advisory_xact_lock(${lockSpace}, ${rollLock})`
-}
 
 export type NewMember = Readonly<{
   name: string
@@ -46,31 +42,18 @@ const paidUntil = (sql: ISql) => sql`case when entitled then coalesce(left_on, d
 
 /**
  * Brings the site's tables in line with `plenum.member`: who is entitled, and who has a key to each meeting that is not
- * finished. Call it in every transaction that changes members or meetings. Existing keys stay as they are. Those who are
- * no longer invited lose theirs, unless the meeting is open, which has fixed its voting list.
+ * finished (`settleKeys`). Call it in every transaction that changes members or meetings.
  */
-export async function giveKeys(tx: ISql): Promise<void> {
+export async function giveKeys(tx: ISql, organiser: Actor = null): Promise<void> {
   await lockRoll(tx)
   await tx`
     update membership_member p set paiduntil = ${paidUntil(tx)} from plenum.member m
     where m.member_id = p.user_id and p.paiduntil is distinct from ${paidUntil(tx)}`
   const meetings = await tx<{ id: number; state: number }[]>`
     select id, state from membership_meeting where state < 2 order by id`
-  for (const { id, state } of meetings) {
-    if (state === 0)
-      await tx`
-        delete from membership_membermeetingkey where meeting_id = ${id} and member_id in (
-          select member_id from membership_membermeetingkey where meeting_id = ${id}
-          except select member_id from plenum.entitled(${id}::bigint)
-          except select member_id from plenum.invited_guest where meeting_id = ${id})`
-    const missing = await tx<{ id: number }[]>`
-      select member_id::int id from plenum.entitled(${id}::bigint)
-      except select member_id from membership_membermeetingkey where meeting_id = ${id}
-      order by id`
-    if (missing.length > 0)
-      await tx`
-        insert into membership_membermeetingkey (key, meeting_id, member_id)
-        select key, ${id}, member
-        from unnest(${missing.map(() => newKey())}::text[], ${missing.map((one) => one.id)}::int[]) k (key, member)`
+  for (const { id: meeting, state } of meetings) {
+    const changes = await settleKeys(tx, meeting, state > 0)
+    for (const action of ['suspended', 'replaced', 'added'] as const)
+      await logMembers(tx, { action, meeting, organiser }, changes[action])
   }
 }

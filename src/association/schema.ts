@@ -85,6 +85,22 @@ const guests = `
   );
   create index invited_guest_meeting on plenum.invited_guest (meeting_id)`
 
+const suspendedKeys = `
+  -- A row that was taken out of membership_membermeetingkey, and may come back.
+  create table plenum.suspended_key (
+    meeting_id bigint not null,
+    member_id integer not null,
+    key_id integer not null,
+    key text not null,
+    allowrejoin boolean not null,
+    primary key (meeting_id, member_id)
+  );
+  -- The member's address when the link was mailed, or exported for a mail merge.
+  alter table plenum.invitation add column address text;
+  update plenum.invitation set address = sent_to;
+  -- How many members an entry is about, if it names none and is not about all.
+  alter table plenum.link_log add column members integer`
+
 /** What the site's tables lack. */
 export const associationSchema: DoorSchema = {
   migrations: {
@@ -92,6 +108,7 @@ export const associationSchema: DoorSchema = {
     30: papers,
     31: invitationTables,
     33: guests,
+    36: suspendedKeys,
   },
   belongs: isOwn,
   async progress(sql) {

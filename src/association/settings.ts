@@ -1,4 +1,4 @@
-import type { ISql } from 'postgres'
+import type { ISql, PendingQuery, Row } from 'postgres'
 import type { AssociationConfig } from './flags.ts'
 import { Refusal } from './refusal.ts'
 
@@ -26,12 +26,17 @@ export async function storeSettings(sql: ISql, { name, language, zone }: Setting
   await sql`update plenum.association set name = ${name}, language = ${language}, zone = ${zone}`
 }
 
-/** Browsers know old names of zones, which some systems leave out. */
-export async function requireZone(sql: ISql, zone: string): Promise<void> {
-  const [known] = await sql`select from pg_timezone_names where name = ${zone}`
-  if (!known)
+/** Returns the database's name for a zone. What is stored is the browser's, which may be another. */
+export async function requireZone(sql: ISql, zone: string): Promise<string> {
+  const [{ known }] = await sql<[{ known: string | null }]>`select plenum.known_zone(${zone}) known`
+  if (known === null)
     throw new Refusal(400, 'invalid', `the database does not know the zone ${zone}`, { field: 'zone' })
+  return known
 }
+
+/** SQL for the present day in the association's zone. */
+export const today = (sql: ISql): PendingQuery<Row[]> => sql`(
+  select (now() at time zone coalesce(plenum.known_zone(zone), current_setting('timezone')))::date from plenum.association)`
 
 /** Keeps the server's address, so that commands print the right links without the server's flags. */
 export async function rememberUrl(sql: ISql, { url, ownUrl }: AssociationConfig): Promise<void> {

@@ -12,6 +12,7 @@ import { floorTables } from './floor/schema.ts'
 import { minutesHistory, minutesTables } from './minutes/schema.ts'
 import { officeTables } from './office/schema.ts'
 import { detailsTable } from './details/schema.ts'
+import { zoneFunctions } from './details/zones.ts'
 import { electionColumns } from './assembly/election-schema.ts'
 import { hallTables } from './hall/schema.ts'
 
@@ -158,6 +159,7 @@ const migrations: Migrations = {
   32: hallTables,
   34: weightTables,
   35: itemNominations,
+  36: zoneFunctions,
 }
 
 const site: ForeignTables = {

@@ -3,7 +3,7 @@ import { languages } from '../../texts/languages.ts'
 import type { Overview } from '../data.ts'
 import { filledLine, Zone } from '../fields.ts'
 import { firstOrganiser, nameFirstOrganiser } from '../organisers.ts'
-import { baseUrl, readSettings, storeSettings } from '../settings.ts'
+import { baseUrl, readSettings, storeSettings, today } from '../settings.ts'
 import { type Api, type ApiDeps, newApi, readJson } from './api.ts'
 
 const SettingsFields = v.object({
@@ -18,7 +18,7 @@ export function associationRoutes({ sql, transaction, config }: ApiDeps): Api {
   const api = newApi()
   api.get('/association', async (c) => {
     const [counts] = await sql<Pick<Overview, 'members' | 'entitled' | 'firstMeeting' | 'hasInvited'>[]>`
-      select count(*)::int members, (count(*) filter (where paiduntil >= current_date))::int entitled,
+      select count(*)::int members, (count(*) filter (where paiduntil >= ${today(sql)}))::int entitled,
         (select min(id) from membership_meeting) "firstMeeting",
         exists (select from membership_meeting where state > 0)
           or exists (select from plenum.link_log where action in ('exported', 'printed', 'mailed')) "hasInvited"

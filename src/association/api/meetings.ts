@@ -4,7 +4,7 @@ import { Id } from '../fields.ts'
 import { logLinks } from '../link-log.ts'
 import { changeMeeting, createMeeting, listMeetings, PlanFields, readMeeting } from '../meetings.ts'
 import { Refusal } from '../refusal.ts'
-import { baseUrl } from '../settings.ts'
+import { baseUrl, today } from '../settings.ts'
 import { type Api, type ApiDeps, check, idOf, newApi, readJson } from './api.ts'
 
 export const meetingPath = '/meetings/:meeting{[0-9]+}'
@@ -22,7 +22,7 @@ export function meetingRoutes({ sql, transaction, config }: ApiDeps): Api {
     c.json(
       await sql<Person[]>`
         select user_id id, fullname as name, number from membership_member join plenum.member on member_id = user_id
-        where paiduntil >= current_date order by fullname, user_id`,
+        where paiduntil >= ${today(sql)} order by fullname, user_id`,
     ),
   )
   api.get('/meetings', async (c) => c.json(await listMeetings(sql)))
@@ -33,7 +33,7 @@ export function meetingRoutes({ sql, transaction, config }: ApiDeps): Api {
   api.get(meetingPath, async (c) => c.json(await readMeeting(sql, idOf(c, 'meeting'))))
   api.put(meetingPath, async (c) => {
     const plan = await readJson(c, PlanFields)
-    await transaction((tx) => changeMeeting(tx, idOf(c, 'meeting'), plan))
+    await transaction((tx) => changeMeeting(tx, idOf(c, 'meeting'), plan, c.var.organiser.name))
     return c.json({})
   })
   // A meeting's pages are only reached with a member's key. So this shows a link, and is logged as that.

@@ -39,7 +39,7 @@ export function organiserRoutes({ sql, transaction, config }: ApiDeps): Api {
   api.get('/log', async (c) =>
     c.json(
       await sql<LogEntry[]>`
-        select l.id::int, to_json(l.done_at) as at, l.action, m.name meeting, p.fullname member, l.organiser
+        select l.id::int, to_json(l.done_at) as at, l.action, m.name meeting, p.fullname member, l.members, l.organiser
         from plenum.link_log l left join membership_meeting m on m.id = l.meeting_id
           left join membership_member p on p.user_id = l.member_id
         order by l.id desc limit ${shownEntries}`,

@@ -50,9 +50,9 @@ ${items.length === 0 ? null : markup`<div><h2>${t('notice.agenda')}</h2><ul>${it
   return { title: notice.title, body }
 }
 
-export const endedPage = (t: InvitationTexts): Page => ({
-  title: t('join.ended'),
-  body: saying(t('join.ended'), t('join.endedAbout')),
+export const deadPage = (why: 'ended' | 'suspended', t: InvitationTexts): Page => ({
+  title: t(`join.${why}`),
+  body: saying(t(`join.${why}`), t(`join.${why}About`)),
 })
 
 export function codePage(association: string, typed: string, fault: string | null, t: InvitationTexts): Page {

@@ -7,8 +7,8 @@ import { languages } from '../../texts/languages.ts'
 import { type ApiDeps, idOf, readBytes } from '../api/api.ts'
 import { readSettings } from '../settings.ts'
 import { findCode, mayTry, readCode } from './codes.ts'
-import { codePage, endedPage, linkPage, showPage } from './join-pages.ts'
-import { noteUse, ownerOf } from './links.ts'
+import { codePage, deadPage, linkPage, showPage } from './join-pages.ts'
+import { isSuspended, noteUse, ownerOf } from './links.ts'
 import { type InvitationTexts, knownLanguage, readNotice, textsIn } from './notice.ts'
 
 /** A key of any length, so that a link which a mail program has cut off gets its explanation. */
@@ -37,7 +37,7 @@ export function joinRoutes(deps: ApiDeps, served: MiddlewareHandler): Hono {
       if (!(await authThrottle.refused(callerOf(c).address)))
         return refuseRequest(c, 429, 'too many wrong links')
       const t = textsFor(c, (await readSettings(sql)).language)
-      return showPage(c, t, 404, endedPage(t))
+      return showPage(c, t, 404, deadPage((await isSuspended(sql, meeting, key)) ? 'suspended' : 'ended', t))
     }
     if (c.req.method === 'POST') return await enter(c, '../../', meeting, key)
     const notice = await readNotice(sql, meeting)

@@ -1,7 +1,7 @@
 import type { ISql } from 'postgres'
 import { newKey } from '../../db/site-tables.ts'
 import { row } from '../../edge/csv.ts'
-import { logLinks } from '../link-log.ts'
+import { type Action, logLinks } from '../link-log.ts'
 import { Refusal } from '../refusal.ts'
 import { lockRoll } from '../roll.ts'
 import { newCode } from './codes.ts'
@@ -26,7 +26,7 @@ export type Asking = Readonly<{ meeting: number; whom: Whom; organiser: string |
 export const notInvited = (): Refusal =>
   new Refusal(404, 'notInvited', 'this member has no link to the meeting')
 
-export const logAsking = (tx: ISql, action: string, { meeting, whom, organiser }: Asking): Promise<void> =>
+export const logAsking = (tx: ISql, action: Action, { meeting, whom, organiser }: Asking): Promise<void> =>
   logLinks(tx, { action, meeting, member: typeof whom === 'string' ? null : whom.member, organiser })
 
 /** The only way to read links, so that none is read without an entry in the log. */
@@ -49,10 +49,11 @@ async function takeLinks(
 export async function exportLinks(tx: ISql, action: 'exported' | 'shown', asking: Asking): Promise<Holder[]> {
   const holders = await takeLinks(tx, action, asking)
   await tx`
-    insert into plenum.invitation (key_id, meeting_id, member_id, exported_at)
-    select id, meeting_id, member_id, now() from membership_membermeetingkey
-    where id in (select unnest(${holders.map(({ keyId }) => keyId)}::int[]))
-    on conflict (key_id) do update set exported_at = now()`
+    insert into plenum.invitation as known (key_id, meeting_id, member_id, exported_at, address)
+    select id, meeting_id, member_id, now(), case when ${action === 'exported'} then email end
+    from unnest(${holders.map(({ keyId }) => keyId)}::int[], ${holders.map(({ email }) => email)}::text[]) given (id, email)
+      join membership_membermeetingkey using (id)
+    on conflict (key_id) do update set exported_at = now(), address = coalesce(known.address, excluded.address)`
   return holders
 }
 
@@ -89,6 +90,7 @@ export async function replaceLink(
     update membership_membermeetingkey set key = ${newKey()} where meeting_id = ${meeting} and member_id = ${member}`
   if (count === 0) throw notInvited()
   await tx`delete from plenum.invitation where meeting_id = ${meeting} and member_id = ${member}`
+  await tx`delete from plenum.suspended_key where meeting_id = ${meeting} and member_id = ${member}`
   await logLinks(tx, { action: 'replaced', meeting, member, organiser })
 }
 
@@ -98,6 +100,14 @@ export async function ownerOf(sql: ISql, meeting: number, key: string): Promise<
     select p.fullname as name from membership_membermeetingkey k join membership_member p on p.user_id = k.member_id
     where k.meeting_id = ${meeting} and k.key = ${key}`
   return owner?.name ?? null
+}
+
+/** Whether this link waits for its member to be invited again. One that another has replaced does not. */
+export async function isSuspended(sql: ISql, meeting: number, key: string): Promise<boolean> {
+  const found = await sql`
+    select from plenum.suspended_key s where meeting_id = ${meeting} and key = ${key} and not exists (
+      select from membership_membermeetingkey where meeting_id = s.meeting_id and member_id = s.member_id)`
+  return found.length > 0
 }
 
 export async function noteUse(sql: ISql, meeting: number, key: string): Promise<void> {

@@ -47,6 +47,8 @@ export type Claimed = Addressee & Readonly<{ keyId: number; meeting: number; cla
 
 /** Takes the next turn of the rate, which all nodes share, and the mail that has waited longest. */
 export async function claimMail(tx: ISql): Promise<Claimed | null> {
+  // A change of the address either is seen here, or sees where the link goes.
+  await lockRoll(tx)
   const turn = await tx`select from plenum.mail_server where next_at <= now() for update skip locked`
   if (turn.length === 0) return null
   const [mail] = await tx<(Claimed & { isWanted: boolean })[]>`
@@ -61,9 +63,14 @@ export async function claimMail(tx: ISql): Promise<Claimed | null> {
       left join membership_meeting m on m.id = k.meeting_id
       left join membership_member p on p.user_id = k.member_id left join ${addressees(tx)} e on e.member_id = k.member_id`
   if (!mail) return null
-  if (mail.isWanted) await tx`update plenum.mail_server set next_at = now() + interval '1 hour' / per_hour`
-  else await tx`update plenum.invitation set due_at = null, claim = null where key_id = ${mail.keyId}`
-  return mail.isWanted ? mail : null
+  if (!mail.isWanted) {
+    await tx`update plenum.invitation set due_at = null, claim = null where key_id = ${mail.keyId}`
+    return null
+  }
+  await tx`update plenum.mail_server set next_at = now() + interval '1 hour' / per_hour`
+  // From now on the link may be at this address, even if the mail server is never heard to confirm it.
+  await tx`update plenum.invitation set address = coalesce(address, ${mail.email}) where key_id = ${mail.keyId}`
+  return mail
 }
 
 export async function renewClaim(sql: ISql, { keyId, claim }: Claimed): Promise<void> {
@@ -84,7 +91,8 @@ export async function settleMail(
     trouble === null
       ? tx`due_at = null, refusal = null, sent_at = now(), sent_to = ${email}`
       : trouble.kind === 'recipient'
-        ? tx`due_at = null, refusal = ${trouble.answer}`
+        ? tx`due_at = null, refusal = ${trouble.answer},
+          address = case when num_nonnulls(sent_at, exported_at) > 0 then address end`
         : trouble.kind === 'later'
           ? tx`due_at = ${unlessStopped(tx`least(2 ^ least(tries, 6), 60) * interval '1 minute'`)},
             tries = tries + 1, refusal = ${trouble.answer}`

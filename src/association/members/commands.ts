@@ -6,6 +6,7 @@ import { FileError, mib } from '../../edge/text-file.ts'
 import type { Outcome, OwnFlag } from '../../hub/door.ts'
 import { onOwnDatabase } from '../own-command.ts'
 import { readSettings } from '../settings.ts'
+import { touchedLines } from '../touched.ts'
 import { todayIn } from '../list/dates.ts'
 import { guessLayout, likeliestSheet } from '../list/layout.ts'
 import { readList } from '../list/list.ts'
@@ -138,7 +139,7 @@ async function run(sql: Sql, asked: Asked): Promise<Outcome> {
   try {
     const { members, lines } = await readFile(asked, todayIn((await readSettings(sql)).zone))
     const request = { members, answers: answersOf(asked, members), keepsOthers: asked.keepsOthers }
-    const { plan, isMade } = asked.isDryRun
+    const { plan, isMade, touched } = asked.isDryRun
       ? { ...(await planOf(sql, request)), isMade: false }
       : await sql.begin((tx) => importList(tx, request))
     const end = isMade
@@ -146,7 +147,10 @@ async function run(sql: Sql, asked: Asked): Promise<Outcome> {
       : asked.isDryRun
         ? 'this is a dry run: nothing is changed'
         : 'nothing is imported: say who the doubtful are, with -same ROWS and -different ROWS (numbers with commas, or all)'
-    return { text: [...lines, ...planLines(plan), end].join('\n'), ok: isMade || asked.isDryRun }
+    return {
+      text: [...lines, ...touchedLines(touched), ...planLines(plan), end].join('\n'),
+      ok: isMade || asked.isDryRun,
+    }
   } catch (error) {
     if (error instanceof FileError)
       return { text: `nothing is imported: ${file} ${error.message}`, ok: false }

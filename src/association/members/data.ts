@@ -1,4 +1,5 @@
 // What the API sends and takes about members. The page imports these types.
+import type { Touched } from '../data.ts'
 import type { Listed } from '../list/types.ts'
 import type { Answers, Change, Doubt, Member } from './match.ts'
 
@@ -25,5 +26,6 @@ export type Preview = Readonly<{
   /** The rows of all doubts that have no answer. */
   open: number[]
   unchanged: number
+  touched: Touched[]
   stamp: string
 }>

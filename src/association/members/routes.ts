@@ -3,10 +3,12 @@ import * as v from 'valibot'
 import { byteOrderMark } from '../../edge/csv.ts'
 import { mib } from '../../edge/text-file.ts'
 import { type Api, type ApiDeps, check, idOf, newApi, readJson } from '../api/api.ts'
+import type { Touched } from '../data.ts'
 import { filledLine, line } from '../fields.ts'
 import { Refusal } from '../refusal.ts'
 import { addMembers, giveKeys, lockRoll } from '../roll.ts'
 import { readSettings } from '../settings.ts'
+import { touchedBy } from '../touched.ts'
 import type { Preview, Some } from './data.ts'
 import { todayIn } from '../list/dates.ts'
 import { isAddress } from '../list/cells.ts'
@@ -66,7 +68,11 @@ const maxImportBytes = 24 * mib
 
 const some = <One>(all: readonly One[]): Some<One> => ({ count: all.length, first: all.slice(0, 100) })
 
-function previewOf({ added, changed, freed, gone, doubts, unchanged }: Plan, stamp: string): Preview {
+function previewOf(
+  { added, changed, freed, gone, doubts, unchanged }: Plan,
+  stamp: string,
+  touched: Touched[],
+): Preview {
   const open = doubts.filter(({ isSame }) => isSame === null)
   return {
     added: some(added),
@@ -76,6 +82,7 @@ function previewOf({ added, changed, freed, gone, doubts, unchanged }: Plan, sta
     doubts: some(doubts.length > 100 ? [...open, ...doubts.filter(({ isSame }) => isSame !== null)] : doubts),
     open: open.map(({ listed }) => listed.row),
     unchanged,
+    touched,
     stamp,
   }
 }
@@ -107,31 +114,35 @@ export function memberRoutes({ sql, transaction }: ApiDeps): Api {
     const [id] = await transaction(async (tx) => {
       await refuseTakenNumber(tx, member.number, 0)
       const ids = await addMembers(tx, [{ ...member, leftOn: member.left }])
-      await giveKeys(tx)
+      await giveKeys(tx, c.var.organiser.name)
       return ids
     })
     return c.json({ id })
   })
   api.put('/members/:member{[0-9]+}', async (c) => {
     const member = { ...(await readJson(c, MemberFields)), id: idOf(c, 'member') }
-    await transaction(async (tx) => {
+    const touched = await transaction(async (tx) => {
       await refuseTakenNumber(tx, member.number, member.id)
-      if ((await updateMembers(tx, [member])) === 0)
+      const foreseen = await touchedBy(tx, [member])
+      if ((await updateMembers(tx, [member], c.var.organiser.name)) === 0)
         throw new Refusal(404, 'noMember', 'there is no such member')
-      await giveKeys(tx)
+      await giveKeys(tx, c.var.organiser.name)
+      return foreseen
     })
-    return c.json({})
+    return c.json({ touched })
   })
   api.post('/members/import', async (c) => {
     const request = await readJson(c, ImportFields, maxImportBytes)
     try {
       if (request.stamp === undefined) {
-        const { plan, stamp } = await planOf(sql, request)
-        return c.json(previewOf(plan, stamp))
+        const { plan, stamp, touched } = await planOf(sql, request)
+        return c.json(previewOf(plan, stamp, touched))
       }
-      const { plan, isMade } = await transaction((tx) => importList(tx, request))
+      const { plan, isMade, touched } = await transaction((tx) =>
+        importList(tx, request, c.var.organiser.name),
+      )
       if (!isMade) throw new ListError('answerDoubts')
-      return c.json(previewOf(plan, request.stamp))
+      return c.json(previewOf(plan, request.stamp, touched))
     } catch (error) {
       if (!(error instanceof ListError)) throw error
       throw new Refusal(409, error.remark.code, remarkLine(error.remark), error.remark.values)

@@ -1,6 +1,9 @@
 import { createHash } from 'node:crypto'
 import type { ISql, PendingQuery, Row } from 'postgres'
+import type { Touched } from '../data.ts'
+import type { Actor } from '../link-log.ts'
 import { addMembers, giveKeys, lockRoll } from '../roll.ts'
+import { logChanges, touchedBy } from '../touched.ts'
 import type { Found, ImportRequest } from './data.ts'
 import { limits, ListError } from '../list/remark.ts'
 import { type Member, type Plan, planImport } from './match.ts'
@@ -29,7 +32,8 @@ export async function findMembers(sql: ISql, search: string, skipped: number): P
 }
 
 /** Call `giveKeys` before the commit. Returns how many of them exist. */
-export async function updateMembers(tx: ISql, changed: readonly Member[]): Promise<number> {
+export async function updateMembers(tx: ISql, changed: readonly Member[], organiser: Actor): Promise<number> {
+  await logChanges(tx, changed, organiser)
   const { count } = await tx`
     with given as materialized (
       select * from json_to_recordset(${JSON.stringify(changed)}::text::json)
@@ -43,14 +47,21 @@ export async function updateMembers(tx: ISql, changed: readonly Member[]): Promi
 }
 
 /** What a list would change. `stamp` is another as soon as any member is. */
-export async function planOf(sql: ISql, request: ImportRequest): Promise<{ plan: Plan; stamp: string }> {
+export async function planOf(
+  sql: ISql,
+  request: ImportRequest,
+): Promise<{ plan: Plan; stamp: string; touched: Touched[] }> {
   const before = await readMembers(sql)
   const plan = planImport(before, request.members, request)
   const staying = before.filter(({ entitled }) => entitled).length - plan.gone.length
   if (staying + plan.added.length > limits.members) throw new ListError('tooMany', { most: limits.members })
   const hash = createHash('sha256')
   for (const member of before) hash.update(JSON.stringify(member))
-  return { plan, stamp: hash.digest('base64url') }
+  const touched = await touchedBy(
+    sql,
+    [...plan.changed, ...plan.gone].map(({ after }) => after),
+  )
+  return { plan, stamp: hash.digest('base64url'), touched }
 }
 
 /** One statement's worth, which keeps the memory of a large import small. */
@@ -61,13 +72,18 @@ const batch = 5000
  *
  * @throws ListError if the members are no longer those of the request's preview
  */
-export async function importList(tx: ISql, request: ImportRequest): Promise<{ plan: Plan; isMade: boolean }> {
+export async function importList(
+  tx: ISql,
+  request: ImportRequest,
+  organiser: Actor = null,
+): Promise<{ plan: Plan; isMade: boolean; touched: Touched[] }> {
   await lockRoll(tx)
-  const { plan, stamp } = await planOf(tx, request)
+  const { plan, stamp, touched } = await planOf(tx, request)
   if ((request.stamp ?? stamp) !== stamp) throw new ListError('changedMeanwhile')
-  if (plan.doubts.some(({ isSame }) => isSame === null)) return { plan, isMade: false }
+  if (plan.doubts.some(({ isSame }) => isSame === null)) return { plan, isMade: false, touched }
   const changed = [...plan.changed, ...plan.gone, ...plan.freed].map(({ after }) => after)
-  for (let at = 0; at < changed.length; at += batch) await updateMembers(tx, changed.slice(at, at + batch))
+  for (let at = 0; at < changed.length; at += batch)
+    await updateMembers(tx, changed.slice(at, at + batch), organiser)
   for (let at = 0; at < plan.added.length; at += batch)
     await addMembers(
       tx,
@@ -82,6 +98,6 @@ export async function importList(tx: ISql, request: ImportRequest): Promise<{ pl
           weight,
         })),
     )
-  await giveKeys(tx)
-  return { plan, isMade: true }
+  await giveKeys(tx, organiser)
+  return { plan, isMade: true, touched }
 }

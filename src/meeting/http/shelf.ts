@@ -2,6 +2,7 @@ import type { Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
 import { Batcher } from '../../hub/batcher.ts'
 import { readHead, type RecordHead } from '../store/record.ts'
+import { localIn } from '../record/zone.ts'
 import { openMinutes } from '../store/minutes.ts'
 import type { Minutes } from '../minutes/facts.ts'
 import type { Signer } from '../minutes/sign.ts'
@@ -57,6 +58,8 @@ export class Shelf {
     if (!minutes) return null
     // The site may have renamed or moved the meeting since.
     const { name, scheduled } = minutes.facts.meeting
-    return { minutes, head: { ...head, name, scheduled } }
+    // Files are named after the day at the meeting's place.
+    const opened = localIn(minutes.facts.details?.timezone)?.(minutes.facts.opened) ?? head.opened
+    return { minutes, head: { ...head, name, scheduled, opened } }
   }
 }

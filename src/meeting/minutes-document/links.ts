@@ -4,9 +4,13 @@ import type { Wording } from './wording.ts'
 
 /** Who got at members' links while the meeting was open, and so could have voted for them. */
 export function links(facts: MinutesFacts, { t, times }: Wording): Block[] {
-  const rows = (facts.links ?? []).map(({ at, action, member, organiser }) => [
+  const rows = (facts.links ?? []).map(({ at, action, member, members, organiser }) => [
     times.short(at),
-    member === null ? t('links.all', { action }) : t('links.one', { action, name: member }),
+    member !== null
+      ? t('links.one', { action, name: member })
+      : members !== undefined
+        ? t('links.many', { action, n: members })
+        : t('links.all', { action }),
     organiser ?? t('links.command'),
   ])
   return rows.length === 0

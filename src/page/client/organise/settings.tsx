@@ -38,9 +38,15 @@ function LinkLog({ data: entries, fault }: Loaded<LogEntry[]>): JSX.Element {
       <p>{t(entries?.length === 0 ? 'log.empty' : 'log.about')}</p>
       <Fault>{fault}</Fault>
       <ul class="rows">
-        {entries?.map(({ id, at, action, meeting, member, organiser }) => (
+        {entries?.map(({ id, at, action, meeting, member, members, organiser }) => (
           <li key={id}>
-            <p>{member === null ? t('log.all', { action }) : t('log.one', { action, name: member })}</p>
+            <p>
+              {member !== null
+                ? t('log.one', { action, name: member })
+                : members !== null
+                  ? t('log.many', { action, n: members })
+                  : t('log.all', { action })}
+            </p>
             <p class="hint">
               {[momentOf(at), organiser ?? t('log.command'), meeting].filter(Boolean).join(' · ')}
             </p>

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import type { Touched } from '../../../../association/data.ts'
 import { isAddress } from '../../../../association/list/cells.ts'
 import { limits } from '../../../../association/list/remark.ts'
 import { readWeight } from '../../../../association/list/weights.ts'
@@ -54,8 +55,13 @@ export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX
       weight,
       entitled,
     }
-    await (member ? call('PUT', `/members/${member.id}`, fields) : call('POST', '/members', fields))
-    await onDone(t('saved', { name: typed.name.trim() }))
+    const { touched } = await call<{ touched?: Touched[] }>(
+      member ? 'PUT' : 'POST',
+      member ? `/members/${member.id}` : '/members',
+      fields,
+    )
+    const isReplaced = touched?.some(({ replaced }) => replaced > 0)
+    await onDone(t(isReplaced ? 'savedReplaced' : 'saved', { name: typed.name.trim() }))
   }
   const beside = (
     <>

@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import type { Preview, Some } from '../../../../association/members/data.ts'
 import type { Answers } from '../../../../association/members/match.ts'
 import { changeLine, doubtLine, personLine } from '../../../../association/members/words.ts'
+import { TouchedLinks } from '../touched.tsx'
 import { t } from './texts.ts'
 
 /** Asks for each doubtful row whether it is the member whom it resembles. */
@@ -57,6 +58,7 @@ export function Changes({ preview }: { preview: Preview }): JSX.Element {
       .join(' – ')
   return (
     <>
+      <TouchedLinks touched={preview.touched} />
       <Group
         title={t('gone', { count: gone.count })}
         some={gone}

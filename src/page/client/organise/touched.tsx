@@ -1,0 +1,26 @@
+import type { JSX } from 'preact'
+import type { Touched } from '../../../association/data.ts'
+import { t } from './texts.ts'
+
+/** Warns of what an import does to links that have gone out, and to chairs. */
+export function TouchedLinks({ touched }: { touched: readonly Touched[] }): JSX.Element {
+  return (
+    <>
+      {touched.map(({ meeting, suspended, replaced, chairs }, at) => (
+        <p key={at} class="caution" role="status">
+          <b>
+            <bdi>{meeting}</bdi>
+          </b>
+          <br />
+          {[
+            chairs.length > 0 && t('touched.chairs', { names: t.list(chairs) }),
+            suspended > 0 && t('touched.suspended', { n: suspended }),
+            replaced > 0 && t('touched.replaced', { n: replaced }),
+          ]
+            .filter(Boolean)
+            .join(' ')}
+        </p>
+      ))}
+    </>
+  )
+}

@@ -71,9 +71,10 @@ async function ensureOrganiser(tx: ISql, { organiser }: Made): Promise<string> {
 
 async function ensureMeeting(tx: ISql, { members, meeting }: Made): Promise<number | null> {
   const [unfinished] = await tx`select from membership_meeting where id = ${meeting} and state < 2`
-  if (unfinished) return meeting
   const entitled = await tx`
     select from membership_member where user_id = any(${members}::int[]) and paiduntil >= current_date`
+  if (entitled.length === 0) return null
+  if (unfinished) return meeting
   return entitled.length === people.length ? await prepareAssembly(tx, members) : null
 }
 

@@ -16,7 +16,6 @@ import { homeFile, lanAddress, printedLinks } from './links.ts'
 import { freePort } from './port.ts'
 import { preparePresence } from './presence.ts'
 import { adoptFormerDatabase, fetchFormerData } from './former-data.ts'
-import { keepErasing } from './replaced.ts'
 import { seatMembers } from './members.ts'
 import { localOptions } from '../src/db/local/address.ts'
 import { programFolders } from '../src/db/local/binaries.ts'
@@ -107,7 +106,6 @@ async function start(): Promise<void> {
     })
   await writeHome()
   if (sample.meeting) await seatMembers(sample.meeting, address, telling.signal)
-  void keepErasing(sql, telling.signal)
   void tellBus(sql, { server: address, key: busKey }, telling.signal)
   if (!isStopping) showLinks(sample, address)
 }

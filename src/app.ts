@@ -11,7 +11,7 @@ import { homePage } from './edge/home.ts'
 import { healthRoutes, type Readiness } from './edge/health.ts'
 import { shortPath, stackOf } from './edge/log.ts'
 import type { MetricsRegistry } from './edge/metrics.ts'
-import { refuseRequest } from './edge/notice.ts'
+import { refuseRequest, spareFromJson } from './edge/notice.ts'
 import type { ListenerName, OwnListener } from './edge/refusals.ts'
 import { type Caller, clientAddress, type ProxyTrust } from './edge/remote.ts'
 import { isLiteralPath } from './edge/target.ts'
@@ -117,6 +117,7 @@ function answerInOrder(app: Hono, callerOf: CallerOf, { log, clock, proxy, brand
     setBrand(c, brand())
     if (isLiteralPath((c.env as HttpBindings).incoming.url ?? '')) await next()
     else c.res = await c.notFound()
+    spareFromJson(c)
     if ((isUpgrade(c) && c.res.ok) || isLoggingSuppressed(c)) return
     const ms = Math.round(clock() - begun)
     const { method, path } = c.req

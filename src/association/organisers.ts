@@ -1,10 +1,12 @@
 import { randomBytes } from 'node:crypto'
 import type { ISql } from 'postgres'
+import { newKey } from '../db/site-tables.ts'
 import { hashOf } from '../edge/secret.ts'
 import type { OrganiserData } from './data.ts'
 import { Refusal } from './refusal.ts'
 
-export type Organiser = Readonly<{ id: number; name: string }>
+/** `session` is the hash of the session's secret. */
+export type Organiser = Readonly<{ id: number; name: string; session: string }>
 
 /** The name of the organiser that `init` makes, until they give their own. */
 export const firstOrganiser = 'Organiser'
@@ -43,13 +45,21 @@ export async function openSession(sql: ISql, link: string): Promise<string | nul
 
 export async function findSession(sql: ISql, secret: string): Promise<Organiser | null> {
   const [organiser = null] = await sql<Organiser[]>`
-    select o.id, o.name from plenum.organiser_session s join plenum.organiser o on o.id = s.organiser_id
+    select o.id, o.name, s.hash session from plenum.organiser_session s join plenum.organiser o on o.id = s.organiser_id
     where s.hash = ${hashOf(secret)} and s.expires_at > now()`
   return organiser
 }
 
 export async function endSession(sql: ISql, secret: string): Promise<void> {
   await sql`delete from plenum.organiser_session where hash = ${hashOf(secret)}`
+}
+
+/** Returns a secret that opens a meeting's documents like a member's key, and nothing else. */
+export async function givePass(sql: ISql, meeting: number, { session }: Organiser): Promise<string> {
+  const pass = newKey()
+  await sql`
+    insert into plenum.reading_pass (hash, meeting_id, session) values (${hashOf(pass)}, ${meeting}, ${session})`
+  return pass
 }
 
 /** The oldest comes first. */

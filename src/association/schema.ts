@@ -101,6 +101,14 @@ const suspendedKeys = `
   -- How many members an entry is about, if it names none and is not about all.
   alter table plenum.link_log add column members integer`
 
+const passes = `
+  -- Stands in for a key in the address of a meeting's documents, for as long as an organiser is signed in.
+  create table plenum.reading_pass (
+    hash text primary key,
+    meeting_id bigint not null,
+    session text not null references plenum.organiser_session on delete cascade
+  )`
+
 /** What the site's tables lack. */
 export const associationSchema: DoorSchema = {
   migrations: {
@@ -108,7 +116,7 @@ export const associationSchema: DoorSchema = {
     30: papers,
     31: invitationTables,
     33: guests,
-    36: suspendedKeys,
+    36: `${suspendedKeys}; ${passes}`,
   },
   belongs: isOwn,
   async progress(sql) {

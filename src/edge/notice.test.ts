@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Hono } from 'hono'
-import { refuseRequest } from './notice.ts'
+import { refuseRequest, spareFromJson } from './notice.ts'
 
 test('a person who follows a dead link gets an explanation in their language; a program gets a short text', async () => {
   const app = new Hono()
@@ -38,4 +38,21 @@ test('a person who follows a dead link gets an explanation in their language; a 
   )
   const posted = await app.request('/cut', { method: 'POST', headers: { accept } })
   assert.deepEqual([posted.status, await posted.text()], [404, 'not found\n'])
+})
+
+test('a refusal in JSON becomes a page for a person, and stays for programs', async () => {
+  const app = new Hono()
+  app.use((c, next) => next().then(() => spareFromJson(c)))
+  app.get('/refused', (c) => c.json({ error: 'no token' }, 401))
+  app.get('/data', (c) => c.json({}))
+  for (const [path, headers, status, type] of [
+    ['/refused', { accept: 'text/html' }, 401, /^text\/html/],
+    ['/refused', { accept: 'text/html', authorization: 'Bearer abc' }, 401, /json/],
+    ['/refused', { accept: '*/*' }, 401, /json/],
+    ['/data', { accept: 'text/html' }, 200, /json/],
+  ] as const) {
+    const answer = await app.request(path, { headers })
+    assert.equal(answer.status, status)
+    assert.match(answer.headers.get('content-type') ?? '', type)
+  }
 })

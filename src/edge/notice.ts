@@ -1,4 +1,5 @@
 import type { Context } from 'hono'
+import type { ContentfulStatusCode } from 'hono/utils/http-status'
 import { catalogue } from '../texts/catalogue.ts'
 import english from '../texts/en/notices.json' with { type: 'json' }
 import { type Language, languages } from '../texts/languages.ts'
@@ -31,18 +32,34 @@ export function refuseRequest(
   return respondWithNotice(c, status, noticeOf(status), text, headers)
 }
 
+/** Whether a browser is going to show the answer in its window. */
+export const isNavigation = (c: Context): boolean =>
+  c.req.method === 'GET' && (c.req.header('accept') ?? '').includes('text/html')
+
+/** Puts a notice in place of a refusal in JSON, if a person has come to an address for programs. */
+export function spareFromJson(c: Context): void {
+  const { status, headers } = c.res
+  if (status < 400 || !headers.get('content-type')?.startsWith('application/json')) return
+  // Some libraries accept HTML unless they are told otherwise. A browser sends no token by itself.
+  if (!isNavigation(c) || /^bearer /i.test(c.req.header('authorization') ?? '')) return
+  const name = status === 429 || status === 503 ? status : status >= 500 ? 500 : 426
+  const notice = respondWithNotice(c, status as ContentfulStatusCode, noticeOf(name), '', {})
+  // Hono would copy the former answer's headers over those of the notice.
+  c.res = undefined
+  c.res = notice
+}
+
 /** Like `refuseRequest`, for any status; `more` is shown below the text. */
 export function respondWithNotice(
   c: Context,
-  status: Status | 200,
+  status: ContentfulStatusCode,
   told: InLanguages,
   text: string,
   headers: Readonly<Record<string, string>>,
   more: Markup | null = null,
 ): Response {
   const vary = { vary: 'accept, accept-language' }
-  if (c.req.method !== 'GET' || !(c.req.header('accept') ?? '').includes('text/html'))
-    return c.text(`${text}\n`, status, { ...headers, ...vary })
+  if (!isNavigation(c)) return c.text(`${text}\n`, status, { ...headers, ...vary })
   const language = preferredLanguage(c.req.header('accept-language') ?? '', languages)
   const brand = brandOf(c)
   const [title, words] = told(language)

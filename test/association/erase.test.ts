@@ -86,6 +86,32 @@ test('a member who has left is erased but for their name in minutes, which stay 
   assert.equal(code, 0, stdout)
 })
 
+test('an organiser reads the minutes when all who were invited are erased, by a pass that does nothing else', async (t) => {
+  const { club, ada, bo, id, minutes, finish, leave } = await holdMeeting(t)
+  await finish()
+  const before = await minutes()
+  for (const member of [ada, bo]) {
+    await leave(member)
+    await club.ok('DELETE', `/members/${member}`)
+  }
+  assert.equal(await minutes(), before)
+  const { headers } = await club.call('GET', `/meetings/${id}/visit?to=minutes`)
+  const path = new URL(headers.get('location') ?? '').pathname
+  const statusOf = async (method, address) => (await club.request(method, address, {})).status
+  assert.deepEqual(
+    [
+      await statusOf('GET', path),
+      await statusOf('GET', path.replace(/minutes$/, 'record')),
+      await statusOf('POST', path),
+      await statusOf('GET', path.replace(`/${id}/`, `/${id + 1}/`)),
+      await statusOf('GET', path.replace(/^\/meeting(.*)\/minutes$/, '/join$1')),
+    ],
+    [200, 200, 403, 404, 404],
+  )
+  await club.request('DELETE', '/organise/session', { origin: club.origin, cookie: club.cookie })
+  assert.equal(await statusOf('GET', path), 404)
+})
+
 test('erasing a meeting leaves no row of it, nor an erased member’s name, and other meetings as they were', async (t) => {
   const { club, ada, bo, id, finish, leave } = await holdMeeting(t)
   assert.match((await club.run('erase', String(id))).stderr, /is open/)

@@ -131,6 +131,21 @@ test('a body that is too large, no JSON or of the wrong shape is refused in word
   assert.deepEqual((await put({ name: 'Club', language: 'en', zone: '+02:00' })).values, { field: 'zone' })
 })
 
+test('a link that is refused leads to a page in the language of the browser, and never to JSON', async () => {
+  const browser = { accept: 'text/html,*/*;q=0.8', 'accept-language': 'de' }
+  const follow = (path, more) => club.request('GET', path, { ...browser, ...elsewhere(), ...more })
+  const { cookie } = club
+  for (const [path, more, status, words] of [
+    ['visit?to=minutes', {}, 401, /abgemeldet/],
+    ['visit?to=desk', { cookie }, 404, /Leitung/],
+    ['invitations/print', { cookie, 'sec-fetch-site': 'cross-site' }, 403, /nur von der Seite/],
+  ] as const) {
+    const answer = await follow(`/organise/api/meetings/999/${path}`, more)
+    assert.deepEqual([answer.status, answer.json], [status, null])
+    assert.match(answer.text, words)
+  }
+})
+
 test('init changes nothing the second time', async () => {
   const { code, stdout } = await club.run('init')
   assert.deepEqual([code, stdout.includes('/organise#')], [0, false])

@@ -163,11 +163,12 @@ test('a paper that is no PDF, too large, one too many or for no item is refused'
 
 test("the way to the desk is a chair's link only, and is logged", async () => {
   const id = await club.schedule(ada)
+  const earlier = await club.ok('GET', '/log')
   const { headers } = await club.call('GET', `/meetings/${id}/visit?to=desk`)
   assert.equal(headers.get('location'), `${club.origin}/meeting/${id}/${(await club.keys(id)).get(ada)}`)
   assert.equal(await refusal('GET', `/meetings/${id}/visit?to=desk&chair=${bo}`), 'noChair')
   const [{ action, member, organiser }, ...others] = await club.ok('GET', '/log')
-  assert.deepEqual([action, member, organiser, others], ['shown', 'Ada Müller', 'Organiser', []])
+  assert.deepEqual([action, member, organiser, others], ['shown', 'Ada Müller', 'Organiser', earlier])
 })
 
 test('schedule takes the chair by number or name, and prints the id last', async () => {

@@ -179,7 +179,7 @@ suite('the demo', { skip }, () => {
     },
   )
 
-  test('a folder of an earlier release starts, and the user’s own list ends the sample', async (t) => {
+  test('a folder of an earlier release starts, and the user’s own list ends the sample but erases nobody', async (t) => {
     const folder = await demoFolder(t)
     const former = people.map(({ id, name, part }) => ({
       ...{ username: id, name, country: 'SE' },
@@ -205,11 +205,11 @@ suite('the demo', { skip }, () => {
         await giveKeys(tx)
       }),
     )
-    await until('the sample members are erased', async () => (await names()).length === 2)
-    assert.deepEqual(await names(), ['Ben Example', 'Ada Example'])
     await demo.stop()
     const own = await folder.start()
     assert.equal(own.chair, '')
+    assert.equal((await names()).length, people.length + 1)
+    assert.equal((await fetch(`${own.home}meeting/${old.id}/${old.members[0]?.key}/record`)).status, 200)
     assert.doesNotMatch(await readHome(own.home), /\/meeting\/|organise#/)
   })
 

@@ -1,9 +1,16 @@
 import * as v from 'valibot'
 import type { Person } from '../data.ts'
 import { Id } from '../fields.ts'
-import { logLinks } from '../link-log.ts'
-import { changeMeeting, createMeeting, listMeetings, PlanFields, readMeeting } from '../meetings.ts'
-import { Refusal } from '../refusal.ts'
+import { showChairsKey } from '../invitations/links.ts'
+import {
+  changeMeeting,
+  createMeeting,
+  listMeetings,
+  lockMeeting,
+  PlanFields,
+  readMeeting,
+} from '../meetings.ts'
+import { givePass } from '../organisers.ts'
 import { baseUrl, today } from '../settings.ts'
 import { type Api, type ApiDeps, check, idOf, newApi, readJson } from './api.ts'
 
@@ -36,21 +43,14 @@ export function meetingRoutes({ sql, transaction, config }: ApiDeps): Api {
     await transaction((tx) => changeMeeting(tx, idOf(c, 'meeting'), plan, c.var.organiser.name))
     return c.json({})
   })
-  // A meeting's pages are only reached with a member's key. So this shows a link, and is logged as that.
   api.get(`${meetingPath}/visit`, async (c) => {
     const { to, chair = null } = check(VisitFields, c.req.query())
     const meeting = idOf(c, 'meeting')
+    const { organiser } = c.var
     const key = await transaction(async (tx) => {
-      const [found] = await tx<{ key: string; member: number }[]>`
-        select k.key, k.member_id member from membership_membermeetingkey k
-          left join membership_meeting_meetingadmins a using (meeting_id, member_id)
-        where k.meeting_id = ${meeting} and (${to !== 'desk'} or a.id is not null)
-          and (${chair}::int is null or a.member_id = ${chair})
-          and not exists (select from plenum.ban b where b.meeting_id = k.meeting_id and b.member_id = k.member_id)
-        order by a.id nulls last, k.id limit 1`
-      if (!found) throw new Refusal(404, 'noChair', 'this meeting has no such chair')
-      await logLinks(tx, { action: 'shown', meeting, member: found.member, organiser: c.var.organiser.name })
-      return found.key
+      if (to === 'desk') return await showChairsKey(tx, meeting, chair, organiser.name)
+      await lockMeeting(tx, meeting)
+      return await givePass(tx, meeting, organiser)
     })
     return c.redirect(`${await baseUrl(sql, config)}/meeting/${meeting}/${key}${pages[to]}`, 303)
   })

@@ -1,7 +1,5 @@
-import { type Context, Hono, type MiddlewareHandler } from 'hono'
+import { Hono, type MiddlewareHandler } from 'hono'
 import type { TransactionSql } from 'postgres'
-import { diskFullState, isUnavailable } from '../../db/failure.ts'
-import { codeOf } from '../../db/pool.ts'
 import { privateHeaders } from '../../edge/document.ts'
 import { refuseRequest } from '../../edge/notice.ts'
 import type { Edge } from '../../hub/door.ts'
@@ -10,7 +8,6 @@ import { joinRoutes } from '../invitations/join.ts'
 import { mailRoutes } from '../invitations/mail-routes.ts'
 import { invitationRoutes } from '../invitations/routes.ts'
 import { memberRoutes } from '../members/routes.ts'
-import { Refusal } from '../refusal.ts'
 import { type ApiDeps, newApi } from './api.ts'
 import { associationRoutes } from './association.ts'
 import { backupRoutes } from './backup.ts'
@@ -19,6 +16,7 @@ import { guestRoutes } from './guests.ts'
 import { meetingRoutes } from './meetings.ts'
 import { organiserRoutes } from './organisers.ts'
 import { paperRoutes } from './papers.ts'
+import { answerRefusal } from './refusals.ts'
 import { fromOwnPage, signIn, signOut, withSession } from './session.ts'
 
 /** The organiser's page, and its API. Every route that is added to `api` is behind the guards. */
@@ -62,14 +60,4 @@ const keepPrivate: MiddlewareHandler = async (c, next) => {
   await next()
   for (const [name, value] of Object.entries({ ...privateHeaders, 'cache-control': 'no-store' }))
     c.header(name, value)
-}
-
-/** Any other error goes on to the app, which logs it. */
-async function answerRefusal(error: Error, c: Context, { upkeep }: Edge): Promise<Response> {
-  if (error instanceof Refusal)
-    return c.json({ error: error.code, values: error.values, message: error.message }, error.status)
-  if (!isUnavailable(error) && codeOf(error) !== '55P03') throw error
-  if (codeOf(error) === diskFullState || (await upkeep.disk()) === 'full')
-    return c.json({ error: 'diskFull', values: {}, message: "the server's disk is full" }, 503)
-  return c.json({ error: 'unavailable', values: {}, message: 'the database does not answer' }, 503)
 }

@@ -57,6 +57,23 @@ export async function exportLinks(tx: ISql, action: 'exported' | 'shown', asking
   return holders
 }
 
+/** The desk is only reached with a chair's key. Without `chair` it is that of the first. */
+export async function showChairsKey(
+  tx: ISql,
+  meeting: number,
+  chair: number | null,
+  organiser: string,
+): Promise<string> {
+  const [found] = await tx<{ member: number }[]>`
+    select member_id member from membership_meeting_meetingadmins a join membership_membermeetingkey using (meeting_id, member_id)
+    where meeting_id = ${meeting} and (${chair}::int is null or member_id = ${chair})
+      and not exists (select from plenum.ban b where b.meeting_id = a.meeting_id and b.member_id = a.member_id)
+    order by a.id limit 1`
+  if (!found) throw new Refusal(404, 'noChair', 'this meeting has no such chair')
+  const [holder] = await takeLinks(tx, 'shown', { meeting, whom: found, organiser })
+  return holder?.key ?? ''
+}
+
 export const linkTable = (holders: readonly Holder[], base: string, meeting: number): string =>
   `number,name,email,link\r\n${holders
     .map(({ number, name, email, key }) => row(number ?? '', name, email ?? '', linkOf(base, meeting, key)))

@@ -8,11 +8,10 @@ import { cleanText } from '../../hub/text.ts'
 import { minutesDocument, minutesTexts } from '../minutes-document/document.ts'
 import { minutesPage, minutesPolicy } from '../minutes-document/page.ts'
 import { textOf } from '../minutes-document/text.ts'
-import { address, denyReader, readerHeaders as headers } from '../record/readers.ts'
+import { address, denyReader, type Reader, readerHeaders as headers } from '../record/readers.ts'
 import { readHead } from '../store/record.ts'
 import { type DocumentForm, pageType, type RecordRouteDeps, tableType } from '../record/routes.ts'
 import type { Words } from '../record/words.ts'
-import type { Credential } from '../rules/attendance.ts'
 import { addNote, hasApproved, maxNotes, mayAddNotes } from '../store/minutes.ts'
 import { readRecordChain, readSeals } from '../store/seals.ts'
 import { canonical } from '../minutes/hashes.ts'
@@ -20,7 +19,7 @@ import { type Opened, Shelf } from './shelf.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { attendanceTable, questionTable } from '../minutes-document/table.ts'
 
-type Found = Opened & Readonly<{ reader: Credential; sql: Sql; read: Retry; shelf: Shelf }>
+type Found = Opened & Readonly<{ reader: Reader; sql: Sql; read: Retry; shelf: Shelf }>
 type Piece = string | Uint8Array
 type Write = (found: Found, words: Words, brand: Brand | null) => Iterable<Piece> | AsyncIterable<Piece>
 
@@ -119,7 +118,7 @@ export function minutesRoutes(deps: RecordRouteDeps, signer: Signer | null): Hon
     maxSize: maxBytes,
     onError: (c) => c.text(`at most ${maxBytes} bytes\n`, 413, headers),
   })
-  const takeNote = async (c: Context, reader: Credential): Promise<Response> => {
+  const takeNote = async (c: Context, reader: Reader): Promise<Response> => {
     if (!(await mayAddNotes(sql, readers.read, reader)))
       return c.text('Only who chairs the meeting and its secretary may do this\n', 403, headers)
     const form = await readForm(c.req.header('content-type'), Buffer.from(await c.req.arrayBuffer()))

@@ -8,6 +8,7 @@ import type { AuthThrottle } from '../../edge/auth-throttle.ts'
 import { privateHeaders } from '../../edge/document.ts'
 import { refuseRequest } from '../../edge/notice.ts'
 import type { Caller } from '../../edge/remote.ts'
+import { hashOf } from '../../edge/secret.ts'
 import type { Log } from '../events.ts'
 import type { Credential } from '../rules/attendance.ts'
 import { findCredentials } from '../store/credentials.ts'
@@ -21,6 +22,12 @@ export type ReadersDeps = {
   /** Whether the database has responded and has the required tables. */
   prepared: () => boolean
 }
+
+/** The holder of a member's key, or of an organiser's pass, which is for reading only. */
+export type Reader = Pick<Credential, 'meeting' | 'id' | 'name' | 'admin'>
+
+/** No member has this id. */
+const nobody = 0
 
 /** The path below which a key holder finds a meeting's documents. */
 export const address = '/meeting/:meeting{[0-9]+}/:key{[A-Za-z0-9_-]{54}}'
@@ -56,7 +63,7 @@ export class Readers {
   /** Calls `open` for the holder of the key in the request's path; returns its result, or why there is none. */
   async open<Found extends object>(
     c: Context,
-    open: (reader: Credential) => Promise<Found | null>,
+    open: (reader: Reader) => Promise<Found | null>,
   ): Promise<Found | Denial> {
     const { prepared, authThrottle, callerOf } = this.#deps
     if (!prepared()) return 'unavailable'
@@ -77,10 +84,17 @@ export class Readers {
     this.#deps.log({ level: 'warn', event: 'recordFailed', meeting, error: describeError(error) })
   }
 
-  async #find(meeting: number, key: string): Promise<Credential | null> {
+  async #find(meeting: number, key: string): Promise<Reader | null> {
     const { sql } = this.#deps
-    const [credential] = await this.#keys(() => this.#retry(() => findCredentials(sql, [{ meeting, key }])))
-    return credential && !credential.banned ? credential : null
+    const lookUp = <T>(query: () => Promise<T>): Promise<T> => this.#keys(() => this.#retry(query))
+    const [credential] = await lookUp(() => findCredentials(sql, [{ meeting, key }]))
+    if (credential) return credential.banned ? null : credential
+    const passes = await lookUp(
+      () => sql`
+        select from plenum.reading_pass p join plenum.organiser_session s on s.hash = p.session
+        where p.hash = ${hashOf(key)} and p.meeting_id = ${meeting} and s.expires_at > now()`,
+    )
+    return passes.length > 0 ? { meeting, id: nobody, name: '', admin: false } : null
   }
 }
 

@@ -11,11 +11,10 @@ import { baseName } from './file-name.ts'
 import { type MeetingRecord, openRecord, type RecordHead } from '../store/record.ts'
 import { recordData } from './data.ts'
 import { notice, recordPage, recordPolicy } from './page.ts'
-import { address, type Readers, readerHeaders, refuseThrottled } from './readers.ts'
+import { address, type Reader, type Readers, readerHeaders, refuseThrottled } from './readers.ts'
 import { lineTable, pollTable } from './table.ts'
 import { chooseWords, type Words } from './words.ts'
 import { inOwnZone } from './zone.ts'
-import type { Credential } from '../rules/attendance.ts'
 
 export type RecordRouteDeps = { sql: Sql; connectionLimits: ConnectionLimits; readers: Readers }
 
@@ -36,7 +35,7 @@ export type DocumentForm = Readonly<{
   /** The Content-Security-Policy of a page. */
   policy?: (brand: Brand | null) => string
   /** Returns null if the meeting has no such document. `reader`: the requester, who may read all of it. */
-  open: (sql: Sql, read: Retry, reader: Credential) => Promise<Opened | null>
+  open: (sql: Sql, read: Retry, reader: Reader) => Promise<Opened | null>
 }>
 
 type Write = (record: MeetingRecord, words: Words, brand: Brand | null) => AsyncGenerator<string>

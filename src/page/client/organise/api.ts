@@ -18,6 +18,9 @@ export class Refused extends Error {
 /** The address of a route of the API, as for a link that downloads something. */
 export const addressOf = (path: string): string => `${location.pathname}/api${path}`
 
+/** For a link to the API that opens a new tab. Without an opener WebKit calls the request cross-site, which is refused. */
+export const inNewTab = { target: '_blank', rel: 'opener' } as const
+
 /** The window gets this event when the session has ended. */
 export const signedOut = 'signedout'
 

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import type { MeetingSummary } from '../../../association/data.ts'
-import { addressOf } from './api.ts'
+import { addressOf, inNewTab } from './api.ts'
 import { t } from './texts.ts'
 import { timeOf } from './when.ts'
 
@@ -27,11 +27,11 @@ type VisitProps = {
   children: string
 }
 
-/** Opens one of the meeting's own pages, with a chair's link. */
+/** Opens one of the meeting's own pages; the desk with a chair's link. */
 export function Visit({ meeting, to, chair, isMain, children }: VisitProps): JSX.Element {
   const address = addressOf(`/meetings/${meeting.id}/visit?to=${to}${chair ? `&chair=${chair}` : ''}`)
   return (
-    <a class={isMain ? 'button main' : 'button'} href={address} target="_blank" rel="noopener">
+    <a class={isMain ? 'button main' : 'button'} href={address} {...inNewTab}>
       {children}
     </a>
   )

@@ -94,7 +94,7 @@ function Overview({
             </Visit>
           )}
         </div>
-        <p class="hint">{t('desk.logged')}</p>
+        {state !== 'over' && <p class="hint">{t('desk.logged')}</p>}
       </section>
       <dl class="facts">
         {[

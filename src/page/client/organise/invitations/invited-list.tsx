@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { type Group, type Invited, listedAtOnce } from '../../../../association/invitations/data.ts'
-import { addressOf, call, useAction } from '../api.ts'
+import { addressOf, call, inNewTab, useAction } from '../api.ts'
 import { Asking, Fault } from '../controls.tsx'
 import type { ListProps } from './by-mail.tsx'
 import { GroupChoice } from './group-choice.tsx'
@@ -106,7 +106,7 @@ function OneLink({ path, list, onChange, invited }: ListProps & { invited: Invit
           </button>
         )}
         {!list.isOver && (
-          <a class="button" target="_blank" href={addressOf(`${path}/print?form=letters&member=${member}`)}>
+          <a class="button" {...inNewTab} href={addressOf(`${path}/print?form=letters&member=${member}`)}>
             {t('one.print')}
           </a>
         )}

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { type Counts, type Group, printedAtOnce } from '../../../../association/invitations/data.ts'
-import { addressOf } from '../api.ts'
+import { addressOf, inNewTab } from '../api.ts'
 import { GroupChoice } from './group-choice.tsx'
 import { t } from './texts.ts'
 
@@ -43,7 +43,7 @@ export function OnPaper({ path, counts }: { path: string; counts: Counts }): JSX
             <a
               key={form}
               class="button"
-              target="_blank"
+              {...inNewTab}
               href={addressOf(`${path}/print?form=${form}&group=${group}&from=${from}`)}
             >
               {t(`onPaper.${form}`)}

@@ -1,9 +1,9 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { Touched } from '../../../../association/data.ts'
 import { isAddress } from '../../../../association/list/cells.ts'
 import { limits } from '../../../../association/list/remark.ts'
 import { readWeight } from '../../../../association/list/weights.ts'
+import type { Preview } from '../../../../association/members/data.ts'
 import type { Member } from '../../../../association/members/match.ts'
 import { call, Refused, useAction } from '../api.ts'
 import { Field, Form } from '../controls.tsx'
@@ -55,7 +55,7 @@ export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX
       weight,
       entitled,
     }
-    const { touched } = await call<{ touched?: Touched[] }>(
+    const { touched } = await call<Partial<Pick<Preview, 'touched'>>>(
       member ? 'PUT' : 'POST',
       member ? `/members/${member.id}` : '/members',
       fields,

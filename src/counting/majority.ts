@@ -1,39 +1,46 @@
 /** A share, as numerator and denominator. With `atLeast`, reaching it is enough; otherwise it must be exceeded. */
-type Threshold = Readonly<{ need: readonly [number, number]; atLeast: boolean }>
+type Share = Readonly<{ need: readonly [number, number]; atLeast: boolean }>
 
-/** A share of `base`. `minimum` is a share of all entitled members who must also vote yes. */
+/** Each vote counts once, or with its weight. */
+export type Measure = 'heads' | 'shares'
+
+/** A share of `base`, by default in heads. */
+type Threshold = Share & Readonly<{ base: 'decided' | 'cast' | 'present' | 'entitled'; by?: Measure }>
+
+/** One or two thresholds, of which the first can be tied. `minimum` is a share of all entitled members who must vote yes. */
 export type Majority = Threshold &
   Readonly<{
-    base: 'decided' | 'cast' | 'present' | 'entitled'
+    and?: Threshold | undefined
     tie: 'fails' | 'chair' | 'lot'
-    minimum?: Threshold | null | undefined
+    minimum?: Share | null | undefined
   }>
 
-export type Votes = Readonly<{ yes: number; no: number; abstain: number; blank: number }>
+/** The totals against which votes are counted. */
+export type Basis = Readonly<{ electors: bigint; entitled: bigint }>
+
+/** The votes on one proposal, in one measure. `silent` are abstentions and blank papers. */
+export type Votes = Basis & Readonly<{ yes: bigint; no: bigint; silent: bigint }>
+
+function leastOf(of: bigint, { need, atLeast }: Share): bigint {
+  const [part, whole] = [of * BigInt(need[0]), BigInt(need[1])]
+  return atLeast ? (part + whole - 1n) / whole : part / whole + 1n
+}
 
 /** The smallest number that reaches this share of `of`. */
-export function neededOf(of: number, { need: [numerator, denominator], atLeast }: Threshold): number {
-  const share = numerator * of
-  return atLeast ? Math.ceil(share / denominator) : Math.floor(share / denominator) + 1
+export const neededOf = (of: number, share: Share): number => Number(leastOf(BigInt(of), share))
+
+/** How a proposal has fared at a threshold. The amounts are in its measure. */
+export type Fared = Required<Threshold> & Readonly<{ yes: bigint; of: bigint; needed: bigint; met: boolean }>
+
+/** No votes suffice if the base is zero. */
+function faredAt({ base, need, atLeast, by = 'heads' }: Threshold, votes: Votes): Fared {
+  const { yes, no, silent, electors, entitled } = votes
+  const of = { decided: yes + no, cast: yes + no + silent, present: electors, entitled }[base]
+  const needed = leastOf(of, { need, atLeast })
+  return { by, base, need, atLeast, yes, of, needed, met: of > 0n && yes >= needed }
 }
 
-/** The totals against which votes are counted. */
-export type Basis = Readonly<{ electors: number; entitled: number }>
-
-/** Returns the size of a majority's base. */
-export function baseOf(base: Majority['base'], { yes, no, abstain, blank }: Votes, basis: Basis): number {
-  switch (base) {
-    case 'decided':
-      return yes + no
-    case 'cast':
-      return yes + no + abstain + blank
-    case 'present':
-      return basis.electors
-    case 'entitled':
-      return basis.entitled
-  }
-}
-
+/** `of` and `needed` are heads. `needed` is 0 if shares decide. */
 export type Decided = {
   /** Null while a tie awaits a decision. */
   carried: boolean | null
@@ -41,16 +48,7 @@ export type Decided = {
   of: number
   needed: number
   minimum: { needed: number; met: boolean } | null
-}
-
-/** Whether the yes votes suffice. They never do if the base is zero. */
-export const isEnough = (yes: number, of: number, needed: number): boolean => of > 0 && yes >= needed
-
-/** Returns the additional minimum among all entitled members, and whether it is met. */
-export function minimumOf(majority: Majority | null, yes: number, { entitled }: Basis): Decided['minimum'] {
-  if (!majority?.minimum) return null
-  const needed = neededOf(entitled, majority.minimum)
-  return { needed, met: isEnough(yes, entitled, needed) }
+  thresholds: Fared[]
 }
 
 /**
@@ -59,30 +57,48 @@ export function minimumOf(majority: Majority | null, yes: number, { entitled }: 
  */
 export type Ties = 'deciding' | 'level'
 
-/** Whether the votes are exactly the share of those cast that the majority has to exceed. */
-export const isOnThreshold = ({ base, need }: Majority, yes: number, of: number): boolean =>
-  (base === 'decided' || base === 'cast') && yes * need[1] === of * need[0]
+/** Whether the votes are exactly the share of those cast that the first threshold has to exceed, and all else is met. */
+export function lacksOneVote({
+  thresholds: [first, ...others],
+  minimum,
+}: Pick<Decided, 'thresholds' | 'minimum'>): boolean {
+  if (first?.base !== 'decided' && first?.base !== 'cast') return false
+  const isOnIt = first.yes * BigInt(first.need[1]) === first.of * BigInt(first.need[0])
+  return isOnIt && others.every(({ met }) => met) && minimum?.met !== false
+}
 
 /**
- * Decides a motion by its required majority. If more than half is required, exactly half is a tie: the chair or a
- * lot breaks it if the rules say so, and otherwise the motion fails. Where abstentions count, they weigh as a no
- * does, in a tie too: otherwise a member could help a motion by voting against it.
+ * Decides a proposal by its majority; without one, any vote for it is enough. If more than half is required, exactly
+ * half is a tie: the chair or a lot breaks it if the rules say so, and otherwise the proposal fails. Where abstentions
+ * count, they weigh as a no does, in a tie too: otherwise a member could help a motion by voting against it.
  */
-export function decideMotion(
-  majority: Majority,
-  counted: Votes,
-  basis: Basis,
+export function judge(
+  majority: Majority | null,
+  votesIn: (measure: Measure) => Votes,
   ties: Ties = 'deciding',
 ): Decided {
-  const { yes, no } = counted
-  const { base, need, tie } = majority
-  const of = baseOf(base, counted, basis)
-  const needed = neededOf(of, majority)
-  const minimum = minimumOf(majority, yes, basis)
-  const hasMinimum = minimum?.met ?? true
-  const isCarried = isEnough(yes, of, needed) && hasMinimum
-  const isHalf = need[0] * 2 === need[1] && (base === 'decided' || base === 'cast')
-  const isEven = ties === 'level' ? yes === no : isOnThreshold(majority, yes, of)
-  const tied = !isCarried && isHalf && isEven && yes > 0 && tie !== 'fails' && hasMinimum
-  return { carried: tied ? null : isCarried, tied, of, needed, minimum }
+  const heads = votesIn('heads')
+  if (!majority) {
+    const of = Number(heads.yes + heads.no)
+    return { carried: heads.yes > 0n, tied: false, of, needed: 1, minimum: null, thresholds: [] }
+  }
+  const { base, need, by = 'heads', and, tie } = majority
+  const first = faredAt(majority, votesIn(by))
+  const thresholds = and ? [first, faredAt(and, votesIn(and.by ?? 'heads'))] : [first]
+  const least = majority.minimum && faredAt({ ...majority.minimum, base: 'entitled' }, heads)
+  const minimum = least ? { needed: Number(least.needed), met: least.met } : null
+  const isCarried = thresholds.every(({ met }) => met) && minimum?.met !== false
+  const isEven =
+    ties === 'level'
+      ? heads.yes === heads.no && (base === 'decided' || base === 'cast') && minimum?.met !== false
+      : lacksOneVote({ thresholds, minimum })
+  const tied = !isCarried && isEven && need[0] * 2 === need[1] && first.yes > 0n && tie !== 'fails'
+  return {
+    carried: tied ? null : isCarried,
+    tied,
+    of: Number(faredAt(majority, heads).of),
+    needed: by === 'heads' ? Number(first.needed) : 0,
+    minimum,
+    thresholds,
+  }
 }

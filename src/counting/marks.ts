@@ -1,5 +1,5 @@
 // Elections in which names are marked: 1 is a mark, 0 is none, and -1 is a no.
-import { type Basis, decideMotion, isOnThreshold } from './majority.ts'
+import { type Basis, judge, lacksOneVote, type Measure, type Votes } from './majority.ts'
 import {
   addUp,
   asDecision,
@@ -39,12 +39,14 @@ export const byMarks = (way: Way): Method<readonly number[]> => ({
     return markedIn(input) > way.maxMarks(layout) ? { fault: 'many' } : { paper: input }
   },
   count: addUp,
-  decide: (terms, sums, basis) => asDecision(terms, sums, elect(way, terms, sums, basis)),
+  decide: (terms, counts) => asDecision(terms, counts.heads, elect(way, terms, counts)),
 })
 
-type Standing = { name: number; yes: number }
+/** `yes` is in the measure of the first threshold. */
+type Standing = { name: number; yes: bigint }
 
-const byVotes = (one: Standing, other: Standing): number => other.yes - one.yes || one.name - other.name
+const byVotes = (one: Standing, other: Standing): number =>
+  Number(other.yes - one.yes) || one.name - other.name
 
 /**
  * Fills the seats with candidates who have enough votes, the most votes first. In a tie for the last seat none of the
@@ -54,15 +56,17 @@ const byVotes = (one: Standing, other: Standing): number => other.yes - one.yes 
 function elect(
   { hasNo, hasRunOff }: Way,
   { seats, majority, ties = 'deciding' }: Terms,
-  { yes, no, papers, blank }: Sums,
-  basis: Basis,
+  counts: Readonly<Record<Measure, Sums & Basis>>,
 ): Elected & { tied: boolean } {
-  const decided = yes.map((votes, name) => {
-    const marked = papers - blank
-    if (!majority) return { name, yes: votes, carried: votes > 0, of: marked, needed: 1, minimum: null }
-    const against = hasNo ? (no[name] ?? 0) : marked - votes
-    const counted = { yes: votes, no: against, abstain: 0, blank: papers - votes - against }
-    return { name, yes: votes, ...decideMotion({ ...majority, tie: 'fails' }, counted, basis) }
+  const { yes: tally, papers, blank } = counts[majority?.by ?? 'heads']
+  const decided = tally.map((yes, name) => {
+    const votesIn = (measure: Measure): Votes => {
+      const { papers, blank, ...count } = counts[measure]
+      const yes = count.yes[name] ?? 0n
+      const no = hasNo && majority ? (count.no[name] ?? 0n) : papers - blank - yes
+      return { ...count, yes, no, silent: papers - yes - no }
+    }
+    return { name, yes, ...judge(majority && { ...majority, tie: 'fails' }, votesIn) }
   })
   const enough = decided.filter(({ carried }) => carried).sort(byVotes)
   const [last, next] = [enough[seats - 1], enough[seats]]
@@ -72,23 +76,23 @@ function elect(
   const equal = isTied ? enough.filter((one) => one.yes === last.yes) : []
   const best = hasRunOff && enough.length === 0 ? bestTwo(decided) : []
   // The leaders share all votes equally, so a run-off between them might end the same way.
-  const isDivided = best.length > 1 && best.every((one) => one.yes * best.length === papers - blank)
-  // A lot stands in for one vote, so it cannot make up for a majority that is further away.
-  const lacksOneVote = best.every(
-    ({ yes, of, minimum }) => majority !== null && isOnThreshold(majority, yes, of) && (minimum?.met ?? true),
-  )
+  const isDivided = best.length > 1 && best.every((one) => one.yes * BigInt(best.length) === papers - blank)
   return {
     elected: namesOf(elected),
     drawn: [],
     runOff: namesOf(isTied ? equal : best),
-    tied: isTied || (isDivided && (lacksOneVote || ties === 'level')),
-    counts: decided.map(({ yes, of, needed }, name) => ({ yes, no: no[name] ?? 0, of, needed })),
+    // A lot stands in for one vote, so it cannot make up for a majority that is further away.
+    tied: isTied || (isDivided && (best.every(lacksOneVote) || ties === 'level')),
+    counts: decided.map(({ of, needed }, name) => {
+      const { yes, no } = counts.heads
+      return { yes: Number(yes[name]), no: Number(no[name]), of, needed }
+    }),
   }
 }
 
 /** Returns the top two candidates, plus any who are tied with the second. */
 function bestTwo<One extends Standing>(standings: readonly One[]): One[] {
-  const sorted = standings.filter(({ yes }) => yes > 0).sort(byVotes)
+  const sorted = standings.filter(({ yes }) => yes > 0n).sort(byVotes)
   const second = sorted[1]
   return second ? sorted.filter(({ yes }) => yes >= second.yes) : []
 }

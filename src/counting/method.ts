@@ -1,5 +1,5 @@
 // What all voting methods share. Whether votes are named, hidden or secret is how papers get here: no method knows it.
-import type { Basis, Decided, Majority, Ties } from './majority.ts'
+import type { Basis, Decided, Majority, Measure, Ties } from './majority.ts'
 import type { RankedCount, RankedTerms } from './ranked.ts'
 
 /** The index of an answer, null for a blank paper, or in an election a number for each name. */
@@ -26,7 +26,7 @@ export type Terms = Layout &
 export type Fault = 'form' | 'many' | 'equal' | 'gap'
 
 /** The votes for and against each answer, and the votes of all papers and of the blank ones. */
-export type Sums = { yes: number[]; no: number[]; papers: number; blank: number }
+export type Sums = { yes: bigint[]; no: bigint[]; papers: bigint; blank: bigint }
 
 /** Ranked papers, equal ones together. */
 export type Piles = { ranks: number[]; times: number }[]
@@ -61,18 +61,15 @@ export type Method<One extends Paper = Paper, Count extends Sums = Sums> = Reado
   /** Checks a paper as it came from the wire, the urn or a file. */
   read(layout: Layout, input: unknown): { paper: One } | { fault: Fault }
   count(layout: Layout, papers: readonly Weighted<One>[]): Count
-  decide(terms: Terms, count: Count, basis: Basis): Decision
+  /** `counts` has the count of the same papers in each measure. The decision's own numbers are heads. */
+  decide(terms: Terms, counts: Readonly<Record<Measure, Count & Basis>>): Decision
 }>
-
-/** Up to here, sums stay exact when they are multiplied by a majority's fraction. */
-const maxVotes = 10 ** 12
 
 /** Adds papers up. A mark of 1, like a first preference, is a vote for its name, and -1 is one against it. */
 export function addUp({ answers }: Layout, papers: readonly Weighted[]): Sums {
-  const zeros = (): number[] => Array.from({ length: answers }, () => 0)
-  const sums = { yes: zeros(), no: zeros(), papers: 0, blank: 0 }
-  for (const { paper, weight } of papers) {
-    const votes = Number(weight)
+  const zeros = (): bigint[] => Array.from({ length: answers }, () => 0n)
+  const sums = { yes: zeros(), no: zeros(), papers: 0n, blank: 0n }
+  for (const { paper, weight: votes } of papers) {
     sums.papers += votes
     if (typeof paper === 'number') {
       if (paper in sums.yes) sums.yes[paper]! += votes
@@ -83,7 +80,6 @@ export function addUp({ answers }: Layout, papers: readonly Weighted[]): Sums {
         if (paper[name] === -1) sums.no[name]! += votes
       }
   }
-  if (sums.papers > maxVotes) throw new RangeError(`at most ${maxVotes} votes can be counted`)
   return sums
 }
 
@@ -99,13 +95,14 @@ export const asDecision = (
 ): Decision => ({
   carried: election.elected.length === seats,
   tied,
-  yes: papers - blank,
+  yes: Number(papers - blank),
   no: 0,
   abstain: 0,
-  of: papers,
+  of: Number(papers),
   // The required number can differ per candidate.
   needed: 0,
   minimum: null,
+  thresholds: [],
   winner: null,
   election,
 })

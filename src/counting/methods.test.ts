@@ -6,7 +6,7 @@ import { methods } from './methods.ts'
 
 const half = { base: 'decided', need: [1, 2], atLeast: false, tie: 'chair' } as const
 const terms: Terms = { answers: 3, seats: 1, majority: half, roles: ['yes', 'no', 'abstain'] }
-const basis = { electors: 40, entitled: 50 }
+const basis = { electors: 40n, entitled: 50n }
 const numbers = [-1, 0, 1, 2, 3]
 const inputs: Paper[] = [
   null,
@@ -25,6 +25,11 @@ const possible = {
   meek: 16,
 }
 
+function decideBy(method, papers) {
+  const heads = { ...method.count(terms, papers), ...basis }
+  return method.decide(terms, { heads, shares: heads })
+}
+
 for (const [name, method] of Object.entries(methods)) {
   const valid = inputs.filter((input) => 'paper' in method.read(terms, input))
 
@@ -36,7 +41,7 @@ for (const [name, method] of Object.entries(methods)) {
 
   test(`${name} decides alike on a paper with a weight and on so many single papers`, () => {
     const random = new Random(1)
-    const decide = (papers) => method.decide(terms, method.count(terms, papers), basis)
+    const decide = (papers) => decideBy(method, papers)
     const carried = new Set<unknown>()
     for (let round = 0; round < 100; round++) {
       const papers = Array.from({ length: random.below(6) }, () => ({
@@ -53,10 +58,11 @@ for (const [name, method] of Object.entries(methods)) {
   })
 }
 
-test('one heavy paper outvotes two light ones, and more votes than stay exact are refused', () => {
+test('one heavy paper outvotes two light ones, and sums stay exact however large', () => {
   const { motion } = methods
   const papers = [3n, 1n, 1n].map((weight, n) => ({ paper: Math.min(n, 1), weight }))
-  const { carried, yes, no } = motion.decide(terms, motion.count(terms, papers), basis)
+  const { carried, yes, no } = decideBy(motion, papers)
   assert.deepEqual([carried, yes, no], [true, 3, 2])
-  assert.throws(() => motion.count(terms, [{ paper: 0, weight: 2n ** 53n }]), /at most 1000000000000 votes/)
+  const close = [2n ** 53n + 1n, 2n ** 53n].map((weight, paper) => ({ paper, weight }))
+  assert.equal(decideBy(motion, close).carried, true)
 })

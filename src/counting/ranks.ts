@@ -59,8 +59,13 @@ export const byRanks = (method: RankedMethod): Method<Ranks, Sums & { cast: read
       : { fault: 'gap' }
   },
   count: (layout, cast) => ({ ...addUp(layout, cast), cast }),
-  decide(terms, count) {
-    const counts = count.yes.map((yes) => ({ yes, no: 0, of: count.papers - count.blank, needed: 0 }))
+  decide(terms, { heads: count }) {
+    const counts = count.yes.map((yes) => ({
+      yes: Number(yes),
+      no: 0,
+      of: Number(count.papers - count.blank),
+      needed: 0,
+    }))
     return asDecision(terms, count, { ...countPiles(method, terms, pile(count.cast)), counts })
   },
 })

@@ -1,5 +1,6 @@
 import type { Census, QuestionTerms } from '../../src/meeting/assembly/data.ts'
-import { breakTie, outcomeOf } from '../../src/meeting/voting/outcome.ts'
+import { breakTie } from '../../src/meeting/voting/outcome.ts'
+import { outcomeOf } from './outcome.ts'
 import { hexOf } from '../../src/meeting/ballot/check.ts'
 import { addLine, beginChain, type ChainLine } from '../../src/meeting/minutes/chain.ts'
 import type { Minutes, MinutesFacts, MinutesPoll, Note } from '../../src/meeting/minutes/facts.ts'

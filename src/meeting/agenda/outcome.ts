@@ -1,5 +1,6 @@
 import type { Candidate, ItemOutcome } from './data.ts'
 import type { Count } from './types.ts'
+import { verdictOf } from '../voting/verdict.ts'
 
 /**
  * What an item has come to after one more count. An election keeps whoever was elected before and is not on this paper:
@@ -10,16 +11,24 @@ export function outcomeAfter(
   { kind, answers, carried, winner, elected }: Count,
 ): ItemOutcome {
   const namesOf = (indexes: readonly number[]): string[] => indexes.flatMap((index) => answers[index] ?? [])
-  if (kind === 'election') {
-    const earlier = before?.verdict === 'elected' ? before.names : []
-    const names = [...earlier.filter((name) => !answers.includes(name)), ...namesOf(elected ?? [])]
-    return { verdict: names.length > 0 ? 'elected' : 'undecided', names }
+  const verdict = verdictOf({ kind }, { carried, winner, ...(elected && { election: { elected } }) })
+  switch (verdict.type) {
+    case 'elected': {
+      const earlier = before?.verdict === 'elected' ? before.names : []
+      const names = [...earlier.filter((name) => !answers.includes(name)), ...namesOf(verdict.names)]
+      return { verdict: names.length > 0 ? 'elected' : 'undecided', names }
+    }
+    case 'chosen':
+      return { verdict: 'chosen', names: namesOf([verdict.answer]) }
+    case 'none':
+      return { verdict: 'undecided', names: [] }
+    case 'assented':
+      return { verdict: 'carried', names: [] }
+    case 'carried':
+    case 'rejected':
+    case 'tied':
+      return { verdict: verdict.type, names: [] }
   }
-  if (carried === null) return { verdict: 'tied', names: [] }
-  if (kind === 'motion') return { verdict: carried ? 'carried' : 'rejected', names: [] }
-  return carried && winner !== null
-    ? { verdict: 'chosen', names: namesOf([winner]) }
-    : { verdict: 'undecided', names: [] }
 }
 
 /** Whoever has declined their election holds no seat. */

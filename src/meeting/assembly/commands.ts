@@ -14,6 +14,7 @@ import { drawFor } from '../voting/lots.ts'
 import { rankedLines } from '../voting/ranked-lines.ts'
 import type { Rules } from './rules.ts'
 import { refuse } from '../rejections.ts'
+import { verdictOf } from '../voting/verdict.ts'
 
 type Checked<Fields> = Fields | Rejection
 type RollChange = { member: MemberId; entitled: boolean; reason: string; weight?: string }
@@ -131,9 +132,9 @@ export function recordCensus(census: Census, opening: readonly SystemLine[] | nu
 
 /** Whether the last question is tied, and somebody present may break the tie. */
 export function isTieOpen({ result, attendees }: Meeting): boolean {
-  const { outcome, majority, barred = [] } = result ?? {}
+  const { kind, outcome, majority, barred = [] } = result ?? {}
   // A tied election can also be decided by a new vote.
-  if (!outcome?.tied || outcome.tiebreak || outcome.election) return false
+  if (!kind || !outcome || verdictOf({ kind }, outcome).type !== 'tied') return false
   const isOpenTo = ({ id, admin }: Attendee): boolean => admin && !barred.includes(id)
   return majority?.tie === 'lot' || Array.from(attendees.values()).some(isOpenTo)
 }

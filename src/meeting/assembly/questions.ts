@@ -1,7 +1,6 @@
 import type { Assembly } from '../model/assembly.ts'
 import { castersOf } from '../model/by-holder.ts'
-import { withPaperShares } from '../voting/thresholds.ts'
-import { sharesAsked, sharesRefusal, weightOf, weightsCast } from '../voting/weights.ts'
+import { sharesAsked, sharesRefusal, weightOf, electorateOf } from '../voting/weights.ts'
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
 import type { Poll, PollDraft } from '../model/poll.ts'
 import type { Elector, Put, Question, QuestionDraft } from '../model/question.ts'
@@ -11,23 +10,23 @@ import type { MemberId } from '../model/member.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import { putRefusal, defaultItem } from '../agenda/items.ts'
 import { putSecretly, signingLines } from '../ballot/put.ts'
-import { minVoters, unreadIn } from '../ballot/state.ts'
-import { choicesIn } from '../rules/poll.ts'
+import { minVoters } from '../ballot/state.ts'
 import { resultLines, rulesOf } from '../voting/result-lines.ts'
-import { markWithheld } from '../voting/withheld.ts'
 import { countedIn, peopleIn, personsAmong } from '../voting/census.ts'
 import { noRules } from './commands.ts'
 import { electorsBut } from './electors.ts'
 import { censusLine, disclosureLines, heldVotes } from '../voting/lines.ts'
 import { majorityFor, quorumFor } from '../voting/needed.ts'
-import { outcomeOf, withUnread } from '../voting/outcome.ts'
 import { nameIn } from '../voting/names.ts'
 import { isEntitled } from '../voting/roll.ts'
 import type { Listed } from '../model/wording.ts'
 import { refuse } from '../rejections.ts'
-import { withHallOf } from '../hall/voters.ts'
-import { agreedLines } from '../hall/few.ts'
+import { agreedLines, hasFewOnPaper } from '../hall/few.ts'
 import { fewOnPaper, mannerLines, hallRefusal } from '../hall/put.ts'
+import type { Read } from '../model/secret.ts'
+import type { Channel } from '../model/ledger.ts'
+import { type Ballot, decide } from '../voting/outcome.ts'
+import { isInHall, namelessIn, votersInHall } from '../hall/voters.ts'
 
 function quorumRefusal(census: Census): Rejection {
   const { entitled, needed, presentAlone } = census
@@ -136,19 +135,32 @@ export function endQuestion(
   { roll, rules }: Partial<Pick<Assembly, 'roll' | 'rules'>> = {},
 ): { outcome: Outcome; lines: SystemLine[] } {
   const { answers, votes } = poll
-  const choices = choicesIn(poll)
-  const weights = weightsCast(roll ?? null, votes.keys(), question, choices.length)
-  const counted = outcomeOf({ ...question, answers }, choices, 'deciding', weights)
-  const inParts = withHallOf(
-    markWithheld(withUnread(counted, unreadIn(question.secret)), rules),
-    poll,
-    question,
+  const { secret, hall, electors } = question
+  const [first = 0] = electors
+  const nameless = (choice: Read, source: Channel): Ballot => ({
+    choice,
+    weight: weightOf(roll ?? null, first),
+    source,
+  })
+  const ballots = [
+    ...Array.from(votes, ([member, choice]): Ballot => ({
+      choice,
+      weight: weightOf(roll ?? null, member),
+      source: isInHall(question, member) ? 'hall' : 'online',
+    })),
+    ...Array.from(secret?.urn.values() ?? [], ({ choice }) => nameless(choice, 'box')),
+    ...namelessIn(question).map((choice) => nameless(choice, 'hall')),
+  ]
+  const inHall =
+    hall?.confirmedBy === undefined
+      ? undefined
+      : { voters: votersInHall(question), rankings: hall.count?.rankings, isHidden: hasFewOnPaper(question) }
+  const outcome = decide(
+    { ...question, answers },
+    ballots,
+    { ...electorateOf(roll ?? null, electors), hall: inHall },
+    { rules },
   )
-  const onPaper = (question.hall?.count?.votes ?? []).map(({ member, answer }) => ({
-    answer,
-    weight: weightOf(roll ?? null, member),
-  }))
-  const outcome = withPaperShares(inParts, onPaper)
   const nameOf = (member: MemberId): string => roll?.get(member)?.name ?? `member ${member}`
   const disclosed = question.mode === 'hidden' ? disclosureLines({ answers, votes }, question, nameOf) : []
   const blanks = outcome.blank

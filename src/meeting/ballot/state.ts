@@ -100,10 +100,6 @@ export const keyLines = (number: number): SystemLine[] => [
   systemLine('stampsKey', { number, key: '' }),
 ]
 
-/** Counts the unreadable ballots. */
-export const unreadIn = (secret: SecretVote | undefined): number =>
-  Array.from(secret?.urn.values() ?? []).filter(({ choice }) => choice === 'unread').length
-
 /** Inserts the keys' hashes into the lines that open a secret vote. */
 export const withKeys = (lines: readonly LineDraft[], { papers, stamps }: KeyHashes): LineDraft[] =>
   lines.map((line) =>

@@ -1,15 +1,15 @@
 import type { Rejection } from '../../hub/rejection.ts'
 import { personsAmong } from '../voting/census.ts'
 import type { QuestionTerms } from '../assembly/data.ts'
-import { outcomeOf } from '../voting/outcome.ts'
 import { minVoters } from '../ballot/state.ts'
 import { type SystemLine, systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Question } from '../model/question.ts'
 import type { InAssembly } from '../model/view.ts'
 import { refuse } from '../rejections.ts'
-import { weightsCast } from '../voting/weights.ts'
 import { hasFewOnPaper } from './few.ts'
+import { couldCarry } from '../voting/outcome.ts'
+import { electorateOf } from '../voting/weights.ts'
 
 /** Why a question cannot be put to this hall, or null. `people` are those who cast its votes. */
 export function hallRefusal(
@@ -17,16 +17,14 @@ export function hallRefusal(
   question: Question & { answers: readonly string[] },
   people: ReadonlySet<MemberId>,
 ): Rejection | null {
-  const { mode, manner, roles, electors } = question
+  const { mode, manner, electors } = question
   const online = personsAmong(
     attendees,
     Array.from(people).filter((member) => parts.hall.get(member) !== 'paper'),
   )
   if (mode === 'secret' && online < minVoters) return refuse('tooFewOnline', { min: minVoters })
   if (manner !== 'assent') return null
-  const allYes = Array.from(electors, () => roles?.indexOf('yes') ?? 0)
-  const weights = weightsCast(roll, electors, question, electors.size)
-  return outcomeOf(question, allYes, 'deciding', weights).carried ? null : refuse('tooFewToAssent')
+  return couldCarry(question, electorateOf(roll, electors)) ? null : refuse('tooFewToAssent')
 }
 
 /** Those of `people` who would vote secretly on paper, if they are too few for that to be a secret. Otherwise nobody. */

@@ -1,11 +1,10 @@
 import { peopleIn, standingOf } from '../voting/census.ts'
-import type { Choice, Outcome, QuestionData } from '../assembly/data.ts'
+import type { Choice, QuestionData } from '../assembly/data.ts'
 import type { MemberId } from '../model/member.ts'
-import type { Poll } from '../model/poll.ts'
 import type { Question } from '../model/question.ts'
 import type { Meeting } from '../model/view.ts'
 import { hasFewOnPaper } from './few.ts'
-import { markHidden, namelessOf, papersIn, withAssent, withHall } from '../voting/totals.ts'
+import { namelessOf, papersIn } from '../voting/totals.ts'
 
 type InHall = Pick<Question, 'manner' | 'hall'> & { electors: { size: number } }
 
@@ -56,20 +55,6 @@ export const namelessIn = (question: Question | undefined): (Choice | null)[] =>
   question?.hall?.confirmedBy === undefined
     ? []
     : namelessOf({ ...question, answers: [] }, question.hall.count)
-
-/** Completes an outcome with what the hall has confirmed. */
-export function withHallOf(
-  outcome: Outcome,
-  { answers }: Pick<Poll, 'answers'>,
-  question: Question,
-): Outcome {
-  const { hall, manner } = question
-  if (hall?.confirmedBy === undefined) return outcome
-  if (manner === 'assent') return withAssent(outcome)
-  const choices = hall.count?.votes?.map(({ answer }) => answer) ?? namelessIn(question)
-  const whole = withHall(outcome, { ...question, answers }, votersInHall(question), choices, hall.count)
-  return hasFewOnPaper(question) ? markHidden(whole) : whole
-}
 
 /** What everybody is told about the hall's part of a running vote. */
 export function hallData(question: Question): Pick<QuestionData, 'hall'> {

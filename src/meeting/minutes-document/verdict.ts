@@ -1,9 +1,10 @@
 // The page "Check" says its decisions with this too, so it has to run in browsers.
 
-import type { Elected, Outcome } from '../assembly/data.ts'
+import type { Outcome } from '../assembly/data.ts'
 import type { MinutesPoll } from '../minutes/facts.ts'
 import type english from '../../texts/en/minutes.json'
 import type { Texts } from '../../texts/texts.ts'
+import { verdictOf } from '../voting/verdict.ts'
 
 type MinutesTexts = Texts<typeof english>
 type Asked = Pick<MinutesPoll, 'answers' | 'decision'>
@@ -34,24 +35,25 @@ export function verdictText(poll: Asked, t: MinutesTexts): string | null {
 
 function byHeads({ answers, decision }: Asked, t: MinutesTexts): string | null {
   if (!decision?.outcome) return null
-  const { outcome, roles, election } = decision
-  if (outcome.assent) return t('assented')
-  const { carried, yes, no, abstain, winner, tiebreak } = outcome
-  if (election && outcome.election) return electedText(answers, election.seats, outcome, outcome.election, t)
-  if (winner !== null) return t('chosen', { answer: answerText(answers[winner] ?? '', t), count: yes })
-  if (!roles || !decision.majority) return t('noneChosen')
-  const verdict = carried === null ? 'tied' : carried ? 'carried' : 'rejected'
-  const motion = t('motion', { verdict, yes, no, abstain })
+  const { outcome, election } = decision
+  const { yes, no, abstain, tiebreak } = outcome
+  const verdict = verdictOf(decision, outcome)
+  if (verdict.type === 'assented') return t('assented')
+  if (verdict.type === 'none') return t('noneChosen')
+  if (verdict.type === 'chosen')
+    return t('chosen', { answer: answerText(answers[verdict.answer] ?? '', t), count: yes })
+  if (verdict.type === 'elected') return electedText(answers, election?.seats ?? 1, outcome, t)
+  const motion = t('motion', { verdict: verdict.type, yes, no, abstain })
   return tiebreak ? `${motion} ${t('tiebreak', { by: tiebreak.by, name: tiebreak.name })}` : motion
 }
 
 function electedText(
   answers: readonly string[],
   seats: number,
-  { tied }: Outcome,
-  { elected, drawn, runOff }: Elected,
+  { tied, election }: Outcome,
   t: MinutesTexts,
 ): string {
+  const { elected = [], drawn = [], runOff = [] } = election ?? {}
   const nameOf = (n: number): string => answers[n] ?? ''
   const names = elected.map((n) => (drawn.includes(n) ? t('byLot', { name: nameOf(n) }) : nameOf(n)))
   const empty = seats - elected.length

@@ -1,14 +1,14 @@
-import type { Choice, Outcome } from '../assembly/data.ts'
+import type { Choice } from '../assembly/data.ts'
 import { type Asked, isChoice } from '../voting/method.ts'
 import { isRanked } from '../voting/ranks.ts'
-import { areTotals, markHidden, namelessOf, withAssent, withHall } from '../voting/totals.ts'
+import { areTotals, namelessOf } from '../voting/totals.ts'
 import { apartFrom } from '../hall/together.ts'
 import type { Read } from '../model/secret.ts'
 import type { MinutesPoll } from './facts.ts'
 
 const askedIn = ({ answers, decision }: MinutesPoll): Asked => ({ answers, election: decision?.election })
 
-const votersOf = ({ hall, decision, present }: MinutesPoll): number =>
+export const votersOf = ({ hall, decision, present }: MinutesPoll): number =>
   decision?.manner ? (present ?? 0) : (hall?.voters.length ?? 0)
 
 /** The poll with the hall's own count, where the minutes have only that of all papers together. Null if there is none. */
@@ -39,21 +39,4 @@ export function namelessPapers(poll: MinutesPoll): (Choice | null)[] | null {
       rankings.every((one) => isChoice(asked, one))
     : !rankings && totals && totals.papers <= votersOf(poll) && areTotals(asked, totals)
   return isRight ? namelessOf(asked, hall) : null
-}
-
-/** Completes a recounted outcome with the hall's part. */
-export function withHallIn(poll: MinutesPoll, outcome: Outcome): Outcome {
-  const { hall, decision, votes } = poll
-  if (!hall) return outcome
-  if (decision?.manner === 'assent') return withAssent(outcome)
-  const onPaper = new Set(hall.voters)
-  const named = (votes ?? []).flatMap(({ id = 0, answer }) => (onPaper.has(id) ? [answer] : []))
-  const whole = withHall(
-    outcome,
-    askedIn(poll),
-    votersOf(poll),
-    [...named, ...namelessOf(askedIn(poll), hall)],
-    hall,
-  )
-  return hall.together ? markHidden(whole) : whole
 }

@@ -1,21 +1,30 @@
 import { inSteps } from '../../counting/in-steps.ts'
-import { weightsIn, withPaperSharesIn } from './recount-shares.ts'
-import { asOne, type Weights } from '../voting/thresholds.ts'
 import type { Ties } from '../../counting/majority.ts'
 import { printable } from '../../edge/printable.ts'
 import { withoutDirections } from '../../hub/text.ts'
-import type { Choice, Outcome } from '../assembly/data.ts'
+import type { Outcome } from '../assembly/data.ts'
 import { isChoice } from '../voting/method.ts'
-import { breakTie, outcomeOf, withUnread } from '../voting/outcome.ts'
+import {
+  breakTie,
+  type Ballot,
+  type Electorate,
+  sharesEntitled,
+  decide,
+  couldCarry,
+} from '../voting/outcome.ts'
 import { checkBallots, countBallots, readChoices } from '../ballot/published.ts'
 import { hasRoots, rootsIn } from '../ballot/root.ts'
 import { drawFor } from '../voting/lots.ts'
 import { lotsIn } from '../voting/ranks.ts'
-import { markWithheld, shownOf, shownOutcome } from '../voting/withheld.ts'
+import { shownOf, shownOutcome } from '../voting/withheld.ts'
 import type { Read } from '../model/secret.ts'
 import type { MinutesCheck, MinutesFacts, MinutesPoll } from './facts.ts'
 import { canonical } from './hashes.ts'
-import { namelessPapers, withHallIn, withOwnCount } from './recount-hall.ts'
+import { namelessPapers, withOwnCount, votersOf } from './recount-hall.ts'
+import { countsShares } from '../voting/needed.ts'
+import { typedWeight, millionths } from '../../counting/shares.ts'
+import { sum } from '../../counting/decimal.ts'
+import { verdictOf } from '../voting/verdict.ts'
 
 type Decision = Exclude<MinutesPoll['decision'], undefined>
 
@@ -51,10 +60,10 @@ export async function recount(poll: MinutesPoll, facts: MinutesFacts): Promise<M
   if (!outcome) return [found(false, 'its result is missing')]
   if (!areElectors(poll, outcome))
     return [found(false, 'the votes are not those of who could vote, once each')]
-  const weights = weightsIn(poll, choices.filter((choice) => choice !== 'unread').length)
-  if (weights === null) return [found(false, 'its weights are damaged, or differ in a vote without names')]
+  const weighed = weigh(whole, decision, own, nameless)
+  if (!weighed) return [found(false, 'its weights are damaged, or differ in a vote without names')]
   const by = async (ties: Ties): Promise<Outcome[]> =>
-    await inSteps(() => outcomesOf(whole, decision, outcome, { choices, ties, facts, weights }), pause)
+    await inSteps(() => outcomesOf(poll, decision, outcome, { ...weighed, ties, facts }), pause)
   const outcomes = await by(poll.standing ? 'deciding' : 'level')
   const isRight = poll.standing
     ? isSame(outcomes, [...(poll.superseded ?? []), outcome])
@@ -62,7 +71,7 @@ export async function recount(poll: MinutesPoll, facts: MinutesFacts): Promise<M
   if (!isRight) return [found(false, 'the result is not that of the votes and the rule')]
   const isOldTie = !poll.standing && outcomes[0]?.tied !== (await by('deciding'))[0]?.tied
   return [
-    found(true, `counted, and ${verdictOf(answers, outcome)}`),
+    found(true, `counted, and ${verdictText(answers, decision, outcome)}`),
     ...(isOldTie
       ? [found(null, 'held under the rule of plenum-minutes-1 on ties: equal votes are one')]
       : []),
@@ -79,6 +88,46 @@ function areElectors({ electors, votes, voters, present }: MinutesPoll, outcome:
   )
 }
 
+type Weighed = Readonly<{ ballots: Ballot[]; electorate: Electorate }>
+
+/** Gives each choice its weight and source. Null if the weights cannot be right: votes without names need equal ones. */
+function weigh(
+  poll: MinutesPoll,
+  { majority, census }: Decision,
+  own: readonly Read[],
+  nameless: readonly Read[],
+): Weighed | null {
+  const { electors = [], votes, hall, present } = poll
+  const weighed = countsShares(majority) ? electors : []
+  if (!weighed.every(({ weight = '' }) => typedWeight(weight) === weight)) return null
+  const weights = new Map(weighed.map(({ id, weight = '' }) => [id, millionths(weight)]))
+  const [common = 0n, other] = new Set(weights.values())
+  const onPaper = new Set(hall?.voters)
+  const named = votes?.map(({ id = 0, answer }): Ballot => ({
+    choice: answer,
+    weight: weights.get(id) ?? 0n,
+    source: onPaper.has(id) ? 'hall' : 'online',
+  }))
+  const unnamed = [
+    ...(named ? [] : own).map((choice): Ballot => ({ choice, weight: common, source: 'box' })),
+    ...nameless.map((choice): Ballot => ({ choice, weight: common, source: 'hall' })),
+  ]
+  const shares = sum([...weights.values()])
+  if ((unnamed.length > 0 && other !== undefined) || shares > sharesEntitled(census)) return null
+  return {
+    ballots: [...(named ?? []), ...unnamed],
+    electorate: {
+      heads: present ?? 0,
+      shares,
+      hall: hall && {
+        voters: votersOf(poll),
+        rankings: hall.rankings,
+        isHidden: hall.together !== undefined,
+      },
+    },
+  }
+}
+
 /** Lets the server, or the page Check, do other work during a long count. */
 const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 0))
 
@@ -86,30 +135,20 @@ const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 
 function outcomesOf(
   poll: MinutesPoll,
   decision: Decision,
-  { electors: size, tiebreak, election: elected }: Outcome,
-  {
-    choices,
-    ties,
-    facts,
-    weights,
-  }: { choices: readonly Read[]; ties: Ties; facts: MinutesFacts; weights: Weights | undefined },
+  { tiebreak, election: elected }: Outcome,
+  { ballots, electorate, ties, facts }: Weighed & { ties: Ties; facts: MinutesFacts },
 ): Outcome[] {
   const { election, majority, roles } = decision
-  const terms = { ...decision, answers: poll.answers, electors: { size } }
-  const read: (Choice | null)[] = choices.filter((choice) => choice !== 'unread')
-  const counted = withUnread(outcomeOf(terms, read, ties, weights), choices.length - read.length)
-  const first = withPaperSharesIn(poll, withHallIn(poll, counted))
-  if (first.assent) {
-    const allYes = Array.from({ length: size }, () => roles?.indexOf('yes') ?? 0)
-    return roles && outcomeOf(terms, allYes, ties, asOne(weights)).carried ? [first] : []
-  }
+  const terms = { ...decision, answers: poll.answers }
+  const first = decide(terms, ballots, electorate, { rules: facts.rules, ties })
+  if (first.assent) return roles && couldCarry(terms, electorate) ? [first] : []
   if (!election) {
     const isAllowed =
       tiebreak?.by === majority?.tie && ['yes', 'no'].includes(roles?.[tiebreak?.answer ?? -1] ?? '')
     const broken = tiebreak && first.tied && isAllowed ? [breakTie(first, decision, tiebreak)] : []
     return [first, ...broken].map(shownOutcome)
   }
-  let last = markWithheld(first, facts.rules)
+  let last = first
   const outcomes = [last]
   for (const name of elected?.ranked ? lotsIn(elected.ranked) : (elected?.drawn ?? []))
     if (last.tied && last.election?.runOff.includes(name))
@@ -117,19 +156,21 @@ function outcomesOf(
   return outcomes.map(shownOutcome)
 }
 
-function verdictOf(answers: readonly string[], outcome: Outcome): string {
-  const { carried, election, winner, tiebreak, yes, of } = outcome
+function verdictText(answers: readonly string[], decision: Decision, outcome: Outcome): string {
+  const { election, tiebreak, yes, of } = outcome
   const named = (answer: number): string => printable(answers[answer] ?? '')
-  if (outcome.assent) return 'adopted without objection'
-  if (election) {
-    const names = election.elected.map(
-      (one) => `${named(one)}${election.drawn.includes(one) ? ' (by lot)' : ''}`,
+  const verdict = verdictOf(decision, outcome)
+  if (verdict.type === 'assented') return 'adopted without objection'
+  if (verdict.type === 'chosen') return `chosen by its rule: ${named(verdict.answer)}`
+  if (verdict.type === 'elected') {
+    const names = verdict.names.map(
+      (one) => `${named(one)}${election?.drawn.includes(one) ? ' (by lot)' : ''}`,
     )
     if (names.length === 0) return 'nobody is elected'
-    return `elected by its rule: ${names.join(', ')}${carried ? '' : '; not every seat is filled'}`
+    const isFull = names.length === decision.election?.seats
+    return `elected by its rule: ${names.join(', ')}${isFull ? '' : '; not every seat is filled'}`
   }
-  if (winner !== null) return `chosen by its rule: ${named(winner)}`
-  const result = carried === null ? 'tied' : carried ? 'carried' : 'not carried'
+  const result = verdict.type === 'tied' || verdict.type === 'carried' ? verdict.type : 'not carried'
   const tie = tiebreak ? `, the tie decided by ${tiebreak.by === 'lot' ? 'lot' : 'the chair'}` : ''
   const each = outcome.thresholds?.map(
     (one) => `${one.yes} of ${one.of} ${one.by} (${one.met ? 'met' : 'not met'})`,

@@ -3,8 +3,7 @@ import { test } from 'node:test'
 import { Random } from '../../../test/support/random.ts'
 import type { Ties } from '../../counting/majority.ts'
 import { draw } from '../../counting/marks.ts'
-import { addUp, type Sums } from '../../counting/method.ts'
-import { faultIn, methodOf, papersOf } from './method.ts'
+import { countChoices, faultIn, methodOf } from './method.ts'
 import type { Election, Marks } from '../assembly/data.ts'
 import type { Majority } from '../assembly/rules.ts'
 import { choiceText, maxMarks } from './marks.ts'
@@ -14,19 +13,26 @@ import { marksRefusal } from './marks-refusal.ts'
 const half: Majority = { base: 'decided', need: [1, 2], atLeast: false, tie: 'fails' }
 const basis = { electors: 20, entitled: 30 }
 
-const countMarks = (names: number, cast: Marks[]) => addUp({ answers: names, seats: 1 }, papersOf(cast))
+const countMarks = (names: number, cast: Marks[]) => ({
+  ...countChoices({ answers: { length: names } }, cast),
+  papers: cast.length,
+})
 const areMarks = (election: Election, length: number, marks: Marks) =>
   faultIn({ answers: { length }, election }, marks) !== 'form'
 
 function elect(
   election: Election,
   majority: Majority | null,
-  sums: Sums,
+  sums: ReturnType<typeof countMarks>,
   of: typeof basis,
   ties: Ties = 'deciding',
 ) {
   const terms = { answers: sums.yes.length, seats: election.seats, majority, ties }
-  const decided = methodOf({ answers: sums.yes, election }).decide(terms, sums, of)
+  const amounts = Object.entries({ ...sums, ...of })
+  const heads = Object.fromEntries(
+    amounts.map(([name, one]) => [name, Array.isArray(one) ? one.map(BigInt) : BigInt(one)]),
+  )
+  const decided = methodOf({ answers: sums.yes, election }).decide(terms, { heads, shares: heads } as never)
   return { ...(decided.election ?? assert.fail()), tied: decided.tied }
 }
 

@@ -1,7 +1,7 @@
 import type { Poll } from '../model/poll.ts'
 import { sharesCensusLine, thresholdLines } from './threshold-lines.ts'
 import type { Question } from '../model/question.ts'
-import type { Census, Choice, Election, Mandate, Outcome, Tiebreak } from '../assembly/data.ts'
+import type { Census, Choice, Election, Mandate, Outcome, Tiebreak, QuestionTerms } from '../assembly/data.ts'
 import { markedIn } from './marks.ts'
 import { isRanked, rankingText } from './ranks.ts'
 import type { MemberId } from '../model/member.ts'
@@ -10,6 +10,7 @@ import type { Threshold } from '../assembly/rules.ts'
 import type { LineValues } from '../model/line-codes.ts'
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
 import type { Listed } from '../model/wording.ts'
+import { verdictOf } from './verdict.ts'
 
 export const tieLine = ({ name, by, answer }: Tiebreak, answers: readonly string[]): SystemLine =>
   systemLine('tieDecided', { by: name, how: by, answer: answers[answer] ?? '' })
@@ -62,20 +63,23 @@ export const turnoutLine = (number: number, { notVoted, electors }: Outcome): Sy
 
 /** Returns the lines that state a question's outcome and its arithmetic. */
 export function outcomeLines(
-  { number, majority, roles }: Pick<Question, 'number' | 'majority' | 'roles'>,
+  question: Pick<QuestionTerms, 'number' | 'kind' | 'majority'>,
   answers: readonly string[],
   outcome: Outcome,
 ): SystemLine[] {
-  const { carried, tied, yes, no, abstain, of, needed, winner, minimum } = outcome
+  const { number, majority } = question
+  const { yes, no, abstain, of, needed, minimum } = outcome
   const turnout = turnoutLine(number, outcome)
-  if (outcome.thresholds) return [turnout, ...thresholdLines({ number, majority, roles }, answers, outcome)]
-  const won = winner === null ? null : { answer: answers[winner] ?? '' }
+  if (outcome.thresholds) return [turnout, ...thresholdLines(question, answers, outcome)]
+  const verdict = verdictOf(question, outcome)
+  const won = verdict.type === 'chosen' && { answer: answers[verdict.answer] ?? '' }
   if (!majority) return [turnout, won ? systemLine('chosenByMost', won) : systemLine('noneHasMost')]
   const share = { yes, of, percent: percent(yes, of), needed, base: majority.base }
   const sums = minimum ? [turnout, systemLine('minimum', { yes, needed: minimum.needed })] : [turnout]
   if (won) return [...sums, systemLine('chosen', { ...won, ...share })]
-  if (!roles) return [...sums, systemLine('noneHasMajority', share)]
-  if (!tied) return [...sums, systemLine(carried ? 'carried' : 'notCarried', { ...share, abstain })]
+  if (verdict.type === 'none') return [...sums, systemLine('noneHasMajority', share)]
+  if (verdict.type !== 'tied')
+    return [...sums, systemLine(verdict.type === 'carried' ? 'carried' : 'notCarried', { ...share, abstain })]
   const decider = majority.tie === 'lot' ? 'lot' : 'chair'
   return [
     ...sums,

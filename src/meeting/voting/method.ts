@@ -1,6 +1,6 @@
 // How a poll meets its voting method. Pages import this file, so it must import nothing server-only.
 
-import type { Fault, Layout, Method, Sums, Weighted } from '../../counting/method.ts'
+import type { Fault, Layout, Method, Weighted } from '../../counting/method.ts'
 import { methods } from '../../counting/methods.ts'
 import type { Choice, Election, Role } from '../assembly/data.ts'
 
@@ -31,5 +31,11 @@ export const isChoice = (asked: Asked, choice: Choice | null): boolean => faultI
 export const papersOf = <One>(choices: readonly One[]): Weighted<One>[] =>
   choices.map((paper) => ({ paper, weight: 1n }))
 
-export const countChoices = (asked: Asked, choices: readonly (Choice | null)[]): Sums =>
-  methodOf(asked).count(layoutOf(asked), papersOf(choices))
+/** Counts heads, without deciding anything. */
+export function countChoices(
+  asked: Asked,
+  choices: readonly (Choice | null)[],
+): { yes: number[]; no: number[]; blank: number } {
+  const { yes, no, blank } = methodOf(asked).count(layoutOf(asked), papersOf(choices))
+  return { yes: yes.map(Number), no: no.map(Number), blank: Number(blank) }
+}

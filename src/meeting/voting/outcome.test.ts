@@ -1,12 +1,20 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { decideMotion, neededOf, type Ties } from '../../counting/majority.ts'
+import { judge, neededOf, type Ties } from '../../counting/majority.ts'
 import type { Question } from '../model/question.ts'
 import { outcomeLines } from './lines.ts'
-import { breakTie, outcomeOf as outcomeOfChoices } from './outcome.ts'
+import { outcomeOf as outcomeOfChoices } from '../../../test/support/outcome.ts'
+import { breakTie } from './outcome.ts'
 import type { Majority } from '../assembly/rules.ts'
 
 const bases = ['decided', 'cast', 'present', 'entitled'] as const
+
+function decideMotion(majority: Majority, { yes, no, abstain, blank }, { electors, entitled }) {
+  const counted = Object.entries({ yes, no, silent: abstain + blank, electors, entitled })
+  const votes = Object.fromEntries(counted.map(([name, amount]) => [name, BigInt(amount)]))
+  const { thresholds: _, ...decided } = judge(majority, () => votes as never)
+  return decided
+}
 
 /** A literal implementation of the rule, using big integers: yes / B is compared with n / d. */
 function isCarried(majority: Majority, yes: number, of: number): boolean {

@@ -1,52 +1,150 @@
-import type { Ties } from '../../counting/majority.ts'
-import { byThresholds, type Weights } from './thresholds.ts'
-import { hasThresholds } from './needed.ts'
-import type { Question } from '../model/question.ts'
-import type { Choice, Outcome, Tiebreak } from '../assembly/data.ts'
-import { type Asked, countChoices, layoutOf, methodOf } from './method.ts'
+// The one count. The running meeting, the recount of its minutes and the page "Check" all call `decide`.
 
-/** The fields needed to decide a question. */
-type DecidingTerms = Asked &
-  Pick<Question, 'roles' | 'majority' | 'census'> &
-  Readonly<{ barred: { length: number }; electors: { size: number } }>
+import type { Fared, Measure, Ties } from '../../counting/majority.ts'
+import type { Decision, Sums } from '../../counting/method.ts'
+import type { Census, Choice, Outcome, QuestionTerms, Rules, Tiebreak } from '../assembly/data.ts'
+import type { Channel } from '../model/ledger.ts'
+import type { Read } from '../model/secret.ts'
+import { type Asked, methodOf, layoutOf } from './method.ts'
+import { millionths, inShares, type Bound, boundOf } from '../../counting/shares.ts'
+import { countsShares, hasThresholds } from './needed.ts'
+import { markWithheld } from './withheld.ts'
+import type { ThresholdResult, SharesCast } from './data.ts'
 
-/** Counts a question's readable choices, and decides it by its method. */
-export function outcomeOf(
-  question: DecidingTerms,
-  choices: readonly (Choice | null)[],
-  ties: Ties = 'deciding',
-  weights?: Weights,
+/** A vote as it is counted. Its weight is in millionths of a share. An `unread` one was cast, and counts for nothing. */
+export type Ballot = Readonly<{ choice: Read; weight: bigint; source: Channel }>
+
+/** What decides a question. */
+export type Deciding = Asked &
+  Pick<QuestionTerms, 'roles' | 'majority' | 'census' | 'manner'> &
+  Readonly<{ barred: { length: number } }>
+
+/** Who could vote: how many, and with how many shares. `hall` is set once the hall's part is confirmed. */
+export type Electorate = Readonly<{
+  heads: number
+  shares: bigint
+  hall?: Readonly<{ voters: number; rankings?: number[][] | undefined; isHidden: boolean }> | undefined
+}>
+
+/** The shares of all on the roll who may vote on a question. */
+export const sharesEntitled = ({ shares }: Census): bigint =>
+  millionths(shares?.entitled ?? '0') - millionths(shares?.barred ?? '0')
+
+type Counts = Readonly<Record<Measure, Sums>>
+
+function countIn(terms: Deciding, ballots: readonly Ballot[]): Counts {
+  const read = ballots.filter(
+    (ballot): ballot is Ballot & { choice: Choice | null } => ballot.choice !== 'unread',
+  )
+  const by = (weigh: (ballot: Ballot) => bigint): Sums =>
+    methodOf(terms).count(
+      layoutOf(terms),
+      read.map((ballot) => ({ paper: ballot.choice, weight: weigh(ballot) })),
+    )
+  const heads = by(() => 1n)
+  return { heads, shares: countsShares(terms.majority) ? by(({ weight }) => weight) : heads }
+}
+
+function decisionOn(terms: Deciding, counts: Counts, { heads, shares }: Electorate, ties: Ties): Decision {
+  const { roles, majority, election, census, barred } = terms
+  const entitled = census.entitled - barred.length + (census.barredGuests ?? 0)
+  return methodOf(terms).decide(
+    { ...election, ...layoutOf(terms), roles, majority, ties },
+    {
+      heads: { ...counts.heads, electors: BigInt(heads), entitled: BigInt(entitled) },
+      shares: { ...counts.shares, electors: shares, entitled: sharesEntitled(census) },
+    },
+  )
+}
+
+/** Counts a question's ballots, and decides it by its method. `rules` say whose numbers are withheld. */
+export function decide(
+  terms: Deciding,
+  ballots: readonly Ballot[],
+  electorate: Electorate,
+  { rules, ties = 'deciding' }: { rules?: Pick<Rules, 'elections'> | undefined; ties?: Ties } = {},
 ): Outcome {
-  const { roles, majority, election, census, barred, electors } = question
-  const count = countChoices(question, choices)
-  const terms = { ...election, ...layoutOf(question), roles, majority, ties }
-  const basis = {
-    electors: electors.size,
-    entitled: census.entitled - barred.length + (census.barredGuests ?? 0),
-  }
+  const { majority, manner, election } = terms
+  const { hall } = electorate
+  const all = countIn(terms, ballots)
+  const { thresholds, ...decision } = decisionOn(terms, all, electorate, ties)
   const outcome = {
-    ...methodOf(question).decide(terms, count, basis),
-    tally: count.yes,
-    blank: count.blank,
-    notVoted: electors.size - count.papers,
-    electors: electors.size,
+    ...decision,
+    tally: all.heads.yes.map(Number),
+    blank: Number(all.heads.blank),
+    notVoted: electorate.heads - ballots.length,
+    electors: electorate.heads,
     base: majority?.base ?? null,
     need: majority?.need ?? null,
     atLeast: majority?.atLeast ?? false,
     tiebreak: null,
   }
-  if (election || !hasThresholds(majority)) return outcome
-  return byThresholds(outcome, { majority, roles, entitled: basis.entitled }, choices, weights)
+  // Nobody has objected. Nothing was counted, so the numbers stay zero.
+  if (hall && manner === 'assent') return { ...outcome, carried: true, assent: true }
+  const inHall =
+    hall &&
+    countIn(
+      terms,
+      ballots.filter(({ source }) => source === 'hall'),
+    )
+  const unread = ballots.length - Number(all.heads.papers)
+  return markWithheld(
+    {
+      ...outcome,
+      ...(hasThresholds(majority) && { thresholds: thresholds.map(thresholdResult) }),
+      ...(countsShares(majority) && { shares: sharesCast(terms, electorate, all.shares, inHall?.shares) }),
+      ...(unread > 0 && { unread }),
+      ...(hall &&
+        inHall && {
+          hall: {
+            voters: hall.voters,
+            cast: Number(inHall.heads.papers),
+            tally: inHall.heads.yes.map(Number),
+            ...(election?.method === 'each' && { against: inHall.heads.no.map(Number) }),
+            blank: Number(inHall.heads.blank),
+            ...(hall.rankings && { rankings: hall.rankings }),
+            // Its numbers are removed only on output: a sealed urn's list takes its sums from them.
+            ...(hall.isHidden && { isHidden: true }),
+          },
+        }),
+    },
+    rules,
+  )
 }
 
-/** Adds unreadable papers to an outcome: their voters have voted, but the papers do not count. */
-export const withUnread = (outcome: Outcome, unread: number): Outcome =>
-  unread === 0 ? outcome : { ...outcome, notVoted: outcome.notVoted - unread, unread }
+/** Whether a motion would be carried if all electors voted for it. Only then can it be adopted without a count. */
+export function couldCarry(terms: Deciding, electorate: Electorate): boolean {
+  const paper = terms.roles?.indexOf('yes') ?? 0
+  const all = (weight: bigint): Sums => methodOf(terms).count(layoutOf(terms), [{ paper, weight }])
+  const counts = { heads: all(BigInt(electorate.heads)), shares: all(electorate.shares) }
+  return decisionOn(terms, counts, electorate, 'deciding').carried === true
+}
+
+function thresholdResult({ by, base, need, atLeast, yes, of, needed, met }: Fared): ThresholdResult {
+  const written = by === 'shares' ? inShares : String
+  const bound: Bound =
+    by === 'shares' ? boundOf(of, need, atLeast) : { reach: 'atLeast', limit: String(needed) }
+  return { by, base, need: [...need], atLeast, yes: written(yes), of: written(of), ...bound, met }
+}
+
+const sharesCast = ({ census }: Deciding, { shares }: Electorate, all: Sums, inHall?: Sums): SharesCast => ({
+  tally: all.yes.map(inShares),
+  blank: inShares(all.blank),
+  notVoted: inShares(shares - all.papers),
+  electors: inShares(shares),
+  entitled: inShares(sharesEntitled(census)),
+  ...(inHall && {
+    parts: {
+      online: all.yes.map((both, answer) => inShares(both - (inHall.yes[answer] ?? 0n))),
+      paper: inHall.yes.map(inShares),
+    },
+  }),
+})
 
 /** The outcome after a tie has been broken. */
 export const breakTie = (
   outcome: Outcome,
-  { roles }: Pick<Question, 'roles'>,
+  { roles }: Pick<QuestionTerms, 'roles'>,
   tiebreak: Tiebreak,
 ): Outcome => ({
   ...outcome,

@@ -1,4 +1,4 @@
-import type { Election, Majority, Outcome } from '../assembly/data.ts'
+import type { Election, Majority, Outcome, QuestionTerms } from '../assembly/data.ts'
 import { type Base, outcomeLines, percent, ruleLines, turnoutLine } from './lines.ts'
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
 import type { Question } from '../model/question.ts'
@@ -30,7 +30,7 @@ export function rulesOf(
   ]
 }
 
-type Decided = Pick<Question, 'number' | 'majority' | 'roles' | 'election'>
+type Decided = Pick<QuestionTerms, 'number' | 'kind' | 'majority' | 'election'>
 
 /** Returns the lines that state a question's outcome and its arithmetic. */
 export const resultLines = (

@@ -3,6 +3,7 @@ import { countedIn, isQuorate } from './census.ts'
 import { sharesCounted } from './needed.ts'
 import type { Census, Outcome, QuestionTerms } from '../assembly/data.ts'
 import { type SystemLine, systemLine } from '../model/lines.ts'
+import { type Verdict, verdictOf } from './verdict.ts'
 
 /** The line on the attendance, if the quorum counts shares. */
 export function sharesCensusLine(census: Census): SystemLine | null {
@@ -17,15 +18,18 @@ export function sharesCensusLine(census: Census): SystemLine | null {
 
 /** The shares for each answer, how each threshold was met, and what follows. */
 export function thresholdLines(
-  { number, majority, roles }: Pick<QuestionTerms, 'number' | 'majority' | 'roles'>,
+  { number, kind, majority }: Pick<QuestionTerms, 'number' | 'kind' | 'majority'>,
   answers: readonly string[],
-  { shares, thresholds = [], minimum, yes: heads, carried, tied, winner }: Outcome,
+  outcome: Outcome,
 ): SystemLine[] {
-  const verdict = (): SystemLine => {
-    if (winner !== null) return systemLine('chosenByThresholds', { answer: answers[winner] ?? '' })
-    if (!roles) return systemLine('noneByThresholds')
-    if (tied) return systemLine('tiedByThresholds', { decider: majority?.tie === 'lot' ? 'lot' : 'chair' })
-    return systemLine(carried ? 'carriedByThresholds' : 'notCarriedByThresholds')
+  const { shares, thresholds = [], minimum, yes: heads } = outcome
+  const lineOf = (verdict: Verdict): SystemLine => {
+    if (verdict.type === 'chosen')
+      return systemLine('chosenByThresholds', { answer: answers[verdict.answer] ?? '' })
+    if (verdict.type === 'none') return systemLine('noneByThresholds')
+    if (verdict.type === 'tied')
+      return systemLine('tiedByThresholds', { decider: majority?.tie === 'lot' ? 'lot' : 'chair' })
+    return systemLine(verdict.type === 'carried' ? 'carriedByThresholds' : 'notCarriedByThresholds')
   }
   return [
     ...(shares?.tally ?? []).map((one, n) =>
@@ -35,6 +39,6 @@ export function thresholdLines(
       systemLine('threshold', { number, measure, yes, of, reach, limit, success: met ? 'met' : 'missed' }),
     ),
     ...(minimum ? [systemLine('minimum', { yes: heads, needed: minimum.needed })] : []),
-    verdict(),
+    lineOf(verdictOf({ kind }, outcome)),
   ]
 }

@@ -1,8 +1,8 @@
 // Turns what tellers have entered into papers like any others. The page "Check" uses this too.
 
 import type { Choice, Outcome } from '../assembly/data.ts'
-import { type Asked, countChoices, isChoice } from './method.ts'
-import type { Count, HallSums, Totals } from '../hall/data.ts'
+import { type Asked, isChoice } from './method.ts'
+import type { Count, Totals, HallSums } from '../hall/data.ts'
 
 const times = <One>(count: number, one: () => One): One[] => Array.from({ length: count }, one)
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0)
@@ -45,31 +45,6 @@ export function areTotals(asked: Asked, totals: Totals): boolean {
   )
 }
 
-/** Adds to an outcome which part of it came from the hall. */
-export function withHall(
-  outcome: Outcome,
-  asked: Asked,
-  voters: number,
-  choices: readonly (Choice | null)[],
-  { rankings }: Count = {},
-): Outcome {
-  const { yes, no, blank } = countChoices(asked, choices)
-  const against = asked.election?.method === 'each' && { against: no }
-  const hall: HallSums = {
-    voters,
-    cast: choices.length,
-    tally: yes,
-    ...against,
-    blank,
-    ...(rankings && { rankings }),
-  }
-  return { ...outcome, hall }
-}
-
-/** Marks the hall's part as hidden. Its numbers are removed only on output: a sealed urn's list takes its sums from them. */
-export const markHidden = (outcome: Outcome): Outcome =>
-  outcome.hall ? { ...outcome, hall: { ...outcome.hall, isHidden: true } } : outcome
-
 /** An outcome without the numbers of a hidden part. */
 export function withoutHidden(outcome: Outcome): Outcome {
   if (!outcome.hall?.isHidden) return outcome
@@ -78,10 +53,4 @@ export function withoutHidden(outcome: Outcome): Outcome {
   if (!outcome.shares) return { ...outcome, hall }
   const { parts: _, ...shares } = outcome.shares
   return { ...outcome, hall, shares }
-}
-
-/** The outcome of a motion to which nobody has objected. Nothing was counted, so its numbers stay zero. */
-export function withAssent(outcome: Outcome): Outcome {
-  const { thresholds: _, shares: __, ...uncounted } = outcome
-  return { ...uncounted, carried: true, assent: true }
 }

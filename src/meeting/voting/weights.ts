@@ -8,10 +8,9 @@ import { countsShares, obstacleTo } from './needed.ts'
 import { entitledBy, isEntitled } from './roll.ts'
 import type { Assembly, Roll } from '../model/assembly.ts'
 import type { MemberId } from '../model/member.ts'
-import type { Question } from '../model/question.ts'
 import { refuse } from '../rejections.ts'
 import type { CensusShares } from './data.ts'
-import { type Weights, weightsOf } from './thresholds.ts'
+import type { Electorate } from './outcome.ts'
 
 export const weightOf = (roll: Roll | null, member: MemberId): bigint => roll?.get(member)?.weight ?? oneShare
 
@@ -59,13 +58,7 @@ export function sharesRefusal(
   return obstacle && refuse(obstacle)
 }
 
-/** The weights of a question's `choices`, of which those of the named `voters` come first. */
-export function weightsCast(
-  roll: Roll | null,
-  voters: Iterable<MemberId>,
-  { majority, census, electors }: Question,
-  choices: number,
-): Weights | undefined {
-  if (!countsShares(majority)) return undefined
-  return weightsOf(census, weightsIn(roll, electors), weightsIn(roll, voters), choices)
-}
+export const electorateOf = (roll: Roll | null, electors: ReadonlySet<MemberId>): Electorate => ({
+  heads: electors.size,
+  shares: sum(weightsIn(roll, electors)),
+})

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Threshold } from '../assembly/rules.ts'
-import { outcomeOf } from './outcome.ts'
+import { outcomeOf } from '../../../test/support/outcome.ts'
 import { markWithheld, shownOutcome } from './withheld.ts'
 
 /** Returns the visible counts of an election with one seat and ten papers. */

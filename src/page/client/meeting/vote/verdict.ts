@@ -1,3 +1,4 @@
+import { verdictOf as verdictIn } from '../../../../meeting/voting/verdict.ts'
 import type { Outcome } from '../assembly/protocol.ts'
 import type { Result } from '../protocol.ts'
 import { sumOf } from '../results.ts'
@@ -13,18 +14,28 @@ export const namesIn = ({ answers }: Pick<Result, 'answers'>, indexes: readonly 
 
 /** What came of a vote, in a word or a few. */
 export function verdictOf(result: Result): Verdict {
-  const { outcome, tally, kind } = result
+  const { outcome, tally, kind = 'choice' } = result
   const lost = (word: string): Verdict => ({ word, isWon: false })
   if (!outcome)
     return tally ? { word: t('verdict.votes', { n: sumOf(tally) }), isWon: true } : lost(t('verdict.stopped'))
-  const { carried, winner, election } = outcome
-  if (election && election.elected.length > 0)
-    return { word: t('verdict.elected', { names: namesIn(result, election.elected) }), isWon: true }
-  if (election) return lost(t(outcome.tied ? 'verdict.tied' : 'verdict.nobody'))
-  if (carried === null) return lost(t('verdict.tied'))
-  if (kind === 'motion') return { word: t(carried ? 'verdict.carried' : 'verdict.rejected'), isWon: carried }
-  if (!carried || winner === null) return lost(t('verdict.noWinner'))
-  return { word: t('verdict.chosen', { answer: answersOf(result)[winner] ?? '' }), isWon: true }
+  const verdict = verdictIn({ kind }, outcome)
+  switch (verdict.type) {
+    case 'elected':
+      return verdict.names.length > 0
+        ? { word: t('verdict.elected', { names: namesIn(result, verdict.names) }), isWon: true }
+        : lost(t(outcome.tied ? 'verdict.tied' : 'verdict.nobody'))
+    case 'chosen':
+      return { word: t('verdict.chosen', { answer: answersOf(result)[verdict.answer] ?? '' }), isWon: true }
+    case 'carried':
+    case 'assented':
+      return { word: t('verdict.carried'), isWon: true }
+    case 'rejected':
+      return lost(t('verdict.rejected'))
+    case 'tied':
+      return lost(t('verdict.tied'))
+    case 'none':
+      return lost(t('verdict.noWinner'))
+  }
 }
 
 /** The arithmetic of a motion or a choice, and what became of a tie. */

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sum } from '../../counting/decimal.ts'
-import { boundOf, millionths, typedWeight } from '../../counting/shares.ts'
-import { outcomeOf } from './outcome.ts'
+import { boundOf, inShares, millionths, typedWeight } from '../../counting/shares.ts'
+import { decide as decideBallots } from './outcome.ts'
 import { presets } from '../assembly/presets.ts'
 import { runOffOf } from './repeat.ts'
 import { type Majority, parseRules } from '../assembly/rules.ts'
@@ -13,17 +13,15 @@ const half: Majority = { base: 'decided', need: [1, 2], atLeast: false, tie: 'fa
 function decide(majority, votes: [number, string][], absent: string[] = [], isMotion = true) {
   const each = votes.map(([, weight]) => millionths(weight))
   const terms = {
-    ...{ answers: { length: 3 }, majority, barred: [], electors: { size: votes.length } },
+    ...{ answers: { length: 3 }, majority, barred: [] },
     roles: isMotion ? ['yes', 'no', 'abstain'] : null,
-    census: { entitled: votes.length + absent.length },
+    census: {
+      entitled: votes.length + absent.length,
+      shares: { entitled: inShares(sum([...each, ...absent.map(millionths)])) },
+    },
   }
-  const weights = { each, electors: sum(each), entitled: sum([...each, ...absent.map(millionths)]) }
-  return outcomeOf(
-    terms as never,
-    votes.map(([answer]) => answer),
-    'deciding',
-    weights,
-  )
+  const ballots = votes.map(([choice], n) => ({ choice, weight: each[n], source: 'online' as const }))
+  return decideBallots(terms as never, ballots, { heads: votes.length, shares: sum(each) })
 }
 
 test('a weight is typed with a comma or a point, and is nothing else', () => {

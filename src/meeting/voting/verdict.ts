@@ -1,0 +1,20 @@
+// Pages import this file, so it must import nothing server-only.
+
+import type { Kind, Outcome } from '../assembly/data.ts'
+
+/** What a question has decided. `answer` and `names` are indexes of its answers. An election may have elected nobody. */
+export type Verdict =
+  | { type: 'carried' | 'rejected' | 'tied' | 'assented' | 'none' }
+  | { type: 'chosen'; answer: number }
+  | { type: 'elected'; names: readonly number[] }
+
+type Decided = Pick<Outcome, 'carried' | 'winner' | 'assent'> & { election?: { elected: readonly number[] } }
+
+/** Reads the verdict out of an outcome, as it is stored and sent. */
+export function verdictOf({ kind }: { kind: Kind }, { carried, winner, election, assent }: Decided): Verdict {
+  if (election) return { type: 'elected', names: election.elected }
+  if (assent) return { type: 'assented' }
+  if (winner !== null) return { type: 'chosen', answer: winner }
+  if (kind !== 'motion') return { type: 'none' }
+  return { type: carried === null ? 'tied' : carried ? 'carried' : 'rejected' }
+}

@@ -26,9 +26,19 @@ export async function openNodeGroup(
   const nodes: Plenum[] = []
   while (nodes.length < count)
     nodes.push(await stage.plenum({ flags: [...flags, ...(count > 1 ? ['-bus', address] : [])], grace: 60 }))
+  if (count > 1) await untilJoined(nodes)
   return {
     nodes,
     pids: [...nodes.map(({ pid }) => pid), ...(nats ? [nats.pid] : [])],
+  }
+}
+
+/** Waits until each node has heard of all others. A node is ready before that. */
+export async function untilJoined(nodes: readonly Plenum[]): Promise<void> {
+  for (const node of nodes) {
+    const hearsAll = async (): Promise<boolean> =>
+      (await node.get('/metrics')).body.includes(`\nplenum_nodes ${nodes.length}\n`)
+    await until('the nodes hear each other', hearsAll, 20_000)
   }
 }
 

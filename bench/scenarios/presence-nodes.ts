@@ -14,6 +14,7 @@ import type { Scenario } from '../scenario.ts'
 import { shortened, sized } from '../size.ts'
 import { portOf, type Stage } from '../stage.ts'
 import { forkWorker } from '../worker.ts'
+import { untilJoined } from './nodes.ts'
 
 const v1 = kinds['plenum.v1']
 const clock = (): number => performance.now()
@@ -121,6 +122,7 @@ export const presenceKill: Scenario = {
     await clearPresence(stage)
     const start = () => stage.plenum({ flags })
     const [killed, second, third] = [await start(), await start(), await start()]
+    await untilJoined([killed, second, third])
     const connectCrowd = openCrowd(stage)
     await connectCrowd({ count: onKilled, ports: [killed.port] })
     const pages: BenchPage[] = []
@@ -319,6 +321,7 @@ export const presenceSocketIo: Scenario = {
     const flags = await presenceFlags(['-bus', 'postgres'])
     await clearPresence(stage)
     const nodes = [await stage.plenum({ flags }), await stage.plenum({ flags })]
+    await untilJoined(nodes)
     const ports = nodes.map((node) => node.port)
     const proxy = await openTcpProxy(ports)
     const known = await Promise.all(Array.from({ length: oldClients }, (_, n) => tokenOf(`user-${n}`)))

@@ -8,6 +8,7 @@ import { clearPresence } from '../presence/tables.ts'
 import type { Scenario } from '../scenario.ts'
 import { shortened, sized } from '../size.ts'
 import { portOf, type Stage } from '../stage.ts'
+import { untilJoined } from './nodes.ts'
 
 const connections = sized(10_000, 10)
 const people = sized(8000, 8)
@@ -170,7 +171,9 @@ async function tellBy(stage: Stage, kind: Kind, server: Server, sender = server)
 
 async function tellAcross(stage: Stage, bus: string): ReturnType<typeof tell> {
   const flags = await presenceFlags(['-bus', bus])
-  return await tellBy(stage, kinds['plenum.v1'], await stage.plenum({ flags }), await stage.plenum({ flags }))
+  const [server, sender] = [await stage.plenum({ flags }), await stage.plenum({ flags })]
+  await untilJoined([server, sender])
+  return await tellBy(stage, kinds['plenum.v1'], server, sender)
 }
 
 async function tellAcrossNats(stage: Stage): ReturnType<typeof tell> {

@@ -2,7 +2,7 @@ import { byteOrderMark, row } from '../../edge/csv.ts'
 import { plainTime } from '../record/table.ts'
 import type { Minutes, MinutesFacts } from '../minutes/facts.ts'
 
-/** The attendance as CSV (docs/chair/record.md), with a row for each stay. */
+/** The attendance as CSV (docs/clients/record.md), with a row for each stay. */
 export const attendanceTable = ({ attendance }: MinutesFacts): string =>
   [
     byteOrderMark + row('member', 'name', 'entitled', 'came', 'left', 'proxy'),

@@ -1,6 +1,6 @@
 import type { MeetingRecord } from '../store/record.ts'
 
-/** Streams a record as one JSON object (docs/chair/record.md). */
+/** Streams a record as one JSON object (docs/clients/record.md). */
 export async function* recordData({ head, attendees, polls, lines }: MeetingRecord): AsyncGenerator<string> {
   const { meeting, name, state, scheduled, timezone, opened, finished, final, asOf } = head
   const begun = JSON.stringify({

@@ -55,7 +55,7 @@ const form = (path: string, file: string | null, type: string, write: Write): Do
 export const pageType = 'text/html; charset=utf-8'
 export const tableType = 'text/csv; charset=utf-8; header=present'
 
-/** The permanent record of a meeting, as a page and as files (docs/chair/record.md). */
+/** The permanent record of a meeting, as a page and as files (docs/clients/record.md). */
 export const recordForms: readonly DocumentForm[] = [
   form('record', null, pageType, recordPage),
   form('record.csv', 'record.csv', tableType, lineTable),

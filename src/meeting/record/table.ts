@@ -1,7 +1,7 @@
 import { byteOrderMark, row } from '../../edge/csv.ts'
 import type { MeetingRecord } from '../store/record.ts'
 
-/** Streams a record's lines as CSV (docs/chair/record.md). */
+/** Streams a record's lines as CSV (docs/clients/record.md). */
 export async function* lineTable({ lines }: MeetingRecord): AsyncGenerator<string> {
   yield byteOrderMark + row('id', 'time', 'name', 'kind', 'text')
   for await (const page of lines())

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import type { TestContext } from 'node:test'
-import { setTimeout as wait } from 'node:timers/promises'
 import type { Sql } from 'postgres'
 import type { Postgres } from '../../test/support/postgres.ts'
 import { createCluster } from '../../test/support/database.ts'
+import { until as waitUntil } from '../../test/support/until.ts'
 import { parseDatabaseUrl } from './conninfo.ts'
 import { Lease, type LeaseHolder } from './lease.ts'
 import { openPool } from './pool.ts'
@@ -49,10 +49,7 @@ function start(t: TestContext, failures = 0, holder: LeaseHolder = { type: 'alon
   return { lease, events, epochs }
 }
 
-async function until(what: string, look: () => boolean | Promise<boolean>): Promise<void> {
-  for (const end = performance.now() + 20_000; !(await look()); await wait(20))
-    if (performance.now() > end) throw new Error(`not within 20 s: ${what}`)
-}
+const until = (what: string, look: () => boolean | Promise<boolean>) => waitUntil(what, look, 20_000)
 
 const holders = async (): Promise<number> => {
   const rows = await sql`

@@ -4,11 +4,11 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { after, before, test } from 'node:test'
-import { setTimeout as wait } from 'node:timers/promises'
 import type { Sql } from 'postgres'
 import type { Postgres } from '../../test/support/postgres.ts'
 import { createCluster } from '../../test/support/database.ts'
 import { leaveOutRows, refuseWrites } from '../../test/support/refused-writes.ts'
+import { until as waitUntil } from '../../test/support/until.ts'
 import { parseDatabaseUrl } from '../db/conninfo.ts'
 import { isRefused } from '../db/failure.ts'
 import { codeOf, openPool } from '../db/pool.ts'
@@ -175,10 +175,7 @@ test('the webhook is called once for a document whose call cannot be recorded, a
   // The good one shares a batch with a refused one.
   for (const number of [refused, good]) webhook.use(number, false)
   await webhook.flushed()
-  const until = async (what: string, look: () => boolean | Promise<boolean>): Promise<void> => {
-    for (const end = performance.now() + 30_000; !(await look()); await wait(20))
-      assert.ok(performance.now() < end, `not within 30 s: ${what}`)
-  }
+  const until = (what: string, look: () => boolean | Promise<boolean>) => waitUntil(what, look, 30_000)
   const due = async (): Promise<string[]> =>
     (
       await sql<{ number: string }[]>`select document::text as number from plenum.document_session order by 1`

@@ -12,8 +12,8 @@ import {
   writeTogether,
 } from './write-scheduler.ts'
 import type { Caller } from './remote.ts'
+import { maxUnread } from './socket.ts'
 
-const maxUnread = 1024 * 1024
 const chunkBytes = 64 * 1024
 const lingerMs = 2000
 

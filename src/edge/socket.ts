@@ -63,7 +63,8 @@ export type SocketDeps = {
   onError: (error: unknown) => void
 }
 
-const maxUnread = 1024 * 1024
+/** How many bytes a reader may be behind before it counts as slow. */
+export const maxUnread = 1024 * 1024
 const lingerMs = 2000
 /** Larger writes are chunked, and interleaved with those of other sockets. */
 const maxAtOnce = 16 * 1024

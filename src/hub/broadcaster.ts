@@ -1,4 +1,4 @@
-import type { Socket } from '../edge/socket.ts'
+import { maxUnread, type Socket } from '../edge/socket.ts'
 import type { Format, Subscriber } from './subscriber.ts'
 
 /** A message's bytes, or a function that fragments it for a subscriber's frame limit; null sends nothing. */
@@ -19,7 +19,6 @@ export type Entry<Audience extends string> = {
  * behind a large vote, or a long change of a document, would otherwise cut off everybody on a slow line.
  */
 const longBytes = 256 * 1024
-const maxUnread = 1024 * 1024
 
 /**
  * Collects a room's frames in order and hands each socket its share in one write at the end of the event-loop turn. An

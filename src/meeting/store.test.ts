@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { after, before, beforeEach, suite, test } from 'node:test'
-import { setTimeout as wait } from 'node:timers/promises'
 import type { Sql } from 'postgres'
 import type { Write } from './model/writes.ts'
 import { pgeuSchema } from '../db/site-tables.ts'
@@ -8,6 +7,7 @@ import type { Postgres } from '../../test/support/postgres.ts'
 import { createCluster, createAssociation } from '../../test/support/database.ts'
 import { parseDatabaseUrl } from '../db/conninfo.ts'
 import { leaveOutRows, refuseWrites } from '../../test/support/refused-writes.ts'
+import { until as waitUntil } from '../../test/support/until.ts'
 import { isRefused } from '../db/failure.ts'
 import { codeOf, openPool } from '../db/pool.ts'
 import { leftOutState, migrate } from '../db/schema.ts'
@@ -94,10 +94,7 @@ test('command ids are deleted at startup and every hour, even for meetings that 
     onZone: () => looks++,
   })
   t.after(() => poller.close())
-  const until = async (look: () => boolean | Promise<boolean>): Promise<void> => {
-    for (const end = performance.now() + 20_000; !(await look()); await wait(10))
-      assert.ok(performance.now() < end, 'not within 20 s')
-  }
+  const until = (look: () => boolean | Promise<boolean>) => waitUntil(String(look), look, 20_000)
   await poller.ready
   // A join does not wait for it; the next poll does.
   await until(() => looks > 1)

@@ -126,6 +126,9 @@ suite('database faults', { concurrency: 4 }, () => {
     await bob.caughtUp()
     bob.say('two')
     const newcomer = await meeting.connect(3)
+    const blocked = () => fixture.db.sql`
+      select from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'`
+    await until('the server waits for the lock', async () => (await blocked()).length > 0)
     await wait(5000)
     assert.deepEqual(newsOf(bob, from), [], 'something was told before it was stored')
     assert.equal(newcomer.isClosed, false)

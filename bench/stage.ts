@@ -125,11 +125,19 @@ export class Stage {
   ): Promise<Result[]> {
     const stages: Stage[] = []
     try {
-      while (stages.length < variants.length) stages.push(await Stage.open(this.#setting))
+      while (stages.length < variants.length)
+        stages.push(await (isTiny ? this.#beside() : Stage.open(this.#setting)))
       return await Stage.inTurns(stages, (stage, index) => play(stage, variants[index] as Variant))
     } finally {
       for (const stage of stages) await stage.close()
     }
+  }
+
+  /** A stage on the same PostgreSQL, which spares its start where nothing is measured. */
+  async #beside(): Promise<Stage> {
+    const db = await createDatabase({ clusterUrl: this.database })
+    const members = await createAssociation(db.sql, this.#setting.members.length)
+    return new Stage({ ...this.#setting, sql: db.sql, database: db.url, members, remove: () => db.drop() })
   }
 
   /** Lets the other stages have their turn, if there are any. */

@@ -41,10 +41,11 @@ export class BenchPage {
   events = 0
   /** The welcome frame that it received. */
   welcome = ''
-  /** This is called with each frame that is neither the welcome nor an event, */
-  onframe: ((text: string) => void) | null = null
-  /** and after each event. */
+  /** This is called after each event. */
   onevent: (() => void) | null = null
+  /** Frames can come in one read with the welcome, before anybody listens. */
+  readonly #early: string[] = []
+  #onframe = (text: string): void => void this.#early.push(text)
 
   private constructor(port: number, kind: Kind, { token, resume, headers }: Credential, isIn: () => void) {
     const options = { perMessageDeflate: false, skipUTF8Validation: true, headers }
@@ -64,7 +65,7 @@ export class BenchPage {
         isIn()
       } else if (text === '2') this.ws.send('3')
       else if (this.welcome === '') answer(text)
-      else this.onframe?.(text)
+      else this.#onframe(text)
     })
   }
 
@@ -81,6 +82,12 @@ export class BenchPage {
       page.ws.on('error', reject)
       page.ws.on('close', () => reject(new Error('it was not let in')))
     })
+  }
+
+  /** Calls `listener` with each frame since the welcome that is no event. */
+  listen(listener: (text: string) => void): void {
+    this.#onframe = listener
+    for (const text of this.#early.splice(0)) listener(text)
   }
 
   /** The resume state for `plenum.v1`. */

@@ -8,7 +8,7 @@ import { sized } from '../size.ts'
 import type { Stage } from '../stage.ts'
 import { type NodeGroup, openNodeGroup, wrongIn } from './nodes.ts'
 
-const [small, large] = sized([1000, 10_000], [50, 50])
+const [small, large] = sized([1000, 10_000], [14, 14])
 /** How many members open the minutes at the same moment. */
 const readers = sized(200, 2)
 const candidates = ['Ada', 'Ben', 'Cy', 'Dan', 'Eve', 'Fay', 'Gil', 'Hal']
@@ -39,7 +39,7 @@ async function playEvening(
   attending: number,
   crowd: number,
 ): Promise<Played> {
-  const sitting = await Sitting.prepare(stage, nodes, { attending, represented: attending / 10 })
+  const sitting = await Sitting.prepare(stage, nodes, { attending, represented: Math.floor(attending / 10) })
   const meter = await Meter.open(stage.sql, pids)
   const voters = sitting.voters.length
   await meter.measure('proxies', () => sitting.recordProxies())
@@ -100,7 +100,7 @@ const evening = (name: string, nodes: number, crowd: number): Scenario => ({
 
 /** With `-crowd 500` both sizes are crowds, and do the same for each member. By default the first 5,000 hear of each other. */
 export const evenings = [
-  evening('evening', 1, sized(500, 20)),
-  evening('evening-nodes', 2, sized(500, 20)),
+  evening('evening', 1, sized(500, 5)),
+  evening('evening-nodes', 2, sized(500, 5)),
   evening('evening-default', 1, 5000),
 ]

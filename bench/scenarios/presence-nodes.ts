@@ -245,7 +245,7 @@ export const presenceLinks: Scenario = {
     const open = async (n: number): Promise<BenchPage> => {
       const page = await BenchPage.open(port, v1, known[n % (2 * pairs)])
       const { sid } = JSON.parse(page.welcome) as { sid: string }
-      page.onframe = (text) => {
+      page.listen((text) => {
         const { type, token, from, init, sdp, ice } = JSON.parse(text) as Signal
         if (type !== 'peer') return
         if (ice !== undefined) relayed.push(clock() - ice)
@@ -256,7 +256,7 @@ export const presenceLinks: Scenario = {
         const offer = { type: 'offer', sdp: 'x'.repeat(2000) }
         page.ws.send(JSON.stringify({ type: 'peer', token, to: from, sdp: offer }))
         candidates.push(() => page.ws.send(JSON.stringify({ type: 'peer', token, to: from, ice: clock() })))
-      }
+      })
       return page
     }
     await openAll(pairs, pairs, async (n) => void (await open(n)))

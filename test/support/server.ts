@@ -303,7 +303,8 @@ export function launch(args: string[], options: LaunchOptions): ChildProcess {
   const isDeno = (options.runtime ?? currentRuntime()) === 'deno'
   const command = [
     ...(isDeno ? [denoBinary, 'run', '--quiet', '--no-prompt', '--no-config'] : [nodeBinary()]),
-    ...(options.runtimeFlags ?? (isDeno ? denoPermissions : cacheArguments(bundle))),
+    ...(options.runtimeFlags ?? (isDeno ? denoPermissions : [])),
+    ...(isDeno ? [] : cacheArguments(bundle)),
     bundle,
     ...args,
   ]

@@ -30,6 +30,7 @@ export const associationDoor = {
   // A pool of its own would take a connection from the meetings of every site.
   connections: 'borrowed',
   serving: 'every node',
+  hidesStatus: true,
 
   async open(node, config) {
     const log: Log = node.log

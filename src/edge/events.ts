@@ -183,7 +183,7 @@ export const serverEvents = {
     { error: 'text' },
   ),
   statusPublic: warn(
-    'TLS is used without a proxy and without `-adminlisten`, so anybody can read who is in which meeting',
+    'status and metrics are open to a network, or by `-publicstatus` to everybody, so others can read who is in which meeting',
     { reason: 'text' },
   ),
   guessing: warn(

@@ -2,6 +2,7 @@ import type { HttpBindings } from '@hono/node-server'
 import type { Context, MiddlewareHandler } from 'hono'
 import { isIP } from 'node:net'
 import type { ListenAddress } from './address.ts'
+import type { Arrival } from './forwarded.ts'
 import { refuseRequest } from './notice.ts'
 import type { AllowedOrigins } from './origin.ts'
 
@@ -68,16 +69,35 @@ export type HostOptions = {
   open: readonly string[]
   /** Whether links from other sites may lead here. */
   links: boolean
-  refused: (reason: 'foreign host' | 'foreign page', request: { peer: string; host: string }) => void
+  /** Whether a request comes from the public, to whom only the `open` paths are answered. */
+  isPublic: (request: Arrival) => boolean
+  refused: (
+    reason: 'foreign host' | 'foreign page' | 'not public',
+    request: { peer: string; host: string },
+  ) => void
 }
 
 /** Guards routes without a password: a request addressed to another host is refused with an explanation. */
-export function ownHosts({ names, programs, open, links, refused }: HostOptions): MiddlewareHandler {
+export function ownHosts({
+  names,
+  programs,
+  open,
+  links,
+  isPublic,
+  refused,
+}: HostOptions): MiddlewareHandler {
   return async function ownHost(c, next) {
-    const { headers, socket } = (c.env as HttpBindings).incoming
+    const { incoming } = c.env as HttpBindings
+    const { headers, socket } = incoming
     const { host = '' } = headers
     const request = { peer: socket.remoteAddress ?? 'unix', host }
-    if (!isKnownHost(host, names()) && (!programs || mayBeBrowser(headers))) {
+    if (isPublic(incoming)) {
+      if (!open.includes(c.req.path)) {
+        refused('not public', request)
+        return c.text(notPublic, 403)
+      }
+      c.set('isStranger', true)
+    } else if (!isKnownHost(host, names()) && (!programs || mayBeBrowser(headers))) {
       if (!open.includes(c.req.path)) {
         refused('foreign host', request)
         return refuseRequest(c, 421, foreignHost)
@@ -94,4 +114,6 @@ export function ownHosts({ names, programs, open, links, refused }: HostOptions)
 
 const foreignHost =
   'This is not answered under that name: ask by IP address or as localhost, or add the name to -adminhosts.'
+const notPublic =
+  'Status and metrics are not public. The operator reads them on the server itself, or sets -publicstatus.\n'
 const foreignPage = 'This is not answered to pages of other sites: open it by itself.'

@@ -18,6 +18,7 @@ export const refusalReasons = [
   'no TLS',
   'foreign host',
   'foreign page',
+  'not public',
 ] as const
 export type RefusalReason = (typeof refusalReasons)[number]
 
@@ -48,6 +49,7 @@ const routine: ReadonlySet<RefusalReason> = new Set<RefusalReason>([
   'too many pending from this address',
   'too many at once',
   'no TLS',
+  'not public',
 ])
 
 /**

@@ -4,7 +4,7 @@ import { get as getSecurely } from 'node:https'
 import type { Sql } from 'postgres'
 import { checkBus } from './cluster.ts'
 import { type Config, doorListeners, servedDoors } from './settings/config.ts'
-import { publicStatus, serverListeners } from './settings/server-flags.ts'
+import { serverListeners, statusExposure } from './settings/server-flags.ts'
 import { withAdvice } from '../db/advice.ts'
 import { describeDatabase } from '../db/conninfo.ts'
 import { codeOf, openPool, type PoolOptions } from '../db/pool.ts'
@@ -115,7 +115,11 @@ export async function runCheck(
     .map((note) => `\n${note}`)
     .join('')
   const warned = [
-    publicStatus({ ...config, adminApart: config.adminListen !== null }),
+    statusExposure({
+      ...config,
+      adminApart: config.adminListen !== null,
+      listening: [describeAddress(config.listen)],
+    }),
     ...servedDoors(config).flatMap(
       ({ door, config: own }) => door.exposures?.(own).map(({ reason }) => reason) ?? [],
     ),

@@ -36,6 +36,8 @@ import { backupsName, folderFiles, postgresName, settingsName } from './settings
 const firstSettings = `# Plenum's settings: one NAME=value a line. "plenum help" lists the variables. Restart Plenum after a change.
 # Where it listens. :8199 lets the other devices of your network in:
 #PLENUM_LISTEN=127.0.0.1:8199
+# Then keep the status pages, which show members' names, to this machine:
+#PLENUM_ADMINLISTEN=127.0.0.1:8198
 # Behind a web server, the address in members' browsers:
 #PLENUM_ORIGIN=https://meetings.example.org
 #PLENUM_BEHINDPROXY=true

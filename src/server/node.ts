@@ -6,13 +6,14 @@ import type { AutoBackups } from './auto-backups.ts'
 import { streamBackup } from './backup.ts'
 import type { ServedDatabase } from './cluster.ts'
 import { type Config, servedDoors } from './settings/config.ts'
-import { publicStatus } from './settings/server-flags.ts'
+import { statusExposure } from './settings/server-flags.ts'
 import { type DatabaseOptions, describeDatabase } from '../db/conninfo.ts'
 import { type Bulkhead, openBulkhead } from '../db/contention.ts'
 import { openPool } from '../db/pool.ts'
 import { doors as allDoors, mainDoor } from '../doors.ts'
 import { ConnectionLimits } from '../edge/connection-limits.ts'
 import { AuthThrottle } from '../edge/auth-throttle.ts'
+import { type Arrival, isForwarded } from '../edge/forwarded.ts'
 import { healthPaths } from '../edge/health.ts'
 import { ownHosts, ownNames } from '../edge/host.ts'
 import { Keepalive } from '../edge/keepalive.ts'
@@ -45,6 +46,7 @@ const drainMs = 6000
 type AdjustableName =
   | 'origins'
   | 'adminHosts'
+  | 'publicStatus'
   | 'ratePerSecond'
   | 'maxConnections'
   | 'maxPerAddress'
@@ -177,7 +179,11 @@ export class RunningNode {
     const addresses = await this.#listeners.open()
     const database = this.#config.database ? describeDatabase(this.#config.database) : 'none'
     this.log({ level: 'info', event: 'started', version, runtime, ...addresses, database })
-    const exposure = publicStatus({ ...this.#config, adminApart: this.#adminApart })
+    const exposure = statusExposure({
+      ...this.#config,
+      adminApart: this.#adminApart,
+      listening: addresses.listen.split(', '),
+    })
     if (exposure !== null) this.log({ level: 'warn', event: 'statusPublic', reason: exposure })
     for (const { door, config } of this.#doors)
       for (const exposed of door.exposures?.(config) ?? []) this.log({ level: 'warn', ...exposed })
@@ -325,8 +331,16 @@ export class RunningNode {
       open: healthPaths,
       // Other sites may link to the status page, but a link must not trigger an expensive profile.
       links: listener !== 'profilelisten',
+      isPublic: (request) => this.#isPublic(request),
       refused: (reason, request) => this.#refusals.refused(reason, { listener, ...request }),
     })
+  }
+
+  /** Whether status and metrics are kept from this request. Beside a site, its web server decides that. */
+  #isPublic(request: Arrival): boolean {
+    const { publicStatus, origins } = this.#adjusted
+    if (publicStatus || (this.#config.data === null && !this.#serving.hidesStatus)) return false
+    return isForwarded(request, ownNames([], origins, []))
   }
 
   #stats() {

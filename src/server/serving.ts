@@ -39,6 +39,7 @@ export class Serving {
   /** This process's cluster identity; null without -bus. */
   #member: Membership | null = null
   #waitsFor = 'the database has not answered yet'
+  #isSetUp = false
   #stopping = false
 
   constructor(doors: readonly ServedDoor[], deps: ServingDeps) {
@@ -54,6 +55,11 @@ export class Serving {
   /** Whether the named door is on, and not left out for lack of its tables. */
   has(name: string): boolean {
     return this.#doors.some(({ door }) => door.name === name)
+  }
+
+  /** Whether a door is served that keeps status and metrics from the public. False until the database is known. */
+  get hidesStatus(): boolean {
+    return this.#isSetUp && this.#doors.some(({ door }) => door.hidesStatus)
   }
 
   /** The nodes that serve with this one; null without -bus, and while this one does not serve. */
@@ -167,6 +173,7 @@ export class Serving {
     for (const reason of reasons) log({ level: 'warn', event: 'doorNotServed', reason })
     const left = new Set(servedDoors(config).map(({ door }) => door))
     this.#doors = this.#doors.filter(({ door }) => left.has(door))
+    this.#isSetUp = true
   }
 
   async #openPlain({ door, config, node }: ServedDoor): Promise<void> {

@@ -40,6 +40,8 @@ export type ServerConfig = Readonly<{
   profileListen: ListenAddress | null
   /** Additional host names accepted for status, health and profile requests. */
   adminHosts: readonly string[]
+  /** Whether an association's own server shows status and metrics to forwarded requests. */
+  publicStatus: boolean
   pingMs: number
   pollMs: number
   /** Commands per second per connection; 0 means no limit. */
@@ -182,6 +184,13 @@ export const serverFlags = {
     takes: 'names of hosts, separated by commas, without scheme and port',
     parse: parseHosts,
   }),
+  publicstatus: flag({
+    ...onOff,
+    live: true,
+    help: 'show status and metrics to requests that come through a proxy or a tunnel',
+    meaning:
+      "On an association's own server, answer `/status`, `/__meetingstatus` and `/metrics` also to [forwarded requests](../operator/monitoring.md#who-may-read-them). They show members' names and addresses, so let the proxy ask for a password",
+  }),
   profilelisten: flag({
     ...optionalListener,
     help: 'where profiles are served, without authentication',
@@ -315,6 +324,7 @@ export function toServerConfig(
     adminListen: values.adminlisten,
     profileListen: values.profilelisten,
     adminHosts: values.adminhosts,
+    publicStatus: values.publicstatus,
     pingMs: values.ping,
     pollMs: values.poll,
     ratePerSecond: values.rate,
@@ -390,12 +400,27 @@ function parseTimezone(text: string): string | null {
   return Intl.DateTimeFormat('en', { timeZone: text }) && text
 }
 
-/** A warning if anybody who reaches the server directly can read who is in its meetings; otherwise null. */
-export function publicStatus({
+/** An address, as `describeAddress` writes it, that no other machine reaches: a Unix socket, or loopback. */
+const isLocal = (address: string): boolean => /^(?:[/@]|descriptor |127\.|localhost:|\[::1\])/.test(address)
+
+/** A warning if others can read who is in the meetings; otherwise null. `listening` has the addresses of -listen. */
+export function statusExposure({
   tls,
+  publicStatus,
+  adminListen,
   adminApart,
-}: Pick<ServerConfig, 'tls'> & { adminApart: boolean }): string | null {
-  return tls && !adminApart
+  listening,
+}: Pick<ServerConfig, 'tls' | 'publicStatus' | 'adminListen'> & {
+  adminApart: boolean
+  listening: readonly string[]
+}): string | null {
+  if (adminApart)
+    return adminListen?.type === 'tcp' && ['', '0.0.0.0', '::'].includes(adminListen.host)
+      ? 'status and metrics are open to every network of this machine: give -adminlisten the one address that needs them'
+      : null
+  if (publicStatus)
+    return "with -publicstatus everybody who reaches this server reads members' names and addresses in its status pages, unless your proxy asks for a password"
+  return tls || !listening.every(isLocal)
     ? 'status and metrics are on -listen for everybody who reaches it: give them an address of their own by -adminlisten'
     : null
 }

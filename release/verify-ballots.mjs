@@ -592,11 +592,12 @@ function readText(file) {
 
 /** Counts brackets outside of strings, before memory is spent on what they hold. */
 function checkNesting(units, maxObjects) {
-  let [depth, objects, isInString] = [0, 0, false]
+  let [depth, objects, commas, isInString] = [0, 0, 0, false]
   for (let at = 0; at < units.length; at++) {
     const unit = units[at]
     if (unit === 0x22) isInString = !isInString
     else if (isInString) at += unit === 0x5c ? 1 : 0
+    else if (unit === 0x2c) need(++commas <= (maxObjects * 32) / 12, 'it has too many values')
     else if (unit === 0x5d || unit === 0x7d) depth--
     else if (unit === 0x5b || unit === 0x7b) {
       need(++depth <= 32, 'it is nested more than 32 deep')

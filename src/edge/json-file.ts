@@ -1,43 +1,12 @@
 // Parses the JSON of a file, and says where it is wrong. It has no I/O, and runs in browsers too.
-import {
-  byteOrder,
-  checkSize,
-  decodeText,
-  FileError,
-  lineAt,
-  refuseDocument,
-  type TextLimits,
-} from './text-file.ts'
+import { countsFor, JsonExcess, parseJson } from './json.ts'
+import { checkSize, decodeText, FileError, lineAt, refuseDocument, type TextLimits } from './text-file.ts'
 
 /** The deepest nesting of lists and objects in any file. */
 export const maxDepth = 32
-/** An empty object takes twenty times its size in memory; real files have far more bytes for each than this. */
-const bytesPerObject = 32
 
 /** `text` is for `lineOf`. */
 export type JsonFile = Readonly<{ json: unknown; text: string }>
-
-/** Counts brackets in the bytes, before any memory is spent on text or values. */
-function checkNesting(bytes: Uint8Array, maxBytes: number): void {
-  const order = byteOrder(bytes)
-  const [step, low] = [order ? 2 : 1, order === 'be' ? 1 : 0]
-  const maxObjects = maxBytes / bytesPerObject
-  let [depth, objects, line, isInString] = [0, 0, 1, false]
-  for (let at = 0; at < bytes.length; at += step) {
-    if (order && bytes[at + 1 - low] !== 0) continue
-    const byte = bytes[at + low]
-    if (byte === 0x0a) line++
-    else if (byte === 0x22) isInString = !isInString
-    else if (isInString) at += byte === 0x5c ? step : 0
-    else if (byte === 0x5d || byte === 0x7d) depth--
-    else if (byte === 0x5b || byte === 0x7b) {
-      if (++depth > maxDepth)
-        throw new FileError('deep', `is nested more than ${maxDepth} deep in line ${line}`, line)
-      if (++objects > maxObjects)
-        throw new FileError('large', `has more than ${maxObjects} lists and objects`)
-    }
-  }
-}
 
 /**
  * Decodes a file and parses it as JSON. Size and nesting are checked first.
@@ -47,11 +16,15 @@ function checkNesting(bytes: Uint8Array, maxBytes: number): void {
 export function decodeJson(bytes: Uint8Array, limits: TextLimits): JsonFile {
   checkSize(bytes.length, limits.maxBytes)
   refuseDocument(bytes)
-  checkNesting(bytes, limits.maxBytes)
   const { text } = decodeText(bytes, limits)
   try {
-    return { json: JSON.parse(text) as unknown, text }
-  } catch {
+    return { json: parseJson(text, { depth: maxDepth, ...countsFor(limits.maxBytes) }), text }
+  } catch (error) {
+    if (error instanceof JsonExcess) {
+      if (error.bound !== 'depth') throw new FileError('large', error.message)
+      const line = lineAt(text, error.offset)
+      throw new FileError('deep', `${error.message} in line ${line}`, line)
+    }
     // The runtime's message differs between releases, and quotes the text, which may be secret.
     new Walk(text, []).all()
     throw new FileError('json', 'is not JSON')

@@ -1,5 +1,6 @@
 import type { JWK } from 'jose'
 import { decodeProtectedHeader } from 'jose/decode/protected_header'
+import { parseJson } from './json.ts'
 import { call, CallFailed } from './outgoing.ts'
 import {
   algorithmsOf,
@@ -124,7 +125,7 @@ const anyPublicKey: JwtKey = { algorithms: publicAlgorithms, find: () => Promise
 
 function readKeys(text: string): JWK[] {
   try {
-    const { keys } = JSON.parse(text) as { keys: unknown[] }
+    const { keys } = parseJson(text) as { keys: unknown[] }
     return keys.slice(0, maxKeys).filter((key) => typeof key === 'object' && key !== null)
   } catch {
     throw new CallFailed('the answer is not a key set: JSON with a list of keys')

@@ -1,14 +1,11 @@
 import * as v from 'valibot'
+import { tryJson } from '../edge/json.ts'
 import { isRejection, reject, type Rejection } from './rejection.ts'
 
 /** Parses a JSON object, or returns a rejection. */
 export function parseObject(text: string): Readonly<Record<string, unknown>> | Rejection {
-  let json: unknown
-  try {
-    json = JSON.parse(text)
-  } catch {
-    return reject('Invalid JSON', { code: 'invalidJson' })
-  }
+  const json = tryJson(text)
+  if (json === undefined) return reject('Invalid JSON', { code: 'invalidJson' })
   if (typeof json !== 'object' || json === null || Array.isArray(json))
     return reject('A JSON object is expected', { code: 'notObject' })
   return json as Record<string, unknown>

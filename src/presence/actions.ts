@@ -1,3 +1,4 @@
+import { JsonExcess, parseJson } from '../edge/json.ts'
 import { CallFailed } from '../edge/outgoing.ts'
 import { compact, elementTexts } from '../hub/json-text.ts'
 import type { Identity } from './access.ts'
@@ -88,9 +89,9 @@ function readAnswer(text: string): Pick<ActionAnswer, 'contentJson' | 'events'> 
   if (text === '') return { contentJson: 'null', events: [] }
   let value: unknown
   try {
-    value = JSON.parse(text)
-  } catch {
-    return { contentJson: JSON.stringify(text), events: [] }
+    value = parseJson(text)
+  } catch (error) {
+    return { contentJson: error instanceof JsonExcess ? 'null' : JSON.stringify(text), events: [] }
   }
   if (!isShallow(value, maxNesting)) return { contentJson: 'null', events: [] }
   if (eventsOf(value) === undefined) return { contentJson: compact(text), events: [] }

@@ -1,5 +1,6 @@
 import { createHmac } from 'node:crypto'
 import pLimit, { type LimitFunction } from 'p-limit'
+import { JsonExcess, parseJson } from '../edge/json.ts'
 import { call, CallFailed } from '../edge/outgoing.ts'
 import { refusalEveryMs, LogThrottle } from '../edge/log-throttle.ts'
 import type { Log } from './events.ts'
@@ -48,9 +49,12 @@ export class Hooks {
   ): Promise<{ text: string; value: unknown }> {
     const text = (await this.tell(hook, url, body, withinMs)) || 'null'
     try {
-      return { text, value: JSON.parse(text) as unknown }
-    } catch {
-      throw this.#failed(hook, new CallFailed('the answer is no JSON'))
+      return { text, value: parseJson(text) }
+    } catch (error) {
+      throw this.#failed(
+        hook,
+        new CallFailed(`the answer ${error instanceof JsonExcess ? error.message : 'is no JSON'}`),
+      )
     }
   }
 

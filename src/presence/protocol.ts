@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { findExcess, type JsonBounds } from '../edge/json.ts'
 import { objectFrame, textFrame } from '../edge/frame.ts'
 import { parseObject, readFields } from '../hub/json.ts'
 import { compact, memberText, withMemberText } from '../hub/json-text.ts'
@@ -95,21 +96,15 @@ const Id = v.object({
 })
 
 /**
- * Whether a JSON text has too many values. Frames may be long to fit session descriptions, but parsing that
- * many bytes of small values would block the event loop.
+ * Frames may be long to fit session descriptions, but parsing that many bytes of small values would block the event
+ * loop.
  */
-export function isTooComplex(text: string): boolean {
-  let count = 0
-  // Count brackets too: nested arrays are the slowest to parse, and have no commas.
-  for (const sign of ',[{')
-    for (let at = text.indexOf(sign); at !== -1; at = text.indexOf(sign, at + 1))
-      if (++count >= maxValues) return true
-  return false
-}
+export const frameBounds: JsonBounds = { depth: maxValues, objects: maxValues, values: maxValues }
 
 /** Parses one text frame from a client. */
 export function parseRequest(text: string): Request {
-  if (isTooComplex(text)) return { id: null, command: reject(`Too many values, at most ${maxValues}`) }
+  if (findExcess(text, frameBounds))
+    return { id: null, command: reject(`Too many values, at most ${maxValues}`) }
   const json = parseObject(text)
   if (isRejection(json)) return { id: null, command: json }
   const named = readFields(Id, json)

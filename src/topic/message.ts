@@ -1,9 +1,11 @@
 import { isUtf8 } from 'node:buffer'
 import { createHash } from 'node:crypto'
 import { objectFrame } from '../edge/frame.ts'
+import { tryJson } from '../edge/json.ts'
 import { withoutKeys } from '../hub/json-text.ts'
 import type { Wire } from './reader.ts'
 import type { Verifier } from './signature.ts'
+import type { StreamEntry } from './source.ts'
 
 /** A buffer shared by several messages: its size, and the bytes still in use. */
 export type Chunk = { readonly bytes: number; kept: number }
@@ -12,6 +14,7 @@ export type Chunk = { readonly bytes: number; kept: number }
 export type Message = {
   /** Positions ascend, possibly with gaps. For a stream that the broker keeps, this is the position in that stream. */
   readonly position: number
+  readonly entry: StreamEntry | undefined
   readonly topic: string
   /** The raw body, replaced by the JSON to deliver once it is parsed. */
   body: Buffer
@@ -75,7 +78,7 @@ function decode(bytes: Buffer): string | null {
 }
 
 function readText(message: Message, text: string, { body, strip, verify }: BodyOptions): Message['state'] {
-  const json = parseJson(text)
+  const json = tryJson(text)
   if (json === undefined && body === 'json') return 'bad'
   const object = typeof json === 'object' && json !== null && !Array.isArray(json) ? json : {}
   if (verify && !verify(message.topic, text, object)) return 'forged'
@@ -88,15 +91,6 @@ function readText(message: Message, text: string, { body, strip, verify }: BodyO
   const told = isStripped ? withoutKeys(text, strip) : text
   message.body = Buffer.from(body === 'text' ? JSON.stringify(told) : told)
   return 'json'
-}
-
-/** Returns undefined for invalid JSON. */
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
-  }
 }
 
 /** The hash that identifies a message. Its body must have been read. */

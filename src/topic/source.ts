@@ -8,7 +8,15 @@ export type SourceMessage = Readonly<{
   id: string | null
   /** Its sequence number in the broker's stream, 1 or higher; null if the broker does not retain messages. */
   sequence: number | null
+  /** Set by a stream whose own ids do not always fit into `sequence`. */
+  entry?: StreamEntry
 }>
+
+/** A Redis entry's id. With `isLocal`, other nodes may give it another sequence number, so its cursor has the id. */
+export type StreamEntry = Readonly<{ id: string; isLocal: boolean }>
+
+/** No broker's number is taken as a position above this, which leaves room to count on in a double. */
+export const maxSequence = 8e15
 
 /**
  * Why a source dropped a message: `large` exceeds `maxBodyBytes`, and `parts` is not a topic and body pair.

@@ -1,4 +1,7 @@
+import { readSourceUrl } from '../../src/edge/bus-url.ts'
+import { RedisClient } from '../../src/topic/sources/redis-client.ts'
 import { hasProgram, type SecureBroker, startSecureBroker } from './broker.ts'
+import { plainOptions } from './source-contract.ts'
 
 export const hasRedis = hasProgram('redis-server')
 
@@ -21,4 +24,18 @@ export function startRedis(more: Record<string, string> = {}): Promise<SecureBro
     }
     return { args: Object.entries(settings).flatMap(([name, value]) => [`--${name}`, value]) }
   })
+}
+
+/** Runs commands in order, and returns the replies. */
+export async function orderRedis(port: number, commands: readonly (string | Buffer)[][]) {
+  const form = { defaultPort: 6379, parameters: ['stream'] }
+  const client = await RedisClient.open(
+    { host: '127.0.0.1', port },
+    readSourceUrl(`redis://:secret%20word@127.0.0.1:${port}?stream=any`, { redis: form }),
+    plainOptions,
+    { message: () => undefined, ended: () => undefined },
+  )
+  const replies = await Promise.all(commands.map((command) => client.ask(...command)))
+  client.close()
+  return replies
 }

@@ -1,6 +1,7 @@
 import { type Context, Hono } from 'hono'
 import type { TransactionSql } from 'postgres'
 import * as v from 'valibot'
+import { JsonExcess, parseJson } from '../../edge/json.ts'
 import type { Edge } from '../../hub/door.ts'
 import type { AssociationConfig } from '../flags.ts'
 import type { Organiser } from '../organisers.ts'
@@ -50,9 +51,10 @@ export async function readJson<Schema extends v.GenericSchema>(
   const text = (await readBytes(c, maxBytes)).toString('utf8')
   let input: unknown
   try {
-    input = JSON.parse(text)
-  } catch {
-    throw new Refusal(400, 'invalid', 'the body is not JSON', { field: '' })
+    input = parseJson(text)
+  } catch (error) {
+    const fault = error instanceof JsonExcess ? error.message : 'is not JSON'
+    throw new Refusal(400, 'invalid', `the body ${fault}`, { field: '' })
   }
   return check(schema, input)
 }

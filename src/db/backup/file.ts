@@ -6,6 +6,7 @@
 import { createHash, type Hash } from 'node:crypto'
 import { createGunzip, createGzip } from 'node:zlib'
 import * as v from 'valibot'
+import { findExcess, type JsonBounds, parseJson } from '../../edge/json.ts'
 import { SetupError } from '../schema.ts'
 
 export const format = 'plenum-backup-1'
@@ -47,6 +48,8 @@ export class BadBackup extends SetupError {}
 
 /** Below the longest text that the runtimes can hold. */
 const maxLineBytes = 500_000_000
+/** Far more than a line has: a table has at most 1600 columns. */
+const lineBounds: JsonBounds = { depth: 8, objects: 10_000, values: 100_000 }
 const batchBytes = 1_000_000
 const opening = '{"format":"plenum-backup-'
 
@@ -136,7 +139,7 @@ async function* checkDigest(lines: AsyncIterable<string>): AsyncGenerator<string
 
 function parse<T>(schema: v.GenericSchema<unknown, T>, line: string): T {
   try {
-    return v.parse(schema, JSON.parse(line))
+    return v.parse(schema, parseJson(line, lineBounds))
   } catch {
     throw damaged('a line cannot be read')
   }
@@ -173,6 +176,7 @@ async function* entriesOf(lines: AsyncIterable<string>): AsyncGenerator<Entry> {
       size = 0
     }
     if (isRow) {
+      if (findExcess(line, lineBounds)) throw damaged('a line cannot be read')
       batch.push(line)
       size += line.length
     } else if (line.startsWith('{"end"')) end = parse(End, line).end

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { tryJson } from '../../edge/json.ts'
 
 /**
  * The version of the inter-node protocol: the messages below and the doors' serialized data. Increment it on
@@ -71,10 +72,6 @@ export const parseEnvelope = (text: string): Envelope | null => parse(Envelope, 
 export const parseItemBatch = (text: string): ItemBatch | null => parse(ItemBatch, text) as ItemBatch | null
 
 function parse(schema: v.GenericSchema, text: string): unknown {
-  try {
-    const parsed = v.safeParse(schema, JSON.parse(text))
-    return parsed.success ? parsed.output : null
-  } catch {
-    return null
-  }
+  const parsed = v.safeParse(schema, tryJson(text))
+  return parsed.success ? parsed.output : null
 }

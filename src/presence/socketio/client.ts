@@ -1,9 +1,10 @@
+import { parseJson } from '../../edge/json.ts'
 import { textFrame, textOf } from '../../edge/frame.ts'
 import type { Socket, SocketHandlers } from '../../edge/socket.ts'
 import { elementTexts } from '../../hub/json-text.ts'
 import { reject } from '../../hub/rejection.ts'
 import type { Accept, PresenceClient, Visit } from '../commands.ts'
-import { maxFrame, parseCommand } from '../protocol.ts'
+import { frameBounds, maxFrame, parseCommand } from '../protocol.ts'
 import { heartbeat, openPacket, packetText, readPacket, type Revision } from './engine.ts'
 import { frames, readSocketPacket, type SocketPacket } from './packet.ts'
 import type { Polls } from './polls.ts'
@@ -169,7 +170,7 @@ function fieldsOf(name: string, value: unknown): Readonly<Record<string, unknown
 /** These clients send a candidate as JSON text. Anything else is returned unchanged. */
 function readIce(ice: unknown): unknown {
   try {
-    return JSON.parse(String(ice))
+    return parseJson(String(ice), frameBounds)
   } catch {
     return ice
   }

@@ -1,4 +1,5 @@
-import { isTooComplex } from '../protocol.ts'
+import { tryJson } from '../../edge/json.ts'
+import { frameBounds } from '../protocol.ts'
 
 /**
  * Socket.IO packets, carried in Engine.IO messages: protocols 4 and 5, which differ in how a connection begins
@@ -22,8 +23,8 @@ export function readSocketPacket(message: string): SocketPacket | null {
     /^(?:([0-3])|[56]\d{1,3}-)(?:(\/[^,]*)(?:,|$))?(\d{1,15})?/.exec(message) ?? []
   if (whole === undefined) return null
   const rest = message.slice(whole.length)
-  const json = rest === '' ? undefined : parseJson(rest)
-  if (json === invalid) return null
+  const json = rest === '' ? undefined : tryJson(rest, frameBounds)
+  if (json === undefined && rest !== '') return null
   // Protocol 4 clients append their query to the namespace.
   const name = { namespace: namespace.replace(/\?.*/s, '') }
   if (type === '0') return { ...name, type: 'connect', data: json }
@@ -38,16 +39,6 @@ export function readSocketPacket(message: string): SocketPacket | null {
     name: event,
     values,
     text: rest,
-  }
-}
-
-const invalid = Symbol('invalid')
-
-function parseJson(text: string): unknown {
-  try {
-    return isTooComplex(text) ? invalid : JSON.parse(text)
-  } catch {
-    return invalid
   }
 }
 

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { ChannelModel, ConfirmChannel } from 'amqplib'
+import { tryJson } from '../../edge/json.ts'
 import { NotPublished } from '../source.ts'
 import { PublishingConnection, PublishingQueue } from './publishing.ts'
 
@@ -58,10 +59,5 @@ export class AmqpPublisher {
 
 /** With `-topic-body text`, a body need not be JSON. */
 function contentTypeOf(body: Buffer): string {
-  try {
-    JSON.parse(body.toString())
-    return 'application/json'
-  } catch {
-    return 'text/plain'
-  }
+  return tryJson(body.toString()) === undefined ? 'text/plain' : 'application/json'
 }

@@ -1,4 +1,5 @@
 import type { MessageProperties } from 'amqplib'
+import { tryJson } from '../../edge/json.ts'
 
 /**
  * Wraps a fedora-messaging message in the envelope that fedmsg clients expect, as Fedora's bridge did. The
@@ -22,11 +23,7 @@ export function fedmsgEnvelope(
     msg_id: /^\d{4}-/.test(id) ? id : `${new Date(time).getUTCFullYear()}-${id}`,
     topic,
   })
-  try {
-    // Validate the body, or it could inject keys into the envelope.
-    JSON.parse(body.toString())
-  } catch {
-    return body
-  }
+  // Validate the body, or it could inject keys into the envelope.
+  if (tryJson(body.toString()) === undefined) return body
   return Buffer.concat([Buffer.from(`${envelope.slice(0, -1)},"msg":`), body, Buffer.from('}')])
 }

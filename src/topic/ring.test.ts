@@ -136,6 +136,12 @@ test('messages are found by their time, the nearest first', () => {
   for (let position = 1; position <= 100; position++) ring.append(messageOf(position, 'a'))
   const near = Array.from(ring.around(500, 3), ({ position }) => position)
   assert.deepEqual(near, [49, 50, 48, 51, 47, 52])
-  assert.equal(ring.before(500), 49)
-  assert.equal(ring.before(0), 0)
+  assert.equal(
+    ring.before(({ at }) => at >= 500),
+    49,
+  )
+  assert.equal(
+    ring.before(({ at }) => at >= 0),
+    0,
+  )
 })

@@ -21,6 +21,7 @@ const topicsAtOnce = 500
 /** A tombstone for an evicted message. */
 const gone: Message = {
   position: 0,
+  entry: undefined,
   topic: '',
   body: Buffer.alloc(0),
   chunk: { bytes: 0, kept: 0 },
@@ -152,9 +153,9 @@ export class Ring {
     }
   }
 
-  /** The position of the last message that arrived before `at`, or 0. */
-  before(at: number): number {
-    return this.#messages[this.#index((message) => message.at >= at) - 1]?.position ?? 0
+  /** The position of the last message before those that are later, or 0. */
+  before(isLater: (message: Message) => boolean): number {
+    return this.#messages[this.#index(isLater) - 1]?.position ?? 0
   }
 
   #indexAfter(position: number): number {

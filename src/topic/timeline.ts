@@ -1,4 +1,4 @@
-import { type Cursor, cursorText, isSameOrigin, type Origin, parseCursor } from './cursor.ts'
+import { type Cursor, cursorText, isLaterEntry, isSameOrigin, type Origin, parseCursor } from './cursor.ts'
 import { type BodyOptions, type Chunk, isDigest, isKey, keyOf, type Message, readBody } from './message.ts'
 import type { Replay } from './reader.ts'
 import { Ring, type TopicFilter } from './ring.ts'
@@ -95,7 +95,7 @@ export class Timeline {
     topic: string,
     body: Buffer,
     chunk: Chunk,
-    { id, sequence }: Pick<SourceMessage, 'id' | 'sequence'>,
+    { id, sequence, entry }: Pick<SourceMessage, 'id' | 'sequence' | 'entry'>,
   ): Message | null {
     const isPlaced = this.#origin.type === 'stream' && sequence !== null
     const position = isPlaced ? this.#base + sequence : this.#position + 1
@@ -109,6 +109,7 @@ export class Timeline {
     const bytes = overhead + topic.length + body.length
     const message: Message = {
       position,
+      entry,
       topic,
       body,
       chunk,
@@ -143,6 +144,7 @@ export class Timeline {
   *place(after: string, wants: TopicFilter): Generator<undefined, StartPosition> {
     const cursor = parseCursor(after)
     if (cursor && isSameOrigin(cursor.origin, this.#origin)) {
+      if (cursor.entry !== undefined) return yield* this.#placeEntry(cursor.entry, wants)
       const from = this.#base + cursor.position
       // A stream cursor may be ahead of this node, but a valid cursor of this process cannot be.
       if (cursor.origin.type === 'stream' || from <= this.#position)
@@ -152,12 +154,23 @@ export class Timeline {
     return { from: null, replay: 'gap' }
   }
 
+  /** Places the id of a Redis entry among those that this node has read. */
+  *#placeEntry(id: string, wants: TopicFilter): Generator<undefined, StartPosition> {
+    // Ids ascend only since the last gap: a stream that is made again may begin anew.
+    const since = this.#gap.position
+    const from = this.ring.before(
+      ({ position, entry }) => position > since && entry !== undefined && isLaterEntry(entry.id, id),
+    )
+    const isKnown = from > since && !isLaterEntry(id, this.ring.newest?.entry?.id ?? '0-0')
+    return { from, replay: isKnown && (yield* this.#isComplete(from, wants)) ? 'exact' : 'gap' }
+  }
+
   /** Places another process's cursor by its message, or by its time if this process does not have that message. */
   *#placeForeign(cursor: Cursor, wants: TopicFilter): Generator<undefined, StartPosition> {
     const found = cursor.key === '' ? null : yield* this.#find(cursor)
     const at = found && !isDigest(cursor.key) ? found.at : Math.min(found?.at ?? Infinity, cursor.at)
     const begin = at - overlapMs
-    const from = this.ring.before(begin)
+    const from = this.ring.before((message) => message.at >= begin)
     const isLacking = yield* this.ring.isLacking(from, wants)
     const isUp = this.#link === 'up'
     const isWhole =
@@ -201,6 +214,7 @@ export class Timeline {
       position: Math.max(0, (message?.position ?? 0) - this.#base),
       at: message?.at ?? this.#heardAt,
       key: isNamed ? keyOf(message) : '',
+      ...(message?.entry?.isLocal && { entry: message.entry.id }),
     }
   }
 }

@@ -1,30 +1,14 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { freePort } from '../../demo/port.ts'
-import { readSourceUrl } from '../../src/edge/bus-url.ts'
-import { RedisClient } from '../../src/topic/sources/redis-client.ts'
-import { hasRedis, startRedis } from '../support/redis-server.ts'
+import { hasRedis, orderRedis as order, startRedis } from '../support/redis-server.ts'
 import { startPlenum } from '../support/server.ts'
-import { hears, plainOptions, playTls, refusalOf, sourceContract } from '../support/source-contract.ts'
+import { hears, playTls, refusalOf, sourceContract } from '../support/source-contract.ts'
 import { TopicClient } from '../support/topic-client.ts'
 import { until } from '../support/until.ts'
 
 const url = (port: number, rest: string, password = 'secret word'): string =>
   `redis://:${encodeURIComponent(password)}@127.0.0.1:${port}?${rest}`
-
-/** Runs Redis commands in order, and returns the replies. */
-async function order(port: number, commands: readonly string[][]) {
-  const form = { defaultPort: 6379, parameters: ['stream'] }
-  const client = await RedisClient.open(
-    { host: '127.0.0.1', port },
-    readSourceUrl(url(port, 'stream=any'), { redis: form }),
-    plainOptions,
-    { message: () => undefined, ended: () => undefined },
-  )
-  const replies = await Promise.all(commands.map((command) => client.ask(...command)))
-  client.close()
-  return replies
-}
 
 sourceContract(
   'Redis',
@@ -73,6 +57,68 @@ sourceContract(
         await again.hears(2)
         assert.deepEqual(again.bodies, [2])
       }
+    })
+
+    test('ids that a publisher chooses lose no entry, and their cursors hold on every node', async (t) => {
+      const { port } = place().broker
+      const most = 2n ** 64n - 1n
+      const ids = [
+        ...['0-1', '0-5000', '1-0', `1-${most}`, '2-0', '3-0'],
+        ...Array.from({ length: 6 }, (_, n) => `1798286131004000-${n}`),
+        ...[`${most}-0`, `${most}-${most - 1n}`],
+      ]
+      const add = (some) =>
+        order(
+          port,
+          some.map((id) => ['XADD', 'chosen', id, 'topic', 'a', 'body', `"${id}"`]),
+        )
+      const serve = async () => {
+        const plenum = await startPlenum({ database: 'none', flags: ['-topic', url(port, 'stream=chosen')] })
+        t.after(() => plenum.kill())
+        return plenum
+      }
+      const subscribe = async (plenum, after) => {
+        const client = await TopicClient.v1(plenum)
+        const { data } = await client.ask({ type: 'subscribe', topics: ['#'], after })
+        return { client, replay: data?.replay }
+      }
+      const first = await serve()
+      const { client } = await subscribe(first)
+      await add(ids)
+      await client.hears(ids.at(-1))
+      assert.deepEqual(client.bodies, ids)
+
+      // The second node never sees the oldest entries, so it numbers the others differently.
+      await order(port, [['XTRIM', 'chosen', 'MAXLEN', '7']])
+      const second = await serve()
+      const { client: live } = await subscribe(second)
+      for (const [n, { cursor }] of client.messages.slice(0, -1).entries())
+        for (const [plenum, oldest] of [
+          [first, 0],
+          [second, ids.length - 7],
+        ]) {
+          const again = await subscribe(plenum, cursor)
+          await again.client.hears(ids.at(-1))
+          assert.deepEqual(again.client.bodies, ids.slice(Math.max(n + 1, oldest)), cursor)
+          assert.equal(again.replay, n < oldest ? 'gap' : 'exact', cursor)
+        }
+      await add([`${most}-${most}`])
+      await live.hears(`${most}-${most}`)
+      assert.equal(live.bodies.length, 1)
+    })
+
+    test('a stream that is made again with lower ids is read on, after a gap', async () => {
+      const { port } = place().broker
+      const add = (id) => ['XADD', 'again', id, 'topic', 'a', 'body', id]
+      await order(port, [add('500-0')])
+      const source = await place().open(url(port, 'stream=again'), { retained: 10, pingMs: 1000 })
+      await until('the first is heard', () => source.bodies().includes('500-0'))
+      await order(port, [['DEL', 'again'], add('1-0')])
+      await until('the gap is told', () => source.of('gap').length > 0)
+      await order(port, [add('2-0')])
+      await until('the next is heard', () => source.bodies().includes('2-0'))
+      const [before, after] = source.of('message').map(({ sequence }) => sequence)
+      assert.ok(after > before)
     })
 
     test('the newest entries are read at startup, each with its own sequence number', async () => {

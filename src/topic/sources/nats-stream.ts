@@ -11,7 +11,7 @@ import {
 } from '@nats-io/jetstream'
 import type { NatsConnection } from '@nats-io/transport-node'
 import { describeError } from '../../db/pool.ts'
-import type { SourceStream } from '../source.ts'
+import { maxSequence, type SourceStream } from '../source.ts'
 import { JumpCheck } from './jump-check.ts'
 import type { LinkHandlers } from './reconnecting-source.ts'
 import { type Reading, toMessage } from './nats-subject.ts'
@@ -50,6 +50,11 @@ export class StreamReader {
     if (info.config.retention === 'workqueue')
       throw new Error(
         'the message bus keeps this stream as a work queue, which only its workers can read: use subject= without stream=',
+      )
+    // Whoever makes a stream may choose its first number, and the client library rounds those that pass 2^53.
+    if (info.state.last_seq > maxSequence)
+      throw new Error(
+        `the message bus numbers this stream above ${maxSequence}, which cannot be read exactly: give it a lower first_seq`,
       )
     const tag = createHash('sha256').update(`${this.#name}\n${info.created}`).digest('hex').slice(0, 12)
     const known = tag === this.#stream?.tag ? this.#stream : null

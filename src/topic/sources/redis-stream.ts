@@ -1,15 +1,17 @@
 import { createHash } from 'node:crypto'
-import type { SourceOptions } from '../source.ts'
+import { isLaterEntry } from '../cursor.ts'
+import { maxSequence, type SourceMessage, type SourceOptions } from '../source.ts'
 import type { Link, LinkHandlers } from './reconnecting-source.ts'
 import type { RedisClient, Reply } from './redis-client.ts'
 
 const beginning = '0-0'
 /** Entries per read. They arrive together, whatever their size. */
 const ahead = 100
-/** Positions reserved per millisecond: a Redis id is a time plus a counter. */
+/** Positions reserved per millisecond: the ids that Redis chooses are a time and a counter. */
 const perMillisecond = 2048
 
 type Entry = Readonly<{ id: string; fields: ReadonlyMap<string, Buffer> }>
+type Placed = Readonly<{ id: string; position: number }>
 
 /**
  * Reads a stream whose entries have the fields `topic` and `body`, resuming at the last entry after each
@@ -23,8 +25,8 @@ export class StreamReader {
   readonly #pingMs: number
   /** The last entry received, or the one to start after; null before the first connection. */
   #last: string | null = null
-  /** The position of the newest entry at the first connection. */
-  #end = 0
+  /** The newest entry at the first connection. */
+  #end: Placed = { id: beginning, position: 0 }
   #position = 0
   #isPaused = false
   #resume: () => void = () => undefined
@@ -34,7 +36,7 @@ export class StreamReader {
     this.#retained = retained
     this.#retainedBytes = retainedBytes
     this.#pingMs = pingMs
-    // Ids are based on time, so a recreated stream continues the old one and keeps its tag.
+    // Ids are mostly based on time, so a recreated stream continues the old one and keeps its tag.
     this.#tag = createHash('sha256').update(`${database}\n${key}`).digest('hex').slice(0, 12)
   }
 
@@ -56,7 +58,7 @@ export class StreamReader {
       client.close()
     })
     return {
-      stream: { tag: this.#tag, end },
+      stream: { tag: this.#tag, end: end.position },
       continues,
       pause: () => void (this.#isPaused = true),
       resume: () => {
@@ -85,11 +87,17 @@ export class StreamReader {
       const entries = entriesOf(listOf(listOf(reply)[0])[1])
       // A full page means that we lag. Ids are not consecutive, so they do not show what was trimmed.
       if (entries.length === ahead) await check(last)
+      const rewound = entries.length === 0 ? await this.#findRewound(client, last) : null
       if (handlers.over.aborted) return
+      if (rewound !== null) {
+        this.#last = rewound
+        handlers.gap()
+      }
       for (const { id, fields } of entries) {
         this.#last = id
+        const place = this.#place(id)
         const [topic, body] = [fields.get('topic'), fields.get('body')]
-        if (topic && body) handlers.message({ topic, body, id, sequence: this.#place(id) })
+        if (topic && body) handlers.message({ topic, body, id, ...place })
         else handlers.dropped('parts')
       }
       if (entries.length < ahead) handlers.caughtUp()
@@ -101,39 +109,67 @@ export class StreamReader {
     return id === beginning || listOf(await client.ask('XRANGE', this.#key, id, id)).length > 0
   }
 
-  /** Finds the id after which the backfill starts, and the position at which it ends. */
-  async #findBackfill(client: RedisClient): Promise<{ last: string; end: number }> {
-    let end = 0
+  /**
+   * The newest id of a stream that was made again with lower ids, so that nothing after `last` may ever come; otherwise
+   * null. Its entries so far are not read, because a replica that took over would repeat them all.
+   */
+  async #findRewound(client: RedisClient, last: string): Promise<string | null> {
+    const [newest] = entriesOf(await client.ask('XREVRANGE', this.#key, '+', '-', 'COUNT', '1'))
+    if (!newest || !isLaterEntry(last, newest.id)) return null
+    // The last entry may just have been deleted. Only now is this asked, which a user may have no right to.
+    const facts = listOf(await client.ask('XINFO', 'STREAM', this.#key).catch(() => undefined))
+    const at = facts.findIndex((name) => Buffer.isBuffer(name) && name.toString() === 'last-generated-id')
+    return at >= 0 && isLaterEntry(last, String(facts[at + 1])) ? newest.id : null
+  }
+
+  /** Finds the id after which the backfill starts, and the entry at which it ends. */
+  async #findBackfill(client: RedisClient): Promise<{ last: string; end: Placed }> {
+    /** Newest first. */
+    const ids: string[] = []
+    const after = (last: string) => ({
+      last,
+      end: { id: ids[0] ?? beginning, position: ids.reduceRight(positionAfter, 0) },
+    })
     let from = '+'
-    let [count, bytes] = [0, 0]
+    let bytes = 0
     for (;;) {
       const page = entriesOf(await client.ask('XREVRANGE', this.#key, from, '-', 'COUNT', String(ahead)))
       // Each page begins with the last entry of the one before it.
       const entries = page[0]?.id === from ? page.slice(1) : page
       for (const { id, fields } of entries) {
-        if (count++ === this.#retained || bytes > this.#retainedBytes) return { last: id, end }
-        end ||= positionOf(id)
+        if (ids.length === this.#retained || bytes > this.#retainedBytes) return after(id)
+        ids.push(id)
         for (const { length } of fields.values()) bytes += length
       }
       const oldest = entries.at(-1)
-      if (!oldest) return { last: beginning, end }
+      if (!oldest) return after(beginning)
       from = oldest.id
     }
   }
 
-  /**
-   * Converts an id to a position that is the same on every node. If the clock is set back, Redis keeps
-   * counting within one millisecond and may overflow its range, so positions are forced to increase.
-   */
-  #place(id: string): number {
-    this.#position = Math.max(this.#position + 1, positionOf(id))
-    return this.#position
+  /** Gives the next entry its position. */
+  #place(id: string): Pick<SourceMessage, 'sequence' | 'entry'> {
+    // If a part of the backfill was trimmed meanwhile, new entries must still lie beyond its end.
+    if (this.#position < this.#end.position && isLaterEntry(id, this.#end.id))
+      this.#position = this.#end.position
+    const sequence = (this.#position = positionAfter(this.#position, id))
+    const isLocal = sequence !== positionOf(id) || Number(id.split('-')[1]) >= perMillisecond
+    return { sequence, entry: { id, isLocal } }
   }
 }
 
+/** For the ids that Redis usually chooses, this is a position that is the same on every node. */
 function positionOf(id: string): number {
   const [milliseconds = 0, count = 0] = id.split('-').map(Number)
   return milliseconds * perMillisecond + count
+}
+
+/**
+ * Positions have to increase also where ids do not fit: a publisher may choose any, and after its clock is set back
+ * Redis keeps counting within one millisecond.
+ */
+function positionAfter(previous: number, id: string): number {
+  return Math.max(previous + 1, Math.min(positionOf(id), maxSequence))
 }
 
 function listOf(reply: Reply | undefined): readonly Reply[] {

@@ -119,13 +119,12 @@ export const associationSchema: DoorSchema = {
     36: `${suspendedKeys}; ${passes}`,
   },
   belongs: isOwn,
-  async progress(sql) {
-    if (!(await isOwn(sql))) return null
-    const [row] = await sql<{ finished: string; isUnderWay: boolean }[]>`
-      select count(*) filter (where state > 1) || ' ' || (select count(*) from plenum.minutes) as finished,
-        count(*) filter (where state = 1) > 0 as "isUnderWay"
-      from membership_meeting`
-    return row ?? null
+  async finished(sql) {
+    if (!(await isOwn(sql))) return ''
+    const [counts] = await sql`
+      select count(*) as meetings, (select count(*) from plenum.minutes) as minutes
+      from membership_meeting where state > 1`
+    return JSON.stringify(counts)
   },
   withheld: { 'plenum.mail_server': withoutPassword },
   outside: {

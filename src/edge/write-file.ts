@@ -8,6 +8,10 @@ export type WriteOptions = Readonly<{
   replace: boolean
   /** Whether root gives the file to the folder's owner. */
   asFolder?: boolean
+  /** For files whose names differ: what a crash left of an earlier one of this kind is removed too. */
+  kind?: string
+  /** Gets the path of what was written, before that has its name. If it throws, the file is dropped. */
+  check?: (path: string) => Promise<unknown>
 }>
 
 /**
@@ -17,10 +21,10 @@ export type WriteOptions = Readonly<{
 export async function writeWhole(
   path: string,
   parts: Iterable<string> | AsyncIterable<Uint8Array>,
-  { replace, asFolder = false }: WriteOptions,
+  { replace, asFolder = false, kind = basename(path), check }: WriteOptions,
 ): Promise<boolean> {
   const folder = dirname(path)
-  const start = `.${basename(path)}.half-`
+  const start = `.${kind}.half-`
   for (const name of await readdir(folder).catch(() => [])) {
     const pid = name.startsWith(start) ? Number(name.slice(start.length)) : 0
     if (pid === process.pid || (pid > 0 && !isAlive(pid))) await rm(join(folder, name), { force: true })
@@ -37,6 +41,7 @@ export async function writeWhole(
       for (let done = 0; done < bytes.length;) done += (await file.write(bytes.subarray(done))).bytesWritten
     }
     await file.sync()
+    await check?.(half)
     await (replace ? rename(half, path) : link(half, path))
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EEXIST') return false

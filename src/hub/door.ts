@@ -33,8 +33,8 @@ export type DoorSchema<Config = unknown> = Readonly<{
   withheld?: Withheld
   /** Why a copy of the database would hold secrets at this moment that are gone later; null if it would not. */
   secretsAtHand?(sql: ISql): Promise<string | null>
-  /** A text that changes when something is finished that deserves a backup, and whether people wait for this server. */
-  progress?(sql: ISql): Promise<Readonly<{ finished: string; isUnderWay: boolean }> | null>
+  /** A text that changes when something is finished that deserves a backup. */
+  finished?(sql: ISql): Promise<string>
   /** Whether the door belongs on this database. If not, it is left out without a warning. */
   belongs?(sql: ISql): Promise<boolean>
   /** Creates what is missing outside schema plenum, and returns a description of what it created. */

@@ -26,9 +26,9 @@ import { freeBytes, spareBytes } from './disk.ts'
 import type { Config } from './settings/config.ts'
 import { isBehind } from './setup.ts'
 
-/** How long a backup may take. Whoever restarts a server during a meeting needs it back at once. */
+/** How long a backup may take, and how long while people wait for a restart. */
 export const maxBackupMs = 600_000
-const maxInMeetingMs = 4000
+const maxHurriedMs = 7000
 
 /** How many looks pass before a backup that was put off, or failed, is tried again. */
 const pauses = { on: 0, waiting: 6, failing: 60 } as const
@@ -56,6 +56,7 @@ export class AutoBackups {
   #pause = 0
   /** What had been finished at the last backup, or at the start. */
   #finished: string | null = null
+  #maxMs = maxBackupMs
   /** Ends the backup that is being made. */
   #cancel = (): void => undefined
 
@@ -77,13 +78,13 @@ export class AutoBackups {
 
   /** Notes what is finished already. */
   async begin(sql: ISql): Promise<void> {
-    if (this.#config.backups !== null) this.#finished = (await progressOf(sql)).finished
+    if (this.#config.backups !== null) this.#finished = await finishedIn(sql)
   }
 
   /** Makes a backup if a meeting has ended, or a day has passed. */
   async look(sql: ISql, stopping: AbortSignal): Promise<void> {
     if (this.#config.backups === null || this.#pause-- > 0) return
-    const { finished } = await progressOf(sql)
+    const finished = await finishedIn(sql)
     const daily = (await this.#own(sql)).find(({ occasion }) => occasion === 'daily')
     const hasEnded = finished !== (this.#finished ?? finished)
     // One from the future is of a clock that was wrong.
@@ -96,6 +97,11 @@ export class AutoBackups {
   /** Ends the backup that `look` is making. */
   cancel(): void {
     this.#cancel()
+  }
+
+  /** Shortens the time for the backup at the stop. */
+  hurry(): void {
+    this.#maxMs = maxHurriedMs
   }
 
   async beforeMigration(): Promise<void> {
@@ -130,12 +136,9 @@ export class AutoBackups {
       void sql.end({ timeout: 0 })
     }
     this.#cancel = () => end('cancelled')
-    let timer = setTimeout(end, maxInMeetingMs * 2, 'late')
+    const timer = setTimeout(end, this.#maxMs, 'late')
     try {
       if (isNeeded && !(await isNeeded(sql))) return null
-      const isUrgent = occasion === 'stop' && (await progressOf(sql)).isUnderWay
-      clearTimeout(timer)
-      timer = setTimeout(end, isUrgent ? maxInMeetingMs : maxBackupMs, 'late')
       if (occasion === 'stop' || occasion === 'upgrade') this.#deps.takeTime(maxBackupMs)
       return await this.#write(sql, folder, occasion)
     } catch (error) {
@@ -166,11 +169,8 @@ export class AutoBackups {
     const size = all[0] ? (await stat(all[0].path)).size : 0
     if ((await freeBytes(folder)) < size + spareBytes) throw new SetupError('the disk is too full for it')
     const fresh = shelve(folder, new Date(), occasion, contents)
-    await writeWhole(fresh.path, bytes, { replace: true, asFolder: true })
-    await readContents(createReadStream(fresh.path)).catch(async (error: unknown) => {
-      await rm(fresh.path, { force: true })
-      throw error
-    })
+    const check = (path: string): Promise<unknown> => readContents(createReadStream(path))
+    await writeWhole(fresh.path, bytes, { replace: true, asFolder: true, kind: fresh.owner, check })
     for (const { path } of surplus(all, fresh)) await rm(path, { force: true })
     this.#state = 'on'
     this.#told = ''
@@ -188,9 +188,8 @@ export class AutoBackups {
   }
 }
 
-async function progressOf(sql: ISql): Promise<{ finished: string; isUnderWay: boolean }> {
-  const all = await Promise.all(doors.map(async ({ schema }: Door) => await schema.progress?.(sql)))
-  return { finished: all.map((one) => one?.finished).join(), isUnderWay: all.some((one) => one?.isUnderWay) }
+async function finishedIn(sql: ISql): Promise<string> {
+  return (await Promise.all(doors.map(async ({ schema }: Door) => await schema.finished?.(sql)))).join()
 }
 
 /** Not its parents: if they are missing, a disk is not mounted or the data folder has been moved. */

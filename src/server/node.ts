@@ -214,6 +214,7 @@ export class RunningNode {
   /** Shuts down gracefully: finishes in-flight work, closes all connections and releases all resources. */
   async stop(): Promise<void> {
     this.#stopping = true
+    if (this.#connectionLimits.connections > 0) this.#deps.backups.hurry()
     const lookedAfter = this.#caretaker.stop()
     await this.#serving.forewarn()
     this.#serving.stop()

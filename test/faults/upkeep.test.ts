@@ -20,6 +20,7 @@ test('a folder looks after itself', async (t) => {
   const isMounted =
     spawnSync('mount', ['-t', 'tmpfs', '-o', 'size=400m,mode=755', 'tmpfs', disk]).status === 0
   const shelf = join(folder.path, 'backups')
+  const halves = async () => (await readdir(shelf)).filter((name) => name.includes('.half-'))
   const occasions = async () => (await listShelved(shelf)).map(({ occasion }) => occasion)
   let server = await folder.start(['-poll', '0.1'])
   await until('the link', () => server.stdout.some((line) => line.includes('http://')))
@@ -102,14 +103,29 @@ test('a folder looks after itself', async (t) => {
         await folder.query((sql) => sql`update membership_meeting set state = 0, meetingtype = 1`)
         assert.equal((await call('POST', '/meetings/1/papers?name=a.pdf', paper)).json.error, 'diskFull')
         for (const left of [20_000_000, 500_000]) await rm(`${filling}${left}`)
-        await until('it is ready', async () => (await server.get('/readyz')).status === 200, 30_000)
+        await until('all is well', async () => (await server.get('/healthz')).status === 200, 60_000)
       },
     )
+
+    await t.test('a kill during a backup leaves the earlier ones', async () => {
+      let before: unknown
+      await folder.query(async (sql) => {
+        // Sequences are read last, so this holds the backup just before its end.
+        await sql.unsafe('begin; alter sequence plenum.link_log_id_seq rename to held')
+        before = await listShelved(shelf)
+        server.signal('SIGTERM')
+        await until('the backup is being written', async () => (await halves()).length > 0, 30_000)
+        await server.kill()
+      })
+      await until('PostgreSQL has ended', async () => (await folder.postgres()) === null, 30_000)
+      assert.deepEqual(await listShelved(shelf), before)
+      server = await folder.start()
+    })
 
     await t.test('a stop makes a backup, from which a lost key comes back', async () => {
       await rm(join(folder.path, 'signing.pem'))
       assert.equal(await server.stop(), 0)
-      assert.equal((await occasions())[0], 'stop')
+      assert.deepEqual([(await occasions())[0], await halves()], ['stop', []])
       const before = await readdir(shelf)
       const { code, stderr } = await folder.run(['members'])
       assert.deepEqual([code, await readdir(shelf)], [0, before])

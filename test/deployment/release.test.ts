@@ -21,9 +21,9 @@ const lacks = (program: string): string | false =>
   spawnSync('sh', ['-c', `command -v ${program}`]).status === 0 ? false : `there is no ${program}`
 const readJson = (path: string): unknown => JSON.parse(readFileSync(path, 'utf8'))
 
-const { version, dependencies, devDependencies } = readJson(join(root, 'package.json')) as {
+const { version, inlined, devDependencies } = readJson(join(root, 'package.json')) as {
   version: string
-  dependencies: Record<string, string>
+  inlined: string[]
   devDependencies: Record<string, string>
 }
 
@@ -149,8 +149,9 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
       }),
     )
     assert.deepEqual(bom.components.map(fullName), [...inside].sort())
-    for (const name of Object.keys(dependencies)) assert.ok(inside.has(name), `${name} is in the bundle`)
-    for (const name of Object.keys(devDependencies)) assert.ok(!inside.has(name), name)
+    for (const name of inlined) assert.ok(inside.has(name), `${name} is in the bundle`)
+    for (const name of Object.keys(devDependencies))
+      assert.equal(inside.has(name), inlined.includes(name), name)
   })
 
   test('the bill of materials has the installed versions and their integrity hashes', () => {

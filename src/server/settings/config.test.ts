@@ -44,6 +44,7 @@ test('settings that are not given have the documented defaults', () => {
       parameters: {},
     },
     data: null,
+    backups: null,
     keyFiles: {},
     listen: { type: 'tcp', host: '127.0.0.1', port: 8199 },
     socketMode: 0o660,
@@ -235,7 +236,7 @@ test('unknown flags and surplus arguments are refused', () => {
   assert.match(refusal(['migrate', 'now']), /^migrate takes only flags/)
   assert.match(
     refusal(['start']),
-    /a command \(serve, migrate, check, health, backup, restore, status, meetings, kick, unban, admit, rules, mandate, agenda, init, organiser, import, members, schedule, links, erase, rehearse, verify, count, keygen, version, help\)/,
+    /a command \(serve, migrate, check, health, backup, restore, rebuild, status, meetings, kick, unban, admit, rules, mandate, agenda, init, organiser, import, members, schedule, links, erase, rehearse, verify, count, keygen, version, help\)/,
   )
   assert.match(refusal(['']), /a command/)
 })

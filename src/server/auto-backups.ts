@@ -31,7 +31,7 @@ export const maxBackupMs = 600_000
 const maxHurriedMs = 7000
 
 /** How many looks pass before a backup that was put off, or failed, is tried again. */
-const pauses = { on: 0, waiting: 6, failing: 60 } as const
+const pauses = { on: 0, waiting: 3, failing: 12 } as const
 
 export type BackupsDeps = Readonly<{
   version: string
@@ -63,7 +63,7 @@ export class AutoBackups {
   constructor(config: Config, deps: BackupsDeps) {
     this.#config = config
     this.#deps = deps
-    this.#readFiles()
+    if (config.backups !== null) this.#readFiles()
   }
 
   get isFailing(): boolean {

@@ -127,6 +127,8 @@ export async function rebuild(
       await renameOnce(cluster, old)
     }
     await settleRebuild(folder)
+    if ((await controlOf(cluster)) === control)
+      throw new SetupError(`${old} is in the way: move it elsewhere`)
   } finally {
     await remove(half)
   }

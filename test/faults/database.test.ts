@@ -379,6 +379,7 @@ suite('database faults', { concurrency: 4 }, () => {
           assert.ok(lists.length <= 2, `the list of users was told ${lists.length} times`)
         }
         await distrusted(plenum, /53100/)
+        assert.match((await plenum.get('/readyz')).body, /^ok, but the disk is full/)
         assert.deepEqual(await meeting.texts(), before)
 
         await disk.clear()

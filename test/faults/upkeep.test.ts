@@ -8,7 +8,9 @@ import { readContents } from '../../src/db/backup/contents.ts'
 import { listShelved } from '../../src/db/backup/shelf.ts'
 import { isAlive } from '../../src/edge/processes.ts'
 import { Association } from '../support/association.ts'
+import { launchChromium, noChromium, picture } from '../support/browser.ts'
 import { dataFolder } from '../support/data-folder.ts'
+import { button, press, smallPhone } from '../support/in-sight.ts'
 import { until } from '../support/until.ts'
 
 const keyPath = '/.well-known/plenum-signing-key'
@@ -167,7 +169,8 @@ test('a folder looks after itself', async (t) => {
 
     await t.test(
       'a key that no backup has is said to be lost, until an organiser accepts the new one',
-      async () => {
+      { skip: noChromium },
+      async (t) => {
         await Promise.all([rm(shelf, { recursive: true }), rm(join(folder.path, 'signing.pem'))])
         await writeFile(join(folder.path, 'settings'), 'PLENUM_BACKUPS=none\n')
         assert.match((await folder.run(['members'])).stderr, /signing\.pem was lost/)
@@ -177,7 +180,14 @@ test('a folder looks after itself', async (t) => {
         assert.equal((await server.get('/healthz')).status, 503)
         const { isKeyLost, backups } = await standing()
         assert.deepEqual([isKeyLost, backups], [true, 'off'])
-        assert.equal((await call('POST', '/upkeep/key')).status, 200)
+        const browser = await launchChromium()
+        const page = await Object.assign(organiser(), { plenum: server })
+          .visit(t, browser, 'meetings', { viewport: smallPhone })
+          .finally(() => t.after(() => browser.close()))
+        await page.getByText('The key that signs the minutes was lost').waitFor()
+        await picture(page, 'organise-key-lost')
+        await press(button(page, 'Keep the new key'))
+        await page.getByText('The key that signs the minutes was lost').waitFor({ state: 'detached' })
         assert.deepEqual([(await standing()).isKeyLost, (await server.get('/healthz')).body], [false, 'ok\n'])
         assert.equal(await server.stop(), 0)
         assert.ok(!existsSync(shelf))

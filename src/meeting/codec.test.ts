@@ -2,9 +2,9 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ada, attendeeOf, away, credentialOf, eve, meetingOf, teaPoll } from '../../test/support/view.ts'
 import { reject } from '../hub/rejection.ts'
-import { rollState } from './assembly/schema.ts'
 import { meetingCodec as codec, joinAgain, RefusedElsewhere, explain } from './codec.ts'
 import type { Job } from './rules/jobs.ts'
+import { rollState } from './model/assembly.ts'
 
 const onTheWay = (packed: unknown): unknown => JSON.parse(JSON.stringify(packed))
 

@@ -1,18 +1,17 @@
 import { explainRefusal } from '../db/failure.ts'
 import { codeOf } from '../db/pool.ts'
-import { rollState } from './assembly/schema.ts'
 import type { RoomCodec } from '../hub/nodes/contracts.ts'
 import type { Millis } from '../hub/telling.ts'
 import type { MessageData } from './model/lines.ts'
-import type { PackedQuestion } from './model/question.ts'
 import type { Attendee, Crowd, Departed, Meeting } from './model/view.ts'
 import { withAwaited } from './rules/awaited.ts'
-import type { Choice } from './assembly/data.ts'
-import { packQuestion, unpackQuestion } from './assembly/question.ts'
 import { countAssembly, type PackedAssembly, packAssembly, unpackAssembly } from './assembly/state.ts'
 import type { Answer, Job, JoinJob } from './rules/jobs.ts'
 import type { Fact } from './model/facts.ts'
 import { saidIn } from './model/uncoded.ts'
+import type { PackedPoll } from './model/poll.ts'
+import { packPoll, unpackPoll } from './voting/poll.ts'
+import { rollState } from './model/assembly.ts'
 
 /** A database refusal on the meeting's owner node. The message is meant for members. */
 export class RefusedElsewhere extends Error {}
@@ -35,14 +34,7 @@ type Packed = Pick<Meeting, 'id' | 'name' | 'state' | 'result' | 'lastLine'> & {
   kicked: Departed[]
   banned: number[]
   crowd: Omit<Crowd, 'speakers'> & { speakers: (readonly [number, { count: number; shownAt: number }])[] }
-  poll: {
-    id: number
-    question: string
-    answers: string[]
-    votes: [number, Choice][]
-    endsInMs: number
-    assembly?: PackedQuestion
-  } | null
+  poll: PackedPoll | null
   assembly?: PackedAssembly
 }
 
@@ -58,17 +50,16 @@ function pack(meeting: Meeting, now: Millis): Packed {
     kicked: Array.from(meeting.departed.values()).filter(({ wasKicked }) => wasKicked),
     banned: Array.from(banned),
     crowd: { ...crowd, speakers: Array.from(crowd.speakers) },
-    poll: poll && {
-      ...{ id: poll.id, question: poll.question, answers: poll.answers },
-      votes: Array.from(poll.votes),
-      endsInMs: poll.endsAt - now,
-      ...(poll.assembly && { assembly: packQuestion(poll.assembly) }),
-    },
+    poll: poll && packPoll(poll, now),
     ...(assembly && { assembly: packAssembly(assembly, now) }),
   }
 }
 
-function unpack({ attendees, kicked, banned, crowd, poll, assembly, ...rest }: Packed, now: Millis): Meeting {
+function unpack(
+  { attendees, kicked, banned, crowd, poll, assembly: packed, ...rest }: Packed,
+  now: Millis,
+): Meeting {
+  const assembly = packed && unpackAssembly(packed, now)
   const view = withAwaited({
     ...rest,
     attendees: new Map(
@@ -84,13 +75,8 @@ function unpack({ attendees, kicked, banned, crowd, poll, assembly, ...rest }: P
     departed: new Map(kicked.map((one) => [one.id, { ...one, lostAt: null }])),
     banned: new Set(banned),
     crowd: { ...crowd, speakers: new Map(crowd.speakers) },
-    poll: poll && {
-      ...{ id: poll.id, question: poll.question, answers: poll.answers },
-      votes: new Map(poll.votes),
-      endsAt: now + poll.endsInMs,
-      ...(poll.assembly && { assembly: unpackQuestion(poll.assembly) }),
-    },
-    ...(assembly && { assembly: unpackAssembly(assembly, now) }),
+    poll: poll && unpackPoll(poll, assembly?.roll ?? null, now),
+    ...(assembly && { assembly }),
     endedPolls: new Map(),
     done: new Map(),
     forwarded: new Map(),

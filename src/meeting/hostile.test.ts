@@ -67,7 +67,7 @@ test('any command in an assembly is either done or refused, even in secret votes
       if (command === null || isRejection(command) || isQuestion(command)) continue
       // These commands would end the meeting and its questions too soon.
       if (command.type === 'finish' || command.type === 'kick' || command.type === 'abortPoll') continue
-      if (command.type === 'endPoll' && meeting.poll?.assembly?.secret?.phase === 'papers') continue
+      if (command.type === 'endPoll' && meeting.poll?.secret?.phase === 'papers') continue
       // With members on paper too few would be left for a secret vote, so only the last meeting has a hall.
       if (command.type === 'part' && command.part === 'hall' && seed < meetings) continue
       const member = random.chance(0.8) ? whoMay(command, random) : random.pick(users)
@@ -76,7 +76,7 @@ test('any command in an assembly is either done or refused, even in secret votes
       carryOut(meeting, decision, now)
       const name = 'command' in command && 'type' in command.command ? command.command.type : command.type
       if (!decision.answers.some(({ type }) => type === 'rejected')) done.add(name)
-      done.add(meeting.poll?.assembly?.secret?.phase ?? '')
+      done.add(meeting.poll?.secret?.phase ?? '')
       const next = due(meeting, now, new Map(), { of: (all) => all }, 0)
       if (next) carryOut(meeting, next.change, now)
     }

@@ -24,9 +24,9 @@ import { type Meeting, type Person, rememberedMs } from './model/view.ts'
 import { maxAnswer, maxAnswers, maxMinutes, maxQuestion, PollFields } from './poll-fields.ts'
 import type { Command, V1Command } from './rules/commands.ts'
 import { isReserved } from './model/marks.ts'
-import { choicesIn, shownResult, tally } from './rules/poll.ts'
 import { fault, invalid, missing, refuse } from './rejections.ts'
 import { DoorFields } from './hall/protocol.ts'
+import { shownResult, ballotsIn } from './voting/poll.ts'
 
 /** The subprotocol of the v1 format (docs/clients/plenum-v1.md, plenum.v1). */
 export const subprotocol = 'plenum.v1'
@@ -279,8 +279,10 @@ export function meetingData({ id, name, state, attendees }: Meeting): object {
 export const meetingFrame = (meeting: Meeting): Buffer => eventFrame('meeting', meetingData(meeting))
 
 /** The vote that a member cast in person. One cast for them is withheld, because the vote may be hidden. */
-const ownVote = (poll: Poll | null, member: MemberId): Choice | undefined =>
-  poll?.assembly?.casters.has(member) ? undefined : poll?.votes.get(member)
+function ownVote(poll: Poll | null, member: MemberId): Choice | undefined {
+  const entry = poll?.ledger.entries.get(member)
+  return entry?.by === member ? (entry.choice ?? undefined) : undefined
+}
 
 /**
  * The first frame for a client of `plenum.v1`. `member` is null for a screen; `now` is wall-clock milliseconds. Those who
@@ -331,21 +333,21 @@ export function pollFrame(
   times?: { closesAt: number; now: number },
 ): Buffer {
   if (!poll) return noPollFrame
-  const { id, question, answers, assembly } = poll
-  const voted = audience === 'admins' ? [...poll.votes.keys()] : null
+  const { id, question, answers, ledger, secret, election } = poll
+  const voted = audience === 'admins' ? ledger.cast : null
   // The stock page cannot vote secretly or in elections: it gets one answer, whose rejection points to our page.
-  if (!times && (assembly?.secret || assembly?.election))
+  if (!times && (secret || election))
     return eventFrame('poll', {
       question,
       answers: [whereToVote],
-      tally: [assembly.secret?.urn.size ?? choicesIn(poll).length],
-      voted: voted && (assembly.secret ? [] : voted),
+      tally: [secret?.urn.size ?? ballotsIn(poll).length],
+      voted,
     })
-  const shown = assembly ? shownTally(poll, assembly, times !== undefined) : tally(poll)
+  const shown = shownTally(poll, times !== undefined)
   return eventFrame('poll', {
     ...(times && { id, ...times }),
     ...{ question, answers, tally: shown, voted },
-    ...(times && assembly && questionData(poll, assembly, audience)),
+    ...(times && poll.kind !== 'plain' && questionData(poll, audience)),
   })
 }
 

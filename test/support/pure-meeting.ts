@@ -72,7 +72,10 @@ export class PureMeeting {
   /** What the chair and the door are told when they ask. */
   look() {
     const seen = { missing: missingIn(this.view), door: atDoor(this.view as never, '') }
-    this.log.push(seen)
+    this.log.push(
+      seen.missing,
+      seen.door.people.map(({ id, way, thisVote }) => [id, way, thisVote ?? null]),
+    )
     return seen
   }
 

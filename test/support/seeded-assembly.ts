@@ -99,7 +99,7 @@ export class SeededAssembly {
    */
   stir(isCounted = false): void {
     const { random, has, poll } = this
-    if (has.paper && (isCounted || poll?.mode === 'secret')) return
+    if (isCounted ? has.paper || poll.manner : has.paper && poll?.mode === 'secret') return
     const one = random.pick(this.members.slice(1))
     const what = random.below(20)
     if (what < 7) this.changeProxy(one)

@@ -3,7 +3,7 @@ import type { Rejection } from '../../src/hub/rejection.ts'
 import { buildAssembly, type StoredAssembly } from '../../src/meeting/assembly/state.ts'
 import type { Assembly } from '../../src/meeting/model/assembly.ts'
 import type { Change } from '../../src/meeting/model/change.ts'
-import type { Poll } from '../../src/meeting/model/poll.ts'
+import type { Poll, PackedPoll } from '../../src/meeting/model/poll.ts'
 import type { Attendee, Meeting } from '../../src/meeting/model/view.ts'
 import type { Credential } from '../../src/meeting/rules/attendance.ts'
 import { withAwaited } from '../../src/meeting/rules/awaited.ts'
@@ -12,6 +12,7 @@ import type { LineDraft } from '../../src/meeting/model/lines.ts'
 import { saidIn } from '../../src/meeting/model/uncoded.ts'
 import { refusalCodes } from '../../src/meeting/model/refusal-codes.ts'
 import { refuse } from '../../src/meeting/rejections.ts'
+import { unpackPoll } from '../../src/meeting/voting/poll.ts'
 
 /** Builds a connected attendee, identifiable by name. Only Ada is an admin. */
 export function attendeeOf(id: number, changes: Partial<Attendee> = {}): Attendee {
@@ -80,18 +81,17 @@ export function meetingOf(
 export const assemblyWith = (given: Pick<StoredAssembly, 'rules'> & Partial<StoredAssembly>): Assembly =>
   buildAssembly({ isFixed: true, recorded: true, roll: [], mandates: [], questions: [], ...given }, 0, 0)
 
-/** A poll that ends at 100,000. `votes` maps each member to an answer's index. */
+/** A poll that ends at 100,000. `votes` maps each member to an answer's index. With `assembly` rules decide it. */
 export const teaPoll = (
   votes: [member: number, answer: number][] = [],
-  changes: Partial<Poll> = {},
-): Poll => ({
-  id: 5,
-  question: 'Tea or coffee?',
-  answers: ['Tea', 'Coffee'],
-  votes: new Map(votes),
-  endsAt: 100_000,
-  ...changes,
-})
+  {
+    assembly,
+    ...changes
+  }: Partial<Pick<Poll, 'id' | 'question' | 'answers' | 'endsAt'> & Pick<PackedPoll, 'assembly'>> = {},
+): Poll => {
+  const asked = { id: 5, question: 'Tea or coffee?', answers: ['Tea', 'Coffee'], endsInMs: 100_000 }
+  return { ...unpackPoll({ ...asked, votes, ...(assembly && { assembly }) }, null, 0), ...changes }
+}
 
 /** Returns the stored credential of an attendee who may join the open meeting. */
 export function credentialOf(attendee: Attendee, changes: Partial<Credential> = {}): Credential {

@@ -17,7 +17,7 @@ export function recordAcceptance(
   const item = itemOf(agenda, id)
   if (!item) return noItem
   if (item.outcome?.verdict !== 'elected' || !item.outcome.names.includes(name)) return notElected
-  if (poll?.assembly?.item === id) return underVote
+  if (poll?.item === id) return underVote
   if (item.candidates.some((one) => one.name === name && one.accepts === accepts))
     return { agenda, lines: [] }
   // An item with candidates takes no other names on its paper, so all who were on it become candidates.

@@ -54,7 +54,7 @@ function voteOn(meeting: InAssembly, item: number, carried: boolean, ending: Pol
     majority: null,
     repeats: null,
   } as const
-  const question = { ...terms, barred: [], census, item, electors: new Set([1]), casters: new Map() }
+  const question = { ...terms, barred: [], census, item, electors: [1], casters: [] }
   meeting.poll = teaPoll([], { assembly: question })
   const outcome = { carried } as NonNullable<Parameters<typeof apply>[1] & { type: 'pollEnded' }>['outcome']
   apply(meeting, { type: 'pollEnded', ending, ...(outcome && { outcome }) }, 0)

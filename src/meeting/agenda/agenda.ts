@@ -72,7 +72,7 @@ function patchItem(
   const isFixed = state !== 'pending'
   if (id === null)
     return patch.title === undefined ? noTitle : become(before, addItem(before, patch, null, isFixed))
-  const after = changeItem(before, id, patch, { asked: poll?.assembly?.item ?? null, isFixed })
+  const after = changeItem(before, id, patch, { asked: poll?.item ?? null, isFixed })
   if (isRejection(after)) return after
   const [known, item] = [itemOf(before, id), itemOf(after, id)]
   const lines: SystemLine[] = []
@@ -155,7 +155,7 @@ const isAtDesk = ({ assembly }: InAssembly, { id, admin }: Attendee): boolean =>
 function amend(meeting: InAssembly, by: Attendee, moved: Amending): Change | Rejection {
   const { assembly, poll, state } = meeting
   const before = assembly.parts.agenda
-  const fields = amendmentOf(before, moved, poll?.assembly?.item ?? null)
+  const fields = amendmentOf(before, moved, poll?.item ?? null)
   if (isRejection(fields)) return fields
   if (!isAtDesk(meeting, by)) return propose(meeting, by, fields)
   return become(before, addItem(before, { ...fields, mover: moved.mover ?? '' }, null, state !== 'pending'))

@@ -53,7 +53,7 @@ function electionIn({ assembly, state, poll }: InAssembly, id: number): Item | R
   if (!item || !isOn(item)) return noItem
   const isToCome = item.kind === 'election' && item.state !== 'done'
   if (!isToCome || state === 'finished' || state === 'closed') return noElection
-  return poll?.assembly?.item === id ? underVote : item
+  return poll?.item === id ? underVote : item
 }
 
 /** Chairs and secretaries (`atDesk`) may also name absent people and non-members. */

@@ -6,8 +6,8 @@ import { isRejection } from '../../hub/rejection.ts'
 import type { Attendee, Meeting, MeetingState } from '../model/view.ts'
 import { authorise, decide, type V1Command } from '../rules/commands.ts'
 import { parseDraft } from './protocol.ts'
-import { packQuestion } from './question.ts'
-import { voteRefusal } from './vote-refusal.ts'
+import { packPoll, unpackPoll } from '../voting/poll.ts'
+import { voteRefusal } from '../voting/right.ts'
 import { countAssembly } from './state.ts'
 
 /** Ada, Bob, Eve and Dan are on the roll, Dan is absent; Gil is a guest. */
@@ -145,8 +145,11 @@ test('a vote can be delegated only to somebody who can use it', () => {
 
 test('a plain poll accepts no proxy votes', () => {
   const meeting = assemblyIn('open', { poll: teaPoll() })
-  assert.equal(voteRefusal(meeting, 2, 2), null)
-  assert.equal(voteRefusal(meeting, 2, 4)?.text, 'You do not hold the vote of this member')
+  assert.equal(voteRefusal(meeting, meeting.poll ?? teaPoll(), 2, 2), null)
+  assert.equal(
+    voteRefusal(meeting, meeting.poll ?? teaPoll(), 2, 4)?.text,
+    'You do not hold the vote of this member',
+  )
 })
 
 test('an election needs as many names as it has seats', () => {
@@ -217,6 +220,7 @@ test('a question is put to those who may vote on it, and fixed as plain data', (
   assert.ok(!isRejection(anyway))
   assert.ok(anyway.write.lines.some(({ text }) => text === 'Ada put this question without a quorum'))
   assert.ok(terms)
-  const question = { ...terms, electors: new Set([1, 3]), casters: new Map() }
-  assert.deepEqual(JSON.parse(JSON.stringify(packQuestion(question))), packQuestion(question))
+  const assembly = { ...terms, electors: [1, 3], casters: [[3, 1]] }
+  const packed = { id: 5, question: 'Q', answers: [], votes: [[3, 0]], endsInMs: 9, assembly }
+  assert.deepEqual(JSON.parse(JSON.stringify(packPoll(unpackPoll(packed, null, 0), 0))), packed)
 })

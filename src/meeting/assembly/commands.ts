@@ -15,6 +15,7 @@ import { rankedLines } from '../voting/ranked-lines.ts'
 import type { Rules } from './rules.ts'
 import { refuse } from '../rejections.ts'
 import { verdictOf } from '../voting/verdict.ts'
+import { questionOf } from '../model/poll.ts'
 
 type Checked<Fields> = Fields | Rejection
 type RollChange = { member: MemberId; entitled: boolean; reason: string; weight?: string }
@@ -94,7 +95,7 @@ function changeRoll(
   if (isRejection(asked)) return asked
   if (!roll || !isFixed) return refuse('rollNotFixed')
   // A question fixes the number of entitled members.
-  if (poll?.assembly) return refuse('rollDuringVote')
+  if (questionOf(poll)) return refuse('rollDuringVote')
   const { member, entitled, reason, weight } = asked
   const enrolled = roll.get(member)
   const name = enrolled?.name ?? attendees.get(member)?.name ?? departed.get(member)?.name

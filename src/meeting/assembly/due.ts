@@ -62,7 +62,7 @@ export function assemblyDue(meeting: Meeting, now: Millis): Change | null {
   const part = dueInParts(meeting)
   if (part && part.at <= now) return part.change()
   // Papers of a secret vote are given out before the first ballot is cast, and never after.
-  const isLate = (poll?.assembly?.secret?.phase ?? 'papers') !== 'papers'
+  const isLate = (poll?.secret?.phase ?? 'papers') !== 'papers'
   const late = isLate ? [] : Array.from(standings.late.values())
   if (late.length === 0 || !poll) return urnDue(meeting, now)
   return changeOf(
@@ -96,7 +96,7 @@ export function assemblyNextDue(meeting: Meeting): Millis | null {
   const times = [
     tellingTime(meeting, assembly),
     mandatesTime(assembly),
-    urnDueAt(poll?.assembly, meeting.attendees),
+    urnDueAt(poll, meeting.attendees),
     dueInParts(meeting)?.at ?? null,
   ]
   if (state === 'open' && assembly.crossedAt !== null) times.push(assembly.crossedAt + steadyMs)

@@ -2,18 +2,17 @@ import { nameIn } from '../voting/names.ts'
 import type { Assembly } from '../model/assembly.ts'
 import { mandatesOf } from '../model/by-holder.ts'
 import { inShares } from '../../counting/shares.ts'
-import { weightOf } from '../voting/weights.ts'
 import { countsShares } from '../voting/needed.ts'
 import type { MemberId } from '../model/member.ts'
-import type { Poll } from '../model/poll.ts'
-import type { Question } from '../model/question.ts'
+import type { Poll, Question } from '../model/poll.ts'
 import type { Meeting } from '../model/view.ts'
-import { tally } from '../rules/poll.ts'
 import { ballotData } from '../ballot/frames.ts'
 import { peopleIn, standingOf } from '../voting/census.ts'
 import type { AssemblyData, Mandate, MandatesData, QuestionData, VotesData } from './data.ts'
-import { termsOf } from './question.ts'
-import { hallData, isInHall, namelessIn } from '../hall/voters.ts'
+import { termsOf, tally, namelessIn } from '../voting/poll.ts'
+import { papersIn } from '../voting/totals.ts'
+import { rightTo } from '../voting/right.ts'
+import { votesUsedBy } from '../voting/ledger.ts'
 
 const none = { mandates: mandatesOf<Mandate>() }
 
@@ -21,24 +20,23 @@ const none = { mandates: mandatesOf<Mandate>() }
  * Returns the tally shown during voting. A hidden vote shows only the total: `isV1` clients have a field for it, and
  * the stock page adds up the tally.
  */
-export function shownTally(poll: Poll, { mode }: Question, isV1: boolean): number[] | null {
-  if (mode === 'named') return tally(poll)
-  const cast = poll.assembly?.secret?.urn.size ?? poll.votes.size
+export function shownTally(poll: Poll, isV1: boolean): number[] | null {
+  if (poll.mode === 'named') return tally(poll)
+  const cast = poll.secret?.urn.size ?? poll.ledger.cast.length
   return isV1 ? null : poll.answers.map((_, index) => (index === 0 ? cast : 0))
 }
 
-export function questionData(
-  { votes }: Poll,
-  question: Question,
-  audience: 'admins' | 'members',
-): QuestionData {
-  const cast = (question.secret?.urn.size ?? votes.size) + namelessIn(question).length
+export function questionData(question: Question, audience: 'admins' | 'members'): QuestionData {
+  const { ledger, secret, hall } = question
+  const isConfirmed = hall?.confirmedBy !== undefined
   return {
     ...termsOf(question),
-    cast,
-    electors: question.electors.size,
+    cast: (secret?.urn.size ?? ledger.cast.length) + namelessIn(question).length,
+    electors: ledger.entries.size,
     ...ballotData(question, audience),
-    ...hallData(question),
+    ...(ledger.inHall > 0 && {
+      hall: { voters: ledger.inHall, cast: isConfirmed ? papersIn(hall.count) : 0, isConfirmed },
+    }),
   }
 }
 
@@ -61,41 +59,38 @@ export function mandatesIn(meeting: Meeting): (member: MemberId | 'all') => Mand
     }))
 }
 
-/** Returns a lookup of a member's open and cast votes in the current question, like `mandatesIn`. */
-export function votesIn(
-  meeting: Meeting,
-  { id, votes }: Poll,
-  question: Question,
-): (member: MemberId) => VotesData {
-  const { assembly } = meeting
-  const { electors, casters, secret } = question
-  const { mandates } = assembly ?? none
-  const people = peopleIn(meeting, question)
-  /** Who has cast this vote or drawn its paper. It stays theirs, whatever happens to the mandate. */
-  const userOf = (of: MemberId): MemberId | undefined =>
-    secret ? secret.papers.get(of)?.by : votes.has(of) ? (casters.get(of) ?? of) : undefined
+/** Returns a lookup of a member's open and cast votes in a question, like `mandatesIn`. */
+export function votesIn(meeting: Meeting, question: Question): (member: MemberId) => VotesData {
+  const { id, ledger, majority } = question
+  const { mandates } = meeting.assembly ?? none
   const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
+  /** A vote that a holder has used stays theirs, whatever happens to the mandate. */
+  const hasUsed = (holder: MemberId, of: MemberId): boolean => {
+    const entry = ledger.entries.get(of)
+    return entry?.by === holder && entry.state !== 'open'
+  }
   const heldBy = (holder: MemberId): MemberId[] => [
-    ...mandates.heldBy(holder).filter((of) => userOf(of) === holder || standingOf(people, of) === holder),
-    ...(secret?.papers ?? casters)
+    ...mandates
       .heldBy(holder)
-      .filter((of) => of !== holder && mandates.get(of)?.holder !== holder),
+      .filter((of) => hasUsed(holder, of) || rightTo(meeting, question, of).voter === holder),
+    ...votesUsedBy(question, holder).filter(
+      (of) => hasUsed(holder, of) && mandates.get(of)?.holder !== holder,
+    ),
   ]
   return (member) => ({
     poll: id,
-    votes: [member, ...heldBy(member)]
-      .filter((of) => electors.has(of))
-      .map((of) => {
-        const weight = countsShares(question.majority) && {
-          weight: inShares(weightOf(assembly?.roll ?? null, of)),
-        }
-        const vote = { for: of, name: nameOf(of), ...weight }
-        const user = userOf(of)
-        if (isInHall(question, of) || (user === undefined && people.hall?.get(member) === 'paper'))
-          return { ...vote, state: 'hall', answer: votes.get(of) ?? null }
-        if (user === undefined) return { ...vote, state: 'open', answer: null }
-        if (user !== member) return { ...vote, state: 'taken', answer: null, by: nameOf(user) }
-        return { ...vote, state: secret ? 'drawn' : 'cast', answer: votes.get(of) ?? null }
-      }),
+    votes: [member, ...heldBy(member)].flatMap((of): VotesData['votes'] => {
+      const entry = ledger.entries.get(of)
+      if (!entry) return []
+      const vote = {
+        for: of,
+        name: nameOf(of),
+        ...(countsShares(majority) && { weight: inShares(entry.weight) }),
+      }
+      const { state, by } = rightTo(meeting, question, of)
+      if (state === 'hall' || state === 'forHall') return [{ ...vote, state: 'hall', answer: entry.choice }]
+      if (by !== null && by !== member) return [{ ...vote, state: 'taken', answer: null, by: nameOf(by) }]
+      return [{ ...vote, state: entry.state, answer: entry.choice }]
+    }),
   })
 }

@@ -1,9 +1,10 @@
 import { nameIn } from '../voting/names.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Meeting } from '../model/view.ts'
-import { peopleIn, standingOf } from '../voting/census.ts'
 import type { MissingData } from './data.ts'
-import { isInHall } from '../hall/voters.ts'
+import { questionOf } from '../model/poll.ts'
+import { isLost, rightTo } from '../voting/right.ts'
+import { unboundIn } from '../voting/ledger.ts'
 
 const maxListed = 30
 
@@ -12,30 +13,24 @@ const maxListed = 30
  * open nobody knows who has voted, so nobody is listed.
  */
 export function missingIn(meeting: Meeting): MissingData | null {
-  const { poll, assembly, attendees, departed } = meeting
-  const question = poll?.assembly
-  if (!poll || !question || !assembly) return null
-  const { secret, electors } = question
-  const people = peopleIn(meeting, question)
+  const { assembly, attendees } = meeting
+  const poll = questionOf(meeting.poll)
+  if (!poll || !assembly) return null
   const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
-  const isMissing = (member: MemberId): boolean =>
-    secret ? secret.phase === 'papers' && !secret.papers.has(member) : !poll.votes.has(member)
   const connectionOf = (member: MemberId): 'here' | 'lost' | 'left' => {
     const presence = attendees.get(member)?.presence.type
     if (presence) return presence === 'here' ? 'here' : 'lost'
-    return (departed.get(member)?.lostAt ?? null) === null ? 'left' : 'lost'
+    return isLost(meeting, member) ? 'lost' : 'left'
   }
-  const missing = Array.from(electors)
-    .filter((member) => isMissing(member) && !isInHall(question, member))
-    .map((id) => {
-      const standing = standingOf(people, id)
-      const holder = standing === 'present' ? undefined : (standing ?? assembly.valid.get(id)?.holder)
-      const own = connectionOf(id)
-      // A holder who is gone explains the missing vote only if its owner did not lose the connection themselves.
-      return holder === undefined || (standing === null && own === 'lost')
-        ? { id, name: nameOf(id), connection: own }
-        : { id, name: nameOf(id), connection: connectionOf(holder), holder: nameOf(holder) }
-    })
+  const missing = ((poll.secret?.phase ?? 'papers') === 'papers' ? unboundIn(poll.ledger) : []).map((id) => {
+    const { voter } = rightTo(meeting, poll, id)
+    const holder = voter === id ? undefined : (voter ?? assembly.valid.get(id)?.holder)
+    const own = connectionOf(id)
+    // A holder who is gone explains the missing vote only if its owner did not lose the connection themselves.
+    return holder === undefined || (voter === null && own === 'lost')
+      ? { id, name: nameOf(id), connection: own }
+      : { id, name: nameOf(id), connection: connectionOf(holder), holder: nameOf(holder) }
+  })
   const lost = missing.filter(({ connection }) => connection === 'lost')
   const others = missing.filter(({ connection }) => connection !== 'lost')
   return {

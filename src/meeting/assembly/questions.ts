@@ -1,32 +1,29 @@
-import type { Assembly } from '../model/assembly.ts'
-import { castersOf } from '../model/by-holder.ts'
-import { sharesAsked, sharesRefusal, weightOf, electorateOf } from '../voting/weights.ts'
+import type { Assembly, Roll } from '../model/assembly.ts'
+import { sharesAsked, sharesRefusal } from '../voting/weights.ts'
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
-import type { Poll, PollDraft } from '../model/poll.ts'
-import type { Elector, Put, Question, QuestionDraft } from '../model/question.ts'
+import type { PollDraft, Question } from '../model/poll.ts'
+import type { Elector, Put, QuestionDraft } from '../model/question.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
 import type { Census, Outcome } from './data.ts'
 import type { MemberId } from '../model/member.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import { putRefusal, defaultItem } from '../agenda/items.ts'
 import { putSecretly, signingLines } from '../ballot/put.ts'
-import { minVoters } from '../ballot/state.ts'
 import { resultLines, rulesOf } from '../voting/result-lines.ts'
-import { countedIn, peopleIn, personsAmong } from '../voting/census.ts'
+import { countedIn, personsAmong } from '../voting/census.ts'
 import { noRules } from './commands.ts'
-import { electorsBut } from './electors.ts'
-import { censusLine, disclosureLines, heldVotes } from '../voting/lines.ts'
+import { censusLine, heldVotes, votersLines, namedIn } from '../voting/lines.ts'
 import { majorityFor, quorumFor } from '../voting/needed.ts'
 import { nameIn } from '../voting/names.ts'
 import { isEntitled } from '../voting/roll.ts'
 import type { Listed } from '../model/wording.ts'
 import { refuse } from '../rejections.ts'
-import { agreedLines, hasFewOnPaper } from '../hall/few.ts'
+import { agreedLines } from '../hall/few.ts'
 import { fewOnPaper, mannerLines, hallRefusal } from '../hall/put.ts'
-import type { Read } from '../model/secret.ts'
-import type { Channel } from '../model/ledger.ts'
-import { type Ballot, decide } from '../voting/outcome.ts'
-import { isInHall, namelessIn, votersInHall } from '../hall/voters.ts'
+import { minVoters } from '../voting/secrecy.ts'
+import { outcomeOf } from '../voting/poll.ts'
+import { newLedger, castIn } from '../voting/ledger.ts'
+import { rightTo, electorFor } from '../voting/right.ts'
 
 function quorumRefusal(census: Census): Rejection {
   const { entitled, needed, presentAlone } = census
@@ -43,6 +40,15 @@ function heldByOthers(electors: readonly Elector[], mandates: Assembly['valid'])
     held.set(holder, { name: mandates.get(member)?.holderName ?? '', votes })
   }
   return Array.from(held.values())
+}
+
+/** Who gets a vote in a question that is put now. */
+function electorsOf(meeting: Meeting, roll: Roll, barred: MemberId[]): Elector[] {
+  const asked = { kind: 'motion', mode: 'named', barred, ledger: newLedger() } as const
+  return Array.from(roll.keys()).flatMap((member) => {
+    const right = rightTo(meeting, asked, member)
+    return right.state === 'due' ? [electorFor(member, right)] : []
+  })
 }
 
 /** Puts a question that rules will decide, or returns why it cannot be put. */
@@ -75,7 +81,7 @@ export function putQuestion(
   const shares = sharesAsked(roll, assembly, { majority, barred })
   const asked = { ...census, ...shares, ...quorumFor(majority, census, countedIn(census)) }
   if (!asked.quorate && !anyway) return quorumRefusal(asked)
-  const electors = electorsBut(roll, peopleIn(meeting, { barred }), (member) => excluded.has(member))
+  const electors = electorsOf(meeting, roll, barred)
   if (electors.length === 0) return refuse('noElectors')
   const people = new Set(electors.map(({ member, holder }) => holder ?? member))
   const ofSecret = putSecretly(meeting, draft, { people: personsAmong(meeting.attendees, people), minutes })
@@ -98,8 +104,8 @@ export function putQuestion(
     ...ofSecret,
     ...(manner && { manner }),
   }
-  const question = { ...terms, electors: new Set(electors.map(({ member }) => member)), casters: castersOf() }
-  const notInHall = hallRefusal({ ...meeting, assembly }, { ...question, answers }, people)
+  const question = { ...terms, answers, electors: new Set(electors.map(({ member }) => member)) }
+  const notInHall = hallRefusal({ ...meeting, assembly }, question, people)
   if (notInHall) return notInHall
   const agreed = fewOnPaper({ ...meeting, assembly }, terms, people)
   if (agreed.length > 0 && !draft.fewAgree) return refuse('fewOnPaper', { min: minVoters })
@@ -130,41 +136,13 @@ export function putQuestion(
 
 /** Returns a finished question's outcome, and the lines that follow an ordinary poll's. */
 export function endQuestion(
-  poll: Pick<Poll, 'answers' | 'votes' | 'assembly'>,
   question: Question,
   { roll, rules }: Partial<Pick<Assembly, 'roll' | 'rules'>> = {},
 ): { outcome: Outcome; lines: SystemLine[] } {
-  const { answers, votes } = poll
-  const { secret, hall, electors } = question
-  const [first = 0] = electors
-  const nameless = (choice: Read, source: Channel): Ballot => ({
-    choice,
-    weight: weightOf(roll ?? null, first),
-    source,
-  })
-  const ballots = [
-    ...Array.from(votes, ([member, choice]): Ballot => ({
-      choice,
-      weight: weightOf(roll ?? null, member),
-      source: isInHall(question, member) ? 'hall' : 'online',
-    })),
-    ...Array.from(secret?.urn.values() ?? [], ({ choice }) => nameless(choice, 'box')),
-    ...namelessIn(question).map((choice) => nameless(choice, 'hall')),
-  ]
-  const inHall =
-    hall?.confirmedBy === undefined
-      ? undefined
-      : { voters: votersInHall(question), rankings: hall.count?.rankings, isHidden: hasFewOnPaper(question) }
-  const outcome = decide(
-    { ...question, answers },
-    ballots,
-    { ...electorateOf(roll ?? null, electors), hall: inHall },
-    { rules },
-  )
+  const { number, mode, answers, election, ledger } = question
+  const outcome = outcomeOf(question, rules)
   const nameOf = (member: MemberId): string => roll?.get(member)?.name ?? `member ${member}`
-  const disclosed = question.mode === 'hidden' ? disclosureLines({ answers, votes }, question, nameOf) : []
-  const blanks = outcome.blank
-    ? [systemLine('blanks', { number: question.number, papers: outcome.blank })]
-    : []
+  const disclosed = mode === 'hidden' ? votersLines(answers, namedIn(castIn(ledger), nameOf), election) : []
+  const blanks = outcome.blank ? [systemLine('blanks', { number, papers: outcome.blank })] : []
   return { outcome, lines: [...disclosed, ...blanks, ...resultLines(question, answers, outcome)] }
 }

@@ -1,5 +1,4 @@
-/** SQLSTATE that `plenum.entitled` raises if it may not read the site's list of a meeting's members. */
-export const rollState = 'PL005'
+import { rollState } from '../model/assembly.ts'
 
 /** The tables of an assembly. They do not reference the site's tables (see `src/meeting/schema.ts`). */
 export const assemblyTables = `

@@ -5,6 +5,7 @@ import { type LineDraft, systemLine } from '../model/lines.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
 import { proxyIdOf } from '../voting/census.ts'
 import { depart, leftLine } from '../model/departure.ts'
+import { holdsAll } from '../voting/mandate.ts'
 
 export const forbiddenProxyLine = ({ name, proxyName }: Attendee): LineDraft =>
   systemLine('siteProxyForbidden', { name, proxy: proxyName ?? '' })
@@ -14,8 +15,6 @@ export const forbiddenProxyLine = ({ name, proxyName }: Attendee): LineDraft =>
  * `isProxyForbidden` in store/credentials.ts applies the same limit to all keys of a meeting.
  */
 export function expelProxies({ attendees }: Meeting, { rules, mandates }: Assembly): Change | null {
-  const { allowed, perHolder } = rules.mandates
-  const limit = allowed ? (perHolder ?? Infinity) : 0
   const held = new Map<string, number>()
   const count = (name: string): number => {
     const votes = (held.get(proxyIdOf(name)) ?? 0) + 1
@@ -25,7 +24,7 @@ export function expelProxies({ attendees }: Meeting, { rules, mandates }: Assemb
   for (const { holderName } of mandates.values()) count(holderName)
   const forbidden = Array.from(attendees.values())
     .sort((one, other) => one.id - other.id)
-    .filter(({ proxyName }) => proxyName && count(proxyName) > limit)
+    .filter(({ proxyName }) => proxyName && holdsAll(rules.mandates, count(proxyName) - 1))
   if (forbidden.length === 0) return null
   return depart(
     forbidden.map((attendee) => ({ attendee, told: disconnects.proxyForbidden, lost: false })),

@@ -1,6 +1,6 @@
 import type { Assembly, MandateChanges } from '../model/assembly.ts'
 import { mandatesOf } from '../model/by-holder.ts'
-import { sharesIn } from '../voting/weights.ts'
+import { sharesIn, weightOf } from '../voting/weights.ts'
 import { usesShares } from '../voting/needed.ts'
 import type { AssemblyFact, BallotFact } from '../model/facts.ts'
 import type { StoredParts } from '../model/parts.ts'
@@ -11,11 +11,11 @@ import type { MemberId } from '../model/member.ts'
 import type { Millis } from '../../hub/telling.ts'
 import { withSignature } from '../ballot/countersign.ts'
 import { censusOf } from '../voting/census.ts'
-import { lookAtAll, lookAtSome, noStandings } from './electors.ts'
+import { lookAtAll, lookAtSome, noStandings } from '../voting/standings.ts'
 import { allowedMandates } from '../voting/mandate.ts'
 import { buildParts, packParts } from './parts.ts'
 import { enrolled, isEntitled, type PackedRoll, packRoll, rollOf } from '../voting/roll.ts'
-import { votersOnline } from '../hall/voters.ts'
+import { votersOnline, enterDrawn, enter } from '../voting/ledger.ts'
 
 /** The stored form of an assembly. */
 export type StoredAssembly = Pick<Assembly, 'rules' | 'isFixed' | 'recorded'> & {
@@ -118,15 +118,15 @@ const noAssembly = {
 
 /** Applies a fact to the running secret vote. */
 function applyToBallot(poll: Poll | null, fact: BallotFact, now: Millis): void {
-  const question = poll?.assembly
-  if (!poll || !question?.secret) return
-  const { secret } = question
+  if (!poll?.secret) return
+  const { secret } = poll
   switch (fact.type) {
     case 'paperDrawn': {
       // Repeated requests for the same paper must not delay the opening of the urn.
       const isNew = !secret.papers.has(fact.paper.member)
       secret.papers.set(fact.paper.member, fact.paper)
-      if (isNew && secret.papers.size === votersOnline(question)) question.completeAt = now
+      enterDrawn(poll.ledger, fact.paper)
+      if (isNew && secret.papers.size === votersOnline(poll)) poll.completeAt = now
       return
     }
     case 'papersSigned':
@@ -134,14 +134,14 @@ function applyToBallot(poll: Poll | null, fact: BallotFact, now: Millis): void {
         const paper = secret.papers.get(member)
         if (paper) secret.papers.set(member, withSignature(paper, fact.place, signed))
       }
-      if (secret.papers.size === votersOnline(question)) question.completeAt = now
+      if (secret.papers.size === votersOnline(poll)) poll.completeAt = now
       return
     case 'tellerJoined':
       secret.tellers = [
         ...(secret.tellers ?? []).filter(({ member }) => member !== fact.teller.member),
         fact.teller,
       ].sort((one, other) => one.member - other.member)
-      if (secret.papers.size === votersOnline(question)) question.completeAt = now
+      if (secret.papers.size === votersOnline(poll)) poll.completeAt = now
       return
     case 'urnOpened':
     case 'urnClosed':
@@ -209,7 +209,7 @@ export function applyToAssembly(meeting: Meeting, fact: AssemblyFact, now: Milli
       assembly.mandatesToldAt = now
       return
     case 'electorsJoined':
-      for (const member of fact.members) poll?.assembly?.electors.add(member)
+      if (poll) for (const member of fact.members) enter(poll, member, weightOf(assembly.roll, member))
       return countAssembly(meeting, now, fact.members)
     case 'pollExtended':
       if (poll) moveDeadline(poll, now + fact.endsInMs, fact.isLastCall)
@@ -228,7 +228,7 @@ export function applyToAssembly(meeting: Meeting, fact: AssemblyFact, now: Milli
 
 function moveDeadline(poll: Poll, endsAt: Millis, isLastCall = false): void {
   poll.endsAt = endsAt
-  const secret = poll.assembly?.secret
+  const secret = poll.secret
   // More time for a teller's key does not change why the urn was closed.
   if (secret?.phase === 'urn') secret.isLastCall = isLastCall
 }

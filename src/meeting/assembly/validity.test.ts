@@ -167,7 +167,7 @@ test('a member who may not vote on a question cannot vote on it for others eithe
   const meeting = assemblyOf([ada, bob, eve], [[4, 2]])
   const said = put(meeting, { barred: [2] })
   assert.ok(said.includes('Not cast on question 1 by a proxy who may not vote on it: Bob (for Dan)'))
-  assert.deepEqual(meeting.poll?.assembly?.electors, new Set([1, 3]))
+  assert.deepEqual(meeting.poll?.electors, new Set([1, 3]))
   assert.equal(cast(meeting, 2, 0, 4), 'You may not vote on this question')
   // A principal who joins then votes for themselves.
   joinDan(meeting)
@@ -197,7 +197,7 @@ test('a principal who joins after their vote was cast is told who cast it', () =
   assert.equal(cast(meeting, 2, 0, 4), 'done')
   joinDan(meeting)
   assert.equal(cast(meeting, 4, 1), 'The vote of Dan was cast already by Bob')
-  assert.equal(meeting.poll?.votes.get(4), 0)
+  assert.equal(meeting.poll?.ledger.entries.get(4)?.choice, 0)
 })
 
 test('a second call needs no quorum, and the record says why', () => {

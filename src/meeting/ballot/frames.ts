@@ -1,16 +1,16 @@
 import type { BallotData, CountersignData } from '../assembly/data.ts'
 import type { MemberId } from '../model/member.ts'
-import type { Question } from '../model/question.ts'
 import type { Meeting } from '../model/view.ts'
 import { unsignedIn } from './state.ts'
-import { isInHall } from '../hall/voters.ts'
+import type { Question } from '../model/poll.ts'
+import { unboundIn } from '../voting/ledger.ts'
 
 /** Returns a lookup of each teller's unsigned papers. `only` restricts it to the papers of these members. */
 export function unsignedFor(
   { poll, assembly }: Meeting,
   only?: readonly MemberId[],
 ): (teller: MemberId) => CountersignData | null {
-  const { papers, tellers = [] } = poll?.assembly?.secret ?? {}
+  const { papers, tellers = [] } = poll?.secret ?? {}
   const asked = only
     ? only.flatMap((member) => papers?.get(member) ?? [])
     : Array.from(papers?.values() ?? [])
@@ -26,16 +26,15 @@ export function unsignedFor(
 
 /** Returns the public data of a secret vote. Chairs also learn who has no paper. */
 export function ballotData(
-  { secret, electors, ...question }: Question,
+  { secret, ledger }: Question,
   audience: 'admins' | 'members',
 ): BallotData | Record<string, never> {
   if (!secret) return {}
   const { phase, key, keyHash, stampKey, papers, tellers } = secret
   const unsigned = unsignedIn(secret)
-  const without = Array.from(electors).filter((member) => !papers.has(member) && !isInHall(question, member))
   return {
     ...{ phase, key, keyHash, stampKey, papers: papers.size },
-    ...(audience === 'admins' && { without }),
+    ...(audience === 'admins' && { without: unboundIn(ledger) }),
     ...(tellers && {
       tellers: tellers.map((one, n) => ({ ...one, ...(one.signs && { unsigned: unsigned[n] ?? 0 }) })),
     }),

@@ -4,8 +4,9 @@ import type { Rejection } from '../../hub/rejection.ts'
 import type { QuestionDraft } from '../model/question.ts'
 import type { Meeting } from '../model/view.ts'
 import { maxTellers } from './sealed.ts'
-import { minVoters, keyLines, tooFew, tooManyTellers } from './state.ts'
+import { keyLines, tooFew, tooManyTellers } from './state.ts'
 import { refuse } from '../rejections.ts'
+import { minVoters } from '../voting/secrecy.ts'
 
 const minMinutes = 2
 

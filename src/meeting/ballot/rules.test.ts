@@ -11,7 +11,7 @@ import {
   teaPoll,
 } from '../../../test/support/view.ts'
 import type { QuestionTerms } from '../assembly/data.ts'
-import { unpackQuestion } from '../assembly/question.ts'
+import { enter, enterDrawn } from '../voting/ledger.ts'
 import { countAssembly } from '../assembly/state.ts'
 import type { QuestionDraft } from '../model/question.ts'
 import type { SecretVote } from '../model/secret.ts'
@@ -36,11 +36,11 @@ function secretVote(terms: Pick<QuestionTerms, 'seal' | 'signers'> = {}): Meetin
   const parts = { office: [{ user: 2, name: 'Bob', role: 'teller' as const }] }
   const key = toBase64url(new Uint8Array(294).fill(255))
   const census = { entitled: 3, present: 3, represented: 0, needed: 2, quorate: true, call: 1 } as const
-  const question = unpackQuestion({
+  const question = {
     ...{ number: 1, kind: 'choice', mode: 'secret', roles: null, majority: null, repeats: null, barred: [] },
     ...{ census, electors: [1, 2, 3], casters: [], ...terms },
     secret: { ...newSecret(papersMinutes + 5, terms), key, keyHash: '', stampKey: '' },
-  })
+  }
   const meeting = meetingOf({
     assembly: assemblyWith({ rules: houseRules, roll, parts }),
     poll: teaPoll([], { assembly: question, endsAt: 3_900_000 }),
@@ -49,11 +49,17 @@ function secretVote(terms: Pick<QuestionTerms, 'seal' | 'signers'> = {}): Meetin
   return meeting
 }
 
+function giveOut({ poll }: Meeting, member: number): void {
+  const paper = { member, by: member, blinded: '', signed: '' }
+  poll.secret.papers.set(member, paper)
+  enterDrawn(poll.ledger, paper)
+}
+
 /** Adds two electors who have their papers, because no urn opens for fewer than five people. */
 function withFive(meeting: Meeting): Meeting {
   for (const member of [4, 5]) {
-    meeting.poll?.assembly?.electors.add(member)
-    meeting.poll?.assembly?.secret?.papers.set(member, { member, by: member, blinded: '', signed: '' })
+    enter(meeting.poll, member, 1n)
+    giveOut(meeting, member)
   }
   return meeting
 }
@@ -70,12 +76,12 @@ test('the urn does not open for five papers in the hands of four people', () => 
   }
   const made = decide(meeting, ada, { type: 'ballot', command: { type: 'openUrn' } }, 0)
   assert.equal('text' in made && made.text, 'A secret ballot needs at least 5 voters')
-  assert.equal(urnDueAt(meeting.poll?.assembly), null)
+  assert.equal(urnDueAt(meeting.poll), null)
 })
 
 test('the urn opens automatically ten seconds after everybody has a paper, and only once', () => {
   const meeting = withFive(secretVote())
-  const question = meeting.poll?.assembly
+  const question = meeting.poll
   const draw = (member: number, now: number): void => {
     const paper = { member, by: member, blinded: '', signed: '' }
     apply(meeting, { type: 'assembly', fact: { type: 'paperDrawn', paper } }, now)
@@ -96,8 +102,7 @@ test('the urn opens automatically ten seconds after everybody has a paper, and o
 
 test('when the urn opens, the record names those without a paper, and they can no longer get one', () => {
   const meeting = secretVote()
-  for (const member of [1, 4, 5, 6, 7])
-    meeting.poll?.assembly?.secret?.papers.set(member, { member, by: member, blinded: '', signed: '' })
+  for (const member of [1, 4, 5, 6, 7]) giveOut(meeting, member)
   const { write, facts } = outcomeOf(
     decide(meeting, ada, { type: 'ballot', command: { type: 'openUrn' } }, 0),
   )
@@ -120,7 +125,7 @@ test('drawing a paper and opening the urn are allowed only for certain people an
     ['closed', late, 'The urn is open'],
   ] as const) {
     const meeting = secretVote()
-    Object.assign(meeting.poll?.assembly?.secret ?? {}, { phase })
+    Object.assign(meeting.poll?.secret ?? {}, { phase })
     const answers = [ada, bob, guest].map((by) => {
       const paper = { poll: 5, member: by.id, blinded: 'Q'.repeat(342) }
       return ([{ type: 'drawPaper', paper }, { type: 'openUrn' }] as const).map((one) => {
@@ -182,7 +187,7 @@ test('refusals of a key, a paper, a signature and the opening of the urn give th
   ]
   for (const [row, [terms, changes, command, text]] of refusals.entries()) {
     const meeting = secretVote(terms)
-    Object.assign(meeting.poll?.assembly?.secret ?? {}, changes)
+    Object.assign(meeting.poll?.secret ?? {}, changes)
     const made = decideBallot(meeting, bob, command)
     assert.equal('text' in made && made.text, text, `row ${row}`)
   }
@@ -215,7 +220,7 @@ test('a secret question needs five voters, two minutes and, if it is sealed, one
 
 test('the urn does not open automatically before the tellers have signed all the papers they must sign', () => {
   const meeting = withFive(secretVote({ seal: 'tellers', signers: [{ member: 2, name: 'Bob' }] }))
-  const { secret } = meeting.poll?.assembly ?? {}
+  const { secret } = meeting.poll ?? {}
   assert.ok(secret)
   secret.tellers = [{ member: 2, name: 'Bob', key: 'B', signs: 'M' }]
   const make = (fact: AssemblyFact, now: number) => apply(meeting, { type: 'assembly', fact }, now)
@@ -225,9 +230,9 @@ test('the urn does not open automatically before the tellers have signed all the
   }
   const signed = (...members: number[]) => members.map((member) => ({ member, signed: 'S' }))
   make({ type: 'papersSigned', place: 0, papers: signed(1, 2) }, 1000)
-  assert.deepEqual([unsignedIn(secret), urnDueAt(meeting.poll?.assembly)], [[1], null])
+  assert.deepEqual([unsignedIn(secret), urnDueAt(meeting.poll)], [[1], null])
   make({ type: 'papersSigned', place: 0, papers: signed(3) }, 5000)
-  assert.deepEqual([unsignedIn(secret), urnDueAt(meeting.poll?.assembly)], [[0], 15_000])
+  assert.deepEqual([unsignedIn(secret), urnDueAt(meeting.poll)], [[0], 15_000])
 })
 
 const timing = { graceMs: 0, joinWindowMs: null, closeAfterMs: 0 }
@@ -281,7 +286,7 @@ test('papers requested together share a commit, up to a second request for the s
 test('a paper that no teller’s page could sign is not accepted', () => {
   const signers = [{ member: 2, name: 'Bob' }]
   const meeting = secretVote({ seal: 'tellers', signers })
-  const { secret } = meeting.poll?.assembly ?? {}
+  const { secret } = meeting.poll ?? {}
   assert.ok(secret)
   secret.tellers = [{ member: 2, name: 'Bob', key: 'B', signs: secret.key }]
   const draw = (blinded: string, countersign: string) => {
@@ -300,11 +305,11 @@ test('a voter whose ballot is in transit when a chair ends the vote gets a momen
   const meeting = secretVote()
   const end = (now: number) => outcomeOf(decide(meeting, ada, { type: 'endPoll' }, now))
   const { poll } = meeting
-  assert.ok(poll?.assembly?.secret)
+  assert.ok(poll?.secret)
   // Nobody has been able to vote.
   assert.equal(end(0).facts[0]?.type, 'pollEnded')
-  poll.assembly.secret.phase = 'urn'
-  poll.assembly.secret.papers.set(1, { member: 1, by: 1, blinded: '', signed: '' })
+  poll.secret.phase = 'urn'
+  poll.secret.papers.set(1, { member: 1, by: 1, blinded: '', signed: '' })
   poll.endsAt = 300_000
   const { write, facts } = end(100_000)
   assert.deepEqual(write.assembly?.extension, { poll: 5, minutes: -185_000 / 60_000, isLastCall: true })
@@ -359,7 +364,7 @@ test('a sealed urn accepts ballots once a teller has a key, and is counted once 
 test('a secret vote that a chair cuts short counts as ended by the chair, unless they extend it again', () => {
   const endingAfter = (...commands: V1Command[]) => {
     const meeting = secretVote()
-    meeting.poll?.assembly?.secret?.papers.set(1, { member: 1, by: 1, blinded: '', signed: '' })
+    meeting.poll?.secret?.papers.set(1, { member: 1, by: 1, blinded: '', signed: '' })
     apply(meeting, { type: 'assembly', fact: { type: 'urnOpened', endsInMs: 300_000 } }, 0)
     for (const command of commands)
       for (const fact of outcomeOf(decide(meeting, ada, command, 0)).facts) apply(meeting, fact, 0)

@@ -4,7 +4,7 @@ import type { MemberId } from '../model/member.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
 import type { QuestionTerms } from '../assembly/data.ts'
-import { voteRefusal } from '../assembly/vote-refusal.ts'
+import { voteRefusal } from '../voting/right.ts'
 import type { Poll } from '../model/poll.ts'
 import type { Checked, Countersigned, InUrn, Paper, Read, SecretVote, Teller } from '../model/secret.ts'
 import { hashOf } from '../../edge/secret.ts'
@@ -16,8 +16,7 @@ import { modulusOf } from './sign.ts'
 import { closingOf, hasEnoughVoters, isFull, isWhole, tooFew, tooManyTellers, unsignedIn } from './state.ts'
 import { fromBase64url, digestText, tellerText } from './texts.ts'
 import { refuse } from '../rejections.ts'
-import { isInHall, votersOnline } from '../hall/voters.ts'
-import type { Question } from '../model/question.ts'
+import { votersOnline, unboundIn } from '../voting/ledger.ts'
 
 /** The urn opens automatically this long after the last paper was issued. */
 const restMs = 10_000
@@ -44,9 +43,8 @@ const urnIsOpen = refuse('urnOpen')
 
 export function decideBallot(meeting: Meeting, by: Attendee, command: BallotCommand): Change | Rejection {
   const { poll } = meeting
-  const question = poll?.assembly
-  if (!poll || !question?.secret) return noPoll
-  const { secret } = question
+  if (!poll?.secret) return noPoll
+  const { secret } = poll
   if (command.type === 'openUrn') {
     if (secret.phase !== 'papers') return urnIsOpen
     if (secret.tellers?.length === 0) return refuse('notSealedYet')
@@ -57,7 +55,7 @@ export function decideBallot(meeting: Meeting, by: Attendee, command: BallotComm
   if (command.type === 'sealUrn') {
     const { seal } = command
     if ('text' in seal) return seal
-    return seal.poll === poll.id ? sealUrn(by, seal, question, secret) : noPoll
+    return seal.poll === poll.id ? sealUrn(by, seal, poll, secret) : noPoll
   }
   if (command.type === 'countersign') {
     const { signed } = command
@@ -126,14 +124,14 @@ function sealUrn(
 /** Issues one paper for each vote. A repeated request gets the same paper: the answer may have been lost. */
 function drawPaper(meeting: Meeting, { by, paper }: PaperAsked): BlindedPaper | Paper | Rejection {
   const { poll } = meeting
-  const secret = poll?.assembly?.secret
+  const secret = poll?.secret
   if (!secret) return noPoll
   if (isRejection(paper)) return paper
   if (paper.poll !== poll?.id) return noPoll
   const { member, blinded, countersign = [] } = paper
   const { tellers = [], key } = secret
-  const { signers = [] } = poll.assembly ?? {}
-  const refused = voteRefusal(meeting, by, member)
+  const { signers = [] } = poll
+  const refused = voteRefusal(meeting, poll, by, member)
   const drawn = secret.papers.get(member)
   if (drawn?.blinded === blinded && drawn.by === by) return drawn
   if (refused) return refused
@@ -166,13 +164,10 @@ function isSignable(blinded: string, key: string): boolean {
  */
 function openUrn(
   { assembly }: Meeting,
-  { id: poll, assembly: question }: Poll,
+  { id: poll, number, ledger }: Poll,
   { papers, minutes }: SecretVote,
 ): Change {
-  const { number = 0, electors = [] } = question ?? {}
-  const without = Array.from(electors)
-    .filter((member) => !papers.has(member) && !isInHall(question ?? {}, member))
-    .map((member) => assembly?.roll?.get(member)?.name ?? '')
+  const without = unboundIn(ledger).map((member) => assembly?.roll?.get(member)?.name ?? '')
   const lines = [
     systemLine('urnOpened', { number, papers: papers.size }),
     ...listLines(without, (people) => systemLine('noPaper', { number, people })),
@@ -186,16 +181,13 @@ function openUrn(
 /** Opens the urn once everybody who may vote has had a paper for a while. */
 export function urnDue(meeting: Meeting, now: Millis): Change | null {
   const { poll } = meeting
-  const dueAt = urnDueAt(poll?.assembly, meeting.attendees)
-  if (!poll?.assembly?.secret || dueAt === null || dueAt > now) return null
-  return openUrn(meeting, poll, poll.assembly.secret)
+  const dueAt = urnDueAt(poll, meeting.attendees)
+  if (!poll?.secret || dueAt === null || dueAt > now) return null
+  return openUrn(meeting, poll, poll.secret)
 }
 
 /** Returns when the urn opens, or null while a paper is missing or no teller has a key. */
-export function urnDueAt(
-  question: Pick<Question, 'electors' | 'secret' | 'completeAt' | 'hall'> | undefined,
-  attendees: Meeting['attendees'] = new Map(),
-): Millis | null {
+export function urnDueAt(question: Poll | null, attendees: Meeting['attendees'] = new Map()): Millis | null {
   const { secret, completeAt } = question ?? {}
   if (secret?.phase !== 'papers' || !question || secret.papers.size < votersOnline(question)) return null
   if (secret.tellers?.length === 0 || !Array.from(secret.papers.values()).every(isWhole)) return null
@@ -209,14 +201,13 @@ const lastCallMs = 15_000
  * Ends a secret vote after a short wait, because pages send ballots after a random delay. Returns null if it can end at
  * once.
  */
-export function lastCall({ id, assembly, endsAt }: Poll, now: Millis): Change | null {
-  const secret = assembly?.secret
+export function lastCall({ id, number, secret, endsAt }: Poll, now: Millis): Change | null {
   if (secret?.phase !== 'urn' || isFull(secret)) return null
   const left = endsAt - now
   if (left <= lastCallMs) return changeOf({ lines: [] })
   return changeOf(
     {
-      lines: [systemLine('lastCall', { number: assembly?.number ?? 0 })],
+      lines: [systemLine('lastCall', { number })],
       assembly: { extension: { poll: id, minutes: (lastCallMs - left) / 60_000, isLastCall: true } },
     },
     { type: 'pollExtended', endsInMs: lastCallMs, isLastCall: true },
@@ -227,8 +218,7 @@ export function lastCall({ id, assembly, endsAt }: Poll, now: Millis): Change | 
  * Closes a sealed urn when voting ends; only then does a teller's page release its key. Returns null if there is
  * nothing to open, or the urn is already closed.
  */
-export function lockUrn({ id, assembly }: Poll): Change | null {
-  const { secret, number = 0 } = assembly ?? {}
+export function lockUrn({ id, number, secret }: Poll): Change | null {
   if (!secret?.tellers || secret.phase !== 'urn' || secret.urn.size === 0) return null
   return changeOf(
     {
@@ -248,10 +238,10 @@ export function readUrn(
   asked: number,
   { key, opens, choices }: Opened,
 ): { poll: Poll; read: Change } | null {
-  const question = poll?.id === asked ? poll.assembly : undefined
-  const { secret, number = 0 } = question ?? {}
+  if (poll?.id !== asked) return null
+  const { secret, number } = poll
   const teller = secret?.tellers?.find((one) => one.key === key)
-  if (!poll || !question || !teller || secret?.phase !== 'closed') return null
+  if (!teller || secret?.phase !== 'closed') return null
   const ballots = choices.flatMap(([hash, choice]): InUrn[] => {
     const known = secret.urn.get(hash)
     return known ? [{ ...known, choice }] : []
@@ -259,7 +249,7 @@ export function readUrn(
   if (ballots.length !== secret.urn.size) return null
   const urn = new Map(ballots.map((ballot) => [ballot.hash, ballot]))
   return {
-    poll: { ...poll, assembly: { ...question, secret: { ...secret, urn } } },
+    poll: { ...poll, secret: { ...secret, urn } },
     read: changeOf(
       {
         lines: [systemLine('urnUnsealed', { number, name: teller.name })],
@@ -281,7 +271,7 @@ export function castBallots(
   now: Millis,
   isInTime = false,
 ): { results: CastResult[]; made: Change } {
-  const secret = poll?.id === asked ? poll.assembly?.secret : undefined
+  const secret = poll?.id === asked ? poll.secret : undefined
   const isOpen = poll !== null && secret?.phase === 'urn' && (isInTime || now < closingOf(poll))
   const put = new Map<string, Checked>()
   const results = ballots.map((ballot): CastResult => {

@@ -1,28 +1,13 @@
 import { type People, personsAmong } from '../voting/census.ts'
 import type { QuestionTerms } from '../assembly/data.ts'
 import type { Rejection } from '../../hub/rejection.ts'
-import { ByHolder } from '../model/by-holder.ts'
 import type { Poll } from '../model/poll.ts'
 import type { PackedSecret, Paper, PublishedKeys, SecretVote } from '../model/secret.ts'
 import { maxTellers } from './sealed.ts'
 import { digestText } from './texts.ts'
 import { type LineDraft, type SystemLine, systemLine } from '../model/lines.ts'
 import { refuse } from '../rejections.ts'
-
-export const packSecret = ({ papers, urn, ...rest }: SecretVote): PackedSecret => ({
-  ...rest,
-  papers: Array.from(papers.values()),
-  urn: Array.from(urn.values()),
-})
-
-export const unpackSecret = ({ papers, urn, ...rest }: PackedSecret): SecretVote => ({
-  ...rest,
-  papers: new ByHolder(
-    ({ by }) => by,
-    papers.map((paper) => [paper.member, paper]),
-  ),
-  urn: new Map(urn.map((ballot) => [ballot.hash, ballot])),
-})
+import { minVoters } from '../voting/secrecy.ts'
 
 /** The maximum time for issuing papers. It is part of the poll's time until the urn opens. */
 export const papersMinutes = 60
@@ -66,18 +51,16 @@ export const unsignedIn = ({ tellers = [], papers }: SecretVote): number[] =>
 export const lateMs = 5000
 
 /** Returns when a poll actually closes. A secret vote allows for late ballots. */
-export const closingOf = ({ endsAt, assembly }: Poll): number => endsAt + (assembly?.secret ? lateMs : 0)
+export const closingOf = ({ endsAt, secret }: Poll): number => endsAt + (secret ? lateMs : 0)
 
 /** The ending reason for a poll that has reached its deadline. */
-export const endingAtDeadline = ({ assembly }: Poll): 'ended' | 'time' =>
-  assembly?.secret?.isLastCall ? 'ended' : 'time'
+export const endingAtDeadline = ({ secret }: Poll): 'ended' | 'time' =>
+  secret?.isLastCall ? 'ended' : 'time'
 
 /** Whether nobody can put a ballot into the urn any more. */
 export const isFull = ({ phase, urn, papers }: SecretVote): boolean =>
   phase === 'urn' && urn.size === papers.size
 
-/** With fewer voters, everybody could tell how each voted. */
-export const minVoters = 5
 /** Whether enough different people have papers to hide how each of them votes. */
 export const hasEnoughVoters = ({ papers }: SecretVote, attendees: People['attendees']): boolean =>
   personsAmong(

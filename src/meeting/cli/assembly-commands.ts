@@ -13,7 +13,7 @@ import { mandateRefusal } from '../voting/mandate.ts'
 import { presets } from '../assembly/presets.ts'
 import { isEntitled, rollOf } from '../voting/roll.ts'
 import type { Rules } from '../assembly/rules.ts'
-import { rollState } from '../assembly/schema.ts'
+import { rollState } from '../model/assembly.ts'
 
 const operator = 0
 const presetNames = Object.keys(presets).join(', ')

@@ -1,4 +1,4 @@
-import { rollState } from '../assembly/schema.ts'
+import { rollState } from '../model/assembly.ts'
 
 /**
  * Zones that were renamed or merged, as [former, present]. Browsers offer the former names, which many systems leave out

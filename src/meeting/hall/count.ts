@@ -1,5 +1,5 @@
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
-import { votersLines } from '../voting/lines.ts'
+import { votersLines, namedIn } from '../voting/lines.ts'
 import { isChoice } from '../voting/method.ts'
 import { isRanked } from '../voting/ranks.ts'
 import { marksRefusal } from '../voting/marks-refusal.ts'
@@ -7,15 +7,14 @@ import { both, type Change, change } from '../model/change.ts'
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import { changeIn } from '../model/part.ts'
-import type { Poll } from '../model/poll.ts'
-import type { Question } from '../model/question.ts'
+import { type Question, questionOf } from '../model/poll.ts'
 import type { Attendee, InAssembly } from '../model/view.ts'
 import { refuse } from '../rejections.ts'
 import type { Count, HallVote } from './data.ts'
 import { areTotals, papersIn } from '../voting/totals.ts'
 import type { HallCommand } from './types.ts'
-import { votersInHall } from './voters.ts'
 import { nameIn } from '../voting/names.ts'
+import { hallVoteOf } from '../voting/ledger.ts'
 
 export const changeVote = (
   poll: number,
@@ -36,76 +35,70 @@ export function decideCount(
   by: Attendee,
   command: Exclude<HallCommand, { type: 'checkin' }>,
 ): Change | Rejection {
-  const { poll } = meeting
-  const question = poll?.assembly
-  if (!poll || !question) return refuse('noPoll')
-  if (poll.id !== command.poll) return refuse('otherPoll')
+  const question = questionOf(meeting.poll)
+  if (!question) return refuse('noPoll')
+  if (question.id !== command.poll) return refuse('otherPoll')
   if (question.hall?.confirmedBy !== undefined) return refuse('countConfirmed')
   const isAssent = question.manner === 'assent'
   if (command.type === 'papercount' || command.type === 'confirmcount') {
-    if (isAssent || votersInHall(question) === 0) return refuse('nothingToCount')
+    if (isAssent || question.ledger.inHall === 0) return refuse('nothingToCount')
     return command.type === 'papercount'
-      ? enter(poll, question, by, command)
-      : confirm(meeting, poll, question, by, command.version)
+      ? enter(question, by, command)
+      : confirm(meeting, question, by, command.version)
   }
   if (!isAssent) return refuse('notByAssent')
-  if (command.type === 'adopt') return changeVote(poll.id, { voters: {}, confirmedBy: by.name })
-  if (!question.electors.has(by.id) && !holdsVote(meeting, question, by.id)) return refuse('mayNotVote')
+  if (command.type === 'adopt') return changeVote(question.id, { voters: {}, confirmedBy: by.name })
+  if (!question.ledger.entries.has(by.id) && !holdsVote(meeting, question, by.id)) return refuse('mayNotVote')
   const lines = [
     systemLine('objected', { name: by.name, number: question.number }),
     systemLine('pollAborted'),
   ]
   return change(
-    { lines, endPoll: { id: poll.id, ending: 'aborted' } },
+    { lines, endPoll: { id: question.id, ending: 'aborted' } },
     { type: 'pollEnded', ending: 'aborted' },
   )
 }
 
-const holdsVote = ({ assembly }: InAssembly, { electors, barred }: Question, member: MemberId): boolean =>
+const holdsVote = ({ assembly }: InAssembly, { ledger, barred }: Question, member: MemberId): boolean =>
   !barred.includes(member) &&
   Array.from(assembly.valid.values()).some(
-    ({ principal, holder }) => holder === member && electors.has(principal),
+    ({ principal, holder }) => holder === member && ledger.entries.has(principal),
   )
 
-function enter(poll: Poll, question: Question, { id, name }: Attendee, given: Count): Change | Rejection {
-  const count = checked(poll, question, given)
+function enter(question: Question, { id, name }: Attendee, given: Count): Change | Rejection {
+  const count = checked(question, given)
   if (isRejection(count)) return count
   const { entered } = question.hall ?? {}
   const version = (entered?.version ?? 0) + 1
-  return changeVote(poll.id, { voters: {}, ...question.hall, count, entered: { member: id, name, version } })
+  return changeVote(question.id, { ...hallVoteOf(question), count, entered: { member: id, name, version } })
 }
 
 /** Returns the count as it is stored, or why it cannot be right. */
-function checked({ answers }: Poll, question: Question, given: Count): Count | Rejection {
+function checked(question: Question, given: Count): Count | Rejection {
   const form = formOf(question)
   const { votes, totals, rankings } = given
   if (!given[form] || [votes, totals, rankings].filter(Boolean).length > 1)
     return refuse('invalid', { field: form })
-  const [papers, voters] = [papersIn(given), votersInHall(question)]
+  const [papers, voters] = [papersIn(given), question.ledger.inHall]
   if (papers > voters) return refuse('tooManyPapers', { papers, voters })
-  const asked = { ...question, answers }
-  if (totals) return areTotals(asked, totals) ? { totals } : refuse('totalsImpossible', { papers })
+  const { answers, ledger } = question
+  if (totals) return areTotals(question, totals) ? { totals } : refuse('totalsImpossible', { papers })
   for (const choice of rankings ?? votes?.map(({ answer }) => answer) ?? []) {
     const refused = question.election && marksRefusal(question.election, answers.length, choice)
     if (refused) return refused
-    if (!isChoice(asked, choice)) return refuse('invalid', { field: 'vote' })
+    if (!isChoice(question, choice)) return refuse('invalid', { field: 'vote' })
   }
   // The order in which papers were handed in must not be kept.
   if (rankings) return { rankings: rankings.toSorted((one, other) => (String(one) < String(other) ? -1 : 1)) }
   const members = new Set(votes?.map(({ member }) => member))
-  const areVoters = Array.from(members).every((member) => question.hall?.voters[member] !== undefined)
+  const areVoters = Array.from(members).every((member) => ledger.entries.get(member)?.channel === 'hall')
   return votes && members.size === papers && areVoters ? { votes } : refuse('notOnPaper')
 }
 
-function confirm(
-  meeting: InAssembly,
-  { id, answers }: Poll,
-  question: Question,
-  by: Attendee,
-  version: number,
-): Change | Rejection {
-  const { hall, number, mode, election } = question
-  if (!hall?.count || !hall.entered) return refuse('nothingEntered')
+function confirm(meeting: InAssembly, question: Question, by: Attendee, version: number): Change | Rejection {
+  const { id, answers, number, mode, election } = question
+  const hall = hallVoteOf(question)
+  if (!hall.count || !hall.entered) return refuse('nothingEntered')
   const { voters, count, entered } = hall
   if (entered.version !== version) return refuse('countChanged')
   if (entered.member === by.id && !by.admin) return refuse('ownCount')
@@ -114,17 +107,13 @@ function confirm(
     const holder = voters[vote.member] ?? vote.member
     return { ...vote, ...(holder !== vote.member && { by: holder }) }
   })
-  const named = cast.map(({ member, answer, by }) => ({
-    ...{ name: nameOf(member), answer },
-    by: by === undefined ? null : nameOf(by),
-  }))
-  const sums = { number, papers: papersIn(count), voters: votersInHall(question) }
+  const sums = { number, papers: papersIn(count), voters: question.ledger.inHall }
   const lines = [
     ...listLines(Object.keys(voters).map(Number).map(nameOf), (people) =>
       systemLine('onPaper', { number, people }),
     ),
     systemLine('hallCounted', { ...sums, name: entered.name, by: by.name }),
-    ...(mode === 'named' ? votersLines(answers, named, election) : []),
+    ...(mode === 'named' ? votersLines(answers, namedIn(cast, nameOf), election) : []),
   ]
   const confirmed = changeVote(id, { ...hall, confirmedBy: by.name }, lines)
   if (cast.length === 0) return confirmed

@@ -1,12 +1,11 @@
 import type { Rejection } from '../../hub/rejection.ts'
 import { revokeOnJoin } from '../voting/mandate.ts'
 import { findMembers, isEntitled } from '../voting/roll.ts'
-import { minVoters } from '../ballot/state.ts'
 import { both, type Change } from '../model/change.ts'
 import { systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import { changeIn } from '../model/part.ts'
-import type { Poll } from '../model/poll.ts'
+import { type Poll, questionOf } from '../model/poll.ts'
 import type { Attendee, InAssembly } from '../model/view.ts'
 import { refuse } from '../rejections.ts'
 import { changeVote } from './count.ts'
@@ -14,6 +13,8 @@ import type { DoorData, Way } from './data.ts'
 import { agreedLines, wouldBeExposed } from './few.ts'
 import type { HallCommand } from './types.ts'
 import { nameIn } from '../voting/names.ts'
+import { minVoters } from '../voting/secrecy.ts'
+import { hallVoteOf } from '../voting/ledger.ts'
 
 /** A holder of proxies may be a guest, who is not on the roll. */
 const holdersIn = ({ assembly }: InAssembly): MemberId[] =>
@@ -50,8 +51,9 @@ export function checkIn(
   return revoked ? both(made, revoked) : made
 }
 
-function recordAgreed(meeting: InAssembly, { id, assembly }: Poll, by: Attendee, member: MemberId): Change {
-  const { number = 0, hall = { voters: {} } } = assembly ?? {}
+function recordAgreed(meeting: InAssembly, poll: Poll, by: Attendee, member: MemberId): Change {
+  const { id, number } = poll
+  const hall = hallVoteOf(poll)
   const agreed = [...(hall.agreed ?? []), member]
   return changeVote(id, { ...hall, agreed }, agreedLines(meeting, by, number, [member]))
 }
@@ -68,9 +70,8 @@ export function atDoor(meeting: InAssembly, wanted: string | readonly MemberId[]
   const named = Array.from(ids, (id) => [id, { name: nameIn(meeting, id) ?? '' }] as const)
   const { count, people } = findMembers(null, named, search)
   const fixedWay = (member: MemberId): Way | null => {
-    if (poll?.assembly?.hall?.voters[member] !== undefined) return 'paper'
-    const isUsed = poll?.assembly && (poll.votes.has(member) || poll.assembly.secret?.papers.has(member))
-    return isUsed ? 'device' : null
+    const { channel = null, by = null } = questionOf(poll)?.ledger.entries.get(member) ?? {}
+    return by === null ? null : channel === 'hall' ? 'paper' : 'device'
   }
   return {
     count,

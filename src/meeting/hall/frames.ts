@@ -5,8 +5,9 @@ import type { PartTelling } from '../model/part.ts'
 import type { InAssembly } from '../model/view.ts'
 import { hasOffice, type Role } from '../office/data.ts'
 import { formOf } from './count.ts'
-import { votersInHall } from './voters.ts'
 import { nameIn } from '../voting/names.ts'
+import { questionOf } from '../model/poll.ts'
+import { hallVoteOf } from '../voting/ledger.ts'
 
 function sumsOf({ assembly }: InAssembly): PartEvent {
   const ways = Array.from(assembly.parts.hall.values())
@@ -18,21 +19,20 @@ function sumsOf({ assembly }: InAssembly): PartEvent {
 
 /** Null unless the running vote has something for tellers to count. */
 function countOf(meeting: InAssembly): PartEvent | null {
-  const { poll } = meeting
-  const question = poll?.assembly
-  if (!poll || !question || question.manner === 'assent' || votersInHall(question) === 0) return null
-  const { voters = {}, agreed: _, ...entry } = question.hall ?? {}
+  const question = questionOf(meeting.poll)
+  if (!question || question.manner === 'assent' || question.ledger.inHall === 0) return null
+  const { voters, agreed: _, ...entry } = hallVoteOf(question)
   const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
   const listed = Object.entries(voters).map(([id, by]) => {
     const member = Number(id)
     return { member, name: nameOf(member), ...(by !== member && { by: nameOf(by) }) }
   })
-  const size = votersInHall(question)
+  const size = question.ledger.inHall
   const people = question.manner ? size : new Set(Object.values(voters)).size
   listed.sort((one, other) => one.name.localeCompare(other.name, 'en'))
   return {
     type: 'papercount',
-    data: { poll: poll.id, form: formOf(question), size, people, voters: listed, ...entry },
+    data: { poll: question.id, form: formOf(question), size, people, voters: listed, ...entry },
   }
 }
 
@@ -64,7 +64,7 @@ export function tellHall(meeting: InAssembly, fact: Fact): PartTelling[] {
     return [...(meeting.assembly.parts.hall.size > 0 ? sums() : []), ...count()]
   const hasNewVoters =
     fact.type === 'pollOpened' || (fact.type === 'assembly' && fact.fact.type === 'electorsJoined')
-  return hasNewVoters && meeting.poll?.assembly?.manner ? count() : []
+  return hasNewVoters && meeting.poll?.manner ? count() : []
 }
 
 export function greetInHall(meeting: InAssembly): (member: MemberId | null) => PartEvent[] {

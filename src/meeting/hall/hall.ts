@@ -4,7 +4,8 @@ import { changeVote, decideCount } from './count.ts'
 import { checkIn } from './door.ts'
 import { greetInHall, tellHall } from './frames.ts'
 import { Assent, CheckIn, ConfirmCount, EnterCount } from './protocol.ts'
-import { newOnPaper } from './voters.ts'
+import { newOnPaper } from '../voting/right.ts'
+import { enterHall, hallVoteOf } from '../voting/ledger.ts'
 
 /** Who is present in the hall, and the votes that are cast there without a device. */
 export const hall: Part<'hall'> = {
@@ -25,18 +26,18 @@ export const hall: Part<'hall'> = {
     if (fact.type === 'checkedIn') {
       if (fact.way) assembly.parts.hall.set(fact.member, fact.way)
       else assembly.parts.hall.delete(fact.member)
-    } else if (poll?.assembly) {
-      poll.assembly.hall = fact.vote
+    } else if (poll) {
+      enterHall(poll, fact.vote)
       // They may have been the last for whose ballots the urn was waiting.
-      if (poll.assembly.secret && fact.added.length > 0) poll.assembly.completeAt = now
+      if (poll.secret && fact.added.length > 0) poll.completeAt = now
     }
   },
   due(meeting) {
     const { poll } = meeting
-    const added = newOnPaper(meeting)
+    const added = poll ? newOnPaper(meeting, poll) : []
     if (!poll || added.length === 0) return null
-    const before = poll.assembly?.hall
-    const vote = { ...before, voters: { ...before?.voters, ...Object.fromEntries(added) } }
+    const before = hallVoteOf(poll)
+    const vote = { ...before, voters: { ...before.voters, ...Object.fromEntries(added) } }
     const members = added.map(([member]) => member)
     return { at: -Infinity, change: () => changeVote(poll.id, vote, [], members) }
   },

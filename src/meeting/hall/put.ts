@@ -1,20 +1,18 @@
 import type { Rejection } from '../../hub/rejection.ts'
 import { personsAmong } from '../voting/census.ts'
 import type { QuestionTerms } from '../assembly/data.ts'
-import { minVoters } from '../ballot/state.ts'
 import { type SystemLine, systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
-import type { Question } from '../model/question.ts'
 import type { InAssembly } from '../model/view.ts'
 import { refuse } from '../rejections.ts'
-import { hasFewOnPaper } from './few.ts'
 import { couldCarry } from '../voting/outcome.ts'
 import { electorateOf } from '../voting/weights.ts'
+import { minVoters, areFew } from '../voting/secrecy.ts'
 
 /** Why a question cannot be put to this hall, or null. `people` are those who cast its votes. */
 export function hallRefusal(
   { assembly: { parts, roll }, attendees }: Pick<InAssembly, 'assembly' | 'attendees'>,
-  question: Question & { answers: readonly string[] },
+  question: QuestionTerms & { answers: readonly string[]; electors: ReadonlySet<MemberId> },
   people: ReadonlySet<MemberId>,
 ): Rejection | null {
   const { mode, manner, electors } = question
@@ -30,13 +28,13 @@ export function hallRefusal(
 /** Those of `people` who would vote secretly on paper, if they are too few for that to be a secret. Otherwise nobody. */
 export function fewOnPaper(
   { assembly, attendees }: Pick<InAssembly, 'assembly' | 'attendees'>,
-  question: Pick<Question, 'mode' | 'manner'>,
+  question: Pick<QuestionTerms, 'mode' | 'manner'>,
   people: ReadonlySet<MemberId>,
 ): MemberId[] {
   const all = Array.from(people)
   if (question.manner === 'paper') return personsAmong(attendees, all) < minVoters ? all : []
   const onPaper = all.filter((member) => assembly.parts.hall.get(member) === 'paper')
-  return hasFewOnPaper(question, onPaper) ? onPaper : []
+  return question.mode === 'secret' && areFew(onPaper) ? onPaper : []
 }
 
 export const mannerLines = ({ number, manner }: Pick<QuestionTerms, 'number' | 'manner'>): SystemLine[] =>

@@ -60,3 +60,6 @@ export type Assembly = {
   revision: number
   parts: PartStates
 }
+
+/** SQLSTATE that `plenum.entitled` raises if it may not read the site's list of a meeting's members. */
+export const rollState = 'PL005'

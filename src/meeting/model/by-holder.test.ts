@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { Random, seed } from '../../../test/support/random.ts'
-import { castersOf } from './by-holder.ts'
+import { ByHolder } from './by-holder.ts'
 
 test("after any changes, a holder's entries are those that a scan finds", () => {
   const random = new Random(seed)
-  const casters = castersOf([[1, 2]])
+  const casters = new ByHolder((holder: number) => holder, [[1, 2]])
   for (let step = 0; step < 2000; step++) {
     if (random.chance(0.01)) casters.clear()
     else if (random.chance(0.3)) casters.delete(random.below(12))

@@ -1,8 +1,8 @@
 import type { MemberId } from './member.ts'
 
 /**
- * A map by the member whose vote it is, that also finds the entries of whoever holds or uses the vote. Scanning for
- * those at each join, vote and paper would cost time in proportion to the square of the members.
+ * A map by the member whose vote it is, that also finds the entries of whoever holds the vote. Scanning for
+ * those at each join and vote would cost time in proportion to the square of the members.
  */
 export class ByHolder<Value> extends Map<MemberId, Value> {
   readonly #holderOf: (value: Value) => MemberId
@@ -52,7 +52,3 @@ export const mandatesOf = <One extends { principal: MemberId; holder: MemberId }
     ({ holder }) => holder,
     mandates.map((mandate) => [mandate.principal, mandate]),
   )
-
-/** For each vote cast by proxy, the member who cast it. */
-export const castersOf = (casters: Iterable<readonly [MemberId, MemberId]> = []): ByHolder<MemberId> =>
-  new ByHolder((caster) => caster, casters)

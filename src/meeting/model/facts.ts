@@ -4,8 +4,7 @@ import type { MemberId } from './member.ts'
 import type { Census, Choice, Mandate, Outcome } from '../assembly/data.ts'
 import type { DisconnectWord } from '../disconnects.ts'
 import type { PartFact } from './parts.ts'
-import type { PollEnding } from './poll.ts'
-import type { PackedQuestion } from './question.ts'
+import type { PollEnding, PackedPoll } from './poll.ts'
 import type { Countersigned, InUrn, Paper, Teller } from './secret.ts'
 import type { MeetingState, Person } from './view.ts'
 
@@ -39,15 +38,6 @@ type Changed = {
   isRenamed: boolean
 }
 
-/** `assembly` is set if the assembly's rules decide the poll. */
-type OpenedPoll = {
-  id: number
-  question: string
-  answers: string[]
-  endsInMs: number
-  assembly?: PackedQuestion
-}
-
 /** `by`: the holder who cast the vote, if the member did not. */
 export type CastVote = { member: MemberId; answer: Choice; by?: MemberId }
 
@@ -65,7 +55,7 @@ export type Fact =
   | { type: 'stateChanged'; state: MeetingState }
   | { type: 'renamed'; name: string }
   | { type: 'attendeesChanged'; people: Changed[] }
-  | { type: 'pollOpened'; poll: OpenedPoll }
+  | { type: 'pollOpened'; poll: Omit<PackedPoll, 'votes'> }
   | { type: 'voted'; votes: CastVote[] }
   /** `outcome` is set if the assembly's rules decided the poll. */
   | { type: 'pollEnded'; ending: PollEnding; outcome?: Outcome }

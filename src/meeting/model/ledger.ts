@@ -1,2 +1,28 @@
+import type { MemberId } from './member.ts'
+import type { Choice } from '../assembly/data.ts'
+
 /** How a vote is cast: over the member's connection, anonymously into the box of a secret vote, or in the hall. */
 export type Channel = 'online' | 'box' | 'hall'
+
+/** One vote in a question. Its choice is here only if it is cast by name: secret choices stay in the box. */
+export type Entry = {
+  /** In millionths of a share. */
+  readonly weight: bigint
+  /** `drawn`: the paper of a secret vote is given out. Nobody knows when that is cast. */
+  state: 'open' | 'drawn' | 'cast'
+  /** Both are null until the vote is bound, and never change after that. If all vote in the hall, `by` stays null. */
+  channel: Channel | null
+  by: MemberId | null
+  choice: Choice | null
+}
+
+/** Every vote of a question. Only `voting/ledger.ts` changes it, and keeps the other fields in step with `entries`. */
+export type Ledger = {
+  /** By the member whose vote it is, in the order in which they got it. */
+  entries: Map<MemberId, Entry>
+  /** The members whose votes are cast by name, in that order. */
+  cast: MemberId[]
+  /** The members whose votes are bound to each person. A scan for each frame would grow with the square of the members. */
+  bound: Map<MemberId, MemberId[]>
+  inHall: number
+}

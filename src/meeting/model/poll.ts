@@ -1,7 +1,10 @@
 import type { Millis } from '../../hub/telling.ts'
-import type { Choice, Outcome, QuestionResult } from '../assembly/data.ts'
+import type { Choice, Outcome, QuestionResult, QuestionTerms } from '../assembly/data.ts'
 import type { MemberId } from './member.ts'
-import type { Question, QuestionDraft } from './question.ts'
+import type { QuestionDraft, PackedQuestion } from './question.ts'
+import type { Ledger } from './ledger.ts'
+import type { SecretVote } from './secret.ts'
+import type { HallVote } from '../hall/data.ts'
 
 /** What an admin asked for, its texts already folded (see `foldText`) and its limits checked. */
 export type PollDraft = {
@@ -12,16 +15,35 @@ export type PollDraft = {
   assembly?: QuestionDraft
 }
 
-/** A running poll. `votes` holds each member's index into `answers`, or their marks in an election. */
-export type Poll = {
+type Running = {
   id: number
   question: string
   answers: string[]
-  votes: Map<MemberId, Choice>
   endsAt: Millis
-  /** Set if the assembly's rules decide the poll. */
-  assembly?: Question
+  ledger: Ledger
+  secret?: SecretVote
+  /** What the hall's tellers have entered. The ledger says whose votes they count. */
+  hall?: Omit<HallVote, 'voters'>
+  /** The time since which every elector of a secret vote has a paper. */
+  completeAt?: Millis
 }
+
+/** A running poll that rules decide. */
+export type Question = Running & QuestionTerms
+
+/** A plain poll is a question without a majority, a number or a census. Whoever attends has a vote in it. */
+export type PlainTerms = Omit<QuestionTerms, 'kind' | 'census'> & { kind: 'plain' }
+
+export type Poll = Question | (Running & PlainTerms)
+
+/** A running poll as plain data, as it is loaded and sent between nodes. A plain poll has no `assembly`. */
+export type PackedPoll = Pick<Running, 'id' | 'question' | 'answers'> & {
+  endsInMs: number
+  votes: [MemberId, Choice][]
+  assembly?: PackedQuestion
+}
+
+export const questionOf = (poll: Poll | null): Question | null => (poll?.kind === 'plain' ? null : poll)
 
 /** Why a poll ended; `ended`: a chair has ended it before its time. */
 export type PollEnding = 'voted' | 'time' | 'ended' | 'finished' | 'aborted'

@@ -1,9 +1,7 @@
-import type { Millis } from '../../hub/telling.ts'
 import type { QuestionTerms } from '../assembly/data.ts'
 import type { Terms } from '../assembly/terms.ts'
-import type { ByHolder } from './by-holder.ts'
 import type { MemberId } from './member.ts'
-import type { PackedSecret, SecretVote } from './secret.ts'
+import type { PackedSecret } from './secret.ts'
 import type { HallVote } from '../hall/data.ts'
 
 /**
@@ -15,19 +13,7 @@ export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes'> & {
   fewAgree?: boolean
 }
 
-/** A poll that is decided by rules. */
-export type Question = QuestionTerms & {
-  /** The members who may vote on it; latecomers may be added. */
-  electors: Set<MemberId>
-  /** For each vote cast by proxy, the member who cast it. */
-  casters: ByHolder<MemberId>
-  secret?: SecretVote
-  hall?: HallVote
-  /** The time since which every elector of a secret vote has a paper. */
-  completeAt?: Millis
-}
-
-/** A `Question` as plain data. */
+/** The terms and the ledger of a question, as plain data. `casters`: for each vote cast by proxy, who cast it. */
 export type PackedQuestion = QuestionTerms & {
   electors: MemberId[]
   casters: [MemberId, MemberId][]

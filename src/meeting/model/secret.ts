@@ -1,5 +1,4 @@
 import type { Choice } from '../assembly/data.ts'
-import type { ByHolder } from './by-holder.ts'
 import type { MemberId } from './member.ts'
 
 /** A decrypted choice. `unread` means that the ballot holds nothing valid. */
@@ -42,7 +41,7 @@ export type SecretVote = PublishedKeys & {
   /** How long the urn is open. */
   minutes: number
   /** The papers, keyed by the member whose vote they carry. */
-  papers: ByHolder<Paper>
+  papers: Map<MemberId, Paper>
   /** The ballots, keyed by the hash of their key. */
   urn: Map<string, InUrn>
   /** Only a sealed urn has tellers. */

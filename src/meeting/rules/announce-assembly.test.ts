@@ -1,8 +1,6 @@
 import assert from 'node:assert/strict'
 import { test, type TestContext } from 'node:test'
-import { castersOf } from '../model/by-holder.ts'
-import { newSecret, unpackSecret } from '../ballot/state.ts'
-import type { Question } from '../model/question.ts'
+import { newSecret } from '../ballot/state.ts'
 import type { Telling } from '../model/telling.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
 import type { Mandate } from '../assembly/data.ts'
@@ -24,8 +22,9 @@ import { announcer } from './announce.ts'
 import type { Fact } from '../model/facts.ts'
 import { apply } from './view.ts'
 import { assemblyDue, assemblyNextDue } from '../assembly/due.ts'
-import { voteRefusal } from '../assembly/vote-refusal.ts'
+import { voteRefusal } from '../voting/right.ts'
 import { countAssembly } from '../assembly/state.ts'
+import type { PackedQuestion } from '../model/question.ts'
 
 const now = 40_000
 const rules = announcer({
@@ -43,15 +42,15 @@ function assemblyOf(
   size: number,
   attendees: Attendee[],
   mandates: Mandate[],
-  question: Partial<Question> | null = null,
+  question: Partial<PackedQuestion> | null = null,
 ): Meeting {
   const ids = Array.from({ length: size }, (_, index) => index + 1)
   const roll = ids.map((id): [MemberId, string, boolean] => [id, `Member ${id}`, false])
   const unlimited = { ...houseRules, mandates: { ...houseRules.mandates, perHolder: null } }
   const census = { entitled: size, present: 3, represented: 0, needed: 0, quorate: true, call: 1 } as const
-  const asked: Question = {
+  const asked: PackedQuestion = {
     ...{ number: 1, kind: 'choice', mode: 'hidden', roles: null, majority: null, repeats: null, barred: [] },
-    ...{ census, electors: new Set(ids), casters: castersOf() },
+    ...{ census, electors: ids, casters: [] },
     ...question,
   }
   const meeting = meetingOf({
@@ -94,7 +93,7 @@ function greeted(meeting: Meeting, who: Attendee): Map<string, unknown> {
 }
 
 test('a member who joins is not shown how their proxy voted in a hidden vote', () => {
-  const question = { casters: castersOf([[2, 3]]) }
+  const question = { casters: [[2, 3]] }
   const meeting = assemblyOf(3, [ada, eve], [mandateOf(2, 3)], question)
   const hello = greeted(meeting, bob)
   assert.equal((hello.get('welcome') as { vote: unknown }).vote, null)
@@ -194,12 +193,12 @@ test('the cost of sending everybody their votes does not grow as mandates times 
 })
 
 test("a ballot paper is checked, issued and sent without a look at others' papers or mandates", (t) => {
-  const secret = unpackSecret({ ...newSecret(65), key: '', stampKey: '', keyHash: '' })
+  const secret = { ...newSecret(65), key: '', stampKey: '', keyHash: '' }
   const meeting = assemblyOf(9, [ada, bob], [mandateOf(8, 1), mandateOf(9, 2)], { mode: 'secret', secret })
   assert.ok(meeting.assembly)
   meeting.assembly.rules = houseRules
-  const walks = walksOf(t, meeting.assembly.mandates, secret.papers)
-  assert.equal(voteRefusal(meeting, 2, 9), null)
+  const walks = walksOf(t, meeting.assembly.mandates, meeting.poll.secret.papers, meeting.poll.ledger.entries)
+  assert.equal(voteRefusal(meeting, meeting.poll, 2, 9), null)
   const paper = { member: 9, by: 2, blinded: 'b', signed: 's' }
   const fact: Fact = { type: 'assembly', fact: { type: 'paperDrawn', paper } }
   apply(meeting, fact, now)

@@ -18,12 +18,14 @@ import { assemblyData, mandatesIn, votesIn } from '../assembly/frames.ts'
 import type { WallAt } from '../model/part.ts'
 import { packParts } from '../assembly/parts.ts'
 import { greeterOfParts, tellOne, tellParts } from './tell-parts.ts'
+import { questionOf } from '../model/poll.ts'
+import { boundTo } from '../voting/ledger.ts'
 
 /** Sends these members, by default all attendees, their votes in the current question. */
 function tellVotes(meeting: Meeting, members: Iterable<MemberId> = meeting.attendees.keys()): Telling[] {
-  const { poll } = meeting
-  if (!poll?.assembly) return []
-  const votesOf = votesIn(meeting, poll, poll.assembly)
+  const question = questionOf(meeting.poll)
+  if (!question) return []
+  const votesOf = votesIn(meeting, question)
   return Array.from(new Set(members)).flatMap((member) =>
     tellOne(meeting, member, () => votesFrame(votesOf(member))),
   )
@@ -81,7 +83,7 @@ function tellRules(meeting: Meeting, fact: Fact | null): Telling[] {
   return [...tellMandates(meeting, members), ...tellVotes(meeting, [...members, ...holdersOf(members)])]
 }
 
-const papersIn = ({ poll }: Meeting): Paper[] => Array.from(poll?.assembly?.secret?.papers.values() ?? [])
+const papersIn = ({ poll }: Meeting): Paper[] => Array.from(poll?.secret?.papers.values() ?? [])
 
 const frameOfPaper = ({ poll }: Meeting, { member, signed, countersigned }: Paper): Buffer =>
   paperFrame({
@@ -96,7 +98,7 @@ const tellPaper = (meeting: Meeting, paper: Paper): Telling[] =>
 /** Sends countersigning tellers their unsigned papers. `only` restricts this to the papers of these members. */
 function tellSigners(meeting: Meeting, only?: readonly MemberId[]): Telling[] {
   const unsignedOf = unsignedFor(meeting, only)
-  return (meeting.poll?.assembly?.signers ?? []).flatMap(({ member }) => {
+  return (meeting.poll?.signers ?? []).flatMap(({ member }) => {
     const data = unsignedOf(member)
     return data ? tellOne(meeting, member, () => countersignFrame(data)) : []
   })
@@ -115,7 +117,7 @@ function tellBallot(meeting: Meeting, fact: BallotFact): Telling[] {
       ]
     }
     case 'papersSigned': {
-      const { papers } = meeting.poll?.assembly?.secret ?? {}
+      const { papers } = meeting.poll?.secret ?? {}
       const signed = fact.papers.flatMap(({ member }) => papers?.get(member) ?? [])
       return [...signed.flatMap((paper) => tellPaper(meeting, paper)), { type: 'sums', soon: true }]
     }
@@ -212,11 +214,12 @@ export function greeterInAssembly(
   if (!assembly) return () => ({ before: [], after: [] })
   const mandatesOf = mandatesIn(meeting)
   const greetOfParts = greeterOfParts(meeting, wallAt)
-  const votesOf = poll?.assembly && votesIn(meeting, poll, poll.assembly)
-  const unsignedOf = poll?.assembly?.signers && unsignedFor(meeting)
-  const papers = poll?.assembly?.secret?.papers
+  const question = questionOf(poll)
+  const votesOf = question && votesIn(meeting, question)
+  const unsignedOf = poll?.signers && unsignedFor(meeting)
+  const papers = poll?.secret?.papers
   const drawnBy = (member: MemberId): Paper[] =>
-    papers?.heldBy(member).flatMap((of) => papers.get(of) ?? []) ?? []
+    poll && papers ? boundTo(poll.ledger, member).flatMap((of) => papers.get(of) ?? []) : []
   return (member, format) => {
     if (format === 'stock') return { before: [], after: [] }
     const unsigned = unsignedOf?.(member)

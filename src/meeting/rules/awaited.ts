@@ -1,11 +1,6 @@
 import type { MemberId } from '../model/member.ts'
-import type { Poll } from '../model/poll.ts'
 import type { Awaited, Meeting } from '../model/view.ts'
-import { isInHall } from '../hall/voters.ts'
-
-/** Whether an attendee's vote is still missing. */
-const isMissing = ({ votes, assembly }: Poll, id: MemberId): boolean =>
-  !votes.has(id) && (!assembly || (assembly.electors.has(id) && !isInHall(assembly, id)))
+import { isAwaited, rightTo } from '../voting/right.ts'
 
 /** Completes a newly built view. */
 export function withAwaited(view: Omit<Meeting, 'awaited'>): Meeting {
@@ -13,14 +8,17 @@ export function withAwaited(view: Omit<Meeting, 'awaited'>): Meeting {
 }
 
 /** Computes `Awaited` from scratch. */
-export function awaitedIn({ attendees, poll }: Pick<Meeting, 'attendees' | 'poll'>): Awaited {
+export function awaitedIn(view: Omit<Meeting, 'awaited'>): Awaited {
+  const { attendees, poll } = view
   const away = Array.from(attendees.values())
     .flatMap(({ id, presence }) => (presence.type === 'away' ? [{ id, until: presence.until }] : []))
     .sort((a, b) => a.until - b.until)
   return {
     away: new Set(away.map(({ id }) => id)),
     until: away.at(-1)?.until ?? -Infinity,
-    voters: new Set(poll ? Array.from(attendees.keys()).filter((id) => isMissing(poll, id)) : []),
+    voters: new Set(
+      poll ? Array.from(attendees.keys()).filter((id) => isAwaited(rightTo(view, poll, id))) : [],
+    ),
   }
 }
 
@@ -37,7 +35,7 @@ export function lookAt(meeting: Meeting, members: readonly MemberId[]): void {
       isInOrder &&= until >= awaited.until
       awaited.until = Math.max(awaited.until, until)
     }
-    if (attendee && poll && isMissing(poll, id)) awaited.voters.add(id)
+    if (poll && isAwaited(rightTo(meeting, poll, id))) awaited.voters.add(id)
     else awaited.voters.delete(id)
   }
   // Deadlines are normally added in order; a refused departure is the exception, and needs a re-sort. Keep

@@ -5,13 +5,13 @@ import type { MemberId } from '../model/member.ts'
 import { closeItem } from '../agenda/agenda.ts'
 import { type AssemblyCommand, decideAssembly, isTieOpen, noRules } from '../assembly/commands.ts'
 import { endQuestion, putQuestion } from '../assembly/questions.ts'
-import { voteRefusal } from '../assembly/vote-refusal.ts'
+import { voteRefusal, awaitsHall } from '../voting/right.ts'
 import { decideInPart, rightFor } from '../assembly/parts.ts'
 import { type BallotCommand, lockUrn, decideBallot, lastCall, type Opened, readUrn } from '../ballot/rules.ts'
 import { endingAtDeadline, papersMinutes, voteElsewhere } from '../ballot/state.ts'
 import { disconnects, kickedForGood } from '../disconnects.ts'
 import type { PartCommand } from '../model/parts.ts'
-import type { Poll, PollDraft, PollEnding } from '../model/poll.ts'
+import { type Poll, type PollDraft, type PollEnding, questionOf } from '../model/poll.ts'
 import { type Attendee, isInAssembly, type Meeting } from '../model/view.ts'
 import { meetingClosed, notPermitted, refuse } from '../rejections.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
@@ -19,7 +19,6 @@ import type { Millis } from '../../hub/telling.ts'
 import type { CastVote } from '../model/facts.ts'
 import { hasOffice, type Role } from '../office/data.ts'
 import { castVote, endingLines, sameQuestionMs, type Vote } from './poll.ts'
-import { awaitsHall } from '../hall/voters.ts'
 import { depart } from '../model/departure.ts'
 
 /** A command about the running poll may name it: it is then refused if that poll is over. */
@@ -103,22 +102,19 @@ export function vote(
     if (voters.has(member)) break
     const outcome = castVote(poll, one, meeting.attendees.get(by)?.name ?? '', now, {
       principal: member === by ? null : (meeting.assembly?.roll?.get(member)?.name ?? ''),
-      refusal: () => (poll?.assembly?.secret ? voteElsewhere : voteRefusal(meeting, by, member)),
+      refusal: () => (poll?.secret ? voteElsewhere : poll && voteRefusal(meeting, poll, by, member)),
     })
     answers.push(isRejection(outcome) ? outcome : null)
     if (!outcome || isRejection(outcome)) continue
     voters.add(member)
-    if (!isSecretive(poll)) lines.push(outcome.line)
+    if (poll?.mode === 'named') lines.push(outcome.line)
     cast.push({ member, answer: outcome.answer, ...(member !== by && { by }) })
-    if (!poll?.votes.has(member) && --missing === 0) break
+    if (poll?.ledger.entries.get(member)?.state !== 'cast' && --missing === 0) break
   }
   if (!poll || cast.length === 0) return { answers, change: change({ lines }) }
   const write = { lines, votes: { poll: poll.id, cast } }
   return { answers, change: change(write, { type: 'voted', votes: cast }) }
 }
-
-/** Whether individual votes are hidden while the poll runs. */
-const isSecretive = (poll: Poll | null): boolean => (poll?.assembly?.mode ?? 'named') !== 'named'
 
 /** Decides any command except lines and votes. `by` must already be authorized. */
 export function decide(
@@ -142,7 +138,9 @@ export function decide(
     case 'kick':
       return kick(meeting, by, command.target)
     case 'endPoll':
-      return awaitsHall(meeting) ? refuse('hallAwaited') : endEarly(meeting, by, command.to, now)
+      return meeting.poll && awaitsHall(meeting, meeting.poll)
+        ? refuse('hallAwaited')
+        : endEarly(meeting, by, command.to, now)
     case 'extendPoll':
       return extendPoll(meeting, command.minutes, now)
     case 'ballot':
@@ -166,7 +164,7 @@ function finish(meeting: Meeting, by: Attendee): Change | Rejection {
   if (state === 'finished') return refuse('alreadyFinished')
   if (state === 'pending') return refuse('notOpen')
   // The question could end in a tie, which would then be decided after the end of the permanent record.
-  if (poll?.assembly) return refuse('voteUnderWay')
+  if (questionOf(poll)) return refuse('voteUnderWay')
   if (isTieOpen(meeting)) return tieFirst
   const { write, facts } = both(
     poll ? endPoll(poll, 'finished', assembly) : change({ lines: [] }),
@@ -224,7 +222,7 @@ function endEarly(
   now: Millis,
 ): Change | Rejection {
   if (!poll) return noPoll
-  const phase = poll.assembly?.secret?.phase
+  const phase = poll.secret?.phase
   if (to === 'giveup')
     return phase === 'closed'
       ? withoutResult(poll, systemLine('keyGivenUp', { by: by.name }))
@@ -244,7 +242,7 @@ const withoutResult = (poll: Poll, why: LineDraft): Change =>
  */
 export function endPoll(poll: Poll, ending: PollEnding, assembly?: Assembly): Change {
   if (ending === 'aborted') return countPoll(poll, ending, assembly)
-  const phase = poll.assembly?.secret?.phase
+  const phase = poll.secret?.phase
   if (phase === 'papers') return withoutResult(poll, systemLine('urnNeverOpened'))
   if (phase === 'closed') return withoutResult(poll, systemLine('keysLost'))
   return lockUrn(poll) ?? countPoll(poll, ending, assembly)
@@ -257,7 +255,7 @@ export function countUrn(meeting: Meeting, asked: number, opened: Opened): Chang
   const found = readUrn(meeting, asked, opened)
   if (!found) return null
   const { poll, read } = found
-  const { urn, papers } = poll.assembly?.secret ?? {}
+  const { urn, papers } = poll.secret ?? {}
   return both(
     read,
     countPoll(poll, urn?.size === papers?.size ? 'voted' : endingAtDeadline(poll), meeting.assembly),
@@ -265,13 +263,13 @@ export function countUrn(meeting: Meeting, asked: number, opened: Opened): Chang
 }
 
 function countPoll(poll: Poll, ending: PollEnding, assembly?: Assembly): Change {
-  const isSecret = poll.assembly?.secret && { isSecret: true }
-  if (!poll.assembly || ending === 'aborted')
+  const isSecret = poll.secret && { isSecret: true }
+  if (poll.kind === 'plain' || ending === 'aborted')
     return change(
       { lines: endingLines(poll, ending), endPoll: { id: poll.id, ending, ...isSecret } },
       { type: 'pollEnded', ending },
     )
-  const decided = endQuestion(poll, poll.assembly, assembly)
+  const decided = endQuestion(poll, assembly)
   const { outcome } = decided
   return change(
     {

@@ -7,10 +7,9 @@ import type { Poll } from '../model/poll.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
 import { closingOf, endingAtDeadline, isFull } from '../ballot/state.ts'
 import { assemblyDue, assemblyNextDue } from '../assembly/due.ts'
-import { isAnyVoterHere } from '../assembly/electors.ts'
 import { endPoll } from './commands.ts'
-import { awaitsHall } from '../hall/voters.ts'
 import { depart, leftLine } from '../model/departure.ts'
+import { isAnyVoterHere, awaitsHall } from '../voting/right.ts'
 
 const departureOf = (id: MemberId): string => `departure of ${id}`
 const endOf = (poll: Poll): string => `end of poll ${poll.id}`
@@ -49,17 +48,17 @@ export function due(
   if (ofRules) return { names: [ofAssembly], change: ofRules }
   if (poll && !postponed.has(endOf(poll))) {
     const names = [endOf(poll)]
-    const isAwaiting = awaitsHall(meeting)
+    const isAwaiting = awaitsHall(meeting, poll)
     // A vote in the hall takes the time that it takes.
-    if (!isAwaiting && poll.assembly?.manner) return { names, change: endPoll(poll, 'voted', assembly) }
+    if (!isAwaiting && poll.manner) return { names, change: endPoll(poll, 'voted', assembly) }
     if (!isAwaiting && Math.max(closingOf(poll), heldUntil) <= now)
       return { names, change: endPoll(poll, endingAtDeadline(poll), assembly) }
     // The site has ended the meeting without knowing about the poll.
-    const isSealed = poll.assembly?.secret?.phase === 'closed'
+    const isSealed = poll.secret?.phase === 'closed'
     if (state !== 'open' && !isSealed) return { names, change: endPoll(poll, 'finished', assembly) }
     // An empty meeting does not mean that everybody has voted: a network outage must not end a poll early.
-    const secret = poll.assembly?.secret
-    if (!isAwaiting && (secret ? isFull(secret) : awaited.voters.size === 0 && isAnyVoterHere(meeting)))
+    const secret = poll.secret
+    if (!isAwaiting && (secret ? isFull(secret) : awaited.voters.size === 0 && isAnyVoterHere(meeting, poll)))
       return { names, change: endPoll(poll, 'voted', assembly) }
   }
   const closesAt = closingTime(meeting, closeAfterMs)
@@ -108,7 +107,7 @@ export function nextDue(
   if (closesAt !== null && !postponed.has(closing)) times.push(closesAt)
   const ofRules = postponed.has(ofAssembly) ? null : assemblyNextDue(meeting)
   if (ofRules !== null) times.push(ofRules)
-  if (poll && !postponed.has(endOf(poll)) && !awaitsHall(meeting))
+  if (poll && !postponed.has(endOf(poll)) && !awaitsHall(meeting, poll))
     times.push(Math.max(closingOf(poll), heldUntil))
   const [first] = absences(meeting, postponed)
   if (first) times.push(first.until)

@@ -15,7 +15,8 @@ import { foldText } from '../fields.ts'
 import type { Poll } from '../model/poll.ts'
 import type { Meeting } from '../model/view.ts'
 import { vote as voteInTurn } from './commands.ts'
-import { castVote, endingLines, resultOf, tally, type Vote } from './poll.ts'
+import { castVote, endingLines, type Vote } from './poll.ts'
+import { resultOf, tally } from '../voting/poll.ts'
 
 const poll = (votes: [number, number][] = []): Poll => ({
   id: 1,

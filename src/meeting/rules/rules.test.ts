@@ -189,9 +189,12 @@ class Play {
     assert.deepEqual(new Set(attendees.keys()), this.tables.present)
     if (poll) {
       assert.equal(this.view.state, 'open')
-      const isMissing = [...attendees.keys()].some((id) => !poll.votes.has(id))
+      const isMissing = [...attendees.keys()].some((id) => !poll.ledger.entries.has(id))
       assert.ok(isMissing || attendees.size === 0, 'everyone has voted, and the poll goes on')
-      assert.deepEqual(poll.votes, this.tables.polls[poll.id]?.votes)
+      assert.deepEqual(
+        new Map(Array.from(poll.ledger.entries, ([id, { choice }]) => [id, choice])),
+        this.tables.polls[poll.id]?.votes,
+      )
     }
     const { away, voters } = awaitedIn(this.view)
     assert.deepEqual({ ...this.view.awaited, until: 0 }, { away, voters, until: 0 })

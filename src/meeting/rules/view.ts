@@ -1,18 +1,18 @@
 import type { MemberId } from '../model/member.ts'
-import type { Choice, QuestionResult } from '../assembly/data.ts'
+import type { QuestionResult } from '../assembly/data.ts'
 import type { Millis } from '../../hub/telling.ts'
-import type { Poll, PollEnding } from '../model/poll.ts'
-import type { PackedQuestion } from '../model/question.ts'
+import type { PollEnding, PackedPoll } from '../model/poll.ts'
 import { isInAssembly, type Meeting, type MeetingState, type Person, rememberedMs } from '../model/view.ts'
 import { awaitedIn, lookAt, withAwaited } from './awaited.ts'
-import { unpackQuestion } from '../assembly/question.ts'
+import { resultOf, unpackPoll } from '../voting/poll.ts'
 import { applyToParts } from '../assembly/parts.ts'
 import { applyToAssembly, buildAssembly, countAssembly, type StoredAssembly } from '../assembly/state.ts'
 import { disconnects } from '../disconnects.ts'
 import { countCrowd, crowdOf, hearSpeakers } from './crowd.ts'
 import type { IdempotencyKey, Fact } from '../model/facts.ts'
 import { forgetRanges, rememberRange } from './forwarded.ts'
-import { resultOf, sameQuestionMs } from './poll.ts'
+import { sameQuestionMs } from './poll.ts'
+import { enterCast } from '../voting/ledger.ts'
 
 /** A command's key in `Meeting.done`. */
 export const doneKey = ({ member, id }: IdempotencyKey): string => `${member} ${id}`
@@ -32,14 +32,7 @@ export type StoredMeeting = {
   state: MeetingState
   attendance: (Person & { admin: boolean; proxyName: string | null; present: boolean })[]
   banned: MemberId[]
-  poll: {
-    id: number
-    question: string
-    answers: string[]
-    endsInMs: number
-    votes: [MemberId, Choice][]
-    assembly?: PackedQuestion
-  } | null
+  poll: PackedPoll | null
   /** The polls that ended within the last `sameQuestionMs`. */
   endedPolls: { question: string; endedAgoMs: number }[]
   /** The last poll that ended, however long ago, aborted or not. */
@@ -59,17 +52,6 @@ export type StoredMeeting = {
   assembly?: StoredAssembly
 }
 
-/** Builds a running poll from its stored form. */
-const buildPoll = (
-  { endsInMs, votes, assembly, ...poll }: Exclude<StoredMeeting['poll'], null>,
-  now: Millis,
-): Poll => ({
-  ...poll,
-  votes: new Map(votes),
-  endsAt: now + endsInMs,
-  ...(assembly && { assembly: unpackQuestion(assembly) }),
-})
-
 /**
  * Builds a view from stored data. An attendee without a connection in `here` is away, and has the grace time to come
  * back. After a restart that applies to everyone.
@@ -84,6 +66,7 @@ export function buildView(
   // Higher than the revision of any earlier query of the site.
   const revision = (before?.revision ?? 0) + 1
   const { poll, lastPoll } = stored
+  const assembly = stored.assembly && buildAssembly(stored.assembly, revision, now)
   const view: Omit<Meeting, 'awaited'> = {
     id,
     name: stored.name,
@@ -92,7 +75,7 @@ export function buildView(
     departed: new Map(),
     banned: new Set(stored.banned),
     crowd: before?.crowd ?? crowdOf(crowd),
-    poll: poll && buildPoll(poll, now),
+    poll: poll && unpackPoll(poll, assembly?.roll ?? null, now),
     endedPolls: new Map(stored.endedPolls.map(({ question, endedAgoMs }) => [question, now - endedAgoMs])),
     result: lastPoll && { ...lastPoll, tally: lastPoll.ending === 'aborted' ? null : lastPoll.tally },
     done: new Map(),
@@ -103,7 +86,7 @@ export function buildView(
     stateRevision: revision,
     banRevision: revision,
     followed: { fingerprint: '', revision: -1 },
-    ...(stored.assembly && { assembly: buildAssembly(stored.assembly, revision, now) }),
+    ...(assembly && { assembly }),
   }
   for (const { present, proxyName, ...person } of stored.attendance) {
     const known = before?.attendees.get(person.id)
@@ -183,10 +166,7 @@ function applyFact(meeting: Meeting, fact: Fact, now: Millis): void {
     case 'pollOpened':
       return openPoll(meeting, fact.poll, now)
     case 'voted':
-      for (const { member, answer, by } of fact.votes) {
-        meeting.poll?.votes.set(member, answer)
-        if (by !== undefined) meeting.poll?.assembly?.casters.set(member, by)
-      }
+      if (meeting.poll) for (const vote of fact.votes) enterCast(meeting.poll, vote)
       return lookAt(meeting, membersOf(fact.votes))
     case 'pollEnded':
       return endPoll(meeting, fact, now)
@@ -236,12 +216,9 @@ function goAway(meeting: Meeting, people: FactOf<'away'>['people'], until: Milli
 }
 
 function openPoll(meeting: Meeting, opened: FactOf<'pollOpened'>['poll'], now: Millis): void {
-  const { endsInMs, assembly, ...poll } = opened
-  meeting.poll = { ...poll, votes: new Map(), endsAt: now + endsInMs }
-  if (assembly) {
-    meeting.poll.assembly = unpackQuestion(assembly)
-    meeting.assembly?.questions.set(poll.id, assembly.number)
-  }
+  const poll = unpackPoll({ ...opened, votes: [] }, meeting.assembly?.roll ?? null, now)
+  meeting.poll = poll
+  if (poll.kind !== 'plain') meeting.assembly?.questions.set(poll.id, poll.number)
   meeting.awaited = awaitedIn(meeting)
 }
 

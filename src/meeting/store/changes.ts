@@ -125,7 +125,7 @@ export async function storeBan(tx: ISql, meeting: number, member: MemberId, by: 
 async function insertPoll(
   tx: TransactionSql,
   meeting: number,
-  poll: Exclude<Write['openPoll'], undefined>,
+  { assembly: put, ...poll }: Exclude<Write['openPoll'], undefined>,
   clock: () => Millis,
   keys: BallotKeys | null,
 ): Promise<{ id: number; endsAt: Millis }> {
@@ -138,7 +138,7 @@ async function insertPoll(
   if (row) {
     // The database's deadline, later by at most the response time, and never earlier.
     const endsAt = clock() + row.leftMs
-    if (poll.assembly) await writeQuestion(tx, row.id, poll.assembly)
+    if (put) await writeQuestion(tx, row.id, put)
     if (keys) await insertBallotKeys(tx, row.id, keys)
     return { id: row.id, endsAt }
   }

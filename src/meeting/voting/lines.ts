@@ -1,6 +1,4 @@
-import type { Poll } from '../model/poll.ts'
 import { sharesCensusLine, thresholdLines } from './threshold-lines.ts'
-import type { Question } from '../model/question.ts'
 import type { Census, Choice, Election, Mandate, Outcome, Tiebreak, QuestionTerms } from '../assembly/data.ts'
 import { markedIn } from './marks.ts'
 import { isRanked, rankingText } from './ranks.ts'
@@ -11,6 +9,7 @@ import type { LineValues } from '../model/line-codes.ts'
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
 import type { Listed } from '../model/wording.ts'
 import { verdictOf } from './verdict.ts'
+import type { CastVote } from '../model/facts.ts'
 
 export const tieLine = ({ name, by, answer }: Tiebreak, answers: readonly string[]): SystemLine =>
   systemLine('tieDecided', { by: name, how: by, answer: answers[answer] ?? '' })
@@ -40,7 +39,7 @@ export type Base = LineValues<'byMajority'>['base']
 
 /** Returns the lines that announce a question's rule before voting starts. An election may have another `base`. */
 export function ruleLines(
-  { number, majority, electors }: Pick<Question, 'number' | 'majority'> & { electors: { size: number } },
+  { number, majority, electors }: Pick<QuestionTerms, 'number' | 'majority'> & { electors: { size: number } },
   base?: Base,
 ): SystemLine[] {
   const asked = { number, electors: electors.size }
@@ -138,15 +137,13 @@ export function votersLines(
   ]
 }
 
-/** The same lines as `votersLines`, for a hidden vote that has ended. */
-export function disclosureLines(
-  { answers, votes }: Pick<Poll, 'answers' | 'votes'>,
-  { casters, election }: Question,
+/** Votes with the names of their members and holders, for `votersLines`. */
+export const namedIn = (
+  cast: readonly CastVote[],
   nameOf: (member: MemberId) => string,
-): SystemLine[] {
-  const named = Array.from(votes, ([member, answer]) => {
-    const caster = casters.get(member)
-    return { name: nameOf(member), answer, by: caster === undefined ? null : nameOf(caster) }
-  })
-  return votersLines(answers, named, election)
-}
+): Parameters<typeof votersLines>[1] =>
+  cast.map(({ member, answer, by = member }) => ({
+    name: nameOf(member),
+    answer,
+    by: by === member ? null : nameOf(by),
+  }))

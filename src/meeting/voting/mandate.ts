@@ -10,30 +10,31 @@ import type { MemberId } from '../model/member.ts'
 import type { Rejection } from '../../hub/rejection.ts'
 import { representedBy } from './census.ts'
 import { heldVotes, partiesOf } from './lines.ts'
-import { votesUsedBy } from '../assembly/question.ts'
 import type { Rules } from '../assembly/rules.ts'
 import { isEntitled } from './roll.ts'
 import { refuse } from '../rejections.ts'
+import { votesUsedBy } from './ledger.ts'
 
-export const tooManyProxies = (holderName: string): Rejection =>
-  refuse('tooManyProxies', { name: holderName })
+/** Whether somebody with so many votes of others may take no more. */
+export const holdsAll = ({ allowed, perHolder }: Rules['mandates'], held: number): boolean =>
+  !allowed || (perHolder !== null && held >= perHolder)
 
 /**
  * Why somebody may not hold another member's vote; null if they may. There are no chains: a principal cannot be a
  * holder, nor a holder a principal. `besides`: members whose votes the holder has in another way.
  */
 export function mandateRefusal(
-  { allowed, perHolder }: Rules['mandates'],
+  rules: Rules['mandates'],
   mandates: Pick<ByHolder<unknown>, 'has' | 'heldBy'>,
   { principal, holder, holderName }: Pick<Mandate, 'principal' | 'holder' | 'holderName'>,
   besides: readonly MemberId[] = [],
 ): Rejection | null {
-  if (!allowed) return refuse('noProxies')
+  if (!rules.allowed) return refuse('noProxies')
   const isChain = mandates.has(holder) || mandates.heldBy(principal).length > 0
   if (holder === principal || isChain) return refuse('proxyChain')
   const held = new Set([...mandates.heldBy(holder), ...besides])
   held.delete(principal)
-  return perHolder !== null && held.size >= perHolder ? tooManyProxies(holderName) : null
+  return holdsAll(rules, held.size) ? refuse('tooManyProxies', { name: holderName }) : null
 }
 
 /**
@@ -41,18 +42,22 @@ export function mandateRefusal(
  * were given, and the roll is not final before the opening.
  */
 export function allowedMandates(
-  { allowed, perHolder, guests = false }: Rules['mandates'],
+  rules: Rules['mandates'],
   roll: Roll | null,
   mandates: ReadonlyMap<MemberId, Mandate>,
 ): Map<MemberId, Mandate> {
   const valid = new Map<MemberId, Mandate>()
-  if (!roll || !allowed) return valid
+  if (!roll) return valid
   const held = new Map<MemberId, number>()
   for (const [principal, mandate] of mandates) {
     const { holder } = mandate
     const others = held.get(holder) ?? 0
-    const isFull = perHolder !== null && others >= perHolder
-    if (isFull || !isEntitled(roll, principal) || !(guests || isEntitled(roll, holder))) continue
+    if (
+      holdsAll(rules, others) ||
+      !isEntitled(roll, principal) ||
+      !(rules.guests || isEntitled(roll, holder))
+    )
+      continue
     held.set(holder, others + 1)
     valid.set(principal, mandate)
   }
@@ -111,7 +116,7 @@ export function changeMandate(
     return refuse('holderNotOnRoll', { name: holderName })
   if (before?.holder === holder) return changeOf({ lines: [] })
   const refused = mandateRefusal(rules.mandates, mandates, { principal, holder, holderName }, [
-    ...(poll?.assembly ? votesUsedBy(poll.assembly, holder) : []),
+    ...(poll ? votesUsedBy(poll, holder) : []),
     ...representedBy(attendees, holderName),
   ])
   if (refused) return refused

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { judge, neededOf, type Ties } from '../../counting/majority.ts'
-import type { Question } from '../model/question.ts'
 import { outcomeLines } from './lines.ts'
 import { outcomeOf as outcomeOfChoices } from '../../../test/support/outcome.ts'
 import { breakTie } from './outcome.ts'
 import type { Majority } from '../assembly/rules.ts'
+import type { Question } from '../model/poll.ts'
 
 const bases = ['decided', 'cast', 'present', 'entitled'] as const
 
@@ -70,7 +70,6 @@ const question = (changes: Partial<Question> = {}): Question => ({
   majority: { base: 'decided', need: [1, 2], atLeast: false, tie: 'chair' },
   census: { entitled: 20, present: 9, represented: 1, needed: 5, quorate: true, call: 1 },
   electors: new Set([1, 2, 3, 4, 5, 6, 7, 8, 9, 10]),
-  casters: new Map(),
   ...changes,
 })
 

@@ -1,7 +1,6 @@
 import type { Election, Majority, Outcome, QuestionTerms } from '../assembly/data.ts'
 import { type Base, outcomeLines, percent, ruleLines, turnoutLine } from './lines.ts'
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
-import type { Question } from '../model/question.ts'
 import { countingLines, rankedLines } from './ranked-lines.ts'
 import { isRanked } from './ranks.ts'
 
@@ -13,7 +12,7 @@ function baseIn({ method }: Election, { base }: Majority): Base {
 
 /** Returns the lines that announce a question's rule before voting starts. */
 export function rulesOf(
-  question: Pick<Question, 'number' | 'majority' | 'election'> & { electors: { size: number } },
+  question: Pick<QuestionTerms, 'number' | 'majority' | 'election'> & { electors: { size: number } },
   names: number,
 ): SystemLine[] {
   const { number, election, majority, electors } = question

@@ -1,0 +1,80 @@
+import type { Ledger, Entry, Channel } from '../model/ledger.ts'
+import type { Poll } from '../model/poll.ts'
+import type { MemberId } from '../model/member.ts'
+import type { Paper } from '../model/secret.ts'
+import type { CastVote } from '../model/facts.ts'
+import { oneShare } from '../../counting/shares.ts'
+import type { HallVote } from '../hall/data.ts'
+import type { Choice } from '../assembly/data.ts'
+
+export const newLedger = (): Ledger => ({ entries: new Map(), cast: [], bound: new Map(), inHall: 0 })
+
+/** Gives a member a vote, unless they have one. */
+export function enter({ ledger, manner }: Poll, member: MemberId, weight: bigint): Entry {
+  const known = ledger.entries.get(member)
+  if (known) return known
+  const entry: Entry = { weight, state: 'open', channel: manner ? 'hall' : null, by: null, choice: null }
+  ledger.entries.set(member, entry)
+  if (manner) ledger.inHall++
+  return entry
+}
+
+/** Fixes who casts a vote, and how. It stays so, whatever happens to a proxy or a check-in. */
+export function bind(ledger: Ledger, member: MemberId, by: MemberId, channel: Channel): Entry | undefined {
+  const entry = ledger.entries.get(member)
+  if (!entry || entry.channel !== null) return entry
+  entry.channel = channel
+  entry.by = by
+  if (channel === 'hall') ledger.inHall++
+  if (!ledger.bound.get(by)?.push(member)) ledger.bound.set(by, [member])
+  return entry
+}
+
+export function enterDrawn(ledger: Ledger, { member, by }: Pick<Paper, 'member' | 'by'>): void {
+  const entry = bind(ledger, member, by, 'box')
+  if (entry) entry.state = 'drawn'
+}
+
+/** Enters a vote that is cast by name, or changed. In a plain poll that is how a member gets into the ledger. */
+export function enterCast(poll: Poll, { member, answer, by = member }: CastVote): void {
+  const entry = enter(poll, member, oneShare)
+  bind(poll.ledger, member, by, 'online')
+  if (entry.state !== 'cast') poll.ledger.cast.push(member)
+  entry.state = 'cast'
+  entry.choice = answer
+}
+
+/** Enters the hall's part of a question in its stored form. */
+export function enterHall(poll: Poll, { voters, ...count }: HallVote): void {
+  for (const [member, by] of Object.entries(voters)) bind(poll.ledger, Number(member), by, 'hall')
+  poll.hall = count
+}
+
+/** The hall's part of a question in its stored form. */
+export function hallVoteOf({ ledger, hall }: Poll): HallVote {
+  const voters: Record<MemberId, MemberId> = {}
+  if (ledger.inHall > 0)
+    for (const [member, { channel, by }] of ledger.entries)
+      if (channel === 'hall' && by !== null) voters[member] = by
+  return { voters, ...hall }
+}
+
+/** The votes that are cast by name, in that order. */
+export function castIn({ cast, entries }: Ledger): (CastVote & { by: MemberId })[] {
+  return cast.map((member) => {
+    const { choice, by } = entries.get(member) as Entry
+    return { member, answer: choice as Choice, by: by ?? member }
+  })
+}
+
+export const boundTo = ({ bound }: Ledger, person: MemberId): readonly MemberId[] => bound.get(person) ?? []
+
+/** The other members whose votes are bound to a holder. They count against the limit of proxies. */
+export const votesUsedBy = ({ ledger }: Poll, holder: MemberId): MemberId[] =>
+  boundTo(ledger, holder).filter((member) => member !== holder)
+
+/** The electors whose votes are neither cast, nor drawn, nor in the hall. */
+export const unboundIn = ({ entries }: Ledger): MemberId[] =>
+  Array.from(entries.keys()).filter((member) => entries.get(member)?.channel === null)
+
+export const votersOnline = ({ ledger }: Poll): number => ledger.entries.size - ledger.inHall

@@ -1,0 +1,131 @@
+// Who may cast whose vote now. `rightTo` answers that, and all else here and elsewhere reads its answer.
+
+import type { MemberId } from '../model/member.ts'
+import type { Meeting } from '../model/view.ts'
+import type { Poll } from '../model/poll.ts'
+import { peopleIn, standingOf } from './census.ts'
+import { isEntitled } from './roll.ts'
+import type { Elector } from '../model/question.ts'
+import type { Rejection } from '../../hub/rejection.ts'
+import { refuse } from '../rejections.ts'
+import { holdsAll } from './mandate.ts'
+import { votesUsedBy } from './ledger.ts'
+import { hasFewOnPaper } from './secrecy.ts'
+
+/**
+ * What can be done with a member's vote now. `voter` is who is there for it: the member, their holder, or nobody. `by` is
+ * whom the ledger has bound it to.
+ *
+ * - `none`: they have no vote in this question. `due`: they have none yet, but are entitled and there.
+ * - `open`: `voter` can cast it online. `forHall`: `voter` is on paper, and it is about to go there.
+ * - `cutOff`: nobody is there, but the question waits for a lost connection. `absent`: it does not wait.
+ * - `hall`, `drawn`, `cast`: it is bound.
+ */
+export type Right = Readonly<{
+  state: 'none' | 'due' | 'open' | 'forHall' | 'cutOff' | 'absent' | 'hall' | 'drawn' | 'cast'
+  voter: MemberId | null
+  by: MemberId | null
+}>
+
+export type Attendance = Pick<Meeting, 'attendees' | 'departed' | 'banned' | 'assembly'>
+
+type Asked = Pick<Poll, 'kind' | 'mode' | 'barred' | 'ledger' | 'hall' | 'secret'>
+
+export function rightTo(
+  view: Attendance,
+  poll: Asked,
+  member: MemberId,
+  people = peopleIn(view, poll),
+): Right {
+  const entry = poll.ledger.entries.get(member)
+  const by = entry?.by ?? null
+  if (poll.kind === 'plain') {
+    const voter = view.attendees.has(member) ? member : null
+    return { state: entry ? 'cast' : voter === null ? 'none' : 'open', voter, by }
+  }
+  const standing = standingOf(people, member)
+  const voter = standing === 'present' ? member : standing
+  const is = (state: Right['state']): Right => ({ state, voter, by })
+  if (!entry) {
+    const roll = view.assembly?.roll
+    return is(
+      voter !== null && roll && isEntitled(roll, member) && !poll.barred.includes(member) ? 'due' : 'none',
+    )
+  }
+  if (entry.channel === 'hall') return is('hall')
+  if (entry.state !== 'open') return is(entry.state)
+  if (voter !== null) return is(people.hall?.get(voter) === 'paper' ? 'forHall' : 'open')
+  const holder = people.mandates.get(member)?.holder
+  const isCutOff =
+    isLost(view, member) || (holder !== undefined && !poll.barred.includes(holder) && isLost(view, holder))
+  return is(isCutOff ? 'cutOff' : 'absent')
+}
+
+/** Whether somebody has lost the connection, rather than left. */
+export const isLost = ({ departed }: Attendance, member: MemberId): boolean =>
+  (departed.get(member)?.lostAt ?? null) !== null
+
+/** Whether the poll waits for this vote. */
+export const isAwaited = ({ state }: Right): boolean =>
+  state === 'open' || state === 'forHall' || state === 'cutOff'
+
+/** The row that is stored for a member who is due a vote. */
+export const electorFor = (member: MemberId, { voter }: Right): Elector => ({
+  member,
+  holder: voter === member ? null : voter,
+  barred: false,
+})
+
+/** Why `by` may not cast the vote of `member`, or draw its paper; null if they may. */
+export function voteRefusal(view: Attendance, poll: Poll, by: MemberId, member: MemberId): Rejection | null {
+  const { assembly, attendees, departed } = view
+  const isOwn = by === member
+  if (!assembly || poll.kind === 'plain') return isOwn ? null : refuse('notHeld')
+  const { state, voter, by: caster } = rightTo(view, poll, member)
+  const isOnline = state === 'cast' || (state === 'open' && voter === by)
+  if (poll.manner || state === 'hall' || (assembly.parts.hall.get(by) === 'paper' && !isOnline))
+    return refuse('votesInHall')
+  // Nobody but the member who cast a vote may change it.
+  if (state === 'cast' && caster !== null && caster !== by) {
+    const principal = assembly.roll?.get(member)?.name ?? ''
+    const name = caster === member ? principal : ((attendees.get(caster) ?? departed.get(caster))?.name ?? '')
+    const isConcerned = isOwn || assembly.mandates.get(member)?.holder === by
+    return isConcerned ? refuse('castAlready', { principal, name }) : refuse('notHeld')
+  }
+  if (!isOwn) {
+    if (voter !== by) return refuse(poll.barred.includes(by) ? 'mayNotVote' : 'notHeld')
+    if (holdsAll(assembly.rules.mandates, votesUsedBy(poll, by).filter((one) => one !== member).length))
+      return refuse('tooManyProxies', { name: attendees.get(by)?.name ?? '' })
+  }
+  return state === 'none' || state === 'due' ? refuse('mayNotVote') : null
+}
+
+/** Whether anybody who has a vote is there. A network outage must not end a poll, however many others remain. */
+export function isAnyVoterHere(view: Attendance, poll: Poll): boolean {
+  if (poll.kind === 'plain') return view.attendees.size > 0
+  for (const member of poll.ledger.entries.keys()) if (rightTo(view, poll, member).voter !== null) return true
+  return false
+}
+
+/** The votes that go on paper now, each with whoever casts it. If that leaves few there in a secret vote, they must have agreed. */
+export function newOnPaper(view: Attendance, poll: Poll): [member: MemberId, by: MemberId][] {
+  const { assembly } = view
+  const { hall, secret } = poll
+  if (!assembly?.parts.hall.size || hall?.confirmedBy !== undefined || secret?.phase === 'closed') return []
+  const found: [MemberId, MemberId][] = []
+  for (const member of new Set([...assembly.parts.hall.keys(), ...assembly.valid.keys()])) {
+    const { state, voter } = rightTo(view, poll, member)
+    if (state === 'forHall' && voter !== null) found.push([member, voter])
+  }
+  const isFew =
+    found.length > 0 &&
+    hasFewOnPaper(
+      poll,
+      found.map(([, by]) => by),
+    )
+  return isFew ? found.filter(([, by]) => hall?.agreed?.includes(by)) : found
+}
+
+/** Whether a poll waits for the hall. Until that is confirmed it can only be aborted. */
+export const awaitsHall = (view: Attendance, poll: Poll): boolean =>
+  poll.hall?.confirmedBy === undefined && (poll.ledger.inHall > 0 || newOnPaper(view, poll).length > 0)

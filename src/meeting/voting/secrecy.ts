@@ -1,0 +1,17 @@
+import type { MemberId } from '../model/member.ts'
+import type { Poll } from '../model/poll.ts'
+import { hallVoteOf } from './ledger.ts'
+
+/** With fewer voters, everybody could tell how each voted. */
+export const minVoters = 5
+
+/** Whether these people are too few to hide among each other. Nobody at all has nothing to hide. */
+export function areFew(people: Iterable<MemberId>): boolean {
+  const seen = new Set<MemberId>()
+  for (const person of people) if (seen.add(person).size >= minVoters) return false
+  return seen.size > 0
+}
+
+/** Whether a secret vote has people on paper, but too few. `more` are about to join them. */
+export const hasFewOnPaper = (poll: Poll, more: readonly MemberId[] = []): boolean =>
+  poll.mode === 'secret' && areFew([...Object.values(hallVoteOf(poll).voters), ...more])

@@ -1,0 +1,68 @@
+import type { Assembly, Standings } from '../model/assembly.ts'
+import type { MemberId } from '../model/member.ts'
+import type { Meeting } from '../model/view.ts'
+import { peopleIn, standingOf } from './census.ts'
+import { isEntitled } from './roll.ts'
+import { questionOf } from '../model/poll.ts'
+import { rightTo, isAwaited, electorFor } from './right.ts'
+
+export const noStandings = (): Standings => ({
+  entitled: 0,
+  present: new Set(),
+  represented: new Set(),
+  late: new Map(),
+})
+
+/** Recomputes the standing of everybody on the roll. */
+export function lookAtAll(meeting: Meeting, assembly: Assembly): void {
+  const { roll } = assembly
+  assembly.standings = noStandings()
+  if (questionOf(meeting.poll)) meeting.awaited.voters.clear()
+  for (const [member, { struck }] of roll ?? []) {
+    if (!struck) assembly.standings.entitled++
+    lookAtMember(meeting, assembly, member)
+  }
+}
+
+/** Updates the standing of members who arrived, left, or gave or took a mandate, and of their principals. */
+export function lookAtSome(meeting: Meeting, assembly: Assembly, members: readonly MemberId[]): void {
+  const changed = new Set([...members, ...members.flatMap((member) => assembly.mandates.heldBy(member))])
+  for (const member of changed) lookAtMember(meeting, assembly, member)
+}
+
+/** Schedules an update for the holder and the chairs when a mandate starts or stops counting. */
+function lookAtMandate(
+  { mandates, counting, untold }: Assembly,
+  principal: MemberId,
+  standing: ReturnType<typeof standingOf>,
+): void {
+  const mandate = mandates.get(principal)
+  const counts = mandate !== undefined && standing === mandate.holder
+  if (counting.has(principal) === counts) return
+  if (counts) counting.add(principal)
+  else counting.delete(principal)
+  if (mandate) untold.add(mandate.holder)
+}
+
+function lookAtMember(meeting: Meeting, assembly: Assembly, member: MemberId): void {
+  const { attendees, poll, awaited } = meeting
+  const { roll, standings, rules } = assembly
+  const { present, represented, late } = standings
+  const standing = standingOf(peopleIn(meeting), member)
+  lookAtMandate(assembly, member, standing)
+  const isOnRoll = roll !== null && isEntitled(roll, member)
+  present.delete(member)
+  represented.delete(member)
+  late.delete(member)
+  if (isOnRoll && standing !== null) {
+    const isHere =
+      standing === 'present' && (assembly.parts.hall.has(member) || !attendees.get(member)?.proxyName)
+    if (isHere) present.add(member)
+    else represented.add(member)
+  }
+  if (!poll || poll.kind === 'plain') return
+  const right = rightTo(meeting, poll, member)
+  if (isAwaited(right)) awaited.voters.add(member)
+  else awaited.voters.delete(member)
+  if (right.state === 'due' && rules.latecomersVote) late.set(member, electorFor(member, right))
+}

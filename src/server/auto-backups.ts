@@ -94,7 +94,7 @@ export class AutoBackups {
     this.#pause = isDue ? pauses[this.#state] : 0
   }
 
-  /** Ends the backup that `look` is making. */
+  /** Ends a backup that is being made. */
   cancel(): void {
     this.#cancel()
   }

@@ -215,9 +215,9 @@ export class RunningNode {
   async stop(): Promise<void> {
     this.#stopping = true
     if (this.#connectionLimits.connections > 0) this.#deps.backups.hurry()
-    const lookedAfter = this.#caretaker.stop()
     await this.#serving.forewarn()
     this.#serving.stop()
+    const lookedAfter = this.#caretaker.stop()
     await this.#listeners.close()
     const drained = this.#serving.drain().then(() => this.#keepalive.emptied())
     await Promise.race([drained, wait(drainMs, undefined, { ref: false })])

@@ -114,6 +114,11 @@ export class Serving {
       if (database && door.serving !== 'without a database') node.sql`select`.catch(() => undefined)
     while (database && !this.#stopping) {
       try {
+        await checkServerVersion(database.control)
+        await refuseSharedSessions(database.control, database.openOne)
+        await this.#deps.beforeMigration()
+        // A stop ends that backup, and nothing is migrated without it.
+        if (this.#stopping) return
         await this.#setUp(database)
         for (const served of this.#doors) await this.#openShared(served)
         this.#owned = new OwnedDoors(this.#doors.filter(hasOwners), {
@@ -157,11 +162,8 @@ export class Serving {
     ])
   }
 
-  async #setUp({ control, openOne }: ServedDatabase): Promise<void> {
+  async #setUp({ control }: ServedDatabase): Promise<void> {
     const { log } = this.#deps
-    await checkServerVersion(control)
-    await refuseSharedSessions(control, openOne)
-    await this.#deps.beforeMigration()
     const steps = await migrateDoors(control)
     if (steps > 0) log({ level: 'info', event: 'migrated', steps })
     const { config, reasons } = await withoutAbsent(control, this.#deps.config)

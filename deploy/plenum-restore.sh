@@ -4,7 +4,7 @@
 #     plenum-restore.sh BACKUP
 #
 # The backup is restored beside the running server, which is stopped only once that has worked. The former folder stays
-# in the volume.
+# in the volume. The certificate is kept, because its authority gives out only a few a week.
 set -eu
 
 backup=${1:?usage: plenum-restore.sh BACKUP}
@@ -24,6 +24,7 @@ trap 'systemctl start plenum' EXIT
 in_volume 'cd /data
   if [ -e plenum ]; then
     former=before-$(date +%Y%m%d-%H%M%S)
+    [ ! -d plenum/certificates ] || mv plenum/certificates restored/
     mv plenum "$former"
     echo "the former data is in $former, in the volume plenum-data"
   fi

@@ -182,7 +182,8 @@ suite('in a container', () => {
       const folder = await mkdtemp(join(tmpdir(), 'plenum-quadlet-'))
       t.after(() => podman.ask('rm', '--force', '--ignore', '--time=0', 'plenum'))
       t.after(() => rm(folder, { recursive: true, force: true }))
-      const listen = `127.0.0.1:${await freePort()}`
+      // A port below 1024, as -domain needs, on an address that no other test has.
+      const listen = `127.44.${process.pid % 250}.1:444`
       await writeFile(join(folder, 'settings'), `PLENUM_LISTEN=${listen}\n`)
       const [image, ...options] = readSection(
         await readFile(file('deploy/plenum-data.container'), 'utf8'),
@@ -228,6 +229,8 @@ suite('in a container', () => {
         /is incomplete[^]*has not been touched/,
       )
       assert.deepEqual([await readFile(join(folder, 'asked'), 'utf8'), await signIn()], ['start\n', 401])
+      assert.ok((await readdir(join(volume, 'plenum'))).includes('certificates'))
+      await podman.must('exec', 'plenum', 'install', '-d', '/data/plenum/certificates')
       const { stdout } = await shell(`${file('deploy/plenum-restore.sh')} good`)
       await ready()
       assert.deepEqual([await signIn(), await get('/.well-known/plenum-signing-key')], [200, key])

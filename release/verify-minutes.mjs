@@ -228,6 +228,10 @@ function checkWords({ facts, lines }, covered) {
   const system = lines.filter(({ sender }) => sender === null)
   const said = system.map(({ text }) => plain(text))
   const firstFingerprint = system.findIndex(isFingerprint)
+  need(
+    !facts.opening || followsRules(facts.rules, facts.opening, null, false),
+    'the quorum at the opening is not that of the rules',
+  )
   let next = 0
   for (const poll of facts.polls) {
     const { question, decision, standing, ballots } = poll
@@ -244,12 +248,162 @@ function checkWords({ facts, lines }, covered) {
     const isOlder = firstFingerprint < 0 || said.lastIndexOf(posted, next - 1) < firstFingerprint
     need(standing || isOlder, `${quoted(question)} has no fingerprint`)
     need(!ballots || hasKeys(ballots, Number(decision.number), said), other)
+    if (decision) checkQuestion(facts, poll, said, next)
   }
   for (const line of said) {
     const number = Number(/^Question (\d+): \d+ of \d+ did not vote$/.exec(line)?.[1])
     const found = () => facts.polls.filter(({ decision }) => decision?.outcome && decision.number === number)
     need(!number || found().length === 1, `question ${number} is missing, or there twice`)
   }
+}
+
+/** Reads a line on the attendance; undefined for any other line. Shares are as they are written. */
+function censusIn(line = '') {
+  const verdict =
+    '(?:(?:second call: )?no quorum is needed|the quorum of the opening holds|there is (?:a|no) quorum)'
+  const heads = `(?:at least (?<needed>\\d+) are needed: )?${verdict}`
+  const count = '(?<here>\\d+) of (?<entitled>\\d+)'
+  const forms = [
+    `Present or represented: ${count} \\([\\d.]+ %\\), (?<represented>\\d+) of them represented; ${heads}`,
+    `Present: ${count} \\([\\d.]+ %\\); represented, and not counted: (?<represented>\\d+); ${heads}`,
+    `For the quorum count ${count} members, with (?<shares>[\\d.]+) of (?<all>[\\d.]+) shares; shares needed: (?:more than|at least) [\\d.]+, members needed: (?<needed>\\d+); ${verdict}`,
+  ]
+  if (!/^(Present|For the quorum)/.test(line)) return undefined
+  const found = forms.map((form) => new RegExp(`^${form}$`).exec(line)).find(Boolean)
+  return found && { ...found.groups, quorate: String(!line.endsWith('there is no quorum')) }
+}
+
+const headsIn = ({ present, represented, presentAlone }) => present + (presentAlone ? 0 : represented)
+const sharesIn = ({ shares, presentAlone }) =>
+  amountOf(shares.present) + (presentAlone ? 0n : amountOf(shares.represented))
+
+/** The number of members that the meeting's quorum asks for. */
+function headsNeeded({ quorum, call }, entitled) {
+  if (!quorum || call === 2) return 0
+  const byShare = quorum.need && quorum.by !== 'shares' ? neededOf(entitled, { atLeast: true, ...quorum }) : 0
+  return Math.max(quorum.persons ?? 0, byShare)
+}
+
+/** Whether a census says what the rules, and a question's majority, make of its numbers. `holds`: an earlier quorum counts. */
+function followsRules(rules, census, majority, holds) {
+  const { quorum, call } = rules
+  const [here, usual] = [headsIn(census), headsNeeded(rules, census.entitled)]
+  let hasShares = true
+  if (quorum?.by === 'shares' && quorum.need && call === 1) {
+    const [part, whole] = quorum.need.map(BigInt)
+    const [cast, least] = [sharesIn(census) * whole, amountOf(census.shares.entitled) * part]
+    hasShares = quorum.atLeast === false ? cast > least : cast >= least
+  }
+  const own = call === 2 ? majority?.quorumAtSecondCall : majority?.quorum
+  const stricter = Array.isArray(own)
+    ? neededOf(census.entitled, { need: own, atLeast: true })
+    : (own?.persons ?? 0)
+  const hasQuorum = holds || (here >= usual && hasShares)
+  return (
+    census.call === call &&
+    Boolean(census.presentAlone) === (quorum?.represented === false) &&
+    census.quorate === (hasQuorum && here >= stricter) &&
+    census.needed === (hasQuorum && here < stricter ? stricter : Math.max(stricter, usual))
+  )
+}
+
+/** Holds a question's quorum and voters against the rules and the record. `end` is the index after its result. */
+function checkQuestion(facts, poll, said, end) {
+  const { question, decision, electors, standing } = poll
+  const { number, census, majority, barred } = decision
+  const of = `in ${quoted(question)} `
+  const termsAfter = (n) => n + (said[n + 2]?.endsWith(' put this question without a quorum') ? 3 : 2)
+  const start = said.findIndex(
+    (line, n) =>
+      line === `A new poll has been posted for ${question}` &&
+      censusIn(said[n + 1]) &&
+      said[termsAfter(n)]?.startsWith(`Question ${number} `),
+  )
+  const noQuorum = `${of}the quorum is not that of the rules and the record`
+  need(start >= 0, noQuorum)
+  const own = {
+    ...census,
+    here: headsIn(census),
+    all: census.shares?.entitled,
+    shares: census.shares && written(sharesIn(census)),
+  }
+  for (const [name, told] of Object.entries(censusIn(said[start + 1])))
+    need(told === undefined || told === String(own[name]), noQuorum)
+  const hadQuorum = (told) =>
+    told && (told.quorate === 'true' || Number(told.here) >= headsNeeded(facts.rules, Number(told.entitled)))
+  const mayHold = facts.rules.quorum?.at === 'opening' && said.slice(0, start).map(censusIn).some(hadQuorum)
+  need(
+    [false, mayHold].some((holds) => followsRules(facts.rules, census, majority, holds)),
+    noQuorum,
+  )
+  if (electors && standing) {
+    const unheld = facts.mandates.filter(({ holder }) => barred.includes(holder))
+    const most = electors.length + barred.length + unheld.length
+    need(census.entitled === standing.roll.size && census.present + census.represented <= most, noQuorum)
+  }
+  checkBarred(decision, said.slice(termsAfter(start)), of)
+  if (poll.votes) checkCasters(facts, poll, said.slice(start, end), of)
+  if (poll.hall) checkOnPaper(facts, poll, said.slice(start, end), of)
+}
+
+/** The barred are named right after the lines with the terms. Only a guest can have been renamed since. */
+function checkBarred({ number, barred, census }, said, of) {
+  const ending = ` may not vote on question ${number}`
+  const isBarring = (line = '') => line.endsWith(ending) && !line.includes(' raised a point of order: ')
+  const terms = new RegExp(`^(Question|Ballots of question|Ballot papers of question) ${number}[ :]`)
+  const named = []
+  let next = said.findIndex((line) => isBarring(line) || !terms.test(line))
+  while (isBarring(said[next])) named.push(said[next++].slice(0, -ending.length))
+  const others = barred.filter((name) => !named.includes(name))
+  need(
+    named.length === barred.length && others.length <= (census.barredGuests ?? 0),
+    `${of}those who were barred are not those of the record`,
+  )
+}
+
+/** A vote by proxy needs that proxy, and its line. There the holder may have a name that nobody in the minutes has. */
+function checkCasters({ mandates, attendance }, { votes, answers }, said, of) {
+  const wrong = `${of}a vote was not cast by whom the record and the proxies name`
+  const lists = said.filter((line) => /^(Votes (for|against) |Blank papers: |Ranking )/.test(line)).join('\n')
+  const single = said.filter((line) => line.includes(' voted for '))
+  const singles = `\n${single.join('\n')}`
+  const isListed = (by, name) => [':', ','].some((mark) => lists.includes(`${mark} ${by} (for ${name})`))
+  const isTold = (by, name) => isListed(by, name) || singles.includes(`\n${by} voted for ${name}: `)
+  const given = new Set(mandates.map(({ principal, holder }) => canonical([principal, holder])))
+  const held = votes.filter(({ by }) => by !== null)
+  for (const { name, by } of held) {
+    const isRenamed = () =>
+      (lists.includes(` (for ${name})`) || singles.includes(` voted for ${name}: `)) &&
+      !attendance.some((other) => isTold(other.name, name))
+    need(given.has(canonical([name, by])) && (isTold(by, name) || isRenamed()), wrong)
+  }
+  const principals = new Set(held.map(({ name }) => name))
+  const isAnswer = (rest) =>
+    answers.some((one) => rest.endsWith(one)) && !/(voted|vote to|of order:) /.test(rest)
+  for (const { principal, holder } of mandates.filter((one) => !principals.has(one.principal))) {
+    const start = `${holder} voted for ${principal}: `
+    const hasVoted = single.some((line) => line.startsWith(start) && isAnswer(line.slice(start.length)))
+    need(!hasVoted && !isListed(holder, principal), wrong)
+  }
+}
+
+/** Each vote on paper is named in the record, and its member or their holder was checked in on paper. */
+function checkOnPaper({ attendance, mandates }, { hall, decision, electors }, said, of) {
+  const start = `Question ${decision.number}: voting on paper: `
+  const named = said
+    .filter((line) => line.startsWith(start))
+    .map((line) => `, ${line.slice(start.length)}, `)
+    .join('')
+  const there = attendance.filter(({ stays }) => stays.some((stay) => stay.hall === 'paper'))
+  const isThere = ({ id, name }) =>
+    there.some((one) => one.id === id) ||
+    mandates.some(({ principal, holder }) => principal === name && there.some((one) => one.name === holder))
+  const onPaper = new Set(hall.voters)
+  for (const voter of electors.filter(({ id }) => onPaper.has(id)))
+    need(
+      named.includes(`, ${voter.name}, `) && isThere(voter),
+      `${of}those on paper are not those of the record and the attendance`,
+    )
 }
 
 /** Checks that each list of ballots has the root that the record names for it, if it names one. */

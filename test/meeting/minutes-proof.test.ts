@@ -6,6 +6,7 @@ import { addLine, beginChain } from '../../src/meeting/minutes/chain.ts'
 import { sha256 } from '../../src/meeting/minutes/hashes.ts'
 import { toldOf } from '../support/assembly.ts'
 import { openAssembly, startSigning } from '../support/decided-meeting.ts'
+import { secretPollOf } from '../support/secret-vote.ts'
 import { changeAt, leavesOf, signedAgain, signer, verifyBoth } from '../support/verifiers.ts'
 
 const motion = { kind: 'motion' }
@@ -259,6 +260,78 @@ test('minutes prove what they print', async (t) => {
       await sql`update plenum.poll set answers = array['Bob', 'Ann'] where meeting_id = ${id} and ended_at is null`
       await give(0, { type: 'endpoll' })
       assert.equal((await finish()).signature, null)
+    },
+  )
+
+  await t.test(
+    'tables that were changed during a vote do not pass for its quorum and its voters',
+    async () => {
+      const quorum = { at: 'vote', need: [1, 1], atLeast: true, represented: true }
+      const { meeting, chair, give, finish } = await openAssembly(server, { quorum })
+      const user = (index: number) => meeting.user(index)
+      await give(
+        0,
+        { type: 'mandate', principal: user(6), holder: user(4) },
+        { type: 'checkin', user: user(7), way: 'paper' },
+      )
+      const changes = {
+        'Honest?': () => sql`update membership_member set fullname = 'Newly wed' where user_id = ${user(3)}`,
+        'Quorum?': (poll) => sql`
+        update plenum.poll set census = census || '{"quorate": true, "present": 8}' where id = ${poll}`,
+        'Barred?': (poll) => sql`delete from plenum.elector where poll_id = ${poll} and barred`,
+        'Caster?': (poll) =>
+          sql`update plenum.vote set by_id = ${user(2)} where poll_id = ${poll} and by_id is not null`,
+        'In person?': (poll) => sql`update plenum.vote set by_id = null where poll_id = ${poll}`,
+      }
+      for (const [question, change] of Object.entries(changes)) {
+        await give(0, { type: 'newpoll', question, minutes: 5, ...motion, anyway: true, barred: [user(5)] })
+        const { id: poll } = await secretPollOf(chair, question)
+        await give(4, { type: 'vote', question, vote: 0, for: user(6) })
+        await change(poll)
+        await give(
+          0,
+          { type: 'papercount', poll, votes: [] },
+          { type: 'confirmcount', poll, version: 1 },
+          { type: 'endpoll' },
+        )
+      }
+      const refused = await finish()
+      assert.equal(refused.signature, null)
+      // Each is tried alone, in a record that is sealed right after it.
+      const verdictsOn = async (question: string, change = (_facts) => {}) => {
+        const alone = signedAgain(refused, (copy) => {
+          const { facts } = copy
+          const from = copy.lines.findIndex(({ text }) => text.endsWith(`posted for ${question}`))
+          const rest = copy.lines.slice(from).filter(({ text }) => !text.startsWith('Digest'))
+          const lines = (copy.lines = rest.slice(
+            0,
+            rest.findIndex(({ text }) => text.startsWith('Fingerprint')) + 1,
+          ))
+          const sealAt = (some) =>
+            Buffer.from(some.reduce(addLine, beginChain(facts.meeting.id, lines[0].id))).toString('hex')
+          facts.seals = [lines.slice(0, 1), lines].map((some) => ({
+            line: some.at(-1).id,
+            hash: sealAt(some),
+            isChanged: false,
+          }))
+          facts.polls = facts.polls.filter((poll) => poll.question === question)
+          facts.key = signer.key
+          change(facts)
+        })
+        return await verifyBoth(alone)
+      }
+      const honest = await verdictsOn('Honest?')
+      assert.equal(honest.status, 0, honest.texts.join('\n'))
+      const absent = (facts) => (facts.attendance = facts.attendance.filter(({ id }) => id !== user(7)))
+      for (const [question, fault, change] of [
+        ['Quorum?', /quorum is not that of the rules and the record/],
+        ['Barred?', /those who were barred are not|quorum is not that/],
+        ['Caster?', /not cast by whom the record/],
+        ['In person?', /not cast by whom the record/],
+        ['Honest?', /those on paper are not/, absent],
+        ['Honest?', /quorum at the opening/, (facts) => (facts.opening.quorate = true)],
+      ] as const)
+        for (const text of (await verdictsOn(question, change)).texts) assert.match(text, fault, question)
     },
   )
 })

@@ -12,6 +12,7 @@ import { checkerOf, makePaper, secretPollOf, secretRules, stampOf } from '../sup
 import { openServerFixture, type ServerFixture } from '../support/server-fixture.ts'
 import type { Plenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
+import { verifyBoth } from '../support/verifiers.ts'
 
 // Members act only on what the server tells them, as pages do. The model knows nothing of the server's code: it follows
 // who is where, who holds whose proxy, and which votes were accepted.
@@ -24,7 +25,7 @@ const regulars = [0, 1, 2, 3, 4]
 /** They first come after the opening, if at all. */
 const latecomers = [5, 6, 7, 8]
 
-/** They have no device, and are in the hall for the open votes. */
+/** They have no device, and agree to be few on paper in the secret votes. */
 const onPaper = [9, 10]
 /** Each member's weight, as a fraction. */
 const weights = [
@@ -100,6 +101,10 @@ class Assembly {
     ])
       await this.#chair(command)
     for (const mode of ['named', 'secret', 'hidden', 'secret'] as const) await this.#decide(mode)
+    await this.#chair({ type: 'finish' })
+    const path = `/meeting/${this.#meeting.id}/${this.#meeting.key(0)}/minutes.json`
+    const { status, texts } = await verifyBoth(JSON.parse((await this.#server.now.get(path)).body))
+    assert.equal(status, 0, texts.join('\n'))
     for (const member of this.#here.values()) await member.close()
   }
 
@@ -107,11 +112,7 @@ class Assembly {
     for (const one of regulars) await this.#come(one)
     for (const _ of latecomers) await this.#changeProxy()
     for (const one of onPaper)
-      await this.#chair({
-        type: 'checkin',
-        user: this.#meeting.user(one),
-        way: mode === 'secret' ? null : 'paper',
-      })
+      await this.#chair({ type: 'checkin', user: this.#meeting.user(one), way: 'paper' })
     const question = `Question after ${this.#poll.id}?`
     await this.#chair({
       type: 'newpoll',
@@ -120,14 +121,14 @@ class Assembly {
       mode,
       question,
       minutes: 30,
-      ...(mode !== 'secret' && { majority }),
+      ...(mode === 'secret' ? { fewAgree: true } : { majority }),
     })
     const told = await secretPollOf(this.#page(0), question)
     const checker = mode === 'secret' ? await checkerOf(this.#meeting.id, told) : null
     this.#poll = { id: told.id, question, checker, isUrnOpen: false, isOver: false }
     this.#electors = new Set()
     this.#used = new Map()
-    if (!checker) await this.#countPapers()
+    await this.#countPapers()
     await this.#settle()
     await this.#playPhase()
     if (checker) {
@@ -135,7 +136,7 @@ class Assembly {
       await this.#settle()
       await this.#playPhase()
       assert.ok(
-        Array.from(this.#used.values()).every(({ ballot }) => ballot),
+        Array.from(this.#used.values()).every(({ by, ballot }) => ballot ?? onPaper.includes(by)),
         'every paper could be cast',
       )
     } else if (!this.#poll.isOver) await this.#chair({ type: 'endpoll', poll: told.id, to: 'count' })
@@ -150,7 +151,9 @@ class Assembly {
       this.#used.set(one, { by: one, answer })
       return { member: this.#meeting.user(one), answer }
     })
-    await this.#chair({ type: 'papercount', poll, votes })
+    const tally = [0, 1, 2].map((n) => votes.filter(({ answer }) => answer === n).length)
+    const count = this.#poll.checker ? { totals: { papers: votes.length, tally } } : { votes }
+    await this.#chair({ type: 'papercount', poll, ...count })
     await this.#chair({ type: 'confirmcount', poll, version: 1 })
   }
 
@@ -332,13 +335,15 @@ class Assembly {
       `/meeting/${this.#meeting.id}/${this.#meeting.key(0)}/ballots/${id}.json`,
     )
     const { list } = (await checkBallots(body)) ?? {}
+    assert.deepEqual(data.outcome?.hall?.tally, [null, null, null])
+    const online = uses.filter(([member]) => !onPaper.includes(member))
     assert.deepEqual(
       list?.papers.map(({ id }) => id),
-      uses.map(([member]) => user(member)),
+      online.map(([member]) => user(member)),
     )
     assert.deepEqual(
       new Map(list.ballots.map(({ pk, choice }) => [pk, choice])),
-      new Map(uses.map(([, { ballot, answer }]) => [ballot?.pk, answer])),
+      new Map(online.map(([, { ballot, answer }]) => [ballot?.pk, answer])),
     )
   }
 

@@ -1,12 +1,14 @@
 import { printable } from '../../edge/printable.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { digestText, tellerText } from '../ballot/texts.ts'
-import { lotsIn } from '../voting/ranks.ts'
 import { marks } from '../model/marks.ts'
 import type { ChainLine } from './chain.ts'
 import type { MinutesFacts, MinutesPoll } from './facts.ts'
 import { closingLine, isClosingLine, isFingerprint, openingLine, pollLines } from './fingerprints.ts'
 import { hashOfKey, sha256 } from './hashes.ts'
+import { isOpeningRight, isQuorumRight, startOf } from './quorum.ts'
+import { faultOfVoters } from './voters.ts'
+import { begins, postedLine, type Test, wordsOf } from './words.ts'
 
 /** How the facts of minutes compare with their record. A position is a line's index, which a later line cannot claim. */
 export type Agreement = Readonly<{
@@ -68,13 +70,14 @@ export function compare(facts: MinutesFacts, lines: readonly ChainLine[]): Agree
  * before it had a fingerprint, and is all that vouches for a poll without one.
  */
 function compareWords(
-  { polls, opened }: MinutesFacts,
+  facts: MinutesFacts,
   said: readonly ChainLine[],
   isTold: (poll: MinutesPoll) => boolean,
 ): string[] {
+  const { polls, opened } = facts
   const texts = said.map(({ text }) => withoutDirections(text))
   const firstFingerprint = texts.findIndex(isFingerprint)
-  const wrong: string[] = []
+  const wrong = isOpeningRight(facts) ? [] : ['The quorum at the opening is not that of the rules']
   let next = 0
   for (const poll of polls) {
     const isBeforeRecord = !poll.decision && Date.parse(poll.opened) < Date.parse(opened)
@@ -85,6 +88,8 @@ function compareWords(
       wrong.push(`${printable(poll.question)}: not what the record says in words`)
     else if (!poll.standing && firstFingerprint >= 0 && startsAfter(poll, texts, firstFingerprint, end))
       wrong.push(`${printable(poll.question)}: its fingerprint is missing`)
+    const fault = end !== null && poll.decision && faultOfQuestion(facts, poll, texts, end)
+    if (fault) wrong.push(`${printable(poll.question)}: ${fault}`)
   }
   const numbers = polls.flatMap(({ decision }) => (decision?.outcome ? [decision.number] : []))
   for (const text of texts) {
@@ -95,7 +100,18 @@ function compareWords(
   return wrong
 }
 
-type Test = (line: string) => boolean
+/** What the record contradicts about a question's quorum and voters, or null. `end` is the index after its result. */
+function faultOfQuestion(
+  facts: MinutesFacts,
+  poll: MinutesPoll,
+  texts: readonly string[],
+  end: number,
+): string | null {
+  const start = startOf(poll, texts)
+  if (start === null || !isQuorumRight(facts, poll, texts, start))
+    return 'its quorum is not that of the rules and the record'
+  return faultOfVoters(facts, poll, texts.slice(start), end - start)
+}
 
 /** The index after the last of these lines, which come in this order; null if one is missing. */
 function endOf(tests: readonly Test[], texts: readonly string[], from: number): number | null {
@@ -107,72 +123,8 @@ function endOf(tests: readonly Test[], texts: readonly string[], from: number): 
   return next
 }
 
-const postedLine = ({ question }: MinutesPoll): string => `A new poll has been posted for ${question}`
-
 const startsAfter = (poll: MinutesPoll, texts: readonly string[], index: number, end: number): boolean =>
   texts.lastIndexOf(postedLine(poll), end - 1) > index
-
-const is =
-  (expected: string): Test =>
-  (line) =>
-    line === expected
-const begins =
-  (expected: string): Test =>
-  (line) =>
-    line.startsWith(expected)
-
-/** The lines that tell a poll. Stored records have them in these words, so they do not follow the code that writes them. */
-function wordsOf(poll: MinutesPoll): Test[] {
-  const { answers, tally, decision } = poll
-  if (decision?.outcome?.assent)
-    return [postedLine(poll), `Question ${decision.number} is adopted without objection`].map(is)
-  const counts = tally?.includes(null) ? [] : (tally ?? [])
-  const told = [
-    postedLine(poll),
-    ...counts.map((votes, n) => `Answer "${answers[n]}": ${votes} ${votes === 1 ? 'vote' : 'votes'}`),
-  ].map(is)
-  if (!decision?.outcome) return told
-  const { notVoted, electors, election, winner, tiebreak, tied, carried, yes, of } = decision.outcome
-  const decidedBy =
-    (how: string, answer: number): Test =>
-    (line) =>
-      line.endsWith(` decided the tie ${how}: ${answers[answer]}`)
-  if (poll.hall && decision.outcome.hall) {
-    const { cast, voters } = decision.outcome.hall
-    const { enteredBy, confirmedBy } = poll.hall
-    const counted = `${cast} of ${voters}, entered by ${enteredBy}, confirmed by ${confirmedBy}`
-    told.splice(1, 0, is(`Question ${decision.number}: votes in the hall: ${counted}`))
-  }
-  told.push(is(`Question ${decision.number}: ${notVoted} of ${electors} did not vote`))
-  const { shares, thresholds } = decision.outcome
-  told.push(...(shares?.tally ?? []).map((one, n) => is(`Shares for "${answers[n]}": ${one}`)))
-  for (const one of thresholds ?? [])
-    told.push(begins(`Question ${decision.number} by ${one.by}: ${one.yes} of ${one.of}, `))
-  if (election?.ranked) {
-    const lots = lotsIn(election.ranked)
-    const electedAt = [...(poll.superseded ?? []), decision.outcome].map((one) => one.election?.elected ?? [])
-    return told.concat(
-      electedAt.flatMap((elected, n) => [
-        ...(n > 0 ? [decidedBy('by lot', lots[n - 1] ?? -1)] : []),
-        ...elected
-          .slice(electedAt[n - 1]?.length)
-          .map((name) => is(`Elected: ${answers[name]}, by the ranks`)),
-      ]),
-    )
-  }
-  if (election)
-    return told.concat(
-      election.elected.map((name) =>
-        election.drawn.includes(name) ? decidedBy('by lot', name) : begins(`Elected: ${answers[name]}, by `),
-      ),
-    )
-  if (winner !== null) return [...told, begins(`Chosen: ${answers[winner]}, `)]
-  if (!decision.roles || !decision.majority) return [...told, begins('No answer has the ')]
-  const sums = thresholds ? '' : `${yes} of ${of} `
-  if (!tied) return [...told, begins(`${carried ? 'Carried' : 'Not carried'}: ${sums}`)]
-  const how = tiebreak?.by === 'lot' ? 'by lot' : 'as the chair'
-  return [...told, begins('Tied: '), ...(tiebreak ? [decidedBy(how, tiebreak.answer)] : [])]
-}
 
 /** Whether the ballots have the keys that the record named before the vote. Not every record names the stamps' key. */
 function hasKeys({ ballots, decision }: MinutesPoll, texts: readonly string[]): boolean {

@@ -1,0 +1,116 @@
+// Computes each quorum of the minutes again, and compares it with what the record told members.
+
+import { boundOf, millionths } from '../../counting/shares.ts'
+import type { Census, Rules } from '../assembly/data.ts'
+import { countedIn, isQuorate } from '../voting/census.ts'
+import { quorumFor, quorumOf } from '../voting/needed.ts'
+import type { MinutesFacts, MinutesPoll } from './facts.ts'
+import { canonical } from './hashes.ts'
+import { postedLine } from './words.ts'
+
+const verdicts = String.raw`(?:at least (?<needed>\d+) are needed: there is (?:a|no) quorum|(?:second call: )?no quorum is needed|the quorum of the opening holds)`
+const counted = String.raw`(?<here>\d+) of (?<entitled>\d+) \([\d.]+ %\)`
+/** Whole lines are matched, because other system lines begin or end with what members write. */
+const censusLines = [
+  new RegExp(
+    String.raw`^Present or represented: ${counted}, (?<represented>\d+) of them represented; ${verdicts}$`,
+  ),
+  new RegExp(
+    String.raw`^Present: ${counted}; represented, and not counted: (?<represented>\d+); ${verdicts}$`,
+  ),
+  /^For the quorum count (?<here>\d+) of (?<entitled>\d+) members, with (?<shares>[\d.]+) of (?<all>[\d.]+) shares; shares needed: (?:more than|at least) [\d.]+, members needed: (?<needed>\d+); (?:there is (?:a|no) quorum|the quorum of the opening holds)$/,
+]
+
+type Stated = Partial<Record<'here' | 'entitled' | 'represented' | 'needed' | 'shares' | 'all', string>>
+
+function statedIn(line = ''): (Stated & { quorate: boolean }) | null {
+  const stated = censusLines.map((form) => form.exec(line)?.groups).find(Boolean)
+  return stated ? { ...stated, quorate: !line.endsWith('there is no quorum') } : null
+}
+
+/** The index of the line with which a question was put. Its census follows, and then its terms. */
+export function startOf(poll: MinutesPoll, texts: readonly string[]): number | null {
+  const [posted, terms] = [postedLine(poll), `Question ${poll.decision?.number} `]
+  const start = texts.findIndex(
+    (text, n) =>
+      text === posted &&
+      statedIn(texts[n + 1]) !== null &&
+      texts[n + (texts[n + 2]?.endsWith(' put this question without a quorum') ? 3 : 2)]?.startsWith(terms),
+  )
+  return start < 0 ? null : start
+}
+
+/** The meeting's own quorum with these people; null if the census does not ask for what the rules ask for. */
+function underRules({ quorum, call }: Rules, census: Census): Census | null {
+  const { by, need, atLeast = true, represented } = quorum ?? {}
+  const bound =
+    by === 'shares' && need && call === 1
+      ? boundOf(millionths(census.shares?.entitled ?? '0'), need, atLeast)
+      : null
+  const isSame =
+    census.call === call &&
+    (census.presentAlone === true) === (represented === false) &&
+    canonical(census.shares?.quorum ?? null) === canonical(bound)
+  const own = { ...census, needed: quorumOf({ quorum, call }, census.entitled) }
+  return isSame ? { ...own, quorate: isQuorate(own) } : null
+}
+
+export function isOpeningRight({ rules, opening }: MinutesFacts): boolean {
+  if (!opening) return true
+  const own = underRules(rules, opening)
+  return own?.quorate === opening.quorate && own.needed === opening.needed
+}
+
+function isStated(census: Census, line: string | undefined): boolean {
+  const { here, entitled, represented, needed, shares, all, quorate } = statedIn(line) ?? {}
+  const own = census.shares
+  const ownShares = own && millionths(own.present) + (census.presentAlone ? 0n : millionths(own.represented))
+  return (
+    quorate === census.quorate &&
+    Number(here) === countedIn(census) &&
+    Number(entitled) === census.entitled &&
+    Number(represented ?? census.represented) === census.represented &&
+    Number(needed ?? census.needed) === census.needed &&
+    (shares === undefined || (millionths(shares) === ownShares && all === own?.entitled))
+  )
+}
+
+/** Whether the census counts nobody but those who could vote, were barred, or had a holder who was barred. */
+function hasPeople({ mandates }: MinutesFacts, { decision, electors, standing }: MinutesPoll): boolean {
+  if (!decision || !electors || !standing) return true
+  const { census, barred } = decision
+  const unheld = mandates.filter(({ holder }) => barred.includes(holder)).length
+  return (
+    census.entitled === standing.roll.size &&
+    census.present + census.represented <= electors.length + barred.length + unheld
+  )
+}
+
+/** `start` is the index of the line with which the question was put. */
+export function isQuorumRight(
+  facts: MinutesFacts,
+  poll: MinutesPoll,
+  texts: readonly string[],
+  start: number,
+): boolean {
+  if (!poll.decision) return true
+  const { rules } = facts
+  const { census, majority } = poll.decision
+  const own = underRules(rules, census)
+  if (!own || !isStated(census, texts[start + 1]) || !hasPeople(facts, poll)) return false
+  const follows = (quorate: boolean): boolean => {
+    const asked = quorumFor(majority, { ...own, quorate }, countedIn(own))
+    return asked.quorate === census.quorate && asked.needed === census.needed
+  }
+  // A question that needs more than the meeting says "no quorum" although the meeting has one.
+  const hadQuorum = (line: string): boolean => {
+    const stated = statedIn(line)
+    return (
+      stated !== null && (stated.quorate || Number(stated.here) >= quorumOf(rules, Number(stated.entitled)))
+    )
+  }
+  return (
+    follows(own.quorate) ||
+    (rules.quorum?.at === 'opening' && texts.slice(0, start).some(hadQuorum) && follows(true))
+  )
+}

@@ -21,6 +21,7 @@ import { shortenPolls } from '../support/short-polls.ts'
 import { until } from '../support/until.ts'
 import { changeAt, leavesOf, signedAgain, verifyBoth } from '../support/verifiers.ts'
 import { recount } from '../../src/meeting/minutes/recount.ts'
+import { areTold } from '../../src/page/client/meeting/member/results.ts'
 
 const v1 = { protocols: ['plenum.v1'] }
 const inHall = 'This vote is cast in the hall, not online'
@@ -413,6 +414,13 @@ test('votes in the hall are added to those cast online, and the minutes prove th
       '(in the hall, on paper)',
     ])
       assert.ok(typeof said === 'string' ? text.includes(said) : said.test(text), `${said} in ${text}`)
+  })
+
+  await t.test('the record tells every result as a member was sent it', () => {
+    const results = member.frames.flatMap((frame) => (frame.type === 'pollend' ? [frame.data] : []))
+    const texts = file.lines.flatMap(({ sender, text }) => (sender === null ? [text] : []))
+    assert.ok(results.length > 12)
+    for (const result of results) assert.ok(areTold([result as never], [], texts), result.question)
   })
 
   await t.test('where few were on paper, the minutes have only the sum, and who agreed', async () => {

@@ -21,7 +21,8 @@ export const crowdOf = (limit: number): Crowd => ({
 /** Updates `crowd` from the attendee count. */
 export function countCrowd({ crowd, attendees: { size } }: Pick<Meeting, 'attendees' | 'crowd'>): void {
   if (size > crowd.limit) crowd.isOne = true
-  if (size === 0) crowd.isOne = false
+  // Pages learn of a crowd from its count, so the next one has to be told anew.
+  if (size === 0) Object.assign(crowd, { isOne: false, told: 0 })
   if (crowd.isOne && Math.abs(size - crowd.told) >= crowd.told * worthTelling) crowd.told = size
 }
 

@@ -90,6 +90,10 @@ export type State = Reading &
     /** The highest poll id seen, so that a repeated poll is not taken for a new one. */
     newestPoll: number
     result: Result | null
+    /** Every result that the page was sent, for comparing with the record at the end. */
+    results: readonly Result[]
+    /** Whether the page may have been sent only the lines that members get in a crowd. */
+    wasInCrowd: boolean
     /** The last poll whose end the page saw, and the item that was under way then. */
     endedDuring: { poll: number; item: number | null } | null
     /** Null in a meeting without rules. */
@@ -151,6 +155,8 @@ export function firstState({ queue, refusals, seen, looking }: Given): State {
     vote: null,
     newestPoll: 0,
     result: null,
+    results: [],
+    wasInCrowd: false,
     endedDuring: null,
     assembly: null,
     mandates: [],
@@ -189,6 +195,10 @@ export function firstState({ queue, refusals, seen, looking }: Given): State {
 /** Pairs a monotonic time with the server's time. It is valid only after the welcome. */
 export const momentAt = ({ skew }: State, steady: number): Moment => ({ steady, server: steady - skew })
 
+/** Each reconnection brings the last result again. */
+const withResult = (results: readonly Result[], result: Result | null): readonly Result[] =>
+  !result || JSON.stringify(result) === JSON.stringify(results.at(-1)) ? results : [...results, result]
+
 function welcome(state: State, data: Welcome, now: number): State {
   const { you, meeting, timezone, utcOffset, vote, result, limits, rememberedSeconds } = data
   const sameZone = state.clock.zone.name === timezone && state.wasIn
@@ -199,6 +209,7 @@ function welcome(state: State, data: Welcome, now: number): State {
     clock: sameZone ? state.clock : new WallClock(zoneOf(timezone, utcOffset)),
     joining: { poll: null, vote, mandates: [], details: noDetails, hall: {} },
     result,
+    results: withResult(state.results, result),
     lobby: [],
     isGuest: false,
     limits,
@@ -225,19 +236,23 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
       return { ...state, people }
     }
     case 'here':
-      return { ...state, here: frame.data.count }
+      return { ...state, here: frame.data.count, wasInCrowd: true }
     case 'present':
       return { ...state, present: frame.data }
     case 'absent':
       return { ...state, absent: frame.data }
-    case 'meeting':
-      return { ...state, meeting: frame.data }
+    case 'meeting': {
+      const next = { ...state, meeting: frame.data }
+      // Chairs are not told of a crowd, so one who has just lost that role cannot know.
+      return isChair(state) && !isChair(next) ? { ...next, wasInCrowd: true } : next
+    }
     case 'poll':
       return takePoll(state, frame.data, now)
     case 'pollend': {
       const present = state.here || state.people.size
       const endedDuring = { poll: frame.data.id, item: itemUnderWay(state) }
-      return dropLateVotes({ ...state, result: { ...frame.data, present }, endedDuring }, null)
+      const results = withResult(state.results, frame.data)
+      return dropLateVotes({ ...state, result: { ...frame.data, present }, results, endedDuring }, null)
     }
     case 'message':
       return takeLines(state, [frame.data], dayOf)

@@ -77,10 +77,14 @@ export function CheckCode({ code }: { code: string }): JSX.Element {
   )
 }
 
-async function check({ meeting, log }: State, seal: Seal): Promise<Computed> {
+async function check(state: State, seal: Seal): Promise<Computed> {
+  const { meeting, log } = state
   const answer = await fetch(`${minutesAddress}.lines.json`, { cache: 'no-store' })
   if (!answer.ok || !meeting) return { type: 'unknown' }
-  return await computeDigest(meeting.id, seal, (await answer.json()) as SealedLine[], linesAfter(log, 0))
+  return await computeDigest(meeting.id, seal, (await answer.json()) as SealedLine[], {
+    ...state,
+    lines: linesAfter(log, 0),
+  })
 }
 
 /** Says whether this page has computed the check code itself, or has only the server's word. */

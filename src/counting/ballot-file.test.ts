@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { readBlt, writeBlt } from './blt.ts'
-import { readRanksCsv } from './ranks-csv.ts'
+import { isPrefLib, readPrefLib } from './preflib.ts'
+import { rowsOf } from './table/csv.ts'
+import { readTable } from './table/table.ts'
+
+const readRanksCsv = (text: string) => readTable(rowsOf(text)).elections[0]
 
 const papersIn = ({ papers }: ReturnType<typeof readBlt>) =>
   papers.map(({ weight, paper }) => [weight, ...paper])
@@ -73,6 +77,25 @@ test('a written BLT file has equal papers on one line, and no name breaks out of
   const text = writeBlt({ title: 'Board', names, seats: 2, withdrawn: [0], places: 0, papers })
   assert.equal(text, `3 2\n-1\n1 0\n1 1=2 0\n2 3 2 0\n0\n"Ada 'A'"\n"Bo 1 0"\n"Cy"\n"Board"\n`)
   assert.equal(readBlt(text).papers.length, 3)
+})
+
+test('PrefLib’s orders are read in both of its forms, and a file that was cut short is refused', () => {
+  const names = ['Ada', 'Bo', 'Cy'].map((name, n) => `# ALTERNATIVE NAME ${n + 1}: ${name}`).join('\n')
+  const newer = `# TITLE: Board\n# DATA TYPE: toi\n# NUMBER VOTERS: 5\n${names}\n4: 2,1\n1: 3, {1, 2}\n`
+  for (const text of [newer, '3\n1,Ada \n2,Bo\n3,Cy\n5,5,2\n4,2,1\n1,3,{1,2}\n']) {
+    const file = readPrefLib(text)
+    assert.deepEqual(
+      [isPrefLib(text), file.names, ...papersIn(file)],
+      [true, ['Ada', 'Bo', 'Cy'], [4n, 2, 1, 0], [1n, 2, 2, 1]],
+    )
+  }
+  assert.equal(isPrefLib(plain.replace(/"(Ada|Bo|Cy)"/g, '# ALTERNATIVE NAME 1: $1')), false)
+  for (const [from, to, message] of [
+    ['4: 2,1\n', '', /^line 3: this line announces 5 papers, and the file has 1$/],
+    ['4: 2,1', '4: 2,7', /^line 7: "7" is not the number of an alternative$/],
+    ['toi', 'cat', /^line 2: the type "cat" has no orders/],
+  ] as const)
+    assert.throws(() => readPrefLib(newer.replace(from, to)), { message })
 })
 
 const table = 'Ada,Bo,Cy\n2,1,\n,,1\n'

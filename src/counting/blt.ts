@@ -1,11 +1,10 @@
 // The BLT format (docs/chair/counting.md).
-import { type BallotFile, BrokenFile, refuseTooMany, shown } from './ballot-file.ts'
+import { type BallotFile, BrokenFile, refuseTooMany, shown, weighed, weightIn } from './ballot-file.ts'
 import { decimal } from './decimal.ts'
 import type { Ranks } from './ranked.ts'
 
 type Line = Readonly<{ number: number; text: string }>
 
-const maxPlaces = 6
 const nameInComment = /^#\s*ALTERNATIVE NAME \d+:/
 
 /** Yields the lines that say something. A spreadsheet pads them with separators. */
@@ -42,14 +41,12 @@ function candidateOf(word: string, line: Line, candidates: number): number {
 function readPaper(line: Line, candidates: number): { paper: Ranks; units: string; fraction: string } {
   // A paper may begin with its own name in brackets.
   const [weight = '', ...words] = wordsOf({ ...line, text: line.text.replace(/^\([^)]*\)/, '') })
-  const [, units, fraction = ''] = /^(\d{1,15})(?:\.(\d+))?$/.exec(weight) ?? []
-  if (units === undefined) {
+  const times = weightIn(weight, line.number)
+  if (!times) {
     const hint =
       weight.startsWith('"') || /^\p{L}/u.test(weight) ? '; a line "0" must come before the names' : ''
     throw new BrokenFile(line.number, `${shown(weight)} is not a number of papers${hint}`)
   }
-  if (fraction.length > maxPlaces)
-    throw new BrokenFile(line.number, `a weight has at most ${maxPlaces} decimals`)
   if (words.pop() !== '0') throw new BrokenFile(line.number, 'a paper must end with 0')
   const paper = Array<number>(candidates).fill(0)
   for (const [index, word] of words.entries()) {
@@ -60,7 +57,7 @@ function readPaper(line: Line, candidates: number): { paper: Ranks; units: strin
       paper[candidate] = index + 1
     }
   }
-  return { paper, units, fraction: /^0*$/.test(fraction) ? '' : fraction }
+  return { paper, ...times }
 }
 
 const quotedIn = (text: string): string[] =>
@@ -119,19 +116,12 @@ export function readBlt(text: string): BallotFile {
   const rest: Line[] = []
   for (const one of lines) if (rest.push(one) > candidates) break
   const names = readNames(rest, candidates, line.number)
-  const places = read.reduce((most, { fraction }) => Math.max(most, fraction.length), 0)
-  const papers = read.map(({ paper, line, units, fraction }) => ({
-    paper,
-    line,
-    weight: BigInt(units + fraction.padEnd(places, '0')),
-  }))
   return {
     title: names[candidates] ?? null,
     names: names.slice(0, candidates),
     seats,
     withdrawn,
-    places,
-    papers,
+    ...weighed(read),
   }
 }
 

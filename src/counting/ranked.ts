@@ -80,6 +80,12 @@ export function hasEqualRanks(ranks: Ranks): boolean {
   return new Set(given).size < given.length
 }
 
+/** A paper without its first rank that several names share, and without all after it. */
+export function upToOvervote(ranks: Ranks): Ranks {
+  const shared = Math.min(...ranks.filter((rank, one) => rank > 0 && ranks.indexOf(rank) < one))
+  return ranks.map((rank) => (rank < shared ? rank : 0))
+}
+
 /** A paper as a list of candidates, best first. */
 export type Preferences = Readonly<{ order: readonly number[]; weight: bigint }>
 

@@ -48,7 +48,8 @@ test('what cannot be counted ends with status 2 and the cause', async () => {
   for (const [content, flags, message] of [
     [file, '', /count takes FILE -method/],
     [file, '-method borda', /count takes FILE -method/],
-    [file, '-method scottish', /line 3: this paper has equal ranks/],
+    [file, '-method scottish -best highest', /are for tables/],
+    [file, '-method scottish -question 2', /-question takes a number from 1 to 1/],
     [file, '-method scottish -unranked last', /-unranked does not apply to scottish/],
     [file, '-method schulze -seats 3', /3 seats cannot be filled from 2 candidates/],
     [file, '-method schulze -seats 0', /-seats takes a number from 1/],
@@ -59,6 +60,50 @@ test('what cannot be counted ends with status 2 and the cause', async () => {
     assert.deepEqual([code, stdout], [2, ''])
     assert.match(stderr, message)
   }
+})
+
+const ordinary = (name: string, ...flags: string[]) =>
+  runPlenum(['count', `test/files/ordinary/10-${name}.csv`, ...flags])
+
+test('higher numbers that seem to mean better get a warning, and a flag turns them round', async () => {
+  const { stdout } = await ordinary('higher-is-better', '-method', 'schulze')
+  assert.match(stdout, /^1 is read as the best\..*Elected: "Cy" \(3\)\n\nWarning: .*-best highest\.$/s)
+  const turned = await ordinary('higher-is-better', '-method', 'schulze', '-best', 'highest')
+  assert.match(turned.stdout, /^The highest number is read as the best\..*Elected: "Ada" \(1\)$/s)
+})
+
+test('two offices in one file are two elections', async () => {
+  const { stdout } = await ordinary('two-questions', '-method', 'schulze')
+  assert.match(
+    stdout,
+    /^The file has 2 questions.*Question 1: "Chair".*Elected: "Ada".*Question 2: "Treasurer".*Elected: "Cy"/s,
+  )
+  const { questions } = JSON.parse((await ordinary('two-questions', '-method', 'schulze', '-json')).stdout)
+  const second = JSON.parse(
+    (await ordinary('two-questions', '-method', 'schulze', '-json', '-question', '2')).stdout,
+  )
+  assert.deepEqual(
+    [questions.map(({ title }) => title), second.candidates],
+    [
+      ['Chair', 'Treasurer'],
+      ['Cy', 'Di'],
+    ],
+  )
+})
+
+test('a paper with an overvote counts up to it, and is named', async () => {
+  const { stdout } = await ordinary('one-overvote', '-method', 'scottish')
+  assert.match(stdout, /Overvotes: 1 \(line 3\).*3\.00000 {2}"Ada" \(1\): elected/s)
+  const file = '4 1\n-4\n4 1 0\n3 2 0\n2 3 1=2 0\n1 1=2 3 0\n1 2=4 0\n1 1 0\n0\nAda\nBo\nCy\nDi\n'
+  const { overvotes, blank, stages } = JSON.parse(
+    (await count('over.blt', file, '-method', 'scottish', '-json')).stdout,
+  )
+  assert.deepEqual([overvotes, blank, stages[1].slice(0, 2)], [[5, 6], 1, ['5.00000', '4.00000']])
+})
+
+test('a form’s export counts as it comes', async () => {
+  const { stdout } = await ordinary('ranks-form', '-method', 'scottish')
+  assert.match(stdout, /^Columns that are left out: "Timestamp"\..*Elected: "Ada" \(1\)$/s)
 })
 
 // Real elections are other people's data, and so are not in the repository. PLENUM_BALLOTS names their folder.
@@ -79,7 +124,7 @@ test(
         if (unranked === 'no opinion') flags.push('-unranked', 'no-opinion')
         const found = JSON.parse((await runPlenum(['count', join(real, name), ...flags])).stdout)
         const what = `${name} by ${method}`
-        assert.equal(found.papers, papers, what)
+        assert.deepEqual([found.papers, found.warnings], [papers, []], what)
         for (const { winners, stages, order, pairwise } of results as Record<string, unknown>[]) {
           assert.deepEqual(found.elected, winners, what)
           if (stages) assert.deepEqual(found.stages, stages, what)

@@ -1,10 +1,22 @@
 // What `plenum count` prints. Candidates are numbered from 1 here, as in the file.
-import type { BallotFile } from '../../counting/ballot-file.ts'
+import type { BallotFile, Elections } from '../../counting/ballot-file.ts'
 import { decimal, sum } from '../../counting/decimal.ts'
 import type { RankedCount, SettledTie, Stage, Tie } from '../../counting/ranked.ts'
 import { printable } from '../../edge/printable.ts'
 
-export type Counted = Readonly<{ file: BallotFile; method: string; seats: number; count: RankedCount }>
+export type Counted = Readonly<{
+  file: BallotFile
+  /** Its number, if the file has several. */
+  question: number | null
+  method: string
+  seats: number
+  count: RankedCount
+  /** The lines whose papers have equal ranks, and count only up to these. */
+  overvotes: readonly number[]
+}>
+
+/** `questions` is the number of those in the file. */
+type Report = Omit<Elections, 'elections'> & Readonly<{ questions: number; counts: readonly Counted[] }>
 
 const numbers = (candidates: readonly number[]): number[] => candidates.map((one) => one + 1)
 
@@ -16,10 +28,19 @@ function totalsOf({ papers, places, withdrawn }: BallotFile): { papers: string; 
   return { papers: total(papers), blank: total(blank) }
 }
 
-export function asJson({ file, method, seats, count }: Counted): string {
+export function asJson({ counts, notes, warnings }: Report): string {
+  const [only, ...others] = counts.map(fieldsOf)
+  return JSON.stringify({
+    ...(others.length === 0 ? only : { questions: [only, ...others] }),
+    notes,
+    warnings,
+  })
+}
+
+function fieldsOf({ file, method, seats, count, overvotes }: Counted): object {
   const { stages, pairs, order, tie } = count
   const { papers, blank } = totalsOf(file)
-  return JSON.stringify({
+  return {
     method,
     title: file.title,
     candidates: file.names,
@@ -40,7 +61,8 @@ export function asJson({ file, method, seats, count }: Counted): string {
     })),
     ...(pairs && { pairs }),
     ...(order && { order: numbers(order) }),
-  })
+    overvotes,
+  }
 }
 
 /** Lines up the columns: the last to the left, the others to the right. */
@@ -64,7 +86,25 @@ const grounds: Record<SettledTie['by'], string> = {
   order: 'as the first in the file, since every choice elects the same candidates',
 }
 
-export function asText({ file, method, seats, count }: Counted): string {
+export function asText({ counts, questions, notes, warnings }: Report): string {
+  const several =
+    questions > 1 ? [`The file has ${questions} questions, and each is an election of its own.`] : []
+  // A warning comes last, where the result is looked for.
+  return [[...several, ...notes], ...counts.map(linesOf), warnings.map((text) => `Warning: ${text}`)]
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.join('\n'))
+    .join('\n\n')
+}
+
+const maxNamed = 20
+
+function overvoteLine(lines: readonly number[]): string {
+  const more = lines.length > maxNamed ? ` and ${lines.length - maxNamed} more` : ''
+  const where = `${lines.length === 1 ? 'line' : 'lines'} ${lines.slice(0, maxNamed).join(', ')}${more}`
+  return `Overvotes: ${lines.length} (${where}). Such a paper counts up to its first equal ranks, and is blank if it begins with them.`
+}
+
+function linesOf({ file, question, method, seats, count, overvotes }: Counted): string[] {
   const name = (one: number): string => `${printable(file.names[one] ?? '')} (${one + 1})`
   const list = (some: readonly number[]): string => some.map(name).join(', ')
   const standing = file.names.map((_, one) => one).filter((one) => !file.withdrawn.includes(one))
@@ -100,11 +140,15 @@ export function asText({ file, method, seats, count }: Counted): string {
     ]),
   ]
   const { papers, blank } = totalsOf(file)
+  const title = [question && `Question ${question}`, file.title && printable(file.title)]
+    .filter(Boolean)
+    .join(': ')
   const lots = numbers(settled.filter(({ by }) => by === 'lot').map(({ picked }) => picked))
   return [
-    ...(file.title ? [printable(file.title)] : []),
+    ...(title === '' ? [] : [title]),
     `Method: ${method}. Seats: ${seats}. Papers: ${papers}, of which blank: ${blank}.`,
     ...(file.withdrawn.length > 0 ? [`Withdrawn: ${list(file.withdrawn)}`] : []),
+    ...(overvotes.length > 0 ? [overvoteLine(overvotes)] : []),
     ...count.stages.flatMap(stageLines),
     ...(pairLines ?? []),
     '',
@@ -115,8 +159,8 @@ export function asText({ file, method, seats, count }: Counted): string {
     ...(tie
       ? [
           `The count stops at a tie of ${list(tie.among)}: a lot must decide ${stakes[tie.for]}.`,
-          `Draw it, and count again with -lots ${[...lots, 'NUMBER'].join(',')}`,
+          `Draw it, and count again with ${question ? `-question ${question} ` : ''}-lots ${[...lots, 'NUMBER'].join(',')}`,
         ]
       : []),
-  ].join('\n')
+  ]
 }

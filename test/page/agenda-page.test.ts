@@ -79,6 +79,26 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     await assertRows(chair, [`1 ${fees}`, '2 Trip'])
   })
 
+  test('the preview shows each motion’s majority, asks where it is unsure, and keeps the answer', async (t) => {
+    const { chair } = await begin(t)
+    await press(button(chair, 'Write the agenda'))
+    await chair.keyboard.insertText(
+      '1. Änderung von § 5 der Satzung\n2. Amendment to Rule 4\n3. To elect the committee',
+    )
+    const unsure = chair.getByText(/^Does this change the statutes/)
+    await unsure.waitFor()
+    assert.equal(await chair.getByLabel('Majority for “Änderung').inputValue(), 'statutes')
+    await lookAt(chair, 'agenda-paste-majorities')
+    await chair.getByLabel('Majority for “Amendment').selectOption('ordinary')
+    await unsure.waitFor({ state: 'detached' })
+    await press(button(chair, 'Add 3 items'))
+    await assertRows(chair, [
+      '1 Änderung von § 5 der Satzung Motion two thirds',
+      '2 Amendment to Rule 4 Motion more than half',
+      '3 To elect the committee Election: 1 seat, 0 names most votes',
+    ])
+  })
+
   test('an item becomes a motion or a secret election without scrolling, and Cancel keeps nothing', async (t) => {
     const { meeting, other, chair } = await begin(t, [{ title: 'Annual fee' }, { title: 'The board' }])
     await press(button(chair, '1 Annual fee'))

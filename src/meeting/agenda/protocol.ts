@@ -74,6 +74,7 @@ const ImportedFields = v.object(
   {
     ...ProposalFields.entries,
     kind: v.exactOptional(v.picklist(['report', 'motion', 'election', 'other'], invalid('kind'))),
+    draft: v.exactOptional(Draft),
   },
   ProposalFields.message,
 )

@@ -18,7 +18,9 @@ import { pairUp } from '../agenda/invitation/replace.ts'
 import { difference, itemOf, maxItems } from '../agenda/items.ts'
 import { ProposalFields } from '../agenda/protocol.ts'
 import { agendaStore } from '../agenda/store.ts'
-import type { Agenda } from '../agenda/types.ts'
+import { guess, majorityOn } from '../agenda/invitation/kinds.ts'
+import type { Agenda, Item } from '../agenda/types.ts'
+import type { Rules } from '../assembly/rules.ts'
 import { findMeeting } from './operate.ts'
 import { readAssembly } from '../store/assembly.ts'
 
@@ -57,7 +59,7 @@ function readItems(file: string): Read | string {
   for (const item of invitation.items) {
     const fields = readFields(ProposalFields, item)
     if (isRejection(fields)) return `has an item in line ${item.line} that cannot be taken: ${fields.text}`
-    items.push(fields)
+    items.push({ ...fields, kind: guess(item).kind })
   }
   return { invitation, items, encoding: decoded.encoding }
 }
@@ -75,12 +77,29 @@ function textLines(text: string): string[] {
   return lines.length > maxTextLines ? [...shown, `(${lines.length - maxTextLines} more lines)`] : shown
 }
 
+/** The kind of an item and the majority that its vote begins with, unless it is a plain item or has a prepared vote. */
+function kindLines(item: Item | undefined, { majorities }: Rules): string[] {
+  if (!item || item.draft) return []
+  const { matter, isUnsure } = guess(item)
+  const name = majorityOn(matter, majorities) ?? 'ordinary'
+  const { need = [], atLeast } = majorities[name] ?? {}
+  const said = [
+    ...(item.kind === 'other' ? [] : [item.kind]),
+    ...(item.kind === 'motion' ? [`${atLeast ? 'at least' : 'more than'} ${need.join('/')} (${name})`] : []),
+    ...(isUnsure || (matter && name === 'ordinary')
+      ? ['CHECK whether it changes the statutes or ends the association']
+      : []),
+  ]
+  return said.length > 0 ? [`item ${item.label}: ${said.join('; ')}`] : []
+}
+
 /** Says what was understood, with the numbers that the items get, and what else changes. */
 function describe(
   { invitation, items, encoding }: Read,
   before: Agenda,
   after: Agenda,
   replace: boolean,
+  rules: Rules,
 ): string {
   const { from, to, leftOut } = invitation
   const placed = replace ? pairUp(after, items) : after.slice(-items.length)
@@ -99,6 +118,7 @@ function describe(
   return [
     `read as ${encoding}, lines ${from} to ${to}${leftOut > 0 ? `; lines with other text, left out: ${leftOut}` : ''}`,
     ...listed,
+    ...placed.flatMap((item) => kindLines(item, rules)),
     ...before.filter(({ id }) => !itemOf(after, id)).map(({ title }) => `removed: ${printable(title)}`),
     ...(isRepeated
       ? ['some of these titles are on the agenda twice: -replace makes the file the whole agenda']
@@ -121,7 +141,7 @@ async function run(sql: Sql, { meeting, file, replace, preview }: Asked): Promis
     const before: Agenda = assembly.parts?.agenda ?? []
     const after = replace ? replaceItems(before, read.items) : appendItems(before, read.items, false)
     if (isRejection(after)) return failed(`nothing is imported: ${after.text}`)
-    const aside = describe(read, before, after, replace)
+    const aside = describe(read, before, after, replace, assembly.rules)
     if (preview) return { text: `${aside}\nthis is a preview: nothing is changed`, ok: true }
     await agendaStore.write(tx, meeting, difference(before, after))
     return { text: `items on the agenda of meeting ${meeting}: ${after.length}`, ok: true, aside }
@@ -134,7 +154,7 @@ export const agendaCommand: DoorCommand<Asked> = {
   args: 'MEETING FILE',
   help: 'import the agenda (-preview, -replace)',
   manual:
-    "Finds the agenda in an invitation, which is plain text or Markdown, and adds its items to a meeting's agenda: the entries of its list with their sub-items, or its headings with the text under them. It shows them on standard error, and imports nothing if the text is ambiguous. With -preview it only prints them. With -replace the file becomes the whole agenda: items with the same title keep what was prepared for them, proposals that wait for the chair stay, and all others are removed. The meeting must have rules and must not be open yet. A running server picks up the items within seconds.",
+    "Finds the agenda in an invitation, which is plain text or Markdown, and adds its items to a meeting's agenda: the entries of its list with their sub-items, or its headings with the text under them. It shows them on standard error, each with the kind and the majority that its title suggests, and imports nothing if the text is ambiguous. With -preview it only prints them. With -replace the file becomes the whole agenda: items with the same title keep what was prepared for them, proposals that wait for the chair stay, and all others are removed. The meeting must have rules and must not be open yet. A running server picks up the items within seconds.",
   flags: {
     replace: { ...onOff, help: 'make the file the whole agenda' },
     preview: { ...onOff, help: 'print the items, and change nothing' },

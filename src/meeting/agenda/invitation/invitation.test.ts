@@ -41,6 +41,66 @@ test('agendas are read as editors, word processors and mail programs save them',
   }
 })
 
+test('invitations are read as they come from other programs and countries', () => {
+  const titlesOf = (text: string): string => read(text).replace(/ \[[^\]]*]/g, '')
+  const french = 'Rapport moral | Rapport financier | Élection du bureau'
+  for (const [name, expected] of Object.entries({
+    'caption-unknown.md': 'Opening | Jaarrekening 2026 | Rondvraag',
+    'programme.md': french,
+    'two-meetings.txt': 'several 4 13',
+    'letters-past-i.txt':
+      "Call to Order | Roll Call | Approval of Minutes | Treasurer's Report | Committee Reports | Election of Directors | Old Business | New Business | Open Forum | Adjournment",
+    'degree-slash.txt': `${french}. | Modification des statuts.`,
+    'commas.txt': 'Accueil des participants | Rapport du trésorier | Budget 2027 | Élection du bureau.',
+    'notice-with-notes.txt':
+      'To approve the minutes of the last meeting. | To receive the accounts. | To elect the committee. | That the Articles be amended as set out in the appendix.',
+  }))
+    assert.equal(titlesOf(readFileSync(`test/files/ordinary/11-${name}`, 'utf8')), expected, name)
+  assert.equal(
+    read(readFileSync('test/files/ordinary/11-from-pdf.txt', 'utf8')),
+    'Welcome and apologies | Minutes of the last meeting | Report of the committee on the boathouse, the new pontoon and the financial consequences | Election of officers | Any other business',
+  )
+})
+
+test('the rules for these hold for other inputs too', () => {
+  const alphabet = Array.from('abcdefghijklmnopqrstuvwxy')
+  for (const [text, expected] of [
+    [
+      '# Årsmöte\n\n## Plats\n\nStugan.\n\n## Ärenden\n\n- Mötets öppnande\n- Val av styrelse\n\n## Fika\n\nEfteråt.',
+      'Mötets öppnande | Val av styrelse',
+    ],
+    [
+      '# Vuosikokous\n\nTervetuloa.\n\n## Esityslista\n\n- Avaus\n- Tilit\n- Vaalit\n\n## Paikka\n\nTalo.',
+      'several 5 7',
+    ],
+    ['## TOP 1 Eins\n## TOP 2 Zwei\n## Zweite Versammlung\n## TOP 1 Drei\n## TOP 2 Vier', 'several 1 4'],
+    ['## 1. Eins\n## 2. Zwei\n## Verschiedenes\n## Anfahrt\nMit dem Bus.', 'Eins | Zwei | Verschiedenes'],
+    [
+      alphabet.map((letter) => `${letter}) Punkt ${letter}`).join('\n'),
+      alphabet.map((letter) => `Punkt ${letter}`).join(' | '),
+    ],
+    ['1º/ Acta\n2º/ Cuentas', 'Acta | Cuentas'],
+    ['1°- Rapport\n2°- Quitus', 'Rapport | Quitus'],
+    [
+      'Soutuseura ry\n\n1. Kassen-\nund Prüfbericht\n2. Auﬂösung der Rück-\nlage\n\nSivu 1/2\nSoutuseura ry\n\n3. Wahl\nRunde 1 von 2\n4. Ende',
+      'Kassen- und Prüfbericht | Auflösung der Rücklage | Wahl [Runde 1 von 2] | Ende',
+    ],
+    [
+      'Hej!\n\nDagordning\nöppnande,\nbudget,\növriga frågor\n\nVälkomna',
+      'öppnande | budget | övriga frågor',
+    ],
+    [
+      'Wir laden ein:\n\n1. Bericht\n2. Wahlen\n\nDer Vorstand\n\nHinweise\n1. Ausweis\n2. Vollmacht',
+      'Bericht | Wahlen',
+    ],
+    [
+      'ORDEN DEL DÍA\n\nPrimero. Lectura y aprobación del acta de la\nasamblea anterior.\nSEGUNDO.- Cuentas.\nTercero: Ruegos.\n\nEl secretario',
+      'Lectura y aprobación del acta de la asamblea anterior. | Cuentas. | Ruegos.',
+    ],
+  ])
+    assert.equal(read(text), expected, text)
+})
+
 test('numbers and bullets of every usual form are taken off', () => {
   const forms =
     '@. |@) |(@) |@.) |@: |@ - |@/ |@° |@\t|@ |@.|TOP @ |TOP @: |Top @. |TOP@) |§ @ |§@. |@ § |Punkt @ – |Point n° @ : |Item @. |- TOP @: |**@.** |@\\. |TOP @\n|> @. |## @. '

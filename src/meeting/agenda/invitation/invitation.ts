@@ -9,6 +9,7 @@ import {
   isTableHead,
   isGreeting,
   isLabel,
+  isSignature,
   mentionsAgenda,
   namesMeeting,
 } from './words.ts'
@@ -112,7 +113,15 @@ function fromOnly(text: Text, lists: readonly List[]): Found | Doubt {
 
 /** Chooses among lists that nothing announces. */
 function fromLists(text: Text): Found | Doubt {
-  const lists = text.lists.filter((_, at) => !isAnnex(leadOf(text, at).at(-1)?.text ?? ''))
+  const signed = text.lists.findIndex(
+    (_, at) => at > 0 && leadOf(text, at).some((line) => isSignature(line.text)),
+  )
+  const most = Math.max(...text.lists.slice(0, Math.max(0, signed)).map(({ entries }) => businessIn(entries)))
+  // Notes stand below the signature, but so may the agenda.
+  const isNotes = ({ entries }: List, at: number): boolean => at >= signed && businessIn(entries) * 2 < most
+  const lists = text.lists.filter(
+    (list, at) => !isAnnex(leadOf(text, at).at(-1)?.text ?? '') && !isNotes(list, at),
+  )
   const usual = lists.filter(({ entries }) => businessIn(entries) > 0)
   const numbered = lists.filter(isNumbered)
   if (usual.length > 0)
@@ -147,10 +156,11 @@ function fromPlain(lines: readonly Line[]): Found | Doubt {
   if (written.length === 1 && (written[0]?.text.length ?? 0) <= maxTitle) return fromLines(written)
   const start = written.findIndex(isCaption)
   const [first, second] = written
-  const isList = (some: readonly Line[]): boolean =>
+  const isList = (some: readonly Line[], hasCommas = false): boolean =>
     some.length > 0 &&
     some.every(
-      ({ text }, at) => text.length <= maxTitle && !isGreeting(text) && (at === 0 || !text.endsWith(',')),
+      ({ text }, at) =>
+        text.length <= maxTitle && !isGreeting(text) && (at === 0 || hasCommas || !text.endsWith(',')),
     ) &&
     !some.some(({ text }) => /\p{Ll}{3}[.!] \p{Lu}.{40}/u.test(text))
   // "Agenda" is an item too, of lines that begin with the opening.
@@ -168,7 +178,24 @@ function fromPlain(lines: readonly Line[]): Found | Doubt {
   if (block.some(({ marker }) => marker) && block.some((line) => !line.marker && isProse(line)))
     return doubt('none')
   const isEven = block.every(isProse) || !block.some(({ text }) => text.length > 40 && /[.!]$/.test(text))
-  return (block.length > 1 || block[0]?.marker) && isList(block) && isEven ? fromLines(block) : doubt('none')
+  // A comma after one line wraps a sentence. After every line it ends an entry.
+  const hasCommas = block.every(
+    ({ text }, at) =>
+      text.endsWith(',') === at < block.length - 1 && (/^\p{Lu}/u.test(text) || !text.includes(', ')),
+  )
+  return (block.length > 1 || block[0]?.marker) && isList(block, hasCommas) && isEven
+    ? fromLines(block)
+    : doubt('none')
+}
+
+/** The lists that are more like an agenda than the headings are, under a heading that may be its caption in other words. */
+function underSection(text: Text, headings: readonly Line[]): List[] {
+  return text.lists.filter(({ first, entries }) => {
+    const heading = headings.findLast(({ number }) => number < first.number)
+    if (!heading || isBusiness(heading.text)) return false
+    const least = mentionsAgenda(heading.text) ? 1 : 2
+    return businessIn(entries) >= Math.max(least, businessIn(headings) + 1)
+  })
 }
 
 function find(lines: readonly Line[]): Found | Doubt {
@@ -201,10 +228,20 @@ function find(lines: readonly Line[]): Found | Doubt {
     if (running.length > 0) return fromOnly(text, running)
     const rival = early.find((one) => isNumbered(one) || usual.includes(one))
     if (rival && !isCaptioned) return doubt('several', [rival.first, first])
-    if (isCaptioned || businessIn(headings) > 0 || numberedOf(headings).length > 0)
+    const numbered = numberedOf(headings)
+    const starts = numbered.filter(
+      ({ marker }, at) => at === 0 || (marker?.value === 1 && (numbered[at - 1]?.marker?.value ?? 0) > 1),
+    )
+    if (starts.length > 1) return doubt('several', starts)
+    const sections = isCaptioned || numbered.length > 0 ? [] : underSection(text, headings)
+    if (sections.length > 0) return fromOnly(text, sections)
+    if (isCaptioned || businessIn(headings) > 0 || numbered.length > 0)
       return fromHeadings(lines, headings, end)
     if (inSentence.length > 0 || usual.length > 0)
       return fromOnly(text, inSentence.length > 0 ? inSentence : usual)
+    // No word is known. A letter with sections and a long list may have either as its agenda.
+    const long = text.lists.find(({ entries }) => entries.length > 2)
+    if (long && lines.slice(0, first.number - 1).some(isProse)) return doubt('several', [first, long.first])
     if (!lines.some(({ text }) => isGreeting(text)) && !headings.some(isCaption))
       return fromHeadings(lines, headings, end)
     if (!list) return headings.some(isCaption) ? fromPlain(lines) : doubt('none')

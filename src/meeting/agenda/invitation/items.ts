@@ -1,6 +1,6 @@
 import { type Line, linksOf, shown } from './lines.ts'
 import { isWrapped, type List } from './lists.ts'
-import { isAnnex } from './words.ts'
+import { isAnnex, isBusiness } from './words.ts'
 
 /** An item as the invitation has it. `number` is its number there, if it has one; `line` is where it begins. */
 export type Invited = { title: string; text: string; number: number | null; line: number }
@@ -24,6 +24,18 @@ function itemOf(line: Line, whole: string, texts: readonly string[], number: num
 /** The lines after `line`, up to the one with the number `end`. */
 const below = (lines: readonly Line[], line: Line, end: number): Line[] => lines.slice(line.number, end)
 
+/** Joins wrapped lines, and the halves of a word that was divided. In "Kassen- und Prüfbericht" none was. */
+const unwrapped = (lines: readonly string[]): string =>
+  lines
+    .join('\n')
+    .replace(
+      /(?<=\p{Ll}{2})(?<![Vv]ice|self)-\n(?!(?:und|oder|bzw|sowie|och|eller|and|or|en|of)\b)(?=\p{Ll})/gu,
+      '',
+    )
+    .replace(/(?<=[Vv]ice-|self-)\n/g, '')
+    .replaceAll('\n', ' ')
+    .trim()
+
 /** Each entry is an item. Its sub-items, and whatever else stands before the next one, are its text. */
 export function fromList(lines: readonly Line[], { entries, end, first, last }: List): Found {
   const isCounted = first.marker.isArabic && first.marker.value !== last.marker.value
@@ -36,7 +48,7 @@ export function fromList(lines: readonly Line[], { entries, end, first, last }: 
     for (let line = body[taken]; line && isWrapped(body[taken - 1] ?? entry, line); line = body[++taken])
       title.push(line.text)
     const texts = body.slice(taken).filter(({ level }) => level === 0)
-    return itemOf(entry, title.join(' ').trim(), texts.map(shown), isCounted ? entry.marker.value : null)
+    return itemOf(entry, unwrapped(title), texts.map(shown), isCounted ? entry.marker.value : null)
   })
   return { items, end }
 }
@@ -53,7 +65,7 @@ export function numberedOf(headings: readonly Line[]): Line[] {
 
 /**
  * Each heading is an item, and what stands under it is its text. Where headings are numbered, those between them
- * are text, and annexes are left out.
+ * are text, and the first one after them that is no usual item ends the agenda.
  */
 export function fromHeadings(lines: readonly Line[], headings: readonly Line[], limit: number): Found {
   const numbered = numberedOf(headings)
@@ -61,7 +73,7 @@ export function fromHeadings(lines: readonly Line[], headings: readonly Line[], 
   const after = last
     ? headings.filter(({ number, level }) => number > last.number && level <= last.level)
     : []
-  const end = (after.find(({ text }) => isAnnex(text))?.number ?? limit + 1) - 1
+  const end = (after.find(({ text }) => isAnnex(text) || !isBusiness(text))?.number ?? limit + 1) - 1
   const chosen = last ? [...numbered, ...after.filter(({ number }) => number <= end)] : headings
   const items = chosen.map((heading, at) => {
     const { marker, text } = heading

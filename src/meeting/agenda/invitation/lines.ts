@@ -1,4 +1,5 @@
-import { isLabel, isMonth } from './words.ts'
+import { withoutPageBreaks } from './pages.ts'
+import { isLabel, isMonth, ordinalOf } from './words.ts'
 
 /** A number or a bullet. Lines of one list have the same `style`; `value` is null for a bullet. */
 export type Marker = { style: string; value: number | null; isArabic: boolean; rest: string }
@@ -53,7 +54,7 @@ const word =
 const part = /^(?:\.\d|\.? ?[a-z][.)]|[a-z]\b)/
 const separator = /^\s?(?:\.?º[.)]?-?|\.-|\.?\)|[.:°/–—-])?\s?(?:[:–—-]\s)?/
 const arabic =
-  /^(\(?)(\d{1,3})(?:\s?(\.?º\.?-|\.?º|\.-|\.?\)|[.:°/§–—-])[.)]?(?!\d|(?<=-)\p{Ll})|(?=(\s|$)))\s?(?:[–—-]\s)?/u
+  /^(\(?)(\d{1,3})(?:\s?(\.?º\.?-|[°º] ?[/-]|\.?º|\.-|\.?\)|[.:°/§–—-])[.)]?(?!\d|(?<=-)\p{Ll})|(?=(\s|$)))\s?(?:[–—-]\s)?/u
 const lettered = /^(\(?)([a-z]|[A-Z]|[ivx]{2,6}|[IVX]{2,6})(\.?\)|\.(?=\s)|\s[–-](?=\s))\s?/
 
 function romanOf(letters: string): number {
@@ -84,6 +85,9 @@ function numberOf(text: string): Marker | null {
       isArabic: true,
       rest,
     }
+  const [spelt = '', ordinal = ''] = /^(\p{L}{5,10}) ?(?:\.?[-–]|[.:)])\s/u.exec(text) ?? []
+  if (ordinalOf(ordinal) > 0)
+    return { style: 'ordinal', value: ordinalOf(ordinal), isArabic: true, rest: text.slice(spelt.length) }
   const [all = '', bracket, letters, end] = lettered.exec(text) ?? []
   if (!letters) return null
   const isRoman = /^[ivx]+$/i.test(letters)
@@ -154,16 +158,34 @@ function frontMatter(raws: readonly string[]): number {
   return raws.findIndex((raw, at) => at > 0 && raw.trim() === fence) + 1
 }
 
-/** Splits a text into lines, and tells headings, numbers and bullets. Front matter and comments are empty lines. */
+/** I, V and X read as Roman numbers, but after H, U and W they are letters, unless II follows. */
+function continueLetters(lines: readonly Line[]): void {
+  const withLetters = lines.flatMap(({ marker, text, indent }) =>
+    marker && /^\(?[aAiI]\W/.test(marker.style)
+      ? [{ marker, indent, letters: /[a-z]+/i.exec(text)?.[0] ?? '' }]
+      : [],
+  )
+  const last = new Map<string, { value: number | null; indent: number }>()
+  for (const [at, { marker, indent, letters }] of withLetters.entries()) {
+    const style = marker.style.replace('i', 'a').replace('I', 'A')
+    const [before, value] = [last.get(style), Number.parseInt(letters, 36) - 9]
+    const isNext = before?.value === value - 1 && Math.abs(before.indent - indent) <= 1
+    if (isNext && withLetters[at + 1]?.letters.toLowerCase() !== 'ii') Object.assign(marker, { style, value })
+    last.set(marker.style, { value: marker.value, indent })
+  }
+}
+
+/** Splits a text into lines, and tells headings, numbers and bullets. Front matter, comments and page breaks are empty lines. */
 export function linesOf(source: string): Line[] {
   const raws = source
     // Normalizing takes time by the square of the accents on one letter.
     .replace(/\p{M}{31,}/gu, (marks) => marks.slice(0, 30))
     .normalize('NFC')
+    .replace(/[\ufb00-\ufb06]/g, (ligature) => ligature.normalize('NFKC'))
     .replace(/<!--[^]*?(?:-->|$)/g, (comment) => comment.replace(/[^\n]+/g, ''))
     .split(/\r\n|[\n\r\v\f\u2028\u2029]/)
   const skipped = frontMatter(raws)
-  const lines = raws.map((raw, at) => lineOf(at < skipped ? '' : raw, at + 1))
+  const lines = withoutPageBreaks(raws).map((raw, at) => lineOf(at < skipped ? '' : raw, at + 1))
   let isCode = false
   for (const [at, line] of lines.entries()) {
     const next = lines[at + 1]
@@ -176,5 +198,6 @@ export function linesOf(source: string): Line[] {
       next.raw = ''
     }
   }
+  continueLetters(lines)
   return lines
 }

@@ -31,7 +31,7 @@ export function isWrapped(before: Line, line: Line): boolean {
 
 /** Finds the list that a line continues. `since` is the number of the last line of prose before it. */
 function continued(open: readonly List[], line: Entry, since: number): List | undefined {
-  const { style, value, isArabic, rest } = line.marker
+  const { style, value, rest } = line.marker
   const isNear = ({ last }: List): boolean => last.number > since
   const isSame = ({ last }: List): boolean => last.marker.style === style
   const isLevel = ({ last }: List): boolean => isLevelWith(last, line)
@@ -42,14 +42,10 @@ function continued(open: readonly List[], line: Entry, since: number): List | un
     [first.marker.value, last.marker.value, value].every((one) => one === 1)
   const isFirm = style !== '1' || /^\p{Lu}/u.test(rest)
   const isBare = ({ marker }: Entry): boolean => marker.style.startsWith('1')
-  // The ninth letter reads as a Roman one.
-  const isAfterH = ({ last }: List): boolean =>
-    value === 1 && /i/i.test(style) && !isArabic && last.marker.value === 8
   return (
     open.findLast(
       (list) => isSame(list) && isLevel(list) && (isNext(list) || (isLazy(list) && isNear(list))),
     ) ??
-    open.findLast((list) => isAfterH(list) && !list.last.marker.isArabic && isLevel(list) && isNear(list)) ??
     open.findLast((list) => value > 1 && isNext(list) && isNear(list) && isSame(list)) ??
     open.findLast(
       (list) => value > 1 && isNext(list) && isNear(list) && isFirm && isBare(line) && isBare(list.last),

@@ -29,6 +29,12 @@ const date =
 const unfinished =
   / (?:the|of|and|to|for|der|des|die|und|zum|zur|am|im|vom|den|dem|für|von|av|och|för|om|till|de|du|la|le|les|et|à|del|el|los|las|y|para|por)$/u
 
+const ordinals = 'primer segund tercer cuart quint sext séptim octav noven décim undécim duodécim'.split(' ')
+
+/** The number of a Spanish ordinal such as "Primero"; 0 for another word. */
+export const ordinalOf = (word: string): number =>
+  ordinals.indexOf(word.toLowerCase().replace(/[oa]$/, '')) + 1
+
 const says = (pattern: RegExp) => (text: string) => pattern.test(text.toLowerCase())
 
 /** Whether a line is the caption of the agenda, such as "Vorläufige Tagesordnung:". */

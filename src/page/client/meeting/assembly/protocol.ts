@@ -98,7 +98,11 @@ export type AssemblyCommand =
   | { type: 'countersign'; poll: number; papers: { for: number; signed: string }[] }
   | { type: 'appoint'; user: number; role: Officer['role']; appointed: boolean }
   | ({ type: 'item' } & ItemPatch)
-  | { type: 'items'; items: { title: string; text: string; kind?: Item['kind'] }[]; replace: boolean }
+  | {
+      type: 'items'
+      items: { title: string; text: string; kind?: Item['kind']; draft?: object }[]
+      replace: boolean
+    }
   | { type: 'goto'; item: number | null }
   | { type: 'propose'; title: string; text: string }
   | { type: 'amend'; item: number; text: string; original: string; title?: string; mover?: string }

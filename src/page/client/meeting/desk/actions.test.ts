@@ -209,7 +209,8 @@ test('a motion to change the statutes is put with their majority, unless the cha
   ])
     assert.equal(majorityOf({ title }), null, title)
   assert.equal(majorityOf({ title: 'Auflösung des Vereins' }), 'dissolution')
-  assert.equal(majorityOf({ title: 'Auflösung des Vereins' }, presets.fr), null)
+  assert.equal(majorityOf({ title: 'Auflösung des Vereins' }, presets.fr), 'statutes')
+  assert.equal(majorityOf({ title: 'Auflösung des Vereins' }, presets['de-weg']), null)
   assert.equal(majorityOf({ title: 'Satzungsänderung', draft: { majority: 'ordinary' } }), 'ordinary')
 })
 

@@ -1,7 +1,7 @@
+import { guess, majorityOn } from '../../../../meeting/agenda/invitation/kinds.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Item } from '../agenda/items.ts'
 import type { Election, Mode, Rules } from '../assembly/protocol.ts'
-import { mattersOf } from '../prepare/kinds.ts'
 import type { Draft } from '../protocol.ts'
 import type { State } from '../state.ts'
 import { t } from './texts.ts'
@@ -28,8 +28,8 @@ export function usualQuestion({ kind, title }: Pick<Item, 'kind' | 'title'>): st
 
 /** A motion to change the statutes, or the like, begins with the majority that the rules have for that. */
 function usualMajority({ kind, title }: Item, rules: Rules | undefined): string | null {
-  if (kind !== 'motion' || !rules) return null
-  return mattersOf(title).find((name) => name in rules.majorities) ?? null
+  if (kind === 'election' || kind === 'amendment' || !rules) return null
+  return majorityOn(guess({ title }).matter, rules.majorities)
 }
 
 /** An item's question, with defaults for all that was not prepared. */

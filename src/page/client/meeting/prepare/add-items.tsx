@@ -5,12 +5,14 @@ import {
   maxInvitationBytes,
   readInvitation,
 } from '../../../../meeting/agenda/invitation/invitation.ts'
+import { guess, type Kind, majorityOn } from '../../../../meeting/agenda/invitation/kinds.ts'
 import { isKept, pairUp } from '../../../../meeting/agenda/invitation/replace.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
 import { List, TextField, Tick } from './fields.tsx'
-import { type Kind, kindOf, kinds } from './kinds.ts'
+import { kinds } from './kinds.ts'
 import { byOffice } from './offices.ts'
 import { Panel, type PanelProps, useSend } from './panel.tsx'
+import { majorityName, shareName } from './rules-words.ts'
 import { t } from './texts.ts'
 
 /** The items travel in one frame, and a larger one ends the connection. */
@@ -28,11 +30,30 @@ function understand(text: string): Invitation | string {
   return read.doubt === 'long' ? t('paste.tooMuch') : t('paste.none')
 }
 
+/** What somebody has chosen for an item, in place of what was guessed. */
+type Corrected = Readonly<{ kind?: Kind; majority?: string }>
+
+/** An item's kind and majority. `isOwn`: the majority is not the one that its title suggests, and so has to be stored. */
+function planOf(
+  item: { title: string; text: string },
+  majorities: object,
+  corrected: Corrected = {},
+): { kind: Kind; majority: string; isOwn: boolean; isUnsure: boolean } {
+  const { kind, matter, isUnsure } = guess(item)
+  const suggested = majorityOn(matter, majorities) ?? 'ordinary'
+  const { majority = suggested } = corrected
+  const isDoubtful = isUnsure || (matter !== null && suggested === 'ordinary')
+  return {
+    ...{ kind: corrected.kind ?? kind, majority, isOwn: majority !== suggested },
+    isUnsure: isDoubtful && corrected.majority === undefined,
+  }
+}
+
 /** Adds typed items or those of a pasted invitation, after showing them. Until the opening they can replace the agenda. */
 export function AddItems({ state, onClose }: PanelProps): JSX.Element {
   const { agenda } = state
   const [text, write] = useState('')
-  const [corrected, correct] = useState<ReadonlyMap<string, Kind>>(new Map())
+  const [corrected, correct] = useState<ReadonlyMap<string, Corrected>>(new Map())
   const [wantsReplace, setReplace] = useState(false)
   const [isByOffice, setByOffice] = useState(true)
   const [isAsking, setAsking] = useState(false)
@@ -46,11 +67,18 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
   const twins = replace ? pairUp(agenda, items) : []
   const gone = replace ? agenda.filter((item) => !isKept(item, twins)) : []
   const first = replace ? 1 : Math.max(0, ...agenda.map(({ label }) => Math.trunc(Number(label)))) + 1
-  const kindFor = (title: string): Kind => corrected.get(title) ?? kindOf(title)
+  const { majorities = {} } = state.assembly?.rules ?? {}
+  const planned = items.map((item) => ({ ...item, ...planOf(item, majorities, corrected.get(item.title)) }))
+  const choose = (title: string, chosen: Corrected): void =>
+    correct(new Map(corrected).set(title, { ...corrected.get(title), ...chosen }))
+  const isUnread = items.length > 2 && items.every((item) => guess(item).kind === 'other')
   const store = (): void =>
     send({
       type: 'items',
-      items: items.map(({ title, text }) => ({ title, text, kind: kindFor(title) })),
+      items: planned.map(({ title, text, kind, majority, isOwn }) => ({
+        ...{ title, text, kind },
+        ...(kind === 'motion' && isOwn && { draft: { question: '', majority } }),
+      })),
       replace,
     })
   const found = t('paste.found', { n: items.length })
@@ -82,11 +110,12 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
         </div>
         <div>
           <p role="status" class={typeof read === 'string' && read !== '' ? 'fault' : 'hint'}>
-            {typeof read === 'string' ? read || t('paste.more') : found} {leftOut > 0 && t('paste.leftOut')}
+            {typeof read === 'string' ? read || t('paste.more') : found} {leftOut > 0 && t('paste.leftOut')}{' '}
+            {isUnread && t('paste.unread')}
           </p>
           {items.length > 0 && (
             <ol class="prepare-found" aria-label={found}>
-              {items.map(({ title, text, number }, at) => (
+              {planned.map(({ title, text, number, kind, majority, isUnsure }, at) => (
                 <li key={at}>
                   <span class="hint">{first + at}</span>
                   <div>
@@ -106,10 +135,25 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
                     <List
                       label={t('item.kindOf', { title })}
                       isLabelHidden
-                      value={kindFor(title)}
+                      value={kind}
                       options={kinds.map((kind) => [kind, t(`kind.${kind}`)])}
-                      onChange={(kind) => correct(new Map(corrected).set(title, kind))}
+                      onChange={(kind) => choose(title, { kind })}
                     />
+                  )}
+                  {!twins[at] && isUnsure && <p class="prepare-found-more fault">{t('paste.unsure')}</p>}
+                  {!twins[at] && kind === 'motion' && (
+                    <div class="prepare-found-more">
+                      <List
+                        label={t('paste.majorityOf', { title })}
+                        isLabelHidden
+                        value={majority}
+                        options={Object.entries(majorities).map(([name, one]) => [
+                          name,
+                          `${majorityName(name)}: ${shareName(one)}`,
+                        ])}
+                        onChange={(majority) => choose(title, { majority })}
+                      />
+                    </div>
                   )}
                 </li>
               ))}

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { presets } from '../../../../meeting/assembly/presets.ts'
 import type { Rules } from '../assembly/protocol.ts'
-import { kindOf } from './kinds.ts'
 import { untimelyDays } from './rules.ts'
 
 test('a reconvened meeting is untimely before the first day that the rules allow, and after the last', () => {
@@ -12,26 +11,4 @@ test('a reconvened meeting is untimely before the first day that the rules allow
   )
   assert.deepEqual(days, [6, null, null, 31])
   assert.equal(untimelyDays({ ...rules, call: 1 }, '2026-03-02'), null)
-})
-
-test('an item’s kind is guessed from whole words of its title', () => {
-  const titles = {
-    motion: [
-      'Approval of the report',
-      'Entlastung des Vorstands',
-      'Satzungsänderung',
-      'Fråga om ansvarsfrihet',
-    ],
-    election: [
-      'Election of the board',
-      'Neuwahlen',
-      'Élection du bureau',
-      'Val av styrelse',
-      'Elección de la junta',
-    ],
-    report: ['Report of the board', 'Kassenbericht', 'Verksamhetsberättelse'],
-    other: ['Selection of a venue', 'Feststellung der Beschlussfähigkeit', 'Wahlordnung', 'Promotion'],
-  }
-  for (const [kind, some] of Object.entries(titles))
-    for (const title of some) assert.equal(kindOf(title), kind, title)
 })

@@ -1,0 +1,98 @@
+import assert from 'node:assert/strict'
+import { readFileSync } from 'node:fs'
+import { test } from 'node:test'
+import { presets } from '../../assembly/presets.ts'
+import { readInvitation } from './invitation.ts'
+import { guess, kindOf, majorityOn } from './kinds.ts'
+
+/** The kind and the special majority, with a question mark if it is unsure. */
+function guessed(item: { title: string; text?: string }, { majorities } = presets.fr): string {
+  const { kind, matter, isUnsure } = guess(item)
+  return `${majorityOn(matter, majorities) ?? kind}${isUnsure ? '?' : ''}`
+}
+
+test('an item’s kind is guessed from whole words of its title', () => {
+  const titles = {
+    motion: [
+      'Approval of the report',
+      'Entlastung des Vorstands',
+      'Satzungsänderung',
+      'Fråga om ansvarsfrihet',
+    ],
+    election: [
+      'Election of the board',
+      'Neuwahlen',
+      'Élection du bureau',
+      'Val av styrelse',
+      'Elección de la junta',
+    ],
+    report: ['Report of the board', 'Kassenbericht', 'Verksamhetsberättelse'],
+    other: ['Selection of a venue', 'Feststellung der Beschlussfähigkeit', 'Wahlordnung', 'Promotion'],
+  }
+  for (const [kind, some] of Object.entries(titles))
+    for (const title of some) assert.equal(kindOf(title), kind, title)
+})
+
+test('changes of the statutes get their majority, and an election is told from a report on it', () => {
+  const read = readInvitation(readFileSync('test/files/ordinary/11-majorities.txt', 'utf8'))
+  assert.ok('items' in read)
+  assert.deepEqual(
+    read.items.map((item) => guessed(item)),
+    ['statutes', 'statutes', 'statutes', 'election', 'report'],
+  )
+  assert.deepEqual(
+    read.items.slice(0, 3).map(({ title }) => kindOf(title)),
+    ['motion', 'motion', 'motion'],
+  )
+})
+
+test('whatever may touch the statutes is recognised or marked, wherever its words stand', () => {
+  for (const [expected, titles] of Object.entries({
+    statutes: [
+      ...[
+        'Beschlussfassung über die Neufassung der Vereinssatzung',
+        'Satzungsänderung zur Wahl des Vorstands',
+      ],
+      ...['Andra läsningen av ändring i § 7 i stadgarna', 'Reforma del artículo 12 de los Estatutos'],
+      ...[
+        'Wijziging van de statuten',
+        'Modifications statutaires',
+        'Proposed bylaw amendments',
+        'Vedtægtsændringer',
+      ],
+      ...['Auflösung des Vereins', 'That the Society be wound up', 'Dissolution'],
+    ],
+    'statutes?': [
+      'Statuten',
+      'Uchwalenie statutu',
+      'Änderung von § 5',
+      'Amendment to Rule 12',
+      'Special resolution',
+    ],
+    'other?': ['Auflösung der Rücklage', 'Sääntöjen 5 §'],
+    'report?': ['Bericht zur Satzungsänderung'],
+    'motion?': ['Änderung der Beiträge gemäß § 5 der Satzung'],
+    election: [
+      ...[
+        'Nombramiento de cargos',
+        'Renouvellement du conseil',
+        'Appointment of auditors',
+        'Ergänzungswahlen',
+      ],
+      ...['Wahl des Vorstands gemäß § 9 der Satzung', 'Fyllnadsval', 'Election of a reporter'],
+    ],
+    report: ['Election committee report', 'Rapport sur les élections'],
+    other: [
+      'Renouvellement du bail',
+      'Constitution du bureau',
+      'Feststellung der satzungsgemäßen Einladung',
+      'Auswahl',
+    ],
+  }))
+    for (const title of titles) assert.equal(guessed({ title }), expected, title)
+  assert.equal(guessed({ title: 'Anträge', text: 'a) Beiträge\nb) Änderung der Satzung' }), 'other?')
+  const german = ['Vereinsauflösung', 'Änderung des Vereinszwecks'].map((title) =>
+    guessed({ title }, presets.de),
+  )
+  assert.deepEqual(german, ['dissolution', 'purpose'])
+})

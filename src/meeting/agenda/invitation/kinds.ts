@@ -1,0 +1,103 @@
+// Guesses from an item's words what kind it is, and whether it needs a special majority. Whatever touches the statutes or
+// the association's existence is either recognised or marked as unsure, so that no simple majority is taken unseen.
+
+export type Kind = 'other' | 'report' | 'motion' | 'election'
+
+/** The names that the presets give to special majorities. */
+type Matter = 'dissolution' | 'purpose' | 'statutes'
+
+/** `isUnsure`: somebody should read the item, and say which majority it needs. */
+export type Guess = Readonly<{ kind: Kind; matter: Matter | null; isUnsure: boolean }>
+
+/** `~` stands for any letters, so that a stem finds its endings and compounds. */
+const words = (list: string): RegExp =>
+  new RegExp(`(?<!\\p{L})(?:${list.replaceAll('~', '\\p{L}{0,30}')})(?!\\p{L})`, 'iu')
+
+const motion = words(
+  'motion|resolution|approval|approve|adoption|discharge|antrag|entlastung|genehmigung|beschluss(?:fassung)?|' +
+    'résolution|approbation|quitus|ansvarsfrihet|fastställande|godkännande|beslut|moción|aprobación|propuesta',
+)
+const report = words('reports?|~berichte?|rapports?|~berättelsen?|informes?|memoria|~verslag')
+/** "Election committee" and "election rules" are about elections, and are none. */
+const election = words(
+  '(?:re-?|ré)?[eé]lect(?:ions?|ing)?(?! (?:committee|rules|results?|procedure))|(?!~auswahl)~wahl(?:en)?|(?:re)?elecci(?:ón|ones)|' +
+    'valg? a[vf]|(?:om|ny|fyllnads|styrelse)val|~verkiezing~|elezion[ei]|nombramientos?',
+)
+const subjects = [
+  ['report', report],
+  ['election', election],
+  ['motion', words('~änderung')],
+] as const
+/** These make an election only together with an office: a lease is renewed too. */
+const filling = words(
+  '(?:re-?)?appoint~|renouvel~|renovaci~|d[eé]signa~|nomina~|bestellung|besetzung|utse|benoem~',
+)
+const office = words(
+  'board|committee|officers?|directors?|trustees?|chair~|treasurer|secretar~|auditors?|examiner|conseil|bureau|comité|administrat(?:eur|ri)~|' +
+    'sortants?|commissaires?|trésori~|pr[eé]sident~|cargos?|junta|vocal~|~vorstand~|~prüfer~|~beirat~|styrelse~|revisor~|bestuur~',
+)
+
+const change = words(
+  'amend~|alter(?:ed|ing|ations?)?|chang~|revis(?:e|ed|ing|ion~)|updat~|replac~|new|~änder~|~fassung(?<!schlussfassung)|~anpassung~|~ergänzung~|neuen?|' +
+    'modif~|révis~|refonte|nouve~|à jour|~ändr~|nya|revidering~|reform~|nuev~|cambio~|~wijzig~|~ændr~|~endring~|zmian~|altera[çc]~|~revision',
+)
+const statutes = words(
+  "by-?laws?|constitution(?:al)?(?! d[eu’'])|articles(?! \\d)|statutes?|e?statut(?:s|os?|en~|es)?|~satzung(?:en|s(?!gemä)~)?|~statuten~|" +
+    'statutu|stadg(?:ar~|e(?!enlig)~)|vedt[æe]g?k?t~|statutaires?(?<=(?:modifications?|réformes?|révision) statutaires?)',
+)
+/** An item that only cites the statutes. */
+const citing = words(
+  'under|pursuant|according|accordance|per|gemäß|gem|laut|lt|nach|enligt|selon|conformément|vertu|según|conforme|volgens',
+)
+const clause =
+  /§|(?<!\p{L})(?:art(?:i[ckg]\p{L}*|ículos?|\.)|rules?|clauses?|paragra\p{L}+) ?(?:\d|chang|amend)/iu
+const special = words('special resolution|extraordinary resolution|merger|fusi[oó]n~|verschmelzung')
+const purpose = words('~zweck(?:änderung|e?s)?|objects|objet social|ändamål~')
+const dissolving = words(
+  'dis+ol[uv]~|dissoudre|~auflös~|aufzulösen|~upplös~|wind(?:ing)?[ -]up|wound up|~ontbind~|scioglimento|op+løs~',
+)
+const association = words(
+  'associa(?:tion|zione)|club~|society|company|charity|~verein~|~verband~|genossenschaft|~förening~|asociación|~forening~',
+)
+
+function kindIn(title: string): Kind {
+  if (motion.test(title)) return 'motion'
+  // The first of these words names the item, and later ones say what it is about.
+  const [first] = subjects
+    .map(([kind, sign]) => ({ kind, at: title.search(sign) }))
+    .filter(({ at }) => at !== -1)
+    .sort((one, other) => one.at - other.at)
+  return first?.kind ?? (filling.test(title) && office.test(title) ? 'election' : 'other')
+}
+
+/** What a title or a sentence touches, and whether its words leave no doubt. */
+function matterIn(said: string): Pick<Guess, 'matter' | 'isUnsure'> {
+  const isChange = change.test(said)
+  if (dissolving.test(said)) {
+    const isOwn = association.test(said) || !said.trim().includes(' ')
+    return { matter: isOwn ? 'dissolution' : null, isUnsure: !isOwn }
+  }
+  const mention = said.search(statutes)
+  const isCited = mention !== -1 && citing.test(said.slice(Math.max(0, mention - 40), mention))
+  if (isChange && purpose.test(said)) return { matter: 'purpose', isUnsure: mention !== -1 }
+  if (isCited) return { matter: null, isUnsure: isChange }
+  if (mention !== -1) return { matter: 'statutes', isUnsure: !isChange }
+  if (special.test(said) || (isChange && clause.test(said))) return { matter: 'statutes', isUnsure: true }
+  return { matter: null, isUnsure: clause.test(said) && !citing.test(said) }
+}
+
+export function guess({ title, text = '' }: { title: string; text?: string }): Guess {
+  const [kind, { matter, isUnsure }] = [kindIn(title), matterIn(title)]
+  // A report on new statutes, or the election of those who draft them, decides nothing about them.
+  const isAside = kind === 'report' || (kind === 'election' && isUnsure)
+  if (matter !== null)
+    return isAside ? { kind, matter: null, isUnsure: true } : { kind: 'motion', matter, isUnsure }
+  const isBelow = text.split(/\n|(?<=\p{Ll}{4}\.) /u).some((sentence) => matterIn(sentence).matter !== null)
+  return { kind, matter, isUnsure: isUnsure || isBelow }
+}
+
+export const kindOf = (title: string): Kind => guess({ title }).kind
+
+/** The name of the majority for a matter; null for the ordinary one. What ends the statutes needs no less than what changes them. */
+export const majorityOn = (matter: Guess['matter'], majorities: object): string | null =>
+  matter && ([matter, 'statutes'].find((name) => Object.hasOwn(majorities, name)) ?? null)

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { readBlt, writeBlt } from './blt.ts'
 import { isPrefLib, readPrefLib } from './preflib.ts'
-import { rowsOf } from './table/csv.ts'
-import { readTable } from './table/table.ts'
+import { rowsOf } from './table-csv.ts'
+import { readTable } from './table.ts'
 
 const readRanksCsv = (text: string) => readTable(rowsOf(text)).elections[0]
 

@@ -420,7 +420,7 @@ test('votes in the hall are added to those cast online, and the minutes prove th
     const results = member.frames.flatMap((frame) => (frame.type === 'pollend' ? [frame.data] : []))
     const texts = file.lines.flatMap(({ sender, text }) => (sender === null ? [text] : []))
     assert.ok(results.length > 12)
-    for (const result of results) assert.ok(areTold([result as never], [], texts), result.question)
+    for (const result of results) assert.ok(areTold([result], [], texts), result.question)
   })
 
   await t.test('where few were on paper, the minutes have only the sum, and who agreed', async () => {

@@ -6,7 +6,7 @@ import { isPrefLib, readPrefLib } from '../../counting/preflib.ts'
 import { atOnce, hasEqualRanks, type RankedTerms, upToOvervote } from '../../counting/ranked.ts'
 import { type RankedMethodName, rankedMethods } from '../../counting/ranked-methods.ts'
 import { countedBy } from '../../counting/ranked-names.ts'
-import type { Reading } from '../../counting/table/table.ts'
+import type { Reading } from '../../counting/table.ts'
 import { WrongLot } from '../../counting/ties.ts'
 import { printable } from '../../edge/printable.ts'
 import { decodeText, FileError, mib } from '../../edge/text-file.ts'
@@ -96,8 +96,8 @@ async function readElections(content: string, { path, reading }: Input): Promise
   const read = isPrefLib(content) ? readPrefLib : isBlt(content) || /\.blt$/i.test(path) ? readBlt : null
   if (!read) {
     const [{ rowsOf }, { readTable }] = await Promise.all([
-      import('../../counting/table/csv.ts'),
-      import('../../counting/table/table.ts'),
+      import('../../counting/table-csv.ts'),
+      import('../../counting/table.ts'),
     ])
     return readTable(rowsOf(content), reading)
   }

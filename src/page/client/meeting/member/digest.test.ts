@@ -18,7 +18,7 @@ const compute = (sent, record = lines, seal = facts.seals.at(-1), more = {}) =>
     wasInCrowd: false,
     ...more,
   })
-const results = facts.polls.map(({ decision, hall: _, ...poll }) => ({ ...poll, ...decision }))
+const results = facts.polls.map(({ decision, ...poll }) => ({ ...poll, ...decision }))
 const having = async (more) => (await compute(shown, lines, facts.seals.at(-1), more)).type
 
 test('a page confirms the digest of the lines that it was sent, also if it has only the newest', async () => {

@@ -1,5 +1,5 @@
 import Papa from 'papaparse'
-import { BrokenFile } from '../ballot-file.ts'
+import { BrokenFile } from './ballot-file.ts'
 
 /** `line` is where the row begins in its file. */
 export type Row = Readonly<{ cells: readonly string[]; line: number }>

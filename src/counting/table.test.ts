@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { rowsOf } from './csv.ts'
+import { rowsOf } from './table-csv.ts'
 import { type Reading, readTable } from './table.ts'
 
 const read = (text: string, reading?: Reading) => readTable(rowsOf(text), reading)

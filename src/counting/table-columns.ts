@@ -1,6 +1,6 @@
 // Tells the columns of a table apart by what stands in them, and groups them into questions.
-import { BrokenFile, shown } from '../ballot-file.ts'
-import { isNumber, isSurelyRank, isTime, isUnranked, namesIn, rankIn, wordsInAll } from './cells.ts'
+import { BrokenFile, shown } from './ballot-file.ts'
+import { isNumber, isSurelyRank, isTime, isUnranked, namesIn, rankIn, wordsInAll } from './table-cells.ts'
 
 /** `values` are its different cells that say something. A form writes headings as "question [label]". */
 export type Column = Readonly<{

@@ -8,11 +8,11 @@ import {
   shown,
   weighed,
   weightIn,
-} from '../ballot-file.ts'
-import type { Ranks } from '../ranked.ts'
-import { isNumber, isUnranked, isWeightHeading, namesIn, rankIn } from './cells.ts'
-import { type Column, columnOf, type Question, questionsIn } from './columns.ts'
-import type { Row } from './csv.ts'
+} from './ballot-file.ts'
+import type { Ranks } from './ranked.ts'
+import { isNumber, isUnranked, isWeightHeading, namesIn, rankIn } from './table-cells.ts'
+import { type Column, columnOf, type Question, questionsIn } from './table-columns.ts'
+import type { Row } from './table-csv.ts'
 
 /** What a table does not say itself. Columns are named by their headings. */
 export type Reading = Readonly<{ best?: 'lowest' | 'highest'; weights?: string; ignore?: readonly string[] }>

@@ -15,6 +15,8 @@ export type Overview = Readonly<{
   firstMeeting: number | null
   /** Whether links have ever gone out. */
   hasInvited: boolean
+  /** Whether links leave by mail alone. */
+  mailsOnly: boolean
 }>
 
 /** How the server is looked after. */

@@ -1,5 +1,6 @@
 import type { ISql } from 'postgres'
 import { lockSpace } from '../db/schema.ts'
+import { forgetInLog } from './link-log.ts'
 import { lockMeeting, open, pending } from './meetings.ts'
 import { Refusal } from './refusal.ts'
 import { lockRoll } from './roll.ts'
@@ -79,8 +80,10 @@ export async function eraseMember(tx: ISql, id: number): Promise<void> {
 /** Erases somebody from everything but the meetings that have been opened. */
 export async function eraseFromComing(tx: ISql, id: number): Promise<void> {
   const toCome = () => tx`meeting_id in (select id from membership_meeting where state = ${pending})`
+  await forgetInLog(tx, id)
   for (const found of await findColumns(tx, ...memberColumns)) {
     const { table, column, isOfMeeting } = found
+    if (table === 'plenum.link_log') continue
     if (isOfThisDoor(found)) await tx`delete from ${tx(table)} where ${tx(column)} = ${id}`
     else if (isOfMeeting) await tx`delete from ${tx(table)} where ${tx(column)} = ${id} and ${toCome()}`
   }

@@ -1,6 +1,7 @@
 import type { ISql } from 'postgres'
 import { newKey } from '../db/site-tables.ts'
 import { eraseFromComing } from './erase.ts'
+import { type Actor, logLinks } from './link-log.ts'
 import { lockMeeting, open, pending } from './meetings.ts'
 import { Refusal } from './refusal.ts'
 import { lockRoll, noCountry } from './roll.ts'
@@ -14,6 +15,7 @@ export async function addGuest(
   tx: ISql,
   meeting: number,
   { name, email, isChair }: NewGuest,
+  organiser: Actor = null,
 ): Promise<number> {
   await lockRoll(tx)
   if ((await lockMeeting(tx, meeting)) > open) throw new Refusal(409, 'over', 'the meeting is over')
@@ -30,8 +32,11 @@ export async function addGuest(
   await tx`insert into membership_member (user_id, fullname, country_id) values (${id}, ${name}, ${noCountry})`
   await tx`insert into plenum.invited_guest (member_id, meeting_id, email) values (${id}, ${meeting}, ${email})`
   await tx`insert into membership_membermeetingkey (key, meeting_id, member_id) values (${newKey()}, ${meeting}, ${id})`
-  if (isChair)
+  await logLinks(tx, { action: 'guest', meeting, member: id, organiser })
+  if (isChair) {
     await tx`insert into membership_meeting_meetingadmins (meeting_id, member_id) values (${meeting}, ${id})`
+    await logLinks(tx, { action: 'chair', meeting, member: id, organiser })
+  }
   return id
 }
 

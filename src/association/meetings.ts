@@ -2,7 +2,7 @@ import type { ISql } from 'postgres'
 import * as v from 'valibot'
 import type { MeetingData, MeetingSummary } from './data.ts'
 import { filledLine, Id, line, Zone } from './fields.ts'
-import { type Actor, logLinks } from './link-log.ts'
+import { type Actor, beginLog, logLinks } from './link-log.ts'
 import { Refusal } from './refusal.ts'
 import { giveKeys, lockRoll } from './roll.ts'
 import { copyPreparation, giveUsualRules } from './rules.ts'
@@ -59,8 +59,7 @@ export async function createMeeting(tx: ISql, plan: Plan, copyOf: number | null)
     await copyPreparation(tx, copyOf, id)
   }
   await changeMeeting(tx, id, plan, null)
-  // The log tells of changes, and not of how a meeting began.
-  await tx`delete from plenum.link_log where meeting_id = ${id}`
+  await beginLog(tx, id)
   return id
 }
 

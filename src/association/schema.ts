@@ -2,6 +2,7 @@ import { pgeuSchema, siteTables } from '../db/site-tables.ts'
 import type { DoorSchema } from '../hub/door.ts'
 import { withoutPassword } from './invitations/mail-server.ts'
 import { invitationTables } from './invitations/schema.ts'
+import { noteBackup } from './link-log.ts'
 import { isOwn } from './settings.ts'
 
 // The site's tables are not referenced: this runs on a site's database too, where these tables stay empty.
@@ -109,6 +110,16 @@ const passes = `
     session text not null references plenum.organiser_session on delete cascade
   )`
 
+const saidAndPrivate = `
+  -- A meeting's record has the entries of plenum.link_log up to this one, but for those from before it was made.
+  create table plenum.link_log_said (
+    meeting_id bigint primary key,
+    entry_id bigint not null
+  );
+  alter table plenum.association add column mails_only boolean not null default false;
+  -- The link was mailed while links were only mailed.
+  alter table plenum.invitation add column is_private boolean not null default false`
+
 /** What the site's tables lack. */
 export const associationSchema: DoorSchema = {
   migrations: {
@@ -117,6 +128,7 @@ export const associationSchema: DoorSchema = {
     31: invitationTables,
     33: guests,
     36: `${suspendedKeys}; ${passes}`,
+    37: saidAndPrivate,
   },
   belongs: isOwn,
   async finished(sql) {
@@ -126,6 +138,7 @@ export const associationSchema: DoorSchema = {
       from membership_meeting where state > 1`
     return JSON.stringify(counts)
   },
+  noteBackup,
   withheld: { 'plenum.mail_server': withoutPassword },
   outside: {
     find: async (sql) => ((await isOwn(sql)) ? [{ schema: null, tables: siteTables }] : []),

@@ -35,6 +35,8 @@ export type DoorSchema<Config = unknown> = Readonly<{
   secretsAtHand?(sql: ISql): Promise<string | null>
   /** A text that changes when something is finished that deserves a backup. */
   finished?(sql: ISql): Promise<string>
+  /** Called before `plenum backup` copies the database. */
+  noteBackup?(sql: Sql): Promise<void>
   /** Whether the door belongs on this database. If not, it is left out without a warning. */
   belongs?(sql: ISql): Promise<boolean>
   /** Creates what is missing outside schema plenum, and returns a description of what it created. */

@@ -7,7 +7,7 @@ import { type Backup, BackupRefused, takeBackup } from '../db/backup/backup.ts'
 import { type Contents, contentsOf, readContents } from '../db/backup/contents.ts'
 import { BadBackup, openBackup, type Opened } from '../db/backup/file.ts'
 import { checkRestorable, NotEmpty, restoreBackup } from '../db/backup/restore.ts'
-import { codeOf, openPool } from '../db/pool.ts'
+import { codeOf, describeError, openPool } from '../db/pool.ts'
 import { SetupError } from '../db/schema.ts'
 import { doors } from '../doors.ts'
 import { readSetting, whyUnreadable } from '../edge/read-file.ts'
@@ -89,6 +89,7 @@ export async function runBackup(
   )
   const work = async (sql: Sql): Promise<Outcome<string | null>> => {
     if (file !== '-') await refuseOtherFile(file, await contentsOf(sql))
+    const unnoted = await noteBackup(sql)
     const { leftOut, warnings, bytes } = await take(sql, paths, version, 'operator')
     try {
       if (file === '-') for await (const part of bytes) await writeOut(part)
@@ -98,6 +99,7 @@ export async function runBackup(
       throw new SetupError(`${file} cannot be written: ${whyUnwritable(error)}`)
     }
     const notes = [
+      ...unnoted,
       ...warnings.map((warning) => `but ${warning}: make another afterwards, and delete this one`),
       ...(leftOut.length > 0 ? [`left out, because Plenum did not make them: ${leftOut.join(', ')}`] : []),
       ...folderFiles
@@ -108,6 +110,16 @@ export async function runBackup(
     return { ok: true, text: file === '-' ? null : text, aside: notes.join('\n') }
   }
   return await withDatabase(config, work, noTimeout)
+}
+
+/** Lets the doors log a backup. A database that takes no writes must still be saved, so a failure is only reported. */
+async function noteBackup(sql: Sql): Promise<string[]> {
+  try {
+    for (const { schema } of doors) if ('noteBackup' in schema) await schema.noteBackup?.(sql)
+    return []
+  } catch (error) {
+    return [`this backup is not in the organisers' log: ${describeError(error)}`]
+  }
 }
 
 function writeOut(part: Uint8Array): Promise<void> {

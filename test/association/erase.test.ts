@@ -61,9 +61,10 @@ async function holdMeeting(t) {
 }
 
 test('a member who has left is erased but for their name in minutes, which stay valid', async (t) => {
-  const { club, ada, bo, minutes, finish, leave } = await holdMeeting(t)
+  const { club, ada, bo, id, minutes, finish, leave } = await holdMeeting(t)
   const erase = async (member) => (await club.call('DELETE', `/members/${member}`)).json.error
   assert.equal(await erase(bo), 'stillMember')
+  await club.ok('POST', `/meetings/${id}/invitations/link`, { member: bo })
   await leave(bo)
   assert.equal(await erase(bo), 'inMeeting')
   await finish()
@@ -77,6 +78,13 @@ test('a member who has left is erased but for their name in minutes, which stay 
   for (const trace of ['N-4711', 'bo@example.org', 'Nils Never']) assert.ok(!left.includes(trace), trace)
   assert.equal((await club.db.sql`select from membership_membermeetingkey where member_id = ${bo}`).length, 0)
   assert.equal((await club.ok('GET', '/association')).members, 1)
+  assert.deepEqual(
+    (await club.ok('GET', '/log')).map(({ action, member }) => [action, member]),
+    [
+      ['suspended', null],
+      ['shown', 'Bo Ek'],
+    ],
+  )
   assert.equal(await minutes(), before)
   assert.match(before, /Bo Ek/)
   const folder = await mkdtemp(join(tmpdir(), 'plenum-test-'))

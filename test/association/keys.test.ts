@@ -145,3 +145,37 @@ test('a zone that browsers offer under a former name is found under its present 
     assert.ok(present.has((await sql`select plenum.known_zone(${former}) known`)[0].known), former)
   assert.equal((await sql`select plenum.known_zone('Europe/Nowhere') known`)[0].known, null)
 })
+
+test('links that are only mailed have no other way out, also after the choice is taken back', async (t) => {
+  await club.ok('PUT', '/mail/only', { isOn: true })
+  const id = await schedule(t)
+  await mail(id)
+  const path = `/meetings/${id}/invitations`
+  const ways = async () => [
+    ...[
+      await club.call('GET', `${path}/links.csv`),
+      await club.call('GET', `${path}/print`),
+      await club.call('GET', `${path}/print?form=letters&member=${bo}`),
+      await club.call('POST', `${path}/link`, { member: bo }),
+      await club.call('GET', `/meetings/${id}/visit?to=desk`),
+      await club.call('POST', '/backup'),
+    ].map(({ status }) => status),
+    (await club.run('links', String(id))).code,
+  ]
+  const closed = [403, 403, 403, 403, 403, 403, 1]
+  assert.deepEqual(await ways(), closed)
+  await club.ok('PUT', '/mail/only', { isOn: false })
+  assert.deepEqual(await ways(), closed)
+  await club.ok('POST', `${path}/link`, { member: lea })
+  await club.ok('POST', `${path}/replace`, { member: bo })
+  await club.ok('POST', `${path}/link`, { member: bo })
+  await club.ok('PUT', '/mail', { ...smtp.settings, host: 'localhost' })
+
+  const chair = await club.join(id, ada)
+  assert.equal(await ask(chair, { type: 'open' }), 'done')
+  await chair.next('message', ({ data }) => data.values?.deed === 'mailServer')
+  assert.deepEqual(
+    chair.frames.flatMap(({ data }) => data?.values?.deed ?? []),
+    ['mailsOnly', 'mailed', 'mailsOnlyEnded', 'shown', 'replaced', 'shown', 'mailServer'],
+  )
+})

@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { triesPerMinute } from '../../src/association/invitations/codes.ts'
 import { ask } from '../support/assembly.ts'
-import { openAssociation } from '../support/association.ts'
+import { openAssociation, somePlan } from '../support/association.ts'
 import { until } from '../support/until.ts'
 import { verifyBoth } from '../support/verifiers.ts'
 
@@ -113,7 +116,7 @@ async function finish(meeting, chair) {
   return { file: json, text }
 }
 
-test('a replaced link ends with its code and its connection, and the minutes tell what was done after the opening', async () => {
+test('a replaced link ends with its code and its connection, and the minutes tell what was done', async () => {
   const [id, other] = [await club.schedule(ada), await club.schedule(ada)]
   const [link, code] = [await linkTo(id, cy), await codeOf(id, cy)]
   const [chair, lost] = [await club.join(id, ada), await club.join(id, cy)]
@@ -130,6 +133,7 @@ test('a replaced link ends with its code and its connection, and the minutes tel
   assert.deepEqual(
     file.facts.links.map(({ action, member, organiser }) => [action, member, organiser]),
     [
+      ['printed', 'Cy Dahl', 'Kim'],
       ['replaced', 'Cy Dahl', 'Kim'],
       ['printed', 'Cy Dahl', 'Kim'],
       ['exported', null, null],
@@ -139,12 +143,58 @@ test('a replaced link ends with its code and its connection, and the minutes tel
   assert.equal((await verifyBoth(file)).status, 0)
 })
 
-test('minutes say nothing of links that went out before the opening', async () => {
+test('what organisers and commands do is in the record at once and in the minutes, from the creation on', async () => {
+  await club.call('POST', '/backup')
   const id = await club.schedule(ada)
-  const chair = await club.join(id, ada)
+  const [chair, member] = [await club.join(id, ada), await club.join(id, cy)]
+  const hears = (words) => member.next('message', ({ data }) => words.test(data.message))
   await club.call('GET', `${pathOf(id)}/links.csv`)
+  const dee = { name: 'Dee', number: null, email: null, entitled: true, left: null, weight: '1' }
+  const { id: added } = await club.ok('POST', '/members', dee)
+  await club.ok('PUT', `/members/${added}`, { ...dee, entitled: false })
+  await club.ok('DELETE', `/members/${added}`)
+  await club.ok('PUT', `/members/${cy}`, { ...dee, name: 'Cy Dahl', email: 'cy@example.org', weight: '2' })
   assert.equal(await ask(chair, { type: 'open' }), 'done')
-  assert.ok(!('links' in (await finish(id, chair)).file.facts))
+  await hears(/^Organisers' log, [\d :-]+ UTC, organiser Kim: links exported$/)
+  const folder = await mkdtemp(join(tmpdir(), 'plenum-test-'))
+  assert.equal((await club.run('backup', join(folder, 'all.plenum'))).code, 0)
+  await rm(folder, { recursive: true })
+  await hears(/command plenum: backup with all links made$/)
+  await club.ok('PUT', `/meetings/${id}`, { ...somePlan, chairs: [cy] })
+  await hears(/made a chair: Cy Dahl$/)
+  await club.ok('POST', `/meetings/${id}/guests`, { name: 'Gil' })
+  await hears(/invited as a guest: Gil$/)
+  // The record has them, so the minutes do not depend on these rows any more.
+  await db.sql`delete from plenum.link_log where meeting_id = ${id}`
+  const { file, text } = await finish(id, member)
+  assert.deepEqual(
+    file.facts.links.map(({ action, member, members, organiser }) => [action, members ?? member, organiser]),
+    [
+      ['exported', null, 'Kim'],
+      ['suspended', 1, 'Kim'],
+      ['readdressed', 'Cy Dahl', 'Kim'],
+      ['reweighed', 'Cy Dahl', 'Kim'],
+      ['backup', null, null],
+      ['unchair', 'Ada Müller', 'Kim'],
+      ['chair', 'Cy Dahl', 'Kim'],
+      ['guest', 'Gil', 'Kim'],
+    ],
+  )
+  assert.equal(file.lines.filter((line) => line.text.startsWith("Organisers' log")).length, 8)
+  assert.match(text, /Members taken off those invited: 1[^]*Cy Dahl was made a chair/)
+  assert.equal((await verifyBoth(file)).status, 0)
+  await club.ok('PUT', `/members/${cy}`, { ...dee, name: 'Cy Dahl' })
+})
+
+test('coming to the meeting is a use of the link, of which its page tells', async () => {
+  const id = await club.schedule(ada)
+  const pageText = async () => (await club.request('GET', await linkTo(id, cy), {})).text
+  assert.match(await pageText(), /has not been used yet/)
+  await club.join(id, cy)
+  assert.match(await pageText(), /first used on \w+,? \d+ \w+ \d{4} at \d\d:\d\d \(Europe\/Berlin\)/)
+  assert.equal(await progressOf(id, cy), 'used')
+  await club.ok('POST', `${pathOf(id)}/replace`, { member: cy })
+  assert.match(await pageText(), /has not been used yet/)
 })
 
 test('10,000 members are listed and printed a part at a time, and exported at once', async () => {

@@ -88,9 +88,11 @@ suite('backup and restore', () => {
       insert into plenum.attachment (meeting_id, name, body)
       select 1, '', decode(repeat(md5(g::text), 35000), 'hex') from generate_series(1, 2) g`
     await db.sql`insert into plenum.link_log (action) select 'export' from generate_series(1, 5001)`
-    expected = await contents(db.sql)
     await db.sql`create table visitors (name text)`
     made = await backup(file)
+    // The backup has logged itself.
+    expected = await contents(db.sql)
+    delete expected['public.visitors']
   })
   after(async () => {
     await db.drop()
@@ -129,7 +131,8 @@ suite('backup and restore', () => {
     assert.match(gunzipSync(await readFile(again)).toString(), /"settings":"PLENUM_GRACE=77/)
     const { sql, args } = await target(t)
     assert.equal((await runPlenum(args(again))).code, 0)
-    assert.deepEqual(await contents(sql), expected)
+    assert.equal((await sql`delete from plenum.link_log where id = 5003 and action = 'backup'`).count, 1)
+    assert.deepEqual(await contents(sql), { ...expected, 'plenum.link_log_id_seq': '5003' })
 
     const server = await club.start()
     const { downloads } = JSON.parse(await released('schema-26.json'))
@@ -247,7 +250,7 @@ suite('backup and restore', () => {
     // Sequences are read last, so this holds a backup just before its end.
     const holdLate = () =>
       holdTransaction(db.url, async (tx) => {
-        await tx`alter sequence plenum.link_log_id_seq rename to held`
+        await tx`alter sequence plenum.organiser_id_seq rename to held`
       })
     const start = async (to: string) => {
       const running = await startPlenum({

@@ -2,6 +2,7 @@ import * as v from 'valibot'
 import { languages } from '../../texts/languages.ts'
 import type { Overview } from '../data.ts'
 import { filledLine, Zone } from '../fields.ts'
+import { isMailsOnly } from '../invitations/mails-only.ts'
 import { firstOrganiser, nameFirstOrganiser } from '../organisers.ts'
 import { baseUrl, readSettings, storeSettings, today } from '../settings.ts'
 import { type Api, type ApiDeps, newApi, readJson } from './api.ts'
@@ -26,7 +27,13 @@ export function associationRoutes({ sql, transaction, config }: ApiDeps): Api {
     const url = await baseUrl(sql, config)
     const { id, name } = c.var.organiser
     const organiser = { id, name: name === firstOrganiser ? '' : name }
-    return c.json({ ...(await readSettings(sql)), ...counts, url, organiser })
+    return c.json({
+      ...(await readSettings(sql)),
+      ...counts,
+      url,
+      organiser,
+      mailsOnly: await isMailsOnly(sql),
+    })
   })
   api.put('/association', async (c) => {
     const { organiser, ...settings } = await readJson(c, SettingsFields)

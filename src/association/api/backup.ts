@@ -4,6 +4,7 @@ import { streamOf } from '../../edge/body.ts'
 import { stackOf } from '../../edge/log.ts'
 import type { UpkeepData } from '../data.ts'
 import type { Log } from '../events.ts'
+import { requireDownloadable } from '../invitations/mails-only.ts'
 import { logLinks } from '../link-log.ts'
 import { Refusal } from '../refusal.ts'
 import { type Api, type ApiDeps, newApi } from './api.ts'
@@ -18,7 +19,8 @@ export function backupRoutes(deps: ApiDeps): Api {
   const api = newApi()
   api.get('/upkeep', async (c) => {
     const [copies] = await sql<Pick<UpkeepData, 'lastDownload' | 'isCopyDue'>[]>`
-      select at "lastDownload", exists (select from plenum.minutes where at is null or made_at > at) "isCopyDue"
+      select at "lastDownload", exists (select from plenum.minutes where at is null or made_at > at)
+        and not (select mails_only from plenum.association) "isCopyDue"
       from (select max(done_at) at from plenum.link_log where action = 'backup' and organiser is not null) last`
     return c.json({ ...(await upkeep.standing(sql)), ...copies })
   })
@@ -35,7 +37,10 @@ export function backupRoutes(deps: ApiDeps): Api {
     const { socket } = (c.env as HttpBindings).incoming
     try {
       const organiser = c.var.organiser.name
-      await transaction((tx) => logLinks(tx, { action: 'backup', meeting: null, member: null, organiser }))
+      await transaction(async (tx) => {
+        await requireDownloadable(tx)
+        await logLinks(tx, { action: 'backup', meeting: null, member: null, organiser })
+      })
       if (socket.destroyed) throw new Refusal(400, 'unreachable', 'the request broke off')
     } catch (error) {
       await stream.cancel()

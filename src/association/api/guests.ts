@@ -19,7 +19,9 @@ export function guestRoutes({ transaction }: ApiDeps): Api {
   const api = newApi()
   api.post(`${meetingPath}/guests`, async (c) => {
     const guest = await readJson(c, GuestFields)
-    return c.json({ id: await transaction((tx) => addGuest(tx, idOf(c, 'meeting'), guest)) })
+    return c.json({
+      id: await transaction((tx) => addGuest(tx, idOf(c, 'meeting'), guest, c.var.organiser.name)),
+    })
   })
   api.delete(`${meetingPath}/guests/:member{[0-9]+}`, async (c) => {
     await transaction((tx) => removeGuest(tx, idOf(c, 'meeting'), idOf(c, 'member')))

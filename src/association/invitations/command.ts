@@ -9,7 +9,7 @@ export const linksCommand = onOwnDatabase<number>({
   args: 'MEETING',
   help: "print the members' links as CSV, for a mail merge",
   manual:
-    "Prints CSV with the columns number, name, email and link, for everybody who is invited to the meeting. Whoever has a member's link can vote for them, so the export is logged, and is in the minutes if the meeting is open.",
+    "Prints CSV with the columns number, name, email and link, for everybody who is invited to the meeting. Whoever has a member's link can vote for them, so the export is logged, and is in the minutes. It is refused if the association has chosen that links are only mailed.",
   parse([id = '', ...rest]) {
     if (!isMeetingId(id) || rest.length > 0) throw new UsageError('links takes MEETING (its id)')
     return Number(id)

@@ -58,6 +58,7 @@ export type MailServerData = Readonly<{
 
 export type InvitationList = Readonly<{
   isOver: boolean
+  mailsOnly: boolean
   server: MailServerData | null
   counts: Counts
   found: number

@@ -4,7 +4,8 @@ import { brandingStyle, noticeHeader } from '../../edge/branding.ts'
 import { commonStyle, documentHeaders, inlinePolicy } from '../../edge/document.ts'
 import { beginning, ending, saying } from '../../edge/html.ts'
 import { type Markup, markup } from '../../edge/markup.ts'
-import { agendaLines, factLines, type InvitationTexts, type Notice } from './notice.ts'
+import type { Owner } from './links.ts'
+import { agendaLines, factLines, type InvitationTexts, type Notice, whenText } from './notice.ts'
 
 const look = `${commonStyle}
 main { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; max-width: 32rem; margin: 0 auto; padding: min(8vh, 8vw) 1.25rem 3rem; }
@@ -37,7 +38,7 @@ export function showPage(
   })
 }
 
-export function linkPage(notice: Notice, name: string, t: InvitationTexts): Page {
+export function linkPage(notice: Notice, { name, usedAt }: Owner, t: InvitationTexts): Page {
   const [when = '', ...where] = factLines(notice, t)
   const items = agendaLines(notice).map((line) => markup`<li dir="auto">${line}</li>`)
   const body = markup`<div><p class="soft" dir="auto">${notice.association}</p><h1 dir="auto">${notice.title}</h1></div>
@@ -45,6 +46,7 @@ export function linkPage(notice: Notice, name: string, t: InvitationTexts): Page
 <form method="post"><p><b>${t('join.for', { name })}</b></p>
 <button class="main">${t('join.enter')}</button>
 <p class="soft">${t(notice.isOver ? 'join.over' : 'join.keep')}</p></form>
+<p>${usedAt ? t('join.used', { when: whenText({ ...notice, start: usedAt }, t) }) : t('join.unused')}</p>
 ${where.map((line) => markup`<p>${line}</p>`)}
 ${items.length === 0 ? null : markup`<div><h2>${t('notice.agenda')}</h2><ul>${items}</ul></div>`}`
   return { title: notice.title, body }

@@ -32,8 +32,8 @@ export function joinRoutes(deps: ApiDeps, served: MiddlewareHandler): Hono {
   })
   app.on(['GET', 'POST'], linkPath, served, async (c) => {
     const [meeting, key] = [idOf(c, 'meeting'), c.req.param('key')]
-    const name = await ownerOf(sql, meeting, key)
-    if (name === null) {
+    const owner = await ownerOf(sql, meeting, key)
+    if (owner === null) {
       if (!(await authThrottle.refused(callerOf(c).address)))
         return refuseRequest(c, 429, 'too many wrong links')
       const t = textsFor(c, (await readSettings(sql)).language)
@@ -42,7 +42,7 @@ export function joinRoutes(deps: ApiDeps, served: MiddlewareHandler): Hono {
     if (c.req.method === 'POST') return await enter(c, '../../', meeting, key)
     const notice = await readNotice(sql, meeting)
     const t = textsFor(c, notice.language)
-    return showPage(c, t, 200, linkPage(notice, name, t))
+    return showPage(c, t, 200, linkPage(notice, owner, t))
   })
   app.on(['GET', 'POST'], '/join', served, async (c) => {
     const { name, language } = await readSettings(sql)

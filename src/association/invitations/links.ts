@@ -6,7 +6,8 @@ import { Refusal } from '../refusal.ts'
 import { lockRoll } from '../roll.ts'
 import { newCode } from './codes.ts'
 import { printedAtOnce } from './data.ts'
-import { chosen, type Whom } from './list.ts'
+import { chosen, firstUse, type Whom } from './list.ts'
+import { requireShowable } from './mails-only.ts'
 
 /** It leads to a page with a button, not to the meeting. */
 export const linkOf = (base: string, meeting: number, key: string): string => `${base}/join/${meeting}/${key}`
@@ -40,6 +41,10 @@ async function takeLinks(
   const holders = await tx<Holder[]>`
     select key_id "keyId", key, name, number, email, "isGuest" from (${chosen(tx, asking.meeting, asking.whom)}) invited
     order by lower(normalize(name, nfd)), id offset ${from} limit ${action === 'printed' ? printedAtOnce : null}`
+  await requireShowable(
+    tx,
+    holders.map(({ keyId }) => keyId),
+  )
   if (holders.length > 0) await logAsking(tx, action, asking)
   else if (typeof asking.whom !== 'string') throw notInvited()
   return holders
@@ -111,12 +116,16 @@ export async function replaceLink(
   await logLinks(tx, { action: 'replaced', meeting, member, organiser })
 }
 
-/** The name of the member whose link this is. */
-export async function ownerOf(sql: ISql, meeting: number, key: string): Promise<string | null> {
-  const [owner] = await sql<{ name: string }[]>`
-    select p.fullname as name from membership_membermeetingkey k join membership_member p on p.user_id = k.member_id
+export type Owner = Readonly<{ name: string; usedAt: Date | null }>
+
+/** The member whose link this is. */
+export async function ownerOf(sql: ISql, meeting: number, key: string): Promise<Owner | null> {
+  const [owner] = await sql<Owner[]>`
+    select p.fullname as name, ${firstUse(sql)} "usedAt"
+    from membership_membermeetingkey k join membership_member p on p.user_id = k.member_id
+      left join plenum.invitation i on i.key_id = k.id
     where k.meeting_id = ${meeting} and k.key = ${key}`
-  return owner?.name ?? null
+  return owner ? { ...owner, usedAt: owner.usedAt && new Date(owner.usedAt) } : null
 }
 
 /** Whether this link waits for its member to be invited again. One that another has replaced does not. */

@@ -9,20 +9,31 @@ export const addressees = (sql: ISql): PendingQuery<Row[]> => sql`(
   select member_id, number, email, false "isGuest" from plenum.member
   union all select member_id, null, email, true from plenum.invited_guest)`
 
+/**
+ * SQL for when key `k`, with invitation `i`, was first used. The link's page can be passed by, so coming to the meeting
+ * counts too, unless that was with a link which has been replaced since.
+ */
+export const firstUse = (sql: ISql): PendingQuery<Row[]> => sql`least(i.used_at, (
+  select min(s.came) from plenum.stay s
+  where s.meeting_id = k.meeting_id and s.member_id = k.member_id and s.came > all (
+    select l.done_at from plenum.link_log l
+    where l.meeting_id = k.meeting_id and l.member_id = k.member_id and l.action = 'replaced')))`
+
 /** SQL for a table of everybody who has a key to the meeting, with a column that is true for each `Whom` they are. */
 const everybody = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
   select k.id key_id, k.key, k.member_id id, p.fullname as name, e.number, e.email, e."isGuest", i.refusal, i.code,
-    case when is_waiting then 'waiting' when is_refused then 'refused' when i.used_at is not null then 'used'
+    case when is_waiting then 'waiting' when is_refused then 'refused' when u.used_at is not null then 'used'
       when is_sent then 'sent' when i.printed_at is not null then 'printed'
       when i.exported_at is not null then 'exported' else 'none' end progress,
-    is_sent, true "all", i.used_at is not null used, i.used_at is null unused, e.email is null or is_refused unmailed,
-    not is_sent and not is_waiting and num_nonnulls(i.used_at, i.printed_at, i.exported_at) = 0 unsent,
+    is_sent, true "all", u.used_at is not null used, u.used_at is null unused, e.email is null or is_refused unmailed,
+    not is_sent and not is_waiting and num_nonnulls(u.used_at, i.printed_at, i.exported_at) = 0 unsent,
     e.email is not null and not is_sent and not is_waiting "toInvite",
-    is_sent and not is_waiting and i.used_at is null "toRemind"
+    is_sent and not is_waiting and u.used_at is null "toRemind"
   from membership_membermeetingkey k
     join membership_member p on p.user_id = k.member_id
     join ${addressees(sql)} e on e.member_id = k.member_id
     left join plenum.invitation i on i.key_id = k.id
+    cross join lateral (select ${firstUse(sql)} used_at offset 0) u
     cross join lateral (select i.due_at is not null and e.email is not null is_waiting,
       i.due_at is null and i.refusal is not null is_refused, coalesce(i.sent_to = e.email, false) is_sent) mail
   where k.meeting_id = ${meeting}`

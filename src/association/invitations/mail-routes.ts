@@ -12,6 +12,7 @@ import {
   requirePassword,
   storeMailServer,
 } from './mail-server.ts'
+import { chooseMailsOnly } from './mails-only.ts'
 import { knownLanguage, textsIn } from './notice.ts'
 import { isOfOneMail } from './trouble.ts'
 
@@ -23,7 +24,7 @@ export function mailRoutes({ sql, transaction }: ApiDeps): Api {
   api.get('/mail', async (c) => c.json({ server: await describeMailServer(sql) }))
   api.put('/mail', async (c) => {
     const server = await readJson(c, MailServerFields)
-    await transaction((tx) => storeMailServer(tx, server))
+    await transaction((tx) => storeMailServer(tx, server, c.var.organiser.name))
     return c.json({})
   })
   api.delete('/mail', async (c) => {
@@ -31,6 +32,11 @@ export function mailRoutes({ sql, transaction }: ApiDeps): Api {
       await tx`delete from plenum.mail_server`
       await tx`update plenum.invitation set due_at = null, refusal = null where due_at is not null`
     })
+    return c.json({})
+  })
+  api.put('/mail/only', async (c) => {
+    const { isOn } = await readJson(c, v.object({ isOn: v.boolean() }))
+    await transaction((tx) => chooseMailsOnly(tx, isOn, c.var.organiser.name))
     return c.json({})
   })
   api.post('/mail/test', async (c) => {

@@ -2,7 +2,9 @@ import type { ISql } from 'postgres'
 import * as v from 'valibot'
 import { filledLine, line } from '../fields.ts'
 import { isAddress } from '../list/cells.ts'
+import { logLinks } from '../link-log.ts'
 import { Refusal } from '../refusal.ts'
+import { lockRoll } from '../roll.ts'
 import { type MailServerData, maxPerHour, type Trouble } from './data.ts'
 
 export const Address = v.pipe(filledLine(254), v.check(isAddress))
@@ -58,7 +60,9 @@ export async function describeMailServer(sql: ISql): Promise<MailServerData | nu
 export async function storeMailServer(
   tx: ISql,
   given: v.InferOutput<typeof MailServerFields>,
+  organiser: string,
 ): Promise<void> {
+  await lockRoll(tx)
   const { sender, host, port, security, username, perHour } = given
   if (given.password === null) await requirePassword(tx)
   const known = await readMailServer(tx)
@@ -74,6 +78,9 @@ export async function storeMailServer(
     on conflict (one) do update set sender = excluded.sender, host = excluded.host, port = excluded.port,
       security = excluded.security, username = excluded.username, password = excluded.password,
       per_hour = excluded.per_hour, next_at = now(), trouble = null`
+  // Whoever has the account that sends the links can read them.
+  if (known?.host !== host || known.port !== port || known.username !== username || known.sender !== sender)
+    await logLinks(tx, { action: 'mailServer', meeting: null, member: null, organiser })
 }
 
 /** Makes all nodes leave the server alone for a while. Providers lock an account after many wrong passwords. */

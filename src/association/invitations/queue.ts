@@ -3,7 +3,7 @@ import { Refusal } from '../refusal.ts'
 import { lockRoll } from '../roll.ts'
 import type { Trouble } from './data.ts'
 import { type Asking, logAsking } from './links.ts'
-import { addressees, chosen } from './list.ts'
+import { addressees, chosen, firstUse } from './list.ts'
 import { describeMailServer, noMailServer, noteTrouble, noteWorking } from './mail-server.ts'
 import type { Addressee } from './mail.ts'
 import { readNotice } from './notice.ts'
@@ -58,7 +58,7 @@ export async function claimMail(tx: ISql): Promise<Claimed | null> {
         order by due_at, key_id limit 1 for update skip locked)
       returning *)
     select i.key_id "keyId", k.meeting_id meeting, i.claim, i.is_reminder "isReminder", k.key, p.fullname as name, e.email, e."isGuest",
-      coalesce(m.state < 2 and e.email is not null and not (i.is_reminder and i.used_at is not null), false) "isWanted"
+      coalesce(m.state < 2 and e.email is not null and not (i.is_reminder and ${firstUse(tx)} is not null), false) "isWanted"
     from claimed i left join membership_membermeetingkey k on k.id = i.key_id
       left join membership_meeting m on m.id = k.meeting_id
       left join membership_member p on p.user_id = k.member_id left join ${addressees(tx)} e on e.member_id = k.member_id`
@@ -69,7 +69,9 @@ export async function claimMail(tx: ISql): Promise<Claimed | null> {
   }
   await tx`update plenum.mail_server set next_at = now() + interval '1 hour' / per_hour`
   // From now on the link may be at this address, even if the mail server is never heard to confirm it.
-  await tx`update plenum.invitation set address = coalesce(address, ${mail.email}) where key_id = ${mail.keyId}`
+  await tx`
+    update plenum.invitation set address = coalesce(address, ${mail.email}), is_private = is_private or mails_only
+    from plenum.association where key_id = ${mail.keyId}`
   return mail
 }
 

@@ -9,6 +9,7 @@ import { groups, type InvitationList } from './data.ts'
 import { type Asking, exportLinks, linkOf, linkTable, printLinks, replaceLink } from './links.ts'
 import { countInvited, findInvited, type Whom } from './list.ts'
 import { describeMailServer } from './mail-server.ts'
+import { isMailsOnly } from './mails-only.ts'
 import { readNotice } from './notice.ts'
 import { queueMails, stopMails } from './queue.ts'
 
@@ -37,7 +38,14 @@ export function invitationRoutes({ sql, transaction, config }: ApiDeps): Api {
     const query = check(Query, c.req.query())
     const { id, isOver } = await readNotice(sql, idOf(c, 'meeting'))
     const [server, counts] = [await describeMailServer(sql), await countInvited(sql, id)]
-    return c.json({ isOver, server, counts, ...(await findInvited(sql, id, query)) } satisfies InvitationList)
+    const mailsOnly = await isMailsOnly(sql)
+    return c.json({
+      isOver,
+      mailsOnly,
+      server,
+      counts,
+      ...(await findInvited(sql, id, query)),
+    } satisfies InvitationList)
   })
   api.post(`${path}/mails`, async (c) => {
     const { whom } = await readJson(c, Mailing)

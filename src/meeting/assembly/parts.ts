@@ -5,6 +5,7 @@ import { agenda } from '../agenda/agenda.ts'
 import { details } from '../details/details.ts'
 import { floor } from '../floor/floor.ts'
 import { guests } from '../guests/guests.ts'
+import { linkLog } from '../link-log/link-log.ts'
 import { lobby } from '../lobby/lobby.ts'
 import { minutes } from '../minutes/minutes.ts'
 import type { Change } from '../model/change.ts'
@@ -15,7 +16,7 @@ import type { Fact } from '../model/facts.ts'
 import type { Due, Part, Right } from '../model/part.ts'
 import { hall } from '../hall/hall.ts'
 
-export const parts: Parts = { office, hall, agenda, floor, guests, minutes, lobby, details }
+export const parts: Parts = { office, hall, agenda, floor, guests, minutes, lobby, details, linkLog }
 
 type Parts = { readonly [Name in PartName]: Part<Name> }
 

@@ -2,7 +2,7 @@ import type { MinutesFacts } from '../minutes/facts.ts'
 import { type Block, lines, table } from './block.ts'
 import type { Wording } from './wording.ts'
 
-/** Who got at members' links while the meeting was open, and so could have voted for them. */
+/** Who got at members' links, and so could have voted for them, and who changed the chairs or those invited. */
 export function links(facts: MinutesFacts, { t, times }: Wording): Block[] {
   const rows = (facts.links ?? []).map(({ at, action, member, members, organiser }) => [
     times.short(at),

@@ -87,7 +87,7 @@ export type MinutesFacts = {
   meeting: { id: number; name: string; scheduled: Moment; timezone: string }
   /** Absent unless one of them was given. `timezone` is that of the place, while moments are written in the server's. */
   details?: { association: string; kind: string; place: string; timezone: string }
-  /** What organisers did with members' links since the opening; absent if nothing. Null is many members, and the command line. */
+  /** What organisers did to links, chairs and those invited; absent if nothing. Null is many members, and the command line. */
   links?: { at: Moment; action: string; member: string | null; members?: number; organiser: string | null }[]
   /** The guests in the hall who had the floor; absent if none had. Guests with a key are in `attendance`. */
   guestSpeakers?: string[]

@@ -95,6 +95,26 @@ export const phrases = {
     assent: 'by asking for objections',
   },
   state: { withdrawn: 'withdrawn', postponed: 'postponed', now: 'now', done: 'done' },
+  actor: { organiser: 'organiser', command: 'command' },
+  deed: {
+    exported: 'links exported',
+    printed: 'invitation printed',
+    mailed: 'invitation mailed',
+    shown: 'link seen',
+    replaced: 'link replaced',
+    backup: 'backup with all links made',
+    added: 'added to those invited',
+    suspended: 'taken off those invited',
+    readdressed: 'address changed',
+    reweighed: 'shares changed',
+    renamed: 'name changed',
+    guest: 'invited as a guest',
+    chair: 'made a chair',
+    unchair: 'no longer a chair',
+    mailServer: 'mail server set',
+    mailsOnly: 'links are only mailed',
+    mailsOnlyEnded: 'new links can be seen again',
+  },
 } as const
 
 const share = '{yes:n} of {of:n} ({percent:percent} %)'
@@ -105,6 +125,7 @@ const attendance =
 const presentAlone =
   'Present: {here:n} of {entitled:n} ({percent:percent} %); represented, and not counted: {represented:n}'
 const quorum = 'at least {needed:n} are needed: there is {quorum:phrase}'
+const organised = "Organisers' log, {at}, {actor:phrase} {by}: {deed:phrase}"
 
 export const lineCodes = {
   opened: milestone('This meeting is now open'),
@@ -266,6 +287,10 @@ export const lineCodes = {
   floorGiven: notice('{name} has the floor'),
   pointOfOrder: notice('{name} raised a point of order'),
   pointOfOrderOn: notice('{name} raised a point of order: {note}'),
+
+  organised: notice(organised),
+  organisedOne: notice(`${organised}: {name}`),
+  organisedMany: notice(`${organised}, for members: {members:n}`),
 
   digest: proof('Digest up to here: {digest:hex}'),
   openingFingerprint: proof('Fingerprint of the rules and the roll: {digest:hex}'),

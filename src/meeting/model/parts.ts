@@ -3,6 +3,7 @@ import type { AgendaTypes } from '../agenda/types.ts'
 import type { DetailsTypes } from '../details/types.ts'
 import type { FloorTypes } from '../floor/types.ts'
 import type { GuestsTypes } from '../guests/types.ts'
+import type { LinkLogTypes } from '../link-log/types.ts'
 import type { LobbyTypes } from '../lobby/types.ts'
 import type { MinutesTypes } from '../minutes/types.ts'
 import type { OfficeTypes } from '../office/types.ts'
@@ -18,6 +19,7 @@ export type PartTypes = {
   minutes: MinutesTypes
   lobby: LobbyTypes
   details: DetailsTypes
+  linkLog: LinkLogTypes
 }
 
 export type PartName = keyof PartTypes

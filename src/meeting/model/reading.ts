@@ -7,7 +7,7 @@ import { type LineCode, lineCodes } from './line-codes.ts'
 export type Reading = 'all' | 'common' | 'brief'
 
 /**
- * Who voted how, who has no paper, and who holds whose vote. These grow with the meeting, so sending them to everybody
+ * Who voted how, who has no paper, who holds whose vote, and what organisers did to whose link. These grow with the meeting, so sending them to everybody
  * grows with its square.
  */
 const rosters: readonly LineCode[] = [
@@ -23,6 +23,7 @@ const rosters: readonly LineCode[] = [
   ] as const),
   ...(['proxyGiven', 'proxyRecorded', 'proxyNoted', 'proxyByOperator'] as const),
   ...(['proxyRevoked', 'revocationRecorded', 'revocationNoted', 'revocationByOperator'] as const),
+  'organisedOne',
 ]
 
 const aboutOne = (Object.keys(lineCodes) as LineCode[]).filter(

@@ -44,6 +44,9 @@ const by = '20 of 31 (64.5 %), 21 needed of '
 /** As releases have stored them. */
 const ofAssembly = [
   'Members on the roll: 250',
+  "Organisers' log, 2027-03-14 18:00:05 UTC, command plenum: links exported",
+  "Organisers' log, 2027-03-14 18:00:05 UTC, organiser Kim: link replaced: Bob",
+  "Organisers' log, 2027-03-14 18:00:05 UTC, organiser Kim: taken off those invited, for members: 21",
   'Ada accepts the election on item 8',
   'Ada declines the election on item 8',
   `${here}at least 38 are needed: there is a quorum`,

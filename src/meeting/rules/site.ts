@@ -1,3 +1,5 @@
+import { followLinkLog } from '../link-log/link-log.ts'
+import type { Entry } from '../link-log/types.ts'
 import { both, type Change, change } from '../model/change.ts'
 import { type LineDraft, systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
@@ -21,6 +23,8 @@ export type SiteState = {
   >
   /** The assembly data that the operator can change; absent if the meeting has no rules. */
   assembly?: SiteAssembly
+  /** What organisers have done that the record lacks; absent if there is nothing. */
+  linkLog?: readonly Entry[]
 } | null
 
 /**
@@ -29,6 +33,12 @@ export type SiteState = {
  */
 export function followSite(meeting: Meeting, site: SiteState, asOf: number): Change | null {
   if (!site) return change({ lines: [], depart: [...meeting.attendees.keys()] }, { type: 'vanished' })
+  // The log comes first, since it tells why somebody is disconnected.
+  const [logged, followed] = [followLinkLog(meeting, site.linkLog), followTables(meeting, site, asOf)]
+  return logged && followed ? both(logged, followed) : (logged ?? followed)
+}
+
+function followTables(meeting: Meeting, site: NonNullable<SiteState>, asOf: number): Change | null {
   const { facts: changes, removed } = followAttendees(meeting, site, asOf)
   const facts = [...followMeeting(meeting, site, asOf), ...changes]
   const ofRules = site.assembly ? followAssembly(meeting, site.assembly, asOf) : null

@@ -7,6 +7,7 @@ import { lobbyStore } from './lobby.ts'
 import { minutesStore } from '../minutes/store.ts'
 import type { PartName, PartTypes, PartWrites } from '../model/parts.ts'
 import { officeStore } from '../office/store.ts'
+import { linkLogStore } from './link-log.ts'
 import type { PartStore } from './part-store.ts'
 import { hallStore } from '../hall/store.ts'
 
@@ -19,6 +20,7 @@ const stores: { readonly [Name in PartName]: PartStore<Name> } = {
   minutes: minutesStore,
   lobby: lobbyStore,
   details: detailsStore,
+  linkLog: linkLogStore,
 }
 const names = Object.keys(stores) as PartName[]
 

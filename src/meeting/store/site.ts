@@ -12,6 +12,8 @@ import type { SiteState } from '../rules/site.ts'
 import { mandateFrom, validMandates } from './assembly.ts'
 import { isProxyForbidden } from './credentials.ts'
 import { hashOfKey } from './keys.ts'
+import { unsaidEntries } from './link-log.ts'
+import type { Entry } from '../link-log/types.ts'
 import { codeOf, stateOf } from './states.ts'
 
 /**
@@ -57,6 +59,7 @@ type SiteRow = {
     state: number
     admins: number[]
     banned: number[]
+    linkLog: Entry[] | null
     keys: {
       member: number
       key: string
@@ -112,6 +115,7 @@ function news(sql: ISql, watched: readonly Watched[]): PendingQuery<Row[]> {
           from membership_meeting_meetingadmins a where a.meeting_id = m.id), '[]'),
         'banned', coalesce((select json_agg(b.member_id order by b.member_id)
           from plenum.ban b where b.meeting_id = m.id), '[]'),
+        'linkLog', case when m.state = ${codeOf('open')} then ${unsaidEntries(sql)} end,
         'keys', coalesce((select json_agg(json_build_object('member', k.member_id, 'key', ${hashOfKey(sql)}, 'name', p.fullname,
             'allowRejoin', k.allowrejoin, 'proxyName', k.proxyname, 'isProxyForbidden', ${isProxyForbidden(sql)}) order by k.member_id)
           from membership_membermeetingkey k
@@ -131,7 +135,7 @@ function reportsOf({ id, known, fingerprint, details }: SiteRow): SiteReport[] {
   if (id === null) return []
   if (fingerprint === known) return [{ id, fingerprint, site: undefined }]
   if (!details) return [{ id, fingerprint, site: null }]
-  const { name, state, admins, banned, keys, assembly } = details
+  const { name, state, admins, banned, keys, assembly, linkLog } = details
   return [
     {
       id,
@@ -152,6 +156,7 @@ function reportsOf({ id, known, fingerprint, details }: SiteRow): SiteReport[] {
             },
           ]),
         ),
+        ...(linkLog?.length && { linkLog }),
         ...(assembly && { assembly: { ...assembly, mandates: assembly.mandates.map(mandateFrom) } }),
       },
     },

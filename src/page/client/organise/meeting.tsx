@@ -56,7 +56,7 @@ export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab:
           <Invitations {...props} meeting={id} />
         </>
       ) : (
-        <Overview meeting={meeting} onChange={props.onChange} />
+        <Overview {...props} meeting={meeting} />
       )}
     </>
   )
@@ -64,8 +64,9 @@ export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab:
 
 function Overview({
   meeting,
+  association: { mailsOnly },
   onChange,
-}: { meeting: MeetingData } & Pick<SectionProps, 'onChange'>): JSX.Element {
+}: { meeting: MeetingData } & SectionProps): JSX.Element {
   const { id, title, state, chairs, items, place, hasMinutes } = meeting
   const erase = async (): Promise<void> => {
     await call('DELETE', `/meetings/${id}`)
@@ -83,6 +84,7 @@ function Overview({
         </p>
         <div class="row">
           {state !== 'over' &&
+            !mailsOnly &&
             chairs.map((chair, at) => (
               <Visit key={chair.id} meeting={meeting} to="desk" chair={chair.id} isMain={at === 0}>
                 {t('desk.open', { name: chair.name })}
@@ -94,7 +96,7 @@ function Overview({
             </Visit>
           )}
         </div>
-        {state !== 'over' && <p class="hint">{t('desk.logged')}</p>}
+        {state !== 'over' && <p class="hint">{t(mailsOnly ? 'desk.byMail' : 'desk.logged')}</p>}
       </section>
       <dl class="facts">
         {[

@@ -5,6 +5,7 @@ import { type Loaded, useLoaded } from './api.ts'
 import { AssociationForm } from './association-form.tsx'
 import { Fault } from './controls.tsx'
 import { MailSettings } from './invitations/index.tsx'
+import { MailsOnly } from './mails-only.tsx'
 import { Organisers } from './organisers.tsx'
 import type { SectionProps } from './section.ts'
 import { t } from './texts.ts'
@@ -24,6 +25,7 @@ export function Settings(props: SectionProps): JSX.Element {
         <p class="hint">{t('association.url', { url })}</p>
       </section>
       <MailSettings {...props} />
+      <MailsOnly {...props} onChange={() => props.onChange().then(log.reload)} />
       <Organisers {...props} />
       <Backup onMade={log.reload} />
       <LinkLog {...log} />

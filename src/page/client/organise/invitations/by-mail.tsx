@@ -90,7 +90,8 @@ function Mailing({ path, list, onChange, server, tested, onSetUp }: MailingProps
         )}
       </div>
       <p class="hint">
-        {t('byMail.from', { sender: server.sender })} {unmailed > 0 && t('byMail.unmailed', { n: unmailed })}
+        {t('byMail.from', { sender: server.sender })}{' '}
+        {unmailed > 0 && t(list.mailsOnly ? 'byMail.unreached' : 'byMail.unmailed', { n: unmailed })}
       </p>
       <div class="spread">
         <button type="button" class="link" onClick={onSetUp}>

@@ -38,7 +38,7 @@ export function Invitations({
       <Fault>{fault}</Fault>
       {isOnlyHere(association.url) && <p class="caution">{t('onlyHere', { url: association.url })}</p>}
       {!data.isOver && <ByMail path={path} list={data} onChange={reload} />}
-      {!data.isOver && <OnPaper path={path} counts={data.counts} />}
+      {!data.isOver && !data.mailsOnly && <OnPaper path={path} counts={data.counts} />}
       <InvitedList path={path} list={data} search={search} onSearch={setSearch} onChange={reload} />
     </>
   )

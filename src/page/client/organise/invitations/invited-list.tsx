@@ -105,14 +105,16 @@ function OneLink({ path, list, onChange, invited }: ListProps & { invited: Invit
             {t('one.send')}
           </button>
         )}
-        {!list.isOver && (
+        {!list.isOver && !list.mailsOnly && (
           <a class="button" {...inNewTab} href={addressOf(`${path}/print?form=letters&member=${member}`)}>
             {t('one.print')}
           </a>
         )}
-        <button type="button" onClick={() => action.run(show)}>
-          {t('one.show')}
-        </button>
+        {!list.mailsOnly && (
+          <button type="button" onClick={() => action.run(show)}>
+            {t('one.show')}
+          </button>
+        )}
         <Asking
           label={t('one.replace')}
           title={t('one.replaceTitle', { name })}

@@ -120,6 +120,10 @@ const saidAndPrivate = `
   -- The link was mailed while links were only mailed.
   alter table plenum.invitation add column is_private boolean not null default false`
 
+const mailTries = `
+  -- unconfirmed: how often the mail was handed over without an answer. blocked_at: when the server first would not have it.
+  alter table plenum.invitation add column unconfirmed integer not null default 0, add column blocked_at timestamptz`
+
 /** What the site's tables lack. */
 export const associationSchema: DoorSchema = {
   migrations: {
@@ -128,7 +132,7 @@ export const associationSchema: DoorSchema = {
     31: invitationTables,
     33: guests,
     36: `${suspendedKeys}; ${passes}`,
-    37: saidAndPrivate,
+    37: `${saidAndPrivate}; ${mailTries}`,
   },
   belongs: isOwn,
   async finished(sql) {

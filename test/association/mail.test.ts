@@ -143,6 +143,79 @@ test('a wrong password holds all mails back after one try, and they go once it i
   assert.equal(smtp.received.length, 3)
 })
 
+const endPause = () => sql`update plenum.mail_server set next_at = now()`
+
+async function troubleIn(meeting, kind) {
+  await until(`the trouble is ${kind}`, async () => (await meeting.list()).server.trouble?.kind === kind)
+  return await meeting.list()
+}
+
+test('a daily limit, or a refusal to relay, holds all mails back and blames no member', async (t) => {
+  const smtp = await openMailServer(t)
+  await club.ok('PUT', '/mail', smtp.settings)
+  const meeting = await invite(many.slice(10, 13))
+  smtp.answer = '550 5.4.5 Daily user sending limit exceeded'
+  await meeting.send()
+  const { counts, server } = await troubleIn(meeting, 'limit')
+  assert.deepEqual([counts.waiting, counts.refused, server.trouble.answer], [3, 0, smtp.answer])
+  for (const n of [10, 11, 12]) smtp.refusals.set(`m${n}@example.org`, '554 5.7.1 Relay access denied')
+  await endPause()
+  assert.equal((await troubleIn(meeting, 'relay')).counts.waiting, 3)
+  smtp.refusals.clear()
+  smtp.answer = null
+  await endPause()
+  await meeting.waits(0)
+  assert.equal(smtp.received.length, 3)
+  await until(
+    'each connection has said QUIT',
+    () => smtp.commands.filter((line) => line === 'QUIT').length === 3,
+  )
+})
+
+test('a refusal that names no cause is that of one member if the other mails are taken', async (t) => {
+  const smtp = await openMailServer(t)
+  await club.ok('PUT', '/mail', smtp.settings)
+  smtp.refusals.set('m10@example.org', '554 5.7.1 Access denied')
+  const meeting = await invite(many.slice(10, 13))
+  await meeting.send()
+  assert.equal((await troubleIn(meeting, 'blocked')).counts.waiting, 3)
+  await endPause()
+  await meeting.waits(0)
+  const { counts, server } = await meeting.list()
+  assert.deepEqual([counts.sent, counts.refused, server.trouble], [2, 1, null])
+})
+
+test('a mail that is never confirmed goes twice, and one that is always put off is given up', async (t) => {
+  const smtp = await openMailServer(t)
+  await club.ok('PUT', '/mail', smtp.settings)
+  const meeting = await invite([ada])
+  smtp.stallsAt = 1
+  await meeting.send()
+  await smtp.has(1)
+  smtp.stallsAt = 2
+  smtp.hangUp()
+  await troubleIn(meeting, 'unconfirmed')
+  await endPause()
+  await smtp.has(2)
+  smtp.hangUp()
+  await meeting.waits(0)
+  assert.equal((await meeting.of(ada)).progress, 'unconfirmed')
+
+  smtp.refusals.set('ada@example.org', 450)
+  await meeting.send()
+  await sql`update plenum.invitation set tries = 99 where meeting_id = ${meeting.id}`
+  await endPause()
+  await meeting.waits(0)
+  assert.deepEqual([(await meeting.of(ada)).progress, smtp.received.length], ['refused', 2])
+})
+
+test('a domain with an umlaut goes as punycode', async (t) => {
+  const smtp = await openMailServer(t, { hideSMTPUTF8: true })
+  await club.ok('PUT', '/mail', smtp.settings)
+  assert.deepEqual(await club.ok('POST', '/mail/test', { to: 'bo@bücher.example.org' }), { trouble: null })
+  assert.ok(smtp.commands.includes('RCPT TO:<bo@xn--bcher-kva.example.org>'), smtp.commands.join())
+})
+
 test('the test names what is wrong with the settings', async (t) => {
   const [starttls, tls, stranger, plain] = await Promise.all(
     [

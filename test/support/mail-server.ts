@@ -62,6 +62,8 @@ function parse(raw: string): Omit<Received, 'to' | 'isEncrypted' | 'at'> {
 const refusal = (responseCode: number, text: string): Error =>
   Object.assign(new Error(text), { responseCode })
 
+const answering = (answer: string): Error => refusal(Number.parseInt(answer, 10), answer.slice(4))
+
 /** A real SMTP server on loopback, with one account. */
 export async function openMailServer(
   t: { after: (end: () => Promise<void>) => void },
@@ -70,13 +72,21 @@ export async function openMailServer(
   const { cert, key } = isTrusted ? trusted : makeCertificate(folder, 'ec')
   const received: Received[] = []
   const behaviour = {
-    /** The code with which an address is refused. */
-    refusals: new Map<string, number>(),
+    /** The code, or the whole answer, with which an address is refused. */
+    refusals: new Map<string, number | string>(),
+    /** The answer to every finished mail; null to take them. */
+    answer: null as string | null,
+    /** Every command as it was written. */
+    commands: [] as string[],
     /** The mail with this number is kept, and never answered. */
     stallsAt: 0,
     logins: 0,
   }
+  const note = (about, _mark, line): void => void (about?.tnx === 'command' && behaviour.commands.push(line))
   const server = new SMTPServer({
+    logger: Object.fromEntries(
+      ['trace', 'debug', 'info', 'warn', 'error', 'fatal'].map((level) => [level, note]),
+    ) as never,
     ...{ cert: readFileSync(cert), key: readFileSync(key), disableReverseLookup: true, closeTimeout: 1 },
     onAuth({ username, password }, _session, done) {
       behaviour.logins++
@@ -87,11 +97,13 @@ export async function openMailServer(
       done(address === account.sender ? null : refusal(553, '5.7.1 Not your address')),
     onRcptTo({ address }, _session, done) {
       const code = behaviour.refusals.get(address)
+      if (typeof code === 'string') return done(answering(code))
       done(code === undefined ? null : refusal(code, code < 500 ? 'Try later' : 'No such <b>user</b>'))
     },
     onData(stream, { envelope, secure }, done) {
       const to = envelope.rcptTo.map(({ address }) => address)
       void readText(stream).then((raw) => {
+        if (behaviour.answer !== null) return done(answering(behaviour.answer))
         if (received.push({ ...parse(raw), to, isEncrypted: secure, at: Date.now() }) !== behaviour.stallsAt)
           done()
       })
@@ -106,6 +118,10 @@ export async function openMailServer(
   const security = options.secure ? 'tls' : 'starttls'
   return Object.assign(behaviour, {
     received,
+    /** Cuts every connection without a word. */
+    hangUp(): void {
+      for (const connection of server.connections) connection.close()
+    },
     /** The body of `PUT /mail`. */
     settings: { ...account, host: '127.0.0.1', port, security, username: '', perHour: 360_000 },
     async has(count: number): Promise<Received[]> {

@@ -5,7 +5,15 @@ export const groups = ['all', 'unsent', 'unused', 'used', 'unmailed'] as const
 export type Group = (typeof groups)[number]
 
 /** The furthest that a link has come. A mail that waits, or was refused, comes before what happened earlier. */
-export type Progress = 'waiting' | 'refused' | 'used' | 'sent' | 'printed' | 'exported' | 'none'
+export type Progress =
+  | 'waiting'
+  | 'refused'
+  | 'used'
+  | 'sent'
+  | 'unconfirmed'
+  | 'printed'
+  | 'exported'
+  | 'none'
 
 export type Invited = Readonly<{
   id: number
@@ -36,6 +44,10 @@ export type Trouble = Readonly<{
     | 'login'
     | 'sender'
     | 'busy'
+    | 'limit'
+    | 'relay'
+    | 'blocked'
+    | 'unconfirmed'
     | 'later'
     | 'recipient'
     | 'other'

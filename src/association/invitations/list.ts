@@ -23,7 +23,7 @@ export const firstUse = (sql: ISql): PendingQuery<Row[]> => sql`least(i.used_at,
 const everybody = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
   select k.id key_id, k.key, k.member_id id, p.fullname as name, e.number, e.email, e."isGuest", i.refusal, i.code,
     case when is_waiting then 'waiting' when is_refused then 'refused' when u.used_at is not null then 'used'
-      when is_sent then 'sent' when i.printed_at is not null then 'printed'
+      when is_sent then 'sent' when i.unconfirmed > 0 then 'unconfirmed' when i.printed_at is not null then 'printed'
       when i.exported_at is not null then 'exported' else 'none' end progress,
     is_sent, true "all", u.used_at is not null used, u.used_at is null unused, e.email is null or is_refused unmailed,
     not is_sent and not is_waiting and num_nonnulls(u.used_at, i.printed_at, i.exported_at) = 0 unsent,

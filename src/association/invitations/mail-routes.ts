@@ -17,7 +17,7 @@ import { knownLanguage, textsIn } from './notice.ts'
 import { isOfOneMail } from './trouble.ts'
 
 /** Somebody is waiting for the test. Some servers pause for five seconds before they greet. */
-const patienceMs = 7000
+const patience = { greetingMs: 7000, answerMs: 28_000 }
 
 export function mailRoutes({ sql, transaction }: ApiDeps): Api {
   const api = newApi()
@@ -46,7 +46,7 @@ export function mailRoutes({ sql, transaction }: ApiDeps): Api {
     await requirePassword(sql)
     const { name, language } = await readSettings(sql)
     const t = textsIn(knownLanguage(language))
-    const smtp = new (await import('./smtp.ts')).Smtp(patienceMs)
+    const smtp = new (await import('./smtp.ts')).Smtp(patience)
     const mail = {
       from: name,
       to: { name: '', address: to },

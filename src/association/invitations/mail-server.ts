@@ -83,11 +83,19 @@ export async function storeMailServer(
     await logLinks(tx, { action: 'mailServer', meeting: null, member: null, organiser })
 }
 
-/** Makes all nodes leave the server alone for a while. Providers lock an account after many wrong passwords. */
+/** Providers lock an account that keeps trying these. */
+const pauseMinutes: Partial<Record<Trouble['kind'], number>> = {
+  password: 15,
+  relay: 15,
+  limit: 30,
+  blocked: 5,
+}
+
+/** Makes all nodes leave the server alone for a while. */
 export async function noteTrouble(sql: ISql, trouble: Trouble): Promise<void> {
   await sql`
     update plenum.mail_server set trouble = ${JSON.stringify(trouble)}::text::jsonb,
-      next_at = greatest(next_at, now() + make_interval(secs => ${trouble.kind === 'password' ? 900 : 30}))`
+      next_at = greatest(next_at, now() + make_interval(secs => ${(pauseMinutes[trouble.kind] ?? 0.5) * 60}))`
 }
 
 export async function noteWorking(sql: ISql): Promise<void> {

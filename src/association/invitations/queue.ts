@@ -1,4 +1,4 @@
-import type { ISql } from 'postgres'
+import type { ISql, PendingQuery, Row } from 'postgres'
 import { Refusal } from '../refusal.ts'
 import { lockRoll } from '../roll.ts'
 import type { Trouble } from './data.ts'
@@ -23,7 +23,8 @@ export async function queueMails(tx: ISql, asking: Asking): Promise<number> {
     select key_id, ${meeting}, id, case when ${typeof whom === 'string'} then now() else 'epoch' end, ${whom === 'toRemind'}
     from (${chosen(tx, meeting, whom)}) invited where email is not null
     on conflict (key_id) do update
-      set due_at = excluded.due_at, is_reminder = excluded.is_reminder, tries = 0, refusal = null
+      set due_at = excluded.due_at, is_reminder = excluded.is_reminder, tries = 0, refusal = null,
+        unconfirmed = 0, blocked_at = null
       where known.claim is null or known.due_at is null`
   if (count > 0) await logAsking(tx, 'mailed', asking)
   return count
@@ -81,23 +82,44 @@ export async function renewClaim(sql: ISql, { keyId, claim }: Claimed): Promise<
     where key_id = ${keyId} and claim = ${claim} and due_at is not null`
 }
 
-/** Stores how a try has ended. A mail that is put off waits a minute, then twice as long each time, up to an hour. */
-export async function settleMail(
-  tx: ISql,
-  { keyId, claim, email }: Claimed,
-  trouble: Trouble | null,
-): Promise<void> {
+/** With a try an hour these are the four days that RFC 5321, 4.5.4.1 asks for. */
+const maxTries = 100
+/** A mail that the server may have taken is handed over at most this often. */
+const maxCopies = 2
+
+/** Whether the server has taken other mails since it first would not have this one. Then the account is not the cause. */
+async function isSingledOut(tx: ISql, keyId: number): Promise<boolean> {
+  const taken = await tx`
+    select from plenum.invitation
+    where sent_at > (select blocked_at from plenum.invitation where key_id = ${keyId}) limit 1`
+  return taken.length > 0
+}
+
+/** SQL for what a try changes in its row. A mail that is put off waits a minute, then twice as long each time, up to an hour. */
+function changeAfter(tx: ISql, { email }: Claimed, trouble: Trouble | null): PendingQuery<Row[]> {
+  if (trouble === null)
+    return tx`due_at = null, refusal = null, unconfirmed = 0, sent_at = now(), sent_to = ${email}`
+  // A mail that was stopped meanwhile stays so.
+  const again = (condition = tx`true`, wait = tx`interval '0'`) =>
+    tx`due_at = case when due_at is not null and ${condition} then now() + ${wait} end`
+  const { kind, answer } = trouble
+  if (kind === 'recipient')
+    return tx`due_at = null, refusal = ${answer},
+      address = case when num_nonnulls(sent_at, exported_at) + unconfirmed > 0 then address end`
+  if (kind === 'later')
+    return tx`${again(tx`tries + 1 < ${maxTries}`, tx`least(2 ^ least(tries, 6), 60) * interval '1 minute'`)},
+      tries = tries + 1, refusal = ${answer}`
+  if (kind === 'unconfirmed')
+    return tx`${again(tx`unconfirmed + 1 < ${maxCopies}`)}, unconfirmed = unconfirmed + 1, refusal = null`
+  return kind === 'blocked' ? tx`${again()}, blocked_at = coalesce(blocked_at, now())` : again()
+}
+
+/** Stores how a try has ended. */
+export async function settleMail(tx: ISql, mail: Claimed, met: Trouble | null): Promise<void> {
+  const { keyId, claim } = mail
+  const trouble: Trouble | null =
+    met?.kind === 'blocked' && (await isSingledOut(tx, keyId)) ? { ...met, kind: 'recipient' } : met
   await (trouble && !isOfOneMail(trouble) ? noteTrouble(tx, trouble) : noteWorking(tx))
-  const unlessStopped = (wait = tx`interval '0'`) => tx`case when due_at is not null then now() + ${wait} end`
-  const change =
-    trouble === null
-      ? tx`due_at = null, refusal = null, sent_at = now(), sent_to = ${email}`
-      : trouble.kind === 'recipient'
-        ? tx`due_at = null, refusal = ${trouble.answer},
-          address = case when num_nonnulls(sent_at, exported_at) > 0 then address end`
-        : trouble.kind === 'later'
-          ? tx`due_at = ${unlessStopped(tx`least(2 ^ least(tries, 6), 60) * interval '1 minute'`)},
-            tries = tries + 1, refusal = ${trouble.answer}`
-          : tx`due_at = ${unlessStopped()}`
-  await tx`update plenum.invitation set claim = null, ${change} where key_id = ${keyId} and claim = ${claim}`
+  await tx`
+    update plenum.invitation set claim = null, ${changeAfter(tx, mail, trouble)} where key_id = ${keyId} and claim = ${claim}`
 }

@@ -12,7 +12,8 @@ import { type Claimed, claimMail, claimSeconds, renewClaim, settleMail, untilTur
 import type { Smtp } from './smtp.ts'
 import { isOfOneMail } from './trouble.ts'
 
-const patienceMs = 30_000
+/** As RFC 5321, 4.5.3.2 asks. Who gives up sooner after the end of a mail sends it twice. */
+const patience = { greetingMs: 5 * 60_000, answerMs: 10 * 60_000 }
 /** A connection is kept through shorter pauses. */
 const keepMs = 10_000
 /** How long a shutdown waits for the mail that is on its way. */
@@ -95,7 +96,7 @@ export class Sender {
       mail,
       await baseUrl(sql, this.#config),
     )
-    this.#smtp ??= new (await import('./smtp.ts')).Smtp(patienceMs)
+    this.#smtp ??= new (await import('./smtp.ts')).Smtp(patience)
     const trouble = await this.#smtp.send(server, written)
     if (trouble && this.#stop.signal.aborted) return
     if (trouble && !isOfOneMail(trouble))

@@ -116,6 +116,8 @@ test('an organiser reads the minutes when all who were invited are erased, by a 
     ],
     [200, 200, 403, 404, 404],
   )
+  for (const page of [path, path.replace(/minutes$/, 'record')])
+    assert.doesNotMatch((await club.request('GET', page, {})).text, /href="\.\/"/)
   await club.request('DELETE', '/organise/session', { origin: club.origin, cookie: club.cookie })
   assert.equal(await statusOf('GET', path), 404)
 })

@@ -8,7 +8,7 @@ import { cleanText } from '../../hub/text.ts'
 import { minutesDocument, minutesTexts } from '../minutes-document/document.ts'
 import { minutesPage, minutesPolicy } from '../minutes-document/page.ts'
 import { textOf } from '../minutes-document/text.ts'
-import { address, denyReader, type Reader, readerHeaders as headers } from '../record/readers.ts'
+import { address, denyReader, nobody, type Reader, readerHeaders as headers } from '../record/readers.ts'
 import { readHead } from '../store/record.ts'
 import { type DocumentForm, pageType, type RecordRouteDeps, tableType } from '../record/routes.ts'
 import type { Words } from '../record/words.ts'
@@ -28,8 +28,9 @@ const page: Write = async function* ({ minutes, head, reader, sql, read, shelf }
   const adding = mayAdd
     ? { hasApproved: await read(() => hasApproved(sql, reader.meeting, minutes.facts.version, reader.id)) }
     : null
-  const form = JSON.stringify(['page', words.language, adding, brand])
-  yield shelf.written(minutes, form, () => minutesPage(head, minutes, { words, brand, adding }))
+  const mayAttend = reader.id !== nobody
+  const form = JSON.stringify(['page', words.language, adding, brand, mayAttend])
+  yield shelf.written(minutes, form, () => minutesPage(head, minutes, { words, brand, adding, mayAttend }))
 }
 
 const text: Write = ({ minutes, shelf }, { language }) => {

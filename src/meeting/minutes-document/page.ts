@@ -19,10 +19,19 @@ const styleOf = (brand: Brand | null): string => styleFor(brand) + minutesStyle
 export const minutesPolicy = (brand: Brand | null): string => inlinePolicy(styleOf(brand), printScript, true)
 
 /** `adding` is null unless the reader may correct and approve the minutes. */
-type Reader = Readonly<{ words: Words; brand: Brand | null; adding: { hasApproved: boolean } | null }>
+type Reader = Readonly<{
+  words: Words
+  brand: Brand | null
+  adding: { hasApproved: boolean } | null
+  mayAttend: boolean
+}>
 
 /** Minutes as an HTML document. */
-export function minutesPage(head: RecordHead, minutes: Minutes, { words, brand, adding }: Reader): string {
+export function minutesPage(
+  head: RecordHead,
+  minutes: Minutes,
+  { words, brand, adding, mayAttend }: Reader,
+): string {
   const t = minutesTexts(words.language)
   const [first = [], decisions = [], ...sections] = sectionsOf(minutesDocument(minutes, t))
   const sectionMarkup = (blocks: readonly Block[]): Markup => {
@@ -37,7 +46,7 @@ ${head.final ? null : markup`<p class="provisional">${t('draft')}</p>\n`}${block
 `
   return [
     beginning(t.language, `${baseName(head)} – ${t('minutes')}`, styleOf(brand)),
-    documentHeader(brand, t('minutes'), tools(head, words)).text,
+    documentHeader(brand, t('minutes'), tools(head, words, mayAttend)).text,
     body.text,
     ending,
   ].join('')

@@ -35,12 +35,13 @@ export async function* recordPage(
   record: MeetingRecord,
   words: Words,
   brand: Brand | null,
+  mayAttend: boolean,
 ): AsyncGenerator<string> {
   const { head } = record
   const formats = formatsOf(words)
   // Browsers name a printed PDF after the title.
   yield beginning(words.language, `${baseName(head)} – ${words('record')}`, styleFor(brand))
-  yield documentHeader(brand, words('record'), tools(head, words)).text
+  yield documentHeader(brand, words('record'), tools(head, words, mayAttend)).text
   if (head.opened !== null) yield markup`<script>${new Markup(printScript)}</script>\n`.text
   yield '<main>\n'
   yield facts(head, words, formats).text
@@ -68,8 +69,8 @@ export function notice(
 }
 
 /** The link back to the meeting and, once there is something to print, a print button. */
-export const tools = ({ opened }: RecordHead, words: Words): Markup =>
-  markup`<a href="./">${words('back')}</a>${opened === null ? null : markup`<button type="button" id="print" hidden>${words('print')}</button>`}`
+export const tools = ({ opened }: RecordHead, words: Words, mayAttend: boolean): Markup =>
+  markup`${mayAttend ? markup`<a href="./">${words('back')}</a>` : null}${opened === null ? null : markup`<button type="button" id="print" hidden>${words('print')}</button>`}`
 
 function facts(head: RecordHead, words: Words, formats: Formats): Markup {
   const { name, scheduled, opened, finished, final, asOf, timezone, lines, speakers } = head

@@ -26,8 +26,8 @@ export type ReadersDeps = {
 /** The holder of a member's key, or of an organiser's pass, which is for reading only. */
 export type Reader = Pick<Credential, 'meeting' | 'id' | 'name' | 'admin'>
 
-/** No member has this id. */
-const nobody = 0
+/** The id of a pass's holder, which no member has. */
+export const nobody = 0
 
 /** The path below which a key holder finds a meeting's documents. */
 export const address = '/meeting/:meeting{[0-9]+}/:key{[A-Za-z0-9_-]{54}}'

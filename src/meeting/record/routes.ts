@@ -11,7 +11,7 @@ import { baseName } from './file-name.ts'
 import { type MeetingRecord, openRecord, type RecordHead } from '../store/record.ts'
 import { recordData } from './data.ts'
 import { notice, recordPage, recordPolicy } from './page.ts'
-import { address, type Reader, type Readers, readerHeaders, refuseThrottled } from './readers.ts'
+import { address, nobody, type Reader, type Readers, readerHeaders, refuseThrottled } from './readers.ts'
 import { lineTable, pollTable } from './table.ts'
 import { chooseWords, type Words } from './words.ts'
 import { inOwnZone } from './zone.ts'
@@ -38,17 +38,24 @@ export type DocumentForm = Readonly<{
   open: (sql: Sql, read: Retry, reader: Reader) => Promise<Opened | null>
 }>
 
-type Write = (record: MeetingRecord, words: Words, brand: Brand | null) => AsyncGenerator<string>
+type Write = (
+  record: MeetingRecord,
+  words: Words,
+  brand: Brand | null,
+  mayAttend: boolean,
+) => AsyncGenerator<string>
 
 const form = (path: string, file: string | null, type: string, write: Write): DocumentForm => ({
   path,
   file,
   type,
-  async open(sql, read, { meeting }) {
+  async open(sql, read, { meeting, id }) {
     const stored = await openRecord(sql, read, meeting)
     // Files are for programs, and each of their times has its offset.
     const record = stored && file === null ? await inOwnZone(sql, read, stored) : stored
-    return record && { head: record.head, write: (words, brand) => write(record, words, brand) }
+    return (
+      record && { head: record.head, write: (words, brand) => write(record, words, brand, id !== nobody) }
+    )
   },
 })
 

@@ -49,7 +49,7 @@ export function OnPaper({ path, counts }: { path: string; counts: Counts }): JSX
               {t(`onPaper.${form}`)}
             </a>
           ))}
-          <a class="button" href={addressOf(`${path}/links.csv?group=${group}`)} download>
+          <a class="button" href={addressOf(`${path}/links.csv?group=${group}`)}>
             {t('onPaper.file')}
           </a>
         </div>

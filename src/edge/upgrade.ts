@@ -62,7 +62,10 @@ export function upgradeRoute(
     if (!isUpgrade(c)) {
       if (asksForOrigin(c)) {
         const isAllowed = isAllowedOrigin(deps.origins(), c.req.header(pageOrigin))
-        return isAllowed ? c.body(null, 204) : refuseRequest(c, 403, originRefused)
+        if (!isAllowed) return refuseRequest(c, 403, originRefused)
+        // A page must not blame its network for a refusal of the server.
+        const isBusy = (door.closed() ?? connectionLimits.refusal(callerOf(c).address)) !== null
+        return c.body(null, 204, isBusy ? { 'retry-after': '10' } : {})
       }
       return refuseRequest(c, 426, 'a websocket is served here', { upgrade: 'websocket' })
     }

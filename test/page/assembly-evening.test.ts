@@ -107,12 +107,9 @@ async function club(t: TestContext) {
       }),
     read: async (path: string, language = 'en'): Promise<string> =>
       (await plenum.get(path, { 'accept-language': language })).body,
-    /** The notice of a lost connection moves what is below it, so nothing is pressed on `pages` until it has come and gone. */
-    crash: async (...pages: Page[]): Promise<void> => {
+    crash: async (): Promise<void> => {
       await plenum.kill()
-      for (const page of pages) await page.locator('.trouble').waitFor()
       await fixture.restart(plenum)
-      for (const page of pages) await page.locator('.trouble').waitFor({ state: 'detached' })
     },
   }
 }
@@ -336,7 +333,7 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
   await assertInSight(said(holder, 'Your 3 ballots are in the box'), said(german, /ist in der Wahlurne/))
   await assertInSight(shown(screen, /Secret ballot/), shown(screen, '4 of 8 have voted'))
   await see('12-secret', { desk, secretary, holder, late, screen })
-  await crash(late, keys, secretary, desk)
+  await crash()
   await Promise.all([vote(late, 'Yes'), type('Yes'), vote(own(secretary), 'Yes'), vote(own(desk), 'No')])
   await assertInSight(said(holder, /^Rejected$/), said(holder, 'Your 3 ballots were counted'))
   await assertInSight(shown(screen, /^Rejected$/), said(german, 'Ihr Stimmzettel wurde gezählt'))

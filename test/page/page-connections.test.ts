@@ -75,7 +75,7 @@ suite('a page whose connection is dead but looks alive', { skip, concurrency: 3 
   }
 
   /**
-   * Asserts that an idle connection is kept, and that a dead one is detected and replaced within 40 s, or
+   * Asserts that an idle connection is kept, and that a dead one is detected and replaced within 15 s, or
    * immediately after a sleep. `meanwhile` runs during the sleep.
    */
   async function staysInUntilDead({
@@ -94,7 +94,7 @@ suite('a page whose connection is dead but looks alive', { skip, concurrency: 3 
     await staysIn(page, heard)
     let lost = await expectLoss(page)
     network.swallow()
-    await lost(40)
+    await lost(15)
     await connected.waitFor()
     lost = await expectLoss(page)
     network.swallow()
@@ -130,12 +130,12 @@ suite('a page whose connection is dead but looks alive', { skip, concurrency: 3 
       let lost = await expectLoss(page)
       network.swallow()
       await say('into the void')
-      await lost(20)
+      await lost(15)
       await until('it is said', async () => (await texts()).length === 1, 15_000)
       lost = await expectLoss(page)
       network.holdAnswers()
       await say('heard by all but me')
-      await lost(20)
+      await lost(15)
       await until('it is said', async () => (await texts()).length === 2, 15_000)
       // This also cuts the connections that would fetch the page.
       network.cut()
@@ -144,7 +144,7 @@ suite('a page whose connection is dead but looks alive', { skip, concurrency: 3 
       assert.deepEqual(await texts(), ['into the void', 'heard by all but me'])
     })
 
-    test('a dead connection is detected within 40 s, or immediately after a sleep; an idle one is kept', async (t) => {
+    test('a dead connection is detected within 15 s, or immediately after a sleep; an idle one is kept', async (t) => {
       const { page, network, heard } = await join(t)
       const connected = page.getByText('Connected', { exact: true })
       await staysInUntilDead({ page, network, heard, connected })
@@ -153,7 +153,6 @@ suite('a page whose connection is dead but looks alive', { skip, concurrency: 3 
   })
 
   test('the status page reports that the server is not responding, and resumes when it responds', async (t) => {
-    // The request's own timeout is 5 s, and does not use the page's clock.
     const { page, network } = await visit(t, '/status')
     await page.getByText('Serving the meetings').waitFor()
     network.swallow()
@@ -194,7 +193,7 @@ suite('a page whose connection is dead but looks alive', { skip, concurrency: 3 
       await say(page, 'into the void')
       await say(page, 'and again')
       await page.getByText('being sent').first().waitFor()
-      await lost(20)
+      await lost(15)
       await endsWith(page, bob, 'before', 'into the void', 'and again')
     })
 
@@ -205,11 +204,11 @@ suite('a page whose connection is dead but looks alive', { skip, concurrency: 3 
       await say(page, 'heard by all but me')
       await bob.hears('heard by all but me')
       await page.getByText('being sent').waitFor()
-      await lost(20)
+      await lost(15)
       await endsWith(page, bob, 'heard by all but me')
     })
 
-    test('a dead connection is detected within 40 s, or immediately after a sleep; an idle one is kept', async (t) => {
+    test('a dead connection is detected within 15 s, or immediately after a sleep; an idle one is kept', async (t) => {
       const { page, network, bob } = await join(t)
       const heard = await listenIn(page)
       const connected = page.getByText('Connected')
@@ -248,7 +247,7 @@ suite('a page whose connection is dead but looks alive', { skip, concurrency: 3 
       await draw(page, 0.2)
       await draw(page, 0.4)
       await says(page, '2 strokes by 1 person')
-      await lost(20)
+      await lost(15)
       await says(bob, '2 strokes by 1 person')
       await page.getByText('Connected').waitFor()
       lost = await expectLoss(page)
@@ -256,13 +255,13 @@ suite('a page whose connection is dead but looks alive', { skip, concurrency: 3 
       await draw(page, 0.6)
       await says(bob, '3 strokes by 1 person')
       await draw(bob, 0.8)
-      await lost(20)
+      await lost(15)
       for (const one of [page, bob]) await says(one, '4 strokes by 2 people')
       await bob.reload()
       await says(bob, '4 strokes by 2 people')
     })
 
-    test('a dead connection is detected within 40 s, or immediately after a sleep; an idle one is kept', async (t) => {
+    test('a dead connection is detected within 15 s, or immediately after a sleep; an idle one is kept', async (t) => {
       const { page, network, bob } = await join(t)
       const heard = await listenIn(page)
       const connected = page.getByText('Connected')

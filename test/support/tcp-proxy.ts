@@ -16,6 +16,8 @@ export interface TcpProxy {
   isolate(direction: Direction): void
   /** Ends `isolate`, and closes all connections, because they have lost data. */
   heal(): void
+  /** Ends `isolate` for later connections. The others stay silent, as after a change of network. */
+  move(): void
   /** Forwards to another port from now on, and closes all connections. */
   lead(target: number): void
   /** Records the bytes that clients send on later connections, as one latin1 string per connection. */
@@ -92,6 +94,7 @@ export async function openTcpProxy(
       isolation = null
       cut()
     },
+    move: () => void (isolation = null),
     lead(target) {
       targets = [target]
       cut()

@@ -1,6 +1,6 @@
 import { type JSX, render } from 'preact'
 import { useState } from 'preact/hooks'
-import { originRefused } from '../kit/door-errors.ts'
+import { obstacleText } from '../kit/door-errors.ts'
 import { keepFocus } from '../kit/focus.ts'
 import { Connection, Header } from '../kit/header.tsx'
 import { useKept } from '../kit/kept.ts'
@@ -83,7 +83,7 @@ function App({ talk, client, vault }: AppProps): JSX.Element {
           onLook={(looking) => client.look(looking)}
         >
           {user === null && mayWrite && (
-            <p class="empty">{talk.isOriginRefused ? originRefused() : ofTalk('connecting')}</p>
+            <p class="empty">{talk.obstacle ? obstacleText(talk.obstacle) : ofTalk('connecting')}</p>
           )}
           {queue.length > 0 && (
             <ul class="waiting" aria-label={ofTalk('notSaidYet')}>

@@ -1,6 +1,6 @@
 import { steadyNow } from '../kit/clock.ts'
 import { randomId } from '../kit/id.ts'
-import { isRefusedHere } from '../kit/origin.ts'
+import type { Obstacle } from '../kit/lookout.ts'
 import { Socket } from '../kit/socket.ts'
 import { emptyLog, linesAfter } from '../kit/talk/log.ts'
 import type { DayOf, LogLine } from '../kit/talk/log.ts'
@@ -27,8 +27,8 @@ export type Talk = Reading & {
   error: string | null
   /** The final close code, or 0 if there is none yet. */
   code: number
-  /** Whether the server refuses connections from this page's origin. */
-  isOriginRefused: boolean
+  /** What keeps the websocket from opening, if that is known. */
+  obstacle: Obstacle | null
   /** Whether the history is complete, so that further lines are new. */
   live: boolean
 }
@@ -106,7 +106,7 @@ export class ChatClient {
       refusals: this.#refusals(),
       error: null,
       code: 0,
-      isOriginRefused: false,
+      obstacle: null,
       live: false,
     }
     this.#socket = new Socket({
@@ -116,6 +116,11 @@ export class ChatClient {
       ping: () => this.#socket.say({ ping: true }),
       awaits: () => commandQueue.isUnderWay(this.talk.queue),
       woke: () => (this.#ahead = null),
+      // That request does not need the key.
+      lookout: {
+        address: new URL(this.#address.pathname, this.#address).href,
+        found: (obstacle) => this.#update({ obstacle }),
+      },
     })
   }
 
@@ -240,14 +245,6 @@ export class ChatClient {
     this.#update(extended(this.talk, log, others), linesAfter(log, before.last))
   }
 
-  /** Asks whether this origin is refused. The request does not need the key. */
-  async #askForOrigin(): Promise<void> {
-    const address = new URL(this.#address)
-    address.search = ''
-    const isOriginRefused = await isRefusedHere(address.href)
-    if (this.talk.user === null) this.#update({ isOriginRefused })
-  }
-
   #closed(code: number): void {
     this.#show()
     // Entries in flight are resent; the server ignores duplicates.
@@ -255,7 +252,6 @@ export class ChatClient {
     if (finalCodes.includes(code)) return this.#update({ phase: 'refused', code })
     this.#socket.retry()
     this.#update({ phase: 'waiting', live: false })
-    if (this.talk.user === null) void this.#askForOrigin()
   }
 
   #queue(): CommandQueue<MessageCommand> {

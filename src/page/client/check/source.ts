@@ -1,6 +1,7 @@
 import { decodeJson, type JsonFile } from '../../../edge/json-file.ts'
 import { checkSize, FileError, type FileFault, mib } from '../../../edge/text-file.ts'
 import { usualMib } from '../../../meeting/minutes/check-file.ts'
+import { read } from '../kit/request.ts'
 
 export type Unread = 'other' | 'saved' | 'large' | 'unreadable' | 'absent' | 'offline'
 
@@ -34,7 +35,7 @@ export const isAtMeeting = (): boolean => /\/meeting\/\d+\/[^/]+\/check$/.test(l
 /** Fetches the meeting's minutes, or the ballots of one of its votes. */
 export async function fetched(poll: string | null): Promise<Source> {
   try {
-    const answer = await fetch(poll !== null && /^\d+$/.test(poll) ? `ballots/${poll}.json` : 'minutes.json')
+    const answer = await read(poll !== null && /^\d+$/.test(poll) ? `ballots/${poll}.json` : 'minutes.json')
     if (answer.ok) return { name: null, file: await decode(await answer.blob()) }
     return { name: null, file: answer.status === 404 ? 'absent' : 'offline' }
   } catch {

@@ -2,7 +2,7 @@ import type { JSX, RefObject } from 'preact'
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { AssociationName, Logo } from '../kit/brand.tsx'
 import { wallNow } from '../kit/clock.ts'
-import { originRefused } from '../kit/door-errors.ts'
+import { obstacleText } from '../kit/door-errors.ts'
 import { t as ofTalk } from '../kit/talk/texts.ts'
 import { Announcer } from '../meeting/announcer.tsx'
 import { useNow, useTools } from '../meeting/hooks.ts'
@@ -53,8 +53,8 @@ export function Hall(): JSX.Element {
     if (!meeting || !state.wasIn)
       return (
         <Standing>
-          {state.isOriginRefused
-            ? originRefused()
+          {state.obstacle
+            ? obstacleText(state.obstacle)
             : phase.type === 'waiting'
               ? ofMeeting('unreached')
               : ofTalk('connecting')}

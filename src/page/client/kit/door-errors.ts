@@ -1,5 +1,6 @@
 import english from '../../../texts/en/connection.json' with { type: 'json' }
 import type { Values } from '../../../texts/texts.ts'
+import type { Obstacle } from './lookout.ts'
 import { catalogue } from './texts.ts'
 
 const t = catalogue(english)
@@ -46,3 +47,7 @@ const withoutNumbers = (text: string): string => text.replaceAll(/\d+/g, '#')
 /** The text for a page whose origin the server refuses. `flag`: the flag that lists the allowed origins. */
 export const originRefused = (flag = '-origin'): string =>
   t('originRefused', { origin: location.origin, flag })
+
+/** What keeps a page from connecting, and what to do about it. */
+export const obstacleText = (obstacle: Obstacle): string =>
+  obstacle === 'origin' ? originRefused() : t('socketsBlocked')

@@ -1,9 +1,12 @@
 import { type Language, languageOf } from '../../../texts/languages.ts'
+import { pause, request } from './request.ts'
 
 /** The files that this page may load (build/pages.js): a part by its name, and texts as in `page.de` or `desk.de`. */
 declare const PAGE_FILES: Readonly<Record<string, string>>
 
 const waitMs = 2000
+/** A file that takes longer than this is asked for a second time. */
+const patienceMs = 8000
 
 export const readersLanguage = (): Language => languageOf(navigator.languages)
 
@@ -16,6 +19,9 @@ function addressOf(file: string, times: number): string {
   return `${location.origin}${location.pathname}?file=${file}${again && `&${again}`}`
 }
 
+/** Each file is imported once: from another address it would be another module. */
+const imports = new Map<string, Promise<unknown>>()
+
 /**
  * Imports one of the page's files, if it has one of this name. It retries forever and calls `failed` after each failure:
  * the network may be down, or the server may have been upgraded, in which case only a reload helps.
@@ -23,13 +29,26 @@ function addressOf(file: string, times: number): string {
 export async function importFile(name: string, failed?: (times: number) => void): Promise<unknown> {
   const file = PAGE_FILES[name]
   if (file === undefined) return null
-  for (let times = 0; ;) {
+  if (!imports.has(file)) imports.set(file, keepImporting(file, failed))
+  return await imports.get(file)
+}
+
+async function keepImporting(file: string, failed?: (times: number) => void): Promise<unknown> {
+  const attempts: Promise<unknown>[] = []
+  let hasHung = false
+  for (let times = 0; ; times++) {
+    const address = addressOf(file, times)
     try {
-      return await import(addressOf(file, times))
+      // An import cannot be given up, and a browser has few connections. A request can, and fills the cache.
+      if (hasHung) await request(address, { cache: 'default' })
+      const attempt = import(address)
+      attempts.push(attempt)
+      const module = await Promise.race([Promise.any(attempts), attempt, pause(patienceMs)])
+      if (module) return module
+      hasHung = true
     } catch {
-      times++
-      failed?.(times)
-      await new Promise((resolve) => setTimeout(resolve, waitMs))
+      failed?.(times + 1)
+      await pause(waitMs)
     }
   }
 }

@@ -7,6 +7,7 @@ suite('the heartbeat of a connection', () => {
   let asked: number[] = []
   let lost: number[] = []
   let isAwaiting = false
+  let isPatient = false
   let heartbeat: Heartbeat
 
   beforeEach(() => {
@@ -14,10 +15,14 @@ suite('the heartbeat of a connection', () => {
     asked = []
     lost = []
     isAwaiting = false
+    isPatient = false
     heartbeat = new Heartbeat(
       {
         ask: () => asked.push(now),
         awaits: () => isAwaiting,
+        get isPatient() {
+          return isPatient
+        },
         lost: () => {
           lost.push(now)
           heartbeat.ended()
@@ -36,26 +41,29 @@ suite('the heartbeat of a connection', () => {
     }
   }
 
-  test('a silent server is pinged, and considered lost if it does not answer, all within 40 s', () => {
+  test('a silent server is pinged, and considered lost if it does not answer, all within 15 s', () => {
     heartbeat.joined()
-    pass(25)
-    assert.deepEqual(asked, [])
     pass(30)
-    assert.deepEqual(asked, [26_000])
-    assert.equal(lost.length, 1)
-    assert.ok(Number(lost[0]) < 40_000)
+    assert.deepEqual([asked, lost], [[7000], [14_000]])
+  })
+
+  test('a patient connection is pinged seldom, and considered lost within 40 s', () => {
+    isPatient = true
+    heartbeat.joined()
+    pass(55)
+    assert.deepEqual([asked, lost], [[26_000], [38_000]])
   })
 
   test('any incoming frame is a sign of life', () => {
     heartbeat.joined()
     for (let times = 0; times < 20; times++) {
-      pass(20)
+      pass(6)
       heartbeat.heard()
     }
     assert.deepEqual([asked, lost], [[], []])
-    pass(27)
+    pass(8)
     heartbeat.heard()
-    pass(24)
+    pass(6)
     assert.deepEqual([asked.length, lost], [1, []])
   })
 
@@ -64,7 +72,7 @@ suite('the heartbeat of a connection', () => {
     isAwaiting = true
     pass(20)
     assert.deepEqual(asked, [6000])
-    assert.ok(Number(lost[0]) < 20_000)
+    assert.ok(Number(lost[0]) < 15_000)
   })
 
   test('a server that answers pings but is otherwise slow is not considered lost', () => {
@@ -104,13 +112,13 @@ suite('the heartbeat of a connection', () => {
     pass(1)
     assert.equal(asked.length, 2)
     heartbeat.heard()
-    pass(24)
+    pass(6)
     assert.deepEqual([asked.length, lost], [2, []])
     // A later frame is trusted immediately.
     heartbeat.check()
     pass(2)
     heartbeat.heard()
-    pass(24)
+    pass(6)
     assert.deepEqual([asked.length, lost], [3, []])
   })
 
@@ -127,12 +135,12 @@ suite('the heartbeat of a connection', () => {
 
   test('frames that arrived while the page was suspended are processed before the connection is judged', () => {
     heartbeat.joined()
-    pass(26)
+    pass(7)
     now += 3_600_000
     heartbeat.look()
     assert.deepEqual(lost, [])
     heartbeat.heard()
-    pass(20)
+    pass(10)
     assert.deepEqual(lost, [])
   })
 

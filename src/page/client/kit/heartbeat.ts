@@ -7,12 +7,14 @@ type Connection = {
   awaits: () => boolean
   /** Called when the connection should be considered lost. */
   lost: () => void
+  /** Whether nobody waits for this connection, so that fewer pings matter more than early notice. */
+  isPatient?: boolean
 }
 
 /** The page pings the server after this much silence, and sooner while it awaits an answer. */
-const silenceMs = { default: 25_000, awaiting: 5000 }
+const silenceMs = { default: 6500, patient: 25_000, awaiting: 5000 }
 /** The timeout for the answer: normally, and after the network may have been down. */
-const answerMs = { default: 10_000, awake: 5000 }
+const answerMs = { default: 5500, patient: 10_000, awake: 5000 }
 /** The timeout for connecting, and then between frames until the join is complete. */
 const joinMs = { default: 20_000, awake: 10_000 }
 /** A frame that arrives this soon after waking may have been sent before the sleep. */
@@ -27,9 +29,9 @@ function everyLook(look: () => void, ends: AbortSignal): void {
 }
 
 /**
- * Detects within 40 seconds that a connection is dead although the browser shows it as open, as after a sleep or a
- * network change. Pages cannot see the server's pings, so any frame counts as a sign of life, and silence triggers a
- * probe. All times are monotonic.
+ * Detects within 15 seconds (40 if it is patient) that a connection is dead although the browser shows it as open, as
+ * after a sleep or a network change. Pages cannot see the server's pings, so any frame counts as a sign of life, and
+ * silence triggers a probe. All times are monotonic.
  */
 export class Heartbeat {
   readonly #connection: Connection
@@ -99,8 +101,9 @@ export class Heartbeat {
     if (this.#phase === 'off') return
     const now = this.#clock()
     if (this.#awaited === null) {
-      const max = this.#connection.awaits() ? silenceMs.awaiting : silenceMs.default
-      if (now - this.#heardAt > max) this.#await(answerMs.default)
+      const pace = this.#connection.isPatient ? 'patient' : 'default'
+      const max = silenceMs[this.#connection.awaits() ? 'awaiting' : pace]
+      if (now - this.#heardAt > max) this.#await(answerMs[pace])
       return
     }
     if (this.#isDoubtful && now - this.#awaited.since >= staleMs) {

@@ -19,6 +19,8 @@ export type LineDeps = {
   closed: (code: number, waitMs?: number) => void
   /** The wait before the first retry, which doubles with each failure. */
   firstWaitMs?: number
+  /** Whether it pings seldom, and so notices a dead connection later. */
+  isPatient?: boolean
 }
 
 /** The close code of a connection that ended without a close frame (RFC 6455, 7.4.1). */
@@ -46,6 +48,7 @@ export class Line {
       ask: deps.ping,
       awaits: deps.awaits ?? (() => false),
       lost: () => this.lose(),
+      isPatient: deps.isPatient ?? false,
     })
   }
 

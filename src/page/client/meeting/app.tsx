@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useCallback, useEffect, useState } from 'preact/hooks'
-import { originRefused } from '../kit/door-errors.ts'
+import { obstacleText } from '../kit/door-errors.ts'
 import { Header, Toggle } from '../kit/header.tsx'
 import { Bell, BellOff, Door, Speech, SpeechOff } from '../kit/icons.tsx'
 import { useMedia } from '../kit/media.ts'
@@ -202,15 +202,15 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
             {t('record')}
           </a>
         )}
-        <HowConnected phase={phase} wasIn={state.wasIn} />
+        <HowConnected state={state} />
       </Header>
       <main>
         {part && isGone && <part.Afterwards state={state} isOver={isOver} />}
         {isGone && !(part && isOver) && <Gone phase={phase} wasIn={state.wasIn} />}
         {!isGone && !isIn && (
           <p class="empty">
-            {state.isOriginRefused
-              ? originRefused()
+            {state.obstacle
+              ? obstacleText(state.obstacle)
               : phase.type === 'waiting'
                 ? t('unreached')
                 : ofTalk('connecting')}

@@ -1,13 +1,12 @@
 import { steadyNow } from '../kit/clock.ts'
 import { randomId } from '../kit/id.ts'
-import { isRefusedHere } from '../kit/origin.ts'
 import { Socket } from '../kit/socket.ts'
 import type { Vault } from '../kit/vault.ts'
 import * as commandQueue from '../kit/talk/command-queue.ts'
 import { type DayOf, firstId } from '../kit/talk/log.ts'
 import { look } from '../kit/talk/reading.ts'
 import type { CommandQueue } from './command-queue.ts'
-import { isFinal, leavingCode, lostCode, retryDelay, subprotocol } from './protocol.ts'
+import { leavingCode, lostCode, retryDelay, subprotocol } from './protocol.ts'
 import type { Command, Frame } from './protocol.ts'
 import * as states from './state.ts'
 import type { Refusal, State } from './state.ts'
@@ -69,6 +68,7 @@ export class MeetingClient {
       awaits: () => commandQueue.isUnderWay(this.state.queue),
       woke: () => (this.#mayHaveSlept = true),
       lostCode,
+      lookout: { address: `${address}/0`, found: (obstacle) => this.#update({ ...this.state, obstacle }) },
     })
     const { queue, refusals } = this.#stored()
     const seen = vault.read<number | null>('seen', null)
@@ -235,12 +235,6 @@ export class MeetingClient {
     this.#update(states.disconnected(this.state, code, steadyNow() + wait, !navigator.onLine))
     if (this.state.phase.type === 'waiting') this.#socket.retry(wait)
     if (states.isInLobby(this.state.phase)) this.#knock = setTimeout(() => this.comeBack(), knockEveryMs)
-    if (!isFinal(code) && !this.state.wasIn) void this.#askForOrigin()
-  }
-
-  async #askForOrigin(): Promise<void> {
-    const isOriginRefused = await isRefusedHere(`${this.#address}/0`)
-    if (!this.state.wasIn) this.#update({ ...this.state, isOriginRefused })
   }
 
   /** Sends a request without side effects, by default an empty message, which the server acknowledges. */

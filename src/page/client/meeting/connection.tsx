@@ -1,12 +1,15 @@
 import type { JSX } from 'preact'
+import { obstacleText } from '../kit/door-errors.ts'
 import { Connection } from '../kit/header.tsx'
 import { t as ofTalk } from '../kit/talk/texts.ts'
 import { useNow, useTools } from './hooks.ts'
-import type { Phase } from './state.ts'
+import type { Phase, State } from './state.ts'
 
 /** Shows the connection state. The text for screen readers does not change every second. */
-export function HowConnected({ phase, wasIn }: { phase: Phase; wasIn: boolean }): JSX.Element {
+export function HowConnected({ state: { phase, wasIn, obstacle } }: { state: State }): JSX.Element {
   const isLost = phase.type === 'waiting' || (phase.type === 'connecting' && phase.again)
+  if (isLost && wasIn && obstacle)
+    return <Connection words={obstacleText(obstacle)} isWell={false} isForGood />
   return (
     <Connection words={connectionWords(phase, wasIn)} isWell={!isLost}>
       {phase.type === 'waiting' && <Retry until={phase.until} />}

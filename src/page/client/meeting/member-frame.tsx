@@ -23,12 +23,12 @@ const Talk = ({ state, children }: { state: State; children: ComponentChildren }
 
 /** Hands a member's page of an assembly the views that every meeting has, so that its part need not bring them again. */
 export function MemberFrame({ state, Page, switches, onLeave }: FrameProps): JSX.Element {
-  const { phase, people, here, present, meeting, you } = state
+  const { people, here, present, meeting, you } = state
   return (
     <Page
       state={state}
       Talk={Talk}
-      connection={<HowConnected phase={phase} wasIn />}
+      connection={<HowConnected state={state} />}
       attendees={
         <PeopleView
           people={people}

@@ -28,3 +28,12 @@ export function refusalText({ code = '', values, text = '' }: Partial<Refusal>):
   if (t.has(code)) return t(code, values)
   return Object.hasOwn(misunderstood, code) ? t('reload') : t('unknown', { text })
 }
+
+/** A longer question is cut, so that a notice leaves room for the next ballot. */
+const maxNamed = 60
+
+/** A question as a notice names it. */
+export function named({ question }: { question: string }): { question: string } {
+  const letters = Array.from(question)
+  return { question: letters.length > maxNamed ? `${letters.slice(0, maxNamed).join('')}…` : question }
+}

@@ -1,3 +1,4 @@
+import type { Obstacle } from '../kit/lookout.ts'
 import { WallClock, zoneOf } from '../kit/zone.ts'
 import { emptyLog } from '../kit/talk/log.ts'
 import type { DayOf } from '../kit/talk/log.ts'
@@ -122,8 +123,8 @@ export type State = Reading &
     queue: CommandQueue
     refusals: readonly Refusal[]
     disconnect: { text: string; isWaiting?: true }
-    /** Whether the server refuses connections from this page's origin. */
-    isOriginRefused: boolean
+    /** What keeps the websocket from opening, if that is known. */
+    obstacle: Obstacle | null
   }
 
 export type Given = {
@@ -185,7 +186,7 @@ export function firstState({ queue, refusals, seen, looking }: Given): State {
     queue: commandQueue.lost(queue),
     refusals,
     disconnect: { text: '' },
-    isOriginRefused: false,
+    obstacle: null,
     seen,
     looking,
     unseen: 0,
@@ -363,7 +364,6 @@ function completeJoin(state: State, { poll, vote, mandates, details, hall }: Joi
     ...state,
     phase: { type: 'in' },
     wasIn: true,
-    isOriginRefused: false,
     joining: null,
     disconnect: { text: '' },
     poll: null,
@@ -398,7 +398,12 @@ function takeError(
     return { ...state, queue: commandQueue.again(state.queue, id, momentAt(state, now), fresh) }
   }
   const queue = commandQueue.answered(state.queue, id)
-  return refuse({ ...state, queue }, { key: id, ...why, command: entry.command })
+  // The server's advice to vote in the next question would still stand once that is done.
+  const isLate = entry.command.type === 'vote' && code === 'wrongQuestion'
+  return refuse(
+    { ...state, queue },
+    { key: id, ...why, ...(isLate && { code: 'tooLate' }), command: entry.command },
+  )
 }
 
 const refuse = (state: State, refusal: Refusal): State => ({

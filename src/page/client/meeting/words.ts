@@ -1,5 +1,6 @@
 import { elsewhereCode, finishedCode, kickedCode, kickedForGoodCode } from './protocol.ts'
 import type { Command } from './protocol.ts'
+import { named } from './refusals.ts'
 import type { State } from './state.ts'
 import { t } from './texts.ts'
 
@@ -8,9 +9,9 @@ export function wordsOf(command: Command, { people }: State): string {
   if (command.type === 'message') return command.message
   if (command.type === 'newpoll') return t('commands.newpoll', { question: command.question })
   if (command.type === 'kick') return t('commands.kick', { name: people.get(command.user)?.name ?? '' })
+  if (command.type === 'vote') return t('commands.vote', named(command))
   const { type } = command
-  if (type === 'vote' || type === 'open' || type === 'finish' || type === 'abortpoll')
-    return t(`commands.${type}`)
+  if (type === 'open' || type === 'finish' || type === 'abortpoll') return t(`commands.${type}`)
   // All others are for assemblies.
   return t('commands.desk')
 }

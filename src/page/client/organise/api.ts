@@ -1,4 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks'
+import { read, request } from '../kit/request.ts'
 import { t } from './texts.ts'
 
 type Values = Readonly<Record<string, string | number>>
@@ -24,13 +25,23 @@ export const inNewTab = { target: '_blank', rel: 'opener' } as const
 /** The window gets this event when the session has ended. */
 export const signedOut = 'signedout'
 
+/** The server may work this long on an import or a backup. */
+const changeMs = 120_000
+/** A browser does not say how far an upload has come, so it gets the time that a slow line would need. */
+const bytesPerMs = 10
+
+/** A change is sent once: it may have been made although its answer was lost. */
+function change(method: string, address: string, body: unknown): Promise<Response> {
+  if (body instanceof Blob) return request(address, { method, body }, changeMs + body.size / bytesPerMs)
+  return request(address, { method, body: body === undefined ? null : JSON.stringify(body) }, changeMs)
+}
+
 /** Asks the server. A `Blob` is sent as it is, any other body as JSON. The answer is JSON, or a `Blob`. Throws `Refused`. */
 export async function send<Answer>(method: string, address: string, body?: unknown): Promise<Answer> {
   let response: Response
   let answer: unknown
   try {
-    const sent = body instanceof Blob || body === undefined ? body : JSON.stringify(body)
-    response = await fetch(address, { method, ...(sent === undefined ? {} : { body: sent }) })
+    response = await (method === 'GET' ? read(address) : change(method, address, body))
     const type = response.headers.get('content-type') ?? ''
     if (type === 'application/octet-stream') answer = await response.blob()
     else answer = type.includes('json') ? await response.json() : null

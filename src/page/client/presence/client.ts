@@ -1,5 +1,5 @@
 import { wallNow } from '../kit/clock.ts'
-import { isRefusedHere } from '../kit/origin.ts'
+import { askServer } from '../kit/lookout.ts'
 import type { Channel, Link, Options, State as PresenceState } from './module/api.ts'
 import { Presence, Refusal } from './module/presence.ts'
 
@@ -183,7 +183,7 @@ export class PresenceClient {
       this.#update({ people: this.state.people.map(({ user }) => ({ user, isOnline: null })) })
     this.#wasOnline ||= connection.phase === 'online'
     if (connection.phase !== 'waiting' || this.#wasOnline) return
-    void isRefusedHere(this.#url).then((isOriginRefused) => this.#update({ isOriginRefused }))
+    void askServer(this.#url).then((found) => this.#update({ isOriginRefused: found === 'origin' }))
   }
 
   #tell(user: string, isOnline: boolean): void {

@@ -1,4 +1,4 @@
-import { isRefusedHere } from '../kit/origin.ts'
+import type { Obstacle } from '../kit/lookout.ts'
 import { Socket } from '../kit/socket.ts'
 import { type Entry, isColor, isName, isOnSheet, lineOf, parseLine } from './entries.ts'
 import { concernsStep, passes } from './faults.ts'
@@ -25,8 +25,8 @@ export type Sketch = {
   pending: readonly Entry[]
   /** The other people present, by key name. */
   others: ReadonlyMap<string, Pointer>
-  /** Whether the server refuses connections from this page's origin. */
-  isOriginRefused: boolean
+  /** What keeps the websocket from opening, if that is known. */
+  obstacle: Obstacle | null
   /** Why nothing can be added, if so. */
   closed: 'readOnly' | 'full' | null
   /** The server's error, if any. */
@@ -56,7 +56,7 @@ export class SketchClient {
     entries: [],
     pending: [],
     others: new Map(),
-    isOriginRefused: false,
+    obstacle: null,
     closed: null,
     fault: null,
     stepRefused: false,
@@ -68,7 +68,6 @@ export class SketchClient {
   readonly #changed: (sketch: Sketch, news: readonly Entry[]) => void
   readonly #socket: Socket
   #joiner = new Reassembler()
-  #wasIn = false
   /** The document's known length in bytes, and the incomplete rest after its last line. */
   #length = 0
   #decoder = new TextDecoder()
@@ -112,6 +111,7 @@ export class SketchClient {
       ping: () =>
         this.#send(setKeyMessage({ name: this.#key, value: '', oldVersion: 2, version: 3, request: 2 })),
       awaits: () => this.#underWay !== null,
+      lookout: { address: this.#address.href, found: (obstacle) => this.#update({ obstacle }) },
     })
   }
 
@@ -166,7 +166,6 @@ export class SketchClient {
   }
 
   #joined(): void {
-    this.#wasIn = true
     this.#socket.joined()
     this.#update({ phase: 'in', fault: null, stepRefused: false })
     // Each connection needs a new key, because a lost connection's key stays until the server notices.
@@ -279,12 +278,6 @@ export class SketchClient {
       return this.#update({ others: new Map() })
     this.#socket.retry()
     this.#update({ phase: 'waiting', others: new Map() })
-    if (!this.#wasIn) void this.#askForOrigin()
-  }
-
-  async #askForOrigin(): Promise<void> {
-    const isOriginRefused = await isRefusedHere(this.#address.href)
-    if (!this.#wasIn) this.#update({ isOriginRefused })
   }
 
   #update(change: Partial<Sketch>, news: readonly Entry[] = []): void {

@@ -1,6 +1,6 @@
 import { type JSX, render } from 'preact'
 import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks'
-import { originRefused } from '../kit/door-errors.ts'
+import { obstacleText } from '../kit/door-errors.ts'
 import { keepFocus } from '../kit/focus.ts'
 import { Connection, Header } from '../kit/header.tsx'
 import { keepInTab, keptInTab, replaceAddress } from '../kit/tab.ts'
@@ -198,7 +198,7 @@ function State({ sketch, client }: { sketch: Sketch; client: SketchClient }): JS
   const words = {
     connecting: t('connecting'),
     in: closed === null ? t('connected', { here }) : t(closed),
-    waiting: sketch.isOriginRefused ? originRefused() : t('lost'),
+    waiting: sketch.obstacle ? obstacleText(sketch.obstacle) : t('lost'),
     gone: t('gone'),
     denied: t('denied'),
     refused: t('notOpened'),

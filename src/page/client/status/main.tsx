@@ -1,6 +1,7 @@
 import { render } from 'preact'
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
 import { steadyNow } from '../kit/clock.ts'
+import { request } from '../kit/request.ts'
 import { keepFocus } from '../kit/focus.ts'
 import { Connection, Header } from '../kit/header.tsx'
 import { Figures } from './figures.tsx'
@@ -17,7 +18,7 @@ const timeoutMs = 5000
 type Known = { report: StatusReport | null; at: number; silentSince: number | null }
 
 async function read(): Promise<StatusReport> {
-  const answer = await fetch('status.json', { cache: 'no-store', signal: AbortSignal.timeout(timeoutMs) })
+  const answer = await request('status.json', {}, timeoutMs)
   if (!answer.ok) throw new Error(`the server answered ${answer.status}`)
   return (await answer.json()) as StatusReport
 }

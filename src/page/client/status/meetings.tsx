@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
+import { read } from '../kit/request.ts'
 import { number } from './format.ts'
 import type { MeetingReport } from './report.ts'
 
@@ -109,11 +110,11 @@ function Meeting({
 function PeopleOf({ id, banned, version }: { id: number; banned: readonly number[]; version: string }) {
   const [people, setPeople] = useState<People | 'asked' | 'failed'>('asked')
   useEffect(() => {
-    const gone = new AbortController()
-    readPeople(id, gone.signal).then(setPeople, () => {
-      if (!gone.signal.aborted) setPeople('failed')
-    })
-    return () => gone.abort()
+    let isCurrent = true
+    void readPeople(id)
+      .catch(() => 'failed' as const)
+      .then((found) => isCurrent && setPeople(found))
+    return () => (isCurrent = false)
   }, [id, version])
   if (people === 'asked') return <p>Asking who is there</p>
   if (people === 'failed') return <p>The server did not say who is there.</p>
@@ -176,8 +177,8 @@ function PersonList({ title, people }: { title: string; people: Person[] }) {
   )
 }
 
-async function readPeople(id: number, signal: AbortSignal): Promise<People> {
-  const answer = await fetch('__meetingstatus', { cache: 'no-store', signal })
+async function readPeople(id: number): Promise<People> {
+  const answer = await read('__meetingstatus')
   if (!answer.ok) throw new Error(`the server answered ${answer.status}`)
   const { meetings } = (await answer.json()) as {
     meetings: { id: number; members: Person[]; disconnectedmembers: Person[] }[]

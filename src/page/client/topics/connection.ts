@@ -197,10 +197,14 @@ export const connectByEvents: Connect = ({ page, patterns, after, token }, heard
   }
 }
 
+const refusalMs = 8000
+
 /** An `EventSource` gives up on any status but 200, without revealing the status. */
 async function whyRefused(address: URL): Promise<Arrival[]> {
   const asking = new AbortController()
+  const limit = setTimeout(() => asking.abort(), refusalMs)
   try {
+    // oxlint-disable-next-line no-restricted-globals -- `request` would wait for the end of a stream
     const answer = await fetch(address, { cache: 'no-store', signal: asking.signal })
     if (![400, 401, 403].includes(answer.status)) return [{ type: 'ended', ending: 'lost' }]
     const text = (await answer.text()).trim()
@@ -215,5 +219,6 @@ async function whyRefused(address: URL): Promise<Arrival[]> {
   } finally {
     // If the request succeeds after all, its response never ends.
     asking.abort()
+    clearTimeout(limit)
   }
 }

@@ -2,6 +2,7 @@ import type { Choice } from '../../../../meeting/assembly/data.ts'
 import { type Checker, hexOf, isStamped, sha256 } from '../../../../meeting/ballot/check.ts'
 import { sealChoice } from '../../../../meeting/ballot/sealed.ts'
 import { type Ballot, codeOf, digestText, tellerText } from '../../../../meeting/ballot/texts.ts'
+import { postAnonymously } from './anonymous.ts'
 import { ballotsPrefix, votePrefix } from './types.ts'
 import type { Ballots, Failure, KeptVote, Options, Paper, Seal } from './types.ts'
 import {
@@ -160,7 +161,7 @@ export class OwnBallots implements Ballots {
     )
   }
 
-  /** Sends a ballot anonymously, on a connection that never carried the member's key. Sending it twice is harmless. */
+  /** Sends a ballot until the urn answers. Sending it twice is harmless. */
   #send(member: number): void {
     clearTimeout(this.#timers.get(member))
     this.#timers.delete(member)
@@ -168,19 +169,11 @@ export class OwnBallots implements Ballots {
     if (kept?.step !== 'sealed') return
     const { ballot } = kept
     const again = (): void => this.#later(member, retryMs * (0.5 + Math.random()))
-    fetch(this.#options.urn, {
-      method: 'POST',
-      body: JSON.stringify(ballot),
-      headers: { 'content-type': 'application/json' },
-      credentials: 'omit',
-      referrerPolicy: 'no-referrer',
-      cache: 'no-store',
-      keepalive: true,
-    })
+    postAnonymously(this.#options.urn, ballot)
       .then(async (answer) => {
+        if (!answer) return again()
         if (answer.ok)
           return await this.#stamped(member, kept, ((await answer.json()) as { stamp: string }).stamp)
-        if (answer.status >= 500 || answer.status === 429) return again()
         this.#keep(member, { ...kept, step: 'failed', reason: answer.status === 409 ? 'closed' : 'refused' })
       })
       .catch(again)

@@ -1,4 +1,5 @@
 import { type Root, rootsIn } from '../../../../meeting/ballot/root.ts'
+import { read } from '../../kit/request.ts'
 import type { Log } from '../../kit/talk/log.ts'
 import { checkOwn, waitUpTo } from './own-check.ts'
 import { keptIn, recountKept } from './recount.ts'
@@ -44,7 +45,7 @@ async function rootsOf({ vote, log, sawEnd, addresses }: Asked): Promise<Root[]>
     await new Promise((resolve) => setTimeout(resolve, 1000))
   const roots = inLog()
   if (roots.length > 0 || sawEnd) return roots
-  return await fetch(addresses.root, { cache: 'no-store' })
+  return await read(addresses.root)
     .then(async (answer) => (answer.ok ? [(await answer.json()) as Root] : []))
     .catch(() => [])
 }
@@ -79,6 +80,7 @@ export async function checkVote(asked: Asked): Promise<{ found: Finding; all?: (
     named && roots.length === 1 && mayCheckOwn && (await checkOwn(addresses.urn, vote, named, vault))
   if (!found) return { found: await countAll(asked, roots) }
   const kept = { [`${ballotsPrefix}${vote.poll}`]: keptIn(vault, vote.poll) }
-  const read = <Value>(name: string, fallback: Value): Value => (kept[name] as Value | undefined) ?? fallback
-  return { found, all: () => countAll({ ...asked, vault: { read } }, roots) }
+  const readKept = <Value>(name: string, fallback: Value): Value =>
+    (kept[name] as Value | undefined) ?? fallback
+  return { found, all: () => countAll({ ...asked, vault: { read: readKept } }, roots) }
 }

@@ -1,4 +1,6 @@
 import { isListed, type Root, type Sought } from '../../../../meeting/ballot/root.ts'
+import { pause } from '../../kit/request.ts'
+import { postAnonymously } from './anonymous.ts'
 import { hasNoPaper, keptIn, ownOf } from './recount.ts'
 import type { KeptVote, Recount, Vault } from './types.ts'
 
@@ -7,8 +9,7 @@ const proofsPerSecond = 50
 const [minSpreadMs, maxSpreadMs] = [5000, 30_000]
 const maxAttempts = 5
 
-export const waitUpTo = (milliseconds: number): Promise<void> =>
-  new Promise((resolve) => setTimeout(resolve, Math.random() * milliseconds))
+export const waitUpTo = (milliseconds: number): Promise<void> => pause(Math.random() * milliseconds)
 
 /**
  * Gets a group's proof as a ballot is cast: at a random moment, on a connection that never carried the member's key.
@@ -18,16 +19,9 @@ async function fetchProof(urn: string, { root, ballots }: Root, group: number): 
   const spreadMs = Math.min(maxSpreadMs, Math.max(minSpreadMs, (ballots / proofsPerSecond) * 1000))
   for (let attempt = 0; attempt < maxAttempts; attempt++) {
     await waitUpTo(spreadMs)
-    const answer = await fetch(`${urn}/proof`, {
-      method: 'POST',
-      body: JSON.stringify({ root, group }),
-      headers: { 'content-type': 'application/json' },
-      credentials: 'omit',
-      referrerPolicy: 'no-referrer',
-      cache: 'no-store',
-    }).catch(() => null)
+    const answer = await postAnonymously(`${urn}/proof`, { root, group })
     // A server that is busy would not be helped by a request for the whole list.
-    if (!answer || answer.status >= 500 || answer.status === 429) continue
+    if (!answer) continue
     return answer.ok ? await answer.json().catch(() => null) : null
   }
   return null

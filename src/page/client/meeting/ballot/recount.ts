@@ -6,6 +6,7 @@ import { type Ballot, codeOf } from '../../../../meeting/ballot/texts.ts'
 import { electByRanks, pilesOf } from '../../../../meeting/voting/ranked-count.ts'
 import { isRanked, lotsIn } from '../../../../meeting/voting/ranks.ts'
 import type { Read } from '../../../../meeting/model/secret.ts'
+import { documentMs, request } from '../../kit/request.ts'
 import { type Announced, ballotsPrefix, type KeptVote, type Recount, type Vault } from './types.ts'
 import type { Kept } from './ballots.ts'
 import { signedFor } from './teller.ts'
@@ -44,7 +45,7 @@ export async function recountKept(
   vault: Pick<Vault, 'read'>,
   roots: readonly Root[] = [],
 ): Promise<Recount | null> {
-  const answer = await fetch(address, { cache: 'no-store' })
+  const answer = await request(address, {}, documentMs)
   if (answer.status === 404) return null
   if (!answer.ok) throw new Error(`the list cannot be had: ${answer.status}`)
   const found = await checkBallots(await answer.text())

@@ -2,6 +2,8 @@ import { sha256 } from '../../../../meeting/ballot/check.ts'
 import { makeSigningKey, type SigningKey, signUnseen } from '../../../../meeting/ballot/blind.ts'
 import { makeSealKey, maxSigned, type SealKey } from '../../../../meeting/ballot/sealed.ts'
 import { toBase64url } from '../../../../meeting/ballot/texts.ts'
+import { pause } from '../../kit/request.ts'
+import { postAnonymously } from './anonymous.ts'
 import { type PaperToSign, tellerKeys, type Vault } from './types.ts'
 
 const retryMs = 2000
@@ -27,17 +29,7 @@ export async function makeTellerKeys(vault: Vault, poll: number, signs: boolean)
 
 /** Releases the private key to the address `urn`, so that everybody can count. */
 export async function openUrn(urn: string, { key, opens }: SealKey): Promise<void> {
-  for (;;) {
-    const answer = await fetch(`${urn}/key`, {
-      method: 'POST',
-      body: JSON.stringify({ key, opens }),
-      headers: { 'content-type': 'application/json' },
-      credentials: 'omit',
-      referrerPolicy: 'no-referrer',
-    }).catch(() => null)
-    if (answer && answer.status < 500 && answer.status !== 429) return
-    await new Promise((resolve) => setTimeout(resolve, retryMs * (0.5 + Math.random())))
-  }
+  while (!(await postAnonymously(`${urn}/key`, { key, opens }))) await pause(retryMs * (0.5 + Math.random()))
 }
 
 /** Maps each member to their name and the hash of the paper signed for them. */

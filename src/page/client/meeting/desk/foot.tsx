@@ -3,6 +3,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { Cross } from '../../kit/icons.tsx'
 import { useTools } from '../hooks.ts'
 import type { Command } from '../protocol.ts'
+import { named } from '../refusals.ts'
 import { deskRefusalText } from './refusals.ts'
 import type { State } from '../state.ts'
 import type { Actions } from './actions.ts'
@@ -56,7 +57,8 @@ export function Refusals({ state: { refusals }, step }: { state: State; step: st
       {last && (
         <>
           <p key={last.key}>
-            <b>{t('refused')}</b> {deskRefusalText(last)}
+            <b>{last.command?.type === 'vote' ? t('refused.vote', named(last.command)) : t('refused')}</b>{' '}
+            {deskRefusalText(last)}
           </p>
           <button
             type="button"

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { digestText } from '../../../../meeting/ballot/texts.ts'
+import { read } from '../../kit/request.ts'
 import { linesAfter } from '../../kit/talk/log.ts'
 import { checkAddress, minutesAddress, recordAddress } from '../addresses.ts'
 import { type Computed, computeDigest, type SealedLine } from './digest.ts'
@@ -79,7 +80,7 @@ export function CheckCode({ code }: { code: string }): JSX.Element {
 
 async function check(state: State, seal: Seal): Promise<Computed> {
   const { meeting, log } = state
-  const answer = await fetch(`${minutesAddress}.lines.json`, { cache: 'no-store' })
+  const answer = await read(`${minutesAddress}.lines.json`)
   if (!answer.ok || !meeting) return { type: 'unknown' }
   return await computeDigest(meeting.id, seal, (await answer.json()) as SealedLine[], {
     ...state,

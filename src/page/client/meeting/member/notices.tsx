@@ -5,13 +5,13 @@ import { Recounts } from '../vote/recount.tsx'
 import { OwnNominations } from './candidates.tsx'
 import { ShowOfHands } from './floor.tsx'
 import { t } from './texts.ts'
-import { refusalText } from '../refusals.ts'
+import { named, refusalText } from '../refusals.ts'
 
-/** What needs the user on any tab. While they have a ballot to cast, only what concerns it takes room from it. */
+/** What needs the user on any tab. While they have a ballot to cast, only what concerns a vote takes room from it. */
 export function Notices({ state, isToVote }: { state: State; isToVote: boolean }): JSX.Element {
   const { client } = useTools()
   const isOfVote = ({ command }: Refusal): boolean =>
-    command !== null && 'poll' in command && command.poll === state.poll?.id
+    command?.type === 'vote' || (command !== null && 'poll' in command && command.poll === state.poll?.id)
   const refusals = state.refusals.filter(
     (one) => one.command?.type !== 'message' && (!isToVote || isOfVote(one)),
   )
@@ -21,7 +21,10 @@ export function Notices({ state, isToVote }: { state: State; isToVote: boolean }
         {refusals.map((refusal) => (
           <div key={refusal.key} class="notice wrong">
             <p>
-              <b>{t(refusal.command?.type === 'vote' ? 'refused.vote' : 'refused')}</b> {refusalText(refusal)}
+              <b>
+                {refusal.command?.type === 'vote' ? t('refused.vote', named(refusal.command)) : t('refused')}
+              </b>{' '}
+              {refusalText(refusal)}
             </p>
             <button type="button" class="slim" onClick={() => client.dismissRefusal(refusal.key)}>
               {t('close')}

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
+import { documentMs, request } from '../../kit/request.ts'
 import { recordAddress } from '../addresses.ts'
 import type { Rules } from '../assembly/protocol.ts'
 import { t } from './texts.ts'
@@ -7,7 +8,7 @@ import { untimelyDays } from './rules.ts'
 
 /** The meeting's scheduled date, in the association's time zone, is only in the record; no frame has it. */
 async function readDate(): Promise<string> {
-  const answer = await fetch(`${recordAddress}.json`)
+  const answer = await request(`${recordAddress}.json`, {}, documentMs)
   const { meeting } = (await answer.json()) as { meeting: { scheduled: string } }
   return meeting.scheduled.slice(0, 10)
 }

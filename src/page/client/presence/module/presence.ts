@@ -67,6 +67,7 @@ export class Presence implements api.Presence {
     this.#options = options
     let hello: Promise<object>
     this.#socket = new Socket({
+      isPatient: true,
       open: () => {
         this.#change({ phase: 'connecting' })
         hello = this.#hello()

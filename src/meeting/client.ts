@@ -62,6 +62,8 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
   wantsNewestFirst: boolean
   /** Whether in a crowd it does without the lines that list voters and proxies. */
   readonly wantsBrief: boolean
+  /** Whether its page has said that it is hidden. */
+  isAsleep = false
   behind: number | null = null
   audiences: readonly Audience[] = []
   /** How the connection ended; null while it has not. */
@@ -193,6 +195,9 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
     else if (command === null) {
       if (id !== null) this.acknowledge(id)
     } else if (isRejection(command)) this.reply(command, id)
-    else this.#room?.command(this, command, id)
+    else if (command.type === 'sleep') {
+      this.isAsleep = command.asleep
+      if (id !== null) this.acknowledge(id)
+    } else this.#room?.command(this, command, id)
   }
 }

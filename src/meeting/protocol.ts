@@ -5,6 +5,7 @@ import { textFrame, textFrames } from '../edge/frame.ts'
 import { parseObject, readFields } from '../hub/json.ts'
 import { burst } from '../hub/rate.ts'
 import { isRejection, type Rejection } from '../hub/rejection.ts'
+import { type Sleep, SleepFields } from './asleep.ts'
 import { disconnectCodeOf, type DisconnectText } from './disconnects.ts'
 import type {
   Choice,
@@ -85,7 +86,7 @@ const EarlierFields = v.object({
 /**
  * A read-only query, answered to its sender only: for the lines before the one with id `before`; for absent key holders;
  * for attendees with `search` in their name, skipping the first `skip`; for the members whom an assembly's chair can name;
- * or for those whose votes a question lacks.
+ * for those whose votes a question lacks; or for those whose pages are asleep.
  */
 export type Question =
   | { type: 'askEarlier'; before: number }
@@ -93,6 +94,7 @@ export type Question =
   | { type: 'askPresent'; search: string; skip: number }
   | { type: 'askMembers'; search: string }
   | { type: 'askMissing' }
+  | { type: 'askAsleep' }
   | { type: 'askDoor'; search: string; key?: string }
 
 export const isQuestion = (command: { type: string }): command is Question =>
@@ -101,10 +103,14 @@ export const isQuestion = (command: { type: string }): command is Question =>
   command.type === 'askPresent' ||
   command.type === 'askMembers' ||
   command.type === 'askDoor' ||
+  command.type === 'askAsleep' ||
   command.type === 'askMissing'
 
 /** A parsed frame: a command, a rejection, or null to ignore it. `id` is the client's id for the answer. */
-export type Request = { id: string | null; command: Command | V1Command | Question | Rejection | null }
+export type Request = {
+  id: string | null
+  command: Command | V1Command | Question | Sleep | Rejection | null
+}
 
 /**
  * Parses one text frame from a member (docs/clients/protocol.md, What the client may say). An invalid admin command
@@ -125,7 +131,7 @@ const unknown = refuse('unknownCommand')
 function parseCommand(
   json: Readonly<Record<string, unknown>>,
   isV1: boolean,
-): Command | V1Command | Question | Rejection | null {
+): Command | V1Command | Question | Sleep | Rejection | null {
   const { type } = json
   if (typeof type !== 'string') return refuse('missing', { field: 'type' })
   switch (type) {
@@ -161,6 +167,12 @@ function parseCommand(
       return isV1 ? { type: 'askAbsent' } : unknown
     case 'missing':
       return isV1 ? { type: 'askMissing' } : unknown
+    case 'asleep':
+      return isV1 ? { type: 'askAsleep' } : unknown
+    case 'sleep': {
+      const parsed = isV1 ? readFields(SleepFields, json) : unknown
+      return isRejection(parsed) ? parsed : { type: 'sleep', ...parsed }
+    }
     case 'present': {
       const parsed = isV1 ? readFields(PresentFields, json) : unknown
       return isRejection(parsed) ? parsed : { type: 'askPresent', ...parsed }

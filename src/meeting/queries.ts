@@ -2,6 +2,7 @@ import pLimit from 'p-limit'
 import { usesShares } from './voting/needed.ts'
 import { explainRefusal, isRefused, isSchemaFault } from '../db/failure.ts'
 import type { Rejection } from '../hub/rejection.ts'
+import { asleepIn } from './asleep.ts'
 import type { Client } from './client.ts'
 import { noRules } from './assembly/commands.ts'
 import { missingIn } from './assembly/missing.ts'
@@ -27,6 +28,8 @@ type Queries = {
   absent: () => Promise<Absent>
   present: (search: string, skip: number) => Promise<Present>
   owners: (key: string) => Promise<MemberId[]>
+  /** The meeting's connections at this node. */
+  clients: () => Iterable<Client>
   /** Reports a schema or privilege error, which the client cannot fix. */
   failed: (error: unknown) => void
 }
@@ -99,6 +102,7 @@ export class Questions {
       hasOffice(meeting?.assembly?.parts.office ?? [], client.member, 'secretary')
     if (!meeting || !(isForSecretary || meeting.attendees.get(client.member)?.admin)) return notPermitted
     if (question.type === 'askMissing') return eventFrame('missing', missingIn(meeting))
+    if (question.type === 'askAsleep') return eventFrame('asleep', asleepIn(meeting, this.#queries.clients()))
     if (question.type === 'askMembers') {
       const { assembly, attendees, departed } = meeting
       if (!assembly) return noRules

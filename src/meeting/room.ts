@@ -74,6 +74,7 @@ export class MeetingRoom implements ClientRoom {
       absent: () => deps.retryReading(() => readAbsent(sql, id)),
       present: (search, skip) => deps.retryReading(() => readPresent(sql, id, search, skip)),
       owners: (key) => deps.retryReading(() => ownersOfKey(sql, id, key)),
+      clients: () => this.#replica.subscribers.values(),
       failed: (error) => this.#logFailedRead(error),
     })
     this.#server = serverOf({ ...deps, wallClock: Date.now })

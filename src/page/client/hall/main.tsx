@@ -4,10 +4,10 @@ import { ToolsContext } from '../meeting/hooks.ts'
 import { MeetingClient } from '../meeting/client.ts'
 import { keepInTab, keptInTab, replaceAddress } from '../kit/tab.ts'
 import { openVault } from '../kit/vault.ts'
+import { stayAwake } from '../kit/wake-lock.ts'
 import { t as ofMeeting } from '../meeting/texts.ts'
 import { Hall } from './hall.tsx'
 import { t } from './texts.ts'
-import { stayAwake } from './wake-lock.ts'
 
 /**
  * Returns the websocket's address. The key is removed from the address bar, which everybody in the hall can read, and

@@ -1,17 +1,19 @@
-/** Two soft tones. Browsers let a page play sound only after the user has interacted with it. */
+import { pause } from './request.ts'
+
+/** Tones that could not sound within this time are dropped. */
+const lateMs = 500
+
+/** Two soft tones. Most browsers let a page play sound only after the user has interacted with it, or with the page before it. */
 export class Chime {
   #context: AudioContext | null = null
 
   constructor() {
-    const unlock = (): void => {
-      this.#context ??= new AudioContext()
-      void this.#context.resume()
-    }
-    for (const event of ['pointerdown', 'keydown']) window.addEventListener(event, unlock, { once: true })
+    // A finger counts only once it is lifted, and a phone suspends the sound again when it is locked.
+    for (const event of ['click', 'keydown']) window.addEventListener(event, () => void this.#resume())
   }
 
-  play(): void {
-    const context = this.#context
+  async play(): Promise<void> {
+    const context = await Promise.race([this.#resume(), pause(lateMs)])
     if (!context) return
     for (const [index, frequency] of [587.33, 880].entries()) {
       const start = context.currentTime + index * 0.18
@@ -24,6 +26,17 @@ export class Chime {
       tone.connect(volume).connect(context.destination)
       tone.start(start)
       tone.stop(start + 0.75)
+    }
+  }
+
+  /** Does not resolve for as long as the browser forbids sound. */
+  async #resume(): Promise<AudioContext | null> {
+    try {
+      this.#context ??= new AudioContext()
+      await this.#context.resume()
+      return this.#context
+    } catch {
+      return null
     }
   }
 }

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useCallback, useEffect, useState } from 'preact/hooks'
 import { obstacleText } from '../kit/door-errors.ts'
+import { useBack } from '../kit/back.ts'
 import { Header, Toggle } from '../kit/header.tsx'
 import { Bell, BellOff, Door, Speech, SpeechOff } from '../kit/icons.tsx'
 import { useMedia } from '../kit/media.ts'
@@ -14,7 +15,7 @@ import type { Ask } from './desk-view.tsx'
 import { isAtDesk } from './desk/who.ts'
 import { usePart } from './use-part.ts'
 import { Gone } from './gone.tsx'
-import { useKept, useTools } from './hooks.ts'
+import { backEvent, useKept, useTools } from './hooks.ts'
 import { MemberFrame } from './member-frame.tsx'
 import { PendingView } from './pending-view.tsx'
 import { PeopleView } from './people-view.tsx'
@@ -23,7 +24,7 @@ import { lastSaid } from '../kit/talk/log.ts'
 import { finishedCode } from './protocol.ts'
 import type { Draft, Person } from './protocol.ts'
 import { isStuck } from '../kit/talk/command-queue.ts'
-import { answerOf, currentResult, isChair, ownVote, pendingVote } from './state.ts'
+import { answerOf, currentResult, isAttending, isChair, ownVote, pendingVote } from './state.ts'
 import { TalkView } from './talk-view.tsx'
 import { t } from './texts.ts'
 
@@ -46,6 +47,14 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
     set(client.state)
   }, [])
   const askKick = useCallback(({ id, name }: Person) => setAsk({ type: 'kick', user: id, name }), [])
+
+  useBack(isAttending(state), () => {
+    const dialog = document.querySelector<HTMLDialogElement>('dialog[open]')
+    if (dialog) dialog.close()
+    else if (!dispatchEvent(new Event(backEvent, { cancelable: true }))) return
+    else if (view === 'talk') setAsk({ type: 'leave' })
+    else setView('talk')
+  })
 
   const [wantsRules, wantRules] = useState(false)
   // A finished meeting lets nobody in, but its ballots can still be checked.

@@ -54,6 +54,8 @@ export class MeetingClient {
    */
   #askedEarlier: { before: number; id: string; againAt: number } | null = null
   #browsedAt = -Infinity
+  /** Whether this connection has told the server that the page is asleep. */
+  #isAsleep = false
 
   /** `address` is the websocket's address without its last segment. */
   constructor(address: string, vault: Vault, dayOf: DayOf) {
@@ -80,6 +82,7 @@ export class MeetingClient {
   start(): void {
     this.#socket.start()
     setInterval(() => this.#sendDue(), lookEveryMs)
+    document.addEventListener('visibilitychange', () => this.#tellSleep())
   }
 
   /** Calls back with each new state that should be shown. */
@@ -138,6 +141,11 @@ export class MeetingClient {
     this.#ask({ type: 'missing' })
   }
 
+  /** Requests those whose pages are asleep (admins only). The answer appears in the state. */
+  askAsleep(): void {
+    this.#ask({ type: 'asleep' })
+  }
+
   /** Looks a member up for an usher, by name or by the key on their card. The answer appears in the state. */
   askDoor(wanted: { search: string } | { key: string }): void {
     this.#ask({ type: 'door', ...wanted })
@@ -185,6 +193,7 @@ export class MeetingClient {
       this.#update({ ...this.state, phase: { type: 'connecting', again: this.state.wasIn } })
     this.#probes.clear()
     this.#askedEarlier = null
+    this.#isAsleep = false
     return new WebSocket(`${this.#address}/${this.state.log.last}?history=newest&crowd=brief`, subprotocol)
   }
 
@@ -226,7 +235,16 @@ export class MeetingClient {
       this.#tokens = { left: state.limits.burst - 2, at: steadyNow() }
     }
     this.#update(state)
+    this.#tellSleep()
     this.#sendDue()
+  }
+
+  /** A phone that is locked, or shows something else, may stop the page at any moment, and still answers pings. */
+  #tellSleep(): void {
+    const asleep = document.visibilityState === 'hidden'
+    if (asleep === this.#isAsleep || this.state.phase.type !== 'in') return
+    this.#isAsleep = asleep
+    this.#ask({ type: 'sleep', asleep })
   }
 
   #closed(code: number): void {

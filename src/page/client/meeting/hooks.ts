@@ -4,6 +4,7 @@ import { useContext, useEffect, useLayoutEffect, useRef, useState } from 'preact
 import { steadyNow } from '../kit/clock.ts'
 import { useKept as useKeptIn } from '../kit/kept.ts'
 import type { Vault } from '../kit/vault.ts'
+import type { Caller } from './caller.ts'
 import type { MeetingClient } from './client.ts'
 import { draftOf } from './prepared.ts'
 import type { Draft } from './protocol.ts'
@@ -12,8 +13,8 @@ import type { Draft } from './protocol.ts'
 export { announcedKeys } from './announced.ts'
 export { belongsInTalk } from './log.ts'
 
-/** The context shared by all components of the page. */
-export type Tools = { language: string; client: MeetingClient; vault: Vault }
+/** The context shared by all components of the page. The big screen calls nobody. */
+export type Tools = { language: string; client: MeetingClient; vault: Vault; caller?: Caller }
 
 export const ToolsContext = createContext<Tools>(null as never)
 export const useTools = (): Tools => useContext(ToolsContext)
@@ -75,6 +76,22 @@ export function useKey(key: string, pressed: () => void): void {
     document.addEventListener('keydown', listen)
     return () => document.removeEventListener('keydown', listen)
   }, [key])
+}
+
+/** The window gets this event for the browser's back button. Whoever has a step to go back cancels it. */
+export const backEvent = 'stepback'
+
+/** Gives the back button a step to take before it asks whether to leave the meeting; null if there is none. */
+export function useStepBack(step: (() => void) | null): void {
+  useLayoutEffect(() => {
+    if (!step) return
+    const listen = (event: Event): void => {
+      event.preventDefault()
+      step()
+    }
+    addEventListener(backEvent, listen)
+    return () => removeEventListener(backEvent, listen)
+  }, [step])
 }
 
 /** A value that the browser keeps for the meeting. */

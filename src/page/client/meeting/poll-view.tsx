@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX, RefObject } from 'preact'
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { Cross, Down, Up } from '../kit/icons.tsx'
-import { useFocusAfter, useKey, useNow, useTools } from './hooks.ts'
+import { useKept, useFocusAfter, useKey, useNow, useTools } from './hooks.ts'
 import type { Poll, Result } from './protocol.ts'
 import { ballotKey, clockText, secondsLeft, sharesOf, sumOf } from './results.ts'
 import { t } from './texts.ts'
@@ -29,7 +29,9 @@ const shortQuestion = 80
 export function PollView(props: PollViewProps): JSX.Element {
   const { poll, endsAt, own, pending, isConnected, isStuck } = props
   const { client } = useTools()
-  const [chosen, choose] = useState<number | null>(null)
+  const [draft, keep] = useKept<{ poll: number; answer: number } | null>('chosen', null)
+  const chosen = draft?.poll === poll.id ? draft.answer : null
+  const choose = (answer: number): void => keep({ poll: poll.id, answer })
   const current = pending ?? own
   const choice = chosen ?? current
   const canVote = choice !== null && choice !== current

@@ -91,6 +91,7 @@ export type Frame =
   /** The number of attendees: it replaces the list on a screen, and supplements it in a crowd. */
   | { type: 'here'; data: { count: number } }
   | { type: 'absent'; data: Absent }
+  | { type: 'asleep'; data: Absent }
   | { type: 'present'; data: Present }
   | { type: 'meeting'; data: Meeting }
   | { type: 'poll'; data: Poll | null }

@@ -78,6 +78,8 @@ export type State = Reading &
     members: Members
     /** Whose votes a question lacked at the chair's last query. */
     missing: Missing | null
+    /** Whose pages were asleep at the chair's last query. */
+    asleep: Absent | null
     /** The total attendance if the list is incomplete, otherwise 0. */
     here: number
     /** Whether the record may have lines before the start of the log. */
@@ -147,6 +149,7 @@ export function firstState({ queue, refusals, seen, looking }: Given): State {
     present: null,
     members: { people: new Map(), isPart: false },
     missing: null,
+    asleep: null,
     here: 0,
     log: emptyLog,
     hasEarlier: false,
@@ -242,6 +245,8 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
       return { ...state, present: frame.data }
     case 'absent':
       return { ...state, absent: frame.data }
+    case 'asleep':
+      return { ...state, asleep: frame.data }
     case 'meeting': {
       const next = { ...state, meeting: frame.data }
       // Chairs are not told of a crowd, so one who has just lost that role cannot know.
@@ -458,6 +463,13 @@ export function currentResult(state: State): Result | null {
     now === (endedDuring?.poll === result.id ? endedDuring.item : (result.item ?? null))
   return isOfNow && meeting?.state === 'open' ? result : null
 }
+
+/** Whether the user is in a meeting that is not over, or only cut off from it. */
+export const isAttending = ({ wasIn, phase, meeting }: State): boolean =>
+  wasIn &&
+  phase.type !== 'ended' &&
+  phase.type !== 'left' &&
+  (meeting?.state === 'pending' || meeting?.state === 'open')
 
 export const isChair = ({ you, meeting }: State): boolean =>
   you !== null && meeting !== null && meeting.admins.includes(you.id)

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useCallback, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { useMedia } from '../../kit/media.ts'
-import { useKept, useKey } from '../hooks.ts'
+import { useKept, useKey, useStepBack } from '../hooks.ts'
 import type { Common } from '../member/page.tsx'
 import { useTalk } from '../member/talk.ts'
 import { usePrepare } from '../prepare/index.ts'
@@ -12,6 +12,7 @@ import { actionsOf } from './actions.ts'
 import { AgendaColumn } from './agenda-column.tsx'
 import { ActionButton, type Change } from './buttons.tsx'
 import { MainButtons, Refusals, type Tab, Tabs } from './foot.tsx'
+import { Asleep, isCalling } from './asleep.tsx'
 import { Head } from './head.tsx'
 import { Middle } from './middle.tsx'
 import { More, needsWayBack, type Panel } from './more.tsx'
@@ -46,6 +47,7 @@ export function Desk({ state, settings, connection, Talk }: Common & { state: St
     showTab('now')
     scrollTo(0, 0)
   }
+  useStepBack(isPanelShown ? () => open(null) : tab === 'now' ? null : () => showTab('now'))
   const change: Change = (changes) => keep({ ...local, ...changes })
   const latest = useRef({ change, open })
   latest.current = { change, open }
@@ -120,6 +122,7 @@ export function Desk({ state, settings, connection, Talk }: Common & { state: St
             ) : (
               <Middle state={state} assembly={assembly} phase={phase} onChange={change} />
             )}
+            {isChair(state) && isCalling(phase) && <Asleep state={state} />}
             <div class="step-links">
               {actions.links.map((action) => (
                 <ActionButton key={action.says} action={action} state={state} onChange={change} look="link" />

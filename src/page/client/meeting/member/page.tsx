@@ -2,6 +2,7 @@ import type { ComponentChildren, ComponentType, JSX } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { brand, Logo } from '../../kit/brand.tsx'
 import { useMedia } from '../../kit/media.ts'
+import { useStepBack } from '../hooks.ts'
 import type { State } from '../state.ts'
 import { Ballot } from '../vote/ballot.tsx'
 import { MainButton } from '../vote/step.tsx'
@@ -49,6 +50,7 @@ export function MemberPage({
     open(null)
     setTab(next)
   }
+  useStepBack(sheet ? () => open(null) : tab === 'now' ? null : () => show('now'))
   const isToVote = useIsToVote(state)
   useFront(state, isToVote, () => show('now'))
   const isTurn = hasFloor(state)

@@ -3,7 +3,9 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { markedIn, maxMarks } from '../../../../meeting/voting/marks.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Choice, Election, Marks } from '../assembly/protocol.ts'
+import { useTools } from '../hooks.ts'
 import type { Poll } from '../protocol.ts'
+import { dropDraft, useMarks } from './draft.ts'
 import { choiceText, noMarks, Paper } from './paper.tsx'
 import { Link, MainButton } from './step.tsx'
 import { howTo, needsSentence } from './terms.ts'
@@ -33,10 +35,12 @@ type MarkingProps = {
 export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProps): JSX.Element {
   const { election, answers } = poll
   const isAlike = new Set(voters.map(({ stored }) => String(stored))).size === 1
-  const [forAll, chooseForAll] = useState(isAlike ? (voters[0]?.stored ?? null) : null)
-  const [apart, setApart] = useState<Readonly<Record<number, Choice | null>>>({})
-  /** Whose paper is shown, if they are marked one by one. */
-  const [turn, setTurn] = useState<number | null>(isAlike ? null : 0)
+  const { vault } = useTools()
+  const [{ forAll, apart, turn }, mark] = useMarks(poll.id, {
+    forAll: isAlike ? (voters[0]?.stored ?? null) : null,
+    apart: {},
+    turn: isAlike ? null : 0,
+  })
   const [isReview, review] = useState(false)
   const isApart = turn !== null && voters.length > 1
   const at = Math.min(turn ?? 0, voters.length - 1)
@@ -45,11 +49,15 @@ export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProp
     isApart ? (one.for in apart ? (apart[one.for] ?? null) : one.stored) : forAll
   const choice = voter ? choiceOf(voter) : forAll
   const choose = (next: Choice | null): void =>
-    voter ? setApart({ ...apart, [voter.for]: next }) : chooseForAll(next)
+    mark(voter ? { apart: { ...apart, [voter.for]: next } } : { forAll: next })
   const marked = voters.flatMap((one) => {
     const its = choiceOf(one)
     return its === null ? [] : [{ ...one, choice: its }]
   })
+  const cast = (): void => {
+    dropDraft(vault)
+    onCast(marked)
+  }
   const look = isCompact ? 'slim' : 'main'
   const isFinal = poll.mode === 'secret'
   const top = useTop(`${isReview} ${turn}`)
@@ -74,20 +82,16 @@ export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProp
           <button type="button" class={isCompact ? 'slim' : 'big'} onClick={() => review(false)}>
             {t('back')}
           </button>
-          <MainButton
-            look={look}
-            label={t('cast.reviewed', { n: marked.length })}
-            onPress={() => onCast(marked)}
-          />
+          <MainButton look={look} label={t('cast.reviewed', { n: marked.length })} onPress={cast} />
         </div>
       </>
     )
 
   const hasNext = isApart && at < voters.length - 1
   const goOn = (): void => {
-    if (hasNext) setTurn(at + 1)
+    if (hasNext) mark({ turn: at + 1 })
     else if (election || isApart) review(true)
-    else onCast(marked)
+    else cast()
   }
   const excess = election && Array.isArray(choice) ? markedIn(choice) - maxMarks(election, answers.length) : 0
   const label = (): string => {
@@ -122,10 +126,12 @@ export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProp
             {allOf(voters)}{' '}
             {voters.length > 1 && (
               <Link
-                onPress={() => {
-                  setApart(Object.fromEntries(voters.slice(0, 1).map((one) => [one.for, forAll])))
-                  setTurn(0)
-                }}
+                onPress={() =>
+                  mark({
+                    apart: Object.fromEntries(voters.slice(0, 1).map((one) => [one.for, forAll])),
+                    turn: 0,
+                  })
+                }
               >
                 {t('for.differently')}
               </Link>
@@ -133,7 +139,9 @@ export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProp
           </span>
         )}
         {voter && (
-          <Link onPress={() => setTurn(at > 0 ? at - 1 : null)}>{t(at > 0 ? 'back' : 'for.same')}</Link>
+          <Link onPress={() => mark({ turn: at > 0 ? at - 1 : null })}>
+            {t(at > 0 ? 'back' : 'for.same')}
+          </Link>
         )}
         {election && choice === null && (
           <Link

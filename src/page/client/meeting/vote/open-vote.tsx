@@ -5,6 +5,7 @@ import type { Vote } from '../assembly/protocol.ts'
 import { useTools } from '../hooks.ts'
 import type { Poll } from '../protocol.ts'
 import { ownVote, pendingVote, type State } from '../state.ts'
+import { draftIn, dropDraft } from './draft.ts'
 import { type Marked, Marking, whoseOf } from './marking.tsx'
 import { choiceText } from './paper.tsx'
 
@@ -24,8 +25,10 @@ export function votesIn(state: State, poll: Poll): readonly Vote[] {
 
 /** A vote by name: it can be changed for as long as it lasts. */
 export function OpenVote({ state, poll, isCompact }: VoteProps): JSX.Element {
-  const { client } = useTools()
-  const [isChanging, change] = useState(false)
+  const { client, vault } = useTools()
+  const [isChanging, change] = useState(
+    () => draftIn(vault)?.poll === poll.id && votesIn(state, poll).every(({ answer }) => answer !== null),
+  )
   const votes = votesIn(state, poll)
   const voters = votes
     .filter((vote) => vote.state !== 'taken')
@@ -47,6 +50,10 @@ export function OpenVote({ state, poll, isCompact }: VoteProps): JSX.Element {
           ...(!isOwn && { for: member }),
         })
   }
+  const keep = (): void => {
+    dropDraft(vault)
+    change(false)
+  }
   const taken = votes
     .filter((vote) => vote.state === 'taken')
     .map(({ for: member, name, by = '' }) => (
@@ -64,7 +71,7 @@ export function OpenVote({ state, poll, isCompact }: VoteProps): JSX.Element {
           voters={isChanging ? voters : open}
           isCompact={isCompact}
           onCast={cast}
-          onKeep={isChanging ? () => change(false) : undefined}
+          onKeep={isChanging ? keep : undefined}
         />
       </>
     )

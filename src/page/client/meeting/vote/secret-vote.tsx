@@ -4,6 +4,7 @@ import { steadyNow } from '../../kit/clock.ts'
 import type { Vote } from '../assembly/protocol.ts'
 import { sealOf, storesNothing, useBallots } from './secret.ts'
 import type { Ballots, Paper } from '../ballot/types.ts'
+import { useTools } from '../hooks.ts'
 import type { Poll } from '../protocol.ts'
 import { secondsLeft } from '../results.ts'
 import type { State } from '../state.ts'
@@ -44,6 +45,13 @@ export function SecretVote({ state, poll, isCompact }: VoteProps): JSX.Element {
   useEffect(() => {
     if (isWithProxy) ballots?.leaveToProxy()
   }, [ballots, isWithProxy])
+  const { caller } = useTools()
+  const isToMark =
+    poll.phase === 'urn' && held.some(({ state, paper }) => state !== 'taken' && paper.state === 'ready')
+  useEffect(() => {
+    caller?.holdsPaper(isToMark)
+    return () => caller?.holdsPaper(false)
+  }, [isToMark])
   if (isWrongKey) return <Alarm text={t('secret.wrongKey')} />
 
   const own = held.filter((vote) => vote.state !== 'taken')
@@ -56,7 +64,7 @@ export function SecretVote({ state, poll, isCompact }: VoteProps): JSX.Element {
     for (const { for: member, choice } of marked)
       ballots?.cast(member, choice === poll.answers.length ? null : choice, left, sealOf(state, poll))
   }
-  if (poll.phase === 'urn' && having('ready').length > 0)
+  if (isToMark)
     return (
       <>
         {troubles}

@@ -8,6 +8,7 @@ import type * as part from '../parts/ballot.ts'
 import { finishedCode, type Poll } from '../protocol.ts'
 import { secondsLeft } from '../results.ts'
 import type { State } from '../state.ts'
+import { draftIn, dropDraft } from './draft.ts'
 
 /** This browser's ballots by poll id. They outlive the view, because a ballot may still be on its way. */
 const opened = new Map<number, Ballots>()
@@ -39,7 +40,7 @@ export function lastEnded({ poll, result, phase }: State): number {
   return poll ? poll.id - 1 : (result?.id ?? 0)
 }
 
-/** Deletes teller keys from the browser once their vote has ended, and ballots once it has been recounted too. */
+/** Deletes teller keys and unsent marks from the browser once their vote has ended, and ballots once it has been recounted too. */
 export function useSpentSecrets(state: State): void {
   const { vault } = hooks.useTools()
   const ended = lastEnded(state)
@@ -52,6 +53,7 @@ export function useSpentSecrets(state: State): void {
       if (name.startsWith(ballotsPrefix) && poll <= ended && !uncounted.includes(poll))
         vault.write(name, null)
     }
+    if ((draftIn(vault)?.poll ?? Infinity) <= ended) dropDraft(vault)
     if (vault.read(tellerKeys, { poll: Infinity }).poll <= ended) vault.write(tellerKeys, null)
   }, [ended, changes])
 }

@@ -24,7 +24,7 @@ import { until } from '../support/until.ts'
 const origin = 'https://www.example.org'
 const slow = (site: string): string => site.replace(/proxy_(read|send)_timeout 120s/g, 'proxy_$1_timeout 1s')
 const strict = (site: string): string =>
-  site.replace('burst=1000', 'burst=3').replace('50r/s', '1r/m').replace('connections 1000', 'connections 1')
+  site.replace('burst=5000', 'burst=3').replace('200r/s', '1r/m').replace('connections 2500', 'connections 1')
 
 /** Every URL that contains a secret, plus other places where a browser may put one. */
 function secretPaths(meeting: { id: number; key: string }, chatKey: string, token: string): string[] {

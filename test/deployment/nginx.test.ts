@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { mkdtemp, rm } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
+import { Agent } from 'node:https'
 import { tmpdir } from 'node:os'
 import { join as joinPath } from 'node:path'
 import { suite, test } from 'node:test'
@@ -285,7 +286,7 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
 
   test('connections per address are limited', async (t) => {
     const { db, nginx, plenum } = await open(t, {
-      change: (site) => site.replace('plenum_connections 1000', 'plenum_connections 2'),
+      change: (site) => site.replace('plenum_connections 2500', 'plenum_connections 2'),
     })
     const meeting = await createMeetingFixture(db.sql, plenum, 3)
     const chair = await joinAs(nginx, meeting, 0)
@@ -297,6 +298,26 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
       return joined !== null
     })
     await settle(chair)
+  })
+
+  test('one address may make at once the requests of 300 members who arrive together', async (t) => {
+    // No time may pass for the limit, however slow this machine is.
+    const { db, nginx, plenum } = await open(t, {
+      change: (site) => site.replace(/rate=\d+r\/s/, 'rate=1r/m'),
+    })
+    const meeting = await createMeetingFixture(db.sql, plenum, 1)
+    const agent = new Agent({ keepAlive: true, maxSockets: 4 })
+    t.after(() => agent.destroy())
+    const { body } = await ask(nginx, `/meeting/${meeting.id}/${meeting.key(0)}`)
+    const [file] = /assembly-[\w-]+\.js/.exec(body) ?? []
+    // The limit counts all requests alike: the invitation, its button, the page, five files, the websocket, the ballot.
+    const answers = await Promise.all(
+      Array.from({ length: 300 * 10 }, () =>
+        ask(nginx, `/meeting/${meeting.id}/${file}`, { method: 'HEAD', agent }),
+      ),
+    )
+    assert.deepEqual(new Set(answers.map(({ status }) => status)), new Set([200]))
+    await joinAs(nginx, meeting, 0)
   })
 
   test('headers of 60 KiB are forwarded', async (t) => {
@@ -314,7 +335,7 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
       flags: ['-chat', '-document', '-topic', 'local:'],
       change: (site) =>
         // A test header sets each client's apparent address.
-        `set_real_ip_from 127.0.0.1; real_ip_header X-Test-Address;\n${site.replace('burst=1000', 'burst=2').replace('50r/s', '1r/m')}`,
+        `set_real_ip_from 127.0.0.1; real_ip_header X-Test-Address;\n${site.replace('burst=5000', 'burst=2').replace('200r/s', '1r/m')}`,
     })
     const statuses = async (path: string, addresses: string[]): Promise<number[]> => {
       const all: number[] = []

@@ -142,7 +142,7 @@ suite('a rehearsal', { concurrency: 3 }, () => {
     const limited = await through((site) =>
       site
         .replace(location, () => advised)
-        .replace('limit_conn plenum_connections 1000', 'limit_conn plenum_connections 3'),
+        .replace('limit_conn plenum_connections 2500', 'limit_conn plenum_connections 3'),
     )
     assert.match(limited, /\(429\): raise limit_req \(its burst\) and limit_conn/)
     assert.deepEqual(await databases(), [])

@@ -1,6 +1,6 @@
 import { connect as connectHttp2 } from 'node:http2'
 import { request as plainRequest } from 'node:http'
-import { request as secureRequest } from 'node:https'
+import { type Agent, request as secureRequest } from 'node:https'
 import type { Nginx } from './nginx.ts'
 
 export type Answer = Readonly<{
@@ -18,11 +18,13 @@ export type Question = Readonly<{
   /** The request body and local address, for HTTP/1.1. */
   body?: string
   from?: string
+  /** Keeps connections for later requests. */
+  agent?: Agent
   /** Aborts the request after this many milliseconds, before or during the response. */
   abortMs?: number
 }>
 
-/** Sends a request to nginx on a new connection. Rejects if the response is incomplete or missing. */
+/** Sends a request to nginx on a new connection, unless it has an agent. Rejects if the response is incomplete or missing. */
 export function ask(nginx: Nginx, path: string, question: Question = {}): Promise<Answer> {
   const { method = 'GET', headers = {}, http = '1', ipv6 = false, body: sent, from, abortMs } = question
   const host = ipv6 ? '::1' : '127.0.0.1'
@@ -30,7 +32,7 @@ export function ask(nginx: Nginx, path: string, question: Question = {}): Promis
   const clear = http === 'clear'
   return new Promise((resolve, reject) => {
     const options = {
-      ...{ host, path, method, agent: false as const, headers: { host: 'localhost', ...headers } },
+      ...{ host, path, method, agent: question.agent ?? false, headers: { host: 'localhost', ...headers } },
       ...(from !== undefined && { localAddress: from }),
     }
     const request = clear

@@ -25,7 +25,11 @@ async function pressBelow(control: Locator): Promise<void> {
 
 const group = (page: Page, name: string): Locator => page.getByRole('group', { name, exact: true })
 const field = (page: Page, name: string): Locator => page.getByRole('textbox', { name, exact: true })
-const row = (page: Page, cells: string): Locator => page.getByRole('row', { name: cells, exact: true })
+/** The line of a result that has this answer and sum, and says how many came online and on paper. */
+const row = (page: Page, name: string, sum: number, online: number, paper: number): Locator =>
+  page.locator('.tallies > li', {
+    hasText: new RegExp(`^${name}\\D*${sum}\\s*Online: ${online} On paper: ${paper}`),
+  })
 const noDelay = async (page: Page): Promise<void> => void (await page.addInitScript('Math.random = () => 0'))
 
 /** Chromium on Linux reads no codes, and tests have no camera: these stand-ins read whatever `window.card` says. */
@@ -143,7 +147,8 @@ suite('a meeting in a hall', { skip }, async () => {
     await mainButton(chair, 'Confirm the count in the hall').waitFor()
     await picture(chair, 'hall-desk-confirm')
     await goOn(chair, 'Confirm the count in the hall')
-    for (const page of [usher, screen]) await assertInSight(row(page, 'Yes 11 6 17'), row(page, 'No 10 3 13'))
+    for (const page of [usher, screen])
+      await assertInSight(row(page, 'Yes', 17, 11, 6), row(page, 'No', 13, 10, 3))
     await picture(usher, 'hall-result-phone')
     await picture(screen, 'hall-result-screen')
 
@@ -191,7 +196,7 @@ suite('a meeting in a hall', { skip }, async () => {
     await mainButton(chair, 'Confirm the count in the hall').waitFor()
     await picture(chair, 'hall-desk-secret')
     await goOn(chair, 'Confirm the count in the hall')
-    for (const page of [chair, screen]) await assertInSight(row(page, 'Ben Bright 10 7 17'))
+    for (const page of [chair, screen]) await assertInSight(row(page, 'Ben Bright', 17, 10, 7))
     await said(usher, 'Your ballot was counted').waitFor()
     await picture(chair, 'hall-desk-elected')
     await picture(screen, 'hall-elected-screen')
@@ -256,7 +261,7 @@ suite('a meeting in a hall', { skip }, async () => {
     await press(button(chair, 'Enter 2 of 2 votes'))
     await goOn(chair, 'Confirm the count in the hall')
     await chair.getByText('This page has checked the 5 ballots that were cast online').waitFor()
-    assert.equal(await chair.getByRole('columnheader', { name: 'On paper' }).count(), 0)
+    assert.equal(await chair.getByText(/^(Online|On paper): /).count(), 0)
     await picture(chair, 'hall-few-result')
   })
 
@@ -311,7 +316,7 @@ suite('a meeting in a hall', { skip }, async () => {
     )
     await said(second, /^Confirmed by/).waitFor()
     await chairs({ type: 'endpoll' })
-    await row(second, 'Ben 0 1 1').waitFor()
+    await row(second, 'Ben', 1, 0, 1).waitFor()
 
     const chair = await visit(t, browser, plenum, meeting, 0, { viewport: laptop })
     await press(button(chair, 'Ask another question'))

@@ -17,7 +17,6 @@ import { termsLine } from '../meeting/vote/terms.ts'
 import { reasonsOf, turnoutOf, verdictOf } from '../meeting/vote/verdict.ts'
 import { Asked, Names } from './asked.tsx'
 import { t } from './texts.ts'
-import { BothParts } from '../meeting/vote/result-parts.tsx'
 import { t as ofVotes } from '../meeting/vote/texts.ts'
 
 /** The agenda before the opening and between items, or the decisions at the end. */
@@ -99,7 +98,6 @@ export function Decided({ result }: { result: Result }): JSX.Element {
       )}
       {counted && !ranked && <Elected result={result} counted={counted} />}
       {ranked && <Stages answers={answers} count={ranked} />}
-      <BothParts result={result} />
       <p class="ending" dir="auto">
         {[...(outcome && !outcome.assent ? [turnoutOf(outcome)] : []), ...reasonsOf(result)].join(' ')}
       </p>

@@ -38,7 +38,7 @@ export function Hall(): JSX.Element {
   const speaker = floor?.speaker ?? null
   const isSpeechNewer = useSince(speaker?.number, result?.id)
   const stage = useRef<HTMLElement>(null)
-  useFit(stage, [phase.type, meeting, poll?.id, poll?.phase, result, floor, isSpeechNewer, agenda])
+  useFit(stage, [phase.type, meeting, poll, result, floor, isSpeechNewer, agenda, assembly])
   const isOver = phase.type === 'ended'
   // The last result stays visible until the next question, item or speech.
   const last = poll || floor?.hands || isSpeechNewer ? null : result

@@ -1,7 +1,11 @@
 import type { JSX } from 'preact'
 import { useMemo } from 'preact/hooks'
+import english from '../../../texts/en/vote.json' with { type: 'json' }
 import './changes.css'
 import { piecesOf } from './edits.ts'
+import { catalogue } from './texts.ts'
+
+const t = catalogue(english)
 
 /** A text with what was struck and what was added marked, word by word. */
 export function Changes({ before, after }: { before: string; after: string }): JSX.Element {
@@ -11,8 +15,16 @@ export function Changes({ before, after }: { before: string; after: string }): J
       {pieces.map(({ kept, struck, added }, at) => (
         <span key={at}>
           {kept}
-          {struck !== '' && <del>{struck}</del>}
-          {added !== '' && <ins>{added}</ins>}
+          {struck !== '' && (
+            <del data-said={t('change.struck')} data-end={t('change.end')}>
+              {struck}
+            </del>
+          )}
+          {added !== '' && (
+            <ins data-said={t('change.added')} data-end={t('change.end')}>
+              {added}
+            </ins>
+          )}
         </span>
       ))}
     </span>

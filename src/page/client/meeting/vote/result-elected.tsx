@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import type { Elected as Counted } from '../../../../meeting/assembly/data.ts'
 import type { Result } from '../protocol.ts'
+import { partsOf } from './parts.ts'
 import { t } from './texts.ts'
 import { Tallies, type Tally } from './result-tallies.tsx'
 
@@ -26,7 +27,14 @@ export function Elected({
     const { yes, no, of } = count
     const votes = election?.method === 'each' ? t('result.yesNo', { yes, no }) : t.number(yes)
     const said = needed.size > 1 ? `${votes} · ${t('result.eachNeeded', { n: count.needed })}` : votes
-    return { ...row, said, value: yes, of, mark: hasBar ? count.needed : undefined }
+    return {
+      ...row,
+      said,
+      parts: partsOf(result, index),
+      value: yes,
+      of,
+      mark: hasBar ? count.needed : undefined,
+    }
   })
   return (
     <>

@@ -1,7 +1,9 @@
 import type { JSX } from 'preact'
 import type { Outcome } from '../assembly/protocol.ts'
+import type { Result } from '../protocol.ts'
 import { sumOf } from '../results.ts'
 import { Gauge, type Tone } from './gauge.tsx'
+import { partsOf } from './parts.ts'
 import { answersOf, type Asked } from './terms.ts'
 import { t } from './texts.ts'
 
@@ -15,12 +17,14 @@ export type Tally = {
   mark?: number | undefined
   tone: Tone
   isElected?: boolean
+  /** What its number is made of. */
+  parts?: readonly string[]
 }
 
 /** Names or answers, each with its number and a bar. */
 export const Tallies = ({ rows }: { rows: readonly Tally[] }): JSX.Element => (
   <ul class="tallies">
-    {rows.map(({ name, said, value, of, mark, tone, isElected }, index) => (
+    {rows.map(({ name, said, value, of, mark, tone, isElected, parts = [] }, index) => (
       <li key={index}>
         <p class="spread">
           <span>
@@ -29,12 +33,23 @@ export const Tallies = ({ rows }: { rows: readonly Tally[] }): JSX.Element => (
           <b>{said}</b>
         </p>
         {value !== null && <Gauge value={value} of={of} mark={mark} tone={tone} />}
+        {parts.length > 0 && (
+          <p class="spread hint">
+            {parts.map((part) => (
+              <span key={part}>{part} </span>
+            ))}
+          </p>
+        )}
       </li>
     ))}
   </ul>
 )
 
-type AnswerProps = { terms: Asked; tally: readonly (number | null)[]; outcome?: Outcome | null | undefined }
+type AnswerProps = {
+  terms: Asked & Pick<Result, 'manner'>
+  tally: readonly (number | null)[]
+  outcome?: Outcome | null | undefined
+}
 
 /** The votes for each answer of a motion or a choice. */
 export function AnswerTallies({ terms, tally, outcome }: AnswerProps): JSX.Element {
@@ -50,7 +65,29 @@ export function AnswerTallies({ terms, tally, outcome }: AnswerProps): JSX.Eleme
     const said = shares
       ? t('shares.row', { n: value, shares: t.number(shares.tally[index] ?? 0) })
       : t.number(value)
-    return { name, said, value: bars[index] ?? 0, of: sumOf(bars), tone: toneOf(index) }
+    return {
+      name,
+      said,
+      value: bars[index] ?? 0,
+      of: sumOf(bars),
+      tone: toneOf(index),
+      parts: partsOf({ ...terms, outcome: outcome ?? null }, index),
+    }
   })
   return <Tallies rows={rows} />
+}
+
+/** The first preferences of a ranked election that had votes both online and on paper. */
+export function FirstPreferences({ result }: { result: Result }): JSX.Element | null {
+  const rows = result.answers.map((name, n): Tally => {
+    const said = t.number(result.outcome?.tally[n] ?? 0)
+    return { name, said, value: null, of: 0, tone: 'plain', parts: partsOf(result, n) }
+  })
+  const split = rows.filter(({ parts }) => parts?.length)
+  return split.length === 0 ? null : (
+    <details>
+      <summary>{t('parts.firsts')}</summary>
+      <Tallies rows={split} />
+    </details>
+  )
 }

@@ -4,9 +4,8 @@ import type { Result as Ended } from '../protocol.ts'
 import { OwnRecount } from './recount.tsx'
 import { Elected } from './result-elected.tsx'
 import { Ranked } from './result-ranked.tsx'
-import { AnswerTallies } from './result-tallies.tsx'
+import { AnswerTallies, FirstPreferences } from './result-tallies.tsx'
 import { reasonsOf, turnoutOf, verdictOf } from './verdict.ts'
-import { BothParts } from './result-parts.tsx'
 
 /** A longer verdict is set in smaller type. */
 const shortVerdict = 14
@@ -26,12 +25,12 @@ export function Result({ result }: { result: Ended }): JSX.Element {
       {tally && !counted && !outcome?.assent && (
         <AnswerTallies terms={result} tally={tally} outcome={outcome} />
       )}
-      <BothParts result={result} />
       {reasons !== '' && <p dir="auto">{reasons}</p>}
       {counted && !counted.ranked && <Elected result={result} counted={counted} />}
       {outcome && !outcome.assent && <p class="hint">{turnoutOf(outcome)}</p>}
       {outcome && result.mode === 'secret' && <OwnRecount poll={result.id} />}
       {counted?.ranked && <Ranked result={result} count={counted.ranked} />}
+      {counted?.ranked && <FirstPreferences result={result} />}
     </div>
   )
 }

@@ -56,6 +56,9 @@ export function SecretVote({ state, poll, isCompact }: VoteProps): JSX.Element {
 
   const own = held.filter((vote) => vote.state !== 'taken')
   const having = (wanted: Paper['state']): Held[] => own.filter(({ paper }) => paper.state === wanted)
+  // The paper is still good where it was drawn, which matters more than the alarm below.
+  const isElsewhere = poll.phase !== 'closed' && having('none').some((vote) => vote.state === 'drawn')
+  const advice = isElsewhere && <p class="step-text">{t('secret.elsewhere')}</p>
   const troubles = held.map((vote) => (
     <Trouble key={vote.for} vote={vote} poll={poll} isAlone={held.length === 1} />
   ))
@@ -67,6 +70,7 @@ export function SecretVote({ state, poll, isCompact }: VoteProps): JSX.Element {
   if (isToMark)
     return (
       <>
+        {advice}
         {troubles}
         {teller.alarm}
         <Marking
@@ -79,7 +83,7 @@ export function SecretVote({ state, poll, isCompact }: VoteProps): JSX.Element {
     )
 
   const isAsking = !mayDraw && poll.phase === 'papers' && own.length > 0
-  const standing = (): JSX.Element => {
+  const standing = (): JSX.Element | null => {
     const [sealed, inBox, ready] = [having('sealed'), having('cast'), having('ready')]
     if (held.length === 0) return <NoVote state={state} poll={poll} />
     if (isAsking) return <Alarm text={t('secret.storesNothing')} />
@@ -98,6 +102,7 @@ export function SecretVote({ state, poll, isCompact }: VoteProps): JSX.Element {
     const isComing = own.some(
       ({ paper, state }) => paper.state === 'asked' || (paper.state === 'none' && state === 'open'),
     )
+    if (isElsewhere && !isComing && ready.length === 0) return null
     if (poll.phase !== 'papers' || (!isComing && ready.length === 0))
       return ballots ? (
         <Standing word={t('none.title')} />
@@ -113,6 +118,7 @@ export function SecretVote({ state, poll, isCompact }: VoteProps): JSX.Element {
   }
   return (
     <>
+      {advice}
       {troubles}
       {teller.alarm}
       {standing()}

@@ -9,6 +9,7 @@ import { importing } from './import.ts'
 import { defaultStress, document, documentRate, documentSize } from './document.ts'
 import { evenings } from './evening.ts'
 import { bigRoom, busyRoom, fanOut, slowReaders } from './fan-out.ts'
+import { firstBallot } from './first-ballot.ts'
 import { growth } from './growth.ts'
 import { leftovers, stalledDocument, stalledRecord } from './held-memory.ts'
 import { history } from './history.ts'
@@ -58,7 +59,7 @@ export const usualScenarios = (stress = defaultStress): Scenario[] => [
   memory,
   slowReaders,
   history,
-  ...(noChromium ? [] : [phone]),
+  ...(noChromium ? [] : [phone, firstBallot]),
   chat,
   chatHistory,
   document(stress),

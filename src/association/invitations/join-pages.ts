@@ -21,7 +21,10 @@ li { padding: .4rem 0; border-bottom: 1px solid var(--line); }
 
 type Page = Readonly<{ title: string; body: Markup }>
 
-/** These pages have no script, and only their forms change anything. */
+/**
+ * These pages have no script, and only their forms change anything. A browser keeps the `#invited` of a form across the
+ * redirect, and the meeting's page then loads an assembly's files at once.
+ */
 export function showPage(
   c: Context,
   t: InvitationTexts,
@@ -43,7 +46,7 @@ export function linkPage(notice: Notice, { name, usedAt }: Owner, t: InvitationT
   const items = agendaLines(notice).map((line) => markup`<li dir="auto">${line}</li>`)
   const body = markup`<div><p class="soft" dir="auto">${notice.association}</p><h1 dir="auto">${notice.title}</h1></div>
 <p>${when}</p>
-<form method="post"><p><b>${t('join.for', { name })}</b></p>
+<form method="post" action="#invited"><p><b>${t('join.for', { name })}</b></p>
 <button class="main">${t('join.enter')}</button>
 <p class="soft">${t(notice.isOver ? 'join.over' : 'join.keep')}</p></form>
 <p>${usedAt ? t('join.used', { when: whenText({ ...notice, start: usedAt }, t) }) : t('join.unused')}</p>
@@ -59,7 +62,7 @@ export const deadPage = (why: 'ended' | 'suspended', t: InvitationTexts): Page =
 
 export function codePage(association: string, typed: string, fault: string | null, t: InvitationTexts): Page {
   const body = markup`<div><p class="soft" dir="auto">${association}</p><h1>${t('code.title')}</h1></div>
-<form method="post"><label for="code">${t('code.label')}</label>
+<form method="post" action="#invited"><label for="code">${t('code.label')}</label>
 <input id="code" name="code" value="${typed}" required autofocus maxlength="40" autocomplete="off" autocapitalize="characters" spellcheck="false" placeholder="XXXX-XXXX-XXXX">
 ${fault === null ? null : markup`<p class="fault" role="alert">${fault}</p>`}
 <button class="main">${t('join.enter')}</button></form>`

@@ -19,6 +19,15 @@ function addressOf(file: string, times: number): string {
   return `${location.origin}${location.pathname}?file=${file}${again && `&${again}`}`
 }
 
+/** Has the browser fetch a file without running it. One that cannot do so fetches it when it is imported. */
+export function preload(name: string): void {
+  const file = PAGE_FILES[name]
+  if (file === undefined || imports.has(file)) return
+  document.head.append(
+    Object.assign(document.createElement('link'), { rel: 'modulepreload', href: addressOf(file, 0) }),
+  )
+}
+
 /** Each file is imported once: from another address it would be another module. */
 const imports = new Map<string, Promise<unknown>>()
 

@@ -45,6 +45,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   useEffect(() => {
     client.watch(set)
     set(client.state)
+    client.release()
   }, [])
   const askKick = useCallback(({ id, name }: Person) => setAsk({ type: 'kick', user: id, name }), [])
 

@@ -38,6 +38,7 @@ export class MeetingClient {
   #flush: ReturnType<typeof setTimeout> | undefined
   #frames: Frame[] = []
   #isDrawing = false
+  #isHeld = false
   /** All times in this class use the monotonic clock. */
   #heardAt = 0
   /** The ids of requests on this connection that were sent only to get an answer. */
@@ -83,6 +84,16 @@ export class MeetingClient {
     this.#socket.start()
     setInterval(() => this.#sendDue(), lookEveryMs)
     document.addEventListener('visibilitychange', () => this.#tellSleep())
+  }
+
+  /** Shows nothing until `release`, so that views which are not there yet miss no change. */
+  hold(): void {
+    this.#isHeld = true
+  }
+
+  release(): void {
+    this.#isHeld = false
+    this.#draw()
   }
 
   /** Calls back with each new state that should be shown. */
@@ -310,7 +321,7 @@ export class MeetingClient {
   }
 
   #draw(): void {
-    if (this.#isDrawing) return
+    if (this.#isDrawing || this.#isHeld) return
     this.#isDrawing = true
     requestAnimationFrame(() => {
       this.#isDrawing = false
@@ -328,7 +339,7 @@ export class MeetingClient {
 
   #show(): void {
     const before = this.#shown
-    if (before === this.state) return
+    if (before === this.state || this.#isHeld) return
     this.#shown = this.state
     if (this.state.log.last !== before.log.last || this.state.looking !== before.looking) this.#keepSeen()
     for (const watcher of this.#watchers) watcher(this.state, before)

@@ -1,0 +1,25 @@
+import { preload, readersLanguage } from '../kit/files.ts'
+import { replaceAddress } from '../kit/tab.ts'
+import { localDay } from '../kit/talk/log.ts'
+import { openVault } from '../kit/vault.ts'
+import { pagePath } from './addresses.ts'
+import { MeetingClient } from './client.ts'
+
+// This runs before the page has its texts, so that the server answers while they load and a slow phone starts up.
+// Nothing that is imported here may have words.
+
+export const vault = openVault(pagePath)
+export const client = new MeetingClient(
+  `${location.origin.replace(/^http/, 'ws')}/ws${pagePath}`,
+  vault,
+  localDay,
+)
+client.hold()
+client.start()
+
+// An invitation adds this. It leads to an assembly, whose page need not wait for the server to say so.
+if (location.hash === '#invited') {
+  replaceAddress(location.pathname + location.search)
+  // The page's own texts are needed first.
+  queueMicrotask(() => [`assembly.${readersLanguage()}`, 'assembly'].forEach(preload))
+}

@@ -4,6 +4,7 @@ import { resolve } from 'node:path'
 import { constants } from 'node:zlib'
 import { build } from 'esbuild'
 import { compress } from './compress.js'
+import { leanSjcl } from './sjcl.js'
 import { cataloguesByName, cataloguesIn, languages, messagesOf, textsScript } from './texts.js'
 
 const folder = 'src/page/client'
@@ -125,7 +126,7 @@ async function buildPart(page, source, loaded) {
     ...script,
     entryPoints: [`${folder}/${page}/parts/${source}`],
     define: { 'process.env.NODE_ENV': '"production"', BUILT_AS: '"part"' },
-    plugins: [pagesModules, onlyWhatIsUsed, cataloguesByName],
+    plugins: [pagesModules, onlyWhatIsUsed, leanSjcl, cataloguesByName],
   })
   const textOf = (end) => outputFiles.find(({ path }) => path.endsWith(end))?.text ?? ''
   const name = source.replace(/\.tsx?$/, '')

@@ -1,0 +1,18 @@
+import { readFileSync } from 'node:fs'
+
+/** The statements that define ciphers' modes, keys from passwords, and the primes of elliptic curves. */
+const unused =
+  /^(?=sjcl\.(mode\.ccm|misc\.\w+|json|encrypt|decrypt|codec\.arrayBuffer|bn\.pseudoMersennePrime|bn\.prime)\b[\w.]* = )/gm
+
+/**
+ * The library of blind signatures brings SJCL as one object, of which a bundler can drop nothing. It uses the big numbers
+ * and the random generator; this leaves out what neither of them calls, and changes nothing in the rest.
+ */
+export const leanSjcl = {
+  name: 'SJCL without what is never called',
+  setup({ onLoad }) {
+    onLoad({ filter: /blindrsa-ts[\\/].*[\\/]sjcl[\\/]index\.js$/ }, ({ path }) => ({
+      contents: readFileSync(path, 'utf8').replaceAll(unused, 'if (false) '),
+    }))
+  },
+}

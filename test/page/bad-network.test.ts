@@ -8,8 +8,8 @@ import { launchChromium, noChromium, openPage, picture } from '../support/browse
 import { atDesk } from '../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { createMeetingFixture, type MeetingFixture } from '../support/meeting-fixture.ts'
-import { assertFits, said, stageAssembly } from '../support/member-page.ts'
-import { secretMotion, secretPollOf, secretRules } from '../support/secret-vote.ts'
+import { assertFits, putSecretMotion, said, stageAssembly } from '../support/member-page.ts'
+import { secretRules } from '../support/secret-vote.ts'
 import { currentRuntime, startPlenum } from '../support/server.ts'
 import { openTcpProxy } from '../support/tcp-proxy.ts'
 import { createDatabase } from '../support/database.ts'
@@ -61,7 +61,7 @@ suite('a member’s page on a bad network', { skip }, async () => {
   }
 
   async function stage(t: TestContext) {
-    const staged = await stageAssembly(t, served, 2)
+    const staged = await stageAssembly(t, served, 5)
     await staged.chairs({ type: 'open' })
     const network = await openTcpProxy(plenum.port)
     t.after(() => network.close())
@@ -102,7 +102,7 @@ suite('a member’s page on a bad network', { skip }, async () => {
     await until('it connects anew', () => attempts() > before)
     await page.clock.resume()
 
-    const notice = said(page, 'Your vote on “Raise the fee?” was not taken.')
+    const notice = page.locator('.notice', { hasText: 'Your vote on “Raise the fee?” was not taken.' })
     await assertFits(page, 'lost-vote', notice, page.getByRole('radio', { name: 'Abstain' }))
   })
 
@@ -125,10 +125,9 @@ suite('a member’s page on a bad network', { skip }, async () => {
   })
 
   test('a secret ballot that gets no answer is sent again', async (t) => {
-    const { chair, chairs, page } = await stage(t)
-    await chairs(secretMotion)
-    await said(page, 'Your ballot paper is ready').waitFor()
-    await chairs({ type: 'openurn', poll: (await secretPollOf(chair)).id })
+    const { page, ...staged } = await stage(t)
+    const openBox = await putSecretMotion(staged)
+    await openBox()
     await page.route('**/ballot/*', () => undefined, { times: 1 })
     await press(page.getByRole('radio', { name: 'Yes' }))
     await Promise.all([page.waitForRequest('**/ballot/*'), press(button(page, 'Vote Yes'))])
@@ -137,9 +136,9 @@ suite('a member’s page on a bad network', { skip }, async () => {
   })
 
   test('a part of the page that does not arrive is asked for again', async (t) => {
-    const { chairs, page } = await stage(t)
+    const { page, ...staged } = await stage(t)
     await page.route('**/ballot-*.js', () => undefined)
-    await Promise.all([page.waitForRequest('**/ballot-*.js'), chairs(secretMotion)])
+    await Promise.all([page.waitForRequest('**/ballot-*.js'), putSecretMotion(staged)])
     await page.clock.fastForward(8000)
     await assertInSight(said(page, 'Your ballot paper is ready'))
   })

@@ -6,8 +6,8 @@ import { noChromium, picture, servePages, visit } from '../support/browser.ts'
 import { atDesk, goOn } from '../support/desk-page.ts'
 import { assertInSight, button, press, smallPhone } from '../support/in-sight.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
-import { said, stageAssembly, tab } from '../support/member-page.ts'
-import { secretMotion, secretPollOf, secretRules } from '../support/secret-vote.ts'
+import { putSecretMotion, said, stageAssembly, tab } from '../support/member-page.ts'
+import { secretRules } from '../support/secret-vote.ts'
 import { currentRuntime } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
@@ -35,14 +35,15 @@ suite('calling a member to a vote', { skip }, async () => {
   const { sql, plenum, browser } = served
 
   test('the screen stays on during the meeting, and a secret ballot chimes, vibrates and shows in the title', async (t) => {
-    const { chair, chairs, enter } = await stageAssembly(t, served, 2)
+    const staged = await stageAssembly(t, served, 5)
+    const { chairs, enter } = staged
     await chairs({ type: 'open' })
     const page = await enter(1, { beforehand: async (page) => void (await page.addInitScript(phoneParts)) })
     await holds(page, 'calls.locks === 1')
-    await chairs(secretMotion)
+    const openBox = await putSecretMotion(staged)
     await said(page, 'Your ballot paper is ready').waitFor()
     await holds(page, 'calls.buzzes === 1 && calls.tones > 0')
-    await chairs({ type: 'openurn', poll: (await secretPollOf(chair)).id })
+    await openBox()
     await holds(page, `calls.buzzes === 2 && document.title.startsWith('● Vote!')`)
 
     await press(page.getByRole('radio', { name: 'No' }))

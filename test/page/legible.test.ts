@@ -3,8 +3,7 @@ import { suite, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { noChromium, openPage, picture, servePages, visit } from '../support/browser.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
-import { said, stageAssembly, tab } from '../support/member-page.ts'
-import { secretMotion, secretPollOf } from '../support/secret-vote.ts'
+import { putSecretMotion, said, stageAssembly, tab } from '../support/member-page.ts'
 import { currentRuntime } from '../support/server.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
@@ -42,7 +41,7 @@ suite('what a member must be able to read', { skip }, async () => {
     const page = await enter(1, { locale: 'de' })
     await enlarge(page)
     await picture(page, 'member-large-text')
-    assert.deepEqual(await brokenIn(page, '[role=tab]'), [])
+    assert.deepEqual(await brokenIn(page, '[role=tab], .step-title'), [])
     await assertInSight(...(await page.getByRole('tab').all()), button(page, 'Zu Wort melden'))
     const desk = await visit(t, browser, plenum, meeting, 0, { locale: 'de', viewport: smallPhone })
     await tab(desk, 'Tagesordnung').waitFor()
@@ -89,12 +88,13 @@ suite('what a member must be able to read', { skip }, async () => {
   })
 
   test('a second browser says first how the vote can still be cast, and that works', async (t) => {
-    const { chair, chairs, enter } = await stageAssembly(t, served, 2)
+    const staged = await stageAssembly(t, served, 5)
+    const { chairs, enter } = staged
     await chairs({ type: 'open' })
     const first = await enter(1)
-    await chairs(secretMotion)
+    const openBox = await putSecretMotion(staged)
     await said(first, 'Your ballot paper is ready').waitFor()
-    await chairs({ type: 'openurn', poll: (await secretPollOf(chair)).id })
+    await openBox()
     const second = await enter(1)
     await assertInSight(
       said(second, /Go back, press “Use this window instead”/),
@@ -113,7 +113,7 @@ suite('what a member must be able to read', { skip }, async () => {
     await chairs({ type: 'item', kind: 'motion', title: 'Fee', text: 'The fee is 120 euros.' })
     await chairs(
       { type: 'open' },
-      { type: 'item', kind: 'amendment', parent: 1, title: 'Less', text: 'The fee is 110 euros.' },
+      { type: 'amend', item: 1, original: 'The fee is 120 euros.', text: 'The fee is 110 euros.' },
     )
     await chairs({ type: 'goto', item: 2 })
     const page = await enter(1)

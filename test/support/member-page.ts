@@ -6,7 +6,7 @@ import { openPage, picture, type servePages, type Visit } from './browser.ts'
 import { assertInSight, laptop, smallPhone } from './in-sight.ts'
 import type { Member } from './meeting-client.ts'
 import { createMeetingFixture, type MeetingFixture } from './meeting-fixture.ts'
-import { secretRules } from './secret-vote.ts'
+import { checkerOf, draw, secretMotion, secretPollOf, secretRules } from './secret-vote.ts'
 
 // An assembly as its members see it. The chair has no page: their commands go through a socket.
 
@@ -80,6 +80,20 @@ export async function stageAssembly(
       await page.locator('.member, .gone').waitFor()
       return page
     },
+  }
+}
+
+/**
+ * Puts a secret motion to an open assembly of five, in which only member 1 has a page. Returns the function that draws
+ * the others' papers, which opens the ballot box.
+ */
+export async function putSecretMotion({ meeting, chair, chairs }: Staged): Promise<() => Promise<void>> {
+  const others = await Promise.all([2, 3, 4].map((index) => meeting.join(index, v1)))
+  await chairs(secretMotion)
+  return async () => {
+    const checker = await checkerOf(meeting.id, await secretPollOf(chair))
+    await draw(chair, checker, meeting.user(0))
+    for (const [n, other] of others.entries()) await draw(other, checker, meeting.user(n + 2))
   }
 }
 

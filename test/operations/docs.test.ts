@@ -113,6 +113,7 @@ const isCommand = ({ type, message, data }: { [key: string]: Json }): boolean =>
   type === 'vote' ||
   type === 'newpoll' ||
   type === 'kick' ||
+  type === 'sleep' ||
   ((type === 'absent' || type === 'present' || type === 'earlier') && data === undefined) ||
   typeof message === 'string'
 
@@ -131,6 +132,7 @@ test('the server understands the commands that docs/clients/protocol.md gives as
     'earlier',
     'present',
     'absent',
+    'sleep',
     'message',
   ])
 })
@@ -167,6 +169,9 @@ test('the privileges granted in docs/operator/database.md are enough to hold a m
   const early = await join(plenum, meeting.id, meeting.keys.get(chair.id), v1)
   early.send({ type: 'absent' })
   await early.next('absent')
+  early.send({ type: 'sleep', asleep: true })
+  early.send({ type: 'asleep' })
+  await early.next('asleep')
   early.send({ type: 'earlier', before: 1 })
   await early.next('earlier')
   early.send({ type: 'present' })

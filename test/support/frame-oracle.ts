@@ -201,6 +201,7 @@ function strip(frame: Frame): Record<string, unknown> & { type: string } {
     case 'earlier':
     case 'here':
     case 'absent':
+    case 'asleep':
     case 'present':
     case 'assembly':
     case 'mandates':

@@ -93,6 +93,7 @@ export type Frame =
   | { type: 'here'; data: { count: number } }
   | { type: 'present'; data: { count: number; people: Person[] } }
   | { type: 'absent'; data: { count: number; people: { id: number; name: string }[] } }
+  | { type: 'asleep'; data: { count: number; people: { id: number; name: string }[] } }
   | { type: 'assembly'; data: AssemblyData }
   | { type: 'mandates'; data: MandatesData }
   | { type: 'missing'; data: MissingData | null }

@@ -8,17 +8,19 @@ export const EachName = ({ name, answers, marks, onMark }: MarksProps): JSX.Elem
     {answers.map((answer, index) => (
       <div key={index} class="yes-no" role="group" aria-label={answer}>
         <bdi>{answer}</bdi>
-        {[1, -1].map((mark) => (
-          <label key={mark} class="pick">
-            <input
-              type="checkbox"
-              name={`${name}-${index}`}
-              checked={marks[index] === mark}
-              onChange={() => onMark(marks.with(index, marks[index] === mark ? 0 : mark))}
-            />
-            {t(mark === 1 ? 'answer.yes' : 'answer.no')}
-          </label>
-        ))}
+        <span>
+          {[1, -1].map((mark) => (
+            <label key={mark} class="pick">
+              <input
+                type="checkbox"
+                name={`${name}-${index}`}
+                checked={marks[index] === mark}
+                onChange={() => onMark(marks.with(index, marks[index] === mark ? 0 : mark))}
+              />
+              {t(mark === 1 ? 'answer.yes' : 'answer.no')}
+            </label>
+          ))}
+        </span>
       </div>
     ))}
   </div>

@@ -6,7 +6,7 @@ import { dirname, relative, resolve, sep } from 'node:path'
 const order = [
   ['model', 'disconnects.ts', 'search-text.ts'],
   ['rejections.ts'],
-  ['fields.ts'],
+  ['fields.ts', 'asleep.ts'],
   ['voting'],
   ['poll-fields.ts'],
   ['ballot', 'details', 'guests', 'lobby', 'office', 'shares'],

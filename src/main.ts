@@ -265,7 +265,12 @@ async function run(prepared: Prepared): Promise<void> {
       return await finish(runMigrate(invocation.config))
     case 'check':
       return await finish(
-        runCheck(invocation.config, { certificate, brand, doubts: invocation.settings.config.doubts ?? [] }),
+        runCheck(invocation.config, {
+          certificate,
+          brand,
+          doubts: invocation.settings.config.doubts ?? [],
+          version: PLENUM_VERSION,
+        }),
       )
     case 'health':
       return await finish(runHealth(invocation.config))
@@ -424,6 +429,8 @@ async function runInFolder(prepared: Prepared): Promise<void> {
       const chosen = await choosePort(listen)
       if (listen.port === 0) args.push(`-listen=${describeAddress(chosen)}`)
     }
+    const plain = first.config.domain?.httpListen
+    if (name === 'serve' && plain?.type === 'tcp') await choosePort(plain, '-httplisten')
     const invocation = orUsage(parse)
     const link = invocation.command === 'serve' ? await initialiseFolder(invocation.config) : null
     await run({ ...prepared, invocation, folder: { ...folder, backups, link } })

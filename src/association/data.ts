@@ -17,6 +17,8 @@ export type Overview = Readonly<{
   hasInvited: boolean
   /** Whether links leave by mail alone. */
   mailsOnly: boolean
+  /** Set while the server's certificate is about to end. `reason` is for the operator, in English. */
+  certificate?: Readonly<{ at: string; reason: string | null }>
 }>
 
 /** How the server is looked after. */

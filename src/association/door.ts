@@ -1,6 +1,7 @@
 import type { Door, DoorHub } from '../hub/door.ts'
 import { initCommand, organiserCommand } from './access-commands.ts'
 import { organiseRoutes } from './api/routes.ts'
+import { watchCertificate } from './certificate-warning.ts'
 import { associationEvents, associationMetrics, type Log } from './events.ts'
 import { type AssociationConfig, associationFlags } from './flags.ts'
 import { linksCommand } from './invitations/command.ts'
@@ -36,12 +37,16 @@ export const associationDoor = {
     const log: Log = node.log
     await rememberUrl(node.sql, config)
     const sender = new Sender(node, config)
+    const unwatch = watchCertificate(node)
     return {
       stats: () => null,
       trouble: () => null,
       announce: () => log({ level: 'info', event: 'organiseServing' }),
       drain: () => sender.drain(),
-      close: () => sender.close(),
+      close() {
+ unwatch()
+ sender.close()
+ },
     }
   },
 

@@ -124,6 +124,10 @@ const mailTries = `
   -- unconfirmed: how often the mail was handed over without an answer. blocked_at: when the server first would not have it.
   alter table plenum.invitation add column unconfirmed integer not null default 0, add column blocked_at timestamptz`
 
+const certificateWarning = `
+  -- When the next mail about an ending certificate may go.
+  alter table plenum.mail_server add warn_at timestamptz`
+
 /** What the site's tables lack. */
 export const associationSchema: DoorSchema = {
   migrations: {
@@ -133,6 +137,7 @@ export const associationSchema: DoorSchema = {
     33: guests,
     36: `${suspendedKeys}; ${passes}`,
     37: `${saidAndPrivate}; ${mailTries}`,
+    38: certificateWarning,
   },
   belongs: isOwn,
   async finished(sql) {

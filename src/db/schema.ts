@@ -8,7 +8,7 @@ export const lockSpace = 0x506c656e
  * The second integer. `lease` is held by the process that owns the rooms, or by all nodes that share them; `fence` around
  * each write; `stage` by a command that starts its own servers.
  */
-export const locks = { migration: 0, lease: 1, fence: 2, stage: 4 } as const
+export const locks = { migration: 0, lease: 1, fence: 2, stage: 4, certificate: 7 } as const
 
 /** The namespace of the nodes' liveness locks. The second integer is the node's number. */
 export const nodeLockSpace = lockSpace + 3
@@ -119,6 +119,12 @@ export const ownMigrations: Migrations = {
     end if;
     return true;
   end $$`,
+  38: `
+  -- With -domain and without a data folder: the ACME account, the certificate with its key, and the last failure.
+  create table plenum.acme (
+    name text primary key,
+    body text not null
+  )`,
 }
 
 /**

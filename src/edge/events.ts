@@ -69,11 +69,12 @@ export const error = define('error')
 export const serverEvents = {
   // Each listener's addresses, comma-separated.
   started: info(
-    'the process is listening at `listen`, and at `adminlisten`, `profilelisten` and `topic-listen` if it has them. The values show the port that the system chose if a flag has port 0, and the sockets that systemd passed',
+    'the process is listening at `listen`, and at `httplisten`, `adminlisten`, `profilelisten` and `topic-listen` if it has them. The values show the port that the system chose if a flag has port 0, and the sockets that systemd passed',
     {
       version: 'text',
       runtime: 'text',
       listen: 'text',
+      httplisten: 'text?',
       adminlisten: 'text?',
       profilelisten: 'text?',
       database: 'text',
@@ -182,6 +183,21 @@ export const serverEvents = {
     '`systemd-notify` could not be run, or did not exit; if this continues, the watchdog kills the process. Logged once, and again only after it has worked in between',
     { error: 'text' },
   ),
+  certificateOrdered: info(
+    'with `-domain`, a certificate is being ordered from `authority`, which agrees to its `terms`',
+    { domain: 'text', authority: 'text', terms: 'text?' },
+  ),
+  certified: info('with `-domain`, https is served with a certificate that is valid `until` then', {
+    domain: 'text',
+    until: 'text',
+  }),
+  certificateFailed: warn(
+    'with `-domain`, an order has failed; `reason` says what to do, and `retry` when it is tried again. The old certificate stays',
+    { reason: 'text', retry: 'text' },
+  ),
+  certificateDamaged: warn('with `-domain`, the stored certificate cannot be used, and is replaced', {
+    name: 'text',
+  }),
   statusPublic: warn(
     'status and metrics are open to a network, or by `-publicstatus` to everybody, so others can read who is in which meeting',
     { reason: 'text' },

@@ -8,7 +8,7 @@ import { type Certificate, tlsOptions } from './tls.ts'
 import { boundBody } from './unread.ts'
 
 /**
- * Creates a server for `app` (HTTPS with a certificate) that is not listening yet. Requests refused before
+ * Creates a server for `app` (HTTPS with a certificate, which may be set later) that is not listening yet. Requests refused before
  * they reach the app are reported to `refusals` under the name `listener`.
  */
 export function createHttpServer(
@@ -17,7 +17,7 @@ export function createHttpServer(
     listener,
     certificate,
     refusals,
-  }: { listener: ListenerName; certificate: Certificate | null; refusals: Refusals },
+  }: { listener: ListenerName; certificate: Certificate | 'later' | null; refusals: Refusals },
 ): Server | TlsServer {
   const errorHandler = (error: unknown): Response => {
     // The app answers its own errors.
@@ -42,7 +42,7 @@ export function createHttpServer(
     requireHostHeader: false,
   }
   const server = certificate
-    ? createTlsServer({ ...options, ...toTls(certificate) }, handle)
+    ? createTlsServer({ ...options, ...(certificate === 'later' ? tlsOptions : toTls(certificate)) }, handle)
     : createServer(options, handle)
   refusals.watch(server, listener)
   return server

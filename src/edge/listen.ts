@@ -68,9 +68,12 @@ export async function listen(
 }
 
 /** Listens for a moment, and returns the address with its port: for port 0, a free one. Throws `ListenError`. */
-export async function choosePort(address: Extract<ListenAddress, { type: 'tcp' }>): Promise<ListenAddress> {
+export async function choosePort(
+  address: Extract<ListenAddress, { type: 'tcp' }>,
+  flag = '-listen',
+): Promise<ListenAddress> {
   const probe = createServer((socket) => socket.destroy())
-  await listen(probe, address, { socketMode: 0, flag: '-listen' })
+  await listen(probe, address, { socketMode: 0, flag })
   const { port } = probe.address() as AddressInfo
   await new Promise((resolve) => probe.close(resolve))
   return { ...address, port }
@@ -118,10 +121,12 @@ function explain(error: unknown, place: Place): string {
       return `the socket ${where} cannot be made (${code}): whoever runs this needs the right to write to the folder ${folder} (${unit})`
     return message
   }
+  if (code === 'EADDRINUSE' && (place.port === 80 || place.port === 443))
+    return `${where} is in use by another process (EADDRINUSE), usually a web server such as nginx or Apache. If nothing needs it, stop it (systemctl disable --now nginx apache2); otherwise put Plenum behind it`
   if (code === 'EADDRINUSE') return `${where} is in use by another process (EADDRINUSE)`
   if (code === 'EADDRNOTAVAIL') return `this machine has no address ${place.host} (EADDRNOTAVAIL)`
   if (code === 'EACCES' && place.port < 1024)
-    return `whoever runs this may not listen on port ${place.port} (EACCES): let systemd open it (plenum.socket), or take one from 1024 on`
+    return `whoever runs this may not listen on port ${place.port} (EACCES): run it as root or by Debian's package, let systemd open it (plenum.socket), or take one from 1024 on`
   if (code === 'ENOTFOUND' || code === 'EAI_AGAIN')
     return `the name ${place.host} is not known here (${code}): an address is safer`
   return message
@@ -144,4 +149,10 @@ async function removeStale(path: string): Promise<void> {
   })
   if (answered) throw new ListenError(`${path} is in use by another process`)
   await unlink(path)
+}
+
+/** Maps a wildcard listen address to the loopback address. */
+export function reachable(host: string): string {
+  if (host === '' || host === '0.0.0.0') return '127.0.0.1'
+  return host === '::' ? '::1' : host
 }

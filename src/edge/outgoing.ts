@@ -24,7 +24,7 @@ export class CallFailed extends Error {
 export async function call(
   url: string,
   { withinMs, maxBytes, maxRedirects = 0, ...request }: Call,
-): Promise<{ status: number; text: string }> {
+): Promise<{ status: number; headers: Headers; text: string }> {
   try {
     const signal = AbortSignal.timeout(withinMs)
     const init = { ...request, redirect: 'manual', signal } as const
@@ -38,7 +38,7 @@ export async function call(
     }
     const text = maxBytes === 0 ? '' : await readText(response, maxBytes)
     if (maxBytes === 0) await response.body?.cancel()
-    return { status: response.status, text }
+    return { status: response.status, headers: response.headers, text }
   } catch (error) {
     if (error instanceof CallFailed) throw error
     const cause: unknown = error instanceof Error ? error.cause : null

@@ -26,7 +26,7 @@ export type RefusalReason = (typeof refusalReasons)[number]
 export type OwnListener = `${string}-listen`
 
 /** A listener is named after the flag that sets its address. */
-export type ListenerName = 'listen' | 'adminlisten' | 'profilelisten' | OwnListener
+export type ListenerName = 'listen' | 'httplisten' | 'adminlisten' | 'profilelisten' | OwnListener
 
 type Refused = Readonly<{ listener: ListenerName; peer?: string; host?: string }>
 

@@ -5,8 +5,8 @@ import { createSecureContext } from 'node:tls'
 /** The paths of a certificate chain and its key. */
 export type CertificateFiles = Readonly<{ cert: string; key: string }>
 
-/** The server's certificate and key in PEM, and the expiry date. */
-export type Certificate = Readonly<{ cert: string; key: string; validTo: Date }>
+/** The server's certificate and key in PEM, and its lifetime. */
+export type Certificate = Readonly<{ cert: string; key: string; validFrom: Date; validTo: Date }>
 
 /** The certificate or its key is unusable. The message is one line and quotes nothing from either. */
 export class CertificateError extends Error {}
@@ -62,7 +62,7 @@ export function readCertificate(
     () => createSecureContext({ cert, key, ...tlsOptions }),
     `-tlscert: ${files.cert} and ${files.key} cannot be used`,
   )
-  return { cert, key, validTo: new Date(own.validTo) }
+  return { cert, key, validFrom: new Date(own.validFrom), validTo: new Date(own.validTo) }
 }
 
 /**

@@ -158,11 +158,15 @@ export type Upkeep = Readonly<{
   acceptKey(): Promise<void>
 }>
 
+/** The server's certificate ends soon. `reason` says why Plenum cannot renew it; null if that is the operator's work. */
+export type CertificateEnding = Readonly<{ at: string; reason: string | null }>
+
 /** What the node provides to a door that uses the database. */
 export type Node = PlainNode &
   Bulkhead &
   Readonly<{
     pollMs: number
+    certificateEnding: () => CertificateEnding | null
     /** A backup to download, with the signing key. Throws `BackupRefused` while a secret vote is under way. */
     backup: () => Promise<ReadableStream<Uint8Array>>
     upkeep: Upkeep

@@ -3,6 +3,7 @@ import { get } from 'node:http'
 import { get as getSecurely } from 'node:https'
 import type { Sql } from 'postgres'
 import { checkBus } from './cluster.ts'
+import { checkDomain } from './domain.ts'
 import { type Config, doorListeners, servedDoors } from './settings/config.ts'
 import { serverListeners, statusExposure } from './settings/server-flags.ts'
 import { withAdvice } from '../db/advice.ts'
@@ -13,7 +14,7 @@ import { SetupError } from '../db/schema.ts'
 import { checkServerVersion, checkWritable } from '../db/trial.ts'
 import { doors } from '../doors.ts'
 import type { ListenAddress } from '../edge/address.ts'
-import { describeAddress, findListenProblem } from '../edge/listen.ts'
+import { describeAddress, findListenProblem, reachable } from '../edge/listen.ts'
 import { type Brand, describeBrand } from '../edge/brand.ts'
 import { checkHome } from '../edge/home.ts'
 import { inTime } from '../edge/in-time.ts'
@@ -99,19 +100,28 @@ export async function runCheck(
     certificate,
     brand,
     doubts,
-  }: { certificate: Certificate | null; brand: Brand | null; doubts: readonly string[] },
+    version,
+  }: { certificate: Certificate | null; brand: Brand | null; doubts: readonly string[]; version: string },
 ): Promise<Outcome> {
   const seen = await probe('the places to listen at', checkPlaces(config))
   if (seen.failures.length > 0) return { text: seen.failures.join('\n'), ok: false }
   const { advice, exposures } = config.database
     ? await withDatabase(config, (sql) => checkDatabase(sql, config))
     : { advice: [], exposures: [] }
+  // Each call to the authority has a limit of its own.
+  const domain = await checkDomain(config, version)
+  if (domain && !domain.ok) return domain
   const until = certificate ? `; the certificate is valid until ${certificate.validTo.toISOString()}` : ''
   if (certificate && certificate.validTo.getTime() < Date.now())
     return { text: `-tlscert: the certificate has expired, ${certificate.validTo.toISOString()}`, ok: false }
   const advised = advice.map((statement) => `\nnot needed, but faster: ${statement}`).join('')
   const shown = brand ? [describeBrand(brand)] : []
-  const notes = [...shown, ...seen.notes, ...noteOrigins(config, certificate)]
+  const notes = [
+    ...shown,
+    ...(domain ? [domain.text] : []),
+    ...seen.notes,
+    ...noteOrigins(config, certificate),
+  ]
     .map((note) => `\n${note}`)
     .join('')
   const warned = [
@@ -210,7 +220,7 @@ export async function runHealth(config: Config): Promise<Outcome> {
       ? { socketPath: address.path }
       : { host: reachable(address.host), port: address.port }
   // The certificate is not verified: it names no local address, and nothing secret is exchanged.
-  const secured = config.tls !== null && config.adminListen === null
+  const secured = (config.tls ?? config.domain) !== null && config.adminListen === null
   const options = { ...where, path: '/readyz', timeout: healthTimeoutMs }
   const ask = secured ? getSecurely : get
   const place = `${config.adminListen ? '-adminlisten' : '-listen'} ${describeAddress(address)}`
@@ -245,15 +255,10 @@ export async function runHealth(config: Config): Promise<Outcome> {
 function explainSilence(error: Error & { code?: string }, place: string): string {
   const hints: Readonly<Record<string, string>> = {
     ECONNREFUSED: 'nobody listens',
+    EPROTO: 'it has no certificate yet, or speaks no TLS: see "plenum check"',
     ENOENT: 'there is no such socket, is the server up?',
     EACCES: "whoever runs this has no right to that socket: as root, or as the service's user",
   }
   const hint = hints[error.code ?? '']
   return hint ? `${hint} (${place}): ${error.message}` : error.message
-}
-
-/** Maps a wildcard listen address to the loopback address. */
-function reachable(host: string): string {
-  if (host === '' || host === '0.0.0.0') return '127.0.0.1'
-  return host === '::' ? '::1' : host
 }

@@ -19,6 +19,8 @@ type Opened = Readonly<{ server: AnyServer; address: string }>
 export type ListenerOptions = AttachedApp & {
   admin: Hono
   profiles: Hono
+  /** For -httplisten; null without -domain. */
+  plain: Hono | null
   own: readonly OwnApp[]
   passed: PassedSockets
   certificate: Certificate | null
@@ -36,10 +38,12 @@ export class Listeners {
   readonly #stops: (() => Promise<void>)[] = []
   /** The public servers: those of -listen and of the doors. */
   readonly #servers: AnyServer[] = []
+  #certificate: Certificate | 'later' | null
 
   constructor(config: ServerConfig, options: ListenerOptions) {
     this.#config = config
     this.#options = options
+    this.#certificate = config.domain ? 'later' : options.certificate
   }
 
   /** Opens all listeners and returns their addresses. Throws `ListenError`. */
@@ -50,9 +54,10 @@ export class Listeners {
     const ofDoors: Record<string, readonly Opened[]> = {}
     for (const { listener, address, ...served } of own)
       ofDoors[listener] = await this.#openPublic(listener, served, [address])
+    const httplisten = await this.#openPlain()
     const adminlisten = await this.#open('adminlisten', admin, this.#places('admin', adminListen))
     const profilelisten = await this.#open('profilelisten', profiles, this.#places('profile', profileListen))
-    return { listen: describe(members), ...named({ adminlisten, profilelisten, ...ofDoors }) }
+    return { listen: describe(members), ...named({ httplisten, adminlisten, profilelisten, ...ofDoors }) }
   }
 
   /** Updates the timeout for receiving request headers. */
@@ -62,6 +67,7 @@ export class Listeners {
 
   /** Sets the certificate for new connections to the TLS servers. */
   certify(certificate: Certificate): void {
+    this.#certificate = certificate
     for (const server of this.#servers)
       if ('setSecureContext' in server) server.setSecureContext(toTls(certificate))
   }
@@ -82,7 +88,7 @@ export class Listeners {
     { app, attach }: AttachedApp,
     places: readonly Place[],
   ): Promise<Opened[]> {
-    const opened = await this.#open(listener, app, places, this.#options.certificate)
+    const opened = await this.#open(listener, app, places, this.#certificate)
     for (const { server } of opened) {
       this.#servers.push(server)
       this.#limitConnections(server, listener)
@@ -91,11 +97,21 @@ export class Listeners {
     return opened
   }
 
+  async #openPlain(): Promise<Opened[]> {
+    const [{ domain }, { plain }] = [this.#config, this.#options]
+    const opened = domain && plain ? await this.#open('httplisten', plain, [domain.httpListen]) : []
+    for (const { server } of opened) {
+      this.#servers.push(server)
+      this.#limitConnections(server, 'httplisten')
+    }
+    return opened
+  }
+
   async #open(
     listener: ListenerName,
     serves: Hono,
     places: readonly Place[],
-    certificate: Certificate | null = null,
+    certificate: Certificate | 'later' | null = null,
   ): Promise<Opened[]> {
     const { socketMode, requestTimeoutMs } = this.#config
     const opened: Opened[] = []

@@ -1,10 +1,14 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { MiddlewareHandler } from 'hono'
 import type { Sql } from 'postgres'
+import type { Keeper } from '../acme/keeper.ts'
+import { plainRoutes } from '../acme/routes.ts'
+import { isEnding } from '../acme/schedule.ts'
 import { createApps } from '../app.ts'
 import type { AutoBackups } from './auto-backups.ts'
 import { streamBackup } from './backup.ts'
 import type { ServedDatabase } from './cluster.ts'
+import { keeperOf } from './domain.ts'
 import { type Config, servedDoors } from './settings/config.ts'
 import { statusExposure } from './settings/server-flags.ts'
 import { type DatabaseOptions, describeDatabase } from '../db/conninfo.ts'
@@ -26,7 +30,7 @@ import { RecentEntries } from '../edge/recent.ts'
 import { type ListenerName, Refusals } from '../edge/refusals.ts'
 import type { Brand } from '../edge/brand.ts'
 import type { Certificate } from '../edge/tls.ts'
-import type { About, Door, Node, PlainNode } from '../hub/door.ts'
+import type { About, CertificateEnding, Door, Node, PlainNode } from '../hub/door.ts'
 import { nodesMetrics } from '../hub/nodes/figures.ts'
 import type { LostKeys } from './folder-keys.ts'
 import { Listeners } from './listeners.ts'
@@ -103,6 +107,9 @@ export class RunningNode {
   readonly #serving: Serving
   readonly #caretaker: Caretaker
   readonly #listeners: Listeners
+  /** Null without -domain. */
+  readonly #keeper: Keeper | null
+  #certificate: Certificate | null
   /** Whether status and health have a listener of their own. */
   readonly #adminApart: boolean
   #databaseConnections = 0
@@ -152,8 +159,19 @@ export class RunningNode {
             : this.#registry.add(nodesMetrics, () => this.#serving?.nodes?.stats() ?? null),
       },
     })
+    const { domain } = config
+    this.#certificate = certificate
+    this.#keeper =
+      domain &&
+      this.#database &&
+      keeperOf(domain, config.data, this.#database, {
+        version,
+        log: this.log,
+        certify: (one) => this.certify(one),
+      })
     this.#listeners = new Listeners(config, {
       ...this.#createApps(),
+      plain: domain && this.#keeper && plainRoutes(this.#keeper, domain.origin),
       profiles: profileRoutes(this.#ownHost('profilelisten')),
       passed,
       certificate,
@@ -171,11 +189,13 @@ export class RunningNode {
   }
 
   /** A human-readable status line. */
-  readonly standing = (): string => this.#serving.standing()
+  readonly standing = (): string => this.#uncertified() ?? this.#serving.standing()
 
   /** Resolves once the server is listening. */
   async start(): Promise<void> {
     const { version, runtime, onFatal } = this.#deps
+    // A folder's certificate is there for the first connection. The keeper tells a failure when it runs.
+    if (this.#config.data !== null) await this.#keeper?.load().catch(() => undefined)
     const addresses = await this.#listeners.open()
     const database = this.#config.database ? describeDatabase(this.#config.database) : 'none'
     this.log({ level: 'info', event: 'started', version, runtime, ...addresses, database })
@@ -189,6 +209,7 @@ export class RunningNode {
       for (const exposed of door.exposures?.(config) ?? []) this.log({ level: 'warn', ...exposed })
     this.#serving
       .prepare()
+      .then(() => void this.#keeper?.run())
       .then(() => this.#database && this.#caretaker.start(this.#database.control))
       .catch((error: unknown) => onFatal(error instanceof Error ? error : new Error(String(error))))
   }
@@ -204,6 +225,7 @@ export class RunningNode {
   /** Sets the certificate for new TLS connections. */
   certify(certificate: Certificate): void {
     this.#listeners.certify(certificate)
+    this.#certificate = certificate
   }
 
   /** Sets the brand for pages loaded from now on. */
@@ -215,6 +237,7 @@ export class RunningNode {
   async stop(): Promise<void> {
     this.#stopping = true
     if (this.#connectionLimits.connections > 0) this.#deps.backups.hurry()
+    this.#keeper?.stop()
     await this.#serving.forewarn()
     this.#serving.stop()
     const lookedAfter = this.#caretaker.stop()
@@ -282,7 +305,15 @@ export class RunningNode {
       return {
         door,
         config: own,
-        node: { ...node, ...bulkhead, pollMs, backup, upkeep: this.#caretaker, database: { options, pool } },
+        node: {
+          ...node,
+          ...bulkhead,
+          pollMs,
+          backup,
+          certificateEnding: () => this.#certificateEnding(),
+          upkeep: this.#caretaker,
+          database: { options, pool },
+        },
       }
     })
   }
@@ -304,7 +335,10 @@ export class RunningNode {
       connectionLimits: this.#connectionLimits,
       databaseAnswers: () => this.#databaseAnswers(),
       readiness: async () =>
-        (await this.#caretaker.obstacle()) ?? serving.waiting() ?? (await this.#databaseAnswers()),
+        (await this.#caretaker.obstacle()) ??
+        serving.waiting() ??
+        this.#uncertified() ??
+        (await this.#databaseAnswers()),
       worry: () => this.#caretaker.worry(),
       home: this.#config.home,
       report: () =>
@@ -332,16 +366,31 @@ export class RunningNode {
       open: healthPaths,
       // Other sites may link to the status page, but a link must not trigger an expensive profile.
       links: listener !== 'profilelisten',
-      isPublic: (request) => this.#isPublic(request),
+      isPublic: (request) => this.#isPublic(request, listener),
       refused: (reason, request) => this.#refusals.refused(reason, { listener, ...request }),
     })
   }
 
   /** Whether status and metrics are kept from this request. Beside a site, its web server decides that. */
-  #isPublic(request: Arrival): boolean {
+  #isPublic(request: Arrival, listener: ListenerName): boolean {
     const { publicStatus, origins } = this.#adjusted
-    if (publicStatus || (this.#config.data === null && !this.#serving.hidesStatus)) return false
-    return isForwarded(request, ownNames([], origins, []))
+    const { domain, data } = this.#config
+    if (publicStatus) return false
+    if (domain && listener === 'listen') return true
+    return (data !== null || this.#serving.hidesStatus) && isForwarded(request, ownNames([], origins, []))
+  }
+
+  /** Why nobody can connect to a server with -domain; null once it has a certificate. */
+  #uncertified(): string | null {
+    if (!this.#keeper || this.#certificate) return null
+    return `no certificate yet: ${this.#keeper.failure?.reason ?? 'it is being ordered'}`
+  }
+
+  #certificateEnding(): CertificateEnding | null {
+    const [certificate, keeper] = [this.#certificate, this.#keeper]
+    // A server that was off for long renews at its start, and has nothing to warn of.
+    if (!certificate || !isEnding(certificate, Date.now()) || (keeper && !keeper.failure)) return null
+    return { at: certificate.validTo.toISOString(), reason: keeper?.failure?.reason ?? null }
   }
 
   #stats() {

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { readFile } from 'node:fs/promises'
 import { after, suite, test } from 'node:test'
 import type { Locator } from 'playwright-core'
+import { explainTrouble, Trouble } from '../../src/acme/trouble.ts'
 import { ask } from '../support/assembly.ts'
 import { createEmptyDatabase, openAssociation } from '../support/association.ts'
 import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
@@ -208,5 +209,20 @@ suite("the organiser's page", { skip: noChromium }, async () => {
     await page.getByText('For 2 members').waitFor()
     const { members, agenda } = await club.ok('GET', `/meetings/${id + 1}`)
     assert.deepEqual([members, agenda], [[ada, bo], [{ id: 1, label: '1', title: 'Accounts' }]])
+  })
+
+  test('warns of a certificate that is about to end, and has the reason for the operator', async (t) => {
+    const club = await openAssociation(t)
+    const reason = explainTrouble(new Trouble('closed', '"Timeout during connect"'), 'vote.example.org')
+    const certificate = { at: '2099-03-14T12:00:00.000Z', reason }
+    const json = { ...(await club.ok('GET', '/association')), certificate }
+    const beforehand = (page) => page.route('**/api/association', (route) => route.fulfill({ json }))
+    for (const [size, viewport] of Object.entries({ phone: smallPhone, laptop })) {
+      const page = await club.visit(t, browser, '', { viewport, beforehand })
+      await assertInSight(page.getByRole('alert').filter({ hasText: /certificate.*14 Mar 2099/ }))
+      await press(page.getByText('Why it cannot be renewed'))
+      await page.getByText('port 80 is closed').waitFor()
+      await picture(page, `organise-certificate-${size}`)
+    }
   })
 })

@@ -27,7 +27,7 @@ const alwaysOnDeno = ['conformance']
  * and memory. The doors' rules are the same code on both, and run only on Node unless files are named.
  */
 const playedOnDeno = (
-  'data-folder backup bundle guards tls reload standby restart systemd profiles plenum-v1 chat document fuzz ' +
+  'data-folder backup bundle guards tls domain reload standby restart systemd profiles plenum-v1 chat document fuzz ' +
   'amqp mqtt nats redis zmq'
 ).split(' ')
 

@@ -115,6 +115,8 @@ export type FrameOf<T extends Frame['type']> = Extract<Frame, { type: T }>
 export interface Target {
   /** The server's certificate, if it is self-signed. */
   readonly certificate?: Buffer
+  /** The name in that certificate, if it is not the address. */
+  readonly servername?: string
   socketUrl(path: string): string
 }
 
@@ -312,7 +314,7 @@ export function connect(target: Target, path: string, options: JoinOptions = {})
     const ws = new WebSocket(target.socketUrl(path), options.protocols ?? [], {
       headers: options.headers ?? {},
       autoPong: options.autoPong ?? true,
-      ...(target.certificate ? { ca: target.certificate } : {}),
+      ...(target.certificate ? { ca: target.certificate, servername: target.servername } : {}),
     })
     const member = new Member(ws)
     ws.once('open', () => resolve(member))

@@ -15,7 +15,7 @@ const SettingsFields = v.object({
 })
 
 /** The association as a whole. */
-export function associationRoutes({ sql, transaction, config }: ApiDeps): Api {
+export function associationRoutes({ sql, transaction, config, certificateEnding }: ApiDeps): Api {
   const api = newApi()
   api.get('/association', async (c) => {
     const [counts] = await sql<Pick<Overview, 'members' | 'entitled' | 'firstMeeting' | 'hasInvited'>[]>`
@@ -25,6 +25,7 @@ export function associationRoutes({ sql, transaction, config }: ApiDeps): Api {
           or exists (select from plenum.link_log where action in ('exported', 'printed', 'mailed')) "hasInvited"
       from membership_member join plenum.member on member_id = user_id`
     const url = await baseUrl(sql, config)
+    const certificate = certificateEnding()
     const { id, name } = c.var.organiser
     const organiser = { id, name: name === firstOrganiser ? '' : name }
     return c.json({
@@ -33,6 +34,7 @@ export function associationRoutes({ sql, transaction, config }: ApiDeps): Api {
       url,
       organiser,
       mailsOnly: await isMailsOnly(sql),
+      ...(certificate && { certificate }),
     })
   })
   api.put('/association', async (c) => {

@@ -35,6 +35,7 @@ const fetchBytes = 4_000_000
 const maxFetch = 5000
 
 const ownWithheld: Withheld = {
+  'plenum.acme': { body: "''" },
   'plenum.cluster': { secret: 'uuid_send(gen_random_uuid()) || uuid_send(gen_random_uuid())' },
 }
 

@@ -49,6 +49,7 @@ test('settings that are not given have the documented defaults', () => {
     listen: { type: 'tcp', host: '127.0.0.1', port: 8199 },
     socketMode: 0o660,
     tls: null,
+    domain: null,
     adminListen: null,
     profileListen: null,
     adminHosts: [],
@@ -532,4 +533,38 @@ test('a rehearsal server has the service’s settings, except for addresses, the
   assert.match(refusal(['rehearse', '-members', '5']), /^-members takes a whole number from 10 to 500; "5"/)
   assert.match(refusal(['rehearse', '-through', 'http://a.example']), /^-through takes the address/)
   assert.match(refusal(['check', '-members', '12']), /^-members is not a flag/)
+})
+
+test('-domain sets the ports, the origin and the public address, unless they are given', () => {
+  const of = (...args) => parse(['-domain', 'Vöte.Example.org.', ...args]).config
+  const name = 'xn--vte-sna.example.org'
+  const usual = of()
+  assert.deepEqual([usual.listen.port, usual.domain.httpListen.port], [443, 80])
+  assert.deepEqual(usual.origins.origins, new Set([`https://${name}:443`]))
+  const addresses = ({ domain, doors }) =>
+    new Set([domain.origin, doors.meeting.publicUrl, doors.association.url])
+  assert.deepEqual(addresses(usual), new Set([`https://${name}`]))
+  assert.deepEqual(addresses(of('-listen', ':8443')), new Set([`https://${name}:8443`]))
+  assert.deepEqual(
+    addresses(of('-listen', ':8443', '-origin', `https://${name}`)),
+    new Set([`https://${name}`]),
+  )
+})
+
+test('-domain refuses what is no name, and flags that contradict it', () => {
+  for (const name of [
+    'https://a.example',
+    'a.example:443',
+    '192.0.2.1',
+    '*.a.example',
+    'localhost',
+    'a b.example',
+    '',
+  ])
+    assert.match(refusal([`-domain=${name}`]), /^-domain takes the name/, name)
+  const domain = ['-domain', 'a.example']
+  assert.match(refusal([...domain, '-tlscert', '/c', '-tlskey', '/k']), /leave out -tlscert/)
+  assert.match(refusal([...domain, '-listen', '/run/socket']), /take ports/)
+  assert.match(refusal([...domain, '-httplisten', ':443']), /different addresses/)
+  assert.match(refusal([...domain, '-acme', 'http://ca.example/dir']), /^-acme takes the https address/)
 })

@@ -6,6 +6,7 @@ import type { LogFormat } from '../../edge/log.ts'
 import { type AllowedOrigins, noOrigins, parseOrigins } from '../../edge/origin.ts'
 import type { CertificateFiles } from '../../edge/tls.ts'
 import { type BusConfig, busFlags, toBus } from './bus-flags.ts'
+import { type DomainConfig, domainFlags, toDomain } from './domain-flags.ts'
 import {
   file,
   flag,
@@ -36,6 +37,8 @@ export type ServerConfig = Readonly<{
   socketMode: number
   /** The certificate files for `listen`; null means plain HTTP. */
   tls: CertificateFiles | null
+  /** Null unless the server gets its own certificate for `listen`. */
+  domain: DomainConfig | null
   adminListen: ListenAddress | null
   profileListen: ListenAddress | null
   /** Additional host names accepted for status, health and profile requests. */
@@ -153,6 +156,7 @@ export const serverFlags = {
     takes: 'permissions in octal, for example 0660',
     parse: parseMode,
   }),
+  ...domainFlags,
   tlscert: flag({
     ...file,
     live: true,
@@ -189,7 +193,7 @@ export const serverFlags = {
     live: true,
     help: 'show status and metrics to requests that come through a proxy or a tunnel',
     meaning:
-      "On an association's own server, answer `/status`, `/__meetingstatus` and `/metrics` also to [forwarded requests](../operator/monitoring.md#who-may-read-them). They show members' names and addresses, so let the proxy ask for a password",
+      "On an association's own server, answer `/status`, `/__meetingstatus` and `/metrics` also to [forwarded requests](../operator/monitoring.md#who-may-read-them), and with `-domain` on `-listen`. They show members' names and addresses, so let the proxy ask for a password",
   }),
   profilelisten: flag({
     ...optionalListener,
@@ -321,6 +325,7 @@ export function toServerConfig(
     listen: values.listen,
     socketMode: values.socketmode,
     tls: readFiles(values),
+    domain: toDomain(values),
     adminListen: values.adminlisten,
     profileListen: values.profilelisten,
     adminHosts: values.adminhosts,
@@ -357,10 +362,12 @@ function readFiles({
 /** The server's own listeners, by flag. */
 export const serverListeners = ({
   listen,
+  domain,
   adminListen,
   profileListen,
 }: ServerConfig): (readonly [flag: string, address: ListenAddress | null])[] => [
   ['-listen', listen],
+  ['-httplisten', domain?.httpListen ?? null],
   ['-adminlisten', adminListen],
   ['-profilelisten', profileListen],
 ]
@@ -406,11 +413,12 @@ const isLocal = (address: string): boolean => /^(?:[/@]|descriptor |127\.|localh
 /** A warning if others can read who is in the meetings; otherwise null. `listening` has the addresses of -listen. */
 export function statusExposure({
   tls,
+  domain,
   publicStatus,
   adminListen,
   adminApart,
   listening,
-}: Pick<ServerConfig, 'tls' | 'publicStatus' | 'adminListen'> & {
+}: Pick<ServerConfig, 'tls' | 'domain' | 'publicStatus' | 'adminListen'> & {
   adminApart: boolean
   listening: readonly string[]
 }): string | null {
@@ -420,7 +428,7 @@ export function statusExposure({
       : null
   if (publicStatus)
     return "with -publicstatus everybody who reaches this server reads members' names and addresses in its status pages, unless your proxy asks for a password"
-  return tls || !listening.every(isLocal)
+  return !domain && (tls || !listening.every(isLocal))
     ? 'status and metrics are on -listen for everybody who reaches it: give them an address of their own by -adminlisten'
     : null
 }

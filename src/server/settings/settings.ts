@@ -2,12 +2,14 @@ import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { databaseVariables, type Env, type Host, unsupportedVariables } from '../../db/conninfo.ts'
 import { cannotRead } from '../../db/place.ts'
+import type { ListenAddress } from '../../edge/address.ts'
 import { nearest } from '../../edge/nearest.ts'
 import { printable } from '../../edge/printable.ts'
 import { FileError } from '../../edge/text-file.ts'
 import { parseEnvFile } from '../../config/env-file.ts'
 import type { OwnFlag } from '../../hub/door.ts'
 import { envTwin, type Flag, type FlagContext, Reason, UsageError } from '../../config/flag.ts'
+import { domainDefaults } from './domain-flags.ts'
 import { flagsByName } from './flags.ts'
 import { folderDefaults, hasFile, settingsName } from './folder-defaults.ts'
 import { lastFlags, serverFlags } from './server-flags.ts'
@@ -30,7 +32,7 @@ const fileVariables = new Set([
 
 /**
  * Reads each flag's value from the command line (`texts`), else the environment, else the -config file, else
- * its default. With -data some defaults come from the folder; that of -origin only if the command `servesPages`.
+ * its default. -domain changes some defaults. With -data some defaults come from the folder; that of -origin only if the command `servesPages`.
  * @throws UsageError
  */
 export function readSettings(
@@ -48,6 +50,13 @@ export function readSettings(
   const read = (name: string, flag: Flag<unknown>): Setting =>
     readSetting([name, flag], given.get(name), context)
   const isSet = (name: string): boolean => given.has(name) || Boolean(context.env[envTwin(name)])
+  const domain = read('domain', serverFlags.domain).value as string | null
+  if (domain !== null) {
+    if (!isSet('listen')) given.set('listen', ':443')
+    const listen = read('listen', serverFlags.listen).value as ListenAddress
+    for (const [name, text] of domainDefaults(domain, listen, read('origin', serverFlags.origin).text))
+      if (!isSet(name)) given.set(name, text)
+  }
   const ofFolder: Record<string, Setting> = {}
   if (folder !== null) {
     if (isSet('dburl'))

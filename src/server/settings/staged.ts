@@ -4,6 +4,7 @@ import { doors } from '../../doors.ts'
 import type { Arguments } from './arguments.ts'
 import { busFlags } from './bus-flags.ts'
 import { stagedCommands } from './commands.ts'
+import { domainFlags } from './domain-flags.ts'
 import { flagsByName } from './flags.ts'
 import { serverFlags } from './server-flags.ts'
 import { databaseEnvironment, readOwnFlags, type Settings } from './settings.ts'
@@ -23,6 +24,7 @@ export type Staged = Readonly<{
 /** Flags that apply only to the production server. */
 const notStaged = new Set([
   ...Object.keys(busFlags),
+  ...Object.keys(domainFlags),
   'data',
   ...['dburl', 'listen', 'socketmode', 'tlscert', 'tlskey', 'adminlisten', 'profilelisten', 'node', 'home'],
 ])

@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import type { Overview } from '../../../association/data.ts'
 import { AssociationForm } from './association-form.tsx'
+import { CertificateWarning } from './certificate.tsx'
 import { type Place, Places } from './controls.tsx'
 import { Meeting } from './meeting.tsx'
 import { Meetings, NewMeeting } from './meetings.tsx'
@@ -54,6 +55,7 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
         />
       )}
       <main class="stack">
+        <CertificateWarning association={association} />
         <Alarms key={section} remindsOfCopy={section === 'meetings'} />
         {section === 'name' ? (
           <>

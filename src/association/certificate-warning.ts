@@ -1,0 +1,43 @@
+import type { Node } from '../hub/door.ts'
+import { readMailServer } from './invitations/mail-server.ts'
+import { knownLanguage, textsIn } from './invitations/notice.ts'
+import { readSettings } from './settings.ts'
+
+const patienceMs = 30_000
+
+/** Looks after the warning until the returned function is called. */
+export function watchCertificate(node: Node): () => void {
+  // While the database is away nothing is sent, and the queue of invitations logs that.
+  const timer = setInterval(() => void mailWarning(node).catch(() => undefined), node.pollMs * 5)
+  return () => clearInterval(timer)
+}
+
+/**
+ * Writes to the association's own mailbox, every third day, while the certificate is ending. Organisers have no
+ * addresses here. After a failure it is tried again in an hour.
+ */
+async function mailWarning({ sql, certificateEnding }: Node): Promise<void> {
+  const ending = certificateEnding()
+  if (ending === null) return
+  // Of several nodes, one gets the row.
+  const { count } = await sql`
+    update plenum.mail_server set warn_at = now() + interval '1 hour' where warn_at is null or warn_at < now()`
+  const server = count > 0 ? await readMailServer(sql) : null
+  if (!server) return
+  const { name, language, zone } = await readSettings(sql)
+  const known = knownLanguage(language)
+  const t = textsIn(known)
+  const day = new Date(ending.at).toLocaleDateString(known === 'en' ? 'en-GB' : known, {
+    dateStyle: 'long',
+    timeZone: zone ?? 'UTC',
+  })
+  const smtp = new (await import('./invitations/smtp.ts')).Smtp(patienceMs)
+  const trouble = await smtp.send(server, {
+    from: name,
+    to: { name, address: server.sender },
+    subject: t('certificate.subject', { day }),
+    text: [t('certificate.text', { day }), ...(ending.reason === null ? [] : [ending.reason])].join('\n\n'),
+  })
+  smtp.close()
+  if (!trouble) await sql`update plenum.mail_server set warn_at = now() + interval '3 days'`
+}

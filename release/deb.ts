@@ -27,7 +27,7 @@ type Entry = Readonly<{ path: string; content: string | Uint8Array; mode?: numbe
 
 const debian = new URL('debian/', import.meta.url)
 const deploy = new URL('../deploy/', import.meta.url)
-const scripts = ['postinst', 'prerm', 'postrm'] as const
+const scripts = ['config', 'postinst', 'prerm', 'postrm'] as const
 /** It may hold a password. */
 const settings = { path: 'etc/default/plenum', mode: 0o600 }
 const program = 'usr/share/plenum/plenum.js'
@@ -80,6 +80,11 @@ async function packageEntries(contents: PackageContents): Promise<Entry[]> {
     { path: 'usr/lib/systemd/system/plenum.service', content: await unit('plenum.service') },
     { path: 'usr/lib/systemd/system/plenum.socket', content: await unit('plenum.socket') },
     { path: 'usr/lib/systemd/system/plenum@.service', content: await unit('plenum@.service') },
+    {
+      path: 'usr/lib/systemd/system-generators/plenum-generator',
+      content: await readFile(new URL('plenum-generator', deploy)),
+      mode: 0o755,
+    },
     { path: 'usr/share/man/man1/plenum.1.gz', content: await compress(manual, { level: 9 }) },
     { path: 'usr/share/doc/plenum/changelog.gz', content: await compress(changelog, { level: 9 }) },
     {
@@ -123,6 +128,7 @@ async function controlEntries(contents: PackageContents, entries: readonly Entry
   return [
     { path: 'DEBIAN/control', content: control(contents, kibibytes) },
     { path: 'DEBIAN/conffiles', content: `/${settings.path}\n` },
+    { path: 'DEBIAN/templates', content: await readFile(new URL('templates', debian)) },
     { path: 'DEBIAN/md5sums', content: sums.sort().join('') },
     ...(await Promise.all(maintainerScripts)),
   ]
@@ -134,8 +140,9 @@ Version: ${debianVersion(version)}
 Architecture: all
 Maintainer: ${maintainer}
 Installed-Size: ${kibibytes}
-Depends: nodejs (>= ${oldestNode}), adduser
-Recommends: postgresql, nginx
+Depends: nodejs (>= ${oldestNode}), adduser, debconf (>= 0.5) | debconf-2.0
+Recommends: postgresql, ca-certificates
+Suggests: nginx
 Section: web
 Priority: optional
 Description: general assemblies of an association, in the browser

@@ -44,9 +44,9 @@ export const associationDoor = {
       announce: () => log({ level: 'info', event: 'organiseServing' }),
       drain: () => sender.drain(),
       close() {
- unwatch()
- sender.close()
- },
+        unwatch()
+        sender.close()
+      },
     }
   },
 

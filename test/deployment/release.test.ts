@@ -274,8 +274,9 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
     assert.equal(fields.get('Package'), 'plenum')
     assert.equal(fields.get('Version'), version)
     assert.equal(fields.get('Architecture'), 'all')
-    assert.equal(fields.get('Depends'), 'nodejs (>= 20), adduser')
-    assert.equal(fields.get('Recommends'), 'postgresql, nginx')
+    assert.equal(fields.get('Depends'), 'nodejs (>= 20), adduser, debconf (>= 0.5) | debconf-2.0')
+    // nginx would take port 80.
+    assert.equal(fields.get('Recommends'), 'postgresql, ca-certificates')
   })
 
   test('the package contains its files, all owned by root, and only the settings are not world-readable', async () => {
@@ -289,6 +290,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
         ['-rw-r--r--', 'root/root', './usr/lib/systemd/system/plenum.service'],
         ['-rw-r--r--', 'root/root', './usr/lib/systemd/system/plenum.socket'],
         ['-rw-r--r--', 'root/root', './usr/lib/systemd/system/plenum@.service'],
+        ['-rwxr-xr-x', 'root/root', './usr/lib/systemd/system-generators/plenum-generator'],
         ['-rw-r--r--', 'root/root', './usr/share/doc/plenum/changelog.gz'],
         ['-rw-r--r--', 'root/root', './usr/share/doc/plenum/copyright'],
         ['-rw-r--r--', 'root/root', './usr/share/lintian/overrides/plenum'],
@@ -376,6 +378,52 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
   )
 
   test(
+    'the package asks for the domain only, keeps it in an upgrade, and opens the sandbox as far as the settings need',
+    { skip: noDebianMachine() || lacks('dpkg') || lacks('adduser') || lacks('systemctl') },
+    async (t) => {
+      const machine = await DebianMachine.open(t, base)
+      const ask = async (command: string): Promise<string> => {
+        const { status, output } = await machine.run(command)
+        assert.equal(status, 0, `${command}: ${output}`)
+        return output
+      }
+      const install = `dpkg --ignore-depends=nodejs --install /mnt/dist/${deb}`
+      const typing = (lines: string) => `printf '${lines}' | DEBIAN_FRONTEND=teletype`
+      const settings = () => ask('grep -v ^# /etc/default/plenum')
+      const opened = () =>
+        ask(
+          `out=$(mktemp -d) && /usr/lib/systemd/system-generators/plenum-generator $out && grep -rhv '^[#[]' $out | sort`,
+        )
+      await ask('rm -f /var/lib/man-db/auto-update')
+
+      await ask(`${typing('\\n')} ${install}`)
+      assert.equal(await opened(), '')
+      await ask(
+        "cp -p /etc/default/plenum /run && sed -i 's/^# PLENUM_DATA/PLENUM_DATA/' /etc/default/plenum",
+      )
+      assert.equal(await opened(), 'IPAddressAllow=any\n')
+      await ask('cp -p /run/plenum /etc/default')
+
+      const asked = await ask(`${typing('vote:443\\nhttps://vote.plenum.test/\\n')} dpkg-reconfigure plenum`)
+      assert.match(asked, /Not a name of a server/)
+      const expected = 'PLENUM_DATA=/var/lib/plenum\nPLENUM_DOMAIN=vote.plenum.test\n'
+      assert.equal(await settings(), expected)
+      assert.match(await ask('ls -l /etc/default/plenum'), /^-rw-r----- 1 root plenum /)
+      await ask('test -L /etc/systemd/system/multi-user.target.wants/plenum.service')
+      assert.deepEqual((await opened()).trim().split('\n'), [
+        'AmbientCapabilities=CAP_NET_BIND_SERVICE',
+        'CapabilityBoundingSet=CAP_NET_BIND_SERVICE',
+        'IPAddressAllow=any',
+        'PrivateUsers=no',
+      ])
+
+      await ask("sed -i 's/=vote/=poll/' /etc/default/plenum")
+      assert.doesNotMatch(await ask(`${typing('')} ${install}`), /Name under which/)
+      assert.equal(await settings(), expected.replace('=vote', '=poll'))
+    },
+  )
+
+  test(
     "the package runs from a folder on Debian's PostgreSQL, and a purge keeps that folder",
     {
       skip: noDebianMachine() || lacks('dpkg') || lacks('adduser') || lacks('curl') || lacks('pg_lsclusters'),
@@ -384,7 +432,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
       const machine = await DebianMachine.open(t, base)
       const { status, output } = await machine.run(`set -e
         rm -f /var/lib/man-db/auto-update
-        dpkg --ignore-depends=nodejs --install /mnt/dist/${deb} >/dev/null
+        DEBIAN_FRONTEND=noninteractive dpkg --ignore-depends=nodejs --install /mnt/dist/${deb} >/dev/null
         sed -i '/^PLENUM_DBURL/d; s/^# PLENUM_DATA/PLENUM_DATA/' /etc/default/plenum
         mkdir -m 755 /run/node && cp '${process.execPath}' /run/node/ && PATH=/run/node:/usr/bin:/usr/sbin
         install -d -o plenum /run/plenum

@@ -3,7 +3,7 @@ import { readMailServer } from './invitations/mail-server.ts'
 import { knownLanguage, textsIn } from './invitations/notice.ts'
 import { readSettings } from './settings.ts'
 
-const patienceMs = 30_000
+const patience = { greetingMs: 30_000, answerMs: 120_000 }
 
 /** Looks after the warning until the returned function is called. */
 export function watchCertificate(node: Node): () => void {
@@ -19,9 +19,10 @@ export function watchCertificate(node: Node): () => void {
 async function mailWarning({ sql, certificateEnding }: Node): Promise<void> {
   const ending = certificateEnding()
   if (ending === null) return
-  // Of several nodes, one gets the row.
+  // Of several nodes, one gets the row. A mail server that is being left alone is left alone here too.
   const { count } = await sql`
-    update plenum.mail_server set warn_at = now() + interval '1 hour' where warn_at is null or warn_at < now()`
+    update plenum.mail_server set warn_at = now() + interval '1 hour'
+    where next_at <= now() and (warn_at is null or warn_at < now())`
   const server = count > 0 ? await readMailServer(sql) : null
   if (!server) return
   const { name, language, zone } = await readSettings(sql)
@@ -31,7 +32,7 @@ async function mailWarning({ sql, certificateEnding }: Node): Promise<void> {
     dateStyle: 'long',
     timeZone: zone ?? 'UTC',
   })
-  const smtp = new (await import('./invitations/smtp.ts')).Smtp(patienceMs)
+  const smtp = new (await import('./invitations/smtp.ts')).Smtp(patience)
   const trouble = await smtp.send(server, {
     from: name,
     to: { name, address: server.sender },

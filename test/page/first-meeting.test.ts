@@ -125,8 +125,8 @@ test(
     const file = await (await minutes.request.get(`${minutes.url()}.json`)).json()
     const { details, entitled, polls } = file.facts
     assert.deepEqual(
-      [details.association, entitled, 'links' in file.facts],
-      ['Riverside Rowing Club', 7, false],
+      [details.association, entitled, file.facts.links.map(({ action }) => action)],
+      ['Riverside Rowing Club', 7, ['shown', 'mailServer', 'mailed']],
     )
     assert.deepEqual(
       polls[0].votes.map(({ name, answer }) => [name, answer]),

@@ -134,7 +134,8 @@ export async function rebuild(
   }
   for (const name of await readdir(folder))
     if (name.startsWith('postgres.ready-')) await remove(join(folder, name))
-  return `the folder has moved from PostgreSQL ${major} to ${target.major}, with the data of ${backup}. The old files are in ${old}: delete them once you have seen that all is well`
+  const what = major === target.major ? 'been rebuilt' : `moved from PostgreSQL ${major} to ${target.major}`
+  return `the folder has ${what}, with the data of ${backup}. The old files are in ${old}: delete them once you have seen that all is well`
 }
 
 const remove = (path: string): Promise<void> =>

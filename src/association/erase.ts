@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { lockSpace } from '../db/schema.ts'
+import { meetingLockSpace } from '../db/schema.ts'
 import { forgetInLog } from './link-log.ts'
 import { lockMeeting, open, pending } from './meetings.ts'
 import { Refusal } from './refusal.ts'
@@ -33,7 +33,7 @@ const [chairTable, lineTable] = ['membership_meeting_meetingadmins', 'membership
 export async function eraseMeeting(tx: ISql, id: number): Promise<void> {
   const isOurs = await isOwn(tx)
   // The lock of the meeting's writes. Without its row of the lease, those that follow fail.
-  await tx`select pg_advisory_xact_lock(${lockSpace + 1}, ${id % 2 ** 31}::integer)`
+  await tx`select pg_advisory_xact_lock(${meetingLockSpace}, ${id % 2 ** 31}::integer)`
   let rows = isOurs ? await eraseFromSiteTables(tx, id) : await requireDeleted(tx, id)
   for (const { table } of await findColumns(tx, 'meeting_id'))
     rows += (await tx`delete from ${tx(table)} where meeting_id = ${id}`).count

@@ -1,4 +1,4 @@
-import { lockSpace, type Migrations, outdatedState } from '../db/schema.ts'
+import { meetingLockSpace, type Migrations, outdatedState } from '../db/schema.ts'
 import { weightTables } from './shares/schema.ts'
 import type { ForeignTables } from '../db/rights.ts'
 import { checkSite } from './site-check.ts'
@@ -15,9 +15,6 @@ import { detailsTable } from './details/schema.ts'
 import { zoneFunctions } from './details/zones.ts'
 import { electionColumns } from './assembly/election-schema.ts'
 import { hallTables } from './hall/schema.ts'
-
-/** The namespace of the per-meeting write locks. The second integer is the meeting's id. */
-const meetingLockSpace = lockSpace + 1
 
 // The pgeu tables are not referenced: a foreign key would put triggers on tables that belong to the site, and stop it
 // from deleting a meeting.

@@ -58,6 +58,23 @@ export class PureMeeting {
     if (how === 'lost') this.wait(timing.graceMs)
   }
 
+  /** The organiser replaces or removes the links of these members, or the operator bans them. */
+  changeLinks({ replaced = [], removed = [], banned = [] }: Record<string, number[]>): void {
+    const { name, state, attendees } = this.view
+    const keys = new Map()
+    for (const { id, name, key } of attendees.values())
+      if (!removed.includes(id))
+        keys.set(id, { name, key: replaced.includes(id) ? 'new' : key, allowRejoin: true, proxyName: null })
+    const site = {
+      name,
+      state,
+      keys,
+      admins: new Set([1]),
+      banned: new Set([...this.view.banned, ...banned]),
+    }
+    this.run({ type: 'site', site, fingerprint: '', revision: Infinity })
+  }
+
   /** Returns 'done', or the code of the refusal. */
   ask(member: number, frame: object): string {
     const { command } = parseRequest(JSON.stringify(frame), true)

@@ -81,8 +81,9 @@ export class SeededAssembly {
     this.banned.add(one)
   }
 
-  checkIn(user: number, way: string | null): void {
-    if (this.meeting.ask(chair, { type: 'checkin', user, way }) !== 'done') return
+  checkIn(user: number, way: string | null, fewAgree = false): void {
+    if (this.meeting.ask(chair, { type: 'checkin', user, way, ...(fewAgree && { fewAgree }) }) !== 'done')
+      return
     if (way) this.ways.set(user, way)
     else this.ways.delete(user)
   }

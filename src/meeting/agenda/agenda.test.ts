@@ -383,3 +383,15 @@ test('an import adds all of its items or none, and until the opening may replace
   )
   assert.deepEqual([open.ask(items('Fees')), listed(open.meeting)], [[], ['1 Fees']])
 })
+
+test('going back to an item skips none, and going on to a skipped one closes the last', () => {
+  const { meeting, ask } = agendaOf('open')
+  for (const title of ['A', 'B', 'C']) ask(add(title))
+  ask({ type: 'goto', item: 1 })
+  ask({ type: 'item', item: 1, state: 'withdrawn' })
+  ask({ type: 'goto', item: 2 })
+  assert.deepEqual(ask({ type: 'goto', item: 1 }), ['Item 1: A'])
+  assert.deepEqual(listed(meeting), ['1 A now', '2 B', '3 C'])
+  for (const item of [3, 2]) ask({ type: 'goto', item })
+  assert.deepEqual(listed(meeting), ['1 A done', '2 B now', '3 C done'])
+})

@@ -197,16 +197,23 @@ function checked(agenda: Agenda, item: Item, before: number | null, isFixed: boo
 
 /**
  * Moves on to an item, or to none. The previous item is closed, unless it is the motion that the new one
- * amends.
+ * amends, or the chair goes back from it before any vote.
  */
 export function goTo(agenda: Agenda, id: number | null, isAsking: boolean): Agenda | Rejection {
   const next = itemOf(agenda, id)
   if (id !== null && !next) return noItem
   if (isAsking) return underVote
+  const at = agenda.findIndex(({ state }) => state === 'now')
+  // From the last item, an earlier one that was skipped is the way on.
+  const isWayOn =
+    next?.state === 'planned' &&
+    !agenda.slice(at).some((one) => one.state === 'planned' && isOn(one) && one.parent === null)
+  const isBack = next !== undefined && agenda.indexOf(next) < at && !isWayOn
   const moved = agenda.map((item): Item => {
     if (item.id === id) return { ...item, state: 'now', proposed: false }
     if (item.state !== 'now') return item
-    return { ...item, state: item.id === next?.parent ? 'planned' : 'done' }
+    const isLeftOpen = item.id === next?.parent || (isBack && !item.voted && item.parent === null)
+    return { ...item, state: isLeftOpen ? 'planned' : 'done' }
   })
   return labelled(moved, true)
 }

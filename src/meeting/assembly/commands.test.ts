@@ -220,7 +220,7 @@ test('a question is put to those who may vote on it, and fixed as plain data', (
   assert.ok(!isRejection(anyway))
   assert.ok(anyway.write.lines.some(({ text }) => text === 'Ada put this question without a quorum'))
   assert.ok(terms)
-  const assembly = { ...terms, electors: [1, 3], casters: [[3, 1]] }
+  const assembly = { ...terms, electors: [1, 3], casters: [[3, 1]], present: [1] }
   const packed = { id: 5, question: 'Q', answers: [], votes: [[3, 0]], endsInMs: 9, assembly }
   assert.deepEqual(JSON.parse(JSON.stringify(packPoll(unpackPoll(packed, null, 0), 0))), packed)
 })

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Millis } from '../../hub/telling.ts'
 import type { Assembly } from '../model/assembly.ts'
-import { type Change, changeOf } from '../model/change.ts'
+import { type Change, changeOf, both } from '../model/change.ts'
 import type { Meeting } from '../model/view.ts'
 import { urnDue, urnDueAt } from '../ballot/rules.ts'
 import { recordCensus } from './commands.ts'
@@ -11,6 +11,8 @@ import { dueInParts } from './parts.ts'
 import { operatorsMandates, planOf } from './site.ts'
 import { expelProxies } from './site-proxies.ts'
 import { listLines, systemLine } from '../model/lines.ts'
+import { changeVote, outdated } from '../hall/count.ts'
+import { hallVoteOf } from '../voting/ledger.ts'
 
 /** How long a change of quorum must last to be recorded. */
 const steadyMs = 30_000
@@ -63,12 +65,15 @@ export function assemblyDue(meeting: Meeting, now: Millis): Change | null {
   if (part && part.at <= now) return part.change()
   // Papers of a secret vote are given out before the first ballot is cast, and never after.
   const isLate = (poll?.secret?.phase ?? 'papers') !== 'papers'
-  const late = isLate ? [] : Array.from(standings.late.values())
+  const late = isLate || (poll && now >= poll.endsAt) ? [] : Array.from(standings.late.values())
   if (late.length === 0 || !poll) return urnDue(meeting, now)
-  return changeOf(
+  const joined = changeOf(
     { lines: [], assembly: { electors: { poll: poll.id, people: late } } },
     { type: 'electorsJoined', members: late.map(({ member }) => member) },
   )
+  return poll.manner && poll.hall?.entered
+    ? both(joined, changeVote(poll.id, outdated(hallVoteOf(poll))))
+    : joined
 }
 
 /** Returns when the next attendance update is due, or null if clients are up to date. */

@@ -135,13 +135,10 @@ export function putQuestion(
 }
 
 /** Returns a finished question's outcome, and the lines that follow an ordinary poll's. */
-export function endQuestion(
-  question: Question,
-  { roll, rules }: Partial<Pick<Assembly, 'roll' | 'rules'>> = {},
-): { outcome: Outcome; lines: SystemLine[] } {
+export function endQuestion(question: Question, meeting: Meeting): { outcome: Outcome; lines: SystemLine[] } {
   const { number, mode, answers, election, ledger } = question
-  const outcome = outcomeOf(question, rules)
-  const nameOf = (member: MemberId): string => roll?.get(member)?.name ?? `member ${member}`
+  const outcome = outcomeOf(question, meeting.assembly?.rules)
+  const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? `member ${member}`
   const disclosed = mode === 'hidden' ? votersLines(answers, namedIn(castIn(ledger), nameOf), election) : []
   const blanks = outcome.blank ? [systemLine('blanks', { number, papers: outcome.blank })] : []
   return { outcome, lines: [...disclosed, ...blanks, ...resultLines(question, answers, outcome)] }

@@ -118,6 +118,8 @@ export const RulesFields = v.strictObject({
   ),
   /** Whether questions may be put to a secret vote. */
   secretVotes: v.optional(v.boolean()),
+  /** Whether a count in the hall needs two people, even if a chair has entered it. */
+  countedByTwo: v.optional(v.boolean()),
   floor: v.optional(FloorRules),
   /** The default election method, and the order of names on the paper. */
   elections: v.optional(

@@ -341,7 +341,7 @@ test('a sealed urn accepts ballots once a teller has a key, and is counted once 
   make({ facts: [{ type: 'assembly', fact: { type: 'ballotsCast', ballots } }] }, 20_000)
   const opened = { key: 'B', opens: 'A', choices: [['a', 0] as const, ['b', 'unread'] as const] }
   assert.equal(countUrn(meeting, 5, opened), null)
-  make(endPoll(poll(), 'time', meeting.assembly), 400_000)
+  make(endPoll(poll(), 'time', meeting), 400_000)
   assert.equal(poll().assembly?.secret?.phase, 'closed')
   // Not even the end of the meeting takes the urn away from the tellers.
   meeting.state = 'finished'

@@ -23,6 +23,10 @@ export const changeVote = (
   added: MemberId[] = [],
 ): Change => changeIn('hall', lines, { poll, vote }, { type: 'hallVoteChanged', vote, added })
 
+/** The hall's part once its list of voters has grown: what was entered before cannot be confirmed any more. */
+export const outdated = ({ entered, ...vote }: HallVote): HallVote =>
+  entered ? { ...vote, outdated: entered.version } : vote
+
 /** An open vote is entered by name. Any other is entered as totals, or paper by paper if these are ranked. */
 export function formOf({ mode, manner, election }: Question): keyof Count {
   if (mode !== 'secret' && !manner) return 'votes'
@@ -68,9 +72,9 @@ const holdsVote = ({ assembly }: InAssembly, { ledger, barred }: Question, membe
 function enter(question: Question, { id, name }: Attendee, given: Count): Change | Rejection {
   const count = checked(question, given)
   if (isRejection(count)) return count
-  const { entered } = question.hall ?? {}
-  const version = (entered?.version ?? 0) + 1
-  return changeVote(question.id, { ...hallVoteOf(question), count, entered: { member: id, name, version } })
+  const { outdated = 0, ...hall } = hallVoteOf(question)
+  const version = (hall.entered?.version ?? outdated) + 1
+  return changeVote(question.id, { ...hall, count, entered: { member: id, name, version } })
 }
 
 /** Returns the count as it is stored, or why it cannot be right. */
@@ -98,10 +102,12 @@ function checked(question: Question, given: Count): Count | Rejection {
 function confirm(meeting: InAssembly, question: Question, by: Attendee, version: number): Change | Rejection {
   const { id, answers, number, mode, election } = question
   const hall = hallVoteOf(question)
+  if (hall.outdated !== undefined) return refuse('moreOnPaper')
   if (!hall.count || !hall.entered) return refuse('nothingEntered')
   const { voters, count, entered } = hall
   if (entered.version !== version) return refuse('countChanged')
   if (entered.member === by.id && !by.admin) return refuse('ownCount')
+  if (entered.member === by.id && meeting.assembly.rules.countedByTwo) return refuse('countedByTwo')
   const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
   const cast = (count.votes ?? []).map((vote) => {
     const holder = voters[vote.member] ?? vote.member

@@ -27,6 +27,8 @@ export type HallVote = {
   count?: Count
   /** `version` grows with each entry, so that nobody confirms numbers that they have not seen. */
   entered?: { member: MemberId; name: string; version: number }
+  /** In place of `entered`, the version of an entry that was made for fewer voters. `count` stays, to begin the next with. */
+  outdated?: number
   /** Once this is set, nothing changes. */
   confirmedBy?: string
 }

@@ -6,7 +6,7 @@ import { systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import { changeIn } from '../model/part.ts'
 import { type Poll, questionOf } from '../model/poll.ts'
-import type { Attendee, InAssembly } from '../model/view.ts'
+import type { Attendee, InAssembly, Meeting } from '../model/view.ts'
 import { refuse } from '../rejections.ts'
 import { changeVote } from './count.ts'
 import type { DoorData, Way } from './data.ts'
@@ -15,6 +15,7 @@ import type { HallCommand } from './types.ts'
 import { nameIn } from '../voting/names.ts'
 import { minVoters } from '../voting/secrecy.ts'
 import { hallVoteOf } from '../voting/ledger.ts'
+import { rightTo, takesPaper } from '../voting/right.ts'
 
 /** A holder of proxies may be a guest, who is not on the roll. */
 const holdersIn = ({ assembly }: InAssembly): MemberId[] =>
@@ -51,6 +52,18 @@ export function checkIn(
   return revoked ? both(made, revoked) : made
 }
 
+/** Checks out those of these members who are checked in; null if none is. The record says elsewhere why they went. */
+export function checkOut({ assembly }: Meeting, members: Iterable<MemberId>): Change | null {
+  const gone = Array.from(new Set(members)).filter((member) => assembly?.parts.hall.has(member))
+  if (gone.length === 0) return null
+  return changeIn(
+    'hall',
+    [],
+    { gone },
+    ...gone.map((member) => ({ type: 'checkedIn', member, way: null }) as const),
+  )
+}
+
 function recordAgreed(meeting: InAssembly, poll: Poll, by: Attendee, member: MemberId): Change {
   const { id, number } = poll
   const hall = hallVoteOf(poll)
@@ -70,8 +83,11 @@ export function atDoor(meeting: InAssembly, wanted: string | readonly MemberId[]
   const named = Array.from(ids, (id) => [id, { name: nameIn(meeting, id) ?? '' }] as const)
   const { count, people } = findMembers(null, named, search)
   const fixedWay = (member: MemberId): Way | null => {
-    const { channel = null, by = null } = questionOf(poll)?.ledger.entries.get(member) ?? {}
-    return by === null ? null : channel === 'hall' ? 'paper' : 'device'
+    const question = questionOf(poll)
+    if (!question) return null
+    const { state, voter, by } = rightTo(meeting, question, member)
+    if (by !== null) return state === 'hall' ? 'paper' : 'device'
+    return state === 'open' && voter === member && !takesPaper(question) ? 'device' : null
   }
   return {
     count,

@@ -7,7 +7,7 @@ import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import type { InAssembly, Meeting } from '../model/view.ts'
 import { hasFewOnPaper } from '../voting/secrecy.ts'
-import { rightTo } from '../voting/right.ts'
+import { rightTo, takesPaper } from '../voting/right.ts'
 
 /** Whether somebody who is checked in on paper now would be one of few in the running vote, without having agreed. */
 export function wouldBeExposed(meeting: InAssembly, person: MemberId): boolean {
@@ -15,13 +15,12 @@ export function wouldBeExposed(meeting: InAssembly, person: MemberId): boolean {
   const question = meeting.poll
   if (!question?.secret || !hasFewOnPaper(question, [person])) return false
   const { secret, hall } = question
-  if (secret.phase === 'closed' || hall?.confirmedBy !== undefined || hall?.agreed?.includes(person))
-    return false
+  if (!takesPaper(question) || hall?.agreed?.includes(person)) return false
   const people = { ...peopleIn(meeting, question), hall: new Map(parts.hall).set(person, 'paper') }
   const mayComeLate = rules.latecomersVote && secret.phase === 'papers'
   return [person, ...mandates.heldBy(person)].some((member) => {
     const { state, voter } = rightTo(meeting, question, member, people)
-    return voter === person && (state === 'forHall' || (state === 'due' && mayComeLate))
+    return voter === person && (state === 'open' || state === 'forHall' || (state === 'due' && mayComeLate))
   })
 }
 

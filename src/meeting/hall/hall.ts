@@ -1,7 +1,7 @@
 import { readFields } from '../../hub/json.ts'
 import type { Part } from '../model/part.ts'
-import { changeVote, decideCount } from './count.ts'
-import { checkIn } from './door.ts'
+import { changeVote, decideCount, outdated } from './count.ts'
+import { checkIn, checkOut } from './door.ts'
 import { greetInHall, tellHall } from './frames.ts'
 import { Assent, CheckIn, ConfirmCount, EnterCount } from './protocol.ts'
 import { newOnPaper } from '../voting/right.ts'
@@ -33,10 +33,12 @@ export const hall: Part<'hall'> = {
     }
   },
   due(meeting) {
-    const { poll } = meeting
+    const { poll, banned } = meeting
+    const expelled = banned.size > 0 && checkOut(meeting, banned)
+    if (expelled) return { at: -Infinity, change: () => expelled }
     const added = poll ? newOnPaper(meeting, poll) : []
     if (!poll || added.length === 0) return null
-    const before = hallVoteOf(poll)
+    const before = outdated(hallVoteOf(poll))
     const vote = { ...before, voters: { ...before.voters, ...Object.fromEntries(added) } }
     const members = added.map(([member]) => member)
     return { at: -Infinity, change: () => changeVote(poll.id, vote, [], members) }

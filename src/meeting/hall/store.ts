@@ -16,6 +16,13 @@ export const hallStore: PartStore<'hall'> = {
       if (count === 0) throw new Conflict('the poll was ended elsewhere')
       return
     }
+    if ('gone' in write) {
+      const { count } = await tx`
+        update plenum.check_in set went = clock_timestamp()
+        where meeting_id = ${meeting} and member_id = any(${write.gone}::bigint[]) and went is null`
+      await tx`select plenum.require_rows('plenum.check_in', ${count}, ${write.gone.length})`
+      return
+    }
     const { member, way, by } = write
     const ended = await tx`
       update plenum.check_in set went = clock_timestamp()

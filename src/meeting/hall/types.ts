@@ -16,5 +16,8 @@ export type HallTypes = {
   /** Who is checked in. */
   state: Map<MemberId, Way>
   stored: [MemberId, Way][]
-  write: { member: MemberId; way: Way | null; by: MemberId } | { poll: number; vote: HallVote }
+  write:
+    | { member: MemberId; way: Way | null; by: MemberId }
+    | { gone: MemberId[] }
+    | { poll: number; vote: HallVote }
 }

@@ -28,6 +28,7 @@ export function rulesInForce(rules: Rules, used: readonly (Majority | null)[], t
       majorityOf(majority, call, t),
     ]),
     [t('latecomers'), t(latecomersVote ? 'rule.latecomersVote' : 'rule.latecomersWatch')],
+    [t('rule.counting'), rules.countedByTwo ? t('rule.countedByTwo') : ''],
   ])
 }
 

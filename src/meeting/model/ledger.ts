@@ -14,6 +14,8 @@ export type Entry = {
   channel: Channel | null
   by: MemberId | null
   choice: Choice | null
+  /** Whether the member has been there themselves during the question. */
+  wasPresent: boolean
 }
 
 /** Every vote of a question. Only `voting/ledger.ts` changes it, and keeps the other fields in step with `entries`. */

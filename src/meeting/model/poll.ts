@@ -26,6 +26,8 @@ type Running = {
   hall?: Omit<HallVote, 'voters'>
   /** The time since which every elector of a secret vote has a paper. */
   completeAt?: Millis
+  /** Whether the last change to the meeting came after `endsAt`, while the poll waits for the hall. */
+  isPastDeadline?: boolean
 }
 
 /** A running poll that rules decide. */

@@ -17,6 +17,8 @@ export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes'> & {
 export type PackedQuestion = QuestionTerms & {
   electors: MemberId[]
   casters: [MemberId, MemberId][]
+  /** The electors who have been there themselves. */
+  present?: MemberId[]
   secret?: PackedSecret
   hall?: HallVote
 }

@@ -263,6 +263,14 @@ export const refusalCodes = {
   notOnPaper: forPeople('Only those who vote on paper can be entered, once each', '`papercount` by name'),
   nothingEntered: forPeople('No count has been entered', '`confirmcount` before `papercount`'),
   countChanged: forPeople('The count has been changed meanwhile', '`confirmcount` of an older `version`'),
+  moreOnPaper: forPeople(
+    'More people vote in the hall now: enter the count again',
+    '`confirmcount` of an entry that was made for fewer voters',
+  ),
+  countedByTwo: forPeople(
+    'The rules want somebody else to confirm the count',
+    '`confirmcount` by the chair who entered it, under `countedByTwo`',
+  ),
   ownCount: forPeople(
     'A second teller or the chair confirms the count',
     '`confirmcount` by the teller who entered it',

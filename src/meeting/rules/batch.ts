@@ -32,6 +32,7 @@ import { newSecret } from '../ballot/state.ts'
 import { meetingClosed, unavailable } from '../rejections.ts'
 import type { CommandJob, JoinJob, ScreenJob, Job, Answer } from './jobs.ts'
 import { saidIn } from '../model/uncoded.ts'
+import { checkOut } from '../hall/door.ts'
 
 export type MeetingDecision = Decision<Write, Fact, Answer>
 
@@ -114,7 +115,16 @@ export function decideRun(
         return attendee ? [{ attendee, how }] : []
       })
       if (ended.length === 0) return nothing(run.length)
-      return anyway(endConnections(ended, graceMs), run.length)
+      const made = endConnections(ended, graceMs)
+      const checkedOut = checkOut(
+        meeting,
+        ended.flatMap(({ attendee, how }) => (how === 'left' ? [attendee.id] : [])),
+      )
+      // If the write is refused, they are still checked in.
+      return {
+        ...decisionOf(checkedOut ? both(made, checkedOut) : made, run.length),
+        fallbackFacts: fallbackFacts(made.facts),
+      }
     }
     case 'site': {
       const { site, fingerprint, revision } = first

@@ -1,4 +1,3 @@
-import type { Assembly } from '../model/assembly.ts'
 import { both, type Change, change, changeOf } from '../model/change.ts'
 import { type LineDraft, systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
@@ -134,7 +133,7 @@ export function decide(
     case 'newPoll':
       return openPoll(meeting, by, command.draft, now)
     case 'abortPoll':
-      return meeting.poll ? endPoll(meeting.poll, 'aborted') : noPoll
+      return meeting.poll ? endPoll(meeting.poll, 'aborted', meeting) : noPoll
     case 'kick':
       return kick(meeting, by, command.target)
     case 'endPoll':
@@ -160,14 +159,14 @@ function open({ state }: Meeting, by: Attendee): Change | Rejection {
 }
 
 function finish(meeting: Meeting, by: Attendee): Change | Rejection {
-  const { state, poll, assembly } = meeting
+  const { state, poll } = meeting
   if (state === 'finished') return refuse('alreadyFinished')
   if (state === 'pending') return refuse('notOpen')
   // The question could end in a tie, which would then be decided after the end of the permanent record.
   if (questionOf(poll)) return refuse('voteUnderWay')
   if (isTieOpen(meeting)) return tieFirst
   const { write, facts } = both(
-    poll ? endPoll(poll, 'finished', assembly) : change({ lines: [] }),
+    poll ? endPoll(poll, 'finished', meeting) : change({ lines: [] }),
     isInAssembly(meeting) ? closeItem(meeting, by) : change({ lines: [] }),
   )
   return {
@@ -216,36 +215,37 @@ function openPoll(
  * which.
  */
 function endEarly(
-  { poll, assembly }: Meeting,
+  meeting: Meeting,
   by: Attendee,
   to: 'count' | 'giveup' | undefined,
   now: Millis,
 ): Change | Rejection {
+  const { poll } = meeting
   if (!poll) return noPoll
   const phase = poll.secret?.phase
   if (to === 'giveup')
     return phase === 'closed'
-      ? withoutResult(poll, systemLine('keyGivenUp', { by: by.name }))
+      ? withoutResult(meeting, poll, systemLine('keyGivenUp', { by: by.name }))
       : refuse('urnNotWaiting')
   if (to === 'count' && phase === 'papers') return refuse('urnNotOpen')
   // It is counted as soon as a key arrives.
   if (to === 'count' && phase === 'closed') return change({ lines: [] })
-  return lastCall(poll, now) ?? endPoll(poll, 'ended', assembly)
+  return lastCall(poll, now) ?? endPoll(poll, 'ended', meeting)
 }
 
-const withoutResult = (poll: Poll, why: LineDraft): Change =>
-  both(change({ lines: [why] }), countPoll(poll, 'aborted'))
+const withoutResult = (meeting: Meeting, poll: Poll, why: LineDraft): Change =>
+  both(change({ lines: [why] }), countPoll(poll, 'aborted', meeting))
 
 /**
- * Ends a poll; `assembly` is set if the meeting has rules. A sealed urn is first closed to await a teller's
+ * Ends a poll. A sealed urn is first closed to await a teller's
  * key. If none opens it in time, the vote is void. So is one whose urn never took ballots.
  */
-export function endPoll(poll: Poll, ending: PollEnding, assembly?: Assembly): Change {
-  if (ending === 'aborted') return countPoll(poll, ending, assembly)
+export function endPoll(poll: Poll, ending: PollEnding, meeting: Meeting): Change {
+  if (ending === 'aborted') return countPoll(poll, ending, meeting)
   const phase = poll.secret?.phase
-  if (phase === 'papers') return withoutResult(poll, systemLine('urnNeverOpened'))
-  if (phase === 'closed') return withoutResult(poll, systemLine('keysLost'))
-  return lockUrn(poll) ?? countPoll(poll, ending, assembly)
+  if (phase === 'papers') return withoutResult(meeting, poll, systemLine('urnNeverOpened'))
+  if (phase === 'closed') return withoutResult(meeting, poll, systemLine('keysLost'))
+  return lockUrn(poll) ?? countPoll(poll, ending, meeting)
 }
 
 /**
@@ -256,20 +256,17 @@ export function countUrn(meeting: Meeting, asked: number, opened: Opened): Chang
   if (!found) return null
   const { poll, read } = found
   const { urn, papers } = poll.secret ?? {}
-  return both(
-    read,
-    countPoll(poll, urn?.size === papers?.size ? 'voted' : endingAtDeadline(poll), meeting.assembly),
-  )
+  return both(read, countPoll(poll, urn?.size === papers?.size ? 'voted' : endingAtDeadline(poll), meeting))
 }
 
-function countPoll(poll: Poll, ending: PollEnding, assembly?: Assembly): Change {
+function countPoll(poll: Poll, ending: PollEnding, meeting: Meeting): Change {
   const isSecret = poll.secret && { isSecret: true }
   if (poll.kind === 'plain' || ending === 'aborted')
     return change(
       { lines: endingLines(poll, ending), endPoll: { id: poll.id, ending, ...isSecret } },
       { type: 'pollEnded', ending },
     )
-  const decided = endQuestion(poll, assembly)
+  const decided = endQuestion(poll, meeting)
   const { outcome } = decided
   return change(
     {

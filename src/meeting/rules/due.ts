@@ -29,7 +29,7 @@ export function due(
   closeAfterMs: number,
   heldUntil: Millis = -Infinity,
 ): { names: string[]; change: Change } | null {
-  const { awaited, poll, state, assembly } = meeting
+  const { awaited, poll, state } = meeting
   const overdue: Attendee[] = []
   for (const { attendee, until } of absences(meeting, postponed)) {
     if (until > now) break
@@ -50,16 +50,16 @@ export function due(
     const names = [endOf(poll)]
     const isAwaiting = awaitsHall(meeting, poll)
     // A vote in the hall takes the time that it takes.
-    if (!isAwaiting && poll.manner) return { names, change: endPoll(poll, 'voted', assembly) }
+    if (!isAwaiting && poll.manner) return { names, change: endPoll(poll, 'voted', meeting) }
     if (!isAwaiting && Math.max(closingOf(poll), heldUntil) <= now)
-      return { names, change: endPoll(poll, endingAtDeadline(poll), assembly) }
+      return { names, change: endPoll(poll, endingAtDeadline(poll), meeting) }
     // The site has ended the meeting without knowing about the poll.
     const isSealed = poll.secret?.phase === 'closed'
-    if (state !== 'open' && !isSealed) return { names, change: endPoll(poll, 'finished', assembly) }
+    if (state !== 'open' && !isSealed) return { names, change: endPoll(poll, 'finished', meeting) }
     // An empty meeting does not mean that everybody has voted: a network outage must not end a poll early.
     const secret = poll.secret
     if (!isAwaiting && (secret ? isFull(secret) : awaited.voters.size === 0 && isAnyVoterHere(meeting, poll)))
-      return { names, change: endPoll(poll, 'voted', assembly) }
+      return { names, change: endPoll(poll, 'voted', meeting) }
   }
   const closesAt = closingTime(meeting, closeAfterMs)
   if (closesAt === null || closesAt > now || postponed.has(closing)) return null

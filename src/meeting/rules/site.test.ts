@@ -53,9 +53,9 @@ const notAllowed = 'You are not allowed to enter this meeting'
 const kicked = 'kicked without return'
 
 /** Bob is expelled because of their key; `subscriber` is the connection that ends. */
-const bobExpelled = (subscriber: number | null = 102): Change => ({
+const bobExpelled = (subscriber: number | null = 102, lost = false): Change => ({
   write: { lines: [system('Member Bob left the meeting')], depart: [2] },
-  facts: [{ type: 'departed', people: [{ member: 2, subscriber, told: notAllowed, lost: false }] }],
+  facts: [{ type: 'departed', people: [{ member: 2, subscriber, told: notAllowed, lost }] }],
 })
 const only = (fact: Fact): Change => ({ write: { lines: [], depart: [] }, facts: [fact] })
 type Changed = Extract<Fact, { type: 'attendeesChanged' }>['people'][number]
@@ -105,15 +105,15 @@ const cases: [what: string, Meeting, Site, Change | null][] = [
     withBob({ proxyName: 'Petra' }),
     bobChanged({ proxyName: 'Petra' }),
   ],
-  ['the key was changed', meetingOf(), withBob({ key: 'another' }), bobExpelled()],
-  ['the key or its member was deleted', meetingOf(), withBob(null), bobExpelled()],
+  ['the key was changed', meetingOf(), withBob({ key: 'another' }), bobExpelled(102, true)],
+  ['the key or its member was deleted', meetingOf(), withBob(null), bobExpelled(102, true)],
   [
     'an admin’s key was changed',
     meetingOf(),
     siteOf({ keys: new Map([rowOf(ada, { key: 'another' }), rowOf(bob), rowOf(eve)]) }),
     {
       write: { lines: [system('Member Ada left the meeting')], depart: [1] },
-      facts: [{ type: 'departed', people: [{ member: 1, subscriber: 101, told: notAllowed, lost: false }] }],
+      facts: [{ type: 'departed', people: [{ member: 1, subscriber: 101, told: notAllowed, lost: true }] }],
     },
   ],
   [
@@ -126,7 +126,7 @@ const cases: [what: string, Meeting, Site, Change | null][] = [
     'a member who has not reconnected since a restart no longer has a key',
     meetingOf({ attendees: [ada, away({ ...bob, key: null }, 60_000), eve] }),
     withBob(null),
-    bobExpelled(null),
+    bobExpelled(null, true),
   ],
   [
     'permission to rejoin was revoked while the meeting is open',
@@ -215,7 +215,7 @@ test('with several changes together, kicks come first, then expulsions, then the
         type: 'departed',
         people: [
           { member: 2, subscriber: 102, told: kicked, lost: false },
-          { member: 1, subscriber: 101, told: notAllowed, lost: false },
+          { member: 1, subscriber: 101, told: notAllowed, lost: true },
         ],
       },
       { type: 'renamed', name: 'Congress' },
@@ -245,7 +245,7 @@ test('local changes made since the site was queried are preserved', () => {
   const joined = meetingOf({ attendees: [ada, { ...bob, revision: 11 }, eve], revision: 11 })
   for (const site of [withBob(null), withBob({ key: 'old' }), withBob({ name: 'Robert' })])
     assert.equal(follow(joined, site, at), null)
-  assert.deepEqual(outcomeOf(follow(joined, withBob(null), 11)), bobExpelled())
+  assert.deepEqual(outcomeOf(follow(joined, withBob(null), 11)), bobExpelled(102, true))
   // A member who joined later was no longer banned on the site, or is checked next time.
   assert.equal(follow(joined, siteOf({ banned: new Set([2]) }), at), null)
   assert.equal(outcomeOf(follow(joined, siteOf({ banned: new Set([2]) }), 11)).facts.length, 2)

@@ -87,7 +87,8 @@ function followAttendees(
     const keyLost = !row || (attendee.key !== null && attendee.key !== row.key)
     const rejoinLost = row && !row.allowRejoin && !admin && site.state === 'open'
     const expel = (told: DisconnectWord, ...why: LineDraft[]): void => {
-      expelled.push({ attendee, told, lost: false, lines: [...why, leftLine(attendee)] })
+      // Whoever has lost their link may be back with a new one, so a question waits for them.
+      expelled.push({ attendee, told, lost: keyLost, lines: [...why, leftLine(attendee)] })
     }
     // A kick within the meeting removes the member at once, so this ban comes from the command line.
     if (site.banned.has(id))

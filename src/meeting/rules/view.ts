@@ -119,6 +119,8 @@ export function buildView(
 export function apply(meeting: Meeting, fact: Fact, now: Millis): void {
   applyFact(meeting, fact, now)
   if (!meeting.assembly) return
+  if (meeting.poll) meeting.poll.isPastDeadline = now >= meeting.poll.endsAt
+  if (fact.type === 'banned' || fact.type === 'unbanned') countAssembly(meeting, now, fact.members)
   if (fact.type === 'joined') {
     const people = fact.people.map(({ id }) => id)
     countAssembly(meeting, now, people)

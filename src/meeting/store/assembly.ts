@@ -275,6 +275,8 @@ export const storedQuestion = (sql: ISql): PendingQuery<Row[]> => sql`
   case when o.number is not null then json_build_object('terms', ${storedTerms(sql)}, 'hall', o.hall,
     'electors', coalesce((select json_agg(e.member_id order by e.member_id)
       from plenum.elector e where e.poll_id = o.id and not e.barred), '[]'),
+    'present', coalesce((select json_agg(e.member_id) from plenum.elector e
+      where e.poll_id = o.id and not e.barred and e.holder_id is null), '[]'),
     'casters', coalesce((select json_agg(json_build_array(v.member_id, v.by_id))
       from plenum.vote v where v.poll_id = o.id and v.by_id is not null), '[]'),
     'secret', case when o.mode = 'secret' then ${storedSecret(sql)} end) end`
@@ -282,6 +284,7 @@ export const storedQuestion = (sql: ISql): PendingQuery<Row[]> => sql`
 export type StoredQuestion = {
   terms: StoredTerms
   electors: MemberId[]
+  present: MemberId[]
   casters: [MemberId, MemberId][]
   secret: StoredSecret | null
   hall: HallVote | null

@@ -13,7 +13,14 @@ export const newLedger = (): Ledger => ({ entries: new Map(), cast: [], bound: n
 export function enter({ ledger, manner }: Poll, member: MemberId, weight: bigint): Entry {
   const known = ledger.entries.get(member)
   if (known) return known
-  const entry: Entry = { weight, state: 'open', channel: manner ? 'hall' : null, by: null, choice: null }
+  const entry: Entry = {
+    weight,
+    state: 'open',
+    channel: manner ? 'hall' : null,
+    by: null,
+    choice: null,
+    wasPresent: false,
+  }
   ledger.entries.set(member, entry)
   if (manner) ledger.inHall++
   return entry
@@ -28,6 +35,11 @@ export function bind(ledger: Ledger, member: MemberId, by: MemberId, channel: Ch
   if (channel === 'hall') ledger.inHall++
   if (!ledger.bound.get(by)?.push(member)) ledger.bound.set(by, [member])
   return entry
+}
+
+export function enterPresent({ entries }: Ledger, member: MemberId): void {
+  const entry = entries.get(member)
+  if (entry) entry.wasPresent = true
 }
 
 export function enterDrawn(ledger: Ledger, { member, by }: Pick<Paper, 'member' | 'by'>): void {
@@ -51,7 +63,7 @@ export function enterHall(poll: Poll, { voters, ...count }: HallVote): void {
 }
 
 /** The hall's part of a question in its stored form. */
-export function hallVoteOf({ ledger, hall }: Poll): HallVote {
+export function hallVoteOf({ ledger, hall }: Pick<Poll, 'ledger' | 'hall'>): HallVote {
   const voters: Record<MemberId, MemberId> = {}
   if (ledger.inHall > 0)
     for (const [member, { channel, by }] of ledger.entries)

@@ -1,7 +1,16 @@
 import type { PlainTerms, PackedPoll, Poll, Question, PollEnding, PollResult } from '../model/poll.ts'
 import type { Roll } from '../model/assembly.ts'
 import type { Millis } from '../../hub/telling.ts'
-import { newLedger, enter, enterHall, enterCast, enterDrawn, castIn, hallVoteOf } from './ledger.ts'
+import {
+  newLedger,
+  enter,
+  enterHall,
+  enterCast,
+  enterDrawn,
+  castIn,
+  hallVoteOf,
+  enterPresent,
+} from './ledger.ts'
 import { weightOf } from './weights.ts'
 import type { PackedQuestion } from '../model/question.ts'
 import type { QuestionTerms, Choice, Outcome } from '../assembly/data.ts'
@@ -36,8 +45,10 @@ export function unpackPoll(
     ledger: newLedger(),
     ...(assembly ? termsOf(assembly) : plain),
   }
-  const { electors = [], casters, hall, secret } = assembly ?? {}
+  const { electors = [], present = [], casters, hall, secret } = assembly ?? {}
   for (const member of electors) enter(poll, member, weightOf(roll, member))
+  for (const member of present) enterPresent(poll.ledger, member)
+  if (assembly) poll.isPastDeadline = endsInMs <= 0
   if (hall) enterHall(poll, hall)
   const holders = new Map(casters)
   for (const [member, answer] of votes) enterCast(poll, { member, answer, by: holders.get(member) ?? member })
@@ -63,6 +74,7 @@ export function packPoll(poll: Poll, now: Millis): PackedPoll {
     ...termsOf(poll),
     electors: Array.from(ledger.entries.keys()),
     casters: cast.flatMap(({ member, by }) => (by === member ? [] : [[member, by]])),
+    present: Array.from(ledger.entries).flatMap(([member, { wasPresent }]) => (wasPresent ? [member] : [])),
     ...(hall && { hall: hallVoteOf(poll) }),
     ...(secret && {
       secret: { ...secret, papers: [...secret.papers.values()], urn: [...secret.urn.values()] },

@@ -3,14 +3,14 @@
 import type { MemberId } from '../model/member.ts'
 import type { Meeting } from '../model/view.ts'
 import type { Poll } from '../model/poll.ts'
-import { peopleIn, standingOf } from './census.ts'
+import { peopleIn, standingOf, type People } from './census.ts'
 import { isEntitled } from './roll.ts'
 import type { Elector } from '../model/question.ts'
 import type { Rejection } from '../../hub/rejection.ts'
 import { refuse } from '../rejections.ts'
 import { holdsAll } from './mandate.ts'
-import { votesUsedBy } from './ledger.ts'
-import { hasFewOnPaper } from './secrecy.ts'
+import { votesUsedBy, hallVoteOf } from './ledger.ts'
+import { areFew } from './secrecy.ts'
 
 /**
  * What can be done with a member's vote now. `voter` is who is there for it: the member, their holder, or nobody. `by` is
@@ -29,7 +29,7 @@ export type Right = Readonly<{
 
 export type Attendance = Pick<Meeting, 'attendees' | 'departed' | 'banned' | 'assembly'>
 
-type Asked = Pick<Poll, 'kind' | 'mode' | 'barred' | 'ledger' | 'hall' | 'secret'>
+type Asked = Pick<Poll, 'kind' | 'mode' | 'barred' | 'ledger' | 'hall' | 'secret' | 'isPastDeadline'>
 
 export function rightTo(
   view: Attendance,
@@ -43,8 +43,7 @@ export function rightTo(
     const voter = view.attendees.has(member) ? member : null
     return { state: entry ? 'cast' : voter === null ? 'none' : 'open', voter, by }
   }
-  const standing = standingOf(people, member)
-  const voter = standing === 'present' ? member : standing
+  const voter = voterOf(people, member)
   const is = (state: Right['state']): Right => ({ state, voter, by })
   if (!entry) {
     const roll = view.assembly?.roll
@@ -54,16 +53,47 @@ export function rightTo(
   }
   if (entry.channel === 'hall') return is('hall')
   if (entry.state !== 'open') return is(entry.state)
-  if (voter !== null) return is(people.hall?.get(voter) === 'paper' ? 'forHall' : 'open')
+  if (voter !== null) return is(goesOnPaper(view, poll, member, people) ? 'forHall' : 'open')
   const holder = people.mandates.get(member)?.holder
   const isCutOff =
     isLost(view, member) || (holder !== undefined && !poll.barred.includes(holder) && isLost(view, holder))
   return is(isCutOff ? 'cutOff' : 'absent')
 }
 
+function voterOf(people: People, member: MemberId): MemberId | null {
+  const standing = standingOf(people, member)
+  return standing === 'present' ? member : standing
+}
+
+/** Whether more votes can go on paper. After that, whoever is checked in on paper votes online in this question. */
+export const takesPaper = ({ hall, secret, isPastDeadline }: Asked): boolean =>
+  hall?.confirmedBy === undefined && secret?.phase !== 'closed' && !isPastDeadline
+
+/** Whether a vote that is not bound yet goes on paper. Where a secret vote would have few there, its voter must have agreed. */
+function goesOnPaper(view: Attendance, poll: Asked, member: MemberId, people: People): boolean {
+  const paperVoterOf = (of: MemberId): MemberId | null => {
+    const [entry, voter] = [poll.ledger.entries.get(of), voterOf(people, of)]
+    if (entry?.channel !== null || voter === null || people.hall?.get(voter) !== 'paper') return null
+    // A vote never comes back from paper, so a lost connection must not move it there.
+    return voter !== of && entry.wasPresent && isLost(view, of) ? null : voter
+  }
+  function* onPaper(): Generator<MemberId> {
+    for (const person of people.hall?.keys() ?? [])
+      if (
+        [person, ...(view.assembly?.mandates.heldBy(person) ?? [])].some((of) => paperVoterOf(of) === person)
+      )
+        yield person
+    yield* Object.values(hallVoteOf(poll).voters)
+  }
+  const voter = takesPaper(poll) ? paperVoterOf(member) : null
+  return (
+    voter !== null && (poll.mode !== 'secret' || poll.hall?.agreed?.includes(voter) || !areFew(onPaper()))
+  )
+}
+
 /** Whether somebody has lost the connection, rather than left. */
-export const isLost = ({ departed }: Attendance, member: MemberId): boolean =>
-  (departed.get(member)?.lostAt ?? null) !== null
+export const isLost = ({ departed, banned }: Attendance, member: MemberId): boolean =>
+  (departed.get(member)?.lostAt ?? null) !== null && !banned.has(member)
 
 /** Whether the poll waits for this vote. */
 export const isAwaited = ({ state }: Right): boolean =>
@@ -107,23 +137,16 @@ export function isAnyVoterHere(view: Attendance, poll: Poll): boolean {
   return false
 }
 
-/** The votes that go on paper now, each with whoever casts it. If that leaves few there in a secret vote, they must have agreed. */
+/** The votes that go on paper now, each with whoever casts it. */
 export function newOnPaper(view: Attendance, poll: Poll): [member: MemberId, by: MemberId][] {
   const { assembly } = view
-  const { hall, secret } = poll
-  if (!assembly?.parts.hall.size || hall?.confirmedBy !== undefined || secret?.phase === 'closed') return []
+  if (!assembly?.parts.hall.size) return []
   const found: [MemberId, MemberId][] = []
   for (const member of new Set([...assembly.parts.hall.keys(), ...assembly.valid.keys()])) {
     const { state, voter } = rightTo(view, poll, member)
     if (state === 'forHall' && voter !== null) found.push([member, voter])
   }
-  const isFew =
-    found.length > 0 &&
-    hasFewOnPaper(
-      poll,
-      found.map(([, by]) => by),
-    )
-  return isFew ? found.filter(([, by]) => hall?.agreed?.includes(by)) : found
+  return found
 }
 
 /** Whether a poll waits for the hall. Until that is confirmed it can only be aborted. */

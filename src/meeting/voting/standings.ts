@@ -5,6 +5,7 @@ import { peopleIn, standingOf } from './census.ts'
 import { isEntitled } from './roll.ts'
 import { questionOf } from '../model/poll.ts'
 import { rightTo, isAwaited, electorFor } from './right.ts'
+import { enterPresent } from './ledger.ts'
 
 export const noStandings = (): Standings => ({
   entitled: 0,
@@ -62,6 +63,7 @@ function lookAtMember(meeting: Meeting, assembly: Assembly, member: MemberId): v
   }
   if (!poll || poll.kind === 'plain') return
   const right = rightTo(meeting, poll, member)
+  if (right.voter === member) enterPresent(poll.ledger, member)
   if (isAwaited(right)) awaited.voters.add(member)
   else awaited.voters.delete(member)
   if (right.state === 'due' && rules.latecomersVote) late.set(member, electorFor(member, right))

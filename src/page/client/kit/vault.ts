@@ -8,6 +8,8 @@ export type Vault = {
   names: () => string[]
   /** Calls back when another tab writes the value. Returns a function that unsubscribes. */
   watch: (name: string, changed: () => void) => () => void
+  /** Takes over the values that `isPassed` picks from the vault that `owner` had last, whose secret has been replaced. */
+  inherit: (owner: string, isPassed: (name: string) => boolean) => void
 }
 
 /** `secret` identifies the owner, and appears in no storage key. */
@@ -44,6 +46,24 @@ export function openVault(secret: string): Vault {
         return Array.from(new Set([...stored, ...inMemory]))
       } catch {
         return inMemory
+      }
+    },
+    inherit(owner, isPassed) {
+      const pointer = `plenum:${nameFor(owner)}:vault`
+      try {
+        const former = localStorage.getItem(pointer) ?? prefix
+        for (const key of former === prefix ? [] : Object.keys(localStorage)) {
+          const name = key.slice(former.length)
+          if (!key.startsWith(former) || !isPassed(name)) continue
+          localStorage.setItem(
+            prefix + name,
+            localStorage.getItem(prefix + name) ?? localStorage.getItem(key) ?? 'null',
+          )
+          localStorage.removeItem(key)
+        }
+        localStorage.setItem(pointer, prefix)
+      } catch {
+        // Without storage there is nothing to take over.
       }
     },
     watch(name, changed) {

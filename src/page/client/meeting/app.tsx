@@ -9,7 +9,7 @@ import { t as ofTalk } from '../kit/talk/texts.ts'
 import { recordAddress } from './addresses.ts'
 import { Announcer } from './announcer.tsx'
 import { Asking } from './asking.tsx'
-import { keptVotes } from './ballot/types.ts'
+import { isOfSecretVote, keptVotes } from './ballot/types.ts'
 import { HowConnected } from './connection.tsx'
 import type { Ask } from './desk-view.tsx'
 import { isAtDesk } from './desk/who.ts'
@@ -67,6 +67,10 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   }, [isAssembly])
 
   const { meeting, you, phase, poll, people } = state
+  const owner = meeting && you && `meeting ${meeting.id}, member ${you.id}`
+  useEffect(() => {
+    if (owner) vault.inherit(owner, isOfSecretVote)
+  }, [owner])
   const result = currentResult(state)
   const chair = isChair(state)
   const isGone = phase.type === 'ended' || phase.type === 'left'

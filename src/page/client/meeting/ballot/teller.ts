@@ -4,7 +4,7 @@ import { makeSealKey, maxSigned, type SealKey } from '../../../../meeting/ballot
 import { toBase64url } from '../../../../meeting/ballot/texts.ts'
 import { pause } from '../../kit/request.ts'
 import { postAnonymously } from './anonymous.ts'
-import { type PaperToSign, tellerKeys, type Vault } from './types.ts'
+import { type PaperToSign, signedPrefix, tellerKeys, type Vault } from './types.ts'
 
 const retryMs = 2000
 
@@ -35,7 +35,7 @@ export async function openUrn(urn: string, { key, opens }: SealKey): Promise<voi
 /** Maps each member to their name and the hash of the paper signed for them. */
 export type Signed = Readonly<Record<string, { name: string; hash: string }>>
 /** Each vote has its own storage key. Otherwise a server could get papers signed twice by announcing another vote. */
-const signedPapers = (poll: number): string => `signed.${poll}`
+const signedPapers = (poll: number): string => `${signedPrefix}${poll}`
 
 /** Returns the members whose papers this browser countersigned in this vote, or null if there are none. */
 export const signedFor = (vault: Pick<Vault, 'read'>, poll: number): Signed | null =>

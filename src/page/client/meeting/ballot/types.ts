@@ -15,6 +15,13 @@ export const ballotsPrefix = 'ballot.'
 /** A `KeptVote` is kept under this name, followed by the id of its poll, until the page has recounted it. */
 export const votePrefix = 'vote.'
 
+/** What a teller has countersigned is kept under this name, followed by the id of the poll. */
+export const signedPrefix = 'signed.'
+
+/** Whether a stored value belongs to a secret vote. It cannot be had again, so it has to outlive a replaced link. */
+export const isOfSecretVote = (name: string): boolean =>
+  name === tellerKeys || [ballotsPrefix, votePrefix, signedPrefix].some((prefix) => name.startsWith(prefix))
+
 /** A secret vote as this browser saw it, and the member whose page it was. */
 export type KeptVote = SecretVote & { member: number }
 

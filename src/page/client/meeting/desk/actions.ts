@@ -9,7 +9,7 @@ import { isTieOpen, type Local, type Phase, type Review } from './phase.ts'
 import { namesIn, reviewed } from './review.ts'
 import { blankTerms, termsOf } from './terms.ts'
 import { type Key, t } from './texts.ts'
-import { countIn } from '../hall/duties.ts'
+import { countIn, mayConfirm } from '../hall/duties.ts'
 
 /** What a button says and does. With none of `give`, `set` and `opens` it says what is awaited, and cannot be pressed. */
 export type Action = {
@@ -163,7 +163,8 @@ function atVote(
     return { main: { says: 'wait.key' }, beside: extend(1), links: [giveUp] }
   }
   if (hall && !hall.isConfirmed) {
-    const version = countIn(state)?.entered?.version
+    const entered = countIn(state)?.entered
+    const version = entered && mayConfirm(state, entered) && entered.version
     const main: Action = version
       ? { says: 'do.confirmCount', give: [{ type: 'confirmcount', poll, version }] }
       : { says: 'wait.hall' }

@@ -7,6 +7,7 @@ import type { Poll } from '../protocol.ts'
 import { isChair, type State } from '../state.ts'
 import { choiceText } from '../vote/paper.tsx'
 import { Link, MainButton } from '../vote/step.tsx'
+import { mayConfirm } from './duties.ts'
 import { papersIn } from './entry.ts'
 import { NamesEntry, RankingsEntry, voterText } from './papers.tsx'
 import { t } from './texts.ts'
@@ -39,8 +40,11 @@ export function Counting(props: CountingProps): JSX.Element {
             {confirmedBy !== undefined
               ? t('count.confirmed', { name: confirmedBy })
               : !entered
-                ? t('count.awaited')
-                : t(isOwn && !isChair(state) ? 'count.own' : 'count.check', { name: entered.name })}{' '}
+                ? t(told.outdated ? 'count.outdated' : 'count.awaited')
+                : t(
+                    mayConfirm(state, entered) ? 'count.check' : isChair(state) ? 'count.byTwo' : 'count.own',
+                    { name: entered.name },
+                  )}{' '}
             {confirmedBy === undefined && (
               <Link onPress={() => want(true)}>{t(count ? 'count.correct' : 'count.enter')}</Link>
             )}

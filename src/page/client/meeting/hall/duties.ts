@@ -13,3 +13,7 @@ export function countIn(state: State): PaperCountData | undefined {
   const { papercount } = state.hall
   return papercount?.poll === state.poll?.id && may(state, 'teller') ? papercount : undefined
 }
+
+/** Whether the user may confirm what has been entered. A chair may confirm their own entry, unless the rules want two people. */
+export const mayConfirm = (state: State, { member }: { member: number }): boolean =>
+  member !== state.you?.id || (isChair(state) && !state.assembly?.rules.countedByTwo)

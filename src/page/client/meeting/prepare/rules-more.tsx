@@ -213,6 +213,13 @@ export function MoreRules(props: RulesProps): JSX.Element {
           />
         </Section>
       )}
+      <Section title={t('counting')}>
+        <Tick
+          label={t('counting.byTwo')}
+          value={rules.countedByTwo === true}
+          onChange={(isOn) => onChange({ ...rules, countedByTwo: isOn || undefined })}
+        />
+      </Section>
       <Speaking {...props} />
       <Elections {...props} />
       <Signatures {...props} />

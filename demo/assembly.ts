@@ -1,13 +1,13 @@
 import type { ISql } from 'postgres'
 import { createMeeting } from '../src/association/meetings.ts'
-import { usualRules } from '../src/association/rules.ts'
 import { agenda } from './agenda.ts'
 import { people } from './people.ts'
+import { usualRules } from '../src/counting/usual-rules.ts'
 
 const rules = {
   ...usualRules,
   quorum: { at: 'opening', need: [1, 2], atLeast: true, represented: true },
-  mandates: { ...usualRules.mandates, allowed: true },
+  mandates: { ...usualRules.mandates, allowed: true, perHolder: 2 },
   secretVotes: true,
   floor: { mode: 'free', quietFirst: false, seconds: { speak: 120 } },
 }

@@ -1,21 +1,5 @@
 import type { ISql } from 'postgres'
-
-/** What most statutes say, and the law where they are silent. The chair changes it at the desk. */
-export const usualRules = {
-  version: 1,
-  preset: null,
-  source: '',
-  quorum: null,
-  call: 1,
-  firstCall: null,
-  secondCall: null,
-  mandates: { allowed: false, perHolder: 2, until: 'end', presence: 'suspends' },
-  latecomersVote: true,
-  majorities: {
-    ordinary: { base: 'decided', need: [1, 2], atLeast: false, tie: 'fails' },
-    statutes: { base: 'decided', need: [2, 3], atLeast: true, tie: 'fails' },
-  },
-}
+import { usualRules } from '../counting/usual-rules.ts'
 
 /** Makes a new meeting an assembly. */
 export async function giveUsualRules(tx: ISql, meeting: number): Promise<void> {

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { giveKeys } from '../../src/association/roll.ts'
-import { usualRules } from '../../src/association/rules.ts'
 import { parseRules } from '../../src/meeting/assembly/rules.ts'
 import { ask, houseRules, toldOf } from '../support/assembly.ts'
 import { openAssociation, somePlan } from '../support/association.ts'
+import { usualRules } from '../../src/counting/usual-rules.ts'
 
 const club = await openAssociation({ after }, ['-rate', '0'])
 const { sql } = club.db

@@ -9,8 +9,9 @@ import { t } from './texts.ts'
 import { type Amount, AmountField } from './rules-amount.tsx'
 import { Majorities, type RulesProps } from './rules-majorities.tsx'
 import { MoreRules } from './rules-more.tsx'
-import { asOwn, fromPreset, plainRules, presetNames, presetOf, voidUnder } from './rules.ts'
+import { asOwn, fromPreset, presetNames, presetOf, voidUnder } from './rules.ts'
 import { Section } from './section.tsx'
+import { usualRules } from '../../../../counting/usual-rules.ts'
 
 const maxNamed = 10
 
@@ -74,7 +75,7 @@ export function RulesPanel({
   onClose,
   onStored = onClose,
 }: PanelProps & { onStored?: () => void }): JSX.Element {
-  const known = state.assembly?.rules ?? plainRules
+  const known: Rules = state.assembly?.rules ?? usualRules
   const isFixed = state.meeting?.state !== 'pending' || state.assembly?.forecast === false
   const [edited, edit] = useState<Rules>(known)
   const rules = isFixed ? known : edited

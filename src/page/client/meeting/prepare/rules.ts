@@ -19,13 +19,6 @@ export function asOwn(rules: Rules): Rules {
 export const presetNames = ['de', 'fr', 'sv', 'pgeu', 'de-weg', 'fr-copro'] as const
 export type PresetName = (typeof presetNames)[number]
 
-/** What the form begins with. */
-export const plainRules: Rules = {
-  ...asOwn(presets.fr),
-  mandates: { ...presets.fr.mandates, allowed: false, perHolder: 1 },
-  secretVotes: true,
-}
-
 /** A preset, with what `rules` say about this meeting alone. Choosing one must not publish withheld counts either. */
 export function fromPreset(name: PresetName, rules: Rules): Rules {
   const { secretVotes, call, firstCall, firstCallDate, association, participation, elections } = rules

@@ -499,7 +499,7 @@ test('check-ins and a count outlast a sleeping phone and the death of every node
     checkIn(7, null),
   )
   await give(chair, { type: 'open' })
-  await member.close()
+  await member.reset()
   await graceHasPassed(sql, house)
   const poll = await put('Fee?')
   const told = await toldOf(teller, 'papercount', (one) => one.poll === poll)

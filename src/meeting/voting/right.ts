@@ -53,7 +53,10 @@ export function rightTo(
   }
   if (entry.channel === 'hall') return is('hall')
   if (entry.state !== 'open') return is(entry.state)
-  if (voter !== null) return is(goesOnPaper(view, poll, member, people) ? 'forHall' : 'open')
+  if (voter !== null)
+    return is(
+      people.hall?.get(voter) === 'paper' && goesOnPaper(view, poll, member, people) ? 'forHall' : 'open',
+    )
   const holder = people.mandates.get(member)?.holder
   const isCutOff =
     isLost(view, member) || (holder !== undefined && !poll.barred.includes(holder) && isLost(view, holder))
@@ -140,7 +143,7 @@ export function isAnyVoterHere(view: Attendance, poll: Poll): boolean {
 /** The votes that go on paper now, each with whoever casts it. */
 export function newOnPaper(view: Attendance, poll: Poll): [member: MemberId, by: MemberId][] {
   const { assembly } = view
-  if (!assembly?.parts.hall.size) return []
+  if (!assembly?.parts.hall.size || poll.manner || !takesPaper(poll)) return []
   const found: [MemberId, MemberId][] = []
   for (const member of new Set([...assembly.parts.hall.keys(), ...assembly.valid.keys()])) {
     const { state, voter } = rightTo(view, poll, member)

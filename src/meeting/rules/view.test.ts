@@ -21,6 +21,7 @@ const changes = (before: Meeting, ...facts: Fact[]): Partial<Meeting> => changes
 
 /** Converts maps and sets to lists, keeping their order. */
 function plain(value: unknown): unknown {
+  if (typeof value === 'bigint') return String(value)
   if (value instanceof Map) return [...value].map(plain)
   if (value instanceof Set) return [...value]
   if (Array.isArray(value)) return value.map(plain)

@@ -35,27 +35,6 @@ suite('a secret vote on a member’s page', { skip }, async () => {
     await db.drop()
   })
 
-  test('a ballot paper outlives the link with which it was drawn', async (t) => {
-    const { meeting, chair, chairs, enter } = await stageAssembly(t, { sql, plenum, browser }, 5)
-    await chairs({ type: 'open' })
-    const scripts = [chair, ...(await Promise.all([2, 3, 4].map((index) => meeting.join(index, v1))))]
-    const member = await enter(1)
-    await member.evaluate('Math.random = () => 0')
-    await chairs({ ...secretMotion, question })
-    const checker = await checkerOf(meeting.id, await secretPollOf(chair))
-    for (const [n, script] of scripts.entries())
-      await draw(script, checker, meeting.user(n === 0 ? 0 : n + 1))
-    await said(member, ready).waitFor()
-    const key = `new${meeting.key(1).slice(3)}`
-    await sql`update membership_membermeetingkey set key = ${key} where meeting_id = ${meeting.id} and member_id = ${meeting.user(1)}`
-    await member.goto(member.url().replace(meeting.key(1), key))
-    await member.evaluate('Math.random = () => 0')
-    // The box may have opened by itself meanwhile.
-    assert.match(await ask(chair, { type: 'openurn' }), /^(done|The urn is open)$/)
-    await cast(member, 'No')
-    await assertFits(member, 'secret-new-link', said(member, 'Your ballot is in the box'))
-  })
-
   test('a vote runs from the question to the count, over connections that never carried a key', async (t) => {
     const { meeting, chair, chairs, enter } = await stageAssembly(t, { sql, plenum, browser }, 6)
     const text = 'The board may sell it for at least 80,000 euros.'

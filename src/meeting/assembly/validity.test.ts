@@ -167,7 +167,7 @@ test('a member who may not vote on a question cannot vote on it for others eithe
   const meeting = assemblyOf([ada, bob, eve], [[4, 2]])
   const said = put(meeting, { barred: [2] })
   assert.ok(said.includes('Not cast on question 1 by a proxy who may not vote on it: Bob (for Dan)'))
-  assert.deepEqual(meeting.poll?.electors, new Set([1, 3]))
+  assert.deepEqual(new Set(meeting.poll?.ledger.entries.keys()), new Set([1, 3]))
   assert.equal(cast(meeting, 2, 0, 4), 'You may not vote on this question')
   // A principal who joins then votes for themselves.
   joinDan(meeting)

@@ -328,13 +328,13 @@ test('a sealed urn accepts ballots once a teller has a key, and is counted once 
     const paper = { member, by: member, blinded: '', signed: '' }
     apply(meeting, { type: 'assembly', fact: { type: 'paperDrawn', paper } }, 0)
   }
-  assert.equal(urnDueAt(poll().assembly), null)
+  assert.equal(urnDueAt(poll()), null)
   const command = { type: 'ballot', command: { type: 'sealUrn', seal: { poll: 5, key: 'B' } } } as const
   // Being a chair does not make one a teller.
   assert.notEqual(authorise(ada, command, meeting), null)
   assert.equal(authorise(bob, command, meeting), null)
   make(outcomeOf(decide(meeting, bob, command, 5000)), 5000)
-  assert.equal(urnDueAt(poll().assembly), 15_000)
+  assert.equal(urnDueAt(poll()), 15_000)
   make(outcomeOf(urnDue(meeting, 15_000)), 15_000)
 
   const ballots = ['a', 'b'].map((hash) => ({ hash, digest: hash, choice: 'unread' as const }))
@@ -342,7 +342,7 @@ test('a sealed urn accepts ballots once a teller has a key, and is counted once 
   const opened = { key: 'B', opens: 'A', choices: [['a', 0] as const, ['b', 'unread'] as const] }
   assert.equal(countUrn(meeting, 5, opened), null)
   make(endPoll(poll(), 'time', meeting), 400_000)
-  assert.equal(poll().assembly?.secret?.phase, 'closed')
+  assert.equal(poll()?.secret?.phase, 'closed')
   // Not even the end of the meeting takes the urn away from the tellers.
   meeting.state = 'finished'
   const others = new Map([['the assembly', Infinity]])

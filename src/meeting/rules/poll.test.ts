@@ -18,13 +18,8 @@ import { vote as voteInTurn } from './commands.ts'
 import { castVote, endingLines, type Vote } from './poll.ts'
 import { resultOf, tally } from '../voting/poll.ts'
 
-const poll = (votes: [number, number][] = []): Poll => ({
-  id: 1,
-  question: 'Tea or coffee?',
-  answers: ['Tea', 'Coffee'],
-  votes: new Map(votes),
-  endsAt: 100,
-})
+const poll = (votes: [number, number][] = []): Poll => teaPoll(votes, { id: 1, endsAt: 100 })
+
 const vote = (answer: number | null, question = 'Tea or coffee?', poll: number | null = null) => ({
   by: 7,
   question,

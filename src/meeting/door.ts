@@ -57,7 +57,7 @@ export const meetingDoor = {
     }
   },
 
-  routes(edge, { publicUrl, signer }, hub) {
+  routes(edge, { publicUrl, plainHttp, signer }, hub) {
     const app = new Hono()
     app.route('/', meetingRoutes({ ...edge, publicUrl, hub: () => hub()?.meetings ?? null }))
     const documents = { ...edge, readers: new Readers(edge) }
@@ -81,6 +81,7 @@ export const meetingDoor = {
     // router for all requests.
     app.get('/meeting/:meeting{[0-9]+}/*', async (c, next) => {
       const [, file = ''] = /^\/meeting\/[0-9]+\/([^/]+)$/.exec(c.req.path) ?? []
+      if (file === 'address.json') return c.json({ plainHttp }, 200, { 'cache-control': 'no-store' })
       if (file === 'check') return await check(c)
       return file === 'hall' ? await hall(c) : (edge.part(c, file) ?? (await next()))
     })

@@ -1,5 +1,7 @@
 import { contents, flag, flagTable, parseDecimal, seconds, wholeNumber } from '../config/flag.ts'
+import type { AllowedOrigins } from '../edge/origin.ts'
 import { makeKey, readSigner, type Signer } from './minutes/sign.ts'
+import { plainHttpAddress } from './plain-http.ts'
 
 export type MeetingConfig = Readonly<{
   graceMs: number
@@ -8,6 +10,8 @@ export type MeetingConfig = Readonly<{
   joinWindowMs: number | null
   /** The pages' public base URL, without a trailing slash; null if unknown. */
   publicUrl: string | null
+  /** The members' address, if it is known to have no https. */
+  plainHttp: string | null
   /** The attendee count above which a meeting is a crowd. */
   crowd: number
   /** The key that signs minutes; null if they are not signed. */
@@ -79,12 +83,13 @@ export const meetingFlags = flagTable(
       },
     }),
   },
-  ({ grace, closeafter, joinwindow, crowd, publicurl, signkey: signer }): MeetingConfig => ({
+  ({ grace, closeafter, joinwindow, crowd, publicurl, signkey: signer, ...others }): MeetingConfig => ({
     crowd,
     signer,
     graceMs: grace,
     closeAfterMs: closeafter,
     joinWindowMs: joinwindow,
     publicUrl: publicurl,
+    plainHttp: plainHttpAddress(publicurl, (others as { origin: AllowedOrigins | null }).origin),
   }),
 )

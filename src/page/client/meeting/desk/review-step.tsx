@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import type { Item } from '../agenda/items.ts'
 import { isDrawn } from '../election/names.ts'
+import { PlainHttp } from '../prepare/index.ts'
 import type { State } from '../state.ts'
 import { PaperPreview } from '../vote/index.ts'
 import { type Change, GiveButton } from './buttons.tsx'
@@ -10,6 +11,7 @@ import { itemNow, nameOf } from './order.ts'
 import type { Review } from './phase.ts'
 import { reviewed } from './review.ts'
 import { TermsForm } from './terms-form.tsx'
+import { withMode } from './terms.ts'
 import { t } from './texts.ts'
 import { FewOnPaper } from './hall.tsx'
 
@@ -71,6 +73,20 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
         />
       )}
       {isSecretAgain && <Warning>{t('review.secretAgain')}</Warning>}
+      {terms.mode === 'secret' && (
+        <PlainHttp>
+          <button
+            type="button"
+            onClick={() =>
+              onChange({
+                review: { ...review, terms: { ...withMode(review.terms, 'named'), manner: 'paper' } },
+              })
+            }
+          >
+            {t('manner.paper')}
+          </button>
+        </PlainHttp>
+      )}
       {lacksTeller && <Warning>{t('review.teller')}</Warning>}
       {isUnopposed && (
         <Tick isOn={review.asksEach} onTick={(asksEach) => onChange({ review: { ...review, asksEach } })}>

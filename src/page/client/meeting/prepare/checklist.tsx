@@ -6,6 +6,7 @@ import type { State } from '../state.ts'
 import { useAgenda } from './agenda.tsx'
 import { DetailsPanel } from './details-panel.tsx'
 import { type Main, MainContext } from './panel.tsx'
+import { PlainHttp } from './plain-http.tsx'
 import { ProxiesPanel } from './proxies-panel.tsx'
 import { RolesPanel } from './roles-panel.tsx'
 import { RulesPanel } from './rules-panel.tsx'
@@ -78,6 +79,7 @@ export function usePrepare(state: State): Preparing {
           </li>
         ))}
       </ol>
+      {assembly?.rules.secretVotes && <PlainHttp />}
       {assembly && <Untimely rules={assembly.rules} />}
       <div class="prepare-head">
         <h3>{t('agenda')}</h3>

@@ -17,6 +17,7 @@ export { usePrepare } from './checklist.tsx'
 export { FirstRules } from './first-rules.tsx'
 export { ItemForm } from './item-form.tsx'
 export { MemberPicker } from './member-picker.tsx'
+export { PlainHttp } from './plain-http.tsx'
 
 type PanelName = 'agenda' | 'rules' | 'roles' | 'roll' | 'shares' | 'proxies' | 'details' | 'people'
 

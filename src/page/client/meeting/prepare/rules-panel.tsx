@@ -5,6 +5,7 @@ import { AskDialog } from '../../kit/dialog.tsx'
 import type { Rules } from '../assembly/protocol.ts'
 import { NumberField, Pills, Tick } from './fields.tsx'
 import { Panel, type PanelProps, useSend } from './panel.tsx'
+import { PlainHttp } from './plain-http.tsx'
 import { t } from './texts.ts'
 import { type Amount, AmountField } from './rules-amount.tsx'
 import { Majorities, type RulesProps } from './rules-majorities.tsx'
@@ -136,6 +137,7 @@ export function RulesPanel({
             value={rules.secretVotes === true}
             onChange={(secretVotes) => onChange({ ...rules, secretVotes })}
           />
+          {rules.secretVotes && <PlainHttp />}
         </Section>
         <details open={known.call === 2 || undefined}>
           <summary>{t('rules.more')}</summary>

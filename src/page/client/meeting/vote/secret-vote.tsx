@@ -31,11 +31,15 @@ function useDrawing(state: State, poll: Poll, ballots: Ballots | null): void {
 }
 
 /** A secret ballot: papers are given out, then each is marked and goes into the ballot box for good. */
-export function SecretVote({ state, poll, isCompact }: VoteProps): JSX.Element {
-  const { ballots, isWrongKey } = useBallots(state, poll)
+export const SecretVote = (props: VoteProps): JSX.Element =>
+  // Browsers keep their cryptography from other pages.
+  isSecureContext ? <WithPapers {...props} /> : <Alarm text={t('secret.needsHttps')} />
+
+function WithPapers({ state, poll, isCompact }: VoteProps): JSX.Element {
+  const { ballots, fault } = useBallots(state, poll)
   const [mayDraw, allow] = useState(() => !storesNothing())
   const teller = useTellerNotes(state, poll)
-  useDrawing(state, poll, mayDraw && !isWrongKey ? ballots : null)
+  useDrawing(state, poll, mayDraw && !fault ? ballots : null)
   const held = votesIn(state, poll).map((vote): Held => ({
     ...vote,
     isOwn: vote.for === state.you?.id,
@@ -52,7 +56,7 @@ export function SecretVote({ state, poll, isCompact }: VoteProps): JSX.Element {
     caller?.holdsPaper(isToMark)
     return () => caller?.holdsPaper(false)
   }, [isToMark])
-  if (isWrongKey) return <Alarm text={t('secret.wrongKey')} />
+  if (fault) return <Alarm text={t(`secret.${fault}`)} />
 
   const own = held.filter((vote) => vote.state !== 'taken')
   const having = (wanted: Paper['state']): Held[] => own.filter(({ paper }) => paper.state === wanted)

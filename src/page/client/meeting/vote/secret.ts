@@ -86,11 +86,14 @@ export function sealOf({ log }: State, { tellers, number = 0 }: Poll): Seal | un
   return tellers && { tellers, announced: hooks.announcedKeys(log, 'tellerKey', number) }
 }
 
+/** Why this page asks for no paper. Only a wrong key is a sign of fraud. */
+type Fault = 'wrongKey' | 'broken'
+
 /** The current question's papers and ballots, once that part of the page is loaded. */
-export function useBallots(state: State, poll: Poll): { ballots: Ballots | null; isWrongKey: boolean } {
+export function useBallots(state: State, poll: Poll): { ballots: Ballots | null; fault: Fault | null } {
   const { client, vault } = hooks.useTools()
   useSecretChanges()
-  const [isWrongKey, setWrongKey] = useState(false)
+  const [fault, setFault] = useState<Fault | null>(null)
   const { id, question, answers, key = '', stampKey = '', electors = 0, number = 0, election } = poll
   const { signers, tellers = [] } = poll
   const seal = sealOf(state, poll)
@@ -103,12 +106,12 @@ export function useBallots(state: State, poll: Poll): { ballots: Ballots | null;
   useEffect(() => {
     if (stamps === null) return
     void loadPart<typeof part>('ballot', hooks, () => undefined).then(async ({ isNamedKey }) => {
-      if (!(await isNamedKey(stampKey, stamps))) setWrongKey(true)
+      if (!(await isNamedKey(stampKey, stamps))) setFault('wrongKey')
     })
   }, [stampKey, stamps])
   useEffect(() => {
     if (announced === null || opened.has(id)) return
-    void loadPart<typeof part>('ballot', hooks, () => undefined).then(async ({ openBallots }) => {
+    void loadPart<typeof part>('ballot', hooks, () => undefined).then(async ({ openBallots, WrongKey }) => {
       const vote = {
         ...{ meeting: state.meeting?.id ?? 0, poll: id, number, question, answers, key, stampKey, electors },
         ...(election && { election }),
@@ -127,8 +130,8 @@ export function useBallots(state: State, poll: Poll): { ballots: Ballots | null;
         })
         opened.set(id, ballots)
         redrawSecretViews()
-      } catch {
-        setWrongKey(true)
+      } catch (error) {
+        setFault((known) => (error instanceof WrongKey ? 'wrongKey' : (known ?? 'broken')))
       }
     })
   }, [id, announced])
@@ -138,5 +141,5 @@ export function useBallots(state: State, poll: Poll): { ballots: Ballots | null;
   }, [ballots, state.papers])
   // The chair may end the vote early.
   useEffect(() => ballots?.hurry(secondsLeft(state.pollEndsAt, steadyNow())), [ballots, state.pollEndsAt])
-  return { ballots, isWrongKey }
+  return { ballots, fault }
 }

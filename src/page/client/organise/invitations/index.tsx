@@ -13,6 +13,9 @@ export { MailSettings } from './mail-settings.tsx'
 
 const isOnlyHere = (url: string): boolean => /^(?:localhost|127\.[\d.]+|\[::1\])$/.test(new URL(url).hostname)
 
+const cautionAbout = (url: string): 'onlyHere' | 'plainHttp' | null =>
+  isOnlyHere(url) ? 'onlyHere' : url.startsWith('http:') ? 'plainHttp' : null
+
 /** Sends one meeting's links, and shows what became of them. */
 export function Invitations({
   association,
@@ -32,11 +35,12 @@ export function Invitations({
   useEffect(() => {
     if (hasBegun && !association.hasInvited) void onChange()
   }, [hasBegun])
+  const caution = cautionAbout(association.url)
   if (!data) return <Fault>{fault}</Fault>
   return (
     <>
       <Fault>{fault}</Fault>
-      {isOnlyHere(association.url) && <p class="caution">{t('onlyHere', { url: association.url })}</p>}
+      {caution && <p class="caution">{t(caution, { url: association.url })}</p>}
       {!data.isOver && <ByMail path={path} list={data} onChange={reload} />}
       {!data.isOver && !data.mailsOnly && <OnPaper path={path} counts={data.counts} />}
       <InvitedList path={path} list={data} search={search} onSearch={setSearch} onChange={reload} />

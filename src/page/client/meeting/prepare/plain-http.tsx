@@ -1,0 +1,34 @@
+import type { ComponentChildren, JSX } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import { read } from '../../kit/request.ts'
+import { pagePath } from '../addresses.ts'
+import { t } from './texts.ts'
+
+/** The members' address if it has no https, or null; undefined until the server has said. */
+let known: string | null | undefined
+
+/** The chair may sit at the server itself, where a browser needs no https, so the page cannot go by its own address. */
+async function ask(): Promise<void> {
+  const answer = await read(pagePath.replace(/[^/]+$/, 'address.json'))
+  known = ((await answer.json()) as { plainHttp: string | null }).plainHttp
+}
+
+/** Warns the chair if members' devices cannot cast secret ballots. `children` offer a way out. */
+export function PlainHttp({ children }: { children?: ComponentChildren }): JSX.Element | null {
+  const [told, tell] = useState(known)
+  useEffect(() => {
+    // After a failure the next view asks again.
+    if (known === undefined)
+      ask().then(
+        () => tell(known),
+        () => undefined,
+      )
+  }, [])
+  const url = told ?? (isSecureContext ? null : location.origin)
+  return url === null ? null : (
+    <div class="desk-warning" role="status">
+      <p>{t('secret.plainHttp', { url })}</p>
+      {children}
+    </div>
+  )
+}

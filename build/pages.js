@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { constants } from 'node:zlib'
 import { build } from 'esbuild'
+import { oldestInWords, target } from './browsers.js'
 import { compress } from './compress.js'
 import { leanSjcl } from './sjcl.js'
 import { cataloguesByName, cataloguesIn, languages, messagesOf, textsScript } from './texts.js'
@@ -10,7 +11,10 @@ import { cataloguesByName, cataloguesIn, languages, messagesOf, textsScript } fr
 const folder = 'src/page/client'
 
 /** What a page says whose script does not run, or fails before it has shown anything: nobody knows in which language. */
-const unready = Object.fromEntries(languages.map((one) => [one, messagesOf(one, 'notices').unready]))
+const unready = languages.map((language) => {
+  const { unready, tooOld } = messagesOf(language, 'notices')
+  return `<p lang="${language}"><span>${unready}</span><b>${tooOld}</b></p>`
+})
 
 /**
  * Builds each page of src/page/client that has a main.tsx (its style.css beside it) into one HTML document that asks for
@@ -47,7 +51,7 @@ const options = {
   write: false,
   bundle: true,
   minify: true,
-  target: ['chrome111', 'firefox115', 'safari16.4'],
+  target,
   // The element, not the text, says where each ends: esbuild escapes both end tags inside them.
   charset: 'utf8',
   legalComments: 'none',
@@ -80,6 +84,13 @@ const script = {
   jsxImportSource: 'preact',
 }
 
+/** The modules that hooks.ts passes on whole, so that a part need not bring them a second time. */
+const passedOn = new Set(
+  ['brand.tsx', 'contained.tsx', 'linked.tsx', 'media.ts', 'texts.ts'].map((file) =>
+    resolve(folder, 'kit', file),
+  ),
+)
+
 /**
  * Parts share Preact, hooks.ts and part.ts with their page, which lays them out for them (client/kit/part.ts): components of two Preacts do
  * not mix, nor does a context that is there twice.
@@ -91,6 +102,9 @@ const pagesModules = {
       path: path.replace(/^\..*\//, './'),
       namespace: 'page',
     }))
+    onResolve({ filter: /^\..*\.tsx?$/ }, ({ path, resolveDir }) =>
+      passedOn.has(resolve(resolveDir, path)) ? { path: './hooks.ts', namespace: 'page' } : undefined,
+    )
     onLoad({ filter: /./, namespace: 'page' }, ({ path }) => ({
       contents: `module.exports = globalThis.pagesModules[${JSON.stringify(path)}]`,
     }))
@@ -151,17 +165,23 @@ const buildTexts = (page, name, catalogues) =>
 /** Pages that also work as a file by themselves: they hold every language. */
 const selfContained = new Set(['check'])
 
-/** A script that adds a style to the page, whose policy lets no other element bring one. */
+/** A script that adds a style to the page's own sheet, as one rule: the policy lets no other element bring one. */
 const adopting = (style) =>
   style === ''
     ? ''
-    : `{const s=new CSSStyleSheet;s.replaceSync(${JSON.stringify(style.trim())});document.adoptedStyleSheets.push(s)}`
+    : `{const s=document.styleSheets[0];` +
+      `s.insertRule(${JSON.stringify(`@media all{${withFallbacks(style.trim())}}`)},s.cssRules.length)}`
+
+/** Before each declaration with `dvh` puts the same with `vh`, for browsers that drop the former. */
+const withFallbacks = (style) =>
+  style.replaceAll(/(?<=[{;])[a-z-]+:[^{};]*\ddvh[^{};]*/g, (one) => `${one.replaceAll('dvh', 'vh')};${one}`)
 
 async function buildPage(name) {
   const { outputFiles, metafile } = await build({
     ...script,
     entryPoints: { script: `${folder}/${name}/main.tsx`, style: `${folder}/${name}/style.css` },
     define: { 'process.env.NODE_ENV': '"production"', BUILT_AS: '"page"' },
+    inject: [`${folder}/kit/old-browsers.ts`, `${folder}/kit/translation.ts`],
     plugins: [cataloguesByName],
   })
   const catalogues = cataloguesIn(metafile)
@@ -171,7 +191,10 @@ async function buildPage(name) {
   ).flat()
   const files = JSON.stringify(Object.fromEntries(parts.map(({ key, file }) => [key, file])))
   const textOf = (file) => outputFiles.find(({ path }) => path.endsWith(file)).text.trim()
-  const [code, style] = [`const PAGE_FILES=${files};${inside}${textOf('script.js')}`, textOf('style.css')]
+  const [code, style] = [
+    `const PAGE_FILES=${files};${inside}${textOf('script.js')}`,
+    withFallbacks(textOf('style.css')),
+  ]
   const html = Buffer.from(`<!doctype html>
 <html lang="en">
 <head>
@@ -186,9 +209,8 @@ async function buildPage(name) {
 <body>
 <div id="page"></div>
 <div id="unready">
-${Object.entries(unready)
-  .map(([language, words]) => `<p lang="${language}">${words}</p>`)
-  .join('\n')}
+${unready.join('\n')}
+<p>${oldestInWords}</p>
 </div>
 <script type="module">${code}</script>
 </body>

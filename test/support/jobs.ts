@@ -7,7 +7,7 @@ export type Host = Runtime | 'newest'
 
 export type Choice = Readonly<{ quick: boolean; all: boolean; runtimes: Host[]; patterns: string[] }>
 
-/** Without --all, these files run beside the unit tests: the protocol's frames, each door, and an evening in a browser. */
+/** Without --all, these files run beside the unit tests: the protocol's frames, each door, an evening in a browser, and what old browsers lack. */
 const everyday = [
   'meeting/conformance',
   'meeting/assembly',
@@ -17,6 +17,7 @@ const everyday = [
   'topic/local',
   'presence/presence',
   'page/assembly-evening',
+  'page/compat',
 ].map((name) => join('test', `${name}.test.ts`))
 
 /** These files always run on Deno as well. */

@@ -2,13 +2,22 @@ import type { JSX } from 'preact'
 import { useMemo } from 'preact/hooks'
 import english from '../../../texts/en/vote.json' with { type: 'json' }
 import './changes.css'
+import { Contained } from './contained.tsx'
 import { piecesOf } from './edits.ts'
 import { catalogue } from './texts.ts'
 
 const t = catalogue(english)
 
+type ChangesProps = { before: string; after: string }
+
 /** A text with what was struck and what was added marked, word by word. */
-export function Changes({ before, after }: { before: string; after: string }): JSX.Element {
+export const Changes = (props: ChangesProps): JSX.Element => (
+  <Contained instead={props.after} until={props.after}>
+    <Marked {...props} />
+  </Contained>
+)
+
+function Marked({ before, after }: ChangesProps): JSX.Element {
   const pieces = useMemo(() => piecesOf(before, after), [before, after])
   return (
     <span class="changes" dir="auto">

@@ -8,7 +8,7 @@ const maxEditLength = 600
 
 /** A number such as 1,200.50 is one word, so that a changed amount is shown whole. */
 const wordsOf = (text: string): string[] =>
-  text.match(/(?:[\p{L}\p{M}\p{N}]|(?<=\p{N})[.,](?=\p{N}))+|\s+|[^]/gu) ?? []
+  text.match(/(?:\p{N}[.,](?=\p{N})|[\p{L}\p{M}\p{N}])+|\s+|[^]/gu) ?? []
 
 /** How `before` becomes `after`. Changes with only a space between them are one. */
 export function piecesOf(before: string, after: string): Piece[] {

@@ -11,15 +11,23 @@ export function findLinks(text: string): Piece[] {
   let from = 0
   for (const match of text.matchAll(address)) {
     const found = trimEnd(match[0])
-    if (!URL.canParse(found)) continue
-    const { href, protocol, hostname } = new URL(found)
-    if ((protocol !== 'http:' && protocol !== 'https:') || hostname === '') continue
+    const href = webAddressOf(found)
+    if (href === null) continue
     if (match.index > from) pieces.push({ text: text.slice(from, match.index) })
     pieces.push({ text: found, href })
     from = match.index + found.length
   }
   if (from < text.length) pieces.push({ text: text.slice(from) })
   return pieces
+}
+
+function webAddressOf(text: string): string | null {
+  try {
+    const { href, protocol, hostname } = new URL(text)
+    return (protocol === 'http:' || protocol === 'https:') && hostname !== '' ? href : null
+  } catch {
+    return null
+  }
 }
 
 /** Strips the surrounding sentence's punctuation. A bracket stays if it was opened within the address. */

@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useCallback, useEffect, useState } from 'preact/hooks'
 import { obstacleText } from '../kit/door-errors.ts'
 import { useBack } from '../kit/back.ts'
+import { Contained } from '../kit/contained.tsx'
 import { Header, Toggle } from '../kit/header.tsx'
 import { Bell, BellOff, Door, Speech, SpeechOff } from '../kit/icons.tsx'
 import { useMedia } from '../kit/media.ts'
@@ -12,7 +13,7 @@ import { Asking } from './asking.tsx'
 import { isOfSecretVote, keptVotes } from './ballot/types.ts'
 import { HowConnected } from './connection.tsx'
 import type { Ask } from './desk-view.tsx'
-import { isAtDesk } from './desk/who.ts'
+import { canRunDesk, isAtDesk } from './desk/who.ts'
 import { usePart } from './use-part.ts'
 import { Gone } from './gone.tsx'
 import { backEvent, useKept, useTools } from './hooks.ts'
@@ -73,15 +74,13 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   }, [owner])
   const result = currentResult(state)
   const chair = isChair(state)
+  const hasDesk = isAtDesk(state) && canRunDesk()
   const isGone = phase.type === 'ended' || phase.type === 'left'
   const isOver = wasAssembly && phase.type === 'ended' && phase.code === finishedCode
-  const { part, isMissing } = usePart(
-    'assembly',
-    isGone ? hasBallots || wasAssembly : isAssembly && !isAtDesk(state),
-  )
-  const { part: desk, isMissing: isDeskMissing } = usePart('desk', isAtDesk(state) || wantsRules)
+  const { part, isMissing } = usePart('assembly', isGone ? hasBallots || wasAssembly : isAssembly && !hasDesk)
+  const { part: desk, isMissing: isDeskMissing } = usePart('desk', hasDesk || wantsRules)
   const { part: polls, isMissing: arePollsMissing } = usePart('polls', chair && state.assembly === null)
-  const Page = isAtDesk(state) ? desk?.Desk : part?.MemberPage
+  const Page = hasDesk ? desk?.Desk : part?.MemberPage
   // Until an assembly's own page is loaded, and once the member is out of it, this one shows neither talk nor polls.
   const isIn = state.wasIn && !isAssembly
   const canWrite = isIn && !isGone && meeting?.state !== 'closed'
@@ -151,14 +150,16 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
       hidden={!isWide && shown !== 'talk'}
       {...(isWide ? {} : { role: 'tabpanel', 'aria-labelledby': 'tab-talk' })}
     >
-      <TalkView
-        state={state}
-        canWrite={canWrite}
-        onEditPoll={(draft) => {
-          setRefused(draft)
-          setView('desk')
-        }}
-      />
+      <Contained>
+        <TalkView
+          state={state}
+          canWrite={canWrite}
+          onEditPoll={(draft) => {
+            setRefused(draft)
+            setView('desk')
+          }}
+        />
+      </Contained>
     </div>
   )
 
@@ -249,12 +250,14 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
           />
         )}
         {!isGone && isIn && !poll && result && result.id !== hiddenResult && (
-          <ResultView
-            key={result.id}
-            result={result}
-            spoken={lastSaid(state.log)}
-            onClose={() => hideResult(result.id)}
-          />
+          <Contained until={result.id}>
+            <ResultView
+              key={result.id}
+              result={result}
+              spoken={lastSaid(state.log)}
+              onClose={() => hideResult(result.id)}
+            />
+          </Contained>
         )}
         {isIn && (
           <div class="parts">
@@ -279,15 +282,17 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
                 </section>
               ) : (
                 <section aria-label={t('present')}>
-                  <PeopleView
-                    people={people}
-                    here={state.here}
-                    present={state.present}
-                    admins={admins}
-                    you={you?.id ?? null}
-                    voted={poll?.voted ?? null}
-                    onRemove={chair && phase.type === 'in' ? askKick : null}
-                  />
+                  <Contained>
+                    <PeopleView
+                      people={people}
+                      here={state.here}
+                      present={state.present}
+                      admins={admins}
+                      you={you?.id ?? null}
+                      voted={poll?.voted ?? null}
+                      onRemove={chair && phase.type === 'in' ? askKick : null}
+                    />
+                  </Contained>
                 </section>
               )}
             </div>

@@ -12,6 +12,12 @@ import type { Draft } from './protocol.ts'
 // Parts take these from here, so that they need not bring the table of all lines a second time.
 export { announcedKeys } from './announced.ts'
 export { belongsInTalk } from './log.ts'
+// The build gives parts these in place of the modules themselves: see `passedOn` in build/pages.js.
+export * from '../kit/brand.tsx'
+export * from '../kit/contained.tsx'
+export * from '../kit/linked.tsx'
+export * from '../kit/media.ts'
+export * from '../kit/texts.ts'
 
 /** The context shared by all components of the page. The big screen calls nobody. */
 export type Tools = { language: string; client: MeetingClient; vault: Vault; caller?: Caller }

@@ -1,5 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact'
+import { Contained } from '../kit/contained.tsx'
 import { HowConnected } from './connection.tsx'
+import { canRunDesk, isAtDesk } from './desk/who.ts'
 import type { MemberPage } from './member/page.tsx'
 import { PeopleView } from './people-view.tsx'
 import type { State } from './state.ts'
@@ -16,9 +18,11 @@ type FrameProps = {
 const noAdmins: readonly number[] = []
 
 const Talk = ({ state, children }: { state: State; children: ComponentChildren }): JSX.Element => (
-  <TalkView state={state} canWrite={state.meeting?.state !== 'closed'}>
-    {children}
-  </TalkView>
+  <Contained>
+    <TalkView state={state} canWrite={state.meeting?.state !== 'closed'}>
+      {children}
+    </TalkView>
+  </Contained>
 )
 
 /** Hands a member's page of an assembly the views that every meeting has, so that its part need not bring them again. */
@@ -28,7 +32,12 @@ export function MemberFrame({ state, Page, switches, onLeave }: FrameProps): JSX
     <Page
       state={state}
       Talk={Talk}
-      connection={<HowConnected state={state} />}
+      connection={
+        <>
+          <HowConnected state={state} />
+          {isAtDesk(state) && !canRunDesk() && <p class="fault">{t('noDesk')}</p>}
+        </>
+      }
       attendees={
         <PeopleView
           people={people}

@@ -9,7 +9,7 @@ export function Papers({ state, item }: { state: State; item?: number | null }):
     <ul>
       {papers.map(({ id, name }) => (
         <li key={id}>
-          <a class="choice" href={`${pagePath}/papers/${id}`} download dir="auto">
+          <a class="choice" href={`${pagePath}/papers/${id}`} download="" dir="auto">
             {name}
           </a>
         </li>

@@ -154,7 +154,7 @@ export function Board({
         if (drawing.current !== null && drawing.current !== event.pointerId) return
         if (drawing.current === null && (own.current !== null || event.pointerType === 'touch')) return
         // A fast movement passes several points between two frames.
-        const passed = drawing.current === null ? [] : event.getCoalescedEvents()
+        const passed = drawing.current === null ? [] : (event.getCoalescedEvents?.() ?? [])
         for (const each of passed) move(onSheet(event.currentTarget, each))
         move(onSheet(event.currentTarget, event))
       }}

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useCallback, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { Contained } from '../../kit/contained.tsx'
 import { useMedia } from '../../kit/media.ts'
 import { useKept, useKey, useStepBack } from '../hooks.ts'
 import type { Common } from '../member/page.tsx'
@@ -166,14 +167,18 @@ export function Desk({ state, settings, connection, Talk }: Common & { state: St
       </main>
       <div class="desk-side" role="complementary" aria-label={t('side')} {...pane('talk')}>
         {floor && meeting?.state === 'open' && (
-          <Speakers state={state} floor={floor} onAll={() => open('speakers')} />
+          <Contained>
+            <Speakers state={state} floor={floor} onAll={() => open('speakers')} />
+          </Contained>
         )}
         <Talk state={talk}>{null}</Talk>
       </div>
       <div class="desk-agenda" role="navigation" aria-label={t('tab.agenda')} {...pane('agenda')}>
         <h2>{t('tab.agenda')}</h2>
         {agenda.length === 0 && <p class="hint">{t('agenda.empty')}</p>}
-        <AgendaColumn agenda={agenda} picked={local.picked ?? null} onPick={pick} />
+        <Contained until={agenda}>
+          <AgendaColumn agenda={agenda} picked={local.picked ?? null} onPick={pick} />
+        </Contained>
       </div>
     </div>
   )

@@ -5,3 +5,6 @@ import { isChair, type State } from '../state.ts'
 export const isAtDesk = (state: State): boolean =>
   state.assembly !== null &&
   (isChair(state) || (state.you !== null && hasOffice(state.offices, state.you.id, 'secretary')))
+
+/** The desk's patterns need Safari 16.4, which also brought this. In an older one an officer gets a member's page, and can vote. */
+export const canRunDesk = (): boolean => 'adoptedStyleSheets' in document

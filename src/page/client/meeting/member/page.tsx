@@ -1,6 +1,7 @@
 import type { ComponentChildren, ComponentType, JSX } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
 import { brand, Logo } from '../../kit/brand.tsx'
+import { Contained } from '../../kit/contained.tsx'
 import { useMedia } from '../../kit/media.ts'
 import { useStepBack } from '../hooks.ts'
 import type { State } from '../state.ts'
@@ -58,6 +59,11 @@ export function MemberPage({
     // Whoever is called in a written debate needs the talk.
     if (isTurn && tab !== 'talk') show('now')
   }, [isTurn])
+  useLayoutEffect(() => {
+    const { classList } = document.documentElement
+    classList.add('for-member')
+    return () => classList.remove('for-member')
+  }, [])
   const talk = useTalk(state)
   useLayoutEffect(() => window.scrollTo(0, 0), [tab, sheet])
   const proxies = proxiesOf(state).filter(({ counts }) => counts).length
@@ -87,36 +93,62 @@ export function MemberPage({
       <Tabs tabs={tabs} shown={tab} unread={talk.unseen} isToVote={isToVote} onShow={show} />
       <main>
         <div class="stage">
-          <Notices state={state} isToVote={isToVote} />
+          <Contained until={poll?.id}>
+            <Notices state={state} isToVote={isToVote} />
+          </Contained>
           {tab !== 'hall' && !isToVote && countIn(state) && !poll?.hall?.isConfirmed && (
             <div class="to-count">
               <MainButton label={t('toCount')} onPress={() => show('hall')} />
             </div>
           )}
           {sheet && (
-            <Form key={JSON.stringify(sheet)} state={state} sheet={sheet} onClose={() => open(null)} />
+            <Contained key={JSON.stringify(sheet)}>
+              <Form state={state} sheet={sheet} onClose={() => open(null)} />
+            </Contained>
           )}
           {/* A ballot stays mounted behind other tabs: it keeps its marks, and a teller's page goes on signing. */}
           <div {...panel('now')}>
-            {poll ? <Ballot key={poll.id} state={state} poll={poll} /> : <Now state={state} open={open} />}
+            {poll ? (
+              <Ballot key={poll.id} state={state} poll={poll} />
+            ) : (
+              <Contained until={state.agenda}>
+                <Now state={state} open={open} />
+              </Contained>
+            )}
           </div>
           <div {...panel('agenda')}>
-            {tab === 'agenda' && <Agenda state={state} open={open} instead={backToVote} />}
+            {tab === 'agenda' && (
+              <Contained>
+                <Agenda state={state} open={open} instead={backToVote} />
+              </Contained>
+            )}
           </div>
           {tabs.includes('hall') && (
-            <div {...panel('hall')}>{tab === 'hall' && <HallDuties state={state} />}</div>
+            <div {...panel('hall')}>
+              {tab === 'hall' && (
+                <Contained>
+                  <HallDuties state={state} />
+                </Contained>
+              )}
+            </div>
           )}
           <div {...panel('people')}>
             {tab === 'people' && (
-              <People state={state} open={open} settings={settings} instead={backToVote}>
-                {attendees}
-              </People>
+              <Contained>
+                <People state={state} open={open} settings={settings} instead={backToVote}>
+                  {attendees}
+                </People>
+              </Contained>
             )}
           </div>
         </div>
         {/* The talk stays mounted, so that it keeps its place. */}
         <div {...(isWide ? {} : panel('talk'))} class="member-talk">
-          {(!isWide || poll) && <FloorBar state={state} />}
+          {(!isWide || poll) && (
+            <Contained>
+              <FloorBar state={state} />
+            </Contained>
+          )}
           <Talk state={talk}>
             {isToVote && (
               <button type="button" class="main to-vote" onClick={toVote}>
@@ -125,8 +157,10 @@ export function MemberPage({
             )}
           </Talk>
         </div>
-        {state.assembly && <QuorumAnnouncer assembly={state.assembly} />}
-        {state.floor && <FloorAnnouncer floor={state.floor} you={you?.id} />}
+        <Contained instead="">
+          {state.assembly && <QuorumAnnouncer assembly={state.assembly} />}
+          {state.floor && <FloorAnnouncer floor={state.floor} you={you?.id} />}
+        </Contained>
       </main>
     </div>
   )

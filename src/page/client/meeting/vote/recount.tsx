@@ -215,7 +215,7 @@ function Findings({ poll }: { poll: number }): JSX.Element {
         <a class="link" href={`${checkAddress}#poll=${poll}`} target="_blank" rel="noopener">
           {t('recount.check')}
         </a>
-        <a class="link" href={listAddress(poll)} download>
+        <a class="link" href={listAddress(poll)} download="">
           {t('recount.list')}
         </a>
       </p>

@@ -32,7 +32,7 @@ export function Ranked({ result, count }: { result: Result; count: RankedCount }
         </details>
       )}
       <p class="step-links">
-        <a class="link" href={bltAddress(result.id)} download>
+        <a class="link" href={bltAddress(result.id)} download="">
           {t('ranked.blt')}
         </a>
       </p>

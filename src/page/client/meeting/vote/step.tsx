@@ -1,6 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { Changes } from '../../kit/changes.tsx'
+import { Contained } from '../../kit/contained.tsx'
 import { linked } from '../../kit/linked.tsx'
 import type { Item } from '../agenda/items.ts'
 import { t } from './texts.ts'
@@ -49,9 +50,17 @@ export const Alarm = ({ text }: { text: string }): JSX.Element => (
   </p>
 )
 
+const Linked = ({ text }: { text: string }): JSX.Element => <>{linked(text)}</>
+
 /** An item's text, with what an amendment changes in it. */
 export const wordingOf = ({ text, original }: Pick<Item, 'text' | 'original'>): ComponentChildren =>
-  original === undefined ? linked(text) : <Changes before={original} after={text} />
+  original === undefined ? (
+    <Contained instead={text} until={text}>
+      <Linked text={text} />
+    </Contained>
+  ) : (
+    <Changes before={original} after={text} />
+  )
 
 /** An amendment keeps this many characters before its first change. */
 const lead = 30

@@ -26,7 +26,7 @@ const headlessPath = findProgram('chromium-headless-shell') ?? chromiumPath
 export const noChromium =
   chromiumPath === undefined && 'there is no Chromium here (package chromium of Debian)'
 
-const screens = fileURLToPath(new URL('../screens', import.meta.url))
+export const screens = fileURLToPath(new URL('../screens', import.meta.url))
 const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8')
 
 export const phone = { width: 360, height: 740 }

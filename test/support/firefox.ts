@@ -6,17 +6,29 @@ import { join } from 'node:path'
 import { WebSocket } from 'ws'
 import { freePort } from '../../demo/port.ts'
 import { tether } from '../../src/edge/tether.ts'
+import { clicking, type Engine } from './engine.ts'
+import { scaledTimeout } from './timeouts.ts'
 import { until } from './until.ts'
 
 export const noFirefox =
   spawnSync('firefox-esr', ['--version']).status !== 0 &&
   'there is no Firefox here (package firefox-esr of Debian)'
 
+/** Firefox asks nobody but the server under test. */
+const quiet = {
+  'network.captive-portal-service.enabled': false,
+  'network.connectivity-service.enabled': false,
+  'services.settings.server': 'data:,#remote-settings-dummy/v1',
+  'dom.push.connection.enabled': false,
+  'browser.region.network.url': '',
+  'media.gmp-manager.updateEnabled': false,
+}
+
 /**
  * A page in Debian's Firefox, driven by WebDriver BiDi, because playwright supports only its own Firefox. It
  * trusts any certificate. `beforehand` is a script that runs before the page's own.
  */
-export class FirefoxPage {
+export class FirefoxPage implements Engine {
   readonly #socket: WebSocket
   readonly #end: () => Promise<void>
   #context = ''
@@ -29,7 +41,7 @@ export class FirefoxPage {
 
   static async open(url: string, beforehand: string, preferences: object = {}): Promise<FirefoxPage> {
     const profile = await mkdtemp(join(tmpdir(), 'plenum-firefox-'))
-    const settings = Object.entries(preferences).map(
+    const settings = Object.entries({ ...quiet, ...preferences }).map(
       (pair) => `user_pref(${JSON.stringify(pair).slice(1, -1)});\n`,
     )
     await writeFile(join(profile, 'user.js'), settings.join(''))
@@ -65,8 +77,45 @@ export class FirefoxPage {
     await page.#send('script.addPreloadScript', { functionDeclaration: `() => { ${beforehand} }` })
     const { context } = await page.#send('browsingContext.create', { type: 'tab' })
     page.#context = String(context)
-    await page.#send('browsingContext.navigate', { context, url, wait: 'complete' })
+    await page.goto(url)
     return page
+  }
+
+  async goto(url: string): Promise<void> {
+    await this.#send('browsingContext.navigate', { context: this.#context, url, wait: 'complete' })
+  }
+
+  async clickAt(x: number, y: number): Promise<void> {
+    await this.#send('input.performActions', { context: this.#context, actions: clicking(x, y) })
+  }
+
+  async resize(viewport: { width: number; height: number }): Promise<void> {
+    await this.#send('browsingContext.setViewport', { context: this.#context, viewport })
+  }
+
+  async screenshot(): Promise<string> {
+    return String((await this.#send('browsingContext.captureScreenshot', { context: this.#context }))['data'])
+  }
+
+  async inNewTab(look: () => Promise<void>): Promise<void> {
+    const first = this.#context
+    await until(
+      'Firefox opens a tab',
+      async () => {
+        const { contexts } = await this.#send('browsingContext.getTree', { maxDepth: 0 })
+        const opened = (contexts as { context: string; url: string }[]).find(
+          ({ context, url }) => context !== first && url.startsWith('http'),
+        )
+        this.#context = opened?.context ?? first
+        return opened !== undefined
+      },
+      20_000,
+    )
+    await look()
+    await this.#send('browsingContext.close', { context: this.#context })
+    this.#context = first
+    // A click in a covered tab never returns.
+    await this.#send('browsingContext.activate', { context: first })
   }
 
   /** Evaluates an expression in the page. The value must be a string, a number or a boolean. */
@@ -100,6 +149,10 @@ export class FirefoxPage {
   #send(method: string, params: object): Promise<Record<string, unknown>> {
     const id = ++this.#count
     return new Promise((resolve, reject) => {
+      const timer = setTimeout(
+        () => reject(new Error(`Firefox does not answer ${method}`)),
+        scaledTimeout(60_000),
+      ).unref()
       const hear = (data: unknown): void => {
         const answer = JSON.parse(String(data)) as {
           id?: number
@@ -108,6 +161,7 @@ export class FirefoxPage {
           result: object
         }
         if (answer.id !== id) return
+        clearTimeout(timer)
         this.#socket.off('message', hear)
         if (answer.type === 'success') resolve(answer.result as Record<string, unknown>)
         else reject(new Error(`Firefox refuses ${method}: ${answer.message}`))

@@ -329,8 +329,11 @@ function checkQuestion(facts, poll, said, end) {
   }
   for (const [name, told] of Object.entries(censusIn(said[start + 1])))
     need(told === undefined || told === String(own[name]), noQuorum)
-  const hadQuorum = (told) =>
-    told && (told.quorate === 'true' || Number(told.here) >= headsNeeded(facts.rules, Number(told.entitled)))
+  // A question that needs more than the meeting says "no quorum" although the meeting has one.
+  const hadQuorum = (told) => {
+    const usual = told && headsNeeded(facts.rules, Number(told.entitled))
+    return told && (told.quorate === 'true' || (Number(told.here) >= usual && Number(told.needed) > usual))
+  }
   const mayHold = facts.rules.quorum?.at === 'opening' && said.slice(0, start).map(censusIn).some(hadQuorum)
   need(
     [false, mayHold].some((holds) => followsRules(facts.rules, census, majority, holds)),

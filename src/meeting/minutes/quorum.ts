@@ -105,9 +105,9 @@ export function isQuorumRight(
   // A question that needs more than the meeting says "no quorum" although the meeting has one.
   const hadQuorum = (line: string): boolean => {
     const stated = statedIn(line)
-    return (
-      stated !== null && (stated.quorate || Number(stated.here) >= quorumOf(rules, Number(stated.entitled)))
-    )
+    if (!stated) return false
+    const usual = quorumOf(rules, Number(stated.entitled))
+    return stated.quorate || (Number(stated.here) >= usual && Number(stated.needed) > usual)
   }
   return (
     follows(own.quorate) ||

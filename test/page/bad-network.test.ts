@@ -143,6 +143,25 @@ suite('a member’s page on a bad network', { skip }, async () => {
     await assertInSight(said(page, 'Your ballot paper is ready'))
   })
 
+  test('who comes from an invitation connects, and loads the assembly’s page, while the texts are on their way', async (t) => {
+    const { meeting } = await stageAssembly(t, served, 2)
+    const asked: string[] = []
+    const texts = new EventTarget()
+    const released = once(texts, 'release')
+    const page = await openPage(t, browser, plenum, '/')
+    page.on('websocket', (socket) => asked.push(socket.url()))
+    page.on('request', (request) => asked.push(request.url()))
+    await page.route('**/texts-*.js', (route) => released.then(() => route.continue()))
+    const address = plenum.url(`/meeting/${meeting.id}/${meeting.key(1)}`)
+    await page.goto(`${address}#invited`, { waitUntil: 'commit' })
+    await until('it has asked for both', () =>
+      [/^ws:/, /assembly-/].every((one) => asked.some((url) => one.test(url))),
+    )
+    texts.dispatchEvent(new Event('release'))
+    await page.locator('.member').waitFor()
+    assert.equal(page.url(), address)
+  })
+
   test('where websockets are blocked it says so, and what to try', async (t) => {
     const { meeting } = await stageAssembly(t, served, 2)
     const filter = createServer(({ url: path, headers }, answer) => {

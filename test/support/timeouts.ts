@@ -6,8 +6,8 @@ import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 /** Even a quiet machine may pause a process briefly, and a timeout that is never reached costs nothing. */
 const minFactor = 3
 const maxFactor = 40
-/** Scaled timeouts are capped at this, unless a quiet machine would wait longer. */
-const maxMs = 600_000
+/** A hang is reported after this time at the latest, unless the wait is for work that takes long by itself. */
+const maxMs = 60_000
 const readEveryMs = 200
 
 let known = { factor: minFactor, at: -Infinity }
@@ -55,7 +55,7 @@ export function publishSlowness(file: string, slowness: number): void {
   renameSync(`${file}.new`, file)
 }
 
-const maxFor = (milliseconds: number): number => Math.max(maxMs, milliseconds * minFactor)
+const maxFor = (milliseconds: number): number => Math.max(maxMs, milliseconds * 2)
 
 function factor(): number {
   const file = process.env['PLENUM_TEST_SLOWNESS_FILE']

@@ -128,6 +128,10 @@ const certificateWarning = `
   -- When the next mail about an ending certificate may go.
   alter table plenum.mail_server add warn_at timestamptz`
 
+const unlisted = `
+  -- Has no vote only because an imported list lacked them.
+  alter table plenum.member add is_unlisted boolean not null default false`
+
 /** What the site's tables lack. */
 export const associationSchema: DoorSchema = {
   migrations: {
@@ -138,6 +142,7 @@ export const associationSchema: DoorSchema = {
     36: `${suspendedKeys}; ${passes}`,
     37: `${saidAndPrivate}; ${mailTries}`,
     38: certificateWarning,
+    39: unlisted,
   },
   belongs: isOwn,
   async finished(sql) {

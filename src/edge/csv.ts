@@ -16,3 +16,7 @@ function cell(value: string | number): string {
 function guarded(text: string): string {
   return text.replace(/(^|[;\t\r\n])(?=[\s"']{0,3}[=+\-@\uff1d\uff0b\uff0d\uff20]|(?<=^)[\t\r\n])/g, "$1'")
 }
+
+/** The text of a cell of one line, as it was before `row` guarded it. */
+export const unguarded = (cell: string): string =>
+  cell.replace(/(^|;)'(?=[\s"']{0,3}[=+\-@\uff1d\uff0b\uff0d\uff20])/g, '$1')

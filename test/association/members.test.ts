@@ -9,6 +9,7 @@ import Papa from 'papaparse'
 import { openAssociation } from '../support/association.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
 import { runPlenum } from '../support/server.ts'
+import { rowsOf, workbookOf } from '../support/workbook.ts'
 
 const sample = (name: string) => fileURLToPath(new URL(`../files/members/${name}`, import.meta.url))
 
@@ -102,6 +103,74 @@ suite('the list of members', async () => {
       env: { NODE_OPTIONS: '--max-old-space-size=64' },
     })
     assert.deepEqual([code, /more than 100 MB/.test(stderr)], [1, true], stderr)
+  })
+
+  test('a workbook with too many cells, however they are written, is refused with little memory', async () => {
+    const wide = `<row>${'<c/>'.repeat(16_000)}<c><v>1</v></c></row>`
+    const merged = `${rowsOf(...Array.from({ length: 2000 }, () => ['x']))}${'<mergeCell ref="A1:A1048576"/>'.repeat(7000)}`
+    for (const sheet of [
+      `<row>${'<c><v>1</v></c>'.repeat(16_000)}</row><row r="9999">${wide.slice(5)}`,
+      merged,
+      rowsOf(['x'.repeat(2 ** 23)]),
+    ]) {
+      const { code, stderr } = await runPlenum(
+        ['import', await fileWith(workbookOf([sheet])), '-dburl', club.db.url],
+        {
+          env: { NODE_OPTIONS: '--max-old-space-size=64' },
+        },
+      )
+      assert.deepEqual([code, /too many cells/.test(stderr)], [1, true], stderr)
+    }
+  })
+
+  test('a second list changes only what it has columns for, and who was missing gets the vote back', async () => {
+    const table = async () => (await club.run('members')).stdout.replaceAll('"', '').split('\n').slice(1)
+    const expected = [
+      ',Anna Berg,anna@example.org,true,,1',
+      ',Bo Lind,bo@example.org,true,2099-01-31,2',
+      ',Cy Dahl,cy@example.org,false,2025-01-31,3',
+    ]
+    await club.run('import', sample('last-days.csv'))
+    const { stdout } = await club.run('import', sample('only-shares.csv'), '-add')
+    assert.match(stdout, /^still without a vote: Cy Dahl/m)
+    assert.deepEqual(await table(), expected)
+
+    await club.run('import', await fileWith('Name\nCy Dahl'))
+    await club.run('import', await fileWith('Name,May vote\nAnna Berg,no'), '-add')
+    await club.run('import', sample('only-shares.csv'))
+    assert.deepEqual(await table(), expected.with(0, ',Anna Berg,anna@example.org,false,,1'))
+  })
+
+  test('a column that looks like shares is asked about, and a row that was left out can be taken', async () => {
+    const file = await fileWith(
+      'Name;Email;Udziały\nAnna Berg;a@example.org;400\nBo Lind;b@example.org;600\nRazem;;1000',
+    )
+    const asked = await club.run('import', file)
+    assert.deepEqual([asked.code, await names()], [1, []])
+    assert.match(
+      asked.stderr,
+      /^question: .*Udziały.* -columns name,email,weight;.* -columns name,email,skip\.$/m,
+    )
+    assert.match(asked.stderr, /^left out: row 4, "Razem"/m)
+    await club.run('import', file, '-columns', 'name,email,weight', '-member', '4', '-no-member', '2')
+    assert.deepEqual(await names(), ['Bo Lind', 'Razem'])
+  })
+
+  test('a search ignores case and accents, also under the C locale', async () => {
+    await club.addMembers([{ name: 'Özlem Çelik' }, { name: 'Łukasz (Иван)' }])
+    await sql`alter table membership_member alter fullname type text collate "C"`
+    for (const [search, name] of [
+      ['özlem ç', 'Özlem Çelik'],
+      ['OZLEM', 'Özlem Çelik'],
+      ['łukasz (и', 'Łukasz (Иван)'],
+    ]) {
+      const { members } = await club.ok('GET', `/members?search=${encodeURIComponent(search!)}`)
+      assert.deepEqual(
+        members.map((one: { name: string }) => one.name),
+        [name],
+        search,
+      )
+    }
   })
 
   test('a name that looks like a formula is guarded in CSV, and comes back as it was', async () => {

@@ -1,4 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { contains } from '../search.ts'
 import { type Counts, type Group, type Invited, listedAtOnce } from './data.ts'
 
 /** `toInvite` have an address to which their link has not gone. `toRemind` got it there, and have not used it. */
@@ -65,7 +66,7 @@ export async function findInvited(
   const [page] = await sql<[{ found: number; invited: Invited[] }]>`
     with found as materialized (
       select id, name, number, email, progress, refusal from (${chosen(sql, meeting, group)}) invited
-      where ${search} = '' or strpos(lower(concat_ws(' ', name, number, email)), lower(${search})) > 0)
+      where ${contains(sql, sql`concat_ws(' ', name, number, email)`, search)})
     select (select count(*)::int from found) found, coalesce(json_agg(page), '[]') invited
     from (select * from found order by progress <> 'refused', lower(normalize(name, nfd)), id offset ${from} limit ${listedAtOnce}) page`
   return page

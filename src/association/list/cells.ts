@@ -5,10 +5,13 @@ export const withoutColours = (text: string): string =>
   // oxlint-disable-next-line no-control-regex -- a control character begins them
   text.replace(/(?:\u001b\[|\u009b)[0-?]*[ -/]*[@-~]|\u001b\(B/g, '')
 
+/** Most cells need no cleaning. */
+const isPlain = /^(?:[\w@.À-ÿ-]+(?: [\w@.À-ÿ-]+)*)?$/
+
 /** A cell as one line of text, without what cannot be seen, and without the guards that exports put against formulas. */
-export const cleaned = (cell: string | undefined): string =>
-  cell === undefined || cell === ''
-    ? ''
+export const cleaned = (cell = ''): string =>
+  cell.length < 100 && isPlain.test(cell)
+    ? cell
     : withoutColours(cell)
         .replace(/[\u00ad\u200b\u2060\ufeff\u202a-\u202e\u2066-\u2069]/g, '')
         .replace(/[\s\p{Cc}]+/gu, ' ')
@@ -17,28 +20,51 @@ export const cleaned = (cell: string | undefined): string =>
         .toWellFormed()
         .normalize('NFC')
 
+/** Stands in a workbook's cell whose formula was saved without its result. */
+export const unsavedFormula = '#FORMULA?'
+
+/** A look-up that has found nothing: #N/A, as spreadsheets write it in several languages. */
+export const isNotAvailable = (cell: string): boolean => /^#(?:N\/[ABD]|NV|N\.D\.|SAKNAS!|I\/T)$/i.test(cell)
+
+/** A spreadsheet's error in any language, such as #REF!, #¡VALOR! or Err:502, or the #### of a narrow column. */
+export const isError = (cell: string): boolean =>
+  /^#[¡¿]?\p{Lu}[\p{Lu}/0_. ]{1,20}[!?]$|^Err:\d{3}$|^#{4,}$/u.test(cell) || isNotAvailable(cell)
+
 /** What people and programs write for "nothing". */
 export const isNothing = (cell: string): boolean =>
-  /^(?:|[-–—]+|n\/?a|#n\/a|null|none|\\N|0000-00-00.*|00\.00\.0000)$/i.test(cell)
+  /^(?:|[-–—]+|n\/?a|null|none|\\N|0000-00-00.*|00\.00\.0000)$/i.test(cell) || isNotAvailable(cell)
 
 const address = /^[\p{L}\p{N}!#$%&'*+/=?^_`{|}~.-]+@[\p{L}\p{N}-]+(?:\.[\p{L}\p{N}-]+)+$/u
 
 export const isAddress = (text: string): boolean => text.length <= limits.email && address.test(text)
 
-/** The first e-mail address in a cell. */
+const isSound = (text: string): boolean => isAddress(text) && !/^\.|\.[.@]/.test(text)
+
+/** What stands between two addresses. */
+const between = /^(?:[\s;,/|&+]|:::|\b(?:and|or|und|oder|et|ou|och|eller|y|o)\s)+/i
+
+/**
+ * The first e-mail address in a cell. Whatever else the cell holds has to be a name before brackets, a comment, or
+ * another address: "anna,berg@example.org" is a slip, and berg@example.org is somebody else.
+ */
 export function addressIn(cell: string): string | null {
-  if (isAddress(cell)) return cell
-  if (!cell.includes('@')) return null
-  // "anna berg@example.org" is a slip, not the address berg@example.org.
-  const parts = cell.replace(/mailto:/gi, '').split(/:::|[;,<>()]| [/|] |(?<=@\S{1,253}) /)
-  return parts.map((part) => part.trim()).find(isAddress) ?? null
+  if (isSound(cell)) return cell
+  if (!cell.includes('@') || cell.length > 2000) return null
+  const text = cell.replace(/mailto:/gi, '').replace(/^[\s;,]+/, '')
+  const [, first = '', rest = ''] =
+    /^(?:[^@<>]*|\S+ ?)<\s?([^<>]+?)\s?>(.*)$/.exec(text) ??
+    /^(?:[^@()]* )?\(([^()]*@[^()]*)\)(.*)$/.exec(text) ??
+    /^(?:\([^()]*\) )?([^@]*@[^\s;,/|(]*)(.*)$/.exec(text) ??
+    []
+  const after = rest.replace(/^ ?\([^()]*\)/, '').replace(between, '')
+  return isSound(first) && /^$|^[^\s;,@]+@|^[^@;]*<[^<>]*@/.test(after) ? first : null
 }
 
 /** Takes "Åsa Lindström <asa@example.org>" apart, as mail programs copy it. */
 export function nameAndAddress(cell: string): { name: string; email: string } | null {
   const at = cell.lastIndexOf('<')
   const email = at > 0 ? cell.slice(at + 1).replace(/>[,;]?$/, '') : ''
-  return isAddress(email)
+  return isSound(email)
     ? {
         name: cell
           .slice(0, at)

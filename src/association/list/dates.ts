@@ -22,10 +22,17 @@ function monthOf(word: string): number {
   return found.size === 1 ? Math.max(...found) : word === 'mrz' ? 3 : 0
 }
 
+/** The day that a spreadsheet stores as a count of days. */
+export function dayOfCount(days: number, is1904: boolean): string | null {
+  const zero = is1904 ? Date.UTC(1904, 0, 1) : Date.UTC(1899, 11, 30)
+  const date = new Date(zero + Math.round(days * 86_400) * 1000)
+  return Number.isNaN(date.getTime()) ? null : date.toISOString().slice(0, 10)
+}
+
 const sure = (date: string | null): Readings => ({ dmy: date, mdy: date })
 
 /** Reads a date as spreadsheets and membership programs write it. A year alone stands for its last day. */
-export function readDate(cell: string): Readings {
+export function readDate(cell: string, is1904 = false): Readings {
   if (cell.length > 60) return sure(null)
   const text = cell.replace(/[ T,]+\d{1,2}:\d\d.*$/, '')
   const numbers = Array.from(text.matchAll(/\d+/g), ([digits]) => Number(digits))
@@ -36,9 +43,27 @@ export function readDate(cell: string): Readings {
   if (/^\d{8}$/.test(text)) return sure(day(Math.floor(a / 10_000), Math.floor(a / 100) % 100, a % 100))
   if (/^\d{4}$/.test(text)) return sure(day(a, 12, 31))
   // A spreadsheet's count of days, where the cell has lost its format.
-  if (/^\d{5}$/.test(text)) return sure(new Date(Date.UTC(1899, 11, 30 + a)).toISOString().slice(0, 10))
+  if (/^\d{5}$/.test(text)) return sure(dayOfCount(a, is1904))
   const month = (plain(text).match(/[a-z]{3,}/g) ?? []).map(monthOf).findLast((one) => one > 0)
   return sure(month !== undefined && numbers.length === 2 ? day(b, month, a) : null)
+}
+
+/** The last day of a month such as Dec-27, 12/2027 or 2027-12, or null. */
+export function readMonth(cell: string): string | null {
+  const [, name = '', year = ''] =
+    /^(\p{L}{3,12}\.?|\d\d?(?=[-/.]\d{4}))[-/. ]((?:\d\d){1,2})$/u.exec(
+      cell.replace(/^(\d{4})-(\d\d)$/, '$2-$1'),
+    ) ?? []
+  const month = /\d/.test(name) ? Number(name) : name === '' ? 0 : monthOf(plain(name))
+  return [31, 30, 29, 28].map((last) => day(Number(year), month, last)).find((one) => one !== null) ?? null
+}
+
+/** What programs write for a date that is not there: 0, shown as the day from which they count. */
+export function isZeroDate(cell: string): boolean {
+  const text = cell.replace(/[ T,]+\d{1,2}:\d\d.*$/, '')
+  return /^(?:0|0?0:00(?::00)?|1899-12-3[01]|(?:3[01][-/.]12|12[-/.]3[01])[-/.]1899|(?:190[04]|0001|1753)-01-0[01]|0?[01][-/.]0?[01][-/.](?:190[04]|0001|1753)|0?0[-/.]0?1[-/.]00|0?1[-/.]0?0[-/.]00)$/.test(
+    text,
+  )
 }
 
 /** The day in the association's zone, as YYYY-MM-DD. */

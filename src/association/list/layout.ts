@@ -1,6 +1,6 @@
-import { addressIn, cleaned, nameAndAddress } from './cells.ts'
+import { cleaned, nameAndAddress } from './cells.ts'
 import type { Layout, Role, Rows, Sheet } from './types.ts'
-import { roleOf } from './words.ts'
+import { isNo, isStreet, isYes, type Named, nameRoles, roleOf } from './words.ts'
 
 /** How many filled rows are searched for the header, and looked at to guess from what cells hold. */
 const sampleRows = 50
@@ -11,9 +11,8 @@ const sampleColumns = 500
 type Columns = (Role | null)[]
 type Row = Readonly<{ at: number; cells: readonly string[] }>
 
-const nameRoles = new Set<Role | null>(['name', 'first', 'last', 'organisation'])
 export const hasName = (columns: readonly (Role | null)[]): boolean =>
-  columns.some((role) => nameRoles.has(role))
+  columns.some((role) => nameRoles.some((one) => one === role))
 
 /** Of these, several columns can count together. Of any other role, the surest column is taken. */
 const several = new Set<Role>(['last', 'end', 'status', 'entitled', 'former'])
@@ -27,12 +26,30 @@ function sampleOf(rows: Rows): Row[] {
   return sample
 }
 
-function byHeadings(header: readonly string[], below: readonly Row[]): Columns {
+const isPhone = (cell: string): boolean =>
+  /^(?:\+|\(?0{1,2}[1-9])[\d ()/.-]{7,}$|^\(?\d{3}\)?[ .-]\d{3}[ .-]\d{4}$/.test(cell)
+
+/** Whether a column's cells, or its place, speak against the role that its heading names. */
+function belies({ role, doubt }: Named, cells: readonly string[], before: readonly string[]): boolean {
+  const mostly = (test: (cell: string) => boolean): boolean => cells.filter(test).length > cells.length / 2
+  if (role === 'organisation' || role === 'email' || (role === 'name' && doubt === 2))
+    return mostly((cell) => isYes(cell) || isNo(cell))
+  if (role !== 'number' || doubt < 2) return false
+  // A bare "No." is that of a phone, or of the house in the street before it, whatever the word for "street" is.
+  const last = before.at(-1) ?? ''
+  const isAfterName = hasName(before.map((one) => roleOf(one)?.role ?? null))
+  return mostly(isPhone) || (roleOf(last) === null && (isAfterName || isStreet(last)))
+}
+
+function byHeadings(sheet: Sheet, header: readonly string[], below: readonly Row[]): Columns {
   const found = header.map((heading, column) => {
     const named = roleOf(heading)
-    // Exports have every column that their program knows, and an empty one must not win.
-    const isEmpty = below.length > 0 && below.every(({ cells }) => !cells[column])
-    return named && { ...named, rank: named.doubt + (isEmpty ? 10 : 0) }
+    const cells = below.flatMap((row) => row.cells[column] || [])
+    if (!named || (!sheet.isOwn && belies(named, cells, header.slice(0, column)))) return null
+    // Exports have every column that their program knows, and an empty one must not win. Nor must a hidden one.
+    const isEmpty = below.length > 0 && cells.length === 0
+    const isHidden = sheet.look?.hiddenColumns.has(column) === true
+    return { ...named, isHidden, rank: named.doubt + (isEmpty ? 10 : 0) + (isHidden ? 5 : 0) }
   })
   const best = (role: Role): number =>
     Math.min(...found.map((one) => (one?.role === role ? one.rank : Infinity)))
@@ -40,7 +57,9 @@ function byHeadings(header: readonly string[], below: readonly Row[]): Columns {
     if (!one) return null
     const first = found.findIndex((other) => other?.role === one.role && other.rank === best(one.role))
     const isTwin = header.indexOf(header[column] ?? '') !== column
-    return first === column || (several.has(one.role) && !isTwin) ? one.role : null
+    // A further address counts where the first is missing, if its heading says that it is the member's own.
+    const isFurther = several.has(one.role) || (one.role === 'email' && one.doubt < 2)
+    return first === column || (isFurther && !isTwin && !one.isHidden) ? one.role : null
   })
   const [name, hasFirst, hasLast] = [
     columns.indexOf('name'),
@@ -53,6 +72,9 @@ function byHeadings(header: readonly string[], below: readonly Row[]): Columns {
   if (hasFirst && hasLast) return columns.with(name, null)
   return columns.map((role) => (role === 'first' || role === 'middle' || role === 'last' ? null : role))
 }
+
+/** A damaged address too tells what its column is for. */
+const isAddressLike = (cell: string): boolean => /\S@\S/.test(cell)
 
 const isNameLike = (cell: string): boolean =>
   nameAndAddress(cell) !== null || (/\p{L}/u.test(cell) && !/[@\d]/.test(cell))
@@ -77,7 +99,7 @@ function byContent(known: Columns, rows: readonly Row[]): Columns {
     columns.splice(name, isSplit ? 2 : 1, ...(isSplit ? (['first', 'last'] as const) : (['name'] as const)))
   }
   // Beside headings that are understood, an address under another one may be anybody's.
-  const email = columns.includes('email') || hasName(known) ? -1 : find((cell) => addressIn(cell) !== null)
+  const email = columns.includes('email') || hasName(known) ? -1 : find(isAddressLike)
   if (email !== -1) columns[email] = 'email'
   if (known.length === 0 && name === 1 && mostly(0, (cell) => /^\p{L}{0,3}-?\d{1,8}$/u.test(cell)))
     columns[0] = 'number'
@@ -91,7 +113,7 @@ const filledOf = ({ cells }: Row): number => cells.filter((cell) => cell !== '')
 
 /** The place of the header in a sample, or -1. */
 function headerIn(sample: readonly Row[]): number {
-  const addressAt = ({ cells }: Row): number => cells.findIndex((cell) => addressIn(cell) !== null)
+  const addressAt = ({ cells }: Row): number => cells.findIndex(isAddressLike)
   const first = sample.findIndex((row) => addressAt(row) !== -1)
   const [known] = sample
     .map((row, index) => ({
@@ -113,12 +135,12 @@ function headerIn(sample: readonly Row[]): number {
 }
 
 /** Guesses the header row and what each column holds. */
-export function guessLayout({ rows }: Sheet): Layout {
-  const sample = sampleOf(rows)
+export function guessLayout(sheet: Sheet): Layout {
+  const sample = sampleOf(sheet.rows)
   const index = headerIn(sample)
   const [header, below] = [sample[index], sample.slice(index + 1)]
   if (header) {
-    const columns = byContent(byHeadings(header.cells, below), below).slice(0, header.cells.length)
+    const columns = byContent(byHeadings(sheet, header.cells, below), below).slice(0, header.cells.length)
     return { header: header.at, start: header.at + 1, columns }
   }
   // Single cells at the top, with an empty row below them, are a title.
@@ -135,11 +157,13 @@ export function guessLayout({ rows }: Sheet): Layout {
   }
 }
 
-/** The sheet that looks most like a list of members; of equals, the first. */
+/** The sheet that the workbook opens with, if that is a list. Else the visible one that looks most like one. */
 export function likeliestSheet(sheets: readonly Sheet[]): number {
   const scores = sheets.map((sheet) => {
     const { header, columns } = guessLayout(sheet)
-    return hasName(columns) ? 1 + Number(header !== null) + Number(columns.includes('email')) : 0
+    const signs = hasName(columns) ? 1 + Number(header !== null) + Number(columns.includes('email')) : 0
+    if (sheet.look?.isHidden) return signs / 4
+    return sheet.look?.isActive && signs > 0 ? signs + (signs > 1 ? 2 : 0.5) : signs
   })
-  return Math.max(0, scores.indexOf(Math.max(...scores)))
+  return scores.reduce((best, score, at) => (score > (scores[best] ?? 0) ? at : best), 0)
 }

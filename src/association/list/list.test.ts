@@ -1,52 +1,24 @@
 import assert from 'node:assert/strict'
-import { readFileSync } from 'node:fs'
 import { suite, test } from 'node:test'
 import { strToU8, unzipSync, zipSync } from 'fflate'
-import { guessLayout, likeliestSheet } from './layout.ts'
-import { readList } from './list.ts'
-import { ListError } from './remark.ts'
-import { readSheets } from './sheets.ts'
-import type { Choices } from './types.ts'
-
-const fileOf = (name: string) => readFileSync(new URL(`../../../test/files/members/${name}`, import.meta.url))
-
-async function read(content: string | Uint8Array, choices: Choices = {}) {
-  const sheets = await readSheets(typeof content === 'string' ? strToU8(content) : content)
-  const sheet = sheets[likeliestSheet(sheets)]!
-  return readList(sheet, guessLayout(sheet), choices, '2026-06-15')
-}
-
-const column = async (content: string, field: string, choices?: Choices) =>
-  (await read(content, choices)).members.map((member) => (member as Record<string, unknown>)[field])
-
-const remarks = async (content: string) =>
-  (await read(content)).remarks.map(({ code, values }) =>
-    `${code} ${values['rows'] ?? values['word'] ?? ''}`.trim(),
-  )
-
-const refused = (content: string | Uint8Array, code: string, values?: object) =>
-  assert.rejects(read(content), (error) => {
-    assert.ok(error instanceof ListError, String(error))
-    assert.deepEqual(error.remark, { code, values: values ?? error.remark.values })
-    return true
-  })
+import { column, fileOf, read, refused, remarks } from '../../../test/support/lists.ts'
 
 suite('lists as programs export them', () => {
   const expected: Record<string, { note: string; members?: Record<string, unknown>[] }> = JSON.parse(
     fileOf('expected.json').toString(),
   )
   for (const [name, { note, members }] of Object.entries(expected))
-    test(`${name}: ${note}`, async () => {
-      if (!members) return await refused(fileOf(name), 'numberTwice', { first: 2, second: 3, number: '7' })
+    test(`${name}: ${note}`, () => {
+      if (!members) return refused(fileOf(name), 'numberTwice', { first: 2, second: 3, number: '7' })
       const fields = Object.keys(members[0]!)
-      const got = (await read(fileOf(name))).members.map((one) =>
+      const got = read(fileOf(name)).members.map((one) =>
         Object.fromEntries(fields.map((field) => [field, (one as Record<string, unknown>)[field] ?? null])),
       )
       assert.deepEqual(got, members)
     })
 })
 
-test('headings are understood beside their decoys', async () => {
+test('headings are understood beside their decoys', () => {
   for (const content of [
     'User ID,First name,Last name,Member bundle ID or email,Email,Emails disabled,Archived,Membership enabled,Renewal due\n7,Åsa,Berg,x@example.org,asa@example.org,No,No,Yes,2019-01-01',
     'title,first_name,last_name,email,member_number,number,is_active,default_password\nDr,Åsa,Berg,asa@example.org,7,99,1,secret',
@@ -56,7 +28,7 @@ test('headings are understood beside their decoys', async () => {
     '7\tÅsa\tBerg\tasa@example.org',
     'Numero;Nimi;Sähköposti\n7;Åsa Berg;asa@example.org',
   ]) {
-    const [{ number, name, email, entitled } = {}, ...others] = (await read(content)).members
+    const [{ number, name, email, entitled } = {}, ...others] = read(content).members
     assert.deepEqual(
       [number, name, email, entitled, others],
       ['7', 'Åsa Berg', 'asa@example.org', true, []],
@@ -65,31 +37,25 @@ test('headings are understood beside their decoys', async () => {
   }
 })
 
-test('names alone, or with addresses as a mail program copies them, are a list', async () => {
-  assert.deepEqual(await column('Åsa Berg\nBo Ek\n', 'name'), ['Åsa Berg', 'Bo Ek'])
-  assert.deepEqual(await column('Name\nBerg, Åsa\nEk, Bo\n', 'name'), ['Berg, Åsa', 'Ek, Bo'])
-  assert.deepEqual(await column('Åsa Berg <asa@example.org>\nBo Ek <bo@example.org>', 'email'), [
+test('names alone, or with addresses as a mail program copies them, are a list', () => {
+  assert.deepEqual(column('Åsa Berg\nBo Ek\n', 'name'), ['Åsa Berg', 'Bo Ek'])
+  assert.deepEqual(column('Name\nBerg, Åsa\nEk, Bo\n', 'name'), ['Berg, Åsa', 'Ek, Bo'])
+  assert.deepEqual(column('Åsa Berg <asa@example.org>\nBo Ek <bo@example.org>', 'email'), [
     'asa@example.org',
     'bo@example.org',
   ])
-  assert.deepEqual(await column('Nimi;Sähköposti\nÅsa Berg;asa@example.org\nBo Ek;', 'name'), [
-    'Åsa Berg',
-    'Bo Ek',
-  ])
+  assert.deepEqual(column('Nimi;Sähköposti\nÅsa Berg;asa@example.org\nBo Ek;', 'name'), ['Åsa Berg', 'Bo Ek'])
 })
 
-test('a title above a list without headings is no member', async () => {
-  assert.deepEqual(await remarks('Rowing Club\n\nBo Ek\t\nÅsa Berg\tasa@example.org'), [
-    'noHeader',
-    'skipped 1',
-  ])
+test('a title above a list without headings is no member', () => {
+  assert.deepEqual(remarks('Rowing Club\n\nBo Ek\t\nÅsa Berg\tasa@example.org'), ['noHeader', 'skipped 1'])
 })
 
-test('whatever is left out, joined or odd is remarked with its rows', async () => {
+test('whatever is left out, joined or odd is remarked with its rows', () => {
   const list =
     'no;name;email;status\n1;Åsa;anna berg@example.org;aktiv\nno;name;email;status\n2;Bo;;passiv\n2;Bo;;passiv\n3;Bo;;aktiv\n4;?ukasz;;aktiv\n;Total: 4;;'
-  assert.deepEqual(await column(list, 'name'), ['Åsa', 'Bo', 'Bo', '?ukasz'])
-  assert.deepEqual(await remarks(list), [
+  assert.deepEqual(column(list, 'name'), ['Åsa', 'Bo', 'Bo', '?ukasz'])
+  assert.deepEqual(remarks(list), [
     'skipped 3, 8',
     'badAddress 2',
     'damagedLetters 7',
@@ -97,10 +63,10 @@ test('whatever is left out, joined or odd is remarked with its rows', async () =
     'doubles 4, 6',
     'unknownStatus passiv',
   ])
-  assert.deepEqual(await column(list, 'entitled', { statuses: { passiv: false } }), [true, false, true, true])
+  assert.deepEqual(column(list, 'entitled', { statuses: { passiv: false } }), [true, false, true, true])
 })
 
-test('an end date takes the vote once it has passed, however it is written', async () => {
+test('an end date takes the vote once it has passed, however it is written', () => {
   const list = (...dates: string[]) =>
     `name;Austritt\n${dates.map((date, at) => `M${'a'.repeat(at)};${date}`).join('\n')}`
   for (const date of [
@@ -115,74 +81,202 @@ test('an end date takes the vote once it has passed, however it is written', asy
     'Dec 31, 2025',
     '31. Dezember 2025',
   ])
-    assert.deepEqual(await column(list(date), 'left'), ['2025-12-31'], date)
-  assert.deepEqual(await column(list('14.6.2026', '15.6.2026', '', '0000-00-00', 'ja'), 'entitled'), [
+    assert.deepEqual(column(list(date), 'left'), ['2025-12-31'], date)
+  assert.deepEqual(column(list('14.6.2026', '15.6.2026', '', '0000-00-00', 'ja'), 'entitled'), [
     false,
     true,
     true,
     true,
     false,
   ])
-  await refused(list('02/09/2026'), 'whichDateOrder', { row: 2, value: '02/09/2026' })
-  assert.deepEqual(await column(list('02/09/2026'), 'entitled', { dates: 'mdy' }), [false])
-  assert.deepEqual(await column(list('02/09/2026', '13/01/2020'), 'entitled'), [true, false])
-  await refused(list('31.02.2020'), 'badDate', { row: 2, value: '31.02.2020' })
-  assert.deepEqual(await column('name,End date,Status\nBo,2026-06-01,Grace', 'entitled'), [true])
+  refused(list('02/09/2026'), 'whichDateOrder', { row: 2, value: '02/09/2026' })
+  assert.deepEqual(column(list('02/09/2026'), 'entitled', { dates: 'mdy' }), [false])
+  assert.deepEqual(column(list('02/09/2026', '13/01/2020'), 'entitled'), [true, false])
+  refused(list('31.02.2020'), 'badDate', { row: 2, value: '31.02.2020' })
+  assert.deepEqual(column('name,End date,Status\nBo,2026-06-01,Grace', 'entitled'), [true])
 })
 
-test('weights are exact, and an ambiguous one is asked about', async () => {
+test('weights are exact, and an ambiguous one is asked about', () => {
   const list = (...weights: string[]) =>
     `name;Anteile\n${weights.map((one, at) => `M${'a'.repeat(at)};${one}`).join('\n')}`
-  assert.deepEqual(await column(list('1.087,50', '1.234', '0,000001', '12 %', "1'000"), 'weight'), [
+  assert.deepEqual(column(list('1.087,50', '1.234', '0,000001', '12 %', "1'000"), 'weight'), [
     '1087.5',
     '1234',
     '0.000001',
     '12',
     '1000',
   ])
-  assert.deepEqual(await column(list('412/1000', '588/1000'), 'weight'), ['412', '588'])
-  await refused(list('1.234', '5'), 'whichDecimalMark', { row: 2, value: '1.234' })
-  assert.deepEqual(await column(list('1.234'), 'weight', { decimal: '.' }), ['1.234'])
+  assert.deepEqual(column(list('412/1000', '588/1000'), 'weight'), ['412', '588'])
+  refused(list('1.234', '5'), 'whichDecimalMark', { row: 2, value: '1.234' })
+  assert.deepEqual(column(list('1.234'), 'weight', { decimal: '.' }), ['1.234'])
   for (const wrong of ['-1', 'many', '', '0.0000001', '1e3', '1/3', '1 2'])
-    await refused(list('2', wrong), 'badWeight', { row: 3, value: wrong })
+    refused(list('2', wrong), 'badWeight', { row: 3, value: wrong })
 })
 
-test('a list that cannot be read rightly is refused with its row', async () => {
-  await refused('name,email\nBerg, Åsa,asa@example.org\nBo,bo@example.org', 'tooManyCells', {
+test('a list that cannot be read rightly is refused with its row', () => {
+  refused('name,email\nBerg, Åsa,asa@example.org\nBo,bo@example.org', 'tooManyCells', {
     row: 2,
     delimiter: ',',
   })
-  await refused('name,email\nBo,bo@example.org\n"Åsa,asa@example.org\nCy,', 'openQuote', { row: 3 })
-  await refused('name,email\nBo,\n,asa@example.org', 'noName', { row: 3 })
-  await refused('number;name\n1,23457E+11;Bo', 'numberRounded')
-  await refused('name,May vote\nBo,perhaps', 'notYesOrNo')
-  await refused('email\nbo@example.org', 'noNames')
-  for (const empty of ['', '\n;;\n', 'name,email\n']) await refused(empty, 'emptyList')
+  refused('name,email\nBo,bo@example.org\n"Åsa,asa@example.org\nCy,', 'openQuote', { row: 3 })
+  refused('name,email\nBo,\n,asa@example.org', 'noName', { row: 3 })
+  refused('number;name\n1,23457E+11;Bo', 'numberRounded')
+  refused('name,May vote\nBo,perhaps', 'notYesOrNo')
+  refused('email\nbo@example.org', 'noNames')
+  for (const empty of ['', '\n;;\n', 'name,email\n']) refused(empty, 'emptyList')
   for (const other of [
     '%PDF-1.7',
     '<table><tr><td>Bo',
     'BEGIN:VCARD',
     zipSync({ 'content.xml': strToU8('<a/>') }),
   ])
-    await refused(other, 'notAList')
-  await refused(fileOf('club.xlsx').subarray(0, 3000), 'brokenWorkbook')
+    refused(other, 'notAList')
+  refused(fileOf('club.xlsx').subarray(0, 3000), 'brokenWorkbook')
 })
 
-test('a file past a limit is refused', async () => {
-  await refused(new Uint8Array(10 * 2 ** 20 + 1), 'fileTooLarge')
-  await refused(`name\n${'Bo\n'.repeat(100_001)}`, 'tooMany')
+test('a file past a limit is refused', () => {
+  refused(new Uint8Array(10 * 2 ** 20 + 1), 'fileTooLarge')
+  refused(`name\n${'Bo\n'.repeat(100_001)}`, 'tooMany')
   const files = unzipSync(fileOf('club.xlsx'))
   const sheet = Buffer.from(files['xl/worksheets/sheet1.xml']!).toString()
   const far = sheet.replace(
     '</sheetData>',
     '<row r="1048576"><c r="XFD1048576"><v>1</v></c></row></sheetData>',
   )
-  await refused(zipSync({ ...files, 'xl/worksheets/sheet1.xml': strToU8(far) }), 'sheetTooLarge')
+  refused(zipSync({ ...files, 'xl/worksheets/sheet1.xml': strToU8(far) }), 'sheetTooLarge')
 })
 
-test('a terminal’s colours are no part of a name, and their semicolons part no cells', async () => {
+test('a terminal’s colours are no part of a name, and their semicolons part no cells', () => {
   const list =
     '\u001b[1mName\u001b[m;E-mail\n\u001b[1;31mAda Berg\u001b(B\u001b[0m\u001b[K;ada@example.org\nBen [2m] Lind;'
-  assert.deepEqual(await column(list, 'name'), ['Ada Berg', 'Ben [2m] Lind'])
-  assert.equal((await column(list, 'email'))[0], 'ada@example.org')
+  assert.deepEqual(column(list, 'name'), ['Ada Berg', 'Ben [2m] Lind'])
+  assert.equal(column(list, 'email')[0], 'ada@example.org')
+})
+
+test('a damaged address is named, and no piece of it is taken', () => {
+  assert.deepEqual(column(fileOf('address-slips.csv'), 'email'), [null, null])
+  assert.deepEqual(remarks(fileOf('address-slips.csv')), ['badAddress 2, 3'])
+  const list = (cell: string) => `Name\tE-mail\nAnna Berg\t${cell}`
+  for (const slip of [
+    'anna;berg@example.org',
+    'anna, berg@example.org',
+    'anna<berg@example.org',
+    'anna(berg@example.org',
+    'anna@mail.example org',
+    'anna@mail.example;org',
+    'anna..berg@example.org',
+    'anna@example,org; bo@example.org',
+    'anna@mail.example,org, bo@example.org',
+    'Anna <anna,berg@example.org>',
+    'anna@berg@example.org',
+    'anna(at)example.org',
+  ])
+    assert.deepEqual([column(list(slip), 'email'), remarks(list(slip))], [[null], ['badAddress 2']], slip)
+  for (const sound of [
+    'anna@example.org;',
+    'anna@example.org, bo@example.org',
+    'anna@example.org bo@example.org',
+    'anna@example.org und bo@example.org',
+    'anna@example.org / bo@example.org',
+    'anna@example.org (privat)',
+    'Berg, Anna <anna@example.org>; Lind, Bo <bo@example.org>',
+    'Anna Berg (anna@example.org)',
+    'anna@example.org<mailto:anna@example.org>',
+  ])
+    assert.deepEqual([column(list(sound), 'email'), remarks(list(sound))], [['anna@example.org'], []], sound)
+  refused('Name,Email,Phone\nAnna Berg,anna@example.org,\nBo Lind,bo@mail.example,org,', 'tooManyCells')
+  refused('Anna Berg,anna@example.org\nBo Lind,bo@mail.example,org', 'tooManyCells')
+  assert.deepEqual(column('Name,Email,May vote\nBo Lind,bo@example.org,yes,', 'email'), ['bo@example.org'])
+})
+
+test('a member’s second address counts where the first is missing, and somebody else’s does not', () => {
+  const list = 'Name,Work email,Home email,Spouse email\nAnna,w@x.org,h@x.org,\nBo,,b@x.org,\nCy,,,s@x.org'
+  assert.deepEqual(column(list, 'email'), ['w@x.org', 'b@x.org', null])
+  assert.deepEqual(column('Name;E-Mail 2;E-Mail\nAnna;two@x.org;one@x.org', 'email'), ['one@x.org'])
+})
+
+test('the number of a phone or a house is no member number, and "true" is no firm', () => {
+  assert.deepEqual(column(fileOf('phone-heading.csv'), 'number'), [undefined, undefined])
+  for (const list of [
+    'Name;Straße;Nr.\nAnna Berg;Am Hang;4\nBo Berg;Am Hang;4',
+    'Naam;Laan;Nr\nAnna Berg;Dijk;4\nBo Berg;Dijk;4',
+    'Numéro;Nom\n06 12 34 56 78;Anna Berg\n06 12 34 56 78;Bo Berg',
+  ])
+    assert.deepEqual(column(list, 'number'), [undefined, undefined], list)
+  const firms = 'first_name,last_name,company,company_name\n,,true,Boats Ltd\nBo,Lind,false,'
+  assert.deepEqual(column(firms, 'name'), ['Boats Ltd', 'Bo Lind'])
+})
+
+test('shares are found by their usual headings, and fractions get one denominator', () => {
+  assert.deepEqual(column(fileOf('shares-heading.csv'), 'weight'), ['12.55', '87.45'])
+  for (const heading of ['Cuota de participación', 'Tantièmes généraux', 'Percentage Interest', 'Breukdeel'])
+    assert.deepEqual(column(`Name;${heading}\nAnna;40\nBo;60`, 'weight'), ['40', '60'], heading)
+  assert.deepEqual(column(fileOf('fractions.csv'), 'weight'), ['1', '2', '1'])
+  assert.deepEqual(remarks(fileOf('fractions.csv')), ['sharesScaled 4'])
+  const list = (...shares: string[]) =>
+    `name;email;share\n${shares.map((one, at) => `M${at};m@x.org;${one}`).join('\n')}`
+  for (const [shares, weights, remark] of [
+    [['⅓', '1/6', '12,5/25'], ['50', '25', '75'], ['sharesScaled 150']],
+    [['412/1.000', '588 / 1000e'], ['412', '588'], []],
+    [['0,333333333', '0,166666667', '0,5'], ['2', '1', '3'], ['sharesScaled 6']],
+    [['0.30000000000000004', '0.7'], ['0.3', '0.7'], []],
+    [['3.14159265358979', '2.71828182845905'], ['3.141593', '2.718282'], ['sharesRounded']],
+  ] as const)
+    assert.deepEqual([column(list(...shares), 'weight'), remarks(list(...shares))], [weights, remark])
+  refused(list('1/0'), 'badWeight')
+  refused(list('1/99991', '1/99989'), 'tooFine', { row: 3, value: '1/99989' })
+})
+
+test('a last day may be a word, a month, or a zero', () => {
+  const list = (...days: string[]) => `name;Paid until\n${days.map((one, at) => `M${at};${one}`).join('\n')}`
+  for (const none of [
+    'Lifetime',
+    'Never',
+    '30.12.1899',
+    '00.01.1900',
+    '1/0/1900',
+    '0001-01-01T00:00:00',
+    '0',
+  ])
+    assert.deepEqual(
+      [column(list(none), 'left'), column(list(none), 'entitled'), remarks(list(none))],
+      [[null], [true], []],
+      none,
+    )
+  assert.deepEqual(column(list('dożywotnio', 'verstorben'), 'entitled'), [true, false])
+  assert.deepEqual(remarks(list('dożywotnio')), ['unknownStatus dożywotnio'])
+  const months = list('Dec-27', 'févr. 2028', '06/2027', '2027-04')
+  assert.deepEqual(column(months, 'left'), ['2027-12-31', '2028-02-29', '2027-06-30', '2027-04-30'])
+  assert.deepEqual(remarks(months), ['monthOnly 2, 3, 4, 5'])
+  refused(list('#BEZUG!'), 'errorCell', { row: 2, column: 'Paid until', value: '#BEZUG!' })
+})
+
+test('names in another encoding than Windows-1252 are remarked, and those in it are not', () => {
+  assert.deepEqual(remarks(fileOf('mac-roman.csv')), ['damagedLetters 2, 3'])
+  const list = (name: string) => Buffer.from(`Name;Email\n${name};a@example.org`, 'latin1')
+  // Łukasz, Dvořák, Wałęsa and Petrović in Windows-1250, Иван in Windows-1251, and the rest in Mac Roman.
+  for (const name of [
+    '\xa3ukasz',
+    'Dvo\xf8\xe1k',
+    'Wa\xb3\xeasa',
+    'Petrovi\xe6',
+    '\xc8\xe2\xe0\xed',
+    'Bj\x9arn',
+    'Mu\x96oz',
+    'Garc\x92a',
+    'Wei\xa7',
+  ])
+    assert.deepEqual(remarks(list(name)), ['damagedLetters 2'], name)
+  for (const name of [
+    'Éloïse Dupré',
+    'MÜLLER',
+    'Åsa Öberg',
+    'Søren Bæk',
+    'João Gonçalves',
+    'Mª Muñoz',
+    'O\x92Brien',
+    'Þórður',
+    'd\x92Arc',
+  ])
+    assert.deepEqual(remarks(list(name)), [], name)
 })

@@ -1,16 +1,42 @@
-import { isMisread } from '../../edge/text-file.ts'
-import { addressIn, cleaned, isNothing, nameAndAddress } from './cells.ts'
+import { asidesOf } from './asides.ts'
+import {
+  addressIn,
+  cleaned,
+  isAddress,
+  isError,
+  isNotAvailable,
+  isNothing,
+  nameAndAddress,
+  unsavedFormula,
+} from './cells.ts'
+import { entriesOf } from './entries.ts'
 import { hasName } from './layout.ts'
-import { limits, ListError, type Remark, shortened, someRows } from './remark.ts'
-import { type Entry, standingsOf, type Status } from './standing.ts'
-import { type Choices, type Layout, type Listed, type Role, roles, type Sheet } from './types.ts'
-import { markOf, readWeight } from './weights.ts'
-import { isTotal } from './words.ts'
+import { hasDamagedLetters } from './letters.ts'
+import { limits, ListError, type Note, type Remark, shortened, someRows } from './remark.ts'
+import { sharesOf } from './shares.ts'
+import { standingsOf, type Status } from './standing.ts'
+import {
+  type Aside,
+  type Choices,
+  type Entry,
+  type Layout,
+  type Listed,
+  placeOf,
+  type Sheet,
+} from './types.ts'
+import { type Question, questionsOf } from './unused.ts'
 
-export type List = Readonly<{ members: Listed[]; remarks: Remark[]; statuses: Status[] }>
+/** A row that may be a member or not, and how it was taken. `Choices.rows` corrects that. */
+export type Borderline = Readonly<{ row: number; name: string; isMember: boolean }>
 
-/** Collects the rows that a remark is about. */
-type Note = (code: Remark['code'], row: number) => void
+export type List = Readonly<{
+  members: Listed[]
+  remarks: Remark[]
+  statuses: Status[]
+  borderline: Borderline[]
+  hiddenRows: number
+  questions: Question[]
+}>
 
 /**
  * Reads the members of a sheet. Whatever is left out, joined or in doubt is in `remarks`. `today` is YYYY-MM-DD.
@@ -23,113 +49,117 @@ export function readList(sheet: Sheet, layout: Layout, choices: Choices, today: 
     throw new ListError(sheet.rows.some((row) => row.some(cleaned)) ? 'noNames' : 'emptyList')
   const noted = new Map<Remark['code'], number[]>()
   const note: Note = (code, row) => void (noted.get(code)?.push(row) ?? noted.set(code, [row]))
-  const entries = entriesOf(sheet, layout, note)
+  const { entries, captions, borderline, hiddenRows } = memberRows(sheet, layout, choices, note)
   if (entries.length === 0) throw new ListError('emptyList')
   if (entries.length > limits.members) throw new ListError('tooMany', { most: limits.members })
-  const { standingOf, statuses } = standingsOf(entries, choices, today)
-  const weightOf = columns.includes('weight') ? weightsOf(entries, choices) : null
-  const listed = entries.map((entry): Listed => {
-    const { row, cells } = entry
-    const written = nameOf(entry)
-    const { name, email: beside } = nameAndAddress(written) ?? { name: written }
-    const [number = ''] = cells('number')
-    if (name.length > limits.name) throw new ListError('nameTooLong', { row, most: limits.name })
-    if (number.length > limits.number) throw new ListError('numberTooLong', { row, most: limits.number })
-    if (/^\d(?:[.,]\d+)?E\+\d+$/i.test(number)) throw new ListError('numberRounded', { row, value: number })
-    if (/[?\ufffd]|\p{Ll}[ŠŸ€†…]/u.test(name) || isMisread(name)) note('damagedLetters', row)
-    const typed = cells('email').filter((cell) => !isNothing(cell))
-    const email = typed.map(addressIn).find((one) => one !== null) ?? beside
-    if (email === undefined && typed.length > 0) note('badAddress', row)
-    const standing = standingOf(entry)
-    if (!standing.entitled) note('withoutVote', row)
-    return {
-      row,
-      name,
-      number: columns.includes('number') ? (isNothing(number) ? null : number) : undefined,
-      email: email ?? (columns.includes('email') ? null : undefined),
-      weight: weightOf?.(entry, standing.entitled),
-      ...standing,
-    }
+  if (!sheet.isOwn) for (const entry of entries) checkCells(entry, sheet, layout, note)
+  const { standingOf, statuses } = standingsOf(entries, choices, { today, note, sheet })
+  const standings = entries.map((entry) => standingOf(entry, captions.get(entry)))
+  const shares = columns.includes('weight')
+    ? sharesOf(entries, choices, (at) => standings[at]?.entitled === true)
+    : null
+  const listed = entries.map((entry, at): Listed => {
+    const { entitled = true, left, isPresumed } = standings[at] ?? {}
+    if (!entitled) note('withoutVote', entry.row)
+    const { name, number, email } = personOf(entry, sheet, note)
+    return { row: entry.row, name, number, email, weight: shares?.weights[at], entitled, left, isPresumed }
   })
   const members = onePerNumber(listed, note)
   noteNamesakes(members, note)
   const unknown = [...statuses.values()].filter(({ isKnown }) => !isKnown).slice(0, 20)
+  const hidden = columns.flatMap((role, at) => (role && sheet.look?.hiddenColumns.has(at) ? at : []))
   const remarks: Remark[] = [
     ...(layout.header === null ? [{ code: 'noHeader', values: {} } as const] : []),
+    ...(sheet.look?.isHidden ? [{ code: 'hiddenSheet', values: {} } as const] : []),
+    ...hidden.map(
+      (at) => ({ code: 'hiddenColumn', values: { column: headingOf(sheet, layout, at) } }) as const,
+    ),
     ...Array.from(noted, ([code, rows]) => ({
       code,
       values: { count: rows.length, rows: someRows(rows.sort((a, b) => a - b)) },
     })),
+    ...(shares?.remarks ?? []),
     ...unknown.map(({ word, count }) => ({ code: 'unknownStatus', values: { word, count } }) as const),
   ]
-  return { members, remarks, statuses: [...statuses.values()] }
+  const questions = questionsOf(sheet, layout, entries, today)
+  return { members, remarks, statuses: [...statuses.values()], borderline, hiddenRows, questions }
 }
 
-function nameOf({ cells }: Entry): string {
-  const parts = [...cells('first'), ...cells('middle'), ...cells('last')].filter(
-    (cell) => !/^[-–—]*$/.test(cell),
-  )
-  return cells('name').filter(Boolean).join(' ') || parts.join(' ') || (cells('organisation')[0] ?? '')
+const headingOf = ({ rows }: Sheet, { header }: Layout, column: number): string =>
+  shortened(cleaned(rows[header ?? -1]?.[column])) || String(column + 1)
+
+type MemberRows = {
+  entries: Entry[]
+  captions: Map<Entry, string>
+  borderline: Borderline[]
+  hiddenRows: number
 }
 
-/** The rows that are members. */
-function entriesOf({ rows, delimiter }: Sheet, { header, start, columns }: Layout, note: Note): Entry[] {
-  const places = new Map(roles.map((role) => [role, columns.flatMap((one, at) => (one === role ? at : []))]))
-  const headings = rows[header ?? -1]
-  const entries: Entry[] = []
-  for (const [at, whole] of rows.entries()) {
-    if (at <= (header ?? -1) || whole.every((cell) => cleaned(cell) === '')) continue
-    const row = at + 1
-    // A list of nothing but names needs no quotes around "Berg, Anna".
-    const line = delimiter !== null && headings?.length === 1 && delimiter === ',' ? [whole.join(',')] : whole
-    const cells = (role: Role): string[] => places.get(role)?.map((column) => cleaned(line[column])) ?? []
-    const entry = { row, cells }
-    const name = nameOf(entry)
-    const hasAddress = (): boolean => line.some((cell) => cell.includes('@'))
-    if (at < start || (headings && line.every((cell, column) => cleaned(cell) === cleaned(headings[column]))))
-      note('skipped', row)
-    else if (name === '' && hasAddress()) throw new ListError('noName', { row })
-    else if (name === '' || (!hasAddress() && isAside(line, name))) note('skipped', row)
-    else if (
-      delimiter !== null &&
-      delimiter !== '\t' &&
-      headings &&
-      line.slice(headings.length).some(cleaned)
-    )
-      throw new ListError('tooManyCells', { row, delimiter })
-    else entries.push(entry)
+/** The rows that are members, each with the caption that it stands under. */
+function memberRows(sheet: Sheet, layout: Layout, choices: Choices, note: Note): MemberRows {
+  const { look, delimiter } = sheet
+  const all = entriesOf(sheet, layout, note)
+  const asides = sheet.isOwn ? new Map<Entry, Aside>() : asidesOf(all, layout, look?.prominentRows)
+  const found: MemberRows = { entries: [], captions: new Map(), borderline: [], hiddenRows: 0 }
+  let caption = ''
+  for (const entry of all) {
+    const { row, name, line } = entry
+    const aside = asides.get(entry)
+    const chosen = name === '' ? false : choices.rows?.[row]
+    const isHidden = look?.hiddenRows.has(row - 1) ?? false
+    const isStruck =
+      look !== undefined && layout.columns.some((role, at) => role && look.struck.has(placeOf(row - 1, at)))
+    const isMember = chosen ?? ((aside ?? 'unsure') === 'unsure' && !(isHidden && choices.skipsHidden))
+    if (isHidden) found.hiddenRows++
+    if (name !== '' && (aside || isStruck)) found.borderline.push({ row, name: shortened(name), isMember })
+    if (!isMember) {
+      note(isHidden ? 'hiddenSkipped' : 'skipped', row)
+      if (aside === 'caption') caption = name || cleaned(line[0]) || caption
+      continue
+    }
+    if (entry.isCut) throw new ListError('tooManyCells', { row, delimiter: delimiter ?? '' })
+    if (isHidden) note('hiddenRow', row)
+    if (isStruck) note('struckOut', row)
+    if (aside === 'unsure' && chosen === undefined) note('perhapsNoMember', row)
+    if (/\p{L}/u.test(caption)) found.captions.set(entry, caption)
+    found.entries.push(entry)
   }
-  return entries
+  return found
 }
 
-/** A sum, a comment or a line such as "Printed 1.12.2026", among the members. */
-const isAside = (line: readonly string[], name: string): boolean =>
-  isTotal(name) ||
-  isTotal(line[0] ?? '') ||
-  (line.filter(cleaned).length === 1 && /^#|^[-=_* ]+$|: |\d[./-]\d\d?[./-]\d/.test(name))
+/** A spreadsheet's error stands for a value that nobody knows. Only an address can be done without. */
+function checkCells({ row, line }: Entry, sheet: Sheet, layout: Layout, note: Note): void {
+  let isMissing = false
+  for (const [at, role] of layout.columns.entries()) {
+    const cell = role === null ? '' : (line[at] ?? '').trim()
+    if (!isError(cell)) continue
+    const about = { row, column: headingOf(sheet, layout, at), value: cell }
+    if (cell === unsavedFormula) throw new ListError('unsavedFormula', about)
+    if (isNotAvailable(cell) && !hasName([role]) && role !== 'middle') isMissing = true
+    else if (role !== 'email') throw new ListError('errorCell', about)
+  }
+  if (isMissing) note('notAvailable', row)
+}
 
-/** One decimal mark holds for the whole column, and shares like 412/1000 need one denominator. */
-function weightsOf(
-  entries: readonly Entry[],
-  choices: Choices,
-): (entry: Entry, entitled: boolean) => string | undefined {
-  const split = ({ cells }: Entry): string[] => (cells('weight')[0] ?? '').split(/ ?\/ ?/)
-  const marks = new Set(entries.map((entry) => markOf(split(entry)[0] ?? '')))
-  const shown = marks.has(',') === marks.has('.') ? undefined : marks.has(',') ? ',' : '.'
-  const [, denominator] = split(
-    entries.find(({ cells }) => !isNothing(cells('weight')[0] ?? '')) ?? (entries[0] as Entry),
-  )
-  return (entry, entitled) => {
-    const [cell = ''] = entry.cells('weight')
-    const about = { row: entry.row, value: shortened(cell) }
-    if (isNothing(cell) && !entitled) return undefined
-    const [count = '', ...below] = split(entry)
-    const own = markOf(count)
-    const mark = own === 'either' ? (choices.decimal ?? shown) : (own ?? '.')
-    if (mark === undefined) throw new ListError('whichDecimalMark', about)
-    const weight = below.join('/') === (denominator ?? '') ? readWeight(count, mark) : null
-    if (weight === null) throw new ListError('badWeight', about)
-    return weight
+/** A field is undefined if the list has no column for it. */
+function personOf(entry: Entry, sheet: Sheet, note: Note): Pick<Listed, 'name' | 'number' | 'email'> {
+  const { row, cells } = entry
+  const [[number], addresses] = [cells('number'), cells('email')]
+  const { name, email: beside } = (!sheet.isOwn && nameAndAddress(entry.name)) || { name: entry.name }
+  if (Array.from(name).length > limits.name) throw new ListError('nameTooLong', { row, most: limits.name })
+  if (Array.from(number ?? '').length > limits.number)
+    throw new ListError('numberTooLong', { row, most: limits.number })
+  if (!sheet.isOwn && /^\d(?:[.,]\d+)?E\+\d+$/i.test(number ?? ''))
+    throw new ListError('numberRounded', { row, value: number ?? '' })
+  if (hasDamagedLetters(name, sheet.isWindows1252 === true)) note('damagedLetters', row)
+  const typed = addresses.find((cell) => !isNothing(cell))
+  const email =
+    typed === undefined ? beside : sheet.isOwn && isAddress(typed) ? typed : (addressIn(typed) ?? beside)
+  if (email === undefined && (typed !== undefined || /<.*@/.test(name))) note('badAddress', row)
+  return {
+    name,
+    number: number !== undefined && (sheet.isOwn ? number === '' : isNothing(number)) ? null : number,
+    email: email ?? (addresses.length > 0 ? null : undefined),
   }
 }
 

@@ -4,6 +4,9 @@ import type { Values } from '../../texts/texts.ts'
 /** What there is to say about a list: a key of the catalogue `members`, and its values. */
 export type Remark = Readonly<{ code: keyof typeof english; values: Values }>
 
+/** Collects the rows that a remark is about. */
+export type Note = (code: Remark['code'], row: number) => void
+
 /** A list cannot be imported as it is. */
 export class ListError extends Error {
   readonly remark: Remark

@@ -18,17 +18,16 @@ export function checkFileSize(bytes: number): void {
  *
  * @throws ListError
  */
-export async function readSheets(bytes: Uint8Array): Promise<Sheet[]> {
+export function readSheets(bytes: Uint8Array): Sheet[] {
   checkFileSize(bytes.length)
-  if (bytes[0] === 0x50 && bytes[1] === 0x4b && bytes[2] === 3) return await readWorkbook(bytes)
-  let text: string
+  if (bytes[0] === 0x50 && bytes[1] === 0x4b && bytes[2] === 3) return readWorkbook(bytes)
   try {
-    text = decodeText(bytes, { maxBytes }).text
+    const { text, encoding } = decodeText(bytes, { maxBytes })
+    return [{ ...sheetOfText(text), isWindows1252: encoding === 'Windows-1252' }]
   } catch (error) {
     if (!(error instanceof FileError)) throw error
     throw new ListError(error.fault === 'encoding' ? 'unknownEncoding' : 'notAList')
   }
-  return [sheetOfText(text)]
 }
 
 /**
@@ -44,12 +43,15 @@ export function sheetOfText(whole: string): Sheet {
   const [hint = '', named] = /^"?sep=(.)"?(?=\r?\n)/.exec(whole) ?? []
   // Colours go first, since they have semicolons.
   const text = withoutColours(whole.slice(hint.length)).replace(/\r\n?/g, '\n')
-  const delimiter = named ?? delimiterOf(text)
+  // A spreadsheet that has saved the file again has dropped the quotes.
+  const isOwn =
+    /^number,name,email,(?:entitled,left(?:,weight)?|link)\n"/.test(text) && !/\n[^"\n]/.test(text)
+  const delimiter = isOwn ? ',' : (named ?? delimiterOf(text))
   const rows: string[][] = []
   let filled = 0
   // A quote opens a cell only as its first character, but people type a space after the comma.
   const tight =
-    delimiter === '\t'
+    delimiter === '\t' || isOwn
       ? text
       : text.replace(
           new RegExp(`([${delimiter.replace(/[\\^\]]/, '\\$&')}]) +"(?=[^"\\n]*" *(?:\\1|$))`, 'gm'),
@@ -67,7 +69,7 @@ export function sheetOfText(whole: string): Sheet {
       rows.push(isEmpty ? emptyRow : data)
     },
   })
-  return { name: '', rows, delimiter }
+  return { name: '', rows, delimiter, isOwn }
 }
 
 const emptyRow: string[] = []

@@ -1,30 +1,32 @@
 import { isNothing } from './cells.ts'
-import { readDate } from './dates.ts'
-import { ListError, shortened } from './remark.ts'
-import type { Choices, Role } from './types.ts'
+import { isZeroDate, readDate, readMonth } from './dates.ts'
+import { ListError, type Note, shortened } from './remark.ts'
+import type { Choices, Entry, Listed, Sheet } from './types.ts'
 import { isFormerStatus, isGrace, isMembersStatus, isNo, isYes } from './words.ts'
-
-/** A member's row: its number from 1, and its cells of a role. */
-export type Entry = Readonly<{ row: number; cells: (role: Role) => readonly string[] }>
 
 /** A word in a column of statuses, how many have it, and whether they may vote. */
 export type Status = { word: string; count: number; entitled: boolean; isKnown: boolean }
 
-export type Standing = Readonly<{ entitled: boolean; left: string | null }>
+export type Standing = Pick<Listed, 'entitled' | 'left' | 'isPresumed'>
 
-/** Tells who may vote, from end dates, statuses and columns of yes and no. `statuses` fills as rows are read. */
+/** Tells who may vote, from end dates, statuses, captions and columns of yes and no. `statuses` fills as rows are read. */
 export function standingsOf(
   entries: readonly Entry[],
   choices: Choices,
-  today: string,
-): { standingOf: (entry: Entry) => Standing; statuses: Map<string, Status> } {
+  { today, note, sheet }: Readonly<{ today: string; note: Note; sheet: Sheet }>,
+): { standingOf: (entry: Entry, caption: string | undefined) => Standing; statuses: Map<string, Status> } {
   const order = choices.dates ?? orderOf(entries)
   const statuses = new Map<string, Status>()
 
-  function endOf(cell: string, row: number): string | null {
-    const { dmy, mdy } = readDate(cell)
+  function endOf(cell: string, row: number): string {
+    const { dmy, mdy } = readDate(cell, sheet.look?.is1904)
     const date = order ? { dmy, mdy }[order] : (dmy ?? mdy)
-    if (date === null) throw new ListError('badDate', { row, value: shortened(cell) })
+    if (date === null) {
+      const month = readMonth(cell)
+      if (month === null) throw new ListError('badDate', { row, value: shortened(cell) })
+      note('monthOnly', row)
+      return month
+    }
     if (order || dmy === mdy || dmy === null || mdy === null) return date
     if (dmy < today !== mdy < today) throw new ListError('whichDateOrder', { row, value: cell })
     // Either way it decides alike; the later day claims the least.
@@ -46,23 +48,38 @@ export function standingsOf(
     return status
   }
 
-  function standingOf({ row, cells }: Entry): Standing {
+  function standingOf({ row, cells }: Entry, caption: string | undefined): Standing {
     const says = (cell: string): boolean => {
       if (isYes(cell)) return true
       if (isNothing(cell) || isNo(cell)) return false
       throw new ListError('notYesOrNo', { row, value: shortened(cell) })
     }
-    const ends = cells('end').filter((cell) => !isNothing(cell) && !isNo(cell))
-    const [left = null] = ends.flatMap((cell) => (isYes(cell) ? [] : (endOf(cell, row) ?? []))).sort()
+    const ends = cells('end').filter(
+      (cell) => !isNothing(cell) && !isNo(cell) && (sheet.isOwn || !isZeroDate(cell)),
+    )
+    // A word in the place of a day, such as "Lifetime" or "resigned", is a status.
+    const isWord = (cell: string): boolean => /^\D*[\p{L}∞]\D*$/u.test(cell)
+    const told = ends.filter((cell) => !isYes(cell))
+    const [left = null] = told.flatMap((cell) => (isWord(cell) ? [] : endOf(cell, row))).sort()
     const words = cells('status').filter((cell) => !isNothing(cell))
     const goesOn = words.some(isGrace)
     const reasons = [
       ends.some(isYes) || (left !== null && left < today && !goesOn),
-      ...words.map((word) => !statusOf(word).entitled),
+      ...[...words, ...told.filter(isWord), ...(caption ? [caption] : [])].map(
+        (word) => !statusOf(word).entitled,
+      ),
       ...cells('former').map(says),
       ...cells('entitled').map((cell) => !says(cell)),
     ]
-    return { entitled: !reasons.includes(true), left: goesOn ? null : left }
+    const entitled = !reasons.includes(true)
+    const isSaid =
+      words.length + cells('former').length + cells('entitled').length > 0 ||
+      cells('end').some((cell) => isNo(cell) && cell !== '0')
+    return {
+      entitled,
+      left: cells('end').length === 0 ? undefined : goesOn ? null : left,
+      isPresumed: (entitled && !isSaid) || undefined,
+    }
   }
 
   return { standingOf, statuses }
@@ -72,6 +89,7 @@ export function standingsOf(
 function orderOf(entries: readonly Entry[]): 'dmy' | 'mdy' | null {
   for (const { cells } of entries)
     for (const cell of cells('end')) {
+      if (isZeroDate(cell)) continue
       const { dmy, mdy } = readDate(cell)
       if ((dmy === null) !== (mdy === null)) return dmy === null ? 'mdy' : 'dmy'
     }

@@ -1,7 +1,33 @@
 export type Rows = readonly (readonly string[])[]
 
-/** `delimiter` is null for a sheet of a workbook. */
-export type Sheet = Readonly<{ name: string; rows: Rows; delimiter: string | null }>
+/** A cell's row and column, both from 0, as one number. */
+export const placeOf = (row: number, column: number): number => row * 20_000 + column
+
+/** How a workbook shows a sheet. `merged` has the places that repeat the cell above, with which they are merged. */
+export type Look = Readonly<{
+  isActive: boolean
+  isHidden: boolean
+  /** Days are counted from 1904, not from 1900. */
+  is1904: boolean
+  hiddenRows: ReadonlySet<number>
+  hiddenColumns: ReadonlySet<number>
+  struck: ReadonlySet<number>
+  merged: ReadonlySet<number>
+  /** The rows with a cell that is bold, or merged across columns. */
+  prominentRows: ReadonlySet<number>
+}>
+
+export type Sheet = Readonly<{
+  name: string
+  rows: Rows
+  /** Null for a sheet of a workbook, which has a `look`. */
+  delimiter: string | null
+  look?: Look
+  /** The file is not Unicode, so its encoding is a guess. */
+  isWindows1252?: boolean
+  /** Plenum has written it: each row is a member, and each cell means what it says. */
+  isOwn?: boolean
+}>
 
 /**
  * What a column can hold. `organisation` is the name of a member who has no other; `end` is the day of leaving;
@@ -26,11 +52,33 @@ export type Role = (typeof roles)[number]
 /** How a sheet is read. `start` is the index of the first row below the header; a column of null is left out. */
 export type Layout = Readonly<{ header: number | null; start: number; columns: readonly (Role | null)[] }>
 
-/** Answers to what a list leaves open. `statuses` says who may vote, by the word in the list, in lower case. */
+/** A filled row below the header. `row` counts from 1; `cells` gives those of a role, cleaned. */
+export type Entry = Readonly<{
+  row: number
+  line: readonly string[]
+  cells: (role: Role) => readonly string[]
+  name: string
+  hasAddress: boolean
+  /** An empty row parts it from the entry above. */
+  isAfterGap: boolean
+  /** It has more cells than it should. */
+  isCut: boolean
+}>
+
+/** What a row is, if it is no member. `unsure` has one sign of that, which is too little to leave it out. */
+export type Aside = 'sum' | 'caption' | 'comment' | 'unsure'
+
+export type Asides = Map<Entry, Aside>
+
+/** Answers to what a list leaves open. */
 export type Choices = Readonly<{
   dates?: 'dmy' | 'mdy'
   decimal?: ',' | '.'
+  /** Who may vote, by the word in the list, in lower case. */
   statuses?: Readonly<Record<string, boolean>>
+  /** Whether a row is a member, by its number. */
+  rows?: Readonly<Record<string, boolean>>
+  skipsHidden?: boolean
 }>
 
 /** A member as a list has them. A field is absent if the list has no such column; `row` counts from 1. */
@@ -41,5 +89,7 @@ export type Listed = Readonly<{
   email?: string | null | undefined
   weight?: string | undefined
   entitled: boolean
-  left: string | null
+  left?: string | null | undefined
+  /** Nothing in the list says that they may vote. A new member may, and a known one stays as they are. */
+  isPresumed?: boolean | undefined
 }>

@@ -22,7 +22,15 @@ const anyOf = (words: string): RegExp =>
 
 /** Words that only say whose column it is, as in `mitglied_vorname` or `Nom de l'adhérent`. */
 const whose =
-  /\b(?:members?|membership|contact|user|owner|primary|main|mitglieds?|eigentumer|adherente?|membre|coproprietaire|medlem|socio|miembro|lid|of|the|de|du|del|des|la|l|d|s|your|ihr|votre)\b/g
+  /\b(?:members?|membership|contact|user|owner|primary|main|mitglieds?|eigentumer|adherente?|membre|coproprietaire|medlem|socio|miembro|lid|of|the|de|du|del|des|la|l|d|s|your|ihr|votre|as a|als|som|como)\b/g
+
+export const nameRoles = ['name', 'first', 'last', 'organisation'] as const
+
+const mail = '(?:e?mail(?:address|adresse|adres|adress)?|courriel|epost|correo(?:electronico)?)'
+
+/** Words that tell apart the addresses of one person. */
+const place =
+  '(?:work|home|business|office|private?|personal|other|second(?:ary)?|alternat(?:iv)?e|dienstlich|geschaftlich|arbeit|pro(?:fessionnel)?|perso(?:nnel)?|arbete|jobb|hem|trabajo|werk|prive|[2-4])'
 
 /** For each role its headings without spaces, the surest first. */
 const headings: Readonly<Record<Role, readonly RegExp[]>> = {
@@ -47,23 +55,30 @@ const headings: Readonly<Record<Role, readonly RegExp[]>> = {
       'first(?:names?)?|given(?:names?)?|forenames?|christianname|fname|vornamen?|rufname|prenoms?|fornamn|fornavn|tilltalsnamn|voornaam',
     ),
   ],
-  middle: [anyOf('middlename|additionalname|tussenvoegsel|namenszusatz|mellannamn')],
+  middle: [
+    anyOf(
+      'middlename|middlepartname|mittlerernamensteil|partiecentralenom|partecentralnombre|additionalname|tussenvoegsel|namenszusatz|mellannamn',
+    ),
+  ],
   last: [
     anyOf(
       'last(?:name)?|familyname|surname|lname|nachname|familienname|zuname|nomfamille|efternamn|efternavn|etternavn|achternaam|(?:primer|segundo)?apellidos?[12]?|cognome',
     ),
   ],
   organisation: [
-    anyOf('organi[sz]ation(?:name)?|company(?:name)?|firma|firmenname|societe|raisonsociale|foretag|empresa'),
+    anyOf(`organi[sz]a(?:t|c)ion(?:name|ifthereisnoname|fallsohnenamen|adefautnom|omnamnsaknas|sinohaynombre)?
+      company(?:name)?|firma|firmenname|societe|raisonsociale|foretag|empresa`),
   ],
   email: [
     anyOf(`e?mail(?:address|adresse|adres|adress)?1?(?:value)?|(?:adresse)?(?:e?mail|courriel|mel)|adresseelectronique
       epost(?:adress)?|mejl(?:adress)?|correo(?:electronico)?|(?:primare|haupt)email(?:adresse)?`),
+    anyOf(`${place}${mail}|${mail}${place}(?:value)?`),
     /^(?!.*(?:label|type|status|opt|bounce|hold|bundle|konto|holder|disabled|delivery|consent|subscri|newsletter|emergency|notfall|donot)).*(?:email|courriel|epost|correo)/,
   ],
   end: [
     anyOf(`(?:end|expiry|expiration|leaving|exit|resignation|termination|cancellation|death)(?:date)?|date(?:left|leaving|death|resigned)
-      left(?:on|date)?|ends|expires(?:on)?|(?:valid)?until|resigned(?:on)?
+      left(?:on|date)?|ends|expires(?:on)?|(?:valid|paid(?:up)?)?(?:until|through)|resigned(?:on)?
+      lastday|letztertag|dernierjour(?:adhesion)?|sistadag(?:en)?|ultimodia|einddatum|bezahltbis
       austritt(?:sdatum|am)?|ausgetreten(?:am|zum)?|(?:mitgliedschaft)?(?:ende|bis)|sterbe(?:tag|datum)|verstorbenam|gekundigtzum
       (?:date)?(?:fin(?:adhesion)?|sortie|depart|radiation|demission|deces)
       uttrade(?:sdatum)?|uttradd|slutdatum|(?:fecha)?baja`),
@@ -72,22 +87,29 @@ const headings: Readonly<Record<Role, readonly RegExp[]>> = {
     anyOf('(?:mitglieds|mitgliedschafts|medlems)?status|statut(?:commande|adhesion)?|estado|situacion'),
   ],
   entitled: [
-    anyOf(`entitled(?:tovote)?|(?:may|can)vote|voting(?:rights?)?|eligible(?:tovote)?|isactive|enabled|active
+    anyOf(`entitled(?:tovote)?|(?:may|can)vote|aledroitvote|farrosta|tienederechoavoto|stemgerechtigd|stemrecht|voting(?:rights?)?|eligible(?:tovote)?|isactive|enabled|active
       stimmberechtigt|stimmrecht|droitvote|votant|rostberattigad|rostratt|derechoavoto|puedevotar`),
   ],
   former: [
-    anyOf('archived|deceased|isdeceased|former|inactive|ehemalig|verstorben|archiviert|radie|avliden'),
+    anyOf(`archived|deceased|isdeceased|former|inactive|hasleft|ehemalig|verstorben|archiviert|ausgeschieden
+      radie|aquitte|avliden|harslutat|debaja`),
   ],
   weight: [
     anyOf(`(?:vote|voting)?weight|shares?|votes|numbervotes|stimm(?:en)?gewicht|gewicht|stimmen(?:zahl|anzahl)?|anzahlstimmen|(?:stimm|miteigentums)?anteile?|mea
-      tantiemes?|milliemes?|(?:nombre)?voix|quotepart|poids|andel(?:stal|ar)?|(?:antal)?roster|rostetal|coeficiente|peso|votos`),
+      tantiemes?|milliemes?|(?:nombre)?voix|quotepart|poids|andel(?:stal|ar)?|(?:antal)?roster|rostetal|(?:coeficiente|cuota)participacion|coeficiente|peso|votos
+      (?:tantiemes|milliemes)generaux|percent(?:age)?(?:interest|ownership)|breukdeel|stemmen
+      votesorshares|stimmenoderanteile|voixoutantiemes|rosterellerandelar|votosocuotas`),
   ],
 }
 
-/** The role that a heading names. A lower `doubt` is a surer sign. */
-export function roleOf(heading: string): { role: Role; doubt: number } | null {
+/** A lower `doubt` is a surer sign. */
+export type Named = Readonly<{ role: Role; doubt: number }>
+
+/** The role that a heading names. */
+export function roleOf(heading: string): Named | null {
   if (heading.length > 80 || heading.includes('@')) return null
   const words = plain(heading.replace(/\s*\(.*\)\s*$/, ''))
+  if (/^contact (?:number|no|nr|num|#)$/.test(words)) return null
   for (const form of [words, words.replace(whose, '')].map((one) => one.replaceAll(' ', '')))
     for (const [role, patterns] of Object.entries(headings)) {
       const doubt = patterns.findIndex((pattern) => pattern.test(form))
@@ -96,25 +118,61 @@ export function roleOf(heading: string): { role: Role; doubt: number } | null {
   return null
 }
 
+export const isStreet = (heading: string): boolean =>
+  /\b(?:street|road|rue|voie|calle|via|adresse?|address)\b|(?:stra(?:ss|ß)e|str|straat|gata|gade|vej)\b/.test(
+    plain(heading),
+  )
+
+/** Parts of headings that are too weak to choose a column by, but are a reason to ask about it, or not to. */
+const hints = {
+  vote: /vot|voix|(?<!zu|be)stimm|wahlber|\bstem|\brost|g[lł]os|hlas|\baani|szavaz|eligib/,
+  shares:
+    /share|anteil|tantiem|millie|millesim|quote ?part|quotit|coefic|participa[ct]i|andel|aandeel|breuk|udzia|podil|osuus|fracao|permil|per ?cent|pro[zc]ent|po(?:u)?rcent|ownership|entitlement|weight|gewicht|\b(?:parts|units|mea)\b/,
+  end: /\b(?:until|till?|to|t o m|thru|through|bis|end(?:e|s|ed)?|fin|fine|hasta|tot|ate|jusqu)\b|expir|leav|left|last day|resign|exit|terminat|cancel|lapse|austr[ie]|ausge[st]|kundig|ablauf|sortie|depart\b|quitt|baja|vencim|caduc|uttr|utgar|slut|\beind|opzeg|verval|scaden|cessa|saida|u[dt]meld/,
+  money:
+    /fee|dues|amount|price|cost|balance|donat|beitrag|betrag|kosten|spende|cotis|montant|tarif|avgift|belopp|importe|saldo|discount|rabat|remise/,
+  other:
+    /birth|born|geb|naiss|naci|nasc|fodd|fodel|join|since|start|begin|(?:ein|bei)tritt|seit|entree|inscri|intrad|creat|updat|modif|login|zip|post|plz|phone|tel|mobil|fax|iban|konto|account|year|jahr|annee|news|consent|photo|foto|sepa|mandat|mail|gender|geschlecht|number|nummer|numero|compan|\b(?:dob|age|alter|alta|sexe?|id|n[or]|lot|flat|unit|floor|piso|etage|wohnung)\b/,
+}
+
+export function hintsOf(heading: string): Record<keyof typeof hints, boolean> {
+  const has = (kind: keyof typeof hints): boolean => hints[kind].test(plain(heading.slice(0, 200)))
+  const [shares, money] = [has('shares') || /[%‰]/.test(heading), has('money') || /\p{Sc}/u.test(heading)]
+  return { vote: has('vote'), shares, end: has('end'), money, other: money || has('other') }
+}
+
 const is =
   (words: RegExp) =>
   (cell: string): boolean =>
     words.test(plain(cell).replaceAll(' ', ''))
 
 export const isYes = (cell: string): boolean => /^[✓✔☑]/u.test(cell) || saysYes(cell)
-const saysYes = is(anyOf('y|yes|true|1|x|j|ja|wahr|o|oui|vrai|sant|si|verdadero'))
-export const isNo = is(anyOf('n|no|false|0|nein|falsch|non|faux|nej|falskt|falso'))
+const saysYes = is(anyOf('y|yes|true|1|x|j|ja|wahr|o|oui|vrai|sant|si|verdadero|sim|tak|ano|kylla|igen'))
+export const isNo = is(anyOf('n|no|false|0|nein|falsch|non|faux|nej|falskt|falso|nee|nei|nao|nie|ne|ei|nem'))
 
-export const isMembersStatus = is(
-  anyOf(`new|current|grace|active|member|full|paid|honorary|life|pendingrenewal|pendinglevelchange
-    aktiv|mitglied|ordentlich|ehrenmitglied|actif|valide|ajour|membre|medlem|betald|activ[oa]|alta|socio`),
+/** "Members" as a caption has it, also at the end of a compound. "Van der Leden" is a name. */
+const group =
+  /(?:members|mitglieder|membres|adherents|medlemmar|medlemmer|socios|miembros|(?<!der )leden|owners|eigentumer|proprietaires|propietarios)\b/
+
+export const namesGroup = (cell: string): boolean => group.test(plain(cell))
+
+/** "Former members" says what "former" says. */
+const isStatus =
+  (words: RegExp) =>
+  (cell: string): boolean =>
+    [plain(cell), plain(cell).replace(group, '')].some((form) => words.test(form.replace(/[ \d]/g, '')))
+
+export const isMembersStatus = isStatus(
+  anyOf(`new|current|grace|actives?|members?|full|paid|honorary|life(?:time)?|never|pendingrenewal|pendinglevelchange
+    aktiv[ea]?|mitglied(?:er)?|ordentliche?|ehrenmitglied(?:er)?|unbefristet|actifs?|valide|ajour|membres?|avie
+    medlem(?:mar)?|betald|tillsvidare|activ[oa]s?|alta|socios?|vitalici[oa]`),
 )
 
-export const isFormerStatus = is(
-  anyOf(`expired|cancell?ed|deceased|lapsed|suspended|resigned|former(?:member)?|exmember|left|archived|inactive|terminated|refunded|nonmember
-    ausgetreten|ausgeschieden|ausgeschlossen|ehemalig(?:es?)?(?:mitglied)?|verstorben|inaktiv|keinmitglied
-    annulee?|remboursee?|refusee?|radiee?|demissionnaire|decedee?|ancien(?:ne)?|inacti(?:f|ve)|expiree?
-    uttradd|avslutad|avliden|utesluten|baja|fallecid[oa]|inactiv[oa]`),
+export const isFormerStatus = isStatus(
+  anyOf(`expired|cancell?ed|deceased|lapsed|suspended|resigned|former(?:member)?|ex(?:member)?|past|left|archived|inactive|terminated|refunded|non(?:member|members|voting)
+    ausgetretene?|austritte|ausgeschiedene?|ausgeschlossene?|ehemalig(?:es?)?(?:mitglied)?|verstorbene?|inaktiv[ea]?|keinmitglied
+    annulee?|remboursee?|refusee?|radiee?s?|demissionnaires?|decedee?s?|ancien(?:ne)?s?|inacti(?:f|ve)s?|expiree?
+    uttradda?|avslutade?|avlid(?:en|na)|utesluten|tidigare|foredetta|bajas?|fallecid[oa]s?|inactiv[oa]s?|antigu[oa]s|oud`),
 )
 
 /** In its period of grace a membership goes on, though its end date has passed. */
@@ -125,3 +183,7 @@ export const isTotal = (cell: string): boolean =>
   /^(?:(?:grand )?total|totalt|sum|summe|summa|gesamt|insgesamt|anzahl|antal|count)(?: (?:members|mitglieder))?(?: \d.*)?$|^\d+ (?:members|rows|records|mitglieder|membres|adherents|medlemmar|socios)$/.test(
     plain(cell),
   )
+
+/** Whether "total" or "sum" stands in a cell. It may be a name, as in "Total Energies". */
+export const namesSum = (cell: string): boolean =>
+  /\b(?:sub)?tota{1,2}l[est]{0,2}\b|summ[ae]\b|\b(?:suma?|somme|ergebnis)\b|gesamt/.test(plain(cell))

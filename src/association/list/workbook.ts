@@ -1,91 +1,94 @@
-import { strFromU8, Unzip, UnzipInflate, zipSync } from 'fflate'
-import readXlsxFile from 'read-excel-file/universal'
-import { mib } from '../../edge/text-file.ts'
-import { limits, ListError } from './remark.ts'
+// Reads an xlsx workbook (ECMA-376) as a spreadsheet program shows it. docs/decisions/libraries.md says why no library does.
+import { ListError } from './remark.ts'
 import type { Sheet } from './types.ts'
+import { type Parts, pathOf, unpack } from './workbook-archive.ts'
+import { readSheet } from './workbook-sheet.ts'
+import { readStrings } from './workbook-strings.ts'
+import { readStyles } from './workbook-styles.ts'
+import { decoded, isOn, readXml } from './workbook-xml.ts'
 
-/** Deflate expands at most a thousandfold, so one step cannot go far beyond the limit. */
-const stepBytes = 8192
-
-/** The library fills every sheet up to a rectangle, so a single far cell would take all memory. */
+/** For all sheets together. It bounds the memory, which the size of the file does not. */
 const maxCells = 12_000_000
 
-/** Unpacks the XML of a workbook, and counts the bytes that really come out: an archive's own figures may lie. */
-function unpack(bytes: Uint8Array): Record<string, Uint8Array> {
-  const files: Record<string, Uint8Array> = {}
-  let size = 0
-  const archive = new Unzip((file) => {
-    if (!/\.(?:xml|rels)$/.test(file.name)) return
-    const chunks: Uint8Array[] = []
-    file.ondata = (error, chunk, isLast) => {
-      if (error) throw error
-      size += chunk.length
-      if (size > limits.unpackedMegabytes * mib)
-        throw new ListError('unpackedTooLarge', { megabytes: limits.unpackedMegabytes })
-      chunks.push(chunk)
-      if (isLast) files[file.name] = joined(chunks.splice(0))
-    }
-    file.start()
+/** What a sheet, and a link from one part to another, take of the memory, counted in cells. */
+const [sheetCost, linkCost] = [1000, 100]
+
+type Spend = (cells: number) => void
+type Link = Readonly<{ id: string; kind: string; path: string }>
+type Tab = Readonly<{ name: string; id: string; isHidden: boolean }>
+
+/** The parts that the part `from` refers to. Only these links say where the parts are. */
+function linksOf(parts: Parts, from: string, spend: Spend): Link[] {
+  const links: Link[] = []
+  const path = from.replace(/[^/]*$/, '_rels/$&.rels')
+  if (parts.has(path))
+    readXml(parts, path, {
+      open(name, attributes) {
+        const { Id: id = '', Type: type = '', Target: target = '', TargetMode: mode } = attributes()
+        if (name !== 'Relationship' || mode === 'External') return
+        spend(linkCost)
+        links.push({ id, kind: type.slice(type.lastIndexOf('/') + 1), path: pathOf(decoded(target), from) })
+      },
+    })
+  return links
+}
+
+function readTabs(
+  parts: Parts,
+  path: string,
+  spend: Spend,
+): { tabs: Tab[]; active: number; is1904: boolean } {
+  const tabs: Tab[] = []
+  let active: number | undefined
+  let is1904 = false
+  readXml(parts, path, {
+    open(name, attributes) {
+      const given = attributes()
+      if (name === 'workbookPr') is1904 ||= isOn(given['date1904'])
+      if (name === 'workbookView') active ??= Number(given['activeTab'] ?? 0)
+      if (name !== 'sheet') return
+      spend(sheetCost)
+      const [, id = ''] = Object.entries(given).find(([key]) => key.endsWith(':id')) ?? []
+      tabs.push({ name: decoded(given['name'] ?? ''), id, isHidden: /hidden/i.test(given['state'] ?? '') })
+    },
   })
-  archive.register(UnzipInflate)
-  for (let at = 0; at < bytes.length; at += stepBytes)
-    archive.push(bytes.subarray(at, at + stepBytes), at + stepBytes >= bytes.length)
-  return files
+  return { tabs, active: active ?? 0, is1904 }
 }
 
-function joined(chunks: readonly Uint8Array[]): Uint8Array {
-  const whole = new Uint8Array(chunks.reduce((sum, { length }) => sum + length, 0))
-  let at = 0
-  for (const chunk of chunks) {
-    whole.set(chunk, at)
-    at += chunk.length
+function sheetsOf(parts: Parts): Sheet[] {
+  let cells = 0
+  const spend: Spend = (more) => {
+    if ((cells += more) > maxCells) throw new ListError('sheetTooLarge')
   }
-  return whole
-}
-
-/** How many cells the rectangle around a sheet's values has, or its rows if those are more. */
-function extentOf(xml: string): number {
-  let [rows, columns, lastRow] = [0, 0, 0]
-  for (const [, letters = '', digits, end] of xml.matchAll(/\sr=["']([A-Z]*)(\d+)["'][^<>]*?(\/?)>/g)) {
-    lastRow = Math.max(lastRow, Number(digits))
-    if (letters === '' || end === '/') continue
-    rows = Math.max(rows, Number(digits))
-    columns = Math.max(
-      columns,
-      Array.from(letters).reduce((n, one) => n * 26 + one.charCodeAt(0) - 64, 0),
+  const main =
+    linksOf(parts, '/', spend).find(({ kind }) => kind === 'officeDocument')?.path ?? '/xl/workbook.xml'
+  const { tabs = [], active, is1904 = false } = parts.has(main) ? readTabs(parts, main, spend) : {}
+  if (tabs.length === 0) throw new ListError('notAList')
+  const links = linksOf(parts, main, spend)
+  const pathTo = (wanted: string): string | undefined =>
+    [links.find(({ kind }) => kind === wanted)?.path, pathOf(`${wanted}.xml`, main)].find(
+      (path) => path && parts.has(path),
     )
-  }
-  return Math.max(rows * columns, lastRow * 4)
-}
-
-/** A number as the spreadsheet shows it. A fourth decimal keeps 1.234 from being taken for thousands. */
-function numberText(stored: string): string {
-  const text = String(Number(Number(stored).toPrecision(15)))
-  return /\.\d{3}$/.test(text) ? `${text}0` : text
-}
-
-function cellText(cell: unknown): string {
-  if (cell instanceof Date) return Number.isNaN(cell.getTime()) ? '?' : cell.toISOString().slice(0, 10)
-  return typeof cell === 'string' || typeof cell === 'boolean' ? String(cell) : ''
+  const stylesPath = pathTo('styles')
+  const styles = stylesPath === undefined ? [] : readStyles(parts, stylesPath)
+  const book = { parts, strings: readStrings(parts, pathTo('sharedStrings'), spend), styles, is1904, spend }
+  const byId = new Map(links.map((link) => [link.id, link]))
+  return tabs.flatMap(({ name, id, isHidden }, at) => {
+    const link = byId.get(id)
+    if (!link && id !== '') throw new ListError('brokenWorkbook')
+    // Charts, dialogs and macros have tabs too.
+    if (link?.kind !== 'worksheet') return []
+    const { rows, marks } = readSheet(book, link.path)
+    return { name, rows, delimiter: null, look: { ...marks, is1904, isHidden, isActive: at === active } }
+  })
 }
 
 /** @throws ListError */
-export async function readWorkbook(bytes: Uint8Array): Promise<Sheet[]> {
+export function readWorkbook(bytes: Uint8Array): Sheet[] {
   try {
-    const files = unpack(bytes)
-    const names = Object.keys(files)
-    if (!names.some((name) => name.startsWith('xl/'))) throw new ListError('notAList')
-    const cells = Object.entries(files)
-      .filter(([name]) => !name.endsWith('sharedStrings.xml'))
-      .reduce((sum, [, xml]) => sum + extentOf(strFromU8(xml)), 0)
-    if (cells > maxCells) throw new ListError('sheetTooLarge')
-    // Handed over uncompressed: the library would inflate in a worker, which a page's policy forbids.
-    const sheets = await readXlsxFile(zipSync(files, { level: 0 }).buffer, { parseNumber: numberText })
-    return sheets.map(({ sheet, data }) => ({
-      name: sheet,
-      rows: data.map((row) => row.map(cellText)),
-      delimiter: null,
-    }))
+    const sheets = sheetsOf(unpack(bytes))
+    if (sheets.length === 0) throw new ListError('emptyList')
+    return sheets
   } catch (error) {
     throw error instanceof ListError ? error : new ListError('brokenWorkbook')
   }

@@ -12,7 +12,7 @@ import { guessLayout, likeliestSheet } from '../list/layout.ts'
 import { readList } from '../list/list.ts'
 import { limits, ListError } from '../list/remark.ts'
 import { type Choices, type Listed, type Role, roles } from '../list/types.ts'
-import { planLines, readingLines, remarkLine } from './report.ts'
+import { planLines, questionLines, readingLines, remarkLine } from './report.ts'
 import { importList, planOf, readMembers } from './store.ts'
 import { memberTable } from './table.ts'
 
@@ -45,9 +45,14 @@ const words = (
   },
 })
 
+const isRow = (word: string): boolean => /^[1-9]\d*$/.test(word)
+
 const rowsFlag = (help: string): OwnFlag<string[]> =>
-  words('rows', 'numbers of rows with commas between them, or all', help, (word) =>
-    /^(?:[1-9]\d*|all)$/.test(word),
+  words(
+    'rows',
+    'numbers of rows with commas between them, or all',
+    help,
+    (word) => isRow(word) || word === 'all',
   )
 
 const flags = {
@@ -84,6 +89,18 @@ const flags = {
     'statuses that give no vote',
     (word) => word !== '',
   ),
+  member: words(
+    'rows',
+    'numbers of rows with commas between them',
+    'rows that are members, though they look like sums or captions',
+    isRow,
+  ),
+  'no-member': words(
+    'rows',
+    'numbers of rows with commas between them, or hidden',
+    'rows that are no members',
+    (word) => isRow(word) || word === 'hidden',
+  ),
   same: rowsFlag('doubtful rows that are the member whom they resemble'),
   different: rowsFlag('doubtful rows that are somebody else'),
 }
@@ -103,23 +120,37 @@ function parse([file, ...rest]: readonly string[], given: Readonly<Record<string
       ...(dates ? { dates: dates === 'dmy' ? 'dmy' : 'mdy' } : {}),
       ...(decimal ? { decimal: decimal === 'comma' ? ',' : '.' } : {}),
       statuses: Object.fromEntries(listOf('no-vote').map((word) => [word.toLowerCase(), false])),
+      rows: Object.fromEntries([
+        ...listOf('member').map((row) => [row, true] as const),
+        ...listOf('no-member').map((row) => [row, false] as const),
+      ]),
+      skipsHidden: listOf('no-member').includes('hidden'),
     },
     same: listOf('same'),
     different: listOf('different'),
   }
 }
 
-async function readFile(asked: Asked, today: string): Promise<{ members: Listed[]; lines: string[] }> {
+/** `isOpen`: a question about a column needs an answer. */
+type Read = Readonly<{ members: Listed[]; lines: string[]; isOpen: boolean }>
+
+async function readFile(asked: Asked, today: string): Promise<Read> {
   const bytes = readBytes(asked.file === '-' ? 0 : asked.file, limits.fileMegabytes * mib)
   // Its libraries are loaded only here, not at every start.
-  const sheets = await (await import('../list/sheets.ts')).readSheets(bytes)
+  const sheets = (await import('../list/sheets.ts')).readSheets(bytes)
   const sheet =
     asked.sheet === '' ? sheets[likeliestSheet(sheets)] : sheets.find(({ name }) => name === asked.sheet)
   if (!sheet) throw new ListError('noSuchSheet', { names: sheets.map(({ name }) => name).join(', ') })
   const guessed = guessLayout(sheet)
   const layout = asked.columns.length > 0 ? { ...guessed, columns: asked.columns } : guessed
   const list = readList(sheet, layout, asked.choices, today)
-  return { members: list.members, lines: readingLines(sheets, sheet, layout, list) }
+  // Who names the columns has answered.
+  const questions = asked.columns.length > 0 ? [] : list.questions
+  return {
+    members: list.members,
+    lines: [...readingLines(sheets, sheet, layout, list), ...questionLines(questions, layout)],
+    isOpen: questions.some(({ needsAnswer }) => needsAnswer),
+  }
 }
 
 /** A row that is named counts before "all". */
@@ -137,16 +168,19 @@ function answersOf({ same, different }: Asked, members: readonly Listed[]): Reco
 async function run(sql: Sql, asked: Asked): Promise<Outcome> {
   const file = printable(asked.file)
   try {
-    const { members, lines } = await readFile(asked, todayIn((await readSettings(sql)).zone))
+    const { members, lines, isOpen } = await readFile(asked, todayIn((await readSettings(sql)).zone))
     const request = { members, answers: answersOf(asked, members), keepsOthers: asked.keepsOthers }
-    const { plan, isMade, touched } = asked.isDryRun
-      ? { ...(await planOf(sql, request)), isMade: false }
-      : await sql.begin((tx) => importList(tx, request))
+    const { plan, isMade, touched } =
+      asked.isDryRun || isOpen
+        ? { ...(await planOf(sql, request)), isMade: false }
+        : await sql.begin((tx) => importList(tx, request))
     const end = isMade
       ? 'the list is imported'
       : asked.isDryRun
         ? 'this is a dry run: nothing is changed'
-        : 'nothing is imported: say who the doubtful are, with -same ROWS and -different ROWS (numbers with commas, or all)'
+        : isOpen
+          ? 'nothing is imported: say with -columns what the columns in question hold'
+          : 'nothing is imported: say who the doubtful are, with -same ROWS and -different ROWS (numbers with commas, or all)'
     return {
       text: [...lines, ...touchedLines(touched), ...planLines(plan), end].join('\n'),
       ok: isMade || asked.isDryRun,
@@ -164,7 +198,7 @@ export const importCommand = onOwnDatabase<Asked>({
   name: 'import',
   args: 'FILE',
   help: 'import a list of members (-dry-run)',
-  manual: `Reads a list of members from an xlsx or CSV file, or from standard input if FILE is -, and prints the columns that it used and who is new, changed, gone or doubtful. Those who are gone lose their vote, unless -add is given. The import is whole or not at all; with -dry-run nothing is changed. While a row is doubtful nothing is imported: -same ROWS and -different ROWS say whether those rows are the members whom they resemble. What it has guessed can be corrected: -sheet NAME; -columns with a word for each column (skip, ${roles.join(', ')}); -dates dmy or mdy; -decimal comma or point; -no-vote with the statuses that give no vote.`,
+  manual: `Reads a list of members from an xlsx or CSV file, or from standard input if FILE is -, and prints the columns that it used and who is new, changed, gone or doubtful. Those who are gone lose their vote, unless -add is given. The import is whole or not at all; with -dry-run nothing is changed. While a row is doubtful nothing is imported: -same ROWS and -different ROWS say whether those rows are the members whom they resemble. Nor is anything imported while an unused column very likely holds shares, last days or the right to vote: -columns answers that. What it has guessed can be corrected: -sheet NAME; -columns with a word for each column (skip, ${roles.join(', ')}); -dates dmy or mdy; -decimal comma or point; -no-vote with the statuses that give no vote; -member ROWS and -no-member ROWS for rows that are members or not, and -no-member hidden for all that a workbook hides.`,
   flags,
   parse,
   run,

@@ -21,6 +21,7 @@ export type Preview = Readonly<{
   added: Some<Listed>
   changed: Some<Change>
   gone: Some<Change>
+  voteless: Some<Member>
   /** Those without an answer come first. */
   doubts: Some<Doubt>
   /** The rows of all doubts that have no answer. */

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { read, today } from '../../../test/support/lists.ts'
 import type { Listed } from '../list/types.ts'
-import { type Member, planImport } from './match.ts'
+import { type Known, type Member, planImport } from './match.ts'
 
 type Person = [number: string | null, name: string, email: string | null]
 
@@ -23,7 +24,7 @@ function plan(known: Person[], rows: Person[], answers = {}, keepsOthers = false
     entitled: true,
     left: null,
   }))
-  const { added, changed, gone, freed, doubts } = planImport(members, list, { answers, keepsOthers })
+  const { added, changed, gone, freed, doubts } = planImport(members, list, { answers, keepsOthers, today })
   return [
     ...added.map(({ row }) => `new row ${row}`),
     ...[...changed, ...freed].map(
@@ -91,4 +92,26 @@ test('an addition leaves the others their vote', () => {
   assert.deepEqual(plan([[null, 'Anna Berg', 'a@x.org']], [[null, 'Bo Berg', 'a@x.org']], {}, true), [
     'new row 2',
   ])
+})
+
+test('a column that a list lacks changes nothing, and one that it has decides', () => {
+  const bo = { id: 1, number: null, name: 'Bo', email: null, entitled: false, left: null, weight: '2' }
+  const [barred, gone, hasLeft] = [bo, { ...bo, isUnlisted: true }, { ...bo, left: '2025-01-31' }]
+  const after = (member: Known, list: string) => {
+    const { changed, voteless } = planImport([member], read(list).members, {
+      answers: {},
+      keepsOthers: false,
+      today,
+    })
+    const { entitled, left, weight } = changed[0]?.after ?? member
+    return `${entitled ? 'votes' : voteless.length > 0 ? 'still not' : 'not'} ${left} ${weight}`
+  }
+  assert.equal(after(barred, 'Name\nBo'), 'still not null 2')
+  assert.equal(after(barred, 'Name,Last day\nBo,2099-01-31'), 'still not 2099-01-31 2')
+  assert.equal(after(barred, 'Name,Status\nBo,'), 'still not null 2')
+  assert.equal(after(barred, 'Name,Status\nBo,active'), 'votes null 2')
+  assert.equal(after(hasLeft, 'Name,May vote\nBo,yes'), 'still not 2025-01-31 2')
+  assert.equal(after(hasLeft, 'Name,Last day\nBo,'), 'votes null 2')
+  assert.equal(after(gone, 'Name\nBo'), 'votes null 2')
+  assert.equal(after({ ...bo, entitled: true }, 'Name,Last day\nBo,2025-01-31'), 'not 2025-01-31 2')
 })

@@ -11,6 +11,9 @@ export type Member = Readonly<{
   weight: string
 }>
 
+/** `isUnlisted`: they have no vote only because a list lacked them, so they get it back with the next that has them. */
+export type Known = Member & Readonly<{ isUnlisted?: boolean }>
+
 /** For a doubtful row, by its number: whether it is the member whom it resembles. */
 export type Answers = Readonly<Record<string, boolean>>
 
@@ -22,14 +25,20 @@ export type Doubt = Readonly<{
   isSame: boolean | null
 }>
 
-export type Change = Readonly<{ before: Member; after: Member }>
+export type Change = Readonly<{ before: Known; after: Known }>
 
-/** What an import does. `gone` lose their vote; `freed` only give up a number that somebody else has now. */
+/**
+ * What an import does. `gone` lose their vote; `freed` only give up a number that somebody else has now. `voteless` had
+ * no vote, for a reason that the list has no column for.
+ */
 export type Plan = Readonly<{
   added: Listed[]
   changed: Change[]
   gone: Change[]
   freed: Change[]
+  voteless: Member[]
+  /** The ids of the unlisted whom this list has again, with a vote or without. */
+  relisted: number[]
   doubts: Doubt[]
   unchanged: number
 }>
@@ -54,9 +63,9 @@ const isRenumbered = (listed: Listed, member: Member): boolean =>
 
 /** Compares a list with the members. With `keepsOthers` the list is an addition, and nobody is gone. */
 export function planImport(
-  members: readonly Member[],
+  members: readonly Known[],
   list: readonly Listed[],
-  { answers, keepsOthers }: Readonly<{ answers: Answers; keepsOthers: boolean }>,
+  { answers, keepsOthers, today }: Readonly<{ answers: Answers; keepsOthers: boolean; today: string }>,
 ): Plan {
   const [rows, others] = [new Set(list), new Set(members)]
   const pairs: [Listed, Member][] = []
@@ -111,7 +120,10 @@ export function planImport(
   const numbers = new Set(list.map(numberOf))
   const free = (member: Member): Member =>
     member.number !== null && numbers.has(member.number) ? { ...member, number: null } : member
-  const changes = pairs.map(([listed, before]) => ({ before, after: updated(free(before), listed, before) }))
+  const changes = pairs.map(([listed, before]) => ({
+    before,
+    after: updated(free(before), listed, before, today),
+  }))
   const changed = changes.filter(({ before, after }) => JSON.stringify(before) !== JSON.stringify(after))
   const isGone = ({ entitled }: Member): boolean => entitled && !keepsOthers
   return {
@@ -119,18 +131,23 @@ export function planImport(
     changed,
     gone: [...others]
       .filter(isGone)
-      .map((before) => ({ before, after: { ...free(before), entitled: false } })),
+      .map((before) => ({ before, after: { ...free(before), entitled: false, isUnlisted: true } })),
     freed: [...others]
       .filter((one) => !isGone(one) && free(one) !== one)
       .map((before) => ({ before, after: free(before) })),
+    voteless: changes
+      .filter(({ after }, at) => !after.entitled && pairs[at]?.[0].entitled)
+      .map(({ after }) => after),
+    relisted: pairs.flatMap(([, member]: [Listed, Known]) => (member.isUnlisted ? member.id : [])),
     doubts: doubts.sort((a, b) => a.listed.row - b.listed.row),
     unchanged: changes.length - changed.length,
   }
 }
 
 /** What the list has no column for stays as it is, and so do the zeros that a spreadsheet has dropped. */
-function updated(member: Member, listed: Listed, before: Member): Member {
-  const { name, number, email = member.email, weight = member.weight, entitled, left } = listed
+function updated(member: Known, listed: Listed, before: Member, today: string): Known {
+  const { name, number, email = member.email, weight = member.weight, left = member.left } = listed
+  const entitled = isEntitled(member, listed, left, today)
   const isShortened =
     member.number !== null &&
     digitsOf(listed) === digitsOf(before) &&
@@ -144,4 +161,11 @@ function updated(member: Member, listed: Listed, before: Member): Member {
     entitled,
     left,
   }
+}
+
+function isEntitled(member: Known, listed: Listed, left: string | null, today: string): boolean {
+  const hadLeft = member.left !== null && member.left < today
+  // A last day that has passed decides by itself, for as long as it stands.
+  if (hadLeft && left === member.left) return member.entitled
+  return listed.isPresumed ? member.entitled || hadLeft || member.isUnlisted === true : listed.entitled
 }

@@ -4,8 +4,9 @@ import english from '../../texts/en/members.json' with { type: 'json' }
 import type { List } from '../list/list.ts'
 import type { Remark } from '../list/remark.ts'
 import type { Layout, Sheet } from '../list/types.ts'
+import { type Question, withAnswer } from '../list/unused.ts'
 import type { Plan } from './match.ts'
-import { changeLine, doubtLine, personLine } from './words.ts'
+import { changeLine, doubtLine, personLine, questionLine } from './words.ts'
 
 const t = catalogue('members', english)('en')
 
@@ -18,6 +19,9 @@ const remedies: Partial<Record<Remark['code'], string>> = {
   noHeader: '-columns corrects them.',
   whichDateOrder: 'Give -dates dmy or -dates mdy.',
   whichDecimalMark: 'Give -decimal comma or -decimal point.',
+  hiddenRow: '-no-member hidden leaves hidden rows out.',
+  struckOut: '-no-member ROWS leaves rows out.',
+  perhapsNoMember: '-no-member ROWS leaves rows out.',
   unknownStatus: 'If they may not, name the status with -no-vote.',
 }
 
@@ -45,11 +49,24 @@ export function readingLines(
     `columns: ${columns.flatMap((role, column) => (role ? `${role} = ${nameOf(column)}` : [])).join(', ')}`,
     ...(unused.length > 0 ? [`not used: ${unused.join(', ')}`] : []),
     ...list.remarks.map((remark) => `note: ${remarkLine(remark)}`),
+    ...list.borderline.flatMap(({ row, name, isMember }) =>
+      isMember ? [] : `left out: row ${row}, ${printable(name)} (-member ${row} takes it)`,
+    ),
   ]
 }
 
+const columnsFlag = (columns: Layout['columns']): string =>
+  `-columns ${columns.map((role) => role ?? 'skip').join(',')}`
+
+/** Each question, with the flag for either answer. */
+export const questionLines = (questions: readonly Question[], { columns }: Layout): string[] =>
+  questions.map(
+    (one) =>
+      `question: ${bare(questionLine(one, t))} If so, give ${columnsFlag(withAnswer(columns, one))}; if not, ${columnsFlag(columns)}.`,
+  )
+
 /** Who is new, changed, gone or doubtful, a line each, and their numbers. */
-export function planLines({ added, changed, gone, freed, doubts, unchanged }: Plan): string[] {
+export function planLines({ added, changed, gone, freed, voteless, doubts, unchanged }: Plan): string[] {
   const open = doubts.filter(({ isSame }) => isSame === null)
   const detail = ({ entitled, weight }: Plan['added'][number]): string =>
     (weight === undefined ? '' : `, weight ${weight}`) + (entitled ? '' : ', without a vote')
@@ -57,6 +74,7 @@ export function planLines({ added, changed, gone, freed, doubts, unchanged }: Pl
     ...added.map((one) => `new: ${bare(personLine(one))}${detail(one)}`),
     ...[...changed, ...freed].map((one) => `changed: ${bare(changeLine(one, t))}`),
     ...gone.map(({ before }) => `gone: ${bare(personLine(before))}`),
+    ...voteless.map((one) => `still without a vote: ${bare(personLine(one))}`),
     ...open.map((one) => `doubtful: ${bare(doubtLine(one, t))}`),
     `${added.length} new, ${changed.length + freed.length} changed, ${gone.length} gone, ${open.length} doubtful, ${unchanged} unchanged`,
   ]

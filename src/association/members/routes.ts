@@ -39,7 +39,8 @@ const MemberFields = v.object({
 })
 
 const ListedFields = v.object({
-  ...v.partial(MemberFields, ['number', 'email', 'weight']).entries,
+  ...v.partial(MemberFields, ['number', 'email', 'weight', 'left']).entries,
+  isPresumed: v.optional(v.boolean()),
   row: v.pipe(v.number(), v.safeInteger()),
 })
 
@@ -69,7 +70,7 @@ const maxImportBytes = 24 * mib
 const some = <One>(all: readonly One[]): Some<One> => ({ count: all.length, first: all.slice(0, 100) })
 
 function previewOf(
-  { added, changed, freed, gone, doubts, unchanged }: Plan,
+  { added, changed, freed, gone, voteless, doubts, unchanged }: Plan,
   stamp: string,
   touched: Touched[],
 ): Preview {
@@ -78,6 +79,7 @@ function previewOf(
     added: some(added),
     changed: some([...changed, ...freed]),
     gone: some(gone),
+    voteless: some(voteless),
     // While all fit, an answer does not move its question.
     doubts: some(doubts.length > 100 ? [...open, ...doubts.filter(({ isSame }) => isSame !== null)] : doubts),
     open: open.map(({ listed }) => listed.row),

@@ -3,26 +3,29 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 import type { Touched } from '../data.ts'
 import type { Actor } from '../link-log.ts'
 import { addMembers, giveKeys, lockRoll } from '../roll.ts'
+import { contains } from '../search.ts'
+import { readSettings } from '../settings.ts'
+import { todayIn } from '../list/dates.ts'
 import { logChanges, touchedBy } from '../touched.ts'
 import type { Found, ImportRequest } from './data.ts'
 import { limits, ListError } from '../list/remark.ts'
-import { type Member, type Plan, planImport } from './match.ts'
+import { type Known, type Member, type Plan, planImport } from './match.ts'
 
-const members = (sql: ISql): PendingQuery<Row[]> => sql`
+const members = (sql: ISql, more = sql``): PendingQuery<Row[]> => sql`
   select m.member_id id, m.number, p.fullname as name, m.email, m.entitled, m.left_on::text "left",
-    trim_scale(m.weight)::text weight
+    trim_scale(m.weight)::text weight ${more}
   from plenum.member m join membership_member p on p.user_id = m.member_id`
 
 /** All members, in the order in which they were added. */
-export const readMembers = async (sql: ISql): Promise<Member[]> =>
-  await sql<Member[]>`${members(sql)} order by id`
+export const readMembers = async (sql: ISql): Promise<Known[]> =>
+  await sql<Known[]>`${members(sql, sql`, m.is_unlisted "isUnlisted"`)} order by id`
 
 const pageSize = 50
 
 /** Searches names, numbers and addresses. */
 export async function findMembers(sql: ISql, search: string, skipped: number): Promise<Found> {
   const matching = (): PendingQuery<Row[]> => sql`
-    (${members(sql)}) m where strpos(lower(concat_ws(' ', name, number, email)), lower(${search})) > 0`
+    (${members(sql)}) m where ${contains(sql, sql`concat_ws(' ', name, number, email)`, search)}`
   const page = await sql<
     Member[]
   >`select * from ${matching()} order by not entitled, lower(normalize(name, nfd)), id limit ${pageSize} offset ${skipped}`
@@ -32,16 +35,18 @@ export async function findMembers(sql: ISql, search: string, skipped: number): P
 }
 
 /** Call `giveKeys` before the commit. Returns how many of them exist. */
-export async function updateMembers(tx: ISql, changed: readonly Member[], organiser: Actor): Promise<number> {
+export async function updateMembers(tx: ISql, changed: readonly Known[], organiser: Actor): Promise<number> {
   await logChanges(tx, changed, organiser)
   const { count } = await tx`
     with given as materialized (
       select * from json_to_recordset(${JSON.stringify(changed)}::text::json)
-        as g (id int, number text, name text, email text, entitled boolean, "left" date, weight numeric)),
+        as g (id int, number text, name text, email text, entitled boolean, "left" date, weight numeric,
+          "isUnlisted" boolean)),
     named as (
       update membership_member p set fullname = g.name from given g where p.user_id = g.id and p.fullname <> g.name)
     update plenum.member m
-    set number = g.number, email = g.email, entitled = g.entitled, left_on = g."left", weight = g.weight
+    set number = g.number, email = g.email, entitled = g.entitled, left_on = g."left", weight = g.weight,
+      is_unlisted = not g.entitled and coalesce(g."isUnlisted", m.is_unlisted)
     from given g where m.member_id = g.id`
   return count
 }
@@ -52,7 +57,8 @@ export async function planOf(
   request: ImportRequest,
 ): Promise<{ plan: Plan; stamp: string; touched: Touched[] }> {
   const before = await readMembers(sql)
-  const plan = planImport(before, request.members, request)
+  const today = todayIn((await readSettings(sql)).zone)
+  const plan = planImport(before, request.members, { ...request, today })
   const staying = before.filter(({ entitled }) => entitled).length - plan.gone.length
   if (staying + plan.added.length > limits.members) throw new ListError('tooMany', { most: limits.members })
   const hash = createHash('sha256')
@@ -84,12 +90,13 @@ export async function importList(
   const changed = [...plan.changed, ...plan.gone, ...plan.freed].map(({ after }) => after)
   for (let at = 0; at < changed.length; at += batch)
     await updateMembers(tx, changed.slice(at, at + batch), organiser)
+  await tx`update plenum.member set is_unlisted = false where member_id = any(${plan.relisted}::int[])`
   for (let at = 0; at < plan.added.length; at += batch)
     await addMembers(
       tx,
       plan.added
         .slice(at, at + batch)
-        .map(({ name, number = null, email = null, entitled, left, weight = '1' }) => ({
+        .map(({ name, number = null, email = null, entitled, left = null, weight = '1' }) => ({
           name,
           number,
           email,

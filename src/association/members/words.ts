@@ -1,6 +1,7 @@
 import type english from '../../texts/en/members.json'
 import type { Texts } from '../../texts/texts.ts'
 import type { Listed } from '../list/types.ts'
+import type { Question } from '../list/unused.ts'
 import type { Change, Doubt } from './match.ts'
 
 export type MembersTexts = Texts<typeof english>
@@ -25,3 +26,6 @@ export function changeLine({ before, after }: Change, t: MembersTexts): string {
 
 export const doubtLine = ({ listed, member }: Doubt, t: MembersTexts): string =>
   t('doubt', { row: listed.row, listed: personLine(listed), member: personLine(member) })
+
+export const questionLine = ({ column, heading, examples, role }: Question, t: MembersTexts): string =>
+  `${t('unusedColumn', { column: heading || String(column + 1), examples })} ${t(`holds.${role}`)}`

@@ -23,7 +23,7 @@ export function Chooser({ onRead, children }: Props): JSX.Element {
     file &&
     read(async () => {
       checkFileSize(file.size)
-      return await readSheets(new Uint8Array(await file.arrayBuffer()))
+      return readSheets(new Uint8Array(await file.arrayBuffer()))
     })
   return (
     <section

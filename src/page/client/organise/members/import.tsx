@@ -6,11 +6,13 @@ import { guessLayout, hasName, likeliestSheet } from '../../../../association/li
 import { type List, readList } from '../../../../association/list/list.ts'
 import { ListError } from '../../../../association/list/remark.ts'
 import type { Choices, Sheet } from '../../../../association/list/types.ts'
+import { withAnswer } from '../../../../association/list/unused.ts'
 import type { Answers } from '../../../../association/members/match.ts'
 import { call } from '../api.ts'
 import { Fault, Field } from '../controls.tsx'
 import { Columns } from './columns.tsx'
 import { Changes, Doubts } from './preview.tsx'
+import { Questions, Remarks } from './remarks.tsx'
 import { explainList, t } from './texts.ts'
 
 type Props = {
@@ -71,6 +73,8 @@ function SheetImport({
   const [layout, setLayout] = useState(guessed)
   const [choices, setChoices] = useState<Choices>({})
   const [answers, setAnswers] = useState<Answers>({})
+  // Whoever gives up a column that was guessed has answered for it.
+  const [answered, setAnswered] = useState(() => guessed.columns.flatMap((role, at) => (role ? at : [])))
   const [keepsOthers, setKeepsOthers] = useState(false)
   const [attempt, setAttempt] = useState(0)
   const [fault, setFault] = useState<string | null>(null)
@@ -100,7 +104,10 @@ function SheetImport({
   }, [request])
 
   const preview = request && shown?.preview
-  const isReady = preview && shown?.of === request && preview.open.length === 0 && !isSending
+  const asked =
+    list instanceof ListError ? [] : list.questions.filter(({ column }) => !answered.includes(column))
+  const open = (preview?.open.length ?? 0) + asked.filter(({ needsAnswer }) => needsAnswer).length
+  const isReady = preview && shown?.of === request && open === 0 && !isSending
   async function send(): Promise<void> {
     setFault(null)
     if (!isReady) return setAttempt(attempt + Number(fault !== null))
@@ -128,14 +135,14 @@ function SheetImport({
         isOpen={guessed.header === null || !hasName(guessed.columns)}
         onChange={setLayout}
       />
-      {!(list instanceof ListError) && (
-        <Remarks
-          list={list}
-          onStatus={(word, entitled) =>
-            setChoices({ ...choices, statuses: { ...choices.statuses, [word]: entitled } })
-          }
-        />
-      )}
+      <Questions
+        questions={asked}
+        onAnswer={(question, isUsed) => {
+          setAnswered([...answered, question.column])
+          if (isUsed) setLayout({ ...layout, columns: withAnswer(layout.columns, question) })
+        }}
+      />
+      {!(list instanceof ListError) && <Remarks list={list} choices={choices} onChange={setChoices} />}
       {preview && <Doubts preview={preview} onAnswer={(more) => setAnswers({ ...answers, ...more })} />}
       {preview && <Changes preview={preview} />}
       {!isFirst && request && (
@@ -162,8 +169,8 @@ function SheetImport({
             aria-disabled={!isReady && fault === null}
             onClick={() => void send()}
           >
-            {preview && preview.open.length > 0
-              ? t('questionsOpen', { count: preview.open.length })
+            {open > 0
+              ? t('questionsOpen', { count: open })
               : t('importMembers', { count: request.members.length })}
           </button>
         )}
@@ -171,44 +178,6 @@ function SheetImport({
           {t('cancel')}
         </button>
       </div>
-    </>
-  )
-}
-
-/** More different words than this are no statuses that somebody would tick. */
-const maxStatuses = 20
-
-function Remarks({
-  list,
-  onStatus,
-}: {
-  list: List
-  onStatus: (word: string, entitled: boolean) => void
-}): JSX.Element {
-  return (
-    <>
-      {list.remarks.length > 0 && (
-        <ul class="remarks">
-          {list.remarks.map(({ code, values }, at) => (
-            <li key={at}>{t(code, values)}</li>
-          ))}
-        </ul>
-      )}
-      {list.statuses.length > 0 && (
-        <fieldset>
-          <legend>{t('statuses')}</legend>
-          {list.statuses.slice(0, maxStatuses).map(({ word, count, entitled }) => (
-            <label key={word} class="tick">
-              <input
-                type="checkbox"
-                checked={entitled}
-                onChange={(event) => onStatus(word.toLowerCase(), event.currentTarget.checked)}
-              />
-              {`${word} (${t.number(count)})`}
-            </label>
-          ))}
-        </fieldset>
-      )}
     </>
   )
 }

@@ -51,7 +51,7 @@ export function Doubts({
 
 /** Who loses the vote, who changes, and who is new. */
 export function Changes({ preview }: { preview: Preview }): JSX.Element {
-  const { added, changed, gone, unchanged } = preview
+  const { added, changed, gone, voteless, unchanged } = preview
   const addedLine = (one: (typeof added.first)[number]): string =>
     [personLine(one), one.weight && t('votes', { weight: Number(one.weight) }), !one.entitled && t('noVote')]
       .filter(Boolean)
@@ -69,6 +69,7 @@ export function Changes({ preview }: { preview: Preview }): JSX.Element {
         some={changed}
         lineOf={(one) => changeLine(one, t)}
       />
+      <Group title={t('voteless', { count: voteless.count })} some={voteless} lineOf={personLine} />
       <Group title={t('added', { count: added.count })} some={added} lineOf={addedLine} />
       {unchanged > 0 && <p>{t('unchanged', { count: unchanged })}</p>}
     </>

@@ -1,0 +1,85 @@
+import { unguarded } from '../../edge/csv.ts'
+import { cleaned } from './cells.ts'
+import { limits, ListError, type Note } from './remark.ts'
+import { type Entry, type Layout, placeOf, type Role, roles, type Sheet } from './types.ts'
+import { nameRoles, roleOf } from './words.ts'
+
+/** The columns of each role. Of several with addresses, the one with the surest heading comes first. */
+function placesOf({ rows }: Sheet, { header, columns }: Layout): Record<Role, number[]> {
+  const doubtOf = (column: number): number => roleOf(rows[header ?? -1]?.[column] ?? '')?.doubt ?? 0
+  const places = Object.fromEntries(
+    roles.map((role) => [role, columns.flatMap((one, at) => (one === role ? at : []))]),
+  ) as Record<Role, number[]>
+  places.email.sort((a, b) => doubtOf(a) - doubtOf(b))
+  return places
+}
+
+function nameOf(cells: Entry['cells']): string {
+  const parts = [...cells('first'), ...cells('middle'), ...cells('last')].filter(
+    (cell) => !/^[-–—]*$/.test(cell),
+  )
+  return cells('name').filter(Boolean).join(' ') || parts.join(' ') || (cells('organisation')[0] ?? '')
+}
+
+/** Tells whether a delimiter that was not quoted has cut a cell of a row in two. */
+function cutsOf(
+  { rows, delimiter }: Sheet,
+  { header, start }: Layout,
+  emails: readonly number[],
+): (line: readonly string[]) => boolean {
+  if (delimiter === null || delimiter === '\t') return () => false
+  const width = rows[header ?? -1]?.length ?? Infinity
+  const lengths = rows
+    .slice(start, start + 100)
+    .flatMap(({ length }) => length || [])
+    .sort((a, b) => a - b)
+  const usual = lengths[Math.floor((lengths.length - 1) / 2)] ?? 0
+  // Of "bo@mail.example,org" there remains what looks like an address.
+  const isCutAddress = (line: readonly string[]): boolean =>
+    line.length > Math.max(usual, header === null ? 0 : width) &&
+    emails.some((at) => line[at]?.includes('@') && /^[a-z]{2,4}$/.test(line[at + 1] ?? ''))
+  return (line) => line.slice(width).some(cleaned) || isCutAddress(line)
+}
+
+/**
+ * The filled rows below the header, without repeated headings. Sums and captions are still among them.
+ *
+ * @throws ListError
+ */
+export function entriesOf(sheet: Sheet, layout: Layout, note: Note): Entry[] {
+  const { rows, delimiter, look, isOwn } = sheet
+  const { header, start } = layout
+  const places = placesOf(sheet, layout)
+  const headings = rows[header ?? -1]
+  const textOf = isOwn ? (cell = ''): string => unguarded(cell).replace(/\s+/g, ' ').trim() : cleaned
+  const personal = [...nameRoles, 'weight' as const].flatMap((role) => places[role])
+  const isCut = cutsOf(sheet, layout, places.email)
+  const entries: Entry[] = []
+  let isAfterGap = false
+  for (const [at, whole] of rows.entries()) {
+    if (at <= (header ?? -1)) continue
+    if (whole.every((cell) => textOf(cell) === '')) {
+      isAfterGap = entries.length > 0
+      continue
+    }
+    const row = at + 1
+    // A list of nothing but names needs no quotes around "Berg, Anna".
+    const line = delimiter === ',' && headings?.length === 1 ? [whole.join(',')] : whole
+    const cells = (role: Role): string[] => places[role].map((column) => textOf(line[column]))
+    const name = nameOf(cells)
+    const hasAddress = line.some((cell) => cell.includes('@'))
+    const isMerged = (column: number): boolean => look?.merged.has(placeOf(at, column)) ?? false
+    const isHeader = headings && line.every((cell, column) => cleaned(cell) === cleaned(headings[column]))
+    // A member's second line, as for a long postal address, has nothing of its own that tells who it is.
+    const isSecondLine = personal.some(isMerged) && personal.every((one) => isMerged(one) || !line[one])
+    if (at < start || isHeader || isSecondLine) note('skipped', row)
+    else if (name === '' && hasAddress) throw new ListError('noName', { row })
+    else if (places.weight.some(isMerged)) throw new ListError('mergedWeight', { row })
+    else {
+      entries.push({ row, line, cells, name, hasAddress, isAfterGap, isCut: isCut(line) })
+      isAfterGap = false
+    }
+    if (entries.length > 2 * limits.members) throw new ListError('tooMany', { most: limits.members })
+  }
+  return entries
+}

@@ -1,0 +1,107 @@
+import type { JSX } from 'preact'
+import type { List } from '../../../../association/list/list.ts'
+import type { Choices } from '../../../../association/list/types.ts'
+import type { Question } from '../../../../association/list/unused.ts'
+import { questionLine } from '../../../../association/members/words.ts'
+import { t } from './texts.ts'
+
+/** Asks whether unused columns hold shares, last days or the right to vote. */
+export function Questions({
+  questions,
+  onAnswer,
+}: {
+  questions: readonly Question[]
+  onAnswer: (question: Question, isUsed: boolean) => void
+}): JSX.Element | null {
+  return questions.length === 0 ? null : (
+    <div class="card stack">
+      {questions.map((question) => (
+        <fieldset key={question.column}>
+          <legend class="doubt">{questionLine(question, t)}</legend>
+          <div class="row">
+            {[true, false].map((isUsed) => (
+              <button key={String(isUsed)} type="button" onClick={() => onAnswer(question, isUsed)}>
+                {t(isUsed ? 'useColumn' : 'leaveColumn')}
+              </button>
+            ))}
+          </div>
+        </fieldset>
+      ))}
+    </div>
+  )
+}
+
+/** More different words than this are no statuses that somebody would tick. */
+const maxStatuses = 20
+const maxRows = 200
+
+type Props = { list: List; choices: Choices; onChange: (choices: Choices) => void }
+
+/** What is left out or odd, and the ticks that correct it. */
+export function Remarks({ list, choices, onChange }: Props): JSX.Element {
+  const { remarks, hiddenRows, borderline, statuses } = list
+  return (
+    <>
+      {remarks.length > 0 && (
+        <ul class="remarks">
+          {remarks.map(({ code, values }, at) => (
+            <li key={at}>{t(code, values)}</li>
+          ))}
+        </ul>
+      )}
+      {hiddenRows > 0 && (
+        <Tick
+          label={t('skipHidden')}
+          isOn={choices.skipsHidden === true}
+          onChange={(skipsHidden) => onChange({ ...choices, skipsHidden })}
+        />
+      )}
+      {borderline.length > 0 && (
+        <details class="group" open={borderline.length <= 10}>
+          <summary>{t('borderline')}</summary>
+          {borderline.slice(0, maxRows).map(({ row, name, isMember }) => (
+            <Tick
+              key={row}
+              label={t('rowWith', { row, name })}
+              isOn={isMember}
+              onChange={(isOn) => onChange({ ...choices, rows: { ...choices.rows, [row]: isOn } })}
+            />
+          ))}
+          {borderline.length > maxRows && <p>{t('andMore', { count: borderline.length - maxRows })}</p>}
+        </details>
+      )}
+      {statuses.length > 0 && (
+        <fieldset>
+          <legend>{t('statuses')}</legend>
+          {statuses.slice(0, maxStatuses).map(({ word, count, entitled }) => (
+            <Tick
+              key={word}
+              label={`${word} (${t.number(count)})`}
+              isOn={entitled}
+              onChange={(isOn) =>
+                onChange({ ...choices, statuses: { ...choices.statuses, [word.toLowerCase()]: isOn } })
+              }
+            />
+          ))}
+        </fieldset>
+      )}
+    </>
+  )
+}
+
+function Tick({
+  label,
+  isOn,
+  onChange,
+}: {
+  label: string
+  isOn: boolean
+  onChange: (isOn: boolean) => void
+}): JSX.Element {
+  return (
+    <label class="tick">
+      <input type="checkbox" checked={isOn} onChange={(event) => onChange(event.currentTarget.checked)} />
+      {label}
+    </label>
+  )
+}

@@ -6,13 +6,20 @@ import { openAssociation } from '../support/association.ts'
 import { assertAccessible, launchChromium, noChromium, picture } from '../support/browser.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { currentRuntime } from '../support/server.ts'
+import { rowsOf, workbookOf } from '../support/workbook.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the page is the same on both runtimes')
 
-async function choose(page: Page, name: string): Promise<void> {
+async function choose(page: Page, name: string, buffer?: Buffer): Promise<void> {
   const chooser = page.waitForEvent('filechooser')
   await press(button(page, 'Choose a file'))
-  await (await chooser).setFiles(fileURLToPath(new URL(`../files/members/${name}`, import.meta.url)))
+  await (
+    await chooser
+  ).setFiles(
+    buffer
+      ? { name, mimeType: '', buffer }
+      : fileURLToPath(new URL(`../files/members/${name}`, import.meta.url)),
+  )
 }
 
 suite("the organiser's list of members", { skip }, async () => {
@@ -69,6 +76,34 @@ suite("the organiser's list of members", { skip }, async () => {
       await shot('form')
       await press(button(page, 'Save'))
       await page.getByText('bo@example.org').waitFor()
+    })
+
+  for (const viewport of [smallPhone, laptop])
+    test(`an unused column, a hidden row and a sum are asked about, at ${viewport.width} pixels`, async (t) => {
+      await club.db.sql`truncate auth_user, plenum.member cascade`
+      const page = await club.visit(t, browser, 'members', { viewport })
+      const rows = rowsOf(
+        ['Name', 'E-mail', 'Udziały'],
+        ['Anna Berg', 'anna@example.org', '400'],
+        ['Bo Lind', 'bo@example.org', '350'],
+        ['Cy Dahl', 'cy@example.org', '250'],
+        ['Razem', '', '1000'],
+      ).replace(/<row>(?=<c[^>]*><is><t>Bo Lind)/, '<row hidden="1">')
+      await choose(page, 'owners.xlsx', Buffer.from(workbookOf([rows])))
+      await assertInSight(button(page, '1 question is open', { disabled: true }), button(page, 'Yes, use it'))
+      await page.getByText('Row 3: hidden or filtered out').waitFor()
+      await page.getByText('New: 3').waitFor()
+      await picture(page, `members-question-${viewport.width}`)
+      await assertAccessible(page, 'the questions')
+      await press(button(page, 'Yes, use it'))
+      await press(page.getByRole('checkbox', { name: 'Leave out the hidden rows' }))
+      await page.getByText('New: 2').waitFor()
+      assert.equal(await page.getByRole('checkbox', { name: 'Row 5: Razem' }).isChecked(), false)
+      await picture(page, `members-answered-${viewport.width}`)
+      await press(button(page, 'Import 2 members'))
+      await page.getByText('2 members, of whom 2 may vote.').waitFor()
+      const stored = await club.db.sql`select weight::int from plenum.member order by member_id`.values()
+      assert.deepEqual(stored.flat(), [400, 250])
     })
 
   test('a workbook is read in the browser, where the guess of a column can be corrected', async (t) => {

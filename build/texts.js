@@ -75,7 +75,7 @@ export const translationsInside = {
 
 /** The catalogues whose English file the server's source imports. */
 const onServer = () => {
-  const sources = readdirSync('src', { recursive: true }).filter((file) =>
+  const sources = readdirSync('src', { recursive: true, encoding: 'utf8' }).filter((file) =>
     /^(?!page.client).*(?<!\.test)\.ts$/.test(file),
   )
   const named = sources.flatMap((file) =>

@@ -619,7 +619,7 @@ export function run(usage, names, check) {
     file = positionals.shift()
     need(file, 'a file is needed')
     for (const name of names) {
-      const all = [...(values[name] ?? []), ...positionals.splice(0)]
+      const all = [values[name] ?? [], positionals.splice(0)].flat()
       need(all.length < 2, `more than one ${name}`)
       given[name] = all[0]
     }

@@ -7,10 +7,10 @@ const [, cache] = process.argv.splice(1, 2)
 const [, bundle] = process.argv
 const isCached = existsSync(cache)
 // A script from a cache cannot use import(), and the bundle has just this one.
-process.getBuiltinModule ??= require
+process.builtinForBundle = require
 const source = readFileSync(bundle, 'latin1').replace(
   "(await import('node:module'))",
-  "process.getBuiltinModule('node:module')",
+  "process.builtinForBundle('node:module')",
 )
 const script = new Script(source, {
   filename: bundle,

@@ -149,6 +149,7 @@ export class Resender {
       case 'meeting':
       case 'earlier':
       case 'here':
+      case 'asleep':
       case 'absent':
       case 'present':
       case 'assembly':

@@ -165,6 +165,7 @@ export class StockPage {
       case 'pollend':
       case 'earlier':
       case 'here':
+      case 'asleep':
       case 'absent':
       case 'present':
       case 'assembly':

@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { rankedMethods } from '../../src/counting/ranked-methods.ts'
 import { runPlenum } from '../support/server.ts'
+import { rowsOf, workbookOf } from '../support/workbook.ts'
 
 const folder = await mkdtemp(join(tmpdir(), 'plenum-count-'))
 after(() => rm(folder, { recursive: true }))
@@ -25,6 +26,33 @@ test('the example in the manual prints what the manual shows', async () => {
   const [name = '', ...flags] = command.replace('$ plenum count ', '').split(' ')
   const { code, stdout } = await count(name, file, ...flags)
   assert.deepEqual([code, stdout], [0, printed.join('\n').trimEnd()])
+})
+
+test("a form's workbook is counted as its CSV is, and a damaged one is refused by name", async () => {
+  const rows = [
+    ['Id', 'Start time', 'Completion time', 'Email', 'Name', 'Rank the candidates', 'Last modified time'],
+    ...['Bo;Ada;Cy;', 'Bo;Cy;Ada;', 'Ada;Bo;Cy;'].map((order, at) => [
+      String(at + 1),
+      '3/14/27 19:02:11',
+      '3/14/27 19:03:40',
+      'anonymous',
+      '',
+      order,
+    ]),
+  ]
+  const csv = rows.map((cells) => rows[0].map((_, at) => cells[at] ?? '').join()).join('\n')
+  const flags = ['-method', 'scottish']
+  const plain = await count('form.csv', csv, ...flags)
+  assert.match(plain.stdout, /^Elected: "Bo"/m)
+  assert.deepEqual(await count('form.xlsx', workbookOf([rowsOf(...rows)]), ...flags), plain)
+
+  const second = { settings: '<bookViews><workbookView activeTab="1"/></bookViews>' }
+  const filtered = rowsOf(...rows).replace('</row><row>', '</row><row hidden="1">')
+  const { stdout } = await count('two.xlsx', workbookOf([rowsOf(['Notes']), filtered], second), ...flags)
+  assert.match(stdout, /Only the sheet "S1" is read.*Elected: "Bo".*hides are counted too: 1\./s)
+
+  const cut = await count('cut.xlsx', workbookOf([rowsOf(...rows)]).subarray(0, 400), ...flags)
+  assert.deepEqual([cut.code, cut.stderr.replace(/.*\//, '')], [2, 'cut.xlsx" is damaged or cut off'])
 })
 
 test('a tie is reported with status 1, and the count goes on with the lot', async () => {

@@ -20,9 +20,6 @@ export const cleaned = (cell = ''): string =>
         .toWellFormed()
         .normalize('NFC')
 
-/** Stands in a workbook's cell whose formula was saved without its result. */
-export const unsavedFormula = '#FORMULA?'
-
 /** A look-up that has found nothing: #N/A, as spreadsheets write it in several languages. */
 export const isNotAvailable = (cell: string): boolean => /^#(?:N\/[ABD]|NV|N\.D\.|SAKNAS!|I\/T)$/i.test(cell)
 

@@ -1,4 +1,5 @@
 import { languages } from '../../texts/languages.ts'
+import { dayOfCount } from '../../workbook/values.ts'
 import { plain } from './words.ts'
 
 /** A day as YYYY-MM-DD, read with the day first and with the month first. Null where that gives no day. */
@@ -20,13 +21,6 @@ function monthOf(word: string): number {
   })
   const found = new Set(months.filter(([name]) => name.startsWith(word)).map(([, month]) => month))
   return found.size === 1 ? Math.max(...found) : word === 'mrz' ? 3 : 0
-}
-
-/** The day that a spreadsheet stores as a count of days. */
-export function dayOfCount(days: number, is1904: boolean): string | null {
-  const zero = is1904 ? Date.UTC(1904, 0, 1) : Date.UTC(1899, 11, 30)
-  const date = new Date(zero + Math.round(days * 86_400) * 1000)
-  return Number.isNaN(date.getTime()) ? null : date.toISOString().slice(0, 10)
 }
 
 const sure = (date: string | null): Readings => ({ dmy: date, mdy: date })

@@ -1,14 +1,6 @@
+import { unsavedFormula } from '../../workbook/types.ts'
 import { asidesOf } from './asides.ts'
-import {
-  addressIn,
-  cleaned,
-  isAddress,
-  isError,
-  isNotAvailable,
-  isNothing,
-  nameAndAddress,
-  unsavedFormula,
-} from './cells.ts'
+import { addressIn, cleaned, isAddress, isError, isNotAvailable, isNothing, nameAndAddress } from './cells.ts'
 import { entriesOf } from './entries.ts'
 import { hasName } from './layout.ts'
 import { hasDamagedLetters } from './letters.ts'

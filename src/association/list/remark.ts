@@ -19,7 +19,6 @@ export class ListError extends Error {
 
 export const limits = {
   fileMegabytes: 10,
-  unpackedMegabytes: 100,
   members: 100_000,
   name: 200,
   number: 64,

@@ -1,9 +1,10 @@
 import Papa from 'papaparse'
 import { decodeText, FileError, mib } from '../../edge/text-file.ts'
+import { isArchive, unpackedMegabytes, WorkbookError } from '../../workbook/types.ts'
+import { readWorkbook } from '../../workbook/workbook.ts'
 import { withoutColours } from './cells.ts'
 import { limits, ListError } from './remark.ts'
 import type { Rows, Sheet } from './types.ts'
-import { readWorkbook } from './workbook.ts'
 
 const maxBytes = limits.fileMegabytes * mib
 const delimiters = ['\t', ';', ',', '|']
@@ -20,13 +21,24 @@ export function checkFileSize(bytes: number): void {
  */
 export function readSheets(bytes: Uint8Array): Sheet[] {
   checkFileSize(bytes.length)
-  if (bytes[0] === 0x50 && bytes[1] === 0x4b && bytes[2] === 3) return readWorkbook(bytes)
+  if (isArchive(bytes)) return sheetsOfWorkbook(bytes)
   try {
     const { text, encoding } = decodeText(bytes, { maxBytes })
     return [{ ...sheetOfText(text), isWindows1252: encoding === 'Windows-1252' }]
   } catch (error) {
     if (!(error instanceof FileError)) throw error
     throw new ListError(error.fault === 'encoding' ? 'unknownEncoding' : 'notAList')
+  }
+}
+
+function sheetsOfWorkbook(bytes: Uint8Array): Sheet[] {
+  try {
+    return readWorkbook(bytes).map((sheet) => ({ ...sheet, delimiter: null }))
+  } catch (error) {
+    if (!(error instanceof WorkbookError)) throw error
+    const { fault } = error
+    if (fault === 'unpackedTooLarge') throw new ListError(fault, { megabytes: unpackedMegabytes })
+    throw new ListError(fault === 'noWorkbook' ? 'notAList' : fault === 'noCells' ? 'emptyList' : fault)
   }
 }
 

@@ -1,21 +1,6 @@
-export type Rows = readonly (readonly string[])[]
+import type { Look, Rows } from '../../workbook/types.ts'
 
-/** A cell's row and column, both from 0, as one number. */
-export const placeOf = (row: number, column: number): number => row * 20_000 + column
-
-/** How a workbook shows a sheet. `merged` has the places that repeat the cell above, with which they are merged. */
-export type Look = Readonly<{
-  isActive: boolean
-  isHidden: boolean
-  /** Days are counted from 1904, not from 1900. */
-  is1904: boolean
-  hiddenRows: ReadonlySet<number>
-  hiddenColumns: ReadonlySet<number>
-  struck: ReadonlySet<number>
-  merged: ReadonlySet<number>
-  /** The rows with a cell that is bold, or merged across columns. */
-  prominentRows: ReadonlySet<number>
-}>
+export { type Look, placeOf, type Rows } from '../../workbook/types.ts'
 
 export type Sheet = Readonly<{
   name: string

@@ -11,6 +11,7 @@ import { WrongLot } from '../../counting/ties.ts'
 import { printable } from '../../edge/printable.ts'
 import { decodeText, FileError, mib } from '../../edge/text-file.ts'
 import type { LocalCommand } from '../../hub/door.ts'
+import { isArchive, WorkbookError } from '../../workbook/types.ts'
 import { asJson, asText, type Counted } from './count-report.ts'
 
 type Input = Readonly<{
@@ -92,7 +93,10 @@ function parse(args: readonly string[]): Input {
   }
 }
 
-async function readElections(content: string, { path, reading }: Input): Promise<Elections> {
+async function readElections(bytes: Uint8Array, { path, reading }: Input): Promise<Elections> {
+  if (isArchive(bytes) && bytes.length <= maxBytes)
+    return (await import('./count-workbook.ts')).readWorkbookOfPapers(bytes, reading)
+  const content = decodeText(bytes, { maxBytes }).text
   const read = isPrefLib(content) ? readPrefLib : isBlt(content) || /\.blt$/i.test(path) ? readBlt : null
   if (!read) {
     const [{ rowsOf }, { readTable }] = await Promise.all([
@@ -142,13 +146,12 @@ function countFile(read: BallotFile, { method, unranked, lots, ...input }: Input
 export const countCommand: LocalCommand<Input> = {
   name: 'count',
   args: 'FILE',
-  help: 'count ranked ballots from a BLT, PrefLib or CSV file (-method)',
-  manual: `Counts the ranked ballots in a BLT or PrefLib file, or in a CSV file with a row for each paper, such as a form exports. It says how it has read a table: -best highest makes the highest number the best, -weights HEADING names a column of weights, and -ignore HEADING leaves a column out. Each question of a table is counted by itself, or only that of -question N. If FILE is -, it reads standard input. -method is required, and is one of ${methodNames.join(', ')}. -seats N overrides the file's number of seats; for CSV the default is one. For schulze, -unranked last (the default) or no-opinion says how to read a candidate without a rank. With -json the output is one JSON object. A tie that needs a lot stops the count: draw it, and give the numbers of those drawn as -lots N,N. It exits with 0 if the count is complete, 1 if it has stopped at a tie, and 2 if the file cannot be counted. It needs neither settings nor a database.`,
+  help: 'count ranked ballots from a BLT, PrefLib, CSV or xlsx file (-method)',
+  manual: `Counts the ranked ballots in a BLT or PrefLib file, or in a CSV or xlsx file with a row for each paper, such as a form exports. It says how it has read a table: -best highest makes the highest number the best, -weights HEADING names a column of weights, and -ignore HEADING leaves a column out. Each question of a table is counted by itself, or only that of -question N. If FILE is -, it reads standard input. -method is required, and is one of ${methodNames.join(', ')}. -seats N overrides the file's number of seats; for a table the default is one. For schulze, -unranked last (the default) or no-opinion says how to read a candidate without a rank. With -json the output is one JSON object. A tie that needs a lot stops the count: draw it, and give the numbers of those drawn as -lots N,N. It exits with 0 if the count is complete, 1 if it has stopped at a tie, and 2 if the file cannot be counted. It needs neither settings nor a database.`,
   parse,
   async run(input, { read }) {
     try {
-      const content = decodeText(read(input.path, maxBytes), { maxBytes }).text
-      const { elections, ...remarks } = await readElections(content, input)
+      const { elections, ...remarks } = await readElections(read(input.path, maxBytes), input)
       const counts = chosenOf(elections, input).map((file) => ({
         ...countFile(file, input),
         question: elections.length > 1 ? elections.indexOf(file) + 1 : null,
@@ -159,7 +162,8 @@ export const countCommand: LocalCommand<Input> = {
         status: counts.some(({ count }) => count.tie) ? 1 : 0,
       }
     } catch (error) {
-      if (error instanceof FileError) return { text: `${printable(input.path)} ${error.message}`, status: 2 }
+      if (error instanceof FileError || error instanceof WorkbookError)
+        return { text: `${printable(input.path)} ${error.message}`, status: 2 }
       if (error instanceof WrongLot) return { text: `-lots: ${error.message}`, status: 2 }
       if (!(error instanceof BrokenFile || error instanceof UsageError)) throw error
       return { text: `${printable(input.path)}: ${error.message}`, status: 2 }

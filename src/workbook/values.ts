@@ -1,9 +1,15 @@
-import { unsavedFormula } from './cells.ts'
-import { dayOfCount } from './dates.ts'
-import type { Style } from './workbook-styles.ts'
+import type { Style } from './styles.ts'
+import { unsavedFormula } from './types.ts'
 
 /** A cell as it is stored. `type` is its attribute `t`. */
 export type Stored = Readonly<{ type: string; value: string; hasFormula: boolean; style: Style }>
+
+/** The day that a spreadsheet stores as a count of days. */
+export function dayOfCount(days: number, is1904: boolean): string | null {
+  const zero = is1904 ? Date.UTC(1904, 0, 1) : Date.UTC(1899, 11, 30)
+  const date = new Date(zero + Math.round(days * 86_400) * 1000)
+  return Number.isNaN(date.getTime()) ? null : date.toISOString().slice(0, 10)
+}
 
 /** A number as the spreadsheet shows it. A fourth decimal keeps 1.234 from being taken for thousands. */
 function numberText(number: number): string {

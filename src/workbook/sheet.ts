@@ -1,10 +1,9 @@
-import { ListError } from './remark.ts'
-import { type Look, placeOf, type Rows } from './types.ts'
-import type { Parts } from './workbook-archive.ts'
-import { collectText, type Strings } from './workbook-strings.ts'
-import { plainStyle, type Style } from './workbook-styles.ts'
-import { shown } from './workbook-values.ts'
-import { type Attributes, isOn, readXml } from './workbook-xml.ts'
+import { type Look, placeOf, type Rows, WorkbookError } from './types.ts'
+import type { Parts } from './archive.ts'
+import { collectText, type Strings } from './strings.ts'
+import { plainStyle, type Style } from './styles.ts'
+import { shown } from './values.ts'
+import { type Attributes, isOn, readXml } from './xml.ts'
 
 /** What the sheets of a workbook share. `spend` counts cells, and throws once there are too many. */
 export type Book = Readonly<{
@@ -27,7 +26,7 @@ const emptyRow: string[] = []
 /** The indexes of a cell such as B7. */
 function indexesOf(reference: string): { row: number; column: number } {
   const [, letters, digits] = /^\$?([A-Z]{1,3})\$?([1-9]\d*)$/.exec(reference.toUpperCase()) ?? []
-  if (!letters) throw new ListError('brokenWorkbook')
+  if (!letters) throw new WorkbookError('brokenWorkbook')
   let column = 0
   for (const letter of letters) column = column * 26 + letter.charCodeAt(0) - 64
   return { row: Number(digits) - 1, column: column - 1 }
@@ -72,7 +71,7 @@ export function readSheet(book: Book, path: string): { rows: Rows; marks: Marks 
     const text = isShared
       ? strings.texts[Number(value)]
       : shown({ type, value, hasFormula, style }, book.is1904)
-    if (text === undefined || !(row >= 0)) throw new ListError('brokenWorkbook')
+    if (text === undefined || !(row >= 0)) throw new WorkbookError('brokenWorkbook')
     if (text === '') return
     put(row, column, text)
     if (isHidden) mark(hiddenRows, row)

@@ -1,14 +1,13 @@
 // Reads an xlsx workbook (ECMA-376) as a spreadsheet program shows it. docs/decisions/libraries.md says why no library does.
-import { ListError } from './remark.ts'
-import type { Sheet } from './types.ts'
-import { type Parts, pathOf, unpack } from './workbook-archive.ts'
-import { readSheet } from './workbook-sheet.ts'
-import { readStrings } from './workbook-strings.ts'
-import { readStyles } from './workbook-styles.ts'
-import { decoded, isOn, readXml } from './workbook-xml.ts'
+import { type Parts, pathOf, unpack } from './archive.ts'
+import { readSheet } from './sheet.ts'
+import { readStrings } from './strings.ts'
+import { readStyles } from './styles.ts'
+import { WorkbookError, type Worksheet } from './types.ts'
+import { decoded, isOn, readXml } from './xml.ts'
 
 /** For all sheets together. It bounds the memory, which the size of the file does not. */
-const maxCells = 12_000_000
+export const maxCells = 12_000_000
 
 /** What a sheet, and a link from one part to another, take of the memory, counted in cells. */
 const [sheetCost, linkCost] = [1000, 100]
@@ -55,15 +54,15 @@ function readTabs(
   return { tabs, active: active ?? 0, is1904 }
 }
 
-function sheetsOf(parts: Parts): Sheet[] {
+function sheetsOf(parts: Parts): Worksheet[] {
   let cells = 0
   const spend: Spend = (more) => {
-    if ((cells += more) > maxCells) throw new ListError('sheetTooLarge')
+    if ((cells += more) > maxCells) throw new WorkbookError('sheetTooLarge')
   }
   const main =
     linksOf(parts, '/', spend).find(({ kind }) => kind === 'officeDocument')?.path ?? '/xl/workbook.xml'
   const { tabs = [], active, is1904 = false } = parts.has(main) ? readTabs(parts, main, spend) : {}
-  if (tabs.length === 0) throw new ListError('notAList')
+  if (tabs.length === 0) throw new WorkbookError('noWorkbook')
   const links = linksOf(parts, main, spend)
   const pathTo = (wanted: string): string | undefined =>
     [links.find(({ kind }) => kind === wanted)?.path, pathOf(`${wanted}.xml`, main)].find(
@@ -75,21 +74,21 @@ function sheetsOf(parts: Parts): Sheet[] {
   const byId = new Map(links.map((link) => [link.id, link]))
   return tabs.flatMap(({ name, id, isHidden }, at) => {
     const link = byId.get(id)
-    if (!link && id !== '') throw new ListError('brokenWorkbook')
+    if (!link && id !== '') throw new WorkbookError('brokenWorkbook')
     // Charts, dialogs and macros have tabs too.
     if (link?.kind !== 'worksheet') return []
     const { rows, marks } = readSheet(book, link.path)
-    return { name, rows, delimiter: null, look: { ...marks, is1904, isHidden, isActive: at === active } }
+    return { name, rows, look: { ...marks, is1904, isHidden, isActive: at === active } }
   })
 }
 
-/** @throws ListError */
-export function readWorkbook(bytes: Uint8Array): Sheet[] {
+/** @throws WorkbookError */
+export function readWorkbook(bytes: Uint8Array): Worksheet[] {
   try {
     const sheets = sheetsOf(unpack(bytes))
-    if (sheets.length === 0) throw new ListError('emptyList')
+    if (sheets.length === 0) throw new WorkbookError('noCells')
     return sheets
   } catch (error) {
-    throw error instanceof ListError ? error : new ListError('brokenWorkbook')
+    throw error instanceof WorkbookError ? error : new WorkbookError('brokenWorkbook')
   }
 }

@@ -1,9 +1,9 @@
 // oxlint-disable-next-line typescript/triple-slash-reference -- the pages' project would not find these types
 /// <reference path="./saxen.d.ts" />
 import { decode, Parser } from 'saxen'
-import { byteOrder, kib, mib } from '../../edge/text-file.ts'
-import { ListError } from './remark.ts'
-import type { Parts } from './workbook-archive.ts'
+import { byteOrder, kib, mib } from '../edge/text-file.ts'
+import { WorkbookError } from './types.ts'
+import type { Parts } from './archive.ts'
 
 export type Attributes = Readonly<Record<string, string | undefined>>
 
@@ -37,14 +37,14 @@ const local = (name: string): string => name.slice(name.indexOf(':') + 1)
 /** Reads a part piece by piece, and forgets it: a workbook that names one part many times costs no more for that. */
 export function readXml(parts: Parts, path: string, { open, close, text }: Listener): void {
   const chunks = parts.get(path)
-  if (!chunks?.[0]) throw new ListError('brokenWorkbook')
+  if (!chunks?.[0]) throw new WorkbookError('brokenWorkbook')
   parts.delete(path)
   const order = byteOrder(chunks[0])
   const decoder = new TextDecoder(order ? `utf-16${order}` : 'utf-8')
   let [depth, bytesSinceTag] = [0, 0]
   const parser = new Parser()
     .on('openTag', (name, attributes) => {
-      if (++depth > maxDepth) throw new ListError('brokenWorkbook')
+      if (++depth > maxDepth) throw new WorkbookError('brokenWorkbook')
       bytesSinceTag = 0
       open(local(name), attributes)
     })
@@ -56,7 +56,7 @@ export function readXml(parts: Parts, path: string, { open, close, text }: Liste
   for (let chunk = chunks.shift(); chunk; chunk = chunks.shift())
     for (let at = 0; at < chunk.length; at += stepBytes) {
       const piece = chunk.subarray(at, at + stepBytes)
-      if ((bytesSinceTag += piece.length) > maxTextBytes) throw new ListError('sheetTooLarge')
+      if ((bytesSinceTag += piece.length) > maxTextBytes) throw new WorkbookError('sheetTooLarge')
       parser.write(decoder.decode(piece, { stream: true }))
     }
   parser.end()

@@ -1,5 +1,5 @@
-import type { Parts } from './workbook-archive.ts'
-import { type Attributes, decoded, readXml } from './workbook-xml.ts'
+import type { Parts } from './archive.ts'
+import { type Attributes, decoded, readXml } from './xml.ts'
 
 /** How a cell is shown. `digits` is the width to which zeros fill a whole number. */
 export type Style = Readonly<{

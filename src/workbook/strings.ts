@@ -1,6 +1,6 @@
-import type { Parts } from './workbook-archive.ts'
-import { isSet } from './workbook-styles.ts'
-import { type Listener, readXml } from './workbook-xml.ts'
+import type { Parts } from './archive.ts'
+import { isSet } from './styles.ts'
+import { type Listener, readXml } from './xml.ts'
 
 /** Collects the text of one string or cell, which may come in runs of several fonts. */
 export type TextCollector = Required<Listener> &

@@ -1,6 +1,6 @@
 import { Unzip, UnzipInflate } from 'fflate'
-import { mib } from '../../edge/text-file.ts'
-import { limits, ListError } from './remark.ts'
+import { mib } from '../edge/text-file.ts'
+import { unpackedMegabytes, WorkbookError } from './types.ts'
 
 /** The XML files of a workbook by their paths, each in the pieces in which it was unpacked. */
 export type Parts = Map<string, Uint8Array[]>
@@ -22,8 +22,7 @@ export function unpack(bytes: Uint8Array): Parts {
     file.ondata = (error, chunk, isLast) => {
       if (error) throw error
       size += chunk.length
-      if (size > limits.unpackedMegabytes * mib)
-        throw new ListError('unpackedTooLarge', { megabytes: limits.unpackedMegabytes })
+      if (size > unpackedMegabytes * mib) throw new WorkbookError('unpackedTooLarge')
       if (chunk.length > 0) chunks.push(chunk)
       if (isLast) parts.set(pathOf(file.name), chunks)
     }

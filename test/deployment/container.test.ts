@@ -229,7 +229,6 @@ suite('in a container', () => {
         /is incomplete[^]*has not been touched/,
       )
       assert.deepEqual([await readFile(join(folder, 'asked'), 'utf8'), await signIn()], ['start\n', 401])
-      assert.ok((await readdir(join(volume, 'plenum'))).includes('certificates'))
       await podman.must('exec', 'plenum', 'install', '-d', '/data/plenum/certificates')
       const { stdout } = await shell(`${file('deploy/plenum-restore.sh')} good`)
       await ready()
@@ -237,6 +236,7 @@ suite('in a container', () => {
       const volume = (
         await podman.must('volume', 'inspect', '--format={{.Mountpoint}}', 'plenum-data')
       ).trim()
+      assert.ok((await readdir(join(volume, 'plenum'))).includes('certificates'))
       const [former] = /before-[\d-]+/.exec(stdout)!
       assert.match((await readdir(join(volume, former, 'backups'))).join(), /-stop-/)
 

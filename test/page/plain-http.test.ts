@@ -16,7 +16,7 @@ suite('where members have no https', { skip }, async () => {
   const listen = `hall.test:${new URL(club.origin).port}`
   const hall = { listen, url: (path: string) => `http://${listen}${path}` }
   await club.plenum.kill()
-  await club.start(['-publicurl', hall.url(''), '-origin', `${club.origin},${hall.url('')}`])
+  await club.start(['-publicurl', hall.url('')], [hall.url('')])
   const [ada = 0, bo = 0, ...others] = await club.addMembers(
     ['Ada Müller', 'Bo Ek', 'Eva Lund', 'Jan Novák', 'Zoë Berg'].map((name) => ({ name })),
   )
@@ -68,10 +68,12 @@ suite('where members have no https', { skip }, async () => {
 
   test("a member's page says that a secret ballot needs https, and alarms only about a wrong key", async (t) => {
     const { chair, pathOf } = await prepare()
-    await askAll(chair, { type: 'open' })
-    const page = await openPage(t, browser, hall, pathOf(bo), { viewport: smallPhone })
+    const page = await openPage(t, browser, hall, pathOf(bo), {
+      viewport: smallPhone,
+      mayComplain: /Cross-Origin-Opener-Policy header has been ignored/,
+    })
     await page.locator('.member').waitFor()
-    await askAll(chair, secretMotion)
+    await askAll(chair, { type: 'open' }, secretMotion)
     await assertFits(page, 'http', said(page, /^Secret ballots need an address with https/))
     assert.equal(await page.getByText('another key').count(), 0)
 

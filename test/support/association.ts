@@ -55,12 +55,12 @@ export class Association {
   }
 
   /** Starts the server, also after a kill. */
-  async start(flags: string[] = []): Promise<void> {
+  async start(flags: string[] = [], otherOrigins: string[] = []): Promise<void> {
     const { db, origin } = this
     this.plenum = await startPlenum({
       database: db.url,
       listen: new URL(origin).host,
-      origin,
+      origin: [origin, ...otherOrigins].join(),
       poll: 0.2,
       env: this.env,
       flags,

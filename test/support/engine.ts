@@ -37,6 +37,18 @@ const middleOf = `(text) => {
   return control.contains(document.elementFromPoint(...middle)) ? middle.join() : ''
 }`
 
+/** Runs in the page. Notes whether the next click misses the control with this text. */
+const noteMiss = `(text) => {
+  window.hasMissed = false
+  const note = ({ target }) => {
+    window.hasMissed = target.closest('button, a, label')?.innerText.trim().split('\\n')[0] !== text
+  }
+  addEventListener('click', note, { capture: true, once: true })
+  return true
+}`
+
+const maxPresses = 3
+
 /** Waits until an expression is truthy in the page, which may be loading meanwhile. A failure says what the page shows. */
 async function waitFor(engine: Engine, what: string, expression: string): Promise<string> {
   let value: unknown
@@ -56,11 +68,16 @@ async function waitFor(engine: Engine, what: string, expression: string): Promis
 export async function press(engine: Engine, text: string): Promise<void> {
   const find = (): Promise<string> =>
     waitFor(engine, `"${text}" is in sight`, `(${middleOf})(${JSON.stringify(text)})`)
-  // A page that is still loading its data moves its controls.
-  let middle = await find()
-  for (let before = ''; middle !== before; middle = await find()) before = middle
-  const [x = 0, y = 0] = middle.split(',').map(Number)
-  await engine.clickAt(x, y)
+  // A page that is still loading its data moves its controls. As a person would, press again after a miss.
+  for (let tries = 0; tries < maxPresses; tries++) {
+    let middle = await find()
+    for (let before = ''; middle !== before; middle = await find()) before = middle
+    const [x = 0, y = 0] = middle.split(',').map(Number)
+    await engine.evaluate(`(${noteMiss})(${JSON.stringify(text)})`)
+    await engine.clickAt(x, y)
+    if ((await engine.evaluate('window.hasMissed === true').catch(() => false)) !== true) return
+  }
+  throw new Error(`"${text}" moves away whenever it is pressed`)
 }
 
 export async function shows(engine: Engine, text: string): Promise<void> {

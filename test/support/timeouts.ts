@@ -17,9 +17,12 @@ export function scaledTimeout(milliseconds: number): number {
   return Math.ceil(Math.min(milliseconds * factor(), maxFor(milliseconds)))
 }
 
-/** Returns how many times slower than a quiet machine this one is now; at least 1. */
+/**
+ * Returns how many times slower than a quiet machine this one is now, from 1 to 5. Tests stretch the server's own timers
+ * by it, and these have to fire within `maxMs`.
+ */
 export function slowness(): number {
-  return factor() / minFactor
+  return Math.min(5, factor() / minFactor)
 }
 
 /** A deadline that is extended while the machine is slow, and runs down at normal speed otherwise. */

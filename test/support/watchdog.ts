@@ -1,9 +1,4 @@
 import type { TestEvent } from './tally.ts'
-import { slowness } from './timeouts.ts'
-
-/** A job's own tests slow a process start down by up to this much. More is the load of other programs. */
-const usualSlowness = 4
-const lookEveryMs = 1000
 
 /** Notices a job in which no test begins or ends any more. It catches what waits without a timeout. */
 export class Watchdog {
@@ -12,17 +7,13 @@ export class Watchdog {
   readonly #underWay = new Set<string>()
   readonly #timer: NodeJS.Timeout
   #lastEventAt = performance.now()
-  #silentMs = 0
 
-  /** `onHang` is called once, with a sentence that names what was waited for. */
+  /** `onHang` is called with a sentence that names what was waited for. */
   constructor(limitMs: number, onHang: (reason: string) => void) {
-    const everyMs = Math.min(lookEveryMs, limitMs)
-    this.#timer = setInterval(() => {
-      this.#silentMs += everyMs / Math.max(1, slowness() / usualSlowness)
-      if (this.#silentMs < limitMs) return
-      this.stop()
-      onHang(`nothing began or ended for ${limitMs / 1000} s; it waited for ${this.#awaited()}`)
-    }, everyMs)
+    this.#timer = setTimeout(
+      () => onHang(`nothing began or ended for ${limitMs / 1000} s; it waited for ${this.#awaited()}`),
+      limitMs,
+    )
   }
 
   see({ type, data }: TestEvent): void {
@@ -32,18 +23,18 @@ export class Watchdog {
     if (type === 'test:dequeue' && !name.endsWith('.mjs')) this.#underWay.add(name)
     else this.#underWay.delete(name)
     this.#step()
+    this.#timer.refresh()
   }
 
   stop(): void {
     this.#step()
-    clearInterval(this.#timer)
+    clearTimeout(this.#timer)
   }
 
   #step(): void {
     const now = performance.now()
     this.longestStep = Math.max(this.longestStep, (now - this.#lastEventAt) / 1000)
     this.#lastEventAt = now
-    this.#silentMs = 0
   }
 
   #awaited(): string {

@@ -15,7 +15,7 @@ const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
 /** Line breaks are forbidden, because they separate the signed fields. */
 const line = v.pipe(v.string(), v.regex(/^[^\n]*$/))
 
-/** The list that is published after a secret vote (docs/member/verify.md). */
+/** The list that is published after a secret vote (docs/clients/verifying.md). */
 const PublishedFields = v.object({
   format: v.literal(format),
   meeting: count,

@@ -39,7 +39,7 @@ const text: Write = ({ minutes, shelf }, { language }) => {
   return [shelf.written(minutes, `text ${language}`, write)]
 }
 
-/** Streams the minutes as JSON (docs/member/verify.md), with the record lines that the digest covers. */
+/** Streams the minutes as JSON (docs/clients/verifying.md), with the record lines that the digest covers. */
 async function* data(found: Found): AsyncGenerator<Piece> {
   const { facts, text, signature, notes } = found.minutes
   yield `{"format":${JSON.stringify(facts.format)},"facts":`

@@ -74,7 +74,7 @@ export type MinutesPoll = Omit<RecordPoll, 'decision'> & {
 export const formats = ['plenum-minutes-1', 'plenum-minutes-2'] as const
 
 /**
- * The facts of an assembly, as read from its tables. The signature covers these (docs/member/verify.md). Stored minutes
+ * The facts of an assembly, as read from its tables. The signature covers these (docs/clients/verifying.md). Stored minutes
  * of the first format lack the optional fields, here and in the types above.
  */
 export type MinutesFacts = {

@@ -16,7 +16,7 @@ const text = v.nullable(v.string())
 const id = v.pipe(v.number(), v.safeInteger())
 const Signature = v.strictObject({ key: v.string(), signature: v.string() })
 
-/** The JSON form of minutes (docs/member/verify.md). The contents of `facts` are validated where they are used. */
+/** The JSON form of minutes (docs/clients/verifying.md). The contents of `facts` are validated where they are used. */
 const MinutesFields = v.strictObject({
   format,
   facts: v.looseObject({

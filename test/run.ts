@@ -31,8 +31,8 @@ const maxMeasurements = 6
 
 /** A little more than the tests' own timeouts, whose errors say more. */
 const minSilenceSeconds = 75
-/** What is assumed of a file that has no recorded duration yet. It starts early. */
-const unknown = { seconds: 60, longestStep: 60 }
+/** What is assumed of a file that has no recorded duration yet. It starts first. */
+const unknown = { seconds: 1000, longestStep: 200 }
 
 /** These tests are about the program's file and its start, so they run it as users do. */
 const withoutCodeCache = /^test.(deployment|releases|operations.(bundle|log|demo))/
@@ -129,7 +129,8 @@ try {
   await cluster.remove()
 }
 if (!(await checked)) process.exit(1)
-if (options.record) writeDurations(new Map([...(options.all ? [] : durations), ...tally.durations]))
+if (options.record && !interruption.signal.aborted)
+  writeDurations(new Map([...(options.all ? [] : durations), ...tally.durations]))
 if (options.strict) tally.failUnexpectedSkips()
 for (const line of tally.report()) console.log(line)
 if (options.seed !== undefined) console.log(`to repeat: --seed ${options.seed}`)
@@ -223,8 +224,7 @@ async function runJob(job: Job): Promise<void> {
   const interrupted = new AbortController()
   const interrupt = (): void => interrupted.abort()
   interruption.signal.addEventListener('abort', interrupt)
-  const silenceSeconds =
-    options.long || options.record ? 1800 : Math.max(minSilenceSeconds, 3 * recorded(job).longestStep)
+  const silenceSeconds = options.long ? 1800 : Math.max(minSilenceSeconds, 3 * recorded(job).longestStep)
   const watchdog = new Watchdog(silenceSeconds * 1000, (reason) => {
     tally.fail(title, reason)
     interrupt()

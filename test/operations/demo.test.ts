@@ -199,6 +199,7 @@ suite('the demo', { skip }, () => {
     await folder.query((sql) =>
       sql.begin(async (tx) => {
         await tx`update membership_meeting set state = 1 where id = 2`
+        await tx`update membership_meeting set state = 2 where id = ${old.id}`
         await tx`update membership_member set fullname = 'Ben Example' where fullname = 'Sean Smith'`
         await tx`update plenum.member set entitled = false`
         await addMembers(tx, [{ name: 'Ada Example' }])

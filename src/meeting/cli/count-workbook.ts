@@ -1,14 +1,16 @@
 import type { Elections } from '../../counting/ballot-file.ts'
 import { type Reading, readTable } from '../../counting/table.ts'
-import { WorkbookError, type Worksheet } from '../../workbook/types.ts'
+import { WorkbookError } from '../../workbook/types.ts'
 import { maxCells, readWorkbook } from '../../workbook/workbook.ts'
 
 /** Reads the papers on a workbook's active sheet, as Microsoft Forms exports them. Throws `WorkbookError` or `BrokenFile`. */
 export function readWorkbookOfPapers(bytes: Uint8Array, reading: Reading): Elections {
   const sheets = readWorkbook(bytes)
-  const { name, rows, look } = sheets.find(({ look }) => look.isActive) ?? (sheets[0] as Worksheet)
-  const filled = Array.from(rows, (cells = [], at) => ({ cells, line: at + 1 })).filter(({ cells }) =>
-    cells.some((cell) => cell.trim() !== ''),
+  const sheet = sheets.find(({ look }) => look.isActive) ?? sheets[0]
+  if (!sheet) throw new WorkbookError('noCells')
+  const { name, rows, look } = sheet
+  const filled = rows.flatMap((cells, at) =>
+    cells.some((cell) => cell.trim() !== '') ? { cells, line: at + 1 } : [],
   )
   // A workbook leaves out the empty cells at the end of a row.
   const length = filled.reduce((most, { cells }) => Math.max(most, cells.length), 0)

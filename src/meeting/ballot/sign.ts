@@ -23,11 +23,19 @@ export type BallotKeys = Readonly<{
   stampPrivate: Buffer
 }>
 
+/** WebKitGTK cannot import a public key whose first byte is zero, so its members would get no paper in one vote of 256. */
+export async function makeStampPair(): Promise<{ publicKey: KeyObject; privateKey: KeyObject }> {
+  for (;;) {
+    const pair = await makePair('ed25519')
+    if (pair.publicKey.export({ type: 'spki', format: 'der' }).at(-32) !== 0) return pair
+  }
+}
+
 /** Generates a vote's keys off the event loop: one signs papers, and one stamps ballots. */
 export async function makeBallotKeys(): Promise<BallotKeys> {
   const [papers, stamps] = await Promise.all([
     makePair('rsa', { modulusLength: 2048, publicExponent: 65_537 }),
-    makePair('ed25519'),
+    makeStampPair(),
   ])
   return {
     publicKey: papers.publicKey.export({ type: 'spki', format: 'der' }),

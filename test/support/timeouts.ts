@@ -25,12 +25,15 @@ export function slowness(): number {
   return Math.min(5, factor() / minFactor)
 }
 
+/** The time for which this process has waited. While it works, as for many ballots at once, it cannot hear an answer. */
+const waitedMs = (): number => performance.nodeTiming.idleTime
+
 /** A deadline that is extended while the machine is slow, and runs down at normal speed otherwise. */
 export class Deadline {
   readonly #latest: number
   /** The remaining time, in milliseconds of an unloaded machine. */
   #left: number
-  #at = performance.now()
+  #at = waitedMs()
 
   constructor(milliseconds: number) {
     this.#left = milliseconds
@@ -39,7 +42,7 @@ export class Deadline {
 
   /** The milliseconds left at the current load; 0 once the deadline has passed. */
   get left(): number {
-    const now = performance.now()
+    const now = waitedMs()
     const times = factor()
     this.#left -= (now - this.#at) / times
     this.#at = now

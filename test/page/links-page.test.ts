@@ -36,7 +36,9 @@ suite("what the organiser's pages say of links", { skip }, async () => {
       await page.goto(`${club.origin}/organise#settings`)
       await scrollAndPress(button(page, 'Only mail the links'))
       await shot('asking')
-      await press(page.getByRole('dialog').getByRole('button', { name: 'Only mail the links' }))
+      await press(
+        page.getByRole('dialog').getByRole('button', { name: 'Only mail the links', disabled: false }),
+      )
       await button(page, 'Let organisers see links').waitFor()
       await shot('settings')
       await assertAccessible(page, 'the settings')

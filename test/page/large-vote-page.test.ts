@@ -64,7 +64,7 @@ suite('a large secret vote on members’ pages', { skip }, async () => {
     const thief = await meeting.join(7, v1)
     await chairs(
       { type: 'appoint', user: meeting.user(2), role: 'teller' },
-      { ...secretMotion, seal: 'tellers' },
+      { ...secretMotion, seal: 'tellers', minutes: 30 },
     )
 
     // The chair draws no paper.

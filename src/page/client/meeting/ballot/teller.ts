@@ -27,9 +27,13 @@ export async function makeTellerKeys(vault: Vault, poll: number, signs: boolean)
   return made
 }
 
+/** The server answers when it has read every ballot, and would begin that again for each repeated request. */
+const openingMs = 120_000
+
 /** Releases the private key to the address `urn`, so that everybody can count. */
 export async function openUrn(urn: string, { key, opens }: SealKey): Promise<void> {
-  while (!(await postAnonymously(`${urn}/key`, { key, opens }))) await pause(retryMs * (0.5 + Math.random()))
+  while (!(await postAnonymously(`${urn}/key`, { key, opens }, openingMs)))
+    await pause(retryMs * (0.5 + Math.random()))
 }
 
 /** Maps each member to their name and the hash of the paper signed for them. */

@@ -146,7 +146,7 @@ function countFile(read: BallotFile, { method, unranked, lots, ...input }: Input
 export const countCommand: LocalCommand<Input> = {
   name: 'count',
   args: 'FILE',
-  help: 'count ranked ballots from a BLT, PrefLib, CSV or xlsx file (-method)',
+  help: 'count ranked ballots in BLT, PrefLib, CSV or xlsx (-method)',
   manual: `Counts the ranked ballots in a BLT or PrefLib file, or in a CSV or xlsx file with a row for each paper, such as a form exports. It says how it has read a table: -best highest makes the highest number the best, -weights HEADING names a column of weights, and -ignore HEADING leaves a column out. Each question of a table is counted by itself, or only that of -question N. If FILE is -, it reads standard input. -method is required, and is one of ${methodNames.join(', ')}. -seats N overrides the file's number of seats; for a table the default is one. For schulze, -unranked last (the default) or no-opinion says how to read a candidate without a rank. With -json the output is one JSON object. A tie that needs a lot stops the count: draw it, and give the numbers of those drawn as -lots N,N. It exits with 0 if the count is complete, 1 if it has stopped at a tie, and 2 if the file cannot be counted. It needs neither settings nor a database.`,
   parse,
   async run(input, { read }) {

@@ -75,6 +75,7 @@ test('settings that are not given have the documented defaults', () => {
         closeAfterMs: 300_000,
         crowd: 5000,
         joinWindowMs: null,
+        plainHttp: null,
         publicUrl: null,
         signer: null,
       },

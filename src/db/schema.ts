@@ -122,7 +122,7 @@ export const ownMigrations: Migrations = {
     end if;
     return true;
   end $$`,
-  38: `
+  41: `
   -- With -domain and without a data folder: the ACME account, the certificate with its key, and the last failure.
   create table plenum.acme (
     name text primary key,

@@ -177,7 +177,7 @@ function readArguments(): Options {
   if (runtimes.length === 0) throw new Error('--runtime takes node, deno or newest')
   const seed = values.seed ?? (long ? String(randomInt(2 ** 31)) : undefined)
   if (seed !== undefined && !/^\d+$/.test(seed)) throw new Error('--seed takes a number')
-  let concurrency = { min: 3, max: 6 }
+  let concurrency = { min: 2, max: 6 }
   if (values.concurrency !== undefined) {
     const given = Number(values.concurrency)
     if (!Number.isInteger(given) || given < 1) throw new Error('--concurrency takes a number')

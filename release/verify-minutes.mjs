@@ -27,8 +27,13 @@ export function checkMinutes(text, digest, { key, code } = {}) {
   } catch {
     minutes = null
   }
-  if (!['plenum-minutes-1', 'plenum-minutes-2'].includes(minutes?.format))
-    return { status: 2, lines: ['there are no minutes in it'] }
+  const format = isText(minutes?.format) && /^plenum-minutes-([1-9]\d*)$/.exec(minutes.format)?.[1]
+  if (!format) return { status: 2, lines: ['there are no minutes in it'] }
+  if (Number(format) > 3)
+    return {
+      status: 2,
+      lines: ['its minutes are of a newer format: check it with a newer release of this script'],
+    }
   try {
     const { facts, lines } = minutes
     need(facts.format === minutes.format, 'the facts are of another format')

@@ -99,6 +99,7 @@ const advice: Partial<Record<FileError['fault'], string>> = {
 
 const reasons: Readonly<Record<Unchecked, string>> = {
   neither: 'has neither minutes nor ballots',
+  newer: 'has minutes of a newer format: check it with a newer release of Plenum',
   noDigest: 'is a list of ballots, which has no digest: --digest is for minutes',
   garbled: `has letters that were garbled when it was saved (UTF-8 read as Windows-1252)${again}`,
   decomposed: `has accents that were taken apart when it was saved${again}`,

@@ -14,7 +14,7 @@ import { isRanked } from '../voting/ranks.ts'
 import type { Read } from '../model/secret.ts'
 import type { MinutesCheck, MinutesFacts } from './facts.ts'
 import { hashOfKey } from './hashes.ts'
-import { checkMinutes } from './verify.ts'
+import { checkMinutes, isNewer } from './verify.ts'
 
 /** What somebody has kept: a ballot's code, a digest, and the beginning of a key's hash. */
 export type Kept = Readonly<{ code: string | null; digest: string | null; key: string | null }>
@@ -37,7 +37,7 @@ export type Findings = Readonly<{
 }>
 
 /** Why a file cannot be checked. The last two are ways in which saving it has changed its letters. */
-export type Unchecked = 'neither' | 'noDigest' | 'garbled' | 'decomposed'
+export type Unchecked = 'neither' | 'newer' | 'noDigest' | 'garbled' | 'decomposed'
 
 /** The size that a file may have unless more is allowed. */
 export const usualMib = 64
@@ -62,6 +62,7 @@ async function check({ text, json }: JsonFile, { code, digest, key }: Kept): Pro
     )
     return withCode({ checks: minutes, facts }, lists, code)
   }
+  if (isNewer(json)) return 'newer'
   if (isReceipts(json)) return digest === null ? { checks: await checkReceipts(json, key, code) } : 'noDigest'
   const checked = Array.isArray(json) ? null : await checkBallots(text)
   if (!checked) return 'neither'

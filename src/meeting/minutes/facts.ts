@@ -71,7 +71,7 @@ export type MinutesPoll = Omit<RecordPoll, 'decision'> & {
   hall?: HallFacts
 }
 
-export const formats = ['plenum-minutes-1', 'plenum-minutes-2'] as const
+export const formats = ['plenum-minutes-1', 'plenum-minutes-2', 'plenum-minutes-3'] as const
 
 /**
  * The facts of an assembly, as read from its tables. The signature covers these (docs/clients/verifying.md). Stored minutes

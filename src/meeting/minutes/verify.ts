@@ -44,6 +44,11 @@ const MinutesFields = v.strictObject({
 })
 type Fields = v.InferOutput<typeof MinutesFields>
 
+/** Whether `input` claims to be minutes of a format that came after those known here. */
+export const isNewer = (input: unknown): boolean =>
+  v.is(v.object({ format: v.pipe(v.string(), v.regex(/^plenum-minutes-[1-9]\d*$/)) }), input) &&
+  !v.is(format, input.format)
+
 /**
  * Verifies minutes offline, optionally against a digest that somebody kept and the hash of the expected key, or its
  * beginning. Returns null if `input` is not minutes.

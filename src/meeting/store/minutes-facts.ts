@@ -7,6 +7,7 @@ import { readBallots } from '../ballot/list.ts'
 import { type Published, readChoices } from '../ballot/published.ts'
 import { shownOutcome } from '../voting/withheld.ts'
 import type { MinutesFacts, MinutesPoll, Standing } from '../minutes/facts.ts'
+import { withFormat } from '../minutes/format.ts'
 import { type RollHistory, type RollMark, rollMarks } from '../minutes/roll.ts'
 import { moment, readPolls, type RecordHead, type RecordPoll } from './record.ts'
 import { readLinkLog } from './link-log.ts'
@@ -261,12 +262,12 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
   }
   const { rules, opening, roll } = basis
   if (usesShares(rules)) people.attendance = people.attendance.map(basis.weighed)
-  return {
-    ...{ format: 'plenum-minutes-2', version: 1, previous: null, key: null },
+  return withFormat({
+    ...{ version: 1, previous: null, key: null },
     meeting: { id, name, scheduled, timezone },
     ...(await read(() => readDetails(sql, id))),
     ...(await read(() => readGuests(sql, id))),
     ...(await read(() => readLinkLog(sql, id, finished))),
     ...{ opened, finished, rules, opening, roll, ...people, polls, seals },
-  }
+  })
 }

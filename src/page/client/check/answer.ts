@@ -34,7 +34,13 @@ export function keptIn(typed: string): Kept | null {
     : null
 }
 
-const unchecked = { neither: 'other', noDigest: 'noDigest', garbled: 'saved', decomposed: 'saved' } as const
+const unchecked = {
+  neither: 'other',
+  newer: 'newer',
+  noDigest: 'noDigest',
+  garbled: 'saved',
+  decomposed: 'saved',
+} as const
 
 export async function answerFor({ name, file }: Source, kept: Kept): Promise<Answer> {
   if (typeof file === 'string') return { tone: 'neither', sentence: t(`cannot.${file}`, { mib: usualMib }) }

@@ -1,0 +1,12 @@
+import type { MinutesFacts } from './facts.ts'
+
+type Content = Omit<MinutesFacts, 'format'>
+
+/** What a verifier of the second format would misread, or pass over in silence: a test for each such thing. */
+const sinceThird: readonly ((facts: Content) => boolean)[] = []
+
+/** Gives facts the oldest format that can hold them, so that older verifiers check all that they understand. */
+export const withFormat = (facts: Content): MinutesFacts => ({
+  format: sinceThird.some((isUsed) => isUsed(facts)) ? 'plenum-minutes-3' : 'plenum-minutes-2',
+  ...facts,
+})

@@ -36,11 +36,16 @@ export function checkMinutes(text, digest, { key, code } = {}) {
     }
   try {
     const { facts, lines } = minutes
-    need(facts.format === minutes.format, 'the facts are of another format')
     checkForm(minutes)
+    const due = minutes.notes.some(isWriteUp) ? 'plenum-minutes-3' : facts.format
+    need(
+      due === minutes.format && /^plenum-minutes-[123]$/.test(facts.format),
+      'the facts are of another format',
+    )
     checkRecord(minutes)
     const changes = checkSeals(minutes)
     const signed = checkSignatures(minutes, key)
+    const versions = checkVersions(minutes)
     const covered = checkFingerprints(minutes)
     const counted = facts.polls.map((poll) => checkPoll(poll, facts))
     checkWords(minutes, covered)
@@ -52,10 +57,11 @@ export function checkMinutes(text, digest, { key, code } = {}) {
         `${lines.length} lines are what was sealed`,
         ...changes,
         signed,
+        ...tellVersions(versions),
         ...counted.map(({ verdict }, n) => `${quoted(facts.polls[n].question)}: ${verdict}`),
         ...(facts.guestHolders ?? []).map((holder) => checkGuestHolder(holder, facts)),
         ...limitsOf(facts, covered),
-        ...findDigest(minutes, covered, digest),
+        ...findDigest(minutes, covered, digest, versions),
         ...(code === undefined ? [] : [findBallot(lists, code)]),
       ],
     }
@@ -102,7 +108,13 @@ function checkForm({ facts: { version, previous, seals }, signature, notes }) {
     ...{ kind: (kind) => ['correction', 'approval'].includes(kind), name: isText, text: isText },
     ...{ added: isText, key: isTextOrNull, signature: isTextOrNull },
   }
-  need(Array.isArray(notes) && notes.every((one) => hasFields(one, note)), 'a note is damaged')
+  const isReport = (one) => hasFields(one, { item: Number.isSafeInteger, text: isText })
+  const writeUp = {
+    ...{ ...note, kind: (kind) => kind === 'writeup', replaces: isText },
+    reports: (all) => Array.isArray(all) && all.every(isReport),
+  }
+  const isNote = (one) => hasFields(one, note) || hasFields(one, writeUp)
+  need(Array.isArray(notes) && notes.every(isNote), 'a note is damaged')
 }
 
 /** Checks the seals against what the record says of them, and reports those that were found changed. */
@@ -170,6 +182,40 @@ function checkSignatures({ facts, signature, notes, ...others }, expected) {
   const whose = expected ? ', as expected' : ': is it that of your association?'
   return `They and ${notes.length} notes are signed by key ${hash.match(/.{4}/g).join('-')}${whose}`
 }
+
+const isWriteUp = ({ kind }) => kind === 'writeup'
+
+/** Checks that each write-up names the version before it. Returns the codes of all versions, oldest first. */
+function checkVersions({ facts, notes }) {
+  const codes = [sha256(canonical(facts)).toString('hex')]
+  let [previous, isApproved] = [null, false]
+  for (const note of notes) {
+    const signed = {
+      format: 'plenum-note-1',
+      minutes: codes[0],
+      previous,
+      ...without(note, 'key', 'signature'),
+    }
+    previous = sha256(canonical(signed)).toString('hex')
+    isApproved ||= note.kind === 'approval'
+    if (!isWriteUp(note)) continue
+    const version = `version ${codes.length + 1}`
+    need(note.replaces === codes.at(-1), `${version} does not name the one before it`)
+    need(!isApproved, `${version} was written after an approval`)
+    const isOfItem = ({ item }) => facts.items.some(({ id }) => id === item)
+    need(note.reports.every(isOfItem), `${version} has a report on an item that the meeting did not have`)
+    codes.push(previous)
+  }
+  return codes
+}
+
+const tellVersions = (codes) =>
+  codes.length === 1
+    ? []
+    : [
+        `This is version ${codes.length}, with the code ${short(codes.at(-1))}; each names the one before`,
+        'No digest of the meeting covers the reports that were written up after it',
+      ]
 
 const quoted = (text) =>
   JSON.stringify(text).replace(/[\p{Cc}\p{Cf}]/gu, (one) => `\\u{${one.codePointAt(0).toString(16)}}`)
@@ -971,12 +1017,18 @@ function limitsOf({ format, polls }, covered) {
   ]
 }
 
-function findDigest({ facts, lines }, covered, digest) {
+function findDigest({ facts, lines }, covered, digest, versions) {
   if (digest === undefined)
     return ['Not checked: whether this is the record that members saw. Give a digest that one has kept']
   const letters = digest.toLowerCase().replace(/[^0-9a-f]/g, '')
   const isIt = (hash) => letters.length >= 32 && hash?.startsWith(letters)
-  if (isIt(sha256(canonical(facts)).toString('hex'))) return [`${digest} is the digest of these minutes`]
+  const version = versions.findIndex(isIt) + 1
+  if (version === versions.length) return [`${digest} is the digest of these minutes`]
+  if (version > 0)
+    return [
+      `${digest} is the digest of version ${version} of these minutes`,
+      'That version has the same decisions, but its reports were changed since',
+    ]
   const seal = facts.seals.find(({ hash }) => isIt(hash))
   need(seal || !isIt(facts.previous), `${digest} is only the digest of minutes that these claim to replace`)
   need(seal, `neither these minutes nor their record have the digest ${digest}`)

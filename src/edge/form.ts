@@ -4,7 +4,7 @@ import { turn } from './turns.ts'
 export type Form = ReadonlyMap<string, Buffer>
 
 /** Ten times what our forms need. Fields are limited because each has overhead beyond its bytes. */
-const maxFields = 100
+const usualFields = 100
 
 /** Limit of one multipart part's headers, in bytes. */
 const maxHeadLength = 8 * 1024
@@ -15,7 +15,11 @@ export class TooManyFields extends Error {}
 /** A form's fields. If a name repeats, the first value wins. */
 class Fields {
   readonly all = new Map<string, Buffer>()
-  #count = 0
+  #left: number
+
+  constructor(max: number) {
+    this.#left = max
+  }
 
   add(name: string, value: Buffer): void {
     this.count()
@@ -24,7 +28,7 @@ class Fields {
 
   /** Counts a field. Empty ones count too, because they cost as much. */
   count(): void {
-    if (++this.#count > maxFields) throw new TooManyFields('a form of too many fields')
+    if (--this.#left < 0) throw new TooManyFields('a form of too many fields')
   }
 }
 
@@ -33,16 +37,20 @@ class Fields {
  * null for another type or a broken form; throws `TooManyFields`. The platform's readers corrupt bytes that are not
  * UTF-8.
  */
-export async function readForm(contentType: string | undefined, body: Buffer): Promise<Form | null> {
+export async function readForm(
+  contentType: string | undefined,
+  body: Buffer,
+  maxFields = usualFields,
+): Promise<Form | null> {
   const [type = '', ...parameters] = (contentType ?? 'application/x-www-form-urlencoded').split(';')
   switch (type.trim().toLowerCase()) {
     case 'application/x-www-form-urlencoded':
-      return await readUrlencoded(body)
+      return await readUrlencoded(body, maxFields)
     case 'multipart/form-data': {
       const boundary = /^\s*boundary=(?:"([^"]+)"|([^\s"]+))\s*$/i
       const found = parameters.map((parameter) => boundary.exec(parameter)).find((match) => match !== null)
       const name = found?.[1] ?? found?.[2]
-      return name === undefined ? null : readMultipart(name, body)
+      return name === undefined ? null : readMultipart(name, body, maxFields)
     }
     default:
       return null
@@ -50,8 +58,8 @@ export async function readForm(contentType: string | undefined, body: Buffer): P
 }
 
 /** Reads `name=value&name=value`, as in the body of a form or in a query. Throws `TooManyFields`. */
-export async function readUrlencoded(body: Buffer): Promise<Form> {
-  const fields = new Fields()
+export async function readUrlencoded(body: Buffer, maxFields = usualFields): Promise<Form> {
+  const fields = new Fields(maxFields)
   for (let at = 0; at < body.length;) {
     const next = body.indexOf(ampersand, at)
     const end = next < 0 ? body.length : next
@@ -112,8 +120,8 @@ function unescapeInto(
   return { at, length }
 }
 
-function readMultipart(boundary: string, body: Buffer): Form | null {
-  const fields = new Fields()
+function readMultipart(boundary: string, body: Buffer, maxFields: number): Form | null {
+  const fields = new Fields(maxFields)
   const opening = `--${boundary}`
   let at = body.indexOf(opening)
   // Between parts a boundary has a line of its own; the last one ends with two dashes.

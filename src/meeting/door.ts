@@ -12,6 +12,8 @@ import { countCommand } from './cli/count.ts'
 import { keygenCommand } from './cli/keygen.ts'
 import { rehearseCommand } from './cli/rehearse.ts'
 import { minutesForms, minutesRoutes } from './http/minutes.ts'
+import { Shelf } from './http/shelf.ts'
+import { writeUpRoutes } from './http/write-up.ts'
 import { address, Readers } from './record/readers.ts'
 import { recordForms, recordRoutes } from './record/routes.ts'
 import { meetingRoutes } from './routes.ts'
@@ -61,7 +63,9 @@ export const meetingDoor = {
     const app = new Hono()
     app.route('/', meetingRoutes({ ...edge, publicUrl, hub: () => hub()?.meetings ?? null }))
     const documents = { ...edge, readers: new Readers(edge) }
-    app.route('/', recordRoutes(documents, [...recordForms, ...minutesForms(signer)]))
+    const shelf = new Shelf(signer)
+    app.route('/', recordRoutes(documents, [...recordForms, ...minutesForms(shelf)]))
+    app.route('/', writeUpRoutes(documents, shelf, signer))
     app.route('/', minutesRoutes(documents, signer))
     app.route('/', paperRoutes(documents))
     const cast = () => {

@@ -11,11 +11,12 @@ import { textOf } from '../minutes-document/text.ts'
 import { address, denyReader, nobody, type Reader, readerHeaders as headers } from '../record/readers.ts'
 import { readHead } from '../store/record.ts'
 import { type DocumentForm, pageType, type RecordRouteDeps, tableType } from '../record/routes.ts'
-import type { Words } from '../record/words.ts'
-import { addNote, hasApproved, maxNotes, mayAddNotes } from '../store/minutes.ts'
+import { chooseWords, type Words } from '../record/words.ts'
+import { addNote, hasApproved, maxNotes, mayAddNotes } from '../store/minutes-notes.ts'
 import { readRecordChain, readSeals } from '../store/seals.ts'
+import { fileFormat } from '../minutes/format.ts'
 import { canonical } from '../minutes/hashes.ts'
-import { type Opened, Shelf } from './shelf.ts'
+import type { Opened, Shelf } from './shelf.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { attendanceTable, questionTable } from '../minutes-document/table.ts'
 
@@ -42,7 +43,7 @@ const text: Write = ({ minutes, shelf }, { language }) => {
 /** Streams the minutes as JSON (docs/clients/verifying.md), with the record lines that the digest covers. */
 async function* data(found: Found): AsyncGenerator<Piece> {
   const { facts, text, signature, notes } = found.minutes
-  yield `{"format":${JSON.stringify(facts.format)},"facts":`
+  yield `{"format":${JSON.stringify(fileFormat(facts, notes))},"facts":`
   yield found.shelf.written(found.minutes, 'facts', () => text ?? canonical(facts))
   yield `,"signature":${JSON.stringify(signature)},"notes":${JSON.stringify(notes)},"lines":`
   yield* lineList(found, facts.seals.at(-1)?.line)
@@ -74,8 +75,7 @@ const sealedLines: DocumentForm = {
 }
 
 /** The minutes of an assembly: a page, a text, and files (docs/chair/assembly.md). */
-export function minutesForms(signer: Signer | null): readonly DocumentForm[] {
-  const shelf = new Shelf(signer)
+export function minutesForms(shelf: Shelf): readonly DocumentForm[] {
   const form = (path: string, file: string | null, type: string, write: Write): DocumentForm => ({
     ...{ path, file, type, policy: minutesPolicy },
     async open(sql, read, reader) {
@@ -138,7 +138,7 @@ export function minutesRoutes(deps: RecordRouteDeps, signer: Signer | null): Hon
     const result = await addNote(
       sql,
       readers.read,
-      { meeting: reader.meeting, kind, text, by: reader },
+      { meeting: reader.meeting, kind, text, by: reader, seen: form?.get('seen')?.toString() },
       signer,
     )
     if (result === 'otherKey')
@@ -147,7 +147,11 @@ export function minutesRoutes(deps: RecordRouteDeps, signer: Signer | null): Hon
         409,
         headers,
       )
-    if (result === 'closed')
+    if (result === 'stale') {
+      const t = minutesTexts(chooseWords(c.req.header('accept-language') ?? '').language)
+      return c.text(`${t('approveStale')}\n`, 409, headers)
+    }
+    if (result !== 'added')
       return c.text(`The meeting has to be finished first, and has ${maxNotes} notes at most\n`, 409, headers)
     return c.body(null, 303, { ...headers, location: 'minutes' })
   }

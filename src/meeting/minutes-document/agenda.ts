@@ -1,5 +1,5 @@
 import type { MinutesFacts, MinutesItem } from '../minutes/facts.ts'
-import { type Block, lines, written } from './block.ts'
+import { type Block, type Heading, lines, written } from './block.ts'
 import { changesOf } from './changes.ts'
 import { voteBlocks } from './vote.ts'
 import { byItem, type Vote } from './votes.ts'
@@ -16,10 +16,7 @@ export function agenda(
 ): { items: Block[]; others: Block[] } {
   const { t } = wording
   const votesOn = byItem(votes)
-  // An item without a number was never on the agenda.
-  const items = facts.items.filter(
-    (item) => item.label !== '' || item.isProposal === true || votesOn.has(item),
-  )
+  const items = printedItems(facts)
   const blocksOf = (item: MinutesItem): Block[] => {
     const own = votesOn.get(item) ?? []
     const amendments = items.filter(({ parent }) => parent === item.id).flatMap(blocksOf)
@@ -46,7 +43,13 @@ export function agenda(
   }
 }
 
-function headingOf({ label, kind, title }: MinutesItem, t: MinutesTexts): Block {
+/** An item without a number was never on the agenda. */
+export function printedItems({ items, polls }: MinutesFacts): MinutesItem[] {
+  const voted = new Set(polls.map(({ item, standing }) => item ?? standing?.during))
+  return items.filter(({ id, label, isProposal }) => label !== '' || isProposal === true || voted.has(id))
+}
+
+export function headingOf({ label, kind, title }: MinutesItem, t: MinutesTexts): Heading {
   const isAmendment = kind === 'amendment'
   const number = label === '' ? t('proposal') : t(isAmendment ? 'amendment' : 'item', { label })
   return { type: isAmendment ? 'part' : 'item', number, title }

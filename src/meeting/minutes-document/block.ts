@@ -3,14 +3,16 @@ export type Piece = Readonly<{ text: string; mark: 'same' | 'removed' | 'added' 
 
 export type Fact = readonly [term: string, value: string]
 
+/** An agenda item, or what belongs to one: an amendment or a vote. `title` is user-supplied text. */
+export type Heading = { type: 'item' | 'part'; number: string; title: string }
+
 /** A document block, from which both the page and the plain text are rendered. */
 export type Block =
   | { type: 'facts'; rows: Fact[] }
   /** What is wrong with the minutes. */
   | { type: 'warning'; texts: string[] }
   | { type: 'section'; title: string; id: string }
-  /** An agenda item, or what belongs to one: an amendment or a vote. `title` is user-supplied text. */
-  | { type: 'item' | 'part'; number: string; title: string }
+  | Heading
   /** `result` is the outcome of a vote, and `terms` how it was held. */
   | { type: 'lines'; texts: string[]; look?: 'result' | 'terms' }
   /** What people have written, such as a motion. */

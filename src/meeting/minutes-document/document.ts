@@ -1,6 +1,7 @@
 import english from '../../texts/en/minutes.json' with { type: 'json' }
 import { catalogue } from '../../texts/catalogue.ts'
 import type { Minutes } from '../minutes/facts.ts'
+import { withReports } from '../minutes/versions.ts'
 import { formatsOf } from '../record/formats.ts'
 import { agenda } from './agenda.ts'
 import { attendance } from './attendance.ts'
@@ -11,7 +12,7 @@ import { links } from './links.ts'
 import { namedVotes } from './named-votes.ts'
 import { proof } from './proof.ts'
 import { rulesInForce } from './rules-in-force.ts'
-import { corrections, signatures } from './signatures.ts'
+import { corrections, laterChanges, signatures } from './signatures.ts'
 import { timesOf } from './times.ts'
 import { votesOf } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
@@ -20,7 +21,8 @@ export const minutesTexts = catalogue('minutes', english)
 
 /** Builds the minutes in one language: first what a registry looks for, then each item, then the annexes. */
 export function minutesDocument(minutes: Minutes, t: MinutesTexts): Block[] {
-  const { facts, wrong } = minutes
+  const { wrong, notes } = minutes
+  const facts = withReports(minutes.facts, notes)
   const wording = { t, times: timesOf(facts, formatsOf(t)) }
   const votes = votesOf(facts)
   const { items, others } = agenda(facts, votes, wording)
@@ -32,7 +34,7 @@ export function minutesDocument(minutes: Minutes, t: MinutesTexts): Block[] {
   ].filter(({ blocks }) => blocks.length > 0)
   return [
     ...(wrong.length > 0 ? [{ type: 'warning', texts: [t('invalid'), ...wrong] } satisfies Block] : []),
-    ...head(facts, wording),
+    ...head(facts, wording, laterChanges(minutes, wording)),
     ...section('decisions', t('decisions'), decisions(facts, votes, t)),
     ...section('agenda', t('agenda'), items),
     ...section('other-votes', t('otherVotes'), others),

@@ -1,13 +1,13 @@
 import type { MinutesFacts } from '../minutes/facts.ts'
 import type { Officer } from '../office/data.ts'
-import { type Block, facts as factBlocks } from './block.ts'
+import { type Block, type Fact, facts as factBlocks } from './block.ts'
 import { censusText, quorumText } from './census.ts'
 import { guestsText } from './guests.ts'
 import { spanText } from './times.ts'
 import type { Wording } from './wording.ts'
 
 /** Whose meeting it was, when and where, who led it, and whether it could decide. */
-export function head(facts: MinutesFacts, wording: Wording): Block[] {
+export function head(facts: MinutesFacts, wording: Wording, more: readonly Fact[]): Block[] {
   const { t, times } = wording
   const { opened, finished, chairs, rules, entitled, opening, meeting, details } = facts
   const first = opening?.entitled ?? entitled
@@ -36,6 +36,7 @@ export function head(facts: MinutesFacts, wording: Wording): Block[] {
     [t('atOpening'), opening ? censusText(opening, t) : ''],
     [t('quorum'), opening ? quorumText(opening, t) : ''],
     [t('guests'), guestsText(facts, t)],
+    ...more,
   ])
 }
 

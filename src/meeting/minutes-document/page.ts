@@ -4,6 +4,8 @@ import { inlinePolicy } from '../../edge/document.ts'
 import { beginning, ending } from '../../edge/html.ts'
 import { Markup, markup } from '../../edge/markup.ts'
 import type { Minutes } from '../minutes/facts.ts'
+import { sha256 } from '../minutes/hashes.ts'
+import { isApproved, newestCode } from '../minutes/versions.ts'
 import { baseName } from '../record/file-name.ts'
 import { printScript, styleFor, tools } from '../record/page.ts'
 import type { RecordHead } from '../store/record.ts'
@@ -36,18 +38,33 @@ export function minutesPage(
   const [first = [], decisions = [], ...sections] = sectionsOf(minutesDocument(minutes, t))
   const sectionMarkup = (blocks: readonly Block[]): Markup => {
     const id = blocks[0]?.type === 'section' ? blocks[0].id : ''
-    return markup`${id === 'signatures' && adding ? forms(adding.hasApproved, t) : null}<section id="${id}">${blocksMarkup(blocks, t)}</section>\n`
+    return markup`${id === 'signatures' && adding ? forms(minutes, adding.hasApproved, t) : null}<section id="${id}">${blocksMarkup(blocks, t)}</section>\n`
   }
   const body = markup`<script>${new Markup(printScript)}</script>
 <main class="minutes">
 <h1 lang="" dir="auto">${head.name}</h1>
-${head.final ? null : markup`<p class="provisional">${t('draft')}</p>\n`}${blocksMarkup(first, t)}${sectionMarkup(decisions)}${links(t)}${sections.map(sectionMarkup)}</main>
+${head.final ? null : markup`<p class="provisional">${t('draft')}</p>\n`}${adding && !isApproved(minutes.notes) ? markup`<p class="buttons"><a href="minutes.write">${t('write')}</a></p>\n` : null}${blocksMarkup(first, t)}${sectionMarkup(decisions)}${links(t)}${sections.map(sectionMarkup)}</main>
 <footer><p>${words('keepAddress')}</p></footer>
 `
   return [
     beginning(t.language, `${baseName(head)} – ${t('minutes')}`, styleOf(brand)),
     documentHeader(brand, t('minutes'), tools(head, words, mayAttend)).text,
     body.text,
+    ending,
+  ].join('')
+}
+
+/** A page beside the minutes, with a form. */
+export function formPage(
+  head: RecordHead,
+  title: string,
+  form: Markup,
+  { t, brand }: Readonly<{ t: MinutesTexts; brand: Brand | null }>,
+): string {
+  return [
+    beginning(t.language, `${baseName(head)} – ${title}`, styleOf(brand)),
+    documentHeader(brand, t('minutes'), markup`<a href="minutes">${t('toMinutes')}</a>`).text,
+    markup`<main class="minutes">\n<h1>${title}</h1>\n${form}</main>\n`.text,
     ending,
   ].join('')
 }
@@ -119,11 +136,12 @@ ${block.rows.map(([first = '', ...cells]) => markup`<tr><th scope="row" lang="" 
 }
 
 /** These forms only append notes. An approval is permanent, so its button is behind a question. */
-function forms(hasApproved: boolean, t: MinutesTexts): Markup {
+function forms({ text, notes }: Minutes, hasApproved: boolean, t: MinutesTexts): Markup {
   const approval = hasApproved
     ? markup`<p>✓ ${t('youApproved')}</p>`
     : markup`<details><summary>${t('approve')}</summary>
 <form method="post" action="minutes#corrections"><p>${t('approveWarning')}</p>
+<input type="hidden" name="seen" value="${newestCode(sha256(text ?? ''), notes)}">
 <button class="main" name="kind" value="approval">${t('approveNow')}</button></form>
 </details>`
   return markup`<div class="add"><form method="post" action="minutes#corrections">

@@ -1,6 +1,7 @@
 import { digestText, shortHash } from '../ballot/texts.ts'
 import type { Minutes } from '../minutes/facts.ts'
 import { hashOfKey, sha256 } from '../minutes/hashes.ts'
+import { isWriteUp, newestCode } from '../minutes/versions.ts'
 import { type Block, lines } from './block.ts'
 import type { Vote } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
@@ -11,9 +12,16 @@ export const checkCode = ({ facts: { seals } }: Minutes, t: MinutesTexts): strin
   ...seals.flatMap(({ line, isChanged }) => (isChanged ? [t('changed', { line })] : [])),
 ]
 
+export const versionCode = ({ text, notes }: Minutes, t: MinutesTexts): string[] =>
+  text === null
+    ? []
+    : [t('labelled', { label: t('fileCode'), text: digestText(newestCode(sha256(text), notes)) })]
+
 /** What vouches for the minutes, and how to check it. */
 export function proof(minutes: Minutes, votes: readonly Vote[], t: MinutesTexts): Block[] {
-  const { facts, text, signature, wrong } = minutes
+  const { facts, text, signature, notes, wrong } = minutes
+  const writeUp = notes.findLast(isWriteUp)
+  const replaced = writeUp?.replaces ?? facts.previous
   if (wrong.length > 0) return lines([t('invalid')])
   const unproven = votes.flatMap(({ poll, number }) =>
     poll.standing || poll.ending === null ? [] : [t('vote', { number })],
@@ -21,9 +29,10 @@ export function proof(minutes: Minutes, votes: readonly Vote[], t: MinutesTexts)
   return [
     ...lines([
       ...checkCode(minutes, t),
-      ...(text === null ? [] : [t('labelled', { label: t('fileCode'), text: digestText(sha256(text)) })]),
+      ...versionCode(minutes, t),
       ...(unproven.length > 0 ? [t('unproven', { votes: unproven.join(', ') })] : []),
-      ...(facts.previous === null ? [] : [t('replaces', { code: digestText(facts.previous) })]),
+      ...(replaced === null ? [] : [t('replaces', { code: digestText(replaced) })]),
+      ...(writeUp ? [t('reportsLater')] : []),
       ...(text === null
         ? [t('draft')]
         : [

@@ -1,20 +1,41 @@
 import type { Minutes, MinutesFacts } from '../minutes/facts.ts'
-import { type Block, lines, written } from './block.ts'
-import { checkCode } from './proof.ts'
+import { isWriteUp } from '../minutes/versions.ts'
+import { type Block, type Fact, lines, written } from './block.ts'
+import { checkCode, versionCode } from './proof.ts'
 import type { MinutesTexts, Wording } from './wording.ts'
+
+/** What the first page says of the time after the meeting: the version, and whether there are corrections. */
+export function laterChanges({ notes }: Minutes, { t, times }: Wording): Fact[] {
+  const writeUps = notes.filter(isWriteUp)
+  const last = writeUps.at(-1)
+  const count = notes.filter(({ kind }) => kind === 'correction').length
+  const changes = [
+    ...(last
+      ? [t('writtenUp', { number: writeUps.length + 1, name: last.name, at: times.moment(last.added) })]
+      : []),
+    ...(count > 0 ? [t('corrected', { count })] : []),
+  ]
+  return [[t('afterwards'), changes.join(' ')]]
+}
 
 /** What was added to the minutes after the meeting. */
 export const corrections = ({ notes }: Minutes, { t, times }: Wording): Block[] =>
-  notes.flatMap(({ kind, name, text, added }) =>
-    kind === 'approval'
-      ? lines([t('approved', { name, at: times.moment(added) })])
-      : written(`${times.moment(added)}, ${name}`, text),
-  )
+  notes
+    .filter((note) => !isWriteUp(note))
+    .flatMap(({ kind, name, text, added }) =>
+      kind === 'approval'
+        ? lines([t('approved', { name, at: times.moment(added) })])
+        : written(`${times.moment(added)}, ${name}`, text),
+    )
 
 /** The lines to sign on, below the check code that they confirm. */
 export const signatures = (minutes: Minutes, t: MinutesTexts): Block[] => [
   ...lines(
-    minutes.wrong.length > 0 ? [t('invalid')] : minutes.text === null ? [t('draft')] : checkCode(minutes, t),
+    minutes.wrong.length > 0
+      ? [t('invalid')]
+      : minutes.text === null
+        ? [t('draft')]
+        : [...checkCode(minutes, t), ...(minutes.notes.some(isWriteUp) ? versionCode(minutes, t) : [])],
   ),
   { type: 'signatures', roles: signers(minutes.facts, t) },
 ]

@@ -40,6 +40,13 @@ ins { background: var(--accent-soft); font-weight: 650; }
 .add details, .add > p { margin-top: 1rem; }
 .add summary { width: fit-content; padding: .6rem 0; color: var(--accent); font-weight: 600; cursor: pointer; }
 .add details button { margin-top: .6rem; }
+.minutes .buttons { display: flex; flex-wrap: wrap; gap: .6rem; margin-top: .8rem; }
+.buttons a {
+  padding: .55rem 1rem; border: 1px solid var(--edge); border-radius: .6rem; background: var(--card); color: inherit;
+  font-weight: 550; text-decoration: none;
+}
+.sheet label { display: block; margin: 1.2rem 0 .3rem; font-weight: 600; }
+.minutes .sheet .buttons { position: sticky; bottom: 0; padding: .7rem 0; background: var(--paper); }
 @media screen and (max-width: 34rem) {
   .minutes dl div { grid-template-columns: 7em 1fr; gap: .7rem; font-size: .9375rem; }
   .decisions thead { position: absolute; clip-path: inset(50%); }
@@ -56,7 +63,7 @@ ins { background: var(--accent-soft); font-weight: 650; }
   @media print { body { padding-bottom: 0; } }
 }
 @media print {
-  .add, .beside { display: none; }
+  .add, .beside, .minutes .buttons { display: none; }
   .minutes h1 { font-size: 20pt; }
   .minutes h2 { margin-top: 16pt; }
   .minutes h3.item { margin-top: 12pt; font-size: 11.5pt; }

@@ -117,9 +117,15 @@ export type MinutesFacts = {
   seals: (SealData & { isChanged: boolean })[]
 }
 
+/** What the minutes report of an item, in place of its `notes`. */
+export type Report = { item: number; text: string }
+
 /** A note that was added to the minutes afterwards. */
 export type Note = {
-  kind: 'correction' | 'approval'
+  kind: 'correction' | 'approval' | 'writeup'
+  /** Only a write-up has these: the reports that it changes, and the code of the version that it replaces. */
+  reports?: Report[]
+  replaces?: string
   name: string
   text: string
   added: Moment
@@ -139,7 +145,18 @@ export type Minutes = {
 
 /** A finding of `plenum verify`. `ok` is null for what it could not check. */
 export type MinutesCheck = Readonly<{
-  check: 'form' | 'record' | 'facts' | 'signature' | 'key' | 'notes' | 'votes' | 'ballots' | 'digest'
+  check:
+    | 'form'
+    | 'record'
+    | 'facts'
+    | 'signature'
+    | 'key'
+    | 'notes'
+    | 'reports'
+    | 'version'
+    | 'votes'
+    | 'ballots'
+    | 'digest'
   ok: boolean | null
   text: string
 }>

@@ -1,4 +1,5 @@
-import type { MinutesFacts } from './facts.ts'
+import type { MinutesFacts, Note } from './facts.ts'
+import { isWriteUp } from './versions.ts'
 
 type Content = Omit<MinutesFacts, 'format'>
 
@@ -10,3 +11,9 @@ export const withFormat = (facts: Content): MinutesFacts => ({
   format: sinceThird.some((isUsed) => isUsed(facts)) ? 'plenum-minutes-3' : 'plenum-minutes-2',
   ...facts,
 })
+
+/** The format of the whole file. Facts keep theirs, as they are signed, when reports are written up later. */
+export const fileFormat = (
+  { format }: Pick<MinutesFacts, 'format'>,
+  notes: readonly Pick<Note, 'kind'>[],
+): MinutesFacts['format'] => (notes.some(isWriteUp) ? 'plenum-minutes-3' : format)

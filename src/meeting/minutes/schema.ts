@@ -68,3 +68,8 @@ export const minutesHistory = `
   alter table plenum.item add column moved_text text;
   alter table plenum.office drop constraint office_role_check,
     add constraint office_role_check check (role in ('chair', 'secretary', 'teller', 'checker'))`
+
+/** written: the reports of a write-up, and the code of the version that it replaces. */
+export const minutesWriteUps = `
+  alter table plenum.minutes_note add column written jsonb, drop constraint minutes_note_kind_check,
+    add constraint minutes_note_kind_check check (kind in ('correction', 'approval', 'writeup'))`

@@ -5,16 +5,19 @@ import { digestLetters, digestText, shortHash } from '../ballot/texts.ts'
 import { type Agreement, compare } from './agreement.ts'
 import { addLine, beginChain } from './chain.ts'
 import { formats, type MinutesCheck, type MinutesFacts, type MinutesPoll } from './facts.ts'
+import { fileFormat } from './format.ts'
 import { checkGuestHolders } from './guest-holders.ts'
 import { forgedNote } from './notes.ts'
 import { checkSecret, recount } from './recount.ts'
 import { checkSeals } from './seals.ts'
+import { faultOfVersions, isWriteUp, newestCode, versionCodes } from './versions.ts'
 import { canonical, hashOfKey, isSignedBy, sha256 } from './hashes.ts'
 
 const format = v.picklist(formats)
 const text = v.nullable(v.string())
 const id = v.pipe(v.number(), v.safeInteger())
 const Signature = v.strictObject({ key: v.string(), signature: v.string() })
+const noteFields = { name: v.string(), text: v.string(), added: v.string(), key: text, signature: text }
 
 /** The JSON form of minutes (docs/clients/verifying.md). The contents of `facts` are validated where they are used. */
 const MinutesFields = v.strictObject({
@@ -30,15 +33,13 @@ const MinutesFields = v.strictObject({
   }),
   signature: v.nullable(Signature),
   notes: v.array(
-    v.strictObject({
-      ...{
-        kind: v.picklist(['correction', 'approval']),
-        name: v.string(),
-        text: v.string(),
-        added: v.string(),
-      },
-      ...{ key: text, signature: text },
-    }),
+    v.variant('kind', [
+      v.strictObject({ ...noteFields, kind: v.picklist(['correction', 'approval']) }),
+      v.strictObject({
+        ...{ ...noteFields, kind: v.literal('writeup'), replaces: v.string() },
+        reports: v.array(v.strictObject({ item: id, text: v.string() })),
+      }),
+    ]),
   ),
   lines: v.array(v.strictObject({ id, t: id, sender: v.nullable(id), text: v.string() })),
 })
@@ -67,7 +68,7 @@ export async function checkMinutes(
   const read = v.safeParse(MinutesFields, input, { abortEarly: true })
   if (!read.success) return [damaged(v.getDotPath(read.issues[0]) ?? 'something is missing')]
   const minutes = read.output
-  if (minutes.format !== minutes.facts.format) return [damaged('format')]
+  if (minutes.format !== fileFormat(minutes.facts, minutes.notes)) return [damaged('format')]
   if ((minutes.facts.version === 1) !== (minutes.facts.previous === null)) return [damaged('facts.version')]
   const facts = minutes.facts as unknown as MinutesFacts
   const checks = [
@@ -79,7 +80,7 @@ export async function checkMinutes(
   ]
   try {
     const agreement = compare(facts, minutes.lines)
-    checks.push(...checkFacts(facts, minutes, agreement))
+    checks.push(...checkVersions(facts, minutes), ...checkFacts(facts, minutes, agreement))
     for (const poll of facts.polls) checks.push(...(await recount(poll, facts)))
     const said = minutes.lines.flatMap(({ sender, text }) => (sender === null ? [text] : []))
     for (const poll of facts.polls) if (poll.ballots) checks.push(await checkSecret(poll, facts, said))
@@ -149,6 +150,26 @@ function checkNotes({ facts, notes }: Fields): MinutesCheck[] {
   return [{ check, ok: true, text: `${notes.length} notes, signed` }]
 }
 
+function checkVersions(facts: MinutesFacts, { notes }: Fields): MinutesCheck[] {
+  if (!notes.some(isWriteUp)) return []
+  const hash = sha256(canonical(facts))
+  const fault = faultOfVersions(facts, hash, notes)
+  if (fault !== null) return [{ check: 'notes', ok: false, text: fault }]
+  const [number, code] = [versionCodes(hash, notes).length, digestText(newestCode(hash, notes))]
+  return [
+    {
+      check: 'notes',
+      ok: true,
+      text: `This is version ${number}, with the code ${code}; each names the one before`,
+    },
+    {
+      check: 'reports',
+      ok: null,
+      text: 'No digest of the meeting covers the reports that were written up after it',
+    },
+  ]
+}
+
 const questionsOf = (polls: readonly MinutesPoll[]): string =>
   polls.map(({ question }) => printable(question)).join(', ')
 
@@ -197,7 +218,7 @@ function checkFacts(
 /** Finds what a digest that somebody kept covers. It may be typed as it is read out. */
 function findDigest(
   facts: MinutesFacts,
-  { lines }: Fields,
+  { lines, notes }: Fields,
   agreement: Agreement,
   typed: string | null,
 ): MinutesCheck[] {
@@ -208,8 +229,18 @@ function findDigest(
   if (letters.length < digestLetters)
     return [found(false, `A digest has ${digestLetters} letters and digits at least`)]
   const shown = digestText(letters)
-  if (sha256(canonical(facts)).startsWith(letters))
-    return [found(true, `${shown} is the digest of these minutes`)]
+  const codes = versionCodes(sha256(canonical(facts)), notes)
+  const version = codes.findIndex((code) => code.startsWith(letters)) + 1
+  if (version === codes.length) return [found(true, `${shown} is the digest of these minutes`)]
+  if (version > 0)
+    return [
+      found(true, `${shown} is the digest of version ${version} of these minutes`),
+      {
+        check: 'version',
+        ok: null,
+        text: 'That version has the same decisions, but its reports were changed since',
+      },
+    ]
   const seal = facts.seals.find(({ hash }) => hash.startsWith(letters))
   if (!seal && facts.previous?.startsWith(letters))
     return [

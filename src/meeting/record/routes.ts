@@ -137,7 +137,7 @@ function give(c: Context, { head, write }: Opened, giving: Giving): Response {
 /** Records are private and can change, so they are not cached. */
 const fileHeaders = { ...readerHeaders, vary: 'accept-language' }
 
-const pageHeaders = ({ language }: Words, policy: string): Record<string, string> => ({
+export const pageHeaders = ({ language }: Words, policy: string): Record<string, string> => ({
   ...fileHeaders,
   ...documentHeaders(policy),
   'content-language': language,

@@ -6,13 +6,14 @@ import { closingIn, compare } from '../minutes/agreement.ts'
 import type { ChainLine } from '../minutes/chain.ts'
 import type { Minutes, MinutesFacts, Note } from '../minutes/facts.ts'
 import { closingLine, isClosingLine } from '../minutes/fingerprints.ts'
-import { forgedNote, noteText, noteTexts } from '../minutes/notes.ts'
+import { forgedNote } from '../minutes/notes.ts'
 import { recount } from '../minutes/recount.ts'
 import { canonical, isSignedBy, sha256 } from '../minutes/hashes.ts'
 import type { Signer } from '../minutes/sign.ts'
-import type { Credential } from '../rules/attendance.ts'
-import { moment, readHead, type RecordHead } from './record.ts'
+import { faultOfVersions } from '../minutes/versions.ts'
+import { readHead, type RecordHead } from './record.ts'
 import { readFacts, sealsOf } from './minutes-facts.ts'
+import { carryReports, readNotes } from './minutes-notes.ts'
 import { readEnd, readRecordChain, sealRecord } from './seals.ts'
 
 type Stored = { version: number; line: number; text: string; key: string | null; signature: string | null }
@@ -83,10 +84,13 @@ export async function writeMinutes(
     key: signer?.key ?? null,
   })
   const { key = null, signature = null } = signer?.sign(text) ?? {}
-  await read(
-    () => sql`
-      insert into plenum.minutes (meeting_id, version, line_id, facts, key, signature)
-      values (${meeting}, ${version}, ${line}, ${text}, ${key}, ${signature}) on conflict do nothing`,
+  await read(() =>
+    sql.begin(async (tx) => {
+      const { count } = await tx`
+        insert into plenum.minutes (meeting_id, version, line_id, facts, key, signature)
+        values (${meeting}, ${version}, ${line}, ${text}, ${key}, ${signature}) on conflict do nothing`
+      if (count > 0 && last) await carryReports(tx, last, facts, signer)
+    }),
   )
   return null
 }
@@ -95,13 +99,16 @@ export async function writeMinutes(
 function damageOf({ facts, text, signature, notes }: Minutes, end: readonly ChainLine[]): string[] {
   const isSigned = signature?.key === facts.key && isSignedBy(text ?? '', signature)
   const closing = closingIn(end)
-  const note = forgedNote(facts, sha256(text ?? ''), notes)
+  const hash = sha256(text ?? '')
+  const note = forgedNote(facts, hash, notes)
+  const fault = faultOfVersions(facts, hash, notes)
   return [
     ...((facts.key !== null || signature) && !isSigned ? ['These are not the facts that were signed'] : []),
     ...(closing && closing.text !== closingLine(facts).text
       ? ['These are not the facts that the record has sealed at its end']
       : []),
     ...(note === null ? [] : [`Note ${note} is not signed by the key of these minutes`]),
+    ...(fault === null ? [] : [fault]),
   ]
 }
 
@@ -130,10 +137,6 @@ function minutesFrom(meeting: number, source: Source): Minutes {
 const isSameTime = (one: string | null, other: string | null): boolean =>
   one === other || (one !== null && other !== null && Date.parse(one) === Date.parse(other))
 
-const readNotes = (sql: ISql, meeting: number, version: number): PendingQuery<Note[]> => sql<Note[]>`
-  select kind, name, text, added, key, signature from plenum.minutes_note
-  where meeting_id = ${meeting} and version = ${version} order by id`
-
 /**
  * The current minutes: the stored version once the meeting is finished, and until then a draft from the
  * tables. Null if the meeting has no rules or was never opened.
@@ -151,7 +154,7 @@ export async function openMinutes(
     const [stored] = await read(() => readNewest(sql, meeting))
     // A meeting can be opened and finished again within the second that `finished` names.
     if (!stored || (await read(() => isFinishedAfter(sql, meeting, stored.line)))) return null
-    const notes = [...(await read(() => readNotes(sql, meeting, stored.version)))]
+    const notes = await read(() => readNotes(sql, meeting, stored.version))
     const end = [...(await read(() => readEnd(sql, meeting, stored.line)))]
     const minutes = minutesFrom(meeting, { stored, notes, end })
     // Compare instants, not strings: the server's time zone may have changed.
@@ -168,77 +171,4 @@ export async function openMinutes(
   }
   const facts = await readFacts(sql, read, head)
   return facts && { facts, text: null, signature: null, notes: [], wrong: [] }
-}
-
-/** Whether a member has approved the minutes since their last correction. */
-export async function hasApproved(
-  sql: ISql,
-  meeting: number,
-  version: number,
-  member: number,
-): Promise<boolean> {
-  const [last] = await sql<Pick<Note, 'kind'>[]>`
-    select kind from plenum.minutes_note
-    where meeting_id = ${meeting} and version = ${version} and (kind = 'correction' or member_id = ${member})
-    order by id desc limit 1`
-  return last?.kind === 'approval'
-}
-
-type Added = Readonly<{
-  meeting: number
-  kind: Note['kind']
-  text: string
-  by: Pick<Credential, 'id' | 'name'>
-}>
-
-/** Notes are limited because each signature covers all earlier ones, and opening the minutes reads them all. */
-export const maxNotes = 500
-
-/**
- * Adds a note to a meeting's newest minutes, with a signature chained to the earlier notes. Returns 'closed' if
- * there are no minutes yet, or too many notes, and 'otherKey' if the server cannot sign with the minutes' key.
- */
-export const addNote = (
-  sql: Sql,
-  retry: Retry,
-  { meeting, kind, text, by }: Added,
-  signer: Signer | null,
-): Promise<'added' | 'closed' | 'otherKey'> =>
-  retry(() =>
-    sql.begin(async (tx) => {
-      // The row lock serializes notes, because each refers to the previous one.
-      const [newest] = await tx<{ version: number; facts: string; key: string | null; now: string }[]>`
-        select version, facts, key, ${moment(tx, 'n.t')} now from plenum.minutes, (select now() t) n
-        where meeting_id = ${meeting} order by version desc limit 1 for update of minutes`
-      if (!newest) return 'closed'
-      if (newest.key !== null && newest.key !== signer?.key) return 'otherKey'
-      const { version, facts, now: added } = newest
-      if (kind === 'approval' && (await hasApproved(tx, meeting, version, by.id))) return 'added'
-      const notes = await readNotes(tx, meeting, version)
-      if (notes.length >= maxNotes) return 'closed'
-      const minutes = sha256(facts)
-      const before = noteTexts(minutes, notes).at(-1) ?? null
-      const note = { kind, name: by.name, text, added }
-      const own = newest.key === null ? null : signer
-      const { key = null, signature = null } = own?.sign(noteText(minutes, before, note)) ?? {}
-      await tx`
-        insert into plenum.minutes_note (meeting_id, version, kind, member_id, name, text, key, signature, added)
-        values (${meeting}, ${version}, ${kind}, ${by.id}, ${by.name}, ${text}, ${key}, ${signature}, ${added})`
-      return 'added'
-    }),
-  )
-
-/** Whether somebody may add to the minutes: chairs and the secretary may. */
-export async function mayAddNotes(
-  sql: Sql,
-  read: Retry,
-  { meeting, id, admin }: Pick<Credential, 'meeting' | 'id' | 'admin'>,
-): Promise<boolean> {
-  if (admin) return true
-  const offices = await read(
-    () => sql`
-      select from plenum.office
-      where meeting_id = ${meeting} and member_id = ${id} and role in ('chair', 'secretary') and to_at is null`,
-  )
-  return offices.count > 0
 }

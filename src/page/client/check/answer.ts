@@ -76,6 +76,7 @@ const isOpen = ({ checks }: Findings, kind: Finding['check']): boolean =>
 function goodText(findings: Findings, { digest, key }: Kept): string {
   const { facts, list, ballot } = findings
   if (ballot) return t('good.code', { question: ballot.list.question })
+  if (isOpen(findings, 'version')) return t('good.earlier')
   if (digest !== null) return t(isOpen(findings, 'digest') ? 'good.partly' : 'good.digest')
   if (key !== null) return t('good.key')
   return t(facts ? 'good.minutes' : list ? 'good.ballots' : 'good.receipts')
@@ -89,7 +90,7 @@ function openPoints(findings: Findings, { digest }: Kept): string[] {
     ...(facts?.key && isOpen(findings, 'key')
       ? [t('open.key', { key: shortHash(hashOfKey(facts.key)) })]
       : []),
-    ...(['signature', 'facts', 'record', 'stamps', 'list'] as const).flatMap((kind) =>
+    ...(['signature', 'facts', 'reports', 'record', 'stamps', 'list'] as const).flatMap((kind) =>
       isOpen(findings, kind) ? [t(`open.${kind}`)] : [],
     ),
   ]

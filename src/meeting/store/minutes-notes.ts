@@ -1,0 +1,132 @@
+import type { ISql, Sql } from 'postgres'
+import type { Retry } from '../../db/contention.ts'
+import type { MinutesFacts, Note, Report } from '../minutes/facts.ts'
+import { sha256 } from '../minutes/hashes.ts'
+import { forgedNote, noteText, noteTexts } from '../minutes/notes.ts'
+import type { Signer } from '../minutes/sign.ts'
+import { carriedOver, isApproved, isWriteUp, newestCode } from '../minutes/versions.ts'
+import type { Credential } from '../rules/attendance.ts'
+import { moment } from './record.ts'
+
+export async function readNotes(sql: ISql, meeting: number, version: number): Promise<Note[]> {
+  const rows = await sql<(Note & { written: Pick<Note, 'reports' | 'replaces'> | null })[]>`
+    select kind, name, text, added, key, signature, written from plenum.minutes_note
+    where meeting_id = ${meeting} and version = ${version} order by id`
+  return rows.map(({ written, ...note }) => ({ ...note, ...written }))
+}
+
+/** Whether a member has approved the minutes since their last correction. */
+export async function hasApproved(
+  sql: ISql,
+  meeting: number,
+  version: number,
+  member: number,
+): Promise<boolean> {
+  const [last] = await sql<Pick<Note, 'kind'>[]>`
+    select kind from plenum.minutes_note
+    where meeting_id = ${meeting} and version = ${version} and (kind = 'correction' or member_id = ${member})
+    order by id desc limit 1`
+  return last?.kind === 'approval'
+}
+
+type Added = Readonly<{
+  meeting: number
+  kind: Note['kind']
+  text: string
+  by: Pick<Credential, 'id' | 'name'>
+  reports?: Report[]
+  /** The code of the version that the writer had before them, if it is known. */
+  seen: string | undefined
+}>
+
+/** Notes are limited because each signature covers all earlier ones, and opening the minutes reads them all. */
+export const maxNotes = 500
+/** The limits of all write-ups together. They leave room for the approvals. */
+export const maxWritten = { versions: 200, characters: 2_000_000 }
+
+/**
+ * Why a note was not added. `closed`: there are no minutes yet, or too many notes. `otherKey`: the server cannot sign
+ * with the minutes' key. `stale`: there is a newer version than the one that was seen.
+ */
+export type Unadded = 'closed' | 'otherKey' | 'stale' | 'approved' | 'full'
+
+/** Adds a note to a meeting's newest minutes, with a signature chained to the earlier notes. */
+export const addNote = (
+  sql: Sql,
+  retry: Retry,
+  added: Added,
+  signer: Signer | null,
+): Promise<'added' | Unadded> => retry(() => sql.begin((tx) => appendNote(tx, added, signer)))
+
+async function appendNote(
+  tx: ISql,
+  { meeting, kind, text, by, reports, seen }: Added,
+  signer: Signer | null,
+): Promise<'added' | Unadded> {
+  // The row lock serializes notes, because each refers to the previous one.
+  const [newest] = await tx<{ version: number; facts: string; key: string | null; now: string }[]>`
+    select version, facts, key, ${moment(tx, 'n.t')} now from plenum.minutes, (select now() t) n
+    where meeting_id = ${meeting} order by version desc limit 1 for update of minutes`
+  if (!newest) return 'closed'
+  if (newest.key !== null && newest.key !== signer?.key) return 'otherKey'
+  const { version, facts, now: added } = newest
+  if (kind === 'approval' && (await hasApproved(tx, meeting, version, by.id))) return 'added'
+  const notes = await readNotes(tx, meeting, version)
+  if (notes.length >= maxNotes) return 'closed'
+  const minutes = sha256(facts)
+  const replaces = newestCode(minutes, notes)
+  if (reports && isApproved(notes)) return 'approved'
+  if (seen !== undefined && seen !== replaces) return 'stale'
+  if (reports && !hasRoom(notes, reports)) return 'full'
+  const before = noteTexts(minutes, notes).at(-1) ?? null
+  const written = reports && { reports, replaces }
+  const note = { kind, name: by.name, text, added, ...written }
+  const own = newest.key === null ? null : signer
+  const { key = null, signature = null } = own?.sign(noteText(minutes, before, note)) ?? {}
+  await tx`
+    insert into plenum.minutes_note (meeting_id, version, kind, member_id, name, text, key, signature, added, written)
+    values (${meeting}, ${version}, ${kind}, ${by.id}, ${by.name}, ${text}, ${key}, ${signature}, ${added},
+      ${written ? JSON.stringify(written) : null}::text::jsonb)`
+  return 'added'
+}
+
+function hasRoom(notes: readonly Note[], added: readonly Report[]): boolean {
+  const all = [...notes.flatMap(({ reports = [] }) => reports), ...added]
+  const characters = all.reduce((sum, { text }) => sum + text.length, 0)
+  return notes.filter(isWriteUp).length + 1 < maxWritten.versions && characters <= maxWritten.characters
+}
+
+/** Adds to new minutes what was written up in those that they replace, in the name of whoever wrote last. */
+export async function carryReports(
+  tx: ISql,
+  replaced: Readonly<{ version: number; text: string }>,
+  facts: MinutesFacts,
+  signer: Signer | null,
+): Promise<void> {
+  const meeting = facts.meeting.id
+  const notes = await readNotes(tx, meeting, replaced.version)
+  const last = notes.findLast(isWriteUp)
+  if (!last) return
+  const before = JSON.parse(replaced.text) as MinutesFacts
+  // What was forged must not get a good signature.
+  if (forgedNote(before, sha256(replaced.text), notes) !== null) return
+  const reports = carriedOver(before, notes, facts)
+  const by = { id: 0, name: last.name }
+  if (reports.length > 0)
+    await appendNote(tx, { meeting, kind: 'writeup', text: '', by, reports, seen: undefined }, signer)
+}
+
+/** Whether somebody may add to the minutes: chairs and the secretary may. */
+export async function mayAddNotes(
+  sql: Sql,
+  read: Retry,
+  { meeting, id, admin }: Pick<Credential, 'meeting' | 'id' | 'admin'>,
+): Promise<boolean> {
+  if (admin) return true
+  const offices = await read(
+    () => sql`
+      select from plenum.office
+      where meeting_id = ${meeting} and member_id = ${id} and role in ('chair', 'secretary') and to_at is null`,
+  )
+  return offices.count > 0
+}

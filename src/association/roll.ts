@@ -1,6 +1,7 @@
 import type { ISql } from 'postgres'
 import { settleKeys } from './keys.ts'
 import { type Actor, logMembers } from './link-log.ts'
+import type { SomeParticulars } from './list/types.ts'
 import { lockRoll } from './roll-lock.ts'
 
 export { lockRoll }
@@ -17,22 +18,25 @@ export type NewMember = Readonly<{
   leftOn?: string | null
   /** A decimal, with a point. */
   weight?: string
-}>
+}> &
+  SomeParticulars
 
 /** Stores new members and returns their ids, in order. Call `giveKeys` before the commit. */
 export async function addMembers(tx: ISql, members: readonly NewMember[]): Promise<number[]> {
   const added = await tx<{ id: number }[]>`
     with given as materialized (
       select nextval(pg_get_serial_sequence('auth_user', 'id'))::int id, name, number, email,
-        coalesce(entitled, true) entitled, "leftOn" left_on, coalesce(weight, 1) weight
+        coalesce(entitled, true) entitled, "leftOn" left_on, coalesce(weight, 1) weight,
+        born, street, postcode, town, country
       from json_to_recordset(${JSON.stringify(members)}::text::json)
-        as m (name text, number text, email text, entitled boolean, "leftOn" date, weight numeric)),
+        as m (name text, number text, email text, entitled boolean, "leftOn" date, weight numeric,
+          born date, street text, postcode text, town text, country text)),
     users as (insert into auth_user (id, username) select id, id::text from given),
     people as (
       insert into membership_member (user_id, fullname, country_id, paiduntil)
       select id, name, ${noCountry}, ${paidUntil(tx)} from given)
-    insert into plenum.member (member_id, number, email, entitled, left_on, weight)
-    select id, number, email, entitled, left_on, weight from given
+    insert into plenum.member (member_id, number, email, entitled, left_on, weight, born_on, street, postcode, town, country)
+    select id, number, email, entitled, left_on, weight, born, street, postcode, town, country from given
     returning member_id id`
   return added.map(({ id }) => id).sort((one, other) => one - other)
 }

@@ -132,6 +132,10 @@ const unlisted = `
   -- Has no vote only because an imported list lacked them.
   alter table plenum.member add is_unlisted boolean not null default false`
 
+const particulars = `
+  -- street: with the house number. town: the place of residence.
+  alter table plenum.member add born_on date, add street text, add postcode text, add town text, add country text`
+
 /** What the site's tables lack. */
 export const associationSchema: DoorSchema = {
   migrations: {
@@ -143,6 +147,7 @@ export const associationSchema: DoorSchema = {
     38: `${saidAndPrivate}; ${mailTries}`,
     39: certificateWarning,
     40: unlisted,
+    42: particulars,
   },
   belongs: isOwn,
   async finished(sql) {

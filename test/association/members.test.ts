@@ -59,6 +59,25 @@ suite('the list of members', async () => {
     )
   })
 
+  test('birth dates and postal addresses are stored, stay when none is given, and are printed', async () => {
+    await club.run(
+      'import',
+      await fileWith('Name;Geburtsdatum;Straße;Nr.;PLZ;Ort\nAnna Berg;3.2.80;Am Hang;4;01067;Dresden'),
+    )
+    await club.run('import', await fileWith('Name\nAnna Berg'))
+    const [{ id }] = await sql<[{ id: number }]>`select member_id id from plenum.member`
+    const anna = { name: 'Anna Berg', number: null, email: null, entitled: true, left: null, weight: '1' }
+    const put = async (more: object) =>
+      (await club.call('PUT', `/members/${id}`, { ...anna, ...more })).status
+    assert.equal(await put({ country: 'Deutschland' }), 200)
+    for (const bad of [{ born: '2999-01-01' }, { born: '1980-02-30' }, { town: 'x'.repeat(101) }])
+      assert.equal(await put(bad), 400)
+    assert.equal(
+      (await club.run('members')).stdout.replaceAll('"', ''),
+      'number,name,email,entitled,left,born,street,postcode,town,country\n,Anna Berg,,true,,1980-02-03,Am Hang 4,01067,Dresden,Deutschland',
+    )
+  })
+
   test('a second import waits for the doubtful, and then keys follow the list', async () => {
     await sql`insert into membership_meeting (name, dateandtime, allmembers, meetingtype) values ('AGM', now(), true, 1)`
     await club.run('import', await fileWith('name,email\nAnna,a@example.org\nBo,b@example.org\nCy,'))
@@ -196,9 +215,10 @@ suite('the list of members', async () => {
       assert.equal((await club.call('PUT', `/members/${id}`, { ...anna, number: '2', ...wrong })).status, 400)
     await club.ok('PUT', `/members/${id}`, { ...anna, name: '100% Bo', number: '2', weight: '2.5' })
     const { members, found, hasWeights } = await club.ok('GET', '/members?search=%25')
+    const unknown = { born: null, street: null, postcode: null, town: null, country: null }
     assert.deepEqual(
       [members, found, hasWeights],
-      [[{ ...anna, id, name: '100% Bo', number: '2', weight: '2.5' }], 1, true],
+      [[{ ...anna, ...unknown, id, name: '100% Bo', number: '2', weight: '2.5' }], 1, true],
     )
   })
 

@@ -1,5 +1,6 @@
 import { languages } from '../../texts/languages.ts'
 import { dayOfCount } from '../../workbook/values.ts'
+import type { Entry, Role } from './types.ts'
 import { plain } from './words.ts'
 
 /** A day as YYYY-MM-DD, read with the day first and with the month first. Null where that gives no day. */
@@ -63,3 +64,14 @@ export function isZeroDate(cell: string): boolean {
 /** The day in the association's zone, as YYYY-MM-DD. */
 export const todayIn = (zone: string | null): string =>
   new Date().toLocaleDateString('sv', zone === null ? {} : { timeZone: zone })
+
+/** The order of day and month, if the dates show it. */
+export function orderOf(entries: readonly Entry[], role: Role): 'dmy' | 'mdy' | null {
+  for (const { cells } of entries)
+    for (const cell of cells(role)) {
+      if (isZeroDate(cell)) continue
+      const { dmy, mdy } = readDate(cell)
+      if ((dmy === null) !== (mdy === null)) return dmy === null ? 'mdy' : 'dmy'
+    }
+  return null
+}

@@ -11,6 +11,7 @@ function placesOf({ rows }: Sheet, { header, columns }: Layout): Record<Role, nu
     roles.map((role) => [role, columns.flatMap((one, at) => (one === role ? at : []))]),
   ) as Record<Role, number[]>
   places.email.sort((a, b) => doubtOf(a) - doubtOf(b))
+  places.street.sort((a, b) => doubtOf(a) - doubtOf(b))
   return places
 }
 
@@ -20,6 +21,13 @@ function nameOf(cells: Entry['cells']): string {
   )
   return cells('name').filter(Boolean).join(' ') || parts.join(' ') || (cells('organisation')[0] ?? '')
 }
+
+const inOneLine = (cell = ''): string =>
+  cell
+    .split('\n')
+    .map((line) => line.trim())
+    .filter(Boolean)
+    .join(', ')
 
 /** Tells whether a delimiter that was not quoted has cut a cell of a row in two. */
 function cutsOf(
@@ -65,7 +73,8 @@ export function entriesOf(sheet: Sheet, layout: Layout, note: Note): Entry[] {
     const row = at + 1
     // A list of nothing but names needs no quotes around "Berg, Anna".
     const line = delimiter === ',' && headings?.length === 1 ? [whole.join(',')] : whole
-    const cells = (role: Role): string[] => places[role].map((column) => textOf(line[column]))
+    const cells = (role: Role): string[] =>
+      places[role].map((column) => textOf(role === 'street' ? inOneLine(line[column]) : line[column]))
     const name = nameOf(cells)
     const hasAddress = line.some((cell) => cell.includes('@'))
     const isMerged = (column: number): boolean => look?.merged.has(placeOf(at, column)) ?? false

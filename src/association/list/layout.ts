@@ -1,4 +1,5 @@
 import { cleaned, nameAndAddress } from './cells.ts'
+import { isParticular } from './particulars.ts'
 import type { Layout, Role, Rows, Sheet } from './types.ts'
 import { isNo, isStreet, isYes, type Named, nameRoles, roleOf } from './words.ts'
 
@@ -34,18 +35,29 @@ function belies({ role, doubt }: Named, cells: readonly string[], before: readon
   const mostly = (test: (cell: string) => boolean): boolean => cells.filter(test).length > cells.length / 2
   if (role === 'organisation' || role === 'email' || (role === 'name' && doubt === 2))
     return mostly((cell) => isYes(cell) || isNo(cell))
+  if (isParticular(role)) return mostly((cell) => isAddressLike(cell) || (isYes(cell) && cell !== '1'))
   if (role !== 'number' || doubt < 2) return false
   // A bare "No." is that of a phone, or of the house in the street before it, whatever the word for "street" is.
   const last = before.at(-1) ?? ''
   const isAfterName = hasName(before.map((one) => roleOf(one)?.role ?? null))
-  return mostly(isPhone) || (roleOf(last) === null && (isAfterName || isStreet(last)))
+  const neighbour = roleOf(last)?.role ?? null
+  const isAside = neighbour === null || isParticular(neighbour)
+  return mostly(isPhone) || (isAside && (isAfterName || isStreet(last)))
+}
+
+/** A bare "No." beside the street is that of the house. */
+function asHouse({ role }: Named, cells: readonly string[], beside: readonly string[]): Named | null {
+  const isBesideStreet = beside.some((heading) => roleOf(heading)?.role === 'street')
+  return role === 'number' && isBesideStreet && !cells.some(isPhone) ? { role: 'house', doubt: 1 } : null
 }
 
 function byHeadings(sheet: Sheet, header: readonly string[], below: readonly Row[]): Columns {
   const found = header.map((heading, column) => {
-    const named = roleOf(heading)
+    const said = roleOf(heading)
     const cells = below.flatMap((row) => row.cells[column] || [])
-    if (!named || (!sheet.isOwn && belies(named, cells, header.slice(0, column)))) return null
+    const isBelied = said && !sheet.isOwn && belies(said, cells, header.slice(0, column))
+    const named = isBelied ? asHouse(said, cells, [header[column - 1] ?? '', header[column + 1] ?? '']) : said
+    if (!named) return null
     // Exports have every column that their program knows, and an empty one must not win. Nor must a hidden one.
     const isEmpty = below.length > 0 && cells.length === 0
     const isHidden = sheet.look?.hiddenColumns.has(column) === true
@@ -58,7 +70,10 @@ function byHeadings(sheet: Sheet, header: readonly string[], below: readonly Row
     const first = found.findIndex((other) => other?.role === one.role && other.rank === best(one.role))
     const isTwin = header.indexOf(header[column] ?? '') !== column
     // A further address counts where the first is missing, if its heading says that it is the member's own.
-    const isFurther = several.has(one.role) || (one.role === 'email' && one.doubt < 2)
+    const isFurther =
+      several.has(one.role) ||
+      (one.role === 'email' && one.doubt < 2) ||
+      (one.role === 'street' && one.doubt === 2)
     return first === column || (isFurther && !isTwin && !one.isHidden) ? one.role : null
   })
   const [name, hasFirst, hasLast] = [
@@ -124,7 +139,8 @@ function headerIn(sample: readonly Row[]): number {
     // One word that could be a heading makes no header of a row among the members.
     .filter(
       ({ named, index }) =>
-        named.size > 1 || (index < (first === -1 ? 5 : first) && (hasName([...named]) || named.has('email'))),
+        named.size > ([...named].some(isParticular) && !hasName([...named]) ? 2 : 1) ||
+        (index < (first === -1 ? 5 : first) && (hasName([...named]) || named.has('email'))),
     )
     .sort((a, b) => b.named.size - a.named.size || filledOf(b.row) - filledOf(a.row))
   if (known) return known.index

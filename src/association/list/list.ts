@@ -4,6 +4,7 @@ import { addressIn, cleaned, isAddress, isError, isNotAvailable, isNothing, name
 import { entriesOf } from './entries.ts'
 import { hasName } from './layout.ts'
 import { hasDamagedLetters } from './letters.ts'
+import { isParticular, particularsOf } from './particulars.ts'
 import { limits, ListError, type Note, type Remark, shortened, someRows } from './remark.ts'
 import { sharesOf } from './shares.ts'
 import { standingsOf, type Status } from './standing.ts'
@@ -50,11 +51,22 @@ export function readList(sheet: Sheet, layout: Layout, choices: Choices, today: 
   const shares = columns.includes('weight')
     ? sharesOf(entries, choices, (at) => standings[at]?.entitled === true)
     : null
+  const particularsAt = particularsOf(entries, choices, { today, note, sheet, layout })
   const listed = entries.map((entry, at): Listed => {
     const { entitled = true, left, isPresumed } = standings[at] ?? {}
     if (!entitled) note('withoutVote', entry.row)
     const { name, number, email } = personOf(entry, sheet, note)
-    return { row: entry.row, name, number, email, weight: shares?.weights[at], entitled, left, isPresumed }
+    return {
+      row: entry.row,
+      name,
+      number,
+      email,
+      weight: shares?.weights[at],
+      entitled,
+      left,
+      isPresumed,
+      ...particularsAt(entry),
+    }
   })
   const members = onePerNumber(listed, note)
   noteNamesakes(members, note)
@@ -100,7 +112,8 @@ function memberRows(sheet: Sheet, layout: Layout, choices: Choices, note: Note):
     const chosen = name === '' ? false : choices.rows?.[row]
     const isHidden = look?.hiddenRows.has(row - 1) ?? false
     const isStruck =
-      look !== undefined && layout.columns.some((role, at) => role && look.struck.has(placeOf(row - 1, at)))
+      look !== undefined &&
+      layout.columns.some((role, at) => role && !isParticular(role) && look.struck.has(placeOf(row - 1, at)))
     const isMember = chosen ?? ((aside ?? 'unsure') === 'unsure' && !(isHidden && choices.skipsHidden))
     if (isHidden) found.hiddenRows++
     if (name !== '' && (aside || isStruck)) found.borderline.push({ row, name: shortened(name), isMember })
@@ -123,7 +136,7 @@ function memberRows(sheet: Sheet, layout: Layout, choices: Choices, note: Note):
 function checkCells({ row, line }: Entry, sheet: Sheet, layout: Layout, note: Note): void {
   let isMissing = false
   for (const [at, role] of layout.columns.entries()) {
-    const cell = role === null ? '' : (line[at] ?? '').trim()
+    const cell = role === null || isParticular(role) ? '' : (line[at] ?? '').trim()
     if (!isError(cell)) continue
     const about = { row, column: headingOf(sheet, layout, at), value: cell }
     if (cell === unsavedFormula) throw new ListError('unsavedFormula', about)

@@ -23,6 +23,10 @@ export const limits = {
   name: 200,
   number: 64,
   email: 254,
+  street: 200,
+  postcode: 20,
+  town: 100,
+  country: 100,
 } as const
 
 /** Row numbers for a sentence: the first ten. */

@@ -57,7 +57,9 @@ export function sheetOfText(whole: string): Sheet {
   const text = withoutColours(whole.slice(hint.length)).replace(/\r\n?/g, '\n')
   // A spreadsheet that has saved the file again has dropped the quotes.
   const isOwn =
-    /^number,name,email,(?:entitled,left(?:,weight)?|link)\n"/.test(text) && !/\n[^"\n]/.test(text)
+    /^number,name,email,(?:entitled,left(?:,weight)?(?:,born,street,postcode,town,country)?|link)\n"/.test(
+      text,
+    ) && !/\n[^"\n]/.test(text)
   const delimiter = isOwn ? ',' : (named ?? delimiterOf(text))
   const rows: string[][] = []
   let filled = 0

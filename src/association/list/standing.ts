@@ -1,5 +1,5 @@
 import { isNothing } from './cells.ts'
-import { isZeroDate, readDate, readMonth } from './dates.ts'
+import { isZeroDate, orderOf, readDate, readMonth } from './dates.ts'
 import { ListError, type Note, shortened } from './remark.ts'
 import type { Choices, Entry, Listed, Sheet } from './types.ts'
 import { isFormerStatus, isGrace, isMembersStatus, isNo, isYes } from './words.ts'
@@ -15,7 +15,7 @@ export function standingsOf(
   choices: Choices,
   { today, note, sheet }: Readonly<{ today: string; note: Note; sheet: Sheet }>,
 ): { standingOf: (entry: Entry, caption: string | undefined) => Standing; statuses: Map<string, Status> } {
-  const order = choices.dates ?? orderOf(entries)
+  const order = choices.dates ?? orderOf(entries, 'end')
   const statuses = new Map<string, Status>()
 
   function endOf(cell: string, row: number): string {
@@ -83,15 +83,4 @@ export function standingsOf(
   }
 
   return { standingOf, statuses }
-}
-
-/** The order of day and month, if the dates show it. */
-function orderOf(entries: readonly Entry[]): 'dmy' | 'mdy' | null {
-  for (const { cells } of entries)
-    for (const cell of cells('end')) {
-      if (isZeroDate(cell)) continue
-      const { dmy, mdy } = readDate(cell)
-      if ((dmy === null) !== (mdy === null)) return dmy === null ? 'mdy' : 'dmy'
-    }
-  return null
 }

@@ -2,6 +2,15 @@ import type { Look, Rows } from '../../workbook/types.ts'
 
 export { type Look, placeOf, type Rows } from '../../workbook/types.ts'
 
+export const addressParts = ['street', 'postcode', 'town', 'country'] as const
+export const particulars = ['born', ...addressParts] as const
+
+/** `born` is YYYY-MM-DD. `street` has the house number, and `town` is the place of residence. */
+export type Particulars = Readonly<Record<(typeof particulars)[number], string | null>>
+
+/** What is absent stays as it is stored. */
+export type SomeParticulars = { readonly [Field in keyof Particulars]?: string | null | undefined }
+
 export type Sheet = Readonly<{
   name: string
   rows: Rows
@@ -16,7 +25,7 @@ export type Sheet = Readonly<{
 
 /**
  * What a column can hold. `organisation` is the name of a member who has no other; `end` is the day of leaving;
- * `entitled` says yes or no to the vote, and `former` the opposite.
+ * `entitled` says yes or no to the vote, and `former` the opposite; `house` is the number in the street.
  */
 export const roles = [
   'number',
@@ -31,6 +40,12 @@ export const roles = [
   'entitled',
   'former',
   'weight',
+  'born',
+  'street',
+  'house',
+  'postcode',
+  'town',
+  'country',
 ] as const
 export type Role = (typeof roles)[number]
 
@@ -77,4 +92,5 @@ export type Listed = Readonly<{
   left?: string | null | undefined
   /** Nothing in the list says that they may vote. A new member may, and a known one stays as they are. */
   isPresumed?: boolean | undefined
-}>
+}> &
+  SomeParticulars

@@ -32,6 +32,12 @@ const mail = '(?:e?mail(?:address|adresse|adres|adress)?|courriel|epost|correo(?
 const place =
   '(?:work|home|business|office|private?|personal|other|second(?:ary)?|alternat(?:iv)?e|dienstlich|geschaftlich|arbeit|pro(?:fessionnel)?|perso(?:nnel)?|arbete|jobb|hem|trabajo|werk|prive|[2-4])'
 
+/** A part of a postal address, as in "Home Street", "PLZ privat" or "Address 1 - City". */
+const postal = (words: string): RegExp =>
+  anyOf(
+    `(?:home|mailing|postal|address1?|adresse)?(?:${words.trim().replace(/\s*\n\s*/g, '|')})(?:privat|domicile)?`,
+  )
+
 /** For each role its headings without spaces, the surest first. */
 const headings: Readonly<Record<Role, readonly RegExp[]>> = {
   number: [
@@ -73,7 +79,7 @@ const headings: Readonly<Record<Role, readonly RegExp[]>> = {
     anyOf(`e?mail(?:address|adresse|adres|adress)?1?(?:value)?|(?:adresse)?(?:e?mail|courriel|mel)|adresseelectronique
       epost(?:adress)?|mejl(?:adress)?|correo(?:electronico)?|(?:primare|haupt)email(?:adresse)?`),
     anyOf(`${place}${mail}|${mail}${place}(?:value)?`),
-    /^(?!.*(?:label|type|status|opt|bounce|hold|bundle|konto|holder|disabled|delivery|consent|subscri|newsletter|emergency|notfall|donot)).*(?:email|courriel|epost|correo)/,
+    /^(?!.*(?:label|type|status|opt|bounce|hold|bundle|konto|holder|disabled|delivery|consent|subscri|newsletter|emergency|notfall|donot)).*(?:email|courriel|epost(?!al|code)|correo)/,
   ],
   end: [
     anyOf(`(?:end|expiry|expiration|leaving|exit|resignation|termination|cancellation|death)(?:date)?|date(?:left|leaving|death|resigned)
@@ -100,6 +106,33 @@ const headings: Readonly<Record<Role, readonly RegExp[]>> = {
       (?:tantiemes|milliemes)generaux|percent(?:age)?(?:interest|ownership)|breukdeel|stemmen
       votesorshares|stimmenoderanteile|voixoutantiemes|rosterellerandelar|votosocuotas`),
   ],
+  born: [
+    anyOf(`born(?:on)?|birth(?:date|day)?|datebirth|dob|geb(?:urts)?(?:datum|tag|dat)?|geb(?:oren)?(?:am)?|geboortedatum
+      (?:date)?naissance|nee?le|fodelse(?:datum|dag)|fodd|(?:fecha|f)?nacimiento|f(?:echa)?nac`),
+    anyOf('pers(?:on)?(?:nummer|nr)'),
+  ],
+  street: [
+    postal(`street(?:address|name|(?:and)?(?:house)?(?:number|no))?1?|str(?:a(?:ss|ß)e)?(?:(?:und|u)?(?:haus)?(?:nummer|nr))?|straat
+      (?:n(?:umero)?et)?(?:rue|voie)|gat(?:a|uadress)|utdelningsadress|calle(?:ynumero)?`),
+    postal(
+      'address(?:line)?1?|adresse?(?:postale)?1?|adres|(?:post)?anschrift|postadresse|direccion(?:postal)?|domicilio',
+    ),
+    postal(`(?:street|address(?:line)?|adresse?|direccion)2|supplementaladdress1?|extendedaddress|adress(?:ierungs)?zusatz
+      complement(?:adresse)?|co(?:adress)?`),
+  ],
+  house: [postal('(?:house|haus|hs|huis|gatu)(?:number|nummer|no|nr)|(?:numero|no?)(?:rue|voie|calle)')],
+  postcode: [
+    postal(
+      'post(?:al)?code|zip(?:code)?|zippostalcode|plz|postleitzahl|cp|cod(?:e|igo)?postal|post(?:nummer|nr)',
+    ),
+  ],
+  town: [
+    postal(`town|city|towncity|citytown|(?:place)?residence|(?:plz(?:und)?)?(?:wohn)?ort|stadt|(?:cp|codepostal)?(?:et)?ville|commune
+      localite|postort|stad|ciudad|localidad|poblacion|municipio|(?:woon)?plaats`),
+    // In Sweden this is the postcode and the town.
+    anyOf('postadress'),
+  ],
+  country: [postal('country(?:region)?|land(?:region)?|staat|pays|pais')],
 }
 
 /** A lower `doubt` is a surer sign. */

@@ -209,7 +209,7 @@ export const membersCommand = onOwnDatabase({
   args: '',
   help: 'print the members as CSV',
   manual:
-    'Prints the members as CSV, with the columns number, name, email, entitled (true or false), left (the last day of the membership), and weight if any is not 1. Text that a spreadsheet would take for a formula gets an apostrophe in front.',
+    'Prints the members as CSV, with the columns number, name, email, entitled (true or false), left (the last day of the membership), weight if any is not 1, and born, street, postcode, town and country if any member has one of these. Text that a spreadsheet would take for a formula gets an apostrophe in front.',
   async run(sql) {
     const table = memberTable(await readMembers(sql), todayIn((await readSettings(sql)).zone))
     return { text: table.replaceAll('\r\n', '\n').trimEnd(), ok: true }

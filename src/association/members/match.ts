@@ -1,4 +1,5 @@
-import type { Listed } from '../list/types.ts'
+import { particularsIn } from '../list/particulars.ts'
+import type { Listed, Particulars } from '../list/types.ts'
 
 /** A member as the association has them. */
 export type Member = Readonly<{
@@ -9,7 +10,8 @@ export type Member = Readonly<{
   entitled: boolean
   left: string | null
   weight: string
-}>
+}> &
+  Partial<Particulars>
 
 /** `isUnlisted`: they have no vote only because a list lacked them, so they get it back with the next that has them. */
 export type Known = Member & Readonly<{ isUnlisted?: boolean }>
@@ -154,6 +156,7 @@ function updated(member: Known, listed: Listed, before: Member, today: string): 
     member.number.length > (number?.length ?? 0)
   return {
     ...member,
+    ...particularsIn(listed),
     name,
     number: isShortened ? member.number : (number ?? member.number),
     email,

@@ -18,6 +18,7 @@ const remedies: Partial<Record<Remark['code'], string>> = {
   noNames: 'Name the columns in their order, as in -columns number,last,first,skip,email.',
   noHeader: '-columns corrects them.',
   whichDateOrder: 'Give -dates dmy or -dates mdy.',
+  birthOrder: 'Give -dates dmy or -dates mdy.',
   whichDecimalMark: 'Give -decimal comma or -decimal point.',
   hiddenRow: '-no-member hidden leaves hidden rows out.',
   struckOut: '-no-member ROWS leaves rows out.',

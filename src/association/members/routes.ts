@@ -13,29 +13,41 @@ import type { Preview, Some } from './data.ts'
 import { todayIn } from '../list/dates.ts'
 import { isAddress } from '../list/cells.ts'
 import { readDate } from '../list/dates.ts'
+import { earliestBirth } from '../list/particulars.ts'
 import { limits, ListError } from '../list/remark.ts'
 import { readWeight } from '../list/weights.ts'
-import type { Plan } from './match.ts'
+import type { Member, Plan } from './match.ts'
 import { remarkLine } from './report.ts'
-import { findMembers, importList, planOf, readMembers, updateMembers } from './store.ts'
+import { findMembers, importList, planOf, readMember, readMembers, updateMembers } from './store.ts'
 import { memberTable } from './table.ts'
+
+const Day = v.pipe(
+  v.string(),
+  v.check((day) => readDate(day).dmy === day),
+)
 
 const MemberFields = v.object({
   name: filledLine(limits.name),
   number: v.nullable(filledLine(limits.number)),
   email: v.nullable(v.pipe(v.string(), v.check(isAddress))),
   entitled: v.boolean(),
-  left: v.nullable(
-    v.pipe(
-      v.string(),
-      v.check((day) => readDate(day).dmy === day),
-    ),
-  ),
+  left: v.nullable(Day),
   weight: v.pipe(
     v.string(),
     v.maxLength(20),
     v.check((weight) => readWeight(weight, '.') === weight),
   ),
+  born: v.nullish(
+    v.pipe(
+      Day,
+      v.minValue(earliestBirth),
+      v.check((day) => Date.parse(day) <= Date.now() + 86_400_000),
+    ),
+  ),
+  street: v.nullish(filledLine(limits.street)),
+  postcode: v.nullish(filledLine(limits.postcode)),
+  town: v.nullish(filledLine(limits.town)),
+  country: v.nullish(filledLine(limits.country)),
 })
 
 const ListedFields = v.object({
@@ -65,7 +77,7 @@ const Search = v.object({
 })
 
 /** The cells of the largest file, and the names of their fields. */
-const maxImportBytes = 24 * mib
+const maxImportBytes = 40 * mib
 
 const some = <One>(all: readonly One[]): Some<One> => ({ count: all.length, first: all.slice(0, 100) })
 
@@ -122,12 +134,14 @@ export function memberRoutes({ sql, transaction }: ApiDeps): Api {
     return c.json({ id })
   })
   api.put('/members/:member{[0-9]+}', async (c) => {
-    const member = { ...(await readJson(c, MemberFields)), id: idOf(c, 'member') }
+    const [given, id] = [await readJson(c, MemberFields), idOf(c, 'member')]
     const touched = await transaction(async (tx) => {
-      await refuseTakenNumber(tx, member.number, member.id)
+      await refuseTakenNumber(tx, given.number, id)
+      const known = await readMember(tx, id)
+      if (!known) throw new Refusal(404, 'noMember', 'there is no such member')
+      const member = { ...known, ...given } as Member
       const foreseen = await touchedBy(tx, [member])
-      if ((await updateMembers(tx, [member], c.var.organiser.name)) === 0)
-        throw new Refusal(404, 'noMember', 'there is no such member')
+      await updateMembers(tx, [member], c.var.organiser.name)
       await giveKeys(tx, c.var.organiser.name)
       return foreseen
     })

@@ -8,17 +8,21 @@ import { readSettings } from '../settings.ts'
 import { todayIn } from '../list/dates.ts'
 import { logChanges, touchedBy } from '../touched.ts'
 import type { Found, ImportRequest } from './data.ts'
+import { particularsIn } from '../list/particulars.ts'
 import { limits, ListError } from '../list/remark.ts'
 import { type Known, type Member, type Plan, planImport } from './match.ts'
 
 const members = (sql: ISql, more = sql``): PendingQuery<Row[]> => sql`
   select m.member_id id, m.number, p.fullname as name, m.email, m.entitled, m.left_on::text "left",
-    trim_scale(m.weight)::text weight ${more}
+    trim_scale(m.weight)::text weight, m.born_on::text born, m.street, m.postcode, m.town, m.country ${more}
   from plenum.member m join membership_member p on p.user_id = m.member_id`
 
 /** All members, in the order in which they were added. */
 export const readMembers = async (sql: ISql): Promise<Known[]> =>
   await sql<Known[]>`${members(sql, sql`, m.is_unlisted "isUnlisted"`)} order by id`
+
+export const readMember = async (sql: ISql, id: number): Promise<Member | undefined> =>
+  (await sql<Member[]>`${members(sql)} where m.member_id = ${id}`)[0]
 
 const pageSize = 50
 
@@ -34,21 +38,21 @@ export async function findMembers(sql: ISql, search: string, skipped: number): P
   return { members: page, found, hasWeights }
 }
 
-/** Call `giveKeys` before the commit. Returns how many of them exist. */
-export async function updateMembers(tx: ISql, changed: readonly Known[], organiser: Actor): Promise<number> {
+/** Call `giveKeys` before the commit. */
+export async function updateMembers(tx: ISql, changed: readonly Known[], organiser: Actor): Promise<void> {
   await logChanges(tx, changed, organiser)
-  const { count } = await tx`
+  await tx`
     with given as materialized (
       select * from json_to_recordset(${JSON.stringify(changed)}::text::json)
         as g (id int, number text, name text, email text, entitled boolean, "left" date, weight numeric,
-          "isUnlisted" boolean)),
+          "isUnlisted" boolean, born date, street text, postcode text, town text, country text)),
     named as (
       update membership_member p set fullname = g.name from given g where p.user_id = g.id and p.fullname <> g.name)
     update plenum.member m
     set number = g.number, email = g.email, entitled = g.entitled, left_on = g."left", weight = g.weight,
+      born_on = g.born, street = g.street, postcode = g.postcode, town = g.town, country = g.country,
       is_unlisted = not g.entitled and coalesce(g."isUnlisted", m.is_unlisted)
     from given g where m.member_id = g.id`
-  return count
 }
 
 /** What a list would change. `stamp` is another as soon as any member is. */
@@ -96,7 +100,8 @@ export async function importList(
       tx,
       plan.added
         .slice(at, at + batch)
-        .map(({ name, number = null, email = null, entitled, left = null, weight = '1' }) => ({
+        .map(({ name, number = null, email = null, entitled, left = null, weight = '1', ...rest }) => ({
+          ...particularsIn(rest),
           name,
           number,
           email,

@@ -8,7 +8,7 @@ import { byteOrderMark, row } from '../../edge/csv.ts'
 import { languages } from '../../texts/languages.ts'
 import { line } from '../fields.ts'
 import { guessLayout } from '../list/layout.ts'
-import { roles } from '../list/types.ts'
+import { particulars, roles } from '../list/types.ts'
 import { roleOf } from '../list/words.ts'
 import { type Member, planImport } from './match.ts'
 import { memberTable } from './table.ts'
@@ -63,6 +63,9 @@ const traps = [
 function membersOf(random: Random, textOf: () => string): Member[] {
   const numbers = new Set<string | null>([''])
   const hasWeights = random.chance(0.7)
+  const hasParticulars = random.chance(0.5)
+  const part = (most: number) =>
+    hasParticulars && random.chance(0.7) ? textOf().slice(0, most).toWellFormed().trim() : null
   return Array.from({ length: 1 + random.below(8) }, (_, id) => {
     const number = random.chance(0.5) ? null : textOf().slice(0, 60).toWellFormed().trim()
     const isTaken = numbers.has(number)
@@ -84,6 +87,11 @@ function membersOf(random: Random, textOf: () => string): Member[] {
       weight: hasWeights
         ? random.pick(['0', '1', '1', '2', '4', '1.234', '0.333333', '1000', '999999999999.999999'])
         : '1',
+      born: hasParticulars ? random.pick([null, '1900-01-01', '1980-02-03', today]) : null,
+      street: part(200),
+      postcode: part(20),
+      town: part(100),
+      country: part(100),
     }
   })
 }
@@ -100,6 +108,7 @@ function assertUnchanged(members: Member[], table: string) {
     one.left,
     one.weight ?? '1',
     hasVote(one),
+    ...particulars.map((field) => one[field] ?? null),
   ]
   assert.deepEqual(list.members.map(essence), members.map(essence), `seed ${seed}:\n${table}`)
   assert.deepEqual(list.questions, [])
@@ -151,6 +160,7 @@ test('a list under Plenum’s own names comes back unchanged, in every language'
         number: `0${one.id}`,
         email: one.email && `m${one.id}@example.org`,
         left: one.left === '1900-01-01' ? null : one.left,
+        born: one.born === '1900-01-01' ? null : (one.born ?? null),
       }))
       const rows = members.map((one) =>
         row(
@@ -164,9 +174,10 @@ test('a list under Plenum’s own names comes back unchanged, in every language'
           Number(one.weight) > 1e9
             ? one.weight
             : Number(one.weight).toLocaleString(language, { minimumFractionDigits: 6 }),
+          ...particulars.map((field) => one[field] ?? ''),
         ),
       )
-      const headings = ['number', 'name', 'email', 'entitled', 'end', 'weight'].map(
+      const headings = ['number', 'name', 'email', 'entitled', 'end', 'weight', ...particulars].map(
         (role) => texts[`role.${role}`]!,
       )
       assertUnchanged(members, row(...headings) + rows.join(''))

@@ -1,10 +1,12 @@
 import { row } from '../../edge/csv.ts'
+import { particulars } from '../list/types.ts'
 import type { Member } from './match.ts'
 
-/** The members as CSV, which the reader of lists takes back. Weights appear only if somebody's is not 1. */
+/** The members as CSV, which the reader of lists takes back. Weights and particulars appear only if somebody has any. */
 export function memberTable(members: readonly Member[], today: string): string {
   const hasWeights = members.some(({ weight }) => weight !== '1')
-  const lines = members.map(({ number, name, email, entitled, left, weight }) =>
+  const more = members.some((member) => particulars.some((field) => member[field])) ? particulars : []
+  const lines = members.map(({ number, name, email, entitled, left, weight, ...rest }) =>
     row(
       number ?? '',
       name,
@@ -13,7 +15,9 @@ export function memberTable(members: readonly Member[], today: string): string {
       left ?? '',
       // With a fourth decimal nobody takes 1.234 for thousands.
       ...(hasWeights ? [weight.replace(/\.\d{3}$/, '$&0')] : []),
+      ...more.map((field) => rest[field] ?? ''),
     ),
   )
-  return `number,name,email,entitled,left${hasWeights ? ',weight' : ''}\r\n${lines.join('')}`
+  const headings = ['number,name,email,entitled,left', ...(hasWeights ? ['weight'] : []), ...more]
+  return `${headings.join()}\r\n${lines.join('')}`
 }

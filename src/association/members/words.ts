@@ -1,6 +1,6 @@
 import type english from '../../texts/en/members.json'
 import type { Texts } from '../../texts/texts.ts'
-import type { Listed } from '../list/types.ts'
+import { type Listed, particulars } from '../list/types.ts'
 import type { Question } from '../list/unused.ts'
 import type { Change, Doubt } from './match.ts'
 
@@ -14,7 +14,7 @@ export function personLine({ name, number, email }: Pick<Listed, 'name' | 'numbe
 
 /** What changes about a member, field by field. */
 export function changeLine({ before, after }: Change, t: MembersTexts): string {
-  const fields = (['name', 'number', 'email', 'weight', 'left'] as const)
+  const fields = (['name', 'number', 'email', 'weight', 'left', ...particulars] as const)
     .filter((field) => before[field] !== after[field])
     .map(
       (field) =>

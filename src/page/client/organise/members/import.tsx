@@ -124,7 +124,12 @@ function SheetImport({
       setAttempt(attempt + 1)
     }
   }
-  const code = list instanceof ListError ? list.remark.code : null
+  const code =
+    list instanceof ListError
+      ? list.remark.code
+      : list.remarks.some((one) => one.code === 'birthOrder')
+        ? 'whichDateOrder'
+        : null
   const options = code === 'whichDateOrder' || code === 'whichDecimalMark' ? questions[code] : []
 
   return (

@@ -1,6 +1,9 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { isAddress } from '../../../../association/list/cells.ts'
+import { earliestBirth } from '../../../../association/list/particulars.ts'
+import { todayIn } from '../../../../association/list/dates.ts'
+import { addressParts, particulars } from '../../../../association/list/types.ts'
 import { limits } from '../../../../association/list/remark.ts'
 import { readWeight } from '../../../../association/list/weights.ts'
 import type { Preview } from '../../../../association/members/data.ts'
@@ -34,6 +37,11 @@ export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX
     number: member?.number ?? '',
     left: member?.left ?? '',
     weight: member?.weight ?? '1',
+    born: member?.born ?? '',
+    street: member?.street ?? '',
+    postcode: member?.postcode ?? '',
+    town: member?.town ?? '',
+    country: member?.country ?? '',
   })
   const bound = (field: keyof typeof typed): Bound => ({
     value: typed[field],
@@ -54,6 +62,7 @@ export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX
       email,
       weight,
       entitled,
+      ...Object.fromEntries(particulars.map((field) => [field, typed[field].trim() || null])),
     }
     const { touched } = await call<Partial<Pick<Preview, 'touched'>>>(
       member ? 'PUT' : 'POST',
@@ -96,6 +105,14 @@ export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX
             <input inputMode="decimal" {...bound('weight')} />
           </Field>
         )}
+        <Field label={t('role.born')}>
+          <input type="date" min={earliestBirth} max={todayIn(null)} {...bound('born')} />
+        </Field>
+        {addressParts.map((part) => (
+          <Field key={part} label={t(`role.${part}`)}>
+            <input maxLength={limits[part]} {...bound(part)} />
+          </Field>
+        ))}
       </div>
       <label class="tick">
         <input

@@ -147,7 +147,7 @@ export const associationSchema: DoorSchema = {
     38: `${saidAndPrivate}; ${mailTries}`,
     39: certificateWarning,
     40: unlisted,
-    42: particulars,
+    43: particulars,
   },
   belongs: isOwn,
   async finished(sql) {

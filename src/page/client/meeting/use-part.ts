@@ -3,11 +3,18 @@ import { loadPart } from '../kit/part.ts'
 import * as hooks from './hooks.ts'
 import type * as assembly from './parts/assembly.ts'
 import type * as desk from './parts/desk.ts'
+import type * as forms from './parts/forms.ts'
 import type * as hall from './parts/hall.ts'
 import type * as polls from './parts/polls.ts'
 
-/** The member's page of an assembly, its desk, the pages of ushers and tellers, and the chair's tools in a meeting without rules. */
-type Parts = { assembly: typeof assembly; desk: typeof desk; hall: typeof hall; polls: typeof polls }
+/** The member's page of an assembly and its forms, its desk, the pages of ushers and tellers, and the chair's tools in a meeting without rules. */
+type Parts = {
+  assembly: typeof assembly
+  desk: typeof desk
+  forms: typeof forms
+  hall: typeof hall
+  polls: typeof polls
+}
 
 /** After this many failures the page suggests a reload. */
 const manyTimes = 3

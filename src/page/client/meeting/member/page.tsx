@@ -5,11 +5,11 @@ import { Contained } from '../../kit/contained.tsx'
 import { useMedia } from '../../kit/media.ts'
 import { useStepBack } from '../hooks.ts'
 import type { State } from '../state.ts'
+import { usePart } from '../use-part.ts'
 import { Ballot } from '../vote/ballot.tsx'
 import { MainButton } from '../vote/step.tsx'
 import { Agenda } from './agenda.tsx'
 import { FloorAnnouncer, FloorBar, hasFloor } from './floor.tsx'
-import { Form } from './forms.tsx'
 import { focusBallot, useFront, useIsToVote } from './front.ts'
 import { Notices } from './notices.tsx'
 import { Now } from './now.tsx'
@@ -43,7 +43,9 @@ export function MemberPage({
   const { poll, meeting, you } = state
   const isWide = useMedia('(min-width: 60rem)')
   const [wanted, setTab] = useState<Tab>('now')
-  const [sheet, open] = useState<Sheet | null>(null)
+  const [asked, open] = useState<Sheet | null>(null)
+  const { part: forms } = usePart('forms', asked !== null)
+  const sheet = forms && asked
   const tabs: Tab[] = isWide ? ['now', 'agenda', 'people'] : ['now', 'agenda', 'talk', 'people']
   if (hasHallDuty(state)) tabs.push('hall')
   const tab = tabs.includes(wanted) ? wanted : 'now'
@@ -101,9 +103,9 @@ export function MemberPage({
               <MainButton label={t('toCount')} onPress={() => show('hall')} />
             </div>
           )}
-          {sheet && (
+          {forms && sheet && (
             <Contained key={JSON.stringify(sheet)}>
-              <Form state={state} sheet={sheet} onClose={() => open(null)} />
+              <forms.Form state={state} sheet={sheet} onClose={() => open(null)} />
             </Contained>
           )}
           {/* A ballot stays mounted behind other tabs: it keeps its marks, and a teller's page goes on signing. */}

@@ -299,19 +299,26 @@ suite('people and their devices', { skip }, async () => {
         })
       },
     })
+    // An attempt that is slow by the page's clock, which the test hurries, is given up for another.
+    const killAll = () => {
+      const known = routes.length
+      for (const route of routes) route.isDead = true
+      return () => routes.length > known
+    }
     await connected(page)
-    routes[0]!.isDead = true
+    let isAnew = killAll()
     await field(page).fill('said into a dead connection')
     await field(page).press('Enter')
     await page.clock.runFor(20_000)
-    await until('it connects anew', () => routes.length === 2)
+    await until('it connects anew', isAnew)
     await page.locator('.chunk').getByText('said into a dead connection').waitFor()
 
     // Nothing is sent: the page probes the connection, and gives up when there is no reply.
-    routes[1]!.isDead = true
+    await connected(page)
+    isAnew = killAll()
     await page.evaluate(`document.dispatchEvent(new Event('visibilitychange'))`)
     await page.clock.runFor(8000)
-    await until('it connects anew', () => routes.length === 3)
+    await until('it connects anew', isAnew)
     await connected(page)
     assert.equal((await meeting.texts()).filter((text) => text.startsWith('said')).length, 1)
   })

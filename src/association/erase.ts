@@ -1,26 +1,18 @@
 import type { ISql } from 'postgres'
-import { meetingLockSpace } from '../db/schema.ts'
+import { findColumns, holdMeetingWrites } from '../db/meeting-tables.ts'
 import { forgetInLog } from './link-log.ts'
 import { lockMeeting, open, pending } from './meetings.ts'
 import { Refusal } from './refusal.ts'
 import { lockRoll } from './roll.ts'
-import { associationSchema } from './schema.ts'
 import { isOwn, today } from './settings.ts'
 
-// Tables are found by their columns, so that a new one cannot be forgotten.
-
-type Column = { table: string; column: string; isOfMeeting: boolean }
-
-/** The columns of these names in schema plenum. */
-const findColumns = (sql: ISql, ...names: string[]): Promise<Column[]> => sql<Column[]>`
-  select 'plenum.' || c.relname "table", a.attname "column",
-    exists (select from pg_attribute where attrelid = c.oid and attname = 'meeting_id') "isOfMeeting"
-  from pg_class c join pg_attribute a on a.attrelid = c.oid
-  where c.relnamespace = 'plenum'::regnamespace and c.relkind = 'r' and a.attname = any(${names}::text[])
-  order by 1, 2`
-
-const isOfThisDoor = ({ table }: Column): boolean =>
-  Object.values(associationSchema.migrations).some((text) => text.includes(`create table ${table} (`))
+/** What these say about a member is no part of a meeting's record, so it goes even if the meeting was held. */
+export const personalTables = [
+  'plenum.member',
+  'plenum.invitation',
+  'plenum.invited_guest',
+  'plenum.suspended_key',
+]
 
 const memberColumns = ['member_id', 'principal_id', 'holder_id']
 const invitationTables = ['membership_membermeetingkey', 'membership_meeting_members']
@@ -32,8 +24,8 @@ const [chairTable, lineTable] = ['membership_meeting_meetingadmins', 'membership
  */
 export async function eraseMeeting(tx: ISql, id: number): Promise<void> {
   const isOurs = await isOwn(tx)
-  // The lock of the meeting's writes. Without its row of the lease, those that follow fail.
-  await tx`select pg_advisory_xact_lock(${meetingLockSpace}, ${id % 2 ** 31}::integer)`
+  // Without the meeting's row of the lease, the writes that follow fail.
+  await holdMeetingWrites(tx, id)
   let rows = isOurs ? await eraseFromSiteTables(tx, id) : await requireDeleted(tx, id)
   for (const { table } of await findColumns(tx, 'meeting_id'))
     rows += (await tx`delete from ${tx(table)} where meeting_id = ${id}`).count
@@ -81,10 +73,9 @@ export async function eraseMember(tx: ISql, id: number): Promise<void> {
 export async function eraseFromComing(tx: ISql, id: number): Promise<void> {
   const toCome = () => tx`meeting_id in (select id from membership_meeting where state = ${pending})`
   await forgetInLog(tx, id)
-  for (const found of await findColumns(tx, ...memberColumns)) {
-    const { table, column, isOfMeeting } = found
+  for (const { table, column, isOfMeeting } of await findColumns(tx, ...memberColumns)) {
     if (table === 'plenum.link_log') continue
-    if (isOfThisDoor(found)) await tx`delete from ${tx(table)} where ${tx(column)} = ${id}`
+    if (personalTables.includes(table)) await tx`delete from ${tx(table)} where ${tx(column)} = ${id}`
     else if (isOfMeeting) await tx`delete from ${tx(table)} where ${tx(column)} = ${id} and ${toCome()}`
   }
   for (const table of invitationTables) await tx`delete from ${tx(table)} where member_id = ${id}`

@@ -57,7 +57,8 @@ function spawnIn({ folder, inside, account }: Cluster, command: string[], detach
     return spawn('/bin/sh', ['-c', script, inside, ...command], {
       stdio: [descriptor ?? 'ignore', 'ignore', 'ignore'],
       cwd: '/',
-      env: { ...plainEnv, TZ: Intl.DateTimeFormat().resolvedOptions().timeZone },
+      // Without TZ, initdb finds the system's zone. The runtime's name for it may be an old one that the system lacks.
+      env: { ...plainEnv, TZ: process.env['TZ'] },
       detached,
       ...account,
     })

@@ -1,7 +1,7 @@
 import { pgeuSchema, siteTables } from '../db/site-tables.ts'
 import type { DoorSchema } from '../hub/door.ts'
 import { withoutPassword } from './invitations/mail-server.ts'
-import { invitationTables } from './invitations/schema.ts'
+import { conveningTables, invitationTables } from './invitations/schema.ts'
 import { noteBackup } from './link-log.ts'
 import { isOwn } from './settings.ts'
 
@@ -148,6 +148,7 @@ export const associationSchema: DoorSchema = {
     39: certificateWarning,
     40: unlisted,
     43: particulars,
+    44: conveningTables,
   },
   belongs: isOwn,
   async finished(sql) {

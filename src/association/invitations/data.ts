@@ -1,4 +1,7 @@
 // What the API sends. The page imports this file.
+import type { Convening, Way } from '../../db/convening-data.ts'
+
+export type { Convening }
 
 /** `unmailed` are those whom mail does not reach: they have no address, or it was refused. */
 export const groups = ['all', 'unsent', 'unused', 'used', 'unmailed'] as const
@@ -23,6 +26,8 @@ export type Invited = Readonly<{
   progress: Progress
   /** The mail server's answer, if the last try failed. */
   refusal: string | null
+  /** When and how they were invited, and told of changes, in order. `address` is empty unless it was a mail. */
+  deliveries: readonly Readonly<{ at: string; way: Way; address: string }>[]
 }>
 
 export type Counts = Readonly<
@@ -73,6 +78,7 @@ export type InvitationList = Readonly<{
   mailsOnly: boolean
   server: MailServerData | null
   counts: Counts
+  convening: Convening | null
   found: number
   invited: readonly Invited[]
 }>

@@ -6,6 +6,7 @@ import { Refusal } from '../refusal.ts'
 import { lockRoll } from '../roll.ts'
 import { newCode } from './codes.ts'
 import { printedAtOnce } from './data.ts'
+import { noteHandedOut } from './deliveries.ts'
 import { chosen, firstUse, type Whom } from './list.ts'
 import { requireShowable } from './mails-only.ts'
 
@@ -13,6 +14,7 @@ import { requireShowable } from './mails-only.ts'
 export const linkOf = (base: string, meeting: number, key: string): string => `${base}/join/${meeting}/${key}`
 
 export type Holder = Readonly<{
+  id: number
   keyId: number
   key: string
   name: string
@@ -39,7 +41,7 @@ async function takeLinks(
 ): Promise<Holder[]> {
   await lockRoll(tx)
   const holders = await tx<Holder[]>`
-    select key_id "keyId", key, name, number, email, "isGuest" from (${chosen(tx, asking.meeting, asking.whom)}) invited
+    select id, key_id "keyId", key, name, number, email, "isGuest" from (${chosen(tx, asking.meeting, asking.whom)}) invited
     order by lower(normalize(name, nfd)), id offset ${from} limit ${action === 'printed' ? printedAtOnce : null}`
   await requireShowable(
     tx,
@@ -50,6 +52,8 @@ async function takeLinks(
   return holders
 }
 
+const idsOf = (holders: readonly Holder[]): number[] => holders.map(({ id }) => id)
+
 /** `shown` is for one link that is handed over by other means. */
 export async function exportLinks(tx: ISql, action: 'exported' | 'shown', asking: Asking): Promise<Holder[]> {
   const holders = await takeLinks(tx, action, asking)
@@ -59,6 +63,7 @@ export async function exportLinks(tx: ISql, action: 'exported' | 'shown', asking
     from unnest(${holders.map(({ keyId }) => keyId)}::int[], ${holders.map(({ email }) => email)}::text[]) given (id, email)
       join membership_membermeetingkey using (id)
     on conflict (key_id) do update set exported_at = now(), address = coalesce(known.address, excluded.address)`
+  await noteHandedOut(tx, asking.meeting, action, idsOf(holders))
   return holders
 }
 
@@ -87,7 +92,12 @@ export const linkTable = (holders: readonly Holder[], base: string, meeting: num
 export type Card = Holder & Readonly<{ code: string }>
 
 /** A link keeps its short code, so that a second print does not end the first. */
-export async function printLinks(tx: ISql, asking: Asking, from: number): Promise<Card[]> {
+export async function printLinks(
+  tx: ISql,
+  form: 'cards' | 'letters',
+  asking: Asking,
+  from: number,
+): Promise<Card[]> {
   const holders = await takeLinks(tx, 'printed', asking, from)
   const rows = await tx<{ id: number; code: string }[]>`
     insert into plenum.invitation as known (key_id, meeting_id, member_id, code, printed_at)
@@ -96,6 +106,7 @@ export async function printLinks(tx: ISql, asking: Asking, from: number): Promis
       join membership_membermeetingkey using (id)
     on conflict (key_id) do update set code = coalesce(known.code, excluded.code), printed_at = now()
     returning key_id id, code`
+  await noteHandedOut(tx, asking.meeting, form, idsOf(holders))
   const codes = new Map(rows.map(({ id, code }) => [id, code]))
   return holders.map((holder) => ({ ...holder, code: codes.get(holder.keyId) ?? '' }))
 }

@@ -68,6 +68,9 @@ export async function findInvited(
       select id, name, number, email, progress, refusal from (${chosen(sql, meeting, group)}) invited
       where ${contains(sql, sql`concat_ws(' ', name, number, email)`, search)})
     select (select count(*)::int from found) found, coalesce(json_agg(page), '[]') invited
-    from (select * from found order by progress <> 'refused', lower(normalize(name, nfd)), id offset ${from} limit ${listedAtOnce}) page`
+    from (
+      select *, (select coalesce(json_agg(json_build_object('at', sent_at, 'way', way, 'address', address) order by sent_at), '[]')
+        from plenum.delivery where meeting_id = ${meeting} and member_id = found.id) deliveries
+      from found order by progress <> 'refused', lower(normalize(name, nfd)), id offset ${from} limit ${listedAtOnce}) page`
   return page
 }

@@ -2,6 +2,7 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 import { Refusal } from '../refusal.ts'
 import { lockRoll } from '../roll.ts'
 import type { Trouble } from './data.ts'
+import { noteDelivery, presentVersion } from './deliveries.ts'
 import { type Asking, logAsking } from './links.ts'
 import { addressees, chosen, firstUse } from './list.ts'
 import { describeMailServer, noMailServer, noteTrouble, noteWorking } from './mail-server.ts'
@@ -44,7 +45,8 @@ export async function untilTurn(sql: ISql): Promise<number | null> {
   return next?.ms ?? null
 }
 
-export type Claimed = Addressee & Readonly<{ keyId: number; meeting: number; claim: string }>
+export type Claimed = Addressee &
+  Readonly<{ keyId: number; meeting: number; member: number; claim: string; version: number }>
 
 /** Takes the next turn of the rate, which all nodes share, and the mail that has waited longest. */
 export async function claimMail(tx: ISql): Promise<Claimed | null> {
@@ -52,13 +54,13 @@ export async function claimMail(tx: ISql): Promise<Claimed | null> {
   await lockRoll(tx)
   const turn = await tx`select from plenum.mail_server where next_at <= now() for update skip locked`
   if (turn.length === 0) return null
-  const [mail] = await tx<(Claimed & { isWanted: boolean })[]>`
+  const [mail] = await tx<(Omit<Claimed, 'version'> & { isWanted: boolean })[]>`
     with claimed as (
       update plenum.invitation set claim = gen_random_uuid(), due_at = now() + make_interval(secs => ${claimSeconds})
       where key_id = (select key_id from plenum.invitation where due_at <= now()
         order by due_at, key_id limit 1 for update skip locked)
       returning *)
-    select i.key_id "keyId", k.meeting_id meeting, i.claim, i.is_reminder "isReminder", k.key, p.fullname as name, e.email, e."isGuest",
+    select i.key_id "keyId", k.meeting_id meeting, k.member_id member, i.claim, i.is_reminder "isReminder", k.key, p.fullname as name, e.email, e."isGuest",
       coalesce(m.state < 2 and e.email is not null and not (i.is_reminder and ${firstUse(tx)} is not null), false) "isWanted"
     from claimed i left join membership_membermeetingkey k on k.id = i.key_id
       left join membership_meeting m on m.id = k.meeting_id
@@ -73,7 +75,7 @@ export async function claimMail(tx: ISql): Promise<Claimed | null> {
   await tx`
     update plenum.invitation set address = coalesce(address, ${mail.email}), is_private = is_private or mails_only
     from plenum.association where key_id = ${mail.keyId}`
-  return mail
+  return { ...mail, version: await presentVersion(tx, mail.meeting) }
 }
 
 export async function renewClaim(sql: ISql, { keyId, claim }: Claimed): Promise<void> {
@@ -116,10 +118,11 @@ function changeAfter(tx: ISql, { email }: Claimed, trouble: Trouble | null): Pen
 
 /** Stores how a try has ended. */
 export async function settleMail(tx: ISql, mail: Claimed, met: Trouble | null): Promise<void> {
-  const { keyId, claim } = mail
+  const { keyId, claim, meeting, member, version, email } = mail
   const trouble: Trouble | null =
     met?.kind === 'blocked' && (await isSingledOut(tx, keyId)) ? { ...met, kind: 'recipient' } : met
   await (trouble && !isOfOneMail(trouble) ? noteTrouble(tx, trouble) : noteWorking(tx))
+  if (trouble === null) await noteDelivery(tx, { meeting, version, way: 'mail', address: email }, [member])
   await tx`
     update plenum.invitation set claim = null, ${changeAfter(tx, mail, trouble)} where key_id = ${keyId} and claim = ${claim}`
 }

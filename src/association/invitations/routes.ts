@@ -1,5 +1,6 @@
 import type { Context } from 'hono'
 import * as v from 'valibot'
+import { readConvening } from '../../db/convening.ts'
 import { byteOrderMark } from '../../edge/csv.ts'
 import { documentHeaders } from '../../edge/document.ts'
 import { type Api, type ApiDeps, check, idOf, newApi, readJson, type SignedIn } from '../api/api.ts'
@@ -44,6 +45,7 @@ export function invitationRoutes({ sql, transaction, config }: ApiDeps): Api {
       mailsOnly,
       server,
       counts,
+      convening: await readConvening(sql, id),
       ...(await findInvited(sql, id, query)),
     } satisfies InvitationList)
   })
@@ -69,7 +71,7 @@ export function invitationRoutes({ sql, transaction, config }: ApiDeps): Api {
     const notice = await readNotice(sql, idOf(c, 'meeting'))
     const { printedPages, printPolicy } = await import('./print.ts')
     const asking = askingOf(c, member === undefined ? group : { member })
-    const cards = await transaction((tx) => printLinks(tx, asking, from))
+    const cards = await transaction((tx) => printLinks(tx, form, asking, from))
     const pages = await printedPages(form, notice, cards, await baseUrl(sql, config))
     return c.body(pages, 200, documentHeaders(printPolicy))
   })

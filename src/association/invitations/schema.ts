@@ -40,3 +40,50 @@ export const invitationTables = `
     minute timestamptz not null,
     tries integer not null
   )`
+
+export const conveningTables = `
+  -- What an invitation says that can change afterwards. The body is not checked until it runs.
+  create function plenum.notice_of(meeting bigint) returns jsonb language plpgsql stable as $$
+  begin
+    return (
+      select jsonb_build_object('title', m.name, 'begins', extract(epoch from m.dateandtime)::bigint,
+        'place', coalesce(d.place, ''), 'call', coalesce(d.call_url, ''),
+        'agenda', (select coalesce(jsonb_agg(jsonb_build_array(label, title, encode(sha256(convert_to(text, 'UTF8')), 'base64')) order by position), '[]')
+          from plenum.item where meeting_id = m.id and label <> '' and not proposed and state <> 'withdrawn'))
+      from membership_meeting m left join plenum.details d on d.meeting_id = m.id where m.id = meeting);
+  end $$;
+  -- Each version of it that has gone out, from 0. The first keeps the UID of the event in members' calendars.
+  create table plenum.notice (
+    meeting_id bigint not null,
+    version integer not null,
+    told jsonb not null,
+    uid text,
+    primary key (meeting_id, version)
+  );
+  -- When a version first went to somebody in each way. It outlasts their link. address: that of a mail, or empty.
+  create table plenum.delivery (
+    meeting_id bigint not null,
+    member_id integer not null,
+    version integer not null,
+    way text not null check (way in ('mail', 'letter', 'link')),
+    address text not null default '',
+    sent_at timestamptz not null default now(),
+    primary key (meeting_id, member_id, version, way, address)
+  );
+  insert into plenum.notice (meeting_id, version, told)
+  select meeting_id, 0, coalesce(plenum.notice_of(meeting_id), '{}') from plenum.invitation group by meeting_id
+  having count(coalesce(sent_at, printed_at, exported_at)) > 0;
+  insert into plenum.delivery (meeting_id, member_id, version, way, address, sent_at)
+  select meeting_id, member_id, 0, went.way, went.address, min(went.at) from plenum.invitation,
+    lateral (values ('mail', coalesce(sent_to, ''), sent_at), ('letter', '', printed_at), ('link', '', exported_at)) went (way, address, at)
+  where went.at is not null group by 1, 2, 4, 5;
+  -- The convener's own words: before the agenda, after it, and at the end.
+  create table plenum.wording (
+    meeting_id bigint primary key,
+    opening text not null default '',
+    closing text not null default '',
+    signature text not null default ''
+  );
+  -- occasion: what the last mail is about, if it is no invitation or reminder. minutes_sent: their version.
+  alter table plenum.invitation add column occasion text check (occasion in ('change', 'minutes')),
+    add column minutes_sent integer`

@@ -101,6 +101,9 @@ export const RulesFields = v.strictObject({
   firstCallDate: v.optional(v.pipe(v.string(), v.isoDate())),
   /** The allowed range of days between the first and the second call. */
   secondCall: v.optional(v.nullable(v.strictObject({ days: v.strictTuple([days, days]) })), null),
+  /** How many days before the meeting the invitations have to go out, and members' motions have to be in. */
+  noticeDays: v.optional(days),
+  motionDays: v.optional(days),
   mandates: v.strictObject({
     allowed: v.boolean(),
     /** Null means no limit. */

@@ -16,3 +16,7 @@ export function timeOf({ when, zone }: { when: string; zone: string }): string {
 
 export const momentOf = (instant: string): string =>
   new Date(instant).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'short' })
+
+/** A day that is given as YYYY-MM-DD. */
+export const dayOf = (day: string): string =>
+  new Date(day).toLocaleDateString(locale, { dateStyle: 'long', timeZone: 'UTC' })

@@ -10,6 +10,7 @@ import { t } from './texts.ts'
 import { type Amount, AmountField } from './rules-amount.tsx'
 import { Majorities, type RulesProps } from './rules-majorities.tsx'
 import { MoreRules } from './rules-more.tsx'
+import { Periods } from './rules-notice.tsx'
 import { asOwn, fromPreset, presetNames, presetOf, voidUnder } from './rules.ts'
 import { Section } from './section.tsx'
 import { usualRules } from '../../../../counting/usual-rules.ts'
@@ -111,11 +112,11 @@ export function RulesPanel({
               value={choice}
               options={(['own', ...presetNames] as const).map((name) => [name, t(`preset.${name}`)])}
               onChange={(name) => {
-                const { secretVotes, call, firstCallDate } = rules
+                const { secretVotes, call, firstCallDate, noticeDays, motionDays } = rules
                 choose(name)
                 edit(
                   name === 'own'
-                    ? { ...(own ?? asOwn(rules)), secretVotes, call, firstCallDate }
+                    ? { ...(own ?? asOwn(rules)), secretVotes, call, firstCallDate, noticeDays, motionDays }
                     : fromPreset(name, rules),
                 )
               }}
@@ -126,6 +127,7 @@ export function RulesPanel({
             )}
           </Section>
         )}
+        <Periods {...fields} />
         <Quorum {...fields} entitled={state.assembly?.entitled ?? 0} />
         <Section title={t('majorities')}>
           <Majorities {...fields} />

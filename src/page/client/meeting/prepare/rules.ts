@@ -26,6 +26,7 @@ export function fromPreset(name: PresetName, rules: Rules): Rules {
   return {
     ...preset,
     ...{ secretVotes, call, firstCall, firstCallDate, association, participation },
+    ...{ noticeDays: rules.noticeDays, motionDays: rules.motionDays },
     ...(elections?.showAll !== undefined && { elections: { ...elections, ...preset.elections } }),
   }
 }

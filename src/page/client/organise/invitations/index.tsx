@@ -7,6 +7,7 @@ import type { SectionProps } from '../section.ts'
 import { ByMail } from './by-mail.tsx'
 import { InvitedList, type Search } from './invited-list.tsx'
 import { OnPaper } from './on-paper.tsx'
+import { Period } from './period.tsx'
 import { t } from './texts.ts'
 
 export { MailSettings } from './mail-settings.tsx'
@@ -41,6 +42,7 @@ export function Invitations({
     <>
       <Fault>{fault}</Fault>
       {caution && <p class="caution">{t(caution, { url: association.url })}</p>}
+      {!data.isOver && data.convening && <Period convening={data.convening} />}
       {!data.isOver && <ByMail path={path} list={data} onChange={reload} />}
       {!data.isOver && !data.mailsOnly && <OnPaper path={path} counts={data.counts} />}
       <InvitedList path={path} list={data} search={search} onSearch={setSearch} onChange={reload} />

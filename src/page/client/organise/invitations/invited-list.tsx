@@ -3,8 +3,10 @@ import { useState } from 'preact/hooks'
 import { type Group, type Invited, listedAtOnce } from '../../../../association/invitations/data.ts'
 import { addressOf, call, inNewTab, useAction } from '../api.ts'
 import { Asking, Fault } from '../controls.tsx'
+import { momentOf } from '../when.ts'
 import type { ListProps } from './by-mail.tsx'
 import { GroupChoice } from './group-choice.tsx'
+import { Ways } from './period.tsx'
 import { t } from './texts.ts'
 
 export type Search = Readonly<{ group: Group; search: string; from: number }>
@@ -13,13 +15,14 @@ type Props = ListProps & { search: Search; onSearch: (search: Search) => void }
 
 /** Who was sent a link and who has used it, a page at a time. */
 export function InvitedList({ search, onSearch, ...props }: Props): JSX.Element {
-  const { counts, found, invited } = props.list
+  const { counts, convening, found, invited } = props.list
   const [opened, open] = useState<number | null>(null)
   const { from } = search
   const to = from + invited.length
   return (
     <section class="card stack">
       <h3>{t('list')}</h3>
+      {convening && <Ways convening={convening} />}
       <p>{t('list.used', { used: counts.used, all: counts.all })}</p>
       <div class="pair">
         <input
@@ -83,7 +86,7 @@ export function InvitedList({ search, onSearch, ...props }: Props): JSX.Element 
 }
 
 function OneLink({ path, list, onChange, invited }: ListProps & { invited: Invited }): JSX.Element {
-  const { id: member, name, email, progress } = invited
+  const { id: member, name, email, progress, deliveries } = invited
   const action = useAction(t)
   const [link, setLink] = useState<string | null>(null)
   const [isReplaced, setReplaced] = useState(false)
@@ -98,6 +101,11 @@ function OneLink({ path, list, onChange, invited }: ListProps & { invited: Invit
   }
   return (
     <div class="stack">
+      {deliveries.map(({ at, way, address }) => (
+        <p key={at + way} class="hint">
+          {[momentOf(at), t('way', { way }), address].filter(Boolean).join(' · ')}
+        </p>
+      ))}
       {isReplaced && progress === 'none' && <p role="status">{t('one.replaced')}</p>}
       <div class="row">
         {email !== null && list.server && !list.isOver && (

@@ -1,0 +1,46 @@
+import type { ISql } from 'postgres'
+import type { Way } from '../../db/convening-data.ts'
+
+/** Returns the version of what a meeting's invitation says now, which is new if that has changed. Call it under the roll's lock. */
+export async function presentVersion(tx: ISql, meeting: number): Promise<number> {
+  const [{ version }] = await tx<[{ version: number }]>`
+    with last as (select version, told from plenum.notice where meeting_id = ${meeting} order by version desc limit 1),
+    added as (
+      insert into plenum.notice (meeting_id, version, told)
+      select ${meeting}, coalesce((select version + 1 from last), 0), present from plenum.notice_of(${meeting}) present
+      where present is distinct from (select told from last) returning version)
+    select coalesce((select version from added), (select version from last)) as version`
+  return version
+}
+
+export type Delivery = Readonly<{ meeting: number; version: number; way: Way; address?: string }>
+
+/** Keeps that these members were invited. Nobody is invited to a meeting that is over. */
+export async function noteDelivery(
+  tx: ISql,
+  { meeting, version, way, address = '' }: Delivery,
+  members: readonly number[],
+): Promise<void> {
+  await tx`
+    insert into plenum.delivery (meeting_id, member_id, version, way, address)
+    select meeting_id, member_id, ${version}, ${way}, ${address}
+    from membership_membermeetingkey k join membership_meeting m on m.id = k.meeting_id
+    where m.id = ${meeting} and m.state < 2 and member_id in (select unnest(${members as number[]}::int[]))
+    on conflict do nothing`
+}
+
+/** Keeps that these members' invitations were taken out. A card or a link alone tells of no change, so it counts only as the first. */
+export async function noteHandedOut(
+  tx: ISql,
+  meeting: number,
+  form: 'letters' | 'exported' | 'cards' | 'shown',
+  members: readonly number[],
+): Promise<void> {
+  const invited = await tx<{ id: number }[]>`
+    select member_id id from plenum.delivery where meeting_id = ${meeting} and ${form === 'cards' || form === 'shown'}`
+  const known = new Set(invited.map(({ id }) => id))
+  const told = members.filter((id) => !known.has(id))
+  if (told.length === 0) return
+  const way = form === 'letters' ? 'letter' : 'link'
+  await noteDelivery(tx, { meeting, version: await presentVersion(tx, meeting), way }, told)
+}

@@ -109,7 +109,7 @@ suite('the invitations of a meeting', { skip }, async () => {
       const { link } = smtp.received[1]
       await fetch(link, { method: 'POST', redirect: 'manual' })
       await page.reload()
-      await press(button(page, 'Remind 6 members'))
+      await scrollAndPress(button(page, 'Remind 6 members'))
       await press(button(page, 'Send reminders'))
       assert.match((await smtp.has(14))[13].subject, /^Reminder for /)
 

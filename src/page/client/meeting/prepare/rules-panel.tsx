@@ -127,7 +127,6 @@ export function RulesPanel({
             )}
           </Section>
         )}
-        <Periods {...fields} />
         <Quorum {...fields} entitled={state.assembly?.entitled ?? 0} />
         <Section title={t('majorities')}>
           <Majorities {...fields} />
@@ -143,6 +142,7 @@ export function RulesPanel({
         </Section>
         <details open={known.call === 2 || undefined}>
           <summary>{t('rules.more')}</summary>
+          <Periods {...fields} />
           <MoreRules {...fields} />
         </details>
       </fieldset>

@@ -24,13 +24,13 @@ async function convene(t, rules = {}) {
   const list = () => club.ok('GET', path)
   return {
     ...{ id, path, list, smtp },
-    async send(whom: unknown = 'toInvite') {
+    send: async (whom: unknown = 'toInvite') => {
       const before = smtp.received.length
       await club.ok('POST', `${path}/mails`, { whom })
       await until('no mail waits', async () => (await list()).counts.waiting === 0, 30_000)
       return smtp.received.slice(before)
     },
-    async change(plan) {
+    change: async (plan) => {
       await club.ok('PUT', `/meetings/${id}`, {
         ...(await club.ok('GET', `/meetings/${id}`)),
         chairs: [ada],

@@ -10,6 +10,7 @@ import { isOwn, today } from './settings.ts'
 export const personalTables = [
   'plenum.member',
   'plenum.invitation',
+  'plenum.delivery',
   'plenum.invited_guest',
   'plenum.suspended_key',
 ]

@@ -27,6 +27,7 @@ export function checkMinutes(text, digest, { key, code } = {}) {
   } catch {
     minutes = null
   }
+  if (minutes?.format === 'plenum-extract-1') return checkExtract(minutes, digest, { key, code })
   const format = isText(minutes?.format) && /^plenum-minutes-([1-9]\d*)$/.exec(minutes.format)?.[1]
   if (!format) return { status: 2, lines: ['there are no minutes in it'] }
   if (Number(format) > 3)
@@ -65,6 +66,56 @@ export function checkMinutes(text, digest, { key, code } = {}) {
         ...(code === undefined ? [] : [findBallot(lists, code)]),
       ],
     }
+  } catch (error) {
+    return { status: 1, lines: [`WRONG: ${error.message}`] }
+  }
+}
+
+/** An extract has the printed text of some items, and its signature. */
+function checkExtract(file, digest, { key, code }) {
+  const isFormat = (format) => format === 'plenum-extract-1'
+  const isHash = (hash) => isText(hash) && /^[0-9a-f]{64}$/.test(hash)
+  const fields = {
+    ...{
+      format: isFormat,
+      minutes: isHash,
+      digest: isHash,
+      language: isText,
+      text: isText,
+      key: isTextOrNull,
+    },
+    meeting: (one) => hasFields(one, { id: Number.isSafeInteger, name: isText }),
+  }
+  try {
+    const isSignature = (one) => one === null || hasFields(one, { key: isText, signature: isText })
+    const form = { format: isFormat, extract: (one) => hasFields(one, fields), signature: isSignature }
+    need(hasFields(file, form), 'the extract is damaged')
+    const { extract, signature } = file
+    need(code === undefined, `there is no ballot ${code}`)
+    need(key === undefined || (extract.key && isKey(extract.key, key)), `it is not signed by the key ${key}`)
+    const isUnsigned = extract.key === null && signature === null
+    need(
+      isUnsigned || (signature?.key === extract.key && isSigned(canonical(extract), signature)),
+      'this extract was not signed',
+    )
+    const letters = digest?.toLowerCase().replace(/[^0-9a-f]/g, '') ?? ''
+    const isIt = (hash) => letters.length >= 32 && hash.startsWith(letters)
+    const isOwn = isIt(sha256(canonical(extract)).toString('hex'))
+    const isSource = isIt(extract.minutes) || isIt(extract.digest)
+    need(
+      digest === undefined || isOwn || isSource,
+      `neither this extract nor its source has the code ${digest}`,
+    )
+    const whose = key ? ', as expected' : ': is it that of your association?'
+    const lines = [
+      isUnsigned
+        ? 'It is not signed'
+        : `It is signed by key ${short(sha256(Buffer.from(extract.key, 'base64url'))).slice(0, 19)}${whose}`,
+      `An extract of ${quoted(extract.meeting.name)} has no votes to count again. For that, check the minutes with the code ${short(extract.minutes)} and the digest ${short(extract.digest)}`,
+      ...(isOwn ? [`${digest} is the code of this extract`] : []),
+      ...(isSource ? [`The extract names ${digest} as its source; only its signature vouches for that`] : []),
+    ]
+    return { status: 0, lines }
   } catch (error) {
     return { status: 1, lines: [`WRONG: ${error.message}`] }
   }

@@ -11,6 +11,7 @@ import { subprotocol } from './protocol.ts'
 import { countCommand } from './cli/count.ts'
 import { keygenCommand } from './cli/keygen.ts'
 import { rehearseCommand } from './cli/rehearse.ts'
+import { extractForms } from './http/extract.ts'
 import { minutesForms, minutesRoutes } from './http/minutes.ts'
 import { Shelf } from './http/shelf.ts'
 import { writeUpRoutes } from './http/write-up.ts'
@@ -64,7 +65,14 @@ export const meetingDoor = {
     app.route('/', meetingRoutes({ ...edge, publicUrl, hub: () => hub()?.meetings ?? null }))
     const documents = { ...edge, readers: new Readers(edge) }
     const shelf = new Shelf(signer)
-    app.route('/', recordRoutes(documents, [...recordForms, ...minutesForms(shelf)]))
+    app.route(
+      '/',
+      recordRoutes(documents, [
+        ...recordForms,
+        ...minutesForms(shelf),
+        ...extractForms(shelf, signer, publicUrl),
+      ]),
+    )
     app.route('/', writeUpRoutes(documents, shelf, signer))
     app.route('/', minutesRoutes(documents, signer))
     app.route('/', paperRoutes(documents))

@@ -5,7 +5,7 @@ import type { Retry } from '../../db/contention.ts'
 import type { Brand } from '../../edge/brand.ts'
 import { readForm } from '../../edge/form.ts'
 import { cleanText } from '../../hub/text.ts'
-import { minutesDocument, minutesTexts } from '../minutes-document/document.ts'
+import { minutesDocument, minutesTexts, nameLists, type Printing } from '../minutes-document/document.ts'
 import { minutesPage, minutesPolicy } from '../minutes-document/page.ts'
 import { textOf } from '../minutes-document/text.ts'
 import { address, denyReader, nobody, type Reader, readerHeaders as headers } from '../record/readers.ts'
@@ -20,24 +20,31 @@ import type { Opened, Shelf } from './shelf.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { attendanceTable, questionTable } from '../minutes-document/table.ts'
 
-type Found = Opened & Readonly<{ reader: Reader; sql: Sql; read: Retry; shelf: Shelf }>
+type Found = Opened &
+  Readonly<{ reader: Reader; sql: Sql; read: Retry; shelf: Shelf; printing: Printing; query: string }>
 type Piece = string | Uint8Array
 type Write = (found: Found, words: Words, brand: Brand | null) => Iterable<Piece> | AsyncIterable<Piece>
 
-const page: Write = async function* ({ minutes, head, reader, sql, read, shelf }, words, brand) {
+const page: Write = async function* (
+  { minutes, head, reader, sql, read, shelf, printing, query },
+  words,
+  brand,
+) {
   const mayAdd = minutes.text !== null && minutes.wrong.length === 0 && (await mayAddNotes(sql, read, reader))
   const adding = mayAdd
     ? { hasApproved: await read(() => hasApproved(sql, reader.meeting, minutes.facts.version, reader.id)) }
     : null
   const mayAttend = reader.id !== nobody
-  const form = JSON.stringify(['page', words.language, adding, brand, mayAttend])
-  yield shelf.written(minutes, form, () => minutesPage(head, minutes, { words, brand, adding, mayAttend }))
+  const form = JSON.stringify(['page', words.language, adding, brand, mayAttend, query])
+  yield shelf.written(minutes, form, () =>
+    minutesPage(head, minutes, { words, brand, adding, mayAttend, printing, query }),
+  )
 }
 
-const text: Write = ({ minutes, shelf }, { language }) => {
+const text: Write = ({ minutes, shelf, printing, query }, { language }) => {
   const t = minutesTexts(language)
-  const write = (): string => textOf(minutes.facts.meeting.name, minutesDocument(minutes, t), t)
-  return [shelf.written(minutes, `text ${language}`, write)]
+  const write = (): string => textOf(minutes.facts.meeting.name, minutesDocument(minutes, t, printing), t)
+  return [shelf.written(minutes, `text ${language}${query}`, write)]
 }
 
 /** Streams the minutes as JSON (docs/clients/verifying.md), with the record lines that the digest covers. */
@@ -78,13 +85,18 @@ const sealedLines: DocumentForm = {
 export function minutesForms(shelf: Shelf): readonly DocumentForm[] {
   const form = (path: string, file: string | null, type: string, write: Write): DocumentForm => ({
     ...{ path, file, type, policy: minutesPolicy },
-    async open(sql, read, reader) {
+    async open(sql, read, reader, asked) {
       const opened = await shelf.open(sql, read, reader.meeting)
       if (!opened || (write === signature && !opened.minutes.signature)) return null
+      // A list that is misspelt would be printed, with all its names.
+      if (asked.getAll('without').some((one) => !nameLists.some((list) => list === one)))
+        return { refusal: () => `"without" takes ${nameLists.join(' and ')}` }
+      const without = nameLists.filter((list) => asked.getAll('without').includes(list))
+      const query = without.map((list, n) => `${n === 0 ? '?' : '&'}without=${list}`).join('')
       return {
         head: opened.head,
         async *write(words, brand) {
-          yield* write({ ...opened, reader, sql, read, shelf }, words, brand)
+          yield* write({ ...opened, reader, sql, read, shelf, printing: { without }, query }, words, brand)
         },
       }
     },

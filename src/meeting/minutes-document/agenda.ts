@@ -36,9 +36,8 @@ export function agenda(
       ...decided,
     ]
   }
-  const ids = new Set<number | null | undefined>(items.map(({ id }) => id))
   return {
-    items: items.filter(({ parent }) => !ids.has(parent)).flatMap(blocksOf),
+    items: mainItems(facts).flatMap(blocksOf),
     others: (votesOn.get(undefined) ?? []).flatMap((vote) => voteBlocks(vote, wording)),
   }
 }
@@ -47,6 +46,13 @@ export function agenda(
 export function printedItems({ items, polls }: MinutesFacts): MinutesItem[] {
   const voted = new Set(polls.map(({ item, standing }) => item ?? standing?.during))
   return items.filter(({ id, label, isProposal }) => label !== '' || isProposal === true || voted.has(id))
+}
+
+/** The items that stand under no other. */
+export function mainItems(facts: MinutesFacts): MinutesItem[] {
+  const items = printedItems(facts)
+  const ids = new Set<number | null | undefined>(items.map(({ id }) => id))
+  return items.filter(({ parent }) => !ids.has(parent))
 }
 
 export function headingOf({ label, kind, title }: MinutesItem, t: MinutesTexts): Heading {

@@ -5,8 +5,9 @@ import { withReports } from '../minutes/versions.ts'
 import { formatsOf } from '../record/formats.ts'
 import { agenda } from './agenda.ts'
 import { attendance } from './attendance.ts'
-import { type Block, section } from './block.ts'
+import { type Block, lines, section } from './block.ts'
 import { decisions } from './decisions.ts'
+import { guestsText } from './guests.ts'
 import { head } from './head.ts'
 import { links } from './links.ts'
 import { namedVotes } from './named-votes.ts'
@@ -19,8 +20,13 @@ import type { MinutesTexts } from './wording.ts'
 
 export const minutesTexts = catalogue('minutes', english)
 
+/** The annexes that list people, which a print can leave out. */
+export const nameLists = ['attendance', 'byName'] as const
+
+export type Printing = Readonly<{ without?: readonly (typeof nameLists)[number][] }>
+
 /** Builds the minutes in one language: first what a registry looks for, then each item, then the annexes. */
-export function minutesDocument(minutes: Minutes, t: MinutesTexts): Block[] {
+export function minutesDocument(minutes: Minutes, t: MinutesTexts, { without = [] }: Printing = {}): Block[] {
   const { wrong, notes } = minutes
   const facts = withReports(minutes.facts, notes)
   const wording = { t, times: timesOf(facts, formatsOf(t)) }
@@ -28,22 +34,30 @@ export function minutesDocument(minutes: Minutes, t: MinutesTexts): Block[] {
   const { items, others } = agenda(facts, votes, wording)
   const majorities = facts.polls.map(({ decision }) => decision?.majority ?? null)
   const annexes = [
-    { title: t('attendance'), blocks: attendance(facts, wording) },
-    { title: t('byName'), blocks: namedVotes(votes, t) },
-    { title: t('howToCheck'), blocks: proof(minutes, votes, t) },
-  ].filter(({ blocks }) => blocks.length > 0)
+    { title: t('attendance'), isLeftOut: without.includes('attendance'), blocks: attendance(facts, wording) },
+    { title: t('byName'), isLeftOut: without.includes('byName'), blocks: namedVotes(votes, t) },
+    { title: t('howToCheck'), isLeftOut: false, blocks: proof(minutes, votes, t) },
+  ]
+    .filter(({ blocks }) => blocks.length > 0)
+    .map((annex, n) => ({
+      ...annex,
+      id: `annex-${n + 1}`,
+      title: t('annex', { number: n + 1, title: annex.title }),
+    }))
+  const leftOut = annexes.flatMap(({ title, isLeftOut }) => (isLeftOut ? [title] : []))
   return [
     ...(wrong.length > 0 ? [{ type: 'warning', texts: [t('invalid'), ...wrong] } satisfies Block] : []),
-    ...head(facts, wording, laterChanges(minutes, wording)),
+    ...head(facts, wording, [[t('guests'), guestsText(facts, t)], ...laterChanges(minutes, wording)]),
     ...section('decisions', t('decisions'), decisions(facts, votes, t)),
     ...section('agenda', t('agenda'), items),
     ...section('other-votes', t('otherVotes'), others),
     ...section('rules', t('rules'), rulesInForce(facts.rules, majorities, t)),
     ...section('links', t('links'), links(facts, wording)),
     ...section('corrections', t('corrections'), corrections(minutes, wording)),
-    ...section('signatures', t('signatures'), signatures(minutes, t)),
-    ...annexes.flatMap(({ title, blocks }, n) =>
-      section(`annex-${n + 1}`, t('annex', { number: n + 1, title }), blocks),
-    ),
+    ...section('signatures', t('signatures'), [
+      ...signatures(minutes, t),
+      ...lines(leftOut.length > 0 ? [t('leftOut', { annexes: leftOut.join('; ') })] : []),
+    ]),
+    ...annexes.flatMap(({ id, title, blocks, isLeftOut }) => (isLeftOut ? [] : section(id, title, blocks))),
   ]
 }

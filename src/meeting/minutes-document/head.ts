@@ -2,7 +2,6 @@ import type { MinutesFacts } from '../minutes/facts.ts'
 import type { Officer } from '../office/data.ts'
 import { type Block, type Fact, facts as factBlocks } from './block.ts'
 import { censusText, quorumText } from './census.ts'
-import { guestsText } from './guests.ts'
 import { spanText } from './times.ts'
 import type { Wording } from './wording.ts'
 
@@ -35,7 +34,6 @@ export function head(facts: MinutesFacts, wording: Wording, more: readonly Fact[
     ],
     [t('atOpening'), opening ? censusText(opening, t) : ''],
     [t('quorum'), opening ? quorumText(opening, t) : ''],
-    [t('guests'), guestsText(facts, t)],
     ...more,
   ])
 }

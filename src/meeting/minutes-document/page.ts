@@ -11,7 +11,7 @@ import { printScript, styleFor, tools } from '../record/page.ts'
 import type { RecordHead } from '../store/record.ts'
 import type { Words } from '../record/words.ts'
 import type { Block, Piece } from './block.ts'
-import { minutesDocument, minutesTexts } from './document.ts'
+import { minutesDocument, minutesTexts, type Printing } from './document.ts'
 import { minutesStyle } from './style.ts'
 import type { MinutesTexts } from './wording.ts'
 
@@ -26,29 +26,55 @@ type Reader = Readonly<{
   brand: Brand | null
   adding: { hasApproved: boolean } | null
   mayAttend: boolean
+  printing: Printing
+  /** Asks for the same print in another form; empty, or with its question mark. */
+  query: string
 }>
 
 /** Minutes as an HTML document. */
 export function minutesPage(
   head: RecordHead,
   minutes: Minutes,
-  { words, brand, adding, mayAttend }: Reader,
+  { words, brand, adding, mayAttend, printing, query }: Reader,
 ): string {
   const t = minutesTexts(words.language)
-  const [first = [], decisions = [], ...sections] = sectionsOf(minutesDocument(minutes, t))
-  const sectionMarkup = (blocks: readonly Block[]): Markup => {
-    const id = blocks[0]?.type === 'section' ? blocks[0].id : ''
-    return markup`${id === 'signatures' && adding ? forms(minutes, adding.hasApproved, t) : null}<section id="${id}">${blocksMarkup(blocks, t)}</section>\n`
-  }
+  const [first = [], decisions = [], ...sections] = sectionsOf(minutesDocument(minutes, t, printing))
+  const withForms = (blocks: readonly Block[]): Markup =>
+    markup`${idOf(blocks) === 'signatures' && adding ? forms(minutes, adding.hasApproved, t) : null}${sectionMarkup(blocks, t)}`
   const body = markup`<script>${new Markup(printScript)}</script>
 <main class="minutes">
 <h1 lang="" dir="auto">${head.name}</h1>
-${head.final ? null : markup`<p class="provisional">${t('draft')}</p>\n`}${adding && !isApproved(minutes.notes) ? markup`<p class="buttons"><a href="minutes.write">${t('write')}</a></p>\n` : null}${blocksMarkup(first, t)}${sectionMarkup(decisions)}${links(t)}${sections.map(sectionMarkup)}</main>
+${head.final ? null : markup`<p class="provisional">${t('draft')}</p>\n`}<p class="buttons">${adding && !isApproved(minutes.notes) ? markup`<a href="minutes.write">${t('write')}</a>` : null}<a href="minutes.choose">${t('choose')}</a></p>
+${blocksMarkup(first, t)}${sectionMarkup(decisions, t)}${links(query, t)}${sections.map(withForms)}</main>
 <footer><p>${words('keepAddress')}</p></footer>
 `
   return [
     beginning(t.language, `${baseName(head)} – ${t('minutes')}`, styleOf(brand)),
     documentHeader(brand, t('minutes'), tools(head, words, mayAttend)).text,
+    body.text,
+    ending,
+  ].join('')
+}
+
+const backLink = (t: MinutesTexts): Markup => markup`<a href="minutes">${t('toMinutes')}</a>`
+
+/** An extract as an HTML document. `query` asks for the same extract as a file. */
+export function extractPage(
+  head: RecordHead,
+  blocks: readonly Block[],
+  { words, brand, query }: Pick<Reader, 'words' | 'brand' | 'query'>,
+): string {
+  const t = minutesTexts(words.language)
+  const [first = [], ...sections] = sectionsOf(blocks)
+  const body = markup`<script>${new Markup(printScript)}</script>
+<main class="minutes">
+<h1 lang="" dir="auto">${head.name}</h1>
+<p class="buttons"><a href="minutes.extract.json${query}" download>${t('extract.file')}</a></p>
+${blocksMarkup(first, t)}${sections.map((some) => sectionMarkup(some, t))}</main>
+`
+  return [
+    beginning(t.language, `${baseName(head)} – ${t('extract')}`, styleOf(brand)),
+    documentHeader(brand, t('extract'), markup`${backLink(t)}${tools(head, words, false)}`).text,
     body.text,
     ending,
   ].join('')
@@ -63,11 +89,16 @@ export function formPage(
 ): string {
   return [
     beginning(t.language, `${baseName(head)} – ${title}`, styleOf(brand)),
-    documentHeader(brand, t('minutes'), markup`<a href="minutes">${t('toMinutes')}</a>`).text,
+    documentHeader(brand, t('minutes'), backLink(t)).text,
     markup`<main class="minutes">\n<h1>${title}</h1>\n${form}</main>\n`.text,
     ending,
   ].join('')
 }
+
+const idOf = ([first]: readonly Block[]): string => (first?.type === 'section' ? first.id : '')
+
+const sectionMarkup = (blocks: readonly Block[], t: MinutesTexts): Markup =>
+  markup`<section id="${idOf(blocks)}">${blocksMarkup(blocks, t)}</section>\n`
 
 /** The blocks before the first section, and those of each section. */
 function sectionsOf(blocks: readonly Block[]): Block[][] {
@@ -75,9 +106,9 @@ function sectionsOf(blocks: readonly Block[]): Block[][] {
   return starts.map((start, n) => blocks.slice(start, starts[n + 1]))
 }
 
-const links = (t: MinutesTexts): Markup => markup`<nav aria-label="${t('downloads')}"><ul>
+const links = (query: string, t: MinutesTexts): Markup => markup`<nav aria-label="${t('downloads')}"><ul>
 <li><a href="check">${t('check')}</a></li>
-<li><a href="minutes.txt" download>${t('file.text')}</a></li>
+<li><a href="minutes.txt${query}" download>${t('file.text')}</a></li>
 <li><a href="minutes.csv" download>${t('file.attendance')}</a></li>
 <li><a href="minutes.questions.csv" download>${t('file.votes')}</a></li>
 <li><a href="minutes.json" download>${t('file.data')}</a></li>

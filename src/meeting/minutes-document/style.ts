@@ -33,6 +33,7 @@ ins { background: var(--accent-soft); font-weight: 650; }
 .beside a { display: inline-block; padding: .4rem 0; }
 .beside code { display: block; color: var(--soft); font-size: .8125rem; }
 .signatures { display: grid; grid-template-columns: repeat(auto-fill, minmax(15rem, 1fr)); gap: 3.5rem 2rem; margin-top: 3.5rem; }
+.minutes .signatures + p { margin-top: 1.2rem; }
 .signatures li { padding-top: .3rem; border-top: 1px solid currentcolor; color: var(--soft); font-size: .875rem; }
 .add { margin-top: 2.2rem; padding: 1rem; border: 1px solid var(--line); border-radius: .75rem; background: var(--card); }
 .add label { display: block; font-weight: 600; }
@@ -46,6 +47,8 @@ ins { background: var(--accent-soft); font-weight: 650; }
   font-weight: 550; text-decoration: none;
 }
 .sheet label { display: block; margin: 1.2rem 0 .3rem; font-weight: 600; }
+.sheet legend { margin-top: .4rem; padding: 0; }
+.sheet .tick { display: flex; align-items: center; gap: .7rem; min-height: 2.75rem; margin: 0; font-weight: inherit; }
 .minutes .sheet .buttons { position: sticky; bottom: 0; padding: .7rem 0; background: var(--paper); }
 @media screen and (max-width: 34rem) {
   .minutes dl div { grid-template-columns: 7em 1fr; gap: .7rem; font-size: .9375rem; }

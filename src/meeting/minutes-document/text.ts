@@ -5,9 +5,13 @@ const underline = (title: string, line: string): string =>
   `\n${title}\n${line.repeat(Array.from(title).length)}\n`
 const blank = '_'.repeat(40)
 
-/** Renders minutes as plain text, headed by their title and the meeting's `name`. */
-export const textOf = (name: string, blocks: readonly Block[], t: MinutesTexts): string =>
-  `${t('minutes')}\n${name}\n\n${blocks.map((block) => blockText(block, t)).join('')}`
+/** Renders minutes as plain text, headed by their `title` and the meeting's `name`. */
+export const textOf = (
+  name: string,
+  blocks: readonly Block[],
+  t: MinutesTexts,
+  title = t('minutes'),
+): string => `${title}\n${name}\n\n${blocks.map((block) => blockText(block, t)).join('')}`
 
 function blockText(block: Block, t: MinutesTexts): string {
   const labelled = (label: string, text: string): string =>

@@ -12,6 +12,7 @@ import { choiceText } from '../voting/marks.ts'
 import { electByRanks, pilesOf } from '../voting/ranked-count.ts'
 import { isRanked } from '../voting/ranks.ts'
 import type { Read } from '../model/secret.ts'
+import { checkExtract, type Extract } from './extract.ts'
 import type { MinutesCheck, MinutesFacts } from './facts.ts'
 import { hashOfKey } from './hashes.ts'
 import { checkMinutes, isNewer } from './verify.ts'
@@ -32,6 +33,7 @@ export type FoundBallot = Readonly<{ list: Published; says: Read }>
 export type Findings = Readonly<{
   checks: readonly Finding[]
   facts?: MinutesFacts
+  extract?: Extract
   list?: Published | null
   ballot?: FoundBallot
 }>
@@ -63,6 +65,8 @@ async function check({ text, json }: JsonFile, { code, digest, key }: Kept): Pro
     return withCode({ checks: minutes, facts }, lists, code)
   }
   if (isNewer(json)) return 'newer'
+  const extract = checkExtract(json, digest, key)
+  if (extract) return code === null ? extract : withCode(extract, [], code)
   if (isReceipts(json)) return digest === null ? { checks: await checkReceipts(json, key, code) } : 'noDigest'
   const checked = Array.isArray(json) ? null : await checkBallots(text)
   if (!checked) return 'neither'

@@ -152,6 +152,7 @@ export type MinutesCheck = Readonly<{
     | 'signature'
     | 'key'
     | 'notes'
+    | 'extract'
     | 'reports'
     | 'version'
     | 'votes'

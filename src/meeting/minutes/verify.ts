@@ -74,8 +74,8 @@ export async function checkMinutes(
   const checks = [
     checkRecord(minutes),
     ...checkSeals(facts.seals, minutes.lines),
-    checkSignature(minutes),
-    ...checkKey(minutes, key),
+    checkSignature(minutes.facts, minutes.signature),
+    ...checkKey(minutes.facts, key),
     ...checkNotes(minutes),
   ]
   try {
@@ -120,7 +120,10 @@ function checkRecord({ facts, lines }: Fields): MinutesCheck {
   }
 }
 
-function checkSignature({ facts, signature }: Fields): MinutesCheck {
+/** What is signed names its own key. */
+type Signed = Readonly<{ key: string | null }>
+
+export function checkSignature(facts: Signed, signature: Fields['signature']): MinutesCheck {
   const check = 'signature'
   if (!signature && facts.key === null) return { check, ok: null, text: 'Not signed' }
   if (!signature) return { check, ok: false, text: 'The signature is missing' }
@@ -130,7 +133,7 @@ function checkSignature({ facts, signature }: Fields): MinutesCheck {
     : { check, ok: false, text: `Not what key ${key} has signed` }
 }
 
-function checkKey({ facts }: Fields, expected: string | null): MinutesCheck[] {
+export function checkKey(facts: Signed, expected: string | null): MinutesCheck[] {
   const check = 'key'
   if (expected === null)
     return facts.key === null

@@ -24,6 +24,9 @@ type Opened = {
   write: (words: Words, brand: Brand | null) => AsyncGenerator<string | Uint8Array>
 }
 
+/** Why a document that exists cannot be made as it was asked for. */
+type Refused = { refusal: (words: Words) => string }
+
 /** A document about a meeting, at an address of its own. */
 export type DocumentForm = Readonly<{
   path: string
@@ -35,7 +38,7 @@ export type DocumentForm = Readonly<{
   /** The Content-Security-Policy of a page. */
   policy?: (brand: Brand | null) => string
   /** Returns null if the meeting has no such document. `reader`: the requester, who may read all of it. */
-  open: (sql: Sql, read: Retry, reader: Reader) => Promise<Opened | null>
+  open: (sql: Sql, read: Retry, reader: Reader, query: URLSearchParams) => Promise<Opened | Refused | null>
 }>
 
 type Write = (
@@ -86,7 +89,7 @@ export function recordRoutes(deps: RecordRouteDeps, forms: readonly DocumentForm
           ? c.body(notice(words, [title, text], brand), status, pageHeaders(words, policy(brand)))
           : c.text(`${text}\n`, status, fileHeaders)
       const found = await readers.open(c, async (reader) => {
-        const opened = await open(sql, readers.read, reader)
+        const opened = await open(sql, readers.read, reader, new URL(c.req.url).searchParams)
         return opened && { ...opened, meeting: reader.meeting }
       })
       if (found === 'throttled') return refuseThrottled(c, fileHeaders)
@@ -96,6 +99,7 @@ export function recordRoutes(deps: RecordRouteDeps, forms: readonly DocumentForm
         c.header('retry-after', '5')
         return refuse(503, words('unavailableTitle'), words('unavailable'))
       }
+      if ('refusal' in found) return c.text(`${found.refusal(words)}\n`, 422, fileHeaders)
       const fail = (error: unknown): void => readers.failed(found.meeting, error)
       return give(c, found, { words, brand, policy: policy(brand), file, type, fail, connectionLimits })
     })

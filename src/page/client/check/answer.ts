@@ -54,10 +54,22 @@ export async function answerFor({ name, file }: Source, kept: Kept): Promise<Ans
   const fault = wrong.find(({ check }) => !typedChecks.has(check)) ?? wrong[0]
   if (fault) {
     const advice = t(typedChecks.has(fault.check) ? 'retype' : 'report')
-    return { tone: 'bad', sentence: faultText(fault), advice, findings }
+    const isExtract = findings.extract && (fault.check === 'signature' || fault.check === 'digest')
+    return {
+      tone: 'bad',
+      sentence: isExtract ? t(`extract.bad.${fault.check}`) : faultText(fault),
+      advice,
+      findings,
+    }
   }
   const open = [...openPoints(findings, kept), ...(name === null ? [t('open.server')] : [])]
-  const { ballot } = findings
+  const { ballot, extract } = findings
+  if (extract) {
+    const isOwnCode = kept.digest !== null && !isOpen(findings, 'digest')
+    if (extract.key === null && !isOwnCode)
+      return { tone: 'neither', sentence: t('extract.unsigned'), findings, open }
+    return { tone: 'good', sentence: t(isOwnCode ? 'extract.code' : 'extract.signed'), findings, open }
+  }
   return ballot?.says === 'unread'
     ? { tone: 'bad', sentence: t('unreadBallot', { question: ballot.list.question }), findings, open }
     : { tone: 'good', sentence: goodText(findings, kept), findings, open }
@@ -83,14 +95,13 @@ function goodText(findings: Findings, { digest, key }: Kept): string {
 }
 
 function openPoints(findings: Findings, { digest }: Kept): string[] {
-  const { facts } = findings
+  const { facts, extract } = findings
+  const key = (facts ?? extract)?.key
   return [
     ...(facts?.finished === null ? [t('open.draft')] : []),
-    ...(isOpen(findings, 'digest') ? [t(digest === null ? 'open.digest' : 'open.partly')] : []),
-    ...(facts?.key && isOpen(findings, 'key')
-      ? [t('open.key', { key: shortHash(hashOfKey(facts.key)) })]
-      : []),
-    ...(['signature', 'facts', 'reports', 'record', 'stamps', 'list'] as const).flatMap((kind) =>
+    ...(!extract && isOpen(findings, 'digest') ? [t(digest === null ? 'open.digest' : 'open.partly')] : []),
+    ...(key && isOpen(findings, 'key') ? [t('open.key', { key: shortHash(hashOfKey(key)) })] : []),
+    ...(['signature', 'extract', 'facts', 'reports', 'record', 'stamps', 'list'] as const).flatMap((kind) =>
       isOpen(findings, kind) ? [t(`open.${kind}`)] : [],
     ),
   ]

@@ -69,7 +69,9 @@ function Page(): JSX.Element {
   // A green answer beside a mistyped code would pass for that code's.
   const shown = isBad ? null : answer
   const { findings, open = [] } = shown ?? {}
-  const about = [findings?.facts?.meeting.name, answer?.name].filter((one) => typeof one === 'string')
+  const about = [(findings?.facts ?? findings?.extract)?.meeting.name, answer?.name].filter(
+    (one) => typeof one === 'string',
+  )
   return (
     <>
       <Header title={t('title')} tools={isAtMeeting() && <a href="minutes">{t('toMinutes')}</a>} />
@@ -117,6 +119,14 @@ function Page(): JSX.Element {
         </div>
         {findings?.ballot && shown?.tone === 'good' && <Choice ballot={findings.ballot} />}
         {findings && shown?.open && <Recounted findings={findings} />}
+        {findings?.extract && shown?.open && (
+          <section>
+            <h2>{t('extract.says')}</h2>
+            <pre class="extract" lang={findings.extract.language}>
+              {findings.extract.text}
+            </pre>
+          </section>
+        )}
         {open.length > 0 && (
           <section>
             <h2>{t('notChecked')}</h2>

@@ -1,0 +1,71 @@
+// An extract is signed as the text that is printed. So its file holds nothing that the paper does not show.
+
+import * as v from 'valibot'
+import { printable } from '../../edge/printable.ts'
+import { digestLetters, digestText } from '../ballot/texts.ts'
+import type { MinutesCheck } from './facts.ts'
+import { canonical, sha256 } from './hashes.ts'
+import { checkKey, checkSignature } from './verify.ts'
+
+export const extractFormat = 'plenum-extract-1'
+
+const format = v.literal(extractFormat)
+const hash = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/))
+
+const ExtractFields = v.strictObject({
+  format,
+  extract: v.strictObject({
+    format,
+    meeting: v.strictObject({ id: v.pipe(v.number(), v.safeInteger()), name: v.string() }),
+    /** The code of the version of the minutes that it is taken from, and the last digest of their record. */
+    minutes: hash,
+    digest: hash,
+    language: v.string(),
+    text: v.string(),
+    key: v.nullable(v.string()),
+  }),
+  signature: v.nullable(v.strictObject({ key: v.string(), signature: v.string() })),
+})
+
+export type ExtractFile = v.InferOutput<typeof ExtractFields>
+export type Extract = ExtractFile['extract']
+
+export const codeOfExtract = (extract: Extract): string => sha256(canonical(extract))
+
+/** Verifies an extract, optionally against a code and the beginning of a key's hash. Null if `input` is none. */
+export function checkExtract(
+  input: unknown,
+  digest: string | null,
+  key: string | null,
+): { checks: MinutesCheck[]; extract?: Extract } | null {
+  if (!v.is(v.object({ format }), input)) return null
+  if (!v.is(ExtractFields, input))
+    return { checks: [{ check: 'form', ok: false, text: 'The extract is damaged' }] }
+  const { extract, signature } = input
+  const source = `the minutes with the code ${digestText(extract.minutes)} and the digest ${digestText(extract.digest)}`
+  return {
+    extract,
+    checks: [
+      checkSignature(extract, signature),
+      ...checkKey(extract, key),
+      {
+        ...{ check: 'extract', ok: null },
+        text: `An extract of ${printable(extract.meeting.name)} has no votes to count again. For that, check ${source}`,
+      },
+      ...(digest === null ? [] : [findCode(extract, digest)]),
+    ],
+  }
+}
+
+/** An extract can only name the codes of its minutes, so these prove nothing without its signature. */
+function findCode(extract: Extract, typed: string): MinutesCheck {
+  const found = (ok: boolean | null, text: string): MinutesCheck => ({ check: 'digest', ok, text })
+  const letters = typed.toLowerCase().replace(/[^0-9a-f]/g, '')
+  if (letters.length < digestLetters)
+    return found(false, `A digest has ${digestLetters} letters and digits at least`)
+  const shown = digestText(letters)
+  if (codeOfExtract(extract).startsWith(letters)) return found(true, `${shown} is the code of this extract`)
+  return [extract.minutes, extract.digest].some((one) => one.startsWith(letters))
+    ? found(null, `The extract names ${shown} as its source; only its signature vouches for that`)
+    : found(false, `Neither this extract nor its source has the code ${shown}`)
+}

@@ -1,0 +1,65 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { holdClubEvening } from '../support/club-evening.ts'
+import { startSigning } from '../support/decided-meeting.ts'
+import { changeAt, leavesOf, verifyBoth } from '../support/verifiers.ts'
+
+test('what a club hands to a court or a bank', async (t) => {
+  const server = await startSigning(t)
+  const { meeting, path, read, file } = await holdClubEvening(server)
+  const statusOf = async (name: string) => (await server.plenum.get(`${path}/${name}`)).status
+  const voter = meeting.name(4)
+
+  await t.test('an extract has the chosen items, no voters, and can be checked', async () => {
+    const query = '?item=6&item=9'
+    const [page, saved] = [await read(`minutes.extract${query}`), await read(`minutes.extract.json${query}`)]
+    for (const text of [page, saved]) {
+      assert.match(text, /Riverside Rowing Club.*Item 6 and Item 9.*Is the amendment adopted\?.*Fay Gill/s)
+      for (const other of ['Boathouse', 'Accounts', 'Ann Berg', 'Annex', voter])
+        assert.ok(!text.includes(other), other)
+    }
+    assert.match(
+      page,
+      new RegExp(`<li>Chair, ${meeting.name(0)}</li>\n<li>Secretary, ${meeting.name(2)}</li>`),
+    )
+
+    const extract = JSON.parse(saved)
+    const code = /Code of this extract: ([\w-]+)/.exec(page)?.[1] ?? ''
+    for (const [digest, status, said] of [
+      [code, 0, /is the code of this extract/],
+      [file.facts.seals.at(-1).hash, 0, /only its signature vouches/],
+      ['0'.repeat(32), 1, /nor its source has the code/],
+    ] as const) {
+      const found = await verifyBoth(extract, { digest, key: file.facts.key })
+      assert.equal(found.status, status)
+      for (const text of found.texts) assert.match(text, said)
+    }
+    assert.equal((await verifyBoth(extract, { key: '0'.repeat(16) })).status, 1)
+    for (const leaf of leavesOf(extract).slice(1)) {
+      const changed = structuredClone(extract)
+      changeAt(changed, leaf)
+      assert.equal((await verifyBoth(changed)).status, 1, leaf.join('.'))
+    }
+  })
+
+  await t.test('an extract of no item, or of an unknown one, is refused with the reason', async () => {
+    for (const query of ['', '?item=6&item=99', '?item=11', '?item=x']) {
+      assert.equal(await statusOf(`minutes.extract.json${query}`), 422)
+      assert.match(await read(`minutes.extract${query}`), /role="alert">Choose at least one item/)
+    }
+  })
+
+  await t.test('the whole is printed without its lists of names, and says so', async () => {
+    assert.ok((await read('minutes')).includes(voter))
+    for (const form of ['minutes', 'minutes.txt']) {
+      const text = await read(`${form}?without=attendance&without=byName`)
+      assert.ok(!text.includes(voter))
+      assert.match(
+        text,
+        /Boathouse.*Not printed here: Annex 1: Attendance; Annex 2: Votes by name\..*Annex 3/s,
+      )
+    }
+    assert.match(await read('minutes.txt?without=byName'), /Not printed here: Annex 2: [^;]*Annex 1/)
+    assert.equal(await statusOf('minutes?without=names'), 422)
+  })
+})

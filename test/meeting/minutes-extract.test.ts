@@ -1,8 +1,11 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { minutesTexts } from '../../src/meeting/minutes-document/document.ts'
+import { docxOf } from '../../src/meeting/minutes-document/docx.ts'
 import { holdClubEvening } from '../support/club-evening.ts'
 import { startSigning } from '../support/decided-meeting.ts'
 import { changeAt, leavesOf, verifyBoth } from '../support/verifiers.ts'
+import { noWriter, readInWriter } from '../support/writer.ts'
 
 test('what a club hands to a court or a bank', async (t) => {
   const server = await startSigning(t)
@@ -48,6 +51,36 @@ test('what a club hands to a court or a bank', async (t) => {
       assert.match(await read(`minutes.extract${query}`), /role="alert">Choose at least one item/)
     }
   })
+
+  await t.test(
+    'minutes and extracts open in LibreOffice, where what people wrote is text',
+    { skip: noWriter },
+    async () => {
+      const hostile = '<w:br/> &amp; ]]> {default-bullet-numbering-0}\tCURRENT\n=1+1 \uffff 🎉'
+      const body = new URLSearchParams({ kind: 'correction', text: hostile })
+      await fetch(server.plenum.url(`${path}/minutes`), { method: 'POST', body })
+      const download = async (name: string) =>
+        new Uint8Array(await (await fetch(server.plenum.url(`${path}/${name}`))).arrayBuffer())
+      // A name from the site may have control characters, which XML cannot hold.
+      const named = await docxOf('Bell\u0007\u0000\ud800 Club', [], minutesTexts('en'))
+      const [whole = '', extract = '', bare = ''] = await readInWriter(
+        await download('minutes.docx'),
+        await download('minutes.extract.docx?item=9'),
+        named,
+      )
+      for (const text of [whole, extract]) assert.ok(text.includes(hostile.replace('\uffff', '\ufffd')), text)
+      assert.match(
+        whole,
+        new RegExp(`^Minutes\\s+General assembly.*Rejected: 2 for, 3 against.*Annex 2.*${voter}`, 's'),
+      )
+      assert.match(
+        extract,
+        /^Extract from the minutes.*Elected: Fay Gill.*Place and date.*Code of this extract/s,
+      )
+      assert.ok(!extract.includes(voter))
+      assert.match(bare, /Bell\ufffd Club/)
+    },
+  )
 
   await t.test('the whole is printed without its lists of names, and says so', async () => {
     assert.ok((await read('minutes')).includes(voter))

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
-import { writeFile } from 'node:fs/promises'
+import { readFile, writeFile } from 'node:fs/promises'
 import { test } from 'node:test'
 import { assertAccessible, launchChromium, noChromium, picture } from '../support/browser.ts'
 import { holdClubEvening } from '../support/club-evening.ts'
 import { startSigning } from '../support/decided-meeting.ts'
-import { laptop, smallPhone } from '../support/in-sight.ts'
+import { laptop, press, smallPhone } from '../support/in-sight.ts'
 import { currentRuntime } from '../support/server.ts'
 import { signedAgain, verifyBoth } from '../support/verifiers.ts'
 
@@ -83,5 +83,62 @@ test(
       (await verifyBoth(signedAgain(file, ({ facts }) => (facts.details.place = 'Pub')))).status,
       1,
     )
+
+    await t.test('the secretary writes a report up, and makes an extract that a bank can check', async () => {
+      const own = await (await browser.newContext({ locale: 'en-GB', viewport: smallPhone })).newPage()
+      const look = async (name: string): Promise<void> => {
+        await assertAccessible(own, name)
+        for (const [size, viewport] of Object.entries({ laptop, smallPhone })) {
+          await own.setViewportSize(viewport)
+          assert.equal(await own.evaluate('document.documentElement.scrollWidth'), viewport.width)
+          await picture(own, `minutes-${name}-${size}`)
+        }
+      }
+      const reach = async (role: 'link' | 'button' | 'checkbox', name: string): Promise<void> => {
+        const control = own.getByRole(role, { name })
+        await control.evaluate((one) => one.scrollIntoView({ block: 'center' }))
+        await press(control)
+      }
+      await own.goto(server.plenum.url(`/meeting/${meeting.id}/${meeting.key(2)}/minutes`))
+      await look('secretary')
+      await reach('link', 'Write up the reports')
+      await own.getByLabel('Election of the auditor').fill('Both candidates\nintroduced themselves.')
+      await look('write')
+      await reach('button', 'Save as a new version')
+      await own.getByText(`Version 2: reports written up by ${meeting.name(2)}`).waitFor()
+
+      await reach('link', 'Extract, or print without names')
+      await reach('checkbox', 'Annual fee')
+      await reach('checkbox', 'Election of the auditor')
+      await look('choose')
+      await reach('button', 'Show the extract')
+      await own.getByText('This extract agrees with the minutes.').waitFor()
+      await look('extract')
+      const pdf = await own.pdf({ preferCSSPageSize: true, displayHeaderFooter: true })
+      if (process.env['PLENUM_PICTURES']) await writeFile('test/screens/minutes-extract.pdf', pdf)
+      const paper = sheetsOf(pdf).join(' ')
+      assert.match(paper, /Extract from the minutes .*Both candidates introduced themselves/)
+      assert.ok(!paper.includes(meeting.key(2)))
+      const [download] = await Promise.all([own.waitForEvent('download'), reach('link', 'File for checking')])
+      const saved = await readFile(await download.path(), 'utf8')
+
+      const check = async (text: string, code = ''): Promise<void> => {
+        const buffer = Buffer.from(text)
+        await own.getByRole('textbox').fill(code)
+        await own
+          .locator('[type=file]')
+          .setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer })
+      }
+      await own.goto(server.plenum.url(`/meeting/${meeting.id}/check`))
+      await check(saved, /Code of this extract: (\S+)/.exec(paper)?.[1])
+      await own.getByText('This is the extract with your code.').waitFor()
+      await own.getByText('Elected: Fay Gill.').waitFor()
+      await look('extract-check')
+      await check(saved.replaceAll('110 euros', '910 euros'))
+      await own.getByText('This extract is not what the server signed.').waitFor()
+      await check(await read('minutes.json'), file.facts.seals.at(-1).hash)
+      await own.getByText('These are the minutes that belong to your check code').waitFor()
+      await own.getByText('The check code proves decisions and counts, but not these texts.').waitFor()
+    })
   },
 )

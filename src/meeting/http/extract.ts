@@ -6,14 +6,14 @@ import { extractPage, formPage, minutesPolicy } from '../minutes-document/page.t
 import type { MinutesTexts } from '../minutes-document/wording.ts'
 import type { Minutes } from '../minutes/facts.ts'
 import type { Signer } from '../minutes/sign.ts'
-import { type DocumentForm, pageType } from '../record/routes.ts'
+import { type DocumentForm, docxType, pageType } from '../record/routes.ts'
 import type { Words } from '../record/words.ts'
 import type { Opened, Shelf } from './shelf.ts'
 
 type Fault = 'notYet' | 'noItem'
 type Writing = Readonly<{ words: Words; t: MinutesTexts; brand: Brand | null }>
 type Found = Opened & Readonly<{ excerpt: Excerpt; query: string }>
-type Write = (found: Found, writing: Writing) => string
+type Write = (found: Found, writing: Writing) => string | Promise<Uint8Array>
 
 /** The items that a query asks for, or why there is no such extract. */
 function itemsIn(query: URLSearchParams, minutes: Minutes): Set<number> | Fault {
@@ -34,7 +34,7 @@ const choosePage = ({ head, minutes }: Opened, fault: Fault | null, writing: Wri
 const document = ({ head }: Opened, write: (writing: Writing) => ReturnType<Write>) => ({
   head,
   async *write(words: Words, brand: Brand | null) {
-    yield write({ words, brand, t: minutesTexts(words.language) })
+    yield await write({ words, brand, t: minutesTexts(words.language) })
   },
 })
 
@@ -65,6 +65,10 @@ export function extractForms(shelf: Shelf, signer: Signer | null, publicUrl: str
     form('minutes.extract', null, pageType, ({ head, minutes, excerpt, query }, { words, t, brand }) =>
       extractPage(head, extractOf(minutes, excerpt, t).blocks, { words, brand, query }),
     ),
+    form('minutes.extract.docx', 'extract.docx', docxType, async ({ head, minutes, excerpt }, { t }) => {
+      const { docxOf } = await import('../minutes-document/docx.ts')
+      return await docxOf(head.name, extractOf(minutes, excerpt, t).blocks, t, t('extract'))
+    }),
     form(
       'minutes.extract.json',
       'extract.json',

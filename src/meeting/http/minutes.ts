@@ -10,7 +10,7 @@ import { minutesPage, minutesPolicy } from '../minutes-document/page.ts'
 import { textOf } from '../minutes-document/text.ts'
 import { address, denyReader, nobody, type Reader, readerHeaders as headers } from '../record/readers.ts'
 import { readHead } from '../store/record.ts'
-import { type DocumentForm, pageType, type RecordRouteDeps, tableType } from '../record/routes.ts'
+import { type DocumentForm, docxType, pageType, type RecordRouteDeps, tableType } from '../record/routes.ts'
 import { chooseWords, type Words } from '../record/words.ts'
 import { addNote, hasApproved, maxNotes, mayAddNotes } from '../store/minutes-notes.ts'
 import { readRecordChain, readSeals } from '../store/seals.ts'
@@ -45,6 +45,14 @@ const text: Write = ({ minutes, shelf, printing, query }, { language }) => {
   const t = minutesTexts(language)
   const write = (): string => textOf(minutes.facts.meeting.name, minutesDocument(minutes, t, printing), t)
   return [shelf.written(minutes, `text ${language}${query}`, write)]
+}
+
+const docx: Write = async function* ({ minutes, shelf, printing, query }, { language }) {
+  const t = minutesTexts(language)
+  const { docxOf } = await import('../minutes-document/docx.ts')
+  yield await shelf.packed(minutes, `${language}${query}`, () =>
+    docxOf(minutes.facts.meeting.name, minutesDocument(minutes, t, printing), t),
+  )
 }
 
 /** Streams the minutes as JSON (docs/clients/verifying.md), with the record lines that the digest covers. */
@@ -107,6 +115,7 @@ export function minutesForms(shelf: Shelf): readonly DocumentForm[] {
   return [
     form('minutes', null, pageType, page),
     form('minutes.txt', 'minutes.txt', 'text/plain; charset=utf-8', text),
+    form('minutes.docx', 'minutes.docx', docxType, docx),
     form('minutes.csv', 'attendance.csv', tableType, ({ minutes }) => [
       shelf.written(minutes, 'attendance', () => attendanceTable(minutes.facts)),
     ]),

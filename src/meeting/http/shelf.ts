@@ -22,6 +22,7 @@ export class Shelf {
     Infinity,
   )
   readonly #written = new WeakMap<Minutes, Map<string, Uint8Array>>()
+  readonly #packed = new WeakMap<Minutes, Map<string, Promise<Uint8Array>>>()
 
   constructor(signer: Signer | null) {
     this.#signer = signer
@@ -38,6 +39,14 @@ export class Shelf {
     const forms = this.#written.get(minutes) ?? new Map<string, Uint8Array>()
     const bytes = forms.get(form) ?? Buffer.from(write())
     this.#written.set(minutes, forms.set(form, bytes))
+    return bytes
+  }
+
+  /** Like `written`, for a file that is not made at once. */
+  packed(minutes: Minutes, form: string, pack: () => Promise<Uint8Array>): Promise<Uint8Array> {
+    const forms = this.#packed.get(minutes) ?? new Map<string, Promise<Uint8Array>>()
+    const bytes = forms.get(form) ?? pack()
+    this.#packed.set(minutes, forms.set(form, bytes))
     return bytes
   }
 

@@ -69,7 +69,7 @@ export function extractPage(
   const body = markup`<script>${new Markup(printScript)}</script>
 <main class="minutes">
 <h1 lang="" dir="auto">${head.name}</h1>
-<p class="buttons"><a href="minutes.extract.json${query}" download>${t('extract.file')}</a></p>
+<p class="buttons"><a href="minutes.extract.docx${query}" download>${t('file.docx')}</a><a href="minutes.extract.json${query}" download>${t('extract.file')}</a></p>
 ${blocksMarkup(first, t)}${sections.map((some) => sectionMarkup(some, t))}</main>
 `
   return [
@@ -108,6 +108,7 @@ function sectionsOf(blocks: readonly Block[]): Block[][] {
 
 const links = (query: string, t: MinutesTexts): Markup => markup`<nav aria-label="${t('downloads')}"><ul>
 <li><a href="check">${t('check')}</a></li>
+<li><a href="minutes.docx${query}" download>${t('file.docx')}</a></li>
 <li><a href="minutes.txt${query}" download>${t('file.text')}</a></li>
 <li><a href="minutes.csv" download>${t('file.attendance')}</a></li>
 <li><a href="minutes.questions.csv" download>${t('file.votes')}</a></li>

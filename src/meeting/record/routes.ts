@@ -63,6 +63,7 @@ const form = (path: string, file: string | null, type: string, write: Write): Do
 })
 
 export const pageType = 'text/html; charset=utf-8'
+export const docxType = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document'
 export const tableType = 'text/csv; charset=utf-8; header=present'
 
 /** The permanent record of a meeting, as a page and as files (docs/clients/record.md). */

@@ -1,0 +1,30 @@
+import { execFile } from 'node:child_process'
+import { existsSync } from 'node:fs'
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { delimiter, join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { promisify } from 'node:util'
+
+export const noWriter =
+  !process.env['PATH']?.split(delimiter).some((folder) => existsSync(join(folder, 'soffice'))) &&
+  'there is no LibreOffice (package libreoffice-writer-nogui of Debian)'
+
+/** Opens .docx files in LibreOffice, and returns the text that it finds in each. */
+export async function readInWriter(...files: Uint8Array[]): Promise<string[]> {
+  const folder = await mkdtemp(join(tmpdir(), 'plenum-writer-'))
+  try {
+    for (const [n, bytes] of files.entries()) await writeFile(join(folder, `${n}.docx`), bytes)
+    const profile = `-env:UserInstallation=${pathToFileURL(join(folder, 'profile'))}`
+    const names = files.map((_, n) => `${n}.docx`)
+    await promisify(execFile)(
+      'soffice',
+      [profile, '--headless', '--convert-to', 'txt:Text (encoded):UTF8', ...names],
+      { cwd: folder },
+    )
+    const texts = await Promise.all(files.map((_, n) => readFile(join(folder, `${n}.txt`), 'utf8')))
+    return texts.map((text) => text.trim())
+  } finally {
+    await rm(folder, { recursive: true, force: true })
+  }
+}

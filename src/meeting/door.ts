@@ -11,6 +11,7 @@ import { subprotocol } from './protocol.ts'
 import { countCommand } from './cli/count.ts'
 import { keygenCommand } from './cli/keygen.ts'
 import { rehearseCommand } from './cli/rehearse.ts'
+import { electedRoutes } from './http/elected.ts'
 import { extractForms } from './http/extract.ts'
 import { minutesForms, minutesRoutes } from './http/minutes.ts'
 import { Shelf } from './http/shelf.ts'
@@ -73,6 +74,7 @@ export const meetingDoor = {
         ...extractForms(shelf, signer, publicUrl),
       ]),
     )
+    app.route('/', electedRoutes(documents, shelf))
     app.route('/', writeUpRoutes(documents, shelf, signer))
     app.route('/', minutesRoutes(documents, signer))
     app.route('/', paperRoutes(documents))

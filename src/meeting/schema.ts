@@ -9,7 +9,7 @@ import { itemCandidates, itemNominations, itemOriginal, itemTables } from './age
 import { countersignedPapers, lastCalls, sealedUrns } from './ballot/schema.ts'
 import { assemblyTables, unsaidMandates } from './assembly/schema.ts'
 import { floorTables } from './floor/schema.ts'
-import { minutesHistory, minutesTables, minutesWriteUps } from './minutes/schema.ts'
+import { electedTable, minutesHistory, minutesTables, minutesWriteUps } from './minutes/schema.ts'
 import { officeTables } from './office/schema.ts'
 import { detailsTable } from './details/schema.ts'
 import { zoneFunctions } from './details/zones.ts'
@@ -158,6 +158,7 @@ const migrations: Migrations = {
   35: itemNominations,
   36: zoneFunctions,
   42: minutesWriteUps,
+  45: electedTable,
 }
 
 const site: ForeignTables = {

@@ -82,6 +82,54 @@ test('what a club hands to a court or a bank', async (t) => {
     },
   )
 
+  await t.test('the table of decisions has the final wording, under the number of its vote', async () => {
+    const [table = '', text = ''] = (await read('minutes.txt')).split('\nAgenda\n')
+    assert.match(
+      table,
+      /^Vote 5, Item 6: Annual fee: .*\n {2}Resolved: .* 110 euros for adults .* 31 March\.\n {2}Carried: 5 for/m,
+    )
+    assert.match(table, /^Vote 6, Item 7: Boathouse: .*\n {2}Rejected/m)
+    assert.doesNotMatch(table, /120 euros|18,000/)
+    assert.match(text, /As moved and decided: The board is discharged.*Vote 5: Is the motion adopted\?/s)
+  })
+
+  await t.test('birth date and residence of those elected are for the chair and the secretary', async () => {
+    const at = (who: number, name: string) =>
+      server.plenum.url(`/meeting/${meeting.id}/${meeting.key(who)}/${name}`)
+    const give = async (who: number, born: string, residence = 'Little <Marlow>') => {
+      const body = new URLSearchParams({ 'born 9 Fay Gill': born, 'residence 9 Fay Gill': residence })
+      return (await fetch(at(who, 'minutes.elected'), { method: 'POST', body, redirect: 'manual' })).status
+    }
+    await server.sql`update plenum.roll set name = 'Ann Berg' where member_id = ${meeting.user(8)}`
+    await server.sql`insert into plenum.member (member_id, born_on, town) values (${meeting.user(8)}, '1961-12-24', 'Henley')`
+    assert.equal(await give(3, '1980-02-29'), 403)
+    for (const born of ['1981-02-29', '29.2.1980', '2999-01-01']) assert.equal(await give(2, born), 422, born)
+    assert.equal(await give(2, '', 'x'.repeat(201)), 422)
+    assert.equal(await give(2, '1980-02-29'), 303)
+    assert.match(
+      await read('minutes.txt?persons=yes'),
+      /Election of the board +Ann Berg +24 December 1961 +Henley\n.*Fay Gill +29 February 1980 +Little <Marlow>\n/,
+    )
+    const extract = await read('minutes.extract?item=9&persons=yes')
+    assert.match(extract, /29 February 1980.*Little &#60;Marlow/)
+    assert.doesNotMatch(extract, /Henley/)
+    for (const name of [
+      'minutes',
+      'minutes.txt',
+      'minutes.json',
+      'minutes.choose',
+      'minutes.extract.json?item=9',
+    ])
+      assert.doesNotMatch(await (await fetch(at(3, name))).text(), /Henley|Marlow/, name)
+    for (const name of [
+      'minutes?',
+      'minutes.docx?',
+      'minutes.extract?item=9&',
+      'minutes.extract.json?item=9&',
+    ])
+      assert.equal((await fetch(at(3, `${name}persons=yes`))).status, 403, name)
+  })
+
   await t.test('the whole is printed without its lists of names, and says so', async () => {
     assert.ok((await read('minutes')).includes(voter))
     for (const form of ['minutes', 'minutes.txt']) {

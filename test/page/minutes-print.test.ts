@@ -47,7 +47,7 @@ test(
       'Place The clubhouse, 4 Mill Lane',
       `Chair ${meeting.name(0)} Secretary ${meeting.name(2)}`,
       'Attendance at the opening 6 present, of 9 Quorum There is a quorum: it takes 5.',
-      '6 Annual fee: Is the motion adopted? Carried: 5 for, 1 against.',
+      'Vote 5 Item 6 Annual fee: Is the motion adopted? From 1 January the annual fee is 110 euros',
       '7 Boathouse: Is the roof renewed? Rejected: 2 for, 3 against.',
       'Elected: Ann Berg, Bob Costa, and Cy Dahl.',
       'Elected: Fay Gill. The election was accepted by Fay Gill.',
@@ -95,7 +95,7 @@ test(
         }
       }
       const reach = async (role: 'link' | 'button' | 'checkbox', name: string): Promise<void> => {
-        const control = own.getByRole(role, { name })
+        const control = own.getByRole(role, { name }).first()
         await control.evaluate((one) => one.scrollIntoView({ block: 'center' }))
         await press(control)
       }
@@ -108,6 +108,14 @@ test(
       await own.getByText(`Version 2: reports written up by ${meeting.name(2)}`).waitFor()
 
       await reach('link', 'Extract, or print without names')
+      await press(own.getByText('Dates of birth and residences'))
+      const auditor = own.getByRole('group', { name: 'Election of the auditor: Fay Gill' })
+      await auditor.getByLabel('Date of birth').fill('1980-02-29')
+      await auditor.getByLabel('Residence').fill('Marlow')
+      await look('elected')
+      await reach('button', 'Save')
+      await own.getByText('Saved.').waitFor()
+      await reach('checkbox', 'With date of birth')
       await reach('checkbox', 'Annual fee')
       await reach('checkbox', 'Election of the auditor')
       await look('choose')
@@ -117,7 +125,10 @@ test(
       const pdf = await own.pdf({ preferCSSPageSize: true, displayHeaderFooter: true })
       if (process.env['PLENUM_PICTURES']) await writeFile('test/screens/minutes-extract.pdf', pdf)
       const paper = sheetsOf(pdf).join(' ')
-      assert.match(paper, /Extract from the minutes .*Both candidates introduced themselves/)
+      assert.match(
+        paper,
+        /Extract from the minutes .*29 February 1980 Marlow .*Both candidates introduced themselves/,
+      )
       assert.ok(!paper.includes(meeting.key(2)))
       const [download] = await Promise.all([own.waitForEvent('download'), reach('link', 'File for checking')])
       const saved = await readFile(await download.path(), 'utf8')

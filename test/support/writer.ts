@@ -15,7 +15,7 @@ export async function readInWriter(...files: Uint8Array[]): Promise<string[]> {
   const folder = await mkdtemp(join(tmpdir(), 'plenum-writer-'))
   try {
     for (const [n, bytes] of files.entries()) await writeFile(join(folder, `${n}.docx`), bytes)
-    const profile = `-env:UserInstallation=${pathToFileURL(join(folder, 'profile'))}`
+    const profile = `-env:UserInstallation=${pathToFileURL(join(folder, 'profile')).href}`
     const names = files.map((_, n) => `${n}.docx`)
     await promisify(execFile)(
       'soffice',

@@ -1,17 +1,24 @@
+import type { Sql } from 'postgres'
+import type { Retry } from '../../db/contention.ts'
 import type { Brand } from '../../edge/brand.ts'
 import { chooseForms, hasExtracts } from '../minutes-document/choose.ts'
 import { minutesTexts } from '../minutes-document/document.ts'
+import { electedOf } from '../minutes-document/elected.ts'
 import { choicesOf, type Excerpt, extractOf, outside } from '../minutes-document/extract.ts'
 import { extractPage, formPage, minutesPolicy } from '../minutes-document/page.ts'
 import type { MinutesTexts } from '../minutes-document/wording.ts'
 import type { Minutes } from '../minutes/facts.ts'
 import type { Signer } from '../minutes/sign.ts'
+import type { Reader } from '../record/readers.ts'
 import { type DocumentForm, docxType, pageType } from '../record/routes.ts'
 import type { Words } from '../record/words.ts'
+import { readParticulars } from '../store/elected.ts'
+import { personsFor } from './elected.ts'
 import type { Opened, Shelf } from './shelf.ts'
 
 type Fault = 'notYet' | 'noItem'
 type Writing = Readonly<{ words: Words; t: MinutesTexts; brand: Brand | null }>
+type Asked = Opened & Readonly<{ sql: Sql; read: Retry; reader: Reader }>
 type Found = Opened & Readonly<{ excerpt: Excerpt; query: string }>
 type Write = (found: Found, writing: Writing) => string | Promise<Uint8Array>
 
@@ -23,14 +30,6 @@ function itemsIn(query: URLSearchParams, minutes: Minutes): Set<number> | Fault 
   return asked.length > 0 && asked.every((id) => known.includes(id)) ? new Set(asked.map(Number)) : 'noItem'
 }
 
-const choosePage = ({ head, minutes }: Opened, fault: Fault | null, writing: Writing): string =>
-  formPage(
-    head,
-    writing.t('choose'),
-    chooseForms(minutes, fault && writing.t(`choose.${fault}`), writing.t),
-    writing,
-  )
-
 const document = ({ head }: Opened, write: (writing: Writing) => ReturnType<Write>) => ({
   head,
   async *write(words: Words, brand: Brand | null) {
@@ -38,28 +37,47 @@ const document = ({ head }: Opened, write: (writing: Writing) => ReturnType<Writ
   },
 })
 
+async function choosePage(
+  asked: Asked,
+  fault: Fault | null,
+  isSaved: boolean,
+): Promise<ReturnType<typeof document>> {
+  const { sql, read, reader, head, minutes } = asked
+  const persons = await readParticulars(sql, read, reader, electedOf(minutes.facts))
+  return document(asked, ({ t, brand }) => {
+    const forms = chooseForms(minutes, { persons, isSaved, fault: fault && t(`choose.${fault}`) }, t)
+    return formPage(head, t('choose'), forms, { t, brand })
+  })
+}
+
 /** Extracts of the minutes, as a page and as files, and the page on which they are chosen. */
 export function extractForms(shelf: Shelf, signer: Signer | null, publicUrl: string | null): DocumentForm[] {
   const form = (path: string, file: string | null, type: string, write: Write): DocumentForm => ({
     ...{ path, file, type, policy: minutesPolicy },
-    async open(sql, read, { meeting }, query) {
-      const opened = await shelf.open(sql, read, meeting)
+    async open(sql, read, reader, query) {
+      const opened = await shelf.open(sql, read, reader.meeting)
       if (!opened) return null
+      const asked = { sql, read, reader, ...opened }
       const items = itemsIn(query, opened.minutes)
       if (typeof items === 'string')
         return file === null
-          ? document(opened, (writing) => choosePage(opened, items, writing))
-          : { refusal: ({ language }) => minutesTexts(language)(`choose.${items}`) }
-      const excerpt = { items, signer, checkAt: publicUrl && `${publicUrl}/meeting/${meeting}/check` }
-      return document(opened, (writing) => write({ ...opened, excerpt, query: `?${query}` }, writing))
+          ? await choosePage(asked, items, false)
+          : { status: 422, refusal: ({ language }) => minutesTexts(language)(`choose.${items}`) }
+      const persons = await personsFor(query, asked)
+      if ('refusal' in persons) return persons
+      const checkAt = publicUrl && `${publicUrl}/meeting/${reader.meeting}/check`
+      const excerpt = { items, persons, signer, checkAt }
+      return document(opened, (writing) =>
+        write({ ...opened, excerpt, query: `?${query.toString()}` }, writing),
+      )
     },
   })
   return [
     {
       ...{ path: 'minutes.choose', file: null, type: pageType, policy: minutesPolicy },
-      async open(sql, read, { meeting }) {
-        const opened = await shelf.open(sql, read, meeting)
-        return opened && document(opened, (writing) => choosePage(opened, null, writing))
+      async open(sql, read, reader, query) {
+        const opened = await shelf.open(sql, read, reader.meeting)
+        return opened && (await choosePage({ sql, read, reader, ...opened }, null, query.has('saved')))
       },
     },
     form('minutes.extract', null, pageType, ({ head, minutes, excerpt, query }, { words, t, brand }) =>

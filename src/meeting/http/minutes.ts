@@ -16,6 +16,7 @@ import { addNote, hasApproved, maxNotes, mayAddNotes } from '../store/minutes-no
 import { readRecordChain, readSeals } from '../store/seals.ts'
 import { fileFormat } from '../minutes/format.ts'
 import { canonical } from '../minutes/hashes.ts'
+import { personsFor } from './elected.ts'
 import type { Opened, Shelf } from './shelf.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { attendanceTable, questionTable } from '../minutes-document/table.ts'
@@ -98,13 +99,25 @@ export function minutesForms(shelf: Shelf): readonly DocumentForm[] {
       if (!opened || (write === signature && !opened.minutes.signature)) return null
       // A list that is misspelt would be printed, with all its names.
       if (asked.getAll('without').some((one) => !nameLists.some((list) => list === one)))
-        return { refusal: () => `"without" takes ${nameLists.join(' and ')}` }
+        return { status: 422, refusal: () => `"without" takes ${nameLists.join(', ')}` }
       const without = nameLists.filter((list) => asked.getAll('without').includes(list))
-      const query = without.map((list, n) => `${n === 0 ? '?' : '&'}without=${list}`).join('')
+      const persons = await personsFor(asked, { sql, read, reader, ...opened })
+      if ('refusal' in persons) return persons
+      const options = [
+        ...without.map((list) => `without=${list}`),
+        ...(persons.length > 0 ? ['persons=yes'] : []),
+      ]
+      const query = options.length > 0 ? `?${options.join('&')}` : ''
+      // What is written is kept with its minutes. A print with particulars is for one reader, and gets a copy of its own.
+      const minutes = persons.length > 0 ? { ...opened.minutes } : opened.minutes
       return {
         head: opened.head,
         async *write(words, brand) {
-          yield* write({ ...opened, reader, sql, read, shelf, printing: { without }, query }, words, brand)
+          yield* write(
+            { ...opened, reader, sql, read, shelf, minutes, printing: { without, persons }, query },
+            words,
+            brand,
+          )
         },
       }
     },

@@ -1,9 +1,14 @@
 import type { MinutesTexts } from './wording.ts'
 import type { Vote } from './votes.ts'
+import type { MinutesPoll } from '../minutes/facts.ts'
+
+/** Those whom a vote has elected. */
+export const electedIn = ({ answers, decision }: MinutesPoll): readonly string[] =>
+  decision?.outcome?.election?.elected.flatMap((n) => answers[n] ?? []) ?? []
 
 /** Whether those whom a vote has elected accept, as far as they were asked. */
 export function acceptanceText({ poll, item }: Vote, t: MinutesTexts): string[] {
-  const elected = poll.decision?.outcome?.election?.elected.map((n) => poll.answers[n]) ?? []
+  const elected = electedIn(poll)
   const asked = (item?.acceptances ?? []).filter(({ name }) => elected.includes(name))
   return [true, false].flatMap((answer) => {
     const names = asked.flatMap(({ name, accepts }) => (accepts === answer ? [name] : []))

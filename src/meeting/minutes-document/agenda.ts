@@ -1,6 +1,7 @@
 import type { MinutesFacts, MinutesItem } from '../minutes/facts.ts'
 import { type Block, type Heading, lines, written } from './block.ts'
 import { changesOf } from './changes.ts'
+import { adoptedText } from './decisions.ts'
 import { voteBlocks } from './vote.ts'
 import { byItem, type Vote } from './votes.ts'
 import type { MinutesTexts, Wording } from './wording.ts'
@@ -30,7 +31,7 @@ export function agenda(
     return [
       headingOf(item, t),
       ...lines(item.mover === '' ? [] : [t('labelled', { label: t('mover'), text: item.mover })]),
-      ...movedText(item, t),
+      ...movedText(item, own, t),
       ...amendments,
       ...(amendments.length > 0 && decided.length > 0 ? [back] : []),
       ...decided,
@@ -61,10 +62,16 @@ export function headingOf({ label, kind, title }: MinutesItem, t: MinutesTexts):
   return { type: isAmendment ? 'part' : 'item', number, title }
 }
 
-function movedText({ kind, text, moved, original }: MinutesItem, t: MinutesTexts): Block[] {
+function movedText(
+  { kind, text, moved, original }: MinutesItem,
+  votes: readonly Vote[],
+  t: MinutesTexts,
+): Block[] {
   const first = moved ?? text
   if (original !== undefined)
     return [{ type: 'text', label: t('change'), pieces: changesOf(original, first) }]
+  if (first === text && votes.some((vote) => adoptedText(vote) === text))
+    return written(t('asMovedAndDecided'), text)
   return written(kind === 'motion' || first !== text ? t('asMoved') : '', first)
 }
 

@@ -6,6 +6,9 @@ export type Fact = readonly [term: string, value: string]
 /** An agenda item, or what belongs to one: an amendment or a vote. `title` is user-supplied text. */
 export type Heading = { type: 'item' | 'part'; number: string; title: string }
 
+/** `place` names its vote and its item. `wording` is the text that was adopted; it is empty if there is none. */
+export type Decision = Readonly<{ place: string[]; subject: string; wording: string; result: string }>
+
 /** A document block, from which both the page and the plain text are rendered. */
 export type Block =
   | { type: 'facts'; rows: Fact[] }
@@ -13,12 +16,13 @@ export type Block =
   | { type: 'warning'; texts: string[] }
   | { type: 'section'; title: string; id: string }
   | Heading
+  | { type: 'decisions'; head: string[]; rows: Decision[] }
   /** `result` is the outcome of a vote, and `terms` how it was held. */
   | { type: 'lines'; texts: string[]; look?: 'result' | 'terms' }
   /** What people have written, such as a motion. */
   | { type: 'text'; label: string; pieces: Piece[] }
   /** `wide` marks columns of numbers, which must not be broken to fit a narrow screen. */
-  | { type: 'table'; head: string[]; rows: string[][]; look?: 'decisions' | 'counts' | 'wide' }
+  | { type: 'table'; head: string[]; rows: string[][]; look?: 'counts' | 'wide' }
   /** A page or file beside the minutes. A file comes with the command that reads it. */
   | { type: 'link'; path: string; label: string; command?: string }
   | { type: 'signatures'; roles: string[] }
@@ -35,7 +39,7 @@ export const facts = (rows: readonly Fact[]): Block[] =>
 export const written = (label: string, text: string): Block[] =>
   text === '' ? [] : [{ type: 'text', label, pieces: [{ text, mark: 'same' }] }]
 
-export const table = (head: string[], rows: string[][], look?: 'decisions' | 'counts'): Block[] =>
+export const table = (head: string[], rows: string[][], look?: 'counts'): Block[] =>
   rows.length === 0 ? [] : [{ type: 'table', head, rows, ...(look && { look }) }]
 
 export const section = (id: string, title: string, blocks: Block[]): Block[] =>

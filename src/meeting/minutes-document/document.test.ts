@@ -48,7 +48,7 @@ test('a repeated vote and the one before it name each other by their numbers', (
     { ...first, id: 71 },
     { ...second, id: 72, decision: { ...second?.decision, repeats: 71 } },
   ]
-  assert.match(print({ polls }), /Accept the accounts\?.* Voted on again in vote 2\.$/m)
+  assert.match(print({ polls }), /Accept the accounts\?\n.* Voted on again in vote 2\.$/m)
   assert.match(print({ polls }), /This is a new vote after vote 1\./)
 })
 

@@ -1,12 +1,13 @@
 import english from '../../texts/en/minutes.json' with { type: 'json' }
 import { catalogue } from '../../texts/catalogue.ts'
-import type { Minutes } from '../minutes/facts.ts'
+import type { Minutes, Particulars } from '../minutes/facts.ts'
 import { withReports } from '../minutes/versions.ts'
 import { formatsOf } from '../record/formats.ts'
 import { agenda } from './agenda.ts'
 import { attendance } from './attendance.ts'
 import { type Block, lines, section } from './block.ts'
 import { decisions } from './decisions.ts'
+import { particulars } from './elected.ts'
 import { guestsText } from './guests.ts'
 import { head } from './head.ts'
 import { links } from './links.ts'
@@ -21,12 +22,19 @@ import type { MinutesTexts } from './wording.ts'
 export const minutesTexts = catalogue('minutes', english)
 
 /** The annexes that list people, which a print can leave out. */
-export const nameLists = ['attendance', 'byName'] as const
+export const nameLists = ['attendance', 'byName', 'links'] as const
 
-export type Printing = Readonly<{ without?: readonly (typeof nameLists)[number][] }>
+export type Printing = Readonly<{
+  without?: readonly (typeof nameLists)[number][]
+  persons?: readonly Particulars[]
+}>
 
 /** Builds the minutes in one language: first what a registry looks for, then each item, then the annexes. */
-export function minutesDocument(minutes: Minutes, t: MinutesTexts, { without = [] }: Printing = {}): Block[] {
+export function minutesDocument(
+  minutes: Minutes,
+  t: MinutesTexts,
+  { without = [], persons = [] }: Printing = {},
+): Block[] {
   const { wrong, notes } = minutes
   const facts = withReports(minutes.facts, notes)
   const wording = { t, times: timesOf(facts, formatsOf(t)) }
@@ -36,6 +44,7 @@ export function minutesDocument(minutes: Minutes, t: MinutesTexts, { without = [
   const annexes = [
     { title: t('attendance'), isLeftOut: without.includes('attendance'), blocks: attendance(facts, wording) },
     { title: t('byName'), isLeftOut: without.includes('byName'), blocks: namedVotes(votes, t) },
+    { title: t('links'), isLeftOut: without.includes('links'), blocks: links(facts, wording) },
     { title: t('howToCheck'), isLeftOut: false, blocks: proof(minutes, votes, t) },
   ]
     .filter(({ blocks }) => blocks.length > 0)
@@ -49,10 +58,10 @@ export function minutesDocument(minutes: Minutes, t: MinutesTexts, { without = [
     ...(wrong.length > 0 ? [{ type: 'warning', texts: [t('invalid'), ...wrong] } satisfies Block] : []),
     ...head(facts, wording, [[t('guests'), guestsText(facts, t)], ...laterChanges(minutes, wording)]),
     ...section('decisions', t('decisions'), decisions(facts, votes, t)),
+    ...section('elected', t('elected.title'), particulars(votes, persons, t)),
     ...section('agenda', t('agenda'), items),
     ...section('other-votes', t('otherVotes'), others),
     ...section('rules', t('rules'), rulesInForce(facts.rules, majorities, t)),
-    ...section('links', t('links'), links(facts, wording)),
     ...section('corrections', t('corrections'), corrections(minutes, wording)),
     ...section('signatures', t('signatures'), [
       ...signatures(minutes, t),

@@ -122,6 +122,16 @@ function contentOf(block: Block, isKept: boolean, t: MinutesTexts): (Paragraph |
       const pieces = block.pieces.flatMap(({ text, mark }) => runs(text, marks[mark]))
       return [new Paragraph({ children: [...runs(label, { bold: true, color: grey }), ...pieces] })]
     }
+    case 'decisions': {
+      const rows = block.rows.map(({ place, subject, wording, result }) => [
+        [paragraph(place.join('\n'))],
+        wording === ''
+          ? [paragraph(subject)]
+          : [paragraph(subject, {}, { color: grey, size: 18 }), paragraph(wording)],
+        [paragraph(result, {}, { bold: true })],
+      ])
+      return [table([17, 52, 31], block.head, rows)]
+    }
     case 'table': {
       const rows = block.rows.map((row) => row.map((cell) => [paragraph(cell)]))
       return [table(sharesOf([block.head, ...block.rows]), block.head, rows)]

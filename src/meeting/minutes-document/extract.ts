@@ -1,6 +1,6 @@
 import { digestText, shortHash } from '../ballot/texts.ts'
 import { codeOfExtract, type ExtractFile, extractFormat } from '../minutes/extract.ts'
-import type { Minutes, MinutesFacts, MinutesItem } from '../minutes/facts.ts'
+import type { Minutes, MinutesFacts, MinutesItem, Particulars } from '../minutes/facts.ts'
 import { canonical, hashOfKey, sha256 } from '../minutes/hashes.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { newestCode, withReports } from '../minutes/versions.ts'
@@ -8,6 +8,7 @@ import { formatsOf } from '../record/formats.ts'
 import { agenda, mainItems } from './agenda.ts'
 import { type Block, lines, section } from './block.ts'
 import { decisions } from './decisions.ts'
+import { particulars } from './elected.ts'
 import { head } from './head.ts'
 import { checkCode, versionCode } from './proof.ts'
 import { rulesInForce } from './rules-in-force.ts'
@@ -27,16 +28,21 @@ export const choicesOf = (facts: MinutesFacts): (MinutesItem | typeof outside)[]
 ]
 
 /** `checkAt` is the address of the page "Check", if it is known. */
-export type Excerpt = Readonly<{ items: ReadonlySet<number>; signer: Signer | null; checkAt: string | null }>
+export type Excerpt = Readonly<{
+  items: ReadonlySet<number>
+  persons: readonly Particulars[]
+  signer: Signer | null
+  checkAt: string | null
+}>
 
 /** An extract of finished minutes: the chosen items, without annexes. Its file has the same text, signed. */
 export function extractOf(
   minutes: Minutes,
-  { items, signer, checkAt }: Excerpt,
+  { signer, checkAt, ...chosen }: Excerpt,
   t: MinutesTexts,
 ): { blocks: Block[]; file: ExtractFile } {
   const { facts, text, notes } = minutes
-  const body = bodyOf(minutes, items, t)
+  const body = bodyOf(minutes, chosen, t)
   // Another key would vouch for minutes that it has not signed.
   const own = signer?.key === facts.key ? signer : null
   const extract = {
@@ -71,7 +77,11 @@ export function extractOf(
   }
 }
 
-function bodyOf(minutes: Minutes, chosen: ReadonlySet<number>, t: MinutesTexts): Block[] {
+function bodyOf(
+  minutes: Minutes,
+  { items: chosen, persons }: Pick<Excerpt, 'items' | 'persons'>,
+  t: MinutesTexts,
+): Block[] {
   const whole = withReports(minutes.facts, minutes.notes)
   const wording = { t, times: timesOf(whole, formatsOf(t)) }
   const main = new Set(mainItems(whole))
@@ -94,6 +104,7 @@ function bodyOf(minutes: Minutes, chosen: ReadonlySet<number>, t: MinutesTexts):
       [t('extract.contents'), t('extract.only', { items: t.list(contents) })],
     ]),
     ...section('decisions', t('decisions'), votes.length > 0 ? decisions(facts, votes, t) : []),
+    ...section('elected', t('elected.title'), particulars(votes, persons, t)),
     ...section('agenda', t('agenda'), items),
     ...section('other-votes', t('otherVotes'), others),
     ...section('rules', t('rules'), rulesInForce(facts.rules, majorities, t)),

@@ -10,7 +10,7 @@ import { baseName } from '../record/file-name.ts'
 import { printScript, styleFor, tools } from '../record/page.ts'
 import type { RecordHead } from '../store/record.ts'
 import type { Words } from '../record/words.ts'
-import type { Block, Piece } from './block.ts'
+import type { Block, Decision, Piece } from './block.ts'
 import { minutesDocument, minutesTexts, type Printing } from './document.ts'
 import { minutesStyle } from './style.ts'
 import type { MinutesTexts } from './wording.ts'
@@ -129,6 +129,15 @@ const pieceMarkup = ({ text, mark }: Piece): Markup =>
       ? markup`<ins>${text}</ins>`
       : markup`${text}`
 
+const headMarkup = (cells: readonly string[]): Markup =>
+  markup`<thead><tr>${cells.map((cell) => markup`<th scope="col">${cell}</th>`)}</tr></thead>`
+
+function decisionMarkup({ place, subject, wording, result }: Decision): Markup {
+  const asked = markup`<p class="${wording === '' ? '' : 'terms'}" lang="" dir="auto">${subject}</p>`
+  const adopted = wording === '' ? null : markup`<p class="written" lang="" dir="auto">${wording}</p>`
+  return markup`<tr><th scope="row">${place.map((one) => markup`<span>${one}</span> `)}</th><td>${asked}${adopted}</td><td dir="auto">${result}</td></tr>\n`
+}
+
 function blockMarkup(block: Block, hasItems: boolean, t: MinutesTexts): Markup {
   switch (block.type) {
     case 'facts':
@@ -149,9 +158,16 @@ function blockMarkup(block: Block, hasItems: boolean, t: MinutesTexts): Markup {
         block.label === '' ? null : markup`<b>${t('labelled', { label: block.label, text: '' })}</b>`
       return markup`<p class="written">${label}<bdi lang="">${block.pieces.map(pieceMarkup)}</bdi></p>\n`
     }
+    case 'decisions':
+      return markup`<table class="decisions">
+${headMarkup(block.head)}
+<tbody>
+${block.rows.map(decisionMarkup)}</tbody>
+</table>
+`
     case 'table': {
       const table = markup`<table class="${block.look === 'wide' ? '' : (block.look ?? '')}">
-<thead><tr>${block.head.map((cell) => markup`<th scope="col">${cell}</th>`)}</tr></thead>
+${headMarkup(block.head)}
 <tbody>
 ${block.rows.map(([first = '', ...cells]) => markup`<tr><th scope="row" lang="" dir="auto">${first}</th>${cells.map((cell) => markup`<td dir="auto">${cell}</td>`)}</tr>\n`)}</tbody>
 </table>

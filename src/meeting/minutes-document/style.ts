@@ -23,8 +23,10 @@ ins { background: var(--accent-soft); font-weight: 650; }
 .minutes thead th, .minutes thead th + th { color: var(--soft); overflow-wrap: normal; }
 .minutes tbody th, .minutes td { padding-block: .25em; border-top: 1px solid var(--line); }
 .decisions tbody th { white-space: nowrap; }
-.minutes .decisions td { width: 48%; }
-.minutes .decisions td + td { font-weight: 600; }
+.decisions span { display: block; }
+.decisions span + span { color: var(--soft); font-size: .9em; }
+.minutes .decisions p { margin: 0; }
+.minutes .decisions td + td { width: 33%; font-weight: 600; }
 .minutes .counts { width: auto; min-width: 55%; }
 .minutes :is(.counts, .wide) :is(thead th + th, td) { text-align: end; }
 .minutes .wide :is(thead th + th, td) { white-space: nowrap; }
@@ -49,13 +51,19 @@ ins { background: var(--accent-soft); font-weight: 650; }
 .sheet label { display: block; margin: 1.2rem 0 .3rem; font-weight: 600; }
 .sheet legend { margin-top: .4rem; padding: 0; }
 .sheet .tick { display: flex; align-items: center; gap: .7rem; min-height: 2.75rem; margin: 0; font-weight: inherit; }
-.minutes .sheet .buttons { position: sticky; bottom: 0; padding: .7rem 0; background: var(--paper); }
+.apart { margin-top: .4rem; padding-top: .4rem; border-top: 1px solid var(--line); }
+details.add { margin-top: 1rem; padding-block: .2rem; }
+details.add button { margin: .8rem 0; }
+.person { display: grid; grid-template-columns: repeat(auto-fit, minmax(12rem, 1fr)); gap: .3rem 1rem; margin-top: .9rem; }
+.person legend { padding: 0; font-weight: 600; }
+.add .person label { font-weight: inherit; }
+.minutes .reports .buttons { position: sticky; bottom: 0; padding: .7rem 0; background: var(--paper); }
 @media screen and (max-width: 34rem) {
   .minutes dl div { grid-template-columns: 7em 1fr; gap: .7rem; font-size: .9375rem; }
   .decisions thead { position: absolute; clip-path: inset(50%); }
-  .decisions tr { display: grid; grid-template-columns: 2.2em 1fr; padding: .4em 0; border-top: 1px solid var(--line); }
+  .decisions tr { display: grid; padding: .4em 0; border-top: 1px solid var(--line); }
   .minutes .decisions tbody :is(th, td) { width: auto; padding: 0; border: 0; }
-  .decisions td { grid-column: 2; }
+  .decisions span { display: inline; margin-inline-end: .4em; }
 }
 /*
  * The foot of the sheet has the page number. Older Chromium would print the address there, and with it the key; it
@@ -67,10 +75,26 @@ ins { background: var(--accent-soft); font-weight: 650; }
 }
 @media print {
   .add, .beside, .minutes .buttons { display: none; }
-  .minutes h1 { font-size: 20pt; }
-  .minutes h2 { margin-top: 16pt; }
-  .minutes h3.item { margin-top: 12pt; font-size: 11.5pt; }
-  .minutes .part { margin-top: 7pt; break-after: avoid; }
+  .minutes { font-size: 9.5pt; line-height: 1.3; }
+  .minutes h1 { margin-top: 8pt; font-size: 17pt; }
+  .minutes h2 { margin-top: 12pt; font-size: 13pt; }
+  .minutes h3.item { margin: 8pt 0 2pt; padding-bottom: 1pt; font-size: 10.5pt; }
+  .minutes .part { margin: 5pt 0 0; break-after: avoid; }
+  .minutes :is(dt, dd, th, td) { line-height: 1.3; }
+  .minutes dl { margin-top: 6pt; padding: 4pt 0; }
+  .minutes dl div { grid-template-columns: 16em 1fr; padding: .06em 0; }
+  .minutes thead th { font-size: 8.5pt; }
+  /* The numbers of a vote stand beside its terms. */
+  .minutes section > * { clear: both; }
+  .minutes .terms:has(+ .counts) { float: left; width: 52%; }
+  .minutes .terms:has(+ .counts) + .counts, .minutes .terms + .counts:has(+ .counts) + .counts {
+    float: right; clear: right; width: 45%; min-width: 0; margin: 2pt 0; font-size: 8.5pt;
+  }
+  .minutes .counts :is(th, td) { padding-block: .08em; }
+  .minutes .terms:has(+ .counts) ~ .result { clear: left; }
+  .minutes section { display: flow-root; }
+  .signatures { grid-template-columns: repeat(3, 1fr); gap: 34pt 16pt; margin-top: 34pt; }
+  .signatures li { font-size: 8.5pt; }
   .minutes tr, .minutes .counts, #rules, #signatures { break-inside: avoid; }
   .terms { break-after: avoid; }
   .result, #signatures { break-before: avoid; }

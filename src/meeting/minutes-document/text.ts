@@ -31,6 +31,13 @@ function blockText(block: Block, t: MinutesTexts): string {
       return block.texts.map((text) => `${text}\n`).join('')
     case 'text':
       return `${labelled(block.label, block.pieces.map(pieceText).join(''))}\n`
+    case 'decisions':
+      return block.rows
+        .map(({ place, subject, wording, result }) => {
+          const said = [...(wording === '' ? [] : labelled(t('resolved'), wording).split('\n')), result]
+          return `${labelled(place.join(', '), oneLine(subject))}\n${said.map((line) => `  ${line}\n`).join('')}`
+        })
+        .join('')
     case 'table':
       return tableText([block.head, ...block.rows])
     case 'link':

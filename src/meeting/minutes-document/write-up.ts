@@ -30,7 +30,7 @@ export function writeUpForm({ facts, seen, typed, fault }: WriteUp, t: MinutesTe
 <textarea id="${name}" name="${name}" rows="${rows}" lang="" dir="auto">${text}</textarea>${stored}\n`
   }
   return markup`${fault === null ? markup`<p>${t('write.about')}</p>` : markup`<p class="provisional" role="alert">${fault}</p>`}
-<form class="sheet" method="post" action="minutes.write" enctype="multipart/form-data">
+<form class="sheet reports" method="post" action="minutes.write" enctype="multipart/form-data">
 <input type="hidden" name="seen" value="${seen}">
 ${printedItems(facts).map(field)}<p class="buttons"><button class="main">${t('write.save')}</button></p>
 </form>

@@ -133,6 +133,9 @@ export type Note = {
   signature: string | null
 }
 
+/** What a register asks about somebody who was elected. It is no part of the facts, which members can read. */
+export type Particulars = Readonly<{ item: number; name: string; born: string; residence: string }>
+
 /** Minutes as they are served. `text` holds the facts as they were signed; it is null until the meeting is finished. */
 export type Minutes = {
   facts: MinutesFacts

@@ -73,3 +73,14 @@ export const minutesHistory = `
 export const minutesWriteUps = `
   alter table plenum.minutes_note add column written jsonb, drop constraint minutes_note_kind_check,
     add constraint minutes_note_kind_check check (kind in ('correction', 'approval', 'writeup'))`
+
+/** What a register asks about those elected, where it is not what the list of members says. item_id is 0 outside the agenda. */
+export const electedTable = `
+  create table plenum.elected (
+    meeting_id bigint not null,
+    item_id integer not null,
+    name text not null,
+    born_on date,
+    residence text not null,
+    primary key (meeting_id, item_id, name)
+  )`

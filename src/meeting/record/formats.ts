@@ -11,6 +11,8 @@ export type Formats = {
   number: (count: number) => string
   percent: (share: number) => string
   day: (moment: Moment) => string
+  /** Formats the day without its weekday. */
+  date: (moment: Moment) => string
   /** Formats the time without the date. */
   clock: (moment: Moment) => string
   moment: (moment: Moment) => string
@@ -32,6 +34,7 @@ export function formatsOf({ language }: Pick<Words, 'language'>): Formats {
     percent: (share) => percents.format(share),
     clock: timeOf,
     day: (moment) => longDays.format(dateOf(moment)),
+    date: (moment) => days.format(dateOf(moment)),
     moment: (moment) => `${days.format(dateOf(moment))}, ${timeOf(moment)}`,
     exactMoment: (moment) => `${days.format(dateOf(moment))}, ${clockOf(moment)}`,
   }

@@ -25,7 +25,7 @@ type Opened = {
 }
 
 /** Why a document that exists cannot be made as it was asked for. */
-type Refused = { refusal: (words: Words) => string }
+export type Refused = { status: 403 | 422; refusal: (words: Words) => string }
 
 /** A document about a meeting, at an address of its own. */
 export type DocumentForm = Readonly<{
@@ -100,7 +100,7 @@ export function recordRoutes(deps: RecordRouteDeps, forms: readonly DocumentForm
         c.header('retry-after', '5')
         return refuse(503, words('unavailableTitle'), words('unavailable'))
       }
-      if ('refusal' in found) return c.text(`${found.refusal(words)}\n`, 422, fileHeaders)
+      if ('refusal' in found) return c.text(`${found.refusal(words)}\n`, found.status, fileHeaders)
       const fail = (error: unknown): void => readers.failed(found.meeting, error)
       return give(c, found, { words, brand, policy: policy(brand), file, type, fail, connectionLimits })
     })

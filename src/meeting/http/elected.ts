@@ -1,0 +1,82 @@
+import { Hono } from 'hono'
+import { bodyLimit } from 'hono/body-limit'
+import type { Sql } from 'postgres'
+import type { Retry } from '../../db/contention.ts'
+import { readForm } from '../../edge/form.ts'
+import { cleanText, isAtMost, withoutDirections } from '../../hub/text.ts'
+import { fieldOf, maxResidence } from '../minutes-document/choose.ts'
+import { minutesTexts } from '../minutes-document/document.ts'
+import { electedOf } from '../minutes-document/elected.ts'
+import type { Minutes, Particulars } from '../minutes/facts.ts'
+import { address, denyReader, type Reader, readerHeaders as headers } from '../record/readers.ts'
+import type { RecordRouteDeps, Refused } from '../record/routes.ts'
+import { chooseWords } from '../record/words.ts'
+import { readParticulars, writeParticulars } from '../store/elected.ts'
+import { mayAddNotes } from '../store/minutes-notes.ts'
+import type { Shelf } from './shelf.ts'
+
+const maxBytes = 256 * 1024
+
+const notAllowed: Refused = {
+  status: 403,
+  refusal: ({ language }) => minutesTexts(language)('elected.refused'),
+}
+
+/** The particulars of those elected, if the query asks for them. */
+export async function personsFor(
+  query: URLSearchParams,
+  { sql, read, reader, minutes }: Readonly<{ sql: Sql; read: Retry; reader: Reader; minutes: Minutes }>,
+): Promise<Particulars[] | Refused> {
+  if (query.get('persons') !== 'yes') return []
+  return (await readParticulars(sql, read, reader, electedOf(minutes.facts))) ?? notAllowed
+}
+
+/** Whether this is a day that the calendar has, on which somebody who is elected can have been born. */
+function isBirthday(text: string, meetingDay: string): boolean {
+  const time = Date.parse(`${text}T00:00:00Z`)
+  return (
+    !Number.isNaN(time) &&
+    new Date(time).toISOString().slice(0, 10) === text &&
+    text >= '1900' &&
+    text < meetingDay
+  )
+}
+
+/** The route by which a chair or the secretary gives the birth date and residence of those elected. */
+export function electedRoutes({ sql, readers }: RecordRouteDeps, shelf: Shelf): Hono {
+  const limit = bodyLimit({
+    maxSize: maxBytes,
+    onError: (c) => c.text(`at most ${maxBytes} bytes\n`, 413, headers),
+  })
+  return new Hono().post(`${address}/minutes.elected`, limit, async (c) => {
+    const t = minutesTexts(chooseWords(c.req.header('accept-language') ?? '').language)
+    const answer = await readers.open(c, async (reader) => {
+      if (!(await mayAddNotes(sql, readers.read, reader)))
+        return c.text(`${t('elected.refused')}\n`, 403, headers)
+      const { facts } = (await shelf.open(sql, readers.read, reader.meeting))?.minutes ?? {}
+      if (!facts) return null
+      const elected = electedOf(facts)
+      const body = Buffer.from(await c.req.arrayBuffer())
+      const form = await readForm(c.req.header('content-type'), body, 2 * elected.length + 100).catch(
+        () => null,
+      )
+      if (!form) return c.text('This is no form with the particulars of those elected\n', 422, headers)
+      const typed = elected.flatMap((one) => {
+        const [born, residence] = (['born', 'residence'] as const).map((what) =>
+          form.get(fieldOf(what, one))?.toString(),
+        )
+        if (born === undefined || residence === undefined) return []
+        const place = withoutDirections(cleanText(residence)).replace(/\s+/g, ' ').trim()
+        return [{ item: one.item, name: one.name, born, residence: place }]
+      })
+      const bad = typed.find(
+        ({ born, residence }) =>
+          (born !== '' && !isBirthday(born, facts.opened)) || !isAtMost(residence, maxResidence),
+      )
+      if (bad) return c.text(`${t('elected.bad', { name: bad.name, max: maxResidence })}\n`, 422, headers)
+      await readers.read(() => sql.begin((tx) => writeParticulars(tx, reader.meeting, typed)))
+      return c.body(null, 303, { ...headers, location: 'minutes.choose?saved' })
+    })
+    return typeof answer === 'string' ? denyReader(c, answer, 'There are no minutes here') : answer
+  })
+}

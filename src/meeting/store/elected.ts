@@ -1,0 +1,59 @@
+import type { ISql, Sql } from 'postgres'
+import type { Retry } from '../../db/contention.ts'
+import { withoutDirections } from '../../hub/text.ts'
+import type { Particulars } from '../minutes/facts.ts'
+import type { Reader } from '../record/readers.ts'
+import { mayAddNotes } from './minutes-notes.ts'
+
+type Named = Pick<Particulars, 'item' | 'name'>
+
+/** What the list of members says. A candidate whose name was typed is the one member on the roll who has it. */
+const readListed = (sql: ISql, meeting: number, elected: readonly Named[]): Promise<Particulars[]> => sql<
+  Particulars[]
+>`
+  select e.item, e.name, coalesce(to_char(m.born_on, 'YYYY-MM-DD'), '') born, coalesce(m.town, '') residence
+  from jsonb_to_recordset(${JSON.stringify(elected)}::text::jsonb) e(item integer, name text)
+    left join plenum.member m on m.member_id = coalesce(
+      (select min((c ->> 'user')::bigint) from plenum.item i, jsonb_array_elements(i.candidates) c
+        where i.meeting_id = ${meeting} and i.id = e.item and c ->> 'name' = e.name),
+      (select min(r.member_id) from plenum.roll r where r.meeting_id = ${meeting} and r.name = e.name having count(*) = 1))`
+
+const isSame = (one: Named, other: Named): boolean => one.item === other.item && one.name === other.name
+
+/** The particulars of those elected. Null unless the reader is a chair or the secretary. */
+export async function readParticulars(
+  sql: Sql,
+  read: Retry,
+  reader: Reader,
+  elected: readonly Named[],
+): Promise<Particulars[] | null> {
+  if (!(await mayAddNotes(sql, read, reader))) return null
+  const listed = await read(() => readListed(sql, reader.meeting, elected))
+  const typed = await read(
+    () => sql<Particulars[]>`
+      select item_id item, name, coalesce(to_char(born_on, 'YYYY-MM-DD'), '') born, residence
+      from plenum.elected where meeting_id = ${reader.meeting}`,
+  )
+  return listed.map(
+    (one) => typed.find((own) => isSame(own, one)) ?? { ...one, residence: withoutDirections(one.residence) },
+  )
+}
+
+/** Keeps only what differs from the list, so that erasing a member leaves no copy of it. */
+export async function writeParticulars(
+  tx: ISql,
+  meeting: number,
+  typed: readonly Particulars[],
+): Promise<void> {
+  const listed = await readListed(tx, meeting, typed)
+  for (const one of typed) {
+    const { item, name, born, residence } = one
+    if (listed.some((own) => isSame(own, one) && own.born === born && own.residence === residence))
+      await tx`delete from plenum.elected where meeting_id = ${meeting} and item_id = ${item} and name = ${name}`
+    else
+      await tx`
+        insert into plenum.elected (meeting_id, item_id, name, born_on, residence)
+        values (${meeting}, ${item}, ${name}, ${born || null}::text::date, ${residence})
+        on conflict (meeting_id, item_id, name) do update set born_on = excluded.born_on, residence = excluded.residence`
+  }
+}

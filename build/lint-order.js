@@ -11,7 +11,7 @@ const order = [
   ['poll-fields.ts'],
   ['ballot', 'details', 'guests', 'lobby', 'office', 'shares'],
   ['agenda', 'hall'],
-  ['floor', 'link-log', 'minutes'],
+  ['booth', 'floor', 'link-log', 'minutes'],
   ['assembly'],
   ['protocol.ts'],
   ['rules'],

@@ -1,6 +1,7 @@
 import type { MemberId } from './model/member.ts'
 import { textOf } from '../edge/frame.ts'
 import type { Metrics } from '../edge/metrics.ts'
+import { hashOf } from '../edge/secret.ts'
 import type { Ending, Socket, SocketHandlers } from '../edge/socket.ts'
 import { EarlyQueue } from '../hub/early-queue.ts'
 import { burst, RateLimit } from '../hub/rate.ts'
@@ -16,6 +17,7 @@ import {
   errorFrame,
   parseRequest,
   type Question,
+  type Request,
   subprotocol,
 } from './protocol.ts'
 import type { Command, V1Command } from './rules/commands.ts'
@@ -25,8 +27,8 @@ export type ClientDeps = { ratePerSecond: () => number; clock: () => number; met
 
 /** What a client needs of the room that it is in, or about to join. */
 export type ClientRoom = {
-  /** `id`: the command's id, if the client wants an answer. */
-  command: (client: Client, command: Command | V1Command | Question, id: string | null) => void
+  /** `id`: the command's id, if the client wants an answer. `as`: the member for whom a booth gives it. */
+  command: (client: Client, command: Command | V1Command | Question, id: string | null, as?: MemberId) => void
   ended: (client: Client, how: Ending) => void
   joined: (client: Client, arrival: string) => void
   /** The room has removed the client, with a disconnect message or silently. */
@@ -36,6 +38,7 @@ export type ClientRoom = {
 /** The options given in a connection's URL. */
 export type Visit = {
   screenKey?: string
+  isBooth?: boolean
   page?: string | null
   wantsNewestFirst?: boolean
   wantsBrief?: boolean
@@ -56,6 +59,8 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
   readonly isScreen: boolean
   /** The member key that a screen uses; '' for other clients. Never show or log it. */
   readonly screenKey: string
+  /** Set if the screen is the booth, which has a key of its own: the hash of that. */
+  readonly booth: string | undefined
   /**
    * Whether its history starts with the newest lines. Once it has joined, it gets every line that it misses.
    */
@@ -83,12 +88,19 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
   constructor(
     socket: Socket,
     deps: ClientDeps,
-    { screenKey = '', page = null, wantsNewestFirst = false, wantsBrief = false }: Visit = {},
+    {
+      screenKey = '',
+      isBooth = false,
+      page = null,
+      wantsNewestFirst = false,
+      wantsBrief = false,
+    }: Visit = {},
   ) {
     this.socket = socket
     this.format = socket.protocol === subprotocol ? 'v1' : 'stock'
     this.isScreen = screenKey !== ''
     this.screenKey = screenKey
+    this.booth = isBooth ? hashOf(screenKey) : undefined
     this.wantsNewestFirst = wantsNewestFirst && this.format === 'v1'
     this.wantsBrief = wantsBrief && this.format === 'v1'
     this.#deps = deps
@@ -190,7 +202,8 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
     const isInTime = this.#rate.pass(this.#deps.clock())
     const isV1 = this.format === 'v1'
     if (!isInTime && !isV1) return this.reply(tooFast, null)
-    const { id, command } = text === null ? { id: null, command: notText } : parseRequest(text, isV1)
+    const { id, command, as }: Request =
+      text === null ? { id: null, command: notText } : parseRequest(text, isV1, this.booth !== undefined)
     if (!isInTime) this.reply(tooFast, id)
     else if (command === null) {
       if (id !== null) this.acknowledge(id)
@@ -198,6 +211,6 @@ export class Client implements SocketHandlers, Listening<Audience, DisconnectWor
     else if (command.type === 'sleep') {
       this.isAsleep = command.asleep
       if (id !== null) this.acknowledge(id)
-    } else this.#room?.command(this, command, id)
+    } else this.#room?.command(this, command, id, as)
   }
 }

@@ -139,7 +139,7 @@ function unpackSaid([time, headers, headerOf, ids, messages, coded]: PackedSaid)
 export const meetingCodec: RoomCodec<Meeting, Job, Fact, Answer> = {
   isForOwner: ({ type }) => type === 'site',
   job: (job): Job | PackedLine =>
-    job.type === 'command' && job.command.type === 'say' && !job.origin
+    job.type === 'command' && job.command.type === 'say' && !job.origin && !job.booth
       ? [job.subscriber, job.member, job.id, job.command.text]
       : job,
   jobFrom(packed) {
@@ -149,8 +149,8 @@ export const meetingCodec: RoomCodec<Meeting, Job, Fact, Answer> = {
   },
   withOrigin(job, origin) {
     if (job.type !== 'command' || job.origin) return job
-    const { type, subscriber, member, command, id } = job
-    return { type, subscriber, member, command, id, origin }
+    const { type, subscriber, member, command, id, booth } = job
+    return booth === undefined ? { type, subscriber, member, command, id, origin } : { ...job, origin }
   },
   fact(fact): Fact | PackedSaid | null {
     if (fact.type === 'commandsDone' || fact.type === 'followed') return null

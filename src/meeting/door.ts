@@ -90,13 +90,15 @@ export const meetingDoor = {
     app.get(`${address}/check`, check)
     const hall = edge.page('hall')
     app.get(`${address}/hall`, hall)
-    // These two pages also have URLs without the key, safe to show or to give away. They and the lazily loaded
+    const booth = edge.page('booth')
+    // These pages have URLs without a key, safe to show or to give away. They and the lazily loaded
     // parts share a wildcard route: a literal segment in the key's position would make Hono use a slower
     // router for all requests.
     app.get('/meeting/:meeting{[0-9]+}/*', async (c, next) => {
       const [, file = ''] = /^\/meeting\/[0-9]+\/([^/]+)$/.exec(c.req.path) ?? []
       if (file === 'address.json') return c.json({ plainHttp }, 200, { 'cache-control': 'no-store' })
       if (file === 'check') return await check(c)
+      if (file === 'booth') return await booth(c)
       return file === 'hall' ? await hall(c) : (edge.part(c, file) ?? (await next()))
     })
     return app

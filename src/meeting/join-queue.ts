@@ -11,7 +11,7 @@ import { closeCodes, disconnects } from './disconnects.ts'
 import type { Meeting } from './model/view.ts'
 import type { Joining } from './room.ts'
 import { type Credential, refusal, screenRefusal } from './rules/attendance.ts'
-import { findCredentials } from './store/credentials.ts'
+import { findVisitors } from './store/credentials.ts'
 
 /** A request to join. `first` is the highest line id that the client already has. */
 export type JoinRequest = { client: Client; meeting: number; key: string; first: number }
@@ -72,12 +72,7 @@ export class JoinQueue {
       this.#waiting = this.#waiting.slice(requests.length)
       try {
         const { sql, retry } = this.#deps
-        const credentials = await retry(() =>
-          findCredentials(
-            sql,
-            requests.map(({ meeting, key }) => ({ meeting, key })),
-          ),
-        )
+        const credentials = await retry(() => findVisitors(sql, requests))
         this.#batchLimit.done()
         const joining = new Map<number, Joining[]>()
         for (const [index, request] of requests.entries()) {

@@ -10,7 +10,7 @@ import type { Nodes } from '../hub/nodes/nodes.ts'
 import { runInBatches } from '../hub/batch-limit.ts'
 import type { Log } from './events.ts'
 import type { MeetingRoom } from './room.ts'
-import { findCredentials } from './store/credentials.ts'
+import { findVisitors } from './store/credentials.ts'
 import { readRecordEnds } from './store/follow.ts'
 import { readMeeting } from './store/load.ts'
 import { readSite, type SiteLook, type Watched, type Zone } from './store/site.ts'
@@ -160,7 +160,7 @@ export class Poller {
       room.screens.map(([client, key]) => ({ meeting, key, client, room })),
     ).flat()
     const look = async (part: readonly (typeof screens)[number][]): Promise<void> => {
-      const credentials = await retry(() => findCredentials(sql, part))
+      const credentials = await retry(() => findVisitors(sql, part))
       for (const [n, { room, client }] of part.entries()) room.followScreen(client, credentials[n] ?? null)
     }
     await runInBatches(screens, look, ({ meeting }, error) => this.#notFollowed(meeting, error))

@@ -26,6 +26,7 @@ import { maxAnswer, maxAnswers, maxMinutes, maxQuestion, PollFields } from './po
 import type { Command, V1Command } from './rules/commands.ts'
 import { isReserved } from './model/marks.ts'
 import { fault, invalid, missing, refuse } from './rejections.ts'
+import { ActingFields } from './booth/protocol.ts'
 import { DoorFields } from './hall/protocol.ts'
 import { shownResult, ballotsIn } from './voting/poll.ts'
 
@@ -110,6 +111,8 @@ export const isQuestion = (command: { type: string }): command is Question =>
 export type Request = {
   id: string | null
   command: Command | V1Command | Question | Sleep | Rejection | null
+  /** The member for whom a booth gives the command. */
+  as?: MemberId
 }
 
 /**
@@ -117,13 +120,16 @@ export type Request = {
  * carries its rejection inside, so that permission is checked first. `isV1`: whether the client speaks
  * `plenum.v1`.
  */
-export function parseRequest(text: string, isV1: boolean): Request {
+export function parseRequest(text: string, isV1: boolean, isBooth = false): Request {
   const json = parseObject(text)
   if (isRejection(json)) return { id: null, command: json }
   if (!isV1) return { id: null, command: parseCommand(json, false) }
   const parsed = readFields(CommandId, json)
   if (isRejection(parsed)) return { id: null, command: parsed }
-  return { id: parsed.id, command: parseCommand(json, true) }
+  const request = { id: parsed.id, command: parseCommand(json, true) }
+  if (!isBooth || request.command === null || json['type'] === 'sleep') return request
+  const acting = readFields(ActingFields, json)
+  return { ...request, ...(isRejection(acting) ? { command: acting } : acting) }
 }
 
 const unknown = refuse('unknownCommand')

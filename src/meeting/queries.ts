@@ -1,6 +1,7 @@
 import pLimit from 'p-limit'
 import { usesShares } from './voting/needed.ts'
 import { explainRefusal, isRefused, isSchemaFault } from '../db/failure.ts'
+import { readCode } from '../edge/typed-code.ts'
 import type { Rejection } from '../hub/rejection.ts'
 import { asleepIn } from './asleep.ts'
 import type { Client } from './client.ts'
@@ -86,9 +87,13 @@ export class Questions {
       const { key, search } = question
       if (this.#searches.pendingCount >= maxSearches) return busy
       // All wait in one line, so that answers come in the order of the questions.
-      const wanted = await this.#searches(async () =>
-        key === undefined ? search : await this.#queries.owners(key),
-      )
+      const wanted = await this.#searches(async () => {
+        if (key !== undefined) return await this.#queries.owners(key)
+        // A name of twelve letters looks like a code too.
+        const code = readCode(search)
+        const owners = code === null ? [] : await this.#queries.owners(code)
+        return owners.length > 0 ? owners : search
+      })
       return eventFrame('door', atDoor(meeting, wanted))
     }
     if (question.type === 'askPresent') {

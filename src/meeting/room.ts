@@ -20,6 +20,8 @@ import { Questions } from './queries.ts'
 import { busy, notPermitted, refusedAs, unavailable } from './rejections.ts'
 import type { MeetingRoomDeps } from './room-deps.ts'
 import { announcer, greetScreen } from './rules/announce.ts'
+import { greetBooth } from './rules/announce-assembly.ts'
+import type { MemberId } from './model/member.ts'
 import { type Server, serverOf } from './rules/server.ts'
 import type { Credential } from './rules/attendance.ts'
 import type { Answer, CastJob, Job, JoinJob, OpenJob, ScreenJob } from './rules/jobs.ts'
@@ -169,15 +171,18 @@ export class MeetingRoom implements ClientRoom {
     this.#room.push({ type: 'ended', subscriber, member, how })
   }
 
-  command(client: Client, command: Command | V1Command | Question, id: string | null): void {
+  command(client: Client, command: Command | V1Command | Question, id: string | null, as?: MemberId): void {
     // While draining, drop the command unacknowledged, as if it had arrived after the disconnect.
     if (this.#room.draining) return
-    if (client.isScreen) return client.reply(notPermitted, id)
+    const { booth } = client
+    const acting = booth !== undefined && as !== undefined && !isQuestion(command) && { booth, member: as }
+    if (client.isScreen && !acting) return client.reply(notPermitted, id)
     if (this.#room.full) return client.reply(busy, id)
     if (this.#room.stalled && (this.isOwner || !isUrgent(command, this.view, this.#deps.clock())))
       return client.reply(unavailable, id)
     if (isQuestion(command)) return void this.#questions.answer(client, this.view, command, id)
-    this.#pushInTime({ type: 'command', subscriber: client.socket.id, member: client.member, command, id })
+    const job = { type: 'command', subscriber: client.socket.id, member: client.member, command, id } as const
+    this.#pushInTime(acting ? { ...job, ...acting } : job)
   }
 
   /** Casts anonymous ballots into the urn, or opens it. A dropped job gets no answer. */
@@ -327,6 +332,7 @@ export class MeetingRoom implements ClientRoom {
     this.#screens.begun(client)
     this.#replica.subscribe(client, view.lastLine.id)
     client.socket.write(greetScreen(this.#server, view, client.format, this.#deps.clock()))
+    if (client.booth !== undefined) client.socket.write(greetBooth(view))
     client.joined('screen')
   }
 

@@ -12,10 +12,9 @@ export type MeetingRouteDeps = UpgradeDeps &
     publicUrl: string | null
   }
 
-const screen = 'hall/'
-const path = `/ws/meeting/:meeting{[0-9]+}/:key{[A-Za-z0-9_-]{54}}/:rest{(?:${screen})?[0-9]+}`
+const path = '/ws/meeting/:meeting{[0-9]+}/:key{[A-Za-z0-9_-]{54}}/:rest{(?:hall/|booth/)?[0-9]+}'
 
-/** The websocket routes of the meeting door for members and for screens (docs/clients/protocol.md, Connecting and Screens). */
+/** The websocket routes of the meeting door for members, screens and the booth (docs/clients/protocol.md, Connecting and Screens). */
 export function meetingRoutes(deps: MeetingRouteDeps): Hono {
   const { hub, publicUrl } = deps
   const app = new Hono()
@@ -26,14 +25,14 @@ export function meetingRoutes(deps: MeetingRouteDeps): Hono {
       closed: () => (hub() ? null : 'the meetings are not served here now'),
       upgrade(c) {
         const { meeting, key, rest } = c.req.param() as Record<'meeting' | 'key' | 'rest', string>
-        const isScreen = rest.startsWith(screen)
-        const first = isScreen ? rest.slice(screen.length) : rest
+        const [first = '', screen] = rest.split('/').reverse()
         const page = publicUrl && `${publicUrl}/meeting/${meeting}/${key}`
         const wantsNewestFirst = first === '0' && c.req.query('history') === 'newest'
         const wantsBrief = c.req.query('crowd') === 'brief'
         return (socket) => {
           const client = new Client(socket, deps, {
-            screenKey: isScreen ? key : '',
+            screenKey: screen ? key : '',
+            isBooth: screen === 'booth',
             page,
             wantsNewestFirst,
             wantsBrief,

@@ -14,6 +14,7 @@ import { officeTables } from './office/schema.ts'
 import { detailsTable } from './details/schema.ts'
 import { zoneFunctions } from './details/zones.ts'
 import { electionColumns } from './assembly/election-schema.ts'
+import { boothTables } from './booth/schema.ts'
 import { hallTables } from './hall/schema.ts'
 
 // The pgeu tables are not referenced: a foreign key would put triggers on tables that belong to the site, and stop it
@@ -159,6 +160,7 @@ const migrations: Migrations = {
   36: zoneFunctions,
   42: minutesWriteUps,
   45: electedTable,
+  46: boothTables,
 }
 
 const site: ForeignTables = {

@@ -22,10 +22,11 @@ export class Screens {
     return Array.from(this.#clients, (client) => [client, client.screenKey] as const)
   }
 
-  /** Adds a screen. If the member has too many, their oldest is disconnected. */
+  /** Adds a screen. If the member has too many, their oldest is disconnected. There is one booth. */
   begun(client: Client): void {
     const others = Array.from(this.#clients).filter(({ member }) => member === client.member)
-    if (others.length >= maxScreens && others[0]) this.#end(others[0].socket.id, disconnects.takenOver)
+    if (others.length >= (client.booth === undefined ? maxScreens : 1) && others[0])
+      this.#end(others[0].socket.id, disconnects.takenOver)
     this.#clients.add(client)
   }
 

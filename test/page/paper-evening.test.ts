@@ -82,7 +82,7 @@ suite('a meeting in a hall', { skip }, async () => {
 
     // The door: by name, by a hand scanner, and by the camera.
     await press(tab(usher, 'Hall'))
-    const find = usher.getByRole('searchbox', { name: 'Name, or scan a card' })
+    const find = usher.getByRole('searchbox', { name: 'Name or code, or scan a card' })
     const link = (index: number): string => plenum.url(`/join/${meeting.id}/${meeting.key(index)}`)
     await group(usher, meeting.name(6)).waitFor()
     await picture(usher, 'hall-door-list')

@@ -1,3 +1,4 @@
+import { hashOf } from '../../src/edge/secret.ts'
 import { isRejection } from '../../src/hub/rejection.ts'
 import { missingIn } from '../../src/meeting/assembly/missing.ts'
 import { countAssembly } from '../../src/meeting/assembly/state.ts'
@@ -17,7 +18,7 @@ const keys = { key: Buffer.alloc(294, 255).toString('base64url'), keyHash: '', s
 const tail = { covers: () => true, since: () => [] }
 
 /** The frames that say something about a vote. */
-const ofVoting = /^(poll|pollend|votes|paper|papercount|checkin|assembly|mandates)$/
+const ofVoting = /^(poll|pollend|votes|paper|papercount|checkin|assembly|mandates|booth|visit)$/
 
 /**
  * A meeting without sockets, database or clock: commands go through the parser and the rules, and their facts are applied
@@ -43,7 +44,7 @@ export class PureMeeting {
     this.#roll = roll
   }
 
-  told(to: number | 'admins' | 'everyone', type: string) {
+  told(to: number | 'admins' | 'everyone' | 'booth', type: string) {
     return this.#told.get(`${to} ${type}`)
   }
 
@@ -75,11 +76,12 @@ export class PureMeeting {
     this.run({ type: 'site', site, fingerprint: '', revision: Infinity })
   }
 
-  /** Returns 'done', or the code of the refusal. */
-  ask(member: number, frame: object): string {
+  /** Returns 'done', or the code of the refusal. With `booth`, the booth that has this key acts for the member. */
+  ask(member: number, frame: object, booth?: string): string {
     const { command } = parseRequest(JSON.stringify(frame), true)
     this.log.push({ member, frame })
     const job = { type: 'command', subscriber: 100 + member, member, command, id: null } as Job
+    if (booth) Object.assign(job, { subscriber: 99, booth: hashOf(booth) })
     const [answer] = isRejection(command) ? [{ rejection: command }] : this.run(job)
     const rejection = answer && 'rejection' in answer ? answer.rejection : null
     this.log.push(rejection?.text ?? 'done')

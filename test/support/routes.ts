@@ -8,6 +8,8 @@ export type Route = Readonly<{ method: string; path: string }>
 const shared: Route[] = [
   { method: 'GET', path: '/meeting/:meeting{[0-9]+}/hall' },
   { method: 'GET', path: '/meeting/:meeting{[0-9]+}/check' },
+  { method: 'GET', path: '/meeting/:meeting{[0-9]+}/booth' },
+  { method: 'GET', path: '/ws/meeting/:meeting{[0-9]+}/:key{[A-Za-z0-9_-]{54}}/booth/:first{[0-9]+}' },
   { method: 'GET', path: '/ws/meeting/:meeting{[0-9]+}/:key{[A-Za-z0-9_-]{54}}/hall/:first{[0-9]+}' },
 ]
 
@@ -21,6 +23,7 @@ export async function allRoutes(): Promise<{ everyones: Route[]; operators: Rout
     PLENUM_PAGES: {
       meeting: page,
       hall: page,
+      booth: page,
       check: page,
       status: page,
       chat: page,

@@ -128,11 +128,12 @@ export class SeededAssembly {
   /** Called when a question is over. */
   checkResult(_result): void {}
 
-  /** A member casts a vote or draws its paper. */
-  use(by: number, member: number, vote: unknown): string {
+  /** A member casts a vote or draws its paper, on their own page or at the `booth` with this key. */
+  use(by: number, member: number, vote: unknown, booth?: string): string {
     const { id: poll, question, mode } = this.poll
-    if (mode !== 'secret') return this.meeting.ask(by, { type: 'vote', poll, question, for: member, vote })
-    const answer = this.meeting.ask(by, { type: 'paper', poll, for: member, blinded: 'Q'.repeat(342) })
+    if (mode !== 'secret')
+      return this.meeting.ask(by, { type: 'vote', poll, question, for: member, vote }, booth)
+    const answer = this.meeting.ask(by, { type: 'paper', poll, for: member, blinded: 'Q'.repeat(342) }, booth)
     if (answer === 'done' && !this.#drawn.includes(member)) this.#drawn.push(member)
     return answer
   }
@@ -196,7 +197,7 @@ export class SeededAssembly {
     }
   }
 
-  #choice() {
+  choice() {
     const { random, poll } = this
     const { method, seats } = poll.election ?? {}
     if (!method) return random.pick([0, 0, 1, 1, 2])
@@ -263,14 +264,14 @@ export class SeededAssembly {
     const offered = told?.poll === poll.id ? told.votes : [{ for: one, state: 'open' }]
     for (const vote of offered)
       if (!this.isOver && (vote.state === 'open' || random.chance(0.3)))
-        this.use(one, vote.for, this.#choice())
-    if (!this.isOver && random.chance(0.2)) this.use(one, random.pick(this.members), this.#choice())
+        this.use(one, vote.for, this.choice())
+    if (!this.isOver && random.chance(0.2)) this.use(one, random.pick(this.members), this.choice())
   }
 
   #enterCount(): boolean {
     const told = this.meeting.told('admins', 'papercount')
     if (told?.poll !== this.poll.id || this.isOver) return false
-    const papers = Array.from({ length: told.size }, () => this.#choice())
+    const papers = Array.from({ length: told.size }, () => this.choice())
     const votes = told.voters
       .map(({ member }, n) => ({ member, answer: papers[n] }))
       .slice(this.random.below(2))
@@ -293,7 +294,7 @@ export class SeededAssembly {
     for (const n of this.#drawn.keys()) {
       if (random.chance(0.1)) this.stir(true)
       if (random.chance(0.05)) continue
-      const choice = !poll.election && random.chance(0.1) ? null : this.#choice()
+      const choice = !poll.election && random.chance(0.1) ? null : this.choice()
       this.cast({ hash: `hash ${n}`, digest: `digest ${n}`, body: '', choice })
     }
   }

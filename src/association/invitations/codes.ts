@@ -1,28 +1,15 @@
 import { randomBytes } from 'node:crypto'
 import type { ISql } from 'postgres'
+import { cardCodeLength, codeFrom } from '../../edge/typed-code.ts'
 
 // A code has 12 of 32 signs: 2^60 possibilities. At 1,000 tries a minute a year has 5.3 * 10^8, which find one of
 // 10,000 codes with a chance of 1 in 219,000 (docs/organiser/invitations.md).
 
-/** Crockford's Base32, which leaves out the letters that look like digits. */
-const signs = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
-const length = 12
 export const triesPerMinute = 1000
 
-export const newCode = (): string => Array.from(randomBytes(length), (byte) => signs[byte % 32]).join('')
+export const newCode = (): string => codeFrom(randomBytes(cardCodeLength))
 
-export const codeText = (code: string): string => code.replace(/.{4}(?!$)/g, '$&-')
-
-/** Reads a code as people type it. Returns null for what cannot be one. */
-export function readCode(typed: string): string | null {
-  const code = typed
-    .normalize('NFKC')
-    .toUpperCase()
-    .replace(/[\s\p{Pd}.]/gu, '')
-    .replaceAll('O', '0')
-    .replace(/[IL]/g, '1')
-  return new RegExp(`^[${signs}]{${length}}$`).test(code) ? code : null
-}
+export { codeText, readCode } from '../../edge/typed-code.ts'
 
 /** Counts a try, and says whether it may be checked. */
 export async function mayTry(sql: ISql): Promise<boolean> {

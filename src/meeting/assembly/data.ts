@@ -1,6 +1,7 @@
 // The assembly data sent to `plenum.v1` clients (docs/clients/assembly-protocol.md). Pages import these types, so this file
 // must import nothing server-only.
 
+import type { BoothData } from '../booth/data.ts'
 import type { RankedCount, SettledTie, Stage } from '../../counting/ranked.ts'
 import type { CensusShares, Decimal, SharesCast, ThresholdResult } from '../voting/data.ts'
 import type { Marking } from '../../counting/marks.ts'
@@ -233,6 +234,7 @@ export type PartEvents = {
   offices: OfficesData
   hall: HallData
   checkin: CheckInData
+  booth: BoothData
   papercount: PaperCountData
   agenda: AgendaData
   floor: FloorData
@@ -240,6 +242,17 @@ export type PartEvents = {
   seal: SealData
   lobby: LobbyData
   details: Details
+}
+
+/**
+ * The `visit` event goes to the booth: for whom it is open in the running question, and their votes. `toDraw` are the secret
+ * papers that it should draw, each with the person who casts it.
+ */
+export type VisitData = {
+  poll: number | null
+  member: { id: MemberId; name: string } | null
+  votes: VotesData['votes']
+  toDraw: { for: MemberId; as: MemberId }[]
 }
 
 export type PartEvent = {

@@ -2,6 +2,7 @@ import type { Rejection } from '../../hub/rejection.ts'
 import { isRejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
 import { agenda } from '../agenda/agenda.ts'
+import { booth } from '../booth/booth.ts'
 import { details } from '../details/details.ts'
 import { floor } from '../floor/floor.ts'
 import { guests } from '../guests/guests.ts'
@@ -16,7 +17,7 @@ import type { Fact } from '../model/facts.ts'
 import type { Due, Part, Right } from '../model/part.ts'
 import { hall } from '../hall/hall.ts'
 
-export const parts: Parts = { office, hall, agenda, floor, guests, minutes, lobby, details, linkLog }
+export const parts: Parts = { office, hall, booth, agenda, floor, guests, minutes, lobby, details, linkLog }
 
 type Parts = { readonly [Name in PartName]: Part<Name> }
 

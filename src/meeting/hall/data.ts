@@ -2,8 +2,8 @@
 
 import type { MemberId } from '../model/member.ts'
 
-/** How somebody who is checked in votes: on a device of their own, or on paper. */
-export type Way = 'device' | 'paper'
+/** How somebody who is checked in votes: on a device of their own, at the booth, or on paper. */
+export type Way = 'device' | 'booth' | 'paper'
 
 /** How a vote is held wholly in the hall: by show of hands, on ballot papers, or by asking for objections. */
 export type Manner = 'hands' | 'paper' | 'assent'

@@ -6,7 +6,7 @@ import { systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import { changeIn } from '../model/part.ts'
 import { type Poll, questionOf } from '../model/poll.ts'
-import type { Attendee, InAssembly, Meeting } from '../model/view.ts'
+import { type Attendee, type InAssembly, type Meeting, subscriberOf } from '../model/view.ts'
 import { refuse } from '../rejections.ts'
 import { changeVote } from './count.ts'
 import type { DoorData, Way } from './data.ts'
@@ -14,12 +14,22 @@ import { agreedLines, wouldBeExposed } from './few.ts'
 import type { HallCommand } from './types.ts'
 import { nameIn } from '../voting/names.ts'
 import { minVoters } from '../voting/secrecy.ts'
-import { hallVoteOf } from '../voting/ledger.ts'
+import { boundTo, hallVoteOf } from '../voting/ledger.ts'
 import { rightTo, takesPaper } from '../voting/right.ts'
 
 /** A holder of proxies may be a guest, who is not on the roll. */
 const holdersIn = ({ assembly }: InAssembly): MemberId[] =>
   Array.from(assembly.valid.values(), ({ holder }) => holder)
+
+const lineFor = { device: 'checkedIn', booth: 'checkedInAtBooth', paper: 'checkedInOnPaper' } as const
+
+/** No usher takes the vote of somebody who is connected, unless the booth may hold their secret paper already. */
+function votesOnOwnPage({ attendees, poll }: Meeting, member: MemberId): boolean {
+  const attendee = attendees.get(member)
+  const hasDrawn =
+    poll?.secret !== undefined && boundTo(poll.ledger, member).some((of) => poll.secret?.papers.has(of))
+  return attendee !== undefined && subscriberOf(attendee) !== null && !hasDrawn
+}
 
 /** Marks a member as present in the hall, or as gone. */
 export function checkIn(
@@ -40,7 +50,9 @@ export function checkIn(
   const hasVote = isEntitled(roll, member) || holdersIn(meeting).includes(member)
   if (way && (!hasVote || banned.has(member))) return refuse('cannotCheckIn', { name })
   if (isExposed && !agreed) return refuse('fewOnPaperNow', { min: minVoters })
-  const code = way === null ? 'checkedOut' : way === 'paper' ? 'checkedInOnPaper' : 'checkedIn'
+  if (way === 'booth' && parts.booth.key === null) return refuse('noBooth')
+  if (way === 'booth' && votesOnOwnPage(meeting, member)) return refuse('onOwnDevice', { name })
+  const code = way === null ? 'checkedOut' : lineFor[way]
   const checkedIn = changeIn(
     'hall',
     [systemLine(code, { name, by: by.name })],
@@ -98,7 +110,7 @@ export function atDoor(meeting: InAssembly, wanted: string | readonly MemberId[]
         name,
         way,
         isOnline: attendees.has(id),
-        ...(way && thisVote && thisVote !== way && { thisVote }),
+        ...(way && thisVote && (thisVote === 'paper') !== (way === 'paper') && { thisVote }),
         ...(wouldBeExposed(meeting, id) && { isFew: true as const }),
       }
     }),

@@ -37,7 +37,7 @@ function countOf(meeting: InAssembly): PartEvent | null {
 }
 
 /** Sends an event to the chairs, and to those who hold one of these offices. */
-function tellOfficers(
+export function tellOfficers(
   { assembly, attendees }: InAssembly,
   roles: Role[],
   event: PartEvent | null,

@@ -11,7 +11,7 @@ const marks = v.array(idField(invalid('vote')), invalid('vote'))
 export const CheckIn = v.object({
   type: v.literal('checkin'),
   user: idField(missing('user')),
-  way: v.nullable(v.picklist(['device', 'paper'], invalid('way'))),
+  way: v.nullable(v.picklist(['device', 'booth', 'paper'], invalid('way'))),
   fewAgree: v.exactOptional(v.boolean(invalid('fewAgree'))),
 })
 

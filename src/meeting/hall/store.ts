@@ -41,9 +41,11 @@ export const hallStore: PartStore<'hall'> = {
   },
 }
 
-/** Whose key to the meeting this is. */
+/** Whose key to the meeting this is, or whose printed code. */
 export async function ownersOfKey(sql: ISql, meeting: number, key: string): Promise<MemberId[]> {
   const rows = await sql<{ member: MemberId }[]>`
-    select member_id member from membership_membermeetingkey where meeting_id = ${meeting} and key = ${key}`
+    select k.member_id member from membership_membermeetingkey k
+    where k.meeting_id = ${meeting}
+      and (k.key = ${key} or k.id in (select i.key_id from plenum.invitation i where i.code = ${key}))`
   return rows.map(({ member }) => member)
 }

@@ -14,6 +14,16 @@ export function hallTexts({ hall, decision }: MinutesPoll, t: MinutesTexts): str
   ]
 }
 
+/** Who opened the booth for whom. */
+export function boothTexts({ booth = [] }: MinutesPoll, t: MinutesTexts): string[] {
+  return Array.from(new Set(booth.map(({ by }) => by)), (usher) =>
+    t('hall.booth', {
+      by: usher,
+      names: t.list(booth.flatMap(({ name, by }) => (by === usher ? [name] : []))),
+    }),
+  )
+}
+
 /** The votes online and on paper, with their sums; nothing unless a vote had both, and shows them. */
 export function bothParts({ answers, decision }: MinutesPoll, t: MinutesTexts): Block[] {
   const { outcome, election, manner } = decision ?? {}

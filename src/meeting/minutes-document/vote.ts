@@ -12,7 +12,7 @@ import { spanText } from './times.ts'
 import { verdictText } from './verdict.ts'
 import type { Vote } from './votes.ts'
 import type { MinutesTexts, Wording } from './wording.ts'
-import { bothParts, hallTexts } from './hall.ts'
+import { boothTexts, bothParts, hallTexts } from './hall.ts'
 
 export const voteHeading = ({ poll, number }: Vote, t: MinutesTexts): Block => ({
   type: 'part',
@@ -32,6 +32,7 @@ export function voteBlocks(vote: Vote, wording: Wording): Block[] {
     ...electorate(vote, t),
     ...turnout(poll, t),
     ...hallTexts(poll, t),
+    ...boothTexts(poll, t),
   ]
   const result = resultOf(poll, t)
   return [

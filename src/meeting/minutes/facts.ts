@@ -69,6 +69,8 @@ export type MinutesPoll = Omit<RecordPoll, 'decision'> & {
   ballots: Published | null
   /** What was counted in the hall, if anything. */
   hall?: HallFacts
+  /** Each time that the booth was opened: for whom, and by whom. Absent if it never was. */
+  booth?: { name: string; by: string }[]
 }
 
 export const formats = ['plenum-minutes-1', 'plenum-minutes-2', 'plenum-minutes-3'] as const

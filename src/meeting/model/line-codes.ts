@@ -223,6 +223,9 @@ export const lineCodes = {
 
   checkedIn: presence('Member {name} was checked in by {by}'),
   checkedInOnPaper: presence('Member {name} was checked in by {by}, to vote on paper'),
+  checkedInAtBooth: presence('Member {name} was checked in by {by}, to vote at the booth'),
+  boothSetUp: proof('The booth was set up by {by}'),
+  boothOpened: poll('Question {number:n}: the booth was opened for {name} by {by}'),
   checkedOut: presence('Member {name} was checked out by {by}'),
   heldInHall: poll('Question {number:n} is decided {manner:phrase}'),
   onPaper: poll('Question {number:n}: voting on paper: {people:list}'),

@@ -1,5 +1,6 @@
 import type { Rejection } from '../../hub/rejection.ts'
 import type { AgendaTypes } from '../agenda/types.ts'
+import type { BoothTypes } from '../booth/types.ts'
 import type { DetailsTypes } from '../details/types.ts'
 import type { FloorTypes } from '../floor/types.ts'
 import type { GuestsTypes } from '../guests/types.ts'
@@ -13,6 +14,7 @@ import type { HallTypes } from '../hall/types.ts'
 export type PartTypes = {
   office: OfficeTypes
   hall: HallTypes
+  booth: BoothTypes
   agenda: AgendaTypes
   floor: FloorTypes
   guests: GuestsTypes

@@ -240,6 +240,18 @@ export const refusalCodes = {
     '`checkin` of somebody who is struck off the roll, or banned',
     { label: 'Cannot be checked in' },
   ),
+  noBooth: forClients('No booth is set up', '`openbooth`, or `checkin` for the booth, before `setbooth`'),
+  boothTaken: forPeople('The booth is still open for {name}', '`openbooth`', { label: 'The booth is taken' }),
+  noBoothVote: forPeople(
+    '{name} has no vote to cast at the booth now',
+    '`openbooth` without a running question, or if their votes are on paper, cast by others or without a secret paper',
+    { label: 'No vote at the booth' },
+  ),
+  onOwnDevice: forPeople(
+    '{name} is connected with a device of their own, and votes there',
+    '`openbooth`, or `checkin` for the booth',
+    { label: 'Connected with a device' },
+  ),
   votesInHall: forPeople(
     'This vote is cast in the hall, not online',
     '`vote` or `paper` for a vote that is on paper, or by show of hands',
@@ -293,11 +305,11 @@ export const refusalCodes = {
   ),
   fewOnPaper: forPeople(
     'Fewer than {min:n} people vote on paper, so the result may show how: give them devices, have more vote on paper, or record that they were told and agree',
-    '`newpoll` of a secret vote, or with `manner: "paper"`, without `fewAgree`',
+    '`newpoll` of a secret vote, or with `manner: "paper"`, without `fewAgree`. The booth is such a device',
   ),
   fewOnPaperNow: forPeople(
     'Fewer than {min:n} people would be on paper in this secret vote, so the result may show how they vote: give them a device, wait for its end, or have the chair record that they were told and agree',
-    '`checkin` on paper during a secret vote, unless a chair sends `fewAgree`',
+    '`checkin` on paper during a secret vote, unless a chair sends `fewAgree`. The booth is such a device',
   ),
   tooFewVoters: forPeople(
     'A secret ballot needs at least {min:n} voters',

@@ -16,6 +16,7 @@ export type Audience =
   | 'admins'
   | 'members'
   | 'screens'
+  | 'booth'
 
 export type Telling = HubTelling<Audience, DisconnectWord, Member>
 
@@ -26,6 +27,8 @@ export type Telling = HubTelling<Audience, DisconnectWord, Member>
 export type Member = {
   member: MemberId
   isScreen: boolean
+  /** Set for the screen that is the booth. */
+  booth?: string | undefined
   format: 'stock' | 'v1'
   first: number
   wantsBrief: boolean

@@ -2,7 +2,7 @@ import type { Assembly } from '../model/assembly.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Paper } from '../model/secret.ts'
 import type { Member, Telling } from '../model/telling.ts'
-import type { Meeting } from '../model/view.ts'
+import { isInAssembly, type Meeting } from '../model/view.ts'
 import {
   assemblyFrame,
   countersignFrame,
@@ -17,6 +17,7 @@ import type { AssemblyFact, BallotFact, Fact } from '../model/facts.ts'
 import { assemblyData, mandatesIn, votesIn } from '../assembly/frames.ts'
 import type { WallAt } from '../model/part.ts'
 import { packParts } from '../assembly/parts.ts'
+import { tellBooth, visitFrame } from './booth.ts'
 import { greeterOfParts, tellOne, tellParts } from './tell-parts.ts'
 import { questionOf } from '../model/poll.ts'
 import { boundTo } from '../voting/ledger.ts'
@@ -50,7 +51,7 @@ function tellMandates(meeting: Meeting, members: Iterable<MemberId>): Telling[] 
  * meeting was reloaded, so anything may have changed.
  */
 export function tellAssembly(meeting: Meeting, fact: Fact | null, wallAt: WallAt): Telling[] {
-  return [...tellRules(meeting, fact), ...tellParts(meeting, fact, wallAt)]
+  return [...tellRules(meeting, fact), ...tellParts(meeting, fact, wallAt), ...tellBooth(meeting, fact)]
 }
 
 function tellRules(meeting: Meeting, fact: Fact | null): Telling[] {
@@ -71,7 +72,14 @@ function tellRules(meeting: Meeting, fact: Fact | null): Telling[] {
   if (fact.type === 'part' && fact.part === 'hall') {
     const moved = fact.fact.type === 'checkedIn' ? [fact.fact.member] : fact.fact.added
     const sums: Telling[] = fact.fact.type === 'checkedIn' ? [] : [{ type: 'sums', soon: false }]
-    return [...tellVotes(meeting, [...moved, ...holdersOf(moved)]), ...sums]
+    // The booth may have asked for a paper just before its voter was checked in otherwise, and now back.
+    const toBooth = fact.fact.type === 'checkedIn' && fact.fact.way === 'booth'
+    const papers = toBooth ? papersIn(meeting).filter(({ by }) => moved.includes(by)) : []
+    return [
+      ...tellVotes(meeting, [...moved, ...holdersOf(moved)]),
+      ...papers.flatMap((paper) => tellPaper(meeting, paper)),
+      ...sums,
+    ]
   }
   if (fact.type === 'voted') {
     const concerned = fact.votes.flatMap(({ member, by = member }) => [member, by])
@@ -91,9 +99,22 @@ const frameOfPaper = ({ poll }: Meeting, { member, signed, countersigned }: Pape
     ...(countersigned && { countersigned: countersigned.map(({ signed }) => signed ?? '') }),
   })
 
-/** Sends a paper to the member who drew it, once it has all required signatures. */
-const tellPaper = (meeting: Meeting, paper: Paper): Telling[] =>
-  isWhole(paper) ? tellOne(meeting, paper.by, () => frameOfPaper(meeting, paper)) : []
+const isForBooth = ({ assembly }: Meeting, { by }: Paper): boolean => assembly?.parts.hall.get(by) === 'booth'
+
+/** Sends a paper to the member who drew it, or to the booth too, once it has all required signatures. */
+function tellPaper(meeting: Meeting, paper: Paper): Telling[] {
+  if (!isWhole(paper)) return []
+  const frame = (): Buffer => frameOfPaper(meeting, paper)
+  const told = tellOne(meeting, paper.by, frame)
+  return isForBooth(meeting, paper) ? [...told, { type: 'all', to: 'booth', stock: null, v1: frame() }] : told
+}
+
+/** Returns what the booth gets after a screen's initial frames. */
+export function greetBooth(meeting: Meeting): Buffer[] {
+  if (!isInAssembly(meeting)) return []
+  const papers = papersIn(meeting).filter((paper) => isWhole(paper) && isForBooth(meeting, paper))
+  return [visitFrame(meeting), ...papers.map((paper) => frameOfPaper(meeting, paper))]
+}
 
 /** Sends countersigning tellers their unsigned papers. `only` restricts this to the papers of these members. */
 function tellSigners(meeting: Meeting, only?: readonly MemberId[]): Telling[] {

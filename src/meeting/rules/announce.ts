@@ -53,6 +53,7 @@ const audiences = {
 const readersOf = { all: 'readingAdmins', common: 'fullReaders', brief: 'readers' } as const
 /** Screens get tallies as members do, but no lines and no names. */
 const screenAudiences = ['members', 'screens'] as const satisfies readonly Audience[]
+const boothAudiences = [...screenAudiences, 'booth'] as const satisfies readonly Audience[]
 
 /**
  * If this many people, and a tenth of all attendees, join or leave together, one `users` frame announces it.
@@ -118,8 +119,8 @@ function tellPresence<One extends Person & { admin: boolean }>(
 export function announcer(server: Server): ReplicaRules<Meeting, Fact, Audience, DisconnectWord, Member> {
   return {
     apply,
-    audiences({ attendees }, { member, isScreen, wantsBrief, behind }) {
-      if (isScreen) return screenAudiences
+    audiences({ attendees }, { member, isScreen, booth, wantsBrief, behind }) {
+      if (isScreen) return booth === undefined ? screenAudiences : boothAudiences
       const role = wantsBrief ? 'brief' : 'member'
       return audiences[attendees.get(member)?.admin ? 'admin' : role][behind === null ? 'reads' : 'lags']
     },

@@ -21,6 +21,7 @@ import {
   fallbackFacts,
   screenRefusal,
 } from './attendance.ts'
+import { actingAs, mayBooth } from './booth.ts'
 import { authorise, countUrn, decide, vote } from './commands.ts'
 import type { IdempotencyKey, Fact } from '../model/facts.ts'
 import { isOvertaken, keysOfOrigins, wasForwarded } from './forwarded.ts'
@@ -29,7 +30,7 @@ import { followSite } from './site.ts'
 import { isDone } from './view.ts'
 import type { PackedRoll } from '../voting/roll.ts'
 import { newSecret } from '../ballot/state.ts'
-import { meetingClosed, unavailable } from '../rejections.ts'
+import { meetingClosed, notPermitted, unavailable } from '../rejections.ts'
 import type { CommandJob, JoinJob, ScreenJob, Job, Answer } from './jobs.ts'
 import { saidIn } from '../model/uncoded.ts'
 import { checkOut } from '../hall/door.ts'
@@ -223,13 +224,20 @@ const comesTooLate = (meeting: Meeting, job: CommandJob): boolean =>
 function decideCommands(meeting: Meeting, run: readonly CommandJob[], now: Millis): MeetingDecision {
   // Every line passes here, and flatMap takes several times as long.
   const attendeeCommands = run
-    .map((job) => ({ job, attendee: attendeeBy(meeting, job.member, job.subscriber) }))
+    .map((job) => ({
+      job,
+      attendee:
+        job.booth === undefined
+          ? attendeeBy(meeting, job.member, job.subscriber)
+          : actingAs(meeting, job.member),
+    }))
     .filter((one): one is AttendeeCommand => one.attendee !== undefined)
   const rejections = new Map<CommandJob, Rejection>()
   const asked: AttendeeCommand[] = []
   for (const one of attendeeCommands) {
     if (wasDone(meeting, one.job)) continue
     if (comesTooLate(meeting, one.job)) rejections.set(one.job, unavailable)
+    else if (one.job.booth !== undefined && !mayBooth(meeting, one.job)) rejections.set(one.job, notPermitted)
     else asked.push(one)
   }
   const { outcomes, made } = carryOut(meeting, asked, now)

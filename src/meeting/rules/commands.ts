@@ -4,6 +4,7 @@ import type { MemberId } from '../model/member.ts'
 import { closeItem } from '../agenda/agenda.ts'
 import { type AssemblyCommand, decideAssembly, isTieOpen, noRules } from '../assembly/commands.ts'
 import { endQuestion, putQuestion } from '../assembly/questions.ts'
+import { nameIn } from '../voting/names.ts'
 import { voteRefusal, awaitsHall } from '../voting/right.ts'
 import { decideInPart, rightFor } from '../assembly/parts.ts'
 import { type BallotCommand, lockUrn, decideBallot, lastCall, type Opened, readUrn } from '../ballot/rules.ts'
@@ -99,7 +100,7 @@ export function vote(
   for (const one of votes) {
     const { by, for: member = by } = one
     if (voters.has(member)) break
-    const outcome = castVote(poll, one, meeting.attendees.get(by)?.name ?? '', now, {
+    const outcome = castVote(poll, one, meeting.attendees.get(by)?.name ?? nameIn(meeting, by) ?? '', now, {
       principal: member === by ? null : (meeting.assembly?.roll?.get(member)?.name ?? ''),
       refusal: () => (poll?.secret ? voteElsewhere : poll && voteRefusal(meeting, poll, by, member)),
     })

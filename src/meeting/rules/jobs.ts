@@ -16,6 +16,8 @@ export type CommandJob = {
   member: MemberId
   command: Command | V1Command
   id: string | null
+  /** Set if the booth sent it for `member`: the hash of the booth's key. */
+  booth?: string
   /** Set if it was forwarded by a node, which may send it again. */
   origin?: Origin
 }

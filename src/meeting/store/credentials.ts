@@ -107,6 +107,31 @@ export async function findCredentials(
   })
 }
 
+/** The member of a booth's credential: nobody. */
+const nobody = -1
+
+/** Like `findCredentials`, for connections. That of a booth has a key which is no member's, and good for nothing else. */
+export async function findVisitors(
+  sql: ISql,
+  requests: readonly { meeting: number; key: string; client: { booth: string | undefined } }[],
+): Promise<(Credential | null)[]> {
+  const found = await findCredentials(sql, requests)
+  const hashes = requests.flatMap(({ client }) => client.booth ?? [])
+  if (hashes.length === 0) return found
+  const booths = await sql<{ meeting: number; key: string; state: number }[]>`
+    select b.meeting_id meeting, b.key_hash as key, m.state
+    from plenum.booth b join membership_meeting m on m.id = b.meeting_id where b.key_hash = any(${hashes}::text[])`
+  return requests.map(({ meeting, client }, n) => {
+    if (client.booth === undefined) return found[n] ?? null
+    const booth = booths.find((one) => one.meeting === meeting && one.key === client.booth)
+    if (!booth) return null
+    return {
+      ...{ id: nobody, name: '', color: '', meeting, key: booth.key, admin: false, proxyName: null },
+      ...{ allowRejoin: false, attends: false, banned: false, state: stateOf(booth.state), startsInMs: 0 },
+    }
+  })
+}
+
 /** Sets whether these key holders may rejoin the meeting. */
 export async function setAllowRejoin(
   tx: ISql,

@@ -160,6 +160,7 @@ export async function readBasis(sql: ISql, meeting: number): Promise<Basis | nul
 type VotesRow = Required<Pick<MinutesPoll, 'votes' | 'item' | 'electors'>> & {
   opener: string
   hall: HallVote | null
+  booth: Required<MinutesPoll>['booth'] | null
   barred: string[]
   repeats: number | null
   superseded: Outcome[]
@@ -171,6 +172,8 @@ const readVotes = (sql: ISql, meeting: number, poll: number): PendingQuery<Votes
   ${withNames(sql, meeting)}
   select o.repeats, o.item_id item, o.superseded, ${nameOf(sql, sql`o.opened_by`)} opener,
     case when o.outcome is not null then o.hall end hall,
+    (select json_agg(json_build_object('name', ${nameOf(sql, sql`b.member_id`)}, 'by', ${nameOf(sql, sql`b.opened_by`)})
+      order by b.id) from plenum.booth_visit b where b.poll_id = o.id) booth,
     case when o.ended_at is not null and o.ending <> 'aborted' and o.mode <> 'secret' then coalesce((
       select json_agg(json_build_object('id', v.member_id, 'name', ${nameOf(sql, sql`v.member_id`)},
         'answer', coalesce(to_json(v.answer), to_json(v.choices)),
@@ -213,7 +216,7 @@ async function completePoll(
 ): Promise<MinutesPoll> {
   const [row] = await readVotes(sql, basis.meeting.id, poll.id)
   if (!row) throw new Error('a poll was deleted while the minutes were read')
-  const { votes, barred, repeats, item, electors, opener, superseded, standing, hall } = bare(row)
+  const { votes, barred, repeats, item, electors, opener, superseded, standing, hall, booth } = bare(row)
   const ballots = decision?.mode === 'secret' ? await readBallots(sql, basis.meeting.id, poll.id) : null
   return {
     ...{ ...poll, item, votes },
@@ -232,6 +235,7 @@ async function completePoll(
       superseded: superseded.map(shownOutcome),
     }),
     ...(await hallFacts(hall, decision?.outcome?.hall?.isHidden ? ballots : null)),
+    ...(booth && { booth }),
     ballots,
   }
 }

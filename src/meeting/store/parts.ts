@@ -1,5 +1,6 @@
 import type { ISql, PendingQuery, Row, TransactionSql } from 'postgres'
 import { agendaStore } from '../agenda/store.ts'
+import { boothStore } from '../booth/store.ts'
 import { detailsStore } from '../details/store.ts'
 import { floorStore } from '../floor/store.ts'
 import { guestsStore } from '../guests/store.ts'
@@ -14,6 +15,7 @@ import { hallStore } from '../hall/store.ts'
 const stores: { readonly [Name in PartName]: PartStore<Name> } = {
   office: officeStore,
   hall: hallStore,
+  booth: boothStore,
   agenda: agendaStore,
   floor: floorStore,
   guests: guestsStore,

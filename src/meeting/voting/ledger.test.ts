@@ -3,10 +3,12 @@ import { test } from 'node:test'
 import { isLong } from '../../../test/support/long-form.ts'
 import { seed } from '../../../test/support/random.ts'
 import { SeededAssembly } from '../../../test/support/seeded-assembly.ts'
+import { attendeeOf } from '../../../test/support/view.ts'
 
 // Anything happens at any time. The model knows only what it has done, and what members, tellers and ushers are told.
 
 const seen = new Set<string>()
+const boothKey = 'B'.repeat(54)
 
 class AnyAssembly extends SeededAssembly {
   /** For the running question: who has cast each vote online or drawn its paper, and which answer. */
@@ -24,8 +26,10 @@ class AnyAssembly extends SeededAssembly {
     const { random, meeting } = this
     const one = random.pick(this.members.slice(1))
     const [what, wasLate, before] = [random.below(20), this.#isLate, this.#onPaper]
-    if (what < 4) this.changeProxy(one)
-    else if (what < 9) this.checkIn(one, random.pick(['device', 'paper', 'paper', null]), random.chance(0.5))
+    if (random.chance(0.25)) this.#visitBooth(one)
+    else if (what < 4) this.changeProxy(one)
+    else if (what < 9)
+      this.checkIn(one, random.pick(['device', 'booth', 'paper', 'paper', 'paper', null]), random.chance(0.5))
     else if (what === 9) meeting.reload()
     else if (!this.here.has(one)) this.come(one)
     else if (what < 13) this.#cutOff(one, 'lost', () => this.go(one, 'lost'))
@@ -38,6 +42,45 @@ class AnyAssembly extends SeededAssembly {
       if (this.ways.delete(one)) seen.add('checked out by going')
     }
     if (wasLate) assert.deepEqual(this.#onPaper, before, 'nobody joins on paper after the deadline')
+  }
+
+  /** The booth draws the papers that it is told to. Then it is opened for somebody, who may forget to leave it. */
+  #visitBooth(one: number): void {
+    const { meeting, random } = this
+    if (!meeting.told('admins', 'booth')) meeting.ask(1, { type: 'setbooth', key: boothKey })
+    for (const paper of this.#visit?.toDraw ?? []) {
+      assert.equal(this.ways.get(paper.as), 'booth')
+      if (this.use(paper.as, paper.for, null, boothKey) === 'done') seen.add('paper drawn by the booth')
+    }
+    const before = this.#visit?.member
+    if (before && random.chance(0.7)) meeting.ask(1, { type: 'closebooth', user: before.id })
+    const [isWaiting, way] = [this.#waiting.includes(one) && !this.#visit?.member, this.ways.get(one)]
+    const answer = meeting.ask(1, { type: 'openbooth', user: one })
+    seen.add(`booth: ${answer}`)
+    if (isWaiting && !this.#isLate) assert.equal(answer, 'done', `${one} is said to wait for the booth`)
+    if (answer === 'done') {
+      this.ways.set(one, 'booth')
+      if (way === 'paper') seen.add('from paper to the booth')
+      assert.ok(this.#wasAtBooth(one))
+      for (const vote of this.#visit?.votes ?? [])
+        if (!this.isOver && this.use(one, vote.for, this.choice(), boothKey) === 'done' && vote.for !== one)
+          seen.add('proxy at the booth')
+      if (random.chance(0.7)) meeting.ask(one, { type: 'leavebooth' }, boothKey)
+    }
+    if (this.#isRunning && this.poll.mode !== 'secret' && this.#visit?.member?.id !== one)
+      assert.equal(
+        this.use(one, one, this.choice(), boothKey),
+        'notPermitted',
+        'the booth is not open for them',
+      )
+  }
+
+  get #visit() {
+    return this.meeting.told('booth', 'visit')
+  }
+
+  get #waiting(): number[] {
+    return this.meeting.told('admins', 'booth')?.waiting.map(({ id }) => id) ?? []
   }
 
   #cutOff(one: number, how: string, happen: () => void): void {
@@ -70,7 +113,12 @@ class AnyAssembly extends SeededAssembly {
     return this.#hall?.voters.map(({ member }) => member) ?? []
   }
 
-  #stateOf(by: number, member: number): string | undefined {
+  #stateOf(by: number, member: number, booth?: string): string | undefined {
+    if (booth && this.#visit?.toDraw.some((paper) => paper.as === by && paper.for === member)) return 'open'
+    if (booth)
+      return this.#visit?.member?.id === by
+        ? this.#visit.votes.find((vote) => vote.for === member)?.state
+        : undefined
     const told = this.meeting.told(by, 'votes')
     return told?.poll === this.poll.id ? told.votes.find((vote) => vote.for === member)?.state : undefined
   }
@@ -89,16 +137,27 @@ class AnyAssembly extends SeededAssembly {
         else assert.equal(state === 'hall', isOnPaper, `${id} has exactly one way to vote`)
         if (state === 'open' && way === 'paper') seen.add('online though checked in on paper')
       }
+      if (way === 'booth' && latecomersVote && !isOnPaper && !this.#used.has(id))
+        assert.ok(
+          this.#waiting.includes(id) || this.#wasAtBooth(id),
+          `the usher knows that ${id} has yet to vote`,
+        )
       if (way === 'paper' && latecomersVote)
         assert.ok(isOnPaper || thisVote === 'device' || isFew, `the usher knows that ${id} has no paper`)
     }
   }
 
-  override use(by: number, member: number, vote: unknown): string {
-    if (!this.#isRunning) return super.use(by, member, vote)
-    const isOffered = this.#stateOf(by, member) === 'open' && !this.#isLate && this.#now.phase !== 'urn'
+  #wasAtBooth(member: number): boolean {
+    const opened = `Question ${this.poll.number}: the booth was opened for ${attendeeOf(member).name} by`
+    return this.meeting.lines.some((line) => line.startsWith(opened))
+  }
+
+  override use(by: number, member: number, vote: unknown, booth?: string): string {
+    if (!this.#isRunning) return super.use(by, member, vote, booth)
+    const isOffered =
+      this.#stateOf(by, member, booth) === 'open' && !this.#isLate && this.#now.phase !== 'urn'
     const [isOnPaper, before] = [this.#onPaper.includes(member), this.#used.get(member)]
-    const answer = super.use(by, member, vote)
+    const answer = super.use(by, member, vote, booth)
     if (isOffered) assert.equal(answer, 'done', `${by} is offered the vote of ${member}`)
     if (answer !== 'done') return answer
     assert.ok(!isOnPaper && (before?.by ?? by) === by, `the vote of ${member} is used once`)
@@ -184,6 +243,8 @@ test('whatever happens, each vote counts at most once, who is there has one way 
   const expected = [
     ...['lost', 'link replaced', 'left out of an import', 'checked out by going', 'shares on paper'],
     ...['online though checked in on paper', 'confirmation: done', 'confirmation: moreOnPaper'],
+    ...['paper drawn by the booth', 'proxy at the booth', 'from paper to the booth'],
+    ...['booth: boothTaken', 'booth: noBoothVote', 'booth: onOwnDevice'],
     ...['secret with few on paper', 'secret with many on paper'],
   ]
   assert.deepEqual(

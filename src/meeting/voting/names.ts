@@ -11,7 +11,10 @@ export const invitedTo = ({ parts }: Assembly): [MemberId, { name: string }][] =
   parts.guests.invited.map(([id, name]) => [id, { name: withoutDirections(name) }])
 
 /** The name of a member or a guest; undefined if the meeting does not know them. */
-export function nameIn({ assembly, attendees, departed }: Meeting, id: MemberId): string | undefined {
+export function nameIn(
+  { assembly, attendees, departed }: Pick<Meeting, 'assembly' | 'attendees' | 'departed'>,
+  id: MemberId,
+): string | undefined {
   const known = assembly?.roll?.get(id) ?? attendees.get(id) ?? departed.get(id)
   return (known ?? (assembly && new Map(invitedTo(assembly)).get(id)))?.name
 }

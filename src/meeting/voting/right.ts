@@ -4,6 +4,7 @@ import type { MemberId } from '../model/member.ts'
 import type { Meeting } from '../model/view.ts'
 import type { Poll } from '../model/poll.ts'
 import { peopleIn, standingOf, type People } from './census.ts'
+import { nameIn } from './names.ts'
 import { isEntitled } from './roll.ts'
 import type { Elector } from '../model/question.ts'
 import type { Rejection } from '../../hub/rejection.ts'
@@ -113,6 +114,8 @@ export const electorFor = (member: MemberId, { voter }: Right): Elector => ({
 export function voteRefusal(view: Attendance, poll: Poll, by: MemberId, member: MemberId): Rejection | null {
   const { assembly, attendees, departed } = view
   const isOwn = by === member
+  const nameOf = (person: MemberId): string =>
+    (attendees.get(person) ?? departed.get(person))?.name ?? nameIn(view, person) ?? ''
   if (!assembly || poll.kind === 'plain') return isOwn ? null : refuse('notHeld')
   const { state, voter, by: caster } = rightTo(view, poll, member)
   const isOnline = state === 'cast' || (state === 'open' && voter === by)
@@ -121,14 +124,14 @@ export function voteRefusal(view: Attendance, poll: Poll, by: MemberId, member: 
   // Nobody but the member who cast a vote may change it.
   if (state === 'cast' && caster !== null && caster !== by) {
     const principal = assembly.roll?.get(member)?.name ?? ''
-    const name = caster === member ? principal : ((attendees.get(caster) ?? departed.get(caster))?.name ?? '')
+    const name = caster === member ? principal : nameOf(caster)
     const isConcerned = isOwn || assembly.mandates.get(member)?.holder === by
     return isConcerned ? refuse('castAlready', { principal, name }) : refuse('notHeld')
   }
   if (!isOwn) {
     if (voter !== by) return refuse(poll.barred.includes(by) ? 'mayNotVote' : 'notHeld')
     if (holdsAll(assembly.rules.mandates, votesUsedBy(poll, by).filter((one) => one !== member).length))
-      return refuse('tooManyProxies', { name: attendees.get(by)?.name ?? '' })
+      return refuse('tooManyProxies', { name: nameOf(by) })
   }
   return state === 'none' || state === 'due' ? refuse('mayNotVote') : null
 }

@@ -101,8 +101,8 @@ export class MeetingClient {
     this.#watchers.add(watcher)
   }
 
-  /** Sends a command now, or when the server is reachable again. */
-  give(command: Command): string {
+  /** Sends a command now, or when the server is reachable again. The booth says `as` whom it acts. */
+  give(command: Command & { as?: number }): string {
     const id = randomId()
     this.#update(states.command(this.state, id, command, steadyNow()))
     this.#sendDue()

@@ -21,6 +21,7 @@ const misunderstood: Record<CodeFor<'clients'>, true> = {
   rankedMajority: true,
   noUnranked: true,
   notSealed: true,
+  noBooth: true,
 }
 
 /** Why a command was refused, in the reader's words. A refusal that this page does not know is quoted. */

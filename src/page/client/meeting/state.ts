@@ -293,6 +293,8 @@ export function receive(state: State, frame: Frame, now: number, dayOf: DayOf): 
     case 'checkin':
     case 'papercount':
     case 'door':
+    case 'booth':
+    case 'visit':
     case 'details':
     case 'guest':
       return receiveOfAssembly(state, frame, now)

@@ -12,6 +12,7 @@ import type {
   QuestionTerms,
   Rules,
   SealData,
+  VisitData,
   VotesData,
 } from '../../../../meeting/assembly/data.ts'
 
@@ -60,7 +61,10 @@ export type Details = Extract<PartEvent, { type: 'details' }>['data']
 /** The last of each event about the hall. */
 export type Hall = {
   [
-    Frame in Extract<AssemblyFrame, { type: 'hall' | 'checkin' | 'papercount' | 'door' }> as Frame['type']
+    Frame in Extract<
+      AssemblyFrame,
+      { type: 'hall' | 'checkin' | 'papercount' | 'door' | 'booth' | 'visit' }
+    > as Frame['type']
   ]?: Frame['data']
 }
 
@@ -117,6 +121,9 @@ export type AssemblyCommand =
   | ({ type: 'papercount'; poll: number } & Count)
   | { type: 'confirmcount'; poll: number; version: number }
   | { type: 'adopt' | 'object'; poll: number }
+  | { type: 'setbooth'; key: string }
+  | { type: 'openbooth' | 'closebooth'; user: number }
+  | { type: 'leavebooth' }
   | FloorCommand
 
 /** A search result: the number of matches, and the first few by name. */
@@ -131,6 +138,7 @@ export type AssemblyFrame =
   | { type: 'floor'; data: FloorData }
   | { type: 'members'; data: Found }
   | { type: 'door'; data: DoorData }
+  | { type: 'visit'; data: VisitData }
   | { type: 'missing'; data: Missing | null }
   | { type: 'seal'; data: Seal }
   | PartEvent

@@ -43,6 +43,8 @@ export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: numbe
     case 'checkin':
     case 'papercount':
     case 'door':
+    case 'booth':
+    case 'visit':
       return state.joining
         ? {
             ...state,

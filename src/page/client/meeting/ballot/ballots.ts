@@ -40,7 +40,7 @@ export class OwnBallots implements Ballots {
   readonly #checker: Checker
   readonly #options: Options
   readonly #name: string
-  #kept: Record<string, Kept>
+  #kept: Record<string, Kept | undefined>
   /** The members whose papers are being prepared and are not requested yet. */
   readonly #drawing = new Set<number>()
   readonly #timers = new Map<number, ReturnType<typeof setTimeout>>()
@@ -57,8 +57,8 @@ export class OwnBallots implements Ballots {
       ...options.vote,
       member: options.member,
     } satisfies KeptVote)
-    this.#kept = options.vault.read<Record<string, Kept>>(this.#name, {})
-    for (const [member, { step }] of Object.entries(this.#kept)) {
+    const kept = (this.#kept = options.vault.read<Record<string, Kept>>(this.#name, {}))
+    for (const [member, { step }] of Object.entries(kept)) {
       if (step === 'asked') this.#ask(Number(member))
       if (step === 'sealed') this.#send(Number(member))
     }
@@ -188,7 +188,12 @@ export class OwnBallots implements Ballots {
     )
   }
 
-  #keep(member: number, kept: Kept): void {
+  /** Deletes all that is known of a vote. */
+  forget(member: number): void {
+    this.#keep(member, undefined)
+  }
+
+  #keep(member: number, kept: Kept | undefined): void {
     this.#kept = { ...this.#kept, [member]: kept }
     this.#options.vault.write(this.#name, this.#kept)
     this.#options.changed()

@@ -2,7 +2,9 @@ import type { JSX } from 'preact'
 import { useEffect, useId, useRef, useState } from 'preact/hooks'
 import type { DoorData, Way } from '../../../../meeting/hall/data.ts'
 import { useTools } from '../hooks.ts'
+import { useGive } from '../member/send.ts'
 import { isChair, type State } from '../state.ts'
+import { BoothQueue, BoothSetUp, isForBooth } from './booth.tsx'
 import { Camera, canScan } from './camera.tsx'
 import { t } from './texts.ts'
 
@@ -14,13 +16,14 @@ const askAfterMs = 200
 /** Finds a member by name or by their card, and checks them in or out. */
 export function Door({ state }: { state: State }): JSX.Element {
   const { client } = useTools()
+  const give = useGive(state)
   const id = useId()
   const field = useRef<HTMLInputElement>(null)
   const [typed, type] = useState('')
   /** The key of the card that was read last; '' for a code that is no card. */
   const [card, setCard] = useState<string | null>(null)
   const [isScanning, scan] = useState(false)
-  const { hall: sums, door } = state.hall
+  const { hall: sums, door, booth } = state.hall
   const isConnected = state.phase.type === 'in'
   // A hand scanner types the link, which is no name to look for.
   const search = /^http|\//i.test(typed) ? null : typed.trim()
@@ -48,6 +51,8 @@ export function Door({ state }: { state: State }): JSX.Element {
           {t('door.sums', { n: sums?.checkedIn ?? 0, paper: sums?.onPaper ?? 0 })}
         </span>
       </p>
+      <BoothSetUp state={state} />
+      <BoothQueue state={state} />
       <div class="hall-find">
         <input
           ref={field}
@@ -78,6 +83,12 @@ export function Door({ state }: { state: State }): JSX.Element {
             key={one.id}
             one={one}
             mayRecord={isChair(state)}
+            hasBooth={booth !== undefined}
+            onBooth={
+              isForBooth(state) && !booth?.at && (search || card)
+                ? give({ type: 'openbooth', user: one.id })
+                : null
+            }
             onMark={isConnected ? (way, fewAgree) => mark(one.id, way, fewAgree) : null}
           />
         ))}
@@ -94,12 +105,17 @@ type FoundProps = {
   one: DoorData['people'][number]
   /** Whether the user may record that somebody agrees to be one of few on paper. */
   mayRecord: boolean
+  hasBooth: boolean
+  /** Opens the booth for somebody who was looked for, if it is free and a vote is running. */
+  onBooth: (() => void) | null
   onMark: ((way: Way | null, fewAgree?: true) => void) | null
 }
 
 function Found({
   one: { name, way, isOnline, thisVote, isFew },
   mayRecord,
+  hasBooth,
+  onBooth,
   onMark,
 }: FoundProps): JSX.Element {
   const [isPaperWanted, wantPaper] = useState(false)
@@ -114,7 +130,7 @@ function Found({
         {isOnline && <span class="badge plain">{t('door.online')}</span>}
       </p>
       <div class="hall-choices" role="group" aria-label={name}>
-        {(['device', 'paper', null] as const).map((next) => (
+        {(['device', ...(hasBooth ? (['booth'] as const) : []), 'paper', null] as const).map((next) => (
           <button
             key={next}
             type="button"
@@ -125,6 +141,11 @@ function Found({
             {t(`door.${next ?? 'gone'}`)}
           </button>
         ))}
+        {onBooth && (
+          <button type="button" class="main" onClick={onBooth}>
+            {t('booth.open')}
+          </button>
+        )}
       </div>
       {thisVote && <p class="alarm">{t('door.thisVote', { way: thisVote })}</p>}
       {isFew && (isPaperWanted || way === 'paper') && (

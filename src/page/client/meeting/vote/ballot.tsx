@@ -41,7 +41,7 @@ function linesFor({ answers, question, majority }: Poll): number {
   return question.length > 120 ? 2 : 3
 }
 
-function Question({ state, poll }: BallotProps): JSX.Element {
+export function Question({ state, poll }: BallotProps): JSX.Element {
   const [isExplained, explain] = useState(false)
   const { mode = 'named', phase = 'urn' } = poll
   const item = state.agenda.find(({ id }) => id === poll.item)

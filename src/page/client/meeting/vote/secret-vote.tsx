@@ -16,7 +16,7 @@ import { useTellerNotes } from './tellers.tsx'
 import { t } from './texts.ts'
 
 /** One of the user's votes, with what this browser has of its paper. */
-type Held = Vote & { isOwn: boolean; paper: Paper }
+export type Held = Vote & { isOwn: boolean; paper: Paper }
 
 /** Asks for the paper of each open vote. A vote comes back to a holder when its member leaves, and is asked for again. */
 function useDrawing(state: State, poll: Poll, ballots: Ballots | null): void {
@@ -160,7 +160,7 @@ function Trouble({ vote, poll, isAlone }: { vote: Held; poll: Poll; isAlone: boo
 }
 
 /** A ballot's code shows how it was marked, so it is hidden until it is asked for. */
-function Codes({ votes }: { votes: readonly Held[] }): JSX.Element {
+export function Codes({ votes }: { votes: readonly Held[] }): JSX.Element {
   const [isShown, show] = useState(false)
   return (
     <>

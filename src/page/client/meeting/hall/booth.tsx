@@ -1,0 +1,84 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { codeFrom, codeText } from '../../../../edge/typed-code.ts'
+import { codeLength, keyOf } from '../../booth/code.ts'
+import { useGive, useSend } from '../member/send.ts'
+import type { State } from '../state.ts'
+import { Link, MainButton } from '../vote/step.tsx'
+import { t } from './texts.ts'
+
+/** Whether the running vote is one that is cast at the booth. */
+export const isForBooth = ({ poll, hall }: State): boolean =>
+  hall.booth !== undefined && poll?.kind !== undefined && !poll.manner
+
+/** Who is at the booth, and who has yet to come. */
+export function BoothQueue({ state }: { state: State }): JSX.Element | null {
+  const give = useGive(state)
+  const { at = null, waiting = [] } = state.hall.booth ?? {}
+  if (!isForBooth(state) || (!at && waiting.length === 0)) return null
+  return (
+    <ul class="hall-rows hall-booth" aria-label={t('booth.title')}>
+      {at && (
+        <li class="spread">
+          <b dir="auto">{t('booth.at', at)}</b>
+          <MainButton
+            look="quiet"
+            label={t('booth.close')}
+            onPress={give({ type: 'closebooth', user: at.id })}
+          />
+        </li>
+      )}
+      {waiting.map((one) => (
+        <li key={one.id} class="spread">
+          <bdi>{one.name}</bdi>
+          <MainButton
+            look="slim"
+            label={t('booth.open')}
+            onPress={at ? null : give({ type: 'openbooth', user: one.id })}
+          />
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+/** Makes the code that turns a device into the booth. The server keeps only its hash, so it is shown just once. */
+export function BoothSetUp({ state }: { state: State }): JSX.Element {
+  const [code, setCode] = useState('')
+  const [step, go] = useState<'closed' | 'asking' | 'shown'>('closed')
+  const send = useSend(state, () => go('shown'))
+  const make = (): void => {
+    const next = codeFrom(crypto.getRandomValues(new Uint8Array(codeLength)))
+    setCode(next)
+    send?.({ type: 'setbooth', key: keyOf(next) })
+  }
+  const isSetUp = state.hall.booth !== undefined
+  if (step === 'closed')
+    return (
+      <p class="step-links">
+        <Link onPress={() => go('asking')}>{t(isSetUp ? 'booth.anew' : 'booth.setUp')}</Link>
+      </p>
+    )
+  return (
+    <div class="hall-set-up" role="group" aria-label={t('booth.title')}>
+      {step === 'asking' ? (
+        <p>{t(isSetUp ? 'booth.aboutAnew' : 'booth.about')}</p>
+      ) : (
+        <>
+          <p>{t('booth.address')}</p>
+          <code>{`${location.origin}${location.pathname.replace(/[^/]+\/*$/, '')}booth`}</code>
+          <p>{t('booth.code')}</p>
+          <code>{codeText(code)}</code>
+        </>
+      )}
+      <p class="row">
+        {step === 'asking' && <MainButton look="slim" label={t('booth.make')} onPress={send && make} />}
+        <MainButton
+          look="quiet"
+          label={t(step === 'asking' ? 'count.cancel' : 'booth.hide')}
+          onPress={() => go('closed')}
+        />
+      </p>
+    </div>
+  )
+}

@@ -331,7 +331,9 @@ function checkWords({ facts, lines }, covered) {
   const said = system.map(({ text }) => plain(text))
   const firstFingerprint = system.findIndex(isFingerprint)
   need(
-    !facts.opening || followsRules(facts.rules, facts.opening, null, false),
+    !facts.opening ||
+      (followsRules(facts.rules, facts.opening, null, false) &&
+        [undefined, facts.opening.entitled + (facts.voteless ?? 0)].includes(facts.opening.members)),
     'the quorum at the opening is not that of the rules',
   )
   let next = 0
@@ -389,7 +391,7 @@ function headsNeeded({ quorum, call }, entitled) {
 /** Whether a census says what the rules, and a question's majority, make of its numbers. `holds`: an earlier quorum counts. */
 function followsRules(rules, census, majority, holds) {
   const { quorum, call } = rules
-  const [here, usual] = [headsIn(census), headsNeeded(rules, census.entitled)]
+  const [here, usual] = [headsIn(census), headsNeeded(rules, census.members ?? census.entitled)]
   let hasShares = true
   if (quorum?.by === 'shares' && quorum.need && call === 1) {
     const [part, whole] = quorum.need.map(BigInt)
@@ -398,11 +400,12 @@ function followsRules(rules, census, majority, holds) {
   }
   const own = call === 2 ? majority?.quorumAtSecondCall : majority?.quorum
   const stricter = Array.isArray(own)
-    ? neededOf(census.entitled, { need: own, atLeast: true })
+    ? neededOf(census.members ?? census.entitled, { need: own, atLeast: true })
     : (own?.persons ?? 0)
   const hasQuorum = holds || (here >= usual && hasShares)
   return (
     census.call === call &&
+    (rules.quorumBase === 'members' ? census.members >= census.entitled : census.members === undefined) &&
     Boolean(census.presentAlone) === (quorum?.represented === false) &&
     census.quorate === (hasQuorum && here >= stricter) &&
     census.needed === (hasQuorum && here < stricter ? stricter : Math.max(stricter, usual))
@@ -433,7 +436,7 @@ function checkQuestion(facts, poll, said, end) {
     need(told === undefined || told === String(own[name]), noQuorum)
   // A question that needs more than the meeting says "no quorum" although the meeting has one.
   const hadQuorum = (told) => {
-    const usual = told && headsNeeded(facts.rules, Number(told.entitled))
+    const usual = told && headsNeeded(facts.rules, facts.opening?.members ?? Number(told.entitled))
     return told && (told.quorate === 'true' || (Number(told.here) >= usual && Number(told.needed) > usual))
   }
   const mayHold = facts.rules.quorum?.at === 'opening' && said.slice(0, start).map(censusIn).some(hadQuorum)
@@ -441,6 +444,10 @@ function checkQuestion(facts, poll, said, end) {
     [false, mayHold].some((holds) => followsRules(facts.rules, census, majority, holds)),
     noQuorum,
   )
+  if (census.members !== undefined) {
+    const added = census.members - facts.opening?.members
+    need(added >= 0 && added <= facts.rollChanges.filter(({ isEntitled }) => isEntitled).length, noQuorum)
+  }
   if (electors && standing) {
     const unheld = facts.mandates.filter(({ holder }) => barred.includes(holder))
     const most = electors.length + barred.length + unheld.length

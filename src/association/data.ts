@@ -10,6 +10,8 @@ export type Overview = Readonly<{
   /** The name is empty until the first organiser has given theirs. */
   organiser: Readonly<{ id: number; name: string }>
   members: number
+  /** How many of them have not left, and so are invited. */
+  invited: number
   /** How many of them may vote today. */
   entitled: number
   firstMeeting: number | null
@@ -83,3 +85,5 @@ export type LogEntry = Readonly<{
 export type Touched = Readonly<{ meeting: string; suspended: number; replaced: number; chairs: string[] }>
 
 export const maxPaperMegabytes = 20
+
+export const maxBoard = 100

@@ -3,12 +3,13 @@ import { findColumns, holdMeetingWrites } from '../db/meeting-tables.ts'
 import { forgetInLog } from './link-log.ts'
 import { lockMeeting, open, pending } from './meetings.ts'
 import { Refusal } from './refusal.ts'
-import { lockRoll } from './roll.ts'
+import { isMemberOn, lockRoll } from './roll.ts'
 import { isOwn, today } from './settings.ts'
 
 /** What these say about a member is no part of a meeting's record, so it goes even if the meeting was held. */
 export const personalTables = [
   'plenum.member',
+  'plenum.board',
   'plenum.invitation',
   'plenum.delivery',
   'plenum.invited_guest',
@@ -59,13 +60,13 @@ async function eraseFromSiteTables(tx: ISql, id: number): Promise<number> {
 /** Erases a member who has left. What meetings that were held say about them stays, with their name. */
 export async function eraseMember(tx: ISql, id: number): Promise<void> {
   await lockRoll(tx)
-  const [member] = await tx<{ isEntitled: boolean | null; isInMeeting: boolean }[]>`
-    select paiduntil >= ${today(tx)} "isEntitled",
+  const [member] = await tx<{ isMember: boolean; isInMeeting: boolean }[]>`
+    select ${isMemberOn(tx, today(tx))} "isMember",
       exists (select from membership_membermeetingkey k join membership_meeting m on m.id = k.meeting_id
         where k.member_id = ${id} and m.state = ${open}) "isInMeeting"
     from membership_member join plenum.member on member_id = user_id where user_id = ${id}`
   if (!member) throw new Refusal(404, 'noMember', 'there is no such member')
-  if (member.isEntitled) throw new Refusal(409, 'stillMember', 'only a member who has left can be erased')
+  if (member.isMember) throw new Refusal(409, 'stillMember', 'only a member who has left can be erased')
   if (member.isInMeeting) throw new Refusal(409, 'inMeeting', 'they are invited to a meeting that is open')
   await eraseFromComing(tx, id)
 }

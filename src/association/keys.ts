@@ -54,8 +54,8 @@ async function provide(tx: ISql, meeting: number, members: readonly number[]): P
 export type KeyChanges = Readonly<Record<'suspended' | 'replaced' | 'added', number[]>>
 
 /**
- * Gives a key to everybody who is entitled, and replaces links that went to an address which is no longer the member's.
- * Who is not entitled has theirs suspended, unless the meeting is open, which has fixed its voting list.
+ * Gives a key to every member who is invited, and replaces links that went to an address which is no longer the member's.
+ * Who is not invited has theirs suspended, unless the meeting is open, which has fixed its voting list.
  */
 export async function settleKeys(tx: ISql, meeting: number, isOpen: boolean): Promise<KeyChanges> {
   const suspended = isOpen
@@ -63,14 +63,14 @@ export async function settleKeys(tx: ISql, meeting: number, isOpen: boolean): Pr
     : idsOf(
         await tx<{ id: number }[]>`
           select member_id::int id from membership_membermeetingkey where meeting_id = ${meeting}
-          except select member_id::int from plenum.entitled(${meeting}::bigint)
+          except select member_id::int from plenum.invited(${meeting}::bigint)
           except select member_id from plenum.invited_guest where meeting_id = ${meeting}
           order by id`,
       )
   await suspend(tx, meeting, suspended)
   const added = idsOf(
     await tx<{ id: number }[]>`
-      select member_id::int id from plenum.entitled(${meeting}::bigint)
+      select member_id::int id from plenum.invited(${meeting}::bigint)
       except select member_id from membership_membermeetingkey where meeting_id = ${meeting}
       order by id`,
   )

@@ -110,7 +110,7 @@ async function storeChairs(tx: ISql, id: number, chairs: number[], organiser: Ac
     throw new Refusal(
       409,
       'chairWithoutVote',
-      'a chair has to be a member who may vote in the meeting, or one of its guests',
+      'a chair has to be a member who is invited to the meeting, or one of its guests',
       without,
     )
   const gone = await tx<{ member: number }[]>`

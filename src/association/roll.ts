@@ -1,4 +1,4 @@
-import type { ISql } from 'postgres'
+import type { ISql, PendingQuery, Row } from 'postgres'
 import { settleKeys } from './keys.ts'
 import { type Actor, logMembers } from './link-log.ts'
 import type { SomeParticulars } from './list/types.ts'
@@ -14,6 +14,8 @@ export type NewMember = Readonly<{
   number?: string | null
   email?: string | null
   entitled?: boolean
+  /** Is invited, though not `entitled`. */
+  isVoteless?: boolean | undefined
   /** As YYYY-MM-DD. */
   leftOn?: string | null
   /** A decimal, with a point. */
@@ -27,19 +29,23 @@ export async function addMembers(tx: ISql, members: readonly NewMember[]): Promi
     with given as materialized (
       select nextval(pg_get_serial_sequence('auth_user', 'id'))::int id, name, number, email,
         coalesce(entitled, true) entitled, "leftOn" left_on, coalesce(weight, 1) weight,
-        born, street, postcode, town, country
+        born, street, postcode, town, country, coalesce("isVoteless" and not entitled, false) is_voteless
       from json_to_recordset(${JSON.stringify(members)}::text::json)
         as m (name text, number text, email text, entitled boolean, "leftOn" date, weight numeric,
-          born date, street text, postcode text, town text, country text)),
+          born date, street text, postcode text, town text, country text, "isVoteless" boolean)),
     users as (insert into auth_user (id, username) select id, id::text from given),
     people as (
       insert into membership_member (user_id, fullname, country_id, paiduntil)
       select id, name, ${noCountry}, ${paidUntil(tx)} from given)
-    insert into plenum.member (member_id, number, email, entitled, left_on, weight, born_on, street, postcode, town, country)
-    select id, number, email, entitled, left_on, weight, born, street, postcode, town, country from given
+    insert into plenum.member (member_id, number, email, entitled, left_on, weight, born_on, street, postcode, town, country, is_voteless)
+    select id, number, email, entitled, left_on, weight, born, street, postcode, town, country, is_voteless from given
     returning member_id id`
   return added.map(({ id }) => id).sort((one, other) => one - other)
 }
+
+/** SQL for whether a row of `plenum.member` has not left by this day. `plenum.invited` asks the same. */
+export const isMemberOn = (sql: ISql, day: PendingQuery<Row[]>): PendingQuery<Row[]> =>
+  sql`((entitled or (is_voteless and not is_unlisted)) and coalesce(left_on >= ${day}, true))`
 
 /** The meeting door counts a member who is paid up on the day of the meeting. */
 const paidUntil = (sql: ISql) => sql`case when entitled then coalesce(left_on, date '9999-12-31') end`

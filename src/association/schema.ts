@@ -136,6 +136,36 @@ const particulars = `
   -- street: with the house number. town: the place of residence.
   alter table plenum.member add born_on date, add street text, add postcode text, add town text, add country text`
 
+const voteless = `
+  -- Has no vote, and is a member all the same. Without this mark, who has no vote is taken to have left.
+  alter table plenum.member add is_voteless boolean not null default false;
+  -- Had no vote at the opening. Such a row begins as struck.
+  alter table plenum.roll add is_voteless boolean not null default false;
+  create table plenum.board (member_id integer primary key);
+  -- The members who are invited to a meeting, with a vote or without. On a site's database these are the entitled.
+  create function plenum.invited(meeting bigint) returns table (member_id bigint, name text, is_voteless boolean)
+  language plpgsql stable as $$
+  declare
+    day date := plenum.meeting_day(meeting);
+    latest_birth date := day - make_interval(years => (
+      select (y.rules ->> 'votingAge')::int from plenum.assembly y where y.meeting_id = meeting));
+    chosen integer[];
+  begin
+    if latest_birth is null then
+      return query select e.member_id, e.name, false from plenum.entitled(meeting) e;
+    else
+      return query select e.member_id, e.name, coalesce(l.born_on > latest_birth, false)
+        from plenum.entitled(meeting) e left join plenum.member l on l.member_id = e.member_id;
+    end if;
+    if not (select m.allmembers from membership_meeting m where m.id = meeting) then
+      chosen := array(select c.member_id from membership_meeting_members c where c.meeting_id = meeting);
+    end if;
+    return query select p.user_id::bigint, p.fullname::text, true
+      from plenum.member l join membership_member p on p.user_id = l.member_id
+      where l.is_voteless and not l.entitled and not l.is_unlisted and coalesce(l.left_on >= day, true)
+        and (chosen is null or l.member_id in (select unnest(chosen)));
+  end $$`
+
 /** What the site's tables lack. */
 export const associationSchema: DoorSchema = {
   migrations: {
@@ -149,6 +179,7 @@ export const associationSchema: DoorSchema = {
     40: unlisted,
     43: particulars,
     44: conveningTables,
+    47: voteless,
   },
   belongs: isOwn,
   async finished(sql) {

@@ -3,6 +3,7 @@ import { printable } from '../edge/printable.ts'
 import type { Touched } from './data.ts'
 import { wentElsewhere } from './keys.ts'
 import { type Actor, logMembers } from './link-log.ts'
+import { isInvited } from './members/match.ts'
 
 // What changing members does to the meetings that are not finished.
 
@@ -12,20 +13,27 @@ type Changed = Readonly<{
   name: string
   email: string | null
   entitled: boolean
+  isVoteless?: boolean | undefined
+  isUnlisted?: boolean
   left: string | null
   weight: string
 }>
 
 /** Foresees what `giveKeys` will do to links that have gone out, and to chairs. */
 export async function touchedBy(sql: ISql, changed: readonly Changed[]): Promise<Touched[]> {
-  const given = changed.map(({ id, email, entitled, left }) => ({ id, email, entitled, left }))
+  const given = changed.map((one) => ({
+    id: one.id,
+    email: one.email,
+    invited: isInvited(one),
+    left: one.left,
+  }))
   const all = await sql<Touched[]>`
     with coming as materialized (
       select id, name, state, plenum.meeting_day(id) as day from membership_meeting where state < 2),
     held as materialized (
-      select m.id, m.name, g.id member, m.state = 0 and not (g.entitled and coalesce(g."left" >= m.day, true)) is_lost,
+      select m.id, m.name, g.id member, m.state = 0 and not (g.invited and coalesce(g."left" >= m.day, true)) is_lost,
         num_nonnulls(i.sent_at, i.printed_at, i.exported_at, i.used_at) > 0 is_out, ${wentElsewhere(sql, sql`g.email`)} is_misdirected
-      from json_to_recordset(${JSON.stringify(given)}::text::json) as g (id int, email text, entitled boolean, "left" date)
+      from json_to_recordset(${JSON.stringify(given)}::text::json) as g (id int, email text, invited boolean, "left" date)
         join membership_membermeetingkey k on k.member_id = g.id join coming m on m.id = k.meeting_id
         left join plenum.invitation i on i.key_id = k.id)
     select h.name meeting, count(*) filter (where is_lost and is_out)::int suspended,
@@ -43,7 +51,7 @@ export const touchedLines = (touched: readonly Touched[]): string[] =>
     [
       ...chairs.map((name) => `${printable(name)} can no longer chair it`),
       ...(suspended > 0
-        ? [`sent links that stop working, until the member may vote again: ${suspended}`]
+        ? [`sent links that stop working, until the member is invited again: ${suspended}`]
         : []),
       ...(replaced > 0 ? [`links that went to a former address, and are replaced: ${replaced}`] : []),
     ].map((line) => `meeting ${printable(meeting)}: ${line}`),

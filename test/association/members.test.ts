@@ -215,7 +215,15 @@ suite('the list of members', async () => {
       assert.equal((await club.call('PUT', `/members/${id}`, { ...anna, number: '2', ...wrong })).status, 400)
     await club.ok('PUT', `/members/${id}`, { ...anna, name: '100% Bo', number: '2', weight: '2.5' })
     const { members, found, hasWeights } = await club.ok('GET', '/members?search=%25')
-    const unknown = { born: null, street: null, postcode: null, town: null, country: null }
+    const unknown = {
+      born: null,
+      street: null,
+      postcode: null,
+      town: null,
+      country: null,
+      isVoteless: false,
+      isUnlisted: false,
+    }
     assert.deepEqual(
       [members, found, hasWeights],
       [[{ ...anna, ...unknown, id, name: '100% Bo', number: '2', weight: '2.5' }], 1, true],

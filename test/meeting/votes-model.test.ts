@@ -27,6 +27,8 @@ const latecomers = [5, 6, 7, 8]
 
 /** They have no device, and agree to be few on paper in the secret votes. */
 const onPaper = [9, 10]
+/** They are members without a vote: one by their status, one by their age. They attend all the time. */
+const voteless = [11, 12]
 /** Each member's weight, as a fraction. */
 const weights = [
   [1n, 10n],
@@ -95,7 +97,7 @@ class Assembly {
       weight: Number(a) / Number(b),
     }))
     for (const command of [
-      { type: 'rules', rules: secretRules },
+      { type: 'rules', rules: { ...secretRules, quorumBase: 'members', votingAge: 16 } },
       { type: 'weights', weights: given },
       { type: 'open' },
     ])
@@ -109,7 +111,7 @@ class Assembly {
   }
 
   async #decide(mode: Mode): Promise<void> {
-    for (const one of regulars) await this.#come(one)
+    for (const one of [...regulars, ...voteless]) await this.#come(one)
     for (const _ of latecomers) await this.#changeProxy()
     for (const one of onPaper)
       await this.#chair({ type: 'checkin', user: this.#meeting.user(one), way: 'paper' })
@@ -125,6 +127,12 @@ class Assembly {
     })
     const told = await secretPollOf(this.#page(0), question)
     const checker = mode === 'secret' ? await checkerOf(this.#meeting.id, told) : null
+    assert.deepEqual(
+      [told.census?.entitled, told.census?.members],
+      [weights.length, weights.length + voteless.length],
+    )
+    for (const one of voteless)
+      assert.notEqual(await ask(this.#page(one), { type: 'vote', question, vote: 0 }), 'done')
     this.#poll = { id: told.id, question, checker, isUrnOpen: false, isOver: false }
     this.#electors = new Set()
     this.#used = new Map()
@@ -253,7 +261,7 @@ class Assembly {
   #listed(one: number, state: string): number[] {
     const told = this.#page(one).frames.findLast((frame) => frame.type === 'votes')?.data
     const votes = told?.poll === this.#poll.id ? told.votes : []
-    return everybody.filter((member) =>
+    return [...everybody, ...voteless].filter((member) =>
       votes.some((vote) => vote.for === this.#meeting.user(member) && vote.state === state),
     )
   }
@@ -410,8 +418,13 @@ test('whatever accidents happen, each member is offered their votes, and each vo
   const target = { socketUrl: (path: string) => server.now.socketUrl(path) }
   const seen = new Map<string, number>()
   for (const seed of seeds) {
-    const meeting = await createMeetingFixture(fixture.db.sql, target, weights.length)
-    await enroll(fixture.db.sql, meeting, [...everybody, ...onPaper])
+    const meeting = await createMeetingFixture(fixture.db.sql, target, weights.length + voteless.length)
+    await enroll(fixture.db.sql, meeting, [...everybody, ...onPaper, ...voteless])
+    const [passive, child] = voteless.map((one) => meeting.user(one))
+    await fixture.db.sql`update membership_member set paiduntil = null where user_id = ${passive}`
+    await fixture.db.sql`
+      insert into plenum.member (member_id, entitled, is_voteless, born_on)
+      values (${passive}, false, true, null), (${child}, true, false, current_date)`
     await new Assembly(fixture, server, meeting, new Random(seed), seen).play().catch((cause: unknown) => {
       throw new Error(`the assembly of seed ${seed} went wrong`, { cause })
     })

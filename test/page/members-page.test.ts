@@ -5,6 +5,7 @@ import type { Page } from 'playwright-core'
 import { openAssociation } from '../support/association.ts'
 import { assertAccessible, launchChromium, noChromium, picture } from '../support/browser.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
+import { scrollAndPress } from '../support/preparing.ts'
 import { currentRuntime } from '../support/server.ts'
 import { rowsOf, workbookOf } from '../support/workbook.ts'
 
@@ -104,6 +105,34 @@ suite("the organiser's list of members", { skip }, async () => {
       await page.getByText('2 members, of whom 2 may vote.').waitFor()
       const stored = await club.db.sql`select weight::int from plenum.member order by member_id`.values()
       assert.deepEqual(stored.flat(), [400, 250])
+    })
+
+  for (const viewport of [smallPhone, laptop])
+    test(`an unknown status is decided in sight, and the board is named, at ${viewport.width} pixels`, async (t) => {
+      await club.db.sql`truncate auth_user, plenum.member, plenum.board cascade`
+      const page = await club.visit(t, browser, 'members', { viewport })
+      const list =
+        'Name;Status;Geburtsdatum;Ort\nAnna Berg;aktiv;3.2.1980;Ulm\nBo Berg;Jugend;1.5.2015;Ulm\nCy Dahl;ausgetreten;;'
+      await choose(page, 'club.csv', Buffer.from(list))
+      const voteless = page.getByRole('radio', { name: 'Member without a vote' })
+      await assertInSight(button(page, '1 question is open', { disabled: true }), voteless)
+      await picture(page, `members-status-${viewport.width}`)
+      await assertAccessible(page, 'the statuses')
+      await press(voteless)
+      await page.getByText('Bo Berg · Cy Dahl').waitFor()
+      await press(button(page, 'Import 2 members'))
+      await page.getByText('2 members, of whom 1 may vote. 1 other has left').waitFor()
+      await press(page.getByRole('link', { name: 'Board' }))
+      await press(page.getByRole('checkbox', { name: 'Anna Berg' }))
+      await picture(page, `members-board-${viewport.width}`)
+      await press(button(page, 'Save'))
+      await scrollAndPress(button(page, 'Bo Berg'))
+      assert.deepEqual(
+        [await voteless.isChecked(), await page.getByLabel('Date of birth').inputValue()],
+        [true, '2015-05-01'],
+      )
+      await picture(page, `members-particulars-${viewport.width}`)
+      assert.equal((await club.ok('GET', '/board'))[0].name, 'Anna Berg')
     })
 
   test('a workbook is read in the browser, where the guess of a column can be corrected', async (t) => {

@@ -4,6 +4,7 @@ import type { Overview } from '../data.ts'
 import { filledLine, Zone } from '../fields.ts'
 import { isMailsOnly } from '../invitations/mails-only.ts'
 import { firstOrganiser, nameFirstOrganiser } from '../organisers.ts'
+import { isMemberOn } from '../roll.ts'
 import { baseUrl, readSettings, storeSettings, today } from '../settings.ts'
 import { type Api, type ApiDeps, newApi, readJson } from './api.ts'
 
@@ -18,8 +19,11 @@ const SettingsFields = v.object({
 export function associationRoutes({ sql, transaction, config, certificateEnding }: ApiDeps): Api {
   const api = newApi()
   api.get('/association', async (c) => {
-    const [counts] = await sql<Pick<Overview, 'members' | 'entitled' | 'firstMeeting' | 'hasInvited'>[]>`
+    const [counts] = await sql<
+      Pick<Overview, 'members' | 'invited' | 'entitled' | 'firstMeeting' | 'hasInvited'>[]
+    >`
       select count(*)::int members, (count(*) filter (where paiduntil >= ${today(sql)}))::int entitled,
+        (count(*) filter (where ${isMemberOn(sql, today(sql))}))::int invited,
         (select min(id) from membership_meeting) "firstMeeting",
         exists (select from membership_meeting where state > 0)
           or exists (select from plenum.link_log where action in ('exported', 'printed', 'mailed')) "hasInvited"

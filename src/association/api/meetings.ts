@@ -11,6 +11,7 @@ import {
   readMeeting,
 } from '../meetings.ts'
 import { givePass } from '../organisers.ts'
+import { isMemberOn } from '../roll.ts'
 import { baseUrl, today } from '../settings.ts'
 import { type Api, type ApiDeps, check, idOf, newApi, readJson } from './api.ts'
 
@@ -29,7 +30,7 @@ export function meetingRoutes({ sql, transaction, config }: ApiDeps): Api {
     c.json(
       await sql<Person[]>`
         select user_id id, fullname as name, number from membership_member join plenum.member on member_id = user_id
-        where paiduntil >= ${today(sql)} order by fullname, user_id`,
+        where ${isMemberOn(sql, today(sql))} order by fullname, user_id`,
     ),
   )
   api.get('/meetings', async (c) => c.json(await listMeetings(sql)))

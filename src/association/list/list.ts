@@ -46,14 +46,14 @@ export function readList(sheet: Sheet, layout: Layout, choices: Choices, today: 
   if (entries.length === 0) throw new ListError('emptyList')
   if (entries.length > limits.members) throw new ListError('tooMany', { most: limits.members })
   if (!sheet.isOwn) for (const entry of entries) checkCells(entry, sheet, layout, note)
-  const { standingOf, statuses } = standingsOf(entries, choices, { today, note, sheet })
+  const { standingOf, statuses } = standingsOf(entries, choices, { today, note, sheet, layout })
   const standings = entries.map((entry) => standingOf(entry, captions.get(entry)))
   const shares = columns.includes('weight')
     ? sharesOf(entries, choices, (at) => standings[at]?.entitled === true)
     : null
   const particularsAt = particularsOf(entries, choices, { today, note, sheet, layout })
   const listed = entries.map((entry, at): Listed => {
-    const { entitled = true, left, isPresumed } = standings[at] ?? {}
+    const { entitled = true, left, isPresumed, isVoteless } = standings[at] ?? {}
     if (!entitled) note('withoutVote', entry.row)
     const { name, number, email } = personOf(entry, sheet, note)
     return {
@@ -65,6 +65,7 @@ export function readList(sheet: Sheet, layout: Layout, choices: Choices, today: 
       entitled,
       left,
       isPresumed,
+      ...(isVoteless && { isVoteless }),
       ...particularsAt(entry),
     }
   })
@@ -183,7 +184,8 @@ function onePerNumber(listed: readonly Listed[], note: Note): Listed[] {
       throw new ListError('numberTwice', { first: earlier.row, second: row, number: number ?? '' })
     else {
       note('joined', row)
-      if (member.entitled) members[place] = { ...member, row: earlier.row }
+      if (member.entitled || (member.isVoteless && !earlier.entitled))
+        members[place] = { ...member, row: earlier.row }
     }
   }
   return members

@@ -57,7 +57,7 @@ export function sheetOfText(whole: string): Sheet {
   const text = withoutColours(whole.slice(hint.length)).replace(/\r\n?/g, '\n')
   // A spreadsheet that has saved the file again has dropped the quotes.
   const isOwn =
-    /^number,name,email,(?:entitled,left(?:,weight)?(?:,born,street,postcode,town,country)?|link)\n"/.test(
+    /^number,name,email,(?:entitled,left(?:,weight)?(?:,born,street,postcode,town,country)?(?:,former)?|link)\n"/.test(
       text,
     ) && !/\n[^"\n]/.test(text)
   const delimiter = isOwn ? ',' : (named ?? delimiterOf(text))

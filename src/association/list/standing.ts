@@ -1,22 +1,40 @@
 import { isNothing } from './cells.ts'
 import { isZeroDate, orderOf, readDate, readMonth } from './dates.ts'
 import { ListError, type Note, shortened } from './remark.ts'
-import type { Choices, Entry, Listed, Sheet } from './types.ts'
-import { isFormerStatus, isGrace, isMembersStatus, isNo, isYes } from './words.ts'
+import type { Choices, Entry, Layout, Listed, Meaning, Sheet } from './types.ts'
+import {
+  asksIfActive,
+  isFormerStatus,
+  isGrace,
+  isMembersStatus,
+  isNo,
+  isVotelessStatus,
+  isYes,
+} from './words.ts'
 
-/** A word in a column of statuses, how many have it, and whether they may vote. */
-export type Status = { word: string; count: number; entitled: boolean; isKnown: boolean }
+/** A word in a column of statuses, how many have it, and what it means. `key` is its name in `Choices`. */
+export type Status = { key: string; word: string; count: number; meaning: Meaning; isKnown: boolean }
 
-export type Standing = Pick<Listed, 'entitled' | 'left' | 'isPresumed'>
+export type Standing = Pick<Listed, 'entitled' | 'isVoteless' | 'left' | 'isPresumed'>
 
-/** Tells who may vote, from end dates, statuses, captions and columns of yes and no. `statuses` fills as rows are read. */
+function meaningOf(word: string, chosen: boolean | Meaning | undefined): Meaning {
+  if (typeof chosen === 'string') return chosen
+  if (chosen === true) return 'votes'
+  if (isFormerStatus(word)) return 'left'
+  return chosen === false || isVotelessStatus(word) ? 'voteless' : 'votes'
+}
+
+/** Tells who may vote and who has left, from end dates, statuses, captions and columns of yes and no. `statuses` fills as rows are read. */
 export function standingsOf(
   entries: readonly Entry[],
   choices: Choices,
-  { today, note, sheet }: Readonly<{ today: string; note: Note; sheet: Sheet }>,
+  { today, note, sheet, layout }: Readonly<{ today: string; note: Note; sheet: Sheet; layout: Layout }>,
 ): { standingOf: (entry: Entry, caption: string | undefined) => Standing; statuses: Map<string, Status> } {
   const order = choices.dates ?? orderOf(entries, 'end')
   const statuses = new Map<string, Status>()
+  const isAboutMembership = layout.columns.flatMap((role, at) =>
+    role === 'entitled' ? asksIfActive(sheet.rows[layout.header ?? -1]?.[at] ?? '') : [],
+  )
 
   function endOf(cell: string, row: number): string {
     const { dmy, mdy } = readDate(cell, sheet.look?.is1904)
@@ -38,10 +56,12 @@ export function standingsOf(
     const chosen =
       choices.statuses && Object.hasOwn(choices.statuses, key) ? choices.statuses[key] : undefined
     const status = statuses.get(key) ?? {
+      key,
       word: shortened(word),
       count: 0,
-      entitled: chosen ?? !isFormerStatus(word),
-      isKnown: chosen !== undefined || isFormerStatus(word) || isMembersStatus(word),
+      meaning: meaningOf(word, chosen),
+      isKnown:
+        chosen !== undefined || isFormerStatus(word) || isMembersStatus(word) || isVotelessStatus(word),
     }
     status.count++
     statuses.set(key, status)
@@ -63,20 +83,23 @@ export function standingsOf(
     const [left = null] = told.flatMap((cell) => (isWord(cell) ? [] : endOf(cell, row))).sort()
     const words = cells('status').filter((cell) => !isNothing(cell))
     const goesOn = words.some(isGrace)
-    const reasons = [
+    const meant = [...words, ...told.filter(isWord), ...(caption ? [caption] : [])].map(
+      (word) => statusOf(word).meaning,
+    )
+    const mayVote = cells('entitled').map(says)
+    const hasLeft = [
       ends.some(isYes) || (left !== null && left < today && !goesOn),
-      ...[...words, ...told.filter(isWord), ...(caption ? [caption] : [])].map(
-        (word) => !statusOf(word).entitled,
-      ),
+      meant.includes('left'),
       ...cells('former').map(says),
-      ...cells('entitled').map((cell) => !says(cell)),
-    ]
-    const entitled = !reasons.includes(true)
+      ...mayVote.map((isSo, at) => !isSo && isAboutMembership[at]),
+    ].includes(true)
+    const entitled = !hasLeft && !meant.includes('voteless') && !mayVote.includes(false)
     const isSaid =
       words.length + cells('former').length + cells('entitled').length > 0 ||
       cells('end').some((cell) => isNo(cell) && cell !== '0')
     return {
       entitled,
+      ...(!entitled && !hasLeft && { isVoteless: true }),
       left: cells('end').length === 0 ? undefined : goesOn ? null : left,
       isPresumed: (entitled && !isSaid) || undefined,
     }

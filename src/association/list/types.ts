@@ -70,12 +70,16 @@ export type Aside = 'sum' | 'caption' | 'comment' | 'unsure'
 
 export type Asides = Map<Entry, Aside>
 
+/** What a status says: a member with a vote, a member without one, or somebody who has left. */
+export const meanings = ['votes', 'voteless', 'left'] as const
+export type Meaning = (typeof meanings)[number]
+
 /** Answers to what a list leaves open. */
 export type Choices = Readonly<{
   dates?: 'dmy' | 'mdy'
   decimal?: ',' | '.'
-  /** Who may vote, by the word in the list, in lower case. */
-  statuses?: Readonly<Record<string, boolean>>
+  /** What a status means, by its word in lower case. False takes the vote, and leaves it to the word whether they have left. */
+  statuses?: Readonly<Record<string, boolean | Meaning>>
   /** Whether a row is a member, by its number. */
   rows?: Readonly<Record<string, boolean>>
   skipsHidden?: boolean
@@ -89,6 +93,8 @@ export type Listed = Readonly<{
   email?: string | null | undefined
   weight?: string | undefined
   entitled: boolean
+  /** They have no vote, and have not left. */
+  isVoteless?: boolean | undefined
   left?: string | null | undefined
   /** Nothing in the list says that they may vote. A new member may, and a known one stays as they are. */
   isPresumed?: boolean | undefined

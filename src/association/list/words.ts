@@ -202,11 +202,18 @@ export const isMembersStatus = isStatus(
 )
 
 export const isFormerStatus = isStatus(
-  anyOf(`expired|cancell?ed|deceased|lapsed|suspended|resigned|former(?:member)?|ex(?:member)?|past|left|archived|inactive|terminated|refunded|non(?:member|members|voting)
+  anyOf(`expired|cancell?ed|deceased|lapsed|suspended|resigned|former(?:member)?|ex(?:member)?|past|left|archived|inactive|terminated|refunded|non(?:member|members)
     ausgetretene?|austritte|ausgeschiedene?|ausgeschlossene?|ehemalig(?:es?)?(?:mitglied)?|verstorbene?|inaktiv[ea]?|keinmitglied
     annulee?|remboursee?|refusee?|radiee?s?|demissionnaires?|decedee?s?|ancien(?:ne)?s?|inacti(?:f|ve)s?|expiree?
     uttradda?|avslutade?|avlid(?:en|na)|utesluten|tidigare|foredetta|bajas?|fallecid[oa]s?|inactiv[oa]s?|antigu[oa]s|oud`),
 )
+
+export const isVotelessStatus = isStatus(
+  anyOf('nonvoting|novote|ohnestimmrecht|nichtstimmberechtigte?|sansdroitdevote|utanrostratt|sinvoto'),
+)
+
+/** Under such a heading a "no" is about the membership, not only about the vote. */
+export const asksIfActive = is(anyOf('(?:is)?active|enabled'))
 
 /** In its period of grace a membership goes on, though its end date has passed. */
 export const isGrace = is(anyOf('grace'))

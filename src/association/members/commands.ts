@@ -89,6 +89,12 @@ const flags = {
     'statuses that give no vote',
     (word) => word !== '',
   ),
+  left: words(
+    'statuses',
+    'statuses with commas between them',
+    'statuses of those who have left',
+    (word) => word !== '',
+  ),
   member: words(
     'rows',
     'numbers of rows with commas between them',
@@ -119,7 +125,10 @@ function parse([file, ...rest]: readonly string[], given: Readonly<Record<string
     choices: {
       ...(dates ? { dates: dates === 'dmy' ? 'dmy' : 'mdy' } : {}),
       ...(decimal ? { decimal: decimal === 'comma' ? ',' : '.' } : {}),
-      statuses: Object.fromEntries(listOf('no-vote').map((word) => [word.toLowerCase(), false])),
+      statuses: Object.fromEntries([
+        ...listOf('no-vote').map((word) => [word.toLowerCase(), false] as const),
+        ...listOf('left').map((word) => [word.toLowerCase(), 'left'] as const),
+      ]),
       rows: Object.fromEntries([
         ...listOf('member').map((row) => [row, true] as const),
         ...listOf('no-member').map((row) => [row, false] as const),
@@ -198,7 +207,7 @@ export const importCommand = onOwnDatabase<Asked>({
   name: 'import',
   args: 'FILE',
   help: 'import a list of members (-dry-run)',
-  manual: `Reads a list of members from an xlsx or CSV file, or from standard input if FILE is -, and prints the columns that it used and who is new, changed, gone or doubtful. Those who are gone lose their vote, unless -add is given. The import is whole or not at all; with -dry-run nothing is changed. While a row is doubtful nothing is imported: -same ROWS and -different ROWS say whether those rows are the members whom they resemble. Nor is anything imported while an unused column very likely holds shares, last days or the right to vote: -columns answers that. What it has guessed can be corrected: -sheet NAME; -columns with a word for each column (skip, ${roles.join(', ')}); -dates dmy or mdy; -decimal comma or point; -no-vote with the statuses that give no vote; -member ROWS and -no-member ROWS for rows that are members or not, and -no-member hidden for all that a workbook hides.`,
+  manual: `Reads a list of members from an xlsx or CSV file, or from standard input if FILE is -, and prints the columns that it used and who is new, changed, gone or doubtful. Those who are gone are no longer invited, unless -add is given. The import is whole or not at all; with -dry-run nothing is changed. While a row is doubtful nothing is imported: -same ROWS and -different ROWS say whether those rows are the members whom they resemble. Nor is anything imported while an unused column very likely holds shares, last days or the right to vote: -columns answers that. What it has guessed can be corrected: -sheet NAME; -columns with a word for each column (skip, ${roles.join(', ')}); -dates dmy or mdy; -decimal comma or point; -no-vote with the statuses that give no vote, and -left with those of people who have left; -member ROWS and -no-member ROWS for rows that are members or not, and -no-member hidden for all that a workbook hides.`,
   flags,
   parse,
   run,
@@ -209,7 +218,7 @@ export const membersCommand = onOwnDatabase({
   args: '',
   help: 'print the members as CSV',
   manual:
-    'Prints the members as CSV, with the columns number, name, email, entitled (true or false), left (the last day of the membership), weight if any is not 1, and born, street, postcode, town and country if any member has one of these. Text that a spreadsheet would take for a formula gets an apostrophe in front.',
+    'Prints the members as CSV, with the columns number, name, email, entitled (true or false), left (the last day of the membership), weight if any is not 1, and born, street, postcode, town and country if any member has one of these, and former (true for who is not invited) if somebody has left without a last day. Text that a spreadsheet would take for a formula gets an apostrophe in front.',
   async run(sql) {
     const table = memberTable(await readMembers(sql), todayIn((await readSettings(sql)).zone))
     return { text: table.replaceAll('\r\n', '\n').trimEnd(), ok: true }

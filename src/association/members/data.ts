@@ -1,10 +1,10 @@
 // What the API sends and takes about members. The page imports these types.
 import type { Touched } from '../data.ts'
 import type { Listed } from '../list/types.ts'
-import type { Answers, Change, Doubt, Member } from './match.ts'
+import type { Answers, Change, Doubt, Known, Member } from './match.ts'
 
 /** Some of the members that a search has found: those who may vote first, then by name. */
-export type Found = Readonly<{ members: Member[]; found: number; hasWeights: boolean }>
+export type Found = Readonly<{ members: Known[]; found: number; hasWeights: boolean }>
 
 /** With `stamp`, which a preview has given, the import is made; without, it is only previewed. */
 export type ImportRequest = Readonly<{

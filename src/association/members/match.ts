@@ -10,11 +10,17 @@ export type Member = Readonly<{
   entitled: boolean
   left: string | null
   weight: string
+  /** They have no vote, and are a member all the same. Without this, who has no vote has left. */
+  isVoteless?: boolean | undefined
 }> &
   Partial<Particulars>
 
-/** `isUnlisted`: they have no vote only because a list lacked them, so they get it back with the next that has them. */
+/** `isUnlisted`: they are not invited only because a list lacked them, so they are as before with the next that has them. */
 export type Known = Member & Readonly<{ isUnlisted?: boolean }>
+
+/** Whether somebody is invited to meetings, up to their last day. */
+export const isInvited = (one: Pick<Known, 'entitled' | 'isVoteless' | 'isUnlisted'>): boolean =>
+  one.entitled || (one.isVoteless === true && one.isUnlisted !== true)
 
 /** For a doubtful row, by its number: whether it is the member whom it resembles. */
 export type Answers = Readonly<Record<string, boolean>>
@@ -30,7 +36,7 @@ export type Doubt = Readonly<{
 export type Change = Readonly<{ before: Known; after: Known }>
 
 /**
- * What an import does. `gone` lose their vote; `freed` only give up a number that somebody else has now. `voteless` had
+ * What an import does. `gone` are no longer invited; `freed` only give up a number that somebody else has now. `voteless` had
  * no vote, for a reason that the list has no column for.
  */
 export type Plan = Readonly<{
@@ -127,7 +133,7 @@ export function planImport(
     after: updated(free(before), listed, before, today),
   }))
   const changed = changes.filter(({ before, after }) => JSON.stringify(before) !== JSON.stringify(after))
-  const isGone = ({ entitled }: Member): boolean => entitled && !keepsOthers
+  const isGone = (member: Known): boolean => isInvited(member) && !keepsOthers
   return {
     added: [...rows, ...strangers].sort((a, b) => a.row - b.row),
     changed,
@@ -149,7 +155,7 @@ export function planImport(
 /** What the list has no column for stays as it is, and so do the zeros that a spreadsheet has dropped. */
 function updated(member: Known, listed: Listed, before: Member, today: string): Known {
   const { name, number, email = member.email, weight = member.weight, left = member.left } = listed
-  const entitled = isEntitled(member, listed, left, today)
+  const { entitled, isVoteless } = standingOf(member, listed, left, today)
   const isShortened =
     member.number !== null &&
     digitsOf(listed) === digitsOf(before) &&
@@ -163,12 +169,21 @@ function updated(member: Known, listed: Listed, before: Member, today: string): 
     weight,
     entitled,
     left,
+    ...(isVoteless !== (member.isVoteless === true) && { isVoteless }),
+    ...(isVoteless && member.isUnlisted && { isUnlisted: false }),
   }
 }
 
-function isEntitled(member: Known, listed: Listed, left: string | null, today: string): boolean {
+function standingOf(
+  member: Known,
+  listed: Listed,
+  left: string | null,
+  today: string,
+): { entitled: boolean; isVoteless: boolean } {
+  const isVoteless = member.isVoteless === true
   const hadLeft = member.left !== null && member.left < today
   // A last day that has passed decides by itself, for as long as it stands.
-  if (hadLeft && left === member.left) return member.entitled
-  return listed.isPresumed ? member.entitled || hadLeft || member.isUnlisted === true : listed.entitled
+  if (hadLeft && left === member.left) return { entitled: member.entitled, isVoteless }
+  if (!listed.isPresumed) return { entitled: listed.entitled, isVoteless: listed.isVoteless === true }
+  return { entitled: !isVoteless && (member.entitled || hadLeft || member.isUnlisted === true), isVoteless }
 }

@@ -23,7 +23,7 @@ const remedies: Partial<Record<Remark['code'], string>> = {
   hiddenRow: '-no-member hidden leaves hidden rows out.',
   struckOut: '-no-member ROWS leaves rows out.',
   perhapsNoMember: '-no-member ROWS leaves rows out.',
-  unknownStatus: 'If they may not, name the status with -no-vote.',
+  unknownStatus: 'If they may not, name the status with -no-vote, or with -left if they have left.',
 }
 
 export const remarkLine = ({ code, values }: Remark): string =>
@@ -69,8 +69,9 @@ export const questionLines = (questions: readonly Question[], { columns }: Layou
 /** Who is new, changed, gone or doubtful, a line each, and their numbers. */
 export function planLines({ added, changed, gone, freed, voteless, doubts, unchanged }: Plan): string[] {
   const open = doubts.filter(({ isSame }) => isSame === null)
-  const detail = ({ entitled, weight }: Plan['added'][number]): string =>
-    (weight === undefined ? '' : `, weight ${weight}`) + (entitled ? '' : ', without a vote')
+  const detail = ({ entitled, isVoteless, weight }: Plan['added'][number]): string =>
+    (weight === undefined ? '' : `, weight ${weight}`) +
+    (entitled ? '' : isVoteless ? ', without a vote' : ', without a vote, not invited')
   return [
     ...added.map((one) => `new: ${bare(personLine(one))}${detail(one)}`),
     ...[...changed, ...freed].map((one) => `changed: ${bare(changeLine(one, t))}`),

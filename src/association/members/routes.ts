@@ -3,12 +3,13 @@ import * as v from 'valibot'
 import { byteOrderMark } from '../../edge/csv.ts'
 import { mib } from '../../edge/text-file.ts'
 import { type Api, type ApiDeps, check, idOf, newApi, readJson } from '../api/api.ts'
-import type { Touched } from '../data.ts'
-import { filledLine, line } from '../fields.ts'
+import { maxBoard, type Touched } from '../data.ts'
+import { filledLine, Id, line } from '../fields.ts'
 import { Refusal } from '../refusal.ts'
 import { addMembers, giveKeys, lockRoll } from '../roll.ts'
 import { readSettings } from '../settings.ts'
 import { touchedBy } from '../touched.ts'
+import { readBoard, storeBoard } from './board.ts'
 import type { Preview, Some } from './data.ts'
 import { todayIn } from '../list/dates.ts'
 import { isAddress } from '../list/cells.ts'
@@ -16,7 +17,7 @@ import { readDate } from '../list/dates.ts'
 import { earliestBirth } from '../list/particulars.ts'
 import { limits, ListError } from '../list/remark.ts'
 import { readWeight } from '../list/weights.ts'
-import type { Member, Plan } from './match.ts'
+import type { Known, Plan } from './match.ts'
 import { remarkLine } from './report.ts'
 import { findMembers, importList, planOf, readMember, readMembers, updateMembers } from './store.ts'
 import { memberTable } from './table.ts'
@@ -31,6 +32,7 @@ const MemberFields = v.object({
   number: v.nullable(filledLine(limits.number)),
   email: v.nullable(v.pipe(v.string(), v.check(isAddress))),
   entitled: v.boolean(),
+  isVoteless: v.optional(v.boolean()),
   left: v.nullable(Day),
   weight: v.pipe(
     v.string(),
@@ -70,6 +72,8 @@ const ImportFields = v.object({
   keepsOthers: v.boolean(),
   stamp: v.optional(v.string()),
 })
+
+const BoardFields = v.object({ members: v.pipe(v.array(Id), v.maxLength(maxBoard)) })
 
 const Search = v.object({
   search: v.optional(line(200), ''),
@@ -139,13 +143,19 @@ export function memberRoutes({ sql, transaction }: ApiDeps): Api {
       await refuseTakenNumber(tx, given.number, id)
       const known = await readMember(tx, id)
       if (!known) throw new Refusal(404, 'noMember', 'there is no such member')
-      const member = { ...known, ...given } as Member
+      const member = { ...known, ...given, ...(given.isVoteless && { isUnlisted: false }) } as Known
       const foreseen = await touchedBy(tx, [member])
       await updateMembers(tx, [member], c.var.organiser.name)
       await giveKeys(tx, c.var.organiser.name)
       return foreseen
     })
     return c.json({ touched })
+  })
+  api.get('/board', async (c) => c.json(await readBoard(sql)))
+  api.put('/board', async (c) => {
+    const { members } = await readJson(c, BoardFields)
+    await transaction((tx) => storeBoard(tx, members))
+    return c.json({})
   })
   api.post('/members/import', async (c) => {
     const request = await readJson(c, ImportFields, maxImportBytes)

@@ -10,19 +10,20 @@ import { logChanges, touchedBy } from '../touched.ts'
 import type { Found, ImportRequest } from './data.ts'
 import { particularsIn } from '../list/particulars.ts'
 import { limits, ListError } from '../list/remark.ts'
-import { type Known, type Member, type Plan, planImport } from './match.ts'
+import { isInvited, type Known, type Plan, planImport } from './match.ts'
 
-const members = (sql: ISql, more = sql``): PendingQuery<Row[]> => sql`
+const members = (sql: ISql): PendingQuery<Row[]> => sql`
   select m.member_id id, m.number, p.fullname as name, m.email, m.entitled, m.left_on::text "left",
-    trim_scale(m.weight)::text weight, m.born_on::text born, m.street, m.postcode, m.town, m.country ${more}
+    trim_scale(m.weight)::text weight, m.born_on::text born, m.street, m.postcode, m.town, m.country,
+    m.is_voteless "isVoteless", m.is_unlisted "isUnlisted"
   from plenum.member m join membership_member p on p.user_id = m.member_id`
 
 /** All members, in the order in which they were added. */
 export const readMembers = async (sql: ISql): Promise<Known[]> =>
-  await sql<Known[]>`${members(sql, sql`, m.is_unlisted "isUnlisted"`)} order by id`
+  await sql<Known[]>`${members(sql)} order by id`
 
-export const readMember = async (sql: ISql, id: number): Promise<Member | undefined> =>
-  (await sql<Member[]>`${members(sql)} where m.member_id = ${id}`)[0]
+export const readMember = async (sql: ISql, id: number): Promise<Known | undefined> =>
+  (await sql<Known[]>`${members(sql)} where m.member_id = ${id}`)[0]
 
 const pageSize = 50
 
@@ -31,7 +32,7 @@ export async function findMembers(sql: ISql, search: string, skipped: number): P
   const matching = (): PendingQuery<Row[]> => sql`
     (${members(sql)}) m where ${contains(sql, sql`concat_ws(' ', name, number, email)`, search)}`
   const page = await sql<
-    Member[]
+    Known[]
   >`select * from ${matching()} order by not entitled, lower(normalize(name, nfd)), id limit ${pageSize} offset ${skipped}`
   const [{ found, hasWeights }] = await sql<[Omit<Found, 'members'>]>`
     select count(*)::int found, exists (select from plenum.member where weight <> 1) "hasWeights" from ${matching()}`
@@ -45,12 +46,13 @@ export async function updateMembers(tx: ISql, changed: readonly Known[], organis
     with given as materialized (
       select * from json_to_recordset(${JSON.stringify(changed)}::text::json)
         as g (id int, number text, name text, email text, entitled boolean, "left" date, weight numeric,
-          "isUnlisted" boolean, born date, street text, postcode text, town text, country text)),
+          "isUnlisted" boolean, "isVoteless" boolean, born date, street text, postcode text, town text, country text)),
     named as (
       update membership_member p set fullname = g.name from given g where p.user_id = g.id and p.fullname <> g.name)
     update plenum.member m
     set number = g.number, email = g.email, entitled = g.entitled, left_on = g."left", weight = g.weight,
       born_on = g.born, street = g.street, postcode = g.postcode, town = g.town, country = g.country,
+      is_voteless = not g.entitled and coalesce(g."isVoteless", false),
       is_unlisted = not g.entitled and coalesce(g."isUnlisted", m.is_unlisted)
     from given g where m.member_id = g.id`
 }
@@ -63,7 +65,7 @@ export async function planOf(
   const before = await readMembers(sql)
   const today = todayIn((await readSettings(sql)).zone)
   const plan = planImport(before, request.members, { ...request, today })
-  const staying = before.filter(({ entitled }) => entitled).length - plan.gone.length
+  const staying = before.filter(isInvited).length - plan.gone.length
   if (staying + plan.added.length > limits.members) throw new ListError('tooMany', { most: limits.members })
   const hash = createHash('sha256')
   for (const member of before) hash.update(JSON.stringify(member))
@@ -102,6 +104,7 @@ export async function importList(
         .slice(at, at + batch)
         .map(({ name, number = null, email = null, entitled, left = null, weight = '1', ...rest }) => ({
           ...particularsIn(rest),
+          isVoteless: rest.isVoteless,
           name,
           number,
           email,

@@ -10,7 +10,7 @@ import { line } from '../fields.ts'
 import { guessLayout } from '../list/layout.ts'
 import { particulars, roles } from '../list/types.ts'
 import { roleOf } from '../list/words.ts'
-import { type Member, planImport } from './match.ts'
+import { isInvited, type Member, planImport } from './match.ts'
 import { memberTable } from './table.ts'
 
 const textsOf = (language: string): Record<string, string> =>
@@ -82,7 +82,12 @@ function membersOf(random: Random, textOf: () => string): Member[] {
         "'1@example.org",
         'a..b@example.org',
       ]),
-      entitled: random.chance(0.8),
+      ...random.pick([
+        { entitled: true },
+        { entitled: true },
+        { entitled: false },
+        { entitled: false, isVoteless: true },
+      ]),
       left: random.pick([null, null, '2020-02-03', today, '2099-12-31', '1900-01-01']),
       weight: hasWeights
         ? random.pick(['0', '1', '1', '2', '4', '1.234', '0.333333', '1000', '999999999999.999999'])
@@ -108,6 +113,7 @@ function assertUnchanged(members: Member[], table: string) {
     one.left,
     one.weight ?? '1',
     hasVote(one),
+    hasVote({ ...one, entitled: isInvited(one) }),
     ...particulars.map((field) => one[field] ?? null),
   ]
   assert.deepEqual(list.members.map(essence), members.map(essence), `seed ${seed}:\n${table}`)
@@ -137,7 +143,7 @@ test('Plenum’s own names for its columns are recognised in every language', ()
       const rows = [used.map((role) => texts[`role.${role}`]!)]
       assert.deepEqual(guessLayout({ name: '', rows, delimiter: ',' }).columns, used, rows.join())
     }
-    assert.equal(roleOf(texts['mayVote']!)?.role, 'entitled', texts['mayVote'])
+    assert.equal(roleOf(texts['meaning.votes']!)?.role, 'entitled', texts['meaning.votes'])
   }
   for (const heading of ['Last day', 'Letzter Tag', 'Dernier jour', 'Sista dag', 'Último día', 'Einddatum'])
     assert.deepEqual(column(`Name;${heading}\nBo;2020-12-31`, 'entitled'), [false], heading)
@@ -175,9 +181,10 @@ test('a list under Plenum’s own names comes back unchanged, in every language'
             ? one.weight
             : Number(one.weight).toLocaleString(language, { minimumFractionDigits: 6 }),
           ...particulars.map((field) => one[field] ?? ''),
+          words[language][isInvited(one) ? 1 : 0]!,
         ),
       )
-      const headings = ['number', 'name', 'email', 'entitled', 'end', 'weight', ...particulars].map(
+      const headings = ['number', 'name', 'email', 'entitled', 'end', 'weight', ...particulars, 'former'].map(
         (role) => texts[`role.${role}`]!,
       )
       assertUnchanged(members, row(...headings) + rows.join(''))

@@ -2,7 +2,7 @@ import type english from '../../texts/en/members.json'
 import type { Texts } from '../../texts/texts.ts'
 import { type Listed, particulars } from '../list/types.ts'
 import type { Question } from '../list/unused.ts'
-import type { Change, Doubt } from './match.ts'
+import { type Change, type Doubt, isInvited } from './match.ts'
 
 export type MembersTexts = Texts<typeof english>
 
@@ -21,7 +21,9 @@ export function changeLine({ before, after }: Change, t: MembersTexts): string {
         `${t(field === 'left' ? 'role.end' : `role.${field}`)}: ${before[field] ?? '–'} → ${after[field] ?? '–'}`,
     )
   const vote = before.entitled === after.entitled ? [] : [t(after.entitled ? 'getsVote' : 'losesVote')]
-  return `${before.name} – ${[...fields, ...vote].join('; ')}`
+  const invitation =
+    isInvited(before) === isInvited(after) ? [] : [t(isInvited(after) ? 'isInvited' : 'notInvited')]
+  return `${before.name} – ${[...fields, ...vote, ...(after.entitled ? [] : invitation)].join('; ')}`
 }
 
 export const doubtLine = ({ listed, member }: Doubt, t: MembersTexts): string =>

@@ -22,6 +22,8 @@ export type { Elected, Fraction, Majority, RankedCount, Rules, SealData, Settled
 /** Counts of the people who could vote at one moment; each person on the roll counts once. */
 export type Census = {
   entitled: number
+  /** All on the roll, with a vote or without. It is set if the rules make them the base of quorums. */
+  members?: number
   /** The number of members present in person. */
   present: number
   /** The number represented by a site proxy, or by a mandate holder who is present. */
@@ -161,6 +163,8 @@ export type AssemblyData = Census & {
   rules: Rules
   /** Whether the roll is still provisional. */
   forecast: boolean
+  /** How many members are invited without a vote; absent if none. */
+  voteless?: number
 }
 
 /** The `mandates` event. Chairs get all mandates; others get the ones that they gave or hold. */
@@ -238,7 +242,7 @@ export type PartEvents = {
   papercount: PaperCountData
   agenda: AgendaData
   floor: FloorData
-  guest: { isGuest: boolean }
+  guest: { isGuest: boolean; isVoteless?: true }
   seal: SealData
   lobby: LobbyData
   details: Details

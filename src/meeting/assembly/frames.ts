@@ -41,9 +41,15 @@ export function questionData(question: Question, audience: 'admins' | 'members')
 }
 
 /** Returns null until the roll is known. */
-export function assemblyData({ rules, isFixed, told, census }: Assembly): AssemblyData | null {
+export function assemblyData({
+  rules,
+  isFixed,
+  told,
+  census,
+  standings: { voteless },
+}: Assembly): AssemblyData | null {
   const counted = told ?? census
-  return counted && { rules, ...counted, forecast: !isFixed }
+  return counted && { rules, ...counted, forecast: !isFixed, ...(voteless > 0 && { voteless }) }
 }
 
 /** Returns a lookup of all mandates, or of those that a member gave or holds. */

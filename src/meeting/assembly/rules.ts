@@ -94,6 +94,10 @@ export const RulesFields = v.strictObject({
   participation: v.optional(shortText),
   /** Null if the meeting needs no quorum. */
   quorum: v.nullable(Quorum),
+  /** With `members`, a quorum in heads is a share of all members, with a vote or without. Only votes count towards it. */
+  quorumBase: v.optional(v.literal('members')),
+  /** A member who is younger on the day of the meeting has no vote. Without a date of birth they have one. */
+  votingAge: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(99))),
   /** A second call needs no quorum; `firstCall` is the meeting that lacked one. */
   call: v.optional(v.picklist([1, 2]), 1),
   firstCall: v.optional(v.nullable(v.pipe(v.number(), v.safeInteger(), v.minValue(1))), null),

@@ -102,7 +102,8 @@ export function countAssembly(meeting: Meeting, now: Millis, members?: readonly 
   const { rules, roll, recorded, standings } = assembly
   const { entitled, present, represented } = standings
   const shares = roll && usesShares(rules) && { shares: sharesIn(roll, assembly) }
-  const sums = { entitled, present: present.size, represented: represented.size, ...shares }
+  const base = roll && rules.quorumBase === 'members' && { members: roll.size }
+  const sums = { entitled, present: present.size, represented: represented.size, ...shares, ...base }
   assembly.census = roll && censusOf(rules, sums, rules.quorum?.at === 'opening' && recorded === true)
   const isNews = recorded !== null && assembly.census !== null && assembly.census.quorate !== recorded
   assembly.crossedAt = isNews ? (assembly.crossedAt ?? now) : null
@@ -163,6 +164,7 @@ function changeRoll(
   const { roll, standings } = assembly
   if (!roll) return
   standings.entitled += Number(entitled) - Number(isEntitled(roll, member))
+  if (roll.get(member)?.isVoteless) standings.voteless -= Number(entitled) - Number(isEntitled(roll, member))
   roll.set(member, { ...roll.get(member), ...enrolled(name, !entitled, weight) })
   countAssembly(meeting, now, judgeMandates(assembly, [member]))
 }

@@ -12,6 +12,8 @@ export type Details = Readonly<{
   call: string
   /** The meeting's scheduled time, in Unix milliseconds. No command sets it. */
   begins?: number
+  /** The invited members whom the organiser has named as the board. No command sets it. */
+  board?: readonly number[]
   /** PDF files, of an item or of the whole meeting. This is absent if there are none. */
   papers?: readonly Readonly<{ id: number; item: number | null; name: string }>[]
 }>

@@ -6,6 +6,8 @@ export const detailsStore: PartStore<'details'> = {
       'call', d.call_url, 'begins', round(extract(epoch from m.dateandtime) * 1000))
       || coalesce((select jsonb_build_object('papers', jsonb_agg(jsonb_build_object('id', f.id, 'item', f.item_id, 'name', f.name)
         order by f.id)) from plenum.attachment f where f.meeting_id = m.id having count(*) > 0), '{}')
+      || coalesce((select jsonb_build_object('board', jsonb_agg(b.member_id order by b.member_id)) from plenum.board b
+        join membership_membermeetingkey k using (member_id) where k.meeting_id = m.id having count(*) > 0), '{}')
     from plenum.details d where d.meeting_id = m.id)`,
 
   // Only the given fields are written, because somebody else may just have changed the others.

@@ -1,10 +1,13 @@
 import { isDeepStrictEqual } from 'node:util'
+import type { PartEvent } from '../assembly/data.ts'
+import type { Assembly } from '../model/assembly.ts'
 import type { Change } from '../model/change.ts'
 import type { Fact } from '../model/facts.ts'
 import type { MemberId } from '../model/member.ts'
 import { changeIn, type Part } from '../model/part.ts'
 import type { InAssembly } from '../model/view.ts'
 import { isGuest } from '../voting/names.ts'
+import { isVoteless } from '../voting/roll.ts'
 import type { Invited } from './types.ts'
 
 /** The change that takes over the guests whom somebody else has invited, or null if they are known. */
@@ -13,7 +16,13 @@ export const followGuests = (known: Invited = [], invited: Invited = []): Change
     ? null
     : changeIn('guests', [], undefined, { type: 'guestsInvited', invited })
 
-const eventOf = (isGuest: boolean) => ({ type: 'guest', data: { isGuest } }) as const
+const eventOf = (assembly: Assembly, id: MemberId): PartEvent => ({
+  type: 'guest',
+  data: { isGuest: isGuest(assembly, id), ...(isVoteless(assembly.roll, id) && { isVoteless: true }) },
+})
+
+const isTold = (assembly: Assembly, id: MemberId): boolean =>
+  isGuest(assembly, id) || isVoteless(assembly.roll, id)
 
 /** Whom a fact may have made a guest, or a member. */
 function concerned({ attendees }: InAssembly, fact: Fact): MemberId[] {
@@ -22,7 +31,7 @@ function concerned({ attendees }: InAssembly, fact: Fact): MemberId[] {
   return fact.fact.type === 'rollRead' && fact.fact.people ? Array.from(attendees.keys()) : []
 }
 
-/** Those who have a key to the meeting, and no vote. Members hear nothing of it. */
+/** Those who have a key to the meeting, and no vote: guests, and members without one. The others hear nothing of it. */
 export const guests: Part<'guests'> = {
   commands: {},
   decide: () => changeIn('guests', []),
@@ -33,7 +42,7 @@ export const guests: Part<'guests'> = {
     const state = assembly.parts.guests
     if (fact.type === 'part' && fact.part === 'guests') state.invited = fact.fact.invited
     const seen = fact.type === 'joined' ? fact.people.map(({ id }) => id) : concerned(meeting, fact)
-    for (const id of seen) if (isGuest(assembly, id)) state.told.add(id)
+    for (const id of seen) if (isTold(assembly, id)) state.told.add(id)
   },
   tell(meeting, fact) {
     const { assembly } = meeting
@@ -41,10 +50,10 @@ export const guests: Part<'guests'> = {
     const isEnrolled = fact.type === 'assembly' && fact.fact.type === 'rollChanged' && fact.fact.entitled
     return concerned(meeting, fact)
       .filter((id) => isEnrolled || assembly.parts.guests.told.has(id))
-      .map((id) => ({ to: [id], event: eventOf(isGuest(assembly, id)) }))
+      .map((id) => ({ to: [id], event: eventOf(assembly, id) }))
   },
   greet:
     ({ assembly }) =>
     (member) =>
-      member !== null && isGuest(assembly, member) ? [eventOf(true)] : [],
+      member !== null && isTold(assembly, member) ? [eventOf(assembly, member)] : [],
 }

@@ -6,7 +6,7 @@ export type Invited = readonly (readonly [id: MemberId, name: string])[]
 export type GuestsTypes = {
   command: never
   fact: { type: 'guestsInvited'; invited: Invited }
-  /** `told` were told that they are guests, and must hear if that ends. */
+  /** `told` were told that they are guests or have no vote, and must hear if that ends. */
   state: { invited: Invited; told: Set<MemberId> }
   stored: Invited
   write: never

@@ -78,5 +78,13 @@ export type PaperCountData = Omit<HallVote, 'voters' | 'agreed'> & {
  */
 export type DoorData = {
   count: number
-  people: { id: MemberId; name: string; way: Way | null; isOnline: boolean; thisVote?: Way; isFew?: true }[]
+  people: {
+    id: MemberId
+    name: string
+    way: Way | null
+    isOnline: boolean
+    thisVote?: Way
+    isFew?: true
+    isVoteless?: true
+  }[]
 }

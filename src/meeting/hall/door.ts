@@ -1,6 +1,6 @@
 import type { Rejection } from '../../hub/rejection.ts'
 import { revokeOnJoin } from '../voting/mandate.ts'
-import { findMembers, isEntitled } from '../voting/roll.ts'
+import { findMembers, isEntitled, isVoteless } from '../voting/roll.ts'
 import { both, type Change } from '../model/change.ts'
 import { systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
@@ -47,8 +47,8 @@ export function checkIn(
   const isExposed = way === 'paper' && wouldBeExposed(meeting, member)
   const agreed = isExposed && fewAgree && by.admin && poll ? recordAgreed(meeting, poll, by, member) : null
   if (before === way) return agreed ?? changeIn('hall', [])
-  const hasVote = isEntitled(roll, member) || holdersIn(meeting).includes(member)
-  if (way && (!hasVote || banned.has(member))) return refuse('cannotCheckIn', { name })
+  const belongs = isEntitled(roll, member) || isVoteless(roll, member) || holdersIn(meeting).includes(member)
+  if (way && (!belongs || banned.has(member))) return refuse('cannotCheckIn', { name })
   if (isExposed && !agreed) return refuse('fewOnPaperNow', { min: minVoters })
   if (way === 'booth' && parts.booth.key === null) return refuse('noBooth')
   if (way === 'booth' && votesOnOwnPage(meeting, member)) return refuse('onOwnDevice', { name })
@@ -111,6 +111,7 @@ export function atDoor(meeting: InAssembly, wanted: string | readonly MemberId[]
         way,
         isOnline: attendees.has(id),
         ...(way && thisVote && (thisVote === 'paper') !== (way === 'paper') && { thisVote }),
+        ...(isVoteless(roll, id) && { isVoteless: true as const }),
         ...(wouldBeExposed(meeting, id) && { isFew: true as const }),
       }
     }),

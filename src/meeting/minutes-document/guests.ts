@@ -1,9 +1,13 @@
 import type { Attendee, MinutesFacts } from '../minutes/facts.ts'
 import type { MinutesTexts } from './wording.ts'
 
-/** Whether somebody who attended was never on the voting list. */
-export const isGuestIn = ({ rollChanges }: MinutesFacts, { id, name, isEntitled }: Attendee): boolean =>
+/** Whether somebody who attended is no member, and was never on the voting list. */
+export const isGuestIn = (
+  { rollChanges }: MinutesFacts,
+  { id, name, isEntitled, isVoteless }: Attendee,
+): boolean =>
   !isEntitled &&
+  !isVoteless &&
   !rollChanges.some((change) => (change.id === undefined ? change.name === name : change.id === id))
 
 const maxNamed = 10

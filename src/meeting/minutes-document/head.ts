@@ -32,11 +32,17 @@ export function head(facts: MinutesFacts, wording: Wording, more: readonly Fact[
         ? t('members', { count: entitled })
         : t('listSizes', { opening: first, end: entitled }),
     ],
+    [t('voteless'), votelessText(facts, wording)],
     [t('atOpening'), opening ? censusText(opening, t) : ''],
     [t('quorum'), opening ? quorumText(opening, t) : ''],
     ...more,
   ])
 }
+
+const votelessText = ({ voteless, attendance }: MinutesFacts, { t }: Wording): string =>
+  voteless
+    ? t('voteless.count', { count: voteless, there: attendance.filter((one) => one.isVoteless).length })
+    : ''
 
 /** Names who held an office, with their times unless they held it throughout. */
 function holdersOf(

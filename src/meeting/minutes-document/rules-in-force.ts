@@ -7,13 +7,14 @@ import type { MinutesTexts } from './wording.ts'
 
 /** States the rules that applied, from their values. Of the majorities, only those that a question was put under. */
 export function rulesInForce(rules: Rules, used: readonly (Majority | null)[], t: MinutesTexts): Block[] {
-  const { mandates, call, latecomersVote } = rules
+  const { mandates, latecomersVote } = rules
   const majorities = Object.entries(rules.majorities).filter(
     ([name, majority]) => name === 'ordinary' || used.some((one) => isDeepStrictEqual(one, majority)),
   )
   return facts([
     [t('source'), sourceOf(rules, t)],
     [t('quorum'), quorumOf(rules, t)],
+    [t('votingAge'), rules.votingAge ? t('rule.votingAge', { age: rules.votingAge }) : ''],
     [
       t('proxies'),
       mandates.allowed
@@ -25,7 +26,7 @@ export function rulesInForce(rules: Rules, used: readonly (Majority | null)[], t
     ],
     ...majorities.map(([name, majority]): Fact => [
       t('rule.majority', { name }),
-      majorityOf(majority, call, t),
+      majorityOf(majority, rules, t),
     ]),
     [t('latecomers'), t(latecomersVote ? 'rule.latecomersVote' : 'rule.latecomersWatch')],
     [t('rule.counting'), rules.countedByTwo ? t('rule.countedByTwo') : ''],
@@ -42,24 +43,24 @@ function sourceOf(rules: Rules, t: MinutesTexts): string {
   return t.has(key) ? t(key) : rules.source
 }
 
-function quorumOf({ quorum, call }: Rules, t: MinutesTexts): string {
+function quorumOf({ quorum, call, quorumBase }: Rules, t: MinutesTexts): string {
   if (call === 2) return t('quorum.reconvened')
   if (!quorum) return t('quorum.none')
   const { need, atLeast = true, persons, represented, at, by = 'heads' } = quorum
   const needed = t.list([
-    ...(need ? [shareText({ need, atLeast, by }, 'entitled', t)] : []),
+    ...(need ? [shareText({ need, atLeast, by }, (by === 'heads' && quorumBase) || 'entitled', t)] : []),
     ...(persons ? [t('atLeastMembers', { count: persons })] : []),
   ])
   return t('rule.quorum', { needed, who: represented ? 'all' : 'inPerson', at })
 }
 
-function majorityOf(majority: Majority, call: Rules['call'], t: MinutesTexts): string {
+function majorityOf(majority: Majority, { call, quorumBase }: Rules, t: MinutesTexts): string {
   const own = call === 1 ? majority.quorum : majority.quorumAtSecondCall
   const needed =
     own &&
     ('persons' in own
       ? t('atLeastMembers', { count: own.persons })
-      : shareText({ need: own, atLeast: true }, 'entitled', t))
+      : shareText({ need: own, atLeast: true }, quorumBase ?? 'entitled', t))
   return [
     ...needsText(majority, majority.base, t),
     t('rule.tie', { tie: majority.tie }),

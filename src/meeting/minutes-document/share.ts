@@ -3,7 +3,7 @@ import type { Threshold } from '../assembly/rules.ts'
 import type { MinutesTexts } from './wording.ts'
 
 /** What a share is taken of. In an election with one ballot for all names, these are ballots. */
-export type Base = Majority['base'] | 'marked' | 'papers'
+export type Base = Majority['base'] | 'marked' | 'papers' | 'members'
 
 const spoken = { half: [1, 2], third: [1, 3], twoThirds: [2, 3], threeQuarters: [3, 4] } as const
 

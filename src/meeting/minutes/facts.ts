@@ -12,6 +12,8 @@ export type Attendee = {
   id: number
   name: string
   isEntitled: boolean
+  /** Set for a member who had no vote at the opening. */
+  isVoteless?: true
   /** Their shares, if the rules count shares and they are on the roll. */
   weight?: string
   /** Each arrival and departure. `went` is null if they stayed to the end; `via` names a proxy from the site, and `hall` is set for a check-in. */
@@ -106,6 +108,8 @@ export type MinutesFacts = {
   rules: Rules
   /** The roll at the opening. */
   roll?: RollMark
+  /** How many members had no vote at the opening, and so are not in `roll`; absent if none. */
+  voteless?: number
   /** How many are on the roll at the end. */
   entitled: number
   /** The attendance when the meeting was opened. */

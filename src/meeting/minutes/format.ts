@@ -4,7 +4,10 @@ import { isWriteUp } from './versions.ts'
 type Content = Omit<MinutesFacts, 'format'>
 
 /** What a verifier of the second format would misread, or pass over in silence: a test for each such thing. */
-const sinceThird: readonly ((facts: Content) => boolean)[] = []
+const sinceThird: readonly ((facts: Content) => boolean)[] = [
+  ({ rules, voteless }) =>
+    rules.quorumBase !== undefined || rules.votingAge !== undefined || voteless !== undefined,
+]
 
 /** Gives facts the oldest format that can hold them, so that older verifiers check all that they understand. */
 export const withFormat = (facts: Content): MinutesFacts => ({

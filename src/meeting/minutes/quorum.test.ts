@@ -73,3 +73,22 @@ test('both verifiers accept the quorum that the rules give, and no other, even i
   for (const kind of ['census', 'presentCensus', 'censusWaived', 'sharesCensus', 'holds', 'true', 'false'])
     assert.ok(seen.has(kind), kind)
 })
+
+test('both verifiers take a quorum of all members from all members, and from as many as at the opening', async () => {
+  const rules = {
+    quorum: { at: 'vote', need: [1, 2], atLeast: true, represented: true },
+    call: 1,
+    quorumBase: 'members',
+  }
+  const of = (members) => censusOf(rules, { entitled: 12, present: 7, represented: 0, ...members }, false)
+  const statusOf = async (opening, census) =>
+    (
+      await verifyBoth(
+        signedAgain(minutesWith(rules, {}, opening, census), ({ facts }) => void (facts.voteless = 4)),
+      )
+    ).status
+  const honest = of({ members: 16 })
+  assert.deepEqual([honest.needed, honest.quorate, await statusOf(honest, honest)], [8, false, 0])
+  for (const wrong of [of({}), of({ members: 14 }), { ...honest, needed: 6, quorate: true }])
+    assert.deepEqual([await statusOf(honest, wrong), await statusOf(wrong, wrong)], [1, 1])
+})

@@ -41,7 +41,7 @@ export function startOf(poll: MinutesPoll, texts: readonly string[]): number | n
 }
 
 /** The meeting's own quorum with these people; null if the census does not ask for what the rules ask for. */
-function underRules({ quorum, call }: Rules, census: Census): Census | null {
+function underRules({ quorum, call, quorumBase }: Rules, census: Census): Census | null {
   const { by, need, atLeast = true, represented } = quorum ?? {}
   const bound =
     by === 'shares' && need && call === 1
@@ -49,16 +49,21 @@ function underRules({ quorum, call }: Rules, census: Census): Census | null {
       : null
   const isSame =
     census.call === call &&
+    (quorumBase === 'members' ? (census.members ?? -1) >= census.entitled : census.members === undefined) &&
     (census.presentAlone === true) === (represented === false) &&
     canonical(census.shares?.quorum ?? null) === canonical(bound)
-  const own = { ...census, needed: quorumOf({ quorum, call }, census.entitled) }
+  const own = { ...census, needed: quorumOf({ quorum, call }, census.members ?? census.entitled) }
   return isSame ? { ...own, quorate: isQuorate(own) } : null
 }
 
-export function isOpeningRight({ rules, opening }: MinutesFacts): boolean {
+export function isOpeningRight({ rules, opening, voteless = 0 }: MinutesFacts): boolean {
   if (!opening) return true
   const own = underRules(rules, opening)
-  return own?.quorate === opening.quorate && own.needed === opening.needed
+  return (
+    own?.quorate === opening.quorate &&
+    own.needed === opening.needed &&
+    (opening.members ?? opening.entitled + voteless) === opening.entitled + voteless
+  )
 }
 
 function isStated(census: Census, line: string | undefined): boolean {
@@ -86,6 +91,13 @@ function hasPeople({ mandates }: MinutesFacts, { decision, electors, standing }:
   )
 }
 
+/** All members are those of the opening, and at most those more whom a chair has put on the roll. */
+function hasMembers({ opening, rollChanges }: MinutesFacts, { members }: Census): boolean {
+  if (members === undefined) return true
+  const added = members - (opening?.members ?? Infinity)
+  return added >= 0 && added <= rollChanges.filter(({ isEntitled }) => isEntitled).length
+}
+
 /** `start` is the index of the line with which the question was put. */
 export function isQuorumRight(
   facts: MinutesFacts,
@@ -97,7 +109,8 @@ export function isQuorumRight(
   const { rules } = facts
   const { census, majority } = poll.decision
   const own = underRules(rules, census)
-  if (!own || !isStated(census, texts[start + 1]) || !hasPeople(facts, poll)) return false
+  if (!own || !isStated(census, texts[start + 1]) || !hasPeople(facts, poll) || !hasMembers(facts, census))
+    return false
   const follows = (quorate: boolean): boolean => {
     const asked = quorumFor(majority, { ...own, quorate }, countedIn(own))
     return asked.quorate === census.quorate && asked.needed === census.needed
@@ -106,7 +119,7 @@ export function isQuorumRight(
   const hadQuorum = (line: string): boolean => {
     const stated = statedIn(line)
     if (!stated) return false
-    const usual = quorumOf(rules, Number(stated.entitled))
+    const usual = quorumOf(rules, facts.opening?.members ?? Number(stated.entitled))
     return stated.quorate || (Number(stated.here) >= usual && Number(stated.needed) > usual)
   }
   return (

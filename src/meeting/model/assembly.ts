@@ -6,8 +6,11 @@ import type { MemberId } from './member.ts'
 import type { PartStates } from './parts.ts'
 import type { Elector } from './question.ts'
 
-/** Somebody on the roll; once struck off they may no longer vote. `weight` is in millionths, and absent for one share. */
-export type Enrolled = { name: string; struck: boolean; weight?: bigint }
+/**
+ * Somebody on the roll; once struck off they may no longer vote. `weight` is in millionths, and absent for one share.
+ * A member who came onto it without a vote begins as struck, and keeps `isVoteless` if a chair gives them one.
+ */
+export type Enrolled = { name: string; struck: boolean; weight?: bigint; isVoteless?: true }
 
 /** The voting roll of a meeting, by member. */
 export type Roll = Map<MemberId, Enrolled>
@@ -18,6 +21,8 @@ export type Roll = Map<MemberId, Enrolled>
  */
 export type Standings = {
   entitled: number
+  /** The members who were invited without a vote, and have none. */
+  voteless: number
   present: Set<MemberId>
   represented: Set<MemberId>
   /** Members who arrived after the current question was put and are due a vote. */

@@ -4,7 +4,7 @@ import type { AssemblyWrite } from '../model/writes.ts'
 
 /** SQL for who would be on the roll now, each with their weight. On a site's database plenum.member is empty. */
 export const entitledWithWeights = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
-  select e.member_id, e.name, coalesce(w.weight, l.weight, 1) weight from plenum.entitled(${meeting}::bigint) e
+  select e.member_id, e.name, e.is_voteless, coalesce(w.weight, l.weight, 1) weight from plenum.invited(${meeting}::bigint) e
     left join plenum.weight w on w.meeting_id = ${meeting} and w.member_id = e.member_id
     left join plenum.member l on l.member_id = e.member_id`
 

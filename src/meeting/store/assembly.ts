@@ -191,22 +191,24 @@ async function extendPoll(tx: ISql, poll: number, minutes: number, isLastCall = 
 async function takeRoll(tx: ISql, meeting: number, isFixed: boolean): Promise<PackedRoll> {
   if (isFixed) {
     await tx`
-      insert into plenum.roll (meeting_id, member_id, name, weight)
-      select ${meeting}::bigint, member_id, name, weight from (${entitledWithWeights(tx, meeting)}) entitled
+      insert into plenum.roll (meeting_id, member_id, name, weight, struck, is_voteless)
+      select ${meeting}::bigint, member_id, name, weight, is_voteless, is_voteless from (${entitledWithWeights(tx, meeting)}) entitled
       on conflict do nothing`
     const stored = await tx`
       update plenum.assembly set roll_fixed_at = now() where meeting_id = ${meeting} and roll_fixed_at is null`
     if (stored.count === 0) throw new Conflict('the roll was fixed elsewhere')
   }
   const people = isFixed
-    ? tx`select member_id, name, weight from plenum.roll where meeting_id = ${meeting}`
+    ? tx`select member_id, name, weight, is_voteless from plenum.roll where meeting_id = ${meeting}`
     : entitledWithWeights(tx, meeting)
-  const rows = await tx<{ member: number; name: string; weight: string }[]>`
-    select member_id member, name, trim_scale(weight)::text weight from (${people}) people order by member_id`
-  return rows.map(({ member, name, weight }) =>
-    weight === '1'
-      ? [member, withoutDirections(name), false]
-      : [member, withoutDirections(name), false, weight],
+  const rows = await tx<{ member: number; name: string; weight: string; isVoteless: boolean }[]>`
+    select member_id member, name, trim_scale(weight)::text weight, is_voteless "isVoteless" from (${people}) people order by member_id`
+  return rows.map(({ member, name, weight, isVoteless }) =>
+    isVoteless
+      ? [member, withoutDirections(name), true, weight, true]
+      : weight === '1'
+        ? [member, withoutDirections(name), false]
+        : [member, withoutDirections(name), false, weight],
   )
 }
 
@@ -236,7 +238,8 @@ export async function writeStays(
 export const storedAssembly = (sql: ISql): PendingQuery<Row[]> => sql`(
   select json_build_object('rules', y.rules, 'isFixed', y.roll_fixed_at is not null, 'recorded', y.quorate,
     'roll', case when y.roll_fixed_at is not null then coalesce((
-      select json_agg(case when r.weight = 1 then json_build_array(r.member_id, r.name, r.struck)
+      select json_agg(case when r.is_voteless then json_build_array(r.member_id, r.name, r.struck, trim_scale(r.weight)::text, true)
+        when r.weight = 1 then json_build_array(r.member_id, r.name, r.struck)
         else json_build_array(r.member_id, r.name, r.struck, trim_scale(r.weight)::text) end order by r.member_id)
       from plenum.roll r where r.meeting_id = m.id), '[]') end,
     'mandates', ${validMandates(sql)},

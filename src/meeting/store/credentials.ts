@@ -32,9 +32,9 @@ const late = (sql: ISql): PendingQuery<Row[]> => sql`
     select case when y.rules ->> 'latecomersVote' = 'true'
         -- The roll is fixed a moment after the opening.
         and case when y.roll_fixed_at is null and m.state = ${codeOf('open')}
-          then exists (select from plenum.entitled(k.meeting_id) e where e.member_id = k.member_id)
+          then exists (select from plenum.invited(k.meeting_id) e where e.member_id = k.member_id)
           else exists (select from plenum.roll r
-            where r.meeting_id = k.meeting_id and r.member_id = k.member_id and not r.struck) end
+            where r.meeting_id = k.meeting_id and r.member_id = k.member_id and (not r.struck or r.is_voteless)) end
         and not exists (select from plenum.attendance a where a.meeting_id = k.meeting_id and a.member_id = k.member_id)
       then 'enters' else 'waits' end
     from plenum.assembly y where y.meeting_id = k.meeting_id) end`

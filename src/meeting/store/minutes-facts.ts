@@ -122,6 +122,16 @@ async function readGuests(sql: ISql, meeting: number): Promise<GuestFacts> {
   return bare(guests)
 }
 
+/** The members who had no vote at the opening. */
+const readVoteless = async (sql: ISql, meeting: number): Promise<Set<number>> =>
+  new Set(
+    (
+      await sql<
+        { id: number }[]
+      >`select member_id id from plenum.roll where meeting_id = ${meeting} and is_voteless`
+    ).map(({ id }) => id),
+  )
+
 /** What the meeting was opened with. `rollAfter` gives the roll as it was after a change. */
 export type Basis = Pick<MinutesFacts, 'rules' | 'opening'> & {
   meeting: { id: number }
@@ -266,7 +276,10 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
   }
   const { rules, opening, roll } = basis
   if (usesShares(rules)) people.attendance = people.attendance.map(basis.weighed)
+  const voteless = await read(() => readVoteless(sql, id))
+  for (const one of people.attendance) if (voteless.has(one.id)) one.isVoteless = true
   return withFormat({
+    ...(voteless.size > 0 && { voteless: voteless.size }),
     ...{ version: 1, previous: null, key: null },
     meeting: { id, name, scheduled, timezone },
     ...(await read(() => readDetails(sql, id))),

@@ -43,11 +43,11 @@ export function standingOf(
 /** Builds the census. `reached` means that the quorum was met when required, and cannot be lost. */
 export function censusOf(
   { quorum, call }: Pick<Rules, 'quorum' | 'call'>,
-  sums: Pick<Census, 'entitled' | 'present' | 'represented' | 'shares'>,
+  sums: Pick<Census, 'entitled' | 'members' | 'present' | 'represented' | 'shares'>,
   reached: boolean,
 ): Census {
   const counted = { ...sums, ...(quorum?.represented === false && { presentAlone: true as const }) }
-  const needed = quorumOf({ quorum, call }, sums.entitled)
+  const needed = quorumOf({ quorum, call }, sums.members ?? sums.entitled)
   return { ...counted, needed, quorate: reached || isQuorate({ ...counted, needed }), call }
 }
 

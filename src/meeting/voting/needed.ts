@@ -28,21 +28,21 @@ export function majorityFor(
     : majority
 }
 
-/** The number of members that the meeting's quorum asks for. */
-export function quorumOf({ quorum, call }: Pick<Rules, 'quorum' | 'call'>, entitled: number): number {
+/** The number of members that the meeting's quorum asks for. `base` is the number that it is a share of. */
+export function quorumOf({ quorum, call }: Pick<Rules, 'quorum' | 'call'>, base: number): number {
   if (!quorum || call === 2) return 0
   const { need, atLeast = true, persons = 0, by } = quorum
-  return Math.max(persons, need && by !== 'shares' ? neededOf(entitled, { need, atLeast }) : 0)
+  return Math.max(persons, need && by !== 'shares' ? neededOf(base, { need, atLeast }) : 0)
 }
 
 /** The quorum for a question with this majority. `here` is the number of members who count towards it. */
 export function quorumFor(
   majority: Majority | null,
-  { entitled, call, needed, quorate }: Census,
+  { entitled, members = entitled, call, needed, quorate }: Census,
   here: number,
 ): Pick<Census, 'needed' | 'quorate'> {
   const own = (call === 2 ? majority?.quorumAtSecondCall : majority?.quorum) ?? { persons: 0 }
-  const stricter = 'persons' in own ? own.persons : neededOf(entitled, { need: own, atLeast: true })
+  const stricter = 'persons' in own ? own.persons : neededOf(members, { need: own, atLeast: true })
   const isShort = here < stricter
   // The meeting's quorum may hold since the opening, with fewer here than it asked for.
   return { needed: isShort && quorate ? stricter : Math.max(stricter, needed), quorate: quorate && !isShort }

@@ -3,8 +3,14 @@ import { type Decimal, inShares, millionths, oneShare } from '../../counting/sha
 import type { MemberId } from '../model/member.ts'
 import { plain } from '../search-text.ts'
 
-/** A `Roll` as plain data: member, name, whether they are struck off, and their weight, by default 1. */
-export type PackedRoll = [member: MemberId, name: string, struck: boolean, weight?: Decimal][]
+/** A `Roll` as plain data: member, name, whether they are struck off, their weight, by default 1, and `isVoteless`. */
+export type PackedRoll = [
+  member: MemberId,
+  name: string,
+  struck: boolean,
+  weight?: Decimal,
+  isVoteless?: true,
+][]
 
 export const enrolled = (name: string, struck: boolean, weight: Decimal = '1'): Enrolled => ({
   ...{ name, struck },
@@ -12,14 +18,27 @@ export const enrolled = (name: string, struck: boolean, weight: Decimal = '1'): 
 })
 
 export const rollOf = (people: PackedRoll): Roll =>
-  new Map(people.map(([member, name, struck, weight]) => [member, enrolled(name, struck, weight)]))
+  new Map(
+    people.map(([member, name, struck, weight, isVoteless]) => [
+      member,
+      { ...enrolled(name, struck, weight), ...(isVoteless && { isVoteless }) },
+    ]),
+  )
 
 export const packRoll = (roll: Roll): PackedRoll =>
-  Array.from(roll, ([member, { name, struck, weight }]) =>
-    weight === undefined ? [member, name, struck] : [member, name, struck, inShares(weight)],
+  Array.from(roll, ([member, { name, struck, weight, isVoteless }]) =>
+    isVoteless
+      ? [member, name, struck, inShares(weight ?? oneShare), true]
+      : weight === undefined
+        ? [member, name, struck]
+        : [member, name, struck, inShares(weight)],
   )
 
 export const isEntitled = (roll: Roll, member: MemberId): boolean => roll.get(member)?.struck === false
+
+/** Whether this member was invited without a vote, and has none. */
+export const isVoteless = (roll: Roll | null, member: MemberId): boolean =>
+  roll?.get(member)?.isVoteless === true && !isEntitled(roll, member)
 
 /** Yields the members who may vote. */
 export function* entitledBy(roll: Roll): Generator<MemberId> {

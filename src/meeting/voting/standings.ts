@@ -9,6 +9,7 @@ import { enterPresent } from './ledger.ts'
 
 export const noStandings = (): Standings => ({
   entitled: 0,
+  voteless: 0,
   present: new Set(),
   represented: new Set(),
   late: new Map(),
@@ -19,8 +20,9 @@ export function lookAtAll(meeting: Meeting, assembly: Assembly): void {
   const { roll } = assembly
   assembly.standings = noStandings()
   if (questionOf(meeting.poll)) meeting.awaited.voters.clear()
-  for (const [member, { struck }] of roll ?? []) {
+  for (const [member, { struck, isVoteless }] of roll ?? []) {
     if (!struck) assembly.standings.entitled++
+    else if (isVoteless) assembly.standings.voteless++
     lookAtMember(meeting, assembly, member)
   }
 }

@@ -96,6 +96,18 @@ export function guess({ title, text = '' }: { title: string; text?: string }): G
   return { kind, matter, isUnsure: isUnsure || isBelow }
 }
 
+const discharge = words(
+  'discharge|~entlastung|quitus|décharge|ansvarsfrihet|descargo|aprobación de (?:la )?gestión',
+)
+const boards = words('board|directors?|~vorstand~|präsidium~|conseil|bureau|administrat~|styrelse~|junta')
+const others = words(
+  'auditors?|examiners?|~prüfer~|~revisor~|~beirat~|verwalt~|commissaires?|vérificat~|syndic|auditor~',
+)
+
+/** Whether an item is the board's discharge, and not only that of auditors or a manager. */
+export const isBoardsDischarge = (title: string): boolean =>
+  discharge.test(title) && (boards.test(title) || !others.test(title))
+
 export const kindOf = (title: string): Kind => guess({ title }).kind
 
 /** The name of the majority for a matter; null for the ordinary one. What ends the statutes needs no less than what changes them. */

@@ -116,6 +116,7 @@ export type State = Reading &
     details: Details
     hall: Hall
     isGuest: boolean
+    isVoteless: boolean
     /** The latecomers whom a chair has to let in. */
     lobby: readonly Waiting[]
     limits: Limits
@@ -175,6 +176,7 @@ export function firstState({ queue, refusals, seen, looking }: Given): State {
     hall: {},
     lobby: [],
     isGuest: false,
+    isVoteless: false,
     limits: {
       message: 10_000,
       question: 500,
@@ -216,6 +218,7 @@ function welcome(state: State, data: Welcome, now: number): State {
     results: withResult(state.results, result),
     lobby: [],
     isGuest: false,
+    isVoteless: false,
     limits,
     here: 0,
     rememberedMs: rememberedSeconds * 1000,

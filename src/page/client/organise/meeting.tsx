@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
-import type { MeetingData } from '../../../association/data.ts'
+import type { MeetingData, Person } from '../../../association/data.ts'
 import { call, useLoaded } from './api.ts'
 import { Asking, Fault, Places } from './controls.tsx'
 import { Guests } from './guests.tsx'
@@ -68,6 +68,7 @@ function Overview({
   onChange,
 }: { meeting: MeetingData } & SectionProps): JSX.Element {
   const { id, title, state, chairs, items, place, hasMinutes } = meeting
+  const { data: board } = useLoaded<Person[]>('/board')
   const erase = async (): Promise<void> => {
     await call('DELETE', `/meetings/${id}`)
     await onChange()
@@ -101,6 +102,7 @@ function Overview({
       <dl class="facts">
         {[
           [t('meeting.chairs'), t.list(chairs.map(({ name }) => name))],
+          [t('board'), state === 'over' ? '' : t.list((board ?? []).map(({ name }) => name))],
           [t('guests'), t.list(meeting.guests.map(({ name }) => name))],
           [t('fact.place'), place],
           [t('fact.call'), meeting.call],
@@ -123,6 +125,11 @@ function Overview({
         {state !== 'over' && (
           <a class="button" href={`#meeting/${id}/guests`}>
             {t(meeting.guests.length > 0 ? 'guests' : 'guests.invite')}
+          </a>
+        )}
+        {state !== 'over' && (
+          <a class="button" href={`#board/${id}`}>
+            {t('board')}
           </a>
         )}
         {state !== 'open' && (

@@ -6,6 +6,7 @@ import { CertificateWarning } from './certificate.tsx'
 import { type Place, Places } from './controls.tsx'
 import { Meeting } from './meeting.tsx'
 import { Meetings, NewMeeting } from './meetings.tsx'
+import { Board } from './board.tsx'
 import { Members } from './members/index.tsx'
 import { goTo, type SectionProps } from './section.ts'
 import { Settings } from './settings.tsx'
@@ -73,6 +74,8 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
               </div>
             )}
           </Members>
+        ) : section === 'board' ? (
+          <Board onDone={() => goTo(id ? `meeting/${id}` : 'members')} />
         ) : section === 'new' ? (
           <NewMeeting {...props} />
         ) : section === 'meeting' ? (

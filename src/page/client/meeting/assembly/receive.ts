@@ -52,7 +52,7 @@ export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: numbe
           }
         : { ...state, hall: { ...state.hall, [frame.type]: frame.data } }
     case 'guest':
-      return { ...state, isGuest: frame.data.isGuest }
+      return { ...state, isGuest: frame.data.isGuest, isVoteless: frame.data.isVoteless === true }
     case 'offices':
       return { ...state, offices: frame.data }
     case 'floor': {

@@ -232,3 +232,22 @@ test('before a vote is ended the chair hears of their own missing vote, and of a
   assert.deepEqual(after(lastCall(2)), { says: 'wait.ballots' })
   assert.equal(after(lastCall(2), { code: 'pollExtended', values: { minutes: 1 } }).says, 'do.count')
 })
+
+test('the board is barred from its own discharge, unless the chair has prepared it otherwise', () => {
+  const barredOn = (title: string, more = {}) => {
+    const state = stateOf([motion({ state: 'now', title, ...more })])
+    return pollIn(desk({ ...state, details: { ...state.details, board: [2, 3] } }, 1).give).barred
+  }
+  for (const title of [
+    'Entlastung des Vorstands',
+    'Entlastung',
+    'Discharge of the board',
+    'Quitus',
+    'Ansvarsfrihet för styrelsen',
+    'Aprobación de la gestión de la junta',
+  ])
+    assert.deepEqual(barredOn(title), [2, 3], title)
+  for (const title of ['Entlastung der Kassenprüfer', 'Bericht des Vorstands'])
+    assert.deepEqual(barredOn(title), [], title)
+  assert.deepEqual(barredOn('Entlastung', { draft: { question: '', barred: [3] } }), [3])
+})

@@ -1,4 +1,4 @@
-import { guess, majorityOn } from '../../../../meeting/agenda/invitation/kinds.ts'
+import { guess, isBoardsDischarge, majorityOn } from '../../../../meeting/agenda/invitation/kinds.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Item } from '../agenda/items.ts'
 import type { Election, Mode, Rules } from '../assembly/protocol.ts'
@@ -32,11 +32,16 @@ function usualMajority({ kind, title }: Item, rules: Rules | undefined): string 
   return majorityOn(guess({ title }).matter, rules.majorities)
 }
 
+/** The board has no vote on its own discharge. */
+export const usuallyBarred = ({ kind, title }: Item, { board = [] }: State['details']): number[] =>
+  kind !== 'election' && kind !== 'amendment' && isBoardsDischarge(title) ? [...board] : []
+
 /** An item's question, with defaults for all that was not prepared. */
-export function termsOf(item: Item, { assembly }: Pick<State, 'assembly'>): Draft {
+export function termsOf(item: Item, { assembly, details }: Pick<State, 'assembly' | 'details'>): Draft {
   const majority = usualMajority(item, assembly?.rules)
+  const barred = usuallyBarred(item, details)
   // Only a desk can have written the draft, and the server validates it when the question is put.
-  const known: Draft = { ...blankTerms(), majority, ...(item.draft as Partial<Draft> | null) }
+  const known: Draft = { ...blankTerms(), majority, barred, ...(item.draft as Partial<Draft> | null) }
   const terms = { ...known, question: known.question.trim() || usualQuestion(item) }
   // The item's kind may have changed since the draft was written.
   const isOpenKind = item.kind === 'other' || item.kind === 'report'

@@ -112,7 +112,7 @@ type FoundProps = {
 }
 
 function Found({
-  one: { name, way, isOnline, thisVote, isFew },
+  one: { name, way, isOnline, thisVote, isFew, isVoteless },
   mayRecord,
   hasBooth,
   onBooth,
@@ -127,6 +127,7 @@ function Found({
     <li>
       <p class="spread">
         <bdi>{name}</bdi>
+        {isVoteless && <span class="badge plain">{t('door.voteless')}</span>}
         {isOnline && <span class="badge plain">{t('door.online')}</span>}
       </p>
       <div class="hall-choices" role="group" aria-label={name}>

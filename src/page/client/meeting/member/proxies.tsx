@@ -15,7 +15,8 @@ const givenBy = ({ mandates, you }: State): Mandate | undefined =>
 /** A proxy cannot be passed on, so its holder gives none. */
 export function canGiveProxy(state: State): boolean {
   const { assembly, meeting } = state
-  if (!assembly || state.isGuest || givenBy(state) || proxiesOf(state).length > 0) return false
+  if (!assembly || state.isGuest || state.isVoteless || givenBy(state) || proxiesOf(state).length > 0)
+    return false
   const { allowed, until } = assembly.rules.mandates
   return (
     allowed &&
@@ -34,8 +35,13 @@ export function Proxies({ state }: { state: State }): JSX.Element {
   return (
     <>
       {state.isGuest && <p>{t('youAreGuest')}</p>}
+      {state.isVoteless && <p>{t('youAreVoteless')}</p>}
       {counting.length > 0 && (
-        <p dir="auto">{t(state.isGuest ? 'proxy.holdsOnly' : 'proxy.holds', { names: t.list(counting) })}</p>
+        <p dir="auto">
+          {t(state.isGuest || state.isVoteless ? 'proxy.holdsOnly' : 'proxy.holds', {
+            names: t.list(counting),
+          })}
+        </p>
       )}
       {resting.length > 0 && (
         <p dir="auto">{t('proxy.rests', { names: t.list(resting), n: resting.length })}</p>

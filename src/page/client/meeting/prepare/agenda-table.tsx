@@ -18,6 +18,7 @@ type RowProps = {
   item: Item
   /** What its vote needs, in words. It is no object, so that a row is drawn again only when it changes. */
   needs: string
+  barred: number
   isFirst: boolean
   isLast: boolean
   onEdit: (item: number) => void
@@ -31,9 +32,17 @@ function needsOf({ kind = 'plain', majority = null, election }: Draft, { rules }
   return found ? shareName(found) : found === null ? t('table.most') : t('table.unknown')
 }
 
-const Row = memo(function Row({ item, needs, isFirst, isLast, onEdit, onMove }: RowProps): JSX.Element {
+const Row = memo(function Row({
+  item,
+  needs,
+  barred,
+  isFirst,
+  isLast,
+  onEdit,
+  onMove,
+}: RowProps): JSX.Element {
   const { id, title, kind, state } = item
-  const { mode, barred = [], election } = (item.draft ?? {}) as Partial<Draft>
+  const { mode, election } = (item.draft ?? {}) as Partial<Draft>
   const standing = item.candidates.filter(({ stands }) => stands).length
   const move = (by: -1 | 1, isEnd: boolean): JSX.Element => (
     <button
@@ -66,7 +75,7 @@ const Row = memo(function Row({ item, needs, isFirst, isLast, onEdit, onMove }: 
       </td>
       <td class={needs === t('table.unknown') ? 'fault' : ''}>{needs}</td>
       <td>{mode === 'secret' && t('table.isSecret')}</td>
-      <td>{barred.length > 0 && t('table.areBarred', { n: barred.length })}</td>
+      <td>{barred > 0 && t('table.areBarred', { n: barred })}</td>
       <td>
         {move(-1, isFirst)}
         {move(1, isLast)}
@@ -112,6 +121,7 @@ export function AgendaTable({ state, onEdit }: { state: State; onEdit: RowProps[
           <Row
             key={item.id}
             {...{ item, onEdit, onMove }}
+            barred={termsOf(item, state).barred?.length ?? 0}
             needs={assembly && hasVote(item) ? needsOf(termsOf(item, state), assembly) : ''}
             isFirst={siblings.get(item.parent)?.first === item}
             isLast={siblings.get(item.parent)?.last === item}

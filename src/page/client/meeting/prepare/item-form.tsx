@@ -6,7 +6,7 @@ import { AskDialog } from '../../kit/dialog.tsx'
 import type { Item } from '../agenda/items.ts'
 import type { ItemPatch } from '../assembly/protocol.ts'
 import { TermsForm } from '../desk/terms-form.tsx'
-import { termsOf, usualQuestion } from '../desk/terms.ts'
+import { termsOf, usuallyBarred, usualQuestion } from '../desk/terms.ts'
 import { useTools } from '../hooks.ts'
 import type { Command, Draft } from '../protocol.ts'
 import { isChair, type State } from '../state.ts'
@@ -27,9 +27,10 @@ const candidatesAfter = (known: readonly Candidate[], changes: readonly Candidac
   ...changes.filter(({ leaves }) => !leaves),
 ]
 
-/** A question that nobody has worded is stored empty, so that it follows the title. */
-const asDraft = (terms: Draft, item: Item): Draft => ({
+/** A question that nobody has worded is stored empty, so that it follows the title. Likewise the barred follow the board. */
+const asDraft = ({ barred = [], ...terms }: Draft, item: Item, { details }: State): Draft => ({
   ...terms,
+  ...(barred.join() !== usuallyBarred(item, details).join() && { barred }),
   question: terms.question === usualQuestion(item) ? '' : terms.question,
 })
 
@@ -186,7 +187,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
             <Tick
               label={t('item.hasVote')}
               value={hasVote(item)}
-              onChange={(isOn) => change({ draft: isOn ? asDraft(terms, item) : null })}
+              onChange={(isOn) => change({ draft: isOn ? asDraft(terms, item, state) : null })}
             />
           )}
           {hasVote(item) && (
@@ -194,7 +195,7 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
               id={`item-${id}`}
               {...{ state, item, terms }}
               onChange={(next) => {
-                setChanged({ ...changed, draft: asDraft(next, item) })
+                setChanged({ ...changed, draft: asDraft(next, item, state) })
                 setTyped(next)
               }}
             />

@@ -96,11 +96,12 @@ export function RollPanel({ state, onClose }: PanelProps): JSX.Element | null {
   const [isNoted, setNoted] = useState(false)
   const { send, isBusy } = useSend(state, () => setNoted(true))
   if (!state.assembly) return null
-  const { entitled, present, represented, forecast } = state.assembly
+  const { entitled, present, represented, forecast, voteless } = state.assembly
   return (
     <Panel title={t('roll')} onClose={onClose}>
       <div class="row">
         <p>{t('roll.count', { entitled, present, represented, absent: entitled - present - represented })}</p>
+        {voteless && <p>{t('roll.voteless', { n: voteless })}</p>}
         {!forecast && (
           <button type="button" aria-disabled={isBusy} onClick={() => !isBusy && send({ type: 'census' })}>
             {t('roll.note')}

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks'
 import { quorumOf } from '../../../../meeting/voting/needed.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
 import type { Rules } from '../assembly/protocol.ts'
+import type { State } from '../state.ts'
 import { NumberField, Pills, Tick } from './fields.tsx'
 import { Panel, type PanelProps, useSend } from './panel.tsx'
 import { PlainHttp } from './plain-http.tsx'
@@ -17,7 +18,10 @@ import { usualRules } from '../../../../counting/usual-rules.ts'
 
 const maxNamed = 10
 
-function Quorum({ rules, onChange, entitled }: RulesProps & { entitled: number }): JSX.Element {
+function Quorum({ rules, onChange, assembly }: RulesProps & Pick<State, 'assembly'>): JSX.Element {
+  const { entitled = 0, voteless = 0 } = assembly ?? {}
+  const isOfAll = rules.quorumBase === 'members'
+  const base = isOfAll ? entitled + voteless : entitled
   const { need, persons, atLeast = true, at = 'opening', represented = true, by } = rules.quorum ?? {}
   function quorumFor(amount: Amount): Rules['quorum'] {
     if (!Array.isArray(amount)) return amount ? { at, represented, ...amount } : null
@@ -30,7 +34,10 @@ function Quorum({ rules, onChange, entitled }: RulesProps & { entitled: number }
       ...(need && persons !== undefined && { persons }),
     }
   }
-  const needed = need?.includes(0) ? 0 : quorumOf(rules, entitled)
+  const hasShare =
+    (need && by !== 'shares') ||
+    Object.values(rules.majorities).some((one) => [one.quorum, one.quorumAtSecondCall].some(Array.isArray))
+  const needed = need?.includes(0) ? 0 : quorumOf(rules, base)
   return (
     <Section title={t('quorum')}>
       <AmountField
@@ -39,9 +46,16 @@ function Quorum({ rules, onChange, entitled }: RulesProps & { entitled: number }
         value={need ?? (persons === undefined ? undefined : { persons })}
         onChange={(amount) => onChange({ ...rules, quorum: quorumFor(amount) })}
       />
+      {hasShare && (
+        <Tick
+          label={t('quorum.ofAll')}
+          value={isOfAll}
+          onChange={(isOn) => onChange({ ...rules, quorumBase: isOn ? 'members' : undefined })}
+        />
+      )}
       {by === 'shares' && <p class="hint">{t('quorum.byShares')}</p>}
       {entitled > 0 && needed > 0 && (
-        <p class={needed > entitled ? 'fault' : 'hint'}>{t('quorum.means', { needed, entitled })}</p>
+        <p class={needed > entitled ? 'fault' : 'hint'}>{t('quorum.means', { needed, entitled: base })}</p>
       )}
     </Section>
   )
@@ -127,7 +141,7 @@ export function RulesPanel({
             )}
           </Section>
         )}
-        <Quorum {...fields} entitled={state.assembly?.entitled ?? 0} />
+        <Quorum {...fields} assembly={state.assembly} />
         <Section title={t('majorities')}>
           <Majorities {...fields} />
         </Section>
@@ -139,6 +153,16 @@ export function RulesPanel({
             onChange={(secretVotes) => onChange({ ...rules, secretVotes })}
           />
           {rules.secretVotes && <PlainHttp />}
+        </Section>
+        <Section title={t('age')}>
+          <NumberField
+            label={t('age.from')}
+            value={rules.votingAge ?? null}
+            max={99}
+            empty={t('noLimit')}
+            onChange={(age) => onChange({ ...rules, votingAge: age ?? undefined })}
+          />
+          {rules.votingAge && <p class="hint">{t('age.more')}</p>}
         </Section>
         <details open={known.call === 2 || undefined}>
           <summary>{t('rules.more')}</summary>

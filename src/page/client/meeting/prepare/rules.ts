@@ -25,6 +25,7 @@ export function fromPreset(name: PresetName, rules: Rules): Rules {
   const preset = presets[name]
   return {
     ...preset,
+    votingAge: rules.votingAge,
     ...{ secretVotes, call, firstCall, firstCallDate, association, participation },
     ...{ noticeDays: rules.noticeDays, motionDays: rules.motionDays },
     ...(elections?.showAll !== undefined && { elections: { ...elections, ...preset.elections } }),

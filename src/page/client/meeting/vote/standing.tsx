@@ -78,7 +78,15 @@ export function NoVote({ state, poll }: { state: State; poll: Poll }): JSX.Eleme
   return (
     <Standing word={t('none.title')}>
       <p>
-        {t(isBarred ? 'none.barred' : isGuest ? 'none.guest' : 'none.notListed')}{' '}
+        {t(
+          isBarred
+            ? 'none.barred'
+            : isGuest
+              ? 'none.guest'
+              : state.isVoteless
+                ? 'none.voteless'
+                : 'none.notListed',
+        )}{' '}
         {isBarred && n > 0 && t('none.proxies', { n })}
       </p>
     </Standing>

@@ -7,12 +7,13 @@ import { type List, readList } from '../../../../association/list/list.ts'
 import { ListError } from '../../../../association/list/remark.ts'
 import type { Choices, Sheet } from '../../../../association/list/types.ts'
 import { withAnswer } from '../../../../association/list/unused.ts'
-import type { Answers } from '../../../../association/members/match.ts'
+import { type Answers, isInvited } from '../../../../association/members/match.ts'
 import { call } from '../api.ts'
 import { Fault, Field } from '../controls.tsx'
 import { Columns } from './columns.tsx'
 import { Changes, Doubts } from './preview.tsx'
 import { Questions, Remarks } from './remarks.tsx'
+import { Statuses, undecided } from './standing.tsx'
 import { explainList, t } from './texts.ts'
 
 type Props = {
@@ -106,10 +107,15 @@ function SheetImport({
   const preview = request && shown?.preview
   const asked =
     list instanceof ListError ? [] : list.questions.filter(({ column }) => !answered.includes(column))
-  const open = (preview?.open.length ?? 0) + asked.filter(({ needsAnswer }) => needsAnswer).length
+  const statuses = list instanceof ListError ? [] : list.statuses
+  const open =
+    undecided(statuses).length +
+    (preview?.open.length ?? 0) +
+    asked.filter(({ needsAnswer }) => needsAnswer).length
   const isReady = preview && shown?.of === request && open === 0 && !isSending
   async function send(): Promise<void> {
     setFault(null)
+    if (open > 0) document.querySelector('[data-open], .doubt')?.scrollIntoView({ block: 'center' })
     if (!isReady) return setAttempt(attempt + Number(fault !== null))
     setSending(true)
     try {
@@ -134,6 +140,7 @@ function SheetImport({
 
   return (
     <>
+      <Statuses statuses={statuses} choices={choices} onChange={setChoices} />
       <Columns
         sheet={sheet}
         layout={layout}
@@ -176,7 +183,7 @@ function SheetImport({
           >
             {open > 0
               ? t('questionsOpen', { count: open })
-              : t('importMembers', { count: request.members.length })}
+              : t('importMembers', { count: request.members.filter(isInvited).length })}
           </button>
         )}
         <button type="button" onClick={onCancel}>

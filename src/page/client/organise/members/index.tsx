@@ -49,12 +49,17 @@ export function Members({
       <h2>{t('title')}</h2>
       <p role="status">
         {step.news && <strong>{step.news} </strong>}
-        {t('counts', { members: association.members, entitled: association.entitled })}
+        {t('counts', { members: association.invited, entitled: association.entitled })}{' '}
+        {association.members > association.invited &&
+          t('others', { count: association.members - association.invited })}
       </p>
       <MemberList onEdit={(member, hasWeights) => go({ type: 'edit', member, hasWeights })}>
         <button type="button" onClick={() => go({ type: 'choose' })}>
           {t('importList')}
         </button>
+        <a class="button" href="#board">
+          {t('board')}
+        </a>
       </MemberList>
       {children}
     </section>

@@ -3,19 +3,20 @@ import { useState } from 'preact/hooks'
 import { isAddress } from '../../../../association/list/cells.ts'
 import { earliestBirth } from '../../../../association/list/particulars.ts'
 import { todayIn } from '../../../../association/list/dates.ts'
-import { addressParts, particulars } from '../../../../association/list/types.ts'
+import { addressParts, type Meaning, particulars } from '../../../../association/list/types.ts'
 import { limits } from '../../../../association/list/remark.ts'
 import { readWeight } from '../../../../association/list/weights.ts'
 import type { Preview } from '../../../../association/members/data.ts'
-import type { Member } from '../../../../association/members/match.ts'
+import { isInvited, type Known } from '../../../../association/members/match.ts'
 import { call, Refused, useAction } from '../api.ts'
 import { Field, Form } from '../controls.tsx'
 import { EraseMember } from '../erase-member.tsx'
+import { Standing } from './standing.tsx'
 import { t } from './texts.ts'
 
 type Props = {
   /** Null for a new one. */
-  member: Member | null
+  member: Known | null
   hasWeights: boolean
   onDone: (news: string) => Promise<void>
   onCancel: () => void
@@ -30,7 +31,9 @@ type Bound = {
 /** Adds or changes one member. */
 export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX.Element {
   const action = useAction(t)
-  const [entitled, setEntitled] = useState(member?.entitled ?? true)
+  const [standing, setStanding] = useState<Meaning>(
+    !member || member.entitled ? 'votes' : isInvited(member) ? 'voteless' : 'left',
+  )
   const [typed, setTyped] = useState({
     name: member?.name ?? '',
     email: member?.email ?? '',
@@ -61,7 +64,9 @@ export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX
       left: typed.left || null,
       email,
       weight,
-      entitled,
+      entitled: standing === 'votes',
+      // Whom a list has only lacked stays as they were.
+      ...((standing !== 'left' || !member?.isUnlisted) && { isVoteless: standing === 'voteless' }),
       ...Object.fromEntries(particulars.map((field) => [field, typed[field].trim() || null])),
     }
     const { touched } = await call<Partial<Pick<Preview, 'touched'>>>(
@@ -77,7 +82,7 @@ export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX
       <button type="button" onClick={onCancel}>
         {t('cancel')}
       </button>
-      {member && (!member.entitled || member.left !== null) && (
+      {member && (!isInvited(member) || member.left !== null) && (
         <EraseMember member={member} onDone={onDone} />
       )}
     </>
@@ -105,6 +110,9 @@ export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX
             <input inputMode="decimal" {...bound('weight')} />
           </Field>
         )}
+      </div>
+      <Standing label={t('role.status')} value={standing} onChange={setStanding} />
+      <div class="pair">
         <Field label={t('role.born')}>
           <input type="date" min={earliestBirth} max={todayIn(null)} {...bound('born')} />
         </Field>
@@ -114,14 +122,6 @@ export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX
           </Field>
         ))}
       </div>
-      <label class="tick">
-        <input
-          type="checkbox"
-          checked={entitled}
-          onChange={(event) => setEntitled(event.currentTarget.checked)}
-        />
-        {t('mayVote')}
-      </label>
     </Form>
   )
 }

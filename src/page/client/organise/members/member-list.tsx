@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Found } from '../../../../association/members/data.ts'
-import type { Member } from '../../../../association/members/match.ts'
+import { isInvited, type Member } from '../../../../association/members/match.ts'
 import { addressOf, useLoaded } from '../api.ts'
 import { Fault } from '../controls.tsx'
 import { t } from './texts.ts'
@@ -57,7 +57,7 @@ export function MemberList({ onEdit, children }: Props): JSX.Element {
                 .filter(Boolean)
                 .join(' · ')}
             </span>
-            {!member.entitled && <span class="pill">{t('noVote')}</span>}
+            {!member.entitled && <span class="pill">{t(isInvited(member) ? 'noVote' : 'notInvited')}</span>}
           </li>
         ))}
       </ul>

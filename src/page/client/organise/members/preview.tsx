@@ -53,7 +53,11 @@ export function Doubts({
 export function Changes({ preview }: { preview: Preview }): JSX.Element {
   const { added, changed, gone, voteless, unchanged } = preview
   const addedLine = (one: (typeof added.first)[number]): string =>
-    [personLine(one), one.weight && t('votes', { weight: Number(one.weight) }), !one.entitled && t('noVote')]
+    [
+      personLine(one),
+      one.weight && t('votes', { weight: Number(one.weight) }),
+      !one.entitled && t(one.isVoteless ? 'noVote' : 'notInvited'),
+    ]
       .filter(Boolean)
       .join(' – ')
   return (

@@ -3,6 +3,7 @@ import type { List } from '../../../../association/list/list.ts'
 import type { Choices } from '../../../../association/list/types.ts'
 import type { Question } from '../../../../association/list/unused.ts'
 import { questionLine } from '../../../../association/members/words.ts'
+import { undecided } from './standing.tsx'
 import { t } from './texts.ts'
 
 /** Asks whether unused columns hold shares, last days or the right to vote. */
@@ -31,21 +32,30 @@ export function Questions({
   )
 }
 
-/** More different words than this are no statuses that somebody would tick. */
-const maxStatuses = 20
 const maxRows = 200
 
 type Props = { list: List; choices: Choices; onChange: (choices: Choices) => void }
 
 /** What is left out or odd, and the ticks that correct it. */
 export function Remarks({ list, choices, onChange }: Props): JSX.Element {
-  const { remarks, hiddenRows, borderline, statuses } = list
+  const { hiddenRows, borderline, members, statuses } = list
+  const remarks = list.remarks.filter(
+    ({ code }) => code !== 'unknownStatus' || undecided(statuses).length === 0,
+  )
+  const namesIn = (rows = ''): string => {
+    const wanted = new Set(rows.split(', ').map(Number))
+    return [
+      ...new Set([...members, ...borderline].flatMap(({ row, name }) => (wanted.has(row) ? name : []))),
+    ].join(' · ')
+  }
   return (
     <>
       {remarks.length > 0 && (
         <ul class="remarks">
           {remarks.map(({ code, values }, at) => (
-            <li key={at}>{t(code, values)}</li>
+            <li key={at}>
+              {t(code, values)} <bdi class="hint">{namesIn(values['rows']?.toString())}</bdi>
+            </li>
           ))}
         </ul>
       )}
@@ -69,21 +79,6 @@ export function Remarks({ list, choices, onChange }: Props): JSX.Element {
           ))}
           {borderline.length > maxRows && <p>{t('andMore', { count: borderline.length - maxRows })}</p>}
         </details>
-      )}
-      {statuses.length > 0 && (
-        <fieldset>
-          <legend>{t('statuses')}</legend>
-          {statuses.slice(0, maxStatuses).map(({ word, count, entitled }) => (
-            <Tick
-              key={word}
-              label={`${word} (${t.number(count)})`}
-              isOn={entitled}
-              onChange={(isOn) =>
-                onChange({ ...choices, statuses: { ...choices.statuses, [word.toLowerCase()]: isOn } })
-              }
-            />
-          ))}
-        </fieldset>
       )}
     </>
   )

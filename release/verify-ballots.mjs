@@ -17,7 +17,8 @@ export function checkList(text, code, key) {
   } catch {
     list = null
   }
-  if (list?.format !== 'plenum-ballots-1') return { status: 2, lines: ['this is no list of ballots'] }
+  if (!['plenum-ballots-1', 'plenum-ballots-2'].includes(list?.format))
+    return { status: 2, lines: ['this is no list of ballots'] }
   try {
     checkForm(list)
     checkBallots(list)
@@ -109,7 +110,9 @@ const short = (hash) => hash.slice(0, 32).replace(/(.{4})(?=.)/g, '$1-')
 function describe(list, choices, expected) {
   const { ballots, papers, electors, answers, tally, blank, against, tellers = [], unread } = list
   return [
-    `${ballots.length} ballots are right; ${papers.length} had a paper, ${electors} could vote`,
+    list.perPaper
+      ? `${ballots.length} ballots are right; ${papers.length} papers were given out, one for every ${list.perPaper} shares; ${electors} members could vote`
+      : `${ballots.length} ballots are right; ${papers.length} had a paper, ${electors} could vote`,
     ...answers.map((answer, n) => {
       const no = against?.[n] ? `, against: ${against[n]}` : ''
       return `${tally[n]}  ${JSON.stringify(answer)}${no}`
@@ -186,6 +189,15 @@ function checkForm(list) {
   const isElection =
     isKnown && isCount(election.seats) && election.seats > 0 && readings.includes(election.unranked)
   need(election === undefined || isElection, 'it is not said how persons are elected')
+  need([undefined, 'heads', 'shares'].includes(election?.by), 'it is not said what is counted')
+  const { perPaper } = list
+  need(
+    perPaper === undefined || (isLine(perPaper) && /^\d+(\.\d+)?$/.test(perPaper)),
+    'the shares on a paper are damaged',
+  )
+  const isSecond =
+    perPaper !== undefined || (election?.by ?? election?.reopen ?? election?.dropsLast) !== undefined
+  need(isSecond === (list.format === 'plenum-ballots-2'), 'the list is not of the format that it names')
   const isTeller = ({ name, key, opens }) =>
     typeof name === 'string' && bytes(key, 65)[0] === 4 && (opens === null || bytes(opens, 32))
   need(tellers === undefined || tellers.every(isTeller), 'a teller has no key')
@@ -325,8 +337,8 @@ function openBallot(list, { key, opens }, { pk, choice }) {
 function checkSums(list, choices) {
   const { answers, ballots, papers, electors, tally, blank, election, against, tellers, unread } = list
   const names = new Set(papers.map(({ id }) => id)).size
-  need(names === papers.length, 'somebody has two papers')
-  need(ballots.length <= names, 'there are more ballots than papers')
+  need(names === papers.length || list.perPaper, 'somebody has two papers')
+  need(ballots.length <= papers.length, 'there are more ballots than papers')
   need(names <= electors, 'there are more papers than there were voters')
   const read = choices.filter((choice) => choice !== undefined)
   const lost = choices.length - read.length
@@ -355,20 +367,39 @@ const having = (best, among, votes) => {
   return among.filter((n) => votes[n] === wanted)
 }
 
-/** Counts the ranks in `choices`, as far as `lots` settle the ties. */
-export function countRanks({ answers, election }, choices, lots = []) {
+const million = 10n ** 6n
+
+/** Writes a whole number of 10^-`places` with a point. */
+function withPoint(amount, places) {
+  const whole = 10n ** BigInt(places)
+  return places === 0 ? String(amount) : `${amount / whole}.${String(amount % whole).padStart(places, '0')}`
+}
+
+/** Counts the ranks in `choices`, as far as `lots` settle the ties. `weights` are millionths of a vote, by default one vote each. */
+export function countRanks({ answers, election, weights = [] }, choices, lots = []) {
   const piles = new Map()
-  for (const ranks of choices.filter((choice) => choice?.some(Boolean)))
-    piles.set(String(ranks), { ranks, times: (piles.get(String(ranks))?.times ?? 0n) + 1n })
+  for (const [n, ranks] of choices.entries())
+    if (ranks)
+      piles.set(String(ranks), {
+        ranks,
+        times: (piles.get(String(ranks))?.times ?? 0n) + (weights[n] ?? million),
+      })
+  // The count has as many more decimals as the piles need.
+  const stepAt = (places) => million / 10n ** BigInt(places)
+  const decimals = [0, 1, 2, 3, 4, 5, 6].find((places) =>
+    [...piles.values()].every(({ times }) => times % stepAt(places) === 0n),
+  )
   const names = answers.map((_, n) => n)
-  const papers = [...piles.values()].map(({ ranks, times }) => {
-    const order = names.filter((n) => ranks[n] > 0).sort((one, other) => ranks[one] - ranks[other])
-    return { ranks, times, order }
-  })
+  const papers = [...piles.values()]
+    .filter(({ ranks, times }) => times > 0n && ranks.some(Boolean))
+    .map(({ ranks, times }) => {
+      const order = names.filter((n) => ranks[n] > 0).sort((one, other) => ranks[one] - ranks[other])
+      return { ranks, times: times / stepAt(decimals), order }
+    })
   const count = (supposed) => {
     const found = { elected: [], stages: [], settled: [], tie: null }
     const picks = [...lots.map((n) => ['lot', n]), ...supposed.map((n) => ['order', n])]
-    rankedCounts[election.method]({ ...election, names, papers, found, picks })
+    rankedCounts[election.method]({ ...election, names, papers, decimals, found, picks })
     return found
   }
   const stopped = count([])
@@ -408,12 +439,12 @@ function pickLast(count, among, hopeful, history) {
 }
 
 /** Elects who has the quota, or all if no more stand than there are seats. Notes the stage, and returns who is left. */
-function endStage({ found, seats, papers }, hopeful, { votes, quota, places, ...step }) {
+function endStage({ found, seats, papers, decimals }, hopeful, { votes, quota, places, ...step }) {
   const areLast = papers.length > 0 && hopeful.length <= seats - found.elected.length
   const elected = hopeful.filter((n) => areLast || votes[n] >= quota)
   elected.sort((one, other) => Number(votes[other] > votes[one]) - Number(votes[other] < votes[one]))
   const whole = 10n ** BigInt(places)
-  const written = (amount) => `${amount / whole}.${String(amount % whole).padStart(places, '0')}`
+  const written = (amount) => withPoint(amount, places + decimals)
   const exhausted = written(total(papers.map(({ times }) => times)) * whole - total(votes))
   found.stages.push({ ...step, votes: votes.map(written), exhausted, quota: written(quota), elected })
   found.elected.push(...elected)
@@ -514,7 +545,7 @@ function schulze(count) {
       for (const b of names) paths[a][b] = most([paths[a][b], least([paths[a][via], paths[via][b]])])
   const beats = (a, b) => paths[a][b] > paths[b][a]
   const wins = (a) => names.filter((b) => beats(a, b)).length
-  found.pairs = pairs.map((row) => row.map(String))
+  found.pairs = pairs.map((row) => row.map((votes) => withPoint(votes, count.decimals)))
   found.order = [...names].sort((a, b) => wins(b) - wins(a))
   for (let open = Math.min(seats, names.length); open > 0 && papers.length > 0; open--) {
     const left = found.order.filter((n) => !found.elected.includes(n))
@@ -523,6 +554,7 @@ function schulze(count) {
     const next = safe ?? pick(count, 'seat', unbeaten)
     if (next === null) return
     found.elected.push(next)
+    if (count.reopen && next === names.at(-1)) return
   }
 }
 
@@ -541,7 +573,9 @@ function describeRanks(list, choices) {
   const { elected, tie } = countRanks(list, choices)
   const named = (some) => some.map((n) => JSON.stringify(list.answers[n])).join(', ') || 'nobody'
   const lot = tie ? `; the count then needs a lot between ${named(tie.among)}` : ''
-  return `Those are first preferences. Elected by the ranks (${list.election.method}): ${named(elected)}${lot}`
+  const people = elected.filter((n) => !list.election.reopen || n < list.answers.length - 1)
+  const reopened = people.length < elected.length ? '; the nominations are re-opened' : ''
+  return `Those are first preferences. Elected by the ranks (${list.election.method}): ${named(people)}${reopened}${lot}`
 }
 
 /**

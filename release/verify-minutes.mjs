@@ -388,26 +388,39 @@ function headsNeeded({ quorum, call }, entitled) {
   return Math.max(quorum.persons ?? 0, byShare)
 }
 
+/** A number of members, which is given as such or as a part of those who are entitled. */
+const membersIn = (amount, entitled) =>
+  Array.isArray(amount) ? neededOf(entitled, { need: amount, atLeast: true }) : (amount?.persons ?? 0)
+
+/** How many members may vote on a question, present or not. */
+const entitledOf = ({ census, barred }) =>
+  census.entitled - barred.length + (census.barredGuests ?? 0) - (census.presiding ? 1 : 0)
+
+/** Whether `here` of `all` shares are this part of them. */
+function reaches(here, all, { need: fraction, atLeast = true }) {
+  const [part, whole] = fraction.map(BigInt)
+  return atLeast ? here * whole >= amountOf(all) * part : here * whole > amountOf(all) * part
+}
+
+const countsShares = ({ quorum, call }) => quorum?.by === 'shares' && quorum.need && call === 1
+
 /** Whether a census says what the rules, and a question's majority, make of its numbers. `holds`: an earlier quorum counts. */
 function followsRules(rules, census, majority, holds) {
   const { quorum, call } = rules
   const [here, usual] = [headsIn(census), headsNeeded(rules, census.members ?? census.entitled)]
-  let hasShares = true
-  if (quorum?.by === 'shares' && quorum.need && call === 1) {
-    const [part, whole] = quorum.need.map(BigInt)
-    const [cast, least] = [sharesIn(census) * whole, amountOf(census.shares.entitled) * part]
-    hasShares = quorum.atLeast === false ? cast > least : cast >= least
-  }
-  const own = call === 2 ? majority?.quorumAtSecondCall : majority?.quorum
-  const stricter = Array.isArray(own)
-    ? neededOf(census.members ?? census.entitled, { need: own, atLeast: true })
-    : (own?.persons ?? 0)
+  const hasShares = !countsShares(rules) || reaches(sharesIn(census), census.shares.entitled, quorum)
+  const stricter = membersIn(
+    call === 2 ? majority?.quorumAtSecondCall : majority?.quorum,
+    census.members ?? census.entitled,
+  )
+  const part = call === 2 ? majority?.sharesQuorumAtSecondCall : majority?.sharesQuorum
+  const hasOwnShares = !part || reaches(sharesIn(census), census.shares.entitled, { need: part })
   const hasQuorum = holds || (here >= usual && hasShares)
   return (
     census.call === call &&
     (rules.quorumBase === 'members' ? census.members >= census.entitled : census.members === undefined) &&
     Boolean(census.presentAlone) === (quorum?.represented === false) &&
-    census.quorate === (hasQuorum && here >= stricter) &&
+    census.quorate === (hasQuorum && here >= stricter && hasOwnShares) &&
     census.needed === (hasQuorum && here < stricter ? stricter : Math.max(stricter, usual))
   )
 }
@@ -434,14 +447,26 @@ function checkQuestion(facts, poll, said, end) {
   }
   for (const [name, told] of Object.entries(censusIn(said[start + 1])))
     need(told === undefined || told === String(own[name]), noQuorum)
+  const { quorum } = facts.rules
+  // The quorum of a class is a part of that class, and no more people than it has.
+  const ofClass = census.class && {
+    quorumBase: undefined,
+    quorum: quorum && { ...quorum, persons: Math.min(quorum.persons ?? 0, census.entitled) },
+  }
   // A question that needs more than the meeting says "no quorum" although the meeting has one.
   const hadQuorum = (told) => {
     const usual = told && headsNeeded(facts.rules, facts.opening?.members ?? Number(told.entitled))
-    return told && (told.quorate === 'true' || (Number(told.here) >= usual && Number(told.needed) > usual))
+    const hasShares =
+      told?.shares && (!countsShares(facts.rules) || reaches(amountOf(told.shares), told.all, quorum))
+    return (
+      told &&
+      (told.quorate === 'true' || (Number(told.here) >= usual && (Number(told.needed) > usual || hasShares)))
+    )
   }
-  const mayHold = facts.rules.quorum?.at === 'opening' && said.slice(0, start).map(censusIn).some(hadQuorum)
+  const mayHold =
+    !census.class && quorum?.at === 'opening' && said.slice(0, start).map(censusIn).some(hadQuorum)
   need(
-    [false, mayHold].some((holds) => followsRules(facts.rules, census, majority, holds)),
+    [false, mayHold].some((holds) => followsRules({ ...facts.rules, ...ofClass }, census, majority, holds)),
     noQuorum,
   )
   if (census.members !== undefined) {
@@ -450,12 +475,44 @@ function checkQuestion(facts, poll, said, end) {
   }
   if (electors && standing) {
     const unheld = facts.mandates.filter(({ holder }) => barred.includes(holder))
-    const most = electors.length + barred.length + unheld.length
-    need(census.entitled === standing.roll.size && census.present + census.represented <= most, noQuorum)
+    const { presiding } = census
+    const most = electors.length + barred.length + unheld.length + (presiding ? 1 : 0)
+    const inClass = census.class && new Set(census.class.members)
+    const size = Math.min(inClass?.size ?? Infinity, standing.roll.size)
+    need(census.entitled === size && census.present + census.represented <= most, noQuorum)
+    need(
+      !inClass || (inClass.size === size && electors.every(({ id }) => inClass.has(id))),
+      `${of}somebody of another class had a vote`,
+    )
+    need(
+      !presiding || (facts.rules.castingVoteOnly && electors.every(({ id }) => id !== presiding.member)),
+      `${of}the chair's vote is not as the rules have it`,
+    )
   }
+  const rule = `Question ${number} has a rule: `
+  const announced = said
+    .slice(start, end)
+    .flatMap((line) => (line.startsWith(rule) ? [line.slice(rule.length)] : []))
+  need(same(announced, rulesOf(decision)), `${of}the rules are not those that the record has announced`)
   checkBarred(decision, said.slice(termsAfter(start)), of)
   if (poll.votes) checkCasters(facts, poll, said.slice(start, end), of)
   if (poll.hall) checkOnPaper(facts, poll, said.slice(start, end), of)
+}
+
+/** The terms that a question announces with "has a rule", in their order. */
+function rulesOf(decision) {
+  const { election, census, majority } = decision
+  const { perPaper } = census.shares ?? {}
+  return [
+    election?.by === 'shares' && 'each vote counts with its shares',
+    perPaper && `members get one ballot paper for every ${perPaper} of their shares`,
+    election?.reopen && 'the last answer is no person, but re-opens the nominations',
+    election?.dropsLast && 'if nobody is elected, the last drops out',
+    majority?.leastCast &&
+      `at least ${membersIn(majority.leastCast, entitledOf(decision))} votes must be cast`,
+    census.class && `only the class "${census.class.name}" votes; its members: ${census.entitled}`,
+    census.presiding && `${census.presiding.name} is in the chair, and has only a casting vote`,
+  ].filter(Boolean)
 }
 
 /** The barred are named right after the lines with the terms. Only a guest can have been renamed since. */
@@ -551,7 +608,11 @@ function wordsOf({ answers, tally, decision, superseded = [], hall }) {
   }
   told.push(`Question ${decision.number}: ${notVoted} of ${electors} did not vote`)
   const { shares, thresholds } = decision.outcome
-  told.push(...(shares?.tally ?? []).map((one, n) => `Shares for "${answers[n]}": ${one}`))
+  told.push(
+    ...(shares?.tally ?? []).flatMap((one, n) =>
+      one === null ? [] : [`Shares for "${answers[n]}": ${one}`],
+    ),
+  )
   for (const one of thresholds ?? [])
     told.push(begins(`Question ${decision.number} by ${one.by}: ${one.yes} of ${one.of}, `))
   if (election?.ranked)
@@ -617,7 +678,7 @@ function checkPoll(poll, { meeting, rules }) {
     names.size === present &&
     (votes ?? []).every(({ id, name }) => names.get(id) === name && names.delete(id))
   need(
-    voters <= present && (!electors || areElectors()),
+    voters <= papersOf(poll) && (!electors || areElectors()),
     `${of}the votes are not those of who could vote, once each`,
   )
   const outcomes = decide(whole, choices, rules, !poll.standing)
@@ -628,7 +689,12 @@ function checkPoll(poll, { meeting, rules }) {
   need(same(outcome.tally, tally), `${of}the numbers are not those of the votes`)
   const isOldTie = outcomes[0].tied !== decide(whole, choices, rules, false)[0].tied
   const rule = isOldTie ? '; held under the rule of plenum-minutes-1 on ties: equal votes are one' : ''
-  return { verdict: verdictOf(answers, outcome) + rule, list, choices: own }
+  const why = outcome.election?.reopened
+    ? '; the nominations are re-opened'
+    : outcome.leastCast?.met === false
+      ? '; too few votes were cast'
+      : ''
+  return { verdict: verdictOf(answers, outcome) + why + rule, list, choices: own }
 }
 
 /** Returns each ballot's choice; undefined for a void one. */
@@ -648,7 +714,29 @@ function readBallots({ id, question, answers, ballots: list, decision, present, 
     isThis && (!electors || list.papers.every((one) => mayVote.has(one.id))),
     `${of}the ballots are those of another question`,
   )
+  const { perPaper } = decision.census.shares ?? {}
+  need(list.perPaper === perPaper, `${of}the ballots carry other shares`)
+  const drawn = new Map()
+  for (const paper of list.papers) drawn.set(paper.id, (drawn.get(paper.id) ?? 0n) + 1n)
+  const hasOwn = (one) =>
+    !drawn.has(one.id) || drawn.get(one.id) * amountOf(perPaper) === amountOf(one.weight)
+  need(
+    perPaper === undefined || electors.every(hasOwn),
+    `${of}somebody has not as many papers as their shares make`,
+  )
   return choices
+}
+
+/** How many papers the electors have: one each, or one for every `perPaper` of their shares. */
+function papersOf({ decision, electors, present, votes }) {
+  const { perPaper } = decision?.census.shares ?? {}
+  if (perPaper === undefined) return present
+  const [each, weights] = [amountOf(perPaper), electors.map(({ weight }) => amountOf(weight))]
+  need(
+    each > 0n && !votes?.length && weights.every((one) => one % each === 0n),
+    'shares make no whole number of papers',
+  )
+  return Number(total(weights) / each)
 }
 
 /** Where few voted on paper, the minutes count all papers `together`. Returns the hall with what the ballots leave of that. */
@@ -677,7 +765,8 @@ function ownCountOf({ answers, hall, decision }, ballots, of) {
 const isBlank = (choice) => choice === null || (Array.isArray(choice) && !choice.some(Boolean))
 
 /** Returns the papers from the hall that name nobody, after checking that nobody can have voted both ways. */
-function readHall({ answers, hall, decision, electors, present, votes, ballots }, isValid, of) {
+function readHall(poll, isValid, of) {
+  const { answers, hall, decision, electors, votes, ballots } = poll
   const wrong = `${of}the votes in the hall are not those of who could vote there`
   const { manner, election, mode } = decision ?? {}
   need(!manner || votes?.length === 0, wrong)
@@ -686,7 +775,7 @@ function readHall({ answers, hall, decision, electors, present, votes, ballots }
   const onPaper = new Set(voters)
   need(electors.filter(({ id }) => onPaper.has(id)).length === voters.length, wrong)
   need(!ballots?.papers.some(({ id }) => onPaper.has(id)), wrong)
-  const most = manner ? present : voters.length
+  const most = manner ? papersOf(poll) : voters.length
   if (manner ? manner === 'assent' : mode !== 'secret') {
     need(!totals && !rankings, wrong)
     return []
@@ -731,7 +820,7 @@ function decide(poll, choices, rules, isLevel) {
     )
     return [
       {
-        ...without(outcomes[0], 'thresholds', 'shares'),
+        ...without(outcomes[0], 'thresholds', 'shares', 'leastCast'),
         carried: ifAllAgree.carried,
         assent: ifAllAgree.carried,
       },
@@ -747,7 +836,12 @@ function decide(poll, choices, rules, isLevel) {
   return outcomes.map((outcome) => {
     const shown = (mark) =>
       sums(answers, papers, mark).map((one, n) => (outcome.tally[n] === null ? null : one))
-    const part = { voters: manner ? present : onPaper.size, cast: papers.length, tally: shown(1), blank }
+    const part = {
+      voters: manner ? papersOf(poll) : onPaper.size,
+      cast: papers.length,
+      tally: shown(1),
+      blank,
+    }
     if (hall.together)
       return { ...outcome, hall: { ...part, tally: answers.map(() => null), blank: null, isHidden: true } }
     if (hall.rankings) part.rankings = hall.rankings
@@ -770,10 +864,13 @@ const neededOf = (of, { need: [part, whole], atLeast }) =>
  * plenum-minutes-1.
  */
 function decideAll(poll, choices, rules, isLevel) {
-  const { answers, decision, present: electors } = poll
-  const { majority, census, barred, election } = decision
+  const { answers, decision } = poll
+  const electors = papersOf(poll)
+  const { majority, election } = decision
   const read = choices.filter((choice) => choice !== undefined)
-  const entitled = census.entitled - barred.length + (census.barredGuests ?? 0)
+  const entitled = entitledOf(decision)
+  const fewest = membersIn(majority?.leastCast, entitled)
+  const hasTurnout = read.length >= fewest
   /** Holds votes against the majority. `isOneShort`: they are exactly the share of the votes that has to be exceeded. */
   const weigh = (yes, no) => {
     const of = { decided: yes + no, cast: read.length, present: electors, entitled }[majority.base]
@@ -795,11 +892,25 @@ function decideAll(poll, choices, rules, isLevel) {
     ...{ electors, notVoted: electors - choices.length, winner: null, tiebreak: null },
     ...{ base: majority?.base ?? null, need: majority?.need ?? null, atLeast: majority?.atLeast ?? false },
     ...(read.length < choices.length && { unread: choices.length - read.length }),
+    ...(majority?.leastCast && { leastCast: { cast: read.length, needed: fewest, met: hasTurnout } }),
   }
-  const count = { answers, read, weigh, common, isLevel }
-  if (!election && (majority?.by === 'shares' || majority?.and)) return decideByThresholds(poll, count)
-  if (isRanked(election)) return electByRanks(decision, count, rules)
-  return election ? elect(decision, count, rules) : decideQuestion(decision, count)
+  const count = { answers, read, weigh, common, isLevel, hasTurnout }
+  if (!election) {
+    const decided =
+      majority?.by === 'shares' || majority?.and
+        ? decideByThresholds(poll, count)
+        : decideQuestion(decision, count)
+    return hasTurnout ? decided : [{ ...decided[0], carried: false, tied: false, winner: null }]
+  }
+  const isWeighed = majority ? [majority.by, majority.and?.by].includes('shares') : election.by === 'shares'
+  const shares = isWeighed && weightsOf(poll, read)
+  const heads = {
+    each: read.map(() => unit),
+    present: BigInt(electors) * unit,
+    entitled: BigInt(entitled) * unit,
+  }
+  const outcomes = (isRanked(election) ? electByRanks : elect)(decision, { ...count, heads, shares }, rules)
+  return shares ? outcomes.map((outcome) => withShares(outcome, election, read, shares)) : outcomes
 }
 
 function decideQuestion(
@@ -842,63 +953,100 @@ function amountOf(text) {
 function weightsOf({ electors, votes, decision: { census } }, read) {
   const weights = new Map(electors.map(({ id, weight }) => [id, amountOf(weight)]))
   const all = [...weights.values()]
-  need(votes?.length >= read.length || new Set(all).size === 1, 'weights differ in a vote without names')
+  const { perPaper } = census.shares ?? {}
+  need(
+    votes?.length >= read.length || perPaper || new Set(all).size === 1,
+    'weights differ in a vote without names',
+  )
   const entitled = amountOf(census.shares?.entitled) - amountOf(census.shares.barred ?? '0')
   need(total(all) <= entitled, 'the electors have more shares than there are')
   return {
-    each: read.map((_, n) => (votes?.[n] ? weights.get(votes[n].id) : all[0])),
+    each: read.map((_, n) =>
+      votes?.[n] ? weights.get(votes[n].id) : perPaper ? amountOf(perPaper) : all[0],
+    ),
     present: total(all),
     entitled,
   }
 }
 
 /** Adds which part of an outcome's shares was cast on paper. `tally` has the heads on paper. */
-function withPaperShares({ electors, votes, hall }, outcome, { tally }) {
+function withPaperShares({ electors, votes, hall, decision }, outcome, { tally }) {
   const { shares } = outcome
   if (!shares) return outcome
   const onPaper = new Set(hall.voters)
   const weights = new Map(electors.map(({ id, weight }) => [id, amountOf(weight)]))
-  const paper = tally.map((heads, n) =>
-    hall.totals
-      ? BigInt(heads) * amountOf(electors[0].weight)
-      : total(votes.flatMap(({ id, answer }) => (onPaper.has(id) && answer === n ? [weights.get(id)] : []))),
+  const isFor = (answer, n) => answer === n || answer[n] === 1
+  const amounts = tally.map((heads, n) =>
+    hall.totals || hall.rankings
+      ? BigInt(heads ?? 0) * amountOf(decision.census.shares.perPaper ?? electors[0].weight)
+      : total(
+          votes.flatMap(({ id, answer }) => (onPaper.has(id) && isFor(answer, n) ? [weights.get(id)] : [])),
+        ),
   )
-  const online = paper.map((amount, n) => written(amountOf(shares.tally[n]) - amount))
-  return { ...outcome, shares: { ...shares, parts: { online, paper: paper.map(written) } } }
+  const online = shares.tally.map((both, n) => both && written(amountOf(both) - amounts[n]))
+  const paper = shares.tally.map((both, n) => both && written(amounts[n]))
+  return { ...outcome, shares: { ...shares, parts: { online, paper } } }
+}
+
+/** The sum of the choices for which `isIn` holds, in one measure. */
+const sumOf = (read, { each }, isIn) => total(each.filter((_, n) => isIn(read[n])))
+
+/** Adds its numbers in shares to the outcome of an election. */
+function withShares(outcome, { method }, read, shares) {
+  const marking = (mark) =>
+    outcome.tally.map((heads, n) =>
+      heads === null ? null : written(sumOf(read, shares, (marks) => marks[n] === mark)),
+    )
+  return {
+    ...outcome,
+    shares: {
+      ...{ tally: marking(1), ...(method === 'each' && { against: marking(-1) }) },
+      ...{
+        blank: written(sumOf(read, shares, isBlank)),
+        notVoted: written(shares.present - total(shares.each)),
+      },
+      ...{ electors: written(shares.present), entitled: written(shares.entitled) },
+    },
+  }
+}
+
+/** Holds votes against one threshold. `yes` and `decided` are in its `measure`. */
+function faredAt({ by = 'heads', base, need: fraction, atLeast }, measure, yes, decided) {
+  const of = { ...measure, decided, cast: total(measure.each) }[base]
+  const [part, whole] = fraction.map(BigInt)
+  const met = of > 0n && (atLeast ? yes * whole >= of * part : yes * whole > of * part)
+  const bound =
+    by === 'heads'
+      ? { reach: 'atLeast', limit: String(neededOf(Number(of / unit), { need: fraction, atLeast })) }
+      : {
+          reach: atLeast ? 'atLeast' : 'above',
+          limit: written((of * part + (atLeast ? whole - 1n : 0n)) / whole),
+        }
+  return { by, base, need: fraction, atLeast, yes: written(yes), of: written(of), ...bound, met }
 }
 
 /** Decides a motion or a choice whose majority counts shares, or has a second threshold. */
 function decideByThresholds(poll, count) {
-  const { majority, roles, census, barred, outcome } = poll.decision
+  const { majority, roles, outcome } = poll.decision
   const { answers, read, weigh } = count
   const [counted] = decideQuestion(poll.decision, count)
   const asked = majority.and ? [majority, majority.and] : [majority]
   const heads = {
     each: read.map(() => unit),
     present: BigInt(poll.present) * unit,
-    entitled: BigInt(census.entitled - barred.length + (census.barredGuests ?? 0)) * unit,
+    entitled: BigInt(entitledOf(poll.decision)) * unit,
   }
   const shares = asked.some(({ by }) => by === 'shares') && weightsOf(poll, read)
-  const sum = ({ each }, isIn) => total(each.filter((_, n) => isIn(read[n])))
+  const sum = (measure, isIn) => sumOf(read, measure, isIn)
   const tallyIn = (measure) => answers.map((_, n) => sum(measure, (choice) => choice === n))
   const deciding = tallyIn(majority.by === 'shares' ? shares : heads)
   const most = deciding.reduce((one, other) => (other > one ? other : one))
   const ahead = roles ? roles.indexOf('yes') : deciding.indexOf(most)
-  const thresholds = asked.map(({ by = 'heads', base, need: fraction, atLeast }) => {
-    const measure = by === 'shares' ? shares : heads
+  const thresholds = asked.map((threshold) => {
+    const measure = threshold.by === 'shares' ? shares : heads
     const yes = sum(measure, (choice) => choice === ahead)
     const decided = sum(measure, (choice) => choice !== null && roles?.[choice] !== 'abstain')
-    const of = { ...measure, decided, cast: total(measure.each) }[base]
-    const [part, whole] = fraction.map(BigInt)
-    const met = of > 0n && (atLeast ? yes * whole >= of * part : yes * whole > of * part)
-    const bound =
-      by === 'heads'
-        ? { reach: 'atLeast', limit: String(neededOf(Number(of / unit), { need: fraction, atLeast })) }
-        : {
-            reach: atLeast ? 'atLeast' : 'above',
-            limit: written((of * part + (atLeast ? whole - 1n : 0n)) / whole),
-          }
-    return { by, base, need: fraction, atLeast, yes: written(yes), of: written(of), ...bound, met }
+    return faredAt(threshold, measure, yes, decided)
   })
   const [{ met, base, need: fraction, yes: pro, of }, second] = thresholds
   const yes = counted.tally[ahead]
@@ -926,37 +1074,84 @@ function decideByThresholds(poll, count) {
 }
 
 function elect(
-  { majority, election: { method, seats }, outcome },
-  { answers, read, weigh, common, isLevel },
+  { majority, election, outcome },
+  { answers, read, weigh, common, isLevel, hasTurnout, heads, shares },
   rules,
 ) {
+  const { method, seats, reopen, dropsLast } = election
   const [yes, no] = [sums(answers, read, 1), sums(answers, read, -1)]
   const marked = read.filter((marks) => marks.some(Boolean)).length
-  const weighed = yes.map((votes, n) =>
-    majority
-      ? weigh(votes, method === 'each' ? no[n] : marked - votes)
-      : { of: marked, needed: 1, isEnough: votes > 0 },
+  const measureOf = ({ by }) => (by === 'shares' ? shares : heads)
+  const deciding = measureOf(majority ?? election)
+  const votesIn = (measure, n) => sumOf(read, measure, (marks) => marks[n] === 1)
+  const votes = answers.map((_, n) => votesIn(deciding, n))
+  const decidedIn = (measure, n) =>
+    sumOf(read, measure, (marks) => (method === 'each' ? marks[n] !== 0 : marks.some(Boolean)))
+  const thresholds = answers.map((_, n) =>
+    [majority, majority?.and]
+      .filter(Boolean)
+      .map((one) => faredAt(one, measureOf(one), votesIn(measureOf(one), n), decidedIn(measureOf(one), n))),
   )
-  const ranked = answers.map((_, n) => n).sort((one, other) => yes[other] - yes[one] || one - other)
-  const enough = ranked.filter((n) => weighed[n].isEnough)
-  const level =
-    enough.length > seats && yes[enough[seats - 1]] === yes[enough[seats]] ? yes[enough[seats]] : null
-  let elected = level === null ? enough.slice(0, seats) : enough.filter((n) => yes[n] > level)
-  let runOff = enough.filter((n) => yes[n] === level)
-  let tied = level !== null
-  if (method === 'single' && enough.length === 0 && yes[ranked[1]] > 0) {
-    runOff = ranked.filter((n) => yes[n] >= yes[ranked[1]])
-    tied = runOff.every(
-      (n) => yes[n] * runOff.length === marked && (isLevel || weighed[n].isOneShort === true),
+  const weighed = thresholds.map(([first, second], n) => {
+    if (!first) return { of: marked, needed: 1, isEnough: votes[n] > 0n }
+    const { of, needed, minimum, mayTie } = weigh(yes[n], method === 'each' ? no[n] : marked - yes[n])
+    const isRestMet = (!second || second.met) && minimum?.met !== false
+    const [part, whole] = first.need.map(BigInt)
+    return {
+      ...{ of, needed: first.by === 'shares' ? 0 : needed, isEnough: first.met && isRestMet },
+      isOneShort: mayTie && isRestMet && votes[n] * whole === amountOf(first.of) * part,
+    }
+  })
+  const ranked = answers
+    .map((_, n) => n)
+    .sort(
+      (one, other) => Number(votes[other] > votes[one]) - Number(votes[other] < votes[one]) || one - other,
     )
+  const last = answers.length - 1
+  const enough = ranked.filter(
+    (n) => hasTurnout && weighed[n].isEnough && (!reopen || votes[n] > votes[last]),
+  )
+  const level =
+    enough.length > seats && votes[enough[seats - 1]] === votes[enough[seats]] ? votes[enough[seats]] : null
+  let elected = level === null ? enough.slice(0, seats) : enough.filter((n) => votes[n] > level)
+  let runOff = enough.filter((n) => votes[n] === level)
+  let tied = level !== null
+  const isOpen = hasTurnout && enough.length === 0 && !(reopen && weighed[last].isEnough)
+  if (method === 'single' && isOpen && votes[ranked[1]] > 0n) {
+    runOff = ranked.filter(
+      (n) => votes[n] >= votes[ranked[1]] || (dropsLast && votes[n] > votes[ranked.at(-1)]),
+    )
+    // Whoever only draws level with re-opening the nominations is not elected, not even by lot.
+    if (
+      reopen &&
+      runOff.includes(last) &&
+      runOff.every((n) => votes[n] * BigInt(runOff.length) === total(votes))
+    )
+      runOff = []
+    tied =
+      runOff.length > 0 &&
+      runOff.every(
+        (n) =>
+          votes[n] * BigInt(runOff.length) === total(votes) && (isLevel || weighed[n].isOneShort === true),
+      )
   }
+  const isUnfilled = hasTurnout && elected.length < seats && runOff.length === 0
+  const reopened =
+    reopen &&
+    isUnfilled &&
+    votes[last] > 0n &&
+    ranked.every((n) => elected.includes(n) || votes[n] <= votes[last])
   const withheld = withheldOf(rules, yes, read.length, [...elected, ...runOff])
   const shown = (all) => all.map((one, n) => (withheld.includes(n) ? null : one))
   const counts = shown(weighed.map(({ of, needed }, n) => ({ yes: yes[n], no: no[n], of, needed })))
   const stage = (drawn) => ({
     ...{ ...common, tied, carried: elected.length === seats, tally: shown(yes), of: read.length },
     ...{ yes: marked, no: 0, abstain: 0, blank: read.length - marked, needed: 0, minimum: null },
-    election: { elected, drawn, runOff, counts, ...(withheld.length > 0 && { withheld }) },
+    election: {
+      ...{ elected, drawn, runOff, counts, ...(withheld.length > 0 && { withheld }) },
+      ...(reopened && { reopened }),
+      ...((majority?.by === 'shares' || majority?.and) && { thresholds: shown(thresholds) }),
+    },
   })
   const stages = [stage([])]
   for (const name of outcome.election.drawn) {
@@ -979,22 +1174,26 @@ function withheldOf(rules, yes, papers, ahead) {
 const byLot = ({ settled }) => settled.filter(({ by }) => by === 'lot')
 const lotsOf = ({ ranked }) => byLot(ranked).map(({ picked }) => picked)
 
-function electByRanks({ election, outcome }, { answers, read, common }, rules) {
+function electByRanks({ election, outcome, mode, manner }, { answers, read, common, shares }, rules) {
   const lots = lotsOf(outcome.election)
-  const counts = [countRanks({ answers, election }, read)]
+  // Papers without names weigh the same, and count as one each.
+  const asked = { answers, election, ...(shares && mode !== 'secret' && !manner && { weights: shares.each }) }
+  const counts = [countRanks(asked, read)]
   for (const [n, name] of lots.entries()) {
     if (!counts[n].tie?.among.includes(name)) break
-    counts.push(countRanks({ answers, election }, read, lots.slice(0, n + 1)))
+    counts.push(countRanks(asked, read, lots.slice(0, n + 1)))
   }
+  const isPerson = (n) => !election.reopen || n < answers.length - 1
   const firsts = sums(answers, read, 1)
   const marked = read.filter((ranks) => ranks.some(Boolean)).length
   const withheld = withheldOf(rules, firsts, read.length, [
-    ...counts[0].elected,
+    ...counts[0].elected.filter(isPerson),
     ...(counts[0].tie?.among ?? []),
   ])
   const shown = (all) => all.map((one, n) => (withheld.includes(n) ? null : one))
   return counts.map((ranked) => {
-    const { elected, tie } = ranked
+    const { tie } = ranked
+    const elected = ranked.elected.filter(isPerson)
     return {
       ...{ ...common, tied: tie !== null, carried: elected.length === election.seats, tally: shown(firsts) },
       ...{
@@ -1008,11 +1207,12 @@ function electByRanks({ election, outcome }, { answers, read, common }, rules) {
       },
       election: {
         ...{ elected, runOff: tie?.among ?? [], ranked },
+        ...(elected.length < ranked.elected.length && { reopened: true }),
         drawn: byLot(ranked).flatMap((lot) => (lot.for === 'seat' ? [lot.picked] : [])),
         counts: shown(firsts.map((yes) => ({ yes, no: 0, of: marked, needed: 0 }))),
         ...(withheld.length > 0 && {
           withheld,
-          ranked: { elected, stages: [], settled: byLot(ranked), tie },
+          ranked: { elected: ranked.elected, stages: [], settled: byLot(ranked), tie },
         }),
       },
     }

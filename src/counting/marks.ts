@@ -1,5 +1,5 @@
 // Elections in which names are marked: 1 is a mark, 0 is none, and -1 is a no.
-import { type Basis, judge, lacksOneVote, type Measure, type Votes } from './majority.ts'
+import { type Basis, type Fared, judge, lacksOneVote, type Measure, type Votes } from './majority.ts'
 import {
   addUp,
   asDecision,
@@ -39,7 +39,10 @@ export const byMarks = (way: Way): Method<readonly number[]> => ({
     return markedIn(input) > way.maxMarks(layout) ? { fault: 'many' } : { paper: input }
   },
   count: addUp,
-  decide: (terms, counts) => asDecision(terms, counts.heads, elect(way, terms, counts)),
+  decide(terms, counts) {
+    const { byName, ...elected } = elect(way, terms, counts)
+    return { ...asDecision(terms, counts.heads, elected), byName }
+  },
 })
 
 /** `yes` is in the measure of the first threshold. */
@@ -51,14 +54,15 @@ const byVotes = (one: Standing, other: Standing): number =>
 /**
  * Fills the seats with candidates who have enough votes, the most votes first. In a tie for the last seat none of the
  * tied is elected: a new vote or a lot decides. `majority`: the minimum share of the marked papers, or in the method
- * `each` of the votes on that name; null if a plurality is enough.
+ * `each` of the votes on that name; null if a plurality is enough. Where re-opening the nominations is on the paper, a
+ * candidate also needs more votes than that.
  */
 function elect(
   { hasNo, hasRunOff }: Way,
-  { seats, majority, ties = 'deciding' }: Terms,
+  { seats, majority, by, reopen, dropsLast, ties = 'deciding' }: Terms,
   counts: Readonly<Record<Measure, Sums & Basis>>,
-): Elected & { tied: boolean } {
-  const { yes: tally, papers, blank } = counts[majority?.by ?? 'heads']
+): Elected & { tied: boolean; byName: Fared[][] } {
+  const { yes: tally, papers, blank } = counts[(majority ? majority.by : by) ?? 'heads']
   const decided = tally.map((yes, name) => {
     const votesIn = (measure: Measure): Votes => {
       const { papers, blank, ...count } = counts[measure]
@@ -68,21 +72,31 @@ function elect(
     }
     return { name, yes, ...judge(majority && { ...majority, tie: 'fails' }, votesIn) }
   })
-  const enough = decided.filter(({ carried }) => carried).sort(byVotes)
+  const nobody = reopen ? decided.at(-1) : undefined
+  const enough = decided.filter(({ carried, yes }) => carried && yes > (nobody?.yes ?? 0n)).sort(byVotes)
   const [last, next] = [enough[seats - 1], enough[seats]]
   const isTied = last !== undefined && last.yes === next?.yes
   const namesOf = (some: readonly Standing[]): number[] => some.map(({ name }) => name)
   const elected = isTied ? enough.filter((one) => one.yes > last.yes) : enough.slice(0, seats)
   const equal = isTied ? enough.filter((one) => one.yes === last.yes) : []
-  const best = hasRunOff && enough.length === 0 ? bestTwo(decided) : []
+  const best = hasRunOff && enough.length === 0 && !nobody?.carried ? leadersOf(decided, dropsLast) : []
   // The leaders share all votes equally, so a run-off between them might end the same way.
   const isDivided = best.length > 1 && best.every((one) => one.yes * BigInt(best.length) === papers - blank)
+  const runOff = isTied ? equal : isDivided && nobody && best.includes(nobody) ? [] : best
+  const isReopened =
+    nobody !== undefined &&
+    nobody.yes > 0n &&
+    elected.length < seats &&
+    runOff.length === 0 &&
+    decided.every((one) => one.yes <= nobody.yes || elected.includes(one))
   return {
     elected: namesOf(elected),
     drawn: [],
-    runOff: namesOf(isTied ? equal : best),
+    runOff: namesOf(runOff),
+    ...(isReopened && { reopened: true }),
     // A lot stands in for one vote, so it cannot make up for a majority that is further away.
-    tied: isTied || (isDivided && (best.every(lacksOneVote) || ties === 'level')),
+    tied: isTied || (isDivided && !isReopened && (best.every(lacksOneVote) || ties === 'level')),
+    byName: decided.map(({ thresholds }) => thresholds),
     counts: decided.map(({ of, needed }, name) => {
       const { yes, no } = counts.heads
       return { yes: Number(yes[name]), no: Number(no[name]), of, needed }
@@ -90,11 +104,11 @@ function elect(
   }
 }
 
-/** Returns the top two candidates, plus any who are tied with the second. */
-function bestTwo<One extends Standing>(standings: readonly One[]): One[] {
-  const sorted = standings.filter(({ yes }) => yes > 0n).sort(byVotes)
-  const second = sorted[1]
-  return second ? sorted.filter(({ yes }) => yes >= second.yes) : []
+/** Who is in a run-off: the best two and any who are level with the second, or also all who are ahead of the last. */
+function leadersOf<One extends Standing>(standings: readonly One[], dropsLast = false): One[] {
+  const sorted = standings.toSorted(byVotes)
+  const [second = 0n, last = 0n] = [sorted[1]?.yes, sorted.at(-1)?.yes]
+  return second > 0n ? sorted.filter(({ yes }) => yes >= second || (dropsLast && yes > last)) : []
 }
 
 /** The result after a lot has picked one of the tied candidates. */

@@ -1,6 +1,7 @@
 // What all voting methods share. Whether votes are named, hidden or secret is how papers get here: no method knows it.
-import type { Basis, Decided, Majority, Measure, Ties } from './majority.ts'
+import type { Basis, Decided, Fared, Majority, Measure, Ties } from './majority.ts'
 import type { RankedCount, RankedTerms } from './ranked.ts'
+import type { Decimal } from './shares.ts'
 
 /** The index of an answer, null for a blank paper, or in an election a number for each name. */
 export type Paper = number | null | readonly number[]
@@ -13,10 +14,14 @@ export type Layout = Readonly<{ answers: number; seats: number }>
 
 /** What decides a question. */
 export type Terms = Layout &
-  Pick<RankedTerms, 'unranked' | 'lots'> &
+  Pick<RankedTerms, 'unranked' | 'lots' | 'reopen'> &
   Readonly<{
     /** Null if the most votes are enough. */
     majority: Majority | null
+    /** What an election without a majority counts, by default heads. */
+    by?: Measure | undefined
+    /** Whether a run-off is between all but the last, and not between the best two. */
+    dropsLast?: boolean
     /** What each answer of a motion means. */
     roles?: readonly ('yes' | 'no' | 'abstain')[] | null
     ties?: Ties
@@ -28,8 +33,8 @@ export type Fault = 'form' | 'many' | 'equal' | 'gap'
 /** The votes for and against each answer, and the votes of all papers and of the blank ones. */
 export type Sums = { yes: bigint[]; no: bigint[]; papers: bigint; blank: bigint }
 
-/** Ranked papers, equal ones together. */
-export type Piles = { ranks: number[]; times: number }[]
+/** Ranked papers, equal ones together. `times` is their number, or as a text their shares. */
+export type Piles = { ranks: number[]; times: number | Decimal }[]
 
 /** The result of an election; candidates are given by their indexes. */
 export type Elected = {
@@ -41,6 +46,8 @@ export type Elected = {
   runOff: number[]
   /** Each candidate's votes for and against, base and required number; null if they are withheld. */
   counts: ({ yes: number; no: number; of: number; needed: number } | null)[]
+  /** Set if the votes for re-opening the nominations have kept a seat empty. */
+  reopened?: true
   /** The candidates whose counts the rules withhold. It is omitted if there are none. */
   withheld?: number[]
   /** The count of a ranked method. `runOff` then has those of its tie, and `counts` the first preferences. */
@@ -55,6 +62,8 @@ export type Decision = Decided & {
   abstain: number
   winner: number | null
   election?: Elected
+  /** In an election by marks: how each name has fared at the thresholds. */
+  byName?: Fared[][]
 }
 
 export type Method<One extends Paper = Paper, Count extends Sums = Sums> = Readonly<{

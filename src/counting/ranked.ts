@@ -13,6 +13,8 @@ export type RankedTerms = Readonly<{
   withdrawn?: readonly number[]
   /** For a count by pairs: whether an unranked candidate is below all ranked ones, or is not compared. */
   unranked?: 'last' | 'no-opinion'
+  /** Whether the last on the paper is no person, but stands for re-opening the nominations. */
+  reopen?: boolean
   /** The decimal places of the weights. */
   places?: number
   /** Whom the lot has picked at each tie so far. */

@@ -81,6 +81,8 @@ export const schulze: RankedMethod = {
       const next = safe ?? ties.pick({ for: 'seat', among: unbeaten.toSorted((a, b) => a - b) }, [])
       if (next === null) break
       elected.push(next)
+      // The voters prefer an empty seat to all who follow.
+      if (terms.reopen && next === terms.candidates - 1) break
     }
     const written = pairs.map((row) => row.map((votes) => decimal(votes, terms.places ?? 0)))
     return { elected, stages: [], pairs: written, order, ...ties.report() }

@@ -64,8 +64,11 @@ test('weights from the list and the desk are fixed with the roll, decide, and ou
     await ask(chair, motion('Roof?', { mode: 'secret' })),
     /^Shares that differ can only be counted/,
   )
-  assert.match(await ask(chair, motion('Who?', election)), /^An election is counted by heads/)
-  assert.match(await ask(chair, motion('Who?', { ...election, majority: 'ordinary' })), /^An election is/)
+  assert.match(
+    await ask(chair, motion('Who?', { ...election, mode: 'secret' })),
+    /^A secret election by shares/,
+  )
+  assert.match(await ask(chair, motion('Who?', { ...election, manner: 'hands' })), /^Shares that differ/)
   assert.match(await ask(chair, motion('Who?', { ...names, kind: 'choice' })), /^A choice by shares needs/)
   assert.equal((await sql`select from plenum.poll`).length, 0)
 

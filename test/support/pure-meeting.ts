@@ -143,7 +143,10 @@ export class PureMeeting {
       })),
       poll: write.openPoll ? { id: ++this.#polls, endsInMs: write.openPoll.minutes * 60_000 } : null,
       roll: this.#roll,
-      signed: write.ballot?.papers?.map(({ member }) => `signed for ${member}`) ?? [],
+      signed:
+        write.ballot?.papers?.flatMap(({ member, more = [] }) =>
+          [member, ...more].map((one) => `signed for ${one}`),
+        ) ?? [],
       ...(write.lines.some(({ code }) => code === 'papersKey') && { keys }),
     }
     for (const fact of factsOf(this.view, decision, committed)) {

@@ -22,19 +22,30 @@ export class SeededAssembly {
   readonly random: Random
   /** Whether some vote on paper, somebody who is no member may hold proxies, and the rules count shares. */
   readonly has: { paper: boolean; guest: boolean; shares: boolean }
+  /** Whether each member has one share or two, so that secret elections give out several papers. */
+  readonly hasFewVotesEach: boolean
   /** The running question, as the chair sees it. */
   poll
   /** The secret papers that were drawn, and are not in the urn yet. */
   #drawn: number[] = []
 
-  constructor(seed: number) {
+  constructor(seed: number, hasFewVotesEach = false) {
+    this.hasFewVotesEach = hasFewVotesEach
     const random = (this.random = new Random(seed))
-    this.has = { paper: random.chance(0.5), guest: random.chance(0.2), shares: random.chance(0.5) }
+    this.has = {
+      paper: random.chance(0.5),
+      guest: random.chance(0.2),
+      shares: random.chance(0.5) || hasFewVotesEach,
+    }
     this.members = Array.from({ length: random.pick([4, 7, 9, 14]) }, (_, n) => n + 1)
     const same = random.chance(0.4) ? random.pick(['1', '2.5']) : null
     this.meeting = new PureMeeting(
       this.members.map((one) => {
-        const weight = this.has.shares ? (same ?? random.pick(shares)) : '1'
+        const weight = hasFewVotesEach
+          ? random.pick(['1', '1', '2'])
+          : this.has.shares
+            ? (same ?? random.pick(shares))
+            : '1'
         return [one, attendeeOf(one).name, false, weight]
       }),
     )
@@ -52,6 +63,7 @@ export class SeededAssembly {
       ...{ ...houseRules, mandates, secretVotes: true, latecomersVote: random.chance(0.8) },
       majorities: { ...houseRules.majorities, other: this.#majority(has.shares) },
       elections: { method: 'single', order: 'name', showAll: random.chance(0.8) },
+      ...this.moreRules(),
     }
     meeting.ask(chair, { type: 'rules', rules })
     meeting.ask(chair, { type: 'open' })
@@ -120,6 +132,14 @@ export class SeededAssembly {
     return terms.mode === 'secret' && onPaper > 0 && onPaper < 6
   }
 
+  /** Rules that the release did not have. */
+  moreRules(): object {
+    return {}
+  }
+
+  /** Adds terms that the release did not have. */
+  addTerms(_terms): void {}
+
   /** Called after each step of a question. */
   check(): void {
     this.meeting.look()
@@ -133,8 +153,23 @@ export class SeededAssembly {
     const { id: poll, question, mode } = this.poll
     if (mode !== 'secret')
       return this.meeting.ask(by, { type: 'vote', poll, question, for: member, vote }, booth)
-    const answer = this.meeting.ask(by, { type: 'paper', poll, for: member, blinded: 'Q'.repeat(342) }, booth)
-    if (answer === 'done' && !this.#drawn.includes(member)) this.#drawn.push(member)
+    const offered = booth
+      ? this.meeting.told('booth', 'visit')?.toDraw
+      : this.meeting.told(by, 'votes')?.votes
+    const { papers = 1 } = offered?.find((one) => one.for === member) ?? {}
+    const [blinded, ...more] = Array(papers).fill('Q'.repeat(342))
+    const answer = this.meeting.ask(
+      by,
+      {
+        type: 'paper',
+        poll,
+        for: member,
+        blinded,
+        ...(papers > 1 && { more }),
+      },
+      booth,
+    )
+    if (answer === 'done' && !this.#drawn.includes(member)) this.#drawn.push(...Array(papers).fill(member))
     return answer
   }
 
@@ -212,6 +247,7 @@ export class SeededAssembly {
   #hold(number: number): void {
     const { meeting, random } = this
     const terms = this.#terms()
+    this.addTerms(terms)
     if (this.isTooSmall(terms)) return
     if (meeting.ask(chair, { type: 'newpoll', question: `Q${number}`, minutes: 30, ...terms }) !== 'done')
       return

@@ -36,6 +36,10 @@ export type Census = {
   presentAlone?: true
   /** In a question: how many of its `barred` are not on the roll, but hold proxies. Absent if none. */
   barredGuests?: number
+  /** In a question on which only one class of members votes. All numbers are then of that class. A running `poll` leaves out `members`. */
+  class?: { name: string; members?: MemberId[] }
+  /** In a question: the member in the chair, if they have only a casting vote. They count for the quorum, and may cast proxies. */
+  presiding?: { member: MemberId; name: string }
   /** Set if the rules count shares, or the question's majority does. `needed` is always a number of members. */
   shares?: CensusShares
 }
@@ -79,15 +83,20 @@ export type Outcome = {
   needed: number
   /** The additional minimum of yes votes among all entitled members, or null if the rules have none. */
   minimum: { needed: number; met: boolean } | null
+  /** Set if the majority asks for a least number of votes cast. Unless that is met, nothing is carried, chosen or elected. */
+  leastCast?: { cast: number; needed: number; met: boolean }
   /** Set if the majority counts shares or has two thresholds. They decide; the other numbers here are heads. */
   thresholds?: ThresholdResult[]
-  /** Set if the majority counts shares. */
+  /** Set if the question counts shares. */
   shares?: SharesCast
   /** The index of the winning answer of a choice. */
   winner: number | null
   tiebreak: Tiebreak | null
   /** An election's result. `carried` then means that all seats are filled, and `tied` a tie for the last seat. */
-  election?: Elected
+  election?: Elected & {
+    /** Set if the majority counts shares or has two thresholds: how each name has fared, or null if that is withheld. */
+    thresholds?: (ThresholdResult[] | null)[]
+  }
   /** The part of these numbers that was counted in the hall. */
   hall?: HallSums
   /** Set if it was adopted without objection, and so without a count. */
@@ -105,6 +114,12 @@ export type Election = {
   seats: number
   /** For a count by pairs: whether an unranked name is below all ranked ones, the default, or is not compared. */
   unranked?: 'last' | 'no-opinion'
+  /** Whether the last answer is no person, but stands for re-opening the nominations. */
+  reopen?: boolean
+  /** Whether a run-off is between all but the last. Only for `single`. */
+  dropsLast?: boolean
+  /** What is counted where no majority says so. */
+  by?: 'heads' | 'shares'
 }
 
 /**
@@ -219,6 +234,8 @@ export type VotesData = {
     answer: Choice | null
     /** The shares that the vote carries, if the majority counts them. */
     weight?: Decimal
+    /** How many papers it has, in a secret election that gives out several. */
+    papers?: number
     /** The name of whoever has taken the vote. */
     by?: string
   }[]
@@ -256,7 +273,7 @@ export type VisitData = {
   poll: number | null
   member: { id: MemberId; name: string } | null
   votes: VotesData['votes']
-  toDraw: { for: MemberId; as: MemberId }[]
+  toDraw: { for: MemberId; as: MemberId; papers?: number }[]
 }
 
 export type PartEvent = {
@@ -270,6 +287,8 @@ export type PaperData = {
   signed: string
   /** The tellers' signatures, if papers are countersigned. */
   countersigned?: readonly string[]
+  /** The signatures of the member's further papers, if they have several. */
+  more?: readonly string[]
 }
 
 /** The `countersign` event gives a teller their unsigned papers, each with its member's name. */

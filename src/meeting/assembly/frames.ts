@@ -2,7 +2,8 @@ import { nameIn } from '../voting/names.ts'
 import type { Assembly } from '../model/assembly.ts'
 import { mandatesOf } from '../model/by-holder.ts'
 import { inShares } from '../../counting/shares.ts'
-import { countsShares } from '../voting/needed.ts'
+import { isWeighed } from '../voting/needed.ts'
+import { papersFor, papersInAll, papersInHall, perPaperIn } from '../voting/several-papers.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Poll, Question } from '../model/poll.ts'
 import type { Meeting } from '../model/view.ts'
@@ -27,15 +28,17 @@ export function shownTally(poll: Poll, isV1: boolean): number[] | null {
 }
 
 export function questionData(question: Question, audience: 'admins' | 'members'): QuestionData {
-  const { ledger, secret, hall } = question
+  const { ledger, secret, hall, census } = question
   const isConfirmed = hall?.confirmedBy !== undefined
   return {
     ...termsOf(question),
+    // This is sent with every vote, and a class can have thousands.
+    ...(census.class && { census: { ...census, class: { name: census.class.name } } }),
     cast: (secret?.urn.size ?? ledger.cast.length) + namelessIn(question).length,
-    electors: ledger.entries.size,
+    electors: papersInAll(question),
     ...ballotData(question, audience),
     ...(ledger.inHall > 0 && {
-      hall: { voters: ledger.inHall, cast: isConfirmed ? papersIn(hall.count) : 0, isConfirmed },
+      hall: { voters: papersInHall(question), cast: isConfirmed ? papersIn(hall.count) : 0, isConfirmed },
     }),
   }
 }
@@ -67,7 +70,7 @@ export function mandatesIn(meeting: Meeting): (member: MemberId | 'all') => Mand
 
 /** Returns a lookup of a member's open and cast votes in a question, like `mandatesIn`. */
 export function votesIn(meeting: Meeting, question: Question): (member: MemberId) => VotesData {
-  const { id, ledger, majority } = question
+  const { id, ledger } = question
   const { mandates } = meeting.assembly ?? none
   const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
   /** A vote that a holder has used stays theirs, whatever happens to the mandate. */
@@ -91,7 +94,8 @@ export function votesIn(meeting: Meeting, question: Question): (member: MemberId
       const vote = {
         for: of,
         name: nameOf(of),
-        ...(countsShares(majority) && { weight: inShares(entry.weight) }),
+        ...(isWeighed(question) && { weight: inShares(entry.weight) }),
+        ...(perPaperIn(question) !== null && { papers: papersFor(question, entry.weight) }),
       }
       const { state, by } = rightTo(meeting, question, of)
       if (state === 'hall' || state === 'forHall') return [{ ...vote, state: 'hall', answer: entry.choice }]

@@ -79,7 +79,7 @@ export const presets: Readonly<Record<'pgeu' | 'de' | 'fr' | 'sv' | 'de-weg' | '
     source:
       'Germany, WEG: § 25 (one vote a head, also for joint owners together; majority of the votes cast; no quorum; proxies), § 21 (2) (all bear the cost of a building change: more than two thirds of the votes cast and half of all shares, read as at least half), § 23 (1a) (three quarters for meetings wholly online). Left out: voting by shares or by units under the owners’ own agreement, and its limits on proxies.',
     quorum: null,
-    mandates: { allowed: true, perHolder: null, until: 'end', presence: 'suspends' },
+    mandates: { allowed: true, perHolder: null, until: 'end', presence: 'suspends', guests: true },
     majorities: {
       ordinary: { ...ofDecided, ...moreThanHalf },
       building: {
@@ -95,7 +95,7 @@ export const presets: Readonly<Record<'pgeu' | 'de' | 'fr' | 'sv' | 'de-weg' | '
     source:
       'France, loi du 10 juillet 1965: article 22 (votes are shares; three proxies), 24 (majority of the votes cast), 25 (majority of all shares), 26 (most owners and two thirds of all shares). Left out: the second votes of articles 25-1 and 26-1, which the chair puts; cutting an owner of more than half down to the others’ sum; more than three proxies within 10 % of the votes; postal votes; charges of a part of the building.',
     quorum: null,
-    mandates: { allowed: true, perHolder: 3, until: 'end', presence: 'suspends' },
+    mandates: { allowed: true, perHolder: 3, until: 'end', presence: 'suspends', guests: true },
     majorities: {
       ordinary: { ...ofDecided, ...moreThanHalf, by: 'shares' },
       article25: { base: 'entitled', ...moreThanHalf, tie: 'fails', by: 'shares' },

@@ -15,6 +15,7 @@ import { parseForPart } from './parts.ts'
 import { parseRules } from './rules.ts'
 import { hasTerms, readTerms } from './terms.ts'
 import { fault, invalid, missing } from '../rejections.ts'
+import { maxPapersEach } from '../voting/several-papers.ts'
 
 const maxReason = 500
 const maxExtension = 30
@@ -63,6 +64,13 @@ const paperFields = v.pipe(
     poll: idField(invalid('poll')),
     for: idField(missing('for')),
     blinded: signable(invalid('paper')),
+    more: v.optional(
+      v.pipe(
+        v.array(signable(invalid('paper')), invalid('paper')),
+        v.maxLength(maxPapersEach - 1, invalid('paper')),
+      ),
+      [],
+    ),
     countersign: v.optional(
       v.pipe(
         v.array(signable(invalid('paper')), invalid('paper')),

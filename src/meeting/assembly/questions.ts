@@ -1,19 +1,20 @@
 import type { Assembly, Roll } from '../model/assembly.ts'
-import { sharesAsked, sharesRefusal } from '../voting/weights.ts'
+import { sharesAsked, weightOf, withMeasure } from '../voting/weights.ts'
+import { papersRefusal } from '../voting/several-papers.ts'
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
 import type { PollDraft, Question } from '../model/poll.ts'
 import type { Elector, Put, QuestionDraft } from '../model/question.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
-import type { Census, Outcome } from './data.ts'
+import type { Census, Election, Outcome } from './data.ts'
 import type { MemberId } from '../model/member.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import { putRefusal, defaultItem } from '../agenda/items.ts'
 import { putSecretly, signingLines } from '../ballot/put.ts'
 import { resultLines, rulesOf } from '../voting/result-lines.ts'
-import { countedIn, personsAmong } from '../voting/census.ts'
+import { countedIn, personOf, personsAmong } from '../voting/census.ts'
 import { noRules } from './commands.ts'
 import { censusLine, heldVotes, votersLines, namedIn } from '../voting/lines.ts'
-import { majorityFor, quorumFor } from '../voting/needed.ts'
+import { countsShares, majorityFor, quorumFor } from '../voting/needed.ts'
 import { nameIn } from '../voting/names.ts'
 import { isEntitled } from '../voting/roll.ts'
 import type { Listed } from '../model/wording.ts'
@@ -24,6 +25,8 @@ import { minVoters } from '../voting/secrecy.ts'
 import { outcomeOf } from '../voting/poll.ts'
 import { newLedger, castIn } from '../voting/ledger.ts'
 import { rightTo, electorFor } from '../voting/right.ts'
+import { classIn, presidingIn } from '../voting/franchise.ts'
+import { namesOn } from '../voting/marks.ts'
 
 function quorumRefusal(census: Census): Rejection {
   const { entitled, needed, presentAlone } = census
@@ -43,49 +46,69 @@ function heldByOthers(electors: readonly Elector[], mandates: Assembly['valid'])
 }
 
 /** Who gets a vote in a question that is put now. */
-function electorsOf(meeting: Meeting, roll: Roll, barred: MemberId[]): Elector[] {
-  const asked = { kind: 'motion', mode: 'named', barred, ledger: newLedger() } as const
+function electorsOf(meeting: Meeting, roll: Roll, terms: Pick<Question, 'barred' | 'census'>): Elector[] {
+  const asked = { kind: 'motion', mode: 'named', ...terms, ledger: newLedger() } as const
   return Array.from(roll.keys()).flatMap((member) => {
     const right = rightTo(meeting, asked, member)
     return right.state === 'due' ? [electorFor(member, right)] : []
   })
 }
 
+/** A majority says itself what it counts. */
+const withoutMeasure = ({ by: _by, ...election }: Election): Election => election
+
 /** Puts a question that rules will decide, or returns why it cannot be put. */
 export function putQuestion(
   meeting: Meeting,
   by: Attendee,
-  draft: QuestionDraft,
+  given: QuestionDraft,
   { minutes, answers }: Pick<PollDraft, 'minutes' | 'answers'>,
 ): { question: Put; lines: SystemLine[] } | Rejection {
-  const { assembly } = meeting
-  if (!assembly) return noRules
-  const { rules, roll, isFixed, census, questions, recorded, valid } = assembly
-  if (!roll || !isFixed || !census || recorded === null) return refuse('rollNotRead')
-  const { kind, roles, repeats, anyway, election, manner } = draft
+  if (!meeting.assembly) return noRules
+  const { roll: all, census: counted, isFixed, recorded } = meeting.assembly
+  if (!all || !isFixed || !counted || recorded === null) return refuse('rollNotRead')
+  const whole = { ...meeting.assembly, roll: all, census: counted }
+  const assembly = given.class ? classIn(whole, given.class) : whole
+  const { rules, roll, census, questions, valid } = assembly
+  const draft = withMeasure(given, roll, rules)
+  if (isRejection(draft)) return draft
+  const { kind, roles, repeats, anyway, manner } = draft
   const mode = manner ? 'hidden' : draft.mode
   const { item = defaultItem(assembly.parts.agenda) } = draft
-  const notNow = item === null ? null : putRefusal(assembly.parts.agenda, item, election && answers)
+  const notNow =
+    item === null
+      ? null
+      : putRefusal(assembly.parts.agenda, item, draft.election && namesOn({ ...draft, answers }))
   if (notNow) return notNow
   if ((mode === 'secret' || manner === 'paper') && !rules.secretVotes) return refuse('noSecretVotes')
   const majority = majorityFor(rules, draft)
   if (majority === undefined) return refuse('invalidMajority')
+  const measure = draft.election?.by
+  if (majority && measure && (measure === 'shares') !== countsShares(majority))
+    return refuse('invalid', { field: 'election' })
+  const election = draft.election && (majority ? withoutMeasure(draft.election) : draft.election)
   const repeated = repeats === null ? null : questions.get(repeats)
   if (repeated === undefined) return refuse('invalid', { field: 'repeats' })
   const holders = new Set(Array.from(valid.values(), ({ holder }) => holder))
   const excluded = new Set(draft.barred.filter((member) => isEntitled(roll, member) || holders.has(member)))
   const barredGuests = Array.from(excluded).filter((member) => !isEntitled(roll, member)).length
   const barred = Array.from(excluded)
-  const notByShares = sharesRefusal(roll, assembly, { ...draft, barred })
-  if (notByShares) return notByShares
-  const shares = sharesAsked(roll, assembly, { majority, barred })
-  const asked = { ...census, ...shares, ...quorumFor(majority, census, countedIn(census)) }
+  const { presiding } = presidingIn(assembly, by.id, barred)
+  const shares = sharesAsked(roll, assembly, {
+    ...draft,
+    majority,
+    barred: presiding ? [...barred, presiding.member] : barred,
+  })
+  if (isRejection(shares)) return shares
+  const there = { ...census, ...shares, ...(presiding && { presiding }) }
+  const asked = { ...there, ...quorumFor(majority, there, countedIn(census)) }
   if (!asked.quorate && !anyway) return quorumRefusal(asked)
-  const electors = electorsOf(meeting, roll, barred)
+  const electors = electorsOf(meeting, roll, { barred, census: asked })
   if (electors.length === 0) return refuse('noElectors')
   const people = new Set(electors.map(({ member, holder }) => holder ?? member))
   const ofSecret = putSecretly(meeting, draft, { people: personsAmong(meeting.attendees, people), minutes })
   if (isRejection(ofSecret)) return ofSecret
+  if (ofSecret.signers && asked.shares?.perPaper) return refuse('papersNotCountersigned')
   const number = questions.size + 1
   const terms = {
     ...{
@@ -107,6 +130,14 @@ export function putQuestion(
   const question = { ...terms, answers, electors: new Set(electors.map(({ member }) => member)) }
   const notInHall = hallRefusal({ ...meeting, assembly }, question, people)
   if (notInHall) return notInHall
+  const notSecret = papersRefusal(
+    question,
+    electors.map(({ member, holder }) => ({
+      weight: weightOf(roll, member),
+      by: personOf(meeting.attendees, holder ?? member),
+    })),
+  )
+  if (notSecret) return notSecret
   const agreed = fewOnPaper({ ...meeting, assembly }, terms, people)
   if (agreed.length > 0 && !draft.fewAgree) return refuse('fewOnPaper', { min: minVoters })
   const lines = [

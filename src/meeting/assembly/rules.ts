@@ -75,6 +75,11 @@ const MajorityFields = v.pipe(
     minimum: v.optional(ThresholdFields),
     quorum: v.optional(OwnQuorum),
     quorumAtSecondCall: v.optional(OwnQuorum),
+    /** The same for shares: at least this part of all shares must be there. */
+    sharesQuorum: v.optional(Fraction),
+    sharesQuorumAtSecondCall: v.optional(Fraction),
+    /** Nothing is decided unless so many vote, abstentions and blank papers included. */
+    leastCast: v.optional(OwnQuorum),
   }),
   v.check((one) => isPossible(one)),
 )
@@ -119,6 +124,8 @@ export const RulesFields = v.strictObject({
     guests: v.optional(v.boolean()),
   }),
   latecomersVote: v.boolean(),
+  /** Whether the member in the chair has no vote of their own, except to decide a tie. */
+  castingVoteOnly: v.optional(v.boolean()),
   /** The roles that sign the minutes by hand, in this order. */
   signatures: v.optional(
     v.pipe(v.array(v.picklist(['chair', 'secretary', 'checker', 'teller'])), v.maxLength(10)),

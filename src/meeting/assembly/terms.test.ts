@@ -81,6 +81,7 @@ function randomTerms(random: Random): Terms {
       election: { method, seats: method === 'single' ? 1 : 1 + random.below(3) },
     }),
     ...(mode !== 'secret' && random.chance(0.3) && { manner: random.pick(['hands', 'paper']) }),
+    ...(random.chance(0.2) && { class: { name: 'Rowers', members: [1, 3, 4, 5, 6, 7, 8, 9, 15] } }),
     ...(isSealed && { seal: 'tellers', signers: random.chance(0.5) }),
   })
   assert.ok(!isRejection(terms))

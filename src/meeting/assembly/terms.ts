@@ -4,15 +4,18 @@
 import * as v from 'valibot'
 import { readFields } from '../../hub/json.ts'
 import type { Rejection } from '../../hub/rejection.ts'
-import { unrankedReadings } from '../voting/marks.ts'
+import { namesOn, unrankedReadings } from '../voting/marks.ts'
 import { allMethods } from '../voting/methods.ts'
 import { isByPairs, isRanked } from '../voting/ranks.ts'
-import { idField } from '../fields.ts'
+import { withoutDirections } from '../../hub/text.ts'
+import { foldText, idField, textField } from '../fields.ts'
 import { ElectionFields, PollFields } from '../poll-fields.ts'
 import { MajorityChoice } from './rules.ts'
 import { fault, invalid } from '../rejections.ts'
 
 const maxBarred = 100
+const maxInClass = 5000
+const badClass = invalid('class')
 const badRoles = fault('noYesAndNo')
 const badElection = invalid('election')
 
@@ -27,6 +30,21 @@ export const decisionFields = {
   barred: v.optional(
     v.pipe(v.array(idField(invalid('barred')), invalid('barred')), v.maxLength(maxBarred, invalid('barred'))),
     [],
+  ),
+  /** Set if only one class of members votes. */
+  class: v.exactOptional(
+    v.object(
+      {
+        name: v.pipe(
+          textField(badClass),
+          v.transform((name) => foldText(withoutDirections(name))),
+          v.nonEmpty(badClass),
+          v.maxLength(100, badClass),
+        ),
+        members: v.pipe(v.array(idField(badClass), badClass), v.maxLength(maxInClass, badClass)),
+      },
+      badClass,
+    ),
   ),
   /** The poll that this vote repeats. */
   repeats: v.optional(v.nullable(idField(invalid('repeats'))), null),
@@ -44,6 +62,9 @@ export const decisionFields = {
         method: v.picklist(allMethods, badElection),
         seats: v.pipe(v.number(badElection), v.integer(badElection), v.minValue(1, badElection)),
         unranked: v.exactOptional(v.picklist(unrankedReadings, badElection)),
+        by: v.exactOptional(v.picklist(['heads', 'shares'], badElection)),
+        reopen: v.exactOptional(v.boolean(badElection)),
+        dropsLast: v.exactOptional(v.boolean(badElection)),
       },
       badElection,
     ),
@@ -56,7 +77,8 @@ const termsWith = ({ entries }: typeof PollFields) =>
     v.check(
       ({ kind, election }) =>
         (kind === 'election') === (election !== undefined) &&
-        (election?.method !== 'single' || election.seats === 1),
+        (election?.method === 'single' ? election.seats === 1 : !election?.dropsLast) &&
+        (election?.method !== 'each' || !election.reopen),
       badElection,
     ),
     v.check(({ election }) => !election?.unranked || isByPairs(election.method), fault('noUnranked')),
@@ -77,7 +99,10 @@ const termsWith = ({ entries }: typeof PollFields) =>
         ? hasOne('yes') && hasOne('no') && roles?.length === answers.length
         : roles === null
     }, badRoles),
-    v.check(({ election, answers }) => !election || election.seats <= answers.length, fault('tooFewNames')),
+    v.check(
+      ({ election, answers }) => !election || election.seats <= namesOn({ answers, election }).length,
+      fault('tooFewNames'),
+    ),
   )
 
 const [withAnswers, withNames] = [termsWith(PollFields), termsWith(ElectionFields)]

@@ -1,7 +1,7 @@
 import type { BallotData, CountersignData } from '../assembly/data.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Meeting } from '../model/view.ts'
-import { unsignedIn } from './state.ts'
+import { papersOut, unsignedIn } from './state.ts'
 import type { Question } from '../model/poll.ts'
 import { unboundIn } from '../voting/ledger.ts'
 
@@ -26,14 +26,15 @@ export function unsignedFor(
 
 /** Returns the public data of a secret vote. Chairs also learn who has no paper. */
 export function ballotData(
-  { secret, ledger }: Question,
+  question: Question,
   audience: 'admins' | 'members',
 ): BallotData | Record<string, never> {
+  const { secret, ledger } = question
   if (!secret) return {}
-  const { phase, key, keyHash, stampKey, papers, tellers } = secret
+  const { phase, key, keyHash, stampKey, tellers } = secret
   const unsigned = unsignedIn(secret)
   return {
-    ...{ phase, key, keyHash, stampKey, papers: papers.size },
+    ...{ phase, key, keyHash, stampKey, papers: papersOut(question) },
     ...(audience === 'admins' && { without: unboundIn(ledger) }),
     ...(tellers && {
       tellers: tellers.map((one, n) => ({ ...one, ...(one.signs && { unsigned: unsigned[n] ?? 0 }) })),

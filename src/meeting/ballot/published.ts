@@ -9,15 +9,28 @@ import { BallotFields, bytes, der } from './fields.ts'
 import { treeOf } from './root.ts'
 import { choiceIn, isPair, mayBeChoice, openAll } from './sealed.ts'
 import { codeOf, digestText, tellerText } from './texts.ts'
+import type { Election } from '../assembly/data.ts'
 
-const format = 'plenum-ballots-1'
+const Format = v.picklist(['plenum-ballots-1', 'plenum-ballots-2'])
+
+/** Whether an election has terms that the first formats of lists and minutes lack. */
+export const hasNewFields = ({ by, reopen, dropsLast }: Election): boolean =>
+  (by ?? reopen ?? dropsLast) !== undefined
+
+/** A list has the second format only if a verifier of the first would misread it. */
+export const formatFor = (
+  election: Election | undefined,
+  perPaper: string | undefined,
+): v.InferOutput<typeof Format> =>
+  perPaper !== undefined || (election && hasNewFields(election)) ? 'plenum-ballots-2' : 'plenum-ballots-1'
+
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
 /** Line breaks are forbidden, because they separate the signed fields. */
 const line = v.pipe(v.string(), v.regex(/^[^\n]*$/))
 
 /** The list that is published after a secret vote (docs/clients/verifying.md). */
 const PublishedFields = v.object({
-  format: v.literal(format),
+  format: Format,
   meeting: count,
   poll: count,
   question: line,
@@ -27,6 +40,8 @@ const PublishedFields = v.object({
   /** The number of electors, and the members who drew a paper. */
   electors: count,
   papers: v.array(v.object({ id: count, name: v.string() })),
+  /** Set if members have one paper for every so many shares. `papers` then names them once for each. */
+  perPaper: v.exactOptional(v.pipe(v.string(), v.regex(/^\d+(\.\d+)?$/))),
   ballots: v.array(v.object({ ...BallotFields, stamp: bytes(64) })),
   /** The votes per answer, and the number of blank ballots. */
   tally: v.array(count),
@@ -37,6 +52,9 @@ const PublishedFields = v.object({
       method: v.picklist(allMethods),
       seats: v.pipe(count, v.minValue(1)),
       unranked: v.exactOptional(v.picklist(unrankedReadings)),
+      by: v.exactOptional(v.picklist(['heads', 'shares'])),
+      reopen: v.exactOptional(v.boolean()),
+      dropsLast: v.exactOptional(v.boolean()),
     }),
   ),
   against: v.exactOptional(v.array(count)),
@@ -90,7 +108,7 @@ export type Checked = Readonly<{
 /** Returns the checks and their results, or null if the text is not a ballot list. */
 export async function checkBallots(text: string): Promise<Checked | null> {
   const input = parse(text)
-  if (!v.is(v.object({ format: v.literal(format) }), input)) return null
+  if (!v.is(v.object({ format: Format }), input)) return null
   const broken = (text: string): Checked => ({
     checks: [{ check: 'form', ok: false, text }],
     list: null,
@@ -100,6 +118,7 @@ export async function checkBallots(text: string): Promise<Checked | null> {
   if (!read.success)
     return broken(`The list is damaged: ${v.getDotPath(read.issues[0]) ?? 'something is missing'}`)
   const list = read.output
+  if (list.format !== formatFor(list.election, list.perPaper)) return broken('The list is damaged: format')
   const { tellers, ...asked } = list
   const signers = signersOf(list)
   if (signers.length > 0 && signers.length !== tellers?.length)
@@ -259,7 +278,10 @@ function countAll(list: Published, read: readonly Read[]): Check[] {
   return [
     {
       check: 'numbers',
-      ok: ballots.length <= drawn && drawn === papers.length && drawn <= electors,
+      ok:
+        ballots.length <= papers.length &&
+        (drawn === papers.length || list.perPaper !== undefined) &&
+        drawn <= electors,
       text: `${ballots.length} ballots, ${papers.length} papers, ${electors} who could vote${list.onPaper ? `; ${list.onPaper} more votes on paper are in the minutes` : ''}`,
     },
     {

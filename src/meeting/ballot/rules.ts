@@ -13,10 +13,11 @@ import type { BlindedPaper } from '../model/writes.ts'
 import { countersign, maySign } from './countersign.ts'
 import { maxTellers, type SealKey } from './sealed.ts'
 import { modulusOf } from './sign.ts'
-import { closingOf, hasEnoughVoters, isFull, isWhole, tooFew, tooManyTellers, unsignedIn } from './state.ts'
+import { closingOf, isFull, isWhole, papersOut, tooManyTellers, unsignedIn, urnRefusal } from './state.ts'
 import { fromBase64url, digestText, tellerText } from './texts.ts'
 import { refuse } from '../rejections.ts'
 import { votersOnline, unboundIn } from '../voting/ledger.ts'
+import { papersFor } from '../voting/several-papers.ts'
 
 /** The urn opens automatically this long after the last paper was issued. */
 const restMs = 10_000
@@ -28,7 +29,13 @@ const keyMinutes = 30
 type Seal = Pick<Teller, 'key' | 'signs'> & { poll: number }
 
 /** A request for the paper of `member`. `countersign` holds the blinded version for each teller, in order. */
-type AskedPaper = { poll: number; member: MemberId; blinded: string; countersign?: readonly string[] }
+type AskedPaper = {
+  poll: number
+  member: MemberId
+  blinded: string
+  more?: readonly string[]
+  countersign?: readonly string[]
+}
 
 /** The commands of a secret vote. */
 export type BallotCommand =
@@ -50,7 +57,7 @@ export function decideBallot(meeting: Meeting, by: Attendee, command: BallotComm
     if (secret.tellers?.length === 0) return refuse('notSealedYet')
     const { name } = secret.tellers?.[unsignedIn(secret).findIndex((count) => count > 0)] ?? {}
     if (name !== undefined) return refuse('papersUnsigned', { name })
-    return hasEnoughVoters(secret, meeting.attendees) ? openUrn(meeting, poll, secret) : tooFew
+    return urnRefusal(poll, secret, meeting.attendees) ?? openUrn(meeting, poll, secret)
   }
   if (command.type === 'sealUrn') {
     const { seal } = command
@@ -121,14 +128,14 @@ function sealUrn(
   )
 }
 
-/** Issues one paper for each vote. A repeated request gets the same paper: the answer may have been lost. */
+/** Issues the papers of a vote, once. A repeated request gets the same paper: the answer may have been lost. */
 function drawPaper(meeting: Meeting, { by, paper }: PaperAsked): BlindedPaper | Paper | Rejection {
   const { poll } = meeting
   const secret = poll?.secret
   if (!secret) return noPoll
   if (isRejection(paper)) return paper
   if (paper.poll !== poll?.id) return noPoll
-  const { member, blinded, countersign = [] } = paper
+  const { member, blinded, more = [], countersign = [] } = paper
   const { tellers = [], key } = secret
   const { signers = [] } = poll
   const refused = voteRefusal(meeting, poll, by, member)
@@ -142,8 +149,12 @@ function drawPaper(meeting: Meeting, { by, paper }: PaperAsked): BlindedPaper | 
   const asked = [blinded, ...countersign]
   if (asked.length !== keys.length || !asked.every((one, n) => isSignable(one, keys[n] ?? '')))
     return refuse('invalid', { field: 'paper' })
+  const papers = papersFor(poll, poll.ledger.entries.get(member)?.weight ?? 0n)
+  if (1 + more.length !== papers || !more.every((one) => isSignable(one, key)))
+    return refuse('invalid', { field: 'paper' })
   return {
     ...{ member, by, blinded },
+    ...(more.length > 0 && { more }),
     ...(signers.length > 0 && { countersigned: countersign.map((one) => ({ blinded: one, signed: null })) }),
   }
 }
@@ -162,14 +173,11 @@ function isSignable(blinded: string, key: string): boolean {
  * Opens the urn, and records the members without a paper: a member on the site's own page has no other way to
  * see that none was issued in their name.
  */
-function openUrn(
-  { assembly }: Meeting,
-  { id: poll, number, ledger }: Poll,
-  { papers, minutes }: SecretVote,
-): Change {
+function openUrn({ assembly }: Meeting, question: Poll, { minutes }: SecretVote): Change {
+  const { id: poll, number, ledger } = question
   const without = unboundIn(ledger).map((member) => assembly?.roll?.get(member)?.name ?? '')
   const lines = [
-    systemLine('urnOpened', { number, papers: papers.size }),
+    systemLine('urnOpened', { number, papers: papersOut(question) }),
     ...listLines(without, (people) => systemLine('noPaper', { number, people })),
   ]
   return changeOf(
@@ -191,7 +199,7 @@ export function urnDueAt(question: Poll | null, attendees: Meeting['attendees'] 
   const { secret, completeAt } = question ?? {}
   if (secret?.phase !== 'papers' || !question || secret.papers.size < votersOnline(question)) return null
   if (secret.tellers?.length === 0 || !Array.from(secret.papers.values()).every(isWhole)) return null
-  return hasEnoughVoters(secret, attendees) ? (completeAt ?? 0) + restMs : null
+  return urnRefusal(question, secret, attendees) ? null : (completeAt ?? 0) + restMs
 }
 
 /** The urn stays open this long after a chair ends a secret vote. */
@@ -201,8 +209,9 @@ const lastCallMs = 15_000
  * Ends a secret vote after a short wait, because pages send ballots after a random delay. Returns null if it can end at
  * once.
  */
-export function lastCall({ id, number, secret, endsAt }: Poll, now: Millis): Change | null {
-  if (secret?.phase !== 'urn' || isFull(secret)) return null
+export function lastCall(poll: Poll, now: Millis): Change | null {
+  const { id, number, secret, endsAt } = poll
+  if (secret?.phase !== 'urn' || isFull(poll)) return null
   const left = endsAt - now
   if (left <= lastCallMs) return changeOf({ lines: [] })
   return changeOf(
@@ -273,12 +282,13 @@ export function castBallots(
 ): { results: CastResult[]; made: Change } {
   const secret = poll?.id === asked ? poll.secret : undefined
   const isOpen = poll !== null && secret?.phase === 'urn' && (isInTime || now < closingOf(poll))
+  const room = poll && secret ? papersOut(poll) - secret.urn.size : 0
   const put = new Map<string, Checked>()
   const results = ballots.map((ballot): CastResult => {
     const known = secret?.urn.get(ballot.hash) ?? put.get(ballot.hash)
     if (known) return known.digest === ballot.digest ? 'again' : 'used'
     // Any ballots beyond the number of papers must be forged.
-    if (!isOpen || secret.urn.size + put.size >= secret.papers.size) return 'closed'
+    if (!isOpen || put.size >= room) return 'closed'
     put.set(ballot.hash, ballot)
     return 'cast'
   })

@@ -1,4 +1,4 @@
-import { type People, personsAmong } from '../voting/census.ts'
+import { type People, personOf, personsAmong } from '../voting/census.ts'
 import type { QuestionTerms } from '../assembly/data.ts'
 import type { Rejection } from '../../hub/rejection.ts'
 import type { Poll } from '../model/poll.ts'
@@ -8,6 +8,8 @@ import { digestText } from './texts.ts'
 import { type LineDraft, type SystemLine, systemLine } from '../model/lines.ts'
 import { refuse } from '../rejections.ts'
 import { minVoters } from '../voting/secrecy.ts'
+import { papersRefusal, perPaperIn } from '../voting/several-papers.ts'
+import type { MemberId } from '../model/member.ts'
 
 /** The maximum time for issuing papers. It is part of the poll's time until the urn opens. */
 export const papersMinutes = 60
@@ -57,16 +59,34 @@ export const closingOf = ({ endsAt, secret }: Poll): number => endsAt + (secret 
 export const endingAtDeadline = ({ secret }: Poll): 'ended' | 'time' =>
   secret?.isLastCall ? 'ended' : 'time'
 
+/** How many papers are given out. */
+export function papersOut(poll: Poll): number {
+  const { papers = new Map<MemberId, Paper>() } = poll.secret ?? {}
+  if (perPaperIn(poll) === null) return papers.size
+  return Array.from(papers.values()).reduce((all, { more = [] }) => all + 1 + more.length, 0)
+}
+
 /** Whether nobody can put a ballot into the urn any more. */
-export const isFull = ({ phase, urn, papers }: SecretVote): boolean =>
-  phase === 'urn' && urn.size === papers.size
+export const isFull = (poll: Poll): boolean =>
+  poll.secret?.phase === 'urn' && poll.secret.urn.size === papersOut(poll)
 
 /** Whether enough different people have papers to hide how each of them votes. */
-export const hasEnoughVoters = ({ papers }: SecretVote, attendees: People['attendees']): boolean =>
+const hasEnoughVoters = ({ papers }: SecretVote, attendees: People['attendees']): boolean =>
   personsAmong(
     attendees,
     Array.from(papers.values(), ({ by }) => by),
   ) >= minVoters
+
+/** Why those who have papers could not hide how they vote, or null. */
+export function urnRefusal(poll: Poll, secret: SecretVote, attendees: People['attendees']): Rejection | null {
+  if (!hasEnoughVoters(secret, attendees)) return tooFew
+  const drawn = Array.from(secret.papers.values(), ({ member, by }) => ({
+    weight: poll.ledger.entries.get(member)?.weight ?? 0n,
+    by: personOf(attendees, by),
+  }))
+  return papersRefusal(poll, drawn)
+}
+
 export const tooFew = refuse('tooFewVoters', { min: minVoters })
 
 export const tooManyTellers = refuse('tooManyTellers', { max: maxTellers })

@@ -15,6 +15,7 @@ import { areTotals, papersIn } from '../voting/totals.ts'
 import type { HallCommand } from './types.ts'
 import { nameIn } from '../voting/names.ts'
 import { hallVoteOf } from '../voting/ledger.ts'
+import { papersInHall, papersRefusal } from '../voting/several-papers.ts'
 
 export const changeVote = (
   poll: number,
@@ -83,9 +84,11 @@ function checked(question: Question, given: Count): Count | Rejection {
   const { votes, totals, rankings } = given
   if (!given[form] || [votes, totals, rankings].filter(Boolean).length > 1)
     return refuse('invalid', { field: form })
-  const [papers, voters] = [papersIn(given), question.ledger.inHall]
+  const [papers, voters] = [papersIn(given), papersInHall(question)]
   if (papers > voters) return refuse('tooManyPapers', { papers, voters })
   const { answers, ledger } = question
+  const notSecret = papersRefusal(question, Array.from(ledger.entries.values()))
+  if (notSecret) return notSecret
   if (totals) return areTotals(question, totals) ? { totals } : refuse('totalsImpossible', { papers })
   for (const choice of rankings ?? votes?.map(({ answer }) => answer) ?? []) {
     const refused = question.election && marksRefusal(question.election, answers.length, choice)
@@ -113,7 +116,7 @@ function confirm(meeting: InAssembly, question: Question, by: Attendee, version:
     const holder = voters[vote.member] ?? vote.member
     return { ...vote, ...(holder !== vote.member && { by: holder }) }
   })
-  const sums = { number, papers: papersIn(count), voters: question.ledger.inHall }
+  const sums = { number, papers: papersIn(count), voters: papersInHall(question) }
   const lines = [
     ...listLines(Object.keys(voters).map(Number).map(nameOf), (people) =>
       systemLine('onPaper', { number, people }),

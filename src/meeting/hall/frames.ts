@@ -8,6 +8,7 @@ import { formOf } from './count.ts'
 import { nameIn } from '../voting/names.ts'
 import { questionOf } from '../model/poll.ts'
 import { hallVoteOf } from '../voting/ledger.ts'
+import { papersInHall } from '../voting/several-papers.ts'
 
 function sumsOf({ assembly }: InAssembly): PartEvent {
   const ways = Array.from(assembly.parts.hall.values())
@@ -27,8 +28,8 @@ function countOf(meeting: InAssembly): PartEvent | null {
     const member = Number(id)
     return { member, name: nameOf(member), ...(by !== member && { by: nameOf(by) }) }
   })
-  const size = question.ledger.inHall
-  const people = question.manner ? size : new Set(Object.values(voters)).size
+  const size = papersInHall(question)
+  const people = question.manner ? question.ledger.inHall : new Set(Object.values(voters)).size
   listed.sort((one, other) => one.name.localeCompare(other.name, 'en'))
   return {
     type: 'papercount',

@@ -20,6 +20,8 @@ export function hallRefusal(
     attendees,
     Array.from(people).filter((member) => parts.hall.get(member) !== 'paper'),
   )
+  const isAnyOnPaper = Array.from(people).some((member) => parts.hall.get(member) === 'paper')
+  if (mode === 'secret' && isAnyOnPaper && question.census.shares?.perPaper) return refuse('papersOneWay')
   if (mode === 'secret' && online < minVoters) return refuse('tooFewOnline', { min: minVoters })
   if (manner !== 'assent') return null
   return couldCarry(question, electorateOf(roll, electors)) ? null : refuse('tooFewToAssent')

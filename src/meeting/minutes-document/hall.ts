@@ -47,7 +47,9 @@ export function bothParts({ answers, decision }: MinutesPoll, t: MinutesTexts): 
       ? [
           [
             t('shares.of', { answer: answerText(name, t) }),
-            ...[parts.online, parts.paper, inAll].map((one) => t.number(one[n] ?? 0)),
+            ...[parts.online, parts.paper, inAll].map(({ [n]: shares = null }) =>
+              shares === null ? '–' : t.number(shares),
+            ),
           ],
         ]
       : [],

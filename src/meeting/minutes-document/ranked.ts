@@ -4,6 +4,7 @@ import { lotsIn } from '../voting/ranks.ts'
 import { type Block, lines } from './block.ts'
 import type { MinutesPoll } from '../minutes/facts.ts'
 import type { MinutesTexts } from './wording.ts'
+import { namesOn } from '../voting/marks.ts'
 
 /** How many columns of numbers fit on a sheet beside the names. */
 const columns = { stages: 4, pairs: 10 }
@@ -21,17 +22,23 @@ const tablesOf = (corner: string, rows: readonly string[], all: readonly Column[
     }),
   )
 
-function stageBlocks(names: readonly string[], stages: readonly Stage[], t: MinutesTexts): Block[] {
+/** The numbers are exact decimals, which a number format would round. */
+const exact = (number: string, t: MinutesTexts): string => number.replace('.', t.number(0.5).charAt(1))
+
+function stageBlocks(
+  names: readonly string[],
+  people: readonly string[],
+  stages: readonly Stage[],
+  t: MinutesTexts,
+): Block[] {
   const texts = stages.map(({ step, candidate, elected }, n) => {
     const done = t('stageLine', { number: n + 1, step, name: names[candidate ?? -1] ?? '' })
-    const reached = t.list(elected.map((one) => names[one] ?? ''))
+    const reached = t.list(elected.flatMap((one) => people[one] ?? []))
     return reached === '' ? done : `${done} ${t('elected', { names: reached })}`
   })
-  // The numbers are exact decimals, which a number format would round.
-  const point = t.number(0.5).charAt(1)
   const all = stages.map(({ votes, exhausted, quota }, n) => ({
     head: t('stage', { number: n + 1 }),
-    cells: [...votes, exhausted, quota].map((number) => number.replace('.', point)),
+    cells: [...votes, exhausted, quota].map((number) => exact(number, t)),
   }))
   const rows = [...names, t('exhausted'), t('quota')]
   return [{ type: 'lines', texts }, ...tablesOf(t('name'), rows, all, columns.stages)]
@@ -45,7 +52,7 @@ function pairBlocks(
   const rows = order.map((name, n) => `(${n + 1}) ${names[name]}`)
   const all = order.map((column, n) => ({
     head: `(${n + 1})`,
-    cells: order.map((row) => (row === column ? '–' : (pairs[row]?.[column] ?? ''))),
+    cells: order.map((row) => (row === column ? '–' : exact(pairs[row]?.[column] ?? '', t))),
   }))
   return [{ type: 'lines', texts: [t('pairs')] }, ...tablesOf(t('name'), rows, all, columns.pairs)]
 }
@@ -65,7 +72,9 @@ export function rankedBlocks({ id, answers, decision }: MinutesPoll, t: MinutesT
   const ranked = decision?.outcome?.election?.ranked
   if (!ranked || !decision.election) return []
   return [
-    ...(ranked.stages.length > 0 ? stageBlocks(answers, ranked.stages, t) : []),
+    ...(ranked.stages.length > 0
+      ? stageBlocks(answers, namesOn({ answers, election: decision.election }), ranked.stages, t)
+      : []),
     ...(ranked.pairs ? pairBlocks(answers, ranked, t) : []),
     ...lines(
       ranked.settled.map((tie) =>

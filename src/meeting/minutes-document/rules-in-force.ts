@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Majority, Rules } from '../assembly/data.ts'
 import { presets } from '../assembly/presets.ts'
 import { type Block, type Fact, facts } from './block.ts'
-import { needsText, shareText } from './share.ts'
+import { membersText, needsText, shareText } from './share.ts'
 import type { MinutesTexts } from './wording.ts'
 
 /** States the rules that applied, from their values. Of the majorities, only those that a question was put under. */
@@ -28,6 +28,7 @@ export function rulesInForce(rules: Rules, used: readonly (Majority | null)[], t
       t('rule.majority', { name }),
       majorityOf(majority, rules, t),
     ]),
+    [t('role.chair'), rules.castingVoteOnly ? t('rule.castingOnly') : ''],
     [t('latecomers'), t(latecomersVote ? 'rule.latecomersVote' : 'rule.latecomersWatch')],
     [t('rule.counting'), rules.countedByTwo ? t('rule.countedByTwo') : ''],
   ])
@@ -37,8 +38,11 @@ export function rulesInForce(rules: Rules, used: readonly (Majority | null)[], t
 function sourceOf(rules: Rules, t: MinutesTexts): string {
   const [name, preset] = Object.entries(presets).find(([, { source }]) => source === rules.source) ?? []
   if (!preset) return rules.source
+  // Meetings from before the owners' presets allowed holders who are no members keep their source.
+  const { guests } = preset.mandates
+  const asPreset = guests ? { ...rules, mandates: { guests, ...rules.mandates } } : rules
   const fields = ['quorum', 'mandates', 'majorities'] as const
-  if (!fields.every((field) => isDeepStrictEqual(preset[field], rules[field]))) return ''
+  if (!fields.every((field) => isDeepStrictEqual(preset[field], asPreset[field]))) return ''
   const key = `preset.${name}`
   return t.has(key) ? t(key) : rules.source
 }
@@ -56,11 +60,11 @@ function quorumOf({ quorum, call, quorumBase }: Rules, t: MinutesTexts): string 
 
 function majorityOf(majority: Majority, { call, quorumBase }: Rules, t: MinutesTexts): string {
   const own = call === 1 ? majority.quorum : majority.quorumAtSecondCall
-  const needed =
-    own &&
-    ('persons' in own
-      ? t('atLeastMembers', { count: own.persons })
-      : shareText({ need: own, atLeast: true }, quorumBase ?? 'entitled', t))
+  const shares = call === 1 ? majority.sharesQuorum : majority.sharesQuorumAtSecondCall
+  const needed = t.list([
+    ...(own ? [membersText(own, t, quorumBase)] : []),
+    ...(shares ? [shareText({ need: shares, atLeast: true, by: 'shares' }, 'entitled', t)] : []),
+  ])
   return [
     ...needsText(majority, majority.base, t),
     t('rule.tie', { tie: majority.tie }),

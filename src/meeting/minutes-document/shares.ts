@@ -1,26 +1,53 @@
 import type { MinutesPoll } from '../minutes/facts.ts'
-import { type Block, table } from './block.ts'
-import { answerText } from './verdict.ts'
+import { type Block, lines, table } from './block.ts'
+import { answerText, thresholdText } from './verdict.ts'
 import type { MinutesTexts } from './wording.ts'
 
-/** A vote in heads and in shares. The rows add up to the last one. */
+/** A vote in heads, or ballots, and in shares. With one mark on a ballot the rows add up to the last one. */
 export function sharesTable({ answers, decision }: MinutesPoll, t: MinutesTexts): Block[] {
-  const { outcome } = decision ?? {}
-  if (!outcome?.shares) return []
-  const { shares, tally, blank, notVoted, unread = 0, electors } = outcome
-  const row = (label: string, heads: number, amount = '0'): string[] => [
+  if (!decision?.outcome?.shares) return []
+  const { shares, tally, blank, notVoted, unread = 0, electors, election } = decision.outcome
+  const row = (label: string, heads: number | null = null, amount: string | null = null): string[] => [
     label,
-    t.number(heads),
-    t.number(amount),
+    ...[heads, amount].map((one) => (one === null ? '–' : t.number(one))),
   ]
-  return table(
-    [t('answerColumn'), t('heads'), t('shares')],
-    [
-      ...answers.map((answer, n) => row(answerText(answer, t), tally[n] ?? 0, shares.tally[n])),
-      ...(blank > 0 ? [row(t('blank'), blank, shares.blank)] : []),
-      row(t('notVoted'), notVoted + unread, shares.notVoted),
-      row(t('shares.electors'), electors, shares.electors),
-    ],
-    'counts',
-  )
+  const rowsOf = (name: string, n: number): string[][] =>
+    shares.against
+      ? [
+          row(t('forName', { name }), tally[n], shares.tally[n]),
+          row(t('againstName', { name }), election?.counts[n]?.no, shares.against[n]),
+        ]
+      : [row(election ? name : answerText(name, t), tally[n], shares.tally[n])]
+  return [
+    ...table(
+      [
+        t(election?.ranked ? 'firsts' : election ? 'name' : 'answerColumn'),
+        t(decision.census.shares?.perPaper ? 'papers' : 'heads'),
+        t('shares'),
+      ],
+      [
+        ...answers.flatMap(rowsOf),
+        ...(blank > 0 ? [row(t('blank'), blank, shares.blank)] : []),
+        row(t('notVoted'), notVoted + unread, shares.notVoted),
+        row(t('shares.electors'), electors, shares.electors),
+      ],
+      'counts',
+    ),
+    ...lines(tally.includes(null) ? [t('withheld')] : []),
+  ]
 }
+
+/** How each name of an election has fared at its thresholds. */
+export const nameThresholds = ({ answers, decision }: MinutesPoll, t: MinutesTexts): Block[] =>
+  lines(
+    (decision?.outcome?.election?.thresholds ?? []).flatMap((its, n) =>
+      its
+        ? [
+            t('labelled', {
+              label: answers[n] ?? '',
+              text: its.map((one) => thresholdText(one, t)).join(' '),
+            }),
+          ]
+        : [],
+    ),
+  )

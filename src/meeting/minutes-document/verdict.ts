@@ -5,6 +5,7 @@ import type { MinutesPoll } from '../minutes/facts.ts'
 import type english from '../../texts/en/minutes.json'
 import type { Texts } from '../../texts/texts.ts'
 import { verdictOf } from '../voting/verdict.ts'
+import type { ThresholdResult } from '../voting/data.ts'
 
 type MinutesTexts = Texts<typeof english>
 type Asked = Pick<MinutesPoll, 'answers' | 'decision'>
@@ -17,20 +18,27 @@ export const isUsualAnswer = (answer: string): answer is keyof typeof usual => O
 export const answerText = (answer: string, t: MinutesTexts): string =>
   isUsualAnswer(answer) ? t(usual[answer]) : answer
 
+export const thresholdText = ({ by, yes, of, reach, limit, met }: ThresholdResult, t: MinutesTexts): string =>
+  t('threshold', {
+    by,
+    reach,
+    met: String(met),
+    yes: t.number(yes),
+    of: t.number(of),
+    limit: t.number(limit),
+  })
+
 /** What a vote has decided, in a sentence or two; null if it has no outcome. */
 export function verdictText(poll: Asked, t: MinutesTexts): string | null {
-  const thresholds = (poll.decision?.outcome?.thresholds ?? []).map(({ by, yes, of, reach, limit, met }) =>
-    t('threshold', {
-      by,
-      reach,
-      met: String(met),
-      yes: t.number(yes),
-      of: t.number(of),
-      limit: t.number(limit),
-    }),
-  )
+  const thresholds = (poll.decision?.outcome?.thresholds ?? []).map((one) => thresholdText(one, t))
   const verdict = byHeads(poll, t)
-  return verdict && [verdict, ...thresholds].join(' ')
+  const { leastCast } = poll.decision?.outcome ?? {}
+  const only = poll.decision?.census.class
+  const cast = leastCast ? [t('votesCast', { ...leastCast, met: String(leastCast.met) })] : []
+  return (
+    verdict &&
+    [verdict, ...thresholds, ...cast, ...(only ? [t('ofClass', { name: only.name })] : [])].join(' ')
+  )
 }
 
 function byHeads({ answers, decision }: Asked, t: MinutesTexts): string | null {
@@ -60,6 +68,7 @@ function electedText(
   return [
     names.length > 0 ? t('elected', { names: t.list(names) }) : t('noneElected'),
     ...(names.length > 0 && empty > 0 ? [t('emptySeats', { count: empty })] : []),
+    ...(election?.reopened ? [t('reopened')] : []),
     ...(runOff.length > 0 ? [t(tied ? 'level' : 'runOff', { names: t.list(runOff.map(nameOf)) })] : []),
   ].join(' ')
 }

@@ -13,6 +13,7 @@ import { verdictText } from './verdict.ts'
 import type { Vote } from './votes.ts'
 import type { MinutesTexts, Wording } from './wording.ts'
 import { boothTexts, bothParts, hallTexts } from './hall.ts'
+import { nameThresholds } from './shares.ts'
 
 export const voteHeading = ({ poll, number }: Vote, t: MinutesTexts): Block => ({
   type: 'part',
@@ -29,6 +30,7 @@ export function voteBlocks(vote: Vote, wording: Wording): Block[] {
   const terms = [
     ...howHeld(vote, wording),
     ...rule(poll, t),
+    ...specialRules(poll, t),
     ...electorate(vote, t),
     ...turnout(poll, t),
     ...hallTexts(poll, t),
@@ -41,6 +43,7 @@ export function voteBlocks(vote: Vote, wording: Wording): Block[] {
     { type: 'lines', texts: [terms.join(' ')], look: 'terms' },
     ...bothParts(poll, t),
     ...counts(poll, t),
+    ...nameThresholds(poll, t),
     ...rankedBlocks(poll, t),
     ...(result === null ? [] : [{ type: 'lines', texts: [result], look: 'result' } satisfies Block]),
     ...lines(acceptanceText(vote, t)),
@@ -58,7 +61,7 @@ function howHeld({ poll, repeats }: Vote, { t, times }: Wording): string[] {
   ]
 }
 
-function baseOf({ base }: Majority, election: Election | undefined): Base {
+function baseOf({ base }: Pick<Majority, 'base'>, election: Election | undefined): Base {
   if (!election || election.method === 'each') return base
   return base === 'decided' ? 'marked' : base === 'cast' ? 'papers' : base
 }
@@ -71,7 +74,25 @@ function rule({ decision }: MinutesPoll, t: MinutesTexts): string[] {
     const byPairs = election.unranked === 'no-opinion' ? 'apart' : 'last'
     return [...paper, t('unranked', { reading: isByPairs(election.method) ? byPairs : 'passedOver' })]
   }
-  return [...paper, ...(majority ? needsText(majority, baseOf(majority, election), t) : [t('mostVotes')])]
+  return [
+    ...paper,
+    ...(majority
+      ? needsText(majority, baseOf(majority, election), t, majority.and && baseOf(majority.and, election))
+      : [t('mostVotes')]),
+  ]
+}
+
+function specialRules({ decision, answers }: MinutesPoll, t: MinutesTexts): string[] {
+  const { election, census } = decision ?? {}
+  const { perPaper } = census?.shares ?? {}
+  return [
+    ...(election?.by === 'shares' ? [t('weighs')] : []),
+    ...(perPaper ? [t('severalPapers', { shares: t.number(perPaper) })] : []),
+    ...(election?.reopen ? [t('mayReopen', { answer: answers.at(-1) ?? '' })] : []),
+    ...(election?.dropsLast ? [t('dropsLast')] : []),
+    ...(census?.class ? [t('classVotes', { name: census.class.name, count: census.entitled })] : []),
+    ...(census?.presiding ? [t('castingOnly', { name: census.presiding.name })] : []),
+  ]
 }
 
 /** The attendance is stated only if it has changed, or is too small. */
@@ -94,7 +115,9 @@ function turnout({ voters, present, ending, decision, ballots }: MinutesPoll, t:
   const { blank = 0, unread = 0 } = decision?.outcome ?? {}
   const notCast = ballots ? ballots.papers.length - ballots.ballots.length : 0
   return [
-    ...(present === null ? [] : [t('turnout', { cast: voters, electors: present })]),
+    ...(present === null
+      ? []
+      : [t('turnout', { cast: voters, electors: decision?.outcome?.electors ?? present })]),
     ...(ending === 'voted' ? [] : [t(`ending.${ending}`)]),
     ...(notCast > 0 ? [t('notCast', { count: notCast })] : []),
     ...(blank > 0 ? [t('blanks', { count: blank })] : []),

@@ -9,6 +9,7 @@ import { hashOfKey, sha256 } from './hashes.ts'
 import { isOpeningRight, isQuorumRight, startOf } from './quorum.ts'
 import { faultOfVoters } from './voters.ts'
 import { begins, postedLine, type Test, wordsOf } from './words.ts'
+import { isSpecialLine, specialLines } from '../voting/special-lines.ts'
 
 /** How the facts of minutes compare with their record. A position is a line's index, which a later line cannot claim. */
 export type Agreement = Readonly<{
@@ -110,6 +111,11 @@ function faultOfQuestion(
   const start = startOf(poll, texts)
   if (start === null || !isQuorumRight(facts, poll, texts, start))
     return 'its quorum is not that of the rules and the record'
+  const { decision } = poll
+  const announced = texts.slice(start, end).filter((text) => isSpecialLine(text, decision?.number ?? 0))
+  const special = decision ? specialLines(decision).map(({ text }) => text) : []
+  if (special.join('\n') !== announced.join('\n'))
+    return 'its rules are not those that the record has announced'
   return faultOfVoters(facts, poll, texts.slice(start), end - start)
 }
 

@@ -1,12 +1,23 @@
-import type { MinutesFacts, Note } from './facts.ts'
+import type { MinutesFacts, MinutesPoll, Note } from './facts.ts'
 import { isWriteUp } from './versions.ts'
+import { hasNewFields } from '../ballot/published.ts'
+import { hasSharesQuorum, hasThresholds } from '../voting/needed.ts'
 
 type Content = Omit<MinutesFacts, 'format'>
+
+/** Whether a question is counted by terms that the second format does not have. */
+function hasNewTerms({ decision }: MinutesPoll): boolean {
+  if (!decision) return false
+  const { election, majority, census } = decision
+  if (election && (hasNewFields(election) || hasThresholds(majority))) return true
+  return hasSharesQuorum(majority) || (majority?.leastCast ?? census.class ?? census.presiding) !== undefined
+}
 
 /** What a verifier of the second format would misread, or pass over in silence: a test for each such thing. */
 const sinceThird: readonly ((facts: Content) => boolean)[] = [
   ({ rules, voteless }) =>
     rules.quorumBase !== undefined || rules.votingAge !== undefined || voteless !== undefined,
+  ({ polls }) => polls.some(hasNewTerms),
 ]
 
 /** Gives facts the oldest format that can hold them, so that older verifiers check all that they understand. */

@@ -1,9 +1,10 @@
 // Computes each quorum of the minutes again, and compares it with what the record told members.
 
-import { boundOf, millionths } from '../../counting/shares.ts'
+import { type Bound, boundOf, millionths, reaches } from '../../counting/shares.ts'
 import type { Census, Rules } from '../assembly/data.ts'
 import { countedIn, isQuorate } from '../voting/census.ts'
-import { quorumFor, quorumOf } from '../voting/needed.ts'
+import { rulesOfClass } from '../voting/franchise.ts'
+import { hasSharesQuorum, quorumFor, quorumOf } from '../voting/needed.ts'
 import type { MinutesFacts, MinutesPoll } from './facts.ts'
 import { canonical } from './hashes.ts'
 import { postedLine } from './words.ts'
@@ -41,27 +42,42 @@ export function startOf(poll: MinutesPoll, texts: readonly string[]): number | n
 }
 
 /** The meeting's own quorum with these people; null if the census does not ask for what the rules ask for. */
-function underRules({ quorum, call, quorumBase }: Rules, census: Census): Census | null {
-  const { by, need, atLeast = true, represented } = quorum ?? {}
-  const bound =
-    by === 'shares' && need && call === 1
-      ? boundOf(millionths(census.shares?.entitled ?? '0'), need, atLeast)
-      : null
-  const isSame =
-    census.call === call &&
-    (quorumBase === 'members' ? (census.members ?? -1) >= census.entitled : census.members === undefined) &&
-    (census.presentAlone === true) === (represented === false) &&
-    canonical(census.shares?.quorum ?? null) === canonical(bound)
-  const own = { ...census, needed: quorumOf({ quorum, call }, census.members ?? census.entitled) }
-  return isSame ? { ...own, quorate: isQuorate(own) } : null
+function underRules(rules: Rules, { shares: stated, ...census }: Census): Census | null {
+  const bound = boundIn(rules, stated?.entitled)
+  if (census.call !== rules.call || (census.presentAlone === true) !== (rules.quorum?.represented === false))
+    return null
+  const hasBase =
+    rules.quorumBase === 'members' ? (census.members ?? -1) >= census.entitled : census.members === undefined
+  if (!hasBase || (!stated && bound)) return null
+  const shares = stated && {
+    shares: {
+      entitled: stated.entitled,
+      present: stated.present,
+      represented: stated.represented,
+      ...(bound && { quorum: bound }),
+    },
+  }
+  const own = { ...census, ...shares, needed: quorumOf(rules, census.members ?? census.entitled) }
+  return { ...own, quorate: isQuorate(own) }
 }
+
+/** What the meeting's quorum asks of `all` shares; null if it counts none. */
+function boundIn({ quorum, call }: Rules, all = '0'): Bound | null {
+  const { by, need, atLeast = true } = quorum ?? {}
+  return by === 'shares' && need && call === 1 ? boundOf(millionths(all), need, atLeast) : null
+}
+
+const isSameQuorum = (one: Census, other: Census): boolean =>
+  one.quorate === other.quorate &&
+  one.needed === other.needed &&
+  canonical(one.shares?.quorum ?? null) === canonical(other.shares?.quorum ?? null)
 
 export function isOpeningRight({ rules, opening, voteless = 0 }: MinutesFacts): boolean {
   if (!opening) return true
   const own = underRules(rules, opening)
   return (
-    own?.quorate === opening.quorate &&
-    own.needed === opening.needed &&
+    own !== null &&
+    isSameQuorum(own, opening) &&
     (opening.members ?? opening.entitled + voteless) === opening.entitled + voteless
   )
 }
@@ -80,14 +96,22 @@ function isStated(census: Census, line: string | undefined): boolean {
   )
 }
 
-/** Whether the census counts nobody but those who could vote, were barred, or had a holder who was barred. */
-function hasPeople({ mandates }: MinutesFacts, { decision, electors, standing }: MinutesPoll): boolean {
+/** Whether the census counts nobody but those who could vote, were barred or in the chair, or had a holder who was barred. */
+function hasPeople(
+  { mandates, rules }: MinutesFacts,
+  { decision, electors, standing }: MinutesPoll,
+): boolean {
   if (!decision || !electors || !standing) return true
   const { census, barred } = decision
   const unheld = mandates.filter(({ holder }) => barred.includes(holder)).length
+  const { presiding } = census
+  const inClass = census.class && new Set(census.class.members)
   return (
-    census.entitled === standing.roll.size &&
-    census.present + census.represented <= electors.length + barred.length + unheld
+    census.entitled === (inClass?.size ?? standing.roll.size) &&
+    census.entitled <= standing.roll.size &&
+    (!presiding || rules.castingVoteOnly === true) &&
+    electors.every(({ id }) => id !== presiding?.member && inClass?.has(id) !== false) &&
+    census.present + census.represented <= electors.length + barred.length + unheld + (presiding ? 1 : 0)
   )
 }
 
@@ -106,21 +130,22 @@ export function isQuorumRight(
   start: number,
 ): boolean {
   if (!poll.decision) return true
-  const { rules } = facts
   const { census, majority } = poll.decision
+  const rules = census.class ? rulesOfClass(facts.rules, census.entitled) : facts.rules
   const own = underRules(rules, census)
   if (!own || !isStated(census, texts[start + 1]) || !hasPeople(facts, poll) || !hasMembers(facts, census))
     return false
-  const follows = (quorate: boolean): boolean => {
-    const asked = quorumFor(majority, { ...own, quorate }, countedIn(own))
-    return asked.quorate === census.quorate && asked.needed === census.needed
-  }
+  const follows = (quorate: boolean): boolean =>
+    (!hasSharesQuorum(majority) || own.shares !== undefined) &&
+    isSameQuorum({ ...own, ...quorumFor(majority, { ...own, quorate }, countedIn(own)) }, census)
   // A question that needs more than the meeting says "no quorum" although the meeting has one.
   const hadQuorum = (line: string): boolean => {
     const stated = statedIn(line)
     if (!stated) return false
     const usual = quorumOf(rules, facts.opening?.members ?? Number(stated.entitled))
-    return stated.quorate || (Number(stated.here) >= usual && Number(stated.needed) > usual)
+    const bound = boundIn(rules, stated.all)
+    const hasShares = stated.shares !== undefined && (!bound || reaches(millionths(stated.shares), bound))
+    return stated.quorate || (Number(stated.here) >= usual && (Number(stated.needed) > usual || hasShares))
   }
   return (
     follows(own.quorate) ||

@@ -5,11 +5,13 @@ import { areTotals, namelessOf } from '../voting/totals.ts'
 import { apartFrom } from '../hall/together.ts'
 import type { Read } from '../model/secret.ts'
 import type { MinutesPoll } from './facts.ts'
+import { isNameless } from '../voting/secrecy.ts'
 
 const askedIn = ({ answers, decision }: MinutesPoll): Asked => ({ answers, election: decision?.election })
 
-export const votersOf = ({ hall, decision, present }: MinutesPoll): number =>
-  decision?.manner ? (present ?? 0) : (hall?.voters.length ?? 0)
+/** How many votes could be cast in the hall. The recount holds the outcome's number against the electors. */
+export const votersOf = ({ hall, decision }: MinutesPoll): number =>
+  decision?.manner ? (decision.outcome?.electors ?? 0) : (hall?.voters.length ?? 0)
 
 /** The poll with the hall's own count, where the minutes have only that of all papers together. Null if there is none. */
 export function withOwnCount(poll: MinutesPoll, online: readonly Read[]): MinutesPoll | null {
@@ -29,8 +31,7 @@ export function namelessPapers(poll: MinutesPoll): (Choice | null)[] | null {
   const onPaper = new Set(voters)
   if (electors.filter(({ id }) => onPaper.has(id)).length !== voters.length) return null
   if (ballots?.papers.some(({ id }) => onPaper.has(id))) return null
-  const isNameless = decision?.manner ? decision.manner !== 'assent' : decision?.mode === 'secret'
-  if (!isNameless) return totals || rankings ? null : []
+  if (!decision || !isNameless(decision)) return totals || rankings ? null : []
   const asked = askedIn(poll)
   const isRight = isRanked(asked.election?.method)
     ? !totals &&

@@ -21,10 +21,11 @@ import type { Read } from '../model/secret.ts'
 import type { MinutesCheck, MinutesFacts, MinutesPoll } from './facts.ts'
 import { canonical } from './hashes.ts'
 import { namelessPapers, withOwnCount, votersOf } from './recount-hall.ts'
-import { countsShares } from '../voting/needed.ts'
+import { isWeighed } from '../voting/needed.ts'
 import { typedWeight, millionths } from '../../counting/shares.ts'
 import { sum } from '../../counting/decimal.ts'
 import { verdictOf } from '../voting/verdict.ts'
+import { isNameless } from '../voting/secrecy.ts'
 
 type Decision = Exclude<MinutesPoll['decision'], undefined>
 
@@ -79,7 +80,7 @@ export async function recount(poll: MinutesPoll, facts: MinutesFacts): Promise<M
 }
 
 function areElectors({ electors, votes, voters, present }: MinutesPoll, outcome: Outcome): boolean {
-  if (present !== outcome.electors || voters > present) return false
+  if (voters > outcome.electors) return false
   if (!electors) return true
   const names = new Map(electors.map(({ id, name }) => [id, name]))
   return (
@@ -93,15 +94,18 @@ type Weighed = Readonly<{ ballots: Ballot[]; electorate: Electorate }>
 /** Gives each choice its weight and source. Null if the weights cannot be right: votes without names need equal ones. */
 function weigh(
   poll: MinutesPoll,
-  { majority, census }: Decision,
+  decision: Decision,
   own: readonly Read[],
   nameless: readonly Read[],
 ): Weighed | null {
   const { electors = [], votes, hall, present } = poll
-  const weighed = countsShares(majority) ? electors : []
+  const { census } = decision
+  const weighed = isWeighed(decision) ? electors : []
   if (!weighed.every(({ weight = '' }) => typedWeight(weight) === weight)) return null
   const weights = new Map(weighed.map(({ id, weight = '' }) => [id, millionths(weight)]))
-  const [common = 0n, other] = new Set(weights.values())
+  const papers = papersOf(poll, weights)
+  if (!papers) return null
+  const [common = 0n, other] = papers.each === null ? new Set(weights.values()) : [papers.each]
   const onPaper = new Set(hall?.voters)
   const named = votes?.map(({ id = 0, answer }): Ballot => ({
     choice: answer,
@@ -117,7 +121,7 @@ function weigh(
   return {
     ballots: [...(named ?? []), ...unnamed],
     electorate: {
-      heads: present ?? 0,
+      heads: papers.each === null ? (present ?? 0) : papers.all,
       shares,
       hall: hall && {
         voters: votersOf(poll),
@@ -126,6 +130,25 @@ function weigh(
       },
     },
   }
+}
+
+/** The shares on each paper if members have several, and the papers of all. Null if somebody got another number than is theirs. */
+function papersOf(
+  { decision, ballots }: MinutesPoll,
+  weights: ReadonlyMap<number, bigint>,
+): { each: bigint | null; all: number } | null {
+  const perPaper = decision?.census.shares?.perPaper
+  if (ballots && ballots.perPaper !== perPaper) return null
+  if (perPaper === undefined) return { each: null, all: weights.size }
+  if (typedWeight(perPaper) !== perPaper || perPaper === '0' || !decision || !isNameless(decision))
+    return null
+  const each = millionths(perPaper)
+  const drawn = new Map<number, bigint>()
+  for (const { id } of ballots?.papers ?? []) drawn.set(id, (drawn.get(id) ?? 0n) + each)
+  const areWhole = Array.from(weights).every(
+    ([id, weight]) => weight % each === 0n && (drawn.get(id) ?? weight) === weight,
+  )
+  return areWhole ? { each, all: Number(sum([...weights.values()]) / each) } : null
 }
 
 /** Lets the server, or the page Check, do other work during a long count. */
@@ -160,22 +183,24 @@ function verdictText(answers: readonly string[], decision: Decision, outcome: Ou
   const { election, tiebreak, yes, of } = outcome
   const named = (answer: number): string => printable(answers[answer] ?? '')
   const verdict = verdictOf(decision, outcome)
+  const tooFew = outcome.leastCast?.met === false ? '; too few votes were cast' : ''
   if (verdict.type === 'assented') return 'adopted without objection'
   if (verdict.type === 'chosen') return `chosen by its rule: ${named(verdict.answer)}`
   if (verdict.type === 'elected') {
     const names = verdict.names.map(
       (one) => `${named(one)}${election?.drawn.includes(one) ? ' (by lot)' : ''}`,
     )
-    if (names.length === 0) return 'nobody is elected'
+    const reopened = election?.reopened ? '; the nominations are re-opened' : tooFew
+    if (names.length === 0) return `nobody is elected${reopened}`
     const isFull = names.length === decision.election?.seats
-    return `elected by its rule: ${names.join(', ')}${isFull ? '' : '; not every seat is filled'}`
+    return `elected by its rule: ${names.join(', ')}${isFull ? '' : '; not every seat is filled'}${reopened}`
   }
   const result = verdict.type === 'tied' || verdict.type === 'carried' ? verdict.type : 'not carried'
   const tie = tiebreak ? `, the tie decided by ${tiebreak.by === 'lot' ? 'lot' : 'the chair'}` : ''
   const each = outcome.thresholds?.map(
     (one) => `${one.yes} of ${one.of} ${one.by} (${one.met ? 'met' : 'not met'})`,
   )
-  return `${result} by its rule: ${each?.join(', ') ?? `${yes} of ${of}`}${tie}`
+  return `${result} by its rule: ${each?.join(', ') ?? `${yes} of ${of}`}${tie}${tooFew}`
 }
 
 /**

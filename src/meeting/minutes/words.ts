@@ -52,7 +52,11 @@ export function wordsOf(poll: Told): Test[] {
   }
   told.push(is(`Question ${decision.number}: ${notVoted} of ${electors} did not vote`))
   const { shares, thresholds } = decision.outcome
-  told.push(...(shares?.tally ?? []).map((one, n) => is(`Shares for "${answers[n]}": ${one}`)))
+  told.push(
+    ...(shares?.tally ?? []).flatMap((one, n) =>
+      one === null ? [] : [is(`Shares for "${answers[n]}": ${one}`)],
+    ),
+  )
   for (const one of thresholds ?? [])
     told.push(begins(`Question ${decision.number} by ${one.by}: ${one.yes} of ${one.of}, `))
   if (election?.ranked) {

@@ -125,6 +125,7 @@ const attendance =
 const presentAlone =
   'Present: {here:n} of {entitled:n} ({percent:percent} %); represented, and not counted: {represented:n}'
 const quorum = 'at least {needed:n} are needed: there is {quorum:phrase}'
+const special = 'Question {number:n} has a rule: '
 const organised = "Organisers' log, {at}, {actor:phrase} {by}: {deed:phrase}"
 
 export const lineCodes = {
@@ -171,6 +172,22 @@ export const lineCodes = {
   sharesFor: poll('Shares for "{answer}": {shares:decimal}'),
   threshold: poll(
     'Question {number:n} by {measure:phrase}: {yes:decimal} of {of:decimal}, {reach:phrase} {limit:decimal} needed: {success:phrase}',
+  ),
+  thresholdOf: poll(
+    'Question {number:n}, votes for {name} by {measure:phrase}: {yes:decimal} of {of:decimal}, {reach:phrase} {limit:decimal} needed: {success:phrase}',
+  ),
+  weighs: poll(`${special}each vote counts with its shares`),
+  severalPapers: poll(`${special}members get one ballot paper for every {shares:decimal} of their shares`),
+  mayReopen: poll(`${special}the last answer is no person, but re-opens the nominations`),
+  dropsLast: poll(`${special}if nobody is elected, the last drops out`),
+  leastCast: poll(`${special}at least {needed:n} votes must be cast`),
+  classVotes: poll(`${special}only the class "{name}" votes; its members: {members:n}`),
+  castingOnly: poll(`${special}{name} is in the chair, and has only a casting vote`),
+  votesCast: poll('Question {number:n}: votes cast: {votes:n}, at least {needed:n} needed: {success:phrase}'),
+  nominationsReopened: result('The nominations are re-opened'),
+  electedByShares: result('Elected: {name}, by {yes:n} of {of:n} ballots, with shares: {shares:decimal}'),
+  notElectedByShares: poll(
+    'Not elected: {name}, by {yes:n} of {of:n} ballots, with shares: {shares:decimal}',
   ),
   carriedByThresholds: result('Carried: every threshold is met'),
   notCarriedByThresholds: result('Not carried: a threshold is not met'),
@@ -312,11 +329,14 @@ export type Said = { [Code in LineCode]: { code: Code; values: LineValues<Code> 
 
 /**
  * Many lines begin with a name, which members choose themselves. One that looked like a teller's key would pass for it
- * with those who check the sealed text, because both end in arbitrary words.
+ * with those who check the sealed text, because both end in arbitrary words. The same goes for a question's rules.
  */
 export function englishOf({ code, values }: Said): string {
   const text = fill(lineCodes[code].english, values, phrases)
-  return code !== 'tellerKey' && /^Question \d+ is sealed with key /.test(text) ? `Member ${text}` : text
+  const isPosing =
+    (code !== 'tellerKey' && /^Question \d+ is sealed with key /.test(text)) ||
+    (!lineCodes[code].english.startsWith(special) && /^Question \d+ has a rule: /.test(text))
+  return isPosing ? `Member ${text}` : text
 }
 
 /** Returns a stored or received code with its values, or null unless they give exactly the line's text. */

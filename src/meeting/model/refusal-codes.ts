@@ -111,11 +111,31 @@ export const refusalCodes = {
   ),
   secretByShares: forPeople(
     'Shares that differ can only be counted in a vote by name',
-    '`newpoll` of a vote without names whose majority counts shares, unless all weights are equal',
+    '`newpoll` of a vote without names whose majority counts shares, unless all weights are equal or it is an election on papers',
   ),
-  electionByShares: forPeople(
-    'An election is counted by heads, with one threshold: put a choice, or a motion for each name',
-    'its majority counts shares or has `and`; or it names none, the ordinary one counts shares, and weights differ',
+  tooManyVotesEach: forPeople(
+    'A secret election by shares gives each member from 1 to {max:n} papers, and these shares need other numbers',
+    "`newpoll`: somebody's weight is 0, or more than 30 times the greatest common divisor of all weights",
+  ),
+  papersHaveNoHeads: forPeople(
+    'Where members have several secret papers, heads cannot be counted',
+    '`newpoll` of a secret election where weights differ, and the majority counts both shares and heads',
+  ),
+  papersOneWay: forPeople(
+    'Where members have several secret papers, all vote online or all in the hall',
+    '`newpoll` of a secret election where weights differ, and a voter is checked in on paper',
+  ),
+  papersNotCountersigned: forPeople(
+    'Where members have several secret papers, tellers cannot sign them',
+    '`newpoll` of a secret election where weights differ, with `signers`',
+  ),
+  totalsGiveAway: forPeople(
+    'With these numbers of papers, the totals could show how somebody has voted',
+    '`newpoll`, `openurn` or `papercount` of a secret election where weights differ',
+  ),
+  pilesGiveAway: forPeople(
+    'Fewer than {min:n} members have the same number of papers, so their equal ballots could be recognised',
+    '`newpoll`, `openurn` or `papercount` of a secret election where weights differ, and ballots with several marks are published',
   ),
   mostVotesByShares: forPeople(
     'A choice by shares needs a majority',
@@ -467,10 +487,12 @@ export const invalidFields: Readonly<Record<string, string>> = {
   kind: '`newpoll` has a field that belongs to a question decided by rules, but no `kind`',
   mode: '`newpoll`',
   barred: '`newpoll`: at most 100 ids',
+  class: '`newpoll`: a `name` of 1 to 100 characters, and at most 5,000 ids as `members`',
   repeats: 'that poll was not a question decided by rules',
   anyway: '`newpoll`',
   fewAgree: '`newpoll`, `checkin`',
-  election: '`newpoll`: `method`, `seats` or `unranked` is invalid, or `election` and `kind` do not match',
+  election:
+    '`newpoll`: `method`, `seats`, `unranked` or `by` is invalid, `by` contradicts the majority, `reopen` or `dropsLast` does not suit the method, or `election` and `kind` do not match',
   seal: '`newpoll`: it must be `tellers`, and is only for secret votes',
   signers: '`newpoll`: it must be `true` or `false`, and is only for sealed urns',
   key: "`sealurn`: `key` is not a P-256 point in base64url, or is another teller's; `signs` is not a 2048-bit RSA key, or was not asked for; or tellers sign papers in this vote, and this teller has already submitted keys or was not present when the question was put",
@@ -486,7 +508,7 @@ export const invalidFields: Readonly<Record<string, string>> = {
   paused: '`pause`',
   appointed: '`appoint`',
   paper:
-    "`paper`: `blinded` is not a 256-byte number that is at least 1 and below the key's modulus; or `countersign` does not have one such number for each teller who signs papers",
+    "`paper`: `blinded` is not a 256-byte number that is at least 1 and below the key's modulus; or `countersign` does not have one such number for each teller who signs papers; or `more` does not have one for each further paper of that vote",
   to: '`to` of `endpoll` is neither `count` nor `giveup`',
   by: '`tiebreak`',
 }

@@ -10,6 +10,8 @@ export type Paper = {
   by: MemberId
   blinded: string
   signed: string
+  /** The member's further papers, if their vote has several. All are drawn at once. */
+  more?: readonly { blinded: string; signed: string }[]
   /** The blinded paper for each teller, in order. `signed` is null until that teller has signed. */
   countersigned?: readonly { blinded: string; signed: string | null }[]
 }

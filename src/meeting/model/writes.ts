@@ -10,7 +10,7 @@ import type { Checked, Countersigned, Paper, Teller } from './secret.ts'
 import type { MeetingState } from './view.ts'
 
 /** A ballot paper that is given out once it is signed. */
-export type BlindedPaper = Omit<Paper, 'signed'>
+export type BlindedPaper = Omit<Paper, 'signed' | 'more'> & { more?: readonly string[] }
 
 /** The changes to store for a secret vote. */
 export type BallotWrite = {

@@ -141,7 +141,8 @@ async function* pollSection(record: MeetingRecord, words: Words, formats: Format
 }
 
 function pollFigure(poll: RecordPoll, number: number, words: Words, formats: Formats): Markup {
-  const { question, voters, present, by, opened, ended, ending } = poll
+  const present = poll.decision?.outcome?.electors ?? poll.present
+  const { question, voters, by, opened, ended, ending } = poll
   const isAssent = poll.decision?.outcome?.assent
   const tally = isAssent ? null : poll.tally
   // Show seconds if start and end are in the same minute.

@@ -93,9 +93,10 @@ function tellRules(meeting: Meeting, fact: Fact | null): Telling[] {
 
 const papersIn = ({ poll }: Meeting): Paper[] => Array.from(poll?.secret?.papers.values() ?? [])
 
-const frameOfPaper = ({ poll }: Meeting, { member, signed, countersigned }: Paper): Buffer =>
+const frameOfPaper = ({ poll }: Meeting, { member, signed, more, countersigned }: Paper): Buffer =>
   paperFrame({
     ...{ poll: poll?.id ?? 0, for: member, signed },
+    ...(more && { more: more.map(({ signed }) => signed) }),
     ...(countersigned && { countersigned: countersigned.map(({ signed }) => signed ?? '') }),
   })
 

@@ -379,10 +379,19 @@ export function factsOf(
     const poll = { ...committed.poll, question, answers, ...(packed && { assembly: packed }) }
     known.unshift({ type: 'pollOpened', poll })
   }
-  for (const [n, paper] of write?.ballot?.papers?.entries() ?? []) {
-    const signed = committed?.signed?.[n]
-    if (signed === undefined) throw new Error('a paper was not signed')
-    known.push({ type: 'assembly', fact: { type: 'paperDrawn', paper: { ...paper, signed } } })
+  const signatures = (committed?.signed ?? []).values()
+  const withSignature = (blinded: string): { blinded: string; signed: string } => {
+    const { done, value: signed } = signatures.next()
+    if (done) throw new Error('a paper was not signed')
+    return { blinded, signed }
+  }
+  for (const { more, ...first } of write?.ballot?.papers ?? []) {
+    const paper = {
+      ...first,
+      ...withSignature(first.blinded),
+      ...(more && { more: more.map(withSignature) }),
+    }
+    known.push({ type: 'assembly', fact: { type: 'paperDrawn', paper } })
   }
   const readRoll = write?.assembly?.readRoll
   if (readRoll) {

@@ -40,7 +40,9 @@ function visitIn(meeting: InAssembly): VisitData {
       .filter((person) => drawsAtBooth(meeting, person))
       .flatMap((person) =>
         votesOf(person).votes.flatMap((vote) =>
-          vote.state === 'open' ? [{ for: vote.for, as: person }] : [],
+          vote.state === 'open'
+            ? [{ for: vote.for, as: person, ...(vote.papers && { papers: vote.papers }) }]
+            : [],
         ),
       ),
   }

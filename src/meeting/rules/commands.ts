@@ -8,7 +8,7 @@ import { nameIn } from '../voting/names.ts'
 import { voteRefusal, awaitsHall } from '../voting/right.ts'
 import { decideInPart, rightFor } from '../assembly/parts.ts'
 import { type BallotCommand, lockUrn, decideBallot, lastCall, type Opened, readUrn } from '../ballot/rules.ts'
-import { endingAtDeadline, papersMinutes, voteElsewhere } from '../ballot/state.ts'
+import { endingAtDeadline, papersMinutes, papersOut, voteElsewhere } from '../ballot/state.ts'
 import { disconnects, kickedForGood } from '../disconnects.ts'
 import type { PartCommand } from '../model/parts.ts'
 import { type Poll, type PollDraft, type PollEnding, questionOf } from '../model/poll.ts'
@@ -256,8 +256,8 @@ export function countUrn(meeting: Meeting, asked: number, opened: Opened): Chang
   const found = readUrn(meeting, asked, opened)
   if (!found) return null
   const { poll, read } = found
-  const { urn, papers } = poll.secret ?? {}
-  return both(read, countPoll(poll, urn?.size === papers?.size ? 'voted' : endingAtDeadline(poll), meeting))
+  const areAllIn = poll.secret?.urn.size === papersOut(poll)
+  return both(read, countPoll(poll, areAllIn ? 'voted' : endingAtDeadline(poll), meeting))
 }
 
 function countPoll(poll: Poll, ending: PollEnding, meeting: Meeting): Change {

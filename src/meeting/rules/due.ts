@@ -58,7 +58,7 @@ export function due(
     if (state !== 'open' && !isSealed) return { names, change: endPoll(poll, 'finished', meeting) }
     // An empty meeting does not mean that everybody has voted: a network outage must not end a poll early.
     const secret = poll.secret
-    if (!isAwaiting && (secret ? isFull(secret) : awaited.voters.size === 0 && isAnyVoterHere(meeting, poll)))
+    if (!isAwaiting && (secret ? isFull(poll) : awaited.voters.size === 0 && isAnyVoterHere(meeting, poll)))
       return { names, change: endPoll(poll, 'voted', meeting) }
   }
   const closesAt = closingTime(meeting, closeAfterMs)

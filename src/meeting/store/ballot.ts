@@ -10,10 +10,10 @@ import {
   signBlinded,
   stampOf,
 } from '../ballot/sign.ts'
-import { inSlices } from '../ballot/list.ts'
+import { inSlices, paperBytes } from '../ballot/list.ts'
 import { choiceIn } from '../ballot/sealed.ts'
 import { type Ballot, toBase64url } from '../ballot/texts.ts'
-import type { PackedSecret, PublishedKeys, Teller } from '../model/secret.ts'
+import type { PackedSecret, Paper, PublishedKeys, Teller } from '../model/secret.ts'
 import type { BallotWrite, BlindedPaper } from '../model/writes.ts'
 
 const bytesOf = (text: string): Buffer => Buffer.from(text, 'base64url')
@@ -88,10 +88,12 @@ export async function readSigner(sql: ISql, poll: number): Promise<PaperSigner> 
 /** How long to sign papers before yielding to the event loop. */
 const sliceMs = 10
 
+const blindedIn = ({ blinded, more = [] }: BlindedPaper): string[] => [blinded, ...more]
+
 export async function signPapers(signer: PaperSigner, papers: readonly BlindedPaper[]): Promise<Buffer[]> {
   const signed: Buffer[] = []
   let begun = performance.now()
-  for (const { blinded } of papers) {
+  for (const blinded of papers.flatMap(blindedIn)) {
     if (performance.now() - begun > sliceMs) {
       await nextTurn()
       begun = performance.now()
@@ -105,7 +107,7 @@ export async function signPapers(signer: PaperSigner, papers: readonly BlindedPa
 
 /**
  * Stores papers in one fenced statement: everybody draws theirs at the same time, and lines queue behind
- * them.
+ * them. A member's row has the bytes of all their papers, one after the other.
  */
 export async function insertPapers(
   sql: ISql,
@@ -113,13 +115,15 @@ export async function insertPapers(
   { poll, papers }: { poll: number; papers: readonly BlindedPaper[] },
   signed: readonly Buffer[],
 ): Promise<void> {
-  const hexOf = (bytes: Buffer): string => bytes.toString('hex')
+  const hexOf = (each: readonly Buffer[]): string => Buffer.concat(each).toString('hex')
+  const blinded = papers.map((paper) => blindedIn(paper).map(bytesOf))
+  const left = [...signed]
   await sql`
     with ${fence}, stored as (
       insert into plenum.paper (poll_id, member_id, drawn_by, blinded, signed, countersigned)
       select ${poll}::int, member, by, decode(blinded, 'hex'), decode(signed, 'hex'), countersigned::jsonb
       from fence, unnest(${papers.map(({ member }) => member)}::bigint[], ${papers.map(({ by }) => by)}::bigint[],
-        ${papers.map(({ blinded }) => hexOf(bytesOf(blinded)))}::text[], ${signed.map(hexOf)}::text[],
+        ${blinded.map(hexOf)}::text[], ${blinded.map(({ length }) => hexOf(left.splice(0, length)))}::text[],
         ${papers.map(({ countersigned }) => (countersigned ? JSON.stringify(countersigned) : null))}::text[])
         p(member, by, blinded, signed, countersigned)
       where fence.held
@@ -213,6 +217,19 @@ export type StoredSecret = Omit<PackedSecret, 'urn' | 'keyHash' | 'tellers'> & {
 
 const fromHex = (text: string): Buffer => Buffer.from(text, 'hex')
 
+/** The hex digits of one paper, or of its signature. */
+const paperDigits = 2 * paperBytes
+
+function paperFrom({ blinded, signed, countersigned, ...people }: Paper): Paper {
+  const at = (n: number): Pick<Paper, 'blinded' | 'signed'> => {
+    const part = (hex: string): string =>
+      toBase64url(fromHex(hex.slice(n * paperDigits, (n + 1) * paperDigits)))
+    return { blinded: part(blinded), signed: part(signed) }
+  }
+  const more = Array.from({ length: blinded.length / paperDigits - 1 }, (_, n) => at(n + 1))
+  return { ...people, ...(countersigned && { countersigned }), ...at(0), ...(more.length > 0 && { more }) }
+}
+
 export const secretFrom = ({
   key,
   stampKey,
@@ -227,12 +244,7 @@ export const secretFrom = ({
   ...(tellers && { tellers }),
   ...(isLastCall && { isLastCall }),
   ...publishedKeys(fromHex(key), fromHex(stampKey)),
-  papers: papers.map(({ blinded, signed, countersigned, ...people }) => ({
-    ...people,
-    ...(countersigned && { countersigned }),
-    blinded: toBase64url(fromHex(blinded)),
-    signed: toBase64url(fromHex(signed)),
-  })),
+  papers: papers.map(paperFrom),
   urn: urn.map(({ hash, body }) => ({
     hash,
     digest: hashOf(body),

@@ -1,5 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { countsShares, usesShares } from '../voting/needed.ts'
+import { isWeighed, usesShares } from '../voting/needed.ts'
 import type { Retry } from '../../db/contention.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Outcome } from '../assembly/data.ts'
@@ -233,7 +233,7 @@ async function completePoll(
     by: { id: poll.by.id, name: opener || null },
     ...(decision && {
       decision: { ...decision, repeats, barred },
-      electors: countsShares(decision.majority) ? electors.map(basis.weighed) : electors,
+      electors: isWeighed(decision) ? electors.map(basis.weighed) : electors,
     }),
     ...(standing && {
       standing: {

@@ -18,6 +18,6 @@ export async function readRankedPapers(
   if (!row?.piles) return null
   const [title, names] = [withoutDirections(row.question), row.answers.map(withoutDirections)]
   return {
-    blt: writeBlt({ title, names, seats: row.seats, withdrawn: [], places: 0, papers: papersIn(row.piles) }),
+    blt: writeBlt({ title, names, seats: row.seats, withdrawn: [], ...papersIn(row.piles) }),
   }
 }

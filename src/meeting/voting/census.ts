@@ -67,9 +67,13 @@ export const countedIn = ({
 /** A proxy named on the site has nothing but a name, so equal names count as one person. */
 export const proxyIdOf = (name: string): string => name.replace(/\s+/g, '').toLowerCase()
 
-/** How many people these attendees are: a proxy of the site may attend with the keys of several members. */
+/** Who an attendee is: a proxy of the site may attend with the keys of several members. */
+export const personOf = (attendees: People['attendees'], member: MemberId): MemberId | string =>
+  proxyIdOf(attendees.get(member)?.proxyName ?? '') || member
+
+/** How many people these attendees are. */
 export const personsAmong = (attendees: People['attendees'], members: Iterable<MemberId>): number =>
-  new Set(Array.from(members, (member) => proxyIdOf(attendees.get(member)?.proxyName ?? '') || member)).size
+  new Set(Array.from(members, (member) => personOf(attendees, member))).size
 
 /** The members for whom a proxy of the site attends under this name. */
 export const representedBy = (attendees: People['attendees'], name: string): MemberId[] =>

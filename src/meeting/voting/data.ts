@@ -14,13 +14,17 @@ export type CensusShares = {
   quorum?: Bound
   /** Set in a question's census if members with shares may not vote on it. */
   barred?: Decimal
+  /** Set in a secret election where shares differ: each member gets one paper for every so many of theirs. */
+  perPaper?: Decimal
 }
 
-/** A vote in shares. The answers, `blank` and `notVoted` add up to `electors`. */
+/** A vote in shares. With one mark on a paper, the answers, `blank` and `notVoted` add up to `electors`. Null is withheld. */
 export type SharesCast = {
-  tally: Decimal[]
+  tally: (Decimal | null)[]
+  /** Set if each name is voted on with yes or no. */
+  against?: (Decimal | null)[]
   /** The two parts of `tally`, if votes were counted in the hall. */
-  parts?: { online: Decimal[]; paper: Decimal[] }
+  parts?: Record<'online' | 'paper', (Decimal | null)[]>
   blank: Decimal
   /** It includes the shares of void ballots. */
   notVoted: Decimal

@@ -16,6 +16,35 @@ class AnyAssembly extends SeededAssembly {
   #entered: { voters: number; count } | null = null
   #confirmed = null
   #ballots: unknown[] = []
+  #hasChairVote = true
+  #inClass: number[] | null = null
+
+  override moreRules(): object {
+    this.#hasChairVote = this.random.chance(0.7)
+    return { castingVoteOnly: !this.#hasChairVote }
+  }
+
+  /** Whether the terms of the running question leave a member without a vote of their own. */
+  #isLeftOut(member: number): boolean {
+    return (member === 1 && !this.#hasChairVote) || this.#inClass?.includes(member) === false
+  }
+
+  override addTerms(terms): void {
+    const { random, has } = this
+    this.#inClass = terms.kind && random.chance(0.2) ? this.members.filter(() => random.chance(0.7)) : null
+    if (this.#inClass) terms.class = { name: 'Rowers', members: this.#inClass }
+    if (terms.majority && random.chance(0.15)) terms.majority.leastCast = { persons: 6 }
+    if (terms.majority && random.chance(0.1)) terms.majority.sharesQuorum = [2, 3]
+    if (terms.election && terms.election.method !== 'each' && random.chance(0.3)) terms.election.reopen = true
+    if (terms.election && has.shares) {
+      if (terms.mode && this.hasFewVotesEach) {
+        Object.assign(terms, { mode: 'secret', majority: null, election: { method: 'single', seats: 1 } })
+        for (const [one, way] of this.ways) if (way === 'paper') this.checkIn(one, 'booth')
+      }
+      if (terms.majority) terms.majority.by = 'shares'
+      else if (terms.election.method !== 'each') terms.election.by = 'shares'
+    }
+  }
 
   override isTooSmall(terms): boolean {
     if (terms.kind && this.random.chance(0.7)) terms.fewAgree = true
@@ -131,6 +160,11 @@ class AnyAssembly extends SeededAssembly {
     for (const { id, way, thisVote, isFew } of people) {
       if (!this.members.includes(id) || this.poll.barred.includes(id)) continue
       const isOnPaper = this.#onPaper.includes(id)
+      if (this.#isLeftOut(id)) {
+        seen.add(this.#inClass ? 'outside the class' : 'a casting vote only')
+        assert.ok(!isOnPaper && this.#stateOf(id, id) === undefined, `${id} has no vote of their own`)
+        continue
+      }
       if (this.here.has(id)) {
         const state = this.#stateOf(id, id)
         if (state === undefined) assert.ok(!latecomersVote && !isOnPaper, `${id} has a vote`)
@@ -161,6 +195,7 @@ class AnyAssembly extends SeededAssembly {
     if (isOffered) assert.equal(answer, 'done', `${by} is offered the vote of ${member}`)
     if (answer !== 'done') return answer
     assert.ok(!isOnPaper && (before?.by ?? by) === by, `the vote of ${member} is used once`)
+    assert.ok(!this.#isLeftOut(member), `nobody casts a vote for ${member}`)
     this.#used.set(member, { by, vote })
     return answer
   }
@@ -187,7 +222,7 @@ class AnyAssembly extends SeededAssembly {
     return answer
   }
 
-  override checkResult({ outcome, mode, election, number }): void {
+  override checkResult({ outcome, mode, manner, election, majority, number, census }): void {
     const [used, ballots] = [this.#used, this.#ballots]
     const { votes = [], totals, rankings = [] } = this.#confirmed ?? {}
     ;[this.#used, this.#ballots, this.#entered, this.#confirmed] = [new Map(), [], null, null]
@@ -199,11 +234,32 @@ class AnyAssembly extends SeededAssembly {
     )
     const online = mode === 'secret' ? ballots : Array.from(used.values(), ({ vote }) => vote)
     const choices = [...online, ...votes.map(({ answer }) => answer), ...rankings]
-    assert.ok(online.length <= used.size)
+    const weightOf = (member: number): number =>
+      Number(this.meeting.view.assembly.roll.get(member).weight ?? 1e6) / 1e6
+    const { perPaper } = census.shares ?? {}
+    const papers = Array.from(used.keys(), (member) => (perPaper ? weightOf(member) / perPaper : 1))
+    assert.ok(online.length <= papers.reduce((all, one) => all + one, 0))
+    if (perPaper) seen.add(`several papers ${outcome.hall ? 'in the hall' : 'online'}`)
+    if (election && outcome.shares && mode !== 'secret' && !manner) {
+      seen.add('an open election by shares')
+      const cast = [...Array.from(used, ([member, { vote }]) => ({ member, answer: vote })), ...votes]
+      for (const [n, shown] of outcome.shares.tally.entries()) {
+        const its = cast.reduce(
+          (all, { member, answer }) => all + (answer[n] === 1 ? weightOf(member) : 0),
+          0,
+        )
+        assert.ok(shown === null || Math.abs(shown - its) < 1e-9, 'each vote counts with its shares')
+      }
+    }
     assert.equal(outcome.electors - outcome.notVoted, choices.length + (totals?.papers ?? 0))
     for (const [n, shown] of outcome.tally.entries()) {
       const its = choices.filter((choice) => (election ? choice[n] === 1 : choice === n))
       if (shown !== null) assert.equal(shown, its.length + (totals?.tally[n] ?? 0))
+    }
+    if (election?.reopen) assert.ok(!outcome.election.elected.includes(2), 'only people are elected')
+    if (majority?.leastCast && !outcome.assent && choices.length + (totals?.papers ?? 0) < 6) {
+      seen.add('too few votes cast')
+      assert.ok(outcome.carried === false && !outcome.election?.elected.length, 'too few decide nothing')
     }
     if (outcome.shares && outcome.hall) seen.add('shares on paper')
     if (mode === 'secret') this.#checkSecret(number, outcome, used)
@@ -235,7 +291,7 @@ class AnyAssembly extends SeededAssembly {
 test('whatever happens, each vote counts at most once, who is there has one way to vote, and secrets keep', () => {
   for (let n = 0; n < (isLong ? 5000 : 200); n++) {
     try {
-      new AnyAssembly(seed * 10_000 + n).play()
+      new AnyAssembly(seed * 10_000 + n, n % 4 === 0).play()
     } catch (cause) {
       throw new Error(`the assembly of seed ${seed * 10_000 + n} went wrong`, { cause })
     }
@@ -246,6 +302,13 @@ test('whatever happens, each vote counts at most once, who is there has one way 
     ...['paper drawn by the booth', 'proxy at the booth', 'from paper to the booth'],
     ...['booth: boothTaken', 'booth: noBoothVote', 'booth: onOwnDevice'],
     ...['secret with few on paper', 'secret with many on paper'],
+    ...[
+      'an open election by shares',
+      'several papers online',
+      'outside the class',
+      'a casting vote only',
+      'too few votes cast',
+    ],
   ]
   assert.deepEqual(
     expected.filter((one) => !seen.has(one)),

@@ -14,6 +14,15 @@ export const maxNames = 30
 export const maxMarks = ({ method, seats }: Election, names: number): number =>
   isRanked(method) ? names : markings[method].maxMarks({ answers: names, seats })
 
+/** The answers that are people: all but the one for re-opening the nominations. */
+export const namesOn = ({
+  answers,
+  election,
+}: {
+  answers: readonly string[]
+  election?: Election | undefined
+}): readonly string[] => (election?.reopen ? answers.slice(0, -1) : answers)
+
 /** Formats a choice for the record. Returns undefined if there is no such answer. */
 export function choiceText(
   answers: readonly string[],

@@ -2,9 +2,9 @@
 // must import nothing server-only.
 
 import { neededOf } from '../../counting/majority.ts'
-import { millionths } from '../../counting/shares.ts'
-import type { Census } from '../assembly/data.ts'
-import type { Majority, Rules } from '../assembly/rules.ts'
+import { boundOf, millionths, reaches } from '../../counting/shares.ts'
+import type { Census, QuestionTerms } from '../assembly/data.ts'
+import type { Fraction, Majority, Rules } from '../assembly/rules.ts'
 import type { Terms } from '../assembly/terms.ts'
 
 /** More than half of the papers that name somebody. */
@@ -16,7 +16,8 @@ export function majorityFor(
   { kind, majority, election }: Pick<Terms, 'kind' | 'majority' | 'election'>,
 ): Majority | null | undefined {
   if (majority === null) {
-    if (election?.method === 'single') return moreThanHalf
+    if (election?.method === 'single')
+      return election.by === 'shares' ? { ...moreThanHalf, by: 'shares' } : moreThanHalf
     // A vote on each name is treated like a motion.
     return kind === 'motion' || election?.method === 'each' ? majorities['ordinary'] : null
   }
@@ -38,48 +39,65 @@ export function quorumOf({ quorum, call }: Pick<Rules, 'quorum' | 'call'>, base:
 /** The quorum for a question with this majority. `here` is the number of members who count towards it. */
 export function quorumFor(
   majority: Majority | null,
-  { entitled, members = entitled, call, needed, quorate }: Census,
+  census: Census,
   here: number,
-): Pick<Census, 'needed' | 'quorate'> {
-  const own = (call === 2 ? majority?.quorumAtSecondCall : majority?.quorum) ?? { persons: 0 }
-  const stricter = 'persons' in own ? own.persons : neededOf(members, { need: own, atLeast: true })
+): Pick<Census, 'needed' | 'quorate' | 'shares'> {
+  const { entitled, members = entitled, call, needed, quorate, shares } = census
+  const stricter = membersIn(
+    (call === 2 ? majority?.quorumAtSecondCall : majority?.quorum) ?? { persons: 0 },
+    members,
+  )
   const isShort = here < stricter
   // The meeting's quorum may hold since the opening, with fewer here than it asked for.
-  return { needed: isShort && quorate ? stricter : Math.max(stricter, needed), quorate: quorate && !isShort }
+  const byHeads = {
+    needed: isShort && quorate ? stricter : Math.max(stricter, needed),
+    quorate: quorate && !isShort,
+  }
+  const part = call === 2 ? majority?.sharesQuorumAtSecondCall : majority?.sharesQuorum
+  if (!part || !shares) return byHeads
+  const own = boundOf(millionths(shares.entitled), part, true)
+  const hasShares = reaches(sharesCounted(census), own)
+  const isOwn = (!hasShares && quorate) || !shares.quorum || reaches(millionths(own.limit), shares.quorum)
+  return {
+    ...byHeads,
+    quorate: byHeads.quorate && hasShares,
+    shares: isOwn ? { ...shares, quorum: own } : shares,
+  }
 }
+
+const membersIn = (amount: Fraction | { persons: number }, entitled: number): number =>
+  'persons' in amount ? amount.persons : neededOf(entitled, { need: amount, atLeast: true })
+
+type Asked = Pick<QuestionTerms, 'majority' | 'census'> & { barred: { length: number } }
+
+/** How many on the roll may vote on a question, present or not. */
+export const entitledIn = ({ census, barred }: Asked): number =>
+  census.entitled - barred.length + (census.barredGuests ?? 0) - (census.presiding ? 1 : 0)
+
+/** How many votes must be cast on a question; null if any number will do. */
+export const leastCastIn = (asked: Asked): number | null =>
+  asked.majority?.leastCast ? membersIn(asked.majority.leastCast, entitledIn(asked)) : null
+
+export const hasSharesQuorum = (majority: Majority | null | undefined): boolean =>
+  (majority?.sharesQuorum ?? majority?.sharesQuorumAtSecondCall) !== undefined
 
 export const countsShares = (majority: Majority | null | undefined): boolean =>
   majority?.by === 'shares' || majority?.and?.by === 'shares'
+
+/** Whether the votes on a question have their weights. */
+export const isWeighed = ({
+  majority,
+  election,
+}: Pick<QuestionTerms, 'majority'> & { election?: QuestionTerms['election'] | undefined }): boolean =>
+  majority ? countsShares(majority) : election?.by === 'shares'
 
 /** Whether one count of heads cannot decide by this majority. */
 export const hasThresholds = (majority: Majority | null | undefined): majority is Majority =>
   majority?.by === 'shares' || majority?.and !== undefined
 
 export const usesShares = ({ quorum, majorities }: Rules): boolean =>
-  quorum?.by === 'shares' || Object.values(majorities).some(countsShares)
-
-type Obstacle = 'electionByShares' | 'mostVotesByShares' | 'secretByShares'
-
-/** What keeps a question from being counted by shares, or null. `areEqual` says whether all have the same weight. */
-export function obstacleTo(
-  rules: Rules,
-  terms: Pick<Terms, 'kind' | 'mode' | 'manner' | 'majority' | 'election'>,
-  areEqual: () => boolean,
-): Obstacle | null {
-  const majority = majorityFor(rules, terms)
-  const { kind, mode, manner } = terms
-  const isNameless = manner ? manner !== 'assent' : mode === 'secret'
-  if (kind === 'election' && hasThresholds(majority)) return 'electionByShares'
-  // Without a majority heads are counted, which nobody expects where an ordinary motion is decided by shares.
-  if (
-    kind !== 'motion' &&
-    terms.majority === null &&
-    countsShares(rules.majorities['ordinary']) &&
-    !areEqual()
-  )
-    return kind === 'election' ? 'electionByShares' : 'mostVotesByShares'
-  return countsShares(majority) && isNameless && !areEqual() ? 'secretByShares' : null
-}
+  quorum?.by === 'shares' ||
+  Object.values(majorities).some((one) => countsShares(one) || hasSharesQuorum(one))
 
 /** Returns the shares that count towards the quorum, in millionths. */
 export const sharesCounted = ({ shares, presentAlone }: Pick<Census, 'shares' | 'presentAlone'>): bigint =>

@@ -7,7 +7,9 @@ import type { Channel } from '../model/ledger.ts'
 import type { Read } from '../model/secret.ts'
 import { type Asked, methodOf, layoutOf } from './method.ts'
 import { millionths, inShares, type Bound, boundOf } from '../../counting/shares.ts'
-import { countsShares, hasThresholds } from './needed.ts'
+import { entitledIn, hasThresholds, isWeighed, leastCastIn } from './needed.ts'
+import { isRanked } from './ranks.ts'
+import { isNameless } from './secrecy.ts'
 import { markWithheld } from './withheld.ts'
 import type { ThresholdResult, SharesCast } from './data.ts'
 
@@ -16,7 +18,7 @@ export type Ballot = Readonly<{ choice: Read; weight: bigint; source: Channel }>
 
 /** What decides a question. */
 export type Deciding = Asked &
-  Pick<QuestionTerms, 'roles' | 'majority' | 'census' | 'manner'> &
+  Pick<QuestionTerms, 'roles' | 'majority' | 'census' | 'manner' | 'mode'> &
   Readonly<{ barred: { length: number } }>
 
 /** Who could vote: how many, and with how many shares. `hall` is set once the hall's part is confirmed. */
@@ -42,19 +44,34 @@ function countIn(terms: Deciding, ballots: readonly Ballot[]): Counts {
       read.map((ballot) => ({ paper: ballot.choice, weight: weigh(ballot) })),
     )
   const heads = by(() => 1n)
-  return { heads, shares: countsShares(terms.majority) ? by(({ weight }) => weight) : heads }
+  return { heads, shares: isWeighed(terms) ? by(({ weight }) => weight) : heads }
 }
 
 function decisionOn(terms: Deciding, counts: Counts, { heads, shares }: Electorate, ties: Ties): Decision {
-  const { roles, majority, election, census, barred } = terms
-  const entitled = census.entitled - barred.length + (census.barredGuests ?? 0)
-  return methodOf(terms).decide(
-    { ...election, ...layoutOf(terms), roles, majority, ties },
+  const { roles, majority, election, census } = terms
+  // Papers without names weigh the same. Counted as one each, their ranks can be counted again from the ballots alone.
+  const by = isRanked(election?.method) && isNameless(terms) ? 'heads' : election?.by
+  const decision = methodOf(terms).decide(
+    { ...election, ...layoutOf(terms), by, roles, majority, ties },
     {
-      heads: { ...counts.heads, electors: BigInt(heads), entitled: BigInt(entitled) },
+      heads: { ...counts.heads, electors: BigInt(heads), entitled: BigInt(entitledIn(terms)) },
       shares: { ...counts.shares, electors: shares, entitled: sharesEntitled(census) },
     },
   )
+  return turnoutIn(terms, counts)?.met === false ? withoutEffect(decision) : decision
+}
+
+function turnoutIn(terms: Deciding, { heads }: Counts): Outcome['leastCast'] {
+  const [cast, needed] = [Number(heads.papers), leastCastIn(terms)]
+  return needed === null ? undefined : { cast, needed, met: cast >= needed }
+}
+
+/** A decision on which too few have voted: it keeps its numbers, and leaves nothing to a run-off or a lot. */
+function withoutEffect({ election, ...decision }: Decision): Decision {
+  const failed = { ...decision, carried: false, tied: false, winner: null }
+  return election
+    ? { ...failed, election: { elected: [], drawn: [], runOff: [], counts: election.counts } }
+    : failed
 }
 
 /** Counts a question's ballots, and decides it by its method. `rules` say whose numbers are withheld. */
@@ -67,7 +84,7 @@ export function decide(
   const { majority, manner, election } = terms
   const { hall } = electorate
   const all = countIn(terms, ballots)
-  const { thresholds, ...decision } = decisionOn(terms, all, electorate, ties)
+  const { thresholds, byName = [], ...decision } = decisionOn(terms, all, electorate, ties)
   const outcome = {
     ...decision,
     tally: all.heads.yes.map(Number),
@@ -87,12 +104,17 @@ export function decide(
       terms,
       ballots.filter(({ source }) => source === 'hall'),
     )
+  const leastCast = turnoutIn(terms, all)
   const unread = ballots.length - Number(all.heads.papers)
   return markWithheld(
     {
       ...outcome,
-      ...(hasThresholds(majority) && { thresholds: thresholds.map(thresholdResult) }),
-      ...(countsShares(majority) && { shares: sharesCast(terms, electorate, all.shares, inHall?.shares) }),
+      ...(hasThresholds(majority) &&
+        (decision.election
+          ? { election: { ...decision.election, thresholds: byName.map((its) => its.map(thresholdResult)) } }
+          : { thresholds: thresholds.map(thresholdResult) })),
+      ...(isWeighed(terms) && { shares: sharesCast(terms, electorate, all.shares, inHall?.shares) }),
+      ...(leastCast && { leastCast }),
       ...(unread > 0 && { unread }),
       ...(hall &&
         inHall && {
@@ -127,8 +149,14 @@ function thresholdResult({ by, base, need, atLeast, yes, of, needed, met }: Fare
   return { by, base, need: [...need], atLeast, yes: written(yes), of: written(of), ...bound, met }
 }
 
-const sharesCast = ({ census }: Deciding, { shares }: Electorate, all: Sums, inHall?: Sums): SharesCast => ({
+const sharesCast = (
+  { census, election }: Deciding,
+  { shares }: Electorate,
+  all: Sums,
+  inHall?: Sums,
+): SharesCast => ({
   tally: all.yes.map(inShares),
+  ...(election?.method === 'each' && { against: all.no.map(inShares) }),
   blank: inShares(all.blank),
   notVoted: inShares(shares - all.papers),
   electors: inShares(shares),

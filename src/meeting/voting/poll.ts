@@ -22,6 +22,7 @@ import type { Rules } from '../assembly/rules.ts'
 import { sum } from '../../counting/decimal.ts'
 import { hasFewOnPaper } from './secrecy.ts'
 import { shownOutcome } from './withheld.ts'
+import { papersInAll, papersInHall, perPaperIn } from './several-papers.ts'
 
 const plain: PlainTerms = {
   number: 0,
@@ -102,10 +103,11 @@ export const termsOf = (question: QuestionTerms): QuestionTerms => {
 export const namelessIn = (poll: Poll): (Choice | null)[] =>
   poll.hall?.confirmedBy === undefined ? [] : namelessOf(poll, poll.hall.count)
 
-/** All that is cast so far, by whichever channel. Votes without a name are allowed only where all weigh the same. */
+/** All that is cast so far, by whichever channel. Papers without a name all weigh the same. */
 export function ballotsIn(poll: Poll): Ballot[] {
   const { ledger, secret } = poll
-  const [{ weight: common } = { weight: 0n }] = ledger.entries.values()
+  const [first] = ledger.entries.values()
+  const common = perPaperIn(poll) ?? first?.weight ?? 0n
   return [
     ...ledger.cast.map((member): Ballot => {
       const { choice, weight, channel } = ledger.entries.get(member) as Entry
@@ -133,9 +135,13 @@ export const tally = (poll: Poll): number[] =>
 export function outcomeOf(question: Question, rules?: Pick<Rules, 'elections'>): Outcome {
   const { ledger, hall } = question
   const shares = sum(Array.from(ledger.entries.values(), ({ weight }) => weight))
-  const inHall = { voters: ledger.inHall, rankings: hall?.count?.rankings, isHidden: hasFewOnPaper(question) }
+  const inHall = {
+    voters: papersInHall(question),
+    rankings: hall?.count?.rankings,
+    isHidden: hasFewOnPaper(question),
+  }
   const electorate = {
-    heads: ledger.entries.size,
+    heads: papersInAll(question),
     shares,
     hall: hall?.confirmedBy === undefined ? undefined : inHall,
   }

@@ -3,6 +3,7 @@ import type { RankedMethodName } from '../../counting/ranked-methods.ts'
 import type { Election } from '../assembly/data.ts'
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
 import { isByPairs } from './ranks.ts'
+import { namesOn } from './marks.ts'
 
 /** The lines that name the variant and what an unranked name means: both can change who wins. */
 export const countingLines = (
@@ -26,17 +27,21 @@ export const settledLine = (answers: readonly string[], tie: SettledTie): System
 
 /** States a count. With `before`, the same count at its last tie, it states only what the lot has added. */
 export function rankedLines(
-  { seats }: Election,
+  election: Election,
   answers: readonly string[],
   { elected, settled, tie }: RankedCount,
   before?: RankedCount,
 ): SystemLine[] {
   const nameOf = (index: number): string => answers[index] ?? ''
+  const { seats } = election
+  const names = namesOn({ answers, election })
+  const isPerson = (index: number): boolean => index < names.length
   const lots = settled.slice(before?.settled.length).filter(({ by }) => by === 'lot')
   const decided = [
     ...lots.map((lot) => settledLine(answers, lot)),
     ...elected
       .slice(before?.elected.length)
+      .filter(isPerson)
       .map((index) => systemLine('electedByRanks', { name: nameOf(index) })),
   ]
   if (tie)
@@ -44,11 +49,13 @@ export function rankedLines(
       ...decided,
       ...listLines(tie.among.map(nameOf), (people) => systemLine('lotAwaited', { fate: tie.for, people })),
     ]
+  const empty = seats - elected.filter(isPerson).length
   return [
     ...decided,
-    ...answers.flatMap((name, index) =>
+    ...names.flatMap((name, index) =>
       elected.includes(index) ? [] : [systemLine('notElectedByRanks', { name })],
     ),
-    ...(elected.length < seats ? [systemLine('seatsEmpty', { seats: seats - elected.length })] : []),
+    ...(elected.every(isPerson) ? [] : [systemLine('nominationsReopened')]),
+    ...(empty > 0 ? [systemLine('seatsEmpty', { seats: empty })] : []),
   ]
 }

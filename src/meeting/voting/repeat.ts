@@ -21,9 +21,10 @@ type Ended = QuestionTerms &
  * default can replace it. `minutes` serves for a result that does not say for how long it was put.
  */
 export function termsPut(result: Ended, minutes: number): Terms {
-  const { id: _id, number: _number, census: _census, outcome: _outcome, ...rest } = result
+  const { id: _id, number: _number, census, outcome: _outcome, ...rest } = result
   const { tally: _tally, ending: _ending, present: _present, item = null, signers, ...terms } = rest
-  return { minutes, ...terms, item, ...(signers && { signers: true }) }
+  const only = census.class && { class: { members: [], ...census.class } }
+  return { minutes, ...terms, item, ...(signers && { signers: true }), ...only }
 }
 
 /** The terms for voting once more on what `poll` asked. */
@@ -34,20 +35,23 @@ export function runOffOf(terms: Terms, poll: number, outcome: Outcome): Terms | 
   const { kind, answers, election } = terms
   const { runOff = [], elected = [], ranked } = outcome.election ?? {}
   // Those who are level in a ranked count need not be the only ones who can still win.
-  if (ranked) return null
+  if (ranked || outcome.leastCast?.met === false) return null
   const left = kind === 'choice' && !outcome.carried ? leadersIn(outcome) : runOff
   if (left.length === 0) return null
+  const dropped = election?.reopen && !left.includes(answers.length - 1) && { reopen: false }
   return {
     ...repeatOf(terms, poll),
     answers: answers.filter((_, index) => left.includes(index)),
-    ...(election && { election: { ...election, seats: election.seats - elected.length } }),
+    ...(election && { election: { ...election, ...dropped, seats: election.seats - elected.length } }),
   }
 }
 
 /** The two answers with the most votes, and all that are level with the second. */
 function leadersIn({ tally, shares, thresholds }: Outcome): number[] {
   const isByShares = shares && thresholds?.[0]?.by === 'shares'
-  const votes = isByShares ? shares.tally.map(millionths) : tally.map((count) => BigInt(count ?? 0))
+  const votes = isByShares
+    ? shares.tally.map((one) => millionths(one ?? '0'))
+    : tally.map((count) => BigInt(count ?? 0))
   const [first = 0n, second = 0n] = votes.toSorted((a, b) => Number(b - a))
   return first === 0n ? [] : votes.flatMap((count, answer) => (count >= second ? [answer] : []))
 }

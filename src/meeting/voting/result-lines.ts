@@ -3,6 +3,9 @@ import { type Base, outcomeLines, percent, ruleLines, turnoutLine } from './line
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
 import { countingLines, rankedLines } from './ranked-lines.ts'
 import { isRanked } from './ranks.ts'
+import { specialLines } from './special-lines.ts'
+import { nameThresholdLines, sharesLines } from './threshold-lines.ts'
+import { namesOn } from './marks.ts'
 
 /** A majority's base, which is papers unless each name is voted on separately. */
 function baseIn({ method }: Election, { base }: Majority): Base {
@@ -12,9 +15,15 @@ function baseIn({ method }: Election, { base }: Majority): Base {
 
 /** Returns the lines that announce a question's rule before voting starts. */
 export function rulesOf(
-  question: Pick<QuestionTerms, 'number' | 'majority' | 'election'> & { electors: { size: number } },
+  question: Pick<QuestionTerms, 'number' | 'majority' | 'election' | 'census' | 'barred'> & {
+    electors: { size: number }
+  },
   names: number,
 ): SystemLine[] {
+  return [...majorityLines(question, names), ...specialLines(question)]
+}
+
+function majorityLines(question: Parameters<typeof rulesOf>[0], names: number): SystemLine[] {
   const { number, election, majority, electors } = question
   if (!election) return ruleLines(question)
   const { method, seats } = election
@@ -37,9 +46,22 @@ export const resultLines = (
   answers: readonly string[],
   outcome: Outcome,
 ): SystemLine[] => [
+  ...leastCastLines(question, outcome),
   ...decisionLines(question, answers, outcome),
   ...(outcome.unread ? [systemLine('unread', { number: question.number, papers: outcome.unread })] : []),
 ]
+
+const leastCastLines = ({ number }: Decided, { leastCast }: Outcome): SystemLine[] =>
+  leastCast
+    ? [
+        systemLine('votesCast', {
+          number,
+          votes: leastCast.cast,
+          needed: leastCast.needed,
+          success: leastCast.met ? 'met' : 'missed',
+        }),
+      ]
+    : []
 
 function decisionLines(question: Decided, answers: readonly string[], outcome: Outcome): SystemLine[] {
   const { election, majority, number } = question
@@ -47,25 +69,39 @@ function decisionLines(question: Decided, answers: readonly string[], outcome: O
   if (outcome.assent) return [systemLine('assented', { number })]
   if (!election || !result) return outcomeLines(question, answers, outcome)
   const { elected, runOff, counts, drawn, withheld, ranked } = result
-  const turnout = turnoutLine(number, outcome)
+  const sums = [
+    turnoutLine(number, outcome),
+    ...sharesLines(answers, outcome),
+    ...nameThresholdLines(number, answers, outcome),
+  ]
   if (ranked)
     return [
-      turnout,
+      ...sums,
       systemLine(withheld ? 'countWithheld' : 'firstPreferences', { number }),
       ...rankedLines(election, answers, ranked),
     ]
   const nameOf = (index: number): string => answers[index] ?? ''
   const lineOf = (code: 'elected' | 'drawn' | 'notElected', index: number): SystemLine => {
     const { yes = 0, of = 0, needed = 0 } = counts[index] ?? {}
+    const shares = outcome.shares?.tally[index]
+    if (shares)
+      return systemLine(code === 'notElected' ? 'notElectedByShares' : 'electedByShares', {
+        name: nameOf(index),
+        yes,
+        of,
+        shares,
+      })
     const share = { name: nameOf(index), yes, of, percent: percent(yes, of) }
     return majority
       ? systemLine(`${code}ByMajority`, { ...share, needed, base: baseIn(election, majority) })
       : systemLine(code, share)
   }
-  const others = answers.flatMap((_, index) => (elected.includes(index) ? [] : [index]))
+  const others = namesOn({ answers, election }).flatMap((_, index) =>
+    elected.includes(index) ? [] : [index],
+  )
   const empty = election.seats - elected.length
   return [
-    turnout,
+    ...sums,
     ...elected.map((index) => lineOf(drawn.includes(index) ? 'drawn' : 'elected', index)),
     ...others.map((index) =>
       withheld?.includes(index)
@@ -73,6 +109,7 @@ function decisionLines(question: Decided, answers: readonly string[], outcome: O
         : lineOf('notElected', index),
     ),
     ...listLines(runOff.map(nameOf), (people) => systemLine(tied ? 'lastSeatTied' : 'runOff', { people })),
+    ...(result.reopened ? [systemLine('nominationsReopened')] : []),
     ...(empty > 0 ? [systemLine('seatsEmpty', { seats: empty })] : []),
   ]
 }

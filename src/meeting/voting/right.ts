@@ -12,6 +12,7 @@ import { refuse } from '../rejections.ts'
 import { holdsAll } from './mandate.ts'
 import { votesUsedBy, hallVoteOf } from './ledger.ts'
 import { areFew } from './secrecy.ts'
+import type { Census } from '../assembly/data.ts'
 
 /**
  * What can be done with a member's vote now. `voter` is who is there for it: the member, their holder, or nobody. `by` is
@@ -30,7 +31,9 @@ export type Right = Readonly<{
 
 export type Attendance = Pick<Meeting, 'attendees' | 'departed' | 'banned' | 'assembly'>
 
-type Asked = Pick<Poll, 'kind' | 'mode' | 'barred' | 'ledger' | 'hall' | 'secret' | 'isPastDeadline'>
+type Asked = Pick<Poll, 'kind' | 'mode' | 'barred' | 'ledger' | 'hall' | 'secret' | 'isPastDeadline'> & {
+  census?: Census
+}
 
 export function rightTo(
   view: Attendance,
@@ -48,9 +51,7 @@ export function rightTo(
   const is = (state: Right['state']): Right => ({ state, voter, by })
   if (!entry) {
     const roll = view.assembly?.roll
-    return is(
-      voter !== null && roll && isEntitled(roll, member) && !poll.barred.includes(member) ? 'due' : 'none',
-    )
+    return is(voter !== null && roll && isEntitled(roll, member) && !isLeftOut(poll, member) ? 'due' : 'none')
   }
   if (entry.channel === 'hall') return is('hall')
   if (entry.state !== 'open') return is(entry.state)
@@ -64,14 +65,23 @@ export function rightTo(
   return is(isCutOff ? 'cutOff' : 'absent')
 }
 
+/** Whether a question's terms give a member no vote of their own. Only the barred may not cast proxies either. */
+const isLeftOut = ({ barred, census }: Asked, member: MemberId): boolean =>
+  barred.includes(member) ||
+  census?.presiding?.member === member ||
+  census?.class?.members?.includes(member) === false
+
 function voterOf(people: People, member: MemberId): MemberId | null {
   const standing = standingOf(people, member)
   return standing === 'present' ? member : standing
 }
 
 /** Whether more votes can go on paper. After that, whoever is checked in on paper votes online in this question. */
-export const takesPaper = ({ hall, secret, isPastDeadline }: Asked): boolean =>
-  hall?.confirmedBy === undefined && secret?.phase !== 'closed' && !isPastDeadline
+export const takesPaper = ({ hall, secret, isPastDeadline, census }: Asked): boolean =>
+  hall?.confirmedBy === undefined &&
+  secret?.phase !== 'closed' &&
+  !isPastDeadline &&
+  !census?.shares?.perPaper
 
 /** Whether a vote that is not bound yet goes on paper. Where a secret vote would have few there, its voter must have agreed. */
 function goesOnPaper(view: Attendance, poll: Asked, member: MemberId, people: People): boolean {

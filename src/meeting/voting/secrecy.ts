@@ -15,3 +15,7 @@ export function areFew(people: Iterable<MemberId>): boolean {
 /** Whether a secret vote has people on paper, but too few. `more` are about to join them. */
 export const hasFewOnPaper = (poll: Poll, more: readonly MemberId[] = []): boolean =>
   poll.mode === 'secret' && areFew([...Object.values(hallVoteOf(poll).voters), ...more])
+
+/** Whether votes are counted without their voters' names. */
+export const isNameless = ({ mode, manner }: Partial<Pick<Poll, 'mode' | 'manner'>>): boolean =>
+  manner ? manner !== 'assent' : mode === 'secret'

@@ -137,6 +137,21 @@ test('the leaders of a choice by shares are those with the most shares', () => {
   ])
 })
 
+test('an owner may give a proxy to somebody who is no owner', () => {
+  for (const name of ['de-weg', 'fr-copro']) assert.equal(presets[name].mandates.guests, true, name)
+})
+
+test('a run-off keeps its terms, and re-opens nominations only if that answer is still on the paper', () => {
+  const terms = {
+    kind: 'election',
+    answers: ['A', 'B', 'C', 'Nobody'],
+    election: { method: 'single', seats: 1, reopen: true, dropsLast: true },
+  }
+  const next = (runOff) =>
+    runOffOf(terms as never, 1, { election: { runOff, elected: [] } } as never)?.election
+  assert.deepEqual([next([0, 1, 3]), next([0, 1, 2])], [terms.election, { ...terms.election, reopen: false }])
+})
+
 test('rules gain no field by being read, and impossible thresholds are refused', () => {
   for (const rules of Object.values(presets)) assert.deepEqual(parseRules(rules), rules)
   const fault = (changes) => (parseRules({ ...presets.de, ...changes }) as { text?: string }).text ?? ''

@@ -3,8 +3,11 @@
 import { sum } from '../../counting/decimal.ts'
 import { boundOf, inShares, oneShare } from '../../counting/shares.ts'
 import type { Rejection } from '../../hub/rejection.ts'
-import type { Census, QuestionTerms } from '../assembly/data.ts'
-import { countsShares, obstacleTo } from './needed.ts'
+import type { Census, Majority, QuestionTerms, Rules } from '../assembly/data.ts'
+import type { QuestionDraft } from '../model/question.ts'
+import { countsShares, hasSharesQuorum, isWeighed } from './needed.ts'
+import { maxPapersEach, sharesPerPaper } from './several-papers.ts'
+import { isNameless } from './secrecy.ts'
 import { entitledBy, isEntitled } from './roll.ts'
 import type { Assembly, Roll } from '../model/assembly.ts'
 import type { MemberId } from '../model/member.ts'
@@ -28,35 +31,59 @@ export function sharesIn(roll: Roll, { rules, standings }: Assembly): CensusShar
   }
 }
 
-/** What a question's census needs, to be decided by shares. */
+/** The weights of all who may vote on a question. Absent members matter too, as they may come late. */
+const weightsBut = (roll: Roll, barred: readonly MemberId[]): bigint[] =>
+  weightsIn(
+    roll,
+    Array.from(entitledBy(roll)).filter((member) => !barred.includes(member)),
+  )
+
+const differ = (weights: readonly bigint[]): boolean => new Set(weights).size > 1
+
+/**
+ * A question that says what it counts. Without a majority that would be heads, which nobody expects where an ordinary
+ * motion is decided by shares that differ.
+ */
+export function withMeasure(
+  draft: QuestionDraft,
+  roll: Roll,
+  { majorities }: Rules,
+): QuestionDraft | Rejection {
+  const { kind, majority, election, barred } = draft
+  if (kind === 'motion' || majority !== null || election?.by) return draft
+  if (!countsShares(majorities['ordinary']) || !differ(weightsBut(roll, barred))) return draft
+  return election ? { ...draft, election: { ...election, by: 'shares' } } : refuse('mostVotesByShares')
+}
+
+type Weighing = Pick<QuestionTerms, 'majority' | 'barred' | 'mode' | 'manner' | 'election'>
+
+/** What a question's census needs, to be decided by shares; or why these weights cannot be counted in it. */
 export function sharesAsked(
   roll: Roll,
   assembly: Assembly,
-  { majority, barred }: Pick<QuestionTerms, 'majority' | 'barred'>,
-): Pick<Census, 'shares'> {
-  if (!countsShares(majority)) return {}
+  terms: Weighing,
+): Pick<Census, 'shares'> | Rejection {
+  const { majority, barred, election, manner } = terms
+  if (!isWeighed(terms)) return hasSharesQuorum(majority) ? { shares: sharesIn(roll, assembly) } : {}
   const left = sum(
     weightsIn(
       roll,
       barred.filter((member) => isEntitled(roll, member)),
     ),
   )
-  return { shares: { ...sharesIn(roll, assembly), ...(left > 0n && { barred: inShares(left) }) } }
+  const shares = { ...sharesIn(roll, assembly), ...(left > 0n && { barred: inShares(left) }) }
+  const weights = weightsBut(roll, barred)
+  if (!isNameless(terms) || !differ(weights)) return { shares }
+  if (!election || manner === 'hands') return refuse('secretByShares')
+  if (majority && countsHeads(majority)) return refuse('papersHaveNoHeads')
+  const perPaper = sharesPerPaper(weights)
+  return perPaper === null
+    ? refuse('tooManyVotesEach', { max: maxPapersEach })
+    : { shares: { ...shares, perPaper: inShares(perPaper) } }
 }
 
-/** Why these weights cannot be counted in this question, or null. Absent members matter too, as they may come late. */
-export function sharesRefusal(
-  roll: Roll,
-  { rules }: Assembly,
-  terms: Parameters<typeof obstacleTo>[1] & Pick<QuestionTerms, 'barred'>,
-): Rejection | null {
-  const areEqual = (): boolean => {
-    const voters = Array.from(entitledBy(roll)).filter((member) => !terms.barred.includes(member))
-    return new Set(weightsIn(roll, voters)).size <= 1
-  }
-  const obstacle = obstacleTo(rules, terms, areEqual)
-  return obstacle && refuse(obstacle)
-}
+const countsHeads = ({ by, and, minimum, leastCast }: Majority): boolean =>
+  by !== 'shares' || (and !== undefined && and.by !== 'shares') || (minimum ?? leastCast) !== undefined
 
 export const electorateOf = (roll: Roll | null, electors: ReadonlySet<MemberId>): Electorate => ({
   heads: electors.size,

@@ -30,11 +30,24 @@ export function shownOutcome(whole: Outcome): Outcome {
   const outcome = withoutHidden(whole)
   if (!outcome.election?.withheld && !outcome.election?.piles) return outcome
   const { piles: _, ...election } = outcome.election
-  const { withheld, counts, ranked } = election
-  const { hall } = outcome
+  const { withheld, counts, ranked, thresholds } = election
+  const { hall, shares } = outcome
   return {
     ...outcome,
     tally: shownOf(outcome.tally, outcome),
+    ...(shares && {
+      shares: {
+        ...shares,
+        tally: shownOf(shares.tally, outcome),
+        ...(shares.against && { against: shownOf(shares.against, outcome) }),
+        ...(shares.parts && {
+          parts: {
+            online: shownOf(shares.parts.online, outcome),
+            paper: shownOf(shares.parts.paper, outcome),
+          },
+        }),
+      },
+    }),
     ...(hall && {
       hall: {
         ...hall,
@@ -45,6 +58,7 @@ export function shownOutcome(whole: Outcome): Outcome {
     election: {
       ...election,
       counts: shownOf(counts, outcome),
+      ...(thresholds && { thresholds: shownOf(thresholds, outcome) }),
       ...(withheld && ranked && { ranked: withoutNumbers(ranked) }),
     },
   }

@@ -43,7 +43,7 @@ export function usePapers(
   useEffect(() => {
     const names = ballots ? toDraw.map((one) => `${poll?.id} ${one.for} ${one.as}`) : []
     for (const [n, one] of toDraw.entries())
-      if (!wasToDraw.current.includes(names[n] ?? '')) ballots?.draw(one.for)
+      if (!wasToDraw.current.includes(names[n] ?? '')) ballots?.draw(one.for, one.papers)
     wasToDraw.current = names
   }, [ballots, visit])
   useEffect(() => {

@@ -9,7 +9,7 @@ import { isUnderWay, type State } from '../meeting/state.ts'
 import { Question } from '../meeting/vote/ballot.tsx'
 import { type Marked, Marking, whoseOf } from '../meeting/vote/marking.tsx'
 import { OpenVote, votesIn } from '../meeting/vote/open-vote.tsx'
-import { Codes, type Held } from '../meeting/vote/secret-vote.tsx'
+import { Codes, papersIn, type Held } from '../meeting/vote/secret-vote.tsx'
 import { ownShares } from '../meeting/vote/shares.tsx'
 import { OnPaper, Standing } from '../meeting/vote/standing.tsx'
 import { Alarm, MainButton } from '../meeting/vote/step.tsx'
@@ -144,10 +144,10 @@ function Secret({
           onCast={cast}
         />
       ) : sealed.length > 0 ? (
-        <Standing sign="wait" word={ofVote('secret.onItsWay', { n: sealed.length })} />
+        <Standing sign="wait" word={ofVote('secret.onItsWay', papersIn(sealed))} />
       ) : (
         inBox.length > 0 && (
-          <Standing sign="tick" word={ofVote('secret.inBox', { n: inBox.length })}>
+          <Standing sign="tick" word={ofVote('secret.inBox', papersIn(inBox))}>
             <Codes votes={inBox} />
           </Standing>
         )

@@ -18,6 +18,7 @@ import { reasonsOf, turnoutOf, verdictOf } from '../meeting/vote/verdict.ts'
 import { Asked, Names } from './asked.tsx'
 import { t } from './texts.ts'
 import { t as ofVotes } from '../meeting/vote/texts.ts'
+import { namesOn } from '../../../meeting/voting/marks.ts'
 
 /** The agenda before the opening and between items, or the decisions at the end. */
 export function Overview({ state: { agenda, meeting } }: { state: State }): JSX.Element {
@@ -97,7 +98,7 @@ export function Decided({ result }: { result: Result }): JSX.Element {
         <AnswerTallies terms={result} tally={tally} outcome={outcome} />
       )}
       {counted && !ranked && <Elected result={result} counted={counted} />}
-      {ranked && <Stages answers={answers} count={ranked} />}
+      {ranked && <Stages answers={answers} count={ranked} people={namesOn(result).length} />}
       <p class="ending" dir="auto">
         {[...(outcome && !outcome.assent ? [turnoutOf(outcome)] : []), ...reasonsOf(result)].join(' ')}
       </p>

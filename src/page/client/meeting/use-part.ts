@@ -6,6 +6,7 @@ import type * as desk from './parts/desk.ts'
 import type * as forms from './parts/forms.ts'
 import type * as hall from './parts/hall.ts'
 import type * as polls from './parts/polls.ts'
+import type * as ranked from './parts/ranked.ts'
 
 /** The member's page of an assembly and its forms, its desk, the pages of ushers and tellers, and the chair's tools in a meeting without rules. */
 type Parts = {
@@ -14,6 +15,7 @@ type Parts = {
   forms: typeof forms
   hall: typeof hall
   polls: typeof polls
+  ranked: typeof ranked
 }
 
 /** After this many failures the page suggests a reload. */

@@ -96,7 +96,14 @@ export type AssemblyCommand =
   | { type: 'extendpoll'; poll: number; minutes: number }
   | { type: 'endpoll'; poll: number; to: 'count' | 'giveup' }
   | { type: 'admit'; user: number }
-  | { type: 'paper'; poll: number; for: number; blinded: string; countersign?: readonly string[] }
+  | {
+      type: 'paper'
+      poll: number
+      for: number
+      blinded: string
+      more?: readonly string[]
+      countersign?: readonly string[]
+    }
   | { type: 'openurn'; poll: number }
   | { type: 'sealurn'; poll: number; key: string; signs?: string }
   | { type: 'countersign'; poll: number; papers: { for: number; signed: string }[] }

@@ -35,6 +35,9 @@ const maxCastMs = 30_000
 const hurrySeconds = 60
 const retryMs = 2000
 
+/** The name under which a paper is kept: the member's id, with `+1` and so on for their further papers. */
+const slotOf = (member: number, n: number): string => (n > 0 ? `${member}+${n}` : `${member}`)
+
 /** Papers and ballots of one vote in this browser. */
 export class OwnBallots implements Ballots {
   readonly #checker: Checker
@@ -43,9 +46,9 @@ export class OwnBallots implements Ballots {
   #kept: Record<string, Kept | undefined>
   /** The members whose papers are being prepared and are not requested yet. */
   readonly #drawing = new Set<number>()
-  readonly #timers = new Map<number, ReturnType<typeof setTimeout>>()
-  /** The members whose ballots were already hurried. Every later tally would trigger that again. */
-  readonly #hurried = new Set<number>()
+  readonly #timers = new Map<string, ReturnType<typeof setTimeout>>()
+  /** The ballots that were already hurried. Every later tally would trigger that again. */
+  readonly #hurried = new Set<string>()
   /** Nothing is cast with keys that may have been given only to this page; the paper stays valid. */
   #isSealWrong = false
 
@@ -58,42 +61,57 @@ export class OwnBallots implements Ballots {
       member: options.member,
     } satisfies KeptVote)
     const kept = (this.#kept = options.vault.read<Record<string, Kept>>(this.#name, {}))
-    for (const [member, { step }] of Object.entries(kept)) {
-      if (step === 'asked') this.#ask(Number(member))
-      if (step === 'sealed') this.#send(Number(member))
+    for (const [slot, { step }] of Object.entries(kept)) {
+      if (step === 'asked' && !slot.includes('+')) this.#ask(Number(slot))
+      if (step === 'sealed') this.#send(slot)
     }
     // A delayed ballot would be lost with the page, so it is sent now. It then arrives just as the member's websocket
     // ends, which can reveal whose it is. That is why the page asks them to keep it open.
     window.addEventListener('pagehide', () => {
-      for (const member of this.#timers.keys()) this.#send(member)
+      for (const slot of this.#timers.keys()) this.#send(slot)
     })
   }
 
+  #papersOf(member: number): [slot: string, Kept][] {
+    const papers: [string, Kept][] = []
+    for (let kept; (kept = this.#kept[slotOf(member, papers.length)]);)
+      papers.push([slotOf(member, papers.length), kept])
+    return papers
+  }
+
   paper(member: number): Paper {
-    const kept = this.#kept[member]
+    const all = this.#papersOf(member).map(([, kept]) => kept)
+    const kept =
+      all.find(({ step }) => step === 'ready' || step === 'sealed') ??
+      all.find(({ step }) => step !== 'cast') ??
+      all[0]
     if (!kept || kept.step === 'withProxy') return { state: this.#drawing.has(member) ? 'asked' : 'none' }
-    if (kept.step === 'cast') return { state: 'cast', code: kept.code }
+    if (kept.step === 'cast')
+      return { state: 'cast', code: all.flatMap((one) => ('code' in one ? one.code : [])).join(' ') }
     if (kept.step === 'ready' && this.#isSealWrong) return { state: 'failed', reason: 'unsealed' }
     return kept.step === 'failed' ? { state: 'failed', reason: kept.reason } : { state: kept.step }
   }
 
-  draw(member: number): void {
+  draw(member: number, papers = 1): void {
     if (this.#drawing.has(member)) return
     if (this.#kept[member]) return this.#ask(member)
     this.#drawing.add(member)
-    void this.#makePaper(member)
+    void this.#makePapers(member, papers)
   }
 
   leaveToProxy(): void {
     const { member } = this.#options
-    if ((this.#kept[member]?.step ?? 'asked') === 'asked') this.#keep(member, { step: 'withProxy' })
+    if ((this.#kept[member]?.step ?? 'asked') === 'asked') this.#keep({ [member]: { step: 'withProxy' } })
   }
 
-  async #makePaper(member: number): Promise<void> {
-    const { pk, key } = await makeBallotKey()
-    const blinded = await blind(this.#checker, pk)
-    // Store it before requesting the paper, because the server issues only one.
-    this.#keep(member, { step: 'asked', blinded, key })
+  async #makePapers(member: number, papers: number): Promise<void> {
+    const made: Record<string, Kept> = {}
+    for (let n = 0; n < papers; n++) {
+      const { pk, key } = await makeBallotKey()
+      made[slotOf(member, n)] = { step: 'asked', blinded: await blind(this.#checker, pk), key }
+    }
+    // Store them before requesting them, because the server issues them only once.
+    this.#keep(made)
     const latest = Math.min(maxDrawMs, (this.#options.vote.electors / papersPerSecond) * 1000)
     setTimeout(() => {
       this.#drawing.delete(member)
@@ -105,24 +123,38 @@ export class OwnBallots implements Ballots {
     const kept = this.#kept[member]
     if (kept?.step !== 'asked') return
     const { blinded, countersign } = kept.blinded
+    const [, ...more] = this.#papersOf(member).flatMap(([, one]) =>
+      'blinded' in one ? one.blinded.blinded : [],
+    )
     this.#options.ask({
       ...{ poll: this.#options.vote.poll, for: member, blinded },
+      ...(more.length > 0 && { more }),
       ...(countersign && { countersign: countersign.map(({ blinded }) => blinded) }),
     })
   }
 
-  drawn({ for: member, ...signed }: Parameters<Ballots['drawn']>[0]): void {
-    const kept = this.#kept[member]
-    if (kept?.step !== 'asked') return
-    const { blinded, key } = kept
-    void unblind(this.#checker, blinded, signed).then((paper) => {
-      if (this.#kept[member] !== kept) return
-      this.#keep(member, paper ? { step: 'ready', key, ...paper } : { step: 'failed', reason: 'unsigned' })
+  drawn({ for: member, more = [], ...first }: Parameters<Ballots['drawn']>[0]): void {
+    const asked = this.#kept[member]
+    if (asked?.step !== 'asked') return
+    const unblinded = this.#papersOf(member).map(async ([slot, kept], n): Promise<[string, Kept]> => {
+      if (kept.step !== 'asked') return [slot, kept]
+      const paper = await unblind(this.#checker, kept.blinded, n > 0 ? { signed: more[n - 1] ?? '' } : first)
+      return [
+        slot,
+        paper ? { step: 'ready', key: kept.key, ...paper } : { step: 'failed', reason: 'unsigned' },
+      ]
+    })
+    void Promise.all(unblinded).then((papers) => {
+      if (this.#kept[member] === asked) this.#keep(Object.fromEntries(papers))
     })
   }
 
   cast(member: number, choice: Choice | null, secondsLeft: number, seal?: Seal): void {
-    const kept = this.#kept[member]
+    for (const [slot] of this.#papersOf(member)) this.#castOn(slot, choice, secondsLeft, seal)
+  }
+
+  #castOn(slot: string, choice: Choice | null, secondsLeft: number, seal?: Seal): void {
+    const kept = this.#kept[slot]
     if (kept?.step !== 'ready') return
     const { step: _, key, ...paper } = kept
     const tellers = seal?.tellers.map(({ key }) => key)
@@ -133,68 +165,71 @@ export class OwnBallots implements Ballots {
       return await signBallot(this.#checker, { ...paper, choice: written }, key)
     }
     void write().then((ballot) => {
-      if (this.#kept[member] !== kept) return
+      if (this.#kept[slot] !== kept) return
       if (!ballot) {
         this.#isSealWrong = true
         return this.#options.changed()
       }
-      this.#keep(member, { step: 'sealed', ballot, tellers })
+      this.#keep({ [slot]: { step: 'sealed', ballot, tellers } })
       const latest = secondsLeft > hurrySeconds ? maxCastMs : 0
-      this.#later(member, Math.min(Math.random() * latest, (secondsLeft - hurrySeconds) * 1000))
+      this.#later(slot, Math.min(Math.random() * latest, (secondsLeft - hurrySeconds) * 1000))
     })
   }
 
   hurry(secondsLeft: number): void {
     if (secondsLeft > hurrySeconds) return
-    for (const [member, timer] of Array.from(this.#timers)) {
-      if (this.#hurried.has(member)) continue
-      this.#hurried.add(member)
+    for (const [slot, timer] of Array.from(this.#timers)) {
+      if (this.#hurried.has(slot)) continue
+      this.#hurried.add(slot)
       clearTimeout(timer)
-      this.#later(member, (Math.random() * secondsLeft * 1000) / 3)
+      this.#later(slot, (Math.random() * secondsLeft * 1000) / 3)
     }
   }
 
-  #later(member: number, milliseconds: number): void {
+  #later(slot: string, milliseconds: number): void {
     this.#timers.set(
-      member,
-      setTimeout(() => this.#send(member), milliseconds),
+      slot,
+      setTimeout(() => this.#send(slot), milliseconds),
     )
   }
 
   /** Sends a ballot until the urn answers. Sending it twice is harmless. */
-  #send(member: number): void {
-    clearTimeout(this.#timers.get(member))
-    this.#timers.delete(member)
-    const kept = this.#kept[member]
+  #send(slot: string): void {
+    clearTimeout(this.#timers.get(slot))
+    this.#timers.delete(slot)
+    const kept = this.#kept[slot]
     if (kept?.step !== 'sealed') return
     const { ballot } = kept
-    const again = (): void => this.#later(member, retryMs * (0.5 + Math.random()))
+    const again = (): void => this.#later(slot, retryMs * (0.5 + Math.random()))
     postAnonymously(this.#options.urn, ballot)
       .then(async (answer) => {
         if (!answer) return again()
         if (answer.ok)
-          return await this.#stamped(member, kept, ((await answer.json()) as { stamp: string }).stamp)
-        this.#keep(member, { ...kept, step: 'failed', reason: answer.status === 409 ? 'closed' : 'refused' })
+          return await this.#stamped(slot, kept, ((await answer.json()) as { stamp: string }).stamp)
+        this.#keep({
+          [slot]: { ...kept, step: 'failed', reason: answer.status === 409 ? 'closed' : 'refused' },
+        })
       })
       .catch(again)
   }
 
-  async #stamped(member: number, { ballot, tellers }: Written, stamp: string): Promise<void> {
+  async #stamped(slot: string, { ballot, tellers }: Written, stamp: string): Promise<void> {
     const isWrong = (await isStamped(this.#checker, ballot, stamp)) === false
     const code = codeOf(await sha256(ballot.pk))
-    this.#keep(
-      member,
-      isWrong ? { step: 'failed', reason: 'unstamped' } : { step: 'cast', ballot, tellers, stamp, code },
-    )
+    this.#keep({
+      [slot]: isWrong
+        ? { step: 'failed', reason: 'unstamped' }
+        : { step: 'cast', ballot, tellers, stamp, code },
+    })
   }
 
   /** Deletes all that is known of a vote. */
   forget(member: number): void {
-    this.#keep(member, undefined)
+    this.#keep(Object.fromEntries(this.#papersOf(member).map(([slot]) => [slot, undefined])))
   }
 
-  #keep(member: number, kept: Kept | undefined): void {
-    this.#kept = { ...this.#kept, [member]: kept }
+  #keep(papers: Record<string, Kept | undefined>): void {
+    this.#kept = { ...this.#kept, ...papers }
     this.#options.vault.write(this.#name, this.#kept)
     this.#options.changed()
   }

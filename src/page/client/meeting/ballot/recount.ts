@@ -59,6 +59,7 @@ export async function recountKept(
     list.election?.method === election?.method &&
     list.election?.seats === election?.seats &&
     list.election?.unranked === election?.unranked &&
+    list.election?.reopen === election?.reopen &&
     list.answers.join('\n') === answers.join('\n') &&
     signersOf(list).join() === signers.join()
   // A server could publish the true ballots, and announce different sums to the meeting.

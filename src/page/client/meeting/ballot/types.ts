@@ -116,7 +116,13 @@ export interface Options {
   /** The address for ballots: `…/ballot/POLL`. */
   urn: string
   /** Sends the `paper` command to the server; its answer goes to `drawn`. */
-  ask: (paper: { poll: number; for: number; blinded: string; countersign?: readonly string[] }) => void
+  ask: (paper: {
+    poll: number
+    for: number
+    blinded: string
+    more?: readonly string[]
+    countersign?: readonly string[]
+  }) => void
   /** Called on any change. */
   changed: () => void
 }
@@ -128,10 +134,10 @@ export interface Options {
 export type Announced = readonly (number | { least: number; most: number } | null)[] | null
 
 export interface Ballots {
-  /** The paper for this member's vote. */
+  /** The paper for this member's vote. Of several, the one that is furthest behind; once all are cast, with all codes. */
   paper(member: number): Paper
   /** Requests a paper after a random delay, unless there is one already. A request that was refused is repeated. */
-  draw(member: number): void
+  draw(member: number, papers?: number): void
   /** Notes that the member's proxy has drawn the paper. */
   leaveToProxy(): void
   /** Handles the answer to `ask`: the data of the `paper` frame. */

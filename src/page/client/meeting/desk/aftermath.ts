@@ -4,6 +4,7 @@ import type { Draft, Result } from '../protocol.ts'
 import { isChair, type State } from '../state.ts'
 import { itemWith } from './order.ts'
 import { t } from './texts.ts'
+import { namesOn } from '../../../../meeting/voting/marks.ts'
 
 /** What a result leaves to do. */
 export type Aftermath = {
@@ -31,6 +32,9 @@ function tieOf(
   return { by, among: mayDecide ? among : [] }
 }
 
+/** The form has only people as names. The answer that re-opens the nominations is added at the start. */
+const forForm = (terms: Draft): Draft => ({ ...terms, answers: [...namesOn(terms)] })
+
 export function aftermathOf(state: State, result: Result): Aftermath {
   if (!isOfQuestion(result)) return { tie: null, runOff: null, repeat: null, elected: [], emptySeats: 0 }
   const { id, outcome, question, answers, election } = result
@@ -44,8 +48,8 @@ export function aftermathOf(state: State, result: Result): Aftermath {
   const seated = elected.filter(({ accepts }) => accepts !== false).length
   return {
     tie: tieOf(state, result),
-    runOff: runOff && { ...runOff, question: t('usual.runOff', { question }) },
-    repeat: repeatOf(terms, id),
+    runOff: runOff && { ...forForm(runOff), question: t('usual.runOff', { question }) },
+    repeat: forForm(repeatOf(terms, id)),
     // An acceptance is recorded on an item.
     elected: item ? elected : [],
     emptySeats: outcome && election ? election.seats - seated : 0,

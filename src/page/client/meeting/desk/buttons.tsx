@@ -9,13 +9,16 @@ import { isUnderWay, type State } from '../state.ts'
 import type { Action } from './actions.ts'
 import type { Local } from './phase.ts'
 import { t } from './texts.ts'
+import { namesOn } from '../../../../meeting/voting/marks.ts'
 
 export type Change = (changes: Partial<Local>) => void
 
 /** The order of names is drawn at the last moment, so that the chair cannot draw until it suits. */
 function withDrawnOrder(command: Command, { assembly }: State): Command {
   const isDue = command.type === 'newpoll' && command.election && !command.repeats && isDrawn(assembly?.rules)
-  return isDue ? { ...command, answers: shuffled(command.answers) } : command
+  if (!isDue) return command
+  const names = namesOn(command)
+  return { ...command, answers: [...shuffled(names), ...command.answers.slice(names.length)] }
 }
 
 type ButtonProps = {

@@ -1,19 +1,26 @@
 import type { JSX } from 'preact'
 import { maxNames } from '../../../../meeting/voting/marks.ts'
 import { isByPairs, isRanked } from '../../../../meeting/voting/ranks.ts'
-import type { Election } from '../assembly/protocol.ts'
+import type { Election, Rules } from '../assembly/protocol.ts'
 import type { Draft } from '../protocol.ts'
-import { List } from './fields.tsx'
-import { withMethod } from './terms.ts'
+import { List, Tick } from './fields.tsx'
+import { measureOf, withMethod } from './terms.ts'
 import { t } from './texts.ts'
 
 const methods = ['single', 'limited', 'approval', 'each', 'scottish', 'meek', 'schulze'] as const
 
-type FieldsProps = { id: string; terms: Draft; election: Election; onChange: (terms: Draft) => void }
+type FieldsProps = {
+  id: string
+  rules: Rules
+  terms: Draft
+  election: Election
+  onChange: (terms: Draft) => void
+}
 
 /** An election's seats and method. */
-export function ElectionFields({ id, terms, election, onChange }: FieldsProps): JSX.Element {
+export function ElectionFields({ id, rules, terms, election, onChange }: FieldsProps): JSX.Element {
   const { method, seats } = election
+  const by = measureOf(terms, rules)
   return (
     <>
       <div class="terms-pair">
@@ -39,6 +46,15 @@ export function ElectionFields({ id, terms, election, onChange }: FieldsProps): 
           }}
         />
       </div>
+      {by && (
+        <List
+          id={`${id}-by`}
+          label={t('form.by')}
+          chosen={by}
+          options={(['shares', 'heads'] as const).map((one) => [one, t(`form.by.${one}`)])}
+          onChoose={(chosen) => onChange({ ...terms, election: { ...election, by: chosen } })}
+        />
+      )}
       {isRanked(method) && <p class="hint">{t(`method.about.${method}`)}</p>}
       {isByPairs(method) && (
         <List
@@ -51,6 +67,35 @@ export function ElectionFields({ id, terms, election, onChange }: FieldsProps): 
           ]}
           onChoose={(unranked) => onChange({ ...terms, election: { ...election, unranked } })}
         />
+      )}
+    </>
+  )
+}
+
+/** What few elections have. */
+export function RareElectionFields({
+  terms,
+  election,
+  onChange,
+}: Pick<FieldsProps, 'terms' | 'election' | 'onChange'>): JSX.Element {
+  const { method } = election
+  return (
+    <>
+      {method !== 'each' && (
+        <Tick
+          isOn={election.reopen === true}
+          onTick={(reopen) => onChange({ ...terms, election: { ...election, reopen } })}
+        >
+          {t('form.reopen')}
+        </Tick>
+      )}
+      {method === 'single' && (
+        <Tick
+          isOn={election.dropsLast === true}
+          onTick={(dropsLast) => onChange({ ...terms, election: { ...election, dropsLast } })}
+        >
+          {t('form.dropsLast')}
+        </Tick>
       )}
     </>
   )

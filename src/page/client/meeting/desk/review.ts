@@ -7,6 +7,8 @@ import type { Draft } from '../protocol.ts'
 import type { State } from '../state.ts'
 import { itemWith, openAmendments } from './order.ts'
 import type { Review } from './phase.ts'
+import { electionOf } from './terms.ts'
+import { t } from './texts.ts'
 
 /** A question as it would start now, and what the chair should know first. */
 export type Reviewed = {
@@ -43,9 +45,16 @@ function rolesOf({ kind, answers, roles }: Draft): Role[] | null {
     : answers.map((_, n) => (['yes', 'no'] as const)[n] ?? 'abstain')
 }
 
-function shortOf({ assembly }: State, terms: Draft): Reviewed['short'] {
+function shortOf({ assembly, refusals }: State, terms: Draft): Reviewed['short'] {
   const { kind = 'plain', majority: chosen = null } = terms
   if (!assembly || kind === 'plain') return null
+  if (terms.class) {
+    // The desk does not know who of a class is there, so it goes by the server's refusal.
+    const refused = refusals.findLast(({ code }) => code?.startsWith('noQuorum'))
+    return refused
+      ? { here: Number(refused.values?.['here'] ?? 0), needed: Number(refused.values?.['needed'] ?? 0) }
+      : null
+  }
   const majority = majorityFor(assembly.rules, { ...terms, kind, majority: chosen })
   const here = assembly.present + (assembly.presentAlone ? 0 : assembly.represented)
   const { needed, quorate } = quorumFor(majority ?? null, assembly, here)
@@ -70,16 +79,18 @@ export function reviewed(state: State, { terms: given, asksEach, fewAgree }: Rev
   const listed = isFirst && item && item.candidates.length > 0 ? item : null
   const names = listed ? namesIn(listed) : tidied.answers
   const answers = isFirst ? names.toSorted(byLastName) : names
-  const { election } = tidied
+  const election = electionOf(tidied, state.assembly?.rules)
   const seats = Math.max(1, Math.min(election?.seats ?? 1, answers.length))
-  const isUnopposed = election !== undefined && election.method !== 'each' && answers.length === seats
+  const isUnopposed =
+    election !== undefined && election.method !== 'each' && !election.reopen && answers.length === seats
   const asked: Draft = {
     ...tidied,
-    answers,
+    answers: election?.reopen && answers.length > 0 ? [...answers, t('usual.reopen')] : answers,
     ...(election && {
       election: isUnopposed && asksEach ? { method: 'each', seats } : { ...election, seats },
     }),
   }
+  if (asked.class?.name.trim() === '') asked.class = { ...asked.class, name: t('usual.class') }
   const short = shortOf(state, asked)
   const few = fewOf(state, asked)
   const hasTeller = state.offices.some(({ role, user }) => role === 'teller' && state.people.has(user))

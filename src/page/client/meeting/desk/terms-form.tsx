@@ -1,14 +1,15 @@
 import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
 import { maxNames } from '../../../../meeting/voting/marks.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
-import { Cross } from '../../kit/icons.tsx'
 import type { Item } from '../agenda/items.ts'
-import { nameIn } from '../assembly/names.ts'
 import { MemberPicker } from '../prepare/member-picker.tsx'
 import { excess, faultOf } from '../prepared.ts'
 import type { Draft, Limits } from '../protocol.ts'
 import type { State } from '../state.ts'
-import { ElectionFields } from './election-fields.tsx'
+import { Chosen } from './chosen.tsx'
+import { ClassFields } from './class-fields.tsx'
+import { ElectionFields, RareElectionFields } from './election-fields.tsx'
 import { List, Text, Tick } from './fields.tsx'
 import { MajorityField } from './majority-field.tsx'
 import { type Kind, secretMinutes, withKind, withMode } from './terms.ts'
@@ -61,7 +62,9 @@ export function TermsForm(props: FormProps): JSX.Element | null {
       />
       {isDecided && isInHall(props) && <MannerField {...props} />}
       {isDecided && !terms.manner && <Modes {...props} hasSecret={rules.secretVotes === true} />}
-      {election && <ElectionFields id={id} terms={terms} election={election} onChange={onChange} />}
+      {election && (
+        <ElectionFields id={id} rules={rules} terms={terms} election={election} onChange={onChange} />
+      )}
       {isDecided && !isRanked(election?.method) && (
         <MajorityField id={`${id}-majority`} rules={rules} terms={terms} onChange={onChange} />
       )}
@@ -76,9 +79,17 @@ export function TermsForm(props: FormProps): JSX.Element | null {
         )}
         {!(isDecided && terms.manner) && time}
       </div>
-      {isDecided && <Barred {...props} />}
+      {isDecided && (
+        <Chosen
+          state={state}
+          members={barred}
+          labelOf={(name) => t('form.unbar', { name })}
+          onChange={(left) => onChange({ ...terms, barred: left })}
+        />
+      )}
       {(item?.kind !== 'election' || terms.repeats || item.candidates.length === 0) && <Answers {...props} />}
       {isDecided && mode === 'secret' && <Tellers terms={terms} onChange={onChange} />}
+      {isDecided && <RareTerms {...props} />}
     </div>
   )
 }
@@ -105,28 +116,6 @@ function Modes({ id, terms, onChange, hasSecret }: FormProps & { hasSecret: bool
         </label>
       ))}
     </fieldset>
-  )
-}
-
-function Barred({ state, terms, onChange }: FormProps): JSX.Element {
-  const { barred = [] } = terms
-  return (
-    <ul class="terms-barred">
-      {barred.map((user) => {
-        const name = nameIn(state, user)
-        return (
-          <li key={user}>
-            <button
-              type="button"
-              aria-label={t('form.unbar', { name })}
-              onClick={() => onChange({ ...terms, barred: barred.filter((one) => one !== user) })}
-            >
-              <bdi>{name}</bdi> <Cross />
-            </button>
-          </li>
-        )
-      })}
-    </ul>
   )
 }
 
@@ -172,6 +161,20 @@ function Answers({ id, state, item, terms, onChange }: FormProps): JSX.Element {
         // The roles of a repeated motion belong to its answers as they were.
         onWrite={(text) => onChange({ ...terms, answers: text.split('\n'), roles: null })}
       />
+    </details>
+  )
+}
+
+/** They are folded away, unless the question came with one of them. */
+function RareTerms(props: FormProps): JSX.Element {
+  const { terms, onChange } = props
+  const { election } = terms
+  const [isSet] = useState(Boolean(terms.class ?? (election?.reopen || election?.dropsLast)))
+  return (
+    <details open={isSet || undefined}>
+      <summary>{t('form.rare')}</summary>
+      {election && <RareElectionFields terms={terms} election={election} onChange={onChange} />}
+      <ClassFields {...props} />
     </details>
   )
 }

@@ -5,6 +5,7 @@ import type { Election, Mode, Rules } from '../assembly/protocol.ts'
 import type { Draft } from '../protocol.ts'
 import type { State } from '../state.ts'
 import { t } from './texts.ts'
+import { countsShares, usesShares } from '../../../../meeting/voting/needed.ts'
 
 export type Kind = Exclude<Draft['kind'], undefined>
 
@@ -66,12 +67,34 @@ export function withKind(terms: Draft, kind: Kind, rules: Rules | undefined): Dr
   }
 }
 
+const withoutUnranked = ({ unranked: _unranked, ...others }: Partial<Election> = {}): Partial<Election> =>
+  others
+
 /** A ranked count takes no majority. */
 export const withMethod = (terms: Draft, method: Election['method'], seats: number): Draft => ({
   ...terms,
-  election: { method, seats },
+  election: { ...withoutUnranked(terms.election), method, seats },
   ...(isRanked(method) && { majority: null }),
 })
+
+/** What an election counts where no majority says so; undefined if one does, or the meeting has no shares. */
+export function measureOf({ election, majority }: Draft, rules: Rules | undefined): Election['by'] {
+  if (!election || !rules || majority || election.method === 'each' || !usesShares(rules)) return undefined
+  return election.by ?? (countsShares(rules.majorities['ordinary']) ? 'shares' : 'heads')
+}
+
+/** An election as it is put: with only those terms that the form shows for its method, and that differ from the usual. */
+export function electionOf(terms: Draft, rules: Rules | undefined): Election | undefined {
+  if (!terms.election) return undefined
+  const { by: chosen, reopen, dropsLast, ...plain } = terms.election
+  const election = {
+    ...plain,
+    ...(reopen && plain.method !== 'each' && { reopen }),
+    ...(dropsLast && plain.method === 'single' && { dropsLast }),
+  }
+  const by = measureOf(terms, rules)
+  return by && (chosen || by === 'shares') ? { ...election, by } : election
+}
 
 /** Only a secret ballot has a box that can be sealed. */
 export function withMode(terms: Draft, mode: Mode): Draft {

@@ -19,6 +19,7 @@ type CountingProps = { state: State; poll: Poll; told: PaperCountData; isAtDesk?
 export function Counting(props: CountingProps): JSX.Element {
   const { state, poll, told, isAtDesk = false } = props
   const { count, entered, confirmedBy, size } = told
+  const { perPaper } = poll.census?.shares ?? {}
   const give = useGive(state)
   // A chair has the form at once only if nobody votes online, and so there is nothing else to watch.
   const [isWanted, want] = useState<boolean | null>(null)
@@ -59,6 +60,7 @@ export function Counting(props: CountingProps): JSX.Element {
           )}
         </>
       )}
+      {perPaper && <p>{t('count.perPaper', { shares: t.number(perPaper) })}</p>}
       {!isWriting && told.form !== 'votes' && told.voters.length > 0 && <Voters told={told} />}
     </section>
   )

@@ -3,6 +3,7 @@
 import { begins, postedLine, type Test, wordsOf } from '../../../../meeting/minutes/words.ts'
 import type { Item } from '../agenda/items.ts'
 import type { Result } from '../protocol.ts'
+import { namesOn } from '../../../../meeting/voting/marks.ts'
 
 export const plain = (text: string): string => text.replace(/\p{Bidi_Control}/gu, '')
 
@@ -28,11 +29,12 @@ function isConsistent({ tally, outcome, roles, ending }: Result): boolean {
 }
 
 /** The lines on each name of an election. A verifier has no need of them, since it counts the votes again. */
-function namesOf({ answers, outcome }: Result): Test[] {
+function namesOf(result: Result): Test[] {
+  const { outcome } = result
   if (!outcome?.election) return []
   const { elected, drawn, counts, ranked } = outcome.election
   if (ranked?.tie) return [begins('The count waits for a lot; ')]
-  return answers.map((name, n) => {
+  return namesOn(result).map((name, n) => {
     const count = counts[n]
     const verdict = `${elected.includes(n) && (ranked || !drawn.includes(n)) ? 'Elected' : 'Not elected'}: ${name}`
     if (ranked) return (line) => line === verdict || line === `${verdict}, by the ranks`

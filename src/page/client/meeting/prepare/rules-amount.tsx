@@ -93,7 +93,7 @@ export function AmountField({
       )}
       {Array.isArray(value) && way === 'percent' && (
         <NumberField
-          label={t('amount.inPercent')}
+          label={t(isShare ? 'amount.percent' : 'amount.inPercent')}
           value={Math.round((value[0] * 1000) / value[1]) / 10 || null}
           {...{ min: 0.1, max: 100, step: 0.1 }}
           onChange={(typed) => {

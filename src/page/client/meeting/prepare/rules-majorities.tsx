@@ -7,6 +7,7 @@ import { t } from './texts.ts'
 import { AmountField, FractionFields } from './rules-amount.tsx'
 import { baseName, bases, secondWords, Thresholds } from './rules-shares.tsx'
 import { majorityName, type Share, shareName } from './rules-words.ts'
+import { hasSharesQuorum } from '../../../../meeting/voting/needed.ts'
 
 export type RulesProps = { rules: Rules; onChange: (rules: Rules) => void }
 type OneProps = { name: string; majority: Majority; onChange: (majority: Majority) => void }
@@ -146,8 +147,11 @@ export function Majorities({ rules, onChange }: RulesProps): JSX.Element {
 }
 
 function Conditions({ name, majority, onChange }: OneProps): JSX.Element {
-  const { tie, quorum, quorumAtSecondCall, minimum } = majority
-  const isSet = Boolean(quorum ?? quorumAtSecondCall ?? minimum ?? majority.by ?? majority.and)
+  const { tie, quorum, quorumAtSecondCall, sharesQuorum, sharesQuorumAtSecondCall, leastCast, minimum } =
+    majority
+  const isSet =
+    Boolean(quorum ?? quorumAtSecondCall ?? minimum ?? leastCast ?? majority.by ?? majority.and) ||
+    hasSharesQuorum(majority)
   return (
     <details open={isSet || name === 'ordinary'}>
       <summary>
@@ -170,6 +174,27 @@ function Conditions({ name, majority, onChange }: OneProps): JSX.Element {
           label={t('majority.quorumAgain')}
           value={quorumAtSecondCall}
           onChange={(amount) => onChange({ ...majority, quorumAtSecondCall: amount })}
+        />
+        <AmountField
+          label={t('majority.sharesQuorum')}
+          isShare
+          value={sharesQuorum}
+          onChange={(part) => onChange({ ...majority, sharesQuorum: Array.isArray(part) ? part : undefined })}
+        />
+        {hasSharesQuorum(majority) && (
+          <AmountField
+            label={t('majority.sharesQuorumAgain')}
+            isShare
+            value={sharesQuorumAtSecondCall}
+            onChange={(part) =>
+              onChange({ ...majority, sharesQuorumAtSecondCall: Array.isArray(part) ? part : undefined })
+            }
+          />
+        )}
+        <AmountField
+          label={t('majority.leastCast')}
+          value={leastCast}
+          onChange={(amount) => onChange({ ...majority, leastCast: amount })}
         />
         <AmountField
           label={t('majority.minimum')}

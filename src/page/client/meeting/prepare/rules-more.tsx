@@ -92,6 +92,24 @@ function Reconvened({ rules, onChange }: RulesProps): JSX.Element {
   )
 }
 
+/** A casting vote needs a majority whose tie the chair decides, so the ordinary one becomes that. */
+function CastingVote({ rules, onChange }: RulesProps): JSX.Element {
+  const { majorities } = rules
+  const { ordinary } = majorities
+  const withTie = ordinary ? { ...majorities, ordinary: { ...ordinary, tie: 'chair' as const } } : majorities
+  return (
+    <Section title={t('role.chair')}>
+      <Tick
+        label={t('chair.castingOnly')}
+        value={rules.castingVoteOnly === true}
+        onChange={(isOn) =>
+          onChange({ ...rules, castingVoteOnly: isOn || undefined, majorities: isOn ? withTie : majorities })
+        }
+      />
+    </Section>
+  )
+}
+
 function Speaking({ rules, onChange }: RulesProps): JSX.Element {
   const floor = rules.floor ?? { mode: 'free', quietFirst: false, seconds: {} }
   const change = (changed: Partial<typeof floor>): void =>
@@ -220,6 +238,7 @@ export function MoreRules(props: RulesProps): JSX.Element {
           onChange={(isOn) => onChange({ ...rules, countedByTwo: isOn || undefined })}
         />
       </Section>
+      <CastingVote {...props} />
       <Speaking {...props} />
       <Elections {...props} />
       <Signatures {...props} />

@@ -7,6 +7,7 @@ import { t } from './texts.ts'
 import { namesIn } from './verdict.ts'
 import { Pairs } from './result-pairs.tsx'
 import { Stages } from './result-stages.tsx'
+import { namesOn } from '../../../../meeting/voting/marks.ts'
 
 const settledKeys = { lot: 'lot', 'earlier-stage': 'stage', order: 'order' } as const
 
@@ -20,7 +21,7 @@ export function Ranked({ result, count }: { result: Result; count: RankedCount }
       {(pairs !== undefined || stages.length > 0) && (
         <details open>
           <summary>{t(pairs ? 'ranked.pairs' : 'ranked.stages')}</summary>
-          <Count answers={result.answers} count={count} />
+          <Count answers={result.answers} count={count} people={namesOn(result).length} />
           {settled.map((tie, index) => (
             <p key={index} class="hint">
               {t('ranked.level', { names: namesIn(result, tie.among) })}{' '}

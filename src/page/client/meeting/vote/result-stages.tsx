@@ -3,7 +3,7 @@ import type { RankedCount, Stage } from '../../../../meeting/assembly/data.ts'
 import { t } from './texts.ts'
 import { Tallies } from './result-tallies.tsx'
 
-export type CountProps = { answers: readonly string[]; count: RankedCount }
+export type CountProps = { answers: readonly string[]; count: RankedCount; people: number }
 
 /** Every digit of the count is shown, so the number is not passed through a float. */
 export const votesText = (votes: string): string =>
@@ -13,7 +13,7 @@ const titleOf = ({ step, candidate }: Stage, answers: readonly string[]): string
   t(`ranked.${step}`, { name: answers[candidate ?? -1] ?? '' })
 
 /** The stages of a single transferable vote: a chart for each, all to one scale, with the quota marked. */
-export function Stages({ answers, count: { stages } }: CountProps): JSX.Element {
+export function Stages({ answers, count: { stages }, people }: CountProps): JSX.Element {
   const of = Math.max(...stages.flatMap(({ votes, quota }) => [...votes, quota].map(Number))) * 1.05
   return (
     <ol class="stage-list">
@@ -22,7 +22,7 @@ export function Stages({ answers, count: { stages } }: CountProps): JSX.Element 
         const isOut = (name: number): boolean =>
           soFar.some((one) => one.step === 'exclusion' && one.candidate === name)
         const rows = stage.votes.flatMap((votes, name) => {
-          const isElected = soFar.some(({ elected }) => elected.includes(name))
+          const isElected = name < people && soFar.some(({ elected }) => elected.includes(name))
           const bar = {
             value: Number(votes),
             of,

@@ -1,10 +1,10 @@
 import type { JSX } from 'preact'
 import { Thresholds } from './shares.tsx'
 import type { Result as Ended } from '../protocol.ts'
+import { usePart } from '../use-part.ts'
 import { OwnRecount } from './recount.tsx'
 import { Elected } from './result-elected.tsx'
-import { Ranked } from './result-ranked.tsx'
-import { AnswerTallies, FirstPreferences } from './result-tallies.tsx'
+import { AnswerTallies } from './result-tallies.tsx'
 import { reasonsOf, turnoutOf, verdictOf } from './verdict.ts'
 
 /** A longer verdict is set in smaller type. */
@@ -15,6 +15,7 @@ export function Result({ result }: { result: Ended }): JSX.Element {
   const { outcome, tally } = result
   const { word, isWon } = verdictOf(result)
   const counted = outcome?.election
+  const { part: ranks } = usePart('ranked', counted?.ranked !== undefined)
   const reasons = reasonsOf(result).join(' ')
   return (
     <div class="decided">
@@ -29,8 +30,8 @@ export function Result({ result }: { result: Ended }): JSX.Element {
       {counted && !counted.ranked && <Elected result={result} counted={counted} />}
       {outcome && !outcome.assent && <p class="hint">{turnoutOf(outcome)}</p>}
       {outcome && result.mode === 'secret' && <OwnRecount poll={result.id} />}
-      {counted?.ranked && <Ranked result={result} count={counted.ranked} />}
-      {counted?.ranked && <FirstPreferences result={result} />}
+      {counted?.ranked && ranks && <ranks.Ranked result={result} count={counted.ranked} />}
+      {counted?.ranked && ranks && <ranks.FirstPreferences result={result} />}
     </div>
   )
 }

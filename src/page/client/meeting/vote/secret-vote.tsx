@@ -18,15 +18,19 @@ import { t } from './texts.ts'
 /** One of the user's votes, with what this browser has of its paper. */
 export type Held = Vote & { isOwn: boolean; paper: Paper }
 
+export const papersIn = (votes: readonly Vote[]): { n: number } => ({
+  n: votes.reduce((all, { papers = 1 }) => all + papers, 0),
+})
+
 /** Asks for the paper of each open vote. A vote comes back to a holder when its member leaves, and is asked for again. */
 function useDrawing(state: State, poll: Poll, ballots: Ballots | null): void {
   const votes = votesIn(state, poll)
   const wasOpen = useRef<readonly number[]>([])
   useEffect(() => {
     if (!ballots || poll.phase !== 'papers') return
-    const open = votes.filter((vote) => vote.state === 'open').map((vote) => vote.for)
-    for (const member of open) if (!wasOpen.current.includes(member)) ballots.draw(member)
-    wasOpen.current = open
+    const open = votes.filter((vote) => vote.state === 'open')
+    for (const vote of open) if (!wasOpen.current.includes(vote.for)) ballots.draw(vote.for, vote.papers)
+    wasOpen.current = open.map((vote) => vote.for)
   }, [ballots, poll.phase, state.votes])
 }
 
@@ -93,13 +97,13 @@ function WithPapers({ state, poll, isCompact }: VoteProps): JSX.Element {
     if (isAsking) return <Alarm text={t('secret.storesNothing')} />
     if (sealed.length > 0)
       return (
-        <Standing sign="wait" word={t('secret.onItsWay', { n: sealed.length })}>
+        <Standing sign="wait" word={t('secret.onItsWay', papersIn(sealed))}>
           <p>{t('secret.keepOpen')}</p>
         </Standing>
       )
     if (inBox.length > 0)
       return (
-        <Standing sign="tick" word={t('secret.inBox', { n: inBox.length })}>
+        <Standing sign="tick" word={t('secret.inBox', papersIn(inBox))}>
           <Codes votes={inBox} />
         </Standing>
       )
@@ -114,7 +118,7 @@ function WithPapers({ state, poll, isCompact }: VoteProps): JSX.Element {
         <Standing sign="wait" word={t('secret.drawing')} />
       )
     return (
-      <Standing sign="wait" word={isComing ? t('secret.drawing') : t('secret.ready', { n: ready.length })}>
+      <Standing sign="wait" word={isComing ? t('secret.drawing') : t('secret.ready', papersIn(ready))}>
         <p>{t('secret.soon')}</p>
         {!isCompact && <p class="hint">{t('secret.stay')}</p>}
       </Standing>
@@ -166,7 +170,7 @@ export function Codes({ votes }: { votes: readonly Held[] }): JSX.Element {
     <>
       <span class="hint">
         <Link onPress={() => show(!isShown)}>
-          {t(isShown ? 'secret.hideCode' : 'secret.showCode', { n: votes.length })}
+          {t(isShown ? 'secret.hideCode' : 'secret.showCode', papersIn(votes))}
         </Link>
       </span>
       {isShown &&

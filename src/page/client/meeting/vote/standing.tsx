@@ -4,7 +4,7 @@ import type { Poll } from '../protocol.ts'
 import { sumOf } from '../results.ts'
 import type { State } from '../state.ts'
 import { Gauge } from './gauge.tsx'
-import { answersOf } from './terms.ts'
+import { answersOf, onlySentences } from './terms.ts'
 import { t } from './texts.ts'
 import { useGive } from '../member/send.ts'
 import { MainButton } from './step.tsx'
@@ -75,18 +75,24 @@ export function NoVote({ state, poll }: { state: State; poll: Poll }): JSX.Eleme
     )
   const isBarred = you !== null && (poll.barred ?? []).includes(you.id)
   const n = mandates.filter(({ holder, counts }) => holder === you?.id && counts).length
+  const { class: only, presiding } = poll.census ?? {}
+  const [reason] =
+    isBarred || isGuest || state.isVoteless
+      ? []
+      : onlySentences(presiding && presiding.member === you?.id ? { presiding } : only && { class: only })
   return (
     <Standing word={t('none.title')}>
       <p>
-        {t(
-          isBarred
-            ? 'none.barred'
-            : isGuest
-              ? 'none.guest'
-              : state.isVoteless
-                ? 'none.voteless'
-                : 'none.notListed',
-        )}{' '}
+        {reason ??
+          t(
+            isBarred
+              ? 'none.barred'
+              : isGuest
+                ? 'none.guest'
+                : state.isVoteless
+                  ? 'none.voteless'
+                  : 'none.notListed',
+          )}{' '}
         {isBarred && n > 0 && t('none.proxies', { n })}
       </p>
     </Standing>

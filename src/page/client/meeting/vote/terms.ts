@@ -1,6 +1,6 @@
 import { majorityFor } from '../../../../meeting/voting/needed.ts'
 import { isByPairs, isRanked } from '../../../../meeting/voting/ranks.ts'
-import type { Election, Fraction, Majority, Mode, Role, Rules } from '../assembly/protocol.ts'
+import type { Census, Election, Fraction, Majority, Mode, Role, Rules } from '../assembly/protocol.ts'
 import { t } from './texts.ts'
 import type { Manner } from '../../../../meeting/hall/data.ts'
 
@@ -64,15 +64,17 @@ function baseOf({ kind, election }: Asked, { base }: Majority): Majority['base']
 export function needsSentence(terms: Asked, rules?: Rules): string {
   const { kind = 'plain', election } = terms
   if (kind === 'plain') return t('needs.plain')
-  if (election && isRanked(election.method)) return t(`method.${election.method}`)
   const majority = majorityOf(terms, rules)
-  if (!majority) return t('needs.most')
-  const { need, atLeast, minimum, tie, base, by, and } = majority
+  if (!majority) {
+    const how = election && isRanked(election.method) ? t(`method.${election.method}`) : t('needs.most')
+    return election?.by === 'shares' ? `${how} ${t('needs.weighed')}` : how
+  }
+  const { need, atLeast, minimum, tie, base, by, and, leastCast } = majority
   const canTie = kind === 'motion' && isHalf(majority) && (base === 'decided' || base === 'cast')
   const of = baseOf(terms, majority)
   return [
     by === 'shares'
-      ? t('needs.shares', { share: shareOf(need, atLeast), base })
+      ? t('needs.shares', { share: shareOf(need, atLeast), base: of === 'papers' ? 'marked' : base })
       : of === 'decided' && isHalf(majority)
         ? t('needs.simple')
         : t(`needs.${of}`, { share: shareOf(need, atLeast) }),
@@ -80,9 +82,25 @@ export function needsSentence(terms: Asked, rules?: Rules): string {
       ? [t(`needs.and.${and.by ?? 'heads'}`, { share: shareOf(and.need, and.atLeast), base: and.base })]
       : []),
     ...(minimum ? [t('needs.besides', { share: shareOf(minimum.need, minimum.atLeast) })] : []),
+    ...(leastCast
+      ? [
+          'persons' in leastCast
+            ? t('needs.voters', { n: leastCast.persons })
+            : t('needs.turnout', { share: shareOf(leastCast, true) }),
+        ]
+      : []),
     ...(canTie && tie !== 'fails' ? [t(`needs.tie.${tie}`)] : []),
   ].join(' ')
 }
+
+/** Who has no vote on a question, although they are on the voting list. */
+export const onlySentences = ({
+  class: only,
+  presiding,
+}: Pick<Census, 'class' | 'presiding'> = {}): string[] => [
+  ...(only ? [t('only.class', { name: only.name })] : []),
+  ...(presiding ? [t('only.casting', { name: presiding.name })] : []),
+]
 
 /** The terms in a few words, such as "Secret ballot · at least two thirds". */
 export function termsLine(terms: Asked, rules?: Rules): string {
@@ -96,7 +114,11 @@ export function termsLine(terms: Asked, rules?: Rules): string {
       : baseOf(terms, majority) === 'decided' && isHalf(majority)
         ? t('short.simple')
         : shareOf(majority.need, majority.atLeast)
-  const counted = majority?.and ? [t('short.double')] : majority?.by === 'shares' ? [t('short.shares')] : []
+  const counted = majority?.and
+    ? [t('short.double')]
+    : (majority ?? election)?.by === 'shares'
+      ? [t('short.shares')]
+      : []
   return [
     t(`mode.${terms.manner ?? mode}`),
     ...(election ? [t('short.seats', { n: election.seats })] : []),
@@ -106,8 +128,8 @@ export function termsLine(terms: Asked, rules?: Rules): string {
 }
 
 /** How an election's paper is marked. */
-export function howTo({ method, seats, unranked = 'last' }: Election, names: number): string {
+export function howTo({ method, seats, unranked = 'last', reopen }: Election, names: number): string {
   const how = isRanked(method) ? t('how.ranked') : t(`how.${method}`, { seats })
   const left = isByPairs(method) ? [t(unranked === 'last' ? 'how.last' : 'how.noOpinion')] : []
-  return [t('how.size', { names, seats }), how, ...left].join(' ')
+  return [t('how.size', { names: reopen ? names - 1 : names, seats }), how, ...left].join(' ')
 }

@@ -3,7 +3,7 @@ import type { Outcome } from '../assembly/protocol.ts'
 import type { Result } from '../protocol.ts'
 import { sumOf } from '../results.ts'
 import { sharesTurnout, thresholdSentence } from './shares.tsx'
-import { answersOf, shareOf } from './terms.ts'
+import { answersOf, onlySentences, shareOf } from './terms.ts'
 import { t } from './texts.ts'
 
 /** `isWon`: something was carried, chosen or elected. */
@@ -62,9 +62,12 @@ function decisionSentences(result: Result, outcome: Outcome): string[] {
 /** What an election has left to decide, and what the lot has decided. */
 function electionSentences(result: Result, { election, tied }: Outcome): string[] {
   if (!election) return []
-  const { elected, drawn, runOff, ranked } = election
+  const { elected, drawn, runOff, ranked, reopened } = election
   const empty = (result.election?.seats ?? 0) - elected.length
-  const seats = empty > 0 ? [t('result.empty', { n: empty })] : []
+  const seats = [
+    ...(empty > 0 ? [t('result.empty', { n: empty })] : []),
+    ...(reopened ? [t('result.reopened')] : []),
+  ]
   if (ranked)
     return [
       ...ranked.settled
@@ -89,7 +92,13 @@ function electionSentences(result: Result, { election, tied }: Outcome): string[
 export function reasonsOf(result: Result): string[] {
   const { outcome } = result
   if (!outcome) return [t(result.tally ? 'needs.plain' : 'result.stopped')]
-  return (outcome.election ? electionSentences : decisionSentences)(result, outcome)
+  const { election, leastCast } = outcome
+  return [
+    ...(leastCast?.met === false
+      ? [t('result.fewCast', { n: leastCast.needed })]
+      : (election ? electionSentences : decisionSentences)(result, outcome)),
+    ...onlySentences(result.census),
+  ]
 }
 
 export const turnoutOf = ({ electors, notVoted, blank, unread = 0, ...outcome }: Outcome): string =>

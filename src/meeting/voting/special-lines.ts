@@ -1,0 +1,29 @@
+import type { QuestionTerms } from '../assembly/data.ts'
+import { type SystemLine, systemLine } from '../model/lines.ts'
+import { leastCastIn } from './needed.ts'
+
+/** Announces the terms that most questions lack. The minutes are checked against these lines. */
+export function specialLines(
+  question: Pick<QuestionTerms, 'number' | 'majority' | 'election' | 'census'> & {
+    barred: { length: number }
+  },
+): SystemLine[] {
+  const { number, election, census } = question
+  const { perPaper } = census.shares ?? {}
+  const needed = leastCastIn(question)
+  return [
+    ...(election?.by === 'shares' ? [systemLine('weighs', { number })] : []),
+    ...(perPaper ? [systemLine('severalPapers', { number, shares: perPaper })] : []),
+    ...(election?.reopen ? [systemLine('mayReopen', { number })] : []),
+    ...(election?.dropsLast ? [systemLine('dropsLast', { number })] : []),
+    ...(needed === null ? [] : [systemLine('leastCast', { number, needed })]),
+    ...(census.class
+      ? [systemLine('classVotes', { number, name: census.class.name, members: census.entitled })]
+      : []),
+    ...(census.presiding ? [systemLine('castingOnly', { number, name: census.presiding.name })] : []),
+  ]
+}
+
+/** Whether this is such a line of question `number`. */
+export const isSpecialLine = (text: string, number: number): boolean =>
+  text.startsWith(`Question ${number} has a rule: `)

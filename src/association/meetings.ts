@@ -52,7 +52,10 @@ export async function createMeeting(tx: ISql, plan: Plan, copyOf: number | null)
   const [{ id }] = await tx<[{ id: number }]>`
     insert into membership_meeting (name, dateandtime, allmembers, meetingtype)
     values ('', now(), true, ${webMeeting}) returning id`
-  await tx`insert into plenum.details (meeting_id, association) select ${id}, name from plenum.association`
+  await tx`
+    insert into plenum.details (meeting_id, association, register)
+    select ${id}, name, coalesce((select register from plenum.details order by meeting_id desc limit 1), '')
+    from plenum.association`
   await giveUsualRules(tx, id)
   if (copyOf !== null) {
     await lockMeeting(tx, copyOf)

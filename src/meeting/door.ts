@@ -3,7 +3,7 @@ import { noticeOf } from '../edge/notice.ts'
 import type { Door, DoorHub, MainDoor } from '../hub/door.ts'
 import { ballotRoutes } from './http/ballots.ts'
 import { meetingCommands } from './cli/commands.ts'
-import { paperRoutes } from './http/details.ts'
+import { conveningRoutes, paperRoutes } from './http/details.ts'
 import { type Log, meetingEvents, meetingMetrics, type MeetingStats } from './events.ts'
 import { type MeetingConfig, meetingFlags } from './flags.ts'
 import { MeetingHub } from './hub.ts'
@@ -78,6 +78,7 @@ export const meetingDoor = {
     app.route('/', writeUpRoutes(documents, shelf, signer))
     app.route('/', minutesRoutes(documents, signer))
     app.route('/', paperRoutes(documents))
+    app.route('/', conveningRoutes(documents))
     const cast = () => {
       const meetings = hub()?.meetings
       return meetings ? (meeting: number, job: CastJob | OpenJob) => meetings.cast(meeting, job) : null

@@ -21,3 +21,11 @@ export const atMost = (limit: number, message = fault('tooLong', { max: limit })
 export function foldText(text: string): string {
   return withoutDirections(text).replace(/\s+/g, ' ').trim()
 }
+
+/** Whether this is a day that the calendar has, as YYYY-MM-DD. */
+export function isDay(text: string): boolean {
+  const [year = 0, month = 0, day = 0] = /^\d{4}-\d\d-\d\d$/.test(text) ? text.split('-').map(Number) : []
+  const isLeap = year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0)
+  const days = [31, isLeap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31][month - 1] ?? 0
+  return day >= 1 && day <= days
+}

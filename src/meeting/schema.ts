@@ -11,7 +11,7 @@ import { assemblyTables, unsaidMandates } from './assembly/schema.ts'
 import { floorTables } from './floor/schema.ts'
 import { electedTable, minutesHistory, minutesTables, minutesWriteUps } from './minutes/schema.ts'
 import { officeTables } from './office/schema.ts'
-import { detailsTable } from './details/schema.ts'
+import { conveningColumns, detailsTable } from './details/schema.ts'
 import { zoneFunctions } from './details/zones.ts'
 import { electionColumns } from './assembly/election-schema.ts'
 import { boothTables } from './booth/schema.ts'
@@ -161,6 +161,7 @@ const migrations: Migrations = {
   42: minutesWriteUps,
   45: electedTable,
   46: boothTables,
+  48: conveningColumns,
 }
 
 const site: ForeignTables = {

@@ -1,5 +1,24 @@
 // The details sent to `plenum.v1` clients (docs/clients/agenda-protocol.md). Pages import these types.
 
+/** Where the members meet. */
+export type Held = 'hall' | 'online' | 'both'
+
+/** The chair's statement that the meeting was duly convened. The other two tell of an invitation that Plenum did not send. */
+export type Statement = Readonly<{ held: Held; invitedOn?: string; invitedBy?: string }>
+
+/** What the minutes keep of Plenum's own invitations (src/db/convening-data.ts). */
+export type Sent = Readonly<{
+  ways: readonly Readonly<{ way: 'mail' | 'letter' | 'link'; members: number; first: string; last: string }>[]
+  members: number
+  unreached: number
+  late: number
+  outdated: number
+  noticeDays: number | null
+}>
+
+/** The statement as the minutes have it. `sent` is absent unless Plenum has sent invitations. */
+export type Convened = Statement & Readonly<{ name: string; sent?: Sent }>
+
 /** What an invitation and the head of the minutes say about a meeting. What nobody has given is empty. */
 export type Details = Readonly<{
   association: string
@@ -10,6 +29,10 @@ export type Details = Readonly<{
   timezone: string
   /** The address of a video call, with http or https. */
   call: string
+  /** Where the association is registered, and its number there. This is absent if nobody has given it. */
+  register?: string
+  /** This is absent until the chair has made the statement. */
+  convened?: Statement
   /** The meeting's scheduled time, in Unix milliseconds. No command sets it. */
   begins?: number
   /** The invited members whom the organiser has named as the board. No command sets it. */

@@ -1,12 +1,14 @@
 import { isDeepStrictEqual } from 'node:util'
 import { readFields } from '../../hub/json.ts'
 import type { Change } from '../model/change.ts'
+import { systemLine } from '../model/lines.ts'
 import { changeIn, type Part } from '../model/part.ts'
 import { type Details, noDetails } from './data.ts'
-import { DetailsFields } from './protocol.ts'
+import { ConvenedFields, DetailsFields } from './protocol.ts'
 import { refuse } from '../rejections.ts'
 
 const isOver = refuse('detailsFixed')
+const notOpen = refuse('notOpen')
 
 const eventOf = (details: Details) => ({ type: 'details', data: details }) as const
 
@@ -18,11 +20,20 @@ export const followDetails = (known: Details = noDetails, stored: Details = noDe
 
 /** Whose meeting it is, of what kind, and where it is held. */
 export const details: Part<'details'> = {
-  commands: { details: { for: 'secretary', read: (json) => readFields(DetailsFields, json) } },
-  decide({ assembly, state }, _by, given) {
+  commands: {
+    details: { for: 'secretary', read: (json) => readFields(DetailsFields, json) },
+    convened: { for: 'chair', read: (json) => readFields(ConvenedFields, json) },
+  },
+  decide({ assembly, state }, { name }, given) {
     if (state === 'finished' || state === 'closed') return isOver
     const known = assembly.parts.details
-    const after = { ...known, ...given }
+    if ('convened' in given) {
+      if (state !== 'open') return notOpen
+      const fact = { type: 'detailsChanged', details: { ...known, ...given } } as const
+      return changeIn('details', [systemLine('convened', { name })], { ...given, by: name }, fact)
+    }
+    const { register, ...rest } = { ...known, ...given }
+    const after = { ...rest, ...(register && { register }) }
     if (isDeepStrictEqual(known, after)) return changeIn('details', [])
     return changeIn('details', [], given, { type: 'detailsChanged', details: after })
   },

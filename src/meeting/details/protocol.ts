@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { atMost, foldText, textField } from '../fields.ts'
+import { atMost, foldText, isDay, textField } from '../fields.ts'
 import { fault, invalid } from '../rejections.ts'
 
 const maxLine = 200
@@ -21,6 +21,7 @@ const isWebAddress = (text: string): boolean => /^https?:\/\/\S+$/i.test(text) &
 
 export const DetailsFields = v.object({
   association: v.exactOptional(line(invalid('details'))),
+  register: v.exactOptional(line(invalid('details'))),
   kind: v.exactOptional(line(invalid('details'))),
   place: v.exactOptional(line(invalid('details'))),
   timezone: v.exactOptional(
@@ -36,3 +37,12 @@ export const DetailsFields = v.object({
     ),
   ),
 })
+
+export const ConvenedFields = v.pipe(
+  v.object({
+    held: v.picklist(['hall', 'online', 'both'], invalid('held')),
+    invitedOn: v.exactOptional(v.pipe(v.string(invalid('invitedOn')), v.check(isDay, invalid('invitedOn')))),
+    invitedBy: v.exactOptional(line(invalid('invitedBy'))),
+  }),
+  v.transform((convened) => ({ convened })),
+)

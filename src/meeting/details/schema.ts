@@ -9,3 +9,7 @@ export const detailsTable = `
     -- Pages make a link of it.
     call_url text not null default '' check (call_url = '' or call_url ~* '^https?://')
   )`
+
+/** convened: the chair's statement, with their name and what was known of the invitation then. */
+export const conveningColumns = `
+  alter table plenum.details add column register text not null default '', add column convened jsonb`

@@ -1,10 +1,10 @@
-import type { Details } from './data.ts'
+import type { Details, Statement } from './data.ts'
 
 export type DetailsTypes = {
   /** Omitted fields stay unchanged. */
-  command: Partial<Details>
+  command: Partial<Omit<Details, 'convened'>> | { convened: Statement }
   fact: { type: 'detailsChanged'; details: Details }
   state: Details
   stored: Details | null
-  write: Partial<Details>
+  write: Partial<Omit<Details, 'convened'>> | { convened: Statement; by: string }
 }

@@ -1,9 +1,11 @@
 import type { HttpBindings } from '@hono/node-server'
 import { create as contentDisposition } from 'content-disposition'
 import { Hono } from 'hono'
+import { readConvening } from '../../db/convening.ts'
 import { streamOf } from '../../edge/body.ts'
 import { address, denyReader, readerHeaders, toId } from '../record/readers.ts'
 import type { RecordRouteDeps } from '../record/routes.ts'
+import { mayAddNotes } from '../store/minutes-notes.ts'
 
 /** A paper is read in pieces, so that hundreds who fetch it at once hold neither a connection nor all of it. */
 const pieceBytes = 256 * 1024
@@ -50,3 +52,14 @@ export function paperRoutes({ sql, readers, connectionLimits }: RecordRouteDeps)
     })
   })
 }
+
+/** Tells the chair and the secretary who was invited when and how: null on a site's database. */
+export const conveningRoutes = ({ sql, readers }: RecordRouteDeps): Hono =>
+  new Hono().get(`${address}/convening.json`, async (c) => {
+    const answer = await readers.open(c, async (reader) =>
+      (await mayAddNotes(sql, readers.read, reader))
+        ? c.json(await readers.read(() => readConvening(sql, reader.meeting)), 200, readerHeaders)
+        : c.text('Only who chairs the meeting and its secretary may read this\n', 403, readerHeaders),
+    )
+    return typeof answer === 'string' ? denyReader(c, answer, 'There is no such meeting') : answer
+  })

@@ -4,6 +4,7 @@ import type { Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
 import { readForm } from '../../edge/form.ts'
 import { cleanText, isAtMost, withoutDirections } from '../../hub/text.ts'
+import { isDay } from '../fields.ts'
 import { fieldOf, maxResidence } from '../minutes-document/choose.ts'
 import { minutesTexts } from '../minutes-document/document.ts'
 import { electedOf } from '../minutes-document/elected.ts'
@@ -31,16 +32,7 @@ export async function personsFor(
   return (await readParticulars(sql, read, reader, electedOf(minutes.facts))) ?? notAllowed
 }
 
-/** Whether this is a day that the calendar has, on which somebody who is elected can have been born. */
-function isBirthday(text: string, meetingDay: string): boolean {
-  const time = Date.parse(`${text}T00:00:00Z`)
-  return (
-    !Number.isNaN(time) &&
-    new Date(time).toISOString().slice(0, 10) === text &&
-    text >= '1900' &&
-    text < meetingDay
-  )
-}
+const isBirthday = (text: string, opened: string): boolean => isDay(text) && text >= '1900' && text < opened
 
 /** The route by which a chair or the secretary gives the birth date and residence of those elected. */
 export function electedRoutes({ sql, readers }: RecordRouteDeps, shelf: Shelf): Hono {

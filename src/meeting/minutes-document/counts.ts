@@ -20,7 +20,7 @@ export function counts(poll: MinutesPoll, t: MinutesTexts): Block[] {
   if (each && election?.method === 'each') columns.push([t('against'), (n) => each[n]?.no])
   if (each && majority) columns.push([t('neededColumn'), (n) => each[n]?.needed])
   // The table of both parts has these numbers.
-  if (outcome?.hall && !outcome.hall.isHidden && !decision?.manner && !(each && majority))
+  if (outcome?.hall && !outcome.hall.isHidden && !decision?.manner)
     return lines(tally.includes(null) ? [t('withheld')] : [])
   const number = (votes: number | null = null): string => (votes === null ? '–' : t.number(votes))
   return [

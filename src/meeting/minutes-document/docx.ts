@@ -130,10 +130,12 @@ function contentOf(block: Block, isKept: boolean, t: MinutesTexts): (Paragraph |
           : [paragraph(subject, {}, { color: grey, size: 18 }), paragraph(wording)],
         [paragraph(result, {}, { bold: true })],
       ])
-      return [table([17, 52, 31], block.head, rows)]
+      return [table([19, 51, 30], block.head, rows)]
     }
     case 'table': {
-      const rows = block.rows.map((row) => row.map((cell) => [paragraph(cell)]))
+      const rows = block.rows.map((row) =>
+        row.map((cell) => [paragraph(cell, { keepNext: block.look === 'counts' })]),
+      )
       return [table(sharesOf([block.head, ...block.rows]), block.head, rows)]
     }
     case 'link':

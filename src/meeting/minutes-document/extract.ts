@@ -88,10 +88,11 @@ function bodyOf(
   const isChosen = (item: MinutesItem | undefined): boolean =>
     chosen.has((item && !main.has(item) ? item.parent : item?.id) ?? (item ? -1 : outside))
   const facts = { ...whole, items: whole.items.filter(isChosen) }
-  // The attendance is stated where it has changed, which may have been at a vote that is left out.
+  // The attendance is stated where it has changed, which may have been at a vote that is left out. Who used the booth
+  // is a list of names.
   const votes = votesOf(whole)
     .filter(({ item }) => isChosen(item))
-    .map((vote): Vote => ({ ...vote, censusBefore: null }))
+    .map((vote): Vote => ({ ...vote, poll: { ...vote.poll, booth: [] }, censusBefore: null }))
   const { items, others } = agenda(facts, votes, wording)
   const majorities = votes.map(({ poll }) => poll.decision?.majority ?? null)
   const contents = [

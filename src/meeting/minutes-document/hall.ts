@@ -26,20 +26,28 @@ export function boothTexts({ booth = [] }: MinutesPoll, t: MinutesTexts): string
 
 /** The votes online and on paper, with their sums; nothing unless a vote had both, and shows them. */
 export function bothParts({ answers, decision }: MinutesPoll, t: MinutesTexts): Block[] {
-  const { outcome, election, manner } = decision ?? {}
+  const { outcome, election, majority, manner } = decision ?? {}
   if (!outcome?.hall || outcome.hall.isHidden || manner) return []
   const { hall, tally, blank } = outcome
   const row = (label: string, all: number | null = null, paper: number | null = null): string[] => [
     label,
     ...(all === null || paper === null ? ['–', '–', '–'] : [all - paper, paper, all].map((n) => t.number(n))),
   ]
+  const each = majority && !outcome.shares ? outcome.election?.counts : undefined
+  const needed = (n: number | null): string[] => {
+    const votes = n === null ? undefined : each?.[n]?.needed
+    return each ? [votes === undefined ? '–' : t.number(votes)] : []
+  }
   const rows = answers.flatMap((name, n) =>
     hall.against
       ? [
-          row(t('forName', { name }), tally[n], hall.tally[n]),
-          row(t('againstName', { name }), outcome.election?.counts[n]?.no, hall.against[n]),
+          [...row(t('forName', { name }), tally[n], hall.tally[n]), ...needed(n)],
+          [
+            ...row(t('againstName', { name }), outcome.election?.counts[n]?.no, hall.against[n]),
+            ...needed(null),
+          ],
         ]
-      : [row(election ? name : answerText(name, t), tally[n], hall.tally[n])],
+      : [[...row(election ? name : answerText(name, t), tally[n], hall.tally[n]), ...needed(n)]],
   )
   const { parts, tally: inAll = [] } = outcome.shares ?? {}
   const inShares = answers.flatMap((name, n) =>
@@ -60,8 +68,9 @@ export function bothParts({ answers, decision }: MinutesPoll, t: MinutesTexts): 
       t('hall.online'),
       t('hall.paper'),
       t('hall.sum'),
+      ...(each ? [t('neededColumn')] : []),
     ],
-    [...rows, ...(blank > 0 ? [row(t('blank'), blank, hall.blank)] : []), ...inShares],
+    [...rows, ...(blank > 0 ? [[...row(t('blank'), blank, hall.blank), ...needed(null)]] : []), ...inShares],
     'counts',
   )
 }

@@ -2,6 +2,7 @@ import type { MinutesFacts } from '../minutes/facts.ts'
 import type { Officer } from '../office/data.ts'
 import { type Block, type Fact, facts as factBlocks } from './block.ts'
 import { censusText, quorumText } from './census.ts'
+import { convening } from './convened.ts'
 import { spanText } from './times.ts'
 import type { Wording } from './wording.ts'
 
@@ -17,15 +18,18 @@ export function head(facts: MinutesFacts, wording: Wording, more: readonly Fact[
   }
   return factBlocks([
     [t('association'), details?.association || (rules.association ?? '')],
+    [t('register'), details?.register ?? ''],
     [t('kind'), details?.kind ?? ''],
     [t('date'), times.day(opened)],
     [t('time'), t('hours', hours)],
     [t('place'), details?.place ?? ''],
+    [t('held'), facts.convened ? t(`held.${facts.convened.held}`) : ''],
     [t('participation'), rules.participation ?? ''],
     [t('role.chair'), holdersOf(facts, 'chair', wording) || chairs.join(', ')],
     ...(['secretary', 'teller', 'usher', 'checker'] as const).map(
       (role) => [t(`role.${role}`), holdersOf(facts, role, wording)] as const,
     ),
+    ...convening(facts, t),
     [
       t('votingList'),
       first === entitled

@@ -82,22 +82,23 @@ details.add button { margin: .8rem 0; }
   .minutes .part { margin: 5pt 0 0; break-after: avoid; }
   .minutes :is(dt, dd, th, td) { line-height: 1.3; }
   .minutes dl { margin-top: 6pt; padding: 4pt 0; }
-  .minutes dl div { grid-template-columns: 16em 1fr; padding: .06em 0; }
+  .minutes dl div { grid-template-columns: 15.5em 1fr; gap: 6pt; padding: .06em 0; }
   .minutes thead th { font-size: 8.5pt; }
   /* The numbers of a vote stand beside its terms. */
   .minutes section > * { clear: both; }
-  .minutes .terms:has(+ .counts) { float: left; width: 52%; }
-  .minutes .terms:has(+ .counts) + .counts, .minutes .terms + .counts:has(+ .counts) + .counts {
-    float: right; clear: right; width: 45%; min-width: 0; margin: 2pt 0; font-size: 8.5pt;
-  }
+  .minutes .terms:has(+ .counts) { float: left; width: 50%; }
+  .minutes .terms:has(+ .counts) + .counts { float: right; clear: none; width: 48%; min-width: 0; margin: 2pt 0; font-size: 8.5pt; }
   .minutes .counts :is(th, td) { padding-block: .08em; }
-  .minutes .terms:has(+ .counts) ~ .result { clear: left; }
+  .minutes .counts :is(thead th + th, td) { padding-inline-start: 5pt; }
+  .minutes .counts thead th { font-size: 7.5pt; }
+  .minutes .terms + .counts + .result { clear: left; }
+  .minutes .decisions td { padding-inline-start: 8pt; }
   .minutes section { display: flow-root; }
   .signatures { grid-template-columns: repeat(3, 1fr); gap: 34pt 16pt; margin-top: 34pt; }
   .signatures li { font-size: 8.5pt; }
   .minutes tr, .minutes .counts, #rules, #signatures { break-inside: avoid; }
   .terms { break-after: avoid; }
-  .result, #signatures { break-before: avoid; }
+  .result { break-before: avoid; }
   #annex-1 { break-before: page; }
 }
 `

@@ -1,6 +1,7 @@
 import type { ItemData } from '../agenda/data.ts'
 import type { Census, Choice, Mandate, Outcome, QuestionResult, Rules } from '../assembly/data.ts'
 import type { Published } from '../ballot/published.ts'
+import type { Convened } from '../details/data.ts'
 import type { SealData } from './data.ts'
 import type { RollMark } from './roll.ts'
 import type { Officer } from '../office/data.ts'
@@ -90,7 +91,9 @@ export type MinutesFacts = {
   key: string | null
   meeting: { id: number; name: string; scheduled: Moment; timezone: string }
   /** Absent unless one of them was given. `timezone` is that of the place, while moments are written in the server's. */
-  details?: { association: string; kind: string; place: string; timezone: string }
+  details?: { association: string; kind: string; place: string; timezone: string; register?: string }
+  /** Absent unless the chair has stated that the meeting was duly convened. */
+  convened?: Convened
   /** What organisers did to links, chairs and those invited; absent if nothing. Null is many members, and the command line. */
   links?: { at: Moment; action: string; member: string | null; members?: number; organiser: string | null }[]
   /** The guests in the hall who had the floor; absent if none had. Guests with a key are in `attendance`. */

@@ -18,6 +18,7 @@ const sinceThird: readonly ((facts: Content) => boolean)[] = [
   ({ rules, voteless }) =>
     rules.quorumBase !== undefined || rules.votingAge !== undefined || voteless !== undefined,
   ({ polls }) => polls.some(hasNewTerms),
+  ({ convened, details }) => convened !== undefined || details?.register !== undefined,
 ]
 
 /** Gives facts the oldest format that can hold them, so that older verifiers check all that they understand. */

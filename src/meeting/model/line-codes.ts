@@ -302,6 +302,7 @@ export const lineCodes = {
   acceptsElection: step('{name} accepts the election on item {item:label}'),
   declinesElection: step('{name} declines the election on item {item:label}'),
   declinesRecorded: step('{by} recorded that {name} does not stand for election on item {item:label}'),
+  convened: notice('{name} states that the meeting was duly convened'),
   appointed: notice('{name} is {role:phrase}'),
   dismissed: notice('{name} is {role:phrase} no more'),
   floorGiven: notice('{name} has the floor'),

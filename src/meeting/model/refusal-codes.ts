@@ -59,7 +59,10 @@ export const refusalCodes = {
   ),
   alreadyOpen: forPeople('Meeting is already open', '`open`'),
   alreadyFinished: forPeople('Meeting is already finished', '`finish`'),
-  notOpen: forPeople('Meeting is not open', '`finish` while pending, `newpoll` while not open'),
+  notOpen: forPeople(
+    'Meeting is not open',
+    '`finish` while pending, `newpoll` and `convened` while not open',
+  ),
   pollUnderWay: forPeople('There is already an active poll', '`newpoll`'),
   justAsked: forPeople(
     'This question was just asked, please word it differently or wait a moment',
@@ -428,7 +431,7 @@ export const refusalCodes = {
   ),
   noZone: forPeople('There is no such time zone', '`details`; a zone has a name such as `Europe/Berlin`'),
   invalidLink: forPeople('A link has to begin with https:// or http://', '`details`'),
-  detailsFixed: forPeople('The details cannot be changed after the meeting', '`details`'),
+  detailsFixed: forPeople('The details cannot be changed after the meeting', '`details`, `convened`'),
   askedAlready: forPeople('You have asked already', '`raise`, once for each `kind`'),
   listClosed: forPeople('The list of speakers is closed', '`raise`; points of order are still accepted'),
   listEmpty: forPeople('There is nobody on the list', '`call` without `user`'),
@@ -507,6 +510,9 @@ export const invalidFields: Readonly<Record<string, string>> = {
   accept: '`stand`; `accepts` of `accept`',
   paused: '`pause`',
   appointed: '`appoint`',
+  held: '`convened`',
+  invitedOn: '`convened`: a day such as 2026-03-14',
+  invitedBy: '`convened`',
   paper:
     "`paper`: `blinded` is not a 256-byte number that is at least 1 and below the key's modulus; or `countersign` does not have one such number for each teller who signs papers; or `more` does not have one for each further paper of that vote",
   to: '`to` of `endpoll` is neither `count` nor `giveup`',

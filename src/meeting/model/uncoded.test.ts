@@ -189,6 +189,7 @@ const ofAssembly = [
   ]),
   'Candidates on item 3: Bob, Eve',
   ...['secretary', 'teller', 'checker'].flatMap((role) => [`Bob is ${role}`, `Bob is ${role} no more`]),
+  'Ada states that the meeting was duly convened',
   'Eve has the floor',
   'Bob raised a point of order: nobody has voted yet',
   'Bob raised a point of order',

@@ -97,11 +97,13 @@ async function readPeople(
 }
 
 /** The link to the video call is left out: it may hold a password, and minutes are given away. */
-async function readDetails(sql: ISql, meeting: number): Promise<Pick<MinutesFacts, 'details'>> {
-  const [details] = await sql<Required<MinutesFacts>['details'][]>`
-    select association, kind, place, timezone from plenum.details
-    where meeting_id = ${meeting} and association || kind || place || timezone <> ''`
-  return details ? { details: bare(details) } : {}
+async function readDetails(sql: ISql, meeting: number): Promise<Pick<MinutesFacts, 'details' | 'convened'>> {
+  const [row] = await sql<(Required<Required<MinutesFacts>['details']> & Pick<MinutesFacts, 'convened'>)[]>`
+    select association, kind, place, timezone, register, convened from plenum.details where meeting_id = ${meeting}`
+  if (!row) return {}
+  const { register, convened, ...usual } = bare(row)
+  const details = { ...usual, ...(register && { register }) }
+  return { ...(Object.values(details).some(Boolean) && { details }), ...(convened && { convened }) }
 }
 
 async function readGuests(sql: ISql, meeting: number): Promise<GuestFacts> {

@@ -119,6 +119,7 @@ export type AssemblyCommand =
   | { type: 'amend'; item: number; text: string; original: string; title?: string; mover?: string }
   | { type: 'removeitem'; item: number }
   | ({ type: 'details' } & Partial<Details>)
+  | ({ type: 'convened' } & Required<Details>['convened'])
   | { type: 'nominate'; item: number; user?: number; name?: string }
   /** With `user` or `name`, the desk answers for somebody else. */
   | { type: 'stand'; item: number; accept: boolean; user?: number; name?: string }

@@ -83,6 +83,9 @@ export function Desk({ state, settings, connection, Talk }: Common & { state: St
   const editable =
     'item' in phase && ['item', 'amendment', 'picked', 'nominations'].includes(phase.type) && phase.item
   const hasNotes = meeting?.state === 'open'
+  // It is offered after the opening, and once more before the end.
+  const isUnstated =
+    hasNotes && isChair(state) && !state.details.convened && ['between', 'end'].includes(phase.type)
   const notes = <Notes state={state} item={itemWith(agenda, local.picked) ?? itemNow(agenda)} />
   return (
     <div class={`desk-page at-${phase.type}`}>
@@ -134,6 +137,11 @@ export function Desk({ state, settings, connection, Talk }: Common & { state: St
                 </button>
               )}
             </div>
+            {isUnstated && (
+              <button type="button" class="desk-convened" onClick={() => open('convened')}>
+                {t('do.convened')}
+              </button>
+            )}
             {isChair(state) && hasNotes && (
               <details class="desk-own-notes">
                 <summary>{t('notes.title')}</summary>

@@ -16,9 +16,9 @@ export function DetailsPanel({ state, onClose }: PanelProps): JSX.Element {
     association: details.association || (assembly?.rules.association ?? ''),
     ...changed,
   }
-  const field = (name: Exclude<keyof Details, 'papers' | 'begins' | 'board'>) => ({
+  const field = (name: Exclude<keyof Details, 'papers' | 'begins' | 'board' | 'convened'>) => ({
     label: t(`details.${name}`),
-    value: shown[name],
+    value: shown[name] ?? '',
     onChange: (value: string) => change({ ...changed, [name]: value }),
   })
   const here = new Intl.DateTimeFormat().resolvedOptions().timeZone
@@ -38,8 +38,9 @@ export function DetailsPanel({ state, onClose }: PanelProps): JSX.Element {
       }}
     >
       <p class="hint">{t('details.more')}</p>
-      <TextField {...field('association')} isFirst />
       <div class="prepare-columns">
+        <TextField {...field('association')} isFirst />
+        <TextField {...field('register')} />
         <TextField {...field('kind')} suggestions={[t('details.annual'), t('details.extraordinary')]} />
         <TextField {...field('place')} />
         <List

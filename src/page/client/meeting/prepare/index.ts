@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { isChair, type State } from '../state.ts'
 import { AgendaPanel } from './agenda.tsx'
+import { ConvenedPanel } from './convened-panel.tsx'
 import { DetailsPanel } from './details-panel.tsx'
 import type { PanelProps } from './panel.tsx'
 import { PeoplePanel } from './people-panel.tsx'
@@ -19,7 +20,16 @@ export { ItemForm } from './item-form.tsx'
 export { MemberPicker } from './member-picker.tsx'
 export { PlainHttp } from './plain-http.tsx'
 
-type PanelName = 'agenda' | 'rules' | 'roles' | 'roll' | 'shares' | 'proxies' | 'details' | 'people'
+type PanelName =
+  | 'agenda'
+  | 'rules'
+  | 'roles'
+  | 'roll'
+  | 'shares'
+  | 'proxies'
+  | 'details'
+  | 'convened'
+  | 'people'
 
 export type MorePanel = {
   id: PanelName
@@ -44,5 +54,6 @@ export const morePanels: readonly MorePanel[] = [
   panel('shares', SharesPanel, (state) => isChair(state) && state.assembly?.shares !== undefined),
   panel('proxies', ProxiesPanel, isChair),
   panel('details', DetailsPanel, isUnderWay),
+  panel('convened', ConvenedPanel, (state) => isChair(state) && state.meeting?.state === 'open'),
   panel('people', PeoplePanel, () => true),
 ]

@@ -51,6 +51,7 @@ export function checkMinutes(text, digest, { key, code } = {}) {
     const counted = facts.polls.map((poll) => checkPoll(poll, facts))
     checkWords(minutes, covered)
     checkRoots(minutes)
+    checkAnnulments(minutes)
     const lists = counted.filter(({ list }) => list)
     return {
       status: 0,
@@ -59,7 +60,9 @@ export function checkMinutes(text, digest, { key, code } = {}) {
         ...changes,
         signed,
         ...tellVersions(versions),
-        ...counted.map(({ verdict }, n) => `${quoted(facts.polls[n].question)}: ${verdict}`),
+        ...counted.map(
+          ({ verdict }, n) => `${quoted(facts.polls[n].question)}: ${withEffects(facts.polls[n], verdict)}`,
+        ),
         ...(facts.guestHolders ?? []).map((holder) => checkGuestHolder(holder, facts)),
         ...limitsOf(facts, covered),
         ...findDigest(minutes, covered, digest, versions),
@@ -301,7 +304,7 @@ function checkFingerprints({ facts, lines }) {
     lines.length > 1 && lines.at(-1).text === 'This meeting is now finished' && isClosing(lines.at(-2))
   for (const poll of polls.filter(({ standing }) => standing)) {
     const { decision, superseded } = poll
-    const fixed = without(poll, 'opened', 'closes', 'ended', 'superseded')
+    const fixed = without(poll, 'opened', 'closes', 'ended', 'annulled', 'superseded')
     const stages = decision
       ? [...superseded, decision.outcome].map((outcome) => ({ ...fixed, decision: { ...decision, outcome } }))
       : [fixed]
@@ -352,6 +355,7 @@ function checkWords({ facts, lines }, covered) {
     const isOlder = firstFingerprint < 0 || said.lastIndexOf(posted, next - 1) < firstFingerprint
     need(standing || isOlder, `${quoted(question)} has no fingerprint`)
     need(!ballots || hasKeys(ballots, Number(decision.number), said), other)
+    need(!decision?.bloc || blocWords(decision).every((line) => said.includes(line)), other)
     if (decision) checkQuestion(facts, poll, said, next)
   }
   for (const line of said) {
@@ -636,6 +640,36 @@ function wordsOf({ answers, tally, decision, superseded = [], hall }) {
       ),
     )
   return tiebreak ? [...told, tie(tiebreak.by, tiebreak.answer)] : told
+}
+
+function blocWords({ number, bloc, outcome }) {
+  const named = `Question ${number} elects, if it is carried: ${bloc.join(', ')}`
+  if (!outcome?.carried) return [named]
+  return [named, ...bloc.map((name) => `Elected: ${name}, by the decision on question ${number}`)]
+}
+
+/** Checks that the record annuls the same questions as the facts, for the same reasons. A draft's record may end earlier. */
+function checkAnnulments({ facts, lines }) {
+  const said = lines.filter(({ sender }) => sender === null).map(({ text }) => plain(text))
+  for (const { question, decision, annulled } of facts.polls) {
+    const at = said.indexOf(`Question ${decision?.number} is annulled`)
+    if (at < 0 && (!annulled || facts.finished === null)) continue
+    const reason = `Reason for annulling question ${decision?.number}, given by ${annulled?.by}: ${annulled?.reason}`
+    need(
+      at >= 0 && annulled && said[at + 1] === reason,
+      `whether and why ${quoted(question)} is annulled is not what the record says`,
+    )
+  }
+}
+
+/** Adds to the verdict of a count whom it elects as a bloc, and whether it is annulled. */
+function withEffects({ decision, annulled }, verdict) {
+  const elected =
+    decision?.bloc && decision.outcome?.carried ? `; elected: ${decision.bloc.map(quoted).join(', ')}` : ''
+  const before = annulled
+    ? `annulled by ${quoted(annulled.by)} (${quoted(annulled.reason)}); it had been `
+    : ''
+  return before + verdict + elected
 }
 
 function hasKeys({ key, stampKey, tellers = [] }, number, said) {
@@ -1296,6 +1330,7 @@ function findDigest({ facts, lines }, covered, digest, versions) {
   const left = [
     later,
     !isCovered('opening') && 'rules and roll',
+    facts.polls.some(({ annulled }) => annulled) && 'annulments',
     'agenda, attendance, offices and times',
   ].filter(Boolean)
   return [

@@ -13,7 +13,7 @@ import { electedTable, minutesHistory, minutesTables, minutesWriteUps } from './
 import { officeTables } from './office/schema.ts'
 import { conveningColumns, detailsTable } from './details/schema.ts'
 import { zoneFunctions } from './details/zones.ts'
-import { electionColumns } from './assembly/election-schema.ts'
+import { blocAndAnnulment, electionColumns } from './assembly/election-schema.ts'
 import { boothTables } from './booth/schema.ts'
 import { hallTables } from './hall/schema.ts'
 
@@ -162,6 +162,7 @@ const migrations: Migrations = {
   45: electedTable,
   46: boothTables,
   48: conveningColumns,
+  49: blocAndAnnulment,
 }
 
 const site: ForeignTables = {

@@ -22,7 +22,7 @@ export function recordAcceptance(
   if (item.candidates.some((one) => one.name === name && one.accepts === accepts))
     return { agenda, lines: [] }
   // An item with candidates takes no other names on its paper, so all who were on it become candidates.
-  const paper = item.candidates.length === 0 && result?.item === id ? namesOn(result) : []
+  const paper = item.candidates.length === 0 && result?.item === id ? (result.bloc ?? namesOn(result)) : []
   const added = Array.from(new Set([...paper, name]))
     .filter((one) => !item.candidates.some((known) => known.name === one))
     .map((one): Candidate => ({ user: null, name: one, stands: true }))

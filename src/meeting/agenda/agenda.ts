@@ -5,7 +5,7 @@ import { both, type Change } from '../model/change.ts'
 import { changeIn, type Part, type PartTelling } from '../model/part.ts'
 import type { Attendee, InAssembly } from '../model/view.ts'
 import { hasOffice } from '../office/data.ts'
-import type { AgendaData, ItemOutcome } from './data.ts'
+import type { AgendaData } from './data.ts'
 import type { Floor } from '../floor/types.ts'
 import type { Fact } from '../model/facts.ts'
 import type { MemberId } from '../model/member.ts'
@@ -15,6 +15,7 @@ import { changeCandidates } from './candidates.ts'
 import { appendItems, replaceItems } from './import.ts'
 import {
   AmendFields,
+  AnnulFields,
   AcceptFields,
   GotoFields,
   ItemFields,
@@ -38,8 +39,11 @@ import {
   proposeItem,
   removeItem,
   votedOn,
+  withCounts,
 } from './items.ts'
-import { outcomeAfter } from './outcome.ts'
+import { annul } from './annul.ts'
+import { officersAfter } from './elected-office.ts'
+import { changeOffices } from '../office/office.ts'
 import type { Agenda, Amending, Changed, Count, Item } from './types.ts'
 import { type SystemLine, systemLine } from '../model/lines.ts'
 import { refuse } from '../rejections.ts'
@@ -62,6 +66,18 @@ function become(
   if (changed.items.length === 0 && !changed.isMoved) return changeIn('agenda', lines)
   const { known, items, order } = changed
   return changeIn('agenda', lines, { known, items, order }, { type: 'itemsChanged', ...changed })
+}
+
+/** Like `become`, and gives or takes the roles that follow from the elections on the agenda. */
+function withOffices(
+  meeting: InAssembly,
+  by: Attendee,
+  { agenda, lines }: { agenda: Agenda; lines: SystemLine[] },
+): Change | Rejection {
+  const { parts } = meeting.assembly
+  const changed = become(parts.agenda, agenda, lines)
+  if (isRejection(changed)) return changed
+  return both(changed, changeOffices(parts.office, officersAfter(meeting, agenda), by.id))
 }
 
 function patchItem(
@@ -177,7 +193,18 @@ function votedBy(fact: Fact, { result }: InAssembly): number | null {
 function lastCount({ result }: InAssembly): Count | null {
   if (!result?.kind || !result.outcome) return null
   const { carried, winner, election } = result.outcome
-  return { kind: result.kind, answers: result.answers, carried, winner, elected: election?.elected ?? null }
+  const { id: poll, kind, answers, bloc = null, office = null } = result
+  return {
+    poll,
+    kind,
+    answers,
+    carried,
+    winner,
+    elected: election?.elected ?? null,
+    bloc,
+    office,
+    isAnnulled: false,
+  }
 }
 
 function tellItems(meeting: InAssembly, { order, isMoved, shown, forDesk }: Changed): PartTelling[] {
@@ -225,6 +252,7 @@ export const agenda: Part<'agenda'> = {
     },
     stand: { for: 'everybody', read: reading(StandFields, (person) => ({ type: 'stand', ...person })) },
     accept: { for: 'secretary', read: reading(AcceptFields, (answer) => ({ type: 'accept', ...answer })) },
+    annul: { for: 'chair', read: reading(AnnulFields, (asked) => ({ type: 'annul', ...asked })) },
   },
   decide(meeting, by, command) {
     switch (command.type) {
@@ -245,7 +273,13 @@ export const agenda: Part<'agenda'> = {
       case 'accept': {
         const changed = meeting.state === 'open' ? recordAcceptance(meeting, command) : notOpen
         if (isRejection(changed)) return changed
-        return become(meeting.assembly.parts.agenda, changed.agenda, changed.lines)
+        return withOffices(meeting, by, changed)
+      }
+      case 'annul': {
+        const annulled = meeting.state === 'open' ? annul(meeting, by, command) : notOpen
+        if (isRejection(annulled)) return annulled
+        const changed = withOffices(meeting, by, annulled)
+        return isRejection(changed) ? changed : both(annulled.change, changed)
       }
       case 'nominate':
       case 'stand': {
@@ -255,11 +289,7 @@ export const agenda: Part<'agenda'> = {
       }
     }
   },
-  build: (stored = []) =>
-    stored.map(({ counts = [], ...item }) => {
-      const outcome = counts.reduce<ItemOutcome | undefined>(outcomeAfter, undefined)
-      return outcome ? { ...item, outcome } : item
-    }),
+  build: (stored = []) => stored.map(({ counts, ...item }) => (counts ? withCounts(item, counts) : item)),
   pack: (items) => items,
   apply(meeting, fact) {
     const { assembly } = meeting

@@ -42,7 +42,7 @@ function withCandidate(candidates: Candidates, person: Person, stands: boolean):
 }
 
 /** A member's name as it fits on a ballot paper. */
-function paperName(name: string): string {
+export function paperName(name: string): string {
   const letters = Array.from(foldText(name))
   return (letters.length > maxAnswer ? [...letters.slice(0, maxAnswer - 1), '…'] : letters).join('')
 }

@@ -19,7 +19,7 @@ export type Candidate = {
 
 /** What the votes on an item have come to. `names` are those who are elected, or the answer that was chosen. */
 export type ItemOutcome = {
-  verdict: 'carried' | 'rejected' | 'tied' | 'chosen' | 'elected' | 'undecided'
+  verdict: 'carried' | 'rejected' | 'tied' | 'chosen' | 'elected' | 'undecided' | 'annulled'
   names: readonly string[]
 }
 
@@ -44,7 +44,7 @@ export type ItemData = {
   /** Whether it is a member's proposal that no chair has accepted yet. */
   proposed: boolean
   state: ItemState
-  /** Whether there was a vote on it. */
+  /** Whether there was a vote on it that is not annulled. */
   voted: boolean
   /** This is absent until a vote on it has been counted. */
   outcome?: ItemOutcome
@@ -71,3 +71,6 @@ export type ItemNews = { id: number } & Partial<ItemData & DeskData>
 
 /** The `agenda` event has all items on joining, and later the changed ones. `order` is included when it changes. */
 export type AgendaData = { items: readonly ItemNews[]; order?: readonly number[] }
+
+/** The characters that the reason for annulling a vote may have. */
+export const maxReason = 500

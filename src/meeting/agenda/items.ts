@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import type { MemberId } from '../model/member.ts'
 import type { DeskData, ItemData, ItemNews, ItemState } from './data.ts'
-import { lessDeclined, outcomeAfter } from './outcome.ts'
+import { lessDeclined, outcomeOf, standing } from './outcome.ts'
 import type { Agenda, Changed, Count, Item } from './types.ts'
 import { refuse } from '../rejections.ts'
 
@@ -51,7 +51,7 @@ export const itemNow = (agenda: Agenda): Item | undefined => agenda.find(({ stat
 export const isOn = ({ proposed, state }: Item): boolean => !proposed && state !== 'withdrawn'
 
 export function itemData(item: Item): ItemData {
-  const { notes: _, draft, by: __, ...open } = item
+  const { notes: _, draft, by: __, counts: ___, ...open } = item
   const { seats } = (draft?.['election'] ?? {}) as { seats?: unknown }
   const shown = typeof seats === 'number' ? { ...open, seats } : open
   return item.outcome ? { ...shown, outcome: lessDeclined(item.outcome, item.candidates) } : shown
@@ -242,12 +242,20 @@ export function putRefusal(agenda: Agenda, id: number, names: readonly string[] 
   return agenda.some((one) => one.parent === id && isOpen(one)) ? amendmentsFirst : null
 }
 
-/** Returns the agenda after a vote on one item. */
+/** An item with these counts, and what they have come to. */
+export const withCounts = (item: Item, counts: readonly Count[]): Item => ({
+  ...item,
+  voted: standing(counts).length > 0,
+  counts,
+  outcome: outcomeOf(counts),
+})
+
+/** Returns the agenda after a vote on one item, or after its tie was decided. */
 export function votedOn(agenda: Agenda, id: number, count: Count | null): Agenda {
   const item = itemOf(agenda, id)
   return agenda.map((one) => {
-    if (one === item)
-      return { ...one, voted: true, ...(count && { outcome: outcomeAfter(one.outcome, count) }) }
-    return count?.carried && one.id === item?.parent ? { ...one, amended: true } : one
+    if (one !== item) return count?.carried && one.id === item?.parent ? { ...one, amended: true } : one
+    if (!count) return { ...one, voted: true }
+    return withCounts(one, [...(one.counts ?? []).filter(({ poll }) => poll !== count.poll), count])
   })
 }

@@ -1,7 +1,8 @@
 import * as v from 'valibot'
 import { cleanText, withoutDirections } from '../../hub/text.ts'
-import { atMost, idField, textField } from '../fields.ts'
+import { atMost, foldText, idField, textField } from '../fields.ts'
 import { fault, invalid, missing } from '../rejections.ts'
+import { maxReason } from './data.ts'
 
 const maxTitle = 200
 const maxText = 10_000
@@ -109,3 +110,18 @@ export const AcceptFields = v.object({
   name: line('name'),
   accepts: v.boolean(invalid('accept')),
 })
+
+/** It names a `poll`, or an `item` for the last vote on it that stands. */
+export const AnnulFields = v.pipe(
+  v.object({
+    poll: v.exactOptional(id('poll')),
+    item: v.exactOptional(id('item')),
+    reason: v.pipe(
+      textField(fault('noReason')),
+      v.transform((given) => foldText(withoutDirections(given))),
+      v.nonEmpty(fault('noReason')),
+      atMost(maxReason),
+    ),
+  }),
+  v.check(({ poll, item }) => (poll === undefined) !== (item === undefined), invalid('poll')),
+)

@@ -1,18 +1,22 @@
 import type * as v from 'valibot'
 import type { MemberId } from '../model/member.ts'
 import type { DeskData, ItemData, ItemNews } from './data.ts'
-import type { AmendFields, ItemFields, ItemsFields } from './protocol.ts'
+import type { AmendFields, AnnulFields, ItemFields, ItemsFields } from './protocol.ts'
 
-/** `by` is the member who proposed the item. */
-export type Item = ItemData & DeskData & { by: MemberId | null }
+/** `by` is the member who proposed the item. `counts` are those of its questions, oldest first. */
+export type Item = ItemData & DeskData & { by: MemberId | null; counts?: readonly Count[] }
 
 /** What a counted question says about its item. `winner` and `elected` are indexes of `answers`. */
 export type Count = {
+  poll: number
   kind: 'motion' | 'choice' | 'election'
   answers: readonly string[]
   carried: boolean | null
   winner: number | null
   elected: readonly number[] | null
+  bloc: readonly string[] | null
+  office: 'chair' | 'secretary' | null
+  isAnnulled: boolean
 }
 
 /** All items in order. Amendments follow their motion. */
@@ -39,6 +43,8 @@ export type CandidateCommand = { item: number; user: MemberId | null; name: stri
 
 export type Amending = v.InferOutput<typeof AmendFields>
 
+export type Annulling = v.InferOutput<typeof AnnulFields>
+
 export type Acceptance = { type: 'accept'; item: number; name: string; accepts: boolean }
 
 export type AgendaTypes = {
@@ -51,9 +57,10 @@ export type AgendaTypes = {
     | { type: 'removeitem'; item: number }
     | CandidateCommand
     | Acceptance
+    | ({ type: 'annul' } & Annulling)
   fact: { type: 'itemsChanged' } & Changed
   state: Agenda
-  /** The database has an item's counts, oldest first, in place of its outcome. */
-  stored: readonly (Item & { counts?: readonly Count[] })[]
+  /** The database has an item's counts, and not its outcome. */
+  stored: Agenda
   write: Pick<Changed, 'known' | 'items' | 'order'>
 }

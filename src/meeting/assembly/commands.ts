@@ -16,6 +16,7 @@ import type { Rules } from './rules.ts'
 import { refuse } from '../rejections.ts'
 import { verdictOf } from '../voting/verdict.ts'
 import { questionOf } from '../model/poll.ts'
+import { blocLines } from '../voting/result-lines.ts'
 
 type Checked<Fields> = Fields | Rejection
 type RollChange = { member: MemberId; entitled: boolean; reason: string; weight?: string }
@@ -133,9 +134,9 @@ export function recordCensus(census: Census, opening: readonly SystemLine[] | nu
 
 /** Whether the last question is tied, and somebody present may break the tie. */
 export function isTieOpen({ result, attendees }: Meeting): boolean {
-  const { kind, outcome, majority, barred = [] } = result ?? {}
+  const { kind, outcome, majority, barred = [], annulled } = result ?? {}
   // A tied election can also be decided by a new vote.
-  if (!kind || !outcome || verdictOf({ kind }, outcome).type !== 'tied') return false
+  if (!kind || !outcome || verdictOf({ kind, annulled }, outcome).type !== 'tied') return false
   const isOpenTo = ({ id, admin }: Attendee): boolean => admin && !barred.includes(id)
   return majority?.tie === 'lot' || Array.from(attendees.values()).some(isOpenTo)
 }
@@ -147,7 +148,8 @@ function decideTie(
 ): Change | Rejection {
   if (isRejection(asked)) return asked
   const { outcome, roles, answers = [] } = result ?? {}
-  if (result?.id !== asked.poll || !outcome?.tied || outcome.tiebreak) return refuse('notTied')
+  if (result?.id !== asked.poll || !outcome?.tied || outcome.tiebreak || result.annulled)
+    return refuse('notTied')
   if (result.election) {
     // The active poll may be the repeat of this vote.
     if (poll) return refuse('pollUnderWay')
@@ -162,7 +164,7 @@ function decideTie(
   const decided = breakTie(outcome, { roles: roles ?? null }, tiebreak)
   return changeOf(
     {
-      lines: [tieLine(tiebreak, answers)],
+      lines: [tieLine(tiebreak, answers), ...blocLines(result, decided)],
       assembly: { outcome: { poll: asked.poll, outcome: decided } },
     },
     { type: 'tieBroken', outcome: decided },

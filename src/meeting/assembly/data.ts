@@ -13,7 +13,7 @@ import type { Details } from '../details/data.ts'
 import type { FloorData } from '../floor/data.ts'
 import type { LobbyData } from '../lobby/data.ts'
 import type { SealData } from '../minutes/data.ts'
-import type { OfficesData } from '../office/data.ts'
+import type { ElectedOffice, OfficesData } from '../office/data.ts'
 import type { Fraction, Majority, Rules } from './rules.ts'
 import type { CheckInData, HallData, HallSums, Manner, PaperCountData } from '../hall/data.ts'
 
@@ -162,7 +162,14 @@ export type QuestionTerms = {
   signers?: readonly Signer[]
   /** Set if nobody votes online. `mode` is then `hidden`. */
   manner?: Manner
+  /** The people whom a motion elects if it is carried: en bloc, or by acclamation if the `manner` is `assent`. */
+  bloc?: string[]
+  /** The role in this meeting that the elected get when they accept. */
+  office?: ElectedOffice
 }
+
+/** Who annulled a question, and why. Its outcome stays as it was counted, and decides nothing. */
+export type Annulment = { by: string; reason: string }
 
 /** A teller who countersigns the papers of a secret vote. */
 export type Signer = { member: MemberId; name: string }
@@ -171,6 +178,7 @@ export type Signer = { member: MemberId; name: string }
 export type QuestionResult = QuestionTerms & {
   /** This is null if the question was aborted. */
   outcome: Outcome | null
+  annulled?: Annulment
 }
 
 /** The `assembly` event is sent after `welcome`, and whenever its numbers change. */

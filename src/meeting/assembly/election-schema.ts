@@ -9,3 +9,9 @@ export const electionColumns = `
     alter column answer drop not null,
     add column choices smallint[],
     add constraint vote_choice_check check ((answer is null) <> (choices is null))`
+
+/** Adds the names that a motion elects, the role that an election gives, and who annulled a question and why. */
+export const blocAndAnnulment = `
+  alter table plenum.poll add column bloc text[],
+    add column office text check (office in ('chair', 'secretary')),
+    add column annulled jsonb`

@@ -72,14 +72,16 @@ export function putQuestion(
   const { rules, roll, census, questions, valid } = assembly
   const draft = withMeasure(given, roll, rules)
   if (isRejection(draft)) return draft
-  const { kind, roles, repeats, anyway, manner } = draft
+  const { kind, roles, repeats, anyway, manner, bloc, office } = draft
   const mode = manner ? 'hidden' : draft.mode
   const { item = defaultItem(assembly.parts.agenda) } = draft
   const notNow =
     item === null
       ? null
-      : putRefusal(assembly.parts.agenda, item, draft.election && namesOn({ ...draft, answers }))
+      : putRefusal(assembly.parts.agenda, item, draft.election ? namesOn({ ...draft, answers }) : bloc)
   if (notNow) return notNow
+  // The role comes with the acceptance, which is recorded on an item.
+  if (office && item === null) return refuse('invalid', { field: 'office' })
   if ((mode === 'secret' || manner === 'paper') && !rules.secretVotes) return refuse('noSecretVotes')
   const majority = majorityFor(rules, draft)
   if (majority === undefined) return refuse('invalidMajority')
@@ -126,6 +128,8 @@ export function putQuestion(
     ...(election && { election }),
     ...ofSecret,
     ...(manner && { manner }),
+    ...(bloc && { bloc }),
+    ...(office && { office }),
   }
   const question = { ...terms, answers, electors: new Set(electors.map(({ member }) => member)) }
   const notInHall = hallRefusal({ ...meeting, assembly }, question, people)
@@ -146,6 +150,7 @@ export function putQuestion(
     ...rulesOf(question, answers.length),
     ...(mode === 'secret' ? signingLines(terms) : []),
     ...mannerLines(terms),
+    ...(bloc ? [systemLine('electsBloc', { number, people: bloc })] : []),
     ...agreedLines(meeting, by, number, agreed),
     ...(repeated === null ? [] : [systemLine('repeats', { number, earlier: repeated })]),
     ...barred.map((member) => systemLine('barred', { name: nameIn(meeting, member) ?? '', number })),

@@ -23,6 +23,7 @@ export type StoredAssembly = Pick<Assembly, 'rules' | 'isFixed' | 'recorded'> & 
   mandates: Mandate[]
   unsaid?: MandateChanges
   questions: [poll: number, number: number][]
+  decided?: number[]
   parts?: StoredParts
 }
 
@@ -34,6 +35,7 @@ export function buildAssembly(stored: StoredAssembly, revision: number, now: Mil
     mandates: mandatesOf(mandates),
     unsaid: stored.unsaid ?? { given: [], ended: [] },
     questions: new Map(questions),
+    decided: new Set(stored.decided),
     census: null,
     told: null,
     toldAt: -Infinity,
@@ -57,6 +59,7 @@ export function packAssembly(assembly: Assembly, now: Millis): PackedAssembly {
     roll: roll && packRoll(roll),
     mandates: Array.from(mandates.values()),
     questions: Array.from(questions),
+    decided: Array.from(assembly.decided),
     parts: packParts(assembly.parts, now),
   }
 }
@@ -223,6 +226,10 @@ export function applyToAssembly(meeting: Meeting, fact: AssemblyFact, now: Milli
     case 'urnClosed':
     case 'ballotsCast':
       return applyToBallot(poll, fact, now)
+    case 'annulled':
+      assembly.decided.delete(fact.poll)
+      if (meeting.result?.id === fact.poll) meeting.result = { ...meeting.result, annulled: fact.annulled }
+      return
     case 'tieBroken':
       if (meeting.result) meeting.result = { ...meeting.result, outcome: fact.outcome }
   }

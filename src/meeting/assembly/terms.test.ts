@@ -67,6 +67,8 @@ function randomTerms(random: Random): Terms {
   const method = random.pick(methods)
   const isSealed = mode === 'secret' && random.chance(0.7)
   const own = { base: 'present', need: [2, 3], atLeast: true, tie: 'lot', quorum: [1, 2] }
+  const item = random.pick([1, null])
+  const isBloc = kind === 'motion' && random.chance(0.4)
   const terms = readTerms({
     kind,
     mode,
@@ -76,7 +78,9 @@ function randomTerms(random: Random): Terms {
     roles: kind === 'motion' ? ['no', 'abstain', 'yes', 'abstain'] : null,
     majority: random.pick([null, 'statutes', own]),
     barred: [3, 4, 15].filter(() => random.chance(0.5)),
-    item: random.pick([1, null]),
+    item,
+    ...(isBloc && { bloc: ['Ann', 'Ben'] }),
+    ...(item && (isBloc || kind === 'election') && random.chance(0.5) && { office: 'secretary' }),
     ...(kind === 'election' && {
       election: { method, seats: method === 'single' ? 1 : 1 + random.below(3) },
     }),

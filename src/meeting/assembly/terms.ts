@@ -56,6 +56,9 @@ export const decisionFields = {
   signers: v.exactOptional(v.boolean(invalid('signers'))),
   /** Set for a vote that is held wholly in the hall. */
   manner: v.exactOptional(v.picklist(['hands', 'paper', 'assent'], invalid('manner'))),
+  /** The names that a motion elects together. */
+  bloc: v.exactOptional(v.pipe(v.array(v.unknown(), invalid('bloc')), ElectionFields.entries.answers)),
+  office: v.exactOptional(v.picklist(['chair', 'secretary'], invalid('office'))),
   election: v.exactOptional(
     v.object(
       {
@@ -92,6 +95,8 @@ const termsWith = ({ entries }: typeof PollFields) =>
         !manner || (mode !== 'secret' && (manner !== 'assent' || kind === 'motion')),
       invalid('manner'),
     ),
+    v.check(({ kind, bloc }) => !bloc || kind === 'motion', invalid('bloc')),
+    v.check(({ office, election, bloc }) => !office || Boolean(election ?? bloc), invalid('office')),
     v.check(({ signers, seal }) => !signers || seal !== undefined, invalid('signers')),
     v.check(({ kind, roles, answers }) => {
       const hasOne = (role: string): boolean => roles?.filter((one) => one === role).length === 1

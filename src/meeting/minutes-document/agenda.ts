@@ -3,7 +3,7 @@ import { type Block, type Heading, lines, written } from './block.ts'
 import { changesOf } from './changes.ts'
 import { adoptedText } from './decisions.ts'
 import { voteBlocks } from './vote.ts'
-import { byItem, type Vote } from './votes.ts'
+import { byItem, standing, type Vote } from './votes.ts'
 import type { MinutesTexts, Wording } from './wording.ts'
 
 /**
@@ -77,7 +77,7 @@ function movedText(
 
 function amendedText(item: MinutesItem, votes: readonly Vote[], t: MinutesTexts): Block[] {
   if ((item.moved ?? item.text) === item.text) return []
-  const last = votes.findLast(({ poll }) => poll.item === item.id && poll.decision?.outcome)?.poll
+  const last = standing(votes).findLast(({ poll }) => poll.item === item.id && poll.decision?.outcome)?.poll
   const isDecided =
     last?.decision?.outcome?.carried === true && (last.standing?.text ?? item.text) === item.text
   return written(t(isDecided ? 'asDecided' : 'asAmended'), item.text)

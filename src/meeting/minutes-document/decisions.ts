@@ -2,12 +2,12 @@ import type { MinutesFacts, MinutesItem } from '../minutes/facts.ts'
 import { acceptanceText, electedIn } from './acceptance.ts'
 import { type Block, type Decision, lines } from './block.ts'
 import { verdictText } from './verdict.ts'
-import { byItem, type Vote } from './votes.ts'
+import { byItem, standing, type Vote } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
 
 /** The list of decisions, in the order of the agenda. An amendment is a step towards one, and stands under its item. */
 export function decisions({ items }: MinutesFacts, votes: readonly Vote[], t: MinutesTexts): Block[] {
-  const decided = byItem(votes.filter((vote) => !isStep(vote)))
+  const decided = byItem(standing(votes).filter((vote) => !isStep(vote)))
   const rows = [...items, undefined].flatMap((item): Decision[] => {
     const own = (decided.get(item) ?? []).flatMap((vote) => rowOf(vote, t))
     if (item?.state !== 'postponed' || item.label === '' || item.kind === 'amendment') return own
@@ -26,10 +26,10 @@ const isStep = ({ poll, item, repeatedIn }: Vote): boolean =>
 const placeOf = (item: MinutesItem | undefined, t: MinutesTexts): string[] =>
   item?.label ? [t('item', { label: item.label })] : []
 
-/** The text of a motion as it stood when it was carried. A vote that was taken again has not settled it. */
+/** The text of a motion as it stood when it was carried. A vote that was taken again, or annulled, has not settled it. */
 export function adoptedText({ poll, item, repeatedIn }: Vote): string {
   const isCarried = poll.decision?.kind === 'motion' && poll.decision.outcome?.carried === true
-  const isOnText = poll.item !== null && item?.kind === 'motion' && repeatedIn === undefined
+  const isOnText = poll.item !== null && item?.kind === 'motion' && repeatedIn === undefined && !poll.annulled
   return isCarried && isOnText ? (poll.standing?.text ?? item.text) : ''
 }
 

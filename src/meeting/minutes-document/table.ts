@@ -42,7 +42,7 @@ export const questionTable = ({ facts, wrong }: Minutes): string =>
         ...['elected', 'against', 'blank', 'void', 'not_voted', 'warning'],
         ...(hasShares(facts) ? ['shares'] : []),
       ),
-    ...facts.polls.flatMap(({ question, answers, tally, ended, decision, present }) => {
+    ...facts.polls.flatMap(({ question, answers, tally, ended, decision, present, annulled }) => {
       const { number = '', kind = 'plain', mode = 'named', outcome } = decision ?? {}
       const { election, blank = '', notVoted = '' } = outcome ?? {}
       return answers.map((answer, n) => {
@@ -55,7 +55,7 @@ export const questionTable = ({ facts, wrong }: Minutes): string =>
             kind,
             mode,
             ended ? plainTime(ended) : '',
-            yesOrNo(isElected ?? outcome?.carried),
+            annulled ? 'annulled' : yesOrNo(isElected ?? outcome?.carried),
           ],
           ...[
             election?.ranked || decision?.majority?.by === 'shares'
@@ -65,7 +65,11 @@ export const questionTable = ({ facts, wrong }: Minutes): string =>
             answer,
             outcome?.assent ? '' : (tally?.[n] ?? ''),
           ],
-          ...[election?.drawn.includes(n) ? 'by lot' : yesOrNo(isElected), count?.no ?? '', blank],
+          ...[
+            annulled ? '' : election?.drawn.includes(n) ? 'by lot' : yesOrNo(isElected),
+            count?.no ?? '',
+            blank,
+          ],
           ...[
             outcome ? (outcome.unread ?? 0) : '',
             notVoted,

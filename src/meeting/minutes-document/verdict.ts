@@ -8,7 +8,7 @@ import { verdictOf } from '../voting/verdict.ts'
 import type { ThresholdResult } from '../voting/data.ts'
 
 type MinutesTexts = Texts<typeof english>
-type Asked = Pick<MinutesPoll, 'answers' | 'decision'>
+type Asked = Pick<MinutesPoll, 'answers' | 'decision' | 'annulled'>
 
 const usual = { Yes: 'answer.yes', No: 'answer.no', Abstain: 'answer.abstain' } as const
 
@@ -35,10 +35,11 @@ export function verdictText(poll: Asked, t: MinutesTexts): string | null {
   const { leastCast } = poll.decision?.outcome ?? {}
   const only = poll.decision?.census.class
   const cast = leastCast ? [t('votesCast', { ...leastCast, met: String(leastCast.met) })] : []
-  return (
-    verdict &&
-    [verdict, ...thresholds, ...cast, ...(only ? [t('ofClass', { name: only.name })] : [])].join(' ')
+  if (verdict === null) return null
+  const result = [verdict, ...thresholds, ...cast, ...(only ? [t('ofClass', { name: only.name })] : [])].join(
+    ' ',
   )
+  return poll.annulled ? t('annulled', { ...poll.annulled, result }) : result
 }
 
 function byHeads({ answers, decision }: Asked, t: MinutesTexts): string | null {
@@ -51,7 +52,17 @@ function byHeads({ answers, decision }: Asked, t: MinutesTexts): string | null {
   if (verdict.type === 'chosen')
     return t('chosen', { answer: answerText(answers[verdict.answer] ?? '', t), count: yes })
   if (verdict.type === 'elected') return electedText(answers, election?.seats ?? 1, outcome, t)
-  const motion = t('motion', { verdict: verdict.type, yes, no, abstain })
+  if (verdict.type === 'bloc' && outcome.assent) return t('acclaimed', { names: t.list(verdict.elected) })
+  const motion =
+    verdict.type === 'bloc'
+      ? t('bloc', {
+          isElected: String(outcome.carried),
+          names: t.list(decision.bloc ?? []),
+          yes,
+          no,
+          abstain,
+        })
+      : t('motion', { verdict: verdict.type, yes, no, abstain })
   return tiebreak ? `${motion} ${t('tiebreak', { by: tiebreak.by, name: tiebreak.name })}` : motion
 }
 

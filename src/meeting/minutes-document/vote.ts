@@ -18,7 +18,7 @@ import { nameThresholds } from './shares.ts'
 export const voteHeading = ({ poll, number }: Vote, t: MinutesTexts): Block => ({
   type: 'part',
   number: t('vote', { number }),
-  title: poll.question,
+  title: poll.annulled ? t('annulledTitle', { question: poll.question }) : poll.question,
 })
 
 /** One vote: how it was held, who could take part, its numbers, and its result. */
@@ -70,6 +70,7 @@ function rule({ decision }: MinutesPoll, t: MinutesTexts): string[] {
   if (!decision) return []
   const { majority, election } = decision
   const paper = election ? [t('election', { seats: election.seats, method: election.method })] : []
+  if (decision.bloc) paper.push(t('blocOf', { names: t.list(decision.bloc) }))
   if (election && isRanked(election.method)) {
     const byPairs = election.unranked === 'no-opinion' ? 'apart' : 'last'
     return [...paper, t('unranked', { reading: isByPairs(election.method) ? byPairs : 'passedOver' })]
@@ -130,7 +131,7 @@ function resultOf(poll: MinutesPoll, t: MinutesTexts): string | null {
   if (ending === null) return t('underWay')
   if (ending === 'aborted') return t('aborted')
   const verdict = verdictText(poll, t)
-  if (decision?.outcome?.assent) return verdict
+  if (decision?.outcome?.assent || poll.annulled) return verdict
   if (!decision?.outcome || !decision.majority || decision.election || decision.outcome.tied) return verdict
   const { needed, minimum, thresholds } = decision.outcome
   if (thresholds) return minimum ? `${verdict} ${t('neededHeads', { count: minimum.needed })}` : verdict

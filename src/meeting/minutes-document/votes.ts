@@ -18,7 +18,11 @@ export type Vote = Readonly<{
 export function votesOf({ polls, items, opening }: MinutesFacts): Vote[] {
   const decisions = polls.flatMap(({ decision }) => decision ?? [])
   const taken = new Set(decisions.map(({ number }) => number))
-  const repeats = new Map(decisions.flatMap((one) => (one.outcome ? [[one.repeats, one.number]] : [])))
+  const repeats = new Map(
+    polls.flatMap(({ decision, annulled }) =>
+      decision?.outcome && !annulled ? [[decision.repeats, decision.number]] : [],
+    ),
+  )
   const numbers = new Map(polls.map(({ id, decision }) => [id, decision?.number]))
   const byId = new Map(items.map((item) => [item.id, item]))
   let census = opening
@@ -43,3 +47,6 @@ export function byItem(votes: readonly Vote[]): ReadonlyMap<MinutesItem | undefi
   for (const vote of votes) if (!groups.get(vote.item)?.push(vote)) groups.set(vote.item, [vote])
   return groups
 }
+
+/** The votes that are not annulled. */
+export const standing = (votes: readonly Vote[]): Vote[] => votes.filter(({ poll }) => !poll.annulled)

@@ -10,6 +10,7 @@ import { isOpeningRight, isQuorumRight, startOf } from './quorum.ts'
 import { faultOfVoters } from './voters.ts'
 import { begins, postedLine, type Test, wordsOf } from './words.ts'
 import { isSpecialLine, specialLines } from '../voting/special-lines.ts'
+import { faultsOfAnnulments } from './annulments.ts'
 
 /** How the facts of minutes compare with their record. A position is a line's index, which a later line cannot claim. */
 export type Agreement = Readonly<{
@@ -79,13 +80,14 @@ function compareWords(
   const texts = said.map(({ text }) => withoutDirections(text))
   const firstFingerprint = texts.findIndex(isFingerprint)
   const wrong = isOpeningRight(facts) ? [] : ['The quorum at the opening is not that of the rules']
+  wrong.push(...faultsOfAnnulments(facts, texts))
   let next = 0
   for (const poll of polls) {
     const isBeforeRecord = !poll.decision && Date.parse(poll.opened) < Date.parse(opened)
     if (poll.ending === null || isBeforeRecord || !isTold(poll)) continue
     const end = endOf(wordsOf(poll), texts, next)
     next = end ?? next
-    if (end === null || !hasKeys(poll, texts))
+    if (end === null || !hasKeys(poll, texts) || !hasBloc(poll, texts))
       wrong.push(`${printable(poll.question)}: not what the record says in words`)
     else if (!poll.standing && firstFingerprint >= 0 && startsAfter(poll, texts, firstFingerprint, end))
       wrong.push(`${printable(poll.question)}: its fingerprint is missing`)
@@ -131,6 +133,17 @@ function endOf(tests: readonly Test[], texts: readonly string[], from: number): 
 
 const startsAfter = (poll: MinutesPoll, texts: readonly string[], index: number, end: number): boolean =>
   texts.lastIndexOf(postedLine(poll), end - 1) > index
+
+/** Whether a motion elects those whom the record named before the vote, and after it if it was carried. */
+function hasBloc({ decision }: MinutesPoll, texts: readonly string[]): boolean {
+  if (!decision?.bloc) return true
+  const { number, bloc, outcome } = decision
+  const elected = outcome?.carried ? bloc : []
+  return [
+    `Question ${number} elects, if it is carried: ${bloc.join(', ')}`,
+    ...elected.map((name) => `Elected: ${name}, by the decision on question ${number}`),
+  ].every((line) => texts.includes(line))
+}
 
 /** Whether the ballots have the keys that the record named before the vote. Not every record names the stamps' key. */
 function hasKeys({ ballots, decision }: MinutesPoll, texts: readonly string[]): boolean {

@@ -59,7 +59,7 @@ export type Standing = {
  * secret or hidden. `by`: the holder who cast the vote for them.
  */
 export type MinutesPoll = Omit<RecordPoll, 'decision'> & {
-  decision?: Omit<QuestionResult, 'barred'> & { barred: string[] }
+  decision?: Omit<QuestionResult, 'barred' | 'annulled'> & { barred: string[] }
   item: number | null
   /** Who could vote on a question, and who held their vote when they were counted in. `weight` is there if its majority counts shares. */
   electors?: { id: number; name: string; holder: string | null; weight?: string }[]

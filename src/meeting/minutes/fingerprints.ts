@@ -26,10 +26,10 @@ export const openingLine = ({
 
 /**
  * A line for the end of a poll, and one for each casting vote or lot. Times are left out: they are written in the
- * server's zone, which may change before the meeting ends.
+ * server's zone, which may change before the meeting ends. An annulment comes later, and has its own lines.
  */
 export function pollLines({ meeting, rules }: Meeting, poll: MinutesPoll): SystemLine[] {
-  const { opened: _, closes: __, ended: ___, superseded = [], decision, ...fixed } = poll
+  const { opened: _, closes: __, ended: ___, annulled: ____, superseded = [], decision, ...fixed } = poll
   if (!poll.standing) return []
   return [...superseded, decision?.outcome].map((outcome) =>
     lineOf('vote', {

@@ -19,6 +19,7 @@ const sinceThird: readonly ((facts: Content) => boolean)[] = [
     rules.quorumBase !== undefined || rules.votingAge !== undefined || voteless !== undefined,
   ({ polls }) => polls.some(hasNewTerms),
   ({ convened, details }) => convened !== undefined || details?.register !== undefined,
+  ({ polls }) => polls.some(({ annulled, decision }) => annulled ?? decision?.bloc),
 ]
 
 /** Gives facts the oldest format that can hold them, so that older verifiers check all that they understand. */

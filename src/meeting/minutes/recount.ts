@@ -70,9 +70,17 @@ export async function recount(poll: MinutesPoll, facts: MinutesFacts): Promise<M
     ? isSame(outcomes, [...(poll.superseded ?? []), outcome])
     : isSame(outcomes.at(-1), outcome)
   if (!isRight) return [found(false, 'the result is not that of the votes and the rule')]
+  const { annulled } = poll
+  const elects = outcome.carried && decision.bloc?.map((name) => printable(name)).join(', ')
+  const verdict = verdictText(answers, decision, outcome) + (elects ? `; elected: ${elects}` : '')
   const isOldTie = !poll.standing && outcomes[0]?.tied !== (await by('deciding'))[0]?.tied
   return [
-    found(true, `counted, and ${verdictText(answers, decision, outcome)}`),
+    found(
+      true,
+      annulled
+        ? `annulled by ${printable(annulled.by)} (${printable(annulled.reason)}); it was counted, and had been ${verdict}`
+        : `counted, and ${verdict}`,
+    ),
     ...(isOldTie
       ? [found(null, 'held under the rule of plenum-minutes-1 on ties: equal votes are one')]
       : []),
@@ -179,10 +187,11 @@ function outcomesOf(
   return outcomes.map(shownOutcome)
 }
 
+/** What the count alone has come to. */
 function verdictText(answers: readonly string[], decision: Decision, outcome: Outcome): string {
   const { election, tiebreak, yes, of } = outcome
   const named = (answer: number): string => printable(answers[answer] ?? '')
-  const verdict = verdictOf(decision, outcome)
+  const verdict = verdictOf({ kind: decision.kind }, outcome)
   const tooFew = outcome.leastCast?.met === false ? '; too few votes were cast' : ''
   if (verdict.type === 'assented') return 'adopted without objection'
   if (verdict.type === 'chosen') return `chosen by its rule: ${named(verdict.answer)}`

@@ -256,6 +256,7 @@ function findDigest(
   const left = [
     ...(later.length > 0 ? [questionsOf(later)] : []),
     ...(isCovered(agreement.opening) ? [] : ['rules and roll']),
+    ...(facts.polls.some(({ annulled }) => annulled) ? ['annulments'] : []),
     'agenda, attendance, offices and times',
   ]
   return [

@@ -46,6 +46,8 @@ export type Assembly = {
   unsaid: MandateChanges
   /** The number of each question that was put, keyed by poll id. */
   questions: Map<number, number>
+  /** The polls of the questions that have a result and are not annulled. */
+  decided: Set<number>
   /** The last recorded quorum state, or null if there is none yet. */
   recorded: boolean | null
   /** This is null until there is a roll. */

@@ -1,7 +1,7 @@
 import type { Rules } from '../assembly/rules.ts'
 import type { MessageData } from './lines.ts'
 import type { MemberId } from './member.ts'
-import type { Census, Choice, Mandate, Outcome } from '../assembly/data.ts'
+import type { Annulment, Census, Choice, Mandate, Outcome } from '../assembly/data.ts'
 import type { DisconnectWord } from '../disconnects.ts'
 import type { PartFact } from './parts.ts'
 import type { PollEnding, PackedPoll } from './poll.ts'
@@ -86,6 +86,7 @@ export type AssemblyFact =
   | { type: 'electorsJoined'; members: MemberId[] }
   | { type: 'pollExtended'; endsInMs: number; isLastCall?: true }
   | { type: 'tieBroken'; outcome: Outcome }
+  | { type: 'annulled'; poll: number; annulled: Annulment }
   | { type: 'paperDrawn'; paper: Paper }
   /** `place` is the index of the teller who signed. */
   | { type: 'papersSigned'; place: number; papers: readonly Countersigned[] }

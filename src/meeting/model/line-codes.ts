@@ -254,6 +254,11 @@ export const lineCodes = {
   ),
   objected: notice('Member {name} objected to question {number:n}'),
   assented: result('Question {number:n} is adopted without objection'),
+  electsBloc: poll('Question {number:n} elects, if it is carried: {people:list}'),
+  electedInBloc: result('Elected: {name}, by the decision on question {number:n}'),
+  // This line has no text that a person writes, so that no other line can pass for it.
+  annulled: result('Question {number:n} is annulled'),
+  annulledFor: notice('Reason for annulling question {number:n}, given by {by}: {reason}'),
 
   votesFor: poll('Votes for {answer}: {people:list}'),
   votesAgainst: poll('Votes against {answer}: {people:list}'),
@@ -294,6 +299,7 @@ export const lineCodes = {
   itemClosed: step('Item {item:label} is closed'),
   itemLeft: notice('Item {item:label} was {state:phrase}'),
   itemAmended: step('The text of item {item:label} is confirmed as amended'),
+  itemRestored: step('The text of item {item:label} is again as it was moved'),
   candidates: step('Candidates on item {item:label}: {people:list}'),
   nominated: step('{by} nominated {name} on item {item:label}'),
   stands: step('{name} stands for election on item {item:label}'),

@@ -318,6 +318,14 @@ export const refusalCodes = {
     'This question is decided by a vote',
     '`adopt` or `object`, unless the question has the `manner` `assent`',
   ),
+  nothingToAnnul: forPeople(
+    'There is no result that could be annulled',
+    '`annul`, for a plain poll, a question without a result, or one that is annulled already',
+  ),
+  motionDecided: forPeople(
+    'The motion was voted on with this amendment settled: annul that vote first',
+    '`annul`, for the vote on an amendment',
+  ),
   tooFewToAssent: forPeople(
     'Too few are here to carry this motion, even if all agree',
     '`newpoll` with `manner: "assent"`',

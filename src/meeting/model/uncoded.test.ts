@@ -182,6 +182,11 @@ const ofAssembly = [
   'Item 3 was postponed',
   'Item 3 was withdrawn',
   'The text of item 3 is confirmed as amended',
+  'The text of item 3 is again as it was moved',
+  'Question 4 elects, if it is carried: Bob, Eve',
+  'Elected: Bob, by the decision on question 4',
+  'Question 4 is annulled',
+  'Reason for annulling question 4, given by Ada: worded wrongly',
   'Ada nominated Bob on item 3.1',
   ...['stands', 'does not stand'].flatMap((so) => [
     `Bob ${so} for election on item 3`,

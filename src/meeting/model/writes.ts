@@ -1,4 +1,4 @@
-import type { Census, Mandate, Outcome } from '../assembly/data.ts'
+import type { Annulment, Census, Mandate, Outcome } from '../assembly/data.ts'
 import type { Rules } from '../assembly/rules.ts'
 import type { CastVote, IdempotencyKey } from './facts.ts'
 import type { LineDraft } from './lines.ts'
@@ -55,6 +55,8 @@ export type AssemblyWrite = {
   said?: Pick<Mandate, 'principal' | 'holder'>[]
   electors?: { poll: number; people: Elector[] }
   outcome?: { poll: number; outcome: Outcome }
+  /** `motion` is the item whose text is again as it was moved. */
+  annul?: { poll: number; annulled: Annulment; motion: number | null }
   extension?: { poll: number; minutes: number; isLastCall?: true }
 }
 

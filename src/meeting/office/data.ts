@@ -8,6 +8,9 @@ import type { MemberId } from '../model/member.ts'
  */
 export type Role = 'chair' | 'secretary' | 'teller' | 'checker' | 'usher'
 
+/** The offices that an election can give. */
+export type ElectedOffice = 'chair' | 'secretary'
+
 export type Officer = { user: MemberId; name: string; role: Role }
 
 export const hasOffice = (officers: readonly Officer[], member: MemberId, role: Role): boolean =>

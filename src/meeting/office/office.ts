@@ -4,7 +4,7 @@ import type { Change } from '../model/change.ts'
 import { changeIn, type Part } from '../model/part.ts'
 import type { MemberId } from '../model/member.ts'
 import type { InAssembly } from '../model/view.ts'
-import type { Officer, OfficesData } from './data.ts'
+import { hasOffice, type Officer, type OfficesData } from './data.ts'
 import { Appoint } from './protocol.ts'
 import type { Appointment } from './types.ts'
 import { systemLine } from '../model/lines.ts'
@@ -28,15 +28,23 @@ function appoint(
   if (name === undefined) return noMember
   if ((known !== undefined) === appointed) return changeIn('office', [])
   if (appointed && officers.length >= maxOfficers) return tooMany
-  const officer = { user, name, role }
-  const line = systemLine(appointed ? 'appointed' : 'dismissed', { name, role })
   const others = officers.filter((one) => !isOne(one))
-  return changeIn(
-    'office',
-    [line],
-    { ...officer, appointed, by },
-    { type: 'officesChanged', officers: appointed ? [...others, officer] : others },
+  return changeOffices(officers, appointed ? [...others, { user, name, role }] : others, by)
+}
+
+/** The change that dismisses and appoints officers until they are those of `after`. */
+export function changeOffices(before: OfficesData, after: OfficesData, by: MemberId): Change {
+  const less = (some: OfficesData, others: OfficesData): Officer[] =>
+    some.filter(({ user, role }) => !hasOffice(others, user, role))
+  const changes = [
+    ...less(before, after).map((officer) => ({ ...officer, appointed: false, by })),
+    ...less(after, before).map((officer) => ({ ...officer, appointed: true, by })),
+  ]
+  if (changes.length === 0) return changeIn('office', [])
+  const lines = changes.map(({ name, role, appointed }) =>
+    systemLine(appointed ? 'appointed' : 'dismissed', { name, role }),
   )
+  return changeIn('office', lines, changes, { type: 'officesChanged', officers: after })
 }
 
 const eventOf = (officers: OfficesData) => ({ type: 'offices', data: officers }) as const

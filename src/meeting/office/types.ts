@@ -9,5 +9,5 @@ export type OfficeTypes = {
   fact: { type: 'officesChanged'; officers: OfficesData }
   state: OfficesData
   stored: OfficesData
-  write: Officer & { appointed: boolean; by: MemberId }
+  write: readonly (Officer & { appointed: boolean; by: MemberId })[]
 }

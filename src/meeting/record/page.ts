@@ -19,6 +19,7 @@ import type {
 } from '../store/record.ts'
 import { style } from './style.ts'
 import { lineWordsIn, type Words } from './words.ts'
+import { systemLine as lineOf } from '../model/lines.ts'
 
 /** The print button stays hidden unless this script runs. */
 export const printScript = `const print = document.getElementById('print')
@@ -165,9 +166,10 @@ ${decisionOf(poll, words)}<p class="when">${until === null ? words('from', { ope
 }
 
 /** The outcome of an assembly's question, worded as in the record's lines. */
-function decisionOf({ decision, answers }: RecordPoll, words: Words): Markup | null {
+function decisionOf({ decision, answers, annulled }: RecordPoll, words: Words): Markup | null {
   if (!decision?.outcome) return null
   const lines = [censusLine(decision.census), ...resultLines(decision, answers, decision.outcome)]
+  if (annulled) lines.push(lineOf('annulledFor', { number: decision.number, ...annulled }))
   return markup`<div class="decision">${lines.map((line) => systemLine(line, words))}</div>\n`
 }
 

@@ -194,8 +194,11 @@ function tellFact(meeting: Meeting, assembly: Assembly, fact: AssemblyFact): Tel
       return tellBallot(meeting, fact)
     case 'pollExtended':
       return [{ type: 'sums', soon: false }]
+    case 'annulled':
     case 'tieBroken':
-      return result ? [{ type: 'all', to: 'everyone', stock: null, v1: pollEndFrame(result) }] : []
+      return result && (fact.type === 'tieBroken' || fact.poll === result.id)
+        ? [{ type: 'all', to: 'everyone', stock: null, v1: pollEndFrame(result) }]
+        : []
     // Attendees who joined before the roll was read have not been sent their mandates.
     case 'rollRead': {
       const given = Array.from(assembly?.mandates.values() ?? [])

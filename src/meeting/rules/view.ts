@@ -230,6 +230,7 @@ function endPoll(meeting: Meeting, { ending, outcome }: FactOf<'pollEnded'>, now
   if (!meeting.poll) return
   meeting.endedPolls.set(meeting.poll.question, now)
   meeting.result = resultOf(meeting.poll, ending, outcome)
+  if (outcome) meeting.assembly?.decided.add(meeting.poll.id)
   meeting.poll = null
   meeting.awaited.voters.clear()
 }

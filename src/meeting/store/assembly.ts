@@ -1,7 +1,7 @@
 import type { ISql, PendingQuery, Row, TransactionSql } from 'postgres'
 import { entitledWithWeights, storeWeights } from '../shares/store.ts'
 import type { MemberId } from '../model/member.ts'
-import type { Election, Mandate, QuestionResult } from '../assembly/data.ts'
+import type { Annulment, Election, Mandate, QuestionResult } from '../assembly/data.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { Conflict } from '../../hub/room-rules.ts'
 import type { PackedRoll } from '../voting/roll.ts'
@@ -12,6 +12,7 @@ import type { AssemblyWrite, MandateWrite } from '../model/writes.ts'
 import { storedParts } from './parts.ts'
 import { secretFrom, storedSecret, type StoredSecret } from './ballot.ts'
 import type { HallVote, Manner } from '../hall/data.ts'
+import type { ElectedOffice } from '../office/data.ts'
 
 const json = (value: unknown): string => JSON.stringify(value)
 
@@ -77,6 +78,7 @@ export async function writeAssembly(
       await tx`
         update plenum.poll set outcome = ${json(outcome.outcome)}::text::jsonb where id = ${outcome.poll}`,
     )
+  if (write.annul) await annulPoll(tx, meeting, write.annul)
   if (extension) await extendPoll(tx, extension.poll, extension.minutes, extension.isLastCall)
   return readRoll && (await takeRoll(tx, meeting, readRoll === 'fixed'))
 }
@@ -164,6 +166,8 @@ export async function writeQuestion(tx: ISql, poll: number, { terms, electors, h
     seal = null,
     signers,
     manner = null,
+    bloc = null,
+    office = null,
   } = terms
   await requireOne(
     tx,
@@ -173,10 +177,25 @@ export async function writeQuestion(tx: ISql, poll: number, { terms, electors, h
         majority = ${majority && json(majority)}::text::jsonb, repeats = ${repeats}::int,
         census = ${json(census)}::text::jsonb, item_id = ${item}::int, minutes = ${minutes}::int,
         election = ${election ? json(election) : null}::text::jsonb, seal = ${seal}::text, manner = ${manner}::text,
+        bloc = ${bloc}::text[], office = ${office}::text,
         signers = ${signers ? json(signers) : null}::text::jsonb, hall = ${hall ? json(hall) : null}::text::jsonb
       where id = ${poll}`,
   )
   await insertElectors(tx, poll, electors)
+}
+
+async function annulPoll(
+  tx: ISql,
+  meeting: number,
+  { poll, annulled, motion }: Required<AssemblyWrite>['annul'],
+): Promise<void> {
+  await requireOne(
+    tx,
+    'plenum.poll',
+    await tx`update plenum.poll set annulled = ${json(annulled)}::text::jsonb where id = ${poll}`,
+  )
+  if (motion !== null)
+    await tx`update plenum.item set whole_at = '-infinity' where meeting_id = ${meeting} and id = ${motion}`
 }
 
 async function extendPoll(tx: ISql, poll: number, minutes: number, isLastCall = false): Promise<void> {
@@ -247,6 +266,8 @@ export const storedAssembly = (sql: ISql): PendingQuery<Row[]> => sql`(
       'ended', ${mandatesWhere(sql, sql`d.unsaid and d.ended_at is not null`)}),
     'questions', coalesce((select json_agg(json_build_array(q.id, q.number) order by q.number)
       from plenum.poll q where q.meeting_id = m.id and q.number is not null), '[]'),
+    'decided', array(select q.id from plenum.poll q
+      where q.meeting_id = m.id and q.outcome is not null and q.annulled is null order by q.id),
     'parts', ${storedParts(sql)})
   from plenum.assembly y where y.meeting_id = m.id)`
 
@@ -271,6 +292,7 @@ export async function readAssembly(sql: ISql, meeting: number): Promise<StoredAs
 export const storedTerms = (sql: ISql): PendingQuery<Row[]> => sql`
   json_build_object('number', o.number, 'kind', o.kind, 'mode', o.mode, 'roles', o.roles, 'majority', o.majority,
     'repeats', o.repeats, 'census', o.census, 'outcome', o.outcome, 'item', o.item_id, 'election', o.election, 'seal', o.seal, 'signers', o.signers,
+    'bloc', o.bloc, 'office', o.office, 'annulled', o.annulled,
     'manner', o.manner, 'minutes', o.minutes, 'barred', coalesce((select json_agg(e.member_id) from plenum.elector e where e.poll_id = o.id and e.barred), '[]'))`
 
 /** SQL for the running question: its terms, its electors, and who has voted for others. */
@@ -296,8 +318,11 @@ export type StoredQuestion = {
 /** A question's terms as stored: the optional fields are null rather than absent. */
 export type StoredTerms = Omit<
   QuestionResult,
-  'item' | 'election' | 'seal' | 'signers' | 'minutes' | 'manner'
+  'item' | 'election' | 'seal' | 'signers' | 'minutes' | 'manner' | 'bloc' | 'office' | 'annulled'
 > & {
+  bloc: string[] | null
+  office: ElectedOffice | null
+  annulled: Annulment | null
   minutes: number | null
   signers: QuestionResult['signers'] | null
   item: number | null
@@ -313,6 +338,9 @@ export const termsFrom = ({
   signers,
   minutes,
   manner,
+  bloc,
+  office,
+  annulled,
   ...terms
 }: StoredTerms): QuestionResult => ({
   ...terms,
@@ -322,6 +350,9 @@ export const termsFrom = ({
   ...(signers && { signers }),
   ...(item !== null && { item }),
   ...(election && { election }),
+  ...(bloc && { bloc }),
+  ...(office && { office }),
+  ...(annulled && { annulled }),
 })
 
 export const questionFrom = ({ terms, secret, hall, ...people }: StoredQuestion): PackedQuestion => {

@@ -1,5 +1,5 @@
 import type { ISql, PendingQuery, Row, Sql } from 'postgres'
-import type { Election, QuestionResult } from '../assembly/data.ts'
+import type { Annulment, Election, QuestionResult } from '../assembly/data.ts'
 import { countChoices } from '../voting/method.ts'
 import { shownOf, shownOutcome } from '../voting/withheld.ts'
 import type { PollEnding } from '../model/poll.ts'
@@ -83,7 +83,9 @@ export type RecordPoll = {
   /**
    * Set if the assembly's rules decide the poll. Its `outcome` is null while it runs, or if it was aborted.
    */
-  decision?: Omit<QuestionResult, 'repeats'>
+  decision?: Omit<QuestionResult, 'repeats' | 'annulled'>
+  /** It is added after the poll's fingerprint, and has lines of its own in the record. */
+  annulled?: Annulment
 }
 
 /** A meeting's permanent record, read page by page while it is streamed. */
@@ -292,30 +294,33 @@ async function readLines(
 }
 
 type Decision = Exclude<RecordPoll['decision'], undefined>
-type StoredDecision = Omit<Decision, 'election' | 'manner'> & {
+type StoredDecision = Omit<Decision, 'election' | 'manner' | 'bloc'> & {
+  bloc: string[] | null
   election: Election | null
   manner: Manner | null
 }
 
 /** Omits `election` if the question is not an election. */
-const decisionFrom = ({ election, manner, ...decision }: StoredDecision): Decision => ({
+const decisionFrom = ({ election, manner, bloc, ...decision }: StoredDecision): Decision => ({
   ...decision,
   outcome: decision.outcome && shownOutcome(decision.outcome),
   ...(election && { election }),
   ...(manner && { manner }),
+  ...(bloc && { bloc: bloc.map(withoutDirections) }),
 })
 
 /** Reads a page of the polls whose ids are above `after`. */
 export async function readPolls(sql: ISql, meeting: number, after: number): Promise<RecordPoll[]> {
   const rows = await sql<
-    (Omit<RecordPoll, 'by' | 'decision' | 'tally'> & {
+    (Omit<RecordPoll, 'by' | 'decision' | 'tally' | 'annulled'> & {
+      annulled: Annulment | null
       opened_by: number
       opener: string | null
       choices: StoredChoices
       decision: StoredDecision | null
     })[]
   >`
-    select o.id, o.question, o.answers, o.opened_by, p.fullname opener, o.ending,
+    select o.id, o.question, o.answers, o.opened_by, p.fullname opener, o.ending, o.annulled,
       ${moment(sql, 'o.opened_at')} opened, ${moment(sql, 'o.closes_at')} closes, ${moment(sql, 'o.ended_at')} ended,
       (select count(*)::int from plenum.vote v where v.poll_id = o.id)
         + (select count(*)::int from plenum.urn u where u.poll_id = o.id)
@@ -326,16 +331,17 @@ export async function readPolls(sql: ISql, meeting: number, after: number): Prom
       ${storedChoices(sql)} choices,
       case when o.number is not null then json_build_object('number', o.number, 'kind', o.kind, 'mode', o.mode,
         'roles', o.roles, 'majority', o.majority, 'census', o.census, 'outcome', o.outcome,
-        'election', o.election, 'manner', o.manner) end decision
+        'election', o.election, 'manner', o.manner, 'bloc', o.bloc) end decision
     from plenum.poll o left join membership_member p on p.user_id = o.opened_by
     where o.meeting_id = ${meeting} and o.id > ${after} order by o.id limit ${page.polls}`
-  return rows.map(({ opened_by: id, opener: name, choices, decision, ...poll }) => ({
+  return rows.map(({ opened_by: id, opener: name, choices, decision, annulled, ...poll }) => ({
     ...poll,
     question: withoutDirections(poll.question),
     answers: poll.answers.map(withoutDirections),
     by: { id, name: name && withoutDirections(name) },
     tally: toldTally(poll, decision, choices),
     ...(decision && { decision: decisionFrom(decision) }),
+    ...(annulled && { annulled }),
   }))
 }
 

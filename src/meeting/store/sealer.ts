@@ -36,8 +36,8 @@ const requestOf = (fact: Fact): SealRequest | null => {
     return { isSaid: true, isWhole: true, isFinal: true }
   if (fact.type === 'stateChanged' && fact.state === 'open') return quiet
   const isDecided = fact.type === 'pollEnded' && fact.outcome !== undefined
-  const isTieBroken = fact.type === 'assembly' && fact.fact.type === 'tieBroken'
-  return isDecided || isTieBroken ? { ...quiet, isSaid: true } : null
+  const isChanged = fact.type === 'assembly' && ['tieBroken', 'annulled'].includes(fact.fact.type)
+  return isDecided || isChanged ? { ...quiet, isSaid: true } : null
 }
 
 const both = (one: SealRequest | null, other: SealRequest): SealRequest => ({

@@ -70,7 +70,7 @@ export function outcomeLines(
   const { yes, no, abstain, of, needed, minimum } = outcome
   const turnout = turnoutLine(number, outcome)
   if (outcome.thresholds) return [turnout, ...thresholdLines(question, answers, outcome)]
-  const verdict = verdictOf(question, outcome)
+  const verdict = verdictOf({ kind: question.kind }, outcome)
   const won = verdict.type === 'chosen' && { answer: answers[verdict.answer] ?? '' }
   if (!majority) return [turnout, won ? systemLine('chosenByMost', won) : systemLine('noneHasMost')]
   const share = { yes, of, percent: percent(yes, of), needed, base: majority.base }

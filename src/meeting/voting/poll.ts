@@ -96,6 +96,8 @@ export const termsOf = (question: QuestionTerms): QuestionTerms => {
     ...(seal && { seal }),
     ...(signers && { signers }),
     ...(question.manner && { manner: question.manner }),
+    ...(question.bloc && { bloc: question.bloc }),
+    ...(question.office && { office: question.office }),
   }
 }
 

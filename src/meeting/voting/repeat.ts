@@ -9,7 +9,7 @@ export type { Terms }
 /** A question that has ended. `tally` and `ending` are there because every poll's result has them. */
 type Ended = QuestionTerms &
   Pick<Terms, 'question' | 'answers'> &
-  Partial<Pick<QuestionResult, 'outcome'>> & {
+  Partial<Pick<QuestionResult, 'outcome' | 'annulled'>> & {
     id: number
     tally?: unknown
     ending?: unknown
@@ -21,7 +21,7 @@ type Ended = QuestionTerms &
  * default can replace it. `minutes` serves for a result that does not say for how long it was put.
  */
 export function termsPut(result: Ended, minutes: number): Terms {
-  const { id: _id, number: _number, census, outcome: _outcome, ...rest } = result
+  const { id: _id, number: _number, census, outcome: _outcome, annulled: _annulled, ...rest } = result
   const { tally: _tally, ending: _ending, present: _present, item = null, signers, ...terms } = rest
   const only = census.class && { class: { members: [], ...census.class } }
   return { minutes, ...terms, item, ...(signers && { signers: true }), ...only }

@@ -38,7 +38,13 @@ function majorityLines(question: Parameters<typeof rulesOf>[0], names: number): 
   ]
 }
 
-type Decided = Pick<QuestionTerms, 'number' | 'kind' | 'majority' | 'election'>
+type Decided = Pick<QuestionTerms, 'number' | 'kind' | 'majority' | 'election' | 'bloc'>
+
+/** The lines that name those whom a carried motion has elected. */
+export const blocLines = (
+  { number = 0, bloc = [] }: Partial<Pick<QuestionTerms, 'number' | 'bloc'>>,
+  { carried }: Outcome,
+): SystemLine[] => (carried ? bloc.map((name) => systemLine('electedInBloc', { name, number })) : [])
 
 /** Returns the lines that state a question's outcome and its arithmetic. */
 export const resultLines = (
@@ -48,6 +54,7 @@ export const resultLines = (
 ): SystemLine[] => [
   ...leastCastLines(question, outcome),
   ...decisionLines(question, answers, outcome),
+  ...blocLines(question, outcome),
   ...(outcome.unread ? [systemLine('unread', { number: question.number, papers: outcome.unread })] : []),
 ]
 

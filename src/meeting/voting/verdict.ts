@@ -1,17 +1,28 @@
 // Pages import this file, so it must import nothing server-only.
 
-import type { Kind, Outcome } from '../assembly/data.ts'
+import type { Annulment, Kind, Outcome } from '../assembly/data.ts'
 
-/** What a question has decided. `answer` and `names` are indexes of its answers. An election may have elected nobody. */
+/**
+ * What a question has decided. `answer` and `names` are indexes of its answers. An election may have elected nobody,
+ * and so may a motion that elects a bloc.
+ */
 export type Verdict =
-  | { type: 'carried' | 'rejected' | 'tied' | 'assented' | 'none' }
+  | { type: 'carried' | 'rejected' | 'tied' | 'assented' | 'none' | 'annulled' }
+  | { type: 'bloc'; elected: readonly string[] }
   | { type: 'chosen'; answer: number }
   | { type: 'elected'; names: readonly number[] }
 
 type Decided = Pick<Outcome, 'carried' | 'winner' | 'assent'> & { election?: { elected: readonly number[] } }
 
+type Asked = { kind: Kind; bloc?: readonly string[] | undefined; annulled?: Annulment | undefined }
+
 /** Reads the verdict out of an outcome, as it is stored and sent. */
-export function verdictOf({ kind }: { kind: Kind }, { carried, winner, election, assent }: Decided): Verdict {
+export function verdictOf(
+  { kind, bloc, annulled }: Asked,
+  { carried, winner, election, assent }: Decided,
+): Verdict {
+  if (annulled) return { type: 'annulled' }
+  if (bloc && carried !== null) return { type: 'bloc', elected: carried ? bloc : [] }
   if (election) return { type: 'elected', names: election.elected }
   if (assent) return { type: 'assented' }
   if (winner !== null) return { type: 'chosen', answer: winner }

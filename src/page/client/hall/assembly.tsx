@@ -23,8 +23,8 @@ import { namesOn } from '../../../meeting/voting/marks.ts'
 /** The agenda before the opening and between items, or the decisions at the end. */
 export function Overview({ state: { agenda, meeting } }: { state: State }): JSX.Element {
   const isOver = meeting?.state !== 'pending' && meeting?.state !== 'open'
-  const items = agenda.filter(({ outcome, proposed, state }) =>
-    isOver ? outcome : !proposed && state !== 'withdrawn',
+  const items = agenda.filter(({ voted, proposed, state }) =>
+    isOver ? voted : !proposed && state !== 'withdrawn',
   )
   return (
     <section class="overview" aria-labelledby="question">
@@ -70,7 +70,7 @@ export function Vote({ state, poll }: { state: State; poll: Poll }): JSX.Element
       <p class="eyebrow">{termsLine(poll)}</p>
       <Asked question={poll.question} />
       <Wording item={state.agenda.find(({ id }) => id === poll.item)} />
-      {poll.kind !== 'motion' && <Names names={poll.answers} />}
+      {(poll.kind !== 'motion' || poll.bloc) && <Names names={poll.bloc ?? poll.answers} />}
       <SoFar state={state} poll={poll} />
       <p class="ending">
         {poll.manner
@@ -83,14 +83,15 @@ export function Vote({ state, poll }: { state: State; poll: Poll }): JSX.Element
 
 /** Of a transferable vote it shows the last stage: members have them all on their pages. */
 export function Decided({ result }: { result: Result }): JSX.Element {
-  const { question, answers, outcome, tally } = result
+  const { question, answers, bloc } = result
+  const { outcome, tally } = result.annulled ? { outcome: null, tally: null } : result
   const { word, isWon } = verdictOf(result)
   const counted = outcome?.election
   const ranked = counted?.ranked
   return (
     <section class="decided" aria-labelledby="question">
       <Asked question={question} />
-      <p class={`verdict${isWon ? '' : ' no'}${counted ? ' names' : ''}`} dir="auto">
+      <p class={`verdict${isWon ? '' : ' no'}${(counted ?? bloc) ? ' names' : ''}`} dir="auto">
         {word}
       </p>
       <Thresholds outcome={outcome} />

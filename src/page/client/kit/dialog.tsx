@@ -8,6 +8,8 @@ export type Question = {
   no: string
   /** Whether the action is non-destructive, so that its button is not red. */
   isHarmless?: boolean
+  /** Whether something has still to be filled in. */
+  isIncomplete?: boolean
   onYes: () => void
   onClose: () => void
 }
@@ -16,7 +18,16 @@ export type Question = {
 const armMs = 500
 
 /** Confirms an irreversible action. Cancel has the focus, and a double click cannot trigger the confirmation. */
-export function AskDialog({ title, children, yes, no, isHarmless, onYes, onClose }: Question): JSX.Element {
+export function AskDialog({
+  title,
+  children,
+  yes,
+  no,
+  isHarmless,
+  isIncomplete,
+  onYes,
+  onClose,
+}: Question): JSX.Element {
   const dialog = useRef<HTMLDialogElement>(null)
   const back = useRef<HTMLButtonElement>(null)
   const [isArmed, arm] = useState(false)
@@ -42,9 +53,9 @@ export function AskDialog({ title, children, yes, no, isHarmless, onYes, onClose
         <button
           type="button"
           class={isHarmless ? 'main' : 'danger'}
-          aria-disabled={!isArmed}
+          aria-disabled={!isArmed || isIncomplete}
           onClick={() => {
-            if (!isArmed) return
+            if (!isArmed || isIncomplete) return
             onYes()
             dialog.current?.close()
           }}

@@ -251,3 +251,16 @@ test('the board is barred from its own discharge, unless the chair has prepared 
     assert.deepEqual(barredOn(title), [], title)
   assert.deepEqual(barredOn('Entlastung', { draft: { question: '', barred: [3] } }), [3])
 })
+
+test('to vote again annuls a decision, may leave a rejection standing, and asks nothing after a stopped vote', () => {
+  const again = (outcome) => {
+    const state = stateOf([motion({ state: 'now', voted: true })], { result: resultOf(outcome) })
+    const { annuls, mayStand } = actionsOf(state, phaseOf(state, { at: '' })).links.find(
+      ({ says }) => says === 'do.repeat',
+    )
+    return [annuls, mayStand]
+  }
+  assert.deepEqual(again({ carried: true, winner: null }), [{ poll: 7 }, false])
+  assert.deepEqual(again({ carried: false, winner: null }), [{ poll: 7 }, true])
+  assert.deepEqual(again(null), [undefined, undefined])
+})

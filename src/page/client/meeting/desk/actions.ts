@@ -6,18 +6,22 @@ import { isAsked, isChair, type State } from '../state.ts'
 import { aftermathOf } from './aftermath.ts'
 import { itemAfter, itemNow, nameOf, openAmendments } from './order.ts'
 import { isTieOpen, type Local, type Phase, type Review } from './phase.ts'
-import { namesIn, reviewed } from './review.ts'
+import { namesIn, reviewed, reviewOf } from './review.ts'
 import { blankTerms, termsOf } from './terms.ts'
 import { type Key, t } from './texts.ts'
 import { countIn, mayConfirm } from '../hall/duties.ts'
 
-/** What a button says and does. With none of `give`, `set` and `opens` it says what is awaited, and cannot be pressed. */
+/** What a button says and does. With none of `give`, `set`, `opens` and `annuls` it says what is awaited, and cannot be pressed. */
 export type Action = {
   says: Key
   values?: Record<string, string | number>
   give?: readonly Command[]
   set?: Partial<Local>
   opens?: 'minutes'
+  /** The vote that is annulled first, for a reason that `ask` asks for. An item stands for its last vote. */
+  annuls?: { poll: number } | { item: number }
+  /** Whether the user may let that vote stand instead: some laws give a rejected motion a second vote. */
+  mayStand?: boolean
   /** A question that the user has to answer first. */
   ask?: { title: Key; more: Key; yes: Key }
 }
@@ -25,7 +29,7 @@ export type Action = {
 /** The main button, the one beside it, and the rarer actions, which are links. */
 export type Actions = { main: Action; beside?: Action | undefined; links: Action[] }
 
-const toReview = (terms: Draft): Partial<Local> => ({ review: { terms, asksEach: true } })
+const toReview = (terms: Draft): Partial<Local> => ({ review: reviewOf(terms) })
 const begin = ({ id }: Item): Pick<Action, 'give'> => ({ give: [{ type: 'goto', item: id }] })
 
 /** A question on this item; with null, one that decides no item. */
@@ -67,11 +71,20 @@ function dropping(state: State, item: Item): Action[] {
     }))
 }
 
+const annulling = (annuls: Required<Action>['annuls'], subject: string): Action => ({
+  says: 'do.annul',
+  values: { subject },
+  annuls,
+  ask: { title: 'poll' in annuls ? 'ask.annul' : 'ask.annulLast', more: 'ask.annulMore', yes: 'do.annul' },
+})
+
+const annullingOn = (item: Item): Action[] => (item.voted ? [annulling({ item: item.id }, nameOf(item))] : [])
+
 function atItem(state: State, item: Item): Actions {
   const { agenda } = state
   const { kind, voted, id, text } = item
   const [next, drop] = [goOn(state, item), dropping(state, item)]
-  if (voted) return { main: next, links: [anotherQuestion(id)] }
+  if (voted) return { main: next, links: [anotherQuestion(id), ...annullingOn(item)] }
   const vote: Action = { says: kind === 'amendment' ? 'do.putAmendment' : 'do.put', set: put(state, item) }
   if (kind === 'report' || kind === 'other')
     return item.draft ? { main: vote, links: [next, ...drop] } : { main: next, beside: vote, links: drop }
@@ -135,7 +148,7 @@ function start(state: State, review: Review): Action {
 
 function atVote(
   state: State,
-  { id: poll, number = 0, phase, cast = 0, electors = 0, papers, hall, manner }: Poll,
+  { id: poll, number = 0, phase, cast = 0, electors = 0, papers, hall, manner, bloc }: Poll,
 ): Actions {
   const online = electors - (hall?.voters ?? 0)
   const abort: Action = {
@@ -150,7 +163,11 @@ function atVote(
   })
   if (manner === 'assent') {
     const objected: Action = { says: 'do.objected', give: [{ type: 'abortpoll', poll }] }
-    return { main: { says: 'do.adopt', give: [{ type: 'adopt', poll }] }, beside: objected, links: [] }
+    return {
+      main: { says: bloc ? 'do.acclaim' : 'do.adopt', give: [{ type: 'adopt', poll }] },
+      beside: objected,
+      links: [],
+    }
   }
   if (phase === 'papers') {
     const ask = { title: 'ask.openBox', more: 'ask.openBoxMore', yes: 'do.openBox' } as const
@@ -185,13 +202,20 @@ function atVote(
 }
 
 function atResult(state: State, result: Result): Actions {
-  const { tie, runOff, repeat, elected, emptySeats } = aftermathOf(state, result)
+  const { tie, runOff, repeat, elected, emptySeats, hasDecided } = aftermathOf(state, result)
+  const annul = result.outcome && !result.annulled ? [annulling({ poll: result.id }, result.question)] : []
   const awaited: Action = { says: tie?.by === 'lot' ? 'wait.lot' : 'wait.tie' }
-  if (isTieOpen(state)) return { main: awaited, links: [] }
+  if (isTieOpen(state)) return { main: awaited, links: annul }
   const now = itemNow(state.agenda)
-  const again: Action[] = repeat ? [{ says: 'do.repeat', set: toReview(repeat) }] : []
+  // Two decisions on one question must not both stand. A ballot that decided nothing is simply followed by another.
+  const first = hasDecided && {
+    ...annul[0],
+    mayStand: result.kind === 'motion' && result.outcome?.carried === false,
+    ask: { title: 'ask.repeat', more: 'ask.annulMore', yes: 'do.annulAndRepeat' } as const,
+  }
+  const again: Action[] = repeat ? [{ ...first, says: 'do.repeat', set: toReview(repeat) }, ...annul] : []
   // A side question, or a vote without a result, leaves the item where it was.
-  if (now && (result.item !== now.id || !result.outcome))
+  if (now && (result.item !== now.id || !result.outcome || result.annulled))
     return {
       main: { says: 'do.backTo', values: { item: nameOf(now) }, set: { isResultClosed: true } },
       links: again,
@@ -238,7 +262,7 @@ function atPicked(state: State, item: Item): Actions {
   return {
     main: { says: 'do.begin', values: { item: nameOf(item) }, ...begin(item) },
     beside: back,
-    links: [...(isOff && !item.voted ? [takeUp] : []), ...dropping(state, item)],
+    links: [...(isOff && !item.voted ? [takeUp] : []), ...dropping(state, item), ...annullingOn(item)],
   }
 }
 

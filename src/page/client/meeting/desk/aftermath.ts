@@ -5,6 +5,7 @@ import { isChair, type State } from '../state.ts'
 import { itemWith } from './order.ts'
 import { t } from './texts.ts'
 import { namesOn } from '../../../../meeting/voting/marks.ts'
+import { verdictOf } from '../../../../meeting/voting/verdict.ts'
 
 /** What a result leaves to do. */
 export type Aftermath = {
@@ -16,6 +17,8 @@ export type Aftermath = {
   elected: { name: string; accepts: boolean | undefined }[]
   /** The seats that nobody has won, or that somebody has declined. */
   emptySeats: number
+  /** Whether it has decided anything, which would have to be annulled before a repeat. */
+  hasDecided: boolean
 }
 
 const isOfQuestion = (result: Result): result is Result & QuestionResult => result.number !== undefined
@@ -36,22 +39,32 @@ function tieOf(
 const forForm = (terms: Draft): Draft => ({ ...terms, answers: [...namesOn(terms)] })
 
 export function aftermathOf(state: State, result: Result): Aftermath {
-  if (!isOfQuestion(result)) return { tie: null, runOff: null, repeat: null, elected: [], emptySeats: 0 }
-  const { id, outcome, question, answers, election } = result
+  if (!isOfQuestion(result))
+    return { tie: null, runOff: null, repeat: null, elected: [], emptySeats: 0, hasDecided: false }
+  const { id, question, answers, election, bloc } = result
+  const outcome = result.annulled ? null : result.outcome
+  const verdict = outcome && verdictOf(result, outcome)
   const terms = termsPut(result, 5)
   const runOff = outcome && runOffOf(terms, id, outcome)
   const item = itemWith(state.agenda, result.item)
-  const elected = (outcome?.election?.elected ?? []).map((index) => {
-    const name = answers[index] ?? ''
-    return { name, accepts: item?.candidates.find((one) => one.name === name)?.accepts }
-  })
+  const names =
+    verdict?.type === 'bloc'
+      ? verdict.elected
+      : (outcome?.election?.elected ?? []).map((n) => answers[n] ?? '')
+  const elected = names.map((name) => ({
+    name,
+    accepts: item?.candidates.find((one) => one.name === name)?.accepts,
+  }))
+  const seats = election?.seats ?? bloc?.length
   const seated = elected.filter(({ accepts }) => accepts !== false).length
   return {
-    tie: tieOf(state, result),
+    tie: outcome && tieOf(state, result),
     runOff: runOff && { ...forForm(runOff), question: t('usual.runOff', { question }) },
     repeat: forForm(repeatOf(terms, id)),
     // An acceptance is recorded on an item.
     elected: item ? elected : [],
-    emptySeats: outcome && election ? election.seats - seated : 0,
+    emptySeats: outcome && seats ? seats - seated : 0,
+    hasDecided:
+      names.length > 0 || ['carried', 'assented', 'rejected', 'chosen'].includes(verdict?.type ?? ''),
   }
 }

@@ -8,7 +8,7 @@ import { t } from './texts.ts'
 /** What has become of an item or, before that, what is special about it. */
 export function Standing({ item }: { item: Item }): JSX.Element | null {
   const { outcome, state, proposed, kind, draft } = item
-  if (outcome) {
+  if (outcome && state !== 'withdrawn' && state !== 'postponed') {
     const { verdict, names } = outcome
     const isWon = verdict === 'carried' || names.length > 0
     return <span class={isWon ? 'badge' : 'badge no'}>{t(`verdict.${verdict}`, { n: names.length })}</span>

@@ -10,6 +10,9 @@ import type { Action } from './actions.ts'
 import type { Local } from './phase.ts'
 import { t } from './texts.ts'
 import { namesOn } from '../../../../meeting/voting/marks.ts'
+import { Text, Tick } from './fields.tsx'
+import { excess } from '../prepared.ts'
+import { maxReason } from '../../../../meeting/agenda/data.ts'
 
 export type Change = (changes: Partial<Local>) => void
 
@@ -33,10 +36,17 @@ type ButtonProps = {
 /** Does an action, after its question if it has one. */
 export function ActionButton({ action, state, onChange, look, isHeld = false }: ButtonProps): JSX.Element {
   const { client } = useTools()
-  const { says, values = {}, give, set, opens, ask } = action
+  const { says, values = {}, give, set, opens, ask, mayStand } = action
+  const [stands, letStand] = useState(false)
+  const annuls = stands ? undefined : action.annuls
+  const [reason, setReason] = useState('')
   const [isAsking, setAsking] = useState(false)
   // A question must not outlive the action that it is about, such as the end of a vote that has ended by itself.
-  useEffect(() => setAsking(false), [says, JSON.stringify(give)])
+  useEffect(() => {
+    setAsking(false)
+    setReason('')
+    letStand(false)
+  }, [says, JSON.stringify([give, action.annuls])])
   if (opens)
     return (
       <a class={look} href={minutesAddress} target="_blank" rel="noopener">
@@ -45,8 +55,10 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
     )
   // Notes are saved with `item` all the time, which must not hold up a button.
   const isBusy = give?.some(({ type }) => type !== 'item' && isUnderWay(state, type))
-  const isOff = isHeld || isBusy || (give ? state.phase.type !== 'in' : !set)
+  const isOff = isHeld || isBusy || ((give ?? annuls) ? state.phase.type !== 'in' : !set)
+  const isTooLong = excess(reason, maxReason) > 0
   const perform = (): void => {
+    if (annuls) client.give({ type: 'annul', ...annuls, reason })
     for (const command of give ?? []) client.give(withDrawnOrder(command, state))
     if (set) onChange(set)
   }
@@ -68,14 +80,29 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
       </button>
       {ask && isAsking && (
         <AskDialog
-          title={t(ask.title, values)}
-          yes={t(ask.yes, values)}
+          title={t(stands ? says : ask.title, values)}
+          yes={t(stands ? says : ask.yes, values)}
           no={t('do.back')}
-          isHarmless={look.includes('main')}
+          isHarmless={stands || look.includes('main')}
+          isIncomplete={annuls !== undefined && (reason.trim() === '' || isTooLong)}
           onYes={perform}
           onClose={() => setAsking(false)}
         >
-          <p>{t(ask.more, values)}</p>
+          {!stands && <p>{t(ask.more, values)}</p>}
+          {annuls && (
+            <Text
+              id="annul-reason"
+              label={t('ask.reason')}
+              value={reason}
+              fault={isTooLong ? t('fault.long', { max: maxReason }) : null}
+              onWrite={setReason}
+            />
+          )}
+          {mayStand && (
+            <Tick isOn={stands} onTick={letStand}>
+              {t('ask.stands')}
+            </Tick>
+          )}
         </AskDialog>
       )}
     </>

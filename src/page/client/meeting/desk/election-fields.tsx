@@ -1,10 +1,11 @@
 import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
 import { maxNames } from '../../../../meeting/voting/marks.ts'
 import { isByPairs, isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Election, Rules } from '../assembly/protocol.ts'
 import type { Draft } from '../protocol.ts'
 import { List, Tick } from './fields.tsx'
-import { measureOf, withMethod } from './terms.ts'
+import { measureOf, withMethod, withSeats } from './terms.ts'
 import { t } from './texts.ts'
 
 const methods = ['single', 'limited', 'approval', 'each', 'scottish', 'meek', 'schulze'] as const
@@ -14,36 +15,46 @@ type FieldsProps = {
   rules: Rules
   terms: Draft
   election: Election
-  onChange: (terms: Draft) => void
+  /** Whether each name gets a yes or a no, whatever method was prepared. */
+  isEach: boolean
+  hasMethod: boolean
+  onChange: (terms: Draft, isMethodChosen?: boolean) => void
 }
 
 /** An election's seats and method. */
-export function ElectionFields({ id, rules, terms, election, onChange }: FieldsProps): JSX.Element {
-  const { method, seats } = election
-  const by = measureOf(terms, rules)
+export function ElectionFields({
+  id,
+  rules,
+  terms,
+  election,
+  isEach,
+  hasMethod,
+  onChange,
+}: FieldsProps): JSX.Element {
+  const { seats } = election
+  const method = isEach ? 'each' : election.method
+  const by = isEach ? undefined : measureOf(terms, rules)
   return (
     <>
       <div class="terms-pair">
-        <List
-          id={`${id}-method`}
-          isWrapped
-          label={t('form.method')}
-          chosen={method}
-          options={methods
-            .filter((one) => one !== 'single' || seats === 1)
-            .map((one) => [one, t(`method.${one}`)])}
-          onChoose={(chosen) => onChange(withMethod(terms, chosen, seats))}
-        />
+        {hasMethod && (
+          <List
+            id={`${id}-method`}
+            isWrapped
+            label={t('form.method')}
+            chosen={method}
+            options={methods
+              .filter((one) => one !== 'single' || seats === 1)
+              .map((one) => [one, t(`method.${one}`)])}
+            onChoose={(chosen) => onChange(withMethod(terms, chosen, seats), true)}
+          />
+        )}
         <List
           id={`${id}-seats`}
           label={t('form.seats')}
           chosen={String(seats)}
           options={Array.from({ length: maxNames }, (_, n) => [String(n + 1), t.number(n + 1)])}
-          onChoose={(chosen) => {
-            // One mark per paper could fill only one seat.
-            const possible = method === 'single' && chosen !== '1' ? 'limited' : method
-            onChange({ ...terms, election: { ...election, method: possible, seats: Number(chosen) } })
-          }}
+          onChoose={(chosen) => onChange({ ...terms, election: withSeats(election, Number(chosen)) })}
         />
       </div>
       {by && (
@@ -98,5 +109,28 @@ export function RareElectionFields({
         </Tick>
       )}
     </>
+  )
+}
+
+/** The role in this meeting that the elected get. Few elections give one, so it is folded away unless this one does. */
+export function OfficeField({
+  id,
+  terms,
+  onChange,
+}: Pick<FieldsProps, 'id' | 'terms' | 'onChange'>): JSX.Element {
+  const { office, ...rest } = terms
+  const [isOpen] = useState(office !== undefined)
+  return (
+    <details open={isOpen || undefined}>
+      <summary>{t('form.officeTitle')}</summary>
+      <List
+        id={`${id}-office`}
+        label={t('form.office')}
+        chosen={office ?? 'none'}
+        options={(['none', 'chair', 'secretary'] as const).map((one) => [one, t(`office.${one}`)])}
+        onChoose={(chosen) => onChange(chosen === 'none' ? rest : { ...rest, office: chosen })}
+      />
+      {office === 'chair' && <p class="hint">{t('form.officeChair')}</p>}
+    </details>
   )
 }

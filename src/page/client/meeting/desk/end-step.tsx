@@ -14,7 +14,7 @@ export function EndStep({ state }: { state: State }): JSX.Element {
   const { agenda, meeting, seal } = state
   const isOver = meeting?.state !== 'open'
   const open = leftOpen(agenda)
-  const decided = agenda.filter(({ outcome }) => outcome)
+  const decided = agenda.filter(({ voted }) => voted)
   const items = open.slice(0, fewItems).map(nameOf).join('; ') + (open.length > fewItems ? '; …' : '')
   return (
     <>

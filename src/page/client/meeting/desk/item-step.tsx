@@ -29,7 +29,7 @@ export function ItemHeading({ state, item }: ItemProps): JSX.Element {
         ? t('item.proposal')
         : t('item.label', { label }),
     item.state !== 'now' && t('item.notNow'),
-    kind === 'motion' && original !== undefined && t('item.asAmended'),
+    kind === 'motion' && (original ?? item.text) !== item.text && t('item.asAmended'),
     isToPut && termsLine(terms, state.assembly?.rules),
     isToPut && barred > 0 && t('item.barred', { n: barred }),
   ]

@@ -35,6 +35,6 @@ export const leftOpen = (agenda: Agenda): Item[] =>
   agenda.filter((item) => {
     const { parent, proposed, state, kind, voted, outcome } = item
     if (parent !== null || proposed || isDropped(item)) return false
-    if (outcome) return outcome.verdict === 'tied' || outcome.verdict === 'undecided'
+    if (outcome && voted) return outcome.verdict === 'tied' || outcome.verdict === 'undecided'
     return !voted && (state === 'planned' || kind === 'motion' || kind === 'election')
   })

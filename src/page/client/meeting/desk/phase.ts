@@ -6,9 +6,11 @@ import { itemAfter, itemNow, itemWith } from './order.ts'
 
 /**
  * A question under review. `asksEach`: whether an unopposed election asks yes or no for each name. `fewAgree`: whether
- * the chair has ticked that the few on paper agree.
+ * the chair has ticked that the few on paper agree. `together`: how an unopposed election is held as one question.
  */
-export type Review = { terms: Draft; asksEach: boolean; fewAgree?: boolean }
+export type Review = { terms: Draft; asksEach: boolean; fewAgree?: boolean; together?: Together | undefined }
+
+export type Together = 'bloc' | 'acclamation'
 
 /** An amendment that the desk is writing. `known` is the highest item id when it began. */
 export type Amending = { text: string; mover: string; known: number }
@@ -54,7 +56,7 @@ export function localNow(state: State, local: Local): Local {
 /** Whether the last motion is tied and somebody here can decide that. Until then the server lets no other vote begin. */
 export function isTieOpen({ result, meeting, people }: State): boolean {
   const { outcome, majority, barred = [] } = result ?? {}
-  if (!outcome?.tied || outcome.tiebreak || outcome.election) return false
+  if (!outcome?.tied || outcome.tiebreak || outcome.election || result?.annulled) return false
   return (
     majority?.tie === 'lot' || (meeting?.admins ?? []).some((id) => people.has(id) && !barred.includes(id))
   )

@@ -3,12 +3,12 @@ import type { Item } from '../agenda/items.ts'
 import { isDrawn } from '../election/names.ts'
 import { PlainHttp } from '../prepare/index.ts'
 import type { State } from '../state.ts'
-import { PaperPreview } from '../vote/index.ts'
+import { Bloc, PaperPreview } from '../vote/index.ts'
 import { type Change, GiveButton } from './buttons.tsx'
 import { Tick } from './fields.tsx'
 import { Warning } from './heading.tsx'
 import { itemNow, nameOf } from './order.ts'
-import type { Review } from './phase.ts'
+import type { Review, Together } from './phase.ts'
 import { reviewed } from './review.ts'
 import { TermsForm } from './terms-form.tsx'
 import { withMode } from './terms.ts'
@@ -19,10 +19,8 @@ type ReviewProps = { state: State; item: Item | undefined; review: Review; onCha
 
 /** The last look before a vote: its terms, the ballot as members get it, and whatever speaks against starting. */
 export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.Element {
-  const { terms, short, silent, isUnopposed, unfilled, amendments, lacksTeller, few } = reviewed(
-    state,
-    review,
-  )
+  const { terms, short, silent, isUnopposed, unfilled, amendments, lacksTeller, few, uncontested, together } =
+    reviewed(state, review)
   const rules = state.assembly?.rules
   const now = itemNow(state.agenda)
   const { result } = state
@@ -88,6 +86,13 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
         </PlainHttp>
       )}
       {lacksTeller && <Warning>{t('review.teller')}</Warning>}
+      {uncontested > 0 && (
+        <Ways
+          names={uncontested}
+          chosen={together}
+          onChoose={(way) => onChange({ review: { ...review, together: way } })}
+        />
+      )}
       {isUnopposed && (
         <Tick isOn={review.asksEach} onTick={(asksEach) => onChange({ review: { ...review, asksEach } })}>
           <span class="hint">{t('review.unopposed')}</span>
@@ -99,9 +104,14 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
           state={state}
           item={item}
           terms={review.terms}
-          onChange={(changed) => onChange({ review: { ...review, terms: changed } })}
+          isEach={(isUnopposed && review.asksEach) || together !== undefined}
+          together={together}
+          onChange={(changed, isMethodChosen) =>
+            onChange({ review: { ...review, terms: changed, asksEach: review.asksEach && !isMethodChosen } })
+          }
         />
         <section aria-labelledby="review-paper">
+          {terms.manner && <Bloc terms={terms} />}
           {terms.manner && terms.kind !== 'plain' ? (
             <p id="review-paper" class="step-text">
               {t('review.manner', { manner: terms.manner })}
@@ -116,5 +126,27 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
         </section>
       </div>
     </>
+  )
+}
+
+type WaysProps = {
+  names: number
+  chosen: Together | undefined
+  onChoose: (way: Together | undefined) => void
+}
+
+/** The ways to hold an election in which there is a seat for each name. */
+function Ways({ names, chosen, onChoose }: WaysProps): JSX.Element {
+  const ways = [undefined, ...(names > 1 ? (['bloc'] as const) : []), 'acclamation'] as const
+  return (
+    <fieldset class="terms-modes">
+      <legend class="hidden">{t('way.title')}</legend>
+      {ways.map((way) => (
+        <label key={way ?? ''}>
+          <input type="radio" name="review-way" checked={way === chosen} onChange={() => onChoose(way)} />
+          {way ? t(`way.${way}`) : t('way.apart', { n: names })}
+        </label>
+      ))}
+    </fieldset>
   )
 }

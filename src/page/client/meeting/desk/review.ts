@@ -6,8 +6,8 @@ import { type Fault, faultOf, tidy } from '../prepared.ts'
 import type { Draft } from '../protocol.ts'
 import type { State } from '../state.ts'
 import { itemWith, openAmendments } from './order.ts'
-import type { Review } from './phase.ts'
-import { electionOf } from './terms.ts'
+import type { Review, Together } from './phase.ts'
+import { blankTerms, electionOf, withMode } from './terms.ts'
 import { t } from './texts.ts'
 
 /** A question as it would start now, and what the chair should know first. */
@@ -20,6 +20,9 @@ export type Reviewed = {
   silent: Item['candidates']
   /** Whether a single mark would elect each name, with no way to say no. */
   isUnopposed: boolean
+  /** The number of names, if there is a seat for each; otherwise 0. They can then be elected `together`. */
+  uncontested: number
+  together: Together | undefined
   /** The seats that stay empty for lack of names. */
   unfilled: number
   /** The amendments that would lapse with the vote on their motion. */
@@ -72,7 +75,32 @@ function fewOf({ assembly, hall, refusals }: State, { mode, manner }: Draft): Re
   return refusals.some(({ code }) => code === 'fewOnPaper') ? {} : null
 }
 
-export function reviewed(state: State, { terms: given, asksEach, fewAgree }: Review): Reviewed {
+/** The review of these terms. The form holds a bloc as the election that it is. */
+export function reviewOf({ bloc, ...terms }: Draft): Review {
+  if (!bloc) return { terms, asksEach: true }
+  const { manner, ...rest } = terms
+  const election = { method: 'each', seats: bloc.length } as const
+  return {
+    terms: {
+      ...(manner === 'assent' ? rest : terms),
+      kind: 'election',
+      answers: bloc,
+      roles: null,
+      election,
+    },
+    asksEach: true,
+    together: manner === 'assent' ? 'acclamation' : 'bloc',
+  }
+}
+
+/** An election as one motion on all its names. */
+function asBloc(listing: Draft, together: Together): Draft {
+  const { election: _, answers, ...terms } = listing
+  const motion = { ...terms, kind: 'motion', answers: blankTerms().answers, bloc: answers } as const
+  return together === 'bloc' ? motion : { ...withMode(motion, 'named'), manner: 'assent' }
+}
+
+export function reviewed(state: State, { terms: given, asksEach, fewAgree, ...review }: Review): Reviewed {
   const item = itemWith(state.agenda, given.item)
   const tidied = tidy(given)
   const isFirst = tidied.election !== undefined && !tidied.repeats
@@ -81,23 +109,27 @@ export function reviewed(state: State, { terms: given, asksEach, fewAgree }: Rev
   const answers = isFirst ? names.toSorted(byLastName) : names
   const election = electionOf(tidied, state.assembly?.rules)
   const seats = Math.max(1, Math.min(election?.seats ?? 1, answers.length))
-  const isUnopposed =
-    election !== undefined && election.method !== 'each' && !election.reopen && answers.length === seats
-  const asked: Draft = {
+  const isUncontested = election !== undefined && !election.reopen && answers.length === seats
+  // One name is no bloc.
+  const together = isUncontested && (seats > 1 || review.together !== 'bloc') ? review.together : undefined
+  const isUnopposed = isUncontested && election.method !== 'each' && !together
+  const listing: Draft = {
     ...tidied,
     answers: election?.reopen && answers.length > 0 ? [...answers, t('usual.reopen')] : answers,
     ...(election && {
       election: isUnopposed && asksEach ? { method: 'each', seats } : { ...election, seats },
     }),
   }
+  const asked = together ? asBloc(listing, together) : listing
   if (asked.class?.name.trim() === '') asked.class = { ...asked.class, name: t('usual.class') }
   const short = shortOf(state, asked)
   const few = fewOf(state, asked)
   const hasTeller = state.offices.some(({ role, user }) => role === 'teller' && state.people.has(user))
   return {
     terms: { ...asked, roles: rolesOf(asked), anyway: short !== null, ...(few && fewAgree && { fewAgree }) },
-    fault: faultOf(asked, state.limits),
-    ...{ short, isUnopposed, few },
+    fault: faultOf(listing, state.limits),
+    ...{ short, isUnopposed, few, together },
+    uncontested: isUncontested ? seats : 0,
     silent: listed?.candidates.filter(({ stands }) => !stands) ?? [],
     unfilled: election ? election.seats - seats : 0,
     amendments: item && !item.voted ? openAmendments(state.agenda, item) : [],

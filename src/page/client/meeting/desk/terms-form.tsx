@@ -9,13 +9,14 @@ import type { Draft, Limits } from '../protocol.ts'
 import type { State } from '../state.ts'
 import { Chosen } from './chosen.tsx'
 import { ClassFields } from './class-fields.tsx'
-import { ElectionFields, RareElectionFields } from './election-fields.tsx'
+import { ElectionFields, OfficeField, RareElectionFields } from './election-fields.tsx'
 import { List, Text, Tick } from './fields.tsx'
 import { MajorityField } from './majority-field.tsx'
-import { type Kind, secretMinutes, withKind, withMode } from './terms.ts'
+import { type Kind, secretMinutes, withKind, withMethod, withMode } from './terms.ts'
 import './terms-form.css'
 import { t } from './texts.ts'
 import { MannerField } from './hall.tsx'
+import type { Together } from './phase.ts'
 
 type FormProps = {
   /** The prefix of the fields' ids. */
@@ -24,19 +25,25 @@ type FormProps = {
   /** The item that the question decides, if any. */
   item?: Pick<Item, 'kind' | 'candidates'> | undefined
   terms: Draft
-  onChange: (terms: Draft) => void
+  /** Set if the election's names are voted on as one. */
+  together?: Together | undefined
+  /** Whether each name gets a yes or a no. The method that was prepared returns if another name is added. */
+  isEach?: boolean
+  onChange: (terms: Draft, isMethodChosen?: boolean) => void
 }
 
 const usualMinutes = [1, 2, 3, 5, 10, 15, 30, 60]
 
 /** The one form for every question: its wording, what it needs, who sees the votes, who is barred, and its time. */
 export function TermsForm(props: FormProps): JSX.Element | null {
-  const { id, state, item, terms, onChange } = props
+  const { id, state, item, terms, together, isEach = false, onChange } = props
   const { assembly, limits } = state
   if (!assembly) return null
   const { rules } = assembly
   const { kind = 'plain', election, mode, minutes, barred = [] } = terms
   const isDecided = kind !== 'plain'
+  const isCounted = isDecided && together !== 'acclamation'
+  const shown = election && isEach ? withMethod(terms, 'each', election.seats) : terms
   const least = isDecided && mode === 'secret' ? secretMinutes : 1
   const times = Array.from(new Set([...usualMinutes, minutes]))
     .filter((one) => one === minutes || (one >= least && one <= limits.minutes))
@@ -60,13 +67,26 @@ export function TermsForm(props: FormProps): JSX.Element | null {
         fault={over > 0 ? t('fault.long', { max: limits.question }) : null}
         onWrite={(question) => onChange({ ...terms, question })}
       />
-      {isDecided && isInHall(props) && <MannerField {...props} />}
-      {isDecided && !terms.manner && <Modes {...props} hasSecret={rules.secretVotes === true} />}
+      {isCounted && isInHall(props) && <MannerField {...props} />}
+      {isCounted && !terms.manner && <Modes {...props} hasSecret={rules.secretVotes === true} />}
       {election && (
-        <ElectionFields id={id} rules={rules} terms={terms} election={election} onChange={onChange} />
+        <ElectionFields
+          id={id}
+          rules={rules}
+          isEach={isEach}
+          terms={terms}
+          election={election}
+          hasMethod={!together}
+          onChange={onChange}
+        />
       )}
-      {isDecided && !isRanked(election?.method) && (
-        <MajorityField id={`${id}-majority`} rules={rules} terms={terms} onChange={onChange} />
+      {isCounted && !isRanked(shown.election?.method) && (
+        <MajorityField
+          id={`${id}-majority`}
+          rules={rules}
+          terms={shown}
+          onChange={({ majority = null }) => onChange({ ...terms, majority })}
+        />
       )}
       <div class="terms-pair">
         {isDecided && (
@@ -77,7 +97,7 @@ export function TermsForm(props: FormProps): JSX.Element | null {
             onPick={({ id }) => onChange({ ...terms, barred: [...barred, id] })}
           />
         )}
-        {!(isDecided && terms.manner) && time}
+        {(!isDecided || (isCounted && !terms.manner)) && time}
       </div>
       {isDecided && (
         <Chosen
@@ -88,7 +108,8 @@ export function TermsForm(props: FormProps): JSX.Element | null {
         />
       )}
       {(item?.kind !== 'election' || terms.repeats || item.candidates.length === 0) && <Answers {...props} />}
-      {isDecided && mode === 'secret' && <Tellers terms={terms} onChange={onChange} />}
+      {election && item && <OfficeField id={id} terms={terms} onChange={onChange} />}
+      {isCounted && mode === 'secret' && <Tellers terms={terms} onChange={onChange} />}
       {isDecided && <RareTerms {...props} />}
     </div>
   )

@@ -6,6 +6,7 @@ import type { Draft } from '../protocol.ts'
 import type { State } from '../state.ts'
 import { t } from './texts.ts'
 import { countsShares, usesShares } from '../../../../meeting/voting/needed.ts'
+import { officeIn } from './office.ts'
 
 export type Kind = Exclude<Draft['kind'], undefined>
 
@@ -47,13 +48,15 @@ export function termsOf(item: Item, { assembly, details }: Pick<State, 'assembly
   // The item's kind may have changed since the draft was written.
   const isOpenKind = item.kind === 'other' || item.kind === 'report'
   const isElection = item.kind === 'election'
-  if (isOpenKind || isElection === (terms.kind === 'election')) return terms
-  return withKind(terms, isElection ? 'election' : 'motion', assembly?.rules)
+  const isFit = isOpenKind || isElection === (terms.kind === 'election')
+  const fitted = isFit ? terms : withKind(terms, isElection ? 'election' : 'motion', assembly?.rules)
+  const office = isElection && officeIn(item.title)
+  return office ? { office, ...fitted } : fitted
 }
 
 /** Names do not carry over as answers, nor the reverse. */
 export function withKind(terms: Draft, kind: Kind, rules: Rules | undefined): Draft {
-  const { election: _, ...rest } = terms
+  const { election: _, office: __, ...rest } = terms
   // Only a motion can be adopted without objection.
   if (rest.manner === 'assent') delete rest.manner
   if (kind === 'election')
@@ -103,3 +106,10 @@ export function withMode(terms: Draft, mode: Mode): Draft {
     ? { ...terms, mode, minutes: Math.max(secretMinutes, terms.minutes) }
     : { ...open, mode }
 }
+
+/** One mark per paper could fill only one seat. */
+export const withSeats = (election: Election, seats: number): Election => ({
+  ...election,
+  method: election.method === 'single' && seats > 1 ? 'limited' : election.method,
+  seats,
+})

@@ -6,7 +6,7 @@ import { useTools } from '../hooks.ts'
 import type { Poll } from '../protocol.ts'
 import { sumOf } from '../results.ts'
 import { isChair, type State } from '../state.ts'
-import { answersOf, Ballot, Countdown, Gauge, termsLine } from '../vote/index.ts'
+import { Bloc, answersOf, Ballot, Countdown, Gauge, termsLine } from '../vote/index.ts'
 import { Heading, Wording } from './heading.tsx'
 import { missingNow } from './missing.ts'
 import { itemWith } from './order.ts'
@@ -29,6 +29,7 @@ export function VotingStep({ state, poll }: VoteProps): JSX.Element {
         title={poll.question}
       />
       {item && isShort && <Wording item={item} />}
+      {poll.manner && <Bloc terms={poll} />}
       {poll.manner === 'assent' && <p>{t('hall.ask')}</p>}
       {!poll.manner && (
         <div class="desk-voting">

@@ -22,7 +22,7 @@ export function Closing({ state }: { state: State }): JSX.Element {
     if (given !== '') keep(given)
   }, [given])
   const code = given || (state.wasIn ? '' : kept)
-  const decided = agenda.filter(({ outcome }) => outcome)
+  const decided = agenda.filter(({ voted }) => voted)
   return (
     <section class="step">
       <Title>{t('end.title')}</Title>

@@ -20,7 +20,7 @@ export const takesAmendments = (
 
 /** What has become of an item, in a word. */
 export function ItemBadge({ item: { state, proposed, outcome } }: { item: Item }): JSX.Element | null {
-  if (outcome) {
+  if (outcome && state !== 'withdrawn' && state !== 'postponed') {
     const { verdict } = outcome
     const isWon = verdict === 'carried' || verdict === 'chosen' || verdict === 'elected'
     return <span class={isWon ? 'badge' : 'badge no'}>{t(`outcome.${verdict}`)}</span>

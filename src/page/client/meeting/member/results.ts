@@ -58,7 +58,13 @@ function isTold(shown: Result, texts: readonly string[]): boolean {
       tests.every((test) => after.some(test))
     )
   }
-  return isConsistent(result) && ends.some(isAt)
+  const later = [
+    ...(result.annulled ? [`Question ${number} is annulled`] : []),
+    ...(outcome?.carried ? (shown.bloc ?? []) : []).map(
+      (name) => `Elected: ${plain(name)}, by the decision on question ${number}`,
+    ),
+  ]
+  return isConsistent(result) && later.every((line) => texts.includes(line)) && ends.some(isAt)
 }
 
 /** Whether what the agenda says of an item follows from the results. Where the page has missed a vote, it cannot tell. */
@@ -69,7 +75,8 @@ function isOutcomeOf({ id, outcome }: Item, results: readonly Result[], texts: r
       (text) => text.startsWith(`Elected: ${name}, by `) || text.endsWith(` decided the tie by lot: ${name}`),
     )
   if (outcome.verdict === 'elected') return outcome.names.map(plain).every(isElected)
-  const last = results.findLast((one) => one.item === id && one.outcome)
+  const isAnnulled = ({ number }: Result): boolean => texts.includes(`Question ${number} is annulled`)
+  const last = results.findLast((one) => one.item === id && one.outcome && !isAnnulled(one))
   const seen = new Set(results.map(({ number }) => number))
   const isMissed = (text: string): boolean => {
     const number = Number(
@@ -78,10 +85,10 @@ function isOutcomeOf({ id, outcome }: Item, results: readonly Result[], texts: r
     return number > (last?.number ?? 0) && !seen.has(number)
   }
   if (texts.some(isMissed)) return true
-  if (!last?.outcome) return false
+  if (!last?.outcome) return outcome.verdict === 'annulled'
   const { carried, winner, election } = last.outcome
   // The page may have missed how a tie was decided, and whoever declines an election holds no seat.
-  if (carried === null || election) return true
+  if (carried === null || election || last.bloc) return true
   if (last.kind === 'motion') return outcome.verdict === (carried ? 'carried' : 'rejected')
   return winner === null ? outcome.verdict === 'undecided' : outcome.names.join() === last.answers[winner]
 }

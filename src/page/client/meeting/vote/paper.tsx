@@ -25,17 +25,28 @@ type PaperProps = {
   onChoose: (choice: Choice | null) => void
 }
 
+/** Those who are elected together, whatever the question's wording says. */
+export const Bloc = ({ terms: { bloc } }: { terms: Asked }): JSX.Element | null =>
+  bloc ? (
+    <p class="bloc" dir="auto">
+      {t('bloc')} <b>{t.list(bloc)}</b>
+    </p>
+  ) : null
+
 /** The ballot paper of a question's method. */
 export function Paper({ name, terms, choice, onChoose }: PaperProps): JSX.Element {
   const { answers, election } = terms
   if (!election)
     return (
-      <Answers
-        name={name}
-        answers={optionsOf(terms)}
-        chosen={typeof choice === 'number' ? choice : null}
-        onChoose={onChoose}
-      />
+      <>
+        <Bloc terms={terms} />
+        <Answers
+          name={name}
+          answers={optionsOf(terms)}
+          chosen={typeof choice === 'number' ? choice : null}
+          onChoose={onChoose}
+        />
+      </>
     )
   const paper = {
     name,

@@ -12,7 +12,8 @@ const shortVerdict = 14
 
 /** What came of a vote: the verdict, the numbers of its method, and this page's check of a secret ballot. */
 export function Result({ result }: { result: Ended }): JSX.Element {
-  const { outcome, tally } = result
+  // The numbers of an annulled vote are in the minutes, and would mislead here.
+  const { outcome, tally } = result.annulled ? { outcome: null, tally: null } : result
   const { word, isWon } = verdictOf(result)
   const counted = outcome?.election
   const { part: ranks } = usePart('ranked', counted?.ranked !== undefined)

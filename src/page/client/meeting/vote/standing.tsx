@@ -8,6 +8,7 @@ import { answersOf, onlySentences } from './terms.ts'
 import { t } from './texts.ts'
 import { useGive } from '../member/send.ts'
 import { MainButton } from './step.tsx'
+import { Bloc } from './paper.tsx'
 
 type StandingProps = { sign?: 'tick' | 'wait'; word: string; children?: ComponentChildren }
 
@@ -62,6 +63,7 @@ export function NoVote({ state, poll }: { state: State; poll: Poll }): JSX.Eleme
   if (votes.votes.length > 0)
     return (
       <Standing word={t(`hall.${poll.manner ?? 'own'}`)}>
+        <Bloc terms={poll} />
         {poll.manner === 'assent' ? (
           <MainButton
             look="other"

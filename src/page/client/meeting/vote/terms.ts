@@ -14,6 +14,7 @@ export type Asked = Readonly<{
   roles?: readonly Role[] | null | undefined
   majority?: Majority | string | null | undefined
   election?: Election | undefined
+  bloc?: readonly string[] | undefined
 }>
 
 const usualWords: readonly [Role, RegExp][] = [
@@ -106,6 +107,7 @@ export const onlySentences = ({
 export function termsLine(terms: Asked, rules?: Rules): string {
   const { kind = 'plain', mode = 'named', election } = terms
   if (kind === 'plain') return t('mode.plain')
+  if (terms.bloc && terms.manner === 'assent') return t('short.acclamation')
   const majority = majorityOf(terms, rules)
   const needs = isRanked(election?.method)
     ? t('short.ranked')
@@ -122,6 +124,7 @@ export function termsLine(terms: Asked, rules?: Rules): string {
   return [
     t(`mode.${terms.manner ?? mode}`),
     ...(election ? [t('short.seats', { n: election.seats })] : []),
+    ...(terms.bloc ? [t('short.bloc')] : []),
     needs,
     ...counted,
   ].join(' · ')

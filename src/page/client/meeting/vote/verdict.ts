@@ -18,8 +18,14 @@ export function verdictOf(result: Result): Verdict {
   const lost = (word: string): Verdict => ({ word, isWon: false })
   if (!outcome)
     return tally ? { word: t('verdict.votes', { n: sumOf(tally) }), isWon: true } : lost(t('verdict.stopped'))
-  const verdict = verdictIn({ kind }, outcome)
+  const verdict = verdictIn({ ...result, kind }, outcome)
   switch (verdict.type) {
+    case 'annulled':
+      return lost(t('verdict.annulled'))
+    case 'bloc':
+      return verdict.elected.length > 0
+        ? { word: t('verdict.elected', { names: t.list(verdict.elected) }), isWon: true }
+        : lost(t('verdict.nobody'))
     case 'elected':
       return verdict.names.length > 0
         ? { word: t('verdict.elected', { names: namesIn(result, verdict.names) }), isWon: true }
@@ -92,6 +98,7 @@ function electionSentences(result: Result, { election, tied }: Outcome): string[
 export function reasonsOf(result: Result): string[] {
   const { outcome } = result
   if (!outcome) return [t(result.tally ? 'needs.plain' : 'result.stopped')]
+  if (result.annulled) return [t('result.annulled', result.annulled)]
   const { election, leastCast } = outcome
   return [
     ...(leastCast?.met === false
@@ -113,7 +120,8 @@ export const turnoutOf = ({ electors, notVoted, blank, unread = 0, ...outcome }:
 export function spokenResult(result: Result): string | null {
   const { outcome } = result
   if (!outcome) return null
-  if (outcome.assent) return t('result.assent')
+  if (outcome.assent && !result.bloc && !result.annulled) return t('result.assent')
+  if (outcome.assent || result.annulled) return [`${verdictOf(result).word}.`, ...reasonsOf(result)].join(' ')
   const sums = outcome.election
     ? []
     : answersOf(result).map((answer, index) => `${answer} ${outcome.tally[index] ?? 0}.`)

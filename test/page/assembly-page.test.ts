@@ -174,7 +174,7 @@ suite('the desk of an assembly', { skip }, async () => {
       await mainButton(chair, /^Record that .* accepts/).waitFor()
       await see('18-election-tied')
       await goOn(chair, /^Record that .* accepts/, 'Hold a run-off', 'Start the vote')
-      await castAll(everybody, /^Run-off/, [
+      await castAll(everybody, /\(run-off\)$/, [
         [1, 0],
         [1, 0],
         [1, 0],

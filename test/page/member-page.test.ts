@@ -307,7 +307,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await user.isTold('Ihre Stimme ist abgegeben')
     await page.locator('#message:focus').waitFor()
     assert.equal(await message.inputValue(), 'Ich')
-    await assertFits(page, 'german', button(page, 'Stimme ändern'), tab(page, 'Leute'))
+    await assertFits(page, 'german', button(page, 'Stimme ändern'), tab(page, 'Teilnehmer'))
     await assertNarrow(page, 'german')
   })
 

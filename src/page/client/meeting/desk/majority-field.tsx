@@ -13,7 +13,8 @@ const unnamed = '\n'
 /** A majority in a few words. The share comes first, because a narrow list of options may cut off the end. */
 function shareOf({ need: [part, whole], atLeast, base, by, and }: Omit<Majority, 'tie'>): string {
   const share = whole === 100 || part === whole ? t.percent(part / whole) : `${part}/${whole}`
-  const first = t(by === 'shares' ? 'majority.shares' : 'majority.share', {
+  const isSimple = base === 'decided' && part * 2 === whole && !atLeast
+  const first = t(by === 'shares' ? 'majority.shares' : isSimple ? 'majority.simple' : 'majority.share', {
     share,
     atLeast: String(atLeast),
     base,

@@ -69,6 +69,20 @@ suite('elections as one question, at the desk', { skip }, async () => {
     await goOn(chair, 'Record that both accept', 'Next: the end of the meeting', 'Finish the meeting')
     await assertInSight(chair.getByText('2 decisions'))
 
+    await press(button(chair, 'More'))
+    await assertInSight(
+      chair.getByRole('heading', { name: 'Who takes part' }),
+      chair.getByRole('link', { name: 'Transcript' }),
+    )
+    await lookAt(chair, 'desk-more')
+    await press(button(chair, 'Back to the meeting'))
+    const title = chair.getByRole('navigation', { name: 'Agenda' }).getByText('1 Secretary of the meeting')
+    assert.ok(
+      await title.evaluate(
+        (one) => one.scrollWidth <= one.clientWidth && one.scrollHeight <= one.clientHeight + 1,
+      ),
+    )
+
     const check = await served.browser.newPage()
     t.after(() => check.close())
     await chair.getByRole('link', { name: 'Open the minutes' }).waitFor()

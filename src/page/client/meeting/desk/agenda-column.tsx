@@ -21,7 +21,7 @@ export function Standing({ item }: { item: Item }): JSX.Element | null {
 
 type ColumnProps = { agenda: readonly Item[]; picked: number | null; onPick: (item: number) => void }
 
-/** The agenda, one line an item. It is drawn again only when an item changes. */
+/** The agenda. It is drawn again only when an item changes. */
 export const AgendaColumn = memo(function AgendaColumn({ agenda, picked, onPick }: ColumnProps): JSX.Element {
   const list = useRef<HTMLOListElement>(null)
   const now = agenda.find(({ state }) => state === 'now')?.id

@@ -1,4 +1,4 @@
-import type { ComponentChildren, JSX } from 'preact'
+import { type ComponentChildren, type JSX, toChildArray } from 'preact'
 import { hallAddress, minutesAddress, recordAddress } from '../addresses.ts'
 import { Form } from '../member/forms.tsx'
 import { canGiveProxy, Proxies } from '../member/proxies.tsx'
@@ -26,6 +26,16 @@ type MoreProps = {
 export const needsWayBack = (panel: Panel | null): boolean =>
   panel === 'menu' || panel === 'checkIn' || panel === 'door' || panel === 'speakers'
 
+const ofPeople: readonly Panel[] = ['people', 'roll', 'shares', 'proxies']
+
+const Group = ({ title, children }: { title: string; children: ComponentChildren }): JSX.Element | null =>
+  toChildArray(children).length === 0 ? null : (
+    <section class="desk-group">
+      <h3>{title}</h3>
+      <div class="desk-menu">{children}</div>
+    </section>
+  )
+
 /** All that is seldom needed. It takes the place of the step. */
 export function More({ state, panel, settings, onOpen, onFinish }: MoreProps): JSX.Element {
   const { meeting, floor, poll } = state
@@ -52,6 +62,11 @@ export function More({ state, panel, settings, onOpen, onFinish }: MoreProps): J
       </>
     )
   const isOpen = meeting?.state === 'open'
+  const opener = (id: Panel, title: string): JSX.Element => (
+    <button key={id} type="button" onClick={() => onOpen(id)}>
+      {title}
+    </button>
+  )
   const links = [
     ...(isChair(state) ? [['more.screen', hallAddress] as const] : []),
     ...(meeting?.state === 'pending'
@@ -61,33 +76,26 @@ export function More({ state, panel, settings, onOpen, onFinish }: MoreProps): J
   return (
     <>
       <h2 class="step-title">{t('more')}</h2>
-      <div class="desk-menu">
-        {panels.map(({ id, title }) => (
-          <button key={id} type="button" onClick={() => onOpen(id)}>
-            {title()}
-          </button>
-        ))}
-        {mayCheckIn(state) && (
-          <button type="button" onClick={() => onOpen('checkIn')}>
-            {t('more.checkIn')}
-          </button>
-        )}
-        {isOpen && (
-          <button type="button" onClick={() => onOpen('speakers')}>
-            {t('floor.title')}
-          </button>
-        )}
-        {links.map(([key, address]) => (
-          <a key={key} href={address} target="_blank" rel="noopener">
-            {t(key)}
-          </a>
-        ))}
+      <Group title={t('more.people')}>
+        {isOpen && opener('speakers', t('floor.title'))}
+        {mayCheckIn(state) && opener('checkIn', t('more.checkIn'))}
+        {panels.flatMap(({ id, title }) => (ofPeople.includes(id) ? opener(id, title()) : []))}
+      </Group>
+      <Group title={t('more.meeting')}>
+        {panels.flatMap(({ id, title }) => (ofPeople.includes(id) ? [] : opener(id, title())))}
         {isOpen && isChair(state) && !poll && (
           <button type="button" onClick={onFinish}>
             {t('more.finish')}
           </button>
         )}
-      </div>
+      </Group>
+      <Group title={t('more.windows')}>
+        {links.map(([key, address]) => (
+          <a key={key} href={address} target="_blank" rel="noopener">
+            {t(key)}
+          </a>
+        ))}
+      </Group>
       <Proxies state={state} />
       {canGiveProxy(state) && (
         <button type="button" class="link" onClick={() => onOpen('ownProxy')}>

@@ -396,8 +396,9 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
   await minutes.emulateMedia({ media: 'print' })
   await picture(minutes, 'evening-19-minutes', true)
   const printed = (await minutes.locator('main').innerText()).replaceAll(/\s+/g, ' ')
+  const zone = /\((CES?T)\), called for/.exec(printed)?.[1]
   const inOrder = [
-    ...['Lakeside Rowing Club', '(Europe/Berlin)', 'The clubhouse', marit, jose, 'Decisions', note],
+    ...['Lakeside Rowing Club', `(${zone})`, 'The clubhouse', marit, jose, 'Decisions', note],
     ...['Carried: 6 for, 0 against, 1 abstention.', 'Carried: 2 for, 1 against.', fee, '120 → 110'],
     ...['Carried: 8 for, 0 against.', 'Carried: 8 for, 0 against.', 'Rejected: 3 for, 5 against.'],
     ...['The election was accepted by', 'Rules in force', code],

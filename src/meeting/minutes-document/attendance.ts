@@ -15,14 +15,33 @@ export const attendance = (facts: MinutesFacts, wording: Wording): Block[] => [
 const titled = (title: string, blocks: Block[]): Block[] =>
   blocks.length === 0 ? [] : [{ type: 'part', number: title, title: '' }, ...blocks]
 
-const staysText = ({ stays }: Attendee, { t, times }: Wording): string =>
-  stays
-    .map(({ came, went, via, hall }) => {
-      const span = spanText(times, came, went, t('untilEnd'))
-      if (hall) return t('hall.stay', { span, way: hall })
-      return via === null ? span : t('byProxy', { what: span, name: via })
+type Stay = Attendee['stays'][number]
+
+/** People open their page some minutes before they reach the door, and close it after they have left. */
+const doorMs = 5 * 60_000
+
+/** When somebody was there between the opening and the end. A page that was open in the hall is no stay of its own. */
+function staysText({ stays }: Attendee, { opened }: MinutesFacts, { t, times }: Wording): string {
+  const from = ({ came }: Stay): number => Math.max(Date.parse(came), Date.parse(opened))
+  const to = ({ went }: Stay): number => (went === null ? Infinity : Date.parse(went))
+  const isInHall = (stay: Stay): boolean =>
+    !stay.hall &&
+    stay.via === null &&
+    stays.some((one) => one.hall && from(one) - doorMs <= from(stay) && to(stay) <= to(one) + doorMs)
+  const spanOf = ({ came, went }: Stay): string => {
+    if (Date.parse(came) <= Date.parse(opened))
+      return went === null ? t('stay.whole') : t('stay.until', { time: times.short(went) })
+    return went === null ? t('stay.from', { time: times.short(came) }) : spanText(times, came, went, '')
+  }
+  return stays
+    .filter((stay) => !isInHall(stay))
+    .map((stay) => {
+      const { via, hall } = stay
+      if (hall) return t('hall.stay', { span: spanOf(stay), way: hall })
+      return via === null ? spanOf(stay) : t('byProxy', { what: spanOf(stay), name: via })
     })
     .join(', ')
+}
 
 function stays(facts: MinutesFacts, wording: Wording): Block[] {
   const { attendance, rollChanges } = facts
@@ -43,7 +62,7 @@ function stays(facts: MinutesFacts, wording: Wording): Block[] {
     attendance
       .filter((one) => !isGuestIn(facts, one))
       .sort((one, other) => collator.compare(one.name, other.name))
-      .map((one) => [one.name, ...shares(one), mayVote(one), staysText(one, wording)]),
+      .map((one) => [one.name, ...shares(one), mayVote(one), staysText(one, facts, wording)]),
   )
 }
 
@@ -59,7 +78,7 @@ function guests(facts: MinutesFacts, wording: Wording): Block[] {
     [
       ...attendance
         .filter((one) => isGuestIn(facts, one))
-        .map((one) => [one.name, votesOf(one), staysText(one, wording)]),
+        .map((one) => [one.name, votesOf(one), staysText(one, facts, wording)]),
       ...guestSpeakers.map((name) => [name, t('no'), t('guest.spoke')]),
     ],
   )

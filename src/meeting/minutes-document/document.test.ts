@@ -36,10 +36,10 @@ test('a time has its day where days differ, and its offset where the clocks chan
 
 test("times are those of the meeting's place, if its zone is known", () => {
   const inZone = (timezone: string) => print({ details: { association: '', kind: '', place: '', timezone } })
-  assert.match(inZone('Asia/Kolkata'), /^Time: 14 March 2026, 23:32–15 March 2026, 00:45 \(Asia\/Kolkata\)/m)
-  assert.match(inZone('America/New_York'), /^Time: 14:02–15:15 \(America\/New_York\), called for 14:00$/m)
+  assert.match(inZone('Asia/Kolkata'), /^Time: 14 March 2026, 23:32–15 March 2026, 00:45 \(GMT\+5:30\)/m)
+  assert.match(inZone('America/New_York'), /^Time: 14:02–15:15 \(GMT-4\), called for 14:00$/m)
   assert.match(inZone('UTC'), /^Time: 18:02–19:15 \(UTC\)/m)
-  assert.match(inZone('Nowhere/Else'), /^Time: 19:02–20:15 \(Europe\/Berlin\)/m)
+  assert.match(inZone('Nowhere/Else'), /^Time: 19:02–20:15 \(CET\)/m)
 })
 
 test('a repeated vote and the one before it name each other by their numbers', () => {
@@ -59,4 +59,26 @@ test('an election says who of the elected accepts', async () => {
     print({ polls, items: [{ ...facts.items[0], acceptances: [{ name: 'Bob', accepts }] }] })
   assert.match(said(true), /Elected: Bob \(by lot\)\. The election was accepted by Bob\.$/m)
   assert.match(said(false), /^The election was declined by Bob\.$/m)
+})
+
+test('German times have their word, and a page that is open in the hall is no second stay', () => {
+  const at = (time: string) => `2026-03-14T${time}:00+01:00`
+  const said = (...stays: object[]) =>
+    /^ {2}Ada +ja +(.*)$/m.exec(
+      print(
+        {
+          attendance: [
+            { ...facts.attendance[0], stays: stays.map((one) => ({ went: null, via: null, ...one })) },
+          ],
+        },
+        'de',
+      ),
+    )?.[1]
+  assert.match(print({}, 'de'), /^Zeit: 19:02–20:15 Uhr \(MEZ\), einberufen für 19:00 Uhr$/m)
+  assert.equal(said({ came: at('18:10') }, { came: at('18:50'), hall: 'device' }), 'durchgehend (im Saal)')
+  assert.equal(said({ came: at('19:10') }, { came: at('19:11'), hall: 'device' }), 'ab 19:11 Uhr (im Saal)')
+  assert.equal(
+    said({ came: at('19:00'), went: at('19:20') }, { came: at('19:40'), went: at('20:00'), hall: 'device' }),
+    'bis 19:20 Uhr, 19:40–20:00 Uhr (im Saal)',
+  )
 })

@@ -10,6 +10,7 @@ export type Times = {
   moment: (moment: Moment) => string
   /** The time alone if the meeting has one day, and this is it. With `since`: if it is the day of that moment. */
   short: (moment: Moment, since?: Moment) => string
+  oClock: string
 }
 
 type Zone = Readonly<{ zone: string; local: (moment: Moment) => Moment }>
@@ -28,6 +29,7 @@ const offsetOf = (moment: Moment): string => moment.slice(19)
 export function timesOf(facts: MinutesFacts, formats: Formats): Times {
   const { opened, finished, attendance, mandates, polls, offices = [], rollChanges } = facts
   const { zone, local } = zoneOf(facts)
+  const { oClock } = formats
   const localDay = (one: Moment): string => dayOf(local(one))
   const during = [opened, finished, ...polls.flatMap((poll) => [poll.opened, poll.ended])]
   const all = [
@@ -40,13 +42,13 @@ export function timesOf(facts: MinutesFacts, formats: Formats): Times {
   const hasOffsets = new Set(all.flatMap((one) => (one ? [offsetOf(local(one))] : []))).size > 1
   const day = during.every((one) => !one || localDay(one) === localDay(opened)) ? localDay(opened) : null
   const offset = (one: Moment): string => (hasOffsets ? ` (UTC${offsetOf(local(one))})` : '')
-  const moment = (one: Moment): string => formats.moment(local(one)) + offset(one)
+  const moment = (one: Moment): string => formats.moment(local(one)) + oClock + offset(one)
   return {
-    ...{ zone, moment },
+    ...{ zone: formats.zone(zone, opened), moment, oClock },
     day: (one) => formats.day(local(one)),
     short: (one, since) =>
       localDay(one) === (since ? localDay(since) : day)
-        ? formats.clock(local(one)) + offset(one)
+        ? formats.clock(local(one)) + oClock + offset(one)
         : moment(one),
   }
 }
@@ -54,5 +56,10 @@ export function timesOf(facts: MinutesFacts, formats: Formats): Times {
 /** From one moment to another, or to `open` if there is none. Within one minute it is one time. */
 export function spanText(times: Times, from: Moment, to: Moment | null, open: string): string {
   const isInstant = to !== null && times.moment(from) === times.moment(to)
-  return isInstant ? times.short(from) : `${times.short(from)}–${to === null ? open : times.short(to, from)}`
+  const start = times.short(from)
+  if (isInstant) return start
+  if (to === null) return `${start}–${open}`
+  const end = times.short(to, from)
+  // "19:02–20:15 Uhr" has the word once.
+  return `${end === times.moment(to) ? start : start.replace(times.oClock, '')}–${end}`
 }

@@ -1,5 +1,6 @@
 import type { Moment } from '../store/record.ts'
 import type { Words } from './words.ts'
+import { localIn } from './zone.ts'
 
 export const dayOf = (moment: Moment): string => moment.slice(0, 10)
 export const minuteOf = (moment: Moment): string => moment.slice(0, 16)
@@ -16,6 +17,10 @@ export type Formats = {
   /** Formats the time without the date. */
   clock: (moment: Moment) => string
   moment: (moment: Moment) => string
+  /** What follows a time of day in running text, with its space. */
+  oClock: string
+  /** The usual short name of a zone at a moment, such as CET. */
+  zone: (zone: string, at: Moment) => string
   /** Formats the date and time with seconds. */
   exactMoment: (moment: Moment) => string
 }
@@ -33,6 +38,15 @@ export function formatsOf({ language }: Pick<Words, 'language'>): Formats {
     number: (count) => numbers.format(count),
     percent: (share) => percents.format(share),
     clock: timeOf,
+    oClock: language === 'de' ? ' Uhr' : '',
+    zone(timeZone, at) {
+      // PostgreSQL reads an offset the other way round, and may know places that this runtime does not.
+      if (!timeZone.includes('/') || !localIn(timeZone)) return timeZone
+      const parts = new Intl.DateTimeFormat(locale, { timeZone, timeZoneName: 'short' }).formatToParts(
+        new Date(at),
+      )
+      return parts.find(({ type }) => type === 'timeZoneName')?.value ?? timeZone
+    },
     day: (moment) => longDays.format(dateOf(moment)),
     date: (moment) => days.format(dateOf(moment)),
     moment: (moment) => `${days.format(dateOf(moment))}, ${timeOf(moment)}`,

@@ -160,18 +160,29 @@ suite('the list of members', async () => {
     assert.deepEqual(await table(), expected.with(0, ',Anna Berg,anna@example.org,false,,1'))
   })
 
-  test('a column that looks like shares is asked about, and a row that was left out can be taken', async () => {
+  test('a column that looks like shares is asked about, and the answer corrects the import', async () => {
     const file = await fileWith(
       'Name;Email;Udziały\nAnna Berg;a@example.org;400\nBo Lind;b@example.org;600\nRazem;;1000',
     )
     const asked = await club.run('import', file)
-    assert.deepEqual([asked.code, await names()], [1, []])
+    assert.deepEqual([asked.code, await names()], [0, ['Anna Berg', 'Bo Lind']])
+    assert.match(asked.stdout, /^the list is imported, but WITHOUT the columns in question/m)
     assert.match(
-      asked.stderr,
+      asked.stdout,
       /^question: .*Udziały.* -columns name,email,weight;.* -columns name,email,skip\.$/m,
     )
-    assert.match(asked.stderr, /^left out: row 4, "Razem"/m)
-    await club.run('import', file, '-columns', 'name,email,weight', '-member', '4', '-no-member', '2')
+    assert.match(asked.stdout, /^left out: row 4, "Razem"/m)
+    await club.run('import', file, '-columns', 'name,email,weight')
+    const weights = await sql`select weight::int from plenum.member order by 1`
+    assert.deepEqual(
+      weights.map(({ weight }) => weight),
+      [400, 600],
+    )
+  })
+
+  test('rows can be named as members, or as none', async () => {
+    const file = await fileWith('Name;Anteile\nAnna Berg;400\nBo Lind;600\nRazem;1000')
+    await club.run('import', file, '-member', '4', '-no-member', '2')
     assert.deepEqual(await names(), ['Bo Lind', 'Razem'])
   })
 

@@ -179,17 +179,18 @@ async function run(sql: Sql, asked: Asked): Promise<Outcome> {
   try {
     const { members, lines, isOpen } = await readFile(asked, todayIn((await readSettings(sql)).zone))
     const request = { members, answers: answersOf(asked, members), keepsOthers: asked.keepsOthers }
-    const { plan, isMade, touched } =
-      asked.isDryRun || isOpen
-        ? { ...(await planOf(sql, request)), isMade: false }
-        : await sql.begin((tx) => importList(tx, request))
+    const { plan, isMade, touched } = asked.isDryRun
+      ? { ...(await planOf(sql, request)), isMade: false }
+      : await sql.begin((tx) => importList(tx, request))
+    // A script that imports such a list must go on working, so a question does not stop the import.
+    const imported = isOpen
+      ? 'the list is imported, but WITHOUT the columns in question: if they count, import it again with -columns'
+      : 'the list is imported'
     const end = isMade
-      ? 'the list is imported'
+      ? imported
       : asked.isDryRun
         ? 'this is a dry run: nothing is changed'
-        : isOpen
-          ? 'nothing is imported: say with -columns what the columns in question hold'
-          : 'nothing is imported: say who the doubtful are, with -same ROWS and -different ROWS (numbers with commas, or all)'
+        : 'nothing is imported: say who the doubtful are, with -same ROWS and -different ROWS (numbers with commas, or all)'
     return {
       text: [...lines, ...touchedLines(touched), ...planLines(plan), end].join('\n'),
       ok: isMade || asked.isDryRun,
@@ -207,7 +208,7 @@ export const importCommand = onOwnDatabase<Asked>({
   name: 'import',
   args: 'FILE',
   help: 'import a list of members (-dry-run)',
-  manual: `Reads a list of members from an xlsx or CSV file, or from standard input if FILE is -, and prints the columns that it used and who is new, changed, gone or doubtful. Those who are gone are no longer invited, unless -add is given. The import is whole or not at all; with -dry-run nothing is changed. While a row is doubtful nothing is imported: -same ROWS and -different ROWS say whether those rows are the members whom they resemble. Nor is anything imported while an unused column very likely holds shares, last days or the right to vote: -columns answers that. What it has guessed can be corrected: -sheet NAME; -columns with a word for each column (skip, ${roles.join(', ')}); -dates dmy or mdy; -decimal comma or point; -no-vote with the statuses that give no vote, and -left with those of people who have left; -member ROWS and -no-member ROWS for rows that are members or not, and -no-member hidden for all that a workbook hides.`,
+  manual: `Reads a list of members from an xlsx or CSV file, or from standard input if FILE is -, and prints the columns that it used and who is new, changed, gone or doubtful. Those who are gone are no longer invited, unless -add is given. The import is whole or not at all; with -dry-run nothing is changed. While a row is doubtful nothing is imported: -same ROWS and -different ROWS say whether those rows are the members whom they resemble. An unused column that looks like shares, last days or the right to vote is left out with a question, which -columns answers. What it has guessed can be corrected: -sheet NAME; -columns with a word for each column (skip, ${roles.join(', ')}); -dates dmy or mdy; -decimal comma or point; -no-vote with the statuses that give no vote, and -left with those of people who have left; -member ROWS and -no-member ROWS for rows that are members or not, and -no-member hidden for all that a workbook hides.`,
   flags,
   parse,
   run,

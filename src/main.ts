@@ -207,6 +207,7 @@ async function finish(outcome: Promise<Outcome<string | null>>): Promise<void> {
 async function runLocal({ command, input }: LocalInvocation): Promise<void> {
   const { text, status } = await command.run(input, {
     read: (path, maxBytes) => readBytes(path === '-' ? stdinFd : path, maxBytes),
+    progress: (text) => void (isatty(stderrFd) && print(stderrFd, `\r\x1b[K${text}`)),
   })
   if (status === usageStatus) complain(text)
   else say(`${text}\n`)

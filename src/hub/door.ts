@@ -84,6 +84,8 @@ export type DoorCommand<Input = unknown, Config = unknown> = Readonly<{
 export type Files = Readonly<{
   /** Throws `FileError` if the file cannot be read, or has more than `maxBytes`. */
   read: (path: string, maxBytes: number) => Uint8Array
+  /** Shows how far long work has come, if somebody watches on a terminal. An empty text removes the line. */
+  progress: (text: string) => void
 }>
 
 /** A command that needs neither settings nor a database. It parses its own arguments. */

@@ -1,9 +1,10 @@
 import { parseArgs } from 'node:util'
+import { isArchive } from '../../belenios/is-archive.ts'
 import { parseDecimal, UsageError } from '../../config/flag.ts'
 import { decodeJson, type JsonFile } from '../../edge/json-file.ts'
-import { printable } from '../../edge/printable.ts'
+import { harmless, printable } from '../../edge/printable.ts'
 import { FileError, mib } from '../../edge/text-file.ts'
-import type { LocalCommand } from '../../hub/door.ts'
+import type { Files, LocalCommand } from '../../hub/door.ts'
 import { checkFile, type Unchecked, usualMib } from '../minutes/check-file.ts'
 import { hashOfKey } from '../minutes/hashes.ts'
 import { checkPage } from './verify-page.ts'
@@ -91,6 +92,26 @@ async function verifyPage({ file, digest, json }: Input): Promise<Report> {
   }
 }
 
+const noKey = "is an election's archive, which has no signing key: --key is for minutes and ballot papers"
+
+/** Resolves to a reason if the archive cannot be checked. */
+async function verifyElection(
+  bytes: Uint8Array,
+  input: Input,
+  { progress }: Files,
+): Promise<Report | string> {
+  if (input.key !== null) return noKey
+  const { verifyArchive } = await import('../../belenios/verify.ts')
+  const verdict = await verifyArchive(bytes, input, (done, of) => progress(`event ${done} of ${of}`))
+  progress('')
+  // An election's texts are anybody's.
+  if ('unknown' in verdict) return `has ${harmless(verdict.unknown)}, which this release cannot check`
+  return report(
+    verdict.checks.map((one) => ({ ...one, text: harmless(one.text) })),
+    input.json,
+  )
+}
+
 const again = ': download it again, and check it without saving it from an editor'
 const advice: Partial<Record<FileError['fault'], string>> = {
   large: ': if you trust its source, allow more with --max MIB',
@@ -111,9 +132,9 @@ export const verifyCommand: LocalCommand<Input> = {
   args: 'FILE',
   help: 'check minutes, or the ballots of a secret vote',
   manual:
-    'Checks the minutes of an assembly (minutes.json): the sealed record, signatures, numbers and results. Given an extract of minutes, it checks its signature and its code. Given the published ballots of a secret vote, it checks and recounts them. If FILE is -, it reads standard input. It prints a line for each check. With --digest DIGEST, a digest that somebody has kept, it also reports what that digest covers; with --code CODE it reports how the ballot with that code is counted; with --key KEY, the hash of a key as it is printed or the key in Base64, it requires that key of the minutes or of the ballot papers; with --json all output is JSON. A file may have 64 MiB, or as many as --max MIB says. With --page URL instead of FILE, it fetches the meeting page from that URL, along with the scripts that the page loads, and compares them with this release, or with the release whose SHA-256 is given by --digest. It exits with 0 if everything is correct, 1 if something is not, and 2 if there is nothing that it can check. It takes no other flags, and needs neither settings nor a database.',
+    'Checks the minutes of an assembly (minutes.json): the sealed record, signatures, numbers and results. Given an extract of minutes, it checks its signature and its code. Given the published ballots of a secret vote, it checks and recounts them. Given the archive of an election in the format of Belenios (FILE.bel), it checks every ballot, shuffle and decryption, and the result; there CODE is a tracking code, and DIGEST the hash of an event. If FILE is -, it reads standard input. It prints a line for each check. With --digest DIGEST, a digest that somebody has kept, it also reports what that digest covers; with --code CODE it reports how the ballot with that code is counted; with --key KEY, the hash of a key as it is printed or the key in Base64, it requires that key of the minutes or of the ballot papers; with --json all output is JSON. A file may have 64 MiB, or as many as --max MIB says. With --page URL instead of FILE, it fetches the meeting page from that URL, along with the scripts that the page loads, and compares them with this release, or with the release whose SHA-256 is given by --digest. It exits with 0 if everything is correct, 1 if something is not, and 2 if there is nothing that it can check. It takes no other flags, and needs neither settings nor a database.',
   parse,
-  async run(input, { read }) {
+  async run(input, files) {
     const { file, json, maxBytes } = input
     if (input.page) return await verifyPage(input)
     const unchecked = (why: string): Report => ({
@@ -122,7 +143,12 @@ export const verifyCommand: LocalCommand<Input> = {
     })
     let saved: JsonFile
     try {
-      saved = decodeJson(read(file, maxBytes), { maxBytes, isUnicode: true })
+      const bytes = files.read(file, maxBytes)
+      if (isArchive(bytes)) {
+        const found = await verifyElection(bytes, input, files)
+        return typeof found === 'string' ? unchecked(found) : found
+      }
+      saved = decodeJson(bytes, { maxBytes, isUnicode: true })
     } catch (error) {
       if (!(error instanceof FileError)) throw error
       return unchecked(`${error.message}${advice[error.fault] ?? ''}`)

@@ -7,6 +7,7 @@ import {
   usualMib,
 } from '../../../meeting/minutes/check-file.ts'
 import { hashOfKey } from '../../../meeting/minutes/hashes.ts'
+import { answerForArchive, type Report } from './archive.ts'
 import type { Source } from './source.ts'
 import { t } from './texts.ts'
 
@@ -16,6 +17,8 @@ export type Answer = Readonly<{
   sentence: string
   advice?: string
   findings?: Findings
+  /** Of an archive, which has no `findings`. */
+  lines?: readonly Pick<Finding, 'ok' | 'text'>[]
   open?: readonly string[]
 }>
 
@@ -25,6 +28,8 @@ export const nothingKept: Kept = { code: null, digest: null, key: null }
 export function keptIn(typed: string): Kept | null {
   const letters = typed.toLowerCase().replace(/[\s\p{P}]/gu, '')
   if (letters === '') return nothingKept
+  // A tracking code in an election's archive is a hash in Base64.
+  if (/^(?![0-9a-f]+$)[A-Za-z0-9+/]{43}$/.test(typed.trim())) return { ...nothingKept, code: typed.trim() }
   // A ballot's code has none of these digits, so they are the letters that look like them.
   const code = letters.replaceAll('0', 'o').replaceAll('1', 'i').replaceAll('8', 'b')
   if (/^[a-z2-7]{8}$/.test(code)) return { ...nothingKept, code }
@@ -42,7 +47,8 @@ const unchecked = {
   decomposed: 'saved',
 } as const
 
-export async function answerFor({ name, file }: Source, kept: Kept): Promise<Answer> {
+export async function answerFor({ name, file }: Source, kept: Kept, report: Report): Promise<Answer> {
+  if (file instanceof Uint8Array) return await answerForArchive(file, kept, report)
   if (typeof file === 'string') return { tone: 'neither', sentence: t(`cannot.${file}`, { mib: usualMib }) }
   // Without TLS a page has no WebCrypto, and every ballot would look forged.
   if (!isSecureContext && /"stampKey"\s*:/.test(file.text))

@@ -1,6 +1,5 @@
 import { type JSX, render } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { Finding } from '../../../meeting/minutes/check-file.ts'
 import { Header } from '../kit/header.tsx'
 import { type Answer, answerFor, keptIn, nothingKept } from './answer.ts'
 import { Choice, Recounted } from './recounted.tsx'
@@ -14,8 +13,12 @@ addEventListener('hashchange', () => location.reload())
 const marks = { good: '✓', bad: '✗', neither: '?' }
 const toneOf = (ok: boolean | null): Answer['tone'] => (ok === null ? 'neither' : ok ? 'good' : 'bad')
 
-/** Checks a source whenever it or the code changes. The answer is null until then. */
-function useAnswer(source: Promise<Source> | null, code: string): (Answer & Pick<Source, 'name'>) | null {
+/** Checks a source whenever it or the code changes. The answer is null until then, and `onProgress` gets the share that is done. */
+function useAnswer(
+  source: Promise<Source> | null,
+  code: string,
+  onProgress: (done: number) => void,
+): (Answer & Pick<Source, 'name'>) | null {
   const [last, setLast] = useState<{
     source: Promise<Source>
     code: string
@@ -24,8 +27,13 @@ function useAnswer(source: Promise<Source> | null, code: string): (Answer & Pick
   useEffect(() => {
     if (!source) return
     let isWanted = true
+    const report = (done: number): boolean => {
+      if (isWanted) onProgress(done)
+      return isWanted
+    }
+    report(0)
     void source.then(async (read) => {
-      const answer = await answerFor(read, keptIn(code) ?? nothingKept).catch((): Answer => ({
+      const answer = await answerFor(read, keptIn(code) ?? nothingKept, report).catch((): Answer => ({
         tone: 'bad',
         sentence: t('bad.form'),
         advice: t('report'),
@@ -55,7 +63,8 @@ function Page(): JSX.Element {
   const [source, setSource] = useState(() => (isAtMeeting() ? fetched(given.get('poll')) : null))
   const [typed, setTyped] = useState(given.get('code') ?? '')
   const [code, setCode] = useState(typed)
-  const answer = useAnswer(source, code)
+  const [done, setDone] = useState(0)
+  const answer = useAnswer(source, code, setDone)
   const picker = useRef<HTMLInputElement>(null)
   const field = useRef<HTMLInputElement>(null)
   const take = (file: File | undefined): void => {
@@ -69,6 +78,7 @@ function Page(): JSX.Element {
   // A green answer beside a mistyped code would pass for that code's.
   const shown = isBad ? null : answer
   const { findings, open = [] } = shown ?? {}
+  const lines = findings?.checks ?? shown?.lines
   const about = [(findings?.facts ?? findings?.extract)?.meeting.name, answer?.name].filter(
     (one) => typeof one === 'string',
   )
@@ -117,6 +127,7 @@ function Page(): JSX.Element {
         <div role="status">
           {shown ? <Verdict answer={shown} /> : source && !isBad && <p class="verdict">{t('checking')}</p>}
         </div>
+        {!answer && done > 0 && <progress value={done} aria-label={t('checking')} />}
         {findings?.ballot && shown?.tone === 'good' && <Choice ballot={findings.ballot} />}
         {findings && shown?.open && <Recounted findings={findings} />}
         {findings?.extract && shown?.open && (
@@ -137,7 +148,7 @@ function Page(): JSX.Element {
             </ul>
           </section>
         )}
-        {findings && <Details checks={findings.checks} />}
+        {lines && <Details checks={lines} isOpen={!findings} />}
       </main>
     </>
   )
@@ -153,8 +164,14 @@ const Verdict = ({ answer: { tone, sentence, advice } }: { answer: Answer }): JS
 )
 
 /** The lines of "plenum verify". */
-const Details = ({ checks }: { checks: readonly Finding[] }): JSX.Element => (
-  <details>
+const Details = ({
+  checks,
+  isOpen,
+}: {
+  checks: NonNullable<Answer['lines']>
+  isOpen: boolean
+}): JSX.Element => (
+  <details open={isOpen}>
     <summary>{t('details')}</summary>
     <ul class="findings" lang="en">
       {checks.map(({ ok, text }, n) => (

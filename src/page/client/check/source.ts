@@ -1,3 +1,4 @@
+import { isArchive } from '../../../belenios/is-archive.ts'
 import { decodeJson, type JsonFile } from '../../../edge/json-file.ts'
 import { checkSize, FileError, type FileFault, mib } from '../../../edge/text-file.ts'
 import { usualMib } from '../../../meeting/minutes/check-file.ts'
@@ -5,8 +6,8 @@ import { read } from '../kit/request.ts'
 
 export type Unread = 'other' | 'saved' | 'large' | 'unreadable' | 'absent' | 'offline'
 
-/** A file to check. `name` is null if it came from this server. */
-export type Source = Readonly<{ name: string | null; file: JsonFile | Unread }>
+/** A file to check: JSON, or the bytes of an election's archive. `name` is null if it came from this server. */
+export type Source = Readonly<{ name: string | null; file: JsonFile | Uint8Array | Unread }>
 
 const maxBytes = usualMib * mib
 
@@ -15,10 +16,11 @@ const faults: Readonly<Record<FileFault, Unread>> = {
   ...{ document: 'other', encoding: 'saved', json: 'saved' },
 }
 
-async function decode(blob: Blob): Promise<JsonFile | Unread> {
+async function decode(blob: Blob): Promise<Source['file']> {
   try {
     checkSize(blob.size, maxBytes)
-    return decodeJson(new Uint8Array(await blob.arrayBuffer()), { maxBytes, isUnicode: true })
+    const bytes = new Uint8Array(await blob.arrayBuffer())
+    return isArchive(bytes) ? bytes : decodeJson(bytes, { maxBytes, isUnicode: true })
   } catch (error) {
     if (!(error instanceof FileError)) return 'unreadable'
     // People also bring the minutes as a page, a text or a table.

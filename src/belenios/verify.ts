@@ -1,0 +1,118 @@
+import { type Event, readArchive } from './archive.ts'
+import { Audit } from './audit.ts'
+import { readElection } from './election.ts'
+import { demand, Fault, Unknown } from './fault.ts'
+import { weightOf } from './tally.ts'
+
+/** `ok` is null for what could not be checked. */
+export type Finding = Readonly<{
+  check: 'archive' | 'setup' | 'ballots' | 'tally' | 'shuffles' | 'result' | 'code' | 'digest'
+  ok: boolean | null
+  text: string
+}>
+
+/** What somebody has kept: a ballot's tracking code, and the hash of an event or its beginning. */
+export type Kept = Readonly<{ code: string | null; digest: string | null }>
+
+/** `unknown` continues "It has", for an archive that this code cannot check. */
+export type Verdict = Readonly<{ name: string | null; checks: readonly Finding[] } | { unknown: string }>
+
+/** Is awaited before each event, so that a page can draw. */
+export type Progress = (done: number, of: number) => Promise<void> | void
+
+/** Checks a whole election in Belenios' format 1, and stops at the first fault. */
+export async function verifyArchive(bytes: Uint8Array, kept: Kept, progress?: Progress): Promise<Verdict> {
+  let current: Event | undefined
+  try {
+    const archive = readArchive(bytes)
+    const { events } = archive
+    current = events[0]
+    demand(current?.type === 'Setup', 'the archive does not begin with the setup of an election')
+    const audit = new Audit(archive, readElection(archive, current.payload))
+    for (current of events.slice(1)) {
+      await progress?.(current.height, events.length)
+      audit.take(current)
+    }
+    const checks = [
+      good('archive', `${events.length} events form a chain; the last has the hash ${current.hash}`),
+      ...findingsOf(audit),
+      ...(kept.code === null ? [] : [codeFinding(audit, kept.code)]),
+      ...(kept.digest === null ? [] : [digestFinding(events, kept.digest)]),
+    ]
+    return { name: audit.election.name, checks }
+  } catch (error) {
+    if (error instanceof Unknown) return { unknown: error.message }
+    if (!(error instanceof Fault)) throw error
+    const text = current ? `event ${current.height} (${current.type}): ${error.message}` : error.message
+    return { name: null, checks: [{ check: 'archive', ok: false, text }] }
+  }
+}
+
+const good = (check: Finding['check'], text: string): Finding => ({ check, ok: true, text })
+const open = (check: Finding['check'], text: string): Finding => ({ check, ok: null, text })
+
+function findingsOf({ election, cast, counted, tally, shuffles, result }: Audit): Finding[] {
+  const { name, fingerprint, group, parts, weights, questions } = election
+  const trustees = parts.map(({ threshold, keys }) => `${threshold} of ${keys.length}`).join(' and ')
+  const findings = [
+    good(
+      'setup',
+      `"${name}" has the fingerprint ${fingerprint}, and ${weights.size} credentials in the group ${group.name}`,
+    ),
+    good('setup', `its key is that of its trustees, of whom it takes ${trustees} to decrypt`),
+    good(
+      'ballots',
+      `${cast.size} ballots are signed and proven valid; ${counted.size} count, with the weight ${weightOf([...counted.values()])}`,
+    ),
+  ]
+  if (tally) findings.push(good('tally', 'the encrypted tally is that of the ballots which count'))
+  if (shuffles > 0) findings.push(good('shuffles', `${shuffles} shuffles are proven to change no ranking`))
+  if (!result)
+    return [
+      ...findings,
+      open('result', 'the archive has no result: the election is not over, or its end is missing'),
+    ]
+  if (shuffles === 0 && questions.some(({ type }) => type === 'ranked'))
+    findings.push(open('shuffles', 'the rankings were not shuffled, so each can be traced to its credential'))
+  const lines = questions.map((one, at) => {
+    const numbers = result[at] ?? []
+    if (one.type === 'ranked')
+      return `"${one.question}": ${numbers.length} rankings of ${one.answers.join(', ')}: ${numbers.map((ranking) => JSON.stringify(ranking)).join(' ')}`
+    const names = one.blank ? ['(blank)', ...one.answers] : one.answers
+    return `"${one.question}": ${names.map((answer, place) => `${answer} ${String(numbers[place])}`).join(', ')}`
+  })
+  return [
+    ...findings,
+    good('result', 'each decryption is proven, and the result is what they give'),
+    ...lines.map((line) => good('result', line)),
+  ]
+}
+
+function codeFinding({ cast, counted }: Audit, code: string): Finding {
+  const last = counted.get(cast.get(code) ?? '')
+  if (last?.code === code) return good('code', `the ballot ${code} counts, with the weight ${last.weight}`)
+  const text = last
+    ? `the ballot ${code} was replaced by ${last.code}`
+    : `no ballot has the tracking code ${code}`
+  return { check: 'code', ok: false, text }
+}
+
+/** A shorter beginning of a hash could be matched by trying. */
+const leastDigestLetters = 32
+
+function digestFinding(events: readonly Event[], given: string): Finding {
+  const digest = given.toLowerCase().replace(/[\s-]/g, '')
+  const event = events.find(({ hash }) => digest.length >= leastDigestLetters && hash.startsWith(digest))
+  if (!event)
+    return {
+      check: 'digest',
+      ok: false,
+      text: `no event has a hash that begins with these ${leastDigestLetters} letters or more: ${digest}`,
+    }
+  return event === events.at(-1)
+    ? good('digest', 'the hash that was kept is that of the last event')
+    : open(
+        'digest',
+        `the hash that was kept is that of event ${event.height}, and does not cover the later ones`,
+      )
+}

@@ -1,0 +1,43 @@
+import type { Kept } from '../../../meeting/minutes/check-file.ts'
+import { importFile } from '../kit/files.ts'
+import type { Answer } from './answer.ts'
+import type * as part from './parts/belenios.ts'
+import { t } from './texts.ts'
+
+/** Is told which share of a long check is done. Returns whether its answer is still wanted. */
+export type Report = (done: number) => boolean
+
+/** Resolves to null if the code does not arrive, or this page is a file and has no server to ask. */
+const loadVerifier = (): Promise<typeof part | null> =>
+  new Promise((resolve) => {
+    if (location.protocol === 'file:') resolve(null)
+    else void importFile('belenios', () => resolve(null)).then((module) => resolve(module as typeof part))
+  })
+
+/** The answer for the archive of an election over days. */
+export async function answerForArchive(bytes: Uint8Array, kept: Kept, report: Report): Promise<Answer> {
+  const verifier = await loadVerifier()
+  if (!verifier) return { tone: 'neither', sentence: t('archive.noServer') }
+  // An archive has no signing key, so what looks like one is too short a check code.
+  const verdict = await verifier.verifyArchive(
+    bytes,
+    { code: kept.code, digest: kept.digest ?? kept.key },
+    async (done, of) => {
+      if (!report(done / of)) throw new Error('another check has begun')
+      await new Promise((resume) => setTimeout(resume))
+    },
+  )
+  if ('unknown' in verdict) return { tone: 'neither', sentence: t('archive.unknown') }
+  const { name, checks } = verdict
+  const wrong = checks.find(({ ok }) => ok === false)?.check
+  if (wrong === 'code' || wrong === 'digest')
+    return { tone: 'bad', sentence: t(`archive.${wrong}`), advice: t('retype'), lines: checks }
+  if (wrong) return { tone: 'bad', sentence: t('archive.bad'), advice: t('report'), lines: checks }
+  const isOver = checks.some(({ check, ok }) => check === 'result' && ok)
+  return {
+    tone: isOver ? 'good' : 'neither',
+    sentence: t(isOver ? 'archive.good' : 'archive.unfinished', { name: name ?? '' }),
+    ...(kept.code !== null && { advice: t('archive.counts') }),
+    lines: checks,
+  }
+}

@@ -1,0 +1,2 @@
+/** Checks the archive of an election in Belenios' format. */
+export { verifyArchive } from '../../../../belenios/verify.ts'

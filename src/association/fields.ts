@@ -14,6 +14,14 @@ export const line = (max: number) =>
     v.check((text) => isAtMost(text, max)),
   )
 
+/** Text of several lines, with at most `max` characters. It may be empty. */
+export const passage = (max: number) =>
+  v.pipe(
+    v.string(),
+    v.transform((text) => withoutDirections(cleanText(text.replace(/\r\n?|[\u2028\u2029]/g, '\n'))).trim()),
+    v.check((text) => isAtMost(text, max)),
+  )
+
 export const filledLine = (max: number) => v.pipe(line(max), v.nonEmpty())
 
 /** The id of a row. */

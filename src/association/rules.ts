@@ -21,6 +21,8 @@ export async function copyPreparation(tx: ISql, from: number, meeting: number): 
     update plenum.details new set kind = old.kind
     from plenum.details old where old.meeting_id = ${from} and new.meeting_id = ${meeting}`
   await tx`
+    insert into plenum.wording (meeting_id, signature) select ${meeting}, signature from plenum.wording where meeting_id = ${from}`
+  await tx`
     insert into plenum.item (meeting_id, id, position, label, kind, title, text, mover, draft)
     select ${meeting}, n, n, n::text, kind, title, coalesce(moved_text, original_text, text), mover,
       case when kind = 'election' then draft - 'barred' - 'answers' else draft - 'barred' end

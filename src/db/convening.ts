@@ -1,13 +1,18 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import type { Wording } from '../hub/wording.ts'
 import type { Convening } from './convening-data.ts'
 
 // The association door writes who was invited, and the meeting door needs it too.
 
 type Expression = PendingQuery<Row[]>
 
-/** SQL for a table of the versions of a meeting's notice that no longer hold. Once business has begun, the agenda is the chair's. */
+/**
+ * SQL for a table of the versions of a meeting's notice that no longer hold, with the names of what has
+ * `changed`. Once business has begun, the agenda is the chair's.
+ */
 export const outdatedNotices = (sql: ISql, meeting: Expression): Expression => sql`(
-  select n.version, n.told from plenum.notice n,
+  select n.version, array(select key from jsonb_each(n.told - settled) where value <> present -> key) changed
+  from plenum.notice n,
     (select plenum.notice_of(${meeting}) present, case when exists (
       select from plenum.item where meeting_id = ${meeting} and started_at is not null) then 'agenda' else '' end settled offset 0) p
   where n.meeting_id = ${meeting} and n.told - settled <> present - settled)`
@@ -20,17 +25,18 @@ export const convening = (sql: ISql, meeting: Expression): Expression => sql`(
       left join plenum.assembly r on r.meeting_id = held.id
       cross join coalesce(plenum.known_zone(d.timezone), current_setting('timezone')) zone
     where held.id = ${meeting} and exists (select from plenum.association)),
-  reached as (
-    select s.member_id, (array_agg(s.way order by s.sent_at))[1] way, max(s.version) as version,
-      (min(s.sent_at) at time zone zone)::date as first,
-      bool_or((s.sent_at at time zone zone)::date <= day - days
-        and (to_timestamp((n.told ->> 'begins')::bigint) at time zone zone)::date = day) is_timely
-    from planned join plenum.delivery s on s.meeting_id = planned.id join plenum.notice n using (meeting_id, version)
-    group by s.member_id, zone),
+  same_day as materialized (
+    select version from planned join plenum.notice n on n.meeting_id = planned.id
+    where (to_timestamp((n.told ->> 'begins')::bigint) at time zone zone)::date = day),
   roll as materialized (
     select p.fullname, reached.* from planned join membership_membermeetingkey k on k.meeting_id = planned.id
       join plenum.member e on e.member_id = k.member_id join membership_member p on p.user_id = k.member_id
-      left join reached on reached.member_id = k.member_id)
+      -- Looked up for each member: with the statistics of a new meeting, a join would compare everybody with everybody.
+      cross join lateral (
+        select (array_agg(s.way order by s.sent_at))[1] way, max(s.version) as version,
+          (min(s.sent_at) at time zone zone)::date as first,
+          bool_or((s.sent_at at time zone zone)::date <= day - days and s.version in (select version from same_day)) is_timely
+        from plenum.delivery s where s.meeting_id = k.meeting_id and s.member_id = k.member_id) reached)
   select jsonb_build_object('day', day, 'today', (now() at time zone zone)::date, 'noticeDays', days, 'lastDay', day - days,
     'members', (select count(*) from roll),
     'ways', (select coalesce(jsonb_agg(one order by one.first, one.members desc, one.way), '[]') from (
@@ -38,7 +44,7 @@ export const convening = (sql: ISql, meeting: Expression): Expression => sql`(
     'unreached', (select count(*) from roll where way is null),
     'unreachedNames', to_jsonb(array(select fullname from roll where way is null order by fullname limit 20)),
     'late', (select count(*) from roll where days is not null and way is not null and is_timely is not true),
-    'outdated', (select count(*) from roll where version in (select version from ${outdatedNotices(sql, sql`planned.id`)} old)))
+    'outdated', (select count(*) from roll where version = any(array(select version from ${outdatedNotices(sql, sql`planned.id`)} old))))
   from planned)`
 
 /** When and how a meeting's members were invited, who was not reached, and the period of notice. */
@@ -46,4 +52,16 @@ export async function readConvening(sql: ISql, meeting: number): Promise<Conveni
   const [{ facts }] = await sql<[{ facts: Convening | null }]>`
     select ${convening(sql, sql`${meeting}::bigint`)} facts`
   return facts
+}
+
+/** An organiser types these words, or the desk takes them from a pasted invitation. */
+export async function storeWording(
+  sql: ISql,
+  meeting: number,
+  { opening, closing, signature }: Wording,
+): Promise<void> {
+  await sql`
+    insert into plenum.wording (meeting_id, opening, closing, signature) values (${meeting}, ${opening}, ${closing}, ${signature})
+    on conflict (meeting_id) do update
+      set opening = excluded.opening, closing = excluded.closing, signature = excluded.signature`
 }

@@ -207,4 +207,5 @@ test('10,000 members are listed and printed a part at a time, and exported at on
   assert.equal((await club.ok('GET', `${path}?search=M9996@`)).found, 1)
   assert.equal(new Set(codesIn((await club.call('GET', `${path}/print?from=9400`)).text)).size, 500)
   assert.equal((await club.call('GET', `${path}/links.csv?group=unsent`)).text.split('\n').length, 9502)
+  assert.equal((await club.ok('GET', path)).convening.unreached, 0)
 })

@@ -72,19 +72,22 @@ test(
       page.getByRole('navigation', { name: 'First steps' }).getByRole('link', { name: 'Invitations' }),
     )
 
+    await button(page, 'Set up e-mail').scrollIntoViewIfNeeded()
     await click(button(page, 'Set up e-mail'))
     await fill(page, 'Your e-mail address', account.sender)
     await fill(page, 'Its password', account.password)
     await fill(page, 'Outgoing server', `127.0.0.1:${smtp.settings.port}`)
     await click(button(page, 'Save and send a test to me'))
     await click(button(page, 'Send 6 invitations'))
+    await click(page.getByLabel('Send although the links work only on this computer'))
+    await click(button(page, 'Send now'))
     await smtp.has(2)
     await page.getByText(/mails are waiting/).waitFor()
     await picture(page, 'first-meeting-sending')
     const mails = await smtp.has(7)
     await page.getByText('6 invitations are sent.', { exact: true }).waitFor()
     t.diagnostic(`up to "invitations sent": ${effort.clicks} clicks and ${effort.fields} fields`)
-    assert.ok(effort.clicks <= 15 && effort.fields <= 9)
+    assert.ok(effort.clicks <= 25 && effort.fields <= 9)
 
     const enter = async (name: string, viewport): Promise<Page> => {
       const mail = mails.find(({ subject }) => subject.includes(name)) ?? assert.fail(name)

@@ -39,6 +39,12 @@ async function scan(page: Page, format: string): Promise<string[][]> {
   }
 }
 
+/** Answers the question before mails go. The links of these tests lead to this computer. */
+async function insist(page: Page): Promise<void> {
+  await press(page.getByLabel('Send although the links work only on this computer'))
+  await press(button(page, 'Send now'))
+}
+
 suite('the invitations of a meeting', { skip }, async () => {
   const club = await openAssociation({ after }, [], trustingMail)
   await club.ok('PUT', '/association', {
@@ -54,7 +60,7 @@ suite('the invitations of a meeting', { skip }, async () => {
       number: '2024-0419',
       email: 'maria@example.org',
     },
-    { name: 'Zoë van den Berg', number: '421' },
+    { name: 'Zoë van den Berg', number: '421', street: '12 Weir Road', postcode: 'RG9 2BN', town: 'Henley' },
     ...['Åsa', 'Cy', 'Dan', 'Eve', 'Fay'].map((name) => ({
       name: `${name} Holm`,
       email: 'holm@example.org',
@@ -76,14 +82,27 @@ suite('the invitations of a meeting', { skip }, async () => {
       const smtp = await openMailServer(t)
       smtp.refusals.set('gone@example.org', 550)
       await club.ok('DELETE', '/mail')
-      const page = await club.visit(t, browser, `meeting/${await schedule()}/invitations`, { viewport })
+      const id = await schedule()
+      const page = await club.visit(t, browser, `meeting/${id}/invitations`, { viewport })
       const see = async (name: string): Promise<void> => {
         await picture(page, `invitations-${name}-${viewport.width}`)
         if (viewport === laptop) await assertAccessible(page, name)
       }
       await button(page, 'Set up e-mail').waitFor()
       await see('1-start')
-      await press(button(page, 'Set up e-mail'))
+      await press(button(page, 'Write your own text'))
+      await page.getByLabel('Greeting, and text before').fill('Dear <i>rowers</i>,')
+      await page.getByLabel('Signature').fill('x'.repeat(501))
+      await press(button(page, 'Save the text'))
+      await assertInSight(page.getByRole('alert').getByText('The signature may have 500 characters.'))
+      await see('1-text')
+      await page.getByLabel('Signature').fill('Ada Müller, chair')
+      await press(button(page, 'Save the text'))
+      await page
+        .getByRole('region', { name: 'Preview of the mail' })
+        .getByText('Dear <i>rowers</i>,')
+        .waitFor()
+      await scrollAndPress(button(page, 'Set up e-mail'))
       await page.getByLabel('Your e-mail address').fill(account.sender)
       await see('2-form')
       await page.getByLabel('Its password').fill('wrong')
@@ -101,6 +120,12 @@ suite('the invitations of a meeting', { skip }, async () => {
       )
       await see('4-tested')
       await press(button(page, 'Send 8 invitations'))
+      await page.getByRole('dialog').getByText('Dear <i>rowers</i>,').waitFor()
+      await see('4-asked')
+      await press(button(page, 'Send now'))
+      await assertInSight(page.getByRole('alert').getByText(/^Nothing was sent/))
+      await press(button(page, 'Send 8 invitations'))
+      await insist(page)
       await page.getByText('7 invitations are sent.', { exact: true }).waitFor()
       await see('5-sent')
       const first = page.locator('.invited li').first()
@@ -110,7 +135,7 @@ suite('the invitations of a meeting', { skip }, async () => {
       await fetch(link, { method: 'POST', redirect: 'manual' })
       await page.reload()
       await scrollAndPress(button(page, 'Remind 6 members'))
-      await press(button(page, 'Send reminders'))
+      await insist(page)
       assert.match((await smtp.has(14))[13].subject, /^Reminder for /)
 
       await scrollAndPress(button(page, /^Ada Müller.*Link used$/))
@@ -119,11 +144,25 @@ suite('the invitations of a meeting', { skip }, async () => {
       await assertInSight(page.getByText('The old link has ended.'))
       await see('6-replaced')
       await press(button(page, 'Send the link'))
+      await insist(page)
       const again = (await smtp.has(15))[14].link
       await press(button(page, 'Show the link'))
       assert.equal(await page.getByLabel('The link of Ada Müller').inputValue(), again)
       assert.deepEqual([(await fetch(link)).status, (await fetch(again)).status], [404, 200])
       await picture(page, `invitations-7-all-${viewport.width}`, true)
+
+      await club.db
+        .sql`update membership_meeting set dateandtime = now() + interval '3 days' where id = ${id}`
+      await club.db
+        .sql`update plenum.assembly set rules = rules || '{"noticeDays": 14}' where meeting_id = ${id}`
+      await scrollAndPress(page.getByRole('link', { name: 'Overview' }))
+      await scrollAndPress(page.getByRole('link', { name: 'Tell them of the change' }))
+      await page.getByText(/9 members were not invited by then/).waitFor()
+      await picture(page, `invitations-8-changed-${viewport.width}`, true)
+      await scrollAndPress(button(page, 'Mail the change to 7 people'))
+      await see('9-change')
+      await insist(page)
+      assert.match((await smtp.has(22))[21].subject, /^Change for /)
     })
 
   test(
@@ -149,6 +188,20 @@ suite('the invitations of a meeting', { skip }, async () => {
       const letters = await openTab(page.getByRole('link', { name: 'Print letters' }))
       await picture(letters, 'invitations-letter', true)
       assert.deepEqual(await scan(letters, 'A4'), [[linkOf(keys.get(zoe))]])
+      // What the window of an envelope shows, in millimetres: 20 to 105 from the left, and 45 to 90 from the top.
+      const window = Object.entries({ x: 20, y: 45, W: 85, H: 45 }).flatMap(([flag, mm]) => [
+        `-${flag}`,
+        String(mm * 10),
+      ])
+      const seen = execFileSync('pdftotext', ['-r', '254', ...window, '-', '-'], {
+        input: await letters.pdf({ format: 'A4' }),
+      })
+      assert.deepEqual(String(seen).trim().split(/\n+/), [
+        'Riverside Rowing Club',
+        'Zoë van den Berg',
+        '12 Weir Road',
+        'Henley RG9 2BN',
+      ])
     },
   )
 

@@ -25,6 +25,8 @@ export type Received = {
   subject: string
   text: string
   calendar: string
+  /** The first attached PDF file. */
+  paper: string
   link: string
 }
 
@@ -53,7 +55,7 @@ function parse(raw: string): Omit<Received, 'to' | 'isEncrypted' | 'at'> {
     )
   const text = partOf(raw, 'text/plain').replaceAll('\r\n', '\n')
   return {
-    ...{ subject, text, calendar: partOf(raw, 'text/calendar') },
+    ...{ subject, text, calendar: partOf(raw, 'text/calendar'), paper: partOf(raw, 'application/pdf') },
     headers: lines.map((line) => line.slice(0, line.indexOf(':')).toLowerCase()),
     link: /^http\S+\/join\/\S+$/m.exec(text)?.[0] ?? '',
   }

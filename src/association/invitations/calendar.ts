@@ -25,16 +25,28 @@ function folded(line: string): string {
   return `${text}\r\n`
 }
 
+/** A calendar replaces the event of the same `uid` by one with a higher `version`. */
+export type Edition = Readonly<{ uid: string; version: number }>
+
+export const newUid = ({ association, id }: Notice, base: string): string =>
+  createHash('sha256').update(`${base} ${association} ${id}`).digest('hex').slice(0, 32)
+
 /** The meeting as an event of RFC 5545. It holds no personal link, because calendars are shared with others. */
-export function calendarFile(notice: Notice, description: string, base: string, now: Date): string {
-  const { id, association, title, start, place, call } = notice
+export function calendarFile(
+  notice: Notice,
+  description: string,
+  { uid, version }: Edition,
+  now: Date,
+): string {
+  const { association, title, start, place, call } = notice
   return [
     'BEGIN:VCALENDAR',
     'VERSION:2.0',
     'PRODID:-//Plenum//Invitation//EN',
     'METHOD:PUBLISH',
     'BEGIN:VEVENT',
-    `UID:${createHash('sha256').update(`${base} ${association} ${id}`).digest('hex').slice(0, 32)}`,
+    `UID:${uid}`,
+    `SEQUENCE:${version}`,
     `DTSTAMP:${stamp(now)}`,
     `DTSTART:${stamp(start)}`,
     `DURATION:${duration}`,

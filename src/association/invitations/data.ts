@@ -1,11 +1,19 @@
 // What the API sends. The page imports this file.
 import type { Convening, Way } from '../../db/convening-data.ts'
+import type { Wording } from '../../hub/wording.ts'
 
 export type { Convening }
 
-/** `unmailed` are those whom mail does not reach: they have no address, or it was refused. */
-export const groups = ['all', 'unsent', 'unused', 'used', 'unmailed'] as const
+/** `unmailed` are those whom mail does not reach: they have no address, or it was refused. `outdated` were invited before a change. */
+export const groups = ['all', 'unsent', 'unused', 'used', 'unmailed', 'outdated'] as const
 export type Group = (typeof groups)[number]
+
+/**
+ * Who can be mailed at once. `toInvite` have an address to which their link has not gone. `toRemind` got it there, and
+ * have not used it. `toUpdate` are outdated. `toReport` are members who have not been sent the minutes.
+ */
+export const mailings = ['toInvite', 'toRemind', 'toUpdate', 'toReport'] as const
+export type Mailing = (typeof mailings)[number]
 
 /** The furthest that a link has come. A mail that waits, or was refused, comes before what happened earlier. */
 export type Progress =
@@ -30,8 +38,9 @@ export type Invited = Readonly<{
   deliveries: readonly Readonly<{ at: string; way: Way; address: string }>[]
 }>
 
+/** `reported` were sent the minutes, and `unreported` cannot be. */
 export type Counts = Readonly<
-  Record<Group | 'waiting' | 'refused' | 'sent' | 'toInvite' | 'toRemind', number>
+  Record<Group | Mailing | 'waiting' | 'refused' | 'sent' | 'reported' | 'unreported', number>
 >
 
 /** Why a mail was not taken. `answer` is what the mail server said, if that may be shown. */
@@ -79,9 +88,17 @@ export type InvitationList = Readonly<{
   server: MailServerData | null
   counts: Counts
   convening: Convening | null
+  wording: Wording
+  allowsProxies: boolean
   found: number
   invited: readonly Invited[]
 }>
+
+export type MailPreview = Readonly<{ subject: string; text: string }>
+
+/** Whether links that begin with this address work only on the server's own computer. */
+export const isOnlyHere = (url: string): boolean =>
+  /^(?:(?:.+\.)?localhost\.?|127\.[\d.]+|0\.0\.0\.0|\[::1?\])$/.test(new URL(url).hostname)
 
 export const listedAtOnce = 50
 /** A browser takes minutes to lay out more pages than this. */

@@ -23,9 +23,9 @@ export async function noteDelivery(
 ): Promise<void> {
   await tx`
     insert into plenum.delivery (meeting_id, member_id, version, way, address)
-    select meeting_id, member_id, ${version}, ${way}, ${address}
-    from membership_membermeetingkey k join membership_meeting m on m.id = k.meeting_id
-    where m.id = ${meeting} and m.state < 2 and member_id in (select unnest(${members as number[]}::int[]))
+    select ${meeting}, member, ${version}, ${way}, ${address} from unnest(${members as number[]}::int[]) member
+    where exists (select from membership_meeting where id = ${meeting} and state < 2)
+      and exists (select from membership_membermeetingkey where meeting_id = ${meeting} and member_id = member offset 0)
     on conflict do nothing`
 }
 
@@ -43,4 +43,13 @@ export async function noteHandedOut(
   if (told.length === 0) return
   const way = form === 'letters' ? 'letter' : 'link'
   await noteDelivery(tx, { meeting, version: await presentVersion(tx, meeting), way }, told)
+}
+
+/** Returns the UID of the meeting's event. The first one stays, even if what it was made from changes. */
+export async function keepUid(sql: ISql, meeting: number, made: string): Promise<string> {
+  await sql`update plenum.notice set uid = ${made} where meeting_id = ${meeting} and version = 0 and uid is null`
+  const [first] = await sql<
+    { uid: string }[]
+  >`select uid from plenum.notice where meeting_id = ${meeting} and version = 0`
+  return first?.uid ?? made
 }

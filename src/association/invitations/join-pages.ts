@@ -55,7 +55,7 @@ ${items.length === 0 ? null : markup`<div><h2>${t('notice.agenda')}</h2><ul>${it
   return { title: notice.title, body }
 }
 
-export const deadPage = (why: 'ended' | 'suspended', t: InvitationTexts): Page => ({
+export const deadPage = (why: 'ended' | 'suspended' | 'noProxy', t: InvitationTexts): Page => ({
   title: t(`join.${why}`),
   body: saying(t(`join.${why}`), t(`join.${why}About`)),
 })

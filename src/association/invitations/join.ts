@@ -1,6 +1,6 @@
 import { type Context, Hono, type MiddlewareHandler } from 'hono'
 import { isUnavailable } from '../../db/failure.ts'
-import { privateHeaders } from '../../edge/document.ts'
+import { documentHeaders, privateHeaders } from '../../edge/document.ts'
 import { preferredLanguage } from '../../edge/language.ts'
 import { refuseRequest } from '../../edge/notice.ts'
 import { languages } from '../../texts/languages.ts'
@@ -9,7 +9,9 @@ import { readSettings } from '../settings.ts'
 import { findCode, mayTry, readCode } from './codes.ts'
 import { codePage, deadPage, linkPage, showPage } from './join-pages.ts'
 import { isSuspended, noteUse, ownerOf } from './links.ts'
+import { readHolders } from './list.ts'
 import { type InvitationTexts, knownLanguage, readNotice, textsIn } from './notice.ts'
+import { mayGiveProxy } from './passages.ts'
 
 /** A key of any length, so that a link which a mail program has cut off gets its explanation. */
 const linkPath = '/join/:meeting{[0-9]+}/:key{[A-Za-z0-9_-]+}'
@@ -25,6 +27,12 @@ export function joinRoutes(deps: ApiDeps, served: MiddlewareHandler): Hono {
     await transaction((tx) => noteUse(tx, meeting, key))
     return c.body(null, 303, { ...privateHeaders, location: `${root}meeting/${meeting}/${key}` })
   }
+  const turnAway = async (c: Context, meeting: number, key: string): Promise<Response> => {
+    if (!(await authThrottle.refused(callerOf(c).address)))
+      return refuseRequest(c, 429, 'too many wrong links')
+    const t = textsFor(c, (await readSettings(sql)).language)
+    return showPage(c, t, 404, deadPage((await isSuspended(sql, meeting, key)) ? 'suspended' : 'ended', t))
+  }
   const app = new Hono()
   app.onError((error, c) => {
     if (!isUnavailable(error)) throw error
@@ -33,16 +41,27 @@ export function joinRoutes(deps: ApiDeps, served: MiddlewareHandler): Hono {
   app.on(['GET', 'POST'], linkPath, served, async (c) => {
     const [meeting, key] = [idOf(c, 'meeting'), c.req.param('key')]
     const owner = await ownerOf(sql, meeting, key)
-    if (owner === null) {
-      if (!(await authThrottle.refused(callerOf(c).address)))
-        return refuseRequest(c, 429, 'too many wrong links')
-      const t = textsFor(c, (await readSettings(sql)).language)
-      return showPage(c, t, 404, deadPage((await isSuspended(sql, meeting, key)) ? 'suspended' : 'ended', t))
-    }
+    if (owner === null) return await turnAway(c, meeting, key)
     if (c.req.method === 'POST') return await enter(c, '../../', meeting, key)
     const notice = await readNotice(sql, meeting)
     const t = textsFor(c, notice.language)
     return showPage(c, t, 200, linkPage(notice, owner, t))
+  })
+  app.get(`${linkPath}/proxy`, served, async (c) => {
+    const [meeting, key] = [idOf(c, 'meeting'), c.req.param('key')]
+    const owner = await ownerOf(sql, meeting, key)
+    const [holder] = owner ? await readHolders(sql, meeting, { member: owner.id }) : []
+    if (!holder) return await turnAway(c, meeting, key)
+    const notice = await readNotice(sql, meeting)
+    if (!mayGiveProxy(notice, holder)) {
+      const t = textsFor(c, notice.language)
+      return showPage(c, t, 404, deadPage('noProxy', t))
+    }
+    const { proxyPage, printPolicy } = await import('./print.ts')
+    return c.body(proxyPage(notice, holder), 200, {
+      ...documentHeaders(printPolicy),
+      'cache-control': 'no-store',
+    })
   })
   app.on(['GET', 'POST'], '/join', served, async (c) => {
     const { name, language } = await readSettings(sql)

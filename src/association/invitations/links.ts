@@ -5,23 +5,13 @@ import { type Action, logLinks } from '../link-log.ts'
 import { Refusal } from '../refusal.ts'
 import { lockRoll } from '../roll.ts'
 import { newCode } from './codes.ts'
-import { printedAtOnce } from './data.ts'
+import { listedAtOnce, printedAtOnce } from './data.ts'
 import { noteHandedOut } from './deliveries.ts'
-import { chosen, firstUse, type Whom } from './list.ts'
+import { firstUse, type Holder, readHolders, type Whom } from './list.ts'
 import { requireShowable } from './mails-only.ts'
 
 /** It leads to a page with a button, not to the meeting. */
 export const linkOf = (base: string, meeting: number, key: string): string => `${base}/join/${meeting}/${key}`
-
-export type Holder = Readonly<{
-  id: number
-  keyId: number
-  key: string
-  name: string
-  number: string | null
-  email: string | null
-  isGuest?: boolean
-}>
 
 /** Who asks for whose links. `organiser` is null for the command line. */
 export type Asking = Readonly<{ meeting: number; whom: Whom; organiser: string | null }>
@@ -32,7 +22,7 @@ export const notInvited = (): Refusal =>
 export const logAsking = (tx: ISql, action: Action, { meeting, whom, organiser }: Asking): Promise<void> =>
   logLinks(tx, { action, meeting, member: typeof whom === 'string' ? null : whom.member, organiser })
 
-/** The only way to read links, so that none is read without an entry in the log. */
+/** The only way to show links, so that none is read without an entry in the log. */
 async function takeLinks(
   tx: ISql,
   action: 'exported' | 'printed' | 'shown',
@@ -40,9 +30,8 @@ async function takeLinks(
   from = 0,
 ): Promise<Holder[]> {
   await lockRoll(tx)
-  const holders = await tx<Holder[]>`
-    select id, key_id "keyId", key, name, number, email, "isGuest" from (${chosen(tx, asking.meeting, asking.whom)}) invited
-    order by lower(normalize(name, nfd)), id offset ${from} limit ${action === 'printed' ? printedAtOnce : null}`
+  const limit = action === 'printed' ? printedAtOnce : null
+  const holders = await readHolders(tx, asking.meeting, asking.whom, { from, limit })
   await requireShowable(
     tx,
     holders.map(({ keyId }) => keyId),
@@ -89,6 +78,16 @@ export const linkTable = (holders: readonly Holder[], base: string, meeting: num
     .map(({ number, name, email, key }) => row(number ?? '', name, email ?? '', linkOf(base, meeting, key)))
     .join('')}`
 
+/** One of a group, or else of all, who has a vote if possible, with a key and a code that open nothing. */
+export async function sampleCard(sql: ISql, meeting: number, whom: Whom): Promise<Card> {
+  for (const among of [whom, 'all'] as const) {
+    const some = await readHolders(sql, meeting, among, { limit: listedAtOnce })
+    const holder = some.find(({ hasVote }) => hasVote) ?? some[0]
+    if (holder) return { ...holder, key: 'XXXXXXXX', code: 'XXXXXXXXXXXX' }
+  }
+  throw notInvited()
+}
+
 export type Card = Holder & Readonly<{ code: string }>
 
 /** A link keeps its short code, so that a second print does not end the first. */
@@ -127,12 +126,12 @@ export async function replaceLink(
   await logLinks(tx, { action: 'replaced', meeting, member, organiser })
 }
 
-export type Owner = Readonly<{ name: string; usedAt: Date | null }>
+export type Owner = Readonly<{ id: number; name: string; usedAt: Date | null }>
 
 /** The member whose link this is. */
 export async function ownerOf(sql: ISql, meeting: number, key: string): Promise<Owner | null> {
   const [owner] = await sql<Owner[]>`
-    select p.fullname as name, ${firstUse(sql)} "usedAt"
+    select k.member_id id, p.fullname as name, ${firstUse(sql)} "usedAt"
     from membership_membermeetingkey k join membership_member p on p.user_id = k.member_id
       left join plenum.invitation i on i.key_id = k.id
     where k.meeting_id = ${meeting} and k.key = ${key}`

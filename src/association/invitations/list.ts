@@ -1,9 +1,25 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { outdatedNotices } from '../../db/convening.ts'
 import { contains } from '../search.ts'
-import { type Counts, type Group, type Invited, listedAtOnce } from './data.ts'
+import { today } from '../settings.ts'
+import { type Counts, type Group, type Invited, listedAtOnce, type Mailing } from './data.ts'
 
-/** `toInvite` have an address to which their link has not gone. `toRemind` got it there, and have not used it. */
-export type Whom = Group | 'toInvite' | 'toRemind' | { member: number }
+export type Whom = Group | Mailing | { member: number }
+
+/** Somebody who is invited, with all that a mail or a letter says about them. */
+export type Holder = Readonly<{
+  id: number
+  keyId: number
+  key: string
+  name: string
+  number: string | null
+  email: string | null
+  isGuest: boolean
+  hasVote: boolean
+  postal: Readonly<Record<'street' | 'postcode' | 'town' | 'country', string | null>>
+  /** The parts of `plenum.notice_of` that are no longer as they were last told. */
+  changed: readonly string[]
+}>
 
 /** SQL for a table of members and guests, with their numbers and addresses. */
 export const addressees = (sql: ISql): PendingQuery<Row[]> => sql`(
@@ -29,14 +45,25 @@ const everybody = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
     is_sent, true "all", u.used_at is not null used, u.used_at is null unused, e.email is null or is_refused unmailed,
     not is_sent and not is_waiting and num_nonnulls(u.used_at, i.printed_at, i.exported_at) = 0 unsent,
     e.email is not null and not is_sent and not is_waiting "toInvite",
-    is_sent and not is_waiting and u.used_at is null "toRemind"
+    is_sent and not is_waiting and u.used_at is null "toRemind",
+    old.changed, old.changed is not null outdated, old.changed is not null and e.email is not null and not is_waiting "toUpdate",
+    json_build_object('street', street, 'postcode', postcode, 'town', town, 'country', country) postal,
+    i.minutes_sent is not null has_minutes, is_member,
+    is_member and e.email is not null and i.minutes_sent is null and not is_waiting
+      and k.member_id not in (select member_id from plenum.ban where meeting_id = ${meeting}) "toReport"
   from membership_membermeetingkey k
     join membership_member p on p.user_id = k.member_id
     join ${addressees(sql)} e on e.member_id = k.member_id
     left join plenum.invitation i on i.key_id = k.id
+    left join plenum.member own on own.member_id = k.member_id
+    cross join lateral (
+      select (select jsonb_object_agg(version, changed) from ${outdatedNotices(sql, sql`${meeting}::bigint`)} notices) -> max(version)::text changed
+      from plenum.delivery where meeting_id = k.meeting_id and member_id = k.member_id) old
     cross join lateral (select ${firstUse(sql)} used_at offset 0) u
     cross join lateral (select i.due_at is not null and e.email is not null is_waiting,
-      i.due_at is null and i.refusal is not null is_refused, coalesce(i.sent_to = e.email, false) is_sent) mail
+      i.due_at is null and i.refusal is not null is_refused, coalesce(i.sent_to = e.email, false) is_sent,
+      coalesce((own.entitled or own.is_voteless) and not own.is_unlisted, false)
+        and coalesce(own.left_on >= ${today(sql)}, true) is_member) mail
   where k.meeting_id = ${meeting}`
 
 /** SQL for a table of some of those who have a key. */
@@ -44,11 +71,28 @@ export const chosen = (sql: ISql, meeting: number, whom: Whom): PendingQuery<Row
   select * from (${everybody(sql, meeting)}) invited
   where ${typeof whom === 'string' ? sql`${sql(whom)}` : sql`id = ${whom.member}`}`
 
+/** Some of those who have a key, by name. Their keys are secret: see `takeLinks`. */
+export async function readHolders(
+  sql: ISql,
+  meeting: number,
+  whom: Whom,
+  { from = 0, limit = null }: { from?: number; limit?: number | null } = {},
+): Promise<Holder[]> {
+  return await sql<Holder[]>`
+    select id, key_id "keyId", key, name, number, email, postal, "isGuest", coalesce(changed, '[]') changed,
+      id in (select member_id from plenum.invited(${meeting}::bigint) where not is_voteless) "hasVote"
+    from (${chosen(sql, meeting, whom)}) invited
+    order by lower(normalize(name, nfd)), id offset ${from} limit ${limit}`
+}
+
 export async function countInvited(sql: ISql, meeting: number): Promise<Counts> {
   const [counts] = await sql<[Counts]>`
     select count(*)::int "all", count(*) filter (where used)::int used, count(*) filter (where unused)::int unused,
       count(*) filter (where unsent)::int unsent, count(*) filter (where unmailed)::int unmailed,
       count(*) filter (where "toInvite")::int "toInvite", count(*) filter (where "toRemind")::int "toRemind",
+      count(*) filter (where outdated)::int outdated, count(*) filter (where "toUpdate")::int "toUpdate",
+      count(*) filter (where "toReport")::int "toReport", count(*) filter (where has_minutes)::int reported,
+      count(*) filter (where is_member and not (has_minutes or "toReport" or progress = 'waiting'))::int unreported,
       count(*) filter (where is_sent)::int sent, count(*) filter (where progress = 'waiting')::int waiting,
       count(*) filter (where progress = 'refused')::int refused
     from (${everybody(sql, meeting)}) invited`

@@ -1,6 +1,24 @@
-import { calendarFile } from './calendar.ts'
+import { calendarFile, type Edition } from './calendar.ts'
 import { linkOf } from './links.ts'
-import { agendaLines, factLines, type Notice, textsIn } from './notice.ts'
+import type { Holder } from './list.ts'
+import {
+  agendaLines,
+  dayText,
+  factLines,
+  type InvitationTexts,
+  itemLine,
+  type Notice,
+  textsIn,
+} from './notice.ts'
+import {
+  deadlineOf,
+  mayGiveProxy,
+  type Occasion,
+  openingOf,
+  proxyLimits,
+  signatureOf,
+  withoutPhone,
+} from './passages.ts'
 
 export type Mail = Readonly<{
   /** The name that is shown as the sender. */
@@ -9,46 +27,93 @@ export type Mail = Readonly<{
   subject: string
   text: string
   calendar?: string
+  papers?: readonly Readonly<{ name: string; body: Buffer }>[]
 }>
 
-export type Addressee = Readonly<{
-  name: string
-  email: string
-  key: string
-  isReminder: boolean
-  isGuest?: boolean
-}>
+/** Many mail servers take 10 MB, and encoding adds a third. */
+const maxAttachedBytes = 5 * 1024 * 1024
 
-const paragraphs = (...all: string[][]): string =>
+export const attachesPapers = ({ papers }: Notice, occasion: Occasion): boolean =>
+  (occasion === 'invitation' || occasion === 'change') &&
+  papers.length > 0 &&
+  papers.reduce((sum, { bytes }) => sum + bytes, 0) <= maxAttachedBytes
+
+/** What is empty is left out. */
+const paragraphs = (...all: (string | string[])[]): string =>
   all
-    .filter((lines) => lines.length > 0)
-    .map((lines) => lines.join('\n'))
+    .map((lines) => [lines].flat().join('\n'))
+    .filter((text) => text !== '')
     .join('\n\n')
 
-/** It is plain text, in which no name can become markup. Families share an address, so the subject names the member. */
-export function invitationMail(
+const headed = (heading: string, lines: string[]): string[] => (lines.length > 0 ? [heading, ...lines] : [])
+
+const documentsOf = (base: string, { id }: Notice, { key }: Holder): string => `${base}/meeting/${id}/${key}`
+
+function invitingText(
   notice: Notice,
-  { name, email, key, isReminder, isGuest }: Addressee,
+  holder: Holder,
+  occasion: Exclude<Occasion, 'minutes'>,
   base: string,
-): Mail {
-  const t = textsIn(notice.language)
-  const { association, title } = notice
-  const facts = factLines(notice, t)
-  const agenda = notice.agenda.length > 0 ? [t('notice.agenda'), ...agendaLines(notice)] : []
-  const text = paragraphs(
-    [t('notice.greeting', { name })],
-    [t(isReminder ? 'notice.reminds' : 'notice.invites')],
-    [title, ...facts],
-    [t('mail.link'), linkOf(base, notice.id, key)],
-    [isGuest ? t('notice.guest') : t('mail.personal', { name })],
-    agenda,
-    [association],
+  t: InvitationTexts,
+): string {
+  const { name, hasVote, isGuest } = holder
+  const link = linkOf(base, notice.id, holder.key)
+  const items = notice.agenda.flatMap((item) => [
+    itemLine(item),
+    ...(item.text === '' ? [] : [item.text.replace(/^(?=.)/gm, '    ')]),
+  ])
+  const papers = notice.papers.flatMap((paper) => [
+    paper.name,
+    `${documentsOf(base, notice, holder)}/papers/${paper.id}`,
+  ])
+  return paragraphs(
+    ...openingOf(notice, holder, occasion, t),
+    [notice.title, ...factLines(notice, t)],
+    [t(hasVote ? 'mail.link' : 'mail.linkNoVote'), link],
+    isGuest ? t('notice.guest') : t(hasVote ? 'mail.personal' : 'mail.personalNoVote', { name }),
+    withoutPhone(notice, holder, t),
+    headed(t('notice.agenda'), items),
+    headed(t(attachesPapers(notice, occasion) ? 'mail.attached' : 'notice.papers'), papers),
+    deadlineOf(notice, holder, t),
+    mayGiveProxy(notice, holder) ? [`${proxyLimits(notice, t)} ${t('mail.proxy')}`, `${link}/proxy`] : [],
+    notice.wording.closing,
+    signatureOf(notice),
   )
+}
+
+/** The link leads to the newest version, and shows each reader only what they may see. */
+const minutesText = (notice: Notice, holder: Holder, base: string, t: InvitationTexts): string =>
+  paragraphs(
+    t('notice.greeting', { name: holder.name }),
+    t('mail.minutes', { title: notice.title, day: dayText(notice.start, notice, t) }),
+    `${documentsOf(base, notice, holder)}/minutes`,
+    t('mail.personalMinutes', { name: holder.name }),
+    notice.association,
+  )
+
+/** It is plain text, in which no name can become markup. Families share an address, so the subject names the member. */
+export function mailTo(notice: Notice, holder: Holder, occasion: Occasion, base: string): Mail {
+  const t = textsIn(notice.language)
+  const { name, email } = holder
+  const text =
+    occasion === 'minutes'
+      ? minutesText(notice, holder, base, t)
+      : invitingText(notice, holder, occasion, base, t)
   return {
-    from: association,
-    to: { name, address: email },
-    subject: t(isReminder ? 'mail.reminder' : 'mail.subject', { title, name }),
+    from: notice.association,
+    to: { name, address: email ?? '' },
+    subject: t('mail.subject', { occasion, title: notice.title, name }),
     text: `${text}\n`,
-    calendar: calendarFile(notice, paragraphs(facts, [t('mail.calendar')], agenda), base, new Date()),
   }
+}
+
+export function calendarOf(notice: Notice, edition: Edition): string {
+  const t = textsIn(notice.language)
+  const agenda = headed(t('notice.agenda'), agendaLines(notice))
+  return calendarFile(
+    notice,
+    paragraphs(factLines(notice, t), t('mail.calendar'), agenda),
+    edition,
+    new Date(),
+  )
 }

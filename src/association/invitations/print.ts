@@ -1,12 +1,13 @@
 import { setImmediate as breathe } from 'node:timers/promises'
-import { correction, generate } from 'lean-qr'
-import { toSvgPath } from 'lean-qr/extras/svg'
 import { commonStyle, inlinePolicy } from '../../edge/document.ts'
 import { beginning, ending } from '../../edge/html.ts'
 import { type Markup, markup } from '../../edge/markup.ts'
-import { codeText } from './codes.ts'
-import { type Card, linkOf } from './links.ts'
-import { agendaLines, factLines, type InvitationTexts, type Notice, textsIn, whenText } from './notice.ts'
+import { access } from './access.ts'
+import { lettersFor, letterStyle, proxyForm } from './letter.ts'
+import type { Card } from './links.ts'
+import type { Holder } from './list.ts'
+import { type InvitationTexts, type Notice, textsIn, whenText } from './notice.ts'
+import { mayGiveProxy } from './passages.ts'
 
 const cardsPerPage = 8
 
@@ -25,31 +26,14 @@ h2 small { font-size: 8.5pt; font-weight: 400; }
 .access div { display: grid; gap: 1mm; }
 svg { width: 33mm; height: 33mm; }
 .code { font: 700 13pt/1.2 ui-monospace, 'DejaVu Sans Mono', Consolas, monospace; white-space: nowrap; }
-.letter article { padding: 8mm 12mm; }
-.letter article > * + * { margin-top: 5mm; }
-.letter .to { margin: 22mm 0 18mm; }
-.letter .access { gap: 5mm; padding: 3mm; border: .3mm solid #000; }
-.letter svg { width: 40mm; height: 40mm; }
-.letter .code { font-size: 16pt; }
-h3 { font-size: 11pt; }
-@media print { :root { background: #fff; } .tools { display: none; } .sheet { margin: 0 auto; padding: 0; } }
+h3 { font-size: 11pt; }${letterStyle}@media print { :root { background: #fff; } .tools { display: none; } .sheet { margin: 0 auto; padding: 0; } }
 `
 const script = "document.querySelector('button').onclick = () => print()"
 
 export const printPolicy = inlinePolicy(style, script)
 
-function qrCode(link: string): Markup {
-  const code = generate(link, { minCorrectionLevel: correction.M })
-  const side = code.size + 8
-  return markup`<svg viewBox="-4 -4 ${side} ${side}" shape-rendering="crispEdges" aria-hidden="true"><path d="${toSvgPath(code)}"/></svg>`
-}
-
 const nameOf = ({ name, number }: Card, t: InvitationTexts): Markup =>
   markup`<bdi>${name}</bdi>${number === null ? null : markup` <small>${t('print.number', { number })}</small>`}`
-
-const access = ({ key, code, isGuest }: Card, meeting: number, base: string, t: InvitationTexts): Markup =>
-  markup`<div class="access">${qrCode(linkOf(base, meeting, key))}<div><p>${t('print.how')}</p>
-<p><b>${base.replace(/^https:\/\//, '')}/join</b></p><p class="code">${codeText(code)}</p><p>${t(isGuest ? 'notice.guest' : 'print.personal')}</p></div></div>`
 
 function cardsFor(notice: Notice, base: string, t: InvitationTexts): (card: Card) => Markup {
   const head = markup`<p><b>${notice.association}</b><br>${notice.title}<br>${whenText(notice, t)}</p>`
@@ -57,19 +41,27 @@ function cardsFor(notice: Notice, base: string, t: InvitationTexts): (card: Card
     markup`<article>${head}<h2>${nameOf(card, t)}</h2>${access(card, notice.id, base, t)}</article>\n`
 }
 
-function lettersFor(notice: Notice, base: string, t: InvitationTexts): (card: Card) => Markup {
-  const facts = markup`<div><h3>${notice.title}</h3>${factLines(notice, t).map((line) => markup`<p>${line}</p>`)}</div>`
-  const items = agendaLines(notice).map((line) => markup`<li>${line}</li>`)
-  const agenda =
-    items.length === 0 ? null : markup`<div><h3>${t('notice.agenda')}</h3><ul>${items}</ul></div>`
-  return (card) => markup`<article><p><b>${notice.association}</b></p><h2 class="to">${nameOf(card, t)}</h2>
-<p>${t('notice.greeting', { name: card.name })}</p><p>${t('notice.invites')}</p>
-${facts}${access(card, notice.id, base, t)}${agenda}</article>\n`
+const sheet = (look: string, content: Markup | Markup[]): Markup =>
+  markup`<section class="sheet ${look}">${content}</section>\n`
+
+function documentOf(title: string, about: string, sheets: readonly Markup[], t: InvitationTexts): string {
+  const body = markup`<header class="tools"><button type="button" class="main">${t('print.now')}</button>
+<p>${about}</p></header>\n<main>${sheets}</main>`
+  return `${beginning(t.language, title, style)}${body.text}<script>${script}</script>\n${ending}`
 }
+
+export type Layout = Readonly<{
+  form: 'cards' | 'letters'
+  /** The side of the envelope's window. */
+  window: 'left' | 'right'
+  /** Whether a proxy form follows each letter. */
+  withForm: boolean
+  isSample?: boolean
+}>
 
 /** Cards to cut out, or a letter each, in the association's language. */
 export async function printedPages(
-  form: 'cards' | 'letters',
+  { form, window, withForm, isSample }: Layout,
   notice: Notice,
   cards: readonly Card[],
   base: string,
@@ -78,14 +70,30 @@ export async function printedPages(
   const [draw, perPage, look] =
     form === 'cards'
       ? [cardsFor(notice, base, t), cardsPerPage, 'cards']
-      : [lettersFor(notice, base, t), 1, 'letter']
+      : [lettersFor(notice, base, withForm, t), 1, `letter ${window}`]
   const sheets: Markup[] = []
   for (let at = 0; at < cards.length; at += perPage) {
-    sheets.push(markup`<section class="sheet ${look}">${cards.slice(at, at + perPage).map(draw)}</section>\n`)
+    const some = cards.slice(at, at + perPage)
+    sheets.push(sheet(look, some.map(draw)))
+    for (const card of form === 'letters' && withForm ? some : [])
+      if (mayGiveProxy(notice, card)) sheets.push(sheet('letter', proxyForm(notice, card, t)))
     // A meeting may be running in this process.
     await breathe()
   }
-  const body = markup`<header class="tools"><button type="button" class="main">${t('print.now')}</button>
-<p>${t('print.about', { n: cards.length })}</p></header>\n<main>${sheets}</main>`
-  return `${beginning(t.language, notice.title, style)}${body.text}<script>${script}</script>\n${ending}`
+  return documentOf(
+    notice.title,
+    isSample ? t('print.sample') : t('print.about', { n: cards.length }),
+    sheets,
+    t,
+  )
+}
+
+export function proxyPage(notice: Notice, principal: Holder | null): string {
+  const t = textsIn(notice.language)
+  return documentOf(
+    t('proxy.title'),
+    t('proxy.handIn'),
+    [sheet('letter', proxyForm(notice, principal, t))],
+    t,
+  )
 }

@@ -1,18 +1,22 @@
 import type { Context } from 'hono'
 import * as v from 'valibot'
-import { readConvening } from '../../db/convening.ts'
+import { readConvening, storeWording } from '../../db/convening.ts'
 import { byteOrderMark } from '../../edge/csv.ts'
 import { documentHeaders } from '../../edge/document.ts'
+import { wordingLimits } from '../../hub/wording.ts'
 import { type Api, type ApiDeps, check, idOf, newApi, readJson, type SignedIn } from '../api/api.ts'
-import { Id, line } from '../fields.ts'
+import { Id, line, passage } from '../fields.ts'
+import { lockMeeting } from '../meetings.ts'
+import { Refusal } from '../refusal.ts'
 import { baseUrl } from '../settings.ts'
-import { groups, type InvitationList } from './data.ts'
-import { type Asking, exportLinks, linkOf, linkTable, printLinks, replaceLink } from './links.ts'
+import { groups, type InvitationList, isOnlyHere, mailings, type MailPreview } from './data.ts'
+import { type Asking, exportLinks, linkOf, linkTable, printLinks, replaceLink, sampleCard } from './links.ts'
 import { countInvited, findInvited, type Whom } from './list.ts'
 import { describeMailServer } from './mail-server.ts'
+import { mailTo } from './mail.ts'
 import { isMailsOnly } from './mails-only.ts'
 import { readNotice } from './notice.ts'
-import { queueMails, stopMails } from './queue.ts'
+import { occasionOf, queueMails, stopMails } from './queue.ts'
 
 const path = '/meetings/:meeting{[0-9]+}/invitations'
 
@@ -23,9 +27,24 @@ const Query = v.object({
   search: v.optional(line(200), ''),
   from: v.optional(Digits, '0'),
   form: v.optional(v.picklist(['cards', 'letters']), 'cards'),
+  window: v.optional(v.picklist(['left', 'right']), 'left'),
+  withForm: v.pipe(
+    v.optional(v.picklist(['true', 'false']), 'false'),
+    v.transform((text) => text === 'true'),
+  ),
+  whom: v.optional(v.picklist(mailings), 'toInvite'),
 })
 const OneMember = v.object({ member: Id })
-const Mailing = v.object({ whom: v.union([v.picklist(['toInvite', 'toRemind']), OneMember]) })
+/** Programs that do not know `insists` have their mails sent, wherever the links lead. */
+const Mailing = v.object({
+  whom: v.union([v.picklist(mailings), OneMember]),
+  insists: v.optional(v.boolean(), true),
+})
+const WordingFields = v.object({
+  opening: passage(wordingLimits.opening),
+  closing: passage(wordingLimits.closing),
+  signature: passage(wordingLimits.signature),
+})
 
 const askingOf = (c: Context<SignedIn>, whom: Whom): Asking => ({
   meeting: idOf(c, 'meeting'),
@@ -37,7 +56,7 @@ export function invitationRoutes({ sql, transaction, config }: ApiDeps): Api {
   const api = newApi()
   api.get(path, async (c) => {
     const query = check(Query, c.req.query())
-    const { id, isOver } = await readNotice(sql, idOf(c, 'meeting'))
+    const { id, isOver, wording, proxies } = await readNotice(sql, idOf(c, 'meeting'))
     const [server, counts] = [await describeMailServer(sql), await countInvited(sql, id)]
     const mailsOnly = await isMailsOnly(sql)
     return c.json({
@@ -45,12 +64,52 @@ export function invitationRoutes({ sql, transaction, config }: ApiDeps): Api {
       mailsOnly,
       server,
       counts,
+      wording,
+      allowsProxies: proxies !== null,
       convening: await readConvening(sql, id),
       ...(await findInvited(sql, id, query)),
     } satisfies InvitationList)
   })
+  api.put(`${path}/wording`, async (c) => {
+    const [meeting, wording] = [idOf(c, 'meeting'), await readJson(c, WordingFields)]
+    await transaction(async (tx) => {
+      await lockMeeting(tx, meeting)
+      await storeWording(tx, meeting, wording)
+    })
+    return c.json({})
+  })
+  api.get(`${path}/preview/mail`, async (c) => {
+    const { whom, member } = check(Query, c.req.query())
+    const notice = await readNotice(sql, idOf(c, 'meeting'))
+    const card = await sampleCard(sql, notice.id, member === undefined ? whom : { member })
+    const { subject, text } = mailTo(notice, card, occasionOf(whom), await baseUrl(sql, config))
+    return c.json({ subject, text } satisfies MailPreview)
+  })
+  api.get(`${path}/preview/letter`, async (c) => {
+    const query = check(Query, c.req.query())
+    const notice = await readNotice(sql, idOf(c, 'meeting'))
+    const { printedPages, printPolicy } = await import('./print.ts')
+    const card = await sampleCard(sql, notice.id, 'unmailed')
+    const layout = { ...query, form: 'letters', isSample: true } as const
+    return c.body(
+      await printedPages(layout, notice, [card], await baseUrl(sql, config)),
+      200,
+      documentHeaders(printPolicy),
+    )
+  })
+  api.get(`${path}/proxy-form`, async (c) => {
+    const { proxyPage, printPolicy } = await import('./print.ts')
+    return c.body(
+      proxyPage(await readNotice(sql, idOf(c, 'meeting')), null),
+      200,
+      documentHeaders(printPolicy),
+    )
+  })
   api.post(`${path}/mails`, async (c) => {
-    const { whom } = await readJson(c, Mailing)
+    const { whom, insists } = await readJson(c, Mailing)
+    const url = await baseUrl(sql, config)
+    if (!insists && isOnlyHere(url))
+      throw new Refusal(409, 'onlyHere', `links that begin with ${url} work only on this computer`, { url })
     return c.json({ queued: await transaction((tx) => queueMails(tx, askingOf(c, whom))) })
   })
   api.delete(`${path}/mails`, async (c) => {
@@ -67,12 +126,12 @@ export function invitationRoutes({ sql, transaction, config }: ApiDeps): Api {
     })
   })
   api.get(`${path}/print`, async (c) => {
-    const { group, member, from, form } = check(Query, c.req.query())
+    const { group, member, from, ...layout } = check(Query, c.req.query())
     const notice = await readNotice(sql, idOf(c, 'meeting'))
     const { printedPages, printPolicy } = await import('./print.ts')
     const asking = askingOf(c, member === undefined ? group : { member })
-    const cards = await transaction((tx) => printLinks(tx, form, asking, from))
-    const pages = await printedPages(form, notice, cards, await baseUrl(sql, config))
+    const cards = await transaction((tx) => printLinks(tx, layout.form, asking, from))
+    const pages = await printedPages(layout, notice, cards, await baseUrl(sql, config))
     return c.body(pages, 200, documentHeaders(printPolicy))
   })
   api.post(`${path}/link`, async (c) => {

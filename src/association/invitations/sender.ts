@@ -4,9 +4,11 @@ import type { Node } from '../../hub/door.ts'
 import type { Log } from '../events.ts'
 import type { AssociationConfig } from '../flags.ts'
 import { baseUrl } from '../settings.ts'
+import { newUid } from './calendar.ts'
 import type { Trouble } from './data.ts'
+import { keepUid } from './deliveries.ts'
 import { readMailServer } from './mail-server.ts'
-import { invitationMail } from './mail.ts'
+import { attachesPapers, calendarOf, type Mail, mailTo } from './mail.ts'
 import { readNotice } from './notice.ts'
 import { type Claimed, claimMail, claimSeconds, renewClaim, settleMail, untilTurn } from './queue.ts'
 import type { Smtp } from './smtp.ts'
@@ -87,15 +89,24 @@ export class Sender {
     return 0
   }
 
+  async #write({ meeting, holder, occasion, version }: Claimed): Promise<Mail> {
+    const { sql } = this.#node
+    const [notice, base] = [await readNotice(sql, meeting), await baseUrl(sql, this.#config)]
+    const mail = mailTo(notice, holder, occasion, base)
+    if (version === null) return mail
+    const uid = await keepUid(sql, meeting, newUid(notice, base))
+    const papers = attachesPapers(notice, occasion)
+      ? await sql<{ name: string; body: Buffer }[]>`
+          select name, body from plenum.attachment where id = any(${notice.papers.map(({ id }) => id)}::int[]) order by id`
+      : []
+    return { ...mail, calendar: calendarOf(notice, { uid, version }), papers }
+  }
+
   async #send(mail: Claimed): Promise<void> {
     const { sql } = this.#node
     const server = await readMailServer(sql)
     if (!server) return
-    const written = invitationMail(
-      await readNotice(sql, mail.meeting),
-      mail,
-      await baseUrl(sql, this.#config),
-    )
+    const written = await this.#write(mail)
     this.#smtp ??= new (await import('./smtp.ts')).Smtp(patience)
     const trouble = await this.#smtp.send(server, written)
     if (trouble && this.#stop.signal.aborted) return

@@ -28,21 +28,22 @@ const domainOf = (address: string): string => {
 const inEnvelope = (address: string): string =>
   address.slice(0, address.lastIndexOf('@') + 1) + domainOf(address)
 
-const compose = ({ from, to, subject, text, calendar }: Mail, sender: string): Promise<Buffer> =>
+const calendarType = 'text/calendar; charset=utf-8; method=PUBLISH'
+
+const compose = ({ from, to, subject, text, calendar, papers = [] }: Mail, sender: string): Promise<Buffer> =>
   new MailComposer({
     from: { name: from, address: sender },
     ...{ to, subject, text },
     // Keeps notes of absence from coming back, which would quote the link.
     headers: { 'Auto-Submitted': 'auto-generated', 'X-Auto-Response-Suppress': 'OOF, AutoReply' },
-    attachments: calendar
-      ? [
-          {
-            filename: 'meeting.ics',
-            content: calendar,
-            contentType: 'text/calendar; charset=utf-8; method=PUBLISH',
-          },
-        ]
-      : [],
+    attachments: [
+      ...(calendar ? [{ filename: 'meeting.ics', content: calendar, contentType: calendarType }] : []),
+      ...papers.map(({ name, body }) => ({
+        filename: `${name.replace(/\.pdf$/i, '').replace(/[/\\]/g, '-')}.pdf`,
+        content: body,
+        contentType: 'application/pdf',
+      })),
+    ],
     disableFileAccess: true,
     disableUrlAccess: true,
   })

@@ -1,6 +1,7 @@
 import type * as v from 'valibot'
 import { reading } from '../../hub/json.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
+import type { Wording } from '../../hub/wording.ts'
 import { both, type Change } from '../model/change.ts'
 import { changeIn, type Part, type PartTelling } from '../model/part.ts'
 import type { Attendee, InAssembly } from '../model/view.ts'
@@ -60,12 +61,14 @@ function become(
   before: Agenda,
   after: Agenda | Rejection,
   lines: readonly SystemLine[] = [],
+  wording?: Wording,
 ): Change | Rejection {
   if (isRejection(after)) return after
   const changed = difference(before, after)
-  if (changed.items.length === 0 && !changed.isMoved) return changeIn('agenda', lines)
   const { known, items, order } = changed
-  return changeIn('agenda', lines, { known, items, order }, { type: 'itemsChanged', ...changed })
+  const write = { known, items, order, ...(wording && { wording }) }
+  if (items.length === 0 && !changed.isMoved) return changeIn('agenda', lines, wording && write)
+  return changeIn('agenda', lines, write, { type: 'itemsChanged', ...changed })
 }
 
 /** Like `become`, and gives or takes the roles that follow from the elections on the agenda. */
@@ -103,11 +106,11 @@ function patchItem(
 
 function importItems(
   { assembly, state }: InAssembly,
-  { items, replace }: v.InferOutput<typeof ItemsFields>,
+  { items, replace, wording }: v.InferOutput<typeof ItemsFields>,
 ): Change | Rejection {
   const before = assembly.parts.agenda
-  if (!replace) return become(before, appendItems(before, items, state !== 'pending'))
-  return state !== 'pending' ? isOpened : become(before, replaceItems(before, items))
+  if (!replace) return become(before, appendItems(before, items, state !== 'pending'), [], wording)
+  return state !== 'pending' ? isOpened : become(before, replaceItems(before, items), [], wording)
 }
 
 /** The line that lists the candidates so far: none was recorded before the opening. */

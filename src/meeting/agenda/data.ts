@@ -74,3 +74,5 @@ export type AgendaData = { items: readonly ItemNews[]; order?: readonly number[]
 
 /** The characters that the reason for annulling a vote may have. */
 export const maxReason = 500
+
+export { wordingLimits } from '../../hub/wording.ts'

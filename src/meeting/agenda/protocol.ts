@@ -1,5 +1,6 @@
 import * as v from 'valibot'
 import { cleanText, withoutDirections } from '../../hub/text.ts'
+import { wordingLimits } from '../../hub/wording.ts'
 import { atMost, foldText, idField, textField } from '../fields.ts'
 import { fault, invalid, missing } from '../rejections.ts'
 import { maxReason } from './data.ts'
@@ -80,10 +81,20 @@ const ImportedFields = v.object(
   ProposalFields.message,
 )
 
-/** Several items at once, each like a proposal. */
+const WordingFields = v.object(
+  {
+    opening: text('text', wordingLimits.opening),
+    closing: text('text', wordingLimits.closing),
+    signature: text('text', wordingLimits.signature),
+  },
+  missing('text'),
+)
+
+/** Several items at once, each like a proposal. `wording` is the rest of the invitation that they were taken from. */
 export const ItemsFields = v.object({
   items: v.pipe(v.array(ImportedFields, missing('items')), v.nonEmpty(missing('items'))),
   replace: v.optional(v.boolean(invalid('replace')), false),
+  wording: v.exactOptional(WordingFields),
 })
 
 const noOne = missing('user')

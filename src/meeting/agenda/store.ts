@@ -1,3 +1,4 @@
+import { storeWording } from '../../db/convening.ts'
 import { Conflict } from '../../hub/room-rules.ts'
 import type { PartStore } from '../store/part-store.ts'
 
@@ -19,13 +20,14 @@ export const agendaStore: PartStore<'agenda'> = {
       order by i.position)
     from plenum.item i where i.meeting_id = m.id), '[]')`,
 
-  async write(tx, meeting, { known, items, order }) {
+  async write(tx, meeting, { known, items, order, wording }) {
     // The operator may have added or replaced items on the command line.
     await tx`select from plenum.assembly where meeting_id = ${meeting} for update`
     const stored = await tx<{ id: number }[]>`
       select id from plenum.item where meeting_id = ${meeting} order by position`
     if (stored.map(({ id }) => id).join() !== known.join())
       throw new Conflict('the agenda was changed elsewhere')
+    if (wording) await storeWording(tx, meeting, wording)
     const gone = known.filter((id) => !order.includes(id))
     if (gone.length > 0) {
       const { count } =

@@ -62,5 +62,5 @@ export type AgendaTypes = {
   state: Agenda
   /** The database has an item's counts, and not its outcome. */
   stored: Agenda
-  write: Pick<Changed, 'known' | 'items' | 'order'>
+  write: Pick<Changed, 'known' | 'items' | 'order'> & Pick<v.InferOutput<typeof ItemsFields>, 'wording'>
 }

@@ -48,6 +48,7 @@ export const namesMeeting = (text: string): boolean => says(meeting)(text) && !i
 export const isGreeting = says(greeting)
 /** Whether a line signs a letter, or begins its postscript. */
 export const isSignature = says(signature)
+export const isPostscript = says(/^p\.?-? ?[sd]\b/u)
 export const isTableHead = says(tableHead)
 /** Whether the text behind a number and its dot makes a German date of them. */
 export const isMonth = says(date)

@@ -4,7 +4,7 @@ import type { MeetingData, Person } from '../../../association/data.ts'
 import { call, useLoaded } from './api.ts'
 import { Asking, Fault, Places } from './controls.tsx'
 import { Guests } from './guests.tsx'
-import { Invitations } from './invitations/index.tsx'
+import { Invitations, MailsDue } from './invitations/index.tsx'
 import { MeetingForm } from './meeting-form.tsx'
 import { Standing, Visit } from './meeting-parts.tsx'
 import { Papers } from './papers.tsx'
@@ -64,7 +64,7 @@ export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab:
 
 function Overview({
   meeting,
-  association: { mailsOnly },
+  association: { mailsOnly, url },
   onChange,
 }: { meeting: MeetingData } & SectionProps): JSX.Element {
   const { id, title, state, chairs, items, place, hasMinutes } = meeting
@@ -99,6 +99,7 @@ function Overview({
         </div>
         {state !== 'over' && <p class="hint">{t(mailsOnly ? 'desk.byMail' : 'desk.logged')}</p>}
       </section>
+      <MailsDue meeting={id} url={url} hasMinutes={hasMinutes} />
       <dl class="facts">
         {[
           [t('meeting.chairs'), t.list(chairs.map(({ name }) => name))],

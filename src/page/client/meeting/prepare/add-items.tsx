@@ -1,11 +1,13 @@
 import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
+import { wordingLimits } from '../../../../meeting/agenda/data.ts'
 import {
   type Invitation,
   maxInvitationBytes,
   readInvitation,
 } from '../../../../meeting/agenda/invitation/invitation.ts'
 import { guess, type Kind, majorityOn } from '../../../../meeting/agenda/invitation/kinds.ts'
+import { letterOf } from '../../../../meeting/agenda/invitation/letter.ts'
 import { isKept, pairUp } from '../../../../meeting/agenda/invitation/replace.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
 import { List, TextField, Tick } from './fields.tsx'
@@ -28,6 +30,16 @@ function understand(text: string): Invitation | string {
   if (read.doubt === 'several')
     return t('paste.several', { starts: read.starts.map((text) => t('quoted', { text })).join(', ') })
   return read.doubt === 'long' ? t('paste.tooMuch') : t('paste.none')
+}
+
+/** The words around the agenda, if there are any, and if they fit their limits and the frame. */
+function wordingOf(text: string, read: Invitation): ReturnType<typeof letterOf> | null {
+  const wording = letterOf(text, read)
+  const parts = ['opening', 'closing', 'signature'] as const
+  const fits =
+    parts.every((part) => wording[part].length <= wordingLimits[part]) &&
+    new Blob([JSON.stringify([read.items, wording])]).size <= maxCommandBytes
+  return fits && parts.some((part) => wording[part] !== '') ? wording : null
 }
 
 /** What somebody has chosen for an item, in place of what was guessed. */
@@ -56,13 +68,20 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
   const [corrected, correct] = useState<ReadonlyMap<string, Corrected>>(new Map())
   const [wantsReplace, setReplace] = useState(false)
   const [isByOffice, setByOffice] = useState(true)
+  const [keepsWording, setKeepsWording] = useState(true)
   const [isAsking, setAsking] = useState(false)
   const { send, isBusy } = useSend(state, onClose)
   const read = useMemo(() => (text.trim() === '' ? '' : understand(text)), [text])
   const { items: invited = [], leftOut = 0 } = typeof read === 'string' ? {} : read
+  const isPending = state.meeting?.state === 'pending'
+  const offered = useMemo(
+    () => (typeof read === 'string' || !isPending ? null : wordingOf(text, read)),
+    [read, isPending],
+  )
+  const wording = keepsWording ? offered : null
   const apart = invited.flatMap(byOffice)
   const items = isByOffice ? apart : invited
-  const mayReplace = state.meeting?.state === 'pending' && agenda.some(({ proposed }) => !proposed)
+  const mayReplace = isPending && agenda.some(({ proposed }) => !proposed)
   const replace = wantsReplace && mayReplace
   const twins = replace ? pairUp(agenda, items) : []
   const gone = replace ? agenda.filter((item) => !isKept(item, twins)) : []
@@ -80,6 +99,7 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
         ...(kind === 'motion' && isOwn && { draft: { question: '', majority } }),
       })),
       replace,
+      ...(wording && { wording }),
     })
   const found = t('paste.found', { n: items.length })
   return (
@@ -106,12 +126,13 @@ export function AddItems({ state, onClose }: PanelProps): JSX.Element {
           {apart.length > invited.length && (
             <Tick label={t('paste.byOffice')} value={isByOffice} onChange={setByOffice} />
           )}
+          {offered && <Tick label={t('paste.wording')} value={keepsWording} onChange={setKeepsWording} />}
           {mayReplace && <Tick label={t('paste.instead')} value={replace} onChange={setReplace} />}
         </div>
         <div>
           <p role="status" class={typeof read === 'string' && read !== '' ? 'fault' : 'hint'}>
-            {typeof read === 'string' ? read || t('paste.more') : found} {leftOut > 0 && t('paste.leftOut')}{' '}
-            {isUnread && t('paste.unread')}
+            {typeof read === 'string' ? read || t('paste.more') : found}{' '}
+            {leftOut > 0 && !wording && t('paste.leftOut')} {isUnread && t('paste.unread')}
           </p>
           {items.length > 0 && (
             <ol class="prepare-found" aria-label={found}>

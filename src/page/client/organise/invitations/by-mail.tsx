@@ -1,16 +1,15 @@
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import type { InvitationList, MailServerData } from '../../../../association/invitations/data.ts'
-import { AskDialog } from '../../kit/dialog.tsx'
-import { call, useAction } from '../api.ts'
+import type { MailServerData } from '../../../../association/invitations/data.ts'
+import { type Action, call, useAction } from '../api.ts'
 import { Fault } from '../controls.tsx'
+import { warningOf } from './period.tsx'
+import { type ListProps, SendButton } from './send-button.tsx'
 import { ServerForm } from './server-form.tsx'
 import { t, troubleText } from './texts.ts'
 
-export type ListProps = { path: string; list: InvitationList; onChange: () => Promise<void> }
-
 export function ByMail(props: ListProps): JSX.Element {
-  const { server } = props.list
+  const { server, isOver } = props.list
   const [isSettingUp, setSettingUp] = useState(false)
   const [tested, setTested] = useState<string | null>(null)
   const setUp = (): void => setSettingUp(true)
@@ -22,7 +21,7 @@ export function ByMail(props: ListProps): JSX.Element {
   return (
     <section class="card stack" ref={card}>
       <div class="spread">
-        <h3>{t('byMail')}</h3>
+        <h3>{t(isOver ? 'report' : 'byMail')}</h3>
         {isSettingUp && (
           <button type="button" class="link" onClick={() => setSettingUp(false)}>
             {t('cancel')}
@@ -47,7 +46,7 @@ export function ByMail(props: ListProps): JSX.Element {
               {t('byMail.setUp')}
             </button>
           </div>
-          <p class="hint">{t('byMail.needsServer')}</p>
+          <p class="hint">{t(isOver ? 'report.about' : 'byMail.needsServer')}</p>
         </>
       )}
     </section>
@@ -56,65 +55,91 @@ export function ByMail(props: ListProps): JSX.Element {
 
 type MailingProps = ListProps & { server: MailServerData; tested: string | null; onSetUp: () => void }
 
-function Mailing({ path, list, onChange, server, tested, onSetUp }: MailingProps): JSX.Element {
-  const { sent, waiting, toInvite, toRemind, unmailed, refused } = list.counts
+function Mailing({ server, tested, onSetUp, ...props }: MailingProps): JSX.Element {
+  const { path, list, onChange } = props
+  const { sent, reported, waiting } = list.counts
   const action = useAction(t)
-  const [isAsking, setAsking] = useState(false)
-  const ask = (method: string, body?: unknown): void =>
-    action.run(() => call(method, `${path}/mails`, body).then(onChange))
   const minutes = Math.ceil((waiting * 60) / server.perHour)
+  const done = list.isOver ? reported : sent
   const news = [
-    sent > 0 && t('byMail.sent', { n: sent }),
+    done > 0 && t(list.isOver ? 'report.sent' : 'byMail.sent', { n: done }),
     waiting > 0 && t(server.trouble ? 'byMail.held' : 'byMail.waiting', { n: waiting, minutes }),
-    sent + waiting === 0 && tested !== null && t('server.works', { to: tested }),
+    done + waiting === 0 && tested !== null && t('server.works', { to: tested }),
   ].filter(Boolean)
   return (
     <>
       {news.length > 0 && <p role="status">{news.join(' ')}</p>}
       <Fault>{action.fault ?? (server.trouble && troubleText(server.trouble, server))}</Fault>
-      <div class="row">
-        {toInvite > 0 && (
-          <button
-            type="button"
-            class={toInvite > refused ? 'main' : ''}
-            aria-disabled={action.isBusy}
-            onClick={() => ask('POST', { whom: 'toInvite' })}
-          >
-            {t(toInvite > refused ? 'byMail.send' : 'byMail.retry', { n: toInvite })}
-          </button>
-        )}
-        {toRemind > 0 && (
-          <button type="button" onClick={() => setAsking(true)}>
-            {t('byMail.remind', { n: toRemind })}
-          </button>
-        )}
-      </div>
-      <p class="hint">
-        {t('byMail.from', { sender: server.sender })}{' '}
-        {unmailed > 0 && t(list.mailsOnly ? 'byMail.unreached' : 'byMail.unmailed', { n: unmailed })}
-      </p>
+      {list.isOver ? (
+        <Reporting {...props} action={action} />
+      ) : (
+        <Inviting {...props} action={action} sender={server.sender} />
+      )}
       <div class="spread">
         <button type="button" class="link" onClick={onSetUp}>
           {t('byMail.change')}
         </button>
         {waiting > 0 && (
-          <button type="button" onClick={() => ask('DELETE')}>
+          <button
+            type="button"
+            onClick={() => action.run(() => call('DELETE', `${path}/mails`).then(onChange))}
+          >
             {t('byMail.stop')}
           </button>
         )}
       </div>
-      {isAsking && (
-        <AskDialog
-          title={t('byMail.remind', { n: toRemind })}
-          yes={t('byMail.remindYes')}
-          no={t('cancel')}
-          isHarmless
-          onYes={() => ask('POST', { whom: 'toRemind' })}
-          onClose={() => setAsking(false)}
-        >
-          <p>{t('byMail.remindAbout')}</p>
-        </AskDialog>
-      )}
+    </>
+  )
+}
+
+function Inviting({ sender, ...props }: ListProps & { action: Action; sender: string }): JSX.Element {
+  const { counts, convening, mailsOnly } = props.list
+  const { toInvite, toRemind, toUpdate, unmailed, refused } = counts
+  const warning = convening && warningOf(convening)
+  const late = warning && <p class="caution">{warning}</p>
+  return (
+    <>
+      <div class="row">
+        {toUpdate > 0 && (
+          <SendButton {...props} whom="toUpdate" label={t('byMail.update', { n: toUpdate })} isMain>
+            {late}
+          </SendButton>
+        )}
+        {toInvite > 0 && (
+          <SendButton
+            {...props}
+            whom="toInvite"
+            label={t(toInvite > refused ? 'byMail.send' : 'byMail.retry', { n: toInvite })}
+            isMain={toInvite > refused && toUpdate === 0}
+          >
+            {late}
+          </SendButton>
+        )}
+        {toRemind > 0 && (
+          <SendButton {...props} whom="toRemind" label={t('byMail.remind', { n: toRemind })}>
+            <p>{t('byMail.remindAbout')}</p>
+          </SendButton>
+        )}
+      </div>
+      <p class="hint">
+        {t('byMail.from', { sender })}{' '}
+        {unmailed > 0 && t(mailsOnly ? 'byMail.unreached' : 'byMail.unmailed', { n: unmailed })}
+      </p>
+    </>
+  )
+}
+
+function Reporting(props: ListProps & { action: Action }): JSX.Element {
+  const { toReport, unreported, refused } = props.list.counts
+  return (
+    <>
+      <div class="row">
+        {toReport > 0 && <SendButton {...props} whom="toReport" label={t('report.send', { n: toReport })} />}
+      </div>
+      <p class="hint">
+        {t('report.about')} {unreported > 0 && t('report.unreached', { n: unreported })}{' '}
+        {refused > 0 && t('report.refused', { n: refused })}
+      </p>
     </>
   )
 }

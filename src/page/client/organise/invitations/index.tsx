@@ -1,21 +1,31 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import type { InvitationList } from '../../../../association/invitations/data.ts'
-import { useLoaded } from '../api.ts'
+import { type InvitationList, isOnlyHere } from '../../../../association/invitations/data.ts'
+import { type Loaded, useLoaded } from '../api.ts'
 import { Fault } from '../controls.tsx'
 import type { SectionProps } from '../section.ts'
 import { ByMail } from './by-mail.tsx'
 import { InvitedList, type Search } from './invited-list.tsx'
-import { OnPaper } from './on-paper.tsx'
-import { Period } from './period.tsx'
+import { type Layout, OnPaper, queryOf } from './on-paper.tsx'
 import { t } from './texts.ts'
+import { Contents } from './wording.tsx'
 
 export { MailSettings } from './mail-settings.tsx'
 
-const isOnlyHere = (url: string): boolean => /^(?:localhost|127\.[\d.]+|\[::1\])$/.test(new URL(url).hostname)
-
 const cautionAbout = (url: string): 'onlyHere' | 'plainHttp' | null =>
   isOnlyHere(url) ? 'onlyHere' : url.startsWith('http:') ? 'plainHttp' : null
+
+/** Keeps the list up to date, more often while mails are going out. */
+function useList(address: string): Loaded<InvitationList> {
+  const loaded = useLoaded<InvitationList>(address)
+  const { data, reload } = loaded
+  const isSending = (data?.counts.waiting ?? 0) > 0
+  useEffect(() => {
+    const timer = setInterval(() => void (document.hidden || reload()), isSending ? 1500 : 5000)
+    return () => clearInterval(timer)
+  }, [reload, isSending])
+  return loaded
+}
 
 /** Sends one meeting's links, and shows what became of them. */
 export function Invitations({
@@ -25,27 +35,52 @@ export function Invitations({
 }: SectionProps & { meeting: number }): JSX.Element {
   const path = `/meetings/${meeting}/invitations`
   const [search, setSearch] = useState<Search>({ group: 'all', search: '', from: 0 })
+  const window = association.language === 'fr' || association.language === 'es' ? 'right' : 'left'
+  const [layout, setLayout] = useState<Layout>({ window, withForm: true })
   const query = new URLSearchParams({ ...search, from: String(search.from) }).toString()
-  const { data, fault, reload } = useLoaded<InvitationList>(`${path}?${query}`)
-  const isSending = (data?.counts.waiting ?? 0) > 0
-  useEffect(() => {
-    const timer = setInterval(() => void (document.hidden || reload()), isSending ? 1500 : 5000)
-    return () => clearInterval(timer)
-  }, [reload, isSending])
+  const { data, fault, reload } = useList(`${path}?${query}`)
   const hasBegun = data !== null && data.counts.unsent < data.counts.all
   useEffect(() => {
     if (hasBegun && !association.hasInvited) void onChange()
   }, [hasBegun])
   const caution = cautionAbout(association.url)
   if (!data) return <Fault>{fault}</Fault>
+  const props = { path, url: association.url, list: data, onChange: reload }
+  const { outdated, toUpdate, waiting } = data.counts
+  const unmailed = data.server ? outdated - toUpdate : outdated
   return (
     <>
       <Fault>{fault}</Fault>
       {caution && <p class="caution">{t(caution, { url: association.url })}</p>}
-      {!data.isOver && data.convening && <Period convening={data.convening} />}
-      {!data.isOver && <ByMail path={path} list={data} onChange={reload} />}
-      {!data.isOver && !data.mailsOnly && <OnPaper path={path} counts={data.counts} />}
-      <InvitedList path={path} list={data} search={search} onSearch={setSearch} onChange={reload} />
+      {!data.isOver && outdated > 0 && waiting === 0 && (
+        <p class="caution">
+          {t('changed', { n: outdated })}{' '}
+          {toUpdate > 0 && data.wording.opening + data.wording.closing !== '' && t('changed.wording')}{' '}
+          {unmailed > 0 && !data.mailsOnly && t('changed.print')}
+        </p>
+      )}
+      {!data.isOver && <Contents {...props} layout={queryOf(layout)} />}
+      {!data.isOver && <ByMail {...props} />}
+      {!data.isOver && !data.mailsOnly && <OnPaper {...props} layout={layout} onLayout={setLayout} />}
+      <InvitedList {...props} layout={queryOf(layout)} search={search} onSearch={setSearch} />
     </>
+  )
+}
+
+type DueProps = { meeting: number; url: string; hasMinutes: boolean }
+
+/** What members have not been told yet: a change, or the minutes. */
+export function MailsDue({ meeting, url, hasMinutes }: DueProps): JSX.Element | null {
+  const path = `/meetings/${meeting}/invitations`
+  const { data, reload } = useList(path)
+  if (!data) return null
+  if (data.isOver) return hasMinutes ? <ByMail path={path} url={url} list={data} onChange={reload} /> : null
+  return data.counts.outdated === 0 ? null : (
+    <p class="caution">
+      {t('changed', { n: data.counts.outdated })}{' '}
+      <a class="link" href={`#meeting/${meeting}/invitations`}>
+        {t('changed.tell')}
+      </a>
+    </p>
   )
 }

@@ -4,14 +4,15 @@ import { type Group, type Invited, listedAtOnce } from '../../../../association/
 import { addressOf, call, inNewTab, useAction } from '../api.ts'
 import { Asking, Fault } from '../controls.tsx'
 import { momentOf } from '../when.ts'
-import type { ListProps } from './by-mail.tsx'
 import { GroupChoice } from './group-choice.tsx'
 import { Ways } from './period.tsx'
+import { type ListProps, SendButton } from './send-button.tsx'
 import { t } from './texts.ts'
 
 export type Search = Readonly<{ group: Group; search: string; from: number }>
 
-type Props = ListProps & { search: Search; onSearch: (search: Search) => void }
+/** `layout` is the query for letters. */
+type Props = ListProps & { layout: string; search: Search; onSearch: (search: Search) => void }
 
 /** Who was sent a link and who has used it, a page at a time. */
 export function InvitedList({ search, onSearch, ...props }: Props): JSX.Element {
@@ -85,12 +86,16 @@ export function InvitedList({ search, onSearch, ...props }: Props): JSX.Element 
   )
 }
 
-function OneLink({ path, list, onChange, invited }: ListProps & { invited: Invited }): JSX.Element {
+function OneLink({
+  invited,
+  layout,
+  ...props
+}: ListProps & { invited: Invited; layout: string }): JSX.Element {
+  const { path, list, onChange } = props
   const { id: member, name, email, progress, deliveries } = invited
   const action = useAction(t)
   const [link, setLink] = useState<string | null>(null)
   const [isReplaced, setReplaced] = useState(false)
-  const send = (): Promise<void> => call('POST', `${path}/mails`, { whom: { member } }).then(onChange)
   const show = async (): Promise<void> =>
     setLink((await call<{ link: string }>('POST', `${path}/link`, { member })).link)
   const replace = async (): Promise<void> => {
@@ -109,12 +114,14 @@ function OneLink({ path, list, onChange, invited }: ListProps & { invited: Invit
       {isReplaced && progress === 'none' && <p role="status">{t('one.replaced')}</p>}
       <div class="row">
         {email !== null && list.server && !list.isOver && (
-          <button type="button" aria-disabled={action.isBusy} onClick={() => action.run(send)}>
-            {t('one.send')}
-          </button>
+          <SendButton {...props} whom={{ member }} label={t('one.send')} action={action} />
         )}
         {!list.isOver && !list.mailsOnly && (
-          <a class="button" {...inNewTab} href={addressOf(`${path}/print?form=letters&member=${member}`)}>
+          <a
+            class="button"
+            {...inNewTab}
+            href={addressOf(`${path}/print?form=letters&member=${member}&${layout}`)}
+          >
             {t('one.print')}
           </a>
         )}

@@ -1,16 +1,24 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { type Counts, type Group, printedAtOnce } from '../../../../association/invitations/data.ts'
+import { type Group, printedAtOnce } from '../../../../association/invitations/data.ts'
 import { addressOf, inNewTab } from '../api.ts'
 import { GroupChoice } from './group-choice.tsx'
+import type { ListProps } from './send-button.tsx'
 import { t } from './texts.ts'
 
+/** The side of the envelopes' window, and whether a proxy form goes with each letter. */
+export type Layout = Readonly<{ window: 'left' | 'right'; withForm: boolean }>
+
+export const queryOf = ({ window, withForm }: Layout): string => `window=${window}&withForm=${withForm}`
+
+type Props = ListProps & { layout: Layout; onLayout: (layout: Layout) => void }
+
 /** Cards, letters, and the file for a mail merge. */
-export function OnPaper({ path, counts }: { path: string; counts: Counts }): JSX.Element {
+export function OnPaper({ path, list: { counts, allowsProxies }, layout, onLayout }: Props): JSX.Element {
   const [{ group, start }, choose] = useState<{ group: Group; start: number }>({ group: 'all', start: 0 })
   const found = counts[group]
-  // Those who are printed leave the group of the uninvited, so its next part is always the first.
-  const parts = group === 'unsent' ? 1 : Math.ceil(found / printedAtOnce)
+  // Those who are printed leave the groups of the uninvited and the outdated, so the next part is always the first.
+  const parts = group === 'unsent' || group === 'outdated' ? 1 : Math.ceil(found / printedAtOnce)
   const from = start < found ? start : 0
   return (
     <section class="card stack">
@@ -23,6 +31,17 @@ export function OnPaper({ path, counts }: { path: string; counts: Counts }): JSX
           counts={counts}
           onChoose={(one) => choose({ group: one, start: 0 })}
         />
+        <select
+          aria-label={t('onPaper.envelope')}
+          value={layout.window}
+          onChange={(event) => onLayout({ ...layout, window: event.currentTarget.value as Layout['window'] })}
+        >
+          {(['left', 'right'] as const).map((side) => (
+            <option key={side} value={side}>
+              {t('onPaper.window', { side })}
+            </option>
+          ))}
+        </select>
         {found > printedAtOnce && (
           <select
             aria-label={t('onPaper.part')}
@@ -37,6 +56,16 @@ export function OnPaper({ path, counts }: { path: string; counts: Counts }): JSX
           </select>
         )}
       </div>
+      {allowsProxies && (
+        <label class="choice">
+          <input
+            type="checkbox"
+            checked={layout.withForm}
+            onChange={(event) => onLayout({ ...layout, withForm: event.currentTarget.checked })}
+          />
+          {t('onPaper.withForm')}
+        </label>
+      )}
       {found > 0 && (
         <div class="row">
           {(['cards', 'letters'] as const).map((form) => (
@@ -44,7 +73,7 @@ export function OnPaper({ path, counts }: { path: string; counts: Counts }): JSX
               key={form}
               class="button"
               {...inNewTab}
-              href={addressOf(`${path}/print?form=${form}&group=${group}&from=${from}`)}
+              href={addressOf(`${path}/print?form=${form}&group=${group}&from=${from}&${queryOf(layout)}`)}
             >
               {t(`onPaper.${form}`)}
             </a>

@@ -1,0 +1,70 @@
+import type { ComponentChildren, JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { type InvitationList, isOnlyHere } from '../../../../association/invitations/data.ts'
+import { AskDialog } from '../../kit/dialog.tsx'
+import { type Action, call } from '../api.ts'
+import { Preview, type Whom } from './preview.tsx'
+import { t } from './texts.ts'
+
+/** `url` is the address with which links begin. */
+export type ListProps = { path: string; url: string; list: InvitationList; onChange: () => Promise<void> }
+
+type Props = ListProps & {
+  whom: Whom
+  label: string
+  isMain?: boolean
+  action: Action
+  children?: ComponentChildren
+}
+
+/** Shows the mail, and asks once. The link of a single member goes without that, if it can be opened elsewhere. */
+export function SendButton({
+  path,
+  url,
+  onChange,
+  whom,
+  label,
+  isMain,
+  action,
+  children,
+}: Props): JSX.Element {
+  const [isAsking, setAsking] = useState(false)
+  const [insists, insist] = useState(false)
+  const send = (): void => action.run(() => call('POST', `${path}/mails`, { whom, insists }).then(onChange))
+  const asks = typeof whom === 'string' || isOnlyHere(url)
+  return (
+    <>
+      <button
+        type="button"
+        class={isMain ? 'main' : ''}
+        aria-disabled={action.isBusy}
+        onClick={() => (asks ? setAsking(!action.isBusy) : send())}
+      >
+        {label}
+      </button>
+      {isAsking && (
+        <AskDialog
+          title={label}
+          yes={t('send.yes')}
+          no={t('cancel')}
+          isHarmless
+          onYes={send}
+          onClose={() => setAsking(false)}
+        >
+          {children}
+          <Preview path={path} whom={whom} />
+          {isOnlyHere(url) && (
+            <label class="choice caution">
+              <input
+                type="checkbox"
+                checked={insists}
+                onChange={(event) => insist(event.currentTarget.checked)}
+              />
+              {t('send.insist')}
+            </label>
+          )}
+        </AskDialog>
+      )}
+    </>
+  )
+}

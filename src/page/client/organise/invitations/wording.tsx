@@ -1,0 +1,80 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { addressOf, call, inNewTab, useAction } from '../api.ts'
+import { Field, Form } from '../controls.tsx'
+import { Period } from './period.tsx'
+import { Preview } from './preview.tsx'
+import type { ListProps } from './send-button.tsx'
+import { t } from './texts.ts'
+
+const parts = ['opening', 'closing', 'signature'] as const
+
+/** What the invitation says, and by when it has to go. `layout` is the query for letters. */
+export function Contents({ layout, ...props }: ListProps & { layout: string }): JSX.Element {
+  const { path, list } = props
+  const [shown, show] = useState<'form' | 'mail' | null>(null)
+  const isOwn = parts.some((part) => list.wording[part] !== '')
+  return (
+    <section class="card stack">
+      <h3>{t('wording')}</h3>
+      {list.convening && <Period convening={list.convening} />}
+      {shown === 'form' ? (
+        <WordingForm {...props} onDone={(isSaved) => show(isSaved ? 'mail' : null)} />
+      ) : (
+        <div class="row">
+          <button type="button" onClick={() => show('form')}>
+            {t(isOwn ? 'wording.change' : 'wording.write')}
+          </button>
+          <button type="button" aria-expanded={shown === 'mail'} onClick={() => show(shown ? null : 'mail')}>
+            {t('preview')}
+          </button>
+          <a class="button" {...inNewTab} href={addressOf(`${path}/preview/letter?${layout}`)}>
+            {t('preview.letter')}
+          </a>
+          {list.allowsProxies && (
+            <a class="button" {...inNewTab} href={addressOf(`${path}/proxy-form`)}>
+              {t('proxy.print')}
+            </a>
+          )}
+        </div>
+      )}
+      {shown === 'mail' && <Preview path={path} whom="toInvite" />}
+    </section>
+  )
+}
+
+function WordingForm({
+  path,
+  list,
+  onChange,
+  onDone,
+}: ListProps & { onDone: (isSaved: boolean) => void }): JSX.Element {
+  const [wording, write] = useState(list.wording)
+  const action = useAction(t)
+  const save = async (): Promise<void> => {
+    await call('PUT', `${path}/wording`, wording)
+    await onChange()
+    onDone(true)
+  }
+  const cancel = (
+    <button type="button" onClick={() => onDone(false)}>
+      {t('cancel')}
+    </button>
+  )
+  // The server refuses what is too long. A field with a greatest length would cut a pasted text off without a word.
+  return (
+    <Form action={action} submit={t('wording.save')} onSubmit={save} beside={cancel}>
+      <p class="hint">{t('wording.about')}</p>
+      {parts.map((part) => (
+        <Field key={part} label={t(`wording.${part}`)}>
+          <textarea
+            dir="auto"
+            rows={part === 'opening' ? 5 : 3}
+            value={wording[part]}
+            onInput={(event) => write({ ...wording, [part]: event.currentTarget.value })}
+          />
+        </Field>
+      ))}
+    </Form>
+  )
+}

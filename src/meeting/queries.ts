@@ -20,6 +20,7 @@ import {
   type Question,
 } from './protocol.ts'
 import { busy, notPermitted, refusedAs, unavailable } from './rejections.ts'
+import type { Namesake } from './hall/data.ts'
 import { atDoor } from './hall/door.ts'
 import type { MemberId } from './model/member.ts'
 
@@ -29,6 +30,7 @@ type Queries = {
   absent: () => Promise<Absent>
   present: (search: string, skip: number) => Promise<Present>
   owners: (key: string) => Promise<MemberId[]>
+  namesakes: () => Promise<Namesake[]>
   /** The meeting's connections at this node. */
   clients: () => Iterable<Client>
   /** Reports a schema or privilege error, which the client cannot fix. */
@@ -74,6 +76,13 @@ export class Questions {
     }
   }
 
+  /** The owner of a printed code, or else the text as a name: one of twelve letters looks like a code too. */
+  async #typed(text: string): Promise<string | MemberId[]> {
+    const code = readCode(text)
+    const owners = code === null ? [] : await this.#queries.owners(code)
+    return owners.length > 0 ? owners : text
+  }
+
   async #ask(client: Client, meeting: Meeting | null, question: Question): Promise<Buffer | Rejection> {
     if (question.type === 'askEarlier') {
       if (this.#reading.has(client)) return busy
@@ -87,14 +96,13 @@ export class Questions {
       const { key, search } = question
       if (this.#searches.pendingCount >= maxSearches) return busy
       // All wait in one line, so that answers come in the order of the questions.
-      const wanted = await this.#searches(async () => {
-        if (key !== undefined) return await this.#queries.owners(key)
-        // A name of twelve letters looks like a code too.
-        const code = readCode(search)
-        const owners = code === null ? [] : await this.#queries.owners(code)
-        return owners.length > 0 ? owners : search
-      })
-      return eventFrame('door', atDoor(meeting, wanted))
+      const [wanted, namesakes] = await this.#searches(() =>
+        Promise.all([
+          key === undefined ? this.#typed(search) : this.#queries.owners(key),
+          this.#queries.namesakes(),
+        ]),
+      )
+      return eventFrame('door', { ...atDoor(meeting, wanted), ...(namesakes.length > 0 && { namesakes }) })
     }
     if (question.type === 'askPresent') {
       if (this.#searches.pendingCount >= maxSearches) return busy

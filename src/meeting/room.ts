@@ -35,7 +35,7 @@ import { connected, minGraceMs, nameOf, openOwnerHalf } from './owner-half.ts'
 import { type Committed, MeetingStore } from './store/meeting-store.ts'
 import { readAbsent, readPresent } from './store/people.ts'
 import type { SiteReport } from './store/site.ts'
-import { ownersOfKey } from './hall/store.ts'
+import { ownersOfKey, readNamesakes } from './hall/store.ts'
 
 /** An authorized client about to join. `first` is the highest line id that it already has. */
 export type Joining = { client: Client; credential: Credential; first: number }
@@ -76,6 +76,7 @@ export class MeetingRoom implements ClientRoom {
       absent: () => deps.retryReading(() => readAbsent(sql, id)),
       present: (search, skip) => deps.retryReading(() => readPresent(sql, id, search, skip)),
       owners: (key) => deps.retryReading(() => ownersOfKey(sql, id, key)),
+      namesakes: () => deps.retryReading(() => readNamesakes(sql, id)),
       clients: () => this.#replica.subscribers.values(),
       failed: (error) => this.#logFailedRead(error),
     })

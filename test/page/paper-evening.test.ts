@@ -82,7 +82,7 @@ suite('a meeting in a hall', { skip }, async () => {
 
     // The door: by name, by a hand scanner, and by the camera.
     await press(tab(usher, 'Hall'))
-    const find = usher.getByRole('searchbox', { name: 'Name or code, or scan a card' })
+    const find = usher.getByRole('searchbox', { name: 'Name, code or card' })
     const link = (index: number): string => plenum.url(`/join/${meeting.id}/${meeting.key(index)}`)
     await group(usher, meeting.name(6)).waitFor()
     await picture(usher, 'hall-door-list')
@@ -156,7 +156,8 @@ suite('a meeting in a hall', { skip }, async () => {
     await goOn(chair, /^Next: 3/, 'Put to the vote')
     await manner.selectOption('hands')
     await goOn(chair, 'Start the vote')
-    await assertInSight(said(usher, 'Vote by raising your hand'))
+    await assertInSight(said(usher, 'Vote by raising your hand'), said(usher, /^Not in the hall\?/))
+    await picture(usher, 'hall-hands-at-home')
     await write(field(chair, 'Yes'), '28')
     await write(field(chair, 'No'), '4')
     await press(button(chair, 'Enter 32 of 30 votes'))
@@ -256,8 +257,10 @@ suite('a meeting in a hall', { skip }, async () => {
     await press(chair.getByRole('radio', { name: 'Yes' }))
     await press(button(chair, 'Vote Yes'))
     await Promise.all(ballots.map(async (fill) => stampOf(plenum, poll.id, await fill(0))))
-    await press(button(chair, 'Enter them yourself'))
-    await write(field(chair, 'No'), '2')
+    // Without tellers, the desk does not wait for any.
+    await write(field(chair, 'No'), '1')
+    await write(field(chair, 'Invalid papers'), '1')
+    await picture(chair, 'hall-few-count')
     await press(button(chair, 'Enter 2 of 2 votes'))
     await goOn(chair, 'Confirm the count in the hall')
     await chair.getByText('This page has checked the 5 ballots that were cast online').waitFor()
@@ -307,16 +310,16 @@ suite('a meeting in a hall', { skip }, async () => {
     await both(
       { question: 'Board', election: { method: 'limited', seats: 2 } },
       async () => {
-        await press(button(group(first, meeting.name(6)), 'Enter their paper'))
-        await press(first.getByRole('checkbox', { name: 'Ben' }))
+        await press(button(group(first, meeting.name(6)), 'Ben'))
+        await press(button(group(first, meeting.name(1)), 'Abstains'))
         await picture(first, 'hall-copy-phone')
-        await press(button(first, 'Add this paper'))
       },
-      'Enter 1 of 3 votes',
+      'Enter 2 of 3 votes',
     )
     await said(second, /^Confirmed by/).waitFor()
     await chairs({ type: 'endpoll' })
     await row(second, 'Ben', 1, 0, 1).waitFor()
+    await said(second, /1 abstention\./).waitFor()
 
     const chair = await visit(t, browser, plenum, meeting, 0, { viewport: laptop })
     await press(button(chair, 'Ask another question'))

@@ -50,7 +50,7 @@ export type ItemData = {
   outcome?: ItemOutcome
   /** Whether an amendment was carried, and the text as amended is still to be confirmed. */
   amended: boolean
-  /** The seats of the election that is prepared on it. */
+  /** The seats of the election that is prepared on it, or else those that its title names. */
   seats?: number
   /** An election's candidates, in order of nomination. */
   candidates: readonly Candidate[]

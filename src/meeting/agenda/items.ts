@@ -1,3 +1,4 @@
+import { seatsIn } from './invitation/kinds.ts'
 import { isDeepStrictEqual } from 'node:util'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import type { MemberId } from '../model/member.ts'
@@ -52,7 +53,8 @@ export const isOn = ({ proposed, state }: Item): boolean => !proposed && state !
 
 export function itemData(item: Item): ItemData {
   const { notes: _, draft, by: __, counts: ___, ...open } = item
-  const { seats } = (draft?.['election'] ?? {}) as { seats?: unknown }
+  const titled = item.kind === 'election' ? seatsIn(item.title) : 1
+  const { seats } = (draft?.['election'] ?? (titled > 1 ? { seats: titled } : {})) as { seats?: unknown }
   const shown = typeof seats === 'number' ? { ...open, seats } : open
   return item.outcome ? { ...shown, outcome: lessDeclined(item.outcome, item.candidates) } : shown
 }

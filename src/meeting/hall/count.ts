@@ -10,7 +10,7 @@ import { changeIn } from '../model/part.ts'
 import { type Question, questionOf } from '../model/poll.ts'
 import type { Attendee, InAssembly } from '../model/view.ts'
 import { refuse } from '../rejections.ts'
-import type { Count, HallVote } from './data.ts'
+import type { Count, Form, HallVote } from './data.ts'
 import { areTotals, papersIn } from '../voting/totals.ts'
 import type { HallCommand } from './types.ts'
 import { nameIn } from '../voting/names.ts'
@@ -29,7 +29,7 @@ export const outdated = ({ entered, ...vote }: HallVote): HallVote =>
   entered ? { ...vote, outdated: entered.version } : vote
 
 /** An open vote is entered by name. Any other is entered as totals, or paper by paper if these are ranked. */
-export function formOf({ mode, manner, election }: Question): keyof Count {
+export function formOf({ mode, manner, election }: Question): Form {
   if (mode !== 'secret' && !manner) return 'votes'
   return isRanked(election?.method) ? 'rankings' : 'totals'
 }
@@ -73,6 +73,7 @@ const holdsVote = ({ assembly }: InAssembly, { ledger, barred }: Question, membe
 function enter(question: Question, { id, name }: Attendee, given: Count): Change | Rejection {
   const count = checked(question, given)
   if (isRejection(count)) return count
+  if (given.invalid) count.invalid = given.invalid
   const { outdated = 0, ...hall } = hallVoteOf(question)
   const version = (hall.entered?.version ?? outdated) + 1
   return changeVote(question.id, { ...hall, count, entered: { member: id, name, version } })
@@ -81,11 +82,12 @@ function enter(question: Question, { id, name }: Attendee, given: Count): Change
 /** Returns the count as it is stored, or why it cannot be right. */
 function checked(question: Question, given: Count): Count | Rejection {
   const form = formOf(question)
-  const { votes, totals, rankings } = given
+  const { votes, totals, rankings, invalid = 0 } = given
   if (!given[form] || [votes, totals, rankings].filter(Boolean).length > 1)
     return refuse('invalid', { field: form })
   const [papers, voters] = [papersIn(given), papersInHall(question)]
-  if (papers > voters) return refuse('tooManyPapers', { papers, voters })
+  if (invalid > 0 && (votes || question.manner === 'hands')) return refuse('invalid', { field: form })
+  if (papers + invalid > voters) return refuse('tooManyPapers', { papers: papers + invalid, voters })
   const { answers, ledger } = question
   const notSecret = papersRefusal(question, Array.from(ledger.entries.values()))
   if (notSecret) return notSecret

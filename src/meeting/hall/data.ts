@@ -11,12 +11,15 @@ export type Manner = 'hands' | 'paper' | 'assent'
 /** The sums of papers without names. `against` is for yes or no to each name. `papers` includes the blank ones. */
 export type Totals = { papers: number; tally: number[]; against?: number[]; blank: number }
 
-/** What tellers enter: one of these three. */
+/** What tellers enter: one of the first three. `invalid` papers are beside those, and count for nothing. */
 export type Count = {
   votes?: { member: MemberId; answer: number | number[] }[]
   totals?: Totals
   rankings?: number[][]
+  invalid?: number
 }
+
+export type Form = 'votes' | 'totals' | 'rankings'
 
 /** The hall's part of a running question. */
 export type HallVote = {
@@ -47,7 +50,7 @@ export type HallSums = {
 }
 
 /** A confirmed count in the minutes. Votes by name are among the poll's votes. `voters` is empty if all vote there. */
-export type HallFacts = Pick<Count, 'totals' | 'rankings'> & {
+export type HallFacts = Pick<Count, 'totals' | 'rankings' | 'invalid'> & {
   /** In place of the hall's own count, if that is hidden: the count of all readable papers, online and in the hall. */
   together?: Pick<Count, 'totals' | 'rankings'>
   voters: MemberId[]
@@ -64,7 +67,7 @@ export type CheckInData = { way: Way | null }
 /** The `papercount` event goes to chairs and tellers. `by` names the holder of a vote. */
 export type PaperCountData = Omit<HallVote, 'voters' | 'agreed'> & {
   poll: number
-  form: keyof Count
+  form: Form
   /** The number of votes, and of the people who cast them. */
   size: number
   people: number
@@ -72,12 +75,17 @@ export type PaperCountData = Omit<HallVote, 'voters' | 'agreed'> & {
   voters: { member: MemberId; name: string; by?: string }[]
 }
 
+/** What tells somebody from another of the same name: their member number, or else their id after a `#`. */
+export type Namesake = { id: MemberId; number: string }
+
 /**
  * The `door` event answers an usher. `thisVote` is set if the running vote cannot follow the member's way any more, and
  * `isFew` if its result could show how they vote on paper.
  */
 export type DoorData = {
   count: number
+  /** Absent if no two have the same name. */
+  namesakes?: Namesake[]
   people: {
     id: MemberId
     name: string

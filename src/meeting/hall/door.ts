@@ -12,6 +12,7 @@ import { changeVote } from './count.ts'
 import type { DoorData, Way } from './data.ts'
 import { agreedLines, wouldBeExposed } from './few.ts'
 import type { HallCommand } from './types.ts'
+import { lastNameOf } from '../last-name.ts'
 import { nameIn } from '../voting/names.ts'
 import { minVoters } from '../voting/secrecy.ts'
 import { boundTo, hallVoteOf } from '../voting/ledger.ts'
@@ -93,7 +94,7 @@ export function atDoor(meeting: InAssembly, wanted: string | readonly MemberId[]
   const [search, ids] =
     typeof wanted === 'string' ? [wanted, known] : ['', wanted.filter((id) => known.has(id))]
   const named = Array.from(ids, (id) => [id, { name: nameIn(meeting, id) ?? '' }] as const)
-  const { count, people } = findMembers(null, named, search)
+  const { count, people } = findMembers(null, named, search, false, (name) => `${lastNameOf(name)} ${name}`)
   const fixedWay = (member: MemberId): Way | null => {
     const question = questionOf(poll)
     if (!question) return null

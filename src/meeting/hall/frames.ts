@@ -5,6 +5,7 @@ import type { PartTelling } from '../model/part.ts'
 import type { InAssembly } from '../model/view.ts'
 import { hasOffice, type Role } from '../office/data.ts'
 import { formOf } from './count.ts'
+import { byLastName } from '../last-name.ts'
 import { nameIn } from '../voting/names.ts'
 import { questionOf } from '../model/poll.ts'
 import { hallVoteOf } from '../voting/ledger.ts'
@@ -30,7 +31,7 @@ function countOf(meeting: InAssembly): PartEvent | null {
   })
   const size = papersInHall(question)
   const people = question.manner ? question.ledger.inHall : new Set(Object.values(voters)).size
-  listed.sort((one, other) => one.name.localeCompare(other.name, 'en'))
+  listed.sort((one, other) => byLastName(one.name, other.name, 'en'))
   return {
     type: 'papercount',
     data: { poll: question.id, form: formOf(question), size, people, voters: listed, ...entry },

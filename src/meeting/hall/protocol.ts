@@ -31,6 +31,7 @@ export const EnterCount = v.object({
     ),
   ),
   rankings: v.exactOptional(v.array(marks, invalid('rankings'))),
+  invalid: v.exactOptional(amount),
 })
 
 export const ConfirmCount = v.object({

@@ -1,5 +1,7 @@
 import type { ISql } from 'postgres'
 import { Conflict } from '../../hub/room-rules.ts'
+import { withoutDirections } from '../../hub/text.ts'
+import type { Namesake } from './data.ts'
 import type { MemberId } from '../model/member.ts'
 import type { PartStore } from '../store/part-store.ts'
 
@@ -48,4 +50,17 @@ export async function ownersOfKey(sql: ISql, meeting: number, key: string): Prom
     where k.meeting_id = ${meeting}
       and (k.key = ${key} or k.id in (select i.key_id from plenum.invitation i where i.code = ${key}))`
   return rows.map(({ member }) => member)
+}
+
+/** Those of the roll and of the invited who share their name with another of them. */
+export async function readNamesakes(sql: ISql, meeting: number): Promise<Namesake[]> {
+  const rows = await sql<Namesake[]>`
+    select id, coalesce(e.number, '#' || id) number from (
+      select id, count(*) over (partition by lower(coalesce(r.name, p.fullname))) alike
+      from (select member_id id, name from plenum.roll where meeting_id = ${meeting}) r
+        full join (select member_id::bigint id from membership_membermeetingkey where meeting_id = ${meeting}) k using (id)
+        left join membership_member p on p.user_id = id) named
+      left join plenum.member e on e.member_id = id
+    where alike > 1 order by id`
+  return rows.map(({ id, number }) => ({ id, number: withoutDirections(number) }))
 }

@@ -1,6 +1,8 @@
+import { byLastName } from '../last-name.ts'
 import type { Attendee, MinutesFacts } from '../minutes/facts.ts'
 import { type Block, table } from './block.ts'
 import { isGuestIn } from './guests.ts'
+import { namingIn } from './namesakes.ts'
 import { spanText } from './times.ts'
 import type { Wording } from './wording.ts'
 
@@ -54,15 +56,15 @@ function stays(facts: MinutesFacts, wording: Wording): Block[] {
     )
     return [said(changes[0] ? !changes[0].isEntitled : isEntitled), ...later].join(' → ')
   }
-  const collator = new Intl.Collator(t.language)
+  const named = namingIn(facts)
   const isWeighed = attendance.some(({ weight }) => weight !== undefined)
   const shares = ({ weight }: Attendee): string[] => (isWeighed ? [weight ? t.number(weight) : '–'] : [])
   return table(
     [t('name'), ...(isWeighed ? [t('shares')] : []), t('mayVote'), t('there')],
     attendance
       .filter((one) => !isGuestIn(facts, one))
-      .sort((one, other) => collator.compare(one.name, other.name))
-      .map((one) => [one.name, ...shares(one), mayVote(one), staysText(one, facts, wording)]),
+      .sort((one, other) => byLastName(one.name, other.name, t.language))
+      .map((one) => [named(one.name, one.id), ...shares(one), mayVote(one), staysText(one, facts, wording)]),
   )
 }
 

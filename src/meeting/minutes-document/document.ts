@@ -12,6 +12,7 @@ import { guestsText } from './guests.ts'
 import { head } from './head.ts'
 import { links } from './links.ts'
 import { namedVotes } from './named-votes.ts'
+import { namingIn } from './namesakes.ts'
 import { proof } from './proof.ts'
 import { rulesInForce } from './rules-in-force.ts'
 import { corrections, laterChanges, signatures } from './signatures.ts'
@@ -43,7 +44,11 @@ export function minutesDocument(
   const majorities = facts.polls.map(({ decision }) => decision?.majority ?? null)
   const annexes = [
     { title: t('attendance'), isLeftOut: without.includes('attendance'), blocks: attendance(facts, wording) },
-    { title: t('byName'), isLeftOut: without.includes('byName'), blocks: namedVotes(votes, t) },
+    {
+      title: t('byName'),
+      isLeftOut: without.includes('byName'),
+      blocks: namedVotes(votes, t, namingIn(facts)),
+    },
     { title: t('links'), isLeftOut: without.includes('links'), blocks: links(facts, wording) },
     { title: t('howToCheck'), isLeftOut: false, blocks: proof(minutes, votes, t) },
   ]

@@ -3,12 +3,20 @@ import { type Block, table } from './block.ts'
 import { answerText } from './verdict.ts'
 import type { MinutesTexts } from './wording.ts'
 
+/** Where no ballot paper is marked, a vote for nobody is an abstention. */
+export const isByHand = ({ hall, decision }: MinutesPoll): boolean =>
+  hall !== undefined && decision?.mode !== 'secret' && decision?.manner !== 'paper'
+
+export const blankText = (poll: MinutesPoll, t: MinutesTexts): string =>
+  t(isByHand(poll) ? 'hall.abstain' : 'blank')
+
 /** How many voted on paper, and who vouches for their count. */
 export function hallTexts({ hall, decision }: MinutesPoll, t: MinutesTexts): string[] {
   const sums = decision?.outcome?.hall
   if (!hall || !sums) return []
   return [
     ...(decision.manner ? [] : [t('hall.turnout', { cast: sums.cast, voters: sums.voters })]),
+    ...(hall.invalid ? [t('hall.invalid', { count: hall.invalid })] : []),
     ...(sums.isHidden ? [t('hall.hidden')] : []),
     t('hall.counted', { name: hall.enteredBy ?? '', by: hall.confirmedBy }),
   ]
@@ -25,7 +33,8 @@ export function boothTexts({ booth = [] }: MinutesPoll, t: MinutesTexts): string
 }
 
 /** The votes online and on paper, with their sums; nothing unless a vote had both, and shows them. */
-export function bothParts({ answers, decision }: MinutesPoll, t: MinutesTexts): Block[] {
+export function bothParts(poll: MinutesPoll, t: MinutesTexts): Block[] {
+  const { answers, decision } = poll
   const { outcome, election, majority, manner } = decision ?? {}
   if (!outcome?.hall || outcome.hall.isHidden || manner) return []
   const { hall, tally, blank } = outcome
@@ -70,7 +79,11 @@ export function bothParts({ answers, decision }: MinutesPoll, t: MinutesTexts): 
       t('hall.sum'),
       ...(each ? [t('neededColumn')] : []),
     ],
-    [...rows, ...(blank > 0 ? [[...row(t('blank'), blank, hall.blank), ...needed(null)]] : []), ...inShares],
+    [
+      ...rows,
+      ...(blank > 0 ? [[...row(blankText(poll, t), blank, hall.blank), ...needed(null)]] : []),
+      ...inShares,
+    ],
     'counts',
   )
 }

@@ -2,15 +2,17 @@ import type { Choice } from '../assembly/data.ts'
 import { isRanked, rankingText } from '../voting/ranks.ts'
 import type { MinutesPoll } from '../minutes/facts.ts'
 import { type Block, lines } from './block.ts'
+import { blankText } from './hall.ts'
+import type { Naming } from './namesakes.ts'
 import { answerText } from './verdict.ts'
 import { voteHeading } from './vote.ts'
 import type { Vote } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
 
 /** Lists who voted how. Printed under each vote, hundreds of names would bury the decisions. */
-export const namedVotes = (votes: readonly Vote[], t: MinutesTexts): Block[] =>
+export const namedVotes = (votes: readonly Vote[], t: MinutesTexts, naming: Naming): Block[] =>
   votes.flatMap((vote) => {
-    const named = groupsOf(vote.poll, t).flatMap(([label, names]) =>
+    const named = groupsOf(vote.poll, t, naming).flatMap(([label, names]) =>
       names.length === 0 ? [] : [t('labelled', { label, text: names.join(', ') })],
     )
     return named.length === 0 ? [] : [voteHeading(vote, t), ...lines(named)]
@@ -18,12 +20,13 @@ export const namedVotes = (votes: readonly Vote[], t: MinutesTexts): Block[] =>
 
 type Group = readonly [label: string, names: string[]]
 
-function groupsOf({ answers, votes, electors = [], decision, hall }: MinutesPoll, t: MinutesTexts): Group[] {
+function groupsOf(poll: MinutesPoll, t: MinutesTexts, naming: Naming): Group[] {
+  const { answers, votes, electors = [], decision, hall } = poll
   if (!votes || decision?.manner) return []
   const onPaper = new Set(hall?.voters)
   const weights = new Map(electors.map(({ id, weight }) => [id, weight]))
-  const weighed = (name: string, id = 0): string => {
-    const weight = weights.get(id)
+  const weighed = (own: string, id = 0): string => {
+    const [name, weight] = [naming(own, id), weights.get(id)]
     return weight === undefined ? name : `${name} [${t.number(weight)}]`
   }
   const voters = votes.map(({ id = 0, name: own, answer, by }) => {
@@ -43,7 +46,7 @@ function groupsOf({ answers, votes, electors = [], decision, hall }: MinutesPoll
       : [[answerText(name, t), who((one) => one === n)]]
   return [
     ...(isRanked(decision?.election?.method) ? rankings(answers, voters) : answers.flatMap(groupsFor)),
-    [t('blank'), who((one) => Array.isArray(one) && one.every((mark) => mark === 0))],
+    [blankText(poll, t), who((one) => Array.isArray(one) && one.every((mark) => mark === 0))],
     [t('notVoted'), electors.flatMap(({ id, name }) => (voted.has(id) ? [] : [weighed(name, id)]))],
   ]
 }

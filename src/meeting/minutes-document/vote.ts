@@ -12,7 +12,7 @@ import { spanText } from './times.ts'
 import { verdictText } from './verdict.ts'
 import type { Vote } from './votes.ts'
 import type { MinutesTexts, Wording } from './wording.ts'
-import { boothTexts, bothParts, hallTexts } from './hall.ts'
+import { boothTexts, bothParts, hallTexts, isByHand } from './hall.ts'
 import { nameThresholds } from './shares.ts'
 
 export const voteHeading = ({ poll, number }: Vote, t: MinutesTexts): Block => ({
@@ -111,7 +111,8 @@ function electorate({ poll: { decision, standing }, censusBefore }: Vote, t: Min
 }
 
 /** Accounts for each vote that is not in the result. */
-function turnout({ voters, present, ending, decision, ballots }: MinutesPoll, t: MinutesTexts): string[] {
+function turnout(poll: MinutesPoll, t: MinutesTexts): string[] {
+  const { voters, present, ending, decision, ballots } = poll
   if (ending === null || ending === 'aborted' || decision?.outcome?.assent) return []
   const { blank = 0, unread = 0 } = decision?.outcome ?? {}
   const notCast = ballots ? ballots.papers.length - ballots.ballots.length : 0
@@ -121,7 +122,7 @@ function turnout({ voters, present, ending, decision, ballots }: MinutesPoll, t:
       : [t('turnout', { cast: voters, electors: decision?.outcome?.electors ?? present })]),
     ...(ending === 'voted' ? [] : [t(`ending.${ending}`)]),
     ...(notCast > 0 ? [t('notCast', { count: notCast })] : []),
-    ...(blank > 0 ? [t('blanks', { count: blank })] : []),
+    ...(blank > 0 ? [t(isByHand(poll) ? 'hall.abstained' : 'blanks', { count: blank })] : []),
     ...(unread > 0 ? [t('void', { count: unread })] : []),
   ]
 }

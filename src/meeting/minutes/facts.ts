@@ -6,7 +6,7 @@ import type { SealData } from './data.ts'
 import type { RollMark } from './roll.ts'
 import type { Officer } from '../office/data.ts'
 import type { Moment, RecordPoll } from '../store/record.ts'
-import type { HallFacts, Way } from '../hall/data.ts'
+import type { HallFacts, Namesake, Way } from '../hall/data.ts'
 
 /** Somebody who attended. `isEntitled` means that they are on the roll. */
 export type Attendee = {
@@ -96,6 +96,8 @@ export type MinutesFacts = {
   convened?: Convened
   /** What organisers did to links, chairs and those invited; absent if nothing. Null is many members, and the command line. */
   links?: { at: Moment; action: string; member: string | null; members?: number; organiser: string | null }[]
+  /** The member numbers of those who share their name with another on the roll; absent if the minutes name none. */
+  namesakes?: Namesake[]
   /** The guests in the hall who had the floor; absent if none had. Guests with a key are in `attendance`. */
   guestSpeakers?: string[]
   /** Those who were given proxies and were never on the roll; absent if there are none, or the rules allow none. */

@@ -13,6 +13,7 @@ import { moment, readPolls, type RecordHead, type RecordPoll } from './record.ts
 import { readLinkLog } from './link-log.ts'
 import { readSeals } from './seals.ts'
 import type { HallFacts, HallVote } from '../hall/data.ts'
+import { readNamesakes } from '../hall/store.ts'
 import { togetherWith } from '../hall/together.ts'
 
 type GuestFacts = Pick<MinutesFacts, 'guestSpeakers' | 'guestHolders'>
@@ -277,6 +278,11 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     for (const poll of page) polls.push(await read(() => completePoll(sql, basis, poll)))
   }
   const { rules, opening, roll } = basis
+  const isNamed = (member: number): boolean =>
+    [people.attendance, ...polls.map(({ electors = [] }) => electors)].some((all) =>
+      all.some(({ id }) => id === member),
+    )
+  const namesakes = (await read(() => readNamesakes(sql, id))).filter((one) => isNamed(one.id))
   if (usesShares(rules)) people.attendance = people.attendance.map(basis.weighed)
   const voteless = await read(() => readVoteless(sql, id))
   for (const one of people.attendance) if (voteless.has(one.id)) one.isVoteless = true
@@ -286,6 +292,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     meeting: { id, name, scheduled, timezone },
     ...(await read(() => readDetails(sql, id))),
     ...(await read(() => readGuests(sql, id))),
+    ...(namesakes.length > 0 && { namesakes }),
     ...(await read(() => readLinkLog(sql, id, finished))),
     ...{ opened, finished, rules, opening, roll, ...people, polls, seals },
   })

@@ -8,7 +8,7 @@ import type { Fraction, Majority, Rules } from '../assembly/rules.ts'
 import type { Terms } from '../assembly/terms.ts'
 
 /** More than half of the papers that name somebody. */
-const moreThanHalf: Majority = { base: 'decided', need: [1, 2], atLeast: false, tie: 'fails' }
+export const moreThanHalf: Majority = { base: 'decided', need: [1, 2], atLeast: false, tie: 'fails' }
 
 /** The majority that decides a question; null for a plurality, undefined if the rules have no majority of that name. */
 export function majorityFor(

@@ -50,7 +50,7 @@ const maxFound = 100
 
 /**
  * Searches the members whom a chair can name: those on the roll, and present or former attendees. `count` is
- * the number with `search` in their name; `people` lists the first matches, ordered by name. With `isWeighed`,
+ * the number with `search` in their name; `people` lists the first matches, in the `order` of their names. With `isWeighed`,
  * those on the roll have their weight.
  */
 export function findMembers(
@@ -58,13 +58,15 @@ export function findMembers(
   others: Iterable<readonly [MemberId, { name: string }]>,
   search: string,
   isWeighed = false,
+  order = (name: string): string => name,
 ): { count: number; people: { id: MemberId; name: string; weight?: Decimal }[] } {
   const wanted = plain(search)
   const found = Array.from(new Map([...others, ...(roll ?? [])]), ([id, { name }]) => ({
     ...{ id, name },
-    plain: plain(name),
-  })).filter((one) => one.plain.includes(wanted))
-  found.sort((a, b) => (a.plain < b.plain ? -1 : a.plain > b.plain ? 1 : a.id - b.id))
+  }))
+    .filter(({ name }) => plain(name).includes(wanted))
+    .map((one) => ({ ...one, key: plain(order(one.name)) }))
+  found.sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : a.id - b.id))
   const people = found.slice(0, maxFound).map(({ id, name }) => {
     const known = isWeighed && roll?.get(id)
     return { id, name, ...(known && { weight: inShares(known.weight ?? oneShare) }) }

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { presets } from '../../assembly/presets.ts'
 import { readInvitation } from './invitation.ts'
-import { guess, kindOf, majorityOn } from './kinds.ts'
+import { guess, kindOf, majorityOn, seatsIn } from './kinds.ts'
 
 /** The kind and the special majority, with a question mark if it is unsure. */
 function guessed(item: { title: string; text?: string }, { majorities } = presets.fr): string {
@@ -95,4 +95,23 @@ test('whatever may touch the statutes is recognised or marked, wherever its word
     guessed({ title }, presets.de),
   )
   assert.deepEqual(german, ['dissolution', 'purpose'])
+})
+
+test('a title says how many are elected, and neither a term of office nor an ordinal does', () => {
+  const titles = {
+    'Wahlen: Zwei Kassenprüfer': 2,
+    'Wahl zweier Kassenprüferinnen für drei Jahre': 2,
+    'Wahl von 3 Beisitzern': 3,
+    'Election of four ordinary members': 4,
+    'Élection de deux vérificateurs aux comptes': 2,
+    'Val av två revisorer': 2,
+    'Elección de tres vocales': 3,
+    'Wahlen: Zweite(r) Vorsitzende(r)': 1,
+    'Wahl des 2. Vorsitzenden': 1,
+    'Election for two years: treasurer': 1,
+    'Wahl nach § 9 Vorstand': 1,
+    '7 Wahl Vorstand': 1,
+    'Election of the 2027 board': 1,
+  }
+  assert.deepEqual(Object.fromEntries(Object.keys(titles).map((title) => [title, seatsIn(title)])), titles)
 })

@@ -108,6 +108,41 @@ const others = words(
 export const isBoardsDischarge = (title: string): boolean =>
   discharge.test(title) && (boards.test(title) || !others.test(title))
 
+/** The words for two to nine. */
+const numbers = [
+  'two|zwei|zweier|deux|två|dos',
+  'three|drei|dreier|trois|tre|tres',
+  'four|vier|quatre|fyra|cuatro',
+  'five|fünf|cinq|fem|cinco',
+  'six|sechs|sex|seis',
+  'seven|sieben|sept|sju|siete',
+  'eight|acht|huit|åtta|ocho',
+  'nine|neun|neuf|nio|nueve',
+].map(words)
+const members = words(
+  'members|delegates|deputies|~mitglieder~|beisitz~|delegierte~|~vertreter~|~revisoren|membres|délégué~|suppléant~|vérificat~|' +
+    '~ledamöter|~suppleanter|ombud|miembros|delegad~|suplentes|censores|interventores|auditores',
+)
+/** What a number counts if it is not the people: a term of office, or a clause. */
+const notPeople = words('years?|months?|jahre?n?|monate?n?|ans?|années?|mois|år|månader|años?|meses')
+const numbered = /^(?:§|art\.?|top|item|point|punk?to?|no\.?|nr\.?|n°)$/iu
+
+/** How many an election's title asks for, as in "Two auditors". "2. Vorsitzende" and "for two years" are one. */
+export function seatsIn(title: string): number {
+  const said = title.replace(/[():]/gu, ' ').trim().split(/\s+/u)
+  const seats = said.map((word, at) => {
+    const number = /^\d\d?$/.test(word)
+      ? Number(word)
+      : numbers.findIndex((one) => one.exec(word)?.[0] === word) + 2
+    const counted = said.slice(at + 1, at + 3).join(' ')
+    const arePeople = (office.test(counted) || members.test(counted)) && !notPeople.test(said[at + 1] ?? '')
+    // A bare number before "Wahl des Vorstands" is the item's own.
+    const isLabel = numbered.test(said[at - 1] ?? '') || election.test(said[at + 1] ?? '')
+    return arePeople && !isLabel ? number : 1
+  })
+  return seats.find((number) => number > 1) ?? 1
+}
+
 export const kindOf = (title: string): Kind => guess({ title }).kind
 
 /** The name of the majority for a matter; null for the ordinary one. What ends the statutes needs no less than what changes them. */

@@ -101,7 +101,9 @@ export function Decided({ result }: { result: Result }): JSX.Element {
       {counted && !ranked && <Elected result={result} counted={counted} />}
       {ranked && <Stages answers={answers} count={ranked} people={namesOn(result).length} />}
       <p class="ending" dir="auto">
-        {[...(outcome && !outcome.assent ? [turnoutOf(outcome)] : []), ...reasonsOf(result)].join(' ')}
+        {[...(outcome && !outcome.assent ? [turnoutOf(outcome, result)] : []), ...reasonsOf(result)].join(
+          ' ',
+        )}
       </p>
     </section>
   )

@@ -46,7 +46,7 @@ export function ElectionFields({
             options={methods
               .filter((one) => one !== 'single' || seats === 1)
               .map((one) => [one, t(`method.${one}`)])}
-            onChoose={(chosen) => onChange(withMethod(terms, chosen, seats), true)}
+            onChoose={(chosen) => onChange(withMethod(terms, chosen, seats, rules), true)}
           />
         )}
         <List
@@ -54,7 +54,7 @@ export function ElectionFields({
           label={t('form.seats')}
           chosen={String(seats)}
           options={Array.from({ length: maxNames }, (_, n) => [String(n + 1), t.number(n + 1)])}
-          onChoose={(chosen) => onChange({ ...terms, election: withSeats(election, Number(chosen)) })}
+          onChoose={(chosen) => onChange(withSeats(terms, Number(chosen), rules))}
         />
       </div>
       {by && (

@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { moreThanHalf } from '../../../../meeting/voting/needed.ts'
 import { isAlike } from '../prepare/rules.ts'
 import type { Majority, Rules } from '../assembly/protocol.ts'
 import type { Draft } from '../protocol.ts'
@@ -9,6 +10,8 @@ type FieldProps = { id: string; rules: Rules; terms: Draft; onChange: (terms: Dr
 
 /** The option for a majority that the rules do not name. No name has a line break. */
 const unnamed = '\n'
+/** The option for more than half in an election that has no majority by default. */
+const half = '\nhalf'
 
 /** A majority in a few words. The share comes first, because a narrow list of options may cut off the end. */
 function shareOf({ need: [part, whole], atLeast, base, by, and }: Omit<Majority, 'tie'>): string {
@@ -29,11 +32,17 @@ export function MajorityField({ id, rules, terms, onChange }: FieldProps): JSX.E
   const isLikeMotion = kind === 'motion' || election?.method === 'each'
   const spelled = typeof majority === 'object' ? majority : null
   const byDefault = isLikeMotion ? 'ordinary' : ''
-  const chosen = spelled
-    ? (named.find(([, one]) => isAlike(one, spelled))?.[0] ?? unnamed)
-    : typeof majority === 'string'
-      ? majority
-      : byDefault
+  const hasHalf = election?.method === 'limited' || election?.method === 'approval'
+  const chosen =
+    spelled && election && !isLikeMotion && isAlike(spelled, moreThanHalf)
+      ? hasHalf
+        ? half
+        : ''
+      : spelled
+        ? (named.find(([, one]) => isAlike(one, spelled))?.[0] ?? unnamed)
+        : typeof majority === 'string'
+          ? majority
+          : byDefault
   const nameOf = (name: string): string => {
     const key = `majority.named.${name}`
     return t.has(key) ? t(key) : name
@@ -48,9 +57,12 @@ export function MajorityField({ id, rules, terms, onChange }: FieldProps): JSX.E
       options={[
         ...(spelled && chosen === unnamed ? [[unnamed, shareOf(spelled)] as const] : []),
         ...(isLikeMotion ? [] : [['', usual] as const]),
+        ...(hasHalf ? [[half, t('majority.half')] as const] : []),
         ...named.map(([name, one]) => [name, `${shareOf(one)} (${nameOf(name)})`] as const),
       ]}
-      onChoose={(name) => name !== unnamed && onChange({ ...terms, majority: name || null })}
+      onChoose={(name) =>
+        name !== unnamed && onChange({ ...terms, majority: name === half ? moreThanHalf : name || null })
+      }
     />
   )
 }

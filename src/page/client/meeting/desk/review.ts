@@ -1,7 +1,7 @@
 import { majorityFor, quorumFor } from '../../../../meeting/voting/needed.ts'
 import type { Item } from '../agenda/items.ts'
 import type { Role } from '../assembly/protocol.ts'
-import { byLastName } from '../election/names.ts'
+import { byLastName } from '../../../../meeting/last-name.ts'
 import { type Fault, faultOf, tidy } from '../prepared.ts'
 import type { Draft } from '../protocol.ts'
 import type { State } from '../state.ts'

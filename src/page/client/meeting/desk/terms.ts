@@ -1,11 +1,12 @@
-import { guess, isBoardsDischarge, majorityOn } from '../../../../meeting/agenda/invitation/kinds.ts'
+import { guess, isBoardsDischarge, majorityOn, seatsIn } from '../../../../meeting/agenda/invitation/kinds.ts'
+import { maxNames } from '../../../../meeting/voting/marks.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Item } from '../agenda/items.ts'
 import type { Election, Mode, Rules } from '../assembly/protocol.ts'
 import type { Draft } from '../protocol.ts'
 import type { State } from '../state.ts'
 import { t } from './texts.ts'
-import { countsShares, usesShares } from '../../../../meeting/voting/needed.ts'
+import { countsShares, moreThanHalf, usesShares } from '../../../../meeting/voting/needed.ts'
 import { officeIn } from './office.ts'
 
 export type Kind = Exclude<Draft['kind'], undefined>
@@ -49,7 +50,14 @@ export function termsOf(item: Item, { assembly, details }: Pick<State, 'assembly
   const isOpenKind = item.kind === 'other' || item.kind === 'report'
   const isElection = item.kind === 'election'
   const isFit = isOpenKind || isElection === (terms.kind === 'election')
-  const fitted = isFit ? terms : withKind(terms, isElection ? 'election' : 'motion', assembly?.rules)
+  const rules = assembly?.rules
+  const fitted = isFit
+    ? terms
+    : withSeats(
+        withKind(terms, isElection ? 'election' : 'motion', rules),
+        Math.min(seatsIn(item.title), maxNames),
+        rules,
+      )
   const office = isElection && officeIn(item.title)
   return office ? { office, ...fitted } : fitted
 }
@@ -73,12 +81,26 @@ export function withKind(terms: Draft, kind: Kind, rules: Rules | undefined): Dr
 const withoutUnranked = ({ unranked: _unranked, ...others }: Partial<Election> = {}): Partial<Election> =>
   others
 
-/** A ranked count takes no majority. */
-export const withMethod = (terms: Draft, method: Election['method'], seats: number): Draft => ({
-  ...terms,
-  election: { ...withoutUnranked(terms.election), method, seats },
-  ...(isRanked(method) && { majority: null }),
-})
+/** A ranked count takes no majority. The one that a single mark has by default stays if there are more marks. */
+export function withMethod(terms: Draft, method: Election['method'], seats: number, rules?: Rules): Draft {
+  const keepsHalf = terms.election?.method === 'single' && (method === 'limited' || method === 'approval')
+  const half = { ...moreThanHalf, ...(measureOf(terms, rules) === 'shares' && ({ by: 'shares' } as const)) }
+  return {
+    ...terms,
+    election: { ...withoutUnranked(terms.election), method, seats },
+    ...(keepsHalf && { majority: terms.majority ?? half }),
+    ...(isRanked(method) && { majority: null }),
+  }
+}
+
+/** One mark per paper could fill only one seat. */
+export function withSeats(terms: Draft, seats: number, rules: Rules | undefined): Draft {
+  const { election } = terms
+  if (!election) return terms
+  return election.method === 'single' && seats > 1
+    ? withMethod(terms, 'limited', seats, rules)
+    : { ...terms, election: { ...election, seats } }
+}
 
 /** What an election counts where no majority says so; undefined if one does, or the meeting has no shares. */
 export function measureOf({ election, majority }: Draft, rules: Rules | undefined): Election['by'] {
@@ -106,10 +128,3 @@ export function withMode(terms: Draft, mode: Mode): Draft {
     ? { ...terms, mode, minutes: Math.max(secretMinutes, terms.minutes) }
     : { ...open, mode }
 }
-
-/** One mark per paper could fill only one seat. */
-export const withSeats = (election: Election, seats: number): Election => ({
-  ...election,
-  method: election.method === 'single' && seats > 1 ? 'limited' : election.method,
-  seats,
-})

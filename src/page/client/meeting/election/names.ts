@@ -1,21 +1,6 @@
+import { byLastName } from '../../../../meeting/last-name.ts'
 import type { Item } from '../agenda/items.ts'
 import type { Rules } from '../assembly/protocol.ts'
-
-/** Words that follow a last name without being one. */
-const suffix = /^(?:[js]r\.?|jun\.|sen\.|ph\.?d\.?|m\.d\.|[ivx]{2,3}|\P{L}+)$/iu
-
-/** The last word of a name, less what tells namesakes apart: "Cy Berg (Lund)", "Cy Berg, Lund" and "Cy Berg Jr.". */
-function lastNameOf(name: string): string {
-  const [own = ''] = name.replace(/[([].*?[)\]]/gu, ' ').split(/,|\s[-–—]\s/u)
-  const parts = own.trim().split(/\s+/u)
-  // "Xi" is a name, and "XI" is not.
-  const isSuffix = (part: string): boolean => suffix.test(part) && !/^[IVX][ivx]+$/.test(part)
-  return parts.findLast((part) => !isSuffix(part)) ?? name
-}
-
-/** Compares names by their last name, as most ballot papers do, in the collation of the reader's language. */
-export const byLastName = (one: string, other: string): number =>
-  lastNameOf(one).localeCompare(lastNameOf(other)) || one.localeCompare(other)
 
 /** The names in random order. */
 export function shuffled(names: readonly string[]): string[] {

@@ -5,6 +5,7 @@ import { codeLength, keyOf } from '../../booth/code.ts'
 import { useGive, useSend } from '../member/send.ts'
 import type { State } from '../state.ts'
 import { Link, MainButton } from '../vote/step.tsx'
+import { labelOf } from './label.ts'
 import { t } from './texts.ts'
 
 /** Whether the running vote is one that is cast at the booth. */
@@ -20,7 +21,7 @@ export function BoothQueue({ state }: { state: State }): JSX.Element | null {
     <ul class="hall-rows hall-booth" aria-label={t('booth.title')}>
       {at && (
         <li class="spread">
-          <b dir="auto">{t('booth.at', at)}</b>
+          <b dir="auto">{t('booth.at', { name: labelOf(state, at) })}</b>
           <MainButton
             look="quiet"
             label={t('booth.close')}
@@ -30,7 +31,7 @@ export function BoothQueue({ state }: { state: State }): JSX.Element | null {
       )}
       {waiting.map((one) => (
         <li key={one.id} class="spread">
-          <bdi>{one.name}</bdi>
+          <bdi>{labelOf(state, one)}</bdi>
           <MainButton
             look="slim"
             label={t('booth.open')}

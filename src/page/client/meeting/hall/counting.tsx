@@ -9,9 +9,9 @@ import { choiceText } from '../vote/paper.tsx'
 import { Link, MainButton } from '../vote/step.tsx'
 import { mayConfirm } from './duties.ts'
 import { papersIn } from './entry.ts'
-import { NamesEntry, RankingsEntry, voterText } from './papers.tsx'
+import { NamesEntry, RankingsEntry, voterText, voteText } from './papers.tsx'
 import { t } from './texts.ts'
-import { noTotals, rowsOf, TotalsEntry } from './totals.tsx'
+import { Amount, noTotals, rowsOf, TotalsEntry } from './totals.tsx'
 
 type CountingProps = { state: State; poll: Poll; told: PaperCountData; isAtDesk?: boolean }
 
@@ -21,10 +21,12 @@ export function Counting(props: CountingProps): JSX.Element {
   const { count, entered, confirmedBy, size } = told
   const { perPaper } = poll.census?.shares ?? {}
   const give = useGive(state)
-  // A chair has the form at once only if nobody votes online, and so there is nothing else to watch.
+  const hasTellers = state.offices.some(({ role }) => role === 'teller')
+  // A chair has the form at once if nobody else would count, or nobody votes online and there is nothing else to watch.
   const [isWanted, want] = useState<boolean | null>(null)
   const isWriting =
-    confirmedBy === undefined && (isWanted ?? (!count && (!isAtDesk || poll.manner !== undefined)))
+    confirmedBy === undefined &&
+    (isWanted ?? (!count && (!isAtDesk || !hasTellers || poll.manner !== undefined)))
   const isOwn = entered?.member === state.you?.id
   return (
     <section class={isAtDesk ? 'step hall-count at-desk' : 'step hall-count'} aria-label={t('count.title')}>
@@ -84,19 +86,29 @@ function Writing({
   // A phone that sleeps while papers are counted may load the page anew.
   const [kept, keep] = useKept<{ poll: number; entry: Count } | null>('paperCount', null)
   const empty = form === 'totals' ? { totals: noTotals(poll) } : { [form]: [] }
-  const entry = kept?.poll === poll.id ? kept.entry : (count ?? empty)
+  const entry: Count = kept?.poll === poll.id ? kept.entry : (count ?? empty)
   const close = (): void => {
     keep(null)
     onDone()
   }
   const send = useSend(state, close)
-  const common = { poll, entry, onChange: (next: Count) => keep({ poll: poll.id, entry: next }) }
+  const onChange = (next: Count): void => keep({ poll: poll.id, entry: { ...entry, ...next } })
+  const common = { poll, entry, onChange }
   return (
     <>
       {form !== 'votes' && voters.length > 0 && <Voters told={told} />}
       {form === 'votes' && <NamesEntry {...common} voters={voters} />}
       {form === 'totals' && <TotalsEntry {...common} />}
       {form === 'rankings' && <RankingsEntry {...common} />}
+      {form !== 'votes' && poll.manner !== 'hands' && (
+        <div class="hall-totals">
+          <Amount
+            label={t('totals.invalid')}
+            value={entry.invalid ?? 0}
+            onChange={(invalid) => onChange({ invalid })}
+          />
+        </div>
+      )}
       <div class="step-foot">
         {count && (
           <button type="button" class={isAtDesk ? 'slim' : 'big'} onClick={close}>
@@ -114,10 +126,10 @@ function Writing({
 }
 
 function Entered({ poll, told, count }: { poll: Poll; told: PaperCountData; count: Count }): JSX.Element {
-  const { votes, totals, rankings = [] } = count
+  const { votes, totals, rankings = [], invalid } = count
   const named = told.voters.map((voter) => {
     const answer = votes?.find(({ member }) => member === voter.member)?.answer
-    return [voterText(voter), answer === undefined ? '–' : choiceText(poll, answer)] as const
+    return [voterText(voter), answer === undefined ? '–' : voteText(poll, answer)] as const
   })
   const rows = votes
     ? named
@@ -126,7 +138,7 @@ function Entered({ poll, told, count }: { poll: Poll; told: PaperCountData; coun
       : rankings.map((ranks, n) => [t.number(n + 1), choiceText(poll, ranks)] as const)
   return (
     <ul class="hall-entered">
-      {rows.map(([label, value], n) => (
+      {[...rows, ...(invalid ? [[t('totals.invalid'), t.number(invalid)]] : [])].map(([label, value], n) => (
         <li key={n} class="spread">
           <bdi>{label}</bdi> <b dir="auto">{value}</b>
         </li>

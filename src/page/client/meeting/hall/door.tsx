@@ -6,6 +6,7 @@ import { useGive } from '../member/send.ts'
 import { isChair, type State } from '../state.ts'
 import { BoothQueue, BoothSetUp, isForBooth } from './booth.tsx'
 import { Camera, canScan } from './camera.tsx'
+import { labelOf } from './label.ts'
 import { t } from './texts.ts'
 
 /** The code on a card holds the member's link, which ends in their key. */
@@ -81,7 +82,7 @@ export function Door({ state }: { state: State }): JSX.Element {
         {people.map((one) => (
           <Found
             key={one.id}
-            one={one}
+            one={{ ...one, name: labelOf(state, one) }}
             mayRecord={isChair(state)}
             hasBooth={booth !== undefined}
             onBooth={

@@ -4,5 +4,5 @@ import type { Poll } from '../protocol.ts'
 /** What each form of a count gets: what is written down so far, and a way to change it. */
 export type EntryProps = { poll: Poll; entry: Count; onChange: (entry: Count) => void }
 
-export const papersIn = ({ votes, totals, rankings }: Count): number =>
-  votes?.length ?? totals?.papers ?? rankings?.length ?? 0
+export const papersIn = ({ votes, totals, rankings, invalid = 0 }: Count): number =>
+  (votes?.length ?? totals?.papers ?? rankings?.length ?? 0) + invalid

@@ -1,6 +1,8 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { PaperCountData } from '../../../../meeting/hall/data.ts'
+import { markedIn } from '../../../../meeting/voting/marks.ts'
+import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Choice } from '../assembly/protocol.ts'
 import type { Poll } from '../protocol.ts'
 import { choiceText, noMarks, Paper } from '../vote/paper.tsx'
@@ -10,6 +12,10 @@ import { t } from './texts.ts'
 
 export const voterText = ({ name, by }: PaperCountData['voters'][number]): string =>
   by === undefined ? name : t('names.by', { name, by })
+
+/** A teller's words for a vote by name. Whoever raises their hand for nobody abstains. */
+export const voteText = (poll: Poll, choice: Choice): string =>
+  Array.isArray(choice) && markedIn(choice) === 0 ? t('names.abstains') : choiceText(poll, choice)
 
 /** The paper of an election, to copy one that was handed in. */
 function Copy({ poll, onTake }: { poll: Poll; onTake: (marks: number[]) => void }): JSX.Element {
@@ -26,6 +32,30 @@ function Copy({ poll, onTake }: { poll: Poll; onTake: (marks: number[]) => void 
         {t(choice === null ? 'papers.addBlank' : 'papers.add')}
       </button>
     </fieldset>
+  )
+}
+
+type HandsProps = { poll: Poll; marks: number[] | null; onMark: (marks: number[] | null) => void }
+
+/** The names for which one voter raises their hand, a press for each. */
+function Hands({ poll, marks, onMark }: HandsProps): JSX.Element {
+  const none = noMarks(poll)
+  const abstains = marks !== null && markedIn(marks) === 0
+  const toggle = (n: number): void => {
+    const next = (poll.election?.method === 'single' ? none : (marks ?? none)).with(n, marks?.[n] ? 0 : 1)
+    onMark(markedIn(next) === 0 ? null : next)
+  }
+  return (
+    <div class="hall-choices">
+      {poll.answers.map((name, n) => (
+        <button key={n} type="button" aria-pressed={marks?.[n] === 1} onClick={() => toggle(n)}>
+          <bdi>{name}</bdi>
+        </button>
+      ))}
+      <button type="button" aria-pressed={abstains} onClick={() => onMark(abstains ? null : none)}>
+        {t('names.abstains')}
+      </button>
+    </div>
   )
 }
 
@@ -64,11 +94,17 @@ export function NamesEntry({
                   </button>
                 ))}
               </div>
+            ) : poll.election.method !== 'each' && !isRanked(poll.election.method) ? (
+              <Hands
+                poll={poll}
+                marks={Array.isArray(answer) ? answer : null}
+                onMark={(marks) => set(member, marks)}
+              />
             ) : copying === member ? (
               <Copy poll={poll} onTake={(marks) => set(member, marks)} />
             ) : (
               <p class="spread">
-                <b dir="auto">{answer !== undefined && choiceText(poll, answer)}</b>
+                <b dir="auto">{answer !== undefined && voteText(poll, answer)}</b>
                 <button
                   type="button"
                   class="slim"

@@ -47,21 +47,25 @@ export function TotalsEntry({ poll, entry, onChange }: EntryProps): JSX.Element 
   return (
     <div class="hall-totals">
       {rowsOf(poll, totals).map(([label, value, changed], n) => (
-        <label key={n}>
-          <bdi>{label}</bdi>
-          <input
-            inputMode="numeric"
-            autocomplete="off"
-            placeholder="0"
-            defaultValue={value === 0 ? '' : String(value)}
-            aria-invalid={!Number.isInteger(value) || value < 0}
-            // What is no number must not pass for none: the server refuses it in words.
-            onInput={({ currentTarget: { value } }) =>
-              change(changed(/^\s*\d*\s*$/.test(value) ? Number(value) : -1))
-            }
-          />
-        </label>
+        <Amount key={n} label={label} value={value} onChange={(next) => change(changed(next))} />
       ))}
     </div>
   )
 }
+
+type AmountProps = { label: string; value: number; onChange: (value: number) => void }
+
+export const Amount = ({ label, value, onChange }: AmountProps): JSX.Element => (
+  <label>
+    <bdi>{label}</bdi>
+    <input
+      inputMode="numeric"
+      autocomplete="off"
+      placeholder="0"
+      defaultValue={value === 0 ? '' : String(value)}
+      aria-invalid={!Number.isInteger(value) || value < 0}
+      // What is no number must not pass for none: the server refuses it in words.
+      onInput={({ currentTarget: { value } }) => onChange(/^\s*\d*\s*$/.test(value) ? Number(value) : -1)}
+    />
+  </label>
+)

@@ -42,7 +42,7 @@ const Row = memo(function Row({
   onMove,
 }: RowProps): JSX.Element {
   const { id, title, kind, state } = item
-  const { mode, election } = (item.draft ?? {}) as Partial<Draft>
+  const { mode } = (item.draft ?? {}) as Partial<Draft>
   const standing = item.candidates.filter(({ stands }) => stands).length
   const move = (by: -1 | 1, isEnd: boolean): JSX.Element => (
     <button
@@ -70,7 +70,7 @@ const Row = memo(function Row({
         {state === 'withdrawn' || state === 'postponed'
           ? t(`state.${state}`)
           : kind === 'election'
-            ? t('table.election', { seats: election?.seats ?? 1, n: standing })
+            ? t('table.election', { seats: item.seats ?? 1, n: standing })
             : kind !== 'other' && t(`kind.${kind}`)}
       </td>
       <td class={needs === t('table.unknown') ? 'fault' : ''}>{needs}</td>

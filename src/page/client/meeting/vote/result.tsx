@@ -29,7 +29,7 @@ export function Result({ result }: { result: Ended }): JSX.Element {
       )}
       {reasons !== '' && <p dir="auto">{reasons}</p>}
       {counted && !counted.ranked && <Elected result={result} counted={counted} />}
-      {outcome && !outcome.assent && <p class="hint">{turnoutOf(outcome)}</p>}
+      {outcome && !outcome.assent && <p class="hint">{turnoutOf(outcome, result)}</p>}
       {outcome && result.mode === 'secret' && <OwnRecount poll={result.id} />}
       {counted?.ranked && ranks && <ranks.Ranked result={result} count={counted.ranked} />}
       {counted?.ranked && ranks && <ranks.FirstPreferences result={result} />}

@@ -71,7 +71,10 @@ export function NoVote({ state, poll }: { state: State; poll: Poll }): JSX.Eleme
             onPress={give({ type: 'object', poll: poll.id })}
           />
         ) : (
-          votes.votes.some((vote) => vote.for !== you?.id) && <OnPaper state={state} />
+          <>
+            {votes.votes.some((vote) => vote.for !== you?.id) && <OnPaper state={state} />}
+            {poll.manner && !state.hall.checkin?.way && <p class="hint">{t('hall.away')}</p>}
+          </>
         )}
       </Standing>
     )

@@ -108,10 +108,19 @@ export function reasonsOf(result: Result): string[] {
   ]
 }
 
-export const turnoutOf = ({ electors, notVoted, blank, unread = 0, ...outcome }: Outcome): string =>
+export const turnoutOf = (
+  { electors, notVoted, blank, unread = 0, ...outcome }: Outcome,
+  { mode, manner }: Result,
+): string =>
   [
     t('result.turnout', { n: electors - notVoted, of: electors }),
-    ...(blank > 0 ? [t('result.blank', { n: blank })] : []),
+    ...(blank > 0
+      ? [
+          t(outcome.hall && mode !== 'secret' && manner !== 'paper' ? 'result.abstained' : 'result.blank', {
+            n: blank,
+          }),
+        ]
+      : []),
     ...(unread > 0 ? [t('result.void', { n: unread })] : []),
     ...sharesTurnout(outcome),
   ].join(' ')
@@ -130,6 +139,6 @@ export function spokenResult(result: Result): string | null {
     ...sums,
     ...(outcome.thresholds ?? []).map(thresholdSentence),
     ...reasonsOf(result),
-    turnoutOf(outcome),
+    turnoutOf(outcome, result),
   ].join(' ')
 }

@@ -27,9 +27,9 @@ const harmlessInStyles = [
   // For speed, paper and forced colors.
   /^(content-visibility|contain-intrinsic|break-|@page|::details-content)|forced-color/,
   // A field shows its own mark and focus, unless its label takes that over.
-  /^:has in \.(pick|answer)[^,]*$/,
+  /^:has in \.pick[^,]*$/,
   // These only share out the room.
-  /^:has in (\.standing|\.member-top|main|\.poll form|\.hall-names)[^,]*$/,
+  /^:has in (\.standing|\.member-top|main|\.hall-names)[^,]*$/,
 ]
 
 const except = (harmless: RegExp[], found: string[]): string[] =>

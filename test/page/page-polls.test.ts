@@ -78,7 +78,7 @@ suite('polls and conversation on one screen', { skip }, async () => {
     }
     // Long answers are stacked.
     const lefts = await page
-      .locator('.answer')
+      .locator('.pick')
       .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().left))
     assert.equal(new Set(lefts).size, 1)
   })
@@ -96,9 +96,9 @@ suite('polls and conversation on one screen', { skip }, async () => {
     assert.equal(await chair.getByLabel('Question').inputValue(), '')
     const poll = await other.next('poll', ({ data }) => data !== null)
     other.send({ type: 'vote', question: poll.data?.question ?? '', vote: 0 })
-    await chair.locator('.answer-votes').getByText('1 vote').waitFor()
+    await chair.locator('.pick small').getByText('1 vote').waitFor()
     await page.getByText('voted Yes').waitFor()
-    assert.equal(await page.locator('.answer-votes').count(), 0)
+    assert.equal(await page.locator('.pick small').count(), 0)
     await page.getByText('Your name and answer go on the record.').waitFor()
     assert.equal(await page.getByRole('group', { name: 'Your vote' }).count(), 1)
     await page.getByRole('radio', { name: /^No/ }).check()
@@ -106,7 +106,7 @@ suite('polls and conversation on one screen', { skip }, async () => {
     await page.getByText('You have voted “No”.').waitFor()
     await page.getByRole('radio').first().waitFor({ state: 'detached' })
     await page.getByRole('button', { name: 'Show the whole poll' }).click()
-    assert.deepEqual(await page.locator('.answer-votes').allInnerTexts(), ['1 vote', '1 vote', '0 votes'])
+    assert.deepEqual(await page.locator('.pick small').allInnerTexts(), ['1 vote', '1 vote', '0 votes'])
     await chair.getByRole('radio', { name: /^Yes/ }).check()
     await chair.getByRole('button', { name: 'Vote “Yes”' }).click()
     await page.getByText('“Yes” has the most votes: 2 of 3. 3 of 3 present voted.').waitFor()

@@ -543,7 +543,7 @@ suite('the meeting page', { skip: noChromium }, () => {
         }
       }
       await picture(fi, 'poll-phone-narrowest')
-      const small = await de.locator('button:visible, .answer:visible, textarea:visible').evaluateAll((all) =>
+      const small = await de.locator('button:visible, .pick:visible, textarea:visible').evaluateAll((all) =>
         all
           .filter((one) => !one.matches('.link'))
           .map((one) => ({ name: one.textContent, box: one.getBoundingClientRect() }))

@@ -5,12 +5,11 @@ import { t as ofTalk } from '../kit/talk/texts.ts'
 import { useTools } from './hooks.ts'
 import { noticesOf } from './notices.ts'
 import type { LogLine } from '../kit/talk/log.ts'
-import { resultSentence } from './poll-view.tsx'
 import type { Poll, Result } from './protocol.ts'
 import { ballotKey, secondsLeft } from './results.ts'
 import { t } from './texts.ts'
 import { inWords } from './translated.ts'
-import { wordsOf } from './words.ts'
+import { resultSentence, wordsOf } from './words.ts'
 
 /** Lines are announced at most once per `pauseMs`. Above `maxLines`, only their count is announced. */
 const pauseMs = 1000

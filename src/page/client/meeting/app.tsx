@@ -9,10 +9,10 @@ import { useMedia } from '../kit/media.ts'
 import { t as ofTalk } from '../kit/talk/texts.ts'
 import { recordAddress } from './addresses.ts'
 import { Announcer } from './announcer.tsx'
-import { Asking } from './asking.tsx'
+import { Leaving } from './leaving.tsx'
 import { isOfSecretVote, keptVotes } from './ballot/types.ts'
 import { HowConnected } from './connection.tsx'
-import type { Ask } from './desk-view.tsx'
+import type { Ask } from './polls/desk.tsx'
 import { canRunDesk, isAtDesk } from './desk/who.ts'
 import { usePart } from './use-part.ts'
 import { Gone } from './gone.tsx'
@@ -20,12 +20,10 @@ import { backEvent, useKept, useTools } from './hooks.ts'
 import { MemberFrame } from './member-frame.tsx'
 import { PendingView } from './pending-view.tsx'
 import { PeopleView } from './people-view.tsx'
-import { PollView, ResultView } from './poll-view.tsx'
 import { lastSaid } from '../kit/talk/log.ts'
 import { finishedCode } from './protocol.ts'
 import type { Draft, Person } from './protocol.ts'
-import { isStuck } from '../kit/talk/command-queue.ts'
-import { answerOf, currentResult, isAttending, isChair, ownVote, pendingVote } from './state.ts'
+import { currentResult, isAttending, isChair } from './state.ts'
 import { TalkView } from './talk-view.tsx'
 import { t } from './texts.ts'
 
@@ -37,7 +35,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   const { client, vault } = useTools()
   const [state, set] = useState(client.state)
   const [view, setView] = useState<View>('talk')
-  const [ask, setAsk] = useState<Ask | null>(null)
+  const [ask, setAsk] = useState<Ask | { type: 'leave' } | null>(null)
   const [refused, setRefused] = useState<Draft | null>(null)
   const [hiddenResult, hideResult] = useKept('closedResult', 0)
   const [isSoundOn, setSound] = useState(sound)
@@ -79,7 +77,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   const isOver = wasAssembly && phase.type === 'ended' && phase.code === finishedCode
   const { part, isMissing } = usePart('assembly', isGone ? hasBallots || wasAssembly : isAssembly && !hasDesk)
   const { part: desk, isMissing: isDeskMissing } = usePart('desk', hasDesk || wantsRules)
-  const { part: polls, isMissing: arePollsMissing } = usePart('polls', chair && state.assembly === null)
+  const { part: polls, isMissing: arePollsMissing } = usePart('polls', state.wasIn && !isAssembly)
   const Page = hasDesk ? desk?.Desk : part?.MemberPage
   // Until an assembly's own page is loaded, and once the member is out of it, this one shows neither talk nor polls.
   const isIn = state.wasIn && !isAssembly
@@ -92,7 +90,13 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
     <>
       {page}
       <Announcer readsLines={readsLines} wording={part ?? desk} />
-      {ask && !isGone && <Asking ask={ask} state={state} onClose={() => setAsk(null)} />}
+      {ask &&
+        !isGone &&
+        (ask.type === 'leave' ? (
+          <Leaving state={state} onClose={() => setAsk(null)} />
+        ) : (
+          polls && <polls.Asking ask={ask} state={state} onClose={() => setAsk(null)} />
+        ))}
     </>
   )
   if (isAssembly && Page && state.wasIn && !isGone)
@@ -116,7 +120,6 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
   ]
   const shown: View = views.includes(view) ? view : chair && isWide ? 'desk' : isWide ? 'people' : 'talk'
   const admins = meeting?.admins ?? noAdmins
-  const isVoteStuck = state.queue.some((entry) => entry.command.type === 'vote' && isStuck(entry))
   const labels: Record<View, string> = {
     talk: ofTalk('talk'),
     people: t('present'),
@@ -237,21 +240,10 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
             {t('partMissing')}
           </p>
         )}
-        {!isGone && isIn && poll && (
-          <PollView
-            key={poll.id}
-            poll={poll}
-            endsAt={state.pollEndsAt}
-            own={ownVote(state)}
-            pending={answerOf(pendingVote(state))}
-            showsSums={chair}
-            isConnected={phase.type === 'in'}
-            isStuck={isVoteStuck}
-          />
-        )}
-        {!isGone && isIn && !poll && result && result.id !== hiddenResult && (
+        {!isGone && isIn && poll && polls && <polls.PollCard key={poll.id} state={state} poll={poll} />}
+        {!isGone && isIn && !poll && polls && result && result.id !== hiddenResult && (
           <Contained until={result.id}>
-            <ResultView
+            <polls.ResultCard
               key={result.id}
               result={result}
               spoken={lastSaid(state.log)}

@@ -6,8 +6,6 @@ import { useKept as useKeptIn } from '../kit/kept.ts'
 import type { Vault } from '../kit/vault.ts'
 import type { Caller } from './caller.ts'
 import type { MeetingClient } from './client.ts'
-import { draftOf } from './prepared.ts'
-import type { Draft } from './protocol.ts'
 
 // Parts take these from here, so that they need not bring the table of all lines a second time.
 export { announcedKeys } from './announced.ts'
@@ -103,9 +101,3 @@ export function useStepBack(step: (() => void) | null): void {
 /** A value that the browser keeps for the meeting. */
 export const useKept = <Value>(name: string, first: Value): [Value, (value: Value) => void] =>
   useKeptIn(useTools().vault, name, first)
-
-/** Returns the function that starts a poll. */
-export function useStart(): (draft: Draft) => void {
-  const { client } = useTools()
-  return (draft) => void client.give({ type: 'newpoll', ...draftOf(draft) })
-}

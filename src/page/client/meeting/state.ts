@@ -488,9 +488,6 @@ export function pendingVote({ queue, poll }: State, principal?: number): Choice 
   return entry?.command.type === 'vote' ? entry.command.vote : null
 }
 
-/** A vote for an answer; null for none, and for the marks of an election. */
-export const answerOf = (choice: Choice | null): number | null => (typeof choice === 'number' ? choice : null)
-
 /** Returns the commands to show as not done: they need the user's confirmation or are stuck. */
 export const blockedEntries = ({ queue }: State): Entry[] =>
   queue.filter((entry) => entry.asks || commandQueue.isStuck(entry))

@@ -8,7 +8,7 @@ import type * as hall from './parts/hall.ts'
 import type * as polls from './parts/polls.ts'
 import type * as ranked from './parts/ranked.ts'
 
-/** The member's page of an assembly and its forms, its desk, the pages of ushers and tellers, and the chair's tools in a meeting without rules. */
+/** The member's page of an assembly and its forms, its desk, the pages of ushers and tellers, and the polls of a meeting without rules. */
 type Parts = {
   assembly: typeof assembly
   desk: typeof desk

@@ -1,6 +1,7 @@
 import { elsewhereCode, finishedCode, kickedCode, kickedForGoodCode } from './protocol.ts'
-import type { Command } from './protocol.ts'
+import type { Command, Result } from './protocol.ts'
 import { named } from './refusals.ts'
+import { sumOf } from './results.ts'
 import type { State } from './state.ts'
 import { t } from './texts.ts'
 
@@ -41,5 +42,12 @@ export function goneWords(code: number): readonly [words: string, more: string] 
 export const nameOf = ({ name, proxy }: { name: string; proxy?: string }): string =>
   proxy === undefined ? name : t('proxyFor', { proxy, name })
 
-/** The answers that a new poll begins with. */
-export const usualAnswers = (): string[] => [t('yes'), t('no'), t('abstain')]
+/** How a poll ended, in one sentence. */
+export function resultSentence({ answers, tally, ending }: Result): string {
+  if (!tally) return t('endings.aborted')
+  const all = sumOf(tally)
+  const parts = answers.flatMap((answer, index) =>
+    tally[index] === null ? [] : t('share', { answer, votes: tally[index] ?? 0 }),
+  )
+  return `${t('results', { n: all, parts: t.list(parts) })} ${t(`endings.${ending}`)}`
+}

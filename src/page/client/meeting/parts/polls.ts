@@ -1,1 +1,6 @@
-export { DeskView } from '../desk-view.tsx'
+/** The entry point of the polls and the chair's tools in a meeting without rules: see use-part.ts. */
+import '../look.css'
+import '../polls/polls.css'
+export { Asking } from '../polls/asking.tsx'
+export { PollCard, ResultCard } from '../polls/cards.tsx'
+export { DeskView } from '../polls/desk.tsx'

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { Asking } from '../asking.tsx'
+import { Asking } from '../polls/asking.tsx'
 import { PeopleView } from '../people-view.tsx'
 import type { Person } from '../protocol.ts'
 import { isChair } from '../state.ts'

@@ -112,7 +112,7 @@ export function OpenVote({ state, poll, isCompact }: VoteProps): JSX.Element {
   )
 }
 
-function pendingWord({ phase, queue }: State): string {
+export function pendingWord({ phase, queue }: State): string {
   if (phase.type !== 'in') return t('voted.waits')
   return t(
     queue.some((entry) => entry.command.type === 'vote' && isStuck(entry)) ? 'voted.stuck' : 'voted.sending',

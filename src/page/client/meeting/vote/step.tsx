@@ -10,8 +10,13 @@ import { t } from './texts.ts'
 const shortTitle = 60
 
 /** The heading of a step, which takes the focus when the step begins. */
-export const Title = ({ children }: { children: string }): JSX.Element => (
-  <h2 class={children.length > shortTitle ? 'step-title long' : 'step-title'} dir="auto" tabIndex={-1}>
+export const Title = ({ id, children }: { id?: string | undefined; children: string }): JSX.Element => (
+  <h2
+    id={id}
+    class={children.length > shortTitle ? 'step-title long' : 'step-title'}
+    dir="auto"
+    tabIndex={-1}
+  >
     {children}
   </h2>
 )

@@ -1,16 +1,17 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { Bin, Down, Pen, Up } from '../kit/icons.tsx'
-import { hallAddress } from './addresses.ts'
-import { useFocusAfter, useKept, useStart, useTools } from './hooks.ts'
-import { MissingView } from './missing-view.tsx'
-import { PollForm } from './poll-form.tsx'
-import { draftOf, holdOf, isSame, keep, move, remove } from './prepared.ts'
-import type { Prepared, PreparedPolls } from './prepared.ts'
-import type { Draft } from './protocol.ts'
-import { randomId } from '../kit/id.ts'
-import { isUnderWay, missingVoters } from './state.ts'
-import type { State } from './state.ts'
+import { Bin, Down, Pen, Up } from '../../kit/icons.tsx'
+import { hallAddress } from '../addresses.ts'
+import { useFocusAfter, useKept, useTools } from '../hooks.ts'
+import { MissingView } from './missing.tsx'
+import { PollForm } from './form.tsx'
+import { draftOf, holdOf, isSame, keep, move, remove } from '../prepared.ts'
+import type { Prepared, PreparedPolls } from '../prepared.ts'
+import type { Draft } from '../protocol.ts'
+import { randomId } from '../../kit/id.ts'
+import { isUnderWay, missingVoters } from '../state.ts'
+import type { State } from '../state.ts'
+import { t as ofMeeting } from '../texts.ts'
 import { t } from './texts.ts'
 
 /** An irreversible action that the chair must confirm. */
@@ -18,7 +19,6 @@ export type Ask =
   | { type: 'open' }
   | { type: 'finish' }
   | { type: 'abort' }
-  | { type: 'leave' }
   | { type: 'kick'; user: number; name: string }
   | { type: 'remove'; question: string; onYes: () => void }
 
@@ -70,7 +70,7 @@ export function DeskView(props: DeskProps): JSX.Element {
             </button>
           </>
         ) : meetingState === 'closed' ? (
-          <p class="hint">{t('states.closed')}</p>
+          <p class="hint">{ofMeeting('states.closed')}</p>
         ) : (
           <>
             <p class="hint">{meetingState === 'pending' ? t('pendingMore') : t('finishedMore')}</p>
@@ -122,7 +122,7 @@ function PollUnderWay({ state, onAsk }: Pick<DeskProps, 'state' | 'onAsk'>): JSX
 
 function PollDesk({ state, onAsk, refused, onTaken }: DeskProps): JSX.Element {
   const [polls, keepPolls] = useKept<PreparedPolls>('prepared', [])
-  const { vault } = useTools()
+  const { client, vault } = useTools()
   // An effect or a dialog runs later than it was drawn, and `polls` may be out of date by then.
   const change = (edit: (kept: PreparedPolls) => PreparedPolls): void =>
     keepPolls(edit(vault.read<PreparedPolls>('prepared', [])))
@@ -151,7 +151,7 @@ function PollDesk({ state, onAsk, refused, onTaken }: DeskProps): JSX.Element {
     state.meeting?.state === 'open' &&
     !state.poll &&
     !isUnderWay(state, 'newpoll')
-  const start = useStart()
+  const start = (draft: Draft): void => void client.give({ type: 'newpoll', ...draftOf(draft) })
   return (
     <>
       <section aria-labelledby="desk-prepared">

@@ -1,11 +1,12 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { AskDialog } from '../kit/dialog.tsx'
-import type { Ask } from './desk-view.tsx'
-import { useTools } from './hooks.ts'
-import { MissingView } from './missing-view.tsx'
-import { sumOf } from './results.ts'
-import type { State } from './state.ts'
+import { AskDialog } from '../../kit/dialog.tsx'
+import type { Ask } from './desk.tsx'
+import { useTools } from '../hooks.ts'
+import { MissingView } from './missing.tsx'
+import { sumOf } from '../results.ts'
+import type { State } from '../state.ts'
+import { t as ofMeeting } from '../texts.ts'
 import { t } from './texts.ts'
 
 type AskingProps = { ask: Ask; state: State; onClose: () => void }
@@ -20,7 +21,7 @@ export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
         <AskDialog
           title={t('ask.open')}
           yes={t('ask.openYes')}
-          no={t('cancel')}
+          no={ofMeeting('cancel')}
           isHarmless
           onYes={() => client.give({ type: 'open' })}
           onClose={onClose}
@@ -34,7 +35,7 @@ export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
         <AskDialog
           title={t('ask.finish')}
           yes={t('ask.finishYes')}
-          no={t('cancel')}
+          no={ofMeeting('cancel')}
           onYes={() => client.give({ type: 'finish' })}
           onClose={onClose}
         >
@@ -57,25 +58,12 @@ export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
           <p>{t('ask.abortMore', { n: state.poll?.cast ?? sumOf(state.poll?.tally ?? []) })}</p>
         </AskDialog>
       )
-    case 'leave':
-      return (
-        <AskDialog
-          title={t('ask.leave')}
-          yes={t('ask.leaveYes')}
-          no={t('cancel')}
-          onYes={() => client.leave()}
-          onClose={onClose}
-        >
-          <p>{t('ask.leaveMore')}</p>
-          {state.meeting?.state === 'open' && <p>{t('ask.leaveOpen')}</p>}
-        </AskDialog>
-      )
     case 'remove':
       return (
         <AskDialog
           title={t('ask.remove')}
           yes={t('ask.removeYes')}
-          no={t('cancel')}
+          no={ofMeeting('cancel')}
           onYes={ask.onYes}
           onClose={onClose}
         >
@@ -90,7 +78,7 @@ export function Asking({ ask, state, onClose }: AskingProps): JSX.Element {
         <AskDialog
           title={t('ask.kick', { name: ask.name })}
           yes={t('ask.kickYes', { name: ask.name })}
-          no={t('cancel')}
+          no={ofMeeting('cancel')}
           onYes={() => client.give({ type: 'kick', user: ask.user, canrejoin: canRejoin })}
           onClose={onClose}
         >

@@ -1,11 +1,14 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { useKept } from './hooks.ts'
-import { excess, faultOf, tidy } from './prepared.ts'
-import type { Fault, Prepared } from './prepared.ts'
-import type { Draft, Limits } from './protocol.ts'
+import { useKept } from '../hooks.ts'
+import { excess, faultOf, tidy } from '../prepared.ts'
+import type { Fault, Prepared } from '../prepared.ts'
+import type { Draft, Limits } from '../protocol.ts'
+import { t as ofMeeting } from '../texts.ts'
 import { t } from './texts.ts'
-import { usualAnswers } from './words.ts'
+import { t as ofVote } from '../vote/texts.ts'
+
+const usualAnswers = (): string[] => [ofVote('answer.yes'), ofVote('answer.no'), ofVote('answer.abstain')]
 
 type FieldFaultProps = { id: string; text: string; limit: number; fault: string | null }
 
@@ -130,7 +133,7 @@ export function PollForm(props: FormProps): JSX.Element {
           <button>{edited ? t('keepChanges') : t('keep')}</button>
           {edited && (
             <button type="button" onClick={onCancel}>
-              {t('cancel')}
+              {ofMeeting('cancel')}
             </button>
           )}
         </div>

@@ -196,7 +196,8 @@ function checkForm(list) {
     'the shares on a paper are damaged',
   )
   const isSecond =
-    perPaper !== undefined || (election?.by ?? election?.reopen ?? election?.dropsLast) !== undefined
+    perPaper !== undefined ||
+    (election?.by ?? election?.reopen ?? election?.dropsLast ?? election?.leastCast) !== undefined
   need(isSecond === (list.format === 'plenum-ballots-2'), 'the list is not of the format that it names')
   const isTeller = ({ name, key, opens }) =>
     typeof name === 'string' && bytes(key, 65)[0] === 4 && (opens === null || bytes(opens, 32))
@@ -575,7 +576,8 @@ function describeRanks(list, choices) {
   const lot = tie ? `; the count then needs a lot between ${named(tie.among)}` : ''
   const people = elected.filter((n) => !list.election.reopen || n < list.answers.length - 1)
   const reopened = people.length < elected.length ? '; the nominations are re-opened' : ''
-  return `Those are first preferences. Elected by the ranks (${list.election.method}): ${named(people)}${reopened}${lot}`
+  const turnout = list.election.leastCast ? ', if enough members have voted' : ''
+  return `Those are first preferences. Elected by the ranks (${list.election.method})${turnout}: ${named(people)}${reopened}${lot}`
 }
 
 /**

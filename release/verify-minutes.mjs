@@ -396,6 +396,8 @@ function headsNeeded({ quorum, call }, entitled) {
 const membersIn = (amount, entitled) =>
   Array.isArray(amount) ? neededOf(entitled, { need: amount, atLeast: true }) : (amount?.persons ?? 0)
 
+const leastCastOf = ({ election, majority }) => election?.leastCast ?? majority?.leastCast
+
 /** How many members may vote on a question, present or not. */
 const entitledOf = ({ census, barred }) =>
   census.entitled - barred.length + (census.barredGuests ?? 0) - (census.presiding ? 1 : 0)
@@ -494,9 +496,7 @@ function checkQuestion(facts, poll, said, end) {
     )
   }
   const rule = `Question ${number} has a rule: `
-  const announced = said
-    .slice(start, end)
-    .flatMap((line) => (line.startsWith(rule) ? [line.slice(rule.length)] : []))
+  const announced = said.flatMap((line) => (line.startsWith(rule) ? [line.slice(rule.length)] : []))
   need(same(announced, rulesOf(decision)), `${of}the rules are not those that the record has announced`)
   checkBarred(decision, said.slice(termsAfter(start)), of)
   if (poll.votes) checkCasters(facts, poll, said.slice(start, end), of)
@@ -505,15 +505,15 @@ function checkQuestion(facts, poll, said, end) {
 
 /** The terms that a question announces with "has a rule", in their order. */
 function rulesOf(decision) {
-  const { election, census, majority } = decision
+  const { election, census } = decision
+  const leastCast = leastCastOf(decision)
   const { perPaper } = census.shares ?? {}
   return [
     election?.by === 'shares' && 'each vote counts with its shares',
     perPaper && `members get one ballot paper for every ${perPaper} of their shares`,
     election?.reopen && 'the last answer is no person, but re-opens the nominations',
     election?.dropsLast && 'if nobody is elected, the last drops out',
-    majority?.leastCast &&
-      `at least ${membersIn(majority.leastCast, entitledOf(decision))} votes must be cast`,
+    leastCast && `at least ${membersIn(leastCast, entitledOf(decision))} votes must be cast`,
     census.class && `only the class "${census.class.name}" votes; its members: ${census.entitled}`,
     census.presiding && `${census.presiding.name} is in the chair, and has only a casting vote`,
   ].filter(Boolean)
@@ -903,7 +903,7 @@ function decideAll(poll, choices, rules, isLevel) {
   const { majority, election } = decision
   const read = choices.filter((choice) => choice !== undefined)
   const entitled = entitledOf(decision)
-  const fewest = membersIn(majority?.leastCast, entitled)
+  const fewest = membersIn(leastCastOf(decision), entitled)
   const hasTurnout = read.length >= fewest
   /** Holds votes against the majority. `isOneShort`: they are exactly the share of the votes that has to be exceeded. */
   const weigh = (yes, no) => {
@@ -926,7 +926,7 @@ function decideAll(poll, choices, rules, isLevel) {
     ...{ electors, notVoted: electors - choices.length, winner: null, tiebreak: null },
     ...{ base: majority?.base ?? null, need: majority?.need ?? null, atLeast: majority?.atLeast ?? false },
     ...(read.length < choices.length && { unread: choices.length - read.length }),
-    ...(majority?.leastCast && { leastCast: { cast: read.length, needed: fewest, met: hasTurnout } }),
+    ...(leastCastOf(decision) && { leastCast: { cast: read.length, needed: fewest, met: hasTurnout } }),
   }
   const count = { answers, read, weigh, common, isLevel, hasTurnout }
   if (!election) {
@@ -943,7 +943,11 @@ function decideAll(poll, choices, rules, isLevel) {
     present: BigInt(electors) * unit,
     entitled: BigInt(entitled) * unit,
   }
-  const outcomes = (isRanked(election) ? electByRanks : elect)(decision, { ...count, heads, shares }, rules)
+  const outcomes = (isRanked(election) && hasTurnout ? electByRanks : elect)(
+    decision,
+    { ...count, heads, shares },
+    rules,
+  )
   return shares ? outcomes.map((outcome) => withShares(outcome, election, read, shares)) : outcomes
 }
 
@@ -1127,7 +1131,7 @@ function elect(
       .map((one) => faredAt(one, measureOf(one), votesIn(measureOf(one), n), decidedIn(measureOf(one), n))),
   )
   const weighed = thresholds.map(([first, second], n) => {
-    if (!first) return { of: marked, needed: 1, isEnough: votes[n] > 0n }
+    if (!first) return { of: marked, needed: isRanked(election) ? 0 : 1, isEnough: votes[n] > 0n }
     const { of, needed, minimum, mayTie } = weigh(yes[n], method === 'each' ? no[n] : marked - yes[n])
     const isRestMet = (!second || second.met) && minimum?.met !== false
     const [part, whole] = first.need.map(BigInt)

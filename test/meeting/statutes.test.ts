@@ -290,6 +290,13 @@ test('a least number of votes, re-opened nominations, and dropping the last', as
     undefined,
   ])
 
+  for (const method of ['limited', 'scottish', 'schulze']) {
+    const ofEight = election(method, 1, { leastCast: { persons: 8 } })
+    assert.deepEqual(await decided(ofEight, marksOf(6, 1, 0)), [[], [], undefined], method)
+    assert.deepEqual(await decided(ofEight, marksOf(7, 1, 0)), [[0], [], undefined], method)
+  }
+  assert.equal(await tryToPut(election('limited', 1, { leastCast: [3, 2] })), 'Invalid election')
+
   const withReopen = (method: string, seats = 1) => ({
     ...election(method, seats, { reopen: true }),
     answers: ['Ada', 'Bo', 'Nobody'],
@@ -356,6 +363,9 @@ test('a quorum of shares for one majority, a casting vote only, and the vote of 
   await askAll(members[0], { type: 'endpoll' })
   const { outcome, census } = await resultOf(poll)
   assert.deepEqual([outcome.carried, outcome.of, outcome.electors, census.needed], [true, 7, 7, 5])
+
+  await put({ ...motion, class: seven })
+  await askAll(members[0], { type: 'abortpoll' })
 
   const tied = await hold(motion, [null, 0, 0, 1, 1])
   assert.deepEqual([tied.outcome.tied, tied.outcome.electors], [true, 9])

@@ -56,6 +56,7 @@ suite('ranked elections on a member’s page', { skip }, async () => {
     await page.reload()
     await assertFits(page, 'stages', said(page, `Elected: ${ada}`), said(page, `By lot: ${ben} is excluded.`))
     const first = page.locator('.stage-list > li').first()
+    await first.waitFor()
     assert.deepEqual(await first.locator('.tallies b').allTextContents(), ['2', '2', '1'])
     await first.getByText('Quota (the mark): 3. With nobody: 0.').waitFor()
     await picture(page, 'member-stages-whole', true)
@@ -99,6 +100,7 @@ suite('ranked elections on a member’s page', { skip }, async () => {
         await write(n === 0 ? [0, 2, 1] : n === 1 ? [0, 1, 2] : [1, 2, 0], keys),
       )
     await assertFits(page, 'pairs', said(page, `Elected: ${ben}`), said(page, 'Your 2 ballots were counted'))
+    await page.locator('.duels').first().waitFor()
     assert.deepEqual(await page.locator('.duels').first().locator('b').allTextContents(), [
       '4 to 2',
       '4 to 2',

@@ -67,7 +67,8 @@ suite('the votes that statutes ask for, in the browser', { skip }, async () => {
     await chair.getByLabel('How a ballot is marked').selectOption('single')
     await scrollAndPress(chair.getByText('Further terms'))
     await scrollAndPress(chair.getByLabel('Offer “Re-open nominations”'))
-    await scrollAndPress(chair.getByLabel('Without a majority, only the last drops out'))
+    await scrollAndPress(chair.getByLabel('If nobody is elected, only the last drops out'))
+    await chair.getByLabel('Members who must vote').fill('5')
     await lookAt(chair, 'statutes-election')
     await goOn(chair, /^Start/)
     const mark = async (name: string): Promise<void> => {
@@ -96,6 +97,9 @@ suite('the votes that statutes ask for, in the browser', { skip }, async () => {
     await press(button(chair, 'Vote again'))
     await typeIn(chair.getByLabel('Question', { exact: true }), 'Treasurer, in secret')
     await scrollAndPress(radio(chair, 'Secret ballot'))
+    // Several papers each do not say how many members have voted.
+    assert.equal(await chair.getByLabel('Members who must vote').inputValue(), '5')
+    await chair.getByLabel('Members who must vote').fill('')
     await goOn(chair, /^Start/)
     await said(ivan, 'Your 3 ballot papers are ready').waitFor()
     await ivan.reload()

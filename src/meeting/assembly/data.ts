@@ -118,6 +118,8 @@ export type Election = {
   reopen?: boolean
   /** Whether a run-off is between all but the last. Only for `single`. */
   dropsLast?: boolean
+  /** So many must vote. It replaces the majority's number, and serves where there is no majority. */
+  leastCast?: NonNullable<Majority['leastCast']>
   /** What is counted where no majority says so. */
   by?: 'heads' | 'shares'
 }

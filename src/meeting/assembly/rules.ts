@@ -36,7 +36,7 @@ const persons = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(1_000_
 const Persons = v.strictObject({ persons })
 
 /** A majority's own quorum: at least this share of the entitled members, or so many of them. */
-const OwnQuorum = v.lazy((input) => (Array.isArray(input) ? Fraction : Persons))
+export const OwnQuorum = v.lazy((input) => (Array.isArray(input) ? Fraction : Persons))
 
 /** The meeting's quorum: a share of the entitled members, a number of them, or both. `by` is about `need`. */
 const Quorum = v.pipe(

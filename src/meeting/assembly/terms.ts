@@ -10,7 +10,7 @@ import { isByPairs, isRanked } from '../voting/ranks.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { foldText, idField, textField } from '../fields.ts'
 import { ElectionFields, PollFields } from '../poll-fields.ts'
-import { MajorityChoice } from './rules.ts'
+import { MajorityChoice, OwnQuorum } from './rules.ts'
 import { fault, invalid } from '../rejections.ts'
 
 const maxBarred = 100
@@ -68,6 +68,7 @@ export const decisionFields = {
         by: v.exactOptional(v.picklist(['heads', 'shares'], badElection)),
         reopen: v.exactOptional(v.boolean(badElection)),
         dropsLast: v.exactOptional(v.boolean(badElection)),
+        leastCast: v.exactOptional(v.message(OwnQuorum, badElection)),
       },
       badElection,
     ),

@@ -14,8 +14,8 @@ import type { Election } from '../assembly/data.ts'
 const Format = v.picklist(['plenum-ballots-1', 'plenum-ballots-2'])
 
 /** Whether an election has terms that the first formats of lists and minutes lack. */
-export const hasNewFields = ({ by, reopen, dropsLast }: Election): boolean =>
-  (by ?? reopen ?? dropsLast) !== undefined
+export const hasNewFields = ({ by, reopen, dropsLast, leastCast }: Election): boolean =>
+  (by ?? reopen ?? dropsLast ?? leastCast) !== undefined
 
 /** A list has the second format only if a verifier of the first would misread it. */
 export const formatFor = (
@@ -55,6 +55,9 @@ const PublishedFields = v.object({
       by: v.exactOptional(v.picklist(['heads', 'shares'])),
       reopen: v.exactOptional(v.boolean()),
       dropsLast: v.exactOptional(v.boolean()),
+      leastCast: v.exactOptional(
+        v.union([v.strictTuple([count, count]), v.strictObject({ persons: count })]),
+      ),
     }),
   ),
   against: v.exactOptional(v.array(count)),

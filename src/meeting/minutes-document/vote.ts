@@ -7,7 +7,7 @@ import { type Block, lines, written } from './block.ts'
 import { censusText, quorumText } from './census.ts'
 import { counts } from './counts.ts'
 import { rankedBlocks } from './ranked.ts'
-import { type Base, needsText } from './share.ts'
+import { type Base, membersText, needsText } from './share.ts'
 import { spanText } from './times.ts'
 import { verdictText } from './verdict.ts'
 import type { Vote } from './votes.ts'
@@ -90,6 +90,7 @@ function specialRules({ decision, answers }: MinutesPoll, t: MinutesTexts): stri
     ...(election?.by === 'shares' ? [t('weighs')] : []),
     ...(perPaper ? [t('severalPapers', { shares: t.number(perPaper) })] : []),
     ...(election?.reopen ? [t('mayReopen', { answer: answers.at(-1) ?? '' })] : []),
+    ...(election?.leastCast ? [t('leastCast', { members: membersText(election.leastCast, t) })] : []),
     ...(election?.dropsLast ? [t('dropsLast')] : []),
     ...(census?.class ? [t('classVotes', { name: census.class.name, count: census.entitled })] : []),
     ...(census?.presiding ? [t('castingOnly', { name: census.presiding.name })] : []),

@@ -114,7 +114,7 @@ function faultOfQuestion(
   if (start === null || !isQuorumRight(facts, poll, texts, start))
     return 'its quorum is not that of the rules and the record'
   const { decision } = poll
-  const announced = texts.slice(start, end).filter((text) => isSpecialLine(text, decision?.number ?? 0))
+  const announced = texts.filter((text) => isSpecialLine(text, decision?.number ?? 0))
   const special = decision ? specialLines(decision).map(({ text }) => text) : []
   if (special.join('\n') !== announced.join('\n'))
     return 'its rules are not those that the record has announced'

@@ -122,7 +122,7 @@ export const refusalCodes = {
   ),
   papersHaveNoHeads: forPeople(
     'Where members have several secret papers, heads cannot be counted',
-    '`newpoll` of a secret election where weights differ, and the majority counts both shares and heads',
+    '`newpoll` of a secret election where weights differ, and a threshold or `leastCast` counts heads',
   ),
   papersOneWay: forPeople(
     'Where members have several secret papers, all vote online or all in the hall',
@@ -503,7 +503,7 @@ export const invalidFields: Readonly<Record<string, string>> = {
   anyway: '`newpoll`',
   fewAgree: '`newpoll`, `checkin`',
   election:
-    '`newpoll`: `method`, `seats`, `unranked` or `by` is invalid, `by` contradicts the majority, `reopen` or `dropsLast` does not suit the method, or `election` and `kind` do not match',
+    '`newpoll`: `method`, `seats`, `unranked`, `leastCast` or `by` is invalid, `by` contradicts the majority, `reopen` or `dropsLast` does not suit the method, or `election` and `kind` do not match',
   seal: '`newpoll`: it must be `tellers`, and is only for secret votes',
   signers: '`newpoll`: it must be `true` or `false`, and is only for sealed urns',
   key: "`sealurn`: `key` is not a P-256 point in base64url, or is another teller's; `signs` is not a 2048-bit RSA key, or was not asked for; or tellers sign papers in this vote, and this teller has already submitted keys or was not present when the question was put",

@@ -34,6 +34,7 @@ class AnyAssembly extends SeededAssembly {
     this.#inClass = terms.kind && random.chance(0.2) ? this.members.filter(() => random.chance(0.7)) : null
     if (this.#inClass) terms.class = { name: 'Rowers', members: this.#inClass }
     if (terms.majority && random.chance(0.15)) terms.majority.leastCast = { persons: 6 }
+    if (terms.election && random.chance(0.1)) terms.election.leastCast = { persons: 6 }
     if (terms.majority && random.chance(0.1)) terms.majority.sharesQuorum = [2, 3]
     if (terms.election && terms.election.method !== 'each' && random.chance(0.3)) terms.election.reopen = true
     if (terms.election && has.shares) {
@@ -257,7 +258,11 @@ class AnyAssembly extends SeededAssembly {
       if (shown !== null) assert.equal(shown, its.length + (totals?.tally[n] ?? 0))
     }
     if (election?.reopen) assert.ok(!outcome.election.elected.includes(2), 'only people are elected')
-    if (majority?.leastCast && !outcome.assent && choices.length + (totals?.papers ?? 0) < 6) {
+    if (
+      (majority?.leastCast ?? election?.leastCast) &&
+      !outcome.assent &&
+      choices.length + (totals?.papers ?? 0) < 6
+    ) {
       seen.add('too few votes cast')
       assert.ok(outcome.carried === false && !outcome.election?.elected.length, 'too few decide nothing')
     }

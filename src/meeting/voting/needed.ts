@@ -75,8 +75,12 @@ export const entitledIn = ({ census, barred }: Asked): number =>
   census.entitled - barred.length + (census.barredGuests ?? 0) - (census.presiding ? 1 : 0)
 
 /** How many votes must be cast on a question; null if any number will do. */
-export const leastCastIn = (asked: Asked): number | null =>
-  asked.majority?.leastCast ? membersIn(asked.majority.leastCast, entitledIn(asked)) : null
+export function leastCastIn(
+  asked: Asked & { election?: QuestionTerms['election'] | undefined },
+): number | null {
+  const amount = asked.election?.leastCast ?? asked.majority?.leastCast
+  return amount ? membersIn(amount, entitledIn(asked)) : null
+}
 
 export const hasSharesQuorum = (majority: Majority | null | undefined): boolean =>
   (majority?.sharesQuorum ?? majority?.sharesQuorumAtSecondCall) !== undefined

@@ -75,7 +75,7 @@ export function sharesAsked(
   const weights = weightsBut(roll, barred)
   if (!isNameless(terms) || !differ(weights)) return { shares }
   if (!election || manner === 'hands') return refuse('secretByShares')
-  if (majority && countsHeads(majority)) return refuse('papersHaveNoHeads')
+  if (election.leastCast || (majority && countsHeads(majority))) return refuse('papersHaveNoHeads')
   const perPaper = sharesPerPaper(weights)
   return perPaper === null
     ? refuse('tooManyVotesEach', { max: maxPapersEach })

@@ -4,7 +4,7 @@ import { maxNames } from '../../../../meeting/voting/marks.ts'
 import { isByPairs, isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Election, Rules } from '../assembly/protocol.ts'
 import type { Draft } from '../protocol.ts'
-import { List, Tick } from './fields.tsx'
+import { List, Text, Tick } from './fields.tsx'
 import { measureOf, withMethod, withSeats } from './terms.ts'
 import { t } from './texts.ts'
 
@@ -85,13 +85,24 @@ export function ElectionFields({
 
 /** What few elections have. */
 export function RareElectionFields({
+  id,
   terms,
   election,
   onChange,
-}: Pick<FieldsProps, 'terms' | 'election' | 'onChange'>): JSX.Element {
+}: Pick<FieldsProps, 'id' | 'terms' | 'election' | 'onChange'>): JSX.Element {
+  const { leastCast, ...others } = election
   const { method } = election
   return (
     <>
+      <Text
+        id={`${id}-least`}
+        label={t('form.leastCast')}
+        value={leastCast && 'persons' in leastCast ? String(leastCast.persons) : ''}
+        onWrite={(typed) => {
+          const persons = Number(typed.replace(/\D/g, '').slice(0, 6))
+          onChange({ ...terms, election: { ...others, ...(persons > 0 && { leastCast: { persons } }) } })
+        }}
+      />
       {method !== 'each' && (
         <Tick
           isOn={election.reopen === true}

@@ -110,14 +110,19 @@ export function reviewed(state: State, { terms: given, asksEach, fewAgree, ...re
   const election = electionOf(tidied, state.assembly?.rules)
   const seats = Math.max(1, Math.min(election?.seats ?? 1, answers.length))
   const isUncontested = election !== undefined && !election.reopen && answers.length === seats
+  // A motion that elects them together would lose the election's least number of votes.
+  const mayBeTogether = isUncontested && !election.leastCast
   // One name is no bloc.
-  const together = isUncontested && (seats > 1 || review.together !== 'bloc') ? review.together : undefined
+  const together = mayBeTogether && (seats > 1 || review.together !== 'bloc') ? review.together : undefined
   const isUnopposed = isUncontested && election.method !== 'each' && !together
   const listing: Draft = {
     ...tidied,
     answers: election?.reopen && answers.length > 0 ? [...answers, t('usual.reopen')] : answers,
     ...(election && {
-      election: isUnopposed && asksEach ? { method: 'each', seats } : { ...election, seats },
+      election:
+        isUnopposed && asksEach
+          ? { method: 'each', seats, ...(election.leastCast && { leastCast: election.leastCast }) }
+          : { ...election, seats },
     }),
   }
   const asked = together ? asBloc(listing, together) : listing
@@ -129,7 +134,7 @@ export function reviewed(state: State, { terms: given, asksEach, fewAgree, ...re
     terms: { ...asked, roles: rolesOf(asked), anyway: short !== null, ...(few && fewAgree && { fewAgree }) },
     fault: faultOf(listing, state.limits),
     ...{ short, isUnopposed, few, together },
-    uncontested: isUncontested ? seats : 0,
+    uncontested: mayBeTogether ? seats : 0,
     silent: listed?.candidates.filter(({ stands }) => !stands) ?? [],
     unfilled: election ? election.seats - seats : 0,
     amendments: item && !item.voted ? openAmendments(state.agenda, item) : [],

@@ -188,13 +188,15 @@ function Answers({ id, state, item, terms, onChange }: FormProps): JSX.Element {
 
 /** They are folded away, unless the question came with one of them. */
 function RareTerms(props: FormProps): JSX.Element {
-  const { terms, onChange } = props
+  const { id, terms, onChange } = props
   const { election } = terms
-  const [isSet] = useState(Boolean(terms.class ?? (election?.reopen || election?.dropsLast)))
+  const [isSet] = useState(
+    Boolean(terms.class ?? election?.leastCast ?? (election?.reopen || election?.dropsLast)),
+  )
   return (
     <details open={isSet || undefined}>
       <summary>{t('form.rare')}</summary>
-      {election && <RareElectionFields terms={terms} election={election} onChange={onChange} />}
+      {election && <RareElectionFields id={id} terms={terms} election={election} onChange={onChange} />}
       <ClassFields {...props} />
     </details>
   )

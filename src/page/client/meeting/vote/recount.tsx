@@ -55,8 +55,8 @@ function compareRanks(count: Count, result: Result | null): boolean {
   const { found, vote } = count
   if (found === null || typeof found === 'string' || !found.isRight) return false
   if (result?.id !== vote.poll || !isRanked(vote.election?.method)) return false
-  // Only the minutes have all the rankings then.
-  if (result.outcome?.hall?.isHidden) return false
+  // Only the minutes have all the rankings then, and too few ballots are not counted by ranks.
+  if (result.outcome?.hall?.isHidden || result.outcome?.leastCast?.met === false) return false
   const ranked = result.outcome?.election?.ranked
   if (ranked && found.gives(ranked, result.outcome?.hall?.rankings)) return false
   count.found = { ...found, isRight: false }

@@ -8,6 +8,7 @@ import { firstState, type State } from '../state.ts'
 import { actionsOf } from './actions.ts'
 import { leftOpen } from './order.ts'
 import { type Local, momentOf, phaseOf } from './phase.ts'
+import { isSecretAgain } from './review.ts'
 
 const ada = { id: 1, name: 'Ada', color: '1' }
 const census = { entitled: 10, present: 6, represented: 0, needed: 5, quorate: true, call: 1 } as const
@@ -263,4 +264,24 @@ test('to vote again annuls a decision, may leave a rejection standing, and asks 
   assert.deepEqual(again({ carried: true, winner: null }), [{ poll: 7 }, false])
   assert.deepEqual(again({ carried: false, winner: null }), [{ poll: 7 }, true])
   assert.deepEqual(again(null), [undefined, undefined])
+})
+
+test('the chair is warned before a secret vote with a published result is put again', () => {
+  const warns = (result: object, terms: object = {}) =>
+    isSecretAgain(stateOf([], { result: resultOf({}, result) }), {
+      repeats: 7,
+      answers: ['Yes', 'No'],
+      ...terms,
+    } as Draft)
+  const secret = { mode: 'secret' }
+  assert.deepEqual([warns(secret), warns({ manner: 'paper' })], [true, true])
+  assert.deepEqual(
+    [
+      warns({}),
+      warns({ ...secret, tally: null }),
+      warns(secret, { repeats: null }),
+      warns({ ...secret, tally: [3, 3, 1] }),
+    ],
+    [false, false, false, false],
+  )
 })

@@ -9,7 +9,7 @@ import { Tick } from './fields.tsx'
 import { Warning } from './heading.tsx'
 import { itemNow, nameOf } from './order.ts'
 import type { Review, Together } from './phase.ts'
-import { reviewed } from './review.ts'
+import { isSecretAgain, reviewed } from './review.ts'
 import { TermsForm } from './terms-form.tsx'
 import { withMode } from './terms.ts'
 import { t } from './texts.ts'
@@ -23,12 +23,6 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
     reviewed(state, review)
   const rules = state.assembly?.rules
   const now = itemNow(state.agenda)
-  const { result } = state
-  // A run-off asks something else, and a vote that was stopped has published nothing.
-  const isSecretAgain =
-    (result?.mode === 'secret' || result?.manner === 'paper') &&
-    result.id === terms.repeats &&
-    result.tally?.length === terms.answers.length
   return (
     <>
       <h2 class="step-over" dir="auto">
@@ -70,7 +64,7 @@ export function ReviewStep({ state, item, review, onChange }: ReviewProps): JSX.
           onAgree={(fewAgree) => onChange({ review: { ...review, fewAgree } })}
         />
       )}
-      {isSecretAgain && <Warning>{t('review.secretAgain')}</Warning>}
+      {isSecretAgain(state, terms) && <Warning>{t('review.secretAgain')}</Warning>}
       {terms.mode === 'secret' && (
         <PlainHttp>
           <button

@@ -75,6 +75,15 @@ function fewOf({ assembly, hall, refusals }: State, { mode, manner }: Draft): Re
   return refusals.some(({ code }) => code === 'fewOnPaper') ? {} : null
 }
 
+/**
+ * Whether these terms repeat a secret vote, so that the two results could be subtracted. A run-off asks something else, and a vote that was
+ * stopped has published nothing.
+ */
+export const isSecretAgain = ({ result }: State, { repeats, answers }: Draft): boolean =>
+  (result?.mode === 'secret' || result?.manner === 'paper') &&
+  result.id === repeats &&
+  result.tally?.length === answers.length
+
 /** The review of these terms. The form holds a bloc as the election that it is. */
 export function reviewOf({ bloc, ...terms }: Draft): Review {
   if (!bloc) return { terms, asksEach: true }

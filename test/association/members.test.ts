@@ -157,7 +157,11 @@ suite('the list of members', async () => {
     await club.run('import', await fileWith('Name\nCy Dahl'))
     await club.run('import', await fileWith('Name,May vote\nAnna Berg,no'), '-add')
     await club.run('import', sample('only-shares.csv'))
-    assert.deepEqual(await table(), expected.with(0, ',Anna Berg,anna@example.org,false,,1'))
+    assert.deepEqual(await table(), [
+      ',Anna Berg,anna@example.org,false,,1,false',
+      `${expected[1]},false`,
+      `${expected[2]},true`,
+    ])
   })
 
   test('a column that looks like shares is asked about, and the answer corrects the import', async () => {

@@ -9,6 +9,7 @@ const meanings = (text: string, choices = {}) => read(text, choices).members.map
 test('a list tells members without a vote from those who have left', () => {
   assert.equal(meanings('Name;May vote;Left\nAnna;yes;\nBo;no;\nCy;no;2020-01-01'), 'votes voteless left')
   assert.equal(meanings('Name;Active\nAnna;yes\nBo;no'), 'votes left')
+  assert.equal(meanings('number,name,email,entitled,left\n"","Bo","","false",""'), 'left')
   const list = 'Name;Status\nAnna;Jugend\nBo;ausgetreten\nCy;non-voting\nDi;gestrichen'
   assert.equal(meanings(list), 'votes left voteless votes')
   const statuses = { jugend: false, ausgetreten: false, gestrichen: 'left' }

@@ -32,8 +32,10 @@ export function standingsOf(
 ): { standingOf: (entry: Entry, caption: string | undefined) => Standing; statuses: Map<string, Status> } {
   const order = choices.dates ?? orderOf(entries, 'end')
   const statuses = new Map<string, Status>()
+  // Plenum's own table had no members without a vote before it had the column for those who have left.
+  const isOlder = sheet.isOwn === true && !layout.columns.includes('former')
   const isAboutMembership = layout.columns.flatMap((role, at) =>
-    role === 'entitled' ? asksIfActive(sheet.rows[layout.header ?? -1]?.[at] ?? '') : [],
+    role === 'entitled' ? isOlder || asksIfActive(sheet.rows[layout.header ?? -1]?.[at] ?? '') : [],
   )
 
   function endOf(cell: string, row: number): string {

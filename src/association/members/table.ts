@@ -6,9 +6,8 @@ import { isInvited, type Known } from './match.ts'
 export function memberTable(members: readonly Known[], today: string): string {
   const hasWeights = members.some(({ weight }) => weight !== '1')
   const more = members.some((member) => particulars.some((field) => member[field])) ? particulars : []
-  // Without this column, who has no vote and no last day would be read as a member without a vote.
-  const isFormer = (one: Known): boolean => !isInvited(one) && (one.left === null || one.left >= today)
-  const hasFormer = members.some(isFormer)
+  // It tells members without a vote from those who have left without a last day.
+  const hasFormer = members.some(({ entitled, left }) => !entitled && (left === null || left >= today))
   const lines = members.map(({ number, name, email, entitled, left, weight, ...rest }) =>
     row(
       number ?? '',

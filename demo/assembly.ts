@@ -33,6 +33,7 @@ export async function prepareAssembly(tx: ISql, members: number[]): Promise<numb
   }
   const meeting = await createMeeting(tx, plan, null)
   await tx`update plenum.assembly set rules = ${JSON.stringify(rules)}::text::jsonb where meeting_id = ${meeting}`
+  await tx`update plenum.details set unseen = '{}' where meeting_id = ${meeting}`
 
   for (const { user, name, part, holds } of known) {
     if (part === 'secretary')

@@ -15,6 +15,8 @@ export type Overview = Readonly<{
   /** How many of them may vote today. */
   entitled: number
   firstMeeting: number | null
+  /** Whether that has an agenda, and a chair has looked at it and at the rules. */
+  isPrepared: boolean
   /** Whether links have ever gone out. */
   hasInvited: boolean
   /** Whether links leave by mail alone. */
@@ -51,6 +53,8 @@ export type MeetingSummary = Readonly<{
   /** Only those who have a link. */
   chairs: readonly Person[]
   items: number
+  /** What it was made with, and no chair has looked at yet. */
+  unseen: readonly ('rules' | 'agenda')[]
   hasMinutes: boolean
 }>
 

@@ -5,7 +5,7 @@ import { filledLine, Id, line, Zone } from './fields.ts'
 import { type Actor, beginLog, logLinks } from './link-log.ts'
 import { Refusal } from './refusal.ts'
 import { giveKeys, lockRoll } from './roll.ts'
-import { copyPreparation, giveUsualRules } from './rules.ts'
+import { copyAgenda, copyRules, giveUsualRules } from './rules.ts'
 import { requireZone } from './settings.ts'
 
 /** Whether this is a day of the calendar, and a time of the clock. */
@@ -46,20 +46,29 @@ export async function lockMeeting(tx: ISql, id: number): Promise<number> {
   return row.state
 }
 
-/** Makes an assembly, with a key for everybody who is invited, and returns its id. */
-export async function createMeeting(tx: ISql, plan: Plan, copyOf: number | null): Promise<number> {
+/** Makes an assembly, with a key for everybody who is invited, and returns its id. `copyOf` lends its agenda. */
+export async function createMeeting(
+  tx: ISql,
+  plan: Plan,
+  copyOf: number | null,
+  rulesOf = copyOf,
+): Promise<number> {
   await lockRoll(tx)
   const [{ id }] = await tx<[{ id: number }]>`
     insert into membership_meeting (name, dateandtime, allmembers, meetingtype)
     values ('', now(), true, ${webMeeting}) returning id`
   await tx`
-    insert into plenum.details (meeting_id, association, register)
-    select ${id}, name, coalesce((select register from plenum.details order by meeting_id desc limit 1), '')
+    insert into plenum.details (meeting_id, association, register, unseen)
+    select ${id}, name, coalesce((select register from plenum.details order by meeting_id desc limit 1), ''), '{rules}'
     from plenum.association`
   await giveUsualRules(tx, id)
+  if (rulesOf !== null) {
+    await lockMeeting(tx, rulesOf)
+    await copyRules(tx, rulesOf, id)
+  }
   if (copyOf !== null) {
     await lockMeeting(tx, copyOf)
-    await copyPreparation(tx, copyOf, id)
+    await copyAgenda(tx, copyOf, id)
   }
   await changeMeeting(tx, id, plan, null)
   await beginLog(tx, id)
@@ -140,6 +149,7 @@ export async function listMeetings(sql: ISql, only: number | null = null): Promi
           join membership_member p on p.user_id = a.member_id left join plenum.member e on e.member_id = a.member_id
         where a.meeting_id = m.id) chairs,
       (select count(*)::int from plenum.item where meeting_id = m.id and label <> '') items,
+      case when m.state = ${pending} then coalesce(d.unseen, '{}') else '{}' end unseen,
       exists (select from plenum.seal where meeting_id = m.id) "hasMinutes"
     from membership_meeting m left join plenum.details d on d.meeting_id = m.id
       -- The desk takes any zone that browsers know.

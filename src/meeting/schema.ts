@@ -1,3 +1,4 @@
+import { openingColumns } from './assembly/opening-schema.ts'
 import { meetingLockSpace, type Migrations, outdatedState } from '../db/schema.ts'
 import { weightTables } from './shares/schema.ts'
 import type { ForeignTables } from '../db/rights.ts'
@@ -163,6 +164,7 @@ const migrations: Migrations = {
   46: boothTables,
   48: conveningColumns,
   49: blocAndAnnulment,
+  50: openingColumns,
 }
 
 const site: ForeignTables = {

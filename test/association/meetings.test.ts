@@ -125,6 +125,28 @@ test("a copy takes rules and agenda, without what belonged to that meeting's day
   assert.deepEqual(JSON.parse((await club.run('rules', String(id))).stdout), houseRules)
 })
 
+test('rules and a copied agenda wait until a chair has looked at them, and rules can be taken alone', async () => {
+  const unseen = async (id) => (await club.ok('GET', `/meetings/${id}`)).unseen
+  const old = await club.schedule(ada)
+  const chair = await club.join(old, ada)
+  for (const command of [
+    { type: 'rules', rules: houseRules },
+    { type: 'item', title: 'Fees' },
+  ])
+    assert.equal(await ask(chair, command), 'done')
+  const [copy, fresh] = [
+    await club.schedule(ada, { copyOf: old }),
+    await club.schedule(ada, { rulesOf: old }),
+  ]
+  assert.deepEqual(await Promise.all([old, copy, fresh].map(unseen)), [[], ['rules', 'agenda'], ['rules']])
+  assert.deepEqual(JSON.parse((await club.run('rules', String(fresh))).stdout), houseRules)
+  assert.equal(await ask(await club.join(copy, ada), { type: 'details', seen: 'agenda' }), 'done')
+  assert.deepEqual(await unseen(copy), ['rules'])
+  await club.run('rules', String(copy), 'de')
+  const { secretVotes, majorities } = JSON.parse((await club.run('rules', String(copy))).stdout)
+  assert.deepEqual([await unseen(copy), secretVotes, majorities.statutes.need], [[], true, [3, 4]])
+})
+
 test("a paper reaches its meeting's members, whole, and nobody else", async () => {
   const [id, other] = [await club.schedule(ada), await club.schedule(ada)]
   const chair = await club.join(id, ada)

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import type { Locator, Page } from 'playwright-core'
 import { launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
 import { dataFolder } from '../support/data-folder.ts'
-import { goOn, mainButton } from '../support/desk-page.ts'
+import { confirm, goOn, mainButton } from '../support/desk-page.ts'
 import { button, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { account, openMailServer, trustingMail } from '../support/mail-server.ts'
 import { currentRuntime } from '../support/server.ts'
@@ -58,19 +58,21 @@ test(
     await click(page.getByRole('checkbox', { name: 'Åsa Lindström' }))
     await click(button(page, 'Create the meeting'))
 
-    await click(link('Prepare it first'))
     const [desk] = await Promise.all([
       page.context().waitForEvent('page'),
       click(link('Open the desk as Åsa Lindström')),
     ])
+    await click(button(desk, 'Check the rules'))
+    await click(desk.getByRole('radio', { name: 'Germany', exact: true }))
+    await click(button(desk, 'Use these rules'))
     await click(button(desk, 'Write the agenda').last())
     await fill(desk, 'One item a line', '1. Report of the board\n2. Motion: a new roof for the boathouse')
     await click(button(desk, 'Add 2 items'))
     await desk.getByText('2 items').first().waitFor()
     await desk.close()
-    await click(
-      page.getByRole('navigation', { name: 'First steps' }).getByRole('link', { name: 'Invitations' }),
-    )
+    // Tabs without a screen are never hidden, so the page is not told that it is in view again.
+    await page.evaluate('document.dispatchEvent(new Event("visibilitychange"))')
+    await click(link('Next: the invitations'))
 
     await button(page, 'Set up e-mail').scrollIntoViewIfNeeded()
     await click(button(page, 'Set up e-mail'))
@@ -99,6 +101,7 @@ test(
     const chair = await enter('Åsa Lindström', laptop)
     await press(button(chair, 'Skip the rest'))
     await goOn(chair, 'Next: the opening', 'Open the meeting')
+    await confirm(chair, 'Open it today')
     const [jurgen, grete] = [await enter('Jürgen Weiß', smallPhone), await enter('Grete Weiß', smallPhone)]
     await chair.getByText('3 of 7 here').waitFor()
     await goOn(chair, /^Next: 1 /, /^Next: 2 /)

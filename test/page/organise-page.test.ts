@@ -72,6 +72,11 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       await press(page.getByRole('checkbox', { name: 'Ada Müller' }))
       await page.getByLabel('Place').fill('The boathouse')
       await press(button('Create the meeting'))
+      await assertInSight(
+        page.getByText('Nobody has compared the rules'),
+        link('Open the desk as Ada Müller'),
+      )
+      await press(link('Invitations'))
       await link('Prepare it first').waitFor()
       await look('invitations')
       await press(link('Prepare it first'))
@@ -203,12 +208,15 @@ suite("the organiser's page", { skip: noChromium }, async () => {
     await scrollAndPress(
       page.getByRole('group', { name: 'Invited besides' }).getByRole('checkbox', { name: 'Bo' }),
     )
+    assert.equal(await page.getByLabel('Rules and agenda').inputValue(), 'last')
     await page.getByLabel('Rules and agenda').selectOption('Copy from Annual meeting (2099-03-14)')
     await picture(page, 'organise-copy', true)
     await press(page.getByRole('button', { name: 'Create the meeting' }))
     await page.getByText('For 2 members').waitFor()
     const { members, agenda } = await club.ok('GET', `/meetings/${id + 1}`)
     assert.deepEqual([members, agenda], [[ada, bo], [{ id: 1, label: '1', title: 'Accounts' }]])
+
+    await page.getByText('Nobody has checked the copied agenda yet.').waitFor()
   })
 
   test('warns of a certificate that is about to end, and has the reason for the operator', async (t) => {

@@ -119,9 +119,12 @@ export class Association {
     })
   }
 
-  /** Makes a meeting of all members, far in the future, and returns its id. */
+  /** Makes a meeting of all members, far in the future, and returns its id. Rules that are no copy count as checked. */
   async schedule(chair: number, plan: object = {}): Promise<number> {
-    return (await this.ok('POST', '/meetings', { ...somePlan, chairs: [chair], ...plan })).id
+    const { id } = await this.ok('POST', '/meetings', { ...somePlan, chairs: [chair], ...plan })
+    if (!('copyOf' in plan || 'rulesOf' in plan))
+      await this.db.sql`update plenum.details set unseen = '{}' where meeting_id = ${id}`
+    return id
   }
 
   /** A meeting's keys, by member. */

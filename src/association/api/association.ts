@@ -20,11 +20,13 @@ export function associationRoutes({ sql, transaction, config, certificateEnding 
   const api = newApi()
   api.get('/association', async (c) => {
     const [counts] = await sql<
-      Pick<Overview, 'members' | 'invited' | 'entitled' | 'firstMeeting' | 'hasInvited'>[]
+      Pick<Overview, 'members' | 'invited' | 'entitled' | 'firstMeeting' | 'isPrepared' | 'hasInvited'>[]
     >`
       select count(*)::int members, (count(*) filter (where paiduntil >= ${today(sql)}))::int entitled,
         (count(*) filter (where ${isMemberOn(sql, today(sql))}))::int invited,
         (select min(id) from membership_meeting) "firstMeeting",
+        exists (select from plenum.details join plenum.item using (meeting_id)
+          where meeting_id = (select min(id) from membership_meeting) and unseen = '{}') "isPrepared",
         exists (select from membership_meeting where state > 0)
           or exists (select from plenum.link_log where action in ('exported', 'printed', 'mailed')) "hasInvited"
       from membership_member join plenum.member on member_id = user_id`

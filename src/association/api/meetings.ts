@@ -17,7 +17,11 @@ import { type Api, type ApiDeps, check, idOf, newApi, readJson } from './api.ts'
 
 export const meetingPath = '/meetings/:meeting{[0-9]+}'
 
-const NewFields = v.object({ ...PlanFields.entries, copyOf: v.nullish(Id, null) })
+const NewFields = v.object({
+  ...PlanFields.entries,
+  copyOf: v.nullish(Id, null),
+  rulesOf: v.nullish(Id, null),
+})
 const pages = { desk: '', minutes: '/minutes', 'minutes.json': '/minutes.json' }
 const VisitFields = v.object({
   to: v.picklist(['desk', 'minutes', 'minutes.json']),
@@ -35,8 +39,8 @@ export function meetingRoutes({ sql, transaction, config }: ApiDeps): Api {
   )
   api.get('/meetings', async (c) => c.json(await listMeetings(sql)))
   api.post('/meetings', async (c) => {
-    const { copyOf, ...plan } = await readJson(c, NewFields)
-    return c.json({ id: await transaction((tx) => createMeeting(tx, plan, copyOf)) })
+    const { copyOf, rulesOf, ...plan } = await readJson(c, NewFields)
+    return c.json({ id: await transaction((tx) => createMeeting(tx, plan, copyOf, rulesOf ?? copyOf)) })
   })
   api.get(meetingPath, async (c) => c.json(await readMeeting(sql, idOf(c, 'meeting'))))
   api.put(meetingPath, async (c) => {

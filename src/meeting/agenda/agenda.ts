@@ -160,6 +160,15 @@ export function closeItem(meeting: InAssembly, by: Attendee): Change {
   return isRejection(closed) ? changeIn('agenda', []) : closed
 }
 
+/** Makes the items that were begun planned again. */
+export function rewind(before: Agenda): Change {
+  const after = before.map((item) =>
+    item.state === 'now' || item.state === 'done' ? { ...item, state: 'planned' as const } : item,
+  )
+  const rewound = become(before, after)
+  return isRejection(rewound) ? changeIn('agenda', []) : rewound
+}
+
 function propose({ assembly, state }: InAssembly, by: Attendee, patch: Patch): Change | Rejection {
   const before = assembly.parts.agenda
   const waiting = before.filter((item) => item.proposed && item.by === by.id && item.state === 'planned')

@@ -1,7 +1,8 @@
+import { rewind } from '../agenda/agenda.ts'
 import type { Assembly } from '../model/assembly.ts'
 import type { GivenWeights } from '../shares/protocol.ts'
 import { usesShares } from '../voting/needed.ts'
-import { type Change, changeOf } from '../model/change.ts'
+import { both, type Change, change, changeOf } from '../model/change.ts'
 import { type SystemLine, systemLine } from '../model/lines.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
 import type { Census, Election, Outcome, Tiebreak } from './data.ts'
@@ -27,6 +28,7 @@ export type AssemblyCommand =
   | { type: 'changeRoll'; change: Checked<RollChange> }
   | { type: 'setWeights'; given: Checked<{ weights: GivenWeights }> }
   | { type: 'census' }
+  | { type: 'unopen' }
   | { type: 'delegate'; holder: MemberId | null }
   | { type: 'mandate'; mandate: Checked<{ principal: MemberId; holder: MemberId | null; note: string }> }
   | { type: 'breakTie'; tiebreak: Checked<{ poll: number; answer: number; by: Tiebreak['by'] }> }
@@ -46,6 +48,8 @@ export function decideAssembly(meeting: Meeting, by: Attendee, command: Assembly
       return setWeights(meeting, assembly, by, command.given)
     case 'census':
       return sayCensus(assembly)
+    case 'unopen':
+      return unopen(meeting, assembly, by)
     case 'delegate':
       return changeMandate(meeting, assembly, {
         principal: by.id,
@@ -65,6 +69,22 @@ function setRules({ assembly, state }: Meeting, by: Attendee, rules: Checked<Rul
   if (assembly?.isFixed || state !== 'pending') return refuse('rulesFixed')
   const write = { lines: [], assembly: { rules: { rules, by: by.id }, readRoll: 'forecast' } } as const
   return changeOf({ ...write, lines: [] }, { type: 'rulesSet', rules })
+}
+
+/** Takes the opening back, so that rules, roll and agenda can be prepared again. The record begins with the next one. */
+function unopen({ state, poll, result }: Meeting, assembly: Assembly, by: Attendee): Change | Rejection {
+  if (state !== 'open') return refuse('notOpen')
+  if (poll || result || assembly.wasFinished) return refuse('openingStands')
+  const undone = change(
+    {
+      lines: [systemLine('unopened', { by: by.name })],
+      state: { from: 'open', to: 'pending' },
+      assembly: { isUnopened: true },
+    },
+    { type: 'assembly', fact: { type: 'unopened' } },
+    { type: 'stateChanged', state: 'pending' },
+  )
+  return both(undone, rewind(assembly.parts.agenda))
 }
 
 function setWeights(

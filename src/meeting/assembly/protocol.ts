@@ -129,7 +129,8 @@ export function parseV1(type: string, json: object): V1Command | Rejection | nul
     case 'weights':
       return ofAssembly({ type: 'setWeights', given: readFields(WeightsFields, json) })
     case 'census':
-      return ofAssembly({ type: 'census' })
+    case 'unopen':
+      return ofAssembly({ type })
     case 'delegate': {
       const read = readFields(fields.delegate, json)
       return isRejection(read) ? read : ofAssembly({ type: 'delegate', holder: read.holder })

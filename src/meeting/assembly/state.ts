@@ -18,7 +18,7 @@ import { enrolled, isEntitled, type PackedRoll, packRoll, rollOf } from '../voti
 import { votersOnline, enterDrawn, enter } from '../voting/ledger.ts'
 
 /** The stored form of an assembly. */
-export type StoredAssembly = Pick<Assembly, 'rules' | 'isFixed' | 'recorded'> & {
+export type StoredAssembly = Pick<Assembly, 'rules' | 'isFixed' | 'recorded' | 'wasFinished'> & {
   roll: PackedRoll | null
   mandates: Mandate[]
   unsaid?: MandateChanges
@@ -31,6 +31,7 @@ export function buildAssembly(stored: StoredAssembly, revision: number, now: Mil
   const { rules, isFixed, recorded, roll, mandates, questions } = stored
   const assembly = {
     ...{ rules, isFixed, recorded, revision },
+    ...(stored.wasFinished && { wasFinished: true }),
     roll: roll && rollOf(roll),
     mandates: mandatesOf(mandates),
     unsaid: stored.unsaid ?? { given: [], ended: [] },
@@ -56,6 +57,7 @@ export function packAssembly(assembly: Assembly, now: Millis): PackedAssembly {
   const { rules, isFixed, recorded, roll, mandates, questions, census, told } = assembly
   return {
     ...{ rules, isFixed, recorded, census, told },
+    ...(assembly.wasFinished && { wasFinished: true }),
     roll: roll && packRoll(roll),
     mandates: Array.from(mandates.values()),
     questions: Array.from(questions),
@@ -188,6 +190,17 @@ export function applyToAssembly(meeting: Meeting, fact: AssemblyFact, now: Milli
       assembly.roll = fact.people && rollOf(fact.people)
       assembly.isFixed = fact.isFixed
       assembly.told = null
+      return countAssembly(meeting, now)
+    case 'unopened':
+      Object.assign(assembly, {
+        roll: null,
+        isFixed: false,
+        recorded: null,
+        told: null,
+        revision: ++meeting.revision,
+      })
+      assembly.parts.minutes = null
+      meeting.lacksOpening = true
       return countAssembly(meeting, now)
     case 'rollChanged':
       return changeRoll(meeting, assembly, fact, now)

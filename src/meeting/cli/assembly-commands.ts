@@ -24,7 +24,7 @@ type Asked = { meeting: number; from: string | null }
 /** Loads rules from a preset or a file. Returns an error message on failure. */
 function rulesFrom(from: string): Rules | string {
   const preset = new Map(Object.entries(presets)).get(from)
-  if (preset) return preset
+  if (preset) return { secretVotes: true, ...preset }
   try {
     return readRules(from)
   } catch (error) {

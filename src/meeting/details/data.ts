@@ -37,6 +37,8 @@ export type Details = Readonly<{
   begins?: number
   /** The invited members whom the organiser has named as the board. No command sets it. */
   board?: readonly number[]
+  /** What the meeting was made with, and no chair has looked at yet. This is absent if there is nothing. */
+  unseen?: readonly ('rules' | 'agenda')[]
   /** PDF files, of an item or of the whole meeting. This is absent if there are none. */
   papers?: readonly Readonly<{ id: number; item: number | null; name: string }>[]
 }>

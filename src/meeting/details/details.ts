@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { readFields } from '../../hub/json.ts'
 import type { Change } from '../model/change.ts'
+import type { Fact } from '../model/facts.ts'
 import { systemLine } from '../model/lines.ts'
 import { changeIn, type Part } from '../model/part.ts'
 import { type Details, noDetails } from './data.ts'
@@ -9,6 +10,9 @@ import { refuse } from '../rejections.ts'
 
 const isOver = refuse('detailsFixed')
 const notOpen = refuse('notOpen')
+
+/** The chair's statement goes with the opening. */
+const isUnopened = (fact: Fact): boolean => fact.type === 'assembly' && fact.fact.type === 'unopened'
 
 const eventOf = (details: Details) => ({ type: 'details', data: details }) as const
 
@@ -32,20 +36,25 @@ export const details: Part<'details'> = {
       const fact = { type: 'detailsChanged', details: { ...known, ...given } } as const
       return changeIn('details', [systemLine('convened', { name })], { ...given, by: name }, fact)
     }
-    const { register, ...rest } = { ...known, ...given }
-    const after = { ...rest, ...(register && { register }) }
+    const { register, seen, unseen = [], ...rest } = { ...known, ...given }
+    const left = unseen.filter((one) => one !== seen)
+    const after = { ...rest, ...(register && { register }), ...(left.length > 0 && { unseen: left }) }
     if (isDeepStrictEqual(known, after)) return changeIn('details', [])
     return changeIn('details', [], given, { type: 'detailsChanged', details: after })
   },
   build: (stored) => stored ?? noDetails,
   pack: (state) => state,
   apply(meeting, fact) {
+    if (isUnopened(fact)) {
+      const { convened: _, ...others } = meeting.assembly.parts.details
+      meeting.assembly.parts.details = others
+    }
     if (fact.type !== 'part' || fact.part !== 'details') return
     meeting.assembly.parts.details = fact.fact.details
     meeting.assembly.revision = ++meeting.revision
   },
   tell: ({ assembly }, fact) =>
-    fact.type === 'part' && fact.part === 'details'
+    isUnopened(fact) || (fact.type === 'part' && fact.part === 'details')
       ? [{ to: 'everyone', event: eventOf(assembly.parts.details) }]
       : [],
   greet({ assembly }) {

@@ -20,6 +20,7 @@ function isZone(name: string): boolean {
 const isWebAddress = (text: string): boolean => /^https?:\/\/\S+$/i.test(text) && URL.canParse(text)
 
 export const DetailsFields = v.object({
+  seen: v.exactOptional(v.literal('agenda', invalid('details'))),
   association: v.exactOptional(line(invalid('details'))),
   register: v.exactOptional(line(invalid('details'))),
   kind: v.exactOptional(line(invalid('details'))),

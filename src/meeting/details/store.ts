@@ -29,6 +29,7 @@ export const detailsStore: PartStore<'details'> = {
         order by f.id)) from plenum.attachment f where f.meeting_id = m.id having count(*) > 0), '{}')
       || coalesce((select jsonb_build_object('board', jsonb_agg(b.member_id order by b.member_id)) from plenum.board b
         join membership_membermeetingkey k using (member_id) where k.meeting_id = m.id having count(*) > 0), '{}')
+      || case when d.unseen = '{}' then '{}' else jsonb_build_object('unseen', d.unseen) end
     from plenum.details d where d.meeting_id = m.id)`,
 
   // Only the given fields are written, because somebody else may just have changed the others.
@@ -42,11 +43,12 @@ export const detailsStore: PartStore<'details'> = {
       place = null,
       timezone = null,
       call = null,
+      seen = null,
     } = given
     const { count } = await tx`
       update plenum.details set association = coalesce(${association}, association), kind = coalesce(${kind}, kind),
         place = coalesce(${place}, place), timezone = coalesce(${timezone}, timezone), call_url = coalesce(${call}, call_url),
-        register = coalesce(${register}, register)
+        register = coalesce(${register}, register), unseen = array_remove(unseen, ${seen}::text)
       where meeting_id = ${meeting}`
     await tx`select plenum.require_rows('plenum.details', ${count}, 1)`
   },

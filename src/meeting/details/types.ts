@@ -1,10 +1,12 @@
 import type { Details, Statement } from './data.ts'
 
+type Given = Partial<Omit<Details, 'convened'>> & { seen?: 'agenda' }
+
 export type DetailsTypes = {
   /** Omitted fields stay unchanged. */
-  command: Partial<Omit<Details, 'convened'>> | { convened: Statement }
+  command: Given | { convened: Statement }
   fact: { type: 'detailsChanged'; details: Details }
   state: Details
   stored: Details | null
-  write: Partial<Omit<Details, 'convened'>> | { convened: Statement; by: string }
+  write: Given | { convened: Statement; by: string }
 }

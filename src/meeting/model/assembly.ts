@@ -38,6 +38,8 @@ export type Assembly = {
   roll: Roll | null
   /** Until it is fixed, the roll shows who would be on it if the meeting opened now. */
   isFixed: boolean
+  /** It has been finished once, so its record is final up to there. */
+  wasFinished?: boolean
   /** All mandates, keyed by principal. */
   mandates: ByHolder<Mandate>
   /** The mandates that the rules and the roll allow. Only these count. */

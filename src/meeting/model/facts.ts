@@ -72,6 +72,7 @@ export type Fact =
 export type AssemblyFact =
   | { type: 'rulesSet'; rules: Rules }
   /** If `people` is null, the roll must be read again. */
+  | { type: 'unopened' }
   | { type: 'rollRead'; people: [MemberId, string, boolean, string?, true?][] | null; isFixed: boolean }
   | { type: 'rollChanged'; member: MemberId; name: string; entitled: boolean; weight?: string }
   /** `ended` holds the mandates that ended or went to another holder. */

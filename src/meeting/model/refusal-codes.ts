@@ -94,6 +94,10 @@ export const refusalCodes = {
     { label: 'Invalid rules' },
   ),
   rulesNotObject: forClients('Invalid rules: an object is expected', '`rules`'),
+  openingStands: forPeople(
+    'The opening can no longer be taken back',
+    '`unopen` after the first poll has begun, or after a `finish`',
+  ),
   rulesFixed: forPeople('The roll is fixed, its rules cannot be changed', '`rules` after the opening'),
   invalidWeight: forPeople(
     'A weight is a number that is not negative, with at most 12 digits and 6 decimals',

@@ -196,6 +196,7 @@ const ofAssembly = [
   ...['secretary', 'teller', 'checker'].flatMap((role) => [`Bob is ${role}`, `Bob is ${role} no more`]),
   'Ada states that the meeting was duly convened',
   'Eve has the floor',
+  'The opening was taken back by Bob',
   'Bob raised a point of order: nobody has voted yet',
   'Bob raised a point of order',
   'Bob gave Eve a proxy (recorded by the operator)',

@@ -45,6 +45,8 @@ export type AssemblyWrite = {
   readRoll?: 'forecast' | 'fixed'
   /** What the meeting is being opened with, by `planOf`. The operator may just have changed it. */
   planned?: string
+  /** The opening is taken back. */
+  isUnopened?: true
   quorate?: boolean
   /** The attendance when the meeting was opened. */
   opening?: Census

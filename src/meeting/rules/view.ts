@@ -154,6 +154,8 @@ function applyFact(meeting: Meeting, fact: Fact, now: Millis): void {
       return
     case 'stateChanged':
       meeting.state = fact.state
+      if (meeting.assembly && (fact.state === 'finished' || fact.state === 'closed'))
+        meeting.assembly.wasFinished = true
       meeting.stateRevision = ++meeting.revision
       return
     case 'renamed':

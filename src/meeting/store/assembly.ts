@@ -9,6 +9,7 @@ import { planOf } from '../assembly/site.ts'
 import type { StoredAssembly } from '../assembly/state.ts'
 import type { Elector, PackedQuestion, Put } from '../model/question.ts'
 import type { AssemblyWrite, MandateWrite } from '../model/writes.ts'
+import { forgetOpening } from './opening.ts'
 import { storedParts } from './parts.ts'
 import { secretFrom, storedSecret, type StoredSecret } from './ballot.ts'
 import type { HallVote, Manner } from '../hall/data.ts'
@@ -38,6 +39,7 @@ export async function writeAssembly(
   if (planned !== undefined) await requirePlan(tx, meeting, planned)
   if (rules && !(await storeRules(tx, meeting, rules.rules, rules.by)))
     throw new Conflict('the roll was fixed elsewhere')
+  if (write.isUnopened) await forgetOpening(tx, meeting)
   if (write.weights) await storeWeights(tx, meeting, write.weights)
   if (quorate !== undefined)
     await requireOne(
@@ -103,6 +105,7 @@ export async function storeRules(tx: ISql, meeting: number, rules: unknown, by: 
     on conflict (meeting_id) do update set rules = excluded.rules, changed_by = excluded.changed_by, changed_at = now()
     where known.roll_fixed_at is null`
   if (count === 0) return false
+  await tx`update plenum.details set unseen = array_remove(unseen, 'rules') where meeting_id = ${meeting} and 'rules' = any(unseen)`
   // Attendees who joined before there were rules get a stay that starts now.
   await tx`
     insert into plenum.stay (meeting_id, member_id, via)
@@ -256,6 +259,7 @@ export async function writeStays(
 /** SQL for the assembly of meeting `m` as JSON; null if it has no rules. */
 export const storedAssembly = (sql: ISql): PendingQuery<Row[]> => sql`(
   select json_build_object('rules', y.rules, 'isFixed', y.roll_fixed_at is not null, 'recorded', y.quorate,
+    'wasFinished', m.state > 1 or y.closing is not null or exists (select from plenum.minutes where meeting_id = m.id),
     'roll', case when y.roll_fixed_at is not null then coalesce((
       select json_agg(case when r.is_voteless then json_build_array(r.member_id, r.name, r.struck, trim_scale(r.weight)::text, true)
         when r.weight = 1 then json_build_array(r.member_id, r.name, r.struck)

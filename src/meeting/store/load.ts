@@ -15,6 +15,7 @@ import {
   type StoredTerms,
   termsFrom,
 } from './assembly.ts'
+import { recordAfter } from './opening.ts'
 import { stateOf } from './states.ts'
 import { type StoredChoices, storedChoices } from './votes.ts'
 import { marks } from '../model/marks.ts'
@@ -109,7 +110,7 @@ export async function readMeeting(sql: ISql, meeting: number): Promise<StoredMee
       -- The newest time may stand at an older id in a record that another server wrote. Without the offset the highest id
       -- would be looked for from the end of the whole log, beneath the lines of all later meetings; without the number of
       -- the meeting the planner would take it for one of the average length.
-      cross join lateral (select max(id) id, max(t) t, bool_or(message = ${marks.open}) is_begun from (
+      cross join lateral (select max(id) id, max(t) t, bool_or(message = ${marks.open} and id > ${recordAfter(sql, meeting)}) is_begun from (
         select id, t, message from membership_meetingmessagelog where meeting_id = ${meeting} offset 0) line) l
     where m.id = ${meeting} and m.meetingtype = 1`
   return row ? fromRow(row) : null

@@ -8,6 +8,7 @@ import { type StoredChoices, storedChoices } from './votes.ts'
 import type { Retry } from '../../db/contention.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { marks } from '../model/marks.ts'
+import { recordAfter } from './opening.ts'
 import { stateOf } from './states.ts'
 import type { MessageData } from '../model/lines.ts'
 import { saidOf, storedCode } from './line-codes.ts'
@@ -186,7 +187,7 @@ export async function readHead(
     from membership_meeting m
       cross join (select now() t) n
       left join lateral (select t from membership_meetingmessagelog
-        where meeting_id = m.id and message = ${marks.open} order by t, id limit 1) o on true
+        where meeting_id = m.id and message = ${marks.open} and id > ${recordAfter(sql, meeting)} order by t, id limit 1) o on true
       left join lateral (select t from membership_meetingmessagelog
         where meeting_id = m.id and message = ${marks.finished} and t >= o.t and m.state in (2, 3)
         order by t desc, id desc limit 1) f on true

@@ -4,6 +4,7 @@ import { turn } from '../../edge/turns.ts'
 import { hexOf } from '../ballot/check.ts'
 import { addLine, beginChain, type ChainLine } from '../minutes/chain.ts'
 import { marks } from '../model/marks.ts'
+import { recordAfter } from './opening.ts'
 import { codeOf } from './states.ts'
 
 /** Lines read and hashed per batch, which takes about a millisecond. */
@@ -31,7 +32,7 @@ export const readSeals = (sql: ISql, meeting: number): PendingQuery<Seal[]> => s
 /** The first line of the official record, as the site finds it; no rows if there is no record. */
 const findOpening = (sql: ISql, meeting: number): PendingQuery<Place[]> => sql<Place[]>`
   select id, ${microseconds(sql, 't')} t from membership_meetingmessagelog l
-  where meeting_id = ${meeting} and message = ${marks.open} order by l.t, id limit 1`
+  where meeting_id = ${meeting} and message = ${marks.open} and id > ${recordAfter(sql, meeting)} order by l.t, id limit 1`
 
 /** Its last line: the last that says so if the meeting is over, or else the latest, which is not before `sealed`. */
 const findEnd = (sql: ISql, meeting: number, opening: Place, sealed: Place): PendingQuery<Place[]> => sql<
@@ -133,18 +134,22 @@ export async function sealRecord(
     if (!next || !isBehind(next, place)) continue
     hash = await hashOf(hash, place, next)
     place = next
-    await read(() => insertSeal(sql, meeting, next, hash))
+    await read(() => insertSeal(sql, meeting, opening, next, hash))
   }
   return { seal: { ...place, hash: hexOf(hash), isChanged: false }, changed }
 }
 
+/** Stores nothing if the opening has been taken back meanwhile. */
 const insertSeal = (
   sql: ISql,
   meeting: number,
+  opening: Place,
   { id, t }: Place,
   hash: Uint8Array,
 ): PendingQuery<Row[]> => sql`
-  insert into plenum.seal (meeting_id, line_id, t, hash) values (${meeting}, ${id}, ${timeOf(sql, t)}, ${hash})
+  insert into plenum.seal (meeting_id, line_id, t, hash)
+  select ${meeting}::bigint, ${id}::bigint, ${timeOf(sql, t)}, ${hash}::bytea
+  where ${opening.id}::bigint > coalesce((select record_after from plenum.assembly where meeting_id = ${meeting} for share), 0)
   on conflict do nothing`
 
 /** Yields the record's lines from the first sealed one to `last`, for verifying a digest. */

@@ -20,8 +20,10 @@ export function MeetingForm({ association, meeting, earlier = [], onSaved }: Pro
   const { data: people, fault } = useLoaded<Person[]>('/people')
   const action = useAction()
   const { title = '', when = '', place = '', zone = association.zone ?? ownZone() } = meeting ?? {}
+  const last = earlier.find(({ unseen }) => !unseen.includes('rules'))
   const [plan, setPlan] = useState({
     ...{ title, when, zone, place, call: meeting?.call ?? '', copyOf: null as number | null },
+    rulesOf: last?.id ?? null,
     chairs: meeting?.chairs.map(({ id }) => id) ?? [],
     members: meeting?.members ?? null,
   })
@@ -56,9 +58,12 @@ export function MeetingForm({ association, meeting, earlier = [], onSaved }: Pro
       {earlier.length > 0 && (
         <Field label={t('meeting.copy')} hint={t('meeting.copyHint')}>
           <select
-            value={plan.copyOf ?? ''}
-            onChange={(event) => change({ copyOf: Number(event.currentTarget.value) || null })}
+            value={plan.copyOf ?? (plan.rulesOf ? 'last' : '')}
+            onChange={({ currentTarget: { value } }) =>
+              change({ copyOf: Number(value) || null, rulesOf: (value === 'last' && last?.id) || null })
+            }
           >
+            {last && <option value="last">{t('meeting.rulesOf', { title: last.title })}</option>}
             <option value="">{t('meeting.fresh')}</option>
             {earlier.map(({ id, title, when }) => (
               <option key={id} value={id}>

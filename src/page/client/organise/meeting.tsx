@@ -11,6 +11,12 @@ import { Papers } from './papers.tsx'
 import { goTo, type SectionProps } from './section.ts'
 import { t } from './texts.ts'
 
+/** What a chair still has to do before the invitations go out, in sentences. */
+const toPrepare = ({ state, items, unseen }: MeetingData): string[] => [
+  ...unseen.map((one) => t(`unseen.${one}`)),
+  ...(state === 'pending' && items === 0 ? [t('meeting.noAgenda')] : []),
+]
+
 /** `tab` is '' for the overview. */
 export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab: string }): JSX.Element {
   const { data: meeting, fault, reload } = useLoaded<MeetingData>(`/meetings/${id}`)
@@ -45,9 +51,9 @@ export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab:
         <Guests meeting={meeting} onChange={reload} />
       ) : tab === 'invitations' ? (
         <>
-          {meeting.state === 'pending' && meeting.items === 0 && (
-            <p class="hint">
-              {t('meeting.noAgenda')}{' '}
+          {toPrepare(meeting).length > 0 && (
+            <p class={meeting.unseen.length > 0 ? 'caution' : 'hint'}>
+              {toPrepare(meeting).join(' ')}{' '}
               <a class="link" href={`#${here}`}>
                 {t('meeting.prepareFirst')}
               </a>
@@ -69,6 +75,8 @@ function Overview({
 }: { meeting: MeetingData } & SectionProps): JSX.Element {
   const { id, title, state, chairs, items, place, hasMinutes } = meeting
   const { data: board } = useLoaded<Person[]>('/board')
+  const open = toPrepare(meeting)
+  const isReady = state === 'pending' && open.length === 0
   const erase = async (): Promise<void> => {
     await call('DELETE', `/meetings/${id}`)
     await onChange()
@@ -83,11 +91,25 @@ function Overview({
             ? t(hasMinutes ? 'minutes.about' : 'minutes.none')
             : t('desk.about', { n: items })}
         </p>
+        {meeting.unseen.length > 0 && (
+          <p class="caution">{meeting.unseen.map((one) => t(`unseen.${one}`)).join(' ')}</p>
+        )}
         <div class="row">
+          {(isReady || (state === 'pending' && mailsOnly)) && (
+            <a class="button main" href={`#meeting/${id}/invitations`}>
+              {t('step.toInvitations')}
+            </a>
+          )}
           {state !== 'over' &&
             !mailsOnly &&
             chairs.map((chair, at) => (
-              <Visit key={chair.id} meeting={meeting} to="desk" chair={chair.id} isMain={at === 0}>
+              <Visit
+                key={chair.id}
+                meeting={meeting}
+                to="desk"
+                chair={chair.id}
+                isMain={at === 0 && !isReady}
+              >
                 {t('desk.open', { name: chair.name })}
               </Visit>
             ))}
@@ -97,7 +119,12 @@ function Overview({
             </Visit>
           )}
         </div>
-        {state !== 'over' && <p class="hint">{t(mailsOnly ? 'desk.byMail' : 'desk.logged')}</p>}
+        {state !== 'over' && (
+          <p class="hint">
+            {open.length > 0 && !mailsOnly && `${t('desk.comeBack')} `}
+            {t(mailsOnly ? 'desk.byMail' : 'desk.logged')}
+          </p>
+        )}
       </section>
       <MailsDue meeting={id} url={url} hasMinutes={hasMinutes} />
       <dl class="facts">

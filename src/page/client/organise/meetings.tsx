@@ -42,16 +42,20 @@ export function Meetings(): JSX.Element {
 }
 
 export function NewMeeting({ association, onChange }: SectionProps): JSX.Element {
-  const { data: earlier } = useLoaded<MeetingSummary[]>('/meetings')
+  const { data: earlier, fault } = useLoaded<MeetingSummary[]>('/meetings')
   const open = async (id: number): Promise<void> => {
     await onChange()
-    goTo(`meeting/${id}/invitations`)
+    goTo(`meeting/${id}`)
   }
   return (
     <>
       <h2>{t('meeting.new')}</h2>
       {association.entitled > 0 ? (
-        <MeetingForm association={association} meeting={null} earlier={earlier ?? []} onSaved={open} />
+        earlier ? (
+          <MeetingForm association={association} meeting={null} earlier={earlier} onSaved={open} />
+        ) : (
+          <Fault>{fault}</Fault>
+        )
       ) : (
         <p>
           <a href="#members">{t('meeting.needsMembers')}</a>

@@ -14,17 +14,18 @@ import { t } from './texts.ts'
 import { Alarms } from './upkeep.tsx'
 
 /** What a new association has to do, in order. */
-function stepsOf({ name, members, firstMeeting, hasInvited }: Overview): Place[] {
+function stepsOf({ name, members, firstMeeting, isPrepared, hasInvited }: Overview): Place[] {
   const meeting = firstMeeting === null ? null : `meeting/${firstMeeting}`
   return [
     { place: 'name', label: t('step.name'), isDone: name !== '' },
     { place: 'members', label: t('members'), isDone: members > 0 },
-    { place: meeting ?? 'new', label: t('step.meeting'), isDone: meeting !== null },
+    { place: meeting ? `${meeting}/change` : 'new', label: t('step.meeting'), isDone: meeting !== null },
+    { place: meeting, label: t('step.prepare'), isDone: isPrepared },
     { place: meeting && `${meeting}/invitations`, label: t('invitations'), isDone: hasInvited },
   ]
 }
 
-/** The sections of a signed-in organiser. Until links have gone out, four steps lead through them. */
+/** The sections of a signed-in organiser. Until links have gone out, five steps lead through them. */
 export function Office({ place: asked, ...props }: SectionProps & { place: string }): JSX.Element {
   const { association } = props
   const steps = association.hasInvited ? null : stepsOf(association)
@@ -45,7 +46,7 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
           label={t('steps')}
           look="steps"
           places={steps}
-          current={tab === 'invitations' ? place : place.split('/', 2).join('/')}
+          current={tab === 'invitations' || tab === 'change' ? place : place.split('/', 2).join('/')}
         />
       ) : (
         <Places

@@ -90,7 +90,7 @@ export type AssemblyCommand =
   | { type: 'rules'; rules: Rules }
   | { type: 'roll'; user: number; entitled: boolean; reason: string; weight?: string }
   | { type: 'weights'; weights: { user: number; weight: string }[] }
-  | { type: 'census' }
+  | { type: 'census' | 'unopen' }
   | { type: 'delegate'; holder: number | null }
   | { type: 'mandate'; principal: number; holder: number | null; note: string }
   | { type: 'extendpoll'; poll: number; minutes: number }
@@ -118,7 +118,7 @@ export type AssemblyCommand =
   | { type: 'propose'; title: string; text: string }
   | { type: 'amend'; item: number; text: string; original: string; title?: string; mover?: string }
   | { type: 'removeitem'; item: number }
-  | ({ type: 'details' } & Partial<Details>)
+  | ({ type: 'details'; seen?: 'agenda' } & Partial<Details>)
   | ({ type: 'convened' } & Required<Details>['convened'])
   | { type: 'nominate'; item: number; user?: number; name?: string }
   /** With `user` or `name`, the desk answers for somebody else. */

@@ -266,6 +266,32 @@ function atPicked(state: State, item: Item): Actions {
   }
 }
 
+/** On another day than the meeting's, at its place, the opening asks first. */
+function opening({ details: { begins, timezone } }: State): Action {
+  const open: Action = { says: 'do.open', give: [{ type: 'open' }] }
+  const days = new Intl.DateTimeFormat(t.language, {
+    dateStyle: 'full',
+    ...(timezone && { timeZone: timezone }),
+  })
+  if (begins === undefined || days.format(begins) === days.format()) return open
+  return {
+    ...open,
+    values: { day: days.format(begins) },
+    ask: { title: 'ask.open', more: 'ask.openMore', yes: 'ask.openYes' },
+  }
+}
+
+/** The opening can be taken back until the first vote. */
+export const undoOpening = (state: State): Action | null =>
+  isChair(state) && state.meeting?.state === 'open' && !state.poll && !state.result
+    ? {
+        says: 'do.unopen',
+        give: [{ type: 'unopen' }],
+        set: { isPrepared: false },
+        ask: { title: 'ask.unopen', more: 'ask.unopenMore', yes: 'do.unopen' },
+      }
+    : null
+
 function forChair(state: State, phase: Phase): Actions {
   const now = itemNow(state.agenda)
   switch (phase.type) {
@@ -273,7 +299,7 @@ function forChair(state: State, phase: Phase): Actions {
       return { main: { says: 'do.toArrival', set: { isPrepared: true } }, links: [] }
     case 'arrival':
       return {
-        main: { says: 'do.open', give: [{ type: 'open' }] },
+        main: opening(state),
         beside: { says: 'do.back', set: { isPrepared: false } },
         links: [],
       }

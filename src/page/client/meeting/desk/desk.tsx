@@ -9,7 +9,7 @@ import { usePrepare } from '../prepare/index.ts'
 import { ballotKey } from '../results.ts'
 import { isChair, type State } from '../state.ts'
 import { Recounts } from '../vote/index.ts'
-import { actionsOf } from './actions.ts'
+import { actionsOf, undoOpening } from './actions.ts'
 import { AgendaColumn } from './agenda-column.tsx'
 import { ActionButton, type Change } from './buttons.tsx'
 import { MainButtons, Refusals, type Tab, Tabs } from './foot.tsx'
@@ -80,6 +80,7 @@ export function Desk({ state, settings, connection, Talk }: Common & { state: St
     id: `desk-${name}`,
     ...(!isWide && { role: 'tabpanel', 'aria-labelledby': `desk-tab-${name}`, hidden: name !== tab }),
   })
+  const undo = phase.type === 'between' && undoOpening(state)
   const editable =
     'item' in phase && ['item', 'amendment', 'picked', 'nominations'].includes(phase.type) && phase.item
   const hasNotes = meeting?.state === 'open'
@@ -128,7 +129,7 @@ export function Desk({ state, settings, connection, Talk }: Common & { state: St
             )}
             {isChair(state) && isCalling(phase) && <Asleep state={state} />}
             <div class="step-links">
-              {actions.links.map((action) => (
+              {[...actions.links, ...(undo ? [undo] : [])].map((action) => (
                 <ActionButton key={action.says} action={action} state={state} onChange={change} look="link" />
               ))}
               {editable && (

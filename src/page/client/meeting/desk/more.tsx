@@ -4,6 +4,8 @@ import { Form } from '../member/forms.tsx'
 import { canGiveProxy, Proxies } from '../member/proxies.tsx'
 import { ItemForm, morePanels } from '../prepare/index.ts'
 import { isChair, type State } from '../state.ts'
+import { undoOpening } from './actions.ts'
+import { ActionButton } from './buttons.tsx'
 import { Door } from './head.tsx'
 import { itemWith } from './order.ts'
 import { AllSpeakers } from './speakers.tsx'
@@ -61,6 +63,7 @@ export function More({ state, panel, settings, onOpen, onFinish }: MoreProps): J
         <AllSpeakers state={state} floor={floor} />
       </>
     )
+  const undo = undoOpening(state)
   const isOpen = meeting?.state === 'open'
   const opener = (id: Panel, title: string): JSX.Element => (
     <button key={id} type="button" onClick={() => onOpen(id)}>
@@ -83,6 +86,7 @@ export function More({ state, panel, settings, onOpen, onFinish }: MoreProps): J
       </Group>
       <Group title={t('more.meeting')}>
         {panels.flatMap(({ id, title }) => (ofPeople.includes(id) ? [] : opener(id, title())))}
+        {undo && <ActionButton action={undo} state={state} onChange={() => onOpen(null)} look="" />}
         {isOpen && isChair(state) && !poll && (
           <button type="button" onClick={onFinish}>
             {t('more.finish')}

@@ -4,7 +4,7 @@ import type { State } from '../state.ts'
 import { AddItems } from './add-items.tsx'
 import { AgendaTable } from './agenda-table.tsx'
 import { ItemForm } from './item-form.tsx'
-import { Panel, type PanelProps } from './panel.tsx'
+import { Panel, type PanelProps, useSend } from './panel.tsx'
 import { KeptPolls, Proposals } from './proposals.tsx'
 import { t } from './texts.ts'
 
@@ -64,9 +64,17 @@ export function useAgenda(state: State): Agenda {
 
 export function AgendaPanel({ state, onClose }: PanelProps): JSX.Element {
   const { form, table, addButton } = useAgenda(state)
+  const { send, isBusy } = useSend(state, onClose)
+  const isCopy = state.details.unseen?.includes('agenda') === true
+  const instead = {
+    label: t('agenda.isRight'),
+    disabled: isBusy,
+    onPress: () => send({ type: 'details', seen: 'agenda' }),
+  }
   return (
     form ?? (
-      <Panel title={t('agenda')} tools={addButton} onClose={onClose}>
+      <Panel title={t('agenda')} tools={addButton} onClose={onClose} {...(isCopy && { instead })}>
+        {isCopy && <p>{t('agenda.isCopy')}</p>}
         {table}
       </Panel>
     )

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { Check } from '../../kit/icons.tsx'
 import { useKept } from '../hooks.ts'
 import type { State } from '../state.ts'
-import { useAgenda } from './agenda.tsx'
+import { AgendaPanel, useAgenda } from './agenda.tsx'
 import { DetailsPanel } from './details-panel.tsx'
 import { type Main, MainContext } from './panel.tsx'
 import { PlainHttp } from './plain-http.tsx'
@@ -18,7 +18,7 @@ import { t } from './texts.ts'
 
 const panels = {
   ...{ rules: RulesPanel, details: DetailsPanel, roles: RolesPanel },
-  ...{ proxies: ProxiesPanel, screen: ScreenPanel, shares: SharesPanel },
+  ...{ proxies: ProxiesPanel, screen: ScreenPanel, shares: SharesPanel, agenda: AgendaPanel },
 }
 
 /** `main` is the next open step, or the action of the form in use; null when nothing is left to prepare. */
@@ -39,13 +39,23 @@ export function usePrepare(state: State): Preparing {
   }, [open])
   const steps = stepsOf(state, seen)
   const next = steps.find(({ isDone }) => !isDone)
-  const begin = (name: StepName): void => (name === 'agenda' ? agenda.add() : setOpen(name))
+  const { unseen = [] } = state.details
+  const isCopy = (name: StepName): boolean => name === 'agenda' && unseen.includes(name)
+  const begin = (name: StepName): void => (name === 'agenda' && !isCopy(name) ? agenda.add() : setOpen(name))
+  const maySkip = steps.every(({ name, isDone }) => isDone || !unseen.some((one) => one === name))
   const Open = open && panels[open]
   const onClose = (): void => {
-    if (open && open !== 'rules') keep([...new Set([...seen, open])])
+    if (open && open !== 'agenda') keep([...new Set([...seen, open])])
     setOpen(null)
   }
-  const form = Open ? <Open state={state} onClose={onClose} /> : agenda.form
+  const form =
+    open === 'rules' ? (
+      <RulesPanel state={state} onClose={() => setOpen(null)} onStored={onClose} />
+    ) : Open ? (
+      <Open state={state} onClose={onClose} />
+    ) : (
+      agenda.form
+    )
   if (form) {
     const main = ofPanel ?? { label: t('done'), onPress: onClose, disabled: true }
     return { view: <MainContext.Provider value={setMain}>{form}</MainContext.Provider>, main, isReady: false }
@@ -54,7 +64,7 @@ export function usePrepare(state: State): Preparing {
     <section class="prepare" aria-labelledby="prepare-title">
       <div class="prepare-head">
         <h2 id="prepare-title">{next ? t('title') : t('title.ready')}</h2>
-        {next && (
+        {next && maySkip && (
           <button type="button" class="link" onClick={() => keep(steps.map(({ name }) => name))}>
             {t('skip')}
           </button>
@@ -90,10 +100,9 @@ export function usePrepare(state: State): Preparing {
   )
   return {
     view,
-    main:
-      next && next.name !== 'rules'
-        ? { label: t(`step.${next.name}`), onPress: () => begin(next.name) }
-        : null,
+    main: next
+      ? { label: t(isCopy(next.name) ? 'step.copy' : `step.${next.name}`), onPress: () => begin(next.name) }
+      : null,
     isReady: !next,
   }
 }

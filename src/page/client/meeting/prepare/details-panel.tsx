@@ -16,7 +16,7 @@ export function DetailsPanel({ state, onClose }: PanelProps): JSX.Element {
     association: details.association || (assembly?.rules.association ?? ''),
     ...changed,
   }
-  const field = (name: Exclude<keyof Details, 'papers' | 'begins' | 'board' | 'convened'>) => ({
+  const field = (name: Exclude<keyof Details, 'papers' | 'begins' | 'board' | 'convened' | 'unseen'>) => ({
     label: t(`details.${name}`),
     value: shown[name] ?? '',
     onChange: (value: string) => change({ ...changed, [name]: value }),

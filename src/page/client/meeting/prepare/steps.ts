@@ -7,7 +7,7 @@ export type StepName = 'rules' | 'shares' | 'agenda' | 'details' | 'roles' | 'pr
 /** A step of the checklist. `says` is how it stands, in a few words. */
 export type Step = { name: StepName; isDone: boolean; says: string }
 
-/** `seen`: the steps that this chair has looked at, or skipped. The rules are always done: without them there is no desk. */
+/** `seen`: the steps that this chair has looked at, or skipped. What a meeting was made with waits until somebody has looked at it. */
 export function stepsOf(state: State, seen: readonly StepName[]): Step[] {
   const { assembly, agenda, details, offices, mandates } = state
   const { rules, shares } = assembly ?? {}
@@ -19,8 +19,10 @@ export function stepsOf(state: State, seen: readonly StepName[]): Step[] {
     ...{ name, says },
     isDone: isSettled || seen.includes(name),
   })
+  const { unseen = [] } = details
+  const first = step('rules', !unseen.includes('rules'), rules ? quorumWords(rules) : '')
   return [
-    step('rules', true, rules ? quorumWords(rules) : ''),
+    first,
     ...(shares
       ? [
           step(
@@ -30,12 +32,12 @@ export function stepsOf(state: State, seen: readonly StepName[]): Step[] {
           ),
         ]
       : []),
-    step('agenda', items > 0, t('step.items', { n: items })),
+    step('agenda', items > 0 && !unseen.includes('agenda'), t('step.items', { n: items })),
     step('details', association !== '', association || t('step.forMinutes')),
     step('roles', offices.length > 0, secretary?.name ?? t('step.noSecretary')),
     step(
       'proxies',
-      isForbidden || mandates.length > 0,
+      (isForbidden && first.isDone) || mandates.length > 0,
       isForbidden ? t('step.forbidden') : t('proxies.given', { n: mandates.length }),
     ),
     step('screen', false, t('step.forHall')),

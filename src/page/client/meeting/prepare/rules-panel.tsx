@@ -20,8 +20,7 @@ const maxNamed = 10
 
 function Quorum({ rules, onChange, assembly }: RulesProps & Pick<State, 'assembly'>): JSX.Element {
   const { entitled = 0, voteless = 0 } = assembly ?? {}
-  const isOfAll = rules.quorumBase === 'members'
-  const base = isOfAll ? entitled + voteless : entitled
+  const base = rules.quorumBase === 'members' ? entitled + voteless : entitled
   const { need, persons, atLeast = true, at = 'opening', represented = true, by } = rules.quorum ?? {}
   function quorumFor(amount: Amount): Rules['quorum'] {
     if (!Array.isArray(amount)) return amount ? { at, represented, ...amount } : null
@@ -34,9 +33,6 @@ function Quorum({ rules, onChange, assembly }: RulesProps & Pick<State, 'assembl
       ...(need && persons !== undefined && { persons }),
     }
   }
-  const hasShare =
-    (need && by !== 'shares') ||
-    Object.values(rules.majorities).some((one) => [one.quorum, one.quorumAtSecondCall].some(Array.isArray))
   const needed = need?.includes(0) ? 0 : quorumOf(rules, base)
   return (
     <Section title={t('quorum')}>
@@ -46,13 +42,6 @@ function Quorum({ rules, onChange, assembly }: RulesProps & Pick<State, 'assembl
         value={need ?? (persons === undefined ? undefined : { persons })}
         onChange={(amount) => onChange({ ...rules, quorum: quorumFor(amount) })}
       />
-      {hasShare && (
-        <Tick
-          label={t('quorum.ofAll')}
-          value={isOfAll}
-          onChange={(isOn) => onChange({ ...rules, quorumBase: isOn ? 'members' : undefined })}
-        />
-      )}
       {by === 'shares' && <p class="hint">{t('quorum.byShares')}</p>}
       {entitled > 0 && needed > 0 && (
         <p class={needed > entitled ? 'fault' : 'hint'}>{t('quorum.means', { needed, entitled: base })}</p>
@@ -83,6 +72,37 @@ function Proxies({ rules, onChange }: RulesProps): JSX.Element {
       </div>
     </Section>
   )
+}
+
+function VotingAge({ rules, onChange }: RulesProps): JSX.Element {
+  return (
+    <Section title={t('age')}>
+      <NumberField
+        label={t('age.from')}
+        value={rules.votingAge ?? null}
+        max={99}
+        empty={t('noLimit')}
+        onChange={(age) => onChange({ ...rules, votingAge: age ?? undefined })}
+      />
+      {rules.votingAge && <p class="hint">{t('age.more')}</p>}
+    </Section>
+  )
+}
+
+function QuorumBase({ rules, onChange }: RulesProps): JSX.Element | null {
+  const { need, by } = rules.quorum ?? {}
+  const hasShare =
+    (need && by !== 'shares') ||
+    Object.values(rules.majorities).some((one) => [one.quorum, one.quorumAtSecondCall].some(Array.isArray))
+  return hasShare ? (
+    <Section title={t('quorum.base')}>
+      <Tick
+        label={t('quorum.ofAll')}
+        value={rules.quorumBase === 'members'}
+        onChange={(isOn) => onChange({ ...rules, quorumBase: isOn ? 'members' : undefined })}
+      />
+    </Section>
+  ) : null
 }
 
 /** The rules as a form. After the opening it can only be read. */
@@ -154,19 +174,11 @@ export function RulesPanel({
           />
           {rules.secretVotes && <PlainHttp />}
         </Section>
-        <Section title={t('age')}>
-          <NumberField
-            label={t('age.from')}
-            value={rules.votingAge ?? null}
-            max={99}
-            empty={t('noLimit')}
-            onChange={(age) => onChange({ ...rules, votingAge: age ?? undefined })}
-          />
-          {rules.votingAge && <p class="hint">{t('age.more')}</p>}
-        </Section>
         <details open={known.call === 2 || undefined}>
           <summary>{t('rules.more')}</summary>
           <Periods {...fields} />
+          <VotingAge {...fields} />
+          <QuorumBase {...fields} />
           <MoreRules {...fields} />
         </details>
       </fieldset>

@@ -129,7 +129,7 @@ export function Desk({ state, settings, connection, Talk }: Common & { state: St
             )}
             {isChair(state) && isCalling(phase) && <Asleep state={state} />}
             <div class="step-links">
-              {[...actions.links, ...(undo ? [undo] : [])].map((action) => (
+              {actions.links.map((action) => (
                 <ActionButton key={action.says} action={action} state={state} onChange={change} look="link" />
               ))}
               {editable && (
@@ -137,6 +137,7 @@ export function Desk({ state, settings, connection, Talk }: Common & { state: St
                   {t('do.edit')}
                 </button>
               )}
+              {undo && <ActionButton action={undo} state={state} onChange={change} look="link" />}
             </div>
             {isUnstated && (
               <button type="button" class="desk-convened" onClick={() => open('convened')}>

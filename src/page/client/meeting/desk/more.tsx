@@ -86,7 +86,6 @@ export function More({ state, panel, settings, onOpen, onFinish }: MoreProps): J
       </Group>
       <Group title={t('more.meeting')}>
         {panels.flatMap(({ id, title }) => (ofPeople.includes(id) ? [] : opener(id, title())))}
-        {undo && <ActionButton action={undo} state={state} onChange={() => onOpen(null)} look="" />}
         {isOpen && isChair(state) && !poll && (
           <button type="button" onClick={onFinish}>
             {t('more.finish')}
@@ -107,6 +106,7 @@ export function More({ state, panel, settings, onOpen, onFinish }: MoreProps): J
         </button>
       )}
       <div class="desk-settings">{settings}</div>
+      {undo && <ActionButton action={undo} state={state} onChange={() => onOpen(null)} look="link" />}
     </>
   )
 }

@@ -38,9 +38,8 @@ export function DetailsPanel({ state, onClose }: PanelProps): JSX.Element {
       }}
     >
       <p class="hint">{t('details.more')}</p>
+      <TextField {...field('association')} isFirst />
       <div class="prepare-columns">
-        <TextField {...field('association')} isFirst />
-        <TextField {...field('register')} />
         <TextField {...field('kind')} suggestions={[t('details.annual'), t('details.extraordinary')]} />
         <TextField {...field('place')} />
         <List
@@ -57,6 +56,7 @@ export function DetailsPanel({ state, onClose }: PanelProps): JSX.Element {
           placeholder="https://"
           limit={2000}
         />
+        <TextField {...field('register')} />
       </div>
     </Panel>
   )

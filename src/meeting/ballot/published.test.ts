@@ -173,7 +173,7 @@ test('a key in a non-canonical encoding is invalid', async () => {
 })
 
 test('a file that is not a list of ballots is not reported as a wrong list', async () => {
-  for (const text of ['', '{}', 'null', '[]', '{"format":"plenum-ballots-2"}']) {
+  for (const text of ['', '{}', 'null', '[]', '{"format":"plenum-ballots-3"}']) {
     assert.equal((await verify(text)).status, 2, text)
     assert.equal(checkList(text).status, 2, text)
   }

@@ -75,6 +75,8 @@ class Assembly {
   /** The members who could vote at some moment of the question, and the votes cast or papers drawn. */
   #electors = new Set<number>()
   #used = new Map<number, Use>()
+  /** The members who are not of the class that votes on the question. */
+  #outside: number[] = []
 
   constructor(
     fixture: ServerFixture,
@@ -116,6 +118,10 @@ class Assembly {
     for (const one of onPaper)
       await this.#chair({ type: 'checkin', user: this.#meeting.user(one), way: 'paper' })
     const question = `Question after ${this.#poll.id}?`
+    this.#outside = mode === 'hidden' ? [1, 8] : []
+    const members = [...weights.keys()]
+      .filter((one) => !this.#outside.includes(one))
+      .map((one) => this.#meeting.user(one))
     await this.#chair({
       type: 'newpoll',
       kind: 'choice',
@@ -124,14 +130,15 @@ class Assembly {
       question,
       minutes: 30,
       ...(mode === 'secret' ? { fewAgree: true } : { majority }),
+      ...(mode === 'hidden' && { class: { name: 'Rowers', members } }),
     })
     const told = await secretPollOf(this.#page(0), question)
     const checker = mode === 'secret' ? await checkerOf(this.#meeting.id, told) : null
     assert.deepEqual(
       [told.census?.entitled, told.census?.members],
-      [weights.length, weights.length + voteless.length],
+      [members.length, mode === 'hidden' ? undefined : weights.length + voteless.length],
     )
-    for (const one of voteless)
+    for (const one of [...voteless, ...this.#outside.slice(0, 1)])
       assert.notEqual(await ask(this.#page(one), { type: 'vote', question, vote: 0 }), 'done')
     this.#poll = { id: told.id, question, checker, isUrnOpen: false, isOver: false }
     this.#electors = new Set()
@@ -233,7 +240,8 @@ class Assembly {
       select ended_at is not null "isOver", urn_opened_at is not null "isUrnOpen" from plenum.poll where id = ${poll.id}`
     Object.assign(poll, row)
     if (!poll.isUrnOpen && !poll.isOver)
-      for (const one of everybody) if (this.#voterOf(one) !== undefined) this.#electors.add(one)
+      for (const one of everybody)
+        if (this.#voterOf(one) !== undefined && !this.#outside.includes(one)) this.#electors.add(one)
     const open = Array.from(this.#electors).filter((one) => !this.#used.has(one))
     if (poll.isOver) {
       const mayStillVote = (one: number): boolean =>

@@ -2,6 +2,7 @@ import { networkInterfaces } from 'node:os'
 import { organiserLink } from '../src/association/organisers.ts'
 import type { Sample, SampleMeeting, Seat } from './association.ts'
 import type { PresencePage } from './presence.ts'
+import type { Say } from './language.ts'
 
 type Samples = Sample & {
   chat: readonly { user: string; key: string }[]
@@ -10,33 +11,41 @@ type Samples = Sample & {
 
 const pathOf = ({ id }: SampleMeeting, { key }: Seat): string => `/meeting/${id}/${key}`
 
-/** The few links for the terminal, the chair's first. */
-export function printedLinks({ meeting, organiser }: Sample, server: string): string {
+/** The seat that no sample member takes. */
+const freeSeat = ({ chair, seats }: SampleMeeting): Seat =>
+  seats.find(({ person }) => person.part === 'free') ?? chair
+
+export const freeSeatPath = (meeting: SampleMeeting): string => pathOf(meeting, freeSeat(meeting))
+
+/** The few links for the terminal, the chair's first. Those to the sample lead through its `entrance`. */
+export function printedLinks({ meeting, organiser }: Sample, server: string, entrance: string): string {
   const own = `  ${organiserLink(server, organiser)}\n`
   if (!meeting) return `Your association, as its organiser:\n\n${own}\nMore is on ${server}/`
   return `Open this, and chair a sample assembly. Its members come, speak and vote by themselves:
 
-  ${server}${pathOf(meeting, meeting.chair)}
+  ${entrance}${pathOf(meeting, meeting.chair)}
 
 To go on with your own members and meeting, as the organiser:
 
 ${own}
-A member's seat, the big screen and the minutes are on ${server}/`
+A member's seat, the big screen and the minutes are on ${entrance}/`
 }
 
 /** The file for -home (docs/reference/flags.md). `isOpen`: other devices can read it. */
 export function homeFile(
   { meeting, organiser, hasOwnMembers, chat, presence }: Samples,
   isOpen: boolean,
+  say: Say,
 ): string {
   // The organiser sees the user's own member list, so their link is not shown to everybody.
+  const own = say('Organise your own members and meeting')
   const organise =
     isOpen || hasOwnMembers
-      ? '/organise Organise your own members and meeting (by the link in the terminal)'
-      : `${organiserLink('', organiser)} Organise your own members and meeting`
+      ? `/organise ${own} ${say('(by the link in the terminal)')}`
+      : `${organiserLink('', organiser)} ${own}`
   return [
-    ...(meeting ? [...mainLinks(meeting), organise, ...otherSeats(meeting)] : [organise]),
-    'For developers',
+    ...(meeting ? [...mainLinks(meeting, say), organise, ...otherSeats(meeting, say)] : [organise]),
+    say('For developers'),
     ...chat.map(({ user, key }) => `/chat?session_key=${key} Chat, as ${user}`),
     '/document/demo#sketch A sheet to draw on together',
     ...presence.map(({ user, path }) => `${path} Who is online, as ${user}`),
@@ -46,25 +55,26 @@ export function homeFile(
   ].join('\n')
 }
 
-function mainLinks(meeting: SampleMeeting): string[] {
-  const { chair, seats } = meeting
-  const guest = seats.find(({ person }) => person.part === 'free') ?? chair
+function mainLinks(meeting: SampleMeeting, say: Say): string[] {
+  const [chair, guest] = [meeting.chair, freeSeat(meeting)]
   return [
-    'Try the sample assembly:',
-    `${pathOf(meeting, chair)} Chair it, as ${chair.name}`,
-    ...(guest === chair ? [] : [`${pathOf(meeting, guest)} Take part, as ${guest.name}`]),
-    `${pathOf(meeting, guest)}/hall The big screen`,
-    `${pathOf(meeting, guest)}/minutes The minutes`,
+    say('Try the sample assembly:'),
+    `${pathOf(meeting, chair)} ${say('Chair it, as {name}').replace('{name}', chair.name)}`,
+    ...(guest === chair
+      ? []
+      : [`${pathOf(meeting, guest)} ${say('Take part, as {name}').replace('{name}', guest.name)}`]),
+    `${pathOf(meeting, guest)}/hall ${say('The big screen')}`,
+    `${pathOf(meeting, guest)}/minutes ${say('The minutes')}`,
   ]
 }
 
-function otherSeats(meeting: SampleMeeting): string[] {
+function otherSeats(meeting: SampleMeeting, say: Say): string[] {
   const having = (part: Seat['person']['part']): Seat[] =>
     meeting.seats.filter(({ person }) => person.part === part)
   const links = (seats: Seat[], what: string): string[] =>
-    seats.map((seat) => `${pathOf(meeting, seat)} ${seat.name}, ${what}`)
+    seats.map((seat) => `${pathOf(meeting, seat)} ${seat.name}, ${say(what)}`)
   return [
-    'More seats. A sample member leaves theirs to whoever opens it:',
+    say('More seats. A sample member leaves theirs to whoever opens it:'),
     ...links(having('free').slice(1), 'a free seat'),
     ...links(having('secretary'), 'the secretary'),
     ...links(

@@ -3,7 +3,7 @@ import type { AttendeeDeps } from '../src/meeting/rehearsal/attendee.ts'
 import { Figures } from '../src/meeting/rehearsal/figures.ts'
 import type { Front } from '../src/meeting/rehearsal/front.ts'
 import type { SampleMeeting, Seat } from './association.ts'
-import { Player } from './player.ts'
+import { Player, type Script } from './player.ts'
 
 const arrivalEveryMs = 400
 
@@ -21,7 +21,7 @@ const frontOf = (server: string): Front => ({
  */
 export async function seatMembers(
   meeting: SampleMeeting,
-  server: string,
+  { server, ...script }: Script & { server: string },
   signal: AbortSignal,
 ): Promise<void> {
   const deps: AttendeeDeps = {
@@ -30,7 +30,7 @@ export async function seatMembers(
   }
   const seen = new Set<number>()
   const arrive = async (seat: Seat): Promise<Player> => {
-    const player = new Player(seat, meeting.seats, deps, (member) => seen.add(member))
+    const player = new Player(seat, meeting.seats, { ...deps, ...script }, (member) => seen.add(member))
     await player.join()
     return player
   }

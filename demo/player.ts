@@ -7,6 +7,7 @@ import { castOne } from '../src/meeting/rehearsal/secret.ts'
 import { agenda, type SampleItem } from './agenda.ts'
 import type { Seat } from './association.ts'
 import { choiceOf, markPapers, type Poll } from './voting.ts'
+import { inLanguage, type Say } from './language.ts'
 
 type Frame =
   | { type: 'welcome'; data: { meeting: { state: string } } }
@@ -16,10 +17,13 @@ type Frame =
   | { type: 'agenda'; data: AgendaData }
   | { type: 'floor'; data: FloorData }
 
+/** `phone` is the address that shows a member's page as on a phone. */
+export type Script = Readonly<{ say: Say; phone: string }>
+
 const speechSeconds = 7
 
 const scriptOf = (item: ItemData | undefined): SampleItem | undefined =>
-  agenda.find(({ title }) => title === item?.title)
+  agenda.find(({ title }) => item && title === inLanguage('en', item.title))
 
 /**
  * Plays a sample member, as a client of the server. When a person opens the same seat the server sends this one away,
@@ -28,7 +32,7 @@ const scriptOf = (item: ItemData | undefined): SampleItem | undefined =>
 export class Player {
   readonly #seat: Seat
   readonly #seats: readonly Seat[]
-  readonly #deps: AttendeeDeps
+  readonly #deps: AttendeeDeps & Script
   readonly #onSeen: (member: number) => void
   readonly #attendee: Attendee
   readonly #items = new Map<number, ItemData>()
@@ -36,12 +40,18 @@ export class Player {
   /** Seconds that this member takes to make up their mind. */
   readonly #pause: number
   #state = ''
+  #hasCompany = false
   #floor: FloorData | null = null
   /** The item for which they have raised their hand. */
   #raisedFor: number | null = null
 
   /** `onSeen` is told everybody who is in the meeting. */
-  constructor(seat: Seat, seats: readonly Seat[], deps: AttendeeDeps, onSeen: (member: number) => void) {
+  constructor(
+    seat: Seat,
+    seats: readonly Seat[],
+    deps: AttendeeDeps & Script,
+    onSeen: (member: number) => void,
+  ) {
     this.#seat = seat
     this.#seats = seats
     this.#deps = deps
@@ -67,6 +77,7 @@ export class Player {
     if (frame.type === 'meeting') this.#state = frame.data.state
     if (frame.type === 'users') for (const { id } of frame.data.users) this.#onSeen(id)
     if (frame.type === 'adduser') this.#onSeen(frame.data.id)
+    this.#hasCompany ||= frame.type === 'adduser' || (frame.type === 'users' && frame.data.users.length > 1)
     if (frame.type === 'floor') this.#floor = frame.data
     if (frame.type === 'agenda')
       for (const item of frame.data.items)
@@ -74,8 +85,8 @@ export class Player {
   }
 
   #act(): void {
-    const { greeting } = this.#seat.person
-    if (this.#state === 'pending' && greeting) this.#once('greet', 1, () => this.#say(greeting))
+    // Nobody speaks before a person has come, whose browser decides the language.
+    if (this.#state === 'pending' && this.#hasCompany) this.#once('greet', 1, () => this.#greet())
     for (const item of this.#items.values()) this.#answerNomination(item)
     if (this.#state !== 'open') return
     for (const item of this.#items.values()) this.#amend(item)
@@ -101,8 +112,14 @@ export class Player {
     if (!this.#deps.signal.aborted) console.error(`The sample member ${this.#seat.name}: ${String(error)}`)
   }
 
-  #say(message: string): Promise<void> {
-    return this.#attendee.ask({ type: 'message', message })
+  #say(text: string, ...more: string[]): Promise<void> {
+    return this.#attendee.ask({ type: 'message', message: [this.#deps.say(text), ...more].join(' ') })
+  }
+
+  async #greet(): Promise<void> {
+    const { greeting, part } = this.#seat.person
+    if (greeting) await this.#say(greeting)
+    if (part === 'secretary') await this.#say('See here what a member has on their phone:', this.#deps.phone)
   }
 
   #answerNomination({ id, state, candidates }: ItemData): void {
@@ -114,8 +131,9 @@ export class Player {
   /** The amendment is moved early, so that a quick chair does not pass it by. */
   #amend(motion: ItemData): void {
     const script = scriptOf(motion)
-    if (!script?.amendment || motion.voted || motion.text !== script.text) return
-    const { by, text } = script.amendment
+    if (!script?.amendment || motion.voted || inLanguage('en', motion.text) !== script.text) return
+    const { by } = script.amendment
+    const text = this.#deps.say(script.amendment.text)
     const moved = [...this.#items.values()].find((one) => one.parent === motion.id && one.text === text)
     const { id, part } = this.#seat.person
     if (!moved && id === by)

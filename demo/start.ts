@@ -12,7 +12,9 @@ import { parseArgs, promisify } from 'node:util'
 import { ensureSample, type Sample } from './association.ts'
 import { tellBus } from './bus.ts'
 import { ensureChat } from './chat.ts'
-import { homeFile, lanAddress, printedLinks } from './links.ts'
+import { openEntrance, phonePath } from './entrance.ts'
+import { inLanguage, type Say, translateSample } from './language.ts'
+import { freeSeatPath, homeFile, lanAddress, printedLinks } from './links.ts'
 import { freePort } from './port.ts'
 import { preparePresence } from './presence.ts'
 import { adoptFormerDatabase, fetchFormerData } from './former-data.ts'
@@ -23,6 +25,8 @@ import { LocalPostgres } from '../src/db/local/local-postgres.ts'
 import { openPool } from '../src/db/pool.ts'
 import type { ServerEntry } from '../src/edge/events.ts'
 import { tether } from '../src/edge/tether.ts'
+import { readSettings } from '../src/association/settings.ts'
+import { type Language, languageOf } from '../src/texts/languages.ts'
 
 const usage = `usage: npm start -- [--lan] [--folder FOLDER]
   --lan            phones and other devices of your network reach it too
@@ -100,14 +104,25 @@ async function start(): Promise<void> {
   await untilReady(child)
   child.once('exit', (code, signal) => void reportEnd(code ?? signal))
   const [sample, chat] = [await ensureSample(sql), await ensureChat(sql)]
+  let language = languageOf([(await readSettings(sql)).language])
+  const say: Say = (text) => inLanguage(language, text)
   const writeHome = async (): Promise<void> =>
-    await writeFile(home, homeFile({ ...sample, chat, presence: await presence.pages() }, isOpen), {
+    await writeFile(home, homeFile({ ...sample, chat, presence: await presence.pages() }, isOpen, say), {
       mode: 0o600,
     })
-  await writeHome()
-  if (sample.meeting) await seatMembers(sample.meeting, address, telling.signal)
+  const { meeting, hasOwnMembers } = sample
+  const { signal } = telling
+  const speak = async (wanted: Language): Promise<void> => {
+    if (meeting && !hasOwnMembers && (await translateSample(sql, meeting.id, wanted))) language = wanted
+    await writeHome()
+  }
+  await speak(language)
+  const entrance = meeting
+    ? await openEntrance({ host, server: address, seat: freeSeatPath(meeting), onVisit: speak, signal })
+    : address
+  if (meeting) await seatMembers(meeting, { server: address, say, phone: entrance + phonePath }, signal)
   void tellBus(sql, { server: address, key: busKey }, telling.signal)
-  if (!isStopping) showLinks(sample, address)
+  if (!isStopping) showLinks(sample, address, entrance)
 }
 
 function launchServer(host: string, port: number, flags: readonly string[]): ChildProcess {
@@ -163,9 +178,9 @@ function isReady(address: string): Promise<boolean> {
   })
 }
 
-function showLinks(sample: Sample, server: string): void {
+function showLinks(sample: Sample, server: string, entrance: string): void {
   const inside = relative('.', folder)
-  console.log(`${printedLinks(sample, server)}
+  console.log(`${printedLinks(sample, server, entrance)}
 ${isOpen ? 'Everybody in your network can open that page, and be each of the sample members.' : 'For a phone, start it by npm start -- --lan.'}
 
 Ctrl-C stops everything.${sample.meeting ? ' The next start goes on with this meeting, or makes a new one once it is finished.' : ''}

@@ -23,6 +23,9 @@ import { button, laptop, press } from '../support/in-sight.ts'
 import { scaledTimeout } from '../support/timeouts.ts'
 import { currentRuntime } from '../support/server.ts'
 import { until } from '../support/until.ts'
+import { agenda } from '../../demo/agenda.ts'
+import { inLanguage } from '../../demo/language.ts'
+import { languages } from '../../src/texts/languages.ts'
 
 // Tests `npm start` without its build.
 
@@ -61,8 +64,8 @@ async function demoFolder(t: TestContext) {
 async function pages(t: TestContext) {
   const browser = await launchChromium()
   t.after(() => browser.close())
-  return async (address: string, viewport = laptop): Promise<Page> => {
-    const page = await browser.newPage({ locale: 'en-GB', viewport })
+  return async (address: string, viewport = laptop, locale = 'en-GB'): Promise<Page> => {
+    const page = await browser.newPage({ locale, viewport })
     page.setDefaultTimeout(scaledTimeout(30_000))
     // Secret ballots go without their random delay.
     await page.addInitScript('Math.random = () => 0')
@@ -178,6 +181,36 @@ suite('the demo', { skip }, () => {
       assert.equal(new URL(next.organiser).hash, new URL(demo.organiser).hash)
     },
   )
+
+  test(
+    'the sample club speaks the browser’s language, and the desk leads to a member’s phone',
+    { skip: noChromium },
+    async (t) => {
+      const demo = await (await demoFolder(t)).start()
+      const desk = await (await pages(t))(demo.entrance, laptop, 'de-DE')
+      await desk.getByRole('heading', { name: 'Mitgliederversammlung' }).waitFor()
+      await desk.getByText('Bericht des Vorstands').first().waitFor()
+      await desk.getByText('Guten Abend! Ich führe das Protokoll.').first().waitFor()
+      const pointer = desk.getByRole('link', { name: /\/phone$/ })
+      await pointer.waitFor()
+      await picture(desk, 'demo-german')
+      const [tab] = await Promise.all([desk.context().waitForEvent('page'), pointer.click()])
+      const [member] = await Promise.all([tab.waitForEvent('popup'), tab.getByRole('link').click()])
+      await member.getByText('Ruderverein Flussaue').first().waitFor()
+      assert.match(await readHome(demo.home), /Leiten, als Åsa/)
+    },
+  )
+
+  test('all that the sample members say and decide is translated', () => {
+    const texts = agenda.flatMap(({ title, text, draft, amendment, speeches, remarks }) => [
+      ...[title, text, draft?.question, amendment?.text],
+      ...Object.values({ ...speeches }),
+      ...Object.values({ ...remarks }),
+    ])
+    for (const text of [...texts, ...people.map(({ greeting }) => greeting)].filter(Boolean))
+      for (const language of languages.filter((one) => one !== 'en'))
+        assert.notEqual(inLanguage(language, text), text)
+  })
 
   test('a folder of an earlier release starts, and the user’s own list ends the sample but erases nobody', async (t) => {
     const folder = await demoFolder(t)

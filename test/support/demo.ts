@@ -8,8 +8,14 @@ import { until } from './until.ts'
 
 export const demoScript = fileURLToPath(new URL('../../demo/start.ts', import.meta.url))
 
-/** The links that the demo has printed. `chair` is empty if it has no sample meeting. */
-export type Demo = Readonly<{ chair: string; organiser: string; home: string; stop: () => Promise<void> }>
+/** Where the printed links lead, and the chair's as it is printed. The chair's are empty without a sample meeting. */
+export type Demo = Readonly<{
+  entrance: string
+  chair: string
+  organiser: string
+  home: string
+  stop: () => Promise<void>
+}>
 
 export async function newDemoFolder(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), 'plenum-demo-'))
@@ -37,5 +43,14 @@ export async function startDemo(folder: string, ...flags: string[]): Promise<Dem
   if (demo.exitCode !== null) throw new Error(`The demo has ended: ${said}`)
   const links = said.match(/http:\S+/g) ?? []
   const having = (part: string): string => links.find((link) => link.includes(part)) ?? ''
-  return { chair: having('/meeting/'), organiser: having('/organise#'), home: links.at(-1) ?? '', stop }
+  const follow = async (link = ''): Promise<string> =>
+    (link && (await fetch(link, { redirect: 'manual' })).headers.get('location')) || link
+  const entrance = having('/meeting/')
+  return {
+    entrance,
+    chair: await follow(entrance),
+    organiser: having('/organise#'),
+    home: await follow(links.at(-1)),
+    stop,
+  }
 }

@@ -154,6 +154,15 @@ export class Sitting {
     )
   }
 
+  /** Finishes the meeting, and asks for its minutes as soon as that is acknowledged: they are not written yet. */
+  async finishAndRead(): Promise<void> {
+    await this.audience.tellAll('seal', async () => {
+      this.chair({ type: 'finish' })
+      await this.audience.acknowledged()
+      await this.readAtOnce('minutes.json', 1)
+    })
+  }
+
   /** The first `readers` members fetch one of the meeting's documents. Returns its size in bytes. */
   async readAtOnce(path: string, readers: number): Promise<number> {
     const read = async (key: string, place: number): Promise<number> => {

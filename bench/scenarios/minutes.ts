@@ -29,7 +29,7 @@ async function play(
     const terms = { kind: 'motion', mode: 'named', question: `Accept motion ${n}?` }
     await meter.measure('all votes', () => sitting.vote(terms, (place) => Math.max(0, ((place + n) % 5) - 2)))
   }
-  await meter.measure('finish and seal', () => sitting.finish())
+  await meter.measure('finish and first minutes.json', () => sitting.finishAndRead())
   for (const path of documents)
     for (let n = 0; n < readings; n++) await meter.measure(path, () => sitting.readAtOnce(path, 1))
   const wrong = await sitting.wrongLines(true)
@@ -40,7 +40,7 @@ async function play(
 export const minutes: Scenario = {
   name: 'minutes',
   about:
-    '300 members hold 20 named votes, finish, and read minutes and record; then with ten times the questions, or members',
+    '300 members hold 20 named votes, finish, and at once read minutes and record; then with ten times the questions, or members',
   async play(stage) {
     const group = await openNodeGroup(stage, 1, 'nats', ['-crowd', sized('50', '2'), '-maxperaddress', '0'])
     // The first meeting would also pay for compiling the server's code.

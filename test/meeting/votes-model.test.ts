@@ -104,15 +104,19 @@ class Assembly {
       { type: 'open' },
     ])
       await this.#chair(command)
-    for (const mode of ['named', 'secret', 'hidden', 'secret'] as const) await this.#decide(mode)
+    for (const mode of ['named', 'secret', 'hidden'] as const) await this.#decide(mode)
+    await this.#decide('secret', ['Ann', 'Ben'])
+    await this.#chair({ type: 'annul', poll: this.#poll.id, reason: 'Ben had withdrawn' })
     await this.#chair({ type: 'finish' })
     const path = `/meeting/${this.#meeting.id}/${this.#meeting.key(0)}/minutes.json`
     const { status, texts } = await verifyBoth(JSON.parse((await this.#server.now.get(path)).body))
     assert.equal(status, 0, texts.join('\n'))
+    const [yes, no] = [0, 1].map((n) => [...this.#used.values()].filter(({ answer }) => answer === n).length)
+    for (const text of texts) assert.equal(/annulled by .*; elected: "Ann", "Ben"/.test(text), yes > no, text)
     for (const member of this.#here.values()) await member.close()
   }
 
-  async #decide(mode: Mode): Promise<void> {
+  async #decide(mode: Mode, bloc?: string[]): Promise<void> {
     for (const one of [...regulars, ...voteless]) await this.#come(one)
     for (const _ of latecomers) await this.#changeProxy()
     for (const one of onPaper)
@@ -126,6 +130,7 @@ class Assembly {
       type: 'newpoll',
       kind: 'choice',
       answers: ['A', 'B', 'C'],
+      ...(bloc && { kind: 'motion', roles: ['yes', 'no', 'abstain'], bloc }),
       mode,
       question,
       minutes: 30,

@@ -15,6 +15,7 @@ import { readHead, type RecordHead } from './record.ts'
 import { readFacts, sealsOf } from './minutes-facts.ts'
 import { carryReports, readNotes } from './minutes-notes.ts'
 import { readEnd, readRecordChain, sealRecord } from './seals.ts'
+import { finishing } from './finishing.ts'
 
 type Stored = { version: number; line: number; text: string; key: string | null; signature: string | null }
 
@@ -161,12 +162,15 @@ export async function openMinutes(
     return isSameTime(minutes.facts.finished, finished) ? minutes : null
   }
   if (final) {
-    const known = await find()
-    if (known) return known
-    // The server stopped before writing the minutes, so write them now.
-    const refused =
-      (await sealRecord(sql, read, meeting, true)) && (await writeMinutes(sql, read, meeting, signer))
-    const written = refused ?? (await find())
+    const write = async (): Promise<Minutes | null> => {
+      const known = await find()
+      if (known) return known
+      // The server stopped before writing the minutes, so write them now.
+      const refused =
+        (await sealRecord(sql, read, meeting, true)) && (await writeMinutes(sql, read, meeting, signer))
+      return refused ?? (await find())
+    }
+    const written = (await find()) ?? (await finishing(meeting, write))
     if (written) return written
   }
   const facts = await readFacts(sql, read, head)

@@ -11,6 +11,7 @@ async function finish(t: TestContext) {
   const timeout = () => Promise.reject(new Error('statement timeout'))
   const sealed = { seal: { id: 9, t: 1, hash: 'ab', isChanged: false }, changed: [] }
   const sealer = new Sealer({
+    ending: (work) => work(),
     address: '…',
     seal: () => (++seen.seals === 2 ? timeout() : Promise.resolve(sealed)),
     finished: () => (++seen.writes <= 2 ? timeout() : Promise.resolve(false)),

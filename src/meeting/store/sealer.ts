@@ -8,6 +8,7 @@ import { type Sealed, sealRecord } from './seals.ts'
 import { writeMinutes } from './minutes.ts'
 import type { SealJob } from '../minutes/minutes.ts'
 import type { Signer } from '../minutes/sign.ts'
+import { finishing } from './finishing.ts'
 
 /** The maximum interval between seals while the meeting is open. */
 const everyMs = 5 * 60_000
@@ -22,6 +23,8 @@ type Deps = Readonly<{
   seal: (isWhole: boolean) => Promise<Sealed | null>
   /** Called once the record is final and sealed. Resolves to whether the minutes were refused. */
   finished: () => Promise<boolean>
+  /** Runs the final seal and `finished`, so that a reader waits for them. */
+  ending: (work: () => Promise<void>) => Promise<void>
   push: (job: SealJob) => void
   changed: (lines: readonly number[]) => void
   failed: (error: unknown) => void
@@ -95,7 +98,7 @@ export class Sealer {
       const request = this.#request
       this.#request = null
       try {
-        await this.#seal(request)
+        await (request.isFinal ? this.#deps.ending(() => this.#seal(request)) : this.#seal(request))
         this.#failures = 0
       } catch (error) {
         if (!this.#isClosed) this.#deps.failed(error)
@@ -159,6 +162,7 @@ export const openSealer = ({
     address: `${publicUrl ?? '…'}/meeting/${meeting}/KEY/minutes`,
     push,
     seal: (isWhole) => sealRecord(sql, retryReading, meeting, isWhole),
+    ending: (work) => finishing(meeting, work),
     async finished() {
       const refused = await writeMinutes(sql, retryReading, meeting, signer)
       if (refused) log({ level: 'error', event: 'minutesRefused', meeting, reason: refused.wrong.join('; ') })

@@ -208,7 +208,7 @@ test('schedule takes the chair by number or name, and prints the id last', async
   }
   for (const [when, chair, status, words] of [
     ['2099-03-14T19:00', 'Eva Lund', 1, /several .*number "9".*number "10"/],
-    ['2099-03-14T19:00', 'Gus Gone', 1, /who may vote/],
+    ['2099-03-14T19:00', 'Gus Gone', 1, /who is invited/],
     ['14.3.2099', 'Bo Ek', 2, /no such time/],
   ] as const) {
     const { code, stderr } = await club.run('schedule', 'Spring', when, chair)

@@ -90,7 +90,7 @@ suite('the invitations of a meeting', { skip }, async () => {
       }
       await button(page, 'Set up e-mail').waitFor()
       await see('1-start')
-      await press(button(page, 'Write your own text'))
+      await scrollAndPress(button(page, 'Write your own text'))
       await page.getByLabel('Greeting, and text before').fill('Dear <i>rowers</i>,')
       await page.getByLabel('Signature').fill('x'.repeat(501))
       await press(button(page, 'Save the text'))

@@ -15,7 +15,8 @@ export const Answers = ({ name, answers, notes, chosen, onChoose }: AnswersProps
     {answers.map((answer, index) => (
       <label key={index} class="pick">
         <input type="radio" name={name} checked={index === chosen} onChange={() => onChoose(index)} />
-        <bdi>{answer}</bdi> {notes && <small>{notes[index]}</small>}
+        <bdi>{answer}</bdi>
+        {notes && <small> {notes[index]}</small>}
       </label>
     ))}
   </div>

@@ -180,7 +180,7 @@ suite('preparing an assembly in the browser', { skip }, async () => {
     const { stored, chair } = await begin(t, houseRules)
     await press(button(chair, /^Rules/))
     await press(radio(chair, 'PostgreSQL Europe'))
-    await scrollAndPress(chair.getByText(/^More rules/))
+    await press(chair.getByText(/^More rules/))
     await scrollAndPress(chair.getByLabel('This is a reconvened meeting'))
     await chair.getByLabel('Day of the first meeting').fill('2026-03-01')
     const warning = chair

@@ -122,6 +122,7 @@ suite('the votes that statutes ask for, in the browser', { skip }, async () => {
     )
 
     await ask('New boats for the juniors?')
+    await scrollAndPress(chair.getByText('Other answers, or another kind of question'))
     await scrollAndPress(chair.getByText('Further terms'))
     await scrollAndPress(chair.getByLabel('Only one class of members votes'))
     await chair.getByLabel('Name of the class').fill('Juniors')

@@ -110,7 +110,7 @@ export function TermsForm(props: FormProps): JSX.Element | null {
       {(item?.kind !== 'election' || terms.repeats || item.candidates.length === 0) && <Answers {...props} />}
       {election && item && <OfficeField id={id} terms={terms} onChange={onChange} />}
       {isCounted && mode === 'secret' && <Tellers terms={terms} onChange={onChange} />}
-      {isDecided && <RareTerms {...props} />}
+      {isDecided && kind !== 'motion' && <RareTerms {...props} />}
     </div>
   )
 }
@@ -151,13 +151,15 @@ function faultInAnswers(terms: Draft, limits: Limits): string | null {
 }
 
 /** The kind of question and its answers. They are folded away for a motion, which nearly always has the usual three. */
-function Answers({ id, state, item, terms, onChange }: FormProps): JSX.Element {
+function Answers(props: FormProps): JSX.Element {
+  const { id, state, item, terms, onChange } = props
+  const [hadClass] = useState(Boolean(terms.class))
   const { kind = 'plain', answers } = terms
   const isFree = item?.kind !== 'motion' && item?.kind !== 'amendment'
   const kinds: Kind[] = isFree ? ['motion', 'choice', 'election', 'plain'] : ['motion', 'choice']
   const fault = faultInAnswers(terms, state.limits)
   // An election item takes its names from its candidates, so a second place for them is not on show.
-  const isFolded = kind === 'motion' || (item?.kind === 'election' && answers.length === 0)
+  const isFolded = (kind === 'motion' && !hadClass) || (item?.kind === 'election' && answers.length === 0)
   return (
     <details open={!isFolded || fault !== null || undefined}>
       <summary>{t(kind === 'election' ? 'form.namesTitle' : 'form.answersTitle')}</summary>
@@ -182,6 +184,8 @@ function Answers({ id, state, item, terms, onChange }: FormProps): JSX.Element {
         // The roles of a repeated motion belong to its answers as they were.
         onWrite={(text) => onChange({ ...terms, answers: text.split('\n'), roles: null })}
       />
+      {/* A phone has no room for another row between a motion's terms and its ballot. */}
+      {kind === 'motion' && <RareTerms {...props} />}
     </details>
   )
 }

@@ -479,12 +479,13 @@ suite('the defects of the old server', () => {
   test('a lost LISTEN is restored, and lines posted meanwhile are delivered', async () => {
     const room = newRoom()
     const alice = await join('Alice', room)
-    let cutAt = ''
+    // A connection that is being made during a cut is not cut, so the new one may be older than the last cut.
+    const cut = new Set()
     for (let n = 0; n < 5; n++) {
-      cutAt = (await sql<[{ now: string }]>`select now()::text`)[0].now
-      await sql`
-        select pg_terminate_backend(pid) from pg_stat_activity
+      const ended = await sql`
+        select pid, pg_terminate_backend(pid) from pg_stat_activity
         where datname = current_database() and query ilike 'listen %'`
+      for (const { pid } of ended) cut.add(pid)
       await post(room, 'App', `after ${n}`)
       await alice.hears(`after ${n}`)
     }
@@ -495,9 +496,8 @@ suite('the defects of the old server', () => {
     await plenum.logged(({ event }) => event === 'listenLost')
     await until('it listens again', async () => {
       const listening = await sql`
-        select from pg_stat_activity
-        where datname = current_database() and query ilike 'listen %' and backend_start > ${cutAt}::text::timestamptz`
-      return listening.length > 0
+        select pid from pg_stat_activity where datname = current_database() and query ilike 'listen %'`
+      return listening.some(({ pid }) => !cut.has(pid))
     })
   })
 })

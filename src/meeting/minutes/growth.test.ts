@@ -38,8 +38,9 @@ const hold = (sql: Sql, members: number, questions: number) =>
     insert into membership_membermeetingkey (meeting_id, member_id, key) select 1, id, id from auth_user;
     insert into plenum.stay (meeting_id, member_id) select 1, id from auth_user;
     insert into plenum.attendance (meeting_id, member_id) select 1, id from auth_user;
-    insert into plenum.poll (meeting_id, question, answers, opened_by, closes_at, ended_at, ending, number, kind)
-      select 1, n, '{Yes,No}', 1, now(), now(), 'voted', n, 'choice' from generate_series(1, ${questions}) n;
+    insert into plenum.poll (meeting_id, question, answers, opened_by, closes_at, ended_at, ending, number, kind, census)
+      select 1, n, '{Yes,No}', 1, now(), now(), 'voted', n, 'choice', '{"entitled":${members}}'
+      from generate_series(1, ${questions}) n;
     insert into plenum.elector (poll_id, member_id) select o.id, u.id from plenum.poll o, auth_user u order by 1, 2;
     insert into plenum.vote (poll_id, member_id, answer) select poll_id, member_id, 0 from plenum.elector;
     insert into membership_meetingmessagelog (t, message, meeting_id, sender_id)

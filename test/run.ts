@@ -16,21 +16,14 @@ import { copyCluster, createTemplate, templateName } from './support/database.ts
 import { readDurations, writeDurations } from './support/durations.ts'
 import { idleMeter } from './support/idle.ts'
 import { type Choice, type Job, listJobs, titleOf } from './support/jobs.ts'
-import { publishSlowness } from './support/timeouts.ts'
 import { builtBundle } from './support/server.ts'
 import { isSummary, Tally } from './support/tally.ts'
 import { Watchdog } from './support/watchdog.ts'
 
 const newestNode = process.env['PLENUM_NEWEST_NODE']
 
-/** The time that a process takes to start on an idle machine like the one this was written on. */
-const quietStartMs = 60
-/** The latest measurements. One is taken every five seconds, and costs a tenth of a second. */
-const measurements: number[] = []
-const maxMeasurements = 6
-
-/** A little more than the tests' own timeouts, whose errors say more. */
-const minSilenceSeconds = 75
+/** A job fails if no test begins or ends for this long. The tests' own timeouts are shorter, and their errors say more. */
+const maxSilenceSeconds = 300
 /** What is assumed of a file that has no recorded duration yet. It starts first. */
 const unknown = { seconds: 1000, longestStep: 200 }
 
@@ -67,7 +60,6 @@ const interruption = new AbortController()
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => interruption.abort())
 await removeLeftovers()
 const folder = await mkdtemp(join(tmpdir(), 'plenum-test-'))
-const slownessFile = join(folder, 'slowness')
 const pristine = join(folder, 'pristine')
 const cpuTime = join('test', 'support', 'cpu-time.ts')
 const sharedProcess = join('test', 'support', 'shared-process.ts')
@@ -95,7 +87,6 @@ const cluster = await openPostgres({
 })
 Object.assign(process.env, {
   PLENUM_TEST_PG: cluster.url('postgres'),
-  PLENUM_TEST_SLOWNESS_FILE: slownessFile,
   PLENUM_TEST_PRISTINE: pristine,
   PLENUM_LONG: options.long ? '1' : '',
   ...(options.seed !== undefined && { PLENUM_SEED: options.seed }),
@@ -105,8 +96,6 @@ Object.assign(process.env, {
 
 const tally = new Tally()
 const idleInAll = idleMeter()
-const measuring = new AbortController()
-let measured = Promise.resolve()
 try {
   await createTemplate(cluster)
   // Create Plenum's tables once, rather than for each test.
@@ -117,15 +106,10 @@ try {
   await copyCluster(cluster.folder, pristine)
   await cluster.start()
   if (await checked) {
-    await measureSlowness(3)
-    measured = keepMeasuring()
     if (jobs.some(({ name }) => name.startsWith('test'))) await warmCodeCache(join(folder, 'code-cache'))
     await runJobs()
   }
 } finally {
-  measuring.abort()
-  // The measurement writes into the folder that is about to be removed.
-  await measured
   await cluster.remove()
 }
 if (!(await checked)) process.exit(1)
@@ -224,7 +208,7 @@ async function runJob(job: Job): Promise<void> {
   const interrupted = new AbortController()
   const interrupt = (): void => interrupted.abort()
   interruption.signal.addEventListener('abort', interrupt)
-  const silenceSeconds = options.long ? 1800 : Math.max(minSilenceSeconds, 3 * recorded(job).longestStep)
+  const silenceSeconds = options.long ? 1800 : maxSilenceSeconds
   const watchdog = new Watchdog(silenceSeconds * 1000, (reason) => {
     tally.fail(title, reason)
     interrupt()
@@ -270,37 +254,6 @@ async function writeStarter({ name, files, runtime }: Job): Promise<{ starter: s
   ]
   await writeFile(starter, `${lines.join('\n')}\n`)
   return { starter, cpuFile }
-}
-
-/** Times a process start, which depends on the same things as tests do: kernel, disk and CPU share. */
-async function startOfProcess(): Promise<number> {
-  const begun = performance.now()
-  await new Promise((resolve) => execFile(process.execPath, ['-e', '0'], resolve))
-  return performance.now() - begun
-}
-
-async function measureSlowness(times = 1): Promise<void> {
-  const took = []
-  for (let n = 0; n < times; n++) took.push(await startOfProcess())
-  measurements.push(Math.min(...took) / quietStartMs)
-  if (measurements.length > maxMeasurements) measurements.shift()
-  publishSlowness(slownessFile, slowness())
-}
-
-/** How many times slower than an idle machine this one has been recently. */
-function slowness(): number {
-  return Math.max(1, ...measurements)
-}
-
-async function keepMeasuring(): Promise<void> {
-  try {
-    for (;;) {
-      await wait(5000, undefined, { signal: measuring.signal, ref: false })
-      await measureSlowness()
-    }
-  } catch (error) {
-    if (!measuring.signal.aborted) throw error
-  }
 }
 
 // A run that was killed could not remove its folder; its PostgreSQL has ended with it.

@@ -99,7 +99,13 @@ export async function openPage(
   path: string,
   { mayComplain, clockError, beforehand, ...options }: Visit = {},
 ): Promise<Page> {
-  const context = await browser.newContext({ locale: 'en-GB', viewport: desktop, ...options })
+  const context = await browser.newContext({
+    locale: 'en-GB',
+    viewport: desktop,
+    // Without a graphics card, a spinner costs CPU for as long as a page waits.
+    reducedMotion: 'reduce',
+    ...options,
+  })
   const page = await context.newPage()
   await page.addInitScript(recordAnnouncements)
   if (clockError !== undefined) await page.addInitScript(wrongClock(clockError))
@@ -172,7 +178,7 @@ export async function assertAccessible(page: Page, what: string): Promise<void> 
     ['light', standards],
     ['dark', ['color-contrast']],
   ] as const) {
-    await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
+    await page.emulateMedia({ colorScheme })
     const { violations } = await page.evaluate<AxeResults>(
       `axe.run(document, { runOnly: ${JSON.stringify(runOnly)}, resultTypes: ['violations'] })`,
     )
@@ -182,7 +188,7 @@ export async function assertAccessible(page: Page, what: string): Promise<void> 
     )
     assert.deepEqual(found, [], `${what}, ${colorScheme}`)
   }
-  await page.emulateMedia({ colorScheme: null, reducedMotion: null })
+  await page.emulateMedia({ colorScheme: null })
 }
 
 /** Clicks a button and confirms its dialog. */

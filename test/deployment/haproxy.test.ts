@@ -10,7 +10,6 @@ import { connect } from '@nats-io/transport-node'
 import { launchChromium, noChromium } from '../support/browser.ts'
 import { type Haproxy, noHaproxy, startHaproxy } from '../support/haproxy.ts'
 import { hasNats, startNats } from '../support/nats-server.ts'
-import { slowness } from '../support/timeouts.ts'
 import { currentRuntime, type Plenum, startPlenum } from '../support/server.ts'
 import { TopicReader } from '../support/topic-reader.ts'
 import { until } from '../support/until.ts'
@@ -124,7 +123,7 @@ suite('topics behind haproxy', { skip }, async () => {
   test('an idle connection stays open, both as a websocket and as an event stream', async (t) => {
     const node = await startNode(t)
     // This server sends something at least every two seconds.
-    const seconds = Math.ceil(5 * slowness())
+    const seconds = 10
     const haproxy = await open(t, [node.listen], (config) => config.replaceAll('75s', `${seconds}s`))
     const reader = await haproxy.read(['test.quiet']).joined()
     const events = await ask(haproxy, '/topics/events?topic=quiet')

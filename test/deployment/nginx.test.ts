@@ -24,7 +24,6 @@ import { currentRuntime, startPlenum } from '../support/server.ts'
 import type { Plenum } from '../support/server.ts'
 import { meetingStatus } from '../support/status.ts'
 import { until } from '../support/until.ts'
-import { slowness } from '../support/timeouts.ts'
 import { serverFlags } from '../../src/server/settings/server-flags.ts'
 
 const origin = 'https://www.example.org'
@@ -214,7 +213,7 @@ suite('behind nginx', { concurrency: 4, skip: hasNginx ? false : 'there is no ng
     { skip: currentRuntime() !== 'node' },
     async (t) => {
       // The timeouts are shortened as much as the default interval between pings.
-      const ping = Math.min(3, Math.ceil(slowness()))
+      const ping = 3
       const shortened = (seconds: string): number =>
         (Number(seconds) * ping) / Number(serverFlags.ping.default)
       let longest = 0

@@ -14,7 +14,6 @@ import { currentRuntime } from '../support/server.ts'
 import type { StockPage } from '../support/stock-page.ts'
 import { meetingStatus } from '../support/status.ts'
 import { until } from '../support/until.ts'
-import { slowness } from '../support/timeouts.ts'
 import { Random, seed } from '../support/random.ts'
 
 const newPoll = { type: 'newpoll', question: 'Shall we?', answers: ['yes', 'no'], minutes: 5 }
@@ -29,10 +28,10 @@ async function storedPoll(sql: Sql, meeting: MeetingFixture) {
   return poll
 }
 
-/** Moves the poll's deadline to `seconds` from now, scaled for slowness. Call it while the server is down. */
+/** Moves the poll's deadline to `seconds` from now. Call it while the server is down. */
 async function endPollIn(sql: Sql, meeting: MeetingFixture, seconds: number): Promise<void> {
   await sql`
-    update plenum.poll set closes_at = now() + ${seconds * slowness()} * interval '1 second' where meeting_id = ${meeting.id}`
+    update plenum.poll set closes_at = now() + ${seconds} * interval '1 second' where meeting_id = ${meeting.id}`
 }
 
 async function tallied(page: StockPage, ...tally: number[]): Promise<void> {
@@ -165,7 +164,7 @@ suite('restart', { concurrency: 4 }, () => {
       chair.send(newPoll)
       await ann.until(({ poll }) => poll !== null)
       await plenum.kill()
-      await endPollIn(sql, meeting, 6)
+      await endPollIn(sql, meeting, 18)
       await fixture.restart(plenum)
       for (const page of pages) await returned(page)
       ann.vote(0)

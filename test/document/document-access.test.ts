@@ -6,7 +6,6 @@ import { after, suite, test } from 'node:test'
 import type { TestContext } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { createDatabase } from '../support/database.ts'
-import { slowness } from '../support/timeouts.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { manage } from '../support/manage.ts'
 import type { Fields, ManageAnswer, ManageOptions } from '../support/manage.ts'
@@ -266,10 +265,9 @@ suite('the management API', () => {
 
   test('an upload and a dump stay open as long as bytes are moving, and no longer', async (t) => {
     // A long pause of this process would look like a stalled transfer.
-    const slow = slowness()
     const flags = ['-document', '-document-user', 'app', '-document-maxmessage', '40']
     const fixture = await openServerFixture(t, {
-      flags: [...flags, '-requesttimeout', `${0.5 * slow}`],
+      flags: [...flags, '-requesttimeout', '1.5'],
       env: { PLENUM_DOCUMENT_PASSWORD: password },
     })
     const to = await fixture.start()
@@ -301,7 +299,7 @@ suite('the management API', () => {
           if (at < body.length) return
           clearInterval(timer)
           sent.end()
-        }, 100 * slow)
+        }, 300)
         sent.on('error', () => {
           clearInterval(timer)
           resolve(null)

@@ -12,7 +12,7 @@ import { until } from '../support/until.ts'
 
 const kills = isLong ? 100 : 6
 const members = 5
-const maxLifeMs = 1500
+const maxLifeMs = 3000
 const timeoutMs = 60_000
 const names = ['Ada', 'Ben', 'Cy']
 

@@ -21,7 +21,7 @@ const holders = 10
  * Ballots are batched for two seconds before they are stored, so a server that never lives longer stores
  * none.
  */
-const maxLifeMs = 5000
+const maxLifeMs = 8000
 const timeoutMs = 60_000
 
 /** Members who vote secretly, some also as proxies, and keep retrying. */

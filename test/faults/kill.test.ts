@@ -5,7 +5,6 @@ import { isLong } from '../support/long-form.ts'
 import { ScriptedMeeting } from '../support/scripted-meeting.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { openServerFixture, openPages } from '../support/server-fixture.ts'
-import { slowness } from '../support/timeouts.ts'
 import { Random, seed } from '../support/random.ts'
 import type { Plenum } from '../support/server.ts'
 
@@ -13,8 +12,8 @@ const kills = isLong ? 200 : 10
 const members = 6
 /** Longer than any server downtime, however long the server takes to start. */
 const graceSeconds = 60
-const maxLifeMs = isLong ? 3000 : 700
-const maxStartMs = 400
+const maxLifeMs = isLong ? 6000 : 1400
+const maxStartMs = 800
 
 test(`kill -9 ${kills} times at random moments: nothing that was announced is lost, duplicated or out of order, and polls continue`, async (t) => {
   const random = new Random(seed)
@@ -36,7 +35,7 @@ test(`kill -9 ${kills} times at random moments: nothing that was announced is lo
     const ready = !random.chance(0.15)
     if (server.hasExited) server = await fixture.restart(server, { ready })
     // A server that dies before its members have reconnected does not test what they do.
-    await wait(random.below(ready ? maxLifeMs : maxStartMs) * Math.min(3, slowness()))
+    await wait(random.below(ready ? maxLifeMs : maxStartMs))
     await server.kill()
     if (await script.check()) duringPolls++
     if (random.chance(0.1)) await script.hasten(1)

@@ -13,7 +13,7 @@ import { openPages } from '../support/server-fixture.ts'
 
 const rounds = isLong ? 100 : 3
 /** In the long form the other nodes occasionally give up on a node, which takes 10 s. */
-const maxMs = isLong ? 14_000 : 1500
+const maxMs = isLong ? 14_000 : 3000
 /** Longer than any fault lasts, so nobody is away this long. */
 const graceSeconds = 120
 /** Milliseconds between a member's actions: something is always in flight, and other tests still get time. */

@@ -19,7 +19,6 @@ import { Random, seed } from '../support/random.ts'
 import type { Plenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 import { clientFrame, opcodes, openRaw, openRawWebSocket } from '../support/raw-connection.ts'
-import { scaledTimeout } from '../support/timeouts.ts'
 
 const seconds = Number(process.env['PLENUM_SOAK_SECONDS'] ?? (isLong ? 1800 : 30))
 
@@ -27,8 +26,8 @@ const speakers = [0, 1, 2, 3, 4]
 const guests = [5, 6, 7, 8, 9]
 const slowReaders = [10, 11]
 const paceMs = isLong ? 400 : 40
-/** Long enough for a page to reconnect on a machine as slow as this one. */
-const graceSeconds = Math.ceil(scaledTimeout(5000) / 1000)
+/** Long enough for a page to reconnect on a slow machine. */
+const graceSeconds = 30
 /** The pool opens and closes connections as it likes. */
 const poolConnections = 12
 

@@ -9,7 +9,6 @@ import { openServerFixture } from '../support/server-fixture.ts'
 import type { Frame, Member, Target } from '../support/meeting-client.ts'
 import { connect, UpgradeRefused } from '../support/meeting-client.ts'
 import type { Plenum } from '../support/server.ts'
-import { slowness } from '../support/timeouts.ts'
 import { until } from '../support/until.ts'
 
 const v1 = { protocols: ['plenum.v1'] }
@@ -381,7 +380,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
     await ended()
     await newPoll('time')
     await plenum.kill()
-    await sql`update plenum.poll set closes_at = now() + ${4 * slowness()} * interval '1 second' where ended_at is null`
+    await sql`update plenum.poll set closes_at = now() + interval '12 seconds' where ended_at is null`
     plenum = await fixture.restart(plenum)
     chair = await meeting.join(0, v1)
     guest = await meeting.join(1, v1)

@@ -10,7 +10,6 @@ import type { Frame, Line, Member, PollState, Target } from '../support/meeting-
 import { startPlenum } from '../support/server.ts'
 import { shortenPolls } from '../support/short-polls.ts'
 import { meetingStatus } from '../support/status.ts'
-import { scaledTimeout, slowness } from '../support/timeouts.ts'
 import { until } from '../support/until.ts'
 
 const db = await createDatabase()
@@ -24,7 +23,7 @@ after(async () => {
 
 const report = { question: 'Accept the report?', answers: ['Yes', 'No'], minutes: 10 }
 const briefly = { question: 'Be brief?', minutes: 1 }
-const briefSeconds = Math.min(30, Math.ceil(scaledTimeout(4000) / 1000))
+const briefSeconds = 20
 await shortenPolls(db.sql, briefly.question, briefSeconds)
 const posted = `A new poll has been posted for ${report.question}`
 const allVoted = 'All attendees have voted, poll has completed.'
@@ -139,7 +138,7 @@ suite('polls', { concurrency: 8 }, () => {
     const [length] = await db.sql<{ seconds: number }[]>`
       select extract(epoch from ended_at - opened_at)::float8 seconds from plenum.poll where meeting_id = ${timed.id}`
     const { seconds = 0 } = length ?? {}
-    assert.ok(briefSeconds - seconds < scaledTimeout(100) / 1000, `it ended after ${seconds} s`)
+    assert.ok(briefSeconds - seconds < 1, `it ended after ${seconds} s`)
 
     for (const [meeting, speaker] of [
       [abortedFirst, abortingChair],
@@ -1043,8 +1042,8 @@ suite('polls', { concurrency: 8 }, () => {
     // Make it count as just ended, however long the server takes to restart.
     await own.sql`update plenum.poll set ended_at = now() + interval '10 minutes' where meeting_id = ${asked.id}`
     await closeAt(-1, overdue)
-    await closeAt(8 * slowness(), replaced)
-    await closeAt(9 * slowness(), timed, ...raced)
+    await closeAt(24, replaced)
+    await closeAt(25, timed, ...raced)
     current = await start()
     const return_ = async (meeting: MeetingFixture): Promise<[Member, Member]> =>
       await Promise.all([meeting.join(0), meeting.join(1)])

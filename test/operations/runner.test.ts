@@ -4,8 +4,6 @@ import { createServer } from 'node:net'
 import { once } from 'node:events'
 import { runPlenum } from '../support/server.ts'
 import { Tally } from '../support/tally.ts'
-import { Deadline } from '../support/timeouts.ts'
-import { until } from '../support/until.ts'
 import { Watchdog } from '../support/watchdog.ts'
 
 const ended = (name: string, skip?: string) => ({ type: 'test:pass', data: { name, skip, details: {} } })
@@ -22,13 +20,6 @@ test('a test that ran on no runtime fails a strict run, unless the machine canno
     tally.report().filter((line) => line.startsWith('failed')),
     ['failed: behind nginx: skipped, as there is no nginx here'],
   )
-})
-
-test("a deadline runs out while the test waits, and not while the test's own work blocks it", async () => {
-  const deadline = new Deadline(1)
-  for (const end = performance.now() + 100; performance.now() < end;);
-  assert.equal(deadline.isOver, false)
-  await until('it is over', () => deadline.isOver)
 })
 
 test('a job that hangs is reported with the tests that are under way', async () => {

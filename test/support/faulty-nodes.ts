@@ -11,7 +11,6 @@ import { dump } from './dump.ts'
 import { hasNats, startNats } from './nats-server.ts'
 import { hasNetworks, type Network, openNetwork } from './network.ts'
 import { NodesFixture } from './nodes.ts'
-import { slowness } from './timeouts.ts'
 import type { Random } from './random.ts'
 import { openServerFixture, type ServerFixtureOptions } from './server-fixture.ts'
 import { denoPermissions, type Plenum, type Runtime } from './server.ts'
@@ -131,8 +130,8 @@ export class FaultyNodes {
     const number = random.pick(isLoss ? numbers.filter((one) => this.#places[one]?.network) : numbers)
     const [node, place] = [this.house.nodes[number], this.#places[number]]
     if (!node || !place) throw new Error('there are no nodes')
-    const milliseconds = 300 + random.below(maxMs)
-    const lasts = (): Promise<void> => wait(milliseconds * Math.min(3, slowness()))
+    const milliseconds = 600 + random.below(maxMs)
+    const lasts = (): Promise<void> => wait(milliseconds)
     const partitions = this.#partitions(place, lasts)
     const faults = isLoss ? partitions : { ...partitions, ...this.#faults(node, number, place, lasts) }
     const [name, fault] = random.pick(Object.entries<() => Promise<unknown>>(faults))

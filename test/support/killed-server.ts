@@ -1,5 +1,4 @@
 import { setTimeout as wait } from 'node:timers/promises'
-import { slowness } from './timeouts.ts'
 import type { Random } from './random.ts'
 import type { ServerFixture } from './server-fixture.ts'
 import type { Plenum } from './server.ts'
@@ -26,7 +25,7 @@ export class KilledServer {
   async run(): Promise<void> {
     const { random, maxLifeMs } = this.#kills
     while (!this.isOver) {
-      await wait(random.below(maxLifeMs) * Math.min(3, slowness()))
+      await wait(random.below(maxLifeMs))
       await this.now.kill()
       this.killed++
       this.now = await this.#fixture.restart(this.now)

@@ -1,5 +1,4 @@
 import { after, before } from 'node:test'
-import { scaledTimeout } from './timeouts.ts'
 
 /** Loads test files that share a process. No test begins before all are loaded, so the order is always the same. */
 export async function loadTogether(addresses: readonly string[]): Promise<void> {
@@ -12,7 +11,7 @@ export async function loadTogether(addresses: readonly string[]): Promise<void> 
     begin()
   }
   // A timer that one test leaves behind would keep the process, and the whole run, waiting for a quarter of an hour.
-  after(() => void setTimeout(leave, scaledTimeout(5000)).unref())
+  after(() => void setTimeout(leave, 30_000).unref())
 }
 
 function leave(): never {

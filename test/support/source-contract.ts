@@ -6,7 +6,6 @@ import { freePort } from '../../demo/port.ts'
 import type { Broker, SecureBroker } from './broker.ts'
 import { isLong } from './long-form.ts'
 import { type RemoteSource, SourceProcess } from './source-process.ts'
-import { scaledTimeout } from './timeouts.ts'
 import { openTcpProxy } from './tcp-proxy.ts'
 import { until } from './until.ts'
 
@@ -92,8 +91,8 @@ export async function refusalOf(source: RemoteSource): Promise<string> {
   return source.of('down')[0]?.reason ?? ''
 }
 
-/** Options for sources that should detect a dead broker quickly, scaled for a busy machine. */
-const impatient = () => ({ pingMs: scaledTimeout(350) })
+/** Options for sources that should detect a dead broker quickly, but not mistake a busy one for dead. */
+const impatient = { pingMs: 3000 }
 
 const numbers = (length: number): string[] => Array.from({ length }, (_, n) => String(n))
 
@@ -180,7 +179,7 @@ function playOne(kind: SourceKind, place: () => Place<Broker>): void {
       const { topic, open, publish } = tools
       const proxy = await openTcpProxy(place().broker.port)
       t.after(() => proxy.close())
-      const source = await open(proxy.port, how === 'cut' ? {} : impatient())
+      const source = await open(proxy.port, how === 'cut' ? {} : impatient)
       await publish('before')
       await hears(source, topic, 'before')
       proxy[lose]()

@@ -1,4 +1,4 @@
-import type { ItemKind } from '../src/meeting/agenda/data.ts'
+import type { ItemKind } from '../src/meeting/parts/agenda/data.ts'
 
 /** An item, and what the sample members do about it. People are named by their `id`. */
 export type SampleItem = Readonly<{

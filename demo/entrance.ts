@@ -1,7 +1,7 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { html } from 'hono/html'
-import { chooseWords } from '../src/meeting/record/words.ts'
+import { chooseWords } from '../src/meeting/documents/record/words.ts'
 import type { Language } from '../src/texts/languages.ts'
 import { inLanguage } from './language.ts'
 import { freePort } from './port.ts'

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
-import type { AttendeeDeps } from '../src/meeting/rehearsal/attendee.ts'
-import { Figures } from '../src/meeting/rehearsal/figures.ts'
-import type { Front } from '../src/meeting/rehearsal/front.ts'
+import type { AttendeeDeps } from '../src/meeting/cli/rehearsal/attendee.ts'
+import { Figures } from '../src/meeting/cli/rehearsal/figures.ts'
+import type { Front } from '../src/meeting/cli/rehearsal/front.ts'
 import type { SampleMeeting, Seat } from './association.ts'
 import { Player, type Script } from './player.ts'
 

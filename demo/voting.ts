@@ -1,9 +1,9 @@
 import type { Choice, QuestionData } from '../src/meeting/assembly/data.ts'
-import { openChecker } from '../src/meeting/ballot/check.ts'
-import type { Ballot } from '../src/meeting/ballot/texts.ts'
+import { openChecker } from '../src/meeting/parts/ballot/check.ts'
+import type { Ballot } from '../src/meeting/parts/ballot/texts.ts'
 import { isRanked } from '../src/meeting/voting/ranks.ts'
-import type { Attendee, ShownPoll } from '../src/meeting/rehearsal/attendee.ts'
-import { fill } from '../src/meeting/rehearsal/secret.ts'
+import type { Attendee, ShownPoll } from '../src/meeting/cli/rehearsal/attendee.ts'
+import { fill } from '../src/meeting/cli/rehearsal/secret.ts'
 
 export type Poll = ShownPoll & Partial<QuestionData>
 

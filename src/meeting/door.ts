@@ -7,7 +7,7 @@ import { conveningRoutes, paperRoutes } from './http/details.ts'
 import { type Log, meetingEvents, meetingMetrics, type MeetingStats } from './events.ts'
 import { type MeetingConfig, meetingFlags } from './flags.ts'
 import { MeetingHub } from './hub.ts'
-import { subprotocol } from './protocol.ts'
+import { subprotocol } from './commands/protocol.ts'
 import { countCommand } from './cli/count.ts'
 import { keygenCommand } from './cli/keygen.ts'
 import { rehearseCommand } from './cli/rehearse.ts'
@@ -17,10 +17,10 @@ import { extractForms } from './http/extract.ts'
 import { minutesForms, minutesRoutes } from './http/minutes.ts'
 import { Shelf } from './http/shelf.ts'
 import { writeUpRoutes } from './http/write-up.ts'
-import { address, Readers } from './record/readers.ts'
-import { recordForms, recordRoutes } from './record/routes.ts'
+import { address, Readers } from './documents/record/readers.ts'
+import { recordForms, recordRoutes } from './documents/record/routes.ts'
 import { meetingRoutes } from './routes.ts'
-import type { CastJob, OpenJob } from './rules/jobs.ts'
+import type { CastJob, OpenJob } from './commands/jobs.ts'
 import { meetingSchema } from './schema.ts'
 import { verifyCommand } from './cli/verify.ts'
 import { voteRoutes } from './http/vote.ts'
@@ -107,7 +107,10 @@ export const meetingDoor = {
       if (file === 'check') return await check(c)
       if (file === 'booth') return await booth(c)
       if (file === 'chair-guide' || file === 'member-guide')
-        return (await import('./guide/guide.ts')).serveGuide(c, file === 'chair-guide' ? 'chair' : 'member')
+        return (await import('./documents/guide/guide.ts')).serveGuide(
+          c,
+          file === 'chair-guide' ? 'chair' : 'member',
+        )
       return file === 'hall' ? await hall(c) : (edge.part(c, file) ?? (await next()))
     })
     return app

@@ -1,7 +1,7 @@
 import { contents, flag, flagTable, parseDecimal, seconds, wholeNumber } from '../config/flag.ts'
 import type { AllowedOrigins } from '../edge/origin.ts'
 import { makeKey, readSigner, type Signer } from './minutes/sign.ts'
-import { plainHttpAddress } from './plain-http.ts'
+import { plainHttpAddress } from './model/plain-http.ts'
 
 export type MeetingConfig = Readonly<{
   graceMs: number

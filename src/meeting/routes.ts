@@ -1,8 +1,8 @@
 import { Hono } from 'hono'
 import { upgradeRoute, type UpgradeDeps } from '../edge/upgrade.ts'
 import type { MeetingHub } from './hub.ts'
-import { Client, type ClientDeps } from './client.ts'
-import { toId } from './record/readers.ts'
+import { Client, type ClientDeps } from './live/client.ts'
+import { toId } from './documents/record/readers.ts'
 
 export type MeetingRouteDeps = UpgradeDeps &
   ClientDeps & {

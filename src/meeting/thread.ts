@@ -3,7 +3,7 @@ import { Fault } from '../belenios/fault.ts'
 import { speedUpPowers } from '../belenios/fields.ts'
 import * as make from '../belenios/make.ts'
 import { withRuntime } from '../edge/modular-power.ts'
-import type { Call, Reply } from './threads.ts'
+import type { Call, Reply } from './long/secret/threads.ts'
 
 // The program of a thread (threads.ts), which build/program.js bundles by itself.
 

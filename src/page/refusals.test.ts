@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { closeCodeOf, disconnects } from '../meeting/disconnects.ts'
+import { closeCodeOf, disconnects } from '../meeting/model/disconnects.ts'
 import { explain as ofChat } from './client/chat/refusal.ts'
 import { goneWords } from './client/meeting/words.ts'
 import { explain as ofPresence } from './client/presence/refusal.ts'

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { suite, test } from 'node:test'
 import type { TestContext } from 'node:test'
-import { databaseName } from '../../src/meeting/rehearsal/scratch.ts'
+import { databaseName } from '../../src/meeting/cli/rehearsal/scratch.ts'
 import {
   administrator,
   connect,

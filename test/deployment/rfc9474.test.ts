@@ -8,8 +8,12 @@ import { denoBinary } from '../support/server.ts'
 
 test('Deno reproduces the signature of the RFC 9474 test vector', async () => {
   const args = ['test', '--no-check', '--no-lock', '--allow-all', '--filter', 'the RFC 9474 test vector']
-  const { stdout } = await promisify(execFile)(denoBinary, [...args, 'src/meeting/ballot/blind.test.ts'], {
-    env: { ...process.env, NO_COLOR: '1' },
-  })
+  const { stdout } = await promisify(execFile)(
+    denoBinary,
+    [...args, 'src/meeting/parts/ballot/blind.test.ts'],
+    {
+      env: { ...process.env, NO_COLOR: '1' },
+    },
+  )
   assert.match(stdout, /\b1 passed \| 0 failed/)
 })

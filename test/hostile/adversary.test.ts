@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
-import { newKey } from '../../src/meeting/rehearsal/association.ts'
+import { newKey } from '../../src/meeting/cli/rehearsal/association.ts'
 import { freePort } from '../../demo/port.ts'
 import { countable, settledHeap } from '../support/heap-count.ts'
 import type { HeapCount } from '../support/heap-count.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
 import type { Rules } from '../../src/meeting/assembly/rules.ts'
-import { disconnects } from '../../src/meeting/disconnects.ts'
+import { disconnects } from '../../src/meeting/model/disconnects.ts'
 import { checkMinutes } from '../../src/meeting/minutes/verify.ts'
 import { ask, enroll } from '../support/assembly.ts'
 import { createDatabase } from '../support/database.ts'

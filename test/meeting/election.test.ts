@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Choice, Election, Outcome } from '../../src/meeting/assembly/data.ts'
-import { checkBallots } from '../../src/meeting/ballot/published.ts'
+import { checkBallots } from '../../src/meeting/parts/ballot/published.ts'
 import { checkMinutes } from '../../src/meeting/minutes/verify.ts'
 import { ask, enroll } from '../support/assembly.ts'
 import type { Member } from '../support/meeting-client.ts'

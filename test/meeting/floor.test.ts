@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { FloorData } from '../../src/meeting/floor/data.ts'
+import type { FloorData } from '../../src/meeting/parts/floor/data.ts'
 import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
 import type { Member } from '../support/meeting-client.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'

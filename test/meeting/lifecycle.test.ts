@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
-import { newKey } from '../../src/meeting/rehearsal/association.ts'
+import { newKey } from '../../src/meeting/cli/rehearsal/association.ts'
 import { createDatabase } from '../support/database.ts'
 import {
   answerTo,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { presets } from '../../src/meeting/assembly/presets.ts'
-import { codeOf } from '../../src/meeting/ballot/texts.ts'
+import { codeOf } from '../../src/meeting/parts/ballot/texts.ts'
 import { addLine, beginChain } from '../../src/meeting/minutes/chain.ts'
 import { sha256 } from '../../src/meeting/minutes/hashes.ts'
 import { toldOf } from '../support/assembly.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { makeSealKey } from '../../src/meeting/ballot/sealed.ts'
+import { makeSealKey } from '../../src/meeting/parts/ballot/sealed.ts'
 import { ask, enroll, toldOf } from '../support/assembly.ts'
 import { startSigning } from '../support/decided-meeting.ts'
 import type { Member } from '../support/meeting-client.ts'

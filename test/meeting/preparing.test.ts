@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { ItemNews } from '../../src/meeting/agenda/data.ts'
+import type { ItemNews } from '../../src/meeting/parts/agenda/data.ts'
 import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
 import type { Member } from '../support/meeting-client.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { checkBallots } from '../../src/meeting/ballot/published.ts'
+import { checkBallots } from '../../src/meeting/parts/ballot/published.ts'
 import { ask, enroll } from '../support/assembly.ts'
 import type { Member } from '../support/meeting-client.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Marks } from '../../src/meeting/assembly/data.ts'
-import { makeSealKey } from '../../src/meeting/ballot/sealed.ts'
+import { makeSealKey } from '../../src/meeting/parts/ballot/sealed.ts'
 import type { MinutesFacts } from '../../src/meeting/minutes/facts.ts'
 import { checkMinutes } from '../../src/meeting/minutes/verify.ts'
 import type { PollResult } from '../../src/meeting/model/poll.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { suite, test, type TestContext } from 'node:test'
-import { disconnects } from '../../src/meeting/disconnects.ts'
+import { disconnects } from '../../src/meeting/model/disconnects.ts'
 import type { Member } from '../support/meeting-client.ts'
 import { createMeetingFixture, disconnectText, settle, shown } from '../support/meeting-fixture.ts'
 import { hasNats, startNats } from '../support/nats-server.ts'

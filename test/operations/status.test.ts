@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
-import { newKey } from '../../src/meeting/rehearsal/association.ts'
+import { newKey } from '../../src/meeting/cli/rehearsal/association.ts'
 import { openTcpProxy } from '../support/tcp-proxy.ts'
 import { createDatabase } from '../support/database.ts'
 import { disconnectText, createMeetingFixture, settle } from '../support/meeting-fixture.ts'

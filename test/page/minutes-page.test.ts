@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { digestText } from '../../src/meeting/ballot/texts.ts'
+import { digestText } from '../../src/meeting/parts/ballot/texts.ts'
 import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
 import { assertAccessible, launchChromium, noChromium, picture } from '../support/browser.ts'
 import { startSigning } from '../support/decided-meeting.ts'

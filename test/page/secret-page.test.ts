@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
 import type { Page } from 'playwright-core'
-import { checkBallots } from '../../src/meeting/ballot/published.ts'
+import { checkBallots } from '../../src/meeting/parts/ballot/published.ts'
 import { ask, enroll } from '../support/assembly.ts'
 import { assertAccessible, launchChromium, noChromium, openPage } from '../support/browser.ts'
 import { createDatabase } from '../support/database.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { freePort } from '../../demo/port.ts'
-import { newKey } from '../../src/meeting/rehearsal/association.ts'
+import { newKey } from '../../src/meeting/cli/rehearsal/association.ts'
 import type { StatusReport } from '../../src/page/client/status/report.ts'
 import { assertAccessible, desktop, launchChromium, noChromium, phone } from '../support/browser.ts'
 import { disconnectText, createMeetingFixture, settle } from '../support/meeting-fixture.ts'

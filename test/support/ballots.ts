@@ -1,9 +1,15 @@
 import { constants, createHash, createPrivateKey, generateKeyPairSync, sign } from 'node:crypto'
 import type { Choice, Election } from '../../src/meeting/assembly/data.ts'
-import type { Published } from '../../src/meeting/ballot/published.ts'
-import { makeSealKey, sealChoice } from '../../src/meeting/ballot/sealed.ts'
-import { type BallotKeys, stampOf } from '../../src/meeting/ballot/sign.ts'
-import { type Ballot, ballotText, paperText, toBase64url, type Vote } from '../../src/meeting/ballot/texts.ts'
+import type { Published } from '../../src/meeting/parts/ballot/published.ts'
+import { makeSealKey, sealChoice } from '../../src/meeting/parts/ballot/sealed.ts'
+import { type BallotKeys, stampOf } from '../../src/meeting/parts/ballot/sign.ts'
+import {
+  type Ballot,
+  ballotText,
+  paperText,
+  toBase64url,
+  type Vote,
+} from '../../src/meeting/parts/ballot/texts.ts'
 import type { Random } from './random.ts'
 
 const sha256 = (data: string | Buffer): Buffer => createHash('sha256').update(data).digest()

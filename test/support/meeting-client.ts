@@ -13,7 +13,7 @@ import type {
 } from '../../src/meeting/assembly/data.ts'
 import { Deadline, scaledTimeout } from './timeouts.ts'
 import { once } from 'node:events'
-import type { DoorData } from '../../src/meeting/hall/data.ts'
+import type { DoorData } from '../../src/meeting/parts/hall/data.ts'
 
 export interface Line {
   id: number

@@ -1,7 +1,7 @@
 import type { Census, QuestionTerms } from '../../src/meeting/assembly/data.ts'
 import { breakTie } from '../../src/meeting/voting/outcome.ts'
 import { outcomeOf } from './outcome.ts'
-import { hexOf } from '../../src/meeting/ballot/check.ts'
+import { hexOf } from '../../src/meeting/parts/ballot/check.ts'
 import { addLine, beginChain, type ChainLine } from '../../src/meeting/minutes/chain.ts'
 import type { Minutes, MinutesFacts, MinutesPoll, Note } from '../../src/meeting/minutes/facts.ts'
 import { noteText } from '../../src/meeting/minutes/notes.ts'

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import type { Sql } from 'postgres'
-import { newKey } from '../../src/meeting/rehearsal/association.ts'
+import { newKey } from '../../src/meeting/cli/rehearsal/association.ts'
 import { createMeeting } from './database.ts'
 import type { TestUser, TestMeeting } from './database.ts'
 import { join } from './meeting-client.ts'

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { hexOf } from '../../src/meeting/ballot/check.ts'
+import { hexOf } from '../../src/meeting/parts/ballot/check.ts'
 import { addLine, beginChain } from '../../src/meeting/minutes/chain.ts'
 import { closingLine, pollLines } from '../../src/meeting/minutes/fingerprints.ts'
 import { noteText } from '../../src/meeting/minutes/notes.ts'

@@ -1,7 +1,7 @@
 // The assembly data sent to `plenum.v1` clients (docs/clients/assembly-protocol.md). Pages import these types, so this file
 // must import nothing server-only.
 
-import type { BoothData } from '../booth/data.ts'
+import type { BoothData } from '../parts/booth/data.ts'
 import type { RankedCount, SettledTie, Stage } from '../../counting/ranked.ts'
 import type {
   AdvanceSums,
@@ -15,14 +15,14 @@ import type { Marking } from '../../counting/marks.ts'
 import type { Elected } from '../../counting/method.ts'
 import type { RankedMethodName } from '../../counting/ranked-methods.ts'
 import type { MemberId } from '../model/member.ts'
-import type { AgendaData } from '../agenda/data.ts'
-import type { Details } from '../details/data.ts'
-import type { FloorData } from '../floor/data.ts'
-import type { LobbyData } from '../lobby/data.ts'
+import type { AgendaData } from '../parts/agenda/data.ts'
+import type { Details } from '../parts/details/data.ts'
+import type { FloorData } from '../parts/floor/data.ts'
+import type { LobbyData } from '../parts/lobby/data.ts'
 import type { SealData } from '../minutes/data.ts'
-import type { ElectedOffice, OfficesData } from '../office/data.ts'
+import type { ElectedOffice, OfficesData } from '../parts/office/data.ts'
 import type { Fraction, Majority, Rules } from './rules.ts'
-import type { CheckInData, HallData, HallSums, Manner, PaperCountData } from '../hall/data.ts'
+import type { CheckInData, HallData, HallSums, Manner, PaperCountData } from '../parts/hall/data.ts'
 
 export type { Elected, Fraction, Majority, RankedCount, Rules, SealData, SettledTie, Stage }
 

@@ -7,7 +7,7 @@ import { papersFor, papersInAll, papersInHall, perPaperIn } from '../voting/seve
 import type { MemberId } from '../model/member.ts'
 import type { Poll, Question } from '../model/poll.ts'
 import type { Meeting } from '../model/view.ts'
-import { ballotData } from '../ballot/frames.ts'
+import { ballotData } from '../parts/ballot/frames.ts'
 import { peopleIn, standingOf } from '../voting/census.ts'
 import type { AssemblyData, Mandate, MandatesData, QuestionData, VotesData } from './data.ts'
 import { termsOf, tally, namelessIn } from '../voting/poll.ts'

@@ -1,8 +1,8 @@
 import * as v from 'valibot'
 import type { Rejection } from '../../hub/rejection.ts'
 import { allMethods } from '../voting/methods.ts'
-import { FloorRules } from '../floor/rules.ts'
-import { fault, refuse } from '../rejections.ts'
+import { FloorRules } from '../parts/floor/rules.ts'
+import { fault, refuse } from '../model/rejections.ts'
 
 /** An exact fraction: numerator and denominator. */
 export const Fraction = v.pipe(

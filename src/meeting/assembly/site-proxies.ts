@@ -1,4 +1,4 @@
-import { disconnects } from '../disconnects.ts'
+import { disconnects } from '../model/disconnects.ts'
 import type { Assembly } from '../model/assembly.ts'
 import type { Change } from '../model/change.ts'
 import { type LineDraft, systemLine } from '../model/lines.ts'

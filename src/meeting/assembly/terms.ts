@@ -8,10 +8,10 @@ import { namesOn, unrankedReadings } from '../voting/marks.ts'
 import { allMethods } from '../voting/methods.ts'
 import { isByPairs, isRanked } from '../voting/ranks.ts'
 import { withoutDirections } from '../../hub/text.ts'
-import { foldText, idField, textField } from '../fields.ts'
-import { ElectionFields, PollFields } from '../poll-fields.ts'
+import { foldText, idField, textField } from '../model/fields.ts'
+import { ElectionFields, PollFields } from '../voting/poll-fields.ts'
 import { MajorityChoice, OwnQuorum } from './rules.ts'
-import { fault, invalid } from '../rejections.ts'
+import { fault, invalid } from '../model/rejections.ts'
 
 const maxBarred = 100
 const maxInClass = 5000

@@ -6,20 +6,20 @@ import { decodeText, FileError } from '../../edge/text-file.ts'
 import type { DoorCommand, Outcome } from '../../hub/door.ts'
 import { readFields } from '../../hub/json.ts'
 import { isRejection } from '../../hub/rejection.ts'
-import { appendItems, type Imported, replaceItems } from '../agenda/import.ts'
+import { appendItems, type Imported, replaceItems } from '../parts/agenda/import.ts'
 import {
   type Doubt,
   type Invitation,
   maxInvitationBytes,
   maxInvitationLines,
   readInvitation,
-} from '../agenda/invitation/invitation.ts'
-import { pairUp } from '../agenda/invitation/replace.ts'
-import { difference, itemOf, maxItems } from '../agenda/items.ts'
-import { ProposalFields } from '../agenda/protocol.ts'
-import { agendaStore } from '../agenda/store.ts'
-import { guess, majorityOn } from '../agenda/invitation/kinds.ts'
-import type { Agenda, Item } from '../agenda/types.ts'
+} from '../parts/agenda/invitation/invitation.ts'
+import { pairUp } from '../parts/agenda/invitation/replace.ts'
+import { difference, itemOf, maxItems } from '../parts/agenda/items.ts'
+import { ProposalFields } from '../parts/agenda/protocol.ts'
+import { agendaStore } from '../parts/agenda/store.ts'
+import { guess, majorityOn } from '../parts/agenda/invitation/kinds.ts'
+import type { Agenda, Item } from '../parts/agenda/types.ts'
 import type { Rules } from '../assembly/rules.ts'
 import { findMeeting } from './operate.ts'
 import { readAssembly } from '../store/assembly.ts'

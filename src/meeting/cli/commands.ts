@@ -5,7 +5,7 @@ import type { DoorCommand, Outcome } from '../../hub/door.ts'
 import type { MeetingState } from '../model/view.ts'
 import { agendaCommand } from './agenda-command.ts'
 import { assemblyCommands } from './assembly-commands.ts'
-import { chooseMember, type MemberName } from '../member-names.ts'
+import { chooseMember, type MemberName } from '../model/member-names.ts'
 import {
   allowJoin,
   type Candidate,

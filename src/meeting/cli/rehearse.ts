@@ -1,7 +1,7 @@
 import { onOff, parseDecimal, wholeNumber } from '../../config/flag.ts'
 import { maxSocketPathBytes, parseAddress } from '../../edge/address.ts'
 import type { OwnFlag, StagedCommand } from '../../hub/door.ts'
-import type { RehearsalOptions } from '../rehearsal/rehearse.ts'
+import type { RehearsalOptions } from './rehearsal/rehearse.ts'
 
 const flags: { readonly [Name in keyof RehearsalOptions]: OwnFlag<RehearsalOptions[Name]> } = {
   members: { ...wholeNumber(10, 500), default: '60', help: 'number of members' },
@@ -56,5 +56,5 @@ export const rehearseCommand: StagedCommand<RehearsalOptions> = {
     "Simulates a meeting with made-up members: they join, talk and vote, the server is killed and restarts, and the record is compared with what was sent. It uses the service's settings but its own database, which it removes at the end; the site's database is only read. It prints a line for each step, then statistics, and exits with 0 if all went well, otherwise with 1. It takes these additional flags.",
   flags,
   // Load the simulation only when it is used.
-  run: async (stage, asked) => await (await import('../rehearsal/rehearse.ts')).rehearse(stage, asked),
+  run: async (stage, asked) => await (await import('./rehearsal/rehearse.ts')).rehearse(stage, asked),
 }

@@ -8,7 +8,7 @@ import { FileError, mib } from '../../edge/text-file.ts'
 import type { Files, LocalCommand } from '../../hub/door.ts'
 import { checkFile, type Findings, type Unchecked, usualMib } from '../minutes/check-file.ts'
 import { hashOfKey } from '../minutes/hashes.ts'
-import { ThreadPool } from '../threads.ts'
+import { ThreadPool } from '../long/secret/threads.ts'
 import { checkPage } from './verify-page.ts'
 
 /** Set by the build: the SHA-256 of its own meeting page. */
@@ -123,7 +123,7 @@ async function verifyElection(
   // An election's texts are anybody's.
   if ('unknown' in verdict) return `has ${harmless(verdict.unknown)}, which this release cannot check`
   if (input.archive !== null) {
-    const { withArchive } = await import('../election/outcome.ts')
+    const { withArchive } = await import('../long/secret/outcome.ts')
     return report(withArchive(minutes, verdict), input.json)
   }
   return report(

@@ -2,10 +2,10 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import type { Sql } from 'postgres'
 import { makeBallot } from '../../../test/support/ballots.ts'
-import type { Readers } from '../record/readers.ts'
+import type { Readers } from '../documents/record/readers.ts'
 import { ballotRoutes } from './ballots.ts'
-import { makeSealKey, maxTellers, sealChoice } from '../ballot/sealed.ts'
-import { makeBallotKeys } from '../ballot/sign.ts'
+import { makeSealKey, maxTellers, sealChoice } from '../parts/ballot/sealed.ts'
+import { makeBallotKeys } from '../parts/ballot/sign.ts'
 
 test('a ballot that all tellers have signed is not too long for the urn', async () => {
   const app = ballotRoutes({

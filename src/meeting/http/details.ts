@@ -3,8 +3,8 @@ import { create as contentDisposition } from 'content-disposition'
 import { Hono } from 'hono'
 import { readConvening } from '../../db/convening.ts'
 import { streamOf } from '../../edge/body.ts'
-import { address, denyReader, readerHeaders, toId } from '../record/readers.ts'
-import type { RecordRouteDeps } from '../record/routes.ts'
+import { address, denyReader, readerHeaders, toId } from '../documents/record/readers.ts'
+import type { RecordRouteDeps } from '../documents/record/routes.ts'
 import { mayAddNotes } from '../store/minutes-notes.ts'
 
 /** A paper is read in pieces, so that hundreds who fetch it at once hold neither a connection nor all of it. */

@@ -7,7 +7,7 @@ import type { Sql, TransactionSql } from 'postgres'
 import type * as v from 'valibot'
 import type { Retry } from '../../db/contention.ts'
 import { parseObject, readFields } from '../../hub/json.ts'
-import { piecesOf } from '../election/archive.ts'
+import { piecesOf } from '../long/secret/archive.ts'
 import {
   admitBallot,
   ballotOf,
@@ -15,16 +15,16 @@ import {
   inQueue,
   requireNoneUnderWay,
   storeBallot,
-} from '../election/cast.ts'
-import { electionLimits } from '../election/data.ts'
-import { BallotFields, StepFields } from '../election/fields.ts'
-import { readElection } from '../election/read.ts'
-import { admitStep, checkStep, readSeat, showTeller, storeStep } from '../election/steps.ts'
+} from '../long/secret/cast.ts'
+import { electionLimits } from '../long/secret/data.ts'
+import { BallotFields, StepFields } from '../long/secret/fields.ts'
+import { readElection } from '../long/secret/read.ts'
+import { admitStep, checkStep, readSeat, showTeller, storeStep } from '../long/secret/steps.ts'
 import { lockVote, readVote } from '../long/read.ts'
 import { accepted, refused } from '../long/refused.ts'
 import { showVote } from '../long/show.ts'
-import { address, nobody, type Reader } from '../record/readers.ts'
-import type { DocumentForm } from '../record/routes.ts'
+import { address, nobody, type Reader } from '../documents/record/readers.ts'
+import type { DocumentForm } from '../documents/record/routes.ts'
 import { openRecord } from '../store/record.ts'
 
 /** What the routes of all written votes share. */

@@ -1,17 +1,17 @@
 import type { Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
 import type { Brand } from '../../edge/brand.ts'
-import { chooseForms, hasExtracts } from '../minutes-document/choose.ts'
-import { minutesTexts } from '../minutes-document/document.ts'
-import { electedOf } from '../minutes-document/elected.ts'
-import { choicesOf, type Excerpt, extractOf, outside } from '../minutes-document/extract.ts'
-import { extractPage, formPage, minutesPolicy } from '../minutes-document/page.ts'
-import type { MinutesTexts } from '../minutes-document/wording.ts'
+import { chooseForms, hasExtracts } from '../documents/minutes/choose.ts'
+import { minutesTexts } from '../documents/minutes/document.ts'
+import { electedOf } from '../documents/minutes/elected.ts'
+import { choicesOf, type Excerpt, extractOf, outside } from '../documents/minutes/extract.ts'
+import { extractPage, formPage, minutesPolicy } from '../documents/minutes/page.ts'
+import type { MinutesTexts } from '../documents/minutes/wording.ts'
 import type { Minutes } from '../minutes/facts.ts'
 import type { Signer } from '../minutes/sign.ts'
-import type { Reader } from '../record/readers.ts'
-import { type DocumentForm, docxType, pageType } from '../record/routes.ts'
-import type { Words } from '../record/words.ts'
+import type { Reader } from '../documents/record/readers.ts'
+import { type DocumentForm, docxType, pageType } from '../documents/record/routes.ts'
+import type { Words } from '../documents/record/words.ts'
 import { readParticulars } from '../store/elected.ts'
 import { personsFor } from './elected.ts'
 import type { Opened, Shelf } from './shelf.ts'
@@ -84,7 +84,7 @@ export function extractForms(shelf: Shelf, signer: Signer | null, publicUrl: str
       extractPage(head, extractOf(minutes, excerpt, t).blocks, { words, brand, query }),
     ),
     form('minutes.extract.docx', 'extract.docx', docxType, async ({ head, minutes, excerpt }, { t }) => {
-      const { docxOf } = await import('../minutes-document/docx.ts')
+      const { docxOf } = await import('../documents/minutes/docx.ts')
       return await docxOf(head.name, extractOf(minutes, excerpt, t).blocks, t, t('extract'))
     }),
     form(

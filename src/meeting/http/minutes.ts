@@ -5,13 +5,25 @@ import type { Retry } from '../../db/contention.ts'
 import type { Brand } from '../../edge/brand.ts'
 import { readForm } from '../../edge/form.ts'
 import { cleanText } from '../../hub/text.ts'
-import { minutesDocument, minutesTexts, nameLists, type Printing } from '../minutes-document/document.ts'
-import { minutesPage, minutesPolicy } from '../minutes-document/page.ts'
-import { textOf } from '../minutes-document/text.ts'
-import { address, denyReader, nobody, type Reader, readerHeaders as headers } from '../record/readers.ts'
+import { minutesDocument, minutesTexts, nameLists, type Printing } from '../documents/minutes/document.ts'
+import { minutesPage, minutesPolicy } from '../documents/minutes/page.ts'
+import { textOf } from '../documents/minutes/text.ts'
+import {
+  address,
+  denyReader,
+  nobody,
+  type Reader,
+  readerHeaders as headers,
+} from '../documents/record/readers.ts'
 import { readHead } from '../store/record.ts'
-import { type DocumentForm, docxType, pageType, type RecordRouteDeps, tableType } from '../record/routes.ts'
-import { chooseWords, type Words } from '../record/words.ts'
+import {
+  type DocumentForm,
+  docxType,
+  pageType,
+  type RecordRouteDeps,
+  tableType,
+} from '../documents/record/routes.ts'
+import { chooseWords, type Words } from '../documents/record/words.ts'
 import { addNote, hasApproved, maxNotes, mayAddNotes } from '../store/minutes-notes.ts'
 import { readRecordChain, readSeals } from '../store/seals.ts'
 import { fileFormat } from '../minutes/format.ts'
@@ -19,7 +31,7 @@ import { canonical } from '../minutes/hashes.ts'
 import { personsFor } from './elected.ts'
 import type { Opened, Shelf } from './shelf.ts'
 import type { Signer } from '../minutes/sign.ts'
-import { attendanceTable, questionTable } from '../minutes-document/table.ts'
+import { attendanceTable, questionTable } from '../documents/minutes/table.ts'
 
 type Found = Opened &
   Readonly<{ reader: Reader; sql: Sql; read: Retry; shelf: Shelf; printing: Printing; query: string }>
@@ -50,7 +62,7 @@ const text: Write = ({ minutes, shelf, printing, query }, { language }) => {
 
 const docx: Write = async function* ({ minutes, shelf, printing, query }, { language }) {
   const t = minutesTexts(language)
-  const { docxOf } = await import('../minutes-document/docx.ts')
+  const { docxOf } = await import('../documents/minutes/docx.ts')
   yield await shelf.packed(minutes, `${language}${query}`, () =>
     docxOf(minutes.facts.meeting.name, minutesDocument(minutes, t, printing), t),
   )

@@ -6,10 +6,10 @@ import type { Retry } from '../../db/contention.ts'
 import { holdMeetingWrites } from '../../db/meeting-tables.ts'
 import { isFromOwnPage } from '../../edge/own-page.ts'
 import { parseObject, readFields } from '../../hub/json.ts'
-import { readAdvanceVote } from '../advance/read.ts'
-import { planElection } from '../election/plan.ts'
-import { readCodes } from '../election/show.ts'
-import { abandon } from '../election/tally.ts'
+import { readAdvanceVote } from '../long/advance/read.ts'
+import { planElection } from '../long/secret/plan.ts'
+import { readCodes } from '../long/secret/show.ts'
+import { abandon } from '../long/secret/tally.ts'
 import { addElector, callOff, countAnyway, extendVote, type Officer } from '../long/amend.ts'
 import { castAnswers, enterPaper } from '../long/cast.ts'
 import * as fields from '../long/fields.ts'
@@ -20,7 +20,14 @@ import { isClosed, readVote, type Vote } from '../long/read.ts'
 import { accepted, Refused, refused } from '../long/refused.ts'
 import { showDesk, showVote } from '../long/show.ts'
 import { inTurn, maxWaiting } from '../long/turns.ts'
-import { address, denyReader, nobody, type Reader, readerHeaders, type Readers } from '../record/readers.ts'
+import {
+  address,
+  denyReader,
+  nobody,
+  type Reader,
+  readerHeaders,
+  type Readers,
+} from '../documents/record/readers.ts'
 import { addElectionRoutes } from './election.ts'
 
 export type VoteRouteDeps = Readonly<{

@@ -2,7 +2,7 @@
 
 import type { ISql, Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
-import { countElection, endBallots, readDecrypted } from '../election/tally.ts'
+import { countElection, endBallots, readDecrypted } from './secret/tally.ts'
 import type { Log } from '../events.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { finishing } from '../store/finishing.ts'

@@ -12,7 +12,7 @@ import type {
   Role,
   Rules,
 } from '../assembly/data.ts'
-import type { DeskElection, KeyPlan, MemberElection } from '../election/data.ts'
+import type { DeskElection, KeyPlan, MemberElection } from './secret/data.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Decimal } from '../voting/data.ts'
 

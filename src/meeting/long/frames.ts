@@ -1,10 +1,17 @@
 // A long vote in the frames of a meeting. A question's id is that of its item.
 
 import type { Format } from '../../hub/subscriber.ts'
-import { whereToVote } from '../ballot/state.ts'
+import { whereToVote } from '../parts/ballot/state.ts'
 import type { MeetingState } from '../model/view.ts'
-import { eventFrame, messagesFrame, noPollFrame, statusFrame, usersFrame, welcomeFrame } from '../protocol.ts'
-import type { Credential } from '../rules/attendance.ts'
+import {
+  eventFrame,
+  messagesFrame,
+  noPollFrame,
+  statusFrame,
+  usersFrame,
+  welcomeFrame,
+} from '../commands/protocol.ts'
+import type { Credential } from '../commands/attendance.ts'
 import type { Phase, VoteData } from './data.ts'
 
 export type Server = Omit<Parameters<typeof welcomeFrame>[2], 'now'>

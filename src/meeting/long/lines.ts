@@ -1,8 +1,8 @@
 // Writes to the record of a long vote. The caller's transaction holds the meeting's writes.
 
 import type { ISql, TransactionSql } from 'postgres'
-import { lineOf } from '../link-log/link-log.ts'
-import type { Entry } from '../link-log/types.ts'
+import { lineOf } from '../parts/link-log/link-log.ts'
+import type { Entry } from '../parts/link-log/types.ts'
 import type { LineDraft } from '../model/lines.ts'
 import type { Write } from '../model/writes.ts'
 import { writeChanges } from '../store/changes.ts'

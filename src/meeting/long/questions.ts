@@ -1,12 +1,12 @@
 // The questions of a long vote, from the items that store them. Pure functions.
 
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
-import type { Candidate } from '../agenda/data.ts'
+import type { Candidate } from '../parts/agenda/data.ts'
 import type { Rules } from '../assembly/rules.ts'
 import { readTerms, type Terms } from '../assembly/terms.ts'
 import type { AskedBefore } from '../model/advance.ts'
 import type { MemberId } from '../model/member.ts'
-import { refuse } from '../rejections.ts'
+import { refuse } from '../model/rejections.ts'
 import { majorityFor } from '../voting/needed.ts'
 import type { LongTerms, WrittenQuestion } from './data.ts'
 

@@ -1,5 +1,5 @@
 import { isRejection, reject, type Rejection } from '../../hub/rejection.ts'
-import { type ElectionFault, electionFaults } from '../election/data.ts'
+import { type ElectionFault, electionFaults } from './secret/data.ts'
 import { type VoteFault, voteFaults } from './data.ts'
 
 /** A request that is turned down. It is thrown, so that its transaction stores nothing. */

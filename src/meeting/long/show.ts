@@ -2,10 +2,10 @@
 
 import type { ISql, TransactionSql } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
-import { type Election, keysOf, readElection } from '../election/read.ts'
-import { showToMember, showToOfficer } from '../election/show.ts'
+import { type Election, keysOf, readElection } from './secret/read.ts'
+import { showToMember, showToOfficer } from './secret/show.ts'
 import type { MemberId } from '../model/member.ts'
-import { entitledWithWeights } from '../shares/store.ts'
+import { entitledWithWeights } from '../parts/shares/store.ts'
 import { tally } from '../voting/poll.ts'
 import { shownOutcome } from '../voting/withheld.ts'
 import { readAnswers } from './cast.ts'

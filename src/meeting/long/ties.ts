@@ -3,7 +3,7 @@
 import { randomInt } from 'node:crypto'
 import { inSteps } from '../../counting/in-steps.ts'
 import type { Election, Outcome, Rules, Tiebreak } from '../assembly/data.ts'
-import { inSlices } from '../ballot/list.ts'
+import { inSlices } from '../parts/ballot/list.ts'
 import type { SystemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Question } from '../model/poll.ts'

@@ -1,6 +1,6 @@
 import { printable } from '../../edge/printable.ts'
 import { withoutDirections } from '../../hub/text.ts'
-import { digestText, tellerText } from '../ballot/texts.ts'
+import { digestText, tellerText } from '../parts/ballot/texts.ts'
 import { marks } from '../model/marks.ts'
 import type { ChainLine } from './chain.ts'
 import type { MinutesFacts, MinutesPoll } from './facts.ts'

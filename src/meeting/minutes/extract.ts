@@ -2,7 +2,7 @@
 
 import * as v from 'valibot'
 import { printable } from '../../edge/printable.ts'
-import { digestLetters, digestText } from '../ballot/texts.ts'
+import { digestLetters, digestText } from '../parts/ballot/texts.ts'
 import type { MinutesCheck } from './facts.ts'
 import { canonical, sha256 } from './hashes.ts'
 import { checkKey, checkSignature } from './verify.ts'

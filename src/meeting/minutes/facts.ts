@@ -1,14 +1,14 @@
-import type { ItemData } from '../agenda/data.ts'
+import type { ItemData } from '../parts/agenda/data.ts'
 import type { Census, Choice, Mandate, Outcome, QuestionResult, Rules } from '../assembly/data.ts'
-import type { Published } from '../ballot/published.ts'
-import type { Convened } from '../details/data.ts'
+import type { Published } from '../parts/ballot/published.ts'
+import type { Convened } from '../parts/details/data.ts'
 import type { SealData } from './data.ts'
 import type { RollMark } from './roll.ts'
-import type { Officer } from '../office/data.ts'
+import type { Officer } from '../parts/office/data.ts'
 import type { Moment, RecordPoll } from '../store/record.ts'
 import type { Ending, Incident, LongTerms } from '../long/data.ts'
 import type { Pooled } from '../voting/pooled.ts'
-import type { HallFacts, Namesake, Way } from '../hall/data.ts'
+import type { HallFacts, Namesake, Way } from '../parts/hall/data.ts'
 
 /** Somebody who attended. `isEntitled` means that they are on the roll. */
 export type Attendee = {

@@ -1,4 +1,4 @@
-import { digestText } from '../ballot/texts.ts'
+import { digestText } from '../parts/ballot/texts.ts'
 import type { MinutesFacts, MinutesPoll } from './facts.ts'
 import { hashOfJson } from './hashes.ts'
 import { type SystemLine, systemLine } from '../model/lines.ts'

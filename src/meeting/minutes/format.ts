@@ -1,6 +1,6 @@
 import type { MinutesFacts, MinutesPoll, Note } from './facts.ts'
 import { isWriteUp } from './versions.ts'
-import { hasNewFields } from '../ballot/published.ts'
+import { hasNewFields } from '../parts/ballot/published.ts'
 import { hasSharesQuorum, hasThresholds } from '../voting/needed.ts'
 
 type Content = Omit<MinutesFacts, 'format'>

@@ -1,5 +1,5 @@
-import { hexOf } from '../ballot/check.ts'
-import { fromBase64url, toBase64url } from '../ballot/texts.ts'
+import { hexOf } from '../parts/ballot/check.ts'
+import { fromBase64url, toBase64url } from '../parts/ballot/texts.ts'
 import { hash, isEd25519Signed } from './primitives.ts'
 
 /** A public key and its signature of a text, both in base64url. */

@@ -1,6 +1,6 @@
 import type { Change } from '../model/change.ts'
 import { changeIn, type Part } from '../model/part.ts'
-import { digestText } from '../ballot/texts.ts'
+import { digestText } from '../parts/ballot/texts.ts'
 import type { Meeting } from '../model/view.ts'
 import type { SealData } from './data.ts'
 import { type SystemLine, systemLine } from '../model/lines.ts'

@@ -1,8 +1,8 @@
 import * as v from 'valibot'
-import { isStamped, openChecker, sha256 } from '../ballot/check.ts'
+import { isStamped, openChecker, sha256 } from '../parts/ballot/check.ts'
 import { hashOfKey } from './hashes.ts'
-import { BallotFields, bytes, der } from '../ballot/fields.ts'
-import { codeOf, digestText } from '../ballot/texts.ts'
+import { BallotFields, bytes, der } from '../parts/ballot/fields.ts'
+import { codeOf, digestText } from '../parts/ballot/texts.ts'
 
 const id = v.pipe(v.number(), v.safeInteger(), v.minValue(0))
 

@@ -12,8 +12,8 @@ import {
   decide,
   couldCarry,
 } from '../voting/outcome.ts'
-import { checkBallots, countBallots, readChoices } from '../ballot/published.ts'
-import { hasRoots, rootsIn } from '../ballot/root.ts'
+import { checkBallots, countBallots, readChoices } from '../parts/ballot/published.ts'
+import { hasRoots, rootsIn } from '../parts/ballot/root.ts'
 import { drawFor } from '../voting/lots.ts'
 import { lotsIn } from '../voting/ranks.ts'
 import { shownOf, shownOutcome } from '../voting/withheld.ts'

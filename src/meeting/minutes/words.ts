@@ -1,7 +1,7 @@
 // The lines that tell a poll's result. The meeting page imports this file, so it must import nothing server-only.
 
 import type { Outcome, QuestionResult } from '../assembly/data.ts'
-import type { HallFacts } from '../hall/data.ts'
+import type { HallFacts } from '../parts/hall/data.ts'
 import { lotsIn } from '../voting/ranks.ts'
 
 /** A poll that has ended, as minutes have it or as a page has shown it. */

@@ -1,6 +1,6 @@
 import { type Person, subscriberOf, type Attendee } from './view.ts'
 import { type LineDraft, systemLine } from './lines.ts'
-import type { DisconnectWord } from '../disconnects.ts'
+import type { DisconnectWord } from './disconnects.ts'
 import { type Change, change } from './change.ts'
 
 export const leftLine = ({ name }: Person): LineDraft => systemLine('left', { name })

@@ -1,6 +1,6 @@
 import type { Rejection } from '../../hub/rejection.ts'
 import type { Millis } from '../../hub/telling.ts'
-import type { Role } from '../office/data.ts'
+import type { Role } from '../parts/office/data.ts'
 import { type Change, change } from './change.ts'
 import type { Fact } from './facts.ts'
 import type { SystemLine } from './lines.ts'

@@ -1,14 +1,14 @@
 import type { Rejection } from '../../hub/rejection.ts'
-import type { AgendaTypes } from '../agenda/types.ts'
-import type { BoothTypes } from '../booth/types.ts'
-import type { DetailsTypes } from '../details/types.ts'
-import type { FloorTypes } from '../floor/types.ts'
-import type { GuestsTypes } from '../guests/types.ts'
-import type { LinkLogTypes } from '../link-log/types.ts'
-import type { LobbyTypes } from '../lobby/types.ts'
+import type { AgendaTypes } from '../parts/agenda/types.ts'
+import type { BoothTypes } from '../parts/booth/types.ts'
+import type { DetailsTypes } from '../parts/details/types.ts'
+import type { FloorTypes } from '../parts/floor/types.ts'
+import type { GuestsTypes } from '../parts/guests/types.ts'
+import type { LinkLogTypes } from '../parts/link-log/types.ts'
+import type { LobbyTypes } from '../parts/lobby/types.ts'
 import type { MinutesTypes } from '../minutes/types.ts'
-import type { OfficeTypes } from '../office/types.ts'
-import type { HallTypes } from '../hall/types.ts'
+import type { OfficeTypes } from '../parts/office/types.ts'
+import type { HallTypes } from '../parts/hall/types.ts'
 
 /** Each part's types: commands, facts, state, stored state and writes. */
 export type PartTypes = {

@@ -1,5 +1,5 @@
 import type { Telling as HubTelling } from '../../hub/telling.ts'
-import type { DisconnectWord } from '../disconnects.ts'
+import type { DisconnectWord } from './disconnects.ts'
 import type { MemberId } from './member.ts'
 
 /**

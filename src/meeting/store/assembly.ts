@@ -1,5 +1,5 @@
 import type { ISql, PendingQuery, Row, TransactionSql } from 'postgres'
-import { entitledWithWeights, storeWeights } from '../shares/store.ts'
+import { entitledWithWeights, storeWeights } from '../parts/shares/store.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Annulment, Election, Mandate, QuestionResult } from '../assembly/data.ts'
 import { withoutDirections } from '../../hub/text.ts'
@@ -14,8 +14,8 @@ import { storedAdvance } from './advance.ts'
 import { forgetOpening } from './opening.ts'
 import { storedParts } from './parts.ts'
 import { secretFrom, storedSecret, type StoredSecret } from './ballot.ts'
-import type { HallVote, Manner } from '../hall/data.ts'
-import type { ElectedOffice } from '../office/data.ts'
+import type { HallVote, Manner } from '../parts/hall/data.ts'
+import type { ElectedOffice } from '../parts/office/data.ts'
 
 const json = (value: unknown): string => JSON.stringify(value)
 

@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto'
 import { LRUCache } from 'lru-cache'
 import type { ISql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
-import { inSlices, readBallots } from '../ballot/list.ts'
-import type { Published } from '../ballot/published.ts'
+import { inSlices, readBallots } from '../parts/ballot/list.ts'
+import type { Published } from '../parts/ballot/published.ts'
 import {
   type ListTree,
   type Proof,
@@ -13,7 +13,7 @@ import {
   rootLineStart,
   rootsIn,
   treeOf,
-} from '../ballot/root.ts'
+} from '../parts/ballot/root.ts'
 
 /** Builds a list's tree with OpenSSL's hash, which is many times faster than WebCrypto's for short texts. */
 export function buildListTree(list: Published): Promise<ListTree> {

@@ -9,10 +9,10 @@ import {
   privateKeyOf,
   signBlinded,
   stampOf,
-} from '../ballot/sign.ts'
-import { inSlices, paperBytes } from '../ballot/list.ts'
-import { choiceIn } from '../ballot/sealed.ts'
-import { type Ballot, toBase64url } from '../ballot/texts.ts'
+} from '../parts/ballot/sign.ts'
+import { inSlices, paperBytes } from '../parts/ballot/list.ts'
+import { choiceIn } from '../parts/ballot/sealed.ts'
+import { type Ballot, toBase64url } from '../parts/ballot/texts.ts'
 import type { PackedSecret, Paper, PublishedKeys, Teller } from '../model/secret.ts'
 import type { BallotWrite, BlindedPaper } from '../model/writes.ts'
 

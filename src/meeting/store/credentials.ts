@@ -1,7 +1,7 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
 import { hashOfKey } from './keys.ts'
-import type { Credential } from '../rules/attendance.ts'
+import type { Credential } from '../commands/attendance.ts'
 import type { MemberId } from '../model/member.ts'
 import { codeOf, stateOf } from './states.ts'
 

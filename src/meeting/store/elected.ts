@@ -2,7 +2,7 @@ import type { ISql, Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Particulars } from '../minutes/facts.ts'
-import type { Reader } from '../record/readers.ts'
+import type { Reader } from '../documents/record/readers.ts'
 import { mayAddNotes } from './minutes-notes.ts'
 
 type Named = Pick<Particulars, 'item' | 'name'>

@@ -2,9 +2,9 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
 import { countChoices } from '../voting/method.ts'
 import type { StoredAssembly } from '../assembly/state.ts'
-import { foldText } from '../fields.ts'
-import { sameQuestionMs } from '../rules/poll.ts'
-import type { StoredMeeting } from '../rules/view.ts'
+import { foldText } from '../model/fields.ts'
+import { sameQuestionMs } from '../commands/poll.ts'
+import type { StoredMeeting } from '../commands/view.ts'
 import {
   assemblyFrom,
   questionFrom,

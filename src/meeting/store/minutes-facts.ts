@@ -3,8 +3,8 @@ import { needsWeights, usesShares } from '../voting/needed.ts'
 import type { Retry } from '../../db/contention.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Outcome } from '../assembly/data.ts'
-import { readBallots } from '../ballot/list.ts'
-import { type Published, readChoices } from '../ballot/published.ts'
+import { readBallots } from '../parts/ballot/list.ts'
+import { type Published, readChoices } from '../parts/ballot/published.ts'
 import { shownOutcome } from '../voting/withheld.ts'
 import type { AdvanceFacts, AdvanceVoter, MinutesFacts, MinutesPoll, Standing } from '../minutes/facts.ts'
 import { withFormat } from '../minutes/format.ts'
@@ -13,9 +13,9 @@ import { moment, readPolls, type RecordHead, type RecordPoll } from './record.ts
 import { readLinkLog } from './link-log.ts'
 import { readLongFacts } from './long-facts.ts'
 import { readSeals } from './seals.ts'
-import type { HallFacts, HallVote } from '../hall/data.ts'
-import { readNamesakes } from '../hall/store.ts'
-import { togetherWith } from '../hall/together.ts'
+import type { HallFacts, HallVote } from '../parts/hall/data.ts'
+import { readNamesakes } from '../parts/hall/store.ts'
+import { togetherWith } from '../parts/hall/together.ts'
 
 type GuestFacts = Pick<MinutesFacts, 'guestSpeakers' | 'guestHolders'>
 type PeopleRow = Pick<

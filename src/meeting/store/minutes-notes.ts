@@ -5,7 +5,7 @@ import { sha256 } from '../minutes/hashes.ts'
 import { forgedNote, noteText, noteTexts } from '../minutes/notes.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { carriedOver, isApproved, isWriteUp, newestCode } from '../minutes/versions.ts'
-import type { Credential } from '../rules/attendance.ts'
+import type { Credential } from '../commands/attendance.ts'
 import { moment } from './record.ts'
 
 export async function readNotes(sql: ISql, meeting: number, version: number): Promise<Note[]> {

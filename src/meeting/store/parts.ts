@@ -1,16 +1,16 @@
 import type { ISql, PendingQuery, Row, TransactionSql } from 'postgres'
-import { agendaStore } from '../agenda/store.ts'
-import { boothStore } from '../booth/store.ts'
-import { detailsStore } from '../details/store.ts'
-import { floorStore } from '../floor/store.ts'
-import { guestsStore } from '../guests/store.ts'
+import { agendaStore } from '../parts/agenda/store.ts'
+import { boothStore } from '../parts/booth/store.ts'
+import { detailsStore } from '../parts/details/store.ts'
+import { floorStore } from '../parts/floor/store.ts'
+import { guestsStore } from '../parts/guests/store.ts'
 import { lobbyStore } from './lobby.ts'
 import { minutesStore } from '../minutes/store.ts'
 import type { PartName, PartTypes, PartWrites } from '../model/parts.ts'
-import { officeStore } from '../office/store.ts'
+import { officeStore } from '../parts/office/store.ts'
 import { linkLogStore } from './link-log.ts'
 import type { PartStore } from './part-store.ts'
-import { hallStore } from '../hall/store.ts'
+import { hallStore } from '../parts/hall/store.ts'
 
 const stores: { readonly [Name in PartName]: PartStore<Name> } = {
   office: officeStore,

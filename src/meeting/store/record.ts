@@ -12,7 +12,7 @@ import { recordAfter } from './opening.ts'
 import { stateOf } from './states.ts'
 import type { MessageData } from '../model/lines.ts'
 import { saidOf, storedCode } from './line-codes.ts'
-import type { Manner } from '../hall/data.ts'
+import type { Manner } from '../parts/hall/data.ts'
 
 /** A moment in the zone of the record, in ISO 8601 with its offset: 2026-03-14T19:02:11+01:00. */
 export type Moment = string

@@ -2,14 +2,14 @@
 // it is counted. Until then nothing that anybody is told depends on their choices: not even which of them lapse.
 
 import type { Rejection } from '../../hub/rejection.ts'
-import type { Item } from '../agenda/types.ts'
+import type { Item } from '../parts/agenda/types.ts'
 import type { Choice } from '../assembly/data.ts'
 import type { AdvanceRules } from '../assembly/rules.ts'
 import type { AskedBefore, HeldVotes, Settled } from '../model/advance.ts'
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Question } from '../model/poll.ts'
-import { refuse } from '../rejections.ts'
+import { refuse } from '../model/rejections.ts'
 import { peopleIn } from './census.ts'
 import type { AdvanceTerms } from './data.ts'
 import { enter, newLedger, withAdvance } from './ledger.ts'

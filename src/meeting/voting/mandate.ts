@@ -12,7 +12,7 @@ import { representedBy } from './census.ts'
 import { heldVotes, partiesOf } from './lines.ts'
 import type { Rules } from '../assembly/rules.ts'
 import { isEntitled } from './roll.ts'
-import { refuse } from '../rejections.ts'
+import { refuse } from '../model/rejections.ts'
 import { votesUsedBy } from './ledger.ts'
 
 /** Whether somebody with so many votes of others may take no more. */

@@ -2,7 +2,7 @@ import type { Choice, Election } from '../assembly/data.ts'
 import type { Rejection } from '../../hub/rejection.ts'
 import { faultIn } from './method.ts'
 import { maxMarks } from './marks.ts'
-import { refuse } from '../rejections.ts'
+import { refuse } from '../model/rejections.ts'
 
 /**
  * Validates an election vote, returning null if it is valid. The site's page sends an index, so it cannot mark several

@@ -11,7 +11,7 @@ import { isNameless } from './secrecy.ts'
 import { entitledBy, isEntitled } from './roll.ts'
 import type { Assembly, Roll } from '../model/assembly.ts'
 import type { MemberId } from '../model/member.ts'
-import { refuse } from '../rejections.ts'
+import { refuse } from '../model/rejections.ts'
 import type { CensusShares } from './data.ts'
 import type { Electorate } from './outcome.ts'
 

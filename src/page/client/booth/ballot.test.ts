@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { publish } from '../../../../test/support/ballots.ts'
 import { makeTeller } from '../../../../test/support/secret-vote.ts'
 import { until } from '../../../../test/support/until.ts'
-import { makeBallotKeys } from '../../../meeting/ballot/sign.ts'
+import { makeBallotKeys } from '../../../meeting/parts/ballot/sign.ts'
 import { memoryVault } from './memory.ts'
 import { openAtBooth } from './parts/ballot.ts'
 

@@ -1,4 +1,4 @@
-import { digestLetters, shortHash } from '../../../meeting/ballot/texts.ts'
+import { digestLetters, shortHash } from '../../../meeting/parts/ballot/texts.ts'
 import {
   checkFile,
   type Finding,

@@ -1,5 +1,5 @@
 import { breathing } from '../kit/breathe.ts'
-import { withArchive } from '../../../meeting/election/outcome.ts'
+import { withArchive } from '../../../meeting/long/secret/outcome.ts'
 import type { Findings, Kept } from '../../../meeting/minutes/check-file.ts'
 import { importFile } from '../kit/files.ts'
 import type { Answer } from './answer.ts'

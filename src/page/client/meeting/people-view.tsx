@@ -5,7 +5,7 @@ import { memo } from '../kit/memo.ts'
 import { colorClass } from '../kit/talk/log-view.tsx'
 import { useFocusAfter, useSearch, useTools } from './hooks.ts'
 import type { Person, Present } from './protocol.ts'
-import { plain } from '../../../meeting/search-text.ts'
+import { plain } from '../../../meeting/model/search-text.ts'
 import { t } from './texts.ts'
 import { nameOf } from './words.ts'
 

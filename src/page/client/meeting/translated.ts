@@ -1,5 +1,5 @@
 import type { Said } from '../../../meeting/model/line-codes.ts'
-import { lineWords } from '../../../meeting/record/line-words.ts'
+import { lineWords } from '../../../meeting/documents/record/line-words.ts'
 import english from '../../../texts/en/lines.json' with { type: 'json' }
 import type { LogLine } from '../kit/talk/log.ts'
 import { catalogue } from '../kit/texts.ts'

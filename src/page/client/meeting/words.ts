@@ -18,7 +18,7 @@ export function wordsOf(command: Command, { people }: State): string {
 }
 
 /**
- * Returns the heading and explanation for a final close code (src/meeting/disconnects.ts), or null for an unknown one.
+ * Returns the heading and explanation for a final close code (src/meeting/model/disconnects.ts), or null for an unknown one.
  * Code 0 means that the user left.
  */
 export function goneWords(code: number): readonly [words: string, more: string] | null {

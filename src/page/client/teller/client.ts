@@ -1,7 +1,7 @@
 import { Fault } from '../../../belenios/fault.ts'
 import * as teller from '../../../belenios/teller.ts'
 import type { Place } from '../../../belenios/trustees.ts'
-import type { SentStep, TellerData, TellerStep, TellerTurn } from '../../../meeting/election/data.ts'
+import type { SentStep, TellerData, TellerStep, TellerTurn } from '../../../meeting/long/secret/data.ts'
 import { breathing } from '../kit/breathe.ts'
 import { onWake } from '../kit/heartbeat.ts'
 import { documentMs, pause, read, request } from '../kit/request.ts'

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
-import type { TellerData } from '../../../meeting/election/data.ts'
+import type { TellerData } from '../../../meeting/long/secret/data.ts'
 import { isOfCount, type TellerClient } from './client.ts'
 import { CodeForm } from './code-form.tsx'
 import { NewCode, useNewCode } from './new-code.tsx'

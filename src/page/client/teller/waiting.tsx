@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact'
-import type { Stage, TellerData } from '../../../meeting/election/data.ts'
+import type { Stage, TellerData } from '../../../meeting/long/secret/data.ts'
 import { readersTag } from '../kit/language.ts'
 import type { TellerClient } from './client.ts'
 import { t } from './texts.ts'

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import type { ElectionHead } from '../../../meeting/election/data.ts'
+import type { ElectionHead } from '../../../meeting/long/secret/data.ts'
 import type { LongTerms, VoteData } from '../../../meeting/long/data.ts'
 import { isWeighed } from '../../../meeting/voting/needed.ts'
 import { ClippedText, wordingOf } from '../meeting/vote/step.tsx'

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { MemberElection, TrackingCodes } from '../../../meeting/election/data.ts'
+import type { MemberElection, TrackingCodes } from '../../../meeting/long/secret/data.ts'
 import { read } from '../kit/request.ts'
 import { Alarm, Link } from '../meeting/vote/step.tsx'
 import { linkPath } from './addresses.ts'

@@ -1,6 +1,6 @@
 /** The logic of secret votes at the booth. It is loaded when one begins. */
-import { hexOf, openChecker, sha256 } from '../../../../meeting/ballot/check.ts'
-import { digestText, tellerText } from '../../../../meeting/ballot/texts.ts'
+import { hexOf, openChecker, sha256 } from '../../../../meeting/parts/ballot/check.ts'
+import { digestText, tellerText } from '../../../../meeting/parts/ballot/texts.ts'
 import type { Choice } from '../../meeting/assembly/protocol.ts'
 import { OwnBallots } from '../../meeting/ballot/ballots.ts'
 import type { Options } from '../../meeting/ballot/types.ts'

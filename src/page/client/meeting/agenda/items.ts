@@ -1,4 +1,4 @@
-import type { AgendaData, DeskData, ItemData } from '../../../../meeting/agenda/data.ts'
+import type { AgendaData, DeskData, ItemData } from '../../../../meeting/parts/agenda/data.ts'
 
 /** Only chairs and secretaries get notes and prepared questions. */
 export type Item = ItemData & Partial<DeskData>

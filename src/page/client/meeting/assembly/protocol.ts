@@ -34,7 +34,7 @@ export type {
   Role,
   Rules,
 } from '../../../../meeting/assembly/data.ts'
-import type { Count, DoorData, Way } from '../../../../meeting/hall/data.ts'
+import type { Count, DoorData, Way } from '../../../../meeting/parts/hall/data.ts'
 
 export type Base = Majority['base']
 export type Assembly = AssemblyData

@@ -2,7 +2,7 @@ import { takeItems } from '../agenda/items.ts'
 import type { Members, State } from '../state.ts'
 import type { AssemblyFrame, Found } from './protocol.ts'
 
-export { noDetails } from '../../../../meeting/details/data.ts'
+export { noDetails } from '../../../../meeting/parts/details/data.ts'
 
 /** Applies an assembly frame to the state. `now` is the page's monotonic time. */
 export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: number): State {

@@ -1,7 +1,7 @@
 import type { Choice } from '../../../../meeting/assembly/data.ts'
-import { type Checker, hexOf, isStamped, sha256 } from '../../../../meeting/ballot/check.ts'
-import { sealChoice } from '../../../../meeting/ballot/sealed.ts'
-import { type Ballot, codeOf, digestText, tellerText } from '../../../../meeting/ballot/texts.ts'
+import { type Checker, hexOf, isStamped, sha256 } from '../../../../meeting/parts/ballot/check.ts'
+import { sealChoice } from '../../../../meeting/parts/ballot/sealed.ts'
+import { type Ballot, codeOf, digestText, tellerText } from '../../../../meeting/parts/ballot/texts.ts'
 import { postAnonymously } from './anonymous.ts'
 import { ballotsPrefix, votePrefix } from './types.ts'
 import type { Ballots, Failure, KeptVote, Options, Paper, Seal } from './types.ts'
@@ -13,7 +13,7 @@ import {
   signBallot,
   type SignedPaper,
   unblind,
-} from '../../../../meeting/ballot/blind.ts'
+} from '../../../../meeting/parts/ballot/blind.ts'
 
 /** A ballot, and the keys that its choice is sealed for, if any. */
 type Written = { ballot: Ballot; tellers?: readonly string[] | undefined }

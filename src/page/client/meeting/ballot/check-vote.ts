@@ -1,4 +1,4 @@
-import { type Root, rootsIn } from '../../../../meeting/ballot/root.ts'
+import { type Root, rootsIn } from '../../../../meeting/parts/ballot/root.ts'
 import { read } from '../../kit/request.ts'
 import type { Log } from '../../kit/talk/log.ts'
 import { checkOwn, waitUpTo } from './own-check.ts'

@@ -1,5 +1,5 @@
-import { hexOf, openChecker, sha256 } from '../../../../meeting/ballot/check.ts'
-import { digestText, fromBase64url } from '../../../../meeting/ballot/texts.ts'
+import { hexOf, openChecker, sha256 } from '../../../../meeting/parts/ballot/check.ts'
+import { digestText, fromBase64url } from '../../../../meeting/parts/ballot/texts.ts'
 import { isAnnounced, OwnBallots } from './ballots.ts'
 import type { Ballots, Options } from './types.ts'
 

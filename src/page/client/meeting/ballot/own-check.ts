@@ -1,4 +1,4 @@
-import { isListed, type Root, type Sought } from '../../../../meeting/ballot/root.ts'
+import { isListed, type Root, type Sought } from '../../../../meeting/parts/ballot/root.ts'
 import { pause } from '../../kit/request.ts'
 import { postAnonymously } from './anonymous.ts'
 import { hasNoPaper, keptIn, ownOf } from './recount.ts'

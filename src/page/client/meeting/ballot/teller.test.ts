@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { blind, makeBallotKey, unblind } from '../../../../meeting/ballot/blind.ts'
-import { openChecker } from '../../../../meeting/ballot/check.ts'
+import { blind, makeBallotKey, unblind } from '../../../../meeting/parts/ballot/blind.ts'
+import { openChecker } from '../../../../meeting/parts/ballot/check.ts'
 import {
   isPaperKey,
   isSignedBlinded,
   makeBallotKeys,
   openSigner,
   signBlinded,
-} from '../../../../meeting/ballot/sign.ts'
-import { fromBase64url, toBase64url } from '../../../../meeting/ballot/texts.ts'
+} from '../../../../meeting/parts/ballot/sign.ts'
+import { fromBase64url, toBase64url } from '../../../../meeting/parts/ballot/texts.ts'
 import { Countersigner, makeTellerKeys, tellerKeysOf } from './teller.ts'
 import type { PaperToSign, Vault } from './types.ts'
 

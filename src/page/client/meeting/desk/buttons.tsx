@@ -12,7 +12,7 @@ import { t } from './texts.ts'
 import { namesOn } from '../../../../meeting/voting/marks.ts'
 import { Text, Tick } from './fields.tsx'
 import { excess } from '../prepared.ts'
-import { maxReason } from '../../../../meeting/agenda/data.ts'
+import { maxReason } from '../../../../meeting/parts/agenda/data.ts'
 
 export type Change = (changes: Partial<Local>) => void
 

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { digestText } from '../../../../meeting/ballot/texts.ts'
+import { digestText } from '../../../../meeting/parts/ballot/texts.ts'
 import { CheckCode, OwnCheck } from '../member/closing.tsx'
 import type { State } from '../state.ts'
 import { Standing } from './agenda-column.tsx'

@@ -1,6 +1,6 @@
 import { majorityFor, quorumFor } from '../../../../meeting/voting/needed.ts'
 import type { Item } from '../agenda/items.ts'
-import { byLastName } from '../../../../meeting/last-name.ts'
+import { byLastName } from '../../../../meeting/model/last-name.ts'
 import { type Fault, faultOf, tidy } from '../prepared.ts'
 import type { Draft } from '../protocol.ts'
 import type { State } from '../state.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { houseRules } from '../../../../../test/support/assembly.ts'
-import { noDetails } from '../../../../meeting/details/data.ts'
+import { noDetails } from '../../../../meeting/parts/details/data.ts'
 import { majorityFor } from '../../../../meeting/voting/needed.ts'
 import { termsOf, withMethod, withSeats } from './terms.ts'
 

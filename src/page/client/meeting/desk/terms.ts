@@ -1,4 +1,9 @@
-import { guess, isBoardsDischarge, majorityOn, seatsIn } from '../../../../meeting/agenda/invitation/kinds.ts'
+import {
+  guess,
+  isBoardsDischarge,
+  majorityOn,
+  seatsIn,
+} from '../../../../meeting/parts/agenda/invitation/kinds.ts'
 import { maxNames } from '../../../../meeting/voting/marks.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Item } from '../agenda/items.ts'

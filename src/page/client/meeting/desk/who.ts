@@ -1,4 +1,4 @@
-import { hasOffice } from '../../../../meeting/office/data.ts'
+import { hasOffice } from '../../../../meeting/parts/office/data.ts'
 import { isChair, type State } from '../state.ts'
 
 /** Whether the user is a chair or a secretary of an assembly, whose page is the desk. */

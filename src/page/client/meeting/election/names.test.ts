@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { byLastName } from '../../../../meeting/last-name.ts'
+import { byLastName } from '../../../../meeting/model/last-name.ts'
 
 test('what is added to a name does not move it on the paper', () => {
   const paper = [

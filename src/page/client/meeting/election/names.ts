@@ -1,4 +1,4 @@
-import { byLastName } from '../../../../meeting/last-name.ts'
+import { byLastName } from '../../../../meeting/model/last-name.ts'
 import type { Item } from '../agenda/items.ts'
 import type { Rules } from '../assembly/protocol.ts'
 

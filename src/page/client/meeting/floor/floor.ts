@@ -1,7 +1,7 @@
-import { type FloorData, handInWords } from '../../../../meeting/floor/data.ts'
+import { type FloorData, handInWords } from '../../../../meeting/parts/floor/data.ts'
 
-export { isInHall } from '../../../../meeting/floor/data.ts'
-export type { FloorData, Request, RequestKind } from '../../../../meeting/floor/data.ts'
+export { isInHall } from '../../../../meeting/parts/floor/data.ts'
+export type { FloorData, Request, RequestKind } from '../../../../meeting/parts/floor/data.ts'
 
 /** The latest floor data, with its arrival time on the monotonic clock. */
 export type Floor = FloorData & { toldAt: number }

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { Count, PaperCountData } from '../../../../meeting/hall/data.ts'
+import type { Count, PaperCountData } from '../../../../meeting/parts/hall/data.ts'
 import { useKept } from '../hooks.ts'
 import { useGive, useSend } from '../member/send.ts'
 import type { Poll } from '../protocol.ts'

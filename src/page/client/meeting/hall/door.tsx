@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect, useId, useRef, useState } from 'preact/hooks'
-import type { DoorData, Way } from '../../../../meeting/hall/data.ts'
+import type { DoorData, Way } from '../../../../meeting/parts/hall/data.ts'
 import { useTools } from '../hooks.ts'
 import { useGive } from '../member/send.ts'
 import { isChair, type State } from '../state.ts'

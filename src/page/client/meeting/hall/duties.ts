@@ -1,5 +1,5 @@
-import type { PaperCountData } from '../../../../meeting/hall/data.ts'
-import { hasOffice, type Role } from '../../../../meeting/office/data.ts'
+import type { PaperCountData } from '../../../../meeting/parts/hall/data.ts'
+import { hasOffice, type Role } from '../../../../meeting/parts/office/data.ts'
 import { isChair, type State } from '../state.ts'
 
 const may = (state: State, role: Role): boolean =>

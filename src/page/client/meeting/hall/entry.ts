@@ -1,4 +1,4 @@
-import type { Count } from '../../../../meeting/hall/data.ts'
+import type { Count } from '../../../../meeting/parts/hall/data.ts'
 import type { Poll } from '../protocol.ts'
 
 /** What each form of a count gets: what is written down so far, and a way to change it. */

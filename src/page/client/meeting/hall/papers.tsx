@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { PaperCountData } from '../../../../meeting/hall/data.ts'
+import type { PaperCountData } from '../../../../meeting/parts/hall/data.ts'
 import { markedIn } from '../../../../meeting/voting/marks.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Choice } from '../assembly/protocol.ts'

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import type { Totals } from '../../../../meeting/hall/data.ts'
+import type { Totals } from '../../../../meeting/parts/hall/data.ts'
 import type { Poll } from '../protocol.ts'
 import { sumOf } from '../results.ts'
 import { answersOf } from '../vote/terms.ts'

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { digestText } from '../../../../meeting/ballot/texts.ts'
+import { digestText } from '../../../../meeting/parts/ballot/texts.ts'
 import { read } from '../../kit/request.ts'
 import { linesAfter } from '../../kit/talk/log.ts'
 import { checkAddress, minutesAddress, recordAddress } from '../addresses.ts'

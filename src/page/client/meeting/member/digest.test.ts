@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { hexOf } from '../../../../meeting/ballot/check.ts'
+import { hexOf } from '../../../../meeting/parts/ballot/check.ts'
 import { addLine, beginChain } from '../../../../meeting/minutes/chain.ts'
 import { systemLine } from '../../../../meeting/model/lines.ts'
 import { leftOut } from '../../../../meeting/model/reading.ts'

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
-import { plain } from '../../../../meeting/search-text.ts'
+import { plain } from '../../../../meeting/model/search-text.ts'
 import { useSearch, useTools } from '../hooks.ts'
 import type { Person } from '../protocol.ts'
 import type { State } from '../state.ts'

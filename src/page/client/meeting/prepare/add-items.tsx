@@ -1,14 +1,14 @@
 import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
-import { wordingLimits } from '../../../../meeting/agenda/data.ts'
+import { wordingLimits } from '../../../../meeting/parts/agenda/data.ts'
 import {
   type Invitation,
   maxInvitationBytes,
   readInvitation,
-} from '../../../../meeting/agenda/invitation/invitation.ts'
-import { guess, type Kind, majorityOn } from '../../../../meeting/agenda/invitation/kinds.ts'
-import { letterOf } from '../../../../meeting/agenda/invitation/letter.ts'
-import { isKept, pairUp } from '../../../../meeting/agenda/invitation/replace.ts'
+} from '../../../../meeting/parts/agenda/invitation/invitation.ts'
+import { guess, type Kind, majorityOn } from '../../../../meeting/parts/agenda/invitation/kinds.ts'
+import { letterOf } from '../../../../meeting/parts/agenda/invitation/letter.ts'
+import { isKept, pairUp } from '../../../../meeting/parts/agenda/invitation/replace.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
 import { List, TextField, Tick } from './fields.tsx'
 import { kinds } from './kinds.ts'

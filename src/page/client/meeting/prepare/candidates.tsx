@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { Candidate } from '../../../../meeting/agenda/data.ts'
+import type { Candidate } from '../../../../meeting/parts/agenda/data.ts'
 import type { Item } from '../agenda/items.ts'
 import { useTools } from '../hooks.ts'
 import type { Command } from '../protocol.ts'

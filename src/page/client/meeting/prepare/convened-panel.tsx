@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import type { Held, Sent } from '../../../../meeting/details/data.ts'
+import type { Held, Sent } from '../../../../meeting/parts/details/data.ts'
 import { read } from '../../kit/request.ts'
 import { pagePath } from '../addresses.ts'
 import type { Details } from '../assembly/protocol.ts'

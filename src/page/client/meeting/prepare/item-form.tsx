@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { Candidate } from '../../../../meeting/agenda/data.ts'
+import type { Candidate } from '../../../../meeting/parts/agenda/data.ts'
 import { Changes } from '../../kit/changes.tsx'
 import { AskDialog } from '../../kit/dialog.tsx'
 import type { Item } from '../agenda/items.ts'

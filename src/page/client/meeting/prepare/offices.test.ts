@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { readInvitation } from '../../../../meeting/agenda/invitation/invitation.ts'
+import { readInvitation } from '../../../../meeting/parts/agenda/invitation/invitation.ts'
 import { byOffice } from './offices.ts'
 
 function titles(item: string): string[] {

@@ -1,6 +1,6 @@
-import { type Invited, maxTitle } from '../../../../meeting/agenda/invitation/items.ts'
-import { kindOf } from '../../../../meeting/agenda/invitation/kinds.ts'
-import { isUnfinished } from '../../../../meeting/agenda/invitation/words.ts'
+import { type Invited, maxTitle } from '../../../../meeting/parts/agenda/invitation/items.ts'
+import { kindOf } from '../../../../meeting/parts/agenda/invitation/kinds.ts'
+import { isUnfinished } from '../../../../meeting/parts/agenda/invitation/words.ts'
 
 const marker = /^\s*(?:[-*+–•◦▪]|\(?[a-z][.)]|\d{1,2}(?:\.\d{1,2}\.?|\.? ?[a-z][.)]|[.)]))\s+(?=\S)/i
 const letterInLine = /\s(?=\(?[a-z]\)\s)/

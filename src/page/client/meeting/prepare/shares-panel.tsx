@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { inShares, millionths, typedWeight } from '../../../../counting/shares.ts'
-import { plain } from '../../../../meeting/search-text.ts'
+import { plain } from '../../../../meeting/model/search-text.ts'
 import type { Found } from '../assembly/protocol.ts'
 import { useTools } from '../hooks.ts'
 import { TextField } from './fields.tsx'

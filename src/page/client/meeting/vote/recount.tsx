@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
-import { hasOffice } from '../../../../meeting/office/data.ts'
+import { hasOffice } from '../../../../meeting/parts/office/data.ts'
 import { loadPart } from '../../kit/part.ts'
 import type { Vault } from '../../kit/vault.ts'
 import { checkAddress } from '../addresses.ts'

@@ -1,5 +1,5 @@
 import { useEffect, useReducer, useRef, useState } from 'preact/hooks'
-import { hasOffice } from '../../../../meeting/office/data.ts'
+import { hasOffice } from '../../../../meeting/parts/office/data.ts'
 import { loadPart } from '../../kit/part.ts'
 import type { Countersigner, TellerKeys } from '../ballot/teller.ts'
 import * as hooks from '../hooks.ts'

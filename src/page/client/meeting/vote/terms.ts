@@ -2,7 +2,7 @@ import { majorityFor } from '../../../../meeting/voting/needed.ts'
 import { isByPairs, isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Census, Election, Fraction, Majority, Mode, Role, Rules } from '../assembly/protocol.ts'
 import { t } from './texts.ts'
-import type { Manner } from '../../../../meeting/hall/data.ts'
+import type { Manner } from '../../../../meeting/parts/hall/data.ts'
 
 /** What a prepared question, a vote under way and a result have in common. Without a kind it is a plain poll. */
 export type Asked = Readonly<{

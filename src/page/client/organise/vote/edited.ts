@@ -2,7 +2,7 @@
 
 import type { MeetingData } from '../../../../association/data.ts'
 import type { Rules } from '../../../../meeting/assembly/data.ts'
-import { type KeyPlan, usualTellers } from '../../../../meeting/election/data.ts'
+import { type KeyPlan, usualTellers } from '../../../../meeting/long/secret/data.ts'
 import {
   type DeskData,
   type LongTerms,

@@ -1,4 +1,4 @@
-import { electionLimits } from '../../../../meeting/election/data.ts'
+import { electionLimits } from '../../../../meeting/long/secret/data.ts'
 import { longLimits } from '../../../../meeting/long/data.ts'
 import { maxNames } from '../../../../meeting/voting/marks.ts'
 import { faultOf, tidy } from '../../meeting/prepared.ts'

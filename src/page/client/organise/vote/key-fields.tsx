@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import type { Person } from '../../../../association/data.ts'
-import { type KeyPlan, usualTellers } from '../../../../meeting/election/data.ts'
+import { type KeyPlan, usualTellers } from '../../../../meeting/long/secret/data.ts'
 import { Field, PeopleField } from '../hooks.ts'
 import { usualKeys } from './edited.ts'
 import { t } from './texts.ts'

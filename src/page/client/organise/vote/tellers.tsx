@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { DeskElection, Teller } from '../../../../meeting/election/data.ts'
+import type { DeskElection, Teller } from '../../../../meeting/long/secret/data.ts'
 import { call, Fault, Field, useAction } from '../hooks.ts'
 import { GivingUp } from './giving-up.tsx'
 import type { VoteProps } from './overview.tsx'

@@ -1,0 +1,320 @@
+import { both, type Change, change, changeOf } from '../model/change.ts'
+import { type LineDraft, systemLine } from '../model/lines.ts'
+import type { MemberId } from '../model/member.ts'
+import { closeItem } from '../parts/agenda/agenda.ts'
+import { type AssemblyCommand, decideAssembly, isTieOpen, noRules } from '../assembly/commands.ts'
+import { endQuestion, putQuestion } from '../assembly/questions.ts'
+import { settleAdvance, settledLines } from '../voting/advance.ts'
+import { nameIn } from '../voting/names.ts'
+import { voteRefusal, awaitsHall } from '../voting/right.ts'
+import { decideInPart, rightFor } from '../assembly/parts.ts'
+import {
+  type BallotCommand,
+  lockUrn,
+  decideBallot,
+  lastCall,
+  type Opened,
+  readUrn,
+} from '../parts/ballot/rules.ts'
+import { endingAtDeadline, papersMinutes, papersOut, voteElsewhere } from '../parts/ballot/state.ts'
+import { disconnects, kickedForGood } from '../model/disconnects.ts'
+import type { PartCommand } from '../model/parts.ts'
+import { type Poll, type PollDraft, type PollEnding, questionOf } from '../model/poll.ts'
+import { type Attendee, isInAssembly, type Meeting } from '../model/view.ts'
+import { meetingClosed, notPermitted, refuse } from '../model/rejections.ts'
+import { isRejection, type Rejection } from '../../hub/rejection.ts'
+import type { Millis } from '../../hub/telling.ts'
+import type { CastVote } from '../model/facts.ts'
+import { hasOffice, type Role } from '../parts/office/data.ts'
+import { castVote, endingLines, sameQuestionMs, type Vote } from './poll.ts'
+import { depart } from '../model/departure.ts'
+
+/** A command about the running poll may name it: it is then refused if that poll is over. */
+export type OfPoll = { poll?: number }
+
+export type Command =
+  | { type: 'say'; text: string }
+  | ({ type: 'vote' } & Omit<Vote, 'by'>)
+  | { type: 'open' }
+  | { type: 'finish' }
+  | { type: 'newPoll'; draft: PollDraft | Rejection }
+  | ({ type: 'abortPoll' } & OfPoll)
+  | { type: 'kick'; target: { member: MemberId; canRejoin: boolean } | Rejection }
+
+/** The additional commands of `plenum.v1`. */
+export type V1Command =
+  | { type: 'assembly'; command: AssemblyCommand }
+  | ({ type: 'ballot'; command: BallotCommand } & OfPoll)
+  | PartCommand
+  | ({ type: 'endPoll'; to?: 'count' | 'giveup' } & OfPoll)
+  | ({ type: 'extendPoll'; minutes: number | Rejection } & OfPoll)
+
+const noPoll = refuse('noPoll')
+const tieFirst = refuse('tieFirst')
+
+/**
+ * Checks the attendee's permission for a command. This is the only place where commands' roles are checked.
+ */
+export function authorise(
+  attendee: Attendee,
+  command: Command | V1Command,
+  { assembly }: Pick<Meeting, 'assembly'> = {},
+): Rejection | null {
+  const isOfficer = (role: Role): boolean => hasOffice(assembly?.parts.office ?? [], attendee.id, role)
+  switch (command.type) {
+    case 'say':
+    case 'vote':
+      return null
+    case 'assembly':
+      return attendee.admin || command.command.type === 'delegate' ? null : notPermitted
+    case 'ballot': {
+      const { type } = command.command
+      // Being a chair does not make somebody a teller.
+      if (type === 'sealUrn') return isOfficer('teller') ? null : notPermitted
+      return attendee.admin || type === 'drawPaper' || type === 'countersign' ? null : notPermitted
+    }
+    case 'part': {
+      const right = rightFor(command)
+      return attendee.admin || right === 'everybody' || (right !== 'chair' && isOfficer(right))
+        ? null
+        : notPermitted
+    }
+    case 'endPoll':
+    case 'extendPoll':
+    case 'open':
+    case 'finish':
+    case 'newPoll':
+    case 'abortPoll':
+    case 'kick':
+      return attendee.admin ? null : notPermitted
+  }
+}
+
+/**
+ * Decides a batch of votes. It stops after the last missing vote, which ends the poll, and before a member's
+ * second vote. `answers` has a rejection or null for each vote consumed.
+ */
+export function vote(
+  meeting: Meeting,
+  votes: readonly Vote[],
+  now: Millis,
+): { answers: (Rejection | null)[]; change: Change } {
+  const { poll } = meeting
+  const answers: (Rejection | null)[] = []
+  const lines: LineDraft[] = []
+  const cast: CastVote[] = []
+  const voters = new Set<MemberId>()
+  let missing = meeting.awaited.voters.size
+  for (const one of votes) {
+    const { by, for: member = by } = one
+    if (voters.has(member)) break
+    const outcome = castVote(poll, one, meeting.attendees.get(by)?.name ?? nameIn(meeting, by) ?? '', now, {
+      principal: member === by ? null : (meeting.assembly?.roll?.get(member)?.name ?? ''),
+      refusal: () => (poll?.secret ? voteElsewhere : poll && voteRefusal(meeting, poll, by, member)),
+    })
+    answers.push(isRejection(outcome) ? outcome : null)
+    if (!outcome || isRejection(outcome)) continue
+    voters.add(member)
+    if (poll?.mode === 'named') lines.push(outcome.line)
+    cast.push({ member, answer: outcome.answer, ...(member !== by && { by }) })
+    if (poll?.ledger.entries.get(member)?.state !== 'cast' && --missing === 0) break
+  }
+  if (!poll || cast.length === 0) return { answers, change: change({ lines }) }
+  const write = { lines, votes: { poll: poll.id, cast } }
+  return { answers, change: change(write, { type: 'voted', votes: cast }) }
+}
+
+/** Decides any command except lines and votes. `by` must already be authorized. */
+export function decide(
+  meeting: Meeting,
+  by: Attendee,
+  command: Exclude<Command, { type: 'say' | 'vote' }> | V1Command,
+  now: Millis,
+): Change | Rejection {
+  if (meeting.state === 'closed') return meetingClosed
+  if ('poll' in command && command.poll !== meeting.poll?.id)
+    return meeting.poll ? refuse('otherPoll') : noPoll
+  switch (command.type) {
+    case 'open':
+      return open(meeting, by)
+    case 'finish':
+      return finish(meeting, by)
+    case 'newPoll':
+      return openPoll(meeting, by, command.draft, now)
+    case 'abortPoll':
+      return meeting.poll ? endPoll(meeting.poll, 'aborted', meeting) : noPoll
+    case 'kick':
+      return kick(meeting, by, command.target)
+    case 'endPoll':
+      return meeting.poll && awaitsHall(meeting, meeting.poll)
+        ? refuse('hallAwaited')
+        : endEarly(meeting, by, command.to, now)
+    case 'extendPoll':
+      return extendPoll(meeting, command.minutes, now)
+    case 'ballot':
+      return decideBallot(meeting, by, command.command)
+    case 'assembly':
+      return decideAssembly(meeting, by, command.command)
+    case 'part':
+      return isInAssembly(meeting) ? decideInPart(meeting, by, command, now) : noRules
+  }
+}
+
+function open({ state }: Meeting, by: Attendee): Change | Rejection {
+  if (state === 'open') return refuse('alreadyOpen')
+  const lines = [systemLine('opened'), systemLine('recording')]
+  if (state === 'finished') lines.unshift(systemLine('reopened', { by: by.name }))
+  return change({ lines, state: { from: state, to: 'open' } }, { type: 'stateChanged', state: 'open' })
+}
+
+function finish(meeting: Meeting, by: Attendee): Change | Rejection {
+  const { state, poll } = meeting
+  if (state === 'finished') return refuse('alreadyFinished')
+  if (state === 'pending') return refuse('notOpen')
+  // The question could end in a tie, which would then be decided after the end of the permanent record.
+  if (questionOf(poll)) return refuse('voteUnderWay')
+  if (isTieOpen(meeting)) return tieFirst
+  const { write, facts } = both(
+    poll ? endPoll(poll, 'finished', meeting) : change({ lines: [] }),
+    isInAssembly(meeting) ? closeItem(meeting, by) : change({ lines: [] }),
+  )
+  return {
+    write: {
+      ...write,
+      lines: [...write.lines, systemLine('finished')],
+      state: { from: 'open', to: 'finished' },
+    },
+    facts: [...facts, { type: 'stateChanged', state: 'finished' }],
+  }
+}
+
+/** The `pollOpened` fact is added after the commit, which assigns the poll's id. */
+function openPoll(
+  meeting: Meeting,
+  by: Attendee,
+  draft: PollDraft | Rejection,
+  now: Millis,
+): Change | Rejection {
+  const { state, poll, endedPolls } = meeting
+  if (isRejection(draft)) return draft
+  if (state !== 'open') return refuse('notOpen')
+  if (poll) return refuse('pollUnderWay')
+  if (isTieOpen(meeting)) return tieFirst
+  const endedAt = endedPolls.get(draft.question)
+  if (endedAt !== undefined && now < endedAt + sameQuestionMs) return refuse('justAsked')
+  const lines = [systemLine('pollOpened', { question: draft.question })]
+  const { assembly, ...plain } = draft
+  if (!assembly) return change({ lines, openPoll: { ...plain, by: by.id } })
+  const put = putQuestion(meeting, by, assembly, plain)
+  if (isRejection(put)) return put
+  const quorate = meeting.assembly?.census?.quorate === true
+  const minutes = draft.minutes + (assembly.mode === 'secret' ? papersMinutes : 0)
+  return changeOf(
+    {
+      lines: [...lines, ...put.lines],
+      openPoll: { ...plain, minutes, by: by.id, assembly: put.question },
+      assembly: { quorate },
+    },
+    { type: 'quorumRecorded', quorate },
+  )
+}
+
+/**
+ * A chair ends the poll, to count it or to give up a sealed urn that waits for its key. Without `to` the phase decides
+ * which.
+ */
+function endEarly(
+  meeting: Meeting,
+  by: Attendee,
+  to: 'count' | 'giveup' | undefined,
+  now: Millis,
+): Change | Rejection {
+  const { poll } = meeting
+  if (!poll) return noPoll
+  const phase = poll.secret?.phase
+  if (to === 'giveup')
+    return phase === 'closed'
+      ? withoutResult(meeting, poll, systemLine('keyGivenUp', { by: by.name }))
+      : refuse('urnNotWaiting')
+  if (to === 'count' && phase === 'papers') return refuse('urnNotOpen')
+  // It is counted as soon as a key arrives.
+  if (to === 'count' && phase === 'closed') return change({ lines: [] })
+  return lastCall(poll, now) ?? endPoll(poll, 'ended', meeting)
+}
+
+const withoutResult = (meeting: Meeting, poll: Poll, why: LineDraft): Change =>
+  both(change({ lines: [why] }), countPoll(poll, 'aborted', meeting))
+
+/**
+ * Ends a poll. A sealed urn is first closed to await a teller's
+ * key. If none opens it in time, the vote is void. So is one whose urn never took ballots.
+ */
+export function endPoll(poll: Poll, ending: PollEnding, meeting: Meeting): Change {
+  if (ending === 'aborted') return countPoll(poll, ending, meeting)
+  const phase = poll.secret?.phase
+  if (phase === 'papers') return withoutResult(meeting, poll, systemLine('urnNeverOpened'))
+  if (phase === 'closed') return withoutResult(meeting, poll, systemLine('keysLost'))
+  return lockUrn(poll) ?? countPoll(poll, ending, meeting)
+}
+
+/**
+ * Ends a secret vote whose urn a teller's key has opened. Returns null if the vote was not waiting for that.
+ */
+export function countUrn(meeting: Meeting, asked: number, opened: Opened): Change | null {
+  const found = readUrn(meeting, asked, opened)
+  if (!found) return null
+  const { poll, read } = found
+  const areAllIn = poll.secret?.urn.size === papersOut(poll)
+  return both(read, countPoll(poll, areAllIn ? 'voted' : endingAtDeadline(poll), meeting))
+}
+
+function countPoll(poll: Poll, ending: PollEnding, meeting: Meeting): Change {
+  const isSecret = poll.secret && { isSecret: true }
+  if (poll.kind === 'plain' || ending === 'aborted')
+    return change(
+      { lines: endingLines(poll, ending), endPoll: { id: poll.id, ending, ...isSecret } },
+      { type: 'pollEnded', ending },
+    )
+  const { whole, settled } = settleAdvance(meeting, poll)
+  const ofAdvance = settled ? settledLines(poll, settled, (member) => nameIn(meeting, member) ?? '') : []
+  const decided = endQuestion(whole, meeting)
+  const { outcome } = decided
+  return change(
+    {
+      lines: [...ofAdvance, ...endingLines(whole, ending, outcome), ...decided.lines],
+      endPoll: { id: poll.id, ending, outcome, ...isSecret, ...(settled && { advance: settled }) },
+    },
+    { type: 'pollEnded', ending, outcome },
+  )
+}
+
+function extendPoll({ poll }: Meeting, minutes: number | Rejection, now: Millis): Change | Rejection {
+  if (isRejection(minutes)) return minutes
+  if (!poll) return noPoll
+  const line = systemLine('pollExtended', { minutes })
+  return changeOf(
+    { lines: [line], assembly: { extension: { poll: poll.id, minutes } } },
+    { type: 'pollExtended', endsInMs: poll.endsAt - now + minutes * 60_000 },
+  )
+}
+
+function kick(
+  meeting: Meeting,
+  by: Attendee,
+  target: { member: MemberId; canRejoin: boolean } | Rejection,
+): Change | Rejection {
+  if (isRejection(target)) return target
+  const attendee = meeting.attendees.get(target.member)
+  if (!attendee) return refuse('notHere')
+  if (attendee.id === by.id) return refuse('kickSelf')
+  const { id, name } = attendee
+  const { write, facts } = depart(
+    [{ attendee, told: target.canRejoin ? disconnects.kicked : kickedForGood, lost: false }],
+    [systemLine('kicked', { name, by: by.name })],
+  )
+  if (target.canRejoin) return { write, facts }
+  return {
+    write: { ...write, ban: { member: id, by: by.id } },
+    facts: [...facts, { type: 'banned', members: [id] }],
+  }
+}

@@ -1,0 +1,100 @@
+import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
+import { type Block, type Heading, lines, written } from './block.ts'
+import { changesOf } from './changes.ts'
+import { adoptedText } from './decisions.ts'
+import { nominations } from './long.ts'
+import { voteBlocks } from './vote.ts'
+import { byItem, standing, type Vote } from './votes.ts'
+import type { MinutesTexts, Wording } from './wording.ts'
+
+/**
+ * Each item as it was dealt with: as moved, each amendment and its vote, as decided, its vote, the notes. `others` are
+ * the votes of no item.
+ */
+export function agenda(
+  facts: MinutesFacts,
+  votes: readonly Vote[],
+  wording: Wording,
+): { items: Block[]; others: Block[] } {
+  const { t } = wording
+  const { long } = facts
+  const votesOn = byItem(votes)
+  const items = printedItems(facts)
+  const blocksOf = (item: MinutesItem): Block[] => {
+    const own = votesOn.get(item) ?? []
+    const amendments = items.filter(({ parent }) => parent === item.id).flatMap(blocksOf)
+    const decided = [
+      ...amendedText(item, own, t),
+      ...own.flatMap((vote) => voteBlocks(vote, wording)),
+      ...lines(fateOf(item, own, facts.finished !== null, t)),
+      ...written(t('notes'), item.notes),
+    ]
+    const back: Block = { type: 'part', number: t('backTo', { label: item.label }), title: item.title }
+    return [
+      headingOf(facts, item, t),
+      ...lines(item.mover === '' ? [] : [t('labelled', { label: t('mover'), text: item.mover })]),
+      ...movedText(item, own, t),
+      ...(long ? nominations(long, item, wording) : []),
+      ...amendments,
+      ...(amendments.length > 0 && decided.length > 0 ? [back] : []),
+      ...decided,
+    ]
+  }
+  return {
+    items: [...written('', long?.text ?? ''), ...mainItems(facts).flatMap(blocksOf)],
+    others: (votesOn.get(undefined) ?? []).flatMap((vote) => voteBlocks(vote, wording)),
+  }
+}
+
+/** An item without a number was never on the agenda. */
+export function printedItems({ items, polls }: MinutesFacts): MinutesItem[] {
+  const voted = new Set(polls.map(({ item, standing }) => item ?? standing?.during))
+  return items.filter(({ id, label, isProposal }) => label !== '' || isProposal === true || voted.has(id))
+}
+
+/** The items that stand under no other. */
+export function mainItems(facts: MinutesFacts): MinutesItem[] {
+  const items = printedItems(facts)
+  const ids = new Set<number | null | undefined>(items.map(({ id }) => id))
+  return items.filter(({ parent }) => !ids.has(parent))
+}
+
+export function headingOf(
+  { long }: MinutesFacts,
+  { label, kind, title }: MinutesItem,
+  t: MinutesTexts,
+): Heading {
+  if (long) return { type: 'item', number: t('long.question', { label }), title }
+  const isAmendment = kind === 'amendment'
+  const number = label === '' ? t('proposal') : t(isAmendment ? 'amendment' : 'item', { label })
+  return { type: isAmendment ? 'part' : 'item', number, title }
+}
+
+function movedText(
+  { kind, text, moved, original }: MinutesItem,
+  votes: readonly Vote[],
+  t: MinutesTexts,
+): Block[] {
+  const first = moved ?? text
+  if (original !== undefined)
+    return [{ type: 'text', label: t('change'), pieces: changesOf(original, first) }]
+  if (first === text && votes.some((vote) => adoptedText(vote) === text))
+    return written(t('asMovedAndDecided'), text)
+  return written(kind === 'motion' || first !== text ? t('asMoved') : '', first)
+}
+
+function amendedText(item: MinutesItem, votes: readonly Vote[], t: MinutesTexts): Block[] {
+  if ((item.moved ?? item.text) === item.text) return []
+  const last = standing(votes).findLast(({ poll }) => poll.item === item.id && poll.decision?.outcome)?.poll
+  const isDecided =
+    last?.decision?.outcome?.carried === true && (last.standing?.text ?? item.text) === item.text
+  return written(t(isDecided ? 'asDecided' : 'asAmended'), item.text)
+}
+
+/** What became of an item that no vote has decided. */
+function fateOf(item: MinutesItem, votes: readonly Vote[], isOver: boolean, t: MinutesTexts): string[] {
+  const { id, state, label, kind } = item
+  if (state === 'postponed' || state === 'withdrawn') return [t(label === '' ? 'declined' : state)]
+  const isForVote = kind === 'motion' || kind === 'amendment' || kind === 'election'
+  return isOver && isForVote && !votes.some(({ poll }) => poll.item === id) ? [t('noVote')] : []
+}

@@ -1,0 +1,115 @@
+import { sortedByLastName } from '../../model/last-name.ts'
+import type { Attendee, MinutesFacts } from '../../minutes/facts.ts'
+import { advanceVoters } from './advance.ts'
+import { type Block, table } from './block.ts'
+import { isGuestIn } from './guests.ts'
+import { paperAnswers } from './long.ts'
+import { namingIn } from './namesakes.ts'
+import { spanText } from './times.ts'
+import type { Wording } from './wording.ts'
+
+/** Who was there and when, who held whose vote, and how the voting list changed. A long vote has its answers on paper instead. */
+export const attendance = (facts: MinutesFacts, wording: Wording): Block[] =>
+  facts.long
+    ? paperAnswers(facts, facts.long, wording)
+    : [
+        ...stays(facts, wording),
+        ...titled(wording.t('guests'), guests(facts, wording)),
+        ...titled(wording.t('proxies'), mandates(facts, wording)),
+        ...titled(wording.t('advance'), advanceVoters(facts, wording)),
+        ...titled(wording.t('listChanges'), rollChanges(facts, wording)),
+      ]
+
+const titled = (title: string, blocks: Block[]): Block[] =>
+  blocks.length === 0 ? [] : [{ type: 'part', number: title, title: '' }, ...blocks]
+
+type Stay = Attendee['stays'][number]
+
+/** People open their page some minutes before they reach the door, and close it after they have left. */
+const doorMs = 5 * 60_000
+
+/** When somebody was there between the opening and the end. A page that was open in the hall is no stay of its own. */
+function staysText({ stays }: Attendee, { opened }: MinutesFacts, { t, times }: Wording): string {
+  const from = ({ came }: Stay): number => Math.max(Date.parse(came), Date.parse(opened))
+  const to = ({ went }: Stay): number => (went === null ? Infinity : Date.parse(went))
+  const isInHall = (stay: Stay): boolean =>
+    !stay.hall &&
+    stay.via === null &&
+    stays.some((one) => one.hall && from(one) - doorMs <= from(stay) && to(stay) <= to(one) + doorMs)
+  const spanOf = ({ came, went }: Stay): string => {
+    if (Date.parse(came) <= Date.parse(opened))
+      return went === null ? t('stay.whole') : t('stay.until', { time: times.short(went) })
+    return went === null ? t('stay.from', { time: times.short(came) }) : spanText(times, came, went, '')
+  }
+  return stays
+    .filter((stay) => !isInHall(stay))
+    .map((stay) => {
+      const { via, hall } = stay
+      if (hall) return t('hall.stay', { span: spanOf(stay), way: hall })
+      return via === null ? spanOf(stay) : t('byProxy', { what: spanOf(stay), name: via })
+    })
+    .join(', ')
+}
+
+function stays(facts: MinutesFacts, wording: Wording): Block[] {
+  const { attendance, rollChanges } = facts
+  const { t, times } = wording
+  const said = (isEntitled: boolean): string => t(isEntitled ? 'yes' : 'no')
+  const mayVote = ({ id, isEntitled }: Attendee): string => {
+    const changes = rollChanges.filter((change) => change.id === id)
+    const later = changes.map(({ isEntitled, at }) =>
+      at ? t('since', { state: said(isEntitled), time: times.short(at) }) : said(isEntitled),
+    )
+    return [said(changes[0] ? !changes[0].isEntitled : isEntitled), ...later].join(' → ')
+  }
+  const named = namingIn(facts)
+  const isWeighed = attendance.some(({ weight }) => weight !== undefined)
+  const shares = ({ weight }: Attendee): string[] => (isWeighed ? [weight ? t.number(weight) : '–'] : [])
+  return table(
+    [t('name'), ...(isWeighed ? [t('shares')] : []), t('mayVote'), t('there')],
+    sortedByLastName(
+      attendance.filter((one) => !isGuestIn(facts, one)),
+      t.language,
+    ).map((one) => [named(one.name, one.id), ...shares(one), mayVote(one), staysText(one, facts, wording)]),
+  )
+}
+
+function guests(facts: MinutesFacts, wording: Wording): Block[] {
+  const { attendance, guestSpeakers = [], guestHolders = [] } = facts
+  const { t } = wording
+  const votesOf = ({ id }: Attendee): string => {
+    const names = guestHolders.find((holder) => holder.id === id)?.principals.map(({ name }) => name)
+    return names ? t('guest.onlyFor', { names: t.list(names) }) : t('no')
+  }
+  return table(
+    [t('name'), t('mayVote'), t('there')],
+    [
+      ...attendance
+        .filter((one) => isGuestIn(facts, one))
+        .map((one) => [one.name, votesOf(one), staysText(one, facts, wording)]),
+      ...guestSpeakers.map((name) => [name, t('no'), t('guest.spoke')]),
+    ],
+  )
+}
+
+const mandates = ({ mandates }: MinutesFacts, { t, times }: Wording): Block[] =>
+  table(
+    [t('member'), t('heldBy'), t('valid'), t('note')],
+    mandates.map(({ principal, holder, given, ended, note }) => [
+      principal,
+      holder,
+      `${times.moment(given)} – ${ended === null ? t('untilEnd') : times.short(ended, given)}`,
+      note ?? '',
+    ]),
+  )
+
+const rollChanges = ({ rollChanges }: MinutesFacts, { t, times }: Wording): Block[] =>
+  table(
+    [t('name'), t('mayVote'), t('time'), t('note')],
+    rollChanges.map(({ name, isEntitled, at, reason }) => [
+      name,
+      t(isEntitled ? 'yes' : 'no'),
+      at ? times.short(at) : '–',
+      reason,
+    ]),
+  )

@@ -1,0 +1,57 @@
+import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
+import { acceptanceText, electedIn } from './acceptance.ts'
+import { type Block, type Decision, lines } from './block.ts'
+import { verdictText } from './verdict.ts'
+import { byItem, standing, type Vote } from './votes.ts'
+import type { MinutesTexts } from './wording.ts'
+
+/** The list of decisions, in the order of the agenda. An amendment is a step towards one, and stands under its item. */
+export function decisions({ items }: MinutesFacts, votes: readonly Vote[], t: MinutesTexts): Block[] {
+  const decided = byItem(standing(votes).filter((vote) => !isStep(vote)))
+  const rows = [...items, undefined].flatMap((item): Decision[] => {
+    const own = (decided.get(item) ?? []).flatMap((vote) => rowOf(vote, t))
+    if (item?.state !== 'postponed' || item.label === '' || item.kind === 'amendment') return own
+    return [...own, { place: placeOf(item, t), subject: item.title, wording: '', result: t('postponed') }]
+  })
+  return rows.length === 0
+    ? lines([t('noDecisions')])
+    : [{ type: 'decisions', head: [t('numberColumn'), t('subject'), t('result')], rows }]
+}
+
+/** A round of an election that elected nobody, and was followed by another, is a step too. */
+const isStep = ({ poll, item, repeatedIn }: Vote): boolean =>
+  (item?.kind === 'amendment' && poll.item !== null) ||
+  (repeatedIn !== undefined && poll.decision?.election !== undefined && electedIn(poll).length === 0)
+
+const placeOf = (item: MinutesItem | undefined, t: MinutesTexts): string[] =>
+  item?.label ? [t('item', { label: item.label })] : []
+
+/** The text of a motion as it stood when it was carried. A vote that was taken again, or annulled, has not settled it. */
+export function adoptedText({ poll, item, repeatedIn }: Vote): string {
+  const isCarried = poll.decision?.kind === 'motion' && poll.decision.outcome?.carried === true
+  const isOnText = poll.item !== null && item?.kind === 'motion' && repeatedIn === undefined && !poll.annulled
+  return isCarried && isOnText ? (poll.standing?.text ?? item.text) : ''
+}
+
+function rowOf(vote: Vote, t: MinutesTexts): Decision[] {
+  const { poll, item, number, repeatedIn, isWritten } = vote
+  const verdict = verdictText(poll, t)
+  if (verdict === null) return []
+  const { question } = poll
+  const title = poll.item === null ? '' : (item?.title ?? '')
+  const isNamed = question.toLowerCase().includes(title.toLowerCase())
+  return [
+    {
+      place: isWritten
+        ? [t('long.question', { label: item?.label ?? number })]
+        : [t('vote', { number }), ...placeOf(item, t)],
+      subject: isNamed ? question : t('labelled', { label: title, text: question }),
+      wording: adoptedText(vote),
+      result: [
+        verdict,
+        ...acceptanceText(vote, t),
+        ...(repeatedIn === undefined ? [] : [t('repeated', { number: repeatedIn })]),
+      ].join(' '),
+    },
+  ]
+}

@@ -1,0 +1,84 @@
+import assert from 'node:assert/strict'
+import { readFile } from 'node:fs/promises'
+import { test } from 'node:test'
+import { minutesOf } from '../../../../test/support/minutes-sample.ts'
+import { type Language, languages } from '../../../texts/languages.ts'
+import { minutesDocument, minutesTexts } from './document.ts'
+import { textOf } from './text.ts'
+
+const { facts, ...minutes } = minutesOf()
+
+function print(changes: object, language: Language = 'en'): string {
+  const t = minutesTexts(language)
+  return textOf(facts.meeting.name, minutesDocument({ ...minutes, facts: { ...facts, ...changes } }, t), t)
+}
+
+test('the minutes have the expected text in each language', async () => {
+  for (const language of languages)
+    assert.equal(
+      print({}, language),
+      await readFile(new URL(`golden/${language}.txt`, import.meta.url), 'utf8'),
+    )
+})
+
+test('a time has its day where days differ, and its offset where the clocks changed', () => {
+  const mandates = [
+    { ...facts.mandates[0], given: '2026-03-04T12:57:00+01:00', ended: '2026-03-14T12:57:00+01:00' },
+  ]
+  assert.match(print({ mandates }), / 4 March 2026, 12:57 – 14 March 2026, 12:57 /)
+  assert.match(print({ finished: '2026-03-21T20:00:00+01:00' }), /Put by Ada, 14 March 2026, 19:11\./)
+  const stays = [{ came: '2026-10-25T02:40:00+02:00', went: '2026-10-25T02:10:00+01:00', via: null }]
+  assert.match(
+    print({ attendance: [{ ...facts.attendance[0], stays }] }),
+    /02:40 \(UTC\+02:00\)–02:10 \(UTC\+01:00\)/,
+  )
+})
+
+test("times are those of the meeting's place, if its zone is known", () => {
+  const inZone = (timezone: string) => print({ details: { association: '', kind: '', place: '', timezone } })
+  assert.match(inZone('Asia/Kolkata'), /^Time: 14 March 2026, 23:32–15 March 2026, 00:45 \(GMT\+5:30\)/m)
+  assert.match(inZone('America/New_York'), /^Time: 14:02–15:15 \(GMT-4\), called for 14:00$/m)
+  assert.match(inZone('UTC'), /^Time: 18:02–19:15 \(UTC\)/m)
+  assert.match(inZone('Nowhere/Else'), /^Time: 19:02–20:15 \(CET\)/m)
+})
+
+test('a repeated vote and the one before it name each other by their numbers', () => {
+  const [first, second] = facts.polls
+  const polls = [
+    { ...first, id: 71 },
+    { ...second, id: 72, decision: { ...second?.decision, repeats: 71 } },
+  ]
+  assert.match(print({ polls }), /Accept the accounts\?\n.* Voted on again in vote 2\.$/m)
+  assert.match(print({ polls }), /This is a new vote after vote 1\./)
+})
+
+test('an election says who of the elected accepts', async () => {
+  const released = JSON.parse(await readFile('test/meeting/released/minutes-1.json', 'utf8')).facts
+  const polls = [{ ...released.polls.find(({ question }) => question === 'Treasurer'), item: 1 }]
+  const said = (accepts: boolean) =>
+    print({ polls, items: [{ ...facts.items[0], acceptances: [{ name: 'Bob', accepts }] }] })
+  assert.match(said(true), /Elected: Bob \(by lot\)\. The election was accepted by Bob\.$/m)
+  assert.match(said(false), /^The election was declined by Bob\.$/m)
+})
+
+test('German times have their word, and a page that is open in the hall is no second stay', () => {
+  const at = (time: string) => `2026-03-14T${time}:00+01:00`
+  const said = (...stays: object[]) =>
+    /^ {2}Ada +ja +(.*)$/m.exec(
+      print(
+        {
+          attendance: [
+            { ...facts.attendance[0], stays: stays.map((one) => ({ went: null, via: null, ...one })) },
+          ],
+        },
+        'de',
+      ),
+    )?.[1]
+  assert.match(print({}, 'de'), /^Zeit: 19:02–20:15 Uhr \(MEZ\), einberufen für 19:00 Uhr$/m)
+  assert.equal(said({ came: at('18:10') }, { came: at('18:50'), hall: 'device' }), 'durchgehend (im Saal)')
+  assert.equal(said({ came: at('19:10') }, { came: at('19:11'), hall: 'device' }), 'ab 19:11 Uhr (im Saal)')
+  assert.equal(
+    said({ came: at('19:00'), went: at('19:20') }, { came: at('19:40'), went: at('20:00'), hall: 'device' }),
+    'bis 19:20 Uhr, 19:40–20:00 Uhr (im Saal)',
+  )
+})

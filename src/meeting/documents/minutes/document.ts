@@ -1,0 +1,85 @@
+import english from '../../../texts/en/minutes.json' with { type: 'json' }
+import { catalogue } from '../../../texts/catalogue.ts'
+import type { Minutes, MinutesFacts, Particulars } from '../../minutes/facts.ts'
+import { withReports } from '../../minutes/versions.ts'
+import { formatsOf } from '../record/formats.ts'
+import { agenda } from './agenda.ts'
+import { attendance } from './attendance.ts'
+import { type Block, lines, section } from './block.ts'
+import { decisions } from './decisions.ts'
+import { particulars } from './elected.ts'
+import { guestsText } from './guests.ts'
+import { head } from './head.ts'
+import { links } from './links.ts'
+import { namedVotes } from './named-votes.ts'
+import { proof } from './proof.ts'
+import { rulesSections } from './rules-in-force.ts'
+import { corrections, laterChanges, signatures } from './signatures.ts'
+import { timesOf } from './times.ts'
+import { votesOf } from './votes.ts'
+import type { MinutesTexts } from './wording.ts'
+
+export const minutesTexts = catalogue('minutes', english)
+
+/** The annexes that list people, which a print can leave out. */
+export const nameLists = ['attendance', 'byName', 'links'] as const
+
+export const listTitle = (
+  { long }: MinutesFacts,
+  list: (typeof nameLists)[number],
+  t: MinutesTexts,
+): string => t(long && list === 'attendance' ? 'long.onPaper' : list)
+
+export type Printing = Readonly<{
+  without?: readonly (typeof nameLists)[number][]
+  persons?: readonly Particulars[]
+}>
+
+/** Builds the minutes in one language: first what a registry looks for, then each item, then the annexes. */
+export function minutesDocument(
+  minutes: Minutes,
+  t: MinutesTexts,
+  { without = [], persons = [] }: Printing = {},
+): Block[] {
+  const { wrong, notes } = minutes
+  const facts = withReports(minutes.facts, notes)
+  const wording = { t, times: timesOf(facts, formatsOf(t)) }
+  const votes = votesOf(facts)
+  const { items, others } = agenda(facts, votes, wording)
+  const annexes = [
+    {
+      title: listTitle(facts, 'attendance', t),
+      isLeftOut: without.includes('attendance'),
+      blocks: attendance(facts, wording),
+    },
+    {
+      title: t('byName'),
+      isLeftOut: without.includes('byName'),
+      blocks: namedVotes(votes, t, facts),
+    },
+    { title: t('links'), isLeftOut: without.includes('links'), blocks: links(facts, wording) },
+    { title: t('howToCheck'), isLeftOut: false, blocks: proof(minutes, votes, t) },
+  ]
+    .filter(({ blocks }) => blocks.length > 0)
+    .map((annex, n) => ({
+      ...annex,
+      id: `annex-${n + 1}`,
+      title: t('annex', { number: n + 1, title: annex.title }),
+    }))
+  const leftOut = annexes.flatMap(({ title, isLeftOut }) => (isLeftOut ? [title] : []))
+  return [
+    ...(wrong.length > 0 ? [{ type: 'warning', texts: [t('invalid'), ...wrong] } satisfies Block] : []),
+    ...head(facts, wording, [[t('guests'), guestsText(facts, t)], ...laterChanges(minutes, wording)]),
+    ...section('decisions', t('decisions'), decisions(facts, votes, t)),
+    ...section('elected', t('elected.title'), particulars(votes, persons, t)),
+    ...section('agenda', t(facts.long ? 'long.questions' : 'agenda'), items),
+    ...section('other-votes', t('otherVotes'), others),
+    ...rulesSections(facts, wording),
+    ...section('corrections', t('corrections'), corrections(minutes, wording)),
+    ...section('signatures', t('signatures'), [
+      ...signatures(minutes, t),
+      ...lines(leftOut.length > 0 ? [t('leftOut', { annexes: leftOut.join('; ') })] : []),
+    ]),
+    ...annexes.flatMap(({ id, title, blocks, isLeftOut }) => (isLeftOut ? [] : section(id, title, blocks))),
+  ]
+}

@@ -1,0 +1,26 @@
+import type { Attendee, MinutesFacts } from '../../minutes/facts.ts'
+import type { MinutesTexts } from './wording.ts'
+
+/** Whether somebody who attended is no member, and was never on the voting list. */
+export const isGuestIn = (
+  { rollChanges }: MinutesFacts,
+  { id, name, isEntitled, isVoteless }: Attendee,
+): boolean =>
+  !isEntitled &&
+  !isVoteless &&
+  !rollChanges.some((change) => (change.id === undefined ? change.name === name : change.id === id))
+
+const maxNamed = 10
+
+/** The guests for the first page, each with the votes that they held. The annex names a crowd of them. */
+export function guestsText(facts: MinutesFacts, t: MinutesTexts): string {
+  const { attendance, guestSpeakers = [], guestHolders = [] } = facts
+  const names = attendance
+    .filter((one) => isGuestIn(facts, one))
+    .map(({ id, name }) => {
+      const count = guestHolders.find((holder) => holder.id === id)?.principals.length
+      return count === undefined ? name : t('guest.holding', { name, count })
+    })
+  const all = [...names, ...guestSpeakers]
+  return all.length > maxNamed ? t.number(all.length) : all.join(', ')
+}

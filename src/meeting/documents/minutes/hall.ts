@@ -1,0 +1,31 @@
+import type { MinutesPoll } from '../../minutes/facts.ts'
+import type { MinutesTexts } from './wording.ts'
+
+/** Where no ballot paper is marked, a vote for nobody is an abstention. */
+export const isByHand = ({ hall, decision }: MinutesPoll): boolean =>
+  hall !== undefined && decision?.mode !== 'secret' && decision?.manner !== 'paper'
+
+export const blankText = (poll: MinutesPoll, t: MinutesTexts): string =>
+  t(isByHand(poll) ? 'hall.abstain' : 'blank')
+
+/** How many voted on paper, and who vouches for their count. */
+export function hallTexts({ hall, decision }: MinutesPoll, t: MinutesTexts): string[] {
+  const sums = decision?.outcome?.hall
+  if (!hall || !sums) return []
+  return [
+    ...(decision.manner ? [] : [t('hall.turnout', { cast: sums.cast, voters: sums.voters })]),
+    ...(hall.invalid ? [t('hall.invalid', { count: hall.invalid })] : []),
+    ...(sums.isHidden ? [t('hall.hidden')] : []),
+    t('hall.counted', { name: hall.enteredBy ?? '', by: hall.confirmedBy }),
+  ]
+}
+
+/** Who opened the booth for whom. */
+export function boothTexts({ booth = [] }: MinutesPoll, t: MinutesTexts): string[] {
+  return Array.from(new Set(booth.map(({ by }) => by)), (usher) =>
+    t('hall.booth', {
+      by: usher,
+      names: t.list(booth.flatMap(({ name, by }) => (by === usher ? [name] : []))),
+    }),
+  )
+}

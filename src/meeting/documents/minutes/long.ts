@@ -1,0 +1,142 @@
+// What the minutes of a long vote have in place of a sitting: its period, its terms, and what happened while it ran.
+
+import { catalogue } from '../../../texts/catalogue.ts'
+import presetsInEnglish from '../../../texts/en/presets.json' with { type: 'json' }
+import { digestText } from '../../parts/ballot/texts.ts'
+import type { Incident, LongTerms } from '../../long/data.ts'
+import { isLongPreset, longPresets } from '../../long/presets.ts'
+import type { LongFacts, MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
+import { formatsOf } from '../record/formats.ts'
+import { type Block, type Fact, facts as factBlocks, lines, section, table, written } from './block.ts'
+import { namingIn } from './namesakes.ts'
+import { membersText, shareText } from './share.ts'
+import type { MinutesTexts, Wording } from './wording.ts'
+
+const presetTexts = catalogue('presets', presetsInEnglish)
+
+export const draftText = ({ long }: MinutesFacts, t: MinutesTexts): string => t(long ? 'long.draft' : 'draft')
+
+/** The rows of the first page. */
+export function longHead(facts: MinutesFacts, long: LongFacts, { t, times }: Wording): Fact[] {
+  const { opened, chairs, entitled, roll } = facts
+  const { until, closed, ending, voted } = long
+  const first = roll?.size ?? entitled
+  return [
+    [t('long.procedure'), t('long.title')],
+    [
+      t('long.period'),
+      [
+        t('long.span', { from: times.moment(opened), until: times.moment(until), zone: times.zone }),
+        ...(closed && ending && ending !== 'time'
+          ? [t(ending === 'decided' ? 'long.decided' : 'long.wasCalledOff', { at: times.moment(closed) })]
+          : []),
+      ].join(' '),
+    ],
+    [t('role.chair'), chairs.join(', ')],
+    [
+      t('votingList'),
+      first === entitled
+        ? t('members', { count: entitled })
+        : t('listSizes', { opening: first, end: entitled }),
+    ],
+    [t('voteless'), facts.voteless ? t.number(facts.voteless) : ''],
+    [t('long.turnout'), t('long.voted', { count: voted.members, all: entitled, paper: voted.onPaper })],
+  ]
+}
+
+/** Who stood for an election that took nominations, in the order of the ballot. */
+export function nominations({ nominations }: LongFacts, item: MinutesItem, { t, times }: Wording): Block[] {
+  const nominees = nominations?.items.find((one) => one.item === item.id)?.nominees
+  if (!nominations || !nominees) return []
+  const until = times.moment(nominations.until)
+  return [
+    ...lines([
+      t('long.nominated', { until, count: nominees.length, names: t.list(nominees.map(({ name }) => name)) }),
+    ]),
+    ...nominees.flatMap(({ name, statement }) => written(t('long.statement', { name }), statement)),
+  ]
+}
+
+function turnoutText(turnout: LongTerms['turnout'], t: MinutesTexts): string {
+  if (!turnout) return t('long.anyTurnout')
+  const members =
+    'persons' in turnout ? membersText(turnout, t) : shareText({ ...turnout, atLeast: true }, 'entitled', t)
+  return t('leastCast', { members })
+}
+
+function presetText(preset: string | null, t: MinutesTexts): string {
+  if (!isLongPreset(preset)) return preset ?? ''
+  const [name, { source }] = [presetTexts(t.language)(preset), longPresets[preset]]
+  return source === null ? name : `${name} (${source})`
+}
+
+/** The terms of the vote, and what happened while it ran. Each question states its own majority. */
+export function longSections(long: LongFacts, wording: Wording): Block[] {
+  const { t, times } = wording
+  const { terms, archive, incidents } = long
+  const { tellers = [], threshold = 0 } = archive ?? {}
+  const rows = incidents.flatMap((one): Fact[] =>
+    one.type === 'paper' ? [] : [[times.moment(one.at), incidentText(one, wording)]],
+  )
+  return [
+    ...section(
+      'rules',
+      t('long.terms'),
+      factBlocks([
+        [t('long.preset'), presetText(terms.preset, t)],
+        [t('long.castVote'), t(terms.isFinal ? 'long.final' : 'long.changeable')],
+        [t('long.end'), t(terms.endsWhenDecided ? 'long.endsEarly' : 'long.endsOnTime')],
+        [t('long.leastTurnout'), turnoutText(terms.turnout, t)],
+        [t('long.names'), t(`long.names.${terms.names}`)],
+        [t('long.interim'), t(terms.showsTotals ? 'long.showsTotals' : 'long.hidesTotals')],
+        [t('long.ties'), t('long.tieRule')],
+        [
+          t('long.key'),
+          archive ? t('long.keyHolders', { count: tellers.length, threshold, names: t.list(tellers) }) : '',
+        ],
+      ]),
+    ),
+    ...section('incidents', t('long.incidents'), factBlocks(rows)),
+  ]
+}
+
+function incidentText(incident: Exclude<Incident, { type: 'paper' }>, { t, times }: Wording): string {
+  switch (incident.type) {
+    case 'extended':
+    case 'outage': {
+      const { from, until } = incident
+      return t(`long.${incident.type}`, { ...incident, from: times.moment(from), until: times.moment(until) })
+    }
+    case 'added':
+    case 'countedAnyway':
+    case 'spare':
+    case 'abandoned':
+    case 'calledOff':
+      return t(`long.${incident.type}`, incident)
+  }
+}
+
+/** Whose answers came on paper, when, and who entered them. */
+export function paperAnswers(facts: MinutesFacts, { incidents }: LongFacts, { t, times }: Wording): Block[] {
+  const [{ date }, named] = [formatsOf(t), namingIn(facts)]
+  return table(
+    [t('member'), t('long.received'), t('long.entered')],
+    incidents.flatMap((one) =>
+      one.type === 'paper'
+        ? [[named(one.name, one.member), date(one.receivedOn), `${one.by}, ${times.moment(one.at)}`]]
+        : [],
+    ),
+  )
+}
+
+/** What names the archive of a secret vote, and how to check it. */
+export const archiveBlocks = ({ archive }: LongFacts, t: MinutesTexts): Block[] =>
+  archive
+    ? [
+        ...lines([t('long.archive', { version: archive.version, hash: digestText(archive.hash) })]),
+        {
+          ...{ type: 'link', path: 'election.bel', label: t('long.archiveFile') },
+          command: 'plenum verify minutes.json --archive election.bel',
+        },
+      ]
+    : []

@@ -1,0 +1,52 @@
+import type { Minutes, MinutesFacts } from '../../minutes/facts.ts'
+import { isWriteUp } from '../../minutes/versions.ts'
+import { type Block, type Fact, lines, written } from './block.ts'
+import { draftText } from './long.ts'
+import { checkCode, versionCode } from './proof.ts'
+import type { MinutesTexts, Wording } from './wording.ts'
+
+/** What the first page says of the time after the meeting: the version, and whether there are corrections. */
+export function laterChanges({ facts, notes }: Minutes, { t, times }: Wording): Fact[] {
+  const writeUps = notes.filter(isWriteUp)
+  const last = writeUps.at(-1)
+  const count = notes.filter(({ kind }) => kind === 'correction').length
+  const changes = [
+    ...(last
+      ? [t('writtenUp', { number: writeUps.length + 1, name: last.name, at: times.moment(last.added) })]
+      : []),
+    ...(count > 0 ? [t('corrected', { count })] : []),
+  ]
+  return [[t(facts.long ? 'long.afterwards' : 'afterwards'), changes.join(' ')]]
+}
+
+/** What was added to the minutes after the meeting. */
+export const corrections = ({ notes }: Minutes, { t, times }: Wording): Block[] =>
+  notes
+    .filter((note) => !isWriteUp(note))
+    .flatMap(({ kind, name, text, added }) =>
+      kind === 'approval'
+        ? lines([t('approved', { name, at: times.moment(added) })])
+        : written(`${times.moment(added)}, ${name}`, text),
+    )
+
+/** The lines to sign on, below the check code that they confirm. */
+export const signatures = (minutes: Minutes, t: MinutesTexts): Block[] => [
+  ...lines(
+    minutes.wrong.length > 0
+      ? [t('invalid')]
+      : minutes.text === null
+        ? [draftText(minutes.facts, t)]
+        : [...checkCode(minutes, t), ...(minutes.notes.some(isWriteUp) ? versionCode(minutes, t) : [])],
+  ),
+  { type: 'signatures', roles: signers(minutes.facts, t) },
+]
+
+/** The roles that must sign, each with a name if it is known. */
+export function signers({ rules, chairs, officers }: MinutesFacts, t: MinutesTexts): string[] {
+  const names = new Map<string, string[]>()
+  for (const { role, name } of officers) names.set(role, [...(names.get(role) ?? []), name])
+  if (!names.has('chair') && chairs.length === 1) names.set('chair', [...chairs])
+  return (rules.signatures ?? ['chair', 'secretary']).map((role) =>
+    [t(`role.${role}`), names.get(role)?.shift()].filter(Boolean).join(', '),
+  )
+}

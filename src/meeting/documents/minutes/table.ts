@@ -1,0 +1,82 @@
+import { byteOrderMark, row } from '../../../edge/csv.ts'
+import { plainTime } from '../record/table.ts'
+import type { Minutes, MinutesFacts } from '../../minutes/facts.ts'
+
+/** The attendance as CSV (docs/clients/record.md), with a row for each stay. */
+export const attendanceTable = ({ attendance }: MinutesFacts): string =>
+  [
+    byteOrderMark + row('member', 'name', 'entitled', 'came', 'left', 'proxy'),
+    ...attendance.flatMap(({ id, name, isEntitled, stays }) =>
+      stays.map(({ came, went, via }) =>
+        row(id, name, isEntitled ? 'yes' : 'no', plainTime(came), went ? plainTime(went) : '', via ?? ''),
+      ),
+    ),
+  ].join('')
+
+const hasShares = ({ polls }: MinutesFacts): boolean =>
+  polls.some(({ decision }) => decision?.outcome?.shares)
+
+const yesOrNo = (isSo: boolean | null = null): string => (isSo === null ? '' : isSo ? 'yes' : 'no')
+
+/**
+ * Returns the questions as CSV, with one row per answer. In an election `carried` and `needed` are about that row's
+ * candidate; in a ranked one `votes` are first preferences. `warning` is empty unless the minutes are not valid.
+ * `shares` follows it only if a question was counted by shares.
+ */
+export const questionTable = ({ facts, wrong }: Minutes): string =>
+  [
+    byteOrderMark +
+      row(
+        ...[
+          'number',
+          'question',
+          'kind',
+          'mode',
+          'ended',
+          'carried',
+          'needed',
+          'electors',
+          'answer',
+          'votes',
+        ],
+        ...['elected', 'against', 'blank', 'void', 'not_voted', 'warning'],
+        ...(hasShares(facts) ? ['shares'] : []),
+      ),
+    ...facts.polls.flatMap(({ question, answers, tally, ended, decision, present, annulled }) => {
+      const { number = '', kind = 'plain', mode = 'named', outcome } = decision ?? {}
+      const { election, blank = '', notVoted = '' } = outcome ?? {}
+      return answers.map((answer, n) => {
+        const count = election?.counts[n]
+        const isElected = election?.elected.includes(n)
+        return row(
+          ...[
+            number,
+            question,
+            kind,
+            mode,
+            ended ? plainTime(ended) : '',
+            annulled ? 'annulled' : yesOrNo(isElected ?? outcome?.carried),
+          ],
+          ...[
+            election?.ranked || decision?.majority?.by === 'shares'
+              ? ''
+              : ((election ? count : outcome)?.needed ?? ''),
+            outcome?.electors ?? present ?? '',
+            answer,
+            outcome?.assent ? '' : (tally?.[n] ?? ''),
+          ],
+          ...[
+            annulled ? '' : election?.drawn.includes(n) ? 'by lot' : yesOrNo(isElected),
+            count?.no ?? '',
+            blank,
+          ],
+          ...[
+            outcome ? (outcome.unread ?? 0) : '',
+            notVoted,
+            wrong.length > 0 ? 'These minutes are not valid' : '',
+            ...(hasShares(facts) ? [outcome?.shares?.tally[n] ?? ''] : []),
+          ],
+        )
+      })
+    }),
+  ].join('')

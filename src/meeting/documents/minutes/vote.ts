@@ -1,0 +1,156 @@
+import { isDeepStrictEqual } from 'node:util'
+import type { Election, Majority } from '../../assembly/data.ts'
+import { isByPairs, isRanked } from '../../voting/ranks.ts'
+import type { MinutesPoll } from '../../minutes/facts.ts'
+import { acceptanceText } from './acceptance.ts'
+import { advanceTexts } from './advance.ts'
+import { type Block, lines, written } from './block.ts'
+import { censusText, quorumText } from './census.ts'
+import { counts } from './counts.ts'
+import { rankedBlocks } from './ranked.ts'
+import { type Base, membersText, needsText } from './share.ts'
+import { spanText } from './times.ts'
+import { verdictText } from './verdict.ts'
+import type { Vote } from './votes.ts'
+import type { MinutesTexts, Wording } from './wording.ts'
+import { boothTexts, hallTexts, isByHand } from './hall.ts'
+import { partsTable } from './parts.ts'
+import { nameThresholds } from './shares.ts'
+
+export const voteHeading = ({ poll, number, item, isWritten }: Vote, t: MinutesTexts): Block => ({
+  type: 'part',
+  number: isWritten ? t('long.question', { label: item?.label ?? number }) : t('vote', { number }),
+  title: poll.annulled ? t('annulledTitle', { question: poll.question }) : poll.question,
+})
+
+/** One vote: how it was held, who could take part, its numbers, and its result. */
+export function voteBlocks(vote: Vote, wording: Wording): Block[] {
+  const { t } = wording
+  const { poll, item, isWritten } = vote
+  const { standing } = poll
+  const hadOtherText = standing && poll.item !== null && standing.text !== item?.text
+  const terms = [
+    ...(isWritten ? [] : howHeld(vote, wording)),
+    ...rule(poll, t),
+    ...specialRules(vote, t),
+    ...electorate(vote, t),
+    ...turnout(vote, t),
+    ...advanceTexts(poll, t),
+    ...hallTexts(poll, t),
+    ...boothTexts(poll, t),
+  ]
+  const result = resultOf(poll, t)
+  return [
+    ...(isWritten ? [] : [voteHeading(vote, t)]),
+    ...(hadOtherText ? written(t('asPut'), standing.text) : []),
+    { type: 'lines', texts: [terms.join(' ')], look: 'terms' },
+    ...partsTable(poll, t),
+    ...counts(poll, t),
+    ...nameThresholds(poll, t),
+    ...rankedBlocks(poll, t),
+    ...(result === null ? [] : [{ type: 'lines', texts: [result], look: 'result' } satisfies Block]),
+    ...lines(acceptanceText(vote, t)),
+  ]
+}
+
+function howHeld({ poll, repeats }: Vote, { t, times }: Wording): string[] {
+  const { decision, ballots, by, opened, ended } = poll
+  const tellers = ballots?.tellers?.map(({ name }) => name) ?? []
+  return [
+    decision?.manner ? t('manner', { manner: decision.manner }) : t(`mode.${decision?.mode ?? 'plain'}`),
+    ...(tellers.length > 0 ? [t('sealedBy', { names: t.list(tellers) })] : []),
+    t('putBy', { name: by.name ?? t('someone'), span: spanText(times, opened, ended, '…') }),
+    ...(repeats === undefined ? [] : [t('repeats', { number: repeats })]),
+  ]
+}
+
+function baseOf({ base }: Pick<Majority, 'base'>, election: Election | undefined): Base {
+  if (!election || election.method === 'each') return base
+  return base === 'decided' ? 'marked' : base === 'cast' ? 'papers' : base
+}
+
+function rule({ decision }: MinutesPoll, t: MinutesTexts): string[] {
+  if (!decision) return []
+  const { majority, election } = decision
+  const paper = election ? [t('election', { seats: election.seats, method: election.method })] : []
+  if (decision.bloc) paper.push(t('blocOf', { names: t.list(decision.bloc) }))
+  if (election && isRanked(election.method)) {
+    const byPairs = election.unranked === 'no-opinion' ? 'apart' : 'last'
+    return [...paper, t('unranked', { reading: isByPairs(election.method) ? byPairs : 'passedOver' })]
+  }
+  return [
+    ...paper,
+    ...(majority
+      ? needsText(majority, baseOf(majority, election), t, majority.and && baseOf(majority.and, election))
+      : [t('mostVotes')]),
+  ]
+}
+
+function specialRules({ poll: { decision, answers }, isWritten }: Vote, t: MinutesTexts): string[] {
+  const { election, census } = decision ?? {}
+  const { perPaper } = census?.shares ?? {}
+  return [
+    ...(election?.by === 'shares' ? [t('weighs')] : []),
+    ...(perPaper ? [t('severalPapers', { shares: t.number(perPaper) })] : []),
+    ...(election?.reopen ? [t('mayReopen', { answer: answers.at(-1) ?? '' })] : []),
+    ...(election?.leastCast ? [t('leastCast', { members: membersText(election.leastCast, t) })] : []),
+    ...(election?.dropsLast ? [t('dropsLast')] : []),
+    ...(census?.class
+      ? [t(isWritten ? 'long.classVotes' : 'classVotes', { name: census.class.name, count: census.entitled })]
+      : []),
+    ...(census?.presiding ? [t('castingOnly', { name: census.presiding.name })] : []),
+  ]
+}
+
+/** The attendance is stated only if it has changed, or is too small. */
+function electorate(
+  { poll: { decision, standing }, censusBefore, isWritten }: Vote,
+  t: MinutesTexts,
+): string[] {
+  if (!decision) return []
+  const { census, barred } = decision
+  const isNews = !isWritten && (!census.quorate || !isDeepStrictEqual(census, censusBefore))
+  const uncast = (standing?.proxies ?? []).flatMap(({ principal, isBarred }) => (isBarred ? [principal] : []))
+  return [
+    ...(isNews ? [t('atVote', { census: censusText(census, t) })] : []),
+    ...(isNews && (census.needed > 0 || census.shares?.quorum) ? [quorumText(census, t)] : []),
+    ...(barred.length > 0 ? [t('barred', { names: t.list(barred) })] : []),
+    ...(uncast.length > 0 ? [t('barredProxies', { names: t.list(uncast) })] : []),
+  ]
+}
+
+/** Accounts for each vote that is not in the result. */
+function turnout({ poll, isWritten }: Vote, t: MinutesTexts): string[] {
+  const { voters, present, ending, decision, ballots } = poll
+  if (ending === null || ending === 'aborted' || decision?.outcome?.assent) return []
+  const { blank = 0, unread = 0 } = decision?.outcome ?? {}
+  const notCast = ballots ? ballots.papers.length - ballots.ballots.length : 0
+  return [
+    ...(present === null
+      ? []
+      : [
+          t('turnout', {
+            cast: voters,
+            electors: isWritten ? present : (decision?.outcome?.electors ?? present),
+          }),
+        ]),
+    ...(ending === 'voted' || isWritten ? [] : [t(`ending.${ending}`)]),
+    ...(notCast > 0 ? [t('notCast', { count: notCast })] : []),
+    ...(blank > 0 ? [t(isByHand(poll) ? 'hall.abstained' : 'blanks', { count: blank })] : []),
+    ...(unread > 0 ? [t('void', { count: unread })] : []),
+  ]
+}
+
+function resultOf(poll: MinutesPoll, t: MinutesTexts): string | null {
+  const { ending, decision } = poll
+  if (ending === null) return t('underWay')
+  if (ending === 'aborted') return t('aborted')
+  const verdict = verdictText(poll, t)
+  if (decision?.outcome?.assent || poll.annulled) return verdict
+  if (!decision?.outcome || !decision.majority || decision.election || decision.outcome.tied) return verdict
+  const { needed, minimum, thresholds } = decision.outcome
+  // After the numbers of the turnout, this one would be taken for one of them.
+  if (decision.census.turnout) return verdict
+  if (thresholds) return minimum ? `${verdict} ${t('neededHeads', { count: minimum.needed })}` : verdict
+  return `${verdict} ${t('needed', { count: Math.max(needed, minimum?.needed ?? 0) })}`
+}

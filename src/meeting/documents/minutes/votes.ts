@@ -1,0 +1,55 @@
+import type { Census } from '../../assembly/data.ts'
+import type { MinutesFacts, MinutesItem, MinutesPoll } from '../../minutes/facts.ts'
+
+/** A poll with its place in the minutes. */
+export type Vote = Readonly<{
+  poll: MinutesPoll
+  /** A question has its number in the record. A plain poll has its place, with a letter if a question has that number. */
+  number: string
+  /** The item that it was put on, or during. */
+  item: MinutesItem | undefined
+  /** The attendance at the question before, or at the opening. */
+  censusBefore: Census | null
+  /** The numbers of the vote that this one takes up again, and of the one that takes this up. */
+  repeats: number | undefined
+  repeatedIn: number | undefined
+  /** Whether it is a question of a long vote, which is its item's only vote and has no attendance. */
+  isWritten: boolean
+}>
+
+export function votesOf({ polls, items, opening, long }: MinutesFacts): Vote[] {
+  const decisions = polls.flatMap(({ decision }) => decision ?? [])
+  const taken = new Set(decisions.map(({ number }) => number))
+  const repeats = new Map(
+    polls.flatMap(({ decision, annulled }) =>
+      decision?.outcome && !annulled ? [[decision.repeats, decision.number]] : [],
+    ),
+  )
+  const numbers = new Map(polls.map(({ id, decision }) => [id, decision?.number]))
+  const byId = new Map(items.map((item) => [item.id, item]))
+  let census = opening
+  return polls.map((poll, n) => {
+    const { decision, item, standing } = poll
+    const censusBefore = census
+    census = decision?.census ?? census
+    return {
+      poll,
+      number: decision ? `${decision.number}` : `${n + 1}${taken.has(n + 1) ? 'a' : ''}`,
+      item: byId.get(item ?? standing?.during ?? -1),
+      censusBefore,
+      repeats: numbers.get(decision?.repeats ?? -1),
+      repeatedIn: repeats.get(poll.id),
+      isWritten: long !== undefined,
+    }
+  })
+}
+
+/** The votes of each item. Those of none are under `undefined`. */
+export function byItem(votes: readonly Vote[]): ReadonlyMap<MinutesItem | undefined, readonly Vote[]> {
+  const groups = new Map<MinutesItem | undefined, Vote[]>()
+  for (const vote of votes) if (!groups.get(vote.item)?.push(vote)) groups.set(vote.item, [vote])
+  return groups
+}
+
+/** The votes that are not annulled. */
+export const standing = (votes: readonly Vote[]): Vote[] => votes.filter(({ poll }) => !poll.annulled)

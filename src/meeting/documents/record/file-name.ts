@@ -1,0 +1,15 @@
+import type { RecordHead } from '../../store/record.ts'
+
+/** This limit in code points leaves room for the suffix within a file name's 255 bytes, in any script. */
+const maxName = 50
+
+/**
+ * The base name of a record's files and printouts, such as `General assembly 2026-03-14`. It is safe on any
+ * file system: no reserved characters, and no leading or trailing dot.
+ */
+export function baseName({ meeting, name, opened, scheduled }: RecordHead): string {
+  const allowed = name.replaceAll(/[\p{Cc}\p{Zl}\p{Zp}<>:"/\\|?*]+/gu, ' ').replaceAll(/\s+/gu, ' ')
+  const short = Array.from(allowed).slice(0, maxName).join('')
+  const tidy = short.replaceAll(/^[\s.]+|[\s.]+$/gu, '')
+  return `${tidy === '' ? `Meeting ${meeting}` : tidy} ${(opened ?? scheduled).slice(0, 10)}`
+}

@@ -1,0 +1,124 @@
+import type { Context } from 'hono'
+import pLimit from 'p-limit'
+import type { Sql } from 'postgres'
+import type { Retry } from '../../../db/contention.ts'
+import { isRefused, isUnavailable } from '../../../db/failure.ts'
+import { describeError } from '../../../db/pool.ts'
+import type { AuthThrottle } from '../../../edge/auth-throttle.ts'
+import { privateHeaders } from '../../../edge/document.ts'
+import { refuseRequest } from '../../../edge/notice.ts'
+import type { Caller } from '../../../edge/remote.ts'
+import { hashOf } from '../../../edge/secret.ts'
+import type { Log } from '../../events.ts'
+import type { Credential } from '../../commands/attendance.ts'
+import { findCredentials } from '../../store/credentials.ts'
+
+export type ReadersDeps = {
+  sql: Sql
+  retrier: () => Retry
+  log: Log
+  authThrottle: AuthThrottle
+  callerOf: (context: Context) => Caller
+  /** Whether the database has responded and has the required tables. */
+  prepared: () => boolean
+}
+
+/** The holder of a member's key, or of an organiser's pass. That is for reading only, unless it names its `organiser`. */
+export type Reader = Pick<Credential, 'meeting' | 'id' | 'name' | 'admin'> & { organiser?: string }
+
+/** The id of a pass's holder, which no member has. */
+export const nobody = 0
+
+/** The path below which a key holder finds a meeting's documents. */
+export const address = '/meeting/:meeting{[0-9]+}/:key{[A-Za-z0-9_-]{54}}'
+
+/** How many of the door's database connections readers may use: to look up keys, and to read. */
+const lookUps = 1
+const readings = 1
+
+/**
+ * Why a request is denied. `unknown`: the key is invalid or the document does not exist; `throttled`: too
+ * many wrong keys from this address; `unreadable`: the database refuses it permanently.
+ */
+export type Denial = 'unavailable' | 'unreadable' | 'unknown' | 'throttled'
+
+/** Parses an id, clamped so that it fits SQL's bigint. No meeting or line has a larger one. */
+export const toId = (digits: string): number => Math.min(Number(digits), Number.MAX_SAFE_INTEGER)
+
+/** Authenticates requests for a meeting's documents, and limits their database use. */
+export class Readers {
+  readonly #deps: ReadersDeps
+  readonly #retry: Retry
+  readonly #keys = pLimit(lookUps)
+  readonly #pages = pLimit(readings)
+
+  constructor(deps: ReadersDeps) {
+    this.#deps = deps
+    this.#retry = deps.retrier()
+  }
+
+  /** Runs queries one at a time. Nested calls would deadlock. */
+  readonly read: Retry = (page) => this.#pages(() => this.#retry(page))
+
+  /** Calls `open` for the holder of the key in the request's path; returns its result, or why there is none. */
+  async open<Found extends object>(
+    c: Context,
+    open: (reader: Reader) => Promise<Found | null>,
+  ): Promise<Found | Denial> {
+    const { prepared, authThrottle, callerOf } = this.#deps
+    if (!prepared()) return 'unavailable'
+    const { meeting: digits, key } = c.req.param() as Record<'meeting' | 'key', string>
+    const meeting = toId(digits)
+    try {
+      const reader = await this.#find(meeting, key)
+      if (reader) return (await open(reader)) ?? 'unknown'
+    } catch (error) {
+      if (!isUnavailable(error) && !isRefused(error)) throw error
+      this.failed(meeting, error)
+      return isRefused(error) ? 'unreadable' : 'unavailable'
+    }
+    return (await authThrottle.refused(callerOf(c).address)) ? 'unknown' : 'throttled'
+  }
+
+  failed(meeting: number, error: unknown): void {
+    this.#deps.log({ level: 'warn', event: 'recordFailed', meeting, error: describeError(error) })
+  }
+
+  async #find(meeting: number, key: string): Promise<Reader | null> {
+    const { sql } = this.#deps
+    const lookUp = <T>(query: () => Promise<T>): Promise<T> => this.#keys(() => this.#retry(query))
+    const [credential] = await lookUp(() => findCredentials(sql, [{ meeting, key }]))
+    if (credential) return credential.banned ? null : credential
+    const [pass] = await lookUp(
+      () => sql<{ mayAct: boolean; name: string }[]>`
+        select p.may_act "mayAct", o.name from plenum.reading_pass p join plenum.organiser_session s on s.hash = p.session
+          join plenum.organiser o on o.id = s.organiser_id
+        where p.hash = ${hashOf(key)} and p.meeting_id = ${meeting} and s.expires_at > now()`,
+    )
+    if (!pass) return null
+    return { meeting, id: nobody, name: '', admin: false, ...(pass.mayAct && { organiser: pass.name }) }
+  }
+}
+
+/** Headers for private responses, which must not be cached. */
+export const readerHeaders = { ...privateHeaders, 'cache-control': 'no-store' }
+
+/** Answers a denial in plain text. `unknown` is the message for 404. */
+export function denyReader(c: Context, denial: Denial, unknown: string): Response {
+  switch (denial) {
+    case 'unavailable':
+      c.header('retry-after', '5')
+      return c.text('The database does not answer, please try again\n', 503, readerHeaders)
+    case 'unreadable':
+      return c.text('The database refuses this: please tell who runs this server\n', 500, readerHeaders)
+    case 'unknown':
+      return c.text(`${unknown}\n`, 404, readerHeaders)
+    case 'throttled':
+      return refuseThrottled(c, readerHeaders)
+  }
+}
+
+export function refuseThrottled(c: Context, headers: Record<string, string>): Response {
+  c.header('retry-after', '60')
+  return refuseRequest(c, 429, 'too many wrong keys come from this address: wait a minute', headers)
+}

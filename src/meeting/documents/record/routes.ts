@@ -1,0 +1,149 @@
+import type { HttpBindings } from '@hono/node-server'
+import { create as contentDisposition } from 'content-disposition'
+import { type Context, Hono } from 'hono'
+import type { Sql } from 'postgres'
+import type { Retry } from '../../../db/contention.ts'
+import type { ConnectionLimits } from '../../../edge/connection-limits.ts'
+import { type Brand, brandOf } from '../../../edge/brand.ts'
+import { streamOf } from '../../../edge/body.ts'
+import { documentHeaders } from '../../../edge/document.ts'
+import { baseName } from './file-name.ts'
+import { type MeetingRecord, openRecord, type RecordHead } from '../../store/record.ts'
+import { recordData } from './data.ts'
+import { notice, recordPage, recordPolicy } from './page.ts'
+import { address, nobody, type Reader, type Readers, readerHeaders, refuseThrottled } from './readers.ts'
+import { lineTable, pollTable } from './table.ts'
+import { chooseWords, type Words } from './words.ts'
+import { inOwnZone } from './zone.ts'
+
+export type RecordRouteDeps = { sql: Sql; connectionLimits: ConnectionLimits; readers: Readers }
+
+/** An opened document, ready to stream. */
+type Opened = {
+  head: RecordHead
+  write: (words: Words, brand: Brand | null) => AsyncGenerator<string | Uint8Array>
+}
+
+/** Why a document that exists cannot be made as it was asked for. */
+export type Refused = { status: 403 | 422; refusal: (words: Words) => string }
+
+/** A document about a meeting, at an address of its own. */
+export type DocumentForm = Readonly<{
+  path: string
+  /**
+   * The file name's suffix, after the meeting's name and date; null for a page, which is displayed instead.
+   */
+  file: string | null
+  type: string
+  /** The Content-Security-Policy of a page. */
+  policy?: (brand: Brand | null) => string
+  /** Returns null if the meeting has no such document. `reader`: the requester, who may read all of it. */
+  open: (sql: Sql, read: Retry, reader: Reader, query: URLSearchParams) => Promise<Opened | Refused | null>
+}>
+
+type Write = (
+  record: MeetingRecord,
+  words: Words,
+  brand: Brand | null,
+  mayAttend: boolean,
+) => AsyncGenerator<string>
+
+const form = (path: string, file: string | null, type: string, write: Write): DocumentForm => ({
+  path,
+  file,
+  type,
+  async open(sql, read, { meeting, id }) {
+    const stored = await openRecord(sql, read, meeting)
+    // Files are for programs, and each of their times has its offset.
+    const record = stored && file === null ? await inOwnZone(sql, read, stored) : stored
+    return (
+      record && { head: record.head, write: (words, brand) => write(record, words, brand, id !== nobody) }
+    )
+  },
+})
+
+export const pageType = 'text/html; charset=utf-8'
+export const docxType = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document'
+export const tableType = 'text/csv; charset=utf-8; header=present'
+
+/** The permanent record of a meeting, as a page and as files (docs/clients/record.md). */
+export const recordForms: readonly DocumentForm[] = [
+  form('record', null, pageType, recordPage),
+  form('record.csv', 'record.csv', tableType, lineTable),
+  form('record.polls.csv', 'polls.csv', tableType, pollTable),
+  form('record.json', 'record.json', 'application/json', recordData),
+]
+
+/**
+ * Serves a meeting's documents to its key holders. They come from the database alone, so a process that does not serve
+ * the meetings serves them too.
+ */
+export function recordRoutes(deps: RecordRouteDeps, forms: readonly DocumentForm[]): Hono {
+  const { sql, connectionLimits, readers } = deps
+  const app = new Hono()
+  for (const { path, file, type, policy = recordPolicy, open } of forms)
+    app.get(`${address}/${path}`, async function record(c) {
+      const words = chooseWords(c.req.header('accept-language') ?? '')
+      const brand = brandOf(c)
+      const refuse = (status: 404 | 500 | 503, title: string, text: string): Response =>
+        file === null
+          ? c.body(notice(words, [title, text], brand), status, pageHeaders(words, policy(brand)))
+          : c.text(`${text}\n`, status, fileHeaders)
+      const found = await readers.open(c, async (reader) => {
+        const opened = await open(sql, readers.read, reader, new URL(c.req.url).searchParams)
+        return opened && { ...opened, meeting: reader.meeting }
+      })
+      if (found === 'throttled') return refuseThrottled(c, fileHeaders)
+      if (found === 'unknown') return refuse(404, words('refusedTitle'), words('refused'))
+      if (found === 'unreadable') return refuse(500, words('unreadableTitle'), words('unreadable'))
+      if (found === 'unavailable') {
+        c.header('retry-after', '5')
+        return refuse(503, words('unavailableTitle'), words('unavailable'))
+      }
+      if ('refusal' in found) return c.text(`${found.refusal(words)}\n`, found.status, fileHeaders)
+      const fail = (error: unknown): void => readers.failed(found.meeting, error)
+      return give(c, found, { words, brand, policy: policy(brand), file, type, fail, connectionLimits })
+    })
+  return app
+}
+
+type Giving = Readonly<{
+  words: Words
+  brand: Brand | null
+  policy: string
+  file: string | null
+  type: string
+  fail: (error: unknown) => void
+  connectionLimits: ConnectionLimits
+}>
+
+/** Streams the document as fast as the client reads it. */
+function give(c: Context, { head, write }: Opened, giving: Giving): Response {
+  const { words, brand, policy, file, type, fail, connectionLimits } = giving
+  const { socket, httpVersion } = (c.env as HttpBindings).incoming
+  const body = streamOf(write(words, brand), {
+    // A client that is still reading does not count as idle.
+    onRead: () => connectionLimits.requested(socket),
+    // Abort the response, so that nobody mistakes a partial document for a complete one.
+    onError(error) {
+      fail(error)
+      socket.destroy()
+    },
+  })
+  return c.body(body, 200, {
+    ...(file === null ? pageHeaders(words, policy) : fileHeaders),
+    'content-type': type,
+    // Without this header the adapter reads ahead. HTTP/1.0 has no chunks: closing the connection ends the body.
+    ...(httpVersion === '1.0' ? {} : { 'transfer-encoding': 'chunked' }),
+    ...(file === null ? {} : { 'content-disposition': contentDisposition(`${baseName(head)} ${file}`) }),
+  })
+}
+
+/** Records are private and can change, so they are not cached. */
+const fileHeaders = { ...readerHeaders, vary: 'accept-language' }
+
+export const pageHeaders = ({ language }: Words, policy: string): Record<string, string> => ({
+  ...fileHeaders,
+  ...documentHeaders(policy),
+  'content-language': language,
+})

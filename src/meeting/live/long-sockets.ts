@@ -1,0 +1,150 @@
+import type { Sql, TransactionSql } from 'postgres'
+import type { Retry } from '../../db/contention.ts'
+import { isUnavailable } from '../../db/failure.ts'
+import { describeError } from '../../db/pool.ts'
+import { isRejection } from '../../hub/rejection.ts'
+import type { Client, ClientRoom } from './client.ts'
+import { closeCodes, disconnects } from '../model/disconnects.ts'
+import type { Log } from '../events.ts'
+import { carryOut } from '../long/commands.ts'
+import { greeting, news, type Server } from '../long/frames.ts'
+import { lockVote, readVote, type Vote } from '../long/read.ts'
+import { Refused } from '../long/refused.ts'
+import { showVote } from '../long/show.ts'
+import { inTurn } from '../long/turns.ts'
+import { refuse, unavailable } from '../model/rejections.ts'
+import type { Credential } from '../commands/attendance.ts'
+import { findCredentials } from '../store/credentials.ts'
+
+type Deps = Readonly<{
+  sql: Sql
+  retry: Retry
+  clock: () => number
+  log: Log
+  pollMs: number
+  server: () => Server
+}>
+
+/** `shown` stands for the state that the client was last sent. `work` keeps its commands in order. */
+type Visitor = { credential: Credential; key: string; shown: string; work: Promise<void> }
+
+const stateOf = ({ phase, until }: Pick<Vote, 'phase' | 'until'>): string => `${phase} ${Date.parse(until)}`
+
+/**
+ * The websockets of long votes, for programs that vote as they do in a meeting. There is no room behind them: nobody
+ * attends, and each command is a transaction of its own.
+ */
+export class LongSockets {
+  readonly #deps: Deps
+  readonly #visitors = new Map<Client, Visitor>()
+  #timer: NodeJS.Timeout | null = null
+
+  readonly #room: ClientRoom = {
+    implied: { minutes: 1 },
+    command: (client, command, id) =>
+      this.#queue(client, (visitor) => this.#obey(client, visitor, command, id)),
+    ended: (client) => void this.#visitors.delete(client),
+    joined: () => undefined,
+    dismissed: (client) => client.close(),
+  }
+
+  constructor(deps: Deps) {
+    this.#deps = deps
+  }
+
+  join(client: Client, credential: Credential, key: string): void {
+    this.#visitors.set(client, { credential, key, shown: '', work: Promise.resolve() })
+    client.assign(this.#room, { member: credential.id, first: 0 })
+    this.#queue(client, async (visitor) => {
+      await this.#show(client, visitor)
+      client.joined('joined')
+    })
+    this.#timer ??= setTimeout(() => void this.#watch(), this.#deps.pollMs)
+  }
+
+  close(code: number): void {
+    if (this.#timer) clearTimeout(this.#timer)
+    for (const client of this.#visitors.keys()) client.close(code)
+    this.#visitors.clear()
+  }
+
+  /** After a failure the client connects again, and is then told what is stored. */
+  #queue(client: Client, step: (visitor: Visitor) => Promise<void>): void {
+    const visitor = this.#visitors.get(client)
+    if (!visitor) return
+    visitor.work = visitor.work
+      .then(() => step(visitor))
+      .catch((error: unknown) => {
+        this.#deps.log({ level: 'warn', event: 'entryFailed', error: describeError(error) })
+        client.close(closeCodes.forNow)
+      })
+  }
+
+  #transaction<Result>(work: (tx: TransactionSql) => Promise<Result>): Promise<Result> {
+    return inTurn(() => this.#deps.retry(() => this.#deps.sql.begin(work) as Promise<Result>))
+  }
+
+  async #show(client: Client, visitor: Visitor): Promise<void> {
+    const { credential } = visitor
+    const data = await this.#transaction(async (tx) => {
+      const vote = await readVote(tx, credential.meeting)
+      return vote && (await showVote(tx, vote, credential))
+    })
+    if (!client.open) return
+    const server = this.#deps.server()
+    if (!data) return client.disconnect(disconnects.notAllowed, server.utcOffset)
+    client.socket.write(
+      visitor.shown === '' ? greeting(data, credential, server, client.format) : news(data, client.format),
+    )
+    visitor.shown = stateOf(data)
+    if (data.phase === 'over') client.disconnect(disconnects.finished, server.utcOffset)
+  }
+
+  async #obey(
+    client: Client,
+    visitor: Visitor,
+    command: Parameters<ClientRoom['command']>[1],
+    id: string | null,
+  ): Promise<void> {
+    const { clock, server } = this.#deps
+    const { meeting } = visitor.credential
+    const arrived = clock()
+    const result = await this.#transaction(async (tx) => {
+      const vote = await lockVote(tx, meeting)
+      // The link may have been suspended or replaced since the client connected.
+      const [by] = await findCredentials(tx, [{ meeting, key: visitor.key }])
+      if (!vote || !by || by.banned) return 'unknown'
+      await carryOut(tx, vote, by, command, clock() - arrived)
+      return 'done'
+    }).catch((error: unknown) => {
+      if (error instanceof Refused) return error.rejection
+      if (isUnavailable(error)) return unavailable
+      this.#deps.log({ level: 'warn', event: 'recordFailed', meeting, error: describeError(error) })
+      return refuse('refusedByDatabase')
+    })
+    if (result === 'unknown') return client.disconnect(disconnects.notAllowed, server().utcOffset)
+    if (isRejection(result)) return client.reply(result, id)
+    await this.#show(client, visitor)
+    if (id !== null) client.acknowledge(id)
+  }
+
+  /** Tells the clients when their vote opens, is extended, or ends. The poller reports a database that is away. */
+  async #watch(): Promise<void> {
+    const { sql, retry, pollMs } = this.#deps
+    const meetings = new Set(Array.from(this.#visitors.values(), ({ credential }) => credential.meeting))
+    const rows = await retry(
+      () => sql<{ meeting: number; phase: Vote['phase']; until: Date }[]>`
+        select meeting_id meeting, phase, until from plenum.long_vote where meeting_id = any(${[...meetings]}::bigint[])`,
+    ).catch(() => [])
+    const states = new Map(
+      rows.map(({ meeting, phase, until }) => [meeting, stateOf({ phase, until: until.toISOString() })]),
+    )
+    for (const [client, visitor] of this.#visitors) {
+      const state = states.get(visitor.credential.meeting)
+      if (state === undefined || visitor.shown === '' || visitor.shown === state) continue
+      visitor.shown = state
+      this.#queue(client, () => this.#show(client, visitor))
+    }
+    this.#timer = this.#visitors.size === 0 ? null : setTimeout(() => void this.#watch(), pollMs)
+  }
+}

@@ -1,0 +1,97 @@
+// Takes a member's ballot. It is checked between two transactions, so that the check holds no lock.
+
+import type { ISql } from 'postgres'
+import { Fault } from '../../../belenios/fault.ts'
+import { askForMail } from '../../../db/post.ts'
+import { requireOpen } from '../cast.ts'
+import type { Vote } from '../read.ts'
+import { refused } from '../refused.ts'
+import type { MemberId } from '../../model/member.ts'
+import { inThread } from './threads.ts'
+import { append } from './archive.ts'
+import { electionLimits } from './data.ts'
+import { readElection } from './read.ts'
+
+export type Ballot = Readonly<{ member: MemberId; text: string; code: string }>
+
+/** What a ballot is checked against: the election's description, and its member's public credential. */
+export type Expected = Readonly<{ description: string; credential: string }>
+
+export async function ballotOf(member: MemberId, text: string): Promise<Ballot> {
+  const { trackerOf } = await import('../../../belenios/hashes.ts')
+  return { member, text, code: trackerOf(text) }
+}
+
+/** Throws unless the member may cast this ballot now. Returns null if it is the one that is stored for them. */
+export async function admitBallot(
+  sql: ISql,
+  vote: Vote,
+  { member, code }: Ballot,
+  waitedMs: number,
+): Promise<Expected | null> {
+  if (vote.terms.names !== 'secret') throw refused('noElection')
+  const [own] = await sql<(Expected & { code: string | null; ballots: number; isKnown: boolean })[]>`
+    select e.description, c.credential, c.code, c.ballots,
+      exists (select from plenum.election_event where meeting_id = c.meeting_id and code = ${code}) "isKnown"
+    from plenum.election_credential c join plenum.election e using (meeting_id)
+    where c.meeting_id = ${vote.meeting} and c.member_id = ${member}`
+  if (own?.code === code) return null
+  requireOpen(vote, waitedMs)
+  if (!own) throw refused('noVote')
+  if (own.ballots > 0 && vote.terms.isFinal) throw refused('voteFinal')
+  if (own.isKnown) throw refused('ballotReplayed')
+  if (own.ballots >= electionLimits.ballotsEach) throw refused('tooManyBallots')
+  return own
+}
+
+let waitingBytes = 0
+
+/** Checks signature and proofs, off the main thread. */
+export async function checkBallot({ description, credential }: Expected, { text }: Ballot): Promise<void> {
+  if (waitingBytes + text.length > electionLimits.waitingBytes) throw refused('electionBusy')
+  waitingBytes += text.length
+  const signed = await inThread('checkBallot', description, text)
+    .catch((error: unknown) => {
+      throw error instanceof Fault ? refused('badBallot', { reason: error.message }) : error
+    })
+    .finally(() => (waitingBytes -= text.length))
+  if (signed.credential !== credential)
+    throw refused('badBallot', { reason: "the ballot is not signed with this member's credential" })
+}
+
+/** By meeting, the members whose ballots this process has in hand. */
+const underWay = new Map<number, Set<MemberId>>()
+
+/** A ballot that came in time is not late for being checked, so the closing waits for it. */
+export const hasBallotsUnderWay = (meeting: number): boolean => underWay.has(meeting)
+
+/** Each member has one request checked at a time, so nobody fills the threads' queue alone. */
+export function requireNoneUnderWay(meeting: number, member: MemberId): void {
+  if (underWay.get(meeting)?.has(member)) throw refused('electionBusy')
+}
+
+/** Checks and stores what a member has sent. */
+export async function inQueue<T>(meeting: number, member: MemberId, work: () => Promise<T>): Promise<T> {
+  requireNoneUnderWay(meeting, member)
+  const members = underWay.get(meeting) ?? new Set()
+  underWay.set(meeting, members.add(member))
+  try {
+    return await work()
+  } finally {
+    members.delete(member)
+    if (members.size === 0) underWay.delete(meeting)
+  }
+}
+
+/** Stores a ballot that has been checked. */
+export async function storeBallot(tx: ISql, vote: Vote, ballot: Ballot, waitedMs: number): Promise<void> {
+  const { meeting } = vote
+  const { member, text, code } = ballot
+  const election = await readElection(tx, meeting)
+  if (!election || !(await admitBallot(tx, vote, ballot, waitedMs))) return
+  await append(tx, election, { type: 'Ballot', text }, code)
+  await tx`
+    update plenum.election_credential set code = ${code}, cast_at = now(), ballots = ballots + 1
+    where meeting_id = ${meeting} and member_id = ${member}`
+  await askForMail(tx, meeting, [member], { kind: 'receipt', tracking: code })
+}

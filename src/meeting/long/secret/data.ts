@@ -1,0 +1,144 @@
+// A secret long vote, which is one election in Belenios' format (docs/clients/secret-long-votes.md). Pages import this
+// file, so it must import nothing server-only.
+
+import type { MemberId } from '../../model/member.ts'
+
+/** Who holds the key. The server's part is always needed; of the tellers, any `threshold`. */
+export type KeyPlan = { holders: 'server' } | { holders: 'tellers'; tellers: MemberId[]; threshold: number }
+
+export const usualTellers = { count: 3, threshold: 2 } as const
+
+export const electionLimits = {
+  /** The threshold is below the number of tellers, so that one lost code costs nothing. */
+  tellers: { least: 2, most: 9 },
+  /** With fewer on the voting list, a sum of unequal weights gives the votes away. */
+  leastWeighed: 30,
+  /** The sum of the weights, after each is divided by their common divisor. A sum is decoded by searching. */
+  weights: 1_000_000_000,
+  /** A ranking has to fit into one point of the curve. */
+  rankedNames: 30,
+  /** The encrypted marks of one ballot, over all its questions. */
+  marks: 300,
+  /** The bodies of a ballot, of a teller's step before the opening, and of one in the count. */
+  ballotBytes: 1024 * 1024,
+  keyBytes: 256 * 1024,
+  countBytes: 32 * 1024 * 1024,
+  /** The ballots that one member may send. Each stays in the archive, and everybody who verifies it checks them all. */
+  ballotsEach: 20,
+  /** The ballots that wait for their check on one node. The time of a check grows with its ballot's size. */
+  waitingBytes: 8 * 1024 * 1024,
+} as const
+
+/**
+ * `keys`: the tellers exchange keys, and the vote cannot open. `ready`: it can. `tallying` and `finishing`: the server is
+ * at work. `shuffling` and `decrypting`: it waits for tellers. `abandoned`: it was given up, and nothing was decrypted.
+ */
+export type Stage =
+  | 'keys'
+  | 'ready'
+  | 'voting'
+  | 'tallying'
+  | 'shuffling'
+  | 'decrypting'
+  | 'finishing'
+  | 'done'
+  | 'abandoned'
+
+/** The first three come before the opening, and each needs all tellers. The others need any `threshold` of them. */
+export type TellerStep = 'certificate' | 'polynomial' | 'key' | 'shuffle' | 'decryption'
+
+/** `turn` is what they can do now; null while they wait, or have nothing left to do. */
+export type Teller = { id: MemberId; name: string; done: TellerStep[]; turn: TellerStep | null }
+
+/** What all see of the election. Without tellers the server alone holds the key, and `threshold` is 0. */
+export type ElectionHead = {
+  stage: Stage
+  threshold: number
+  tellers: Teller[]
+  /** The hash of the election's description, in Base64. Null until the opening. */
+  fingerprint: string | null
+  /** The hash of the archive's last event. Null until the opening. */
+  lastHash: string | null
+}
+
+/** `VoteData.secret`. `election` and `credential` are set while this member can vote. */
+export type MemberElection = ElectionHead & {
+  /** The election's description, as it stands in the archive. */
+  election: string | null
+  /** Their private credential. */
+  credential: string | null
+  /** Their last ballot: its tracking code, and when it was stored (ISO 8601). */
+  cast: { code: string; at: string } | null
+}
+
+/** `DeskData.secret`. `isWeighed`: the weights differ, so the organiser is warned that sums may give votes away. */
+export type DeskElection = ElectionHead & { isWeighed: boolean; sparesLeft: number | null }
+
+/** The body of `POST vote.ballot`: the ballot's JSON, as the text whose hash is its tracking code. */
+export type SentBallot = { ballot: string }
+
+/** The answer of `GET vote.codes`: the tracking codes of the ballots that count, sorted. */
+export type TrackingCodes = { codes: string[] }
+
+/** What a teller's page needs for a step. Texts are the JSON of the specification's `cert`, `vinput` and `voutput`. */
+export type TellerTurn =
+  | { step: 'certificate' }
+  | { step: 'polynomial'; certs: string[] }
+  | { step: 'key'; certs: string[]; input: string }
+  | { step: 'shuffle' }
+  /** `output` is what they sent in the step `key`. It holds their share, which only their code opens. */
+  | { step: 'decryption'; output: string }
+
+/** The answer of `GET teller.json` and of `POST teller.step`. */
+export type TellerData = ElectionHead & {
+  meeting: number
+  title: string
+  association: string
+  opens: string
+  until: string
+  group: string
+  /** This teller's place among `tellers`, from 1. In the archive the server is trustee 1, and they are `index + 1`. */
+  index: number
+  /** Their `cert`, against which a typed code can be checked at any time. */
+  certificate: string | null
+  turn: TellerTurn | null
+}
+
+/**
+ * The body of `POST teller.step`. `text` is the JSON of a `cert`, `polynomial`, `voutput`, `shuffle` or
+ * `partial_decryption`. Until the opening a teller who has lost their code may send a new certificate: all then repeat the
+ * two other steps.
+ */
+export type SentStep = { step: TellerStep; text: string }
+
+/** The body of `POST vote.abandon`. */
+export type SentAbandon = { reason: string }
+
+/** Refusals, in the form of `voteFaults`. */
+export const electionFaults = {
+  noElection: [409, 'This vote is not secret'],
+  bodyTooLarge: [413, 'The request is too large'],
+  badBallot: [422, 'The ballot is not valid for this member in this vote'],
+  ballotReplayed: [409, 'That ballot was cast before, and has been replaced'],
+  tooManyBallots: [409, 'This vote has been changed too often, and the last ballot stays'],
+  electionBusy: [503, 'Many ballots are being checked, please try again'],
+  notTeller: [403, 'This needs the link of a teller'],
+  notYourTurn: [409, 'That step is not due, or another teller was faster'],
+  badStep: [422, 'What the teller has sent is not valid'],
+  noKeyHolders: [422, 'A secret vote needs tellers, or the choice that the server alone holds the key'],
+  badTellers: [422, 'It takes 2 to 9 different members with a link as tellers, of whom not all are needed'],
+  keysNotReady: [409, 'The tellers have not finished making the key'],
+  noSpare: [409, 'No spare credential is left for a vote of that weight'],
+  notWaitingForTellers: [409, 'The count is not waiting for tellers'],
+  secretEndsEarly: [422, 'A secret vote cannot end as soon as it is decided, as nobody knows the totals'],
+  secretShowsTotals: [422, 'A secret vote has no totals before its end'],
+  secretBarred: [422, 'In a secret vote all on the voting list vote on every question'],
+  secretFewWeighed: [422, 'With unequal weights and fewer than 30 voters, the totals would give votes away'],
+  secretHeadsAndShares: [422, 'A secret vote counts either heads or unequal shares, in all its questions'],
+  secretWeighedRanks: [422, 'Rankings with unequal weights cannot be secret'],
+  secretWeightsTooFine: [422, 'The weights have too many digits for a secret vote'],
+  secretTooManyRanked: [422, 'A secret ranking has room for 30 names'],
+  secretTooLong: [422, 'A secret vote has room for 300 answers in all'],
+} as const
+
+export type ElectionFault = keyof typeof electionFaults

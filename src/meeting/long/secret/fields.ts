@@ -1,0 +1,33 @@
+// What members, tellers and officers send in a secret vote.
+
+import * as v from 'valibot'
+import { idField } from '../../model/fields.ts'
+import { invalid } from '../../model/rejections.ts'
+
+const badKeys = invalid('keys')
+
+export const KeysField = v.variant(
+  'holders',
+  [
+    v.object({ holders: v.literal('server') }),
+    v.object(
+      {
+        holders: v.literal('tellers'),
+        tellers: v.array(idField(badKeys), badKeys),
+        threshold: v.pipe(v.number(badKeys), v.integer(badKeys)),
+      },
+      badKeys,
+    ),
+  ],
+  badKeys,
+)
+
+/** The format's texts are compact JSON in ASCII. */
+const jsonText = (field: string) => v.pipe(v.string(invalid(field)), v.regex(/^[ -~]+$/, invalid(field)))
+
+export const BallotFields = v.object({ ballot: jsonText('ballot') })
+
+export const StepFields = v.object({
+  step: v.picklist(['certificate', 'polynomial', 'key', 'shuffle', 'decryption'], invalid('step')),
+  text: jsonText('text'),
+})

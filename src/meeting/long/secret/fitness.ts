@@ -1,0 +1,78 @@
+// Which votes can be held in secret, and with which weights. Pure functions.
+
+import { sum } from '../../../counting/decimal.ts'
+import type { LongTerms } from '../data.ts'
+import type { Question } from '../questions.ts'
+import { refused } from '../refused.ts'
+import { isWeighed, majorityFor } from '../../voting/needed.ts'
+import { isRanked } from '../../voting/ranks.ts'
+import { divisorOf } from '../../voting/several-papers.ts'
+import { countsHeads } from '../../voting/weights.ts'
+import type { Rules } from '../../assembly/rules.ts'
+import { electionLimits } from './data.ts'
+import { type Asked, electionQuestions } from './questions.ts'
+
+/** In millionths of a share. `matters`: a question counts shares. `perPaper` is set if it does, and the weights differ. */
+export type Weighing = Readonly<{ matters: boolean; perPaper: bigint | null }>
+
+export const askedIn = ({ item, terms: { question, answers, election } }: Question): Asked => ({
+  ...{ item, question, answers, election },
+})
+
+/** Throws why these questions cannot be put in secret to voters with these weights. The questions are settled. */
+export function weighingOf(
+  { terms: vote, rules }: Readonly<{ terms: LongTerms; rules: Rules }>,
+  questions: readonly Question[],
+  weights: readonly bigint[],
+): Weighing {
+  if (vote.endsWhenDecided) throw refused('secretEndsEarly')
+  if (vote.showsTotals) throw refused('secretShowsTotals')
+  for (const { item, terms } of questions) {
+    if (terms.barred.length > 0 || terms.class) throw refused('secretBarred', { item })
+    if (isRanked(terms.election?.method) && terms.answers.length > electionLimits.rankedNames)
+      throw refused('secretTooManyRanked', { item })
+  }
+  const marks = electionQuestions(questions.map(askedIn)).flatMap((one) =>
+    one.type === 'summed' ? one.answers : [],
+  )
+  if (marks.length > electionLimits.marks) throw refused('secretTooLong')
+
+  const measured = questions.map(({ item, terms }) => ({
+    ...{ item, election: terms.election, majority: majorityFor(rules, terms) ?? null },
+  }))
+  const matters = measured.some(isWeighed)
+  if (!matters || new Set(weights).size < 2) return { matters, perPaper: null }
+  for (const question of measured) {
+    const { item, election, majority } = question
+    if (isWeighed(question) && isRanked(election?.method)) throw refused('secretWeighedRanks', { item })
+    if (!isWeighed(question) || election?.leastCast || (majority && countsHeads(majority)))
+      throw refused('secretHeadsAndShares', { item })
+  }
+  if (weights.filter((weight) => weight > 0n).length < electionLimits.leastWeighed)
+    throw refused('secretFewWeighed')
+  const perPaper = weights.reduce(divisorOf, 0n)
+  if (sum(weights) / perPaper > electionLimits.weights) throw refused('secretWeightsTooFine')
+  return { matters, perPaper }
+}
+
+const spares = { least: 5, part: 20 }
+
+/**
+ * The weights of the spare credentials: one for every twenty voters, the commonest weights first. No weight has more
+ * spares than voters while others are left, as whoever has the spares could vote with them.
+ */
+export function spareWeights(weights: readonly bigint[]): bigint[] {
+  const times = new Map<bigint, number>()
+  const numbered = weights.map((weight) => {
+    const round = times.get(weight) ?? 0
+    times.set(weight, round + 1)
+    return { weight, round }
+  })
+  const voters = ({ weight }: { weight: bigint }): number => times.get(weight) ?? 0
+  numbered.sort(
+    (one, other) =>
+      one.round - other.round || voters(other) - voters(one) || Number(one.weight - other.weight),
+  )
+  const length = Math.max(spares.least, Math.ceil(weights.length / spares.part))
+  return Array.from({ length }, (_, at) => numbered[at % numbered.length]?.weight ?? 0n)
+}

@@ -1,0 +1,92 @@
+// What an election's result is in the minutes. The count stores it, and the check holds minutes against an archive by it.
+
+import type { Result } from '../../../belenios/decryption.ts'
+import type { Counted, Verdict } from '../../../belenios/verify.ts'
+import { millionths } from '../../../counting/shares.ts'
+import { harmless, printable } from '../../../edge/printable.ts'
+import type { Finding, Findings } from '../../minutes/check-file.ts'
+import type { MinutesFacts } from '../../minutes/facts.ts'
+import { canonical } from '../../minutes/hashes.ts'
+import { isWeighed } from '../../voting/needed.ts'
+import { sharesEntitled } from '../../voting/outcome.ts'
+import { pool, type Pooled } from '../../voting/pooled.ts'
+import { pilesIn } from './papers.ts'
+import { type Asked, electionQuestions } from './questions.ts'
+import type { QuestionTerms } from '../../assembly/data.ts'
+
+type Put = Asked & Pick<QuestionTerms, 'majority' | 'census'>
+
+/** The version of Belenios' format in which elections are written. */
+export const formatVersion = 1
+
+/** The shares of one unit of weight. Without `perPaper` all who have shares that count have the same. */
+function unitOf({ census }: Put): bigint {
+  const { perPaper } = census.shares ?? {}
+  return perPaper === undefined ? sharesEntitled(census) / BigInt(census.entitled) : millionths(perPaper)
+}
+
+/** The totals of each question. `weight` is that of all ballots that count. */
+export const totalsIn = (
+  questions: readonly Put[],
+  result: Result,
+  weight: number,
+): Omit<Pooled, 'voted'>[] =>
+  pilesIn(questions, result, weight).map((piles, n) => {
+    const asked = questions[n] as Put
+    const ballots = piles.map(({ choice, times }) => ({
+      ...{ choice, papers: BigInt(times) },
+      weight: BigInt(times) * unitOf(asked),
+    }))
+    return pool(asked, ballots, isWeighed(asked))
+  })
+
+const isSame = (one: unknown, other: unknown): boolean => canonical(one) === canonical(other)
+
+function faultsOf(facts: MinutesFacts | undefined, counted: Counted): string[] {
+  const { hash, thresholds, credentials, ballots, weight, result } = counted
+  if (!facts?.long?.archive) return ['This file is not the minutes of a vote that has an archive']
+  const { long, polls, entitled } = facts
+  const { threshold, tellers, version, hash: named } = facts.long.archive
+  if (hash !== named || version !== formatVersion)
+    return ['The archive has not the last hash and the format that the minutes name']
+  if (!isSame(thresholds, [[1, 1], ...(threshold > 0 ? [[threshold, tellers.length]] : [])]))
+    return ["The archive's key is not held as the minutes say"]
+  if (ballots !== long.voted.members || credentials < entitled)
+    return ["The archive's ballots or credentials are not as many as the minutes say"]
+  const questions = polls.flatMap(({ item, question, answers, decision }) =>
+    decision ? [{ ...decision, item: item ?? 0, question, answers }] : [],
+  )
+  if (!isSame(electionQuestions(questions), counted.questions))
+    return ["The archive's questions are not those of the minutes"]
+  const totals = result && totalsIn(questions, result, Number(weight))
+  return polls.flatMap(({ question, totals: stated }, n) =>
+    isSame(
+      stated ? { ...stated, voted: stated.voted.members } : null,
+      totals && { ...totals[n], voted: ballots },
+    )
+      ? []
+      : [`${printable(question)}: its totals are not the result of the archive`],
+  )
+}
+
+/** Adds to the findings on minutes those on an archive, and holds the two against each other if both are sound. */
+export function withArchive(
+  { facts, checks }: Findings,
+  { checks: found, counted }: Exclude<Verdict, { unknown: string }>,
+): Finding[] {
+  const all: Finding[] = [
+    ...checks.filter(({ check }) => check !== 'archive'),
+    ...found.map(({ check, ok, text }): Finding => ({
+      check: check === 'code' ? check : 'archive',
+      ok,
+      text: harmless(text),
+    })),
+  ]
+  if (!counted || checks.some(({ ok }) => ok === false)) return all
+  const wrong = faultsOf(facts, counted)
+  const more = counted.credentials - (facts?.entitled ?? 0)
+  const text = `The minutes name this archive, and have its result; credentials beyond the voting list: ${more}`
+  return wrong.length > 0
+    ? [...all, ...wrong.map((text): Finding => ({ check: 'archive', ok: false, text }))]
+    : [...all, { check: 'archive', ok: true, text }]
+}

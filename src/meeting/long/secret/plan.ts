@@ -1,0 +1,54 @@
+// Who holds the key of a secret vote. It can change until the opening.
+
+import type { TransactionSql } from 'postgres'
+import { forecast } from '../open.ts'
+import { readVote, type Vote } from '../read.ts'
+import { refused } from '../refused.ts'
+import type { KeyPlan } from './data.ts'
+import { callTellers, restartExchange } from './exchange.ts'
+import { type Weighing, weighingOf } from './fitness.ts'
+import { readElection } from './read.ts'
+import { requireTellers, weightsOn } from './setup.ts'
+
+/** The weighing that the vote would have if it opened now. Throws why it could not be secret. */
+export async function forecastWeighing(tx: TransactionSql, vote: Vote): Promise<Weighing> {
+  const { questions, roll } = await forecast(tx, vote)
+  return weighingOf(vote, questions, weightsOn(roll))
+}
+
+/** Follows the storing of a plan, and throws if that cannot be secret. A teller who keeps their place keeps their code. */
+export async function planElection(
+  tx: TransactionSql,
+  meeting: number,
+  keys: KeyPlan | undefined,
+): Promise<void> {
+  const vote = await readVote(tx, meeting)
+  if (vote?.terms.names !== 'secret') {
+    await tx`delete from plenum.election_teller where meeting_id = ${meeting}`
+    await tx`delete from plenum.election where meeting_id = ${meeting}`
+    return
+  }
+  await forecastWeighing(tx, vote)
+  if (!keys) throw refused('noKeyHolders')
+  const { tellers, threshold } = keys.holders === 'server' ? { tellers: [], threshold: 0 } : keys
+  if (keys.holders === 'tellers') await requireTellers(tx, meeting, tellers, threshold)
+  const before = await readElection(tx, meeting)
+  // A certificate names the threshold, the number of tellers, and its place among them.
+  const kept =
+    before?.threshold === threshold && before.size === tellers.length
+      ? before.tellers.flatMap(({ id, place }) => (tellers[place - 1] === id ? [place] : []))
+      : null
+  if (kept?.length === tellers.length) return
+  await tx`
+    insert into plenum.election (meeting_id, stage, tellers, threshold)
+    values (${meeting}, 'ready', ${tellers.length}, ${threshold})
+    on conflict (meeting_id) do update set stage = excluded.stage, tellers = excluded.tellers, threshold = excluded.threshold`
+  await tx`delete from plenum.election_teller where meeting_id = ${meeting} and place <> all(${kept ?? []}::int[])`
+  if (tellers.length === 0) return
+  await tx`
+    insert into plenum.election_teller (meeting_id, place, member_id)
+    select ${meeting}::bigint, place, member from unnest(${tellers}::bigint[]) with ordinality t(member, place)
+    on conflict do nothing`
+  await restartExchange(tx, meeting)
+  await callTellers(tx, meeting)
+}

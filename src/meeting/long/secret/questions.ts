@@ -1,0 +1,50 @@
+// How the questions of a vote stand in its election, and how a choice is written for them. A ballot answers all
+// questions, so one that a member leaves out is a blank paper. Pages import this file.
+
+import type { Question } from '../../../belenios/election.ts'
+import type { Choice, Election } from '../../assembly/data.ts'
+import { maxMarks } from '../../voting/marks.ts'
+import { isRanked } from '../../voting/ranks.ts'
+
+export type Asked = Readonly<{
+  item: number
+  question: string
+  answers: readonly string[]
+  election?: Election | undefined
+}>
+
+/**
+ * The election's questions for one of the vote. Yes or no on each name takes one for each name, and a last one that
+ * counts the blank papers. No proof ties that one to the others, and it decides nothing.
+ */
+export function partsOf({ question, answers, election }: Asked): Question[] {
+  if (isRanked(election?.method)) return [{ type: 'ranked', question, answers }]
+  if (election?.method !== 'each') {
+    const max = election ? maxMarks(election, answers.length) : 1
+    return [{ type: 'summed', question, answers, blank: true, min: 1, max }]
+  }
+  const optional = { type: 'summed', blank: false, min: 0, max: 1 } as const
+  return [
+    ...answers.map((name) => ({ ...optional, question: `${question}: ${name}`, answers: ['Yes', 'No'] })),
+    { ...optional, question, answers: ['Blank'] },
+  ]
+}
+
+/** The election's questions, in their order. */
+export const electionQuestions = (questions: readonly Asked[]): Question[] => questions.flatMap(partsOf)
+
+function marksFor({ answers, election }: Asked, choice: Choice | undefined): (number[] | null)[] {
+  const marks = answers.map((_, at) =>
+    typeof choice === 'number' ? Number(choice === at) : (choice?.[at] ?? 0),
+  )
+  const isBlank = marks.every((mark) => mark === 0)
+  if (election?.method !== 'each') return [isBlank ? null : marks]
+  return [...marks.map((mark) => [Number(mark === 1), Number(mark === -1)]), [Number(isBlank)]]
+}
+
+/** What a ballot encrypts: a number for each answer of each of the election's questions, or null for a blank paper. */
+export const plaintextOf = (
+  questions: readonly Asked[],
+  answers: readonly Readonly<{ item: number; choice: Choice }>[],
+): (number[] | null)[] =>
+  questions.flatMap((asked) => marksFor(asked, answers.find(({ item }) => item === asked.item)?.choice))

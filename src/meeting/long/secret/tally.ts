@@ -1,0 +1,160 @@
+// The server's share of the count. Each stage is computed outside of a transaction and stored whole, so after a crash it
+// is done again, and of two nodes the slower stores nothing.
+
+import type { ISql, Sql } from 'postgres'
+import type { Result } from '../../../belenios/decryption.ts'
+import { Fault } from '../../../belenios/fault.ts'
+import type { Content } from '../../../belenios/write.ts'
+import { millionths } from '../../../counting/shares.ts'
+import type { Retry } from '../../../db/contention.ts'
+import { holdMeetingWrites } from '../../../db/meeting-tables.ts'
+import type { Decrypted } from '../count.ts'
+import { noteIncident } from '../incidents.ts'
+import { refused } from '../refused.ts'
+import type { MemberId } from '../../model/member.ts'
+import { inThread } from './threads.ts'
+import { append, eventAfter, readArchive, storeEvent, type Written } from './archive.ts'
+import type { Stage } from './data.ts'
+import { callTellers } from './exchange.ts'
+import { type Election, readElection, setStage } from './read.ts'
+
+/** Closes the archive to ballots. It does nothing for a vote that is not secret. */
+export async function endBallots(tx: ISql, meeting: number): Promise<void> {
+  const election = await readElection(tx, meeting)
+  if (election?.stage !== 'voting') return
+  await append(tx, election, { type: 'EndBallots' })
+  await tx`update plenum.election_credential set secret = null where meeting_id = ${meeting}`
+  await setStage(tx, meeting, 'tallying')
+}
+
+/** Without the server's key and the tellers' encrypted shares, their codes open nothing any more. */
+async function end(tx: ISql, meeting: number, result: string | null): Promise<void> {
+  await tx`
+    update plenum.election set stage = ${result === null ? 'abandoned' : 'done'}, result = ${result}, server_key = null
+    where meeting_id = ${meeting}`
+  await tx`update plenum.election_teller set output = null where meeting_id = ${meeting}`
+}
+
+/** Ends an election without a result. Nothing of it can be decrypted afterwards. */
+export const dropKeys = (tx: ISql, meeting: number): Promise<void> => end(tx, meeting, null)
+
+const waitsForTellers = ({ stage }: Election): boolean => stage === 'shuffling' || stage === 'decrypting'
+
+/** Gives up a count for which too many codes are lost. The backup that an organiser downloads lacks the server's key. */
+export async function abandon(tx: ISql, meeting: number, reason: string, by: string): Promise<void> {
+  const election = await readElection(tx, meeting)
+  if (!election) throw refused('noElection')
+  if (election.stage === 'abandoned') return
+  if (!waitsForTellers(election) && (election.stage !== 'finishing' || election.hasKey))
+    throw refused('notWaitingForTellers')
+  await dropKeys(tx, meeting)
+  await noteIncident(tx, meeting, { type: 'abandoned', reason, by })
+}
+
+type Deps = Readonly<{ sql: Sql; retry: Retry }>
+
+/** Events that are to follow those of an election, and the archive with them. */
+class Sequel {
+  archive: Uint8Array
+  readonly #election: Election
+  readonly #events: Written[] = []
+
+  constructor(election: Election, archive: Uint8Array) {
+    this.#election = election
+    this.archive = archive
+  }
+
+  async add(content: Content): Promise<void> {
+    const { seconds, last } = this.#election
+    const event = await eventAfter(seconds, this.#events.at(-1) ?? last, content)
+    this.#events.push(event)
+    this.archive = Buffer.concat([this.archive, event.bytes])
+  }
+
+  async store({ sql, retry }: Deps, then: (tx: ISql) => Promise<void>): Promise<void> {
+    const { meeting, stage } = this.#election
+    await retry(() =>
+      sql.begin(async (tx) => {
+        await holdMeetingWrites(tx, meeting)
+        if ((await readElection(tx, meeting))?.stage !== stage) return
+        for (const event of this.#events) await storeEvent(tx, meeting, event)
+        await then(tx)
+      }),
+    )
+  }
+}
+
+async function tally(deps: Deps, election: Election): Promise<void> {
+  const { meeting, isRanked, size } = election
+  const sequel = new Sequel(election, await readArchive(deps.sql, deps.retry, election))
+  await sequel.add(await inThread('makeTally', sequel.archive))
+  if (isRanked) await sequel.add(await inThread('makeShuffle', sequel.archive))
+  if (isRanked && size === 0) await sequel.add({ type: 'EndShuffles' })
+  const next: Stage = size === 0 ? 'finishing' : isRanked ? 'shuffling' : 'decrypting'
+  await sequel.store(deps, async (tx) => {
+    await setStage(tx, meeting, next)
+    await callTellers(tx, meeting)
+  })
+}
+
+/** The format's proof lets a teller pass a wrong decryption. No sum comes out then, and the archive cannot take it back. */
+async function endSpoilt(tx: ISql, meeting: number): Promise<void> {
+  await dropKeys(tx, meeting)
+  await noteIncident(tx, meeting, {
+    type: 'abandoned',
+    reason: "A teller's decryption is wrong",
+    by: 'Plenum',
+  })
+}
+
+/** The server decrypts last, so nothing can be read of a vote that is given up. */
+async function finish(deps: Deps, election: Election): Promise<void> {
+  const { sql, retry } = deps
+  const { meeting } = election
+  const [row] = await retry(
+    () =>
+      sql<
+        { key: string | null }[]
+      >`select server_key "key" from plenum.election where meeting_id = ${meeting}`,
+  )
+  if (!row?.key)
+    throw new Error("the server's key is missing: restore an operator's backup, or give the vote up")
+  const sequel = new Sequel(election, await readArchive(sql, retry, election))
+  await sequel.add(await inThread('makeDecryption', sequel.archive, row.key))
+  const content = await inThread('makeResult', sequel.archive).catch((error: unknown) => {
+    if (error instanceof Fault) return null
+    throw error
+  })
+  if (!content) return await new Sequel(election, sequel.archive).store(deps, (tx) => endSpoilt(tx, meeting))
+  await sequel.add(content)
+  await sequel.store(deps, (tx) => end(tx, meeting, content.text))
+}
+
+/** Does what is the server's to do in the count. Returns whether nothing is left to wait for. */
+export async function countElection(deps: Deps, meeting: number): Promise<boolean> {
+  for (;;) {
+    const election = await deps.retry(() => readElection(deps.sql, meeting))
+    if (election?.stage === 'tallying') await tally(deps, election)
+    else if (election?.stage === 'finishing') await finish(deps, election)
+    else return !election || !waitsForTellers(election)
+  }
+}
+
+/** What a counted election has come to; undefined for a vote that is not secret. */
+export async function readDecrypted(sql: ISql, meeting: number): Promise<Decrypted | undefined> {
+  const election = await readElection(sql, meeting)
+  if (!election?.last) return undefined
+  const { last, threshold, tellers, perPaper } = election
+  const [{ lists, voters }] = await sql<
+    [{ lists: (number | string | number[])[][] | null; voters: MemberId[] }]
+  >`
+    select result::json -> 'result' lists, coalesce((select json_agg(member_id order by member_id)
+      from plenum.election_credential where meeting_id = ${meeting} and code is not null), '[]') voters
+    from plenum.election where meeting_id = ${meeting}`
+  const result = lists?.map((list) => list.map((one) => (Array.isArray(one) ? one : BigInt(one)))) ?? null
+  return {
+    ...{ result: result as Result | null, voters, hash: last.hash, threshold },
+    tellers: tellers.map(({ name }) => name),
+    perPaper: perPaper === null ? null : millionths(perPaper),
+  }
+}

@@ -1,0 +1,31 @@
+import * as v from 'valibot'
+import { cleanText, isAtMost, withoutDirections } from '../../hub/text.ts'
+import { fault } from './rejections.ts'
+
+// Field validators shared by many commands. `invalid` is the rejection text for an invalid value.
+
+/** The id of a member, a poll or an item. */
+export const idField = (invalid: string) => v.pipe(v.number(invalid), v.safeInteger(invalid))
+
+/** A text, stripped of the characters that are not stored. */
+export const textField = (invalid: string) => v.pipe(v.string(invalid), v.transform(cleanText))
+
+/** Refuses longer texts; `limit` in characters. */
+export const atMost = (limit: number, message = fault('tooLong', { max: limit })) =>
+  v.check<string, string>((text) => isAtMost(text, limit), message)
+
+/**
+ * Collapses and trims whitespace, because the stock page sends back the rendered text. Also removes
+ * bidirectional controls.
+ */
+export function foldText(text: string): string {
+  return withoutDirections(text).replace(/\s+/g, ' ').trim()
+}
+
+/** Whether this is a day that the calendar has, as YYYY-MM-DD. */
+export function isDay(text: string): boolean {
+  const [year = 0, month = 0, day = 0] = /^\d{4}-\d\d-\d\d$/.test(text) ? text.split('-').map(Number) : []
+  const isLeap = year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0)
+  const days = [31, isLeap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31][month - 1] ?? 0
+  return day >= 1 && day <= days
+}

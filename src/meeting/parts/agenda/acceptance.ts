@@ -1,0 +1,36 @@
+import type { Rejection } from '../../../hub/rejection.ts'
+import { type SystemLine, systemLine } from '../../model/lines.ts'
+import type { InAssembly } from '../../model/view.ts'
+import { refuse } from '../../model/rejections.ts'
+import type { Candidate } from './data.ts'
+import { itemOf, noItem, underVote } from './items.ts'
+import type { Acceptance, Agenda } from './types.ts'
+import { namesOn } from '../../voting/marks.ts'
+
+const notElected = refuse('notElected')
+
+/** Records whether somebody who was elected accepts. An answer can be corrected. */
+export function recordAcceptance(
+  { assembly, poll, result }: InAssembly,
+  { item: id, name, accepts }: Acceptance,
+): { agenda: Agenda; lines: SystemLine[] } | Rejection {
+  const { agenda } = assembly.parts
+  const item = itemOf(agenda, id)
+  if (!item) return noItem
+  if (item.outcome?.verdict !== 'elected' || !item.outcome.names.includes(name)) return notElected
+  if (poll?.item === id) return underVote
+  if (item.candidates.some((one) => one.name === name && one.accepts === accepts))
+    return { agenda, lines: [] }
+  // An item with candidates takes no other names on its paper, so all who were on it become candidates.
+  const paper = item.candidates.length === 0 && result?.item === id ? (result.bloc ?? namesOn(result)) : []
+  const added = Array.from(new Set([...paper, name]))
+    .filter((one) => !item.candidates.some((known) => known.name === one))
+    .map((one): Candidate => ({ user: null, name: one, stands: true }))
+  const candidates = [...item.candidates, ...added].map((one) =>
+    one.name === name ? { ...one, accepts } : one,
+  )
+  return {
+    agenda: agenda.map((one) => (one === item ? { ...one, candidates } : one)),
+    lines: [systemLine(accepts ? 'acceptsElection' : 'declinesElection', { name, item: item.label })],
+  }
+}

@@ -1,0 +1,324 @@
+import type * as v from 'valibot'
+import { reading } from '../../../hub/json.ts'
+import { isRejection, type Rejection } from '../../../hub/rejection.ts'
+import type { Wording } from '../../../hub/wording.ts'
+import { both, type Change } from '../../model/change.ts'
+import { changeIn, type Part, type PartTelling } from '../../model/part.ts'
+import type { Attendee, InAssembly } from '../../model/view.ts'
+import { hasOffice } from '../office/data.ts'
+import type { AgendaData } from './data.ts'
+import type { Floor } from '../floor/types.ts'
+import type { Fact } from '../../model/facts.ts'
+import type { MemberId } from '../../model/member.ts'
+import { recordAcceptance } from './acceptance.ts'
+import { amendmentOf } from './amendment.ts'
+import { changeCandidates } from './candidates.ts'
+import { appendItems, replaceItems } from './import.ts'
+import {
+  AmendFields,
+  AnnulFields,
+  AcceptFields,
+  GotoFields,
+  ItemFields,
+  ItemsFields,
+  NominateFields,
+  ProposalFields,
+  RemoveFields,
+  StandFields,
+} from './protocol.ts'
+import {
+  addItem,
+  changedBy,
+  changeItem,
+  deskData,
+  difference,
+  goTo,
+  itemData,
+  itemNow,
+  itemOf,
+  type Patch,
+  proposeItem,
+  removeItem,
+  votedOn,
+  withCounts,
+} from './items.ts'
+import { annul } from './annul.ts'
+import { officersAfter } from './elected-office.ts'
+import { changeOffices } from '../office/office.ts'
+import type { Agenda, Amending, Changed, Count, Item } from './types.ts'
+import { type SystemLine, systemLine } from '../../model/lines.ts'
+import { refuse } from '../../model/rejections.ts'
+
+const notOpen = refuse('notOpen')
+const noTitle = refuse('noTitle')
+const enough = refuse('proposalsWaiting')
+const isOpened = refuse('agendaFixed')
+const isFixedItem = refuse('itemFixed')
+const maxProposals = 3
+
+/** Returns the change that turns the agenda into `after` and adds `lines` to the record. */
+function become(
+  before: Agenda,
+  after: Agenda | Rejection,
+  lines: readonly SystemLine[] = [],
+  wording?: Wording,
+): Change | Rejection {
+  if (isRejection(after)) return after
+  const changed = difference(before, after)
+  const { known, items, order } = changed
+  const write = { known, items, order, ...(wording && { wording }) }
+  if (items.length === 0 && !changed.isMoved) return changeIn('agenda', lines, wording && write)
+  return changeIn('agenda', lines, write, { type: 'itemsChanged', ...changed })
+}
+
+/** Like `become`, and gives or takes the roles that follow from the elections on the agenda. */
+function withOffices(
+  meeting: InAssembly,
+  by: Attendee,
+  { agenda, lines }: { agenda: Agenda; lines: SystemLine[] },
+): Change | Rejection {
+  const { parts } = meeting.assembly
+  const changed = become(parts.agenda, agenda, lines)
+  if (isRejection(changed)) return changed
+  return both(changed, changeOffices(parts.office, officersAfter(meeting, agenda), by.id))
+}
+
+function patchItem(
+  { assembly, state, poll }: InAssembly,
+  { item: id, ...patch }: v.InferOutput<typeof ItemFields>,
+): Change | Rejection {
+  const before = assembly.parts.agenda
+  const isFixed = state !== 'pending'
+  if (id === null)
+    return patch.title === undefined ? noTitle : become(before, addItem(before, patch, null, isFixed))
+  const after = changeItem(before, id, patch, { asked: poll?.item ?? null, isFixed })
+  if (isRejection(after)) return after
+  const [known, item] = [itemOf(before, id), itemOf(after, id)]
+  const lines: SystemLine[] = []
+  // Planning before the opening is not recorded.
+  if (known && item && isFixed && !known.proposed) {
+    if (known.amended && !item.amended) lines.push(systemLine('itemAmended', { item: item.label }))
+    if (known.state !== item.state && item.state !== 'planned')
+      lines.push(systemLine('itemLeft', { item: item.label, state: item.state }))
+  }
+  return become(before, after, lines)
+}
+
+function importItems(
+  { assembly, state }: InAssembly,
+  { items, replace, wording }: v.InferOutput<typeof ItemsFields>,
+): Change | Rejection {
+  const before = assembly.parts.agenda
+  if (!replace) return become(before, appendItems(before, items, state !== 'pending'), [], wording)
+  return state !== 'pending' ? isOpened : become(before, replaceItems(before, items), [], wording)
+}
+
+/** The line that lists the candidates so far: none was recorded before the opening. */
+function standingLine({ label, candidates }: Item): SystemLine[] {
+  const names = candidates.flatMap(({ name, stands }) => (stands ? [name] : []))
+  return names.length > 0 ? [systemLine('candidates', { item: label, people: names })] : []
+}
+
+/** A speech, and the closing of the list of speakers, belong to the debate on the item that is left. */
+function leaveDebate({ speech, isOpen }: Floor, by: Attendee, reopens: boolean): Change | null {
+  const opens = reopens && !isOpen
+  if (!speech && !opens) return null
+  return changeIn(
+    'floor',
+    [],
+    {
+      ...(speech && { ended: { requests: [speech.request.number], by: by.id } }),
+      ...(opens && { isOpen: true }),
+    },
+    ...(speech ? [{ type: 'speechEnded' } as const] : []),
+    ...(opens ? [{ type: 'listSet', isOpen: true } as const] : []),
+  )
+}
+
+function go({ assembly, state, poll }: InAssembly, by: Attendee, id: number | null): Change | Rejection {
+  if (state !== 'open') return notOpen
+  const before = assembly.parts.agenda
+  const now = itemNow(before)
+  if (now && now.id === id) return changeIn('agenda', [])
+  const after = goTo(before, id, poll !== null)
+  if (isRejection(after)) return after
+  const next = itemNow(after)
+  const isClosed = now && itemOf(after, now.id)?.state === 'done'
+  const gone = become(before, after, [
+    ...(isClosed ? [systemLine('itemClosed', { item: now.label })] : []),
+    ...(next
+      ? [systemLine('itemBegun', { item: next.label, title: next.title }), ...standingLine(next)]
+      : []),
+  ])
+  const left = leaveDebate(assembly.parts.floor, by, next !== undefined)
+  return isRejection(gone) || !left ? gone : both(gone, left)
+}
+
+/** Closes the current item when the meeting is finished. */
+export function closeItem(meeting: InAssembly, by: Attendee): Change {
+  const closed = go({ ...meeting, poll: null }, by, null)
+  return isRejection(closed) ? changeIn('agenda', []) : closed
+}
+
+/** Makes the items that were begun planned again. */
+export function rewind(before: Agenda): Change {
+  const after = before.map((item) =>
+    item.state === 'now' || item.state === 'done' ? { ...item, state: 'planned' as const } : item,
+  )
+  const rewound = become(before, after)
+  return isRejection(rewound) ? changeIn('agenda', []) : rewound
+}
+
+function propose({ assembly, state }: InAssembly, by: Attendee, patch: Patch): Change | Rejection {
+  const before = assembly.parts.agenda
+  const waiting = before.filter((item) => item.proposed && item.by === by.id && item.state === 'planned')
+  if (waiting.length >= maxProposals) return enough
+  return become(before, proposeItem(before, { ...patch, mover: by.name }, by.id, state !== 'pending'))
+}
+
+const isAtDesk = ({ assembly }: InAssembly, { id, admin }: Attendee): boolean =>
+  admin || hasOffice(assembly.parts.office, id, 'secretary')
+
+/** A member's amendment waits for the chair. One that the desk enters is on the agenda at once. */
+function amend(meeting: InAssembly, by: Attendee, moved: Amending): Change | Rejection {
+  const { assembly, poll, state } = meeting
+  const before = assembly.parts.agenda
+  const fields = amendmentOf(before, moved, poll?.item ?? null)
+  if (isRejection(fields)) return fields
+  if (!isAtDesk(meeting, by)) return propose(meeting, by, fields)
+  return become(before, addItem(before, { ...fields, mover: moved.mover ?? '' }, null, state !== 'pending'))
+}
+
+/** The attendees who see notes and prepared questions. */
+const atDesk = (meeting: InAssembly): MemberId[] =>
+  Array.from(meeting.attendees.values()).flatMap((one) => (isAtDesk(meeting, one) ? [one.id] : []))
+
+const eventOf = (data: AgendaData) => ({ type: 'agenda', data }) as const
+
+/** The item on which this fact ends a vote with a result, or breaks a tie; otherwise null. */
+function votedBy(fact: Fact, { result }: InAssembly): number | null {
+  const isEnd = fact.type === 'pollEnded' && fact.ending !== 'aborted'
+  const isDecided = fact.type === 'assembly' && fact.fact.type === 'tieBroken'
+  return isEnd || isDecided ? (result?.item ?? null) : null
+}
+
+function lastCount({ result }: InAssembly): Count | null {
+  if (!result?.kind || !result.outcome) return null
+  const { carried, winner, election } = result.outcome
+  const { id: poll, kind, answers, bloc = null, office = null } = result
+  return {
+    poll,
+    kind,
+    answers,
+    carried,
+    winner,
+    elected: election?.elected ?? null,
+    bloc,
+    office,
+    isAnnulled: false,
+  }
+}
+
+function tellItems(meeting: InAssembly, { order, isMoved, shown, forDesk }: Changed): PartTelling[] {
+  const isSeen = isMoved || shown.length > 0
+  const forAll = eventOf({ items: shown, ...(isMoved && { order }) })
+  return [
+    ...(isSeen ? [{ to: 'everyone', event: forAll } as const] : []),
+    ...(forDesk.length > 0 ? [{ to: atDesk(meeting), event: eventOf({ items: forDesk }) }] : []),
+  ]
+}
+
+function tell(meeting: InAssembly, fact: Fact): PartTelling[] {
+  const { agenda } = meeting.assembly.parts
+  if (fact.type === 'part' && fact.part === 'agenda') return tellItems(meeting, fact.fact)
+  const item = itemOf(agenda, votedBy(fact, meeting))
+  if (item) {
+    const concerned = agenda.filter((one) => one === item || one.id === item.parent)
+    return [{ to: 'everyone', event: eventOf({ items: concerned.map(itemData) }) }]
+  }
+  // The set of people who may see notes and prepared questions may have changed.
+  const isNewDesk = fact.type === 'attendeesChanged' || (fact.type === 'part' && fact.part === 'office')
+  return isNewDesk && agenda.length > 0
+    ? [{ to: atDesk(meeting), event: eventOf({ items: agenda.map(deskData) }) }]
+    : []
+}
+
+/** The agenda: the meeting's items, their order and their states. */
+export const agenda: Part<'agenda'> = {
+  commands: {
+    item: { for: 'secretary', read: reading(ItemFields, (fields) => ({ type: 'item', fields })) },
+    items: { for: 'secretary', read: reading(ItemsFields, (fields) => ({ type: 'items', ...fields })) },
+    goto: { for: 'secretary', read: reading(GotoFields, ({ item }) => ({ type: 'goto', item })) },
+    propose: {
+      for: 'everybody',
+      read: reading(ProposalFields, (proposal) => ({ type: 'propose', ...proposal })),
+    },
+    amend: { for: 'everybody', read: reading(AmendFields, (moved) => ({ type: 'amend', ...moved })) },
+    removeitem: {
+      for: 'secretary',
+      read: reading(RemoveFields, ({ item }) => ({ type: 'removeitem', item })),
+    },
+    nominate: {
+      for: 'everybody',
+      read: reading(NominateFields, (person) => ({ type: 'nominate', ...person })),
+    },
+    stand: { for: 'everybody', read: reading(StandFields, (person) => ({ type: 'stand', ...person })) },
+    accept: { for: 'secretary', read: reading(AcceptFields, (answer) => ({ type: 'accept', ...answer })) },
+    annul: { for: 'chair', read: reading(AnnulFields, (asked) => ({ type: 'annul', ...asked })) },
+  },
+  decide(meeting, by, command) {
+    switch (command.type) {
+      case 'item':
+        return patchItem(meeting, command.fields)
+      case 'items':
+        return importItems(meeting, command)
+      case 'goto':
+        return go(meeting, by, command.item)
+      case 'propose':
+        return propose(meeting, by, { title: command.title, text: command.text })
+      case 'amend':
+        return amend(meeting, by, command)
+      case 'removeitem': {
+        const before = meeting.assembly.parts.agenda
+        return meeting.state === 'pending' ? become(before, removeItem(before, command.item)) : isFixedItem
+      }
+      case 'accept': {
+        const changed = meeting.state === 'open' ? recordAcceptance(meeting, command) : notOpen
+        if (isRejection(changed)) return changed
+        return withOffices(meeting, by, changed)
+      }
+      case 'annul': {
+        const annulled = meeting.state === 'open' ? annul(meeting, by, command) : notOpen
+        if (isRejection(annulled)) return annulled
+        const changed = withOffices(meeting, by, annulled)
+        return isRejection(changed) ? changed : both(annulled.change, changed)
+      }
+      case 'nominate':
+      case 'stand': {
+        const changed = changeCandidates(meeting, by, command, isAtDesk(meeting, by))
+        if (isRejection(changed)) return changed
+        return become(meeting.assembly.parts.agenda, changed.agenda, changed.lines)
+      }
+    }
+  },
+  build: (stored = []) => stored.map(({ counts, ...item }) => (counts ? withCounts(item, counts) : item)),
+  pack: (items) => items,
+  apply(meeting, fact) {
+    const { assembly } = meeting
+    const { parts } = assembly
+    const item = votedBy(fact, meeting)
+    if (item !== null) parts.agenda = votedOn(parts.agenda, item, lastCount(meeting))
+    if (fact.type !== 'part' || fact.part !== 'agenda') return
+    parts.agenda = changedBy(parts.agenda, fact.fact)
+    assembly.revision = ++meeting.revision
+  },
+  tell,
+  greet(meeting) {
+    const items = meeting.assembly.parts.agenda
+    const order = items.map(({ id }) => id)
+    const whole = [eventOf({ items: items.map(itemData), order })]
+    const desk = [...whole, eventOf({ items: items.map(deskData) })]
+    const seers = new Set(atDesk(meeting))
+    return (member) => (member !== null && seers.has(member) && items.length > 0 ? desk : whole)
+  },
+}

@@ -1,0 +1,49 @@
+import type { Rejection } from '../../../hub/rejection.ts'
+import { foldText } from '../../model/fields.ts'
+import { isOn, itemOf, noItem, noMotion, underVote, wasVotedOn } from './items.ts'
+import type { Agenda, Amending, Item } from './types.ts'
+import { refuse } from '../../model/rejections.ts'
+
+const isOutdated = refuse('motionChanged')
+const changesNothing = refuse('amendsNothing')
+
+const maxQuoted = 40
+/** Of the motion's title, so that all of it stays within the limit of a title. */
+const maxNamed = 80
+
+function quoted(words: readonly string[], max = maxQuoted): string {
+  const letters = Array.from(words.join(' '))
+  return (letters.length > max ? [...letters.slice(0, max - 1), '…'] : letters).join('')
+}
+
+const wordsOf = (text: string): string[] => text.match(/\S+/g) ?? []
+
+/** The change in no language, from the first word that differs to the last: "120 → 110". Null if none does. */
+function changeOf(before: string, after: string): string | null {
+  const [old, edited] = [wordsOf(before), wordsOf(after)]
+  const shorter = Math.min(old.length, edited.length)
+  let [head, tail] = [0, 0]
+  while (head < shorter && old[head] === edited[head]) head++
+  while (head + tail < shorter && old.at(-1 - tail) === edited.at(-1 - tail)) tail++
+  const [struck, added] = [old, edited].map((words) => quoted(words.slice(head, words.length - tail)))
+  if (struck && added) return `${struck} → ${added}`
+  return struck ? `− ${struck}` : added ? `+ ${added}` : null
+}
+
+/** The fields of the amendment that would give a motion this text. `asked` is the item being voted on. */
+export function amendmentOf(
+  agenda: Agenda,
+  { item, text, original, title }: Amending,
+  asked: number | null,
+): Pick<Item, 'kind' | 'parent' | 'title' | 'text' | 'original'> | Rejection {
+  const motion = itemOf(agenda, item)
+  if (!motion || !isOn(motion)) return noItem
+  if (motion.kind !== 'motion') return noMotion
+  if (motion.voted) return wasVotedOn
+  if (asked === item) return underVote
+  if (original !== undefined && original !== motion.text) return isOutdated
+  const change = changeOf(motion.text, text)
+  if (change === null) return changesNothing
+  const usual = foldText(`${quoted(wordsOf(motion.title), maxNamed)}: ${change}`)
+  return { kind: 'amendment', parent: item, title: title ?? usual, text, original: motion.text }
+}

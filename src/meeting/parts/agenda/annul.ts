@@ -1,0 +1,66 @@
+import type { Rejection } from '../../../hub/rejection.ts'
+import { withoutDirections } from '../../../hub/text.ts'
+import { type Change, changeOf } from '../../model/change.ts'
+import { type SystemLine, systemLine } from '../../model/lines.ts'
+import type { Attendee, InAssembly } from '../../model/view.ts'
+import { refuse } from '../../model/rejections.ts'
+import { itemOf, noItem, withCounts } from './items.ts'
+import { electedBy, standing } from './outcome.ts'
+import type { Agenda, Annulling, Item } from './types.ts'
+
+/** The item as if this poll had not been held. Those whom only it had elected are asked anew if they are elected again. */
+function without(item: Item, poll: number): Item {
+  const counts = (item.counts ?? []).map((count) =>
+    count.poll === poll ? { ...count, isAnnulled: true } : count,
+  )
+  const elected = standing(counts).flatMap(electedBy)
+  const candidates = item.candidates.map((one) => {
+    const { accepts: _, ...unasked } = one
+    return elected.includes(one.name) ? one : unasked
+  })
+  return withCounts({ ...item, candidates }, counts)
+}
+
+/**
+ * A motion as it was moved. One change cannot be taken out of a text that a chair has worded, so the amendments that
+ * still stand have to be confirmed once more.
+ */
+const asMoved = (motion: Item, agenda: Agenda): Item => ({
+  ...motion,
+  text: motion.original ?? motion.text,
+  amended: agenda.some(
+    ({ parent, counts }) => parent === motion.id && standing(counts).some(({ carried }) => carried),
+  ),
+})
+
+/** Annuls a question's result, and undoes what it has done to the agenda. `lines` follow those of `change`. */
+export function annul(
+  { assembly, poll: running }: InAssembly,
+  by: Attendee,
+  { reason, ...named }: Annulling,
+): { change: Change; agenda: Agenda; lines: SystemLine[] } | Rejection {
+  const { agenda } = assembly.parts
+  if (running) return refuse('pollUnderWay')
+  if (named.item !== undefined && !itemOf(agenda, named.item)) return noItem
+  const poll = named.poll ?? standing(itemOf(agenda, named.item ?? null)?.counts).at(-1)?.poll ?? 0
+  const number = assembly.questions.get(poll)
+  if (number === undefined || !assembly.decided.has(poll)) return refuse('nothingToAnnul')
+  const item = agenda.find(({ counts }) => counts?.some((count) => count.poll === poll))
+  const parent = itemOf(agenda, item?.parent ?? null)
+  if (parent?.voted) return refuse('motionDecided')
+  const motion = item?.counts?.some((count) => count.poll === poll && count.carried) ? parent : undefined
+  const undone = agenda.map((one) => (one === item ? without(one, poll) : one))
+  const annulled = { by: withoutDirections(by.name), reason }
+  const lines = [systemLine('annulled', { number }), systemLine('annulledFor', { number, ...annulled })]
+  return {
+    change: changeOf(
+      { lines, assembly: { annul: { poll, annulled, motion: motion?.id ?? null } } },
+      { type: 'annulled', poll, annulled },
+    ),
+    agenda: undone.map((one) => (one === motion ? asMoved(one, undone) : one)),
+    lines:
+      motion && (motion.original ?? motion.text) !== motion.text
+        ? [systemLine('itemRestored', { item: motion.label })]
+        : [],
+  }
+}

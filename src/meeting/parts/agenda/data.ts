@@ -1,0 +1,78 @@
+// The agenda data sent to `plenum.v1` clients (docs/clients/assembly-protocol.md). Pages import these types.
+
+import type { MemberId } from '../../model/member.ts'
+
+/** An amendment belongs to a motion, and is put before it. */
+export type ItemKind = 'report' | 'motion' | 'amendment' | 'election' | 'other'
+
+export type ItemState = 'planned' | 'now' | 'done' | 'withdrawn' | 'postponed'
+
+/** A candidate. `stands` means that they have accepted and are on the ballot paper. */
+export type Candidate = {
+  /** This is null if the candidate is not a known member. */
+  user: MemberId | null
+  name: string
+  stands: boolean
+  /** Whether they accept their election; absent until that is recorded. */
+  accepts?: boolean
+}
+
+/** What the votes on an item have come to. `names` are those who are elected, or the answer that was chosen. */
+export type ItemOutcome = {
+  verdict: 'carried' | 'rejected' | 'tied' | 'chosen' | 'elected' | 'undecided' | 'annulled'
+  names: readonly string[]
+}
+
+/** An item's public fields. */
+export type ItemData = {
+  /** Unique within the meeting; everything else refers to the item by it. */
+  id: number
+  /** The displayed number, such as 3 or 3.1. It is empty while the item is only proposed. */
+  label: string
+  kind: ItemKind
+  /** The motion that an amendment would change. */
+  parent: number | null
+  title: string
+  text: string
+  /**
+   * The text that `text` is a change of. An amendment that was moved by editing has its motion's text here, and a motion
+   * that was amended has its text as moved.
+   */
+  original?: string
+  /** The name of the mover, or several names. */
+  mover: string
+  /** Whether it is a member's proposal that no chair has accepted yet. */
+  proposed: boolean
+  state: ItemState
+  /** Whether there was a vote on it that is not annulled. */
+  voted: boolean
+  /** This is absent until a vote on it has been counted. */
+  outcome?: ItemOutcome
+  /** Whether an amendment was carried, and the text as amended is still to be confirmed. */
+  amended: boolean
+  /** The seats of the election that is prepared on it, or else those that its title names. */
+  seats?: number
+  /** An election's candidates, in order of nomination. */
+  candidates: readonly Candidate[]
+  /** Whether nominations are closed; absent until that is said. */
+  closed?: boolean
+}
+
+/** The fields that only chairs and secretaries see. */
+export type DeskData = {
+  id: number
+  notes: string
+  /** A prepared question, in the form of the fields of `newpoll`. */
+  draft: Readonly<Record<string, unknown>> | null
+}
+
+/** An item update: all visible fields at first, then only the changed ones. */
+export type ItemNews = { id: number } & Partial<ItemData & DeskData>
+
+/** The `agenda` event has all items on joining, and later the changed ones. `order` is included when it changes. */
+export type AgendaData = { items: readonly ItemNews[]; order?: readonly number[] }
+
+/** The characters that the reason for annulling a vote may have. */
+export const maxReason = 500
+
+export { wordingLimits } from '../../../hub/wording.ts'

@@ -1,0 +1,263 @@
+import { seatsIn } from './invitation/kinds.ts'
+import { isDeepStrictEqual } from 'node:util'
+import { isRejection, type Rejection } from '../../../hub/rejection.ts'
+import type { MemberId } from '../../model/member.ts'
+import type { DeskData, ItemData, ItemNews, ItemState } from './data.ts'
+import { lessDeclined, outcomeOf, standing } from './outcome.ts'
+import type { Agenda, Changed, Count, Item } from './types.ts'
+import { refuse } from '../../model/rejections.ts'
+
+/** A requested change to an item. Omitted fields stay unchanged. */
+export type Patch = Partial<
+  Pick<Item, 'kind' | 'parent' | 'title' | 'text' | 'original' | 'mover' | 'notes' | 'draft' | 'closed'> & {
+    state: Exclude<ItemState, 'now' | 'done'>
+    /** The item to place it before, or null for the end. */
+    before: number | null
+  }
+>
+
+export const maxItems = 200
+/**
+ * Maximum total length of item texts, in characters. They are sent on joining, and a client with a megabyte
+ * of unread data is disconnected.
+ */
+const maxTexts = 100_000
+/** Maximum length of the content that only chairs and secretaries see, in characters. */
+const maxNotes = 200_000
+/** Limits for members' proposals that have not been taken up; the rest is reserved for the chair. */
+const maxProposed = { items: 50, texts: maxTexts / 2 }
+
+export const noItem = refuse('noItem')
+export const wasVotedOn = refuse('votedOn')
+export const underVote = refuse('voteUnderWay')
+export const noMotion = refuse('noMotion')
+const tooMany = refuse('tooManyItems', { max: maxItems })
+const tooLong = refuse('textsTooLong', { max: maxTexts })
+const notesTooLong = refuse('notesTooLong', { max: maxNotes })
+const tooManyProposed = refuse('tooManyProposals')
+const unconfirmed = refuse('textUnconfirmed')
+const amendmentsFirst = refuse('amendmentFirst')
+
+const blank: Omit<Item, 'id'> = {
+  ...{ label: '', kind: 'other', parent: null, title: '', text: '', mover: '', proposed: false },
+  ...{ state: 'planned', voted: false, amended: false, candidates: [], notes: '', draft: null, by: null },
+}
+
+export const itemOf = (agenda: Agenda, id: number | null): Item | undefined =>
+  agenda.find((item) => item.id === id)
+
+export const itemNow = (agenda: Agenda): Item | undefined => agenda.find(({ state }) => state === 'now')
+
+/** Whether the item is really on the agenda: neither merely proposed nor withdrawn. */
+export const isOn = ({ proposed, state }: Item): boolean => !proposed && state !== 'withdrawn'
+
+export function itemData(item: Item): ItemData {
+  const { notes: _, draft, by: __, counts: ___, ...open } = item
+  const titled = item.kind === 'election' ? seatsIn(item.title) : 1
+  const { seats } = (draft?.['election'] ?? (titled > 1 ? { seats: titled } : {})) as { seats?: unknown }
+  const shown = typeof seats === 'number' ? { ...open, seats } : open
+  return item.outcome ? { ...shown, outcome: lessDeclined(item.outcome, item.candidates) } : shown
+}
+export const deskData = ({ id, notes, draft }: Item): DeskData => ({ id, notes, draft })
+
+/** The changed fields of each item; unchanged items are left out. */
+function newsOf(before: Agenda, items: readonly Item[], dataOf: (item: Item) => ItemNews): ItemNews[] {
+  return items.flatMap((item) => {
+    const known = itemOf(before, item.id)
+    const old = new Map<string, unknown>(known ? Object.entries(dataOf(known)) : [])
+    const changed = Object.entries(dataOf(item)).filter(
+      ([field, value]) => !old.has(field) || !isDeepStrictEqual(old.get(field), value),
+    )
+    return changed.length === 0 ? [] : [{ id: item.id, ...Object.fromEntries(changed) }]
+  })
+}
+
+export function difference(before: Agenda, after: Agenda): Changed {
+  const order = after.map(({ id }) => id)
+  const items = after.filter((item) => !before.includes(item))
+  const isMoved = order.length !== before.length || before.some(({ id }, index) => order[index] !== id)
+  const [shown, forDesk] = [newsOf(before, items, itemData), newsOf(before, items, deskData)]
+  return { known: before.map(({ id }) => id), items, order, isMoved, shown, forDesk }
+}
+
+export const changedBy = (agenda: Agenda, { items, order }: Pick<Changed, 'items' | 'order'>): Agenda =>
+  order.flatMap((id) => itemOf(items, id) ?? itemOf(agenda, id) ?? [])
+
+/** Places an item before another one or at the end, and each amendment after its motion. */
+function placed(agenda: Agenda, item: Item, before: number | null): Agenda {
+  const others = agenda.filter(({ id }) => id !== item.id)
+  const at = others.findIndex(({ id }) => id === before)
+  const all = at === -1 ? [...others, item] : others.toSpliced(at, 0, item)
+  return all
+    .filter(({ parent }) => parent === null)
+    .flatMap((one) => [one, ...all.filter(({ parent }) => parent === one.id)])
+}
+
+/** Numbers the items. Moving renumbers them only before the opening; afterwards new items get the next number. */
+function labelled(agenda: Agenda, isFixed: boolean): Agenda {
+  const counts = new Map<number | null, number>()
+  const labels = new Map<number, string>()
+  const last = (parent: number | null): number =>
+    agenda
+      .filter((item) => item.parent === parent)
+      .reduce((max, { label }) => Math.max(max, Number(label.split('.').at(-1))), 0)
+  return agenda.map((item) => {
+    const { id, parent } = item
+    const number = (counts.get(parent) ?? (isFixed ? last(parent) : 0)) + 1
+    const keeps = isFixed && item.label !== ''
+    if (!keeps && isOn(item)) counts.set(parent, number)
+    const own = parent === null ? `${number}` : labels.get(parent) && `${labels.get(parent)}.${number}`
+    const label = keeps ? item.label : isOn(item) ? (own ?? '') : ''
+    labels.set(id, label)
+    return label === item.label ? item : { ...item, label }
+  })
+}
+
+const sumOf = (items: readonly Item[], lengthOf: (item: Item) => number): number =>
+  items.reduce((sum, item) => sum + lengthOf(item), 0)
+const textOf = ({ title, text, original = '', mover }: Item): number =>
+  title.length + text.length + original.length + mover.length
+const notesOf = ({ notes, draft }: Item): number => notes.length + (draft ? JSON.stringify(draft).length : 0)
+
+/** Adds a member's proposal, which awaits a chair's acceptance. */
+export function proposeItem(
+  agenda: Agenda,
+  patch: Patch,
+  by: MemberId,
+  isFixed: boolean,
+): Agenda | Rejection {
+  const after = addItem(agenda, patch, by, isFixed)
+  if (isRejection(after)) return after
+  // Declined proposals remain, and have no label either.
+  const proposed = after.filter(({ by, label }) => by !== null && label === '')
+  const isTooMuch = proposed.length > maxProposed.items || sumOf(proposed, textOf) > maxProposed.texts
+  return isTooMuch ? tooManyProposed : after
+}
+
+/** Adds an item to the end, or before another one. */
+export function addItem(
+  agenda: Agenda,
+  { before = null, state = 'planned', ...patch }: Patch,
+  by: MemberId | null,
+  isFixed: boolean,
+  id = agenda.reduce((max, item) => Math.max(max, item.id), 0) + 1,
+): Agenda | Rejection {
+  if (agenda.length >= maxItems) return tooMany
+  const item = { ...blank, ...patch, state, id, by, proposed: by !== null }
+  return checked(agenda, item, before, isFixed)
+}
+
+/** Edits an item, moves it, or sets whether it will be dealt with. `asked` is the item being voted on. */
+export function changeItem(
+  agenda: Agenda,
+  id: number,
+  { before, ...patch }: Patch,
+  { asked, isFixed }: { asked: number | null; isFixed: boolean },
+): Agenda | Rejection {
+  const known = itemOf(agenda, id)
+  if (!known) return noItem
+  const { kind, parent, title, text, mover, state } = patch
+  const isOther = [kind, parent, title, text, mover, state].some((field) => field !== undefined)
+  if (isOther && asked === id) return underVote
+  if (isOther && known.voted) return wasVotedOn
+  if (known.proposed && state === 'planned' && known.parent !== null) {
+    if (asked === known.parent) return underVote
+    if (itemOf(agenda, known.parent)?.voted) return wasVotedOn
+  }
+  const item = {
+    ...known,
+    ...patch,
+    ...(known.amended && text !== undefined && { original: known.original ?? known.text }),
+    // Setting a proposal's state takes it up.
+    proposed: known.proposed && state === undefined,
+    amended: known.amended && text === undefined,
+  }
+  const next = agenda[agenda.indexOf(known) + 1]?.id ?? null
+  return checked(agenda, item, before === undefined ? next : before, isFixed)
+}
+
+/** Takes an item off an agenda that is still being planned, and its amendments with it. */
+export function removeItem(agenda: Agenda, id: number): Agenda | Rejection {
+  if (!itemOf(agenda, id)) return noItem
+  return labelled(
+    agenda.filter((item) => item.id !== id && item.parent !== id),
+    false,
+  )
+}
+
+/** Returns the agenda with this item placed, or a rejection. */
+function checked(agenda: Agenda, item: Item, before: number | null, isFixed: boolean): Agenda | Rejection {
+  const motion = item.parent === null ? undefined : itemOf(agenda, item.parent)
+  if ((item.kind === 'amendment') !== (motion?.kind === 'motion')) return noMotion
+  if (item.kind !== 'motion' && agenda.some(({ parent }) => parent === item.id)) return noMotion
+  const all = placed(agenda, item, before)
+  const isTooLong = (lengthOf: (item: Item) => number, max: number): boolean =>
+    sumOf(all, lengthOf) > Math.max(max, sumOf(agenda, lengthOf))
+  if (isTooLong(textOf, maxTexts)) return tooLong
+  return isTooLong(notesOf, maxNotes) ? notesTooLong : labelled(all, isFixed)
+}
+
+/**
+ * Moves on to an item, or to none. The previous item is closed, unless it is the motion that the new one
+ * amends, or the chair goes back from it before any vote.
+ */
+export function goTo(agenda: Agenda, id: number | null, isAsking: boolean): Agenda | Rejection {
+  const next = itemOf(agenda, id)
+  if (id !== null && !next) return noItem
+  if (isAsking) return underVote
+  const at = agenda.findIndex(({ state }) => state === 'now')
+  // From the last item, an earlier one that was skipped is the way on.
+  const isWayOn =
+    next?.state === 'planned' &&
+    !agenda.slice(at).some((one) => one.state === 'planned' && isOn(one) && one.parent === null)
+  const isBack = next !== undefined && agenda.indexOf(next) < at && !isWayOn
+  const moved = agenda.map((item): Item => {
+    if (item.id === id) return { ...item, state: 'now', proposed: false }
+    if (item.state !== 'now') return item
+    const isLeftOpen = item.id === next?.parent || (isBack && !item.voted && item.parent === null)
+    return { ...item, state: isLeftOpen ? 'planned' : 'done' }
+  })
+  return labelled(moved, true)
+}
+
+/**
+ * Returns the item for a question that names none: the current one, unless it is a motion or amendment. A side
+ * question, such as one about a break, must not count as the vote on those.
+ */
+export function defaultItem(agenda: Agenda): number | null {
+  const now = itemNow(agenda)
+  return !now || now.kind === 'motion' || now.kind === 'amendment' ? null : now.id
+}
+
+/**
+ * Returns why no question can be put on an item now, or null. `names` are an election's candidates, who must all be
+ * standing if anybody is.
+ */
+export function putRefusal(agenda: Agenda, id: number, names: readonly string[] = []): Rejection | null {
+  const item = itemOf(agenda, id)
+  if (!item || !isOn(item)) return noItem
+  if (item.amended) return unconfirmed
+  const standing = item.candidates.flatMap(({ name, stands }) => (stands ? [name] : []))
+  const absent = item.candidates.length > 0 && names.find((name) => !standing.includes(name))
+  if (absent) return refuse('noCandidate', { name: absent })
+  const isOpen = (one: Item): boolean => isOn(one) && !one.voted && one.state !== 'postponed'
+  return agenda.some((one) => one.parent === id && isOpen(one)) ? amendmentsFirst : null
+}
+
+/** An item with these counts, and what they have come to. */
+export const withCounts = (item: Item, counts: readonly Count[]): Item => ({
+  ...item,
+  voted: standing(counts).length > 0,
+  counts,
+  outcome: outcomeOf(counts),
+})
+
+/** Returns the agenda after a vote on one item, or after its tie was decided. */
+export function votedOn(agenda: Agenda, id: number, count: Count | null): Agenda {
+  const item = itemOf(agenda, id)
+  return agenda.map((one) => {
+    if (one !== item) return count?.carried && one.id === item?.parent ? { ...one, amended: true } : one
+    if (!count) return { ...one, voted: true }
+    return withCounts(one, [...(one.counts ?? []).filter(({ poll }) => poll !== count.poll), count])
+  })
+}

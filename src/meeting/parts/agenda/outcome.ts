@@ -1,0 +1,56 @@
+import type { Candidate, ItemOutcome } from './data.ts'
+import type { Count } from './types.ts'
+import { type Verdict, verdictOf } from '../../voting/verdict.ts'
+
+const decidedBy = ({ kind, bloc, carried, winner, elected }: Count): Verdict =>
+  verdictOf({ kind, bloc: bloc ?? undefined }, { carried, winner, ...(elected && { election: { elected } }) })
+
+/** Those whom one count has elected. */
+export function electedBy(count: Count): readonly string[] {
+  const verdict = decidedBy(count)
+  if (verdict.type === 'bloc') return verdict.elected
+  return verdict.type === 'elected' ? verdict.names.flatMap((index) => count.answers[index] ?? []) : []
+}
+
+export const standing = (counts: readonly Count[] = []): Count[] =>
+  counts.filter(({ isAnnulled }) => !isAnnulled)
+
+/** What an item's counts, of which there is at least one, have come to. */
+export const outcomeOf = (counts: readonly Count[]): ItemOutcome =>
+  standing(counts).reduce(outcomeAfter, { verdict: 'annulled', names: [] })
+
+/**
+ * What an item has come to after one more count. An election keeps whoever was elected before and is not on this paper:
+ * a run-off fills the seats that were left, whereas a repeat replaces the result.
+ */
+function outcomeAfter(before: ItemOutcome, count: Count): ItemOutcome {
+  const { answers, bloc } = count
+  const verdict = decidedBy(count)
+  switch (verdict.type) {
+    case 'bloc':
+    case 'elected': {
+      const earlier = before.verdict === 'elected' ? before.names : []
+      const names = [...earlier.filter((name) => !(bloc ?? answers).includes(name)), ...electedBy(count)]
+      return { verdict: names.length > 0 ? 'elected' : 'undecided', names }
+    }
+    case 'chosen':
+      return { verdict: 'chosen', names: answers.slice(verdict.answer, verdict.answer + 1) }
+    case 'none':
+      return { verdict: 'undecided', names: [] }
+    case 'assented':
+      return { verdict: 'carried', names: [] }
+    case 'carried':
+    case 'rejected':
+    case 'tied':
+    case 'annulled':
+      return { verdict: verdict.type, names: [] }
+  }
+}
+
+/** Whoever has declined their election holds no seat. */
+export function lessDeclined(outcome: ItemOutcome, candidates: readonly Candidate[]): ItemOutcome {
+  if (outcome.verdict !== 'elected') return outcome
+  const declined = candidates.flatMap(({ name, accepts }) => (accepts === false ? [name] : []))
+  const names = outcome.names.filter((name) => !declined.includes(name))
+  return { verdict: names.length > 0 ? 'elected' : 'undecided', names }
+}

@@ -1,0 +1,138 @@
+import * as v from 'valibot'
+import { cleanText, withoutDirections } from '../../../hub/text.ts'
+import { wordingLimits } from '../../../hub/wording.ts'
+import { atMost, foldText, idField, textField } from '../../model/fields.ts'
+import { fault, invalid, missing } from '../../model/rejections.ts'
+import { maxReason } from './data.ts'
+
+const maxTitle = 200
+const maxText = 10_000
+const maxNotes = 20_000
+const maxDraft = 10_000
+
+const text = (name: string, limit: number) => v.pipe(textField(missing(name)), v.trim(), atMost(limit))
+
+/** The text is folded into one line, as in the record. */
+const line = (name: string) =>
+  v.pipe(
+    text(name, maxTitle),
+    v.transform((given) => withoutDirections(given).replace(/\s+/g, ' ').trim()),
+  )
+
+const id = (name: string) => idField(invalid(name))
+const title = v.pipe(line('title'), v.nonEmpty(fault('noTitle')))
+
+/** The nesting depth of a question with its own majority. Serializing far deeper JSON overflows the stack. */
+const deepest = 4
+const isDeeper = (value: unknown, than: number): boolean =>
+  typeof value === 'object' &&
+  value !== null &&
+  (than === 0 || Object.values(value).some((one) => isDeeper(one, than - 1)))
+
+const cleaned = (_: string, value: unknown): unknown => (typeof value === 'string' ? cleanText(value) : value)
+
+/** A draft is fully validated only when the question is put. */
+const Draft = v.pipe(
+  v.looseObject({ question: v.string(invalid('draft')) }, invalid('draft')),
+  v.check((draft) => !isDeeper(draft, deepest), invalid('draft')),
+  v.transform((draft) => JSON.stringify(draft, cleaned)),
+  v.check((json) => json.length <= maxDraft, invalid('draft')),
+  v.transform((json) => JSON.parse(json) as Readonly<Record<string, unknown>>),
+)
+
+const kinds = ['report', 'motion', 'amendment', 'election', 'other'] as const
+
+/** A missing `item` creates a new one. */
+export const ItemFields = v.object({
+  item: v.optional(v.nullable(id('item')), null),
+  title: v.exactOptional(title),
+  text: v.exactOptional(text('text', maxText)),
+  kind: v.exactOptional(v.picklist(kinds, invalid('kind'))),
+  parent: v.exactOptional(v.nullable(id('parent'))),
+  mover: v.exactOptional(line('mover')),
+  notes: v.exactOptional(text('notes', maxNotes)),
+  draft: v.exactOptional(v.nullable(Draft)),
+  state: v.exactOptional(v.picklist(['planned', 'withdrawn', 'postponed'], invalid('state'))),
+  closed: v.exactOptional(v.boolean(invalid('closed'))),
+  before: v.exactOptional(v.nullable(id('before'))),
+})
+
+export const GotoFields = v.object({ item: v.nullable(id('item')) })
+
+export const ProposalFields = v.object({ title, text: v.optional(text('text', maxText), '') })
+
+/** `text` is the whole text of the motion `item` as it would be, and `original` the text that was edited. */
+export const AmendFields = v.object({
+  item: id('item'),
+  text: v.pipe(text('text', maxText), v.nonEmpty(missing('text'))),
+  original: v.exactOptional(text('text', maxText)),
+  title: v.exactOptional(title),
+  mover: v.exactOptional(line('mover')),
+})
+
+export const RemoveFields = v.object({ item: id('item') })
+
+const ImportedFields = v.object(
+  {
+    ...ProposalFields.entries,
+    kind: v.exactOptional(v.picklist(['report', 'motion', 'election', 'other'], invalid('kind'))),
+    draft: v.exactOptional(Draft),
+  },
+  ProposalFields.message,
+)
+
+const WordingFields = v.object(
+  {
+    opening: text('text', wordingLimits.opening),
+    closing: text('text', wordingLimits.closing),
+    signature: text('text', wordingLimits.signature),
+  },
+  missing('text'),
+)
+
+/** Several items at once, each like a proposal. `wording` is the rest of the invitation that they were taken from. */
+export const ItemsFields = v.object({
+  items: v.pipe(v.array(ImportedFields, missing('items')), v.nonEmpty(missing('items'))),
+  replace: v.optional(v.boolean(invalid('replace')), false),
+  wording: v.exactOptional(WordingFields),
+})
+
+const noOne = missing('user')
+
+/** The person that a candidate command is about; without either field it is the sender. */
+const person = {
+  item: id('item'),
+  user: v.optional(v.nullable(idField(noOne)), null),
+  name: v.optional(v.nullable(v.pipe(line('name'), v.nonEmpty(missing('name')))), null),
+}
+
+export const NominateFields = v.pipe(
+  v.object(person),
+  v.check(({ user, name }) => user !== null || name !== null, noOne),
+)
+
+export const StandFields = v.object({
+  ...person,
+  accept: v.optional(v.boolean(invalid('accept')), true),
+})
+
+export const AcceptFields = v.object({
+  item: id('item'),
+  name: line('name'),
+  accepts: v.boolean(invalid('accept')),
+})
+
+/** It names a `poll`, or an `item` for the last vote on it that stands. */
+export const AnnulFields = v.pipe(
+  v.object({
+    poll: v.exactOptional(id('poll')),
+    item: v.exactOptional(id('item')),
+    reason: v.pipe(
+      textField(fault('noReason')),
+      v.transform((given) => foldText(withoutDirections(given))),
+      v.nonEmpty(fault('noReason')),
+      atMost(maxReason),
+    ),
+  }),
+  v.check(({ poll, item }) => (poll === undefined) !== (item === undefined), invalid('poll')),
+)

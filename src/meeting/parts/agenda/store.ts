@@ -1,0 +1,59 @@
+import { storeWording } from '../../../db/convening.ts'
+import { Conflict } from '../../../hub/room-rules.ts'
+import type { PartStore } from '../../store/part-store.ts'
+
+export const agendaStore: PartStore<'agenda'> = {
+  stored: (sql) => sql`coalesce((
+    select json_agg(jsonb_strip_nulls(jsonb_build_object('original', i.original_text, 'closed', i.nominations_closed)) || jsonb_build_object('id', i.id, 'label', i.label, 'kind', i.kind, 'parent', i.parent_id, 'title', i.title,
+      'text', i.text, 'mover', i.mover, 'by', i.proposed_by, 'proposed', i.proposed, 'draft', i.draft, 'state', i.state, 'notes', i.notes,
+      'candidates', i.candidates,
+      'voted', exists (select from plenum.poll q
+        where q.meeting_id = m.id and q.item_id = i.id and q.ended_at is not null and q.ending <> 'aborted' and q.annulled is null),
+      'amended', exists (select from plenum.item a join plenum.poll q on q.meeting_id = a.meeting_id and q.item_id = a.id
+        where a.meeting_id = m.id and a.parent_id = i.id and q.ended_at > i.whole_at and (q.outcome ->> 'carried')::boolean
+          and q.annulled is null))
+      || coalesce((select jsonb_build_object('counts', jsonb_agg(jsonb_build_object('poll', q.id, 'kind', q.kind, 'answers', q.answers,
+          'bloc', q.bloc, 'office', q.office, 'isAnnulled', q.annulled is not null,
+          'carried', q.outcome -> 'carried', 'winner', q.outcome -> 'winner', 'elected', q.outcome #> '{election,elected}')
+          order by q.id))
+        from plenum.poll q where q.meeting_id = m.id and q.item_id = i.id and q.outcome is not null having count(*) > 0), '{}')
+      order by i.position)
+    from plenum.item i where i.meeting_id = m.id), '[]')`,
+
+  async write(tx, meeting, { known, items, order, wording }) {
+    // The operator may have added or replaced items on the command line.
+    await tx`select from plenum.assembly where meeting_id = ${meeting} for update`
+    const stored = await tx<{ id: number }[]>`
+      select id from plenum.item where meeting_id = ${meeting} order by position`
+    if (stored.map(({ id }) => id).join() !== known.join())
+      throw new Conflict('the agenda was changed elsewhere')
+    if (wording) await storeWording(tx, meeting, wording)
+    const gone = known.filter((id) => !order.includes(id))
+    if (gone.length > 0) {
+      const { count } =
+        await tx`delete from plenum.item where meeting_id = ${meeting} and id = any(${gone}::int[])`
+      await tx`select plenum.require_rows('plenum.item', ${count}, ${gone.length})`
+    }
+    const written = await tx`
+      insert into plenum.item as known (meeting_id, id, position, label, kind, parent_id, title, text, mover, proposed_by, proposed,
+        draft, state, notes, candidates, original_text, nominations_closed, started_at)
+      select ${meeting}::bigint, i.id, 0, i.label, i.kind, i.parent, i.title, i.text, i.mover, i.by, i.proposed, i.draft, i.state, i.notes, i.candidates, i.original, i.closed,
+        case when i.state = 'now' then now() end
+      from jsonb_to_recordset(${JSON.stringify(items)}::text::jsonb) i(id integer, label text, kind text, parent integer, title text,
+        text text, mover text, by bigint, proposed boolean, draft jsonb, state text, notes text, amended boolean, candidates jsonb, original text, closed boolean)
+      on conflict (meeting_id, id) do update set label = excluded.label, kind = excluded.kind, parent_id = excluded.parent_id,
+        title = excluded.title, text = excluded.text, original_text = excluded.original_text, mover = excluded.mover, proposed = excluded.proposed, draft = excluded.draft,
+        state = excluded.state, notes = excluded.notes, candidates = excluded.candidates, nominations_closed = excluded.nominations_closed,
+        started_at = coalesce(known.started_at, excluded.started_at),
+        moved_text = coalesce(known.moved_text, case when known.text not in ('', excluded.text) and (known.started_at is not null
+          or exists (select from plenum.item a join plenum.poll q on q.meeting_id = a.meeting_id and q.item_id = a.id
+            where a.meeting_id = known.meeting_id and known.id in (a.id, a.parent_id))) then known.text end),
+        ended_at = case when excluded.state = 'now' then null when known.state = 'now' then now() else known.ended_at end`
+    await tx`select plenum.require_rows('plenum.item', ${written.count}, ${items.length})`
+    const whole = items.filter(({ amended }) => !amended).map(({ id }) => id)
+    await tx`
+      update plenum.item set position = array_position(${order as number[]}::int[], id),
+        whole_at = case when id = any(${whole}::int[]) then now() else whole_at end
+      where meeting_id = ${meeting}`
+  },
+}

@@ -1,0 +1,66 @@
+import type * as v from 'valibot'
+import type { MemberId } from '../../model/member.ts'
+import type { DeskData, ItemData, ItemNews } from './data.ts'
+import type { AmendFields, AnnulFields, ItemFields, ItemsFields } from './protocol.ts'
+
+/** `by` is the member who proposed the item. `counts` are those of its questions, oldest first. */
+export type Item = ItemData & DeskData & { by: MemberId | null; counts?: readonly Count[] }
+
+/** What a counted question says about its item. `winner` and `elected` are indexes of `answers`. */
+export type Count = {
+  poll: number
+  kind: 'motion' | 'choice' | 'election'
+  answers: readonly string[]
+  carried: boolean | null
+  winner: number | null
+  elected: readonly number[] | null
+  bloc: readonly string[] | null
+  office: 'chair' | 'secretary' | null
+  isAnnulled: boolean
+}
+
+/** All items in order. Amendments follow their motion. */
+export type Agenda = readonly Item[]
+
+/** The changed items and the order of all items. */
+export type Changed = {
+  /** The previous order. */
+  known: readonly number[]
+  items: readonly Item[]
+  order: readonly number[]
+  isMoved: boolean
+  /** The updates for everybody, and the additional ones for chairs and secretaries. */
+  shown: readonly ItemNews[]
+  forDesk: readonly ItemNews[]
+}
+
+/** `user` or `name` identifies the candidate; without either it is the sender. */
+export type CandidateCommand = { item: number; user: MemberId | null; name: string | null } & (
+  | { type: 'nominate' }
+  /** Accepts, or declines and withdraws. */
+  | { type: 'stand'; accept: boolean }
+)
+
+export type Amending = v.InferOutput<typeof AmendFields>
+
+export type Annulling = v.InferOutput<typeof AnnulFields>
+
+export type Acceptance = { type: 'accept'; item: number; name: string; accepts: boolean }
+
+export type AgendaTypes = {
+  command:
+    | { type: 'item'; fields: v.InferOutput<typeof ItemFields> }
+    | ({ type: 'items' } & v.InferOutput<typeof ItemsFields>)
+    | { type: 'goto'; item: number | null }
+    | { type: 'propose'; title: string; text: string }
+    | ({ type: 'amend' } & Amending)
+    | { type: 'removeitem'; item: number }
+    | CandidateCommand
+    | Acceptance
+    | ({ type: 'annul' } & Annulling)
+  fact: { type: 'itemsChanged' } & Changed
+  state: Agenda
+  /** The database has an item's counts, and not its outcome. */
+  stored: Agenda
+  write: Pick<Changed, 'known' | 'items' | 'order'> & Pick<v.InferOutput<typeof ItemsFields>, 'wording'>
+}

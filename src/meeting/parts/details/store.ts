@@ -1,0 +1,55 @@
+import type { ISql } from 'postgres'
+import { readConvening } from '../../../db/convening.ts'
+import type { PartStore } from '../../store/part-store.ts'
+import type { Convened } from './data.ts'
+
+/** Keeps the facts of the invitation as they are now, without names. They change when a member is erased. */
+async function writeStatement(tx: ISql, meeting: number, statement: Convened): Promise<void> {
+  const {
+    ways = [],
+    members = 0,
+    unreached = 0,
+    late = 0,
+    outdated = 0,
+    noticeDays = null,
+  } = (await readConvening(tx, meeting)) ?? {}
+  const sent = { ways, members, unreached, late, outdated, noticeDays }
+  const convened: Convened = { ...statement, ...(ways.length > 0 && { sent }) }
+  const { count } = await tx`
+    update plenum.details set convened = ${JSON.stringify(convened)}::text::jsonb where meeting_id = ${meeting}`
+  await tx`select plenum.require_rows('plenum.details', ${count}, 1)`
+}
+
+export const detailsStore: PartStore<'details'> = {
+  stored: (sql) => sql`(
+    select jsonb_build_object('association', d.association, 'kind', d.kind, 'place', d.place, 'timezone', d.timezone,
+      'call', d.call_url, 'begins', round(extract(epoch from m.dateandtime) * 1000))
+      || jsonb_strip_nulls(jsonb_build_object('register', nullif(d.register, ''), 'convened', d.convened - 'name' - 'sent'))
+      || coalesce((select jsonb_build_object('papers', jsonb_agg(jsonb_build_object('id', f.id, 'item', f.item_id, 'name', f.name)
+        order by f.id)) from plenum.attachment f where f.meeting_id = m.id having count(*) > 0), '{}')
+      || coalesce((select jsonb_build_object('board', jsonb_agg(b.member_id order by b.member_id)) from plenum.board b
+        join membership_membermeetingkey k using (member_id) where k.meeting_id = m.id having count(*) > 0), '{}')
+      || case when d.unseen = '{}' then '{}' else jsonb_build_object('unseen', d.unseen) end
+    from plenum.details d where d.meeting_id = m.id)`,
+
+  // Only the given fields are written, because somebody else may just have changed the others.
+  async write(tx, meeting, given) {
+    await tx`insert into plenum.details (meeting_id) values (${meeting}) on conflict do nothing`
+    if ('convened' in given) return await writeStatement(tx, meeting, { ...given.convened, name: given.by })
+    const {
+      association = null,
+      register = null,
+      kind = null,
+      place = null,
+      timezone = null,
+      call = null,
+      seen = null,
+    } = given
+    const { count } = await tx`
+      update plenum.details set association = coalesce(${association}, association), kind = coalesce(${kind}, kind),
+        place = coalesce(${place}, place), timezone = coalesce(${timezone}, timezone), call_url = coalesce(${call}, call_url),
+        register = coalesce(${register}, register), unseen = array_remove(unseen, ${seen}::text)
+      where meeting_id = ${meeting}`
+    await tx`select plenum.require_rows('plenum.details', ${count}, 1)`
+  },
+}

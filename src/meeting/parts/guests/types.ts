@@ -1,0 +1,13 @@
+import type { MemberId } from '../../model/member.ts'
+
+/** Those who have a key and are not on the roll, present or not. They are only read if the rules let them hold proxies. */
+export type Invited = readonly (readonly [id: MemberId, name: string])[]
+
+export type GuestsTypes = {
+  command: never
+  fact: { type: 'guestsInvited'; invited: Invited }
+  /** `told` were told that they are guests or have no vote, and must hear if that ends. */
+  state: { invited: Invited; told: Set<MemberId> }
+  stored: Invited
+  write: never
+}

@@ -1,0 +1,132 @@
+import { isRejection, type Rejection } from '../../../hub/rejection.ts'
+import { votersLines, namedIn } from '../../voting/lines.ts'
+import { isChoice } from '../../voting/method.ts'
+import { isRanked } from '../../voting/ranks.ts'
+import { marksRefusal } from '../../voting/marks-refusal.ts'
+import { both, type Change, change } from '../../model/change.ts'
+import { listLines, type SystemLine, systemLine } from '../../model/lines.ts'
+import type { MemberId } from '../../model/member.ts'
+import { changeIn } from '../../model/part.ts'
+import { type Question, questionOf } from '../../model/poll.ts'
+import type { Attendee, InAssembly } from '../../model/view.ts'
+import { refuse } from '../../model/rejections.ts'
+import type { Count, Form, HallVote } from './data.ts'
+import { areTotals, papersIn } from '../../voting/totals.ts'
+import type { HallCommand } from './types.ts'
+import { nameIn } from '../../voting/names.ts'
+import { hallVoteOf } from '../../voting/ledger.ts'
+import { papersInHall, papersRefusal } from '../../voting/several-papers.ts'
+
+export const changeVote = (
+  poll: number,
+  vote: HallVote,
+  lines: SystemLine[] = [],
+  added: MemberId[] = [],
+): Change => changeIn('hall', lines, { poll, vote }, { type: 'hallVoteChanged', vote, added })
+
+/** The hall's part once its list of voters has grown: what was entered before cannot be confirmed any more. */
+export const outdated = ({ entered, ...vote }: HallVote): HallVote =>
+  entered ? { ...vote, outdated: entered.version } : vote
+
+/** An open vote is entered by name. Any other is entered as totals, or paper by paper if these are ranked. */
+export function formOf({ mode, manner, election }: Question): Form {
+  if (mode !== 'secret' && !manner) return 'votes'
+  return isRanked(election?.method) ? 'rankings' : 'totals'
+}
+
+/** Decides a command about the hall's part of the running vote. */
+export function decideCount(
+  meeting: InAssembly,
+  by: Attendee,
+  command: Exclude<HallCommand, { type: 'checkin' }>,
+): Change | Rejection {
+  const question = questionOf(meeting.poll)
+  if (!question) return refuse('noPoll')
+  if (question.id !== command.poll) return refuse('otherPoll')
+  if (question.hall?.confirmedBy !== undefined) return refuse('countConfirmed')
+  const isAssent = question.manner === 'assent'
+  if (command.type === 'papercount' || command.type === 'confirmcount') {
+    if (isAssent || question.ledger.inHall === 0) return refuse('nothingToCount')
+    return command.type === 'papercount'
+      ? enter(question, by, command)
+      : confirm(meeting, question, by, command.version)
+  }
+  if (!isAssent) return refuse('notByAssent')
+  if (command.type === 'adopt') return changeVote(question.id, { voters: {}, confirmedBy: by.name })
+  if (!question.ledger.entries.has(by.id) && !holdsVote(meeting, question, by.id)) return refuse('mayNotVote')
+  const lines = [
+    systemLine('objected', { name: by.name, number: question.number }),
+    systemLine('pollAborted'),
+  ]
+  return change(
+    { lines, endPoll: { id: question.id, ending: 'aborted' } },
+    { type: 'pollEnded', ending: 'aborted' },
+  )
+}
+
+const holdsVote = ({ assembly }: InAssembly, { ledger, barred }: Question, member: MemberId): boolean =>
+  !barred.includes(member) &&
+  Array.from(assembly.valid.values()).some(
+    ({ principal, holder }) => holder === member && ledger.entries.has(principal),
+  )
+
+function enter(question: Question, { id, name }: Attendee, given: Count): Change | Rejection {
+  const count = checked(question, given)
+  if (isRejection(count)) return count
+  if (given.invalid) count.invalid = given.invalid
+  const { outdated = 0, ...hall } = hallVoteOf(question)
+  const version = (hall.entered?.version ?? outdated) + 1
+  return changeVote(question.id, { ...hall, count, entered: { member: id, name, version } })
+}
+
+/** Returns the count as it is stored, or why it cannot be right. */
+function checked(question: Question, given: Count): Count | Rejection {
+  const form = formOf(question)
+  const { votes, totals, rankings, invalid = 0 } = given
+  if (!given[form] || [votes, totals, rankings].filter(Boolean).length > 1)
+    return refuse('invalid', { field: form })
+  const [papers, voters] = [papersIn(given), papersInHall(question)]
+  if (invalid > 0 && (votes || question.manner === 'hands')) return refuse('invalid', { field: form })
+  if (papers + invalid > voters) return refuse('tooManyPapers', { papers: papers + invalid, voters })
+  const { answers, ledger } = question
+  const notSecret = papersRefusal(question, Array.from(ledger.entries.values()))
+  if (notSecret) return notSecret
+  if (totals) return areTotals(question, totals) ? { totals } : refuse('totalsImpossible', { papers })
+  for (const choice of rankings ?? votes?.map(({ answer }) => answer) ?? []) {
+    const refused = question.election && marksRefusal(question.election, answers.length, choice)
+    if (refused) return refused
+    if (!isChoice(question, choice)) return refuse('invalid', { field: 'vote' })
+  }
+  // The order in which papers were handed in must not be kept.
+  if (rankings) return { rankings: rankings.toSorted((one, other) => (String(one) < String(other) ? -1 : 1)) }
+  const members = new Set(votes?.map(({ member }) => member))
+  const areVoters = Array.from(members).every((member) => ledger.entries.get(member)?.channel === 'hall')
+  return votes && members.size === papers && areVoters ? { votes } : refuse('notOnPaper')
+}
+
+function confirm(meeting: InAssembly, question: Question, by: Attendee, version: number): Change | Rejection {
+  const { id, answers, number, mode, election } = question
+  const hall = hallVoteOf(question)
+  if (hall.outdated !== undefined) return refuse('moreOnPaper')
+  if (!hall.count || !hall.entered) return refuse('nothingEntered')
+  const { voters, count, entered } = hall
+  if (entered.version !== version) return refuse('countChanged')
+  if (entered.member === by.id && !by.admin) return refuse('ownCount')
+  if (entered.member === by.id && meeting.assembly.rules.countedByTwo) return refuse('countedByTwo')
+  const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
+  const cast = (count.votes ?? []).map((vote) => {
+    const holder = voters[vote.member] ?? vote.member
+    return { ...vote, ...(holder !== vote.member && { by: holder }) }
+  })
+  const sums = { number, papers: papersIn(count), voters: papersInHall(question) }
+  const lines = [
+    ...listLines(Object.keys(voters).map(Number).map(nameOf), (people) =>
+      systemLine('onPaper', { number, people }),
+    ),
+    systemLine('hallCounted', { ...sums, name: entered.name, by: by.name }),
+    ...(mode === 'named' ? votersLines(answers, namedIn(cast, nameOf), election) : []),
+  ]
+  const confirmed = changeVote(id, { ...hall, confirmedBy: by.name }, lines)
+  if (cast.length === 0) return confirmed
+  return both(confirmed, change({ lines: [], votes: { poll: id, cast } }, { type: 'voted', votes: cast }))
+}

@@ -1,0 +1,98 @@
+// The data about the hall that is sent to `plenum.v1` clients (docs/clients/hall-protocol.md). Pages import these types.
+
+import type { MemberId } from '../../model/member.ts'
+
+/** How somebody who is checked in votes: on a device of their own, at the booth, or on paper. */
+export type Way = 'device' | 'booth' | 'paper'
+
+/** How a vote is held wholly in the hall: by show of hands, on ballot papers, or by asking for objections. */
+export type Manner = 'hands' | 'paper' | 'assent'
+
+/** The sums of papers without names. `against` is for yes or no to each name. `papers` includes the blank ones. */
+export type Totals = { papers: number; tally: number[]; against?: number[]; blank: number }
+
+/** What tellers enter: one of the first three. `invalid` papers are beside those, and count for nothing. */
+export type Count = {
+  votes?: { member: MemberId; answer: number | number[] }[]
+  totals?: Totals
+  rankings?: number[][]
+  invalid?: number
+}
+
+export type Form = 'votes' | 'totals' | 'rankings'
+
+/** The hall's part of a running question. */
+export type HallVote = {
+  /** The members whose votes are on paper, each with whoever casts it. A vote never leaves this list. */
+  voters: Readonly<Record<MemberId, MemberId>>
+  /** The people who were told that they are too few for a secret, and agree to vote on paper. */
+  agreed?: readonly MemberId[]
+  count?: Count
+  /** `version` grows with each entry, so that nobody confirms numbers that they have not seen. */
+  entered?: { member: MemberId; name: string; version: number }
+  /** In place of `entered`, the version of an entry that was made for fewer voters. `count` stays, to begin the next with. */
+  outdated?: number
+  /** Once this is set, nothing changes. */
+  confirmedBy?: string
+}
+
+/** The hall's part of an outcome: how many could vote there, how many did, and how. */
+export type HallSums = {
+  voters: number
+  cast: number
+  tally: (number | null)[]
+  against?: (number | null)[]
+  blank: number | null
+  /** Set if few voted on paper in a secret vote. What is published then has null for their numbers, and no rankings. */
+  isHidden?: true
+  /** The papers of a ranked vote that name nobody, so that pages can repeat its count. */
+  rankings?: number[][]
+}
+
+/** A confirmed count in the minutes. Votes by name are among the poll's votes. `voters` is empty if all vote there. */
+export type HallFacts = Pick<Count, 'totals' | 'rankings' | 'invalid'> & {
+  /** In place of the hall's own count, if that is hidden: the count of all readable papers, online and in the hall. */
+  together?: Pick<Count, 'totals' | 'rankings'>
+  voters: MemberId[]
+  enteredBy: string | null
+  confirmedBy: string
+}
+
+/** The `hall` event goes to chairs, ushers and tellers. */
+export type HallData = { checkedIn: number; onPaper: number }
+
+/** The `checkin` event tells a member how they are checked in. */
+export type CheckInData = { way: Way | null }
+
+/** The `papercount` event goes to chairs and tellers. `by` names the holder of a vote. */
+export type PaperCountData = Omit<HallVote, 'voters' | 'agreed'> & {
+  poll: number
+  form: Form
+  /** The number of votes, and of the people who cast them. */
+  size: number
+  people: number
+  /** Empty if all vote in the hall. */
+  voters: { member: MemberId; name: string; by?: string }[]
+}
+
+/** What tells somebody from another of the same name: their member number, or else their id after a `#`. */
+export type Namesake = { id: MemberId; number: string }
+
+/**
+ * The `door` event answers an usher. `thisVote` is set if the running vote cannot follow the member's way any more, and
+ * `isFew` if its result could show how they vote on paper.
+ */
+export type DoorData = {
+  count: number
+  /** Absent if no two have the same name. */
+  namesakes?: Namesake[]
+  people: {
+    id: MemberId
+    name: string
+    way: Way | null
+    isOnline: boolean
+    thisVote?: Way
+    isFew?: true
+    isVoteless?: true
+  }[]
+}

@@ -1,0 +1,86 @@
+import type { PartEvent } from '../../assembly/data.ts'
+import type { Fact } from '../../model/facts.ts'
+import type { MemberId } from '../../model/member.ts'
+import type { PartTelling } from '../../model/part.ts'
+import type { InAssembly } from '../../model/view.ts'
+import { hasOffice, type Role } from '../office/data.ts'
+import { formOf } from './count.ts'
+import { byLastName } from '../../model/last-name.ts'
+import { nameIn } from '../../voting/names.ts'
+import { questionOf } from '../../model/poll.ts'
+import { hallVoteOf } from '../../voting/ledger.ts'
+import { papersInHall } from '../../voting/several-papers.ts'
+
+function sumsOf({ assembly }: InAssembly): PartEvent {
+  const ways = Array.from(assembly.parts.hall.values())
+  return {
+    type: 'hall',
+    data: { checkedIn: ways.length, onPaper: ways.filter((way) => way === 'paper').length },
+  }
+}
+
+/** Null unless the running vote has something for tellers to count. */
+function countOf(meeting: InAssembly): PartEvent | null {
+  const question = questionOf(meeting.poll)
+  if (!question || question.manner === 'assent' || question.ledger.inHall === 0) return null
+  const { voters, agreed: _, ...entry } = hallVoteOf(question)
+  const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
+  const listed = Object.entries(voters).map(([id, by]) => {
+    const member = Number(id)
+    return { member, name: nameOf(member), ...(by !== member && { by: nameOf(by) }) }
+  })
+  const size = papersInHall(question)
+  const people = question.manner ? question.ledger.inHall : new Set(Object.values(voters)).size
+  listed.sort((one, other) => byLastName(one.name, other.name, 'en'))
+  return {
+    type: 'papercount',
+    data: { poll: question.id, form: formOf(question), size, people, voters: listed, ...entry },
+  }
+}
+
+/** Sends an event to the chairs, and to those who hold one of these offices. */
+export function tellOfficers(
+  { assembly, attendees }: InAssembly,
+  roles: Role[],
+  event: PartEvent | null,
+): PartTelling[] {
+  if (!event) return []
+  const officers = assembly.parts.office.flatMap(({ user, role }) =>
+    roles.includes(role) && !attendees.get(user)?.admin ? [user] : [],
+  )
+  return [
+    { to: 'admins', event },
+    { to: Array.from(new Set(officers)), event },
+  ]
+}
+
+export function tellHall(meeting: InAssembly, fact: Fact): PartTelling[] {
+  const sums = (): PartTelling[] => tellOfficers(meeting, ['usher', 'teller'], sumsOf(meeting))
+  const count = (): PartTelling[] => tellOfficers(meeting, ['teller'], countOf(meeting))
+  if (fact.type === 'part' && fact.part === 'hall') {
+    if (fact.fact.type === 'hallVoteChanged') return count()
+    const { member, way } = fact.fact
+    return [{ to: [member], event: { type: 'checkin', data: { way } } }, ...sums()]
+  }
+  if (fact.type === 'attendeesChanged' || (fact.type === 'part' && fact.part === 'office'))
+    return [...(meeting.assembly.parts.hall.size > 0 ? sums() : []), ...count()]
+  const hasNewVoters =
+    fact.type === 'pollOpened' || (fact.type === 'assembly' && fact.fact.type === 'electorsJoined')
+  return hasNewVoters && meeting.poll?.manner ? count() : []
+}
+
+export function greetInHall(meeting: InAssembly): (member: MemberId | null) => PartEvent[] {
+  const { hall, office } = meeting.assembly.parts
+  let sums: PartEvent | undefined
+  let count: PartEvent | null | undefined
+  return (member) => {
+    if (member === null) return []
+    const way = hall.get(member)
+    const counts = meeting.attendees.get(member)?.admin || hasOffice(office, member, 'teller')
+    const events: (PartEvent | null)[] = way ? [{ type: 'checkin', data: { way } }] : []
+    if (hall.size > 0 && (counts || hasOffice(office, member, 'usher')))
+      events.push((sums ??= sumsOf(meeting)))
+    if (counts) events.push((count ??= countOf(meeting)))
+    return events.filter((event) => event !== null)
+  }
+}

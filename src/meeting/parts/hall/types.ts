@@ -1,0 +1,23 @@
+import type { MemberId } from '../../model/member.ts'
+import type { Count, HallVote, Way } from './data.ts'
+
+export type HallCommand =
+  | { type: 'checkin'; user: MemberId; way: Way | null; fewAgree?: boolean }
+  | ({ type: 'papercount'; poll: number } & Count)
+  | { type: 'confirmcount'; poll: number; version: number }
+  | { type: 'adopt' | 'object'; poll: number }
+
+export type HallTypes = {
+  command: HallCommand
+  /** `added` are the members whose votes have just gone on paper. */
+  fact:
+    | { type: 'checkedIn'; member: MemberId; way: Way | null }
+    | { type: 'hallVoteChanged'; vote: HallVote; added: MemberId[] }
+  /** Who is checked in. */
+  state: Map<MemberId, Way>
+  stored: [MemberId, Way][]
+  write:
+    | { member: MemberId; way: Way | null; by: MemberId }
+    | { gone: MemberId[] }
+    | { poll: number; vote: HallVote }
+}

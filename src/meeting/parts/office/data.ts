@@ -1,0 +1,20 @@
+// The office data sent to `plenum.v1` clients (docs/clients/assembly-protocol.md). Pages import these types.
+
+import type { MemberId } from '../../model/member.ts'
+
+/**
+ * The offices: a secretary keeps agenda and notes, tellers confirm the count, checkers sign the minutes, ushers check
+ * members in. The chair is who the minutes name as such; the chair's commands are for the site's admins.
+ */
+export type Role = 'chair' | 'secretary' | 'teller' | 'checker' | 'usher'
+
+/** The offices that an election can give. */
+export type ElectedOffice = 'chair' | 'secretary'
+
+export type Officer = { user: MemberId; name: string; role: Role }
+
+export const hasOffice = (officers: readonly Officer[], member: MemberId, role: Role): boolean =>
+  officers.some((officer) => officer.user === member && officer.role === role)
+
+/** The `offices` event is sent on joining and after changes. */
+export type OfficesData = readonly Officer[]

@@ -1,0 +1,25 @@
+import type { ISql, PendingQuery, Row } from 'postgres'
+import { Conflict } from '../../../hub/room-rules.ts'
+import type { AssemblyWrite } from '../../model/writes.ts'
+
+/** SQL for who would be on the roll now, each with their weight. On a site's database plenum.member is empty. */
+export const entitledWithWeights = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
+  select e.member_id, e.name, e.is_voteless, coalesce(w.weight, l.weight, 1) weight from plenum.invited(${meeting}::bigint) e
+    left join plenum.weight w on w.meeting_id = ${meeting} and w.member_id = e.member_id
+    left join plenum.member l on l.member_id = e.member_id`
+
+export async function storeWeights(
+  tx: ISql,
+  meeting: number,
+  { given, by }: NonNullable<AssemblyWrite['weights']>,
+): Promise<void> {
+  const open = await tx`
+    select from plenum.assembly where meeting_id = ${meeting} and roll_fixed_at is null for update`
+  if (open.count === 0) throw new Conflict('the roll was fixed elsewhere')
+  const { count } = await tx`
+    insert into plenum.weight (meeting_id, member_id, weight, changed_by)
+    select ${meeting}::bigint, member, weight::numeric, ${by}::bigint
+    from unnest(${given.map(({ user }) => user)}::bigint[], ${given.map(({ weight }) => weight)}::text[]) g(member, weight)
+    on conflict (meeting_id, member_id) do update set weight = excluded.weight, changed_by = excluded.changed_by`
+  await tx`select plenum.require_rows('plenum.weight', ${count}, ${given.length})`
+}

@@ -1,5 +1,5 @@
 import { connect, type Socket } from 'node:net'
-import type { Histogram } from '../src/edge/histogram.ts'
+import type { Histogram } from '../src/edge/metrics/histogram.ts'
 
 export type Target = { port: number } | { socketPath: string }
 

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { Client, type Listeners, microseconds } from './client.ts'
 import type { Answer, Report, Work } from './crowd.ts'
-import { Histogram } from '../src/edge/histogram.ts'
+import { Histogram } from '../src/edge/metrics/histogram.ts'
 
 // The clients of one crowd, in a process of their own.
 

@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process'
 import type { Target } from './client.ts'
-import { Histogram } from '../src/edge/histogram.ts'
+import { Histogram } from '../src/edge/metrics/histogram.ts'
 import { forkWorker } from './worker.ts'
 
 /**

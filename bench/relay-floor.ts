@@ -4,7 +4,7 @@ import type { AddressInfo, Socket } from 'node:net'
 import { connect } from '@nats-io/transport-node'
 import postgres from 'postgres'
 import { WebSocketServer } from 'ws'
-import { textFrames } from '../src/edge/frame.ts'
+import { textFrames } from '../src/edge/sockets/frame.ts'
 import { seal, unseal } from '../src/hub/nodes/seal.ts'
 import { gatherMs } from '../src/hub/nodes/timing.ts'
 

@@ -5,7 +5,7 @@ import { connect } from 'node:net'
 import { basename, join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import { freePort } from '../demo/port.ts'
-import { tether } from '../src/edge/tether.ts'
+import { tether } from '../src/edge/process/tether.ts'
 
 /** What this build is compared with: another build of Plenum, or a peer, which is any server of the meeting protocol. */
 export type Rival = { name: string; bundle: string } | { name: string; peer: string }

@@ -7,7 +7,7 @@ import { createInterface } from 'node:readline'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Sql } from 'postgres'
 import { openPostgres } from '../test/support/postgres.ts'
-import { tether } from '../src/edge/tether.ts'
+import { tether } from '../src/edge/process/tether.ts'
 import { createAssociation, createDatabase, createMeeting, createTemplate } from '../test/support/database.ts'
 import type { TestUser } from '../test/support/database.ts'
 import {

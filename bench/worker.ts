@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { buildSync } from 'esbuild'
-import { tether } from '../src/edge/tether.ts'
+import { tether } from '../src/edge/process/tether.ts'
 import { sized } from './size.ts'
 
 const bundles = new Map<string, string>()

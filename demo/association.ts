@@ -2,7 +2,7 @@ import type { ISql, Sql } from 'postgres'
 import { firstOrganiser, linkOrganiser } from '../src/association/organisers.ts'
 import { addMembers, giveKeys } from '../src/association/roll.ts'
 import { storeSettings } from '../src/association/settings.ts'
-import { hashOf } from '../src/edge/secret.ts'
+import { hashOf } from '../src/edge/tokens/secret.ts'
 import { prepareAssembly } from './assembly.ts'
 import { people, type Person } from './people.ts'
 

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'
 import { serve } from '@hono/node-server'
 import { type Context, Hono } from 'hono'
-import { isSame } from '../src/edge/secret.ts'
+import { isSame } from '../src/edge/tokens/secret.ts'
 
 type Options = Readonly<{
   /** The URL of Plenum. */

@@ -1,5 +1,5 @@
 import { doors } from '../src/doors.ts'
-import { type EventTable, serverEvents } from '../src/edge/events.ts'
+import { type EventTable, serverEvents } from '../src/edge/log/events.ts'
 import { indented } from './flags.ts'
 
 function section(heading: string, events: EventTable): string {

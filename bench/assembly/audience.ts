@@ -1,5 +1,5 @@
 import { setTimeout as wait } from 'node:timers/promises'
-import { Histogram } from '../../src/edge/histogram.ts'
+import { Histogram } from '../../src/edge/metrics/histogram.ts'
 import { Client, type Target } from '../client.ts'
 import type { Expected } from '../crowd.ts'
 

@@ -1,4 +1,4 @@
-import { Histogram } from '../../src/edge/histogram.ts'
+import { Histogram } from '../../src/edge/metrics/histogram.ts'
 
 /** Latencies between clients in microseconds: histogram, extremes and sum. */
 export class Times {

@@ -1,6 +1,6 @@
 import { connect, type Socket } from 'node:net'
 import { setTimeout as wait } from 'node:timers/promises'
-import { Histogram } from '../../src/edge/histogram.ts'
+import { Histogram } from '../../src/edge/metrics/histogram.ts'
 import { clientFrame, opcodes } from '../../test/support/raw-connection.ts'
 import { microseconds } from '../client.ts'
 import { type Count, mark, markLength, type Order } from './readers.ts'

@@ -1,5 +1,5 @@
 // When to renew a certificate, and when to try again. All times are Unix milliseconds.
-import type { Certificate } from '../edge/tls.ts'
+import type { Certificate } from '../edge/network/tls.ts'
 import type { RenewalWindow } from './authority.ts'
 import type { Trouble } from './trouble.ts'
 

@@ -4,7 +4,7 @@ import process from 'node:process'
 import type { Sql } from 'postgres'
 import { describeError } from '../db/pool.ts'
 import { lockSpace, locks } from '../db/schema.ts'
-import { whyUnwritable, writeWhole } from '../edge/write-file.ts'
+import { whyUnwritable, writeWhole } from '../edge/files/write-file.ts'
 import { Trouble } from './trouble.ts'
 
 /** Keeps the account's key, the certificate and the last failure, as texts by name. Its methods throw `Trouble`. */

@@ -1,4 +1,4 @@
-import { printable } from '../edge/printable.ts'
+import { printable } from '../edge/text/printable.ts'
 
 const kinds = ['name', 'closed', 'elsewhere', 'limit', 'refused', 'away', 'storage'] as const
 export type TroubleKind = (typeof kinds)[number]

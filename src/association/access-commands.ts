@@ -1,5 +1,5 @@
 import { UsageError } from '../config/flag.ts'
-import { printable } from '../edge/printable.ts'
+import { printable } from '../edge/text/printable.ts'
 import { initialise } from './init.ts'
 import { firstOrganiser, linkOrganiser, listOrganisers, organiserLink } from './organisers.ts'
 import { type AssociationCommand, onOwnDatabase } from './own-command.ts'

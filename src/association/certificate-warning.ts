@@ -32,7 +32,7 @@ async function mailWarning({ sql, certificateEnding }: Node): Promise<void> {
     dateStyle: 'long',
     timeZone: zone ?? 'UTC',
   })
-  const smtp = new (await import('./invitations/smtp.ts')).Smtp(patience)
+  const smtp = new (await import('./mail/smtp.ts')).Smtp(patience)
   const trouble = await smtp.send(server, {
     from: name,
     to: { name, address: server.sender },

@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { findColumns, holdMeetingWrites } from '../db/meeting-tables.ts'
+import { findColumns, holdMeetingWrites } from '../secretariat/meeting-tables.ts'
 import { forgetInLog } from './link-log.ts'
 import { lockMeeting, open, pending } from './meetings.ts'
 import { Refusal } from './refusal.ts'

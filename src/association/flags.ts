@@ -1,6 +1,6 @@
 import type { FlagTable } from '../config/flag.ts'
-import type { ListenAddress } from '../edge/address.ts'
-import type { AllowedOrigins } from '../edge/origin.ts'
+import type { ListenAddress } from '../edge/network/address.ts'
+import type { AllowedOrigins } from '../edge/http/origin.ts'
 
 export type AssociationConfig = Readonly<{
   /** Where people reach the pages, by -publicurl or else the first -origin; null if neither says. */

@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { newKey } from '../db/site-tables.ts'
+import { newKey } from '../secretariat/site-tables.ts'
 import { eraseFromComing } from './erase.ts'
 import { type Actor, logLinks } from './link-log.ts'
 import { lockMeeting, open, pending } from './meetings.ts'

@@ -1,6 +1,6 @@
 import type { Sql } from 'postgres'
 import { lockSpace, locks, SetupError } from '../db/schema.ts'
-import { pgeuSchema, siteTables } from '../db/site-tables.ts'
+import { pgeuSchema, siteTables } from '../secretariat/site-tables.ts'
 import { firstOrganiser, linkOrganiser } from './organisers.ts'
 import { noCountry } from './roll.ts'
 import { isOwn } from './settings.ts'

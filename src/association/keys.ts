@@ -1,5 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { newKey } from '../db/site-tables.ts'
+import { newKey } from '../secretariat/site-tables.ts'
 
 // A key that its member may not use at present waits in plenum.suspended_key, and comes back with its id. Its row of
 // plenum.invitation stays meanwhile, so a slip that is corrected ends no link, QR code or short code.

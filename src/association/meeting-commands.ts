@@ -1,7 +1,7 @@
 import type { ISql } from 'postgres'
 import * as v from 'valibot'
 import { isMeetingId, UsageError } from '../config/flag.ts'
-import { printable } from '../edge/printable.ts'
+import { printable } from '../edge/text/printable.ts'
 import type { Person } from './data.ts'
 import { eraseMeeting } from './erase.ts'
 import { handToClock } from './long-votes.ts'

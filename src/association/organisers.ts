@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto'
 import type { ISql } from 'postgres'
-import { newKey } from '../db/site-tables.ts'
-import { hashOf } from '../edge/secret.ts'
+import { newKey } from '../secretariat/site-tables.ts'
+import { hashOf } from '../edge/tokens/secret.ts'
 import type { OrganiserData } from './data.ts'
 import { Refusal } from './refusal.ts'
 

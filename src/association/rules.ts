@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { usualRules } from '../counting/usual-rules.ts'
+import { usualRules } from '../secretariat/usual-rules.ts'
 
 /** Makes a new meeting an assembly. */
 export async function giveUsualRules(tx: ISql, meeting: number): Promise<void> {

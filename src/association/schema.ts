@@ -1,4 +1,4 @@
-import { pgeuSchema, siteTables } from '../db/site-tables.ts'
+import { pgeuSchema, siteTables } from '../secretariat/site-tables.ts'
 import type { DoorSchema } from '../hub/door.ts'
 import { withoutPassword } from './invitations/mail-server.ts'
 import { conveningTables, invitationTables, postTables } from './invitations/schema.ts'

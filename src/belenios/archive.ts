@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { JsonExcess, parseJson } from '../edge/json.ts'
+import { JsonExcess, parseJson } from '../edge/text/json.ts'
 import { demand, Fault, Unknown } from './fault.ts'
 import { hexHash } from './hashes.ts'
 

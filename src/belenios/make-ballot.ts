@@ -1,4 +1,4 @@
-import { parseJson } from '../edge/json.ts'
+import { parseJson } from '../edge/text/json.ts'
 import { secretOf } from './credentials.ts'
 import { curve } from './curve.ts'
 import { demand, paired } from './fault.ts'

@@ -1,5 +1,5 @@
 import { randomBytes } from '@noble/hashes/utils.js'
-import { codeFrom, readCode, signs } from '../edge/typed-code.ts'
+import { codeFrom, readCode, signs } from '../edge/tokens/typed-code.ts'
 
 // The one secret that a teller keeps: 130 random bits, and two signs that show a typo.
 

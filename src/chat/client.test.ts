@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { RecordingSocket } from '../../test/support/recording-socket.ts'
-import type { Metrics } from '../edge/metrics.ts'
+import type { Metrics } from '../edge/metrics/metrics.ts'
 import { ChatClient } from './client.ts'
 
 function play({ ids = false, joined = true, ratePerSecond = 5 } = {}) {

@@ -1,5 +1,5 @@
 import { Hono } from 'hono'
-import { NotifyBus } from '../db/notify-bus.ts'
+import { NotifyBus } from '../hub/notify-bus.ts'
 import type { Door, DoorHub } from '../hub/door.ts'
 import { chatEvents, chatMetrics, type ChatStats, type Log } from './events.ts'
 import { type ChatConfig, chatFlags } from './flags.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { afterEach, test } from 'node:test'
-import type { Metrics } from '../edge/metrics.ts'
+import type { Metrics } from '../edge/metrics/metrics.ts'
 import { Feed, type FeedRoom } from './feed.ts'
 import type { Fact, Line } from './rules.ts'
 import type { Store } from './store.ts'

@@ -1,6 +1,6 @@
 import type { Retry } from '../db/contention.ts'
 import { Outage } from '../db/outage.ts'
-import type { Metrics } from '../edge/metrics.ts'
+import type { Metrics } from '../edge/metrics/metrics.ts'
 import type { Log } from './events.ts'
 import type { Fact, Line } from './rules.ts'
 import { readNews, readTop, type Store } from './store.ts'

@@ -1,4 +1,4 @@
-import { textFrame, textFrames } from '../edge/frame.ts'
+import { textFrame, textFrames } from '../edge/sockets/frame.ts'
 import { parseObject } from '../hub/json.ts'
 import { isRejection, reject, type Rejection } from '../hub/rejection.ts'
 import { cleanText, isAtMost } from '../hub/text.ts'

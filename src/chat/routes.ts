@@ -1,5 +1,5 @@
 import { Hono, type MiddlewareHandler } from 'hono'
-import { upgradeRoute, type UpgradeDeps } from '../edge/upgrade.ts'
+import { upgradeRoute, type UpgradeDeps } from '../edge/sockets/upgrade.ts'
 import type { ChatHub } from './hub.ts'
 import { isRejection } from '../hub/rejection.ts'
 import { closeCodes, errorFrame } from './protocol.ts'

@@ -1,5 +1,5 @@
-import { cannotRead, type Env, type Host } from '../db/place.ts'
-import { type ListenAddress, maxSocketPathBytes, parseAddress } from '../edge/address.ts'
+import { cannotRead, type Env, type Host } from '../edge/network/place.ts'
+import { type ListenAddress, maxSocketPathBytes, parseAddress } from '../edge/network/address.ts'
 
 /** An invalid command line or environment. The message is one line and never echoes a possible secret. */
 export class UsageError extends Error {}

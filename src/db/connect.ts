@@ -1,8 +1,8 @@
 import { connect, isIP } from 'node:net'
 import type { Socket } from 'node:net'
 import * as tls from 'node:tls'
-import { describePlace, isSocket, socketPath } from './place.ts'
-import type { DatabaseHost } from './place.ts'
+import { describePlace, isSocket, socketPath } from '../edge/network/place.ts'
+import type { DatabaseHost } from '../edge/network/place.ts'
 import type { Tls } from './tls.ts'
 
 /** Length and code of the message with which PostgreSQL's protocol asks for TLS. */

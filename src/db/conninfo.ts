@@ -1,6 +1,6 @@
 import { findPassword } from './passfile.ts'
-import { describePlace, isSocket } from './place.ts'
-import type { DatabaseHost, Env, Host, Settings } from './place.ts'
+import { describePlace, isSocket } from '../edge/network/place.ts'
+import type { DatabaseHost, Env, Host, Settings } from '../edge/network/place.ts'
 import { readTls } from './tls.ts'
 import type { Tls } from './tls.ts'
 

@@ -1,5 +1,5 @@
-import type { Log } from '../edge/log.ts'
-import type { Metrics } from '../edge/metrics.ts'
+import type { Log } from '../edge/log/log.ts'
+import type { Metrics } from '../edge/metrics/metrics.ts'
 import { describeError } from './pool.ts'
 
 type Deps = {

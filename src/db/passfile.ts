@@ -1,5 +1,5 @@
-import { cannotRead, isSocket } from './place.ts'
-import type { DatabaseHost, Host, Settings } from './place.ts'
+import { cannotRead, isSocket } from '../edge/network/place.ts'
+import type { DatabaseHost, Host, Settings } from '../edge/network/place.ts'
 
 type Account = {
   settings: Settings

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net'
 import postgres from 'postgres'
 import type { Sql } from 'postgres'
-import { tryWrite } from '../edge/try-write.ts'
+import { tryWrite } from '../edge/sockets/try-write.ts'
 import { arrayTypes } from './array-types.ts'
 import { ConnectError, connectTo } from './connect.ts'
 import type { DatabaseHost, DatabaseOptions, SessionAttrs } from './conninfo.ts'

@@ -1,4 +1,4 @@
-import { cannotRead, type Host, type Settings } from './place.ts'
+import { cannotRead, type Host, type Settings } from '../edge/network/place.ts'
 
 /** A client certificate and its key, in PEM. */
 export type ClientCertificate = Readonly<{ cert: string; key: string }>

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { sign } from 'hono/jwt'
 import type { ISql } from 'postgres'
-import { importKey } from '../edge/jwt.ts'
+import { importKey } from '../edge/tokens/jwt.ts'
 import { documentId, permissionsOf, resolveAccess } from './access.ts'
 
 test('the letters r, w and a grant permissions, and other characters are ignored', () => {

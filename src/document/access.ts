@@ -1,6 +1,6 @@
 import type { ISql } from 'postgres'
-import { isJwt, type JwtKey, type Refused, verifyJwt, wasIssuedBefore } from '../edge/jwt.ts'
-import { hashOf } from '../edge/secret.ts'
+import { isJwt, type JwtKey, type Refused, verifyJwt, wasIssuedBefore } from '../edge/tokens/jwt.ts'
+import { hashOf } from '../edge/tokens/secret.ts'
 import type { Permissions } from './draft.ts'
 import { type Fault, fault, faults } from './protocol.ts'
 import { findTokens, findUsers } from './store/access.ts'

@@ -1,4 +1,4 @@
-import { binaryFrame } from '../edge/frame.ts'
+import { binaryFrame } from '../edge/sockets/frame.ts'
 import type { ReplicaRules } from '../hub/replica.ts'
 import type { Listening, Telling as HubTelling } from '../hub/telling.ts'
 import { Message } from './message.ts'

@@ -1,4 +1,4 @@
-import { GrowingBuffer } from '../edge/growing-buffer.ts'
+import { GrowingBuffer } from '../edge/network/growing-buffer.ts'
 import type { Recent } from '../hub/tail.ts'
 
 const maxLength = 512 * 1024

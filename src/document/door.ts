@@ -1,5 +1,5 @@
 import { Hono } from 'hono'
-import { importKey } from '../edge/jwt.ts'
+import { importKey } from '../edge/tokens/jwt.ts'
 import type { Door, DoorHub } from '../hub/door.ts'
 import { Budget } from './budget.ts'
 import { documentEvents, documentMetrics, type DocumentStats, type Log } from './events.ts'

@@ -11,7 +11,7 @@ import {
   UsageError,
   withReason,
 } from '../config/flag.ts'
-import { type AllowedOrigins, parseOrigins } from '../edge/origin.ts'
+import { type AllowedOrigins, parseOrigins } from '../edge/http/origin.ts'
 
 export type DocumentConfig = Readonly<{
   origins: AllowedOrigins

@@ -1,6 +1,6 @@
 /** Reassembly and fragmentation of messages: Zwibbler's continuation frames, and partly received frames. */
-import { headerOf, writeBinaryHeader } from '../edge/frame.ts'
-import { GrowingBuffer } from '../edge/growing-buffer.ts'
+import { headerOf, writeBinaryHeader } from '../edge/sockets/frame.ts'
+import { GrowingBuffer } from '../edge/network/growing-buffer.ts'
 import { type Fault, fault, maxLengthOf, type TooLong, types } from './protocol.ts'
 
 /** The result of one frame: a complete message, nothing yet, or an error. */

@@ -1,4 +1,4 @@
-import { binaryFrame } from '../edge/frame.ts'
+import { binaryFrame } from '../edge/sockets/frame.ts'
 import type { Frame } from '../hub/broadcaster.ts'
 import { Fragmenter, frameMessage } from './fragments.ts'
 import { minFrameBytes } from './protocol.ts'

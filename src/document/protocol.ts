@@ -2,7 +2,7 @@
  * The messages of Zwibbler's collaboration protocol, versions 2 and 3 (docs/clients/document.md). All integers are unsigned and
  * big-endian; byte 0 of each frame is its type, byte 1 says whether more of the message follows.
  */
-import { headerOf, writeBinaryHeader } from '../edge/frame.ts'
+import { headerOf, writeBinaryHeader } from '../edge/sockets/frame.ts'
 export type Version = 2 | 3
 
 export const types = {

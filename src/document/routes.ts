@@ -1,7 +1,7 @@
 import { Hono, type MiddlewareHandler } from 'hono'
-import { asksForOrigin, upgradeRoute, type UpgradeDeps } from '../edge/upgrade.ts'
-import { isAllowedOrigin } from '../edge/origin.ts'
-import { isUpgrade } from '../edge/websocket.ts'
+import { asksForOrigin, upgradeRoute, type UpgradeDeps } from '../edge/sockets/upgrade.ts'
+import { isAllowedOrigin } from '../edge/http/origin.ts'
+import { isUpgrade } from '../edge/sockets/websocket.ts'
 import { manage, type ManagementDeps } from './management.ts'
 import { DocumentClient, type DocumentClientDeps } from './client.ts'
 

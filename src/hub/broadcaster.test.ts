@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { Socket } from '../edge/socket.ts'
+import type { Socket } from '../edge/sockets/socket.ts'
 import { Broadcaster } from './broadcaster.ts'
 import type { Subscriber } from './subscriber.ts'
 

@@ -1,4 +1,4 @@
-import { maxUnread, type Socket } from '../edge/socket.ts'
+import { maxUnread, type Socket } from '../edge/sockets/socket.ts'
 import type { Format, Subscriber } from './subscriber.ts'
 
 /** A message's bytes, or a function that fragments it for a subscriber's frame limit; null sends nothing. */

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { tryJson } from '../edge/json.ts'
+import { tryJson } from '../edge/text/json.ts'
 import { isRejection, reject, type Rejection } from './rejection.ts'
 
 /** Parses a JSON object, or returns a rejection. */

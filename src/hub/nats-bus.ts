@@ -1,8 +1,8 @@
 import { setImmediate as nextTurn, setTimeout as wait } from 'node:timers/promises'
 import { errors, type NatsConnection, type Subscription } from '@nats-io/transport-node'
 import { describeError } from '../db/pool.ts'
-import { backoffMs } from '../edge/backoff.ts'
-import { dialNats, flushed, type NatsOptions } from '../edge/nats.ts'
+import { backoffMs } from '../edge/network/backoff.ts'
+import { dialNats, flushed, type NatsOptions } from '../edge/network/nats.ts'
 import { type Bus, type BusMessage, type BusSubscriber, checkMessage } from './bus.ts'
 import { Subscriptions } from './subscriptions.ts'
 

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { codeOf } from '../db/pool.ts'
-import type { Socket } from '../edge/socket.ts'
-import { turn } from '../edge/turns.ts'
+import type { Socket } from '../edge/sockets/socket.ts'
+import { turn } from '../edge/process/turns.ts'
 import type { Recent } from './tail.ts'
 
 const retryMs = 1000

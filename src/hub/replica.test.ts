@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { RecordingSocket } from '../../test/support/recording-socket.ts'
-import { textFrame } from '../edge/frame.ts'
+import { textFrame } from '../edge/sockets/frame.ts'
 import { Replica } from './replica.ts'
 import type { Format } from './subscriber.ts'
 import { Tail } from './tail.ts'

@@ -1,4 +1,4 @@
-import type { Socket } from '../edge/socket.ts'
+import type { Socket } from '../edge/sockets/socket.ts'
 
 /** The wire format: `stock` for clients of the system that a door replaces, `v1` with ids and acknowledgements. */
 export type Format = 'stock' | 'v1'

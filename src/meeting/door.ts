@@ -1,5 +1,5 @@
 import { Hono } from 'hono'
-import { noticeOf } from '../edge/notice.ts'
+import { noticeOf } from '../edge/http/notice.ts'
 import type { Door, DoorHub, MainDoor } from '../hub/door.ts'
 import { ballotRoutes } from './http/ballots.ts'
 import { meetingCommands } from './cli/commands.ts'

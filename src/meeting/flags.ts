@@ -1,5 +1,5 @@
 import { contents, flag, flagTable, parseDecimal, seconds, wholeNumber } from '../config/flag.ts'
-import type { AllowedOrigins } from '../edge/origin.ts'
+import type { AllowedOrigins } from '../edge/http/origin.ts'
 import { makeKey, readSigner, type Signer } from './minutes/sign.ts'
 import { plainHttpAddress } from './model/plain-http.ts'
 

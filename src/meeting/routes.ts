@@ -1,5 +1,5 @@
 import { Hono } from 'hono'
-import { upgradeRoute, type UpgradeDeps } from '../edge/upgrade.ts'
+import { upgradeRoute, type UpgradeDeps } from '../edge/sockets/upgrade.ts'
 import type { MeetingHub } from './hub.ts'
 import { Client, type ClientDeps } from './live/client.ts'
 import { toId } from './documents/record/readers.ts'

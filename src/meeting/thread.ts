@@ -2,7 +2,7 @@ import { parentPort } from 'node:worker_threads'
 import { Fault } from '../belenios/fault.ts'
 import { speedUpPowers } from '../belenios/fields.ts'
 import * as make from '../belenios/make.ts'
-import { withRuntime } from '../edge/modular-power.ts'
+import { withRuntime } from '../edge/process/modular-power.ts'
 import type { Call, Reply } from './long/secret/threads.ts'
 
 // The program of a thread (threads.ts), which build/program.js bundles by itself.

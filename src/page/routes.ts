@@ -4,8 +4,8 @@ import { promisify } from 'node:util'
 import { brotliCompress, brotliDecompress, gzip } from 'node:zlib'
 import { type Context, Hono } from 'hono'
 import { etag } from 'hono/etag'
-import { type Brand, brandOf, brandStyle } from '../edge/brand.ts'
-import { documentHeaders, privateHeaders } from '../edge/document.ts'
+import { type Brand, brandOf, brandStyle } from '../edge/branding/brand.ts'
+import { documentHeaders, privateHeaders } from '../edge/html/document.ts'
 
 /**
  * The output of build/pages.js for each page in `client/`. `tag` is derived from the document's bytes, and `brotli`

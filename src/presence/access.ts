@@ -1,8 +1,15 @@
 import { LRUCache } from 'lru-cache'
 import type { Sql } from 'postgres'
-import { importJwk, importKey, type Refused, type Verified, verifyJwt, wasIssuedBefore } from '../edge/jwt.ts'
-import { Jwks } from '../edge/jwks.ts'
-import { hashOf } from '../edge/secret.ts'
+import {
+  importJwk,
+  importKey,
+  type Refused,
+  type Verified,
+  verifyJwt,
+  wasIssuedBefore,
+} from '../edge/tokens/jwt.ts'
+import { Jwks } from '../edge/tokens/jwks.ts'
+import { hashOf } from '../edge/tokens/secret.ts'
 import { Batcher } from '../hub/batcher.ts'
 import type { Hello, Visit } from './commands.ts'
 import { type Endpoints, nameOf } from './endpoint.ts'

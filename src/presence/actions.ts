@@ -1,5 +1,5 @@
-import { JsonExcess, parseJson } from '../edge/json.ts'
-import { CallFailed } from '../edge/outgoing.ts'
+import { JsonExcess, parseJson } from '../edge/text/json.ts'
+import { CallFailed } from '../edge/http/outgoing.ts'
 import { compact, elementTexts } from '../hub/json-text.ts'
 import type { Identity } from './access.ts'
 import type { Command } from './commands.ts'

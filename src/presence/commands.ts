@@ -1,4 +1,4 @@
-import type { Socket } from '../edge/socket.ts'
+import type { Socket } from '../edge/sockets/socket.ts'
 import type { Rejection } from '../hub/rejection.ts'
 
 /**

@@ -14,10 +14,10 @@ import {
   UsageError,
   type Values,
 } from '../config/flag.ts'
-import type { ListenAddress } from '../edge/address.ts'
-import { decodeJson } from '../edge/json-file.ts'
-import { maxSettingBytes } from '../edge/read-file.ts'
-import { readPublicKey } from '../edge/jwt.ts'
+import type { ListenAddress } from '../edge/network/address.ts'
+import { decodeJson } from '../edge/files/json-file.ts'
+import { maxSettingBytes } from '../edge/files/read-file.ts'
+import { readPublicKey } from '../edge/tokens/jwt.ts'
 
 /** An application's key for the HTTP API. `domain` restricts it to one domain; null allows all. */
 export type ApiKey = Readonly<{ name: string; secret: string; domain: string | null }>

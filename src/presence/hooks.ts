@@ -1,8 +1,8 @@
 import { createHmac } from 'node:crypto'
 import pLimit, { type LimitFunction } from 'p-limit'
-import { JsonExcess, parseJson } from '../edge/json.ts'
-import { call, CallFailed } from '../edge/outgoing.ts'
-import { refusalEveryMs, LogThrottle } from '../edge/log-throttle.ts'
+import { JsonExcess, parseJson } from '../edge/text/json.ts'
+import { call, CallFailed } from '../edge/http/outgoing.ts'
+import { refusalEveryMs, LogThrottle } from '../edge/log/log-throttle.ts'
 import type { Log } from './events.ts'
 
 /**

@@ -10,7 +10,7 @@ import {
   tokenOf,
 } from '../../test/support/presence-service.ts'
 import { until } from '../../test/support/until.ts'
-import { AuthThrottle } from '../edge/auth-throttle.ts'
+import { AuthThrottle } from '../edge/http/auth-throttle.ts'
 import { Hooks } from './hooks.ts'
 
 // Limits on what one client may cost.

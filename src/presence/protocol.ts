@@ -1,6 +1,6 @@
 import * as v from 'valibot'
-import { findExcess, type JsonBounds } from '../edge/json.ts'
-import { objectFrame, textFrame } from '../edge/frame.ts'
+import { findExcess, type JsonBounds } from '../edge/text/json.ts'
+import { objectFrame, textFrame } from '../edge/sockets/frame.ts'
 import { parseObject, readFields } from '../hub/json.ts'
 import { compact, memberText, withMemberText } from '../hub/json-text.ts'
 import { isRejection, reject, type Rejection } from '../hub/rejection.ts'

@@ -3,7 +3,7 @@ import type { Retry } from '../db/contention.ts'
 import { isRefused } from '../db/failure.ts'
 import { codeOf, describeError } from '../db/pool.ts'
 import { fencedState } from '../db/schema.ts'
-import { refusalEveryMs, LogThrottle } from '../edge/log-throttle.ts'
+import { refusalEveryMs, LogThrottle } from '../edge/log/log-throttle.ts'
 import { runInBatches } from '../hub/batch-limit.ts'
 import type { Log } from './events.ts'
 import {

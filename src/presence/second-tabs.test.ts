@@ -12,7 +12,7 @@ import {
 } from '../../test/support/presence-service.ts'
 import { openTcpProxy } from '../../test/support/tcp-proxy.ts'
 import { until } from '../../test/support/until.ts'
-import { hashOf } from '../edge/secret.ts'
+import { hashOf } from '../edge/tokens/secret.ts'
 import { Access } from './access.ts'
 import type { PresenceService } from './service.ts'
 import { createSession, findSessions, logOut, renewSession } from './store/sessions.ts'

@@ -1,6 +1,6 @@
 import { readCluster } from '../db/claims.ts'
 import { describeError } from '../db/pool.ts'
-import { refusalEveryMs, LogThrottle } from '../edge/log-throttle.ts'
+import { refusalEveryMs, LogThrottle } from '../edge/log/log-throttle.ts'
 import type { DoorHub, Node, Ownership } from '../hub/door.ts'
 import type { Nodes } from '../hub/nodes/nodes.ts'
 import { Access } from './access.ts'

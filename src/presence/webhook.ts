@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { Sql } from 'postgres'
-import { CallFailed } from '../edge/outgoing.ts'
+import { CallFailed } from '../edge/http/outgoing.ts'
 import type { Hooks } from './hooks.ts'
 import { readEvents } from './store/log.ts'
 import { createCursors, findUnread, finishTurn, giveTurns, keepTurn, takeTurn } from './store/readers.ts'

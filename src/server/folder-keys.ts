@@ -6,8 +6,8 @@ import { join } from 'node:path'
 import { openBackup } from '../db/backup/file.ts'
 import type { Shelved } from '../db/backup/shelf.ts'
 import { exists } from '../db/local/account.ts'
-import type { Log } from '../edge/log.ts'
-import { writeWhole } from '../edge/write-file.ts'
+import type { Log } from '../edge/log/log.ts'
+import { writeWhole } from '../edge/files/write-file.ts'
 import { folderFiles } from './settings/folder-defaults.ts'
 
 /** Beside a key that replaces a lost one lies a note with its digest, until somebody has accepted it. */

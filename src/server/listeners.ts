@@ -3,12 +3,12 @@ import type { Server as TlsServer } from 'node:https'
 import type { Hono } from 'hono'
 import type { AttachedApp, OwnApp } from '../app.ts'
 import type { ServerConfig } from './settings/server-flags.ts'
-import type { ConnectionLimits, Progress } from '../edge/connection-limits.ts'
-import { createHttpServer, toTls } from '../edge/http.ts'
-import { listen, type Place } from '../edge/listen.ts'
-import type { PassedSockets } from '../edge/passed-sockets.ts'
-import type { ListenerName, Refusals } from '../edge/refusals.ts'
-import type { Certificate } from '../edge/tls.ts'
+import type { ConnectionLimits, Progress } from '../edge/http/connection-limits.ts'
+import { createHttpServer, toTls } from '../edge/http/http.ts'
+import { listen, type Place } from '../edge/network/listen.ts'
+import type { PassedSockets } from '../edge/network/passed-sockets.ts'
+import type { ListenerName, Refusals } from '../edge/http/refusals.ts'
+import type { Certificate } from '../edge/network/tls.ts'
 
 type AnyServer = Server | TlsServer
 type Opened = Readonly<{ server: AnyServer; address: string }>

@@ -2,7 +2,7 @@ import { type Cluster, type Membership, type NodeSelf, openCluster, type ServedD
 import type { Config } from './settings/config.ts'
 import { Lease, type LeaseHolder } from '../db/lease.ts'
 import { mainDoor } from '../doors.ts'
-import type { Log } from '../edge/log.ts'
+import type { Log } from '../edge/log/log.ts'
 import { allOrNone } from '../hub/all-or-none.ts'
 import type { Door, DoorHub, Node } from '../hub/door.ts'
 import { wire } from '../hub/nodes/messages.ts'

@@ -1,9 +1,9 @@
 import type { Config } from './settings/config.ts'
 import { UsageError } from '../config/flag.ts'
 import { compareSettings, type Settings } from './settings/settings.ts'
-import { type Brand, BrandError } from '../edge/brand.ts'
-import { type Log, stackOf } from '../edge/log.ts'
-import { type Certificate, CertificateError, type CertificateFiles } from '../edge/tls.ts'
+import { type Brand, BrandError } from '../edge/branding/brand.ts'
+import { type Log, stackOf } from '../edge/log/log.ts'
+import { type Certificate, CertificateError, type CertificateFiles } from '../edge/network/tls.ts'
 
 export type ReloadDeps = {
   /** Reads the current settings; throws `UsageError` if they are invalid. */

@@ -4,7 +4,7 @@ import type { Settings } from './settings/settings.ts'
 import type { Staged } from './settings/staged.ts'
 import { type Env, toDatabase } from '../db/conninfo.ts'
 import { SetupError } from '../db/schema.ts'
-import { tether } from '../edge/tether.ts'
+import { tether } from '../edge/process/tether.ts'
 import type { Stage } from '../hub/door.ts'
 import { maxDatabaseConnections } from './node.ts'
 

@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { ISql } from 'postgres'
 import { diskFullState } from '../db/failure.ts'
-import type { Log, LogEntry } from '../edge/log.ts'
+import type { Log, LogEntry } from '../edge/log/log.ts'
 import type { Standing, Upkeep } from '../hub/door.ts'
 import type { AutoBackups } from './auto-backups.ts'
 import { freeBytes, megabyte, spareBytes } from './disk.ts'

@@ -1,4 +1,4 @@
-import { importKey, type JwtKey, verifyJwt } from '../edge/jwt.ts'
+import { importKey, type JwtKey, verifyJwt } from '../edge/tokens/jwt.ts'
 import { isRejection } from '../hub/rejection.ts'
 import { matches, parseGrant, type Pattern } from './pattern.ts'
 

@@ -1,6 +1,6 @@
-import { type EntryOf, type EventTable, info, type ServerEntry, warn } from '../edge/events.ts'
-import type { Log as LogOf } from '../edge/log.ts'
-import { metricTable } from '../edge/metric-table.ts'
+import { type EntryOf, type EventTable, info, type ServerEntry, warn } from '../edge/log/events.ts'
+import type { Log as LogOf } from '../edge/log/log.ts'
+import { metricTable } from '../edge/metrics/metric-table.ts'
 import type { TopicStats } from './reader.ts'
 
 /** What the topic door logs. */

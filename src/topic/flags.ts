@@ -16,8 +16,8 @@ import {
   wholeNumber,
   withReason,
 } from '../config/flag.ts'
-import type { ListenAddress } from '../edge/address.ts'
-import { type AllowedOrigins, parseOrigins } from '../edge/origin.ts'
+import type { ListenAddress } from '../edge/network/address.ts'
+import { type AllowedOrigins, parseOrigins } from '../edge/http/origin.ts'
 import { isRejection } from '../hub/rejection.ts'
 import { parseGrant, type Pattern } from './pattern.ts'
 import { fedmsgVerifier, type Verifier } from './signature.ts'

@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises'
-import { stackOf } from '../edge/log.ts'
-import type { Metrics } from '../edge/metrics.ts'
+import { stackOf } from '../edge/log/log.ts'
+import type { Metrics } from '../edge/metrics/metrics.ts'
 import { type Audience, Audiences } from './audience.ts'
 import { Delivery } from './delivery.ts'
 import type { Log } from './events.ts'

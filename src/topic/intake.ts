@@ -1,4 +1,4 @@
-import { LogThrottle } from '../edge/log-throttle.ts'
+import { LogThrottle } from '../edge/log/log-throttle.ts'
 import type { Log } from './events.ts'
 import { type Chunk, type Message, readTopic } from './message.ts'
 import type { SourceState } from './reader.ts'

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { textFrame } from '../edge/frame.ts'
+import { textFrame } from '../edge/sockets/frame.ts'
 import { parseObject } from '../hub/json.ts'
 import { memberText } from '../hub/json-text.ts'
 import { isRejection, reject, type Rejection } from '../hub/rejection.ts'

@@ -1,5 +1,5 @@
 import type { Context } from 'hono'
-import { bearerOf } from '../edge/secret.ts'
+import { bearerOf } from '../edge/tokens/secret.ts'
 import type { PlainEdge } from '../hub/door.ts'
 import type { TopicConfig } from './flags.ts'
 import type { TopicService } from './service.ts'

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import { setTimeout as wait } from 'node:timers/promises'
-import { LogThrottle, refusalEveryMs } from '../edge/log-throttle.ts'
+import { LogThrottle, refusalEveryMs } from '../edge/log/log-throttle.ts'
 import type { DoorHub, PlainNode } from '../hub/door.ts'
 import { Access } from './access.ts'
 import type { Log } from './events.ts'

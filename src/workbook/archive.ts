@@ -1,5 +1,5 @@
 import { Unzip, UnzipInflate } from 'fflate'
-import { mib } from '../edge/text-file.ts'
+import { mib } from '../edge/files/text-file.ts'
 import { unpackedMegabytes, WorkbookError } from './types.ts'
 
 /** The XML files of a workbook by their paths, each in the pieces in which it was unpacked. */

@@ -1,7 +1,7 @@
 // oxlint-disable-next-line typescript/triple-slash-reference -- the pages' project would not find these types
 /// <reference path="./saxen.d.ts" />
 import { decode, Parser } from 'saxen'
-import { byteOrder, kib, mib } from '../edge/text-file.ts'
+import { byteOrder, kib, mib } from '../edge/files/text-file.ts'
 import { WorkbookError } from './types.ts'
 import type { Parts } from './archive.ts'
 

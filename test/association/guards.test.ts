@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { newKey } from '../../src/db/site-tables.ts'
+import { newKey } from '../../src/secretariat/site-tables.ts'
 import { openAssociation } from '../support/association.ts'
 import { allRoutes } from '../support/routes.ts'
 import { openServerFixture } from '../support/server-fixture.ts'

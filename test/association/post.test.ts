@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
-import { askForMail } from '../../src/db/post.ts'
+import { askForMail } from '../../src/secretariat/post.ts'
 import { openAssociation } from '../support/association.ts'
 import { makeElection, tellersOf } from '../support/election.ts'
 import { election, inHours, makeLongVote, motion } from '../support/long-vote.ts'

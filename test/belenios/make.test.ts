@@ -9,7 +9,7 @@ import { newTellerCode, readTellerCode } from '../../src/belenios/teller-code.ts
 import * as teller from '../../src/belenios/teller.ts'
 import { verifyArchive } from '../../src/belenios/verify.ts'
 import { finish } from '../../src/belenios/work.ts'
-import { codeText, signs } from '../../src/edge/typed-code.ts'
+import { codeText, signs } from '../../src/edge/tokens/typed-code.ts'
 import { exchange, openElection } from '../support/belenios-election.ts'
 import { eventsOf } from '../support/belenios.ts'
 

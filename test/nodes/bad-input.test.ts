@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { readCluster } from '../../src/db/claims.ts'
-import { dialNats } from '../../src/edge/nats.ts'
+import { dialNats } from '../../src/edge/network/nats.ts'
 import { wire } from '../../src/hub/nodes/messages.ts'
 import { changeBundle } from '../support/changed-bundle.ts'
 import { serves } from '../support/meeting-fixture.ts'

@@ -7,7 +7,7 @@ import { after, suite, test } from 'node:test'
 import { WebSocketServer } from 'ws'
 import { Client, stampedText } from '../../bench/client.ts'
 import { rivalAt, startPeer } from '../../bench/rival.ts'
-import { Histogram } from '../../src/edge/histogram.ts'
+import { Histogram } from '../../src/edge/metrics/histogram.ts'
 import { until } from '../support/until.ts'
 
 const folder = await mkdtemp(join(tmpdir(), 'plenum-rival-'))

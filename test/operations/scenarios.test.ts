@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { after, suite, test } from 'node:test'
 import { onlyNamed, usualScenarios } from '../../bench/scenarios/all.ts'
-import { tether } from '../../src/edge/tether.ts'
+import { tether } from '../../src/edge/process/tether.ts'
 import { until } from '../support/until.ts'
 
 const names = [...usualScenarios(), ...onlyNamed].map(({ name }) => name)

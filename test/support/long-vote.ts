@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { holdMeetingWrites } from '../../src/db/meeting-tables.ts'
+import { holdMeetingWrites } from '../../src/secretariat/meeting-tables.ts'
 import { type DeskData, type LongTerms, type Phase, usualTerms } from '../../src/meeting/long/data.ts'
 import type { Association, Reply } from './association.ts'
 import { until } from './until.ts'

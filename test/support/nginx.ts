@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { setTimeout as wait } from 'node:timers/promises'
 import { freePort } from '../../demo/port.ts'
-import { tether } from '../../src/edge/tether.ts'
+import { tether } from '../../src/edge/process/tether.ts'
 import { makeCertificate } from './certificate.ts'
 import { until } from './until.ts'
 

@@ -9,7 +9,7 @@ import { exists } from '../../src/db/local/account.ts'
 import { linkSocket, socketFolder } from '../../src/db/local/address.ts'
 import { findBinaries, type Machine, programFolders } from '../../src/db/local/binaries.ts'
 import { type Cluster, createData, findCluster, launch } from '../../src/db/local/cluster.ts'
-import { isAlive, sendSignal } from '../../src/edge/processes.ts'
+import { isAlive, sendSignal } from '../../src/edge/process/processes.ts'
 
 /** The version of npm's copy, which every machine has. */
 const major = 18

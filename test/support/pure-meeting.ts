@@ -1,4 +1,4 @@
-import { hashOf } from '../../src/edge/secret.ts'
+import { hashOf } from '../../src/edge/tokens/secret.ts'
 import { isRejection } from '../../src/hub/rejection.ts'
 import { missingIn } from '../../src/meeting/assembly/missing.ts'
 import { countAssembly } from '../../src/meeting/assembly/state.ts'

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { freePort } from '../../demo/port.ts'
-import { tether } from '../../src/edge/tether.ts'
+import { tether } from '../../src/edge/process/tether.ts'
 import { type Broker, hasProgram, startBroker } from './broker.ts'
 import { makeCertificate, signCertificate } from './certificate.ts'
 

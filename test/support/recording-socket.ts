@@ -1,4 +1,4 @@
-import type { Socket } from '../../src/edge/socket.ts'
+import type { Socket } from '../../src/edge/sockets/socket.ts'
 import { readServerFrames } from './raw-connection.ts'
 
 /** A fake connection that records what is written to it, and how it is closed. */

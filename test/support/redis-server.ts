@@ -1,4 +1,4 @@
-import { readSourceUrl } from '../../src/edge/bus-url.ts'
+import { readSourceUrl } from '../../src/edge/network/bus-url.ts'
 import { RedisClient } from '../../src/topic/sources/redis-client.ts'
 import { hasProgram, type SecureBroker, startSecureBroker } from './broker.ts'
 import { plainOptions } from './source-contract.ts'

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url'
 import { setTimeout as wait } from 'node:timers/promises'
 import { createInterface } from 'node:readline'
 import { freePort } from '../../demo/port.ts'
-import { tether } from '../../src/edge/tether.ts'
+import { tether } from '../../src/edge/process/tether.ts'
 import { Deadline, scaledTimeout } from './timeouts.ts'
 
 export type Runtime = 'node' | 'deno'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after } from 'node:test'
 import { setImmediate as turn } from 'node:timers/promises'
-import type { Metrics } from '../../src/edge/metrics.ts'
+import type { Metrics } from '../../src/edge/metrics/metrics.ts'
 import { isRejection } from '../../src/hub/rejection.ts'
 import { TopicHub, type TopicHubDeps } from '../../src/topic/hub.ts'
 import { parseGrant, type Pattern } from '../../src/topic/pattern.ts'

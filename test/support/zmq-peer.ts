@@ -2,7 +2,7 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
-import { tether } from '../../src/edge/tether.ts'
+import { tether } from '../../src/edge/process/tether.ts'
 import { scaledTimeout } from './timeouts.ts'
 
 // Debian's package is installed for Debian's own Python, but another Python may come first in the path.

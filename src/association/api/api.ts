@@ -1,7 +1,7 @@
 import { type Context, Hono } from 'hono'
 import type { TransactionSql } from 'postgres'
 import * as v from 'valibot'
-import { JsonExcess, parseJson } from '../../edge/json.ts'
+import { JsonExcess, parseJson } from '../../edge/text/json.ts'
 import type { Edge } from '../../hub/door.ts'
 import type { AssociationConfig } from '../flags.ts'
 import type { Organiser } from '../organisers.ts'

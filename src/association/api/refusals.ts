@@ -1,7 +1,7 @@
 import type { Context } from 'hono'
 import { diskFullState, isUnavailable } from '../../db/failure.ts'
 import { codeOf } from '../../db/pool.ts'
-import { type InLanguages, isNavigation, respondWithNotice } from '../../edge/notice.ts'
+import { type InLanguages, isNavigation, respondWithNotice } from '../../edge/http/notice.ts'
 import type { Edge } from '../../hub/door.ts'
 import { catalogue } from '../../texts/catalogue.ts'
 import english from '../../texts/en/organise.json' with { type: 'json' }

@@ -1,7 +1,7 @@
 import type { Context, MiddlewareHandler } from 'hono'
 import { deleteCookie, getCookie, setCookie } from 'hono/cookie'
 import * as v from 'valibot'
-import { isFromOwnPage } from '../../edge/own-page.ts'
+import { isFromOwnPage } from '../../edge/http/own-page.ts'
 import type { Log } from '../events.ts'
 import { endSession, findSession, openSession, sessionDays } from '../organisers.ts'
 import { Refusal } from '../refusal.ts'

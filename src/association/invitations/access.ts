@@ -1,6 +1,6 @@
 import { correction, generate } from 'lean-qr'
 import { toSvgPath } from 'lean-qr/extras/svg'
-import { type Markup, markup } from '../../edge/markup.ts'
+import { type Markup, markup } from '../../edge/html/markup.ts'
 import { codeText } from './codes.ts'
 import { type Card, linkOf } from './links.ts'
 import { type InvitationTexts, type Notice, postTextsIn } from './notice.ts'

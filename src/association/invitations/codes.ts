@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto'
 import type { ISql } from 'postgres'
-import { cardCodeLength, codeFrom } from '../../edge/typed-code.ts'
+import { cardCodeLength, codeFrom } from '../../edge/tokens/typed-code.ts'
 
 // A code has 12 of 32 signs: 2^60 possibilities. At 1,000 tries a minute a year has 5.3 * 10^8, which find one of
 // 10,000 codes with a chance of 1 in 219,000 (docs/operator/association.md).
@@ -9,7 +9,7 @@ export const triesPerMinute = 1000
 
 export const newCode = (): string => codeFrom(randomBytes(cardCodeLength))
 
-export { codeText, readCode } from '../../edge/typed-code.ts'
+export { codeText, readCode } from '../../edge/tokens/typed-code.ts'
 
 /** Counts a try, and says whether it may be checked. */
 export async function mayTry(sql: ISql): Promise<boolean> {

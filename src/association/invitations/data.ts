@@ -1,5 +1,5 @@
 // What the API sends. The page imports this file.
-import type { Convening, Way } from '../../db/convening-data.ts'
+import type { Convening, Way } from '../../secretariat/convening-data.ts'
 import type { Wording } from '../../hub/wording.ts'
 
 export type { Convening }

@@ -1,5 +1,5 @@
-import type { AskedItem, formTextsIn } from '../../db/advance.ts'
-import { type Markup, markup } from '../../edge/markup.ts'
+import type { AskedItem, formTextsIn } from '../../secretariat/advance.ts'
+import { type Markup, markup } from '../../edge/html/markup.ts'
 import type { Holder } from './list.ts'
 import { itemLine } from './notice.ts'
 

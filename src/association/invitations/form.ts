@@ -1,7 +1,7 @@
 // The form on which a member answers in writing: before a meeting, or in a long vote.
 import type { ISql } from 'postgres'
-import { advanceTermsText, type AskedItem, formTextsIn, readAskedItems } from '../../db/advance.ts'
-import { type Markup, markup } from '../../edge/markup.ts'
+import { advanceTermsText, type AskedItem, formTextsIn, readAskedItems } from '../../secretariat/advance.ts'
+import { type Markup, markup } from '../../edge/html/markup.ts'
 import { frenchForm } from './form-french.ts'
 import { questionsTable } from './form-questions.ts'
 import { blank, paragraphs } from './letter.ts'

@@ -1,4 +1,4 @@
-import { type Markup, markup } from '../../edge/markup.ts'
+import { type Markup, markup } from '../../edge/html/markup.ts'
 import { access } from './access.ts'
 import type { Card } from './links.ts'
 import type { Holder } from './list.ts'

@@ -1,6 +1,6 @@
 import type { ISql } from 'postgres'
-import { newKey } from '../../db/site-tables.ts'
-import { row } from '../../edge/csv.ts'
+import { newKey } from '../../secretariat/site-tables.ts'
+import { row } from '../../edge/files/csv.ts'
 import { type Action, logLinks } from '../link-log.ts'
 import { Refusal } from '../refusal.ts'
 import { lockRoll } from '../roll.ts'

@@ -1,6 +1,6 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { outdatedNotices } from '../../db/convening.ts'
-import { hasVoted } from '../../db/post.ts'
+import { outdatedNotices } from '../../secretariat/convening.ts'
+import { hasVoted } from '../../secretariat/post.ts'
 import { contains } from '../search.ts'
 import { today } from '../settings.ts'
 import { type Counts, type Group, type Invited, listedAtOnce, type Mailing } from './data.ts'

@@ -1,5 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { advanceUntil } from '../../db/advance.ts'
+import { advanceUntil } from '../../secretariat/advance.ts'
 import type { Wording } from '../../hub/wording.ts'
 import { catalogue } from '../../texts/catalogue.ts'
 import english from '../../texts/en/invitations.json' with { type: 'json' }

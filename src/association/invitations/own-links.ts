@@ -2,9 +2,9 @@
 // meetings. No other link opens that list, since it may have been printed, exported or handed to a proxy.
 import { createHash } from 'node:crypto'
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { hasVoted } from '../../db/post.ts'
+import { hasVoted } from '../../secretariat/post.ts'
 import { lockSpace } from '../../db/schema.ts'
-import { newKey } from '../../db/site-tables.ts'
+import { newKey } from '../../secretariat/site-tables.ts'
 import { addressees, owesVote } from './list.ts'
 import { type InvitationTexts, isClosedVote, isOpenVote, postTextsIn, whenText } from './notice.ts'
 

@@ -1,5 +1,5 @@
 // The passages that a mail and a letter have in common.
-import { formTextsIn } from '../../db/advance.ts'
+import { formTextsIn } from '../../secretariat/advance.ts'
 import type { Holder } from './list.ts'
 import { dayText, type InvitationTexts, lastMomentText, type Notice, postTextsIn } from './notice.ts'
 

@@ -1,4 +1,4 @@
-import { unguarded } from '../../edge/csv.ts'
+import { unguarded } from '../../edge/files/csv.ts'
 import { cleaned } from './cells.ts'
 import { limits, ListError, type Note } from './remark.ts'
 import { type Entry, type Layout, placeOf, type Role, roles, type Sheet } from './types.ts'

@@ -1,4 +1,4 @@
-import { isMisread } from '../../edge/text-file.ts'
+import { isMisread } from '../../edge/files/text-file.ts'
 
 /** The letters beyond a to z of the languages that Windows-1252 was made for. A word keeps to those of one. */
 const alphabets = [

@@ -1,5 +1,5 @@
 import Papa from 'papaparse'
-import { decodeText, FileError, mib } from '../../edge/text-file.ts'
+import { decodeText, FileError, mib } from '../../edge/files/text-file.ts'
 import { isArchive, unpackedMegabytes, WorkbookError } from '../../workbook/types.ts'
 import { readWorkbook } from '../../workbook/workbook.ts'
 import { withoutColours } from './cells.ts'

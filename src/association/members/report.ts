@@ -1,4 +1,4 @@
-import { printable } from '../../edge/printable.ts'
+import { printable } from '../../edge/text/printable.ts'
 import { catalogue } from '../../texts/catalogue.ts'
 import english from '../../texts/en/members.json' with { type: 'json' }
 import type { List } from '../list/list.ts'

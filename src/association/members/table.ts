@@ -1,4 +1,4 @@
-import { row } from '../../edge/csv.ts'
+import { row } from '../../edge/files/csv.ts'
 import { particulars } from '../list/types.ts'
 import { isInvited, type Known } from './match.ts'
 

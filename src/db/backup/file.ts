@@ -6,7 +6,7 @@
 import { createHash, type Hash } from 'node:crypto'
 import { createGunzip, createGzip } from 'node:zlib'
 import * as v from 'valibot'
-import { findExcess, type JsonBounds, parseJson } from '../../edge/json.ts'
+import { findExcess, type JsonBounds, parseJson } from '../../edge/text/json.ts'
 import { SetupError } from '../schema.ts'
 
 export const format = 'plenum-backup-1'

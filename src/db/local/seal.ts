@@ -7,7 +7,7 @@ import { readdir, readFile, stat } from 'node:fs/promises'
 import { dirname, join, relative, resolve } from 'node:path'
 import type { ISql } from 'postgres'
 import * as v from 'valibot'
-import { writeWhole } from '../../edge/write-file.ts'
+import { writeWhole } from '../../edge/files/write-file.ts'
 import { exists } from './account.ts'
 
 const Seal = v.object({ backup: v.string(), position: v.string(), control: v.string() })

@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { hashOf } from '../../edge/secret.ts'
+import { hashOf } from '../../edge/tokens/secret.ts'
 import { createWithin, type Store } from './documents.ts'
 
 export type TokenDraft = Readonly<{

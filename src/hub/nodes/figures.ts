@@ -1,5 +1,5 @@
-import type { LogEntry } from '../../edge/log.ts'
-import { metricTable } from '../../edge/metric-table.ts'
+import type { LogEntry } from '../../edge/log/log.ts'
+import { metricTable } from '../../edge/metrics/metric-table.ts'
 
 export type NodesStats = Readonly<{
   isConnected: boolean

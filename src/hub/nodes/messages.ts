@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { tryJson } from '../../edge/json.ts'
+import { tryJson } from '../../edge/text/json.ts'
 
 /**
  * The version of the inter-node protocol: the messages below and the doors' serialized data. Increment it on

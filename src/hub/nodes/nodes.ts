@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { AwakeNode, Claim } from '../../db/claims.ts'
-import type { Metrics } from '../../edge/metrics.ts'
+import type { Metrics } from '../../edge/metrics/metrics.ts'
 import type { Bus } from '../bus.ts'
 import type { Millis } from '../telling.ts'
 import { AwakeNodes } from './awake.ts'

@@ -1,6 +1,6 @@
 import type { Sql } from 'postgres'
 import { UsageError } from '../../config/flag.ts'
-import { printable } from '../../edge/printable.ts'
+import { printable } from '../../edge/text/printable.ts'
 import type { DoorCommand, Outcome } from '../../hub/door.ts'
 import type { MeetingState } from '../model/view.ts'
 import { agendaCommand } from './agenda-command.ts'

@@ -2,7 +2,7 @@
 import type { BallotFile, Elections } from '../../counting/ballot-file.ts'
 import { decimal, sum } from '../../counting/decimal.ts'
 import type { RankedCount, SettledTie, Stage, Tie } from '../../counting/ranked.ts'
-import { printable } from '../../edge/printable.ts'
+import { printable } from '../../edge/text/printable.ts'
 
 export type Counted = Readonly<{
   file: BallotFile

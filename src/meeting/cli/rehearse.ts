@@ -1,5 +1,5 @@
 import { onOff, parseDecimal, wholeNumber } from '../../config/flag.ts'
-import { maxSocketPathBytes, parseAddress } from '../../edge/address.ts'
+import { maxSocketPathBytes, parseAddress } from '../../edge/network/address.ts'
 import type { OwnFlag, StagedCommand } from '../../hub/door.ts'
 import type { RehearsalOptions } from './rehearsal/rehearse.ts'
 

@@ -1,9 +1,9 @@
 import * as v from 'valibot'
-import { decodeJson, lineOf } from '../../edge/json-file.ts'
-import { nearest } from '../../edge/nearest.ts'
-import { printable } from '../../edge/printable.ts'
-import { readBytes } from '../../edge/read-file.ts'
-import { FileError, kib, lineAt } from '../../edge/text-file.ts'
+import { decodeJson, lineOf } from '../../edge/files/json-file.ts'
+import { nearest } from '../../edge/text/nearest.ts'
+import { printable } from '../../edge/text/printable.ts'
+import { readBytes } from '../../edge/files/read-file.ts'
+import { FileError, kib, lineAt } from '../../edge/files/text-file.ts'
 import { type Rules, RulesFields } from '../assembly/rules.ts'
 
 const maxBytes = 64 * kib

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { idsOfNode } from '../../edge/connection-id.ts'
+import { idsOfNode } from '../../edge/sockets/connection-id.ts'
 import {
   ada,
   attendeeOf,

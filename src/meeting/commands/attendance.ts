@@ -1,4 +1,4 @@
-import { nodeOf } from '../../edge/connection-id.ts'
+import { nodeOf } from '../../edge/sockets/connection-id.ts'
 import { type DisconnectWord, disconnects } from '../model/disconnects.ts'
 import { type Change, change } from '../model/change.ts'
 import type { Fact, Joined } from '../model/facts.ts'

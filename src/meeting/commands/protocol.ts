@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import type { MessageData } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
-import { textFrame, textFrames } from '../../edge/frame.ts'
+import { textFrame, textFrames } from '../../edge/sockets/frame.ts'
 import { parseObject, readFields } from '../../hub/json.ts'
 import { burst } from '../../hub/rate.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'

@@ -1,7 +1,7 @@
 import { type Context, Hono } from 'hono'
 import { bodyLimit } from 'hono/body-limit'
 import type { Sql } from 'postgres'
-import { suppressLogging } from '../../edge/unlogged.ts'
+import { suppressLogging } from '../../edge/http/unlogged.ts'
 import { parseObject } from '../../hub/json.ts'
 import type { Retry } from '../../db/contention.ts'
 import { address, denyReader, type Readers, readerHeaders as headers } from '../documents/record/readers.ts'

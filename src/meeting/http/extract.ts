@@ -1,6 +1,6 @@
 import type { Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
-import type { Brand } from '../../edge/brand.ts'
+import type { Brand } from '../../edge/branding/brand.ts'
 import { chooseForms, hasExtracts } from '../documents/minutes/choose.ts'
 import { minutesTexts } from '../documents/minutes/document.ts'
 import { electedOf } from '../documents/minutes/elected.ts'

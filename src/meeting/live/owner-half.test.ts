@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ada, attendeeOf, away, meetingOf } from '../../../test/support/view.ts'
-import { idsOfNode } from '../../edge/connection-id.ts'
+import { idsOfNode } from '../../edge/sockets/connection-id.ts'
 import type { Client } from './client.ts'
 import { elsewhere, missing } from './owner-half.ts'
 

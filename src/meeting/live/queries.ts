@@ -1,7 +1,7 @@
 import pLimit from 'p-limit'
 import { usesShares } from '../voting/needed.ts'
 import { explainRefusal, isRefused, isSchemaFault } from '../../db/failure.ts'
-import { readCode } from '../../edge/typed-code.ts'
+import { readCode } from '../../edge/tokens/typed-code.ts'
 import type { Rejection } from '../../hub/rejection.ts'
 import { asleepIn } from '../model/asleep.ts'
 import type { Client } from './client.ts'

@@ -1,5 +1,5 @@
 import type { Retry } from '../../db/contention.ts'
-import type { Metrics } from '../../edge/metrics.ts'
+import type { Metrics } from '../../edge/metrics/metrics.ts'
 import type { Nodes } from '../../hub/nodes/nodes.ts'
 import type { PageCache } from '../../hub/page-cache.ts'
 import type { Log } from '../events.ts'

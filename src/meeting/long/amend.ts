@@ -1,7 +1,7 @@
 // What an officer can still do once a long vote has opened. Each is an incident in its minutes.
 
 import type { TransactionSql } from 'postgres'
-import { askForMail } from '../../db/post.ts'
+import { askForMail } from '../../secretariat/post.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { giveSpare } from './secret/setup.ts'
 import { dropKeys } from './secret/tally.ts'

@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { askForMail } from '../../db/post.ts'
+import { askForMail } from '../../secretariat/post.ts'
 import type { Instant } from './data.ts'
 import { noteIncident } from './incidents.ts'
 import type { Vote } from './read.ts'

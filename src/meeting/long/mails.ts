@@ -1,7 +1,7 @@
 // What the mails of a written vote tell. The association door words and sends them.
 
 import type { ISql } from 'postgres'
-import { askForMail, type ToldAnswer, type ToldResult } from '../../db/post.ts'
+import { askForMail, type ToldAnswer, type ToldResult } from '../../secretariat/post.ts'
 import type { Choice, Outcome } from '../assembly/data.ts'
 import type { MemberId } from '../model/member.ts'
 import { isRanked } from '../voting/ranks.ts'

@@ -1,7 +1,7 @@
 import type { TransactionSql } from 'postgres'
 import { sum } from '../../counting/decimal.ts'
 import { inShares } from '../../counting/shares.ts'
-import { askForMail } from '../../db/post.ts'
+import { askForMail } from '../../secretariat/post.ts'
 import type { Census } from '../assembly/data.ts'
 import { callTellers } from './secret/exchange.ts'
 import { readElection } from './secret/read.ts'

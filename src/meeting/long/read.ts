@@ -1,5 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { holdMeetingWrites } from '../../db/meeting-tables.ts'
+import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
 import { isRejection } from '../../hub/rejection.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Rules } from '../assembly/rules.ts'

@@ -1,4 +1,4 @@
-import { printable } from '../../edge/printable.ts'
+import { printable } from '../../edge/text/printable.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { digestText, tellerText } from '../parts/ballot/texts.ts'
 import { marks } from '../model/marks.ts'

@@ -1,4 +1,4 @@
-import { printable } from '../../edge/printable.ts'
+import { printable } from '../../edge/text/printable.ts'
 import type { MinutesFacts } from './facts.ts'
 
 /** What the record contradicts about which questions are annulled. `texts` are its system lines. */

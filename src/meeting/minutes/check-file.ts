@@ -1,8 +1,8 @@
 // Checks a file that somebody has saved. "plenum verify" and the page "Check" both run this.
 
-import type { JsonFile } from '../../edge/json-file.ts'
-import { printable } from '../../edge/printable.ts'
-import { isMisread } from '../../edge/text-file.ts'
+import type { JsonFile } from '../../edge/files/json-file.ts'
+import { printable } from '../../edge/text/printable.ts'
+import { isMisread } from '../../edge/files/text-file.ts'
 import { parseObject } from '../../hub/json.ts'
 import { isRejection } from '../../hub/rejection.ts'
 import { type Check, checkBallots, type Checked, type Published } from '../parts/ballot/published.ts'

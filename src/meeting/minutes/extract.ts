@@ -1,7 +1,7 @@
 // An extract is signed as the text that is printed. So its file holds nothing that the paper does not show.
 
 import * as v from 'valibot'
-import { printable } from '../../edge/printable.ts'
+import { printable } from '../../edge/text/printable.ts'
 import { digestLetters, digestText } from '../parts/ballot/texts.ts'
 import type { MinutesCheck } from './facts.ts'
 import { canonical, sha256 } from './hashes.ts'

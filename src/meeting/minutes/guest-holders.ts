@@ -1,4 +1,4 @@
-import { printable } from '../../edge/printable.ts'
+import { printable } from '../../edge/text/printable.ts'
 import type { MinutesCheck, MinutesFacts } from './facts.ts'
 
 /** Checks that the rules allow proxy holders who are no members, and that they cast only the votes that they held. */

@@ -1,6 +1,6 @@
 import { inSteps } from '../../counting/in-steps.ts'
 import type { Ties } from '../../counting/majority.ts'
-import { printable } from '../../edge/printable.ts'
+import { printable } from '../../edge/text/printable.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Outcome } from '../assembly/data.ts'
 import { isChoice } from '../voting/method.ts'

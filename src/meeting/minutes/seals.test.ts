@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import type { Sql } from 'postgres'
-import { pgeuSchema } from '../../db/site-tables.ts'
+import { pgeuSchema } from '../../secretariat/site-tables.ts'
 import type { Postgres } from '../../../test/support/postgres.ts'
 import { createCluster } from '../../../test/support/database.ts'
 import { parseDatabaseUrl } from '../../db/conninfo.ts'

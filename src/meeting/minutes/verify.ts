@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { printable } from '../../edge/printable.ts'
+import { printable } from '../../edge/text/printable.ts'
 import { hexOf } from '../parts/ballot/check.ts'
 import { digestLetters, digestText, shortHash } from '../parts/ballot/texts.ts'
 import { type Agreement, compare } from './agreement.ts'

@@ -1,6 +1,6 @@
 // Finds the member whom an operator means by a name.
-import { nearest } from '../../edge/nearest.ts'
-import { printable } from '../../edge/printable.ts'
+import { nearest } from '../../edge/text/nearest.ts'
+import { printable } from '../../edge/text/printable.ts'
 import type { MemberId } from './member.ts'
 import { plain } from './search-text.ts'
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { parseOrigins } from '../../edge/origin.ts'
+import { parseOrigins } from '../../edge/http/origin.ts'
 import { plainHttpAddress } from './plain-http.ts'
 
 test("the members' address is the public one, or else the first origin that other devices can reach", () => {

@@ -1,4 +1,4 @@
-import type { AllowedOrigins } from '../../edge/origin.ts'
+import type { AllowedOrigins } from '../../edge/http/origin.ts'
 
 /** Browsers take these hosts for secure without https, and no other device reaches them. */
 const ownMachine = /^https?:\/\/(?:(?:[^/]+\.)?localhost|127(?:\.\d+){3}|\[::1\])(?:[:/]|$)/

@@ -1,7 +1,7 @@
 import { Buffer } from 'node:buffer'
 import { setImmediate as nextTurn, setTimeout as wait } from 'node:timers/promises'
 import type { ISql, PendingQuery, Row, Sql, TransactionSql } from 'postgres'
-import { hashOf } from '../../edge/secret.ts'
+import { hashOf } from '../../edge/tokens/secret.ts'
 import {
   type BallotKeys,
   openSigner,

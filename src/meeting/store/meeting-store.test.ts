@@ -14,7 +14,7 @@ import { codeOf } from '../../db/pool.ts'
 import { leftOutState, migrate, outdatedState } from '../../db/schema.ts'
 import { Batcher } from '../../hub/batcher.ts'
 import type { Meeting } from '../model/view.ts'
-import { pgeuSchema } from '../../db/site-tables.ts'
+import { pgeuSchema } from '../../secretariat/site-tables.ts'
 import { doors } from '../../doors.ts'
 import { allSettled } from './changes.ts'
 import {

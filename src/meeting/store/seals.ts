@@ -1,6 +1,6 @@
 import type { ISql, PendingQuery, Row, Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
-import { turn } from '../../edge/turns.ts'
+import { turn } from '../../edge/process/turns.ts'
 import { hexOf } from '../parts/ballot/check.ts'
 import { addLine, beginChain, type ChainLine } from '../minutes/chain.ts'
 import { marks } from '../model/marks.ts'

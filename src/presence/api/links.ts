@@ -1,6 +1,6 @@
 import { Hono } from 'hono'
 import * as v from 'valibot'
-import { HttpError } from '../../edge/http-error.ts'
+import { HttpError } from '../../edge/http/http-error.ts'
 import { isShallow, jsonOf } from '../protocol.ts'
 import { connect, tooManyLinks } from '../store/links.ts'
 import { type ApiDeps, type ApiEnv, Domain, fieldsOf, Name, textOf } from './request.ts'

@@ -1,6 +1,6 @@
 import { Hono } from 'hono'
 import * as v from 'valibot'
-import { HttpError } from '../../edge/http-error.ts'
+import { HttpError } from '../../edge/http/http-error.ts'
 import { isName, nameLimits } from '../protocol.ts'
 import { type Device, findDevices, findUsers } from '../store/people.ts'
 import { type ApiDeps, type ApiEnv, bodyOf, Domain, Name } from './request.ts'

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test, type TestContext } from 'node:test'
 import { getRequestListener } from '@hono/node-server'
 import { listen, presenceConfig, PresenceFixture } from '../../../test/support/presence-service.ts'
-import { AuthThrottle } from '../../edge/auth-throttle.ts'
+import { AuthThrottle } from '../../edge/http/auth-throttle.ts'
 import type { ApiDeps } from './request.ts'
 import { apiRoutes } from './routes.ts'
 

@@ -1,8 +1,8 @@
 import { Hono } from 'hono'
 import { serialize } from 'hono/utils/cookie'
 import * as v from 'valibot'
-import { HttpError } from '../../edge/http-error.ts'
-import { hashOf } from '../../edge/secret.ts'
+import { HttpError } from '../../edge/http/http-error.ts'
+import { hashOf } from '../../edge/tokens/secret.ts'
 import { type ApiDeps, type ApiEnv, bodyOf, Domain, Name } from './request.ts'
 import {
   createSession,

@@ -1,4 +1,4 @@
-import { tryJson } from '../../edge/json.ts'
+import { tryJson } from '../../edge/text/json.ts'
 import { frameBounds } from '../protocol.ts'
 
 /**

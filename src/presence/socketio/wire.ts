@@ -1,5 +1,5 @@
-import { textFrame } from '../../edge/frame.ts'
-import type { Socket } from '../../edge/socket.ts'
+import { textFrame } from '../../edge/sockets/frame.ts'
+import type { Socket } from '../../edge/sockets/socket.ts'
 import { withMemberText } from '../../hub/json-text.ts'
 import type { ByeReason, PeerNews, Telling, Wire } from '../commands.ts'
 import type { Revision } from './engine.ts'

@@ -1,6 +1,6 @@
 import { hkdfSync, randomBytes } from 'node:crypto'
 import type { ISql } from 'postgres'
-import { hashOf } from '../../edge/secret.ts'
+import { hashOf } from '../../edge/tokens/secret.ts'
 import type { Key } from './store.ts'
 
 /** A session's cookies: `token` is HttpOnly, and `domestic` is readable by pages of its origin. */

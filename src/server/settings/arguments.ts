@@ -1,4 +1,4 @@
-import { nearest } from '../../edge/nearest.ts'
+import { nearest } from '../../edge/text/nearest.ts'
 import { type Flag, UsageError } from '../../config/flag.ts'
 import { flagsByName } from './flags.ts'
 

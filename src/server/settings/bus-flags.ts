@@ -1,5 +1,5 @@
 import { mainDoor } from '../../doors.ts'
-import { readSourceUrl, type SourceUrl } from '../../edge/bus-url.ts'
+import { readSourceUrl, type SourceUrl } from '../../edge/network/bus-url.ts'
 import type { NatsBusOptions } from '../../hub/nats-bus.ts'
 import { contents, flag, type Values, withReason } from '../../config/flag.ts'
 

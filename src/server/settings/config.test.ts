@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { Env } from '../../db/place.ts'
+import type { Env } from '../../edge/network/place.ts'
 import { anonymousDocuments } from '../../document/flags.ts'
 import { type Config, type Invocation, parseInvocation, usage } from './config.ts'
 import { UsageError } from '../../config/flag.ts'

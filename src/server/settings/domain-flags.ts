@@ -1,7 +1,7 @@
 import { isIP } from 'node:net'
 import { domainToASCII } from 'node:url'
 import { calledUrl, flag, listener, Reason, UsageError, type Values } from '../../config/flag.ts'
-import type { ListenAddress } from '../../edge/address.ts'
+import type { ListenAddress } from '../../edge/network/address.ts'
 
 /** A name for which the server gets its own certificate. */
 export type DomainConfig = Readonly<{

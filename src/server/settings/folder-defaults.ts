@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs'
 import { hostname, networkInterfaces } from 'node:os'
 import { join } from 'node:path'
 import { localUrl } from '../../db/local/address.ts'
-import type { ListenAddress } from '../../edge/address.ts'
+import type { ListenAddress } from '../../edge/network/address.ts'
 import { flagsByName } from './flags.ts'
 
 /** In a data folder: the file that -config defaults to, and the folders of PostgreSQL and of backups. */

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { ChannelModel, ConfirmChannel } from 'amqplib'
-import { tryJson } from '../../edge/json.ts'
+import { tryJson } from '../../edge/text/json.ts'
 import { NotPublished } from '../source.ts'
 import { PublishingConnection, PublishingQueue } from './publishing.ts'
 

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import type { Channel, ConsumeMessage } from 'amqplib'
 import type { Link, LinkHandlers } from './reconnecting-source.ts'
-import type { SourceUrl } from '../../edge/bus-url.ts'
+import type { SourceUrl } from '../../edge/network/bus-url.ts'
 
 /** Receives each message, with its sequence number if it is from a stream. */
 export type Take = (message: ConsumeMessage, sequence: number | null) => void

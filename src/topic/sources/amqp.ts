@@ -9,7 +9,7 @@ import { StreamReader } from './amqp-stream.ts'
 import { coalesceReads } from './coalesce-reads.ts'
 import { fedmsgEnvelope } from './fedmsg.ts'
 import { ReconnectingSource, type Link, type LinkHandlers } from './reconnecting-source.ts'
-import type { Endpoint, SourceUrl } from '../../edge/bus-url.ts'
+import type { Endpoint, SourceUrl } from '../../edge/network/bus-url.ts'
 
 /** Larger than the frames that brokers use, but small enough to be harmless. */
 const maxFrameSize = 1024 * 1024

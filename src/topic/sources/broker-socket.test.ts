@@ -4,7 +4,7 @@ import { type AddressInfo, createServer } from 'node:net'
 import { after, test } from 'node:test'
 import { RedisClient } from './redis-client.ts'
 import { openBrokerSocket } from './broker-socket.ts'
-import { readSourceUrl } from '../../edge/bus-url.ts'
+import { readSourceUrl } from '../../edge/network/bus-url.ts'
 import { plainOptions as options } from '../../../test/support/source-contract.ts'
 
 /** Starts a server that sends `text` to each client; returns its address. */

@@ -1,7 +1,7 @@
 import { connect, isIP, type Socket } from 'node:net'
 import { connect as connectSecurely } from 'node:tls'
 import type { SourceOptions } from '../source.ts'
-import type { Endpoint } from '../../edge/bus-url.ts'
+import type { Endpoint } from '../../edge/network/bus-url.ts'
 import { coalesceReads } from './coalesce-reads.ts'
 
 export type SocketHandlers = Readonly<{

@@ -1,5 +1,5 @@
 import type { MessageProperties } from 'amqplib'
-import { tryJson } from '../../edge/json.ts'
+import { tryJson } from '../../edge/text/json.ts'
 
 /**
  * Wraps a fedora-messaging message in the envelope that fedmsg clients expect, as Fedora's bridge did. The

@@ -5,7 +5,7 @@ import {
   type SourceMessage,
   type SourceOptions,
 } from '../source.ts'
-import type { SourceUrl } from '../../edge/bus-url.ts'
+import type { SourceUrl } from '../../edge/network/bus-url.ts'
 
 /**
  * `local:`: a bus within this process, for demonstrations, for tests, and for setups where only the door's own users

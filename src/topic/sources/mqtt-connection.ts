@@ -10,7 +10,7 @@ import {
   receiveMaximumOf,
   twoBytes,
 } from './mqtt-packets.ts'
-import type { Endpoint, SourceUrl } from '../../edge/bus-url.ts'
+import type { Endpoint, SourceUrl } from '../../edge/network/bus-url.ts'
 
 /** The allowance for topic and headers, in bytes. */
 const aroundBody = 66_000

@@ -1,7 +1,7 @@
 import { NotPublished, type SourceOptions } from '../source.ts'
 import { type Level, MqttConnection } from './mqtt-connection.ts'
 import { PublishingConnection, PublishingQueue } from './publishing.ts'
-import type { Endpoint, SourceUrl } from '../../edge/bus-url.ts'
+import type { Endpoint, SourceUrl } from '../../edge/network/bus-url.ts'
 
 /** MQTT 5's reason codes from this one on are failures. */
 const firstFailure = 0x80

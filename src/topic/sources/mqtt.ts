@@ -3,7 +3,7 @@ import { MqttConnection } from './mqtt-connection.ts'
 import { kind, readPublish } from './mqtt-packets.ts'
 import { MqttPublisher } from './mqtt-publisher.ts'
 import { ReconnectingSource } from './reconnecting-source.ts'
-import type { SourceUrl } from '../../edge/bus-url.ts'
+import type { SourceUrl } from '../../edge/network/bus-url.ts'
 
 /**
  * `mqtt:` and `mqtts:`: subscribes to a filter at QoS 0 and publishes at QoS 1. Topics keep their `/`. If we

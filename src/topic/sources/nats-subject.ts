@@ -1,7 +1,7 @@
 import type { JsMsg } from '@nats-io/jetstream'
 import { errors, type Msg, type NatsConnection, type PermissionViolationError } from '@nats-io/transport-node'
 import { describeError } from '../../db/pool.ts'
-import { flushed } from '../../edge/nats.ts'
+import { flushed } from '../../edge/network/nats.ts'
 import type { SourceMessage } from '../source.ts'
 import type { Link, LinkHandlers } from './reconnecting-source.ts'
 

@@ -2,14 +2,14 @@ import type { Socket } from 'node:net'
 import { setImmediate as turn } from 'node:timers/promises'
 import type { NatsConnection } from '@nats-io/transport-node'
 import { describeError } from '../../db/pool.ts'
-import { dialNats, flushed } from '../../edge/nats.ts'
+import { dialNats, flushed } from '../../edge/network/nats.ts'
 import type { Source, SourceOptions } from '../source.ts'
 import { coalesceReads } from './coalesce-reads.ts'
 import { ReconnectingSource } from './reconnecting-source.ts'
 import { StreamReader } from './nats-stream.ts'
 import { NatsPublisher } from './nats-publisher.ts'
 import { onViolation, readSubject, reasonOf } from './nats-subject.ts'
-import type { SourceUrl } from '../../edge/bus-url.ts'
+import type { SourceUrl } from '../../edge/network/bus-url.ts'
 
 /** Where the library keeps a connection's socket. */
 type Internals = { protocol: { transport: { socket: Socket } } }

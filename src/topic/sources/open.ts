@@ -1,7 +1,7 @@
 import type { Source, SourceOptions } from '../source.ts'
-import { readSourceUrl, type SourceForm, type SourceUrl as AnySourceUrl } from '../../edge/bus-url.ts'
+import { readSourceUrl, type SourceForm, type SourceUrl as AnySourceUrl } from '../../edge/network/bus-url.ts'
 
-export { describeSource } from '../../edge/bus-url.ts'
+export { describeSource } from '../../edge/network/bus-url.ts'
 
 type Opener = (url: AnySourceUrl, options: SourceOptions) => Source
 

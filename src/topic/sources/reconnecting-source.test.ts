@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { until } from '../../../test/support/until.ts'
-import { readSourceUrl } from '../../edge/bus-url.ts'
+import { readSourceUrl } from '../../edge/network/bus-url.ts'
 import type { SourceHandlers } from '../source.ts'
 import { ReconnectingSource, type Link, type LinkHandlers } from './reconnecting-source.ts'
 

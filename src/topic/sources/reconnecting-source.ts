@@ -1,8 +1,8 @@
 import { setTimeout as wait } from 'node:timers/promises'
-import { describePlace } from '../../db/place.ts'
+import { describePlace } from '../../edge/network/place.ts'
 import { describeError } from '../../db/pool.ts'
-import { backoffMs } from '../../edge/backoff.ts'
-import { inTime } from '../../edge/in-time.ts'
+import { backoffMs } from '../../edge/network/backoff.ts'
+import { inTime } from '../../edge/process/in-time.ts'
 import {
   NotPublished,
   type Source,
@@ -12,7 +12,7 @@ import {
   type SourceOptions,
   type SourceStream,
 } from '../source.ts'
-import type { Endpoint, SourceUrl } from '../../edge/bus-url.ts'
+import type { Endpoint, SourceUrl } from '../../edge/network/bus-url.ts'
 
 /** A connection's callbacks. They may be called before dialing has finished. */
 export type LinkHandlers = Readonly<{

@@ -1,7 +1,7 @@
 import RedisParser from 'redis-parser'
 import type { SourceOptions } from '../source.ts'
 import { openBrokerSocket } from './broker-socket.ts'
-import type { Endpoint, SourceUrl } from '../../edge/bus-url.ts'
+import type { Endpoint, SourceUrl } from '../../edge/network/bus-url.ts'
 
 /** A Redis reply, with strings as buffers. */
 export type Reply = Buffer | number | null | readonly Reply[]

@@ -1,7 +1,7 @@
 import { NotPublished, type SourceOptions } from '../source.ts'
 import { PublishingConnection } from './publishing.ts'
 import { isOwn, RedisClient, RedisError } from './redis-client.ts'
-import type { Endpoint, SourceUrl } from '../../edge/bus-url.ts'
+import type { Endpoint, SourceUrl } from '../../edge/network/bus-url.ts'
 
 const noPrimary = 'the message bus has no primary at the addresses in its URL'
 

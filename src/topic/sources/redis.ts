@@ -3,7 +3,7 @@ import { ReconnectingSource, type Link, type LinkHandlers } from './reconnecting
 import { isOwn, RedisClient, RedisError } from './redis-client.ts'
 import { RedisPublisher } from './redis-publisher.ts'
 import { StreamReader } from './redis-stream.ts'
-import type { SourceUrl } from '../../edge/bus-url.ts'
+import type { SourceUrl } from '../../edge/network/bus-url.ts'
 
 /** `redis:` and `rediss:`, which Valkey speaks as well: reads channels by a pattern, or a stream. */
 export function openRedis(url: SourceUrl, options: SourceOptions): Source {

@@ -1,6 +1,6 @@
 import nacl from 'tweetnacl'
 import type { SourceOptions } from '../source.ts'
-import type { SourceUrl } from '../../edge/bus-url.ts'
+import type { SourceUrl } from '../../edge/network/bus-url.ts'
 import { parseZmqCertificate } from './zmq-certificate.ts'
 import { type CurveKeys, curveClient, curveServer } from './zmtp-curve.ts'
 import { type Credentials, type Mechanism, nullMechanism, plainClient, plainServer } from './zmtp-security.ts'

@@ -1,9 +1,9 @@
 import { lookup } from 'node:dns/promises'
 import { connect, type Socket } from 'node:net'
 import pLimit from 'p-limit'
-import { describePlace } from '../../db/place.ts'
-import { turn } from '../../edge/turns.ts'
-import type { Endpoint } from '../../edge/bus-url.ts'
+import { describePlace } from '../../edge/network/place.ts'
+import { turn } from '../../edge/process/turns.ts'
+import type { Endpoint } from '../../edge/network/bus-url.ts'
 import type { ZmqConnection } from './zmq-connection.ts'
 import { ZmtpError, type ZmtpFault } from './zmtp-error.ts'
 

@@ -1,5 +1,5 @@
 import { createServer, type Server, type Socket } from 'node:net'
-import { LogThrottle } from '../../edge/log-throttle.ts'
+import { LogThrottle } from '../../edge/log/log-throttle.ts'
 import type { ZmqConnection } from './zmq-connection.ts'
 import type { ConnectionEvents } from './zmq-dialer.ts'
 

@@ -1,5 +1,5 @@
 import { NotPublished } from '../source.ts'
-import type { Endpoint } from '../../edge/bus-url.ts'
+import type { Endpoint } from '../../edge/network/bus-url.ts'
 import { Dialer, type DialerHandlers } from './zmq-dialer.ts'
 
 /** A message's timeout, covering both connection and confirmation. */

@@ -1,4 +1,4 @@
-import { GrowingBuffer } from '../../edge/growing-buffer.ts'
+import { GrowingBuffer } from '../../edge/network/growing-buffer.ts'
 import { ZmtpError } from './zmtp-error.ts'
 
 /** The bits of a frame's first byte (RFC 37, framing). */

@@ -1,5 +1,5 @@
-import { isSame } from '../../edge/secret.ts'
-import { printable } from '../../edge/printable.ts'
+import { isSame } from '../../edge/tokens/secret.ts'
+import { printable } from '../../edge/text/printable.ts'
 import { ZmtpError } from './zmtp-error.ts'
 import { commandOf } from './zmtp-frames.ts'
 

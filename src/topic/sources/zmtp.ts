@@ -1,4 +1,4 @@
-import { printable } from '../../edge/printable.ts'
+import { printable } from '../../edge/text/printable.ts'
 import type { SourceFault } from '../source.ts'
 import { refusedKey, refusedPassword, ZmtpError } from './zmtp-error.ts'
 import { commandOf, frameBits, frameOf, FrameReader, readCommand } from './zmtp-frames.ts'

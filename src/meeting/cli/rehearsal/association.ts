@@ -1,5 +1,5 @@
 import type { Sql } from 'postgres'
-import { newKey, pgeuSchema } from '../../../db/site-tables.ts'
+import { newKey, pgeuSchema } from '../../../secretariat/site-tables.ts'
 
 export { newKey }
 

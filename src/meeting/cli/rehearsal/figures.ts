@@ -1,4 +1,4 @@
-import { Histogram } from '../../../edge/histogram.ts'
+import { Histogram } from '../../../edge/metrics/histogram.ts'
 
 /** The measurements of a rehearsal. */
 export class Figures {

@@ -1,4 +1,4 @@
-import type { Histogram } from '../../../edge/histogram.ts'
+import type { Histogram } from '../../../edge/metrics/histogram.ts'
 import type { Stage } from '../../../hub/door.ts'
 import type { Figures } from './figures.ts'
 

@@ -3,7 +3,7 @@ import { withAdvice } from '../../../db/advice.ts'
 import type { DatabaseOptions } from '../../../db/conninfo.ts'
 import { codeOf, describeError, openPool } from '../../../db/pool.ts'
 import { lockSpace, locks, quoteName } from '../../../db/schema.ts'
-import { siteTables } from '../../../db/site-tables.ts'
+import { siteTables } from '../../../secretariat/site-tables.ts'
 import { Fault } from './fault.ts'
 
 /** A temporary database for one rehearsal. */

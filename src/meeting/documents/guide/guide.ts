@@ -1,9 +1,9 @@
 // The guides: one printed page for the chair, and one for members. They are the same for every meeting.
 import type { Context } from 'hono'
-import { commonStyle, documentHeaders, inlinePolicy } from '../../../edge/document.ts'
-import { beginning, ending } from '../../../edge/html.ts'
-import { preferredLanguage } from '../../../edge/language.ts'
-import { type Markup, markup } from '../../../edge/markup.ts'
+import { commonStyle, documentHeaders, inlinePolicy } from '../../../edge/html/document.ts'
+import { beginning, ending } from '../../../edge/html/html.ts'
+import { preferredLanguage } from '../../../edge/http/language.ts'
+import { type Markup, markup } from '../../../edge/html/markup.ts'
 import { catalogue } from '../../../texts/catalogue.ts'
 import english from '../../../texts/en/guide.json' with { type: 'json' }
 import { type Language, languageNames, languages } from '../../../texts/languages.ts'

@@ -1,4 +1,4 @@
-import { type Markup, markup } from '../../../edge/markup.ts'
+import { type Markup, markup } from '../../../edge/html/markup.ts'
 import type { Minutes, Particulars } from '../../minutes/facts.ts'
 import { headingOf } from './agenda.ts'
 import { listTitle, nameLists } from './document.ts'

@@ -3,7 +3,7 @@
 
 import { strFromU8, strToU8, unzipSync, Zip, ZipDeflate } from 'fflate'
 import { inSlices } from '../../parts/ballot/list.ts'
-import { markup } from '../../../edge/markup.ts'
+import { markup } from '../../../edge/html/markup.ts'
 
 /** The text of each cell of a model row. Nothing else in a document may have it. */
 export const blank = '\ufffe'

@@ -1,4 +1,4 @@
-import { byteOrderMark, row } from '../../../edge/csv.ts'
+import { byteOrderMark, row } from '../../../edge/files/csv.ts'
 import { plainTime } from '../record/table.ts'
 import type { Minutes, MinutesFacts } from '../../minutes/facts.ts'
 

@@ -1,4 +1,4 @@
-import { type Markup, markup } from '../../../edge/markup.ts'
+import { type Markup, markup } from '../../../edge/html/markup.ts'
 import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { headingOf, printedItems } from './agenda.ts'
 import type { MinutesTexts } from './wording.ts'

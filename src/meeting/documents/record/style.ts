@@ -1,4 +1,4 @@
-import { commonStyle } from '../../../edge/document.ts'
+import { commonStyle } from '../../../edge/html/document.ts'
 
 /** The style of the record's page, for screen and print. */
 export const style = `${commonStyle}

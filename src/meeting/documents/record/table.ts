@@ -1,4 +1,4 @@
-import { byteOrderMark, row } from '../../../edge/csv.ts'
+import { byteOrderMark, row } from '../../../edge/files/csv.ts'
 import type { MeetingRecord } from '../../store/record.ts'
 
 /** Streams a record's lines as CSV (docs/clients/record.md). */

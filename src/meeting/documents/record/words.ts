@@ -1,4 +1,4 @@
-import { preferredLanguage } from '../../../edge/language.ts'
+import { preferredLanguage } from '../../../edge/http/language.ts'
 import { catalogue } from '../../../texts/catalogue.ts'
 import english from '../../../texts/en/record.json' with { type: 'json' }
 import ofLines from '../../../texts/en/lines.json' with { type: 'json' }

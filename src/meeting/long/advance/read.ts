@@ -1,7 +1,12 @@
 // A meeting whose rules allow votes in advance, as a vote in writing.
 
 import type { ISql } from 'postgres'
-import { advanceTermsText, advanceUntil, type AskedItem, readAskedItems } from '../../../db/advance.ts'
+import {
+  advanceTermsText,
+  advanceUntil,
+  type AskedItem,
+  readAskedItems,
+} from '../../../secretariat/advance.ts'
 import { isRejection } from '../../../hub/rejection.ts'
 import { withoutDirections } from '../../../hub/text.ts'
 import { guess, majorityOn } from '../../parts/agenda/invitation/kinds.ts'

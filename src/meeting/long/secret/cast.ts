@@ -2,7 +2,7 @@
 
 import type { ISql } from 'postgres'
 import { Fault } from '../../../belenios/fault.ts'
-import { askForMail } from '../../../db/post.ts'
+import { askForMail } from '../../../secretariat/post.ts'
 import { requireOpen } from '../cast.ts'
 import type { Vote } from '../read.ts'
 import { refused } from '../refused.ts'

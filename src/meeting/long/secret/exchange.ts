@@ -1,7 +1,7 @@
 // What the tellers have sent each other through the server, and whose turn it is.
 
 import type { ISql } from 'postgres'
-import { askForMail } from '../../../db/post.ts'
+import { askForMail } from '../../../secretariat/post.ts'
 import type { MemberId } from '../../model/member.ts'
 import { readElection, turnOf } from './read.ts'
 

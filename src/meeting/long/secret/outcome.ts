@@ -3,7 +3,7 @@
 import type { Result } from '../../../belenios/decryption.ts'
 import type { Counted, Verdict } from '../../../belenios/verify.ts'
 import { millionths } from '../../../counting/shares.ts'
-import { harmless, printable } from '../../../edge/printable.ts'
+import { harmless, printable } from '../../../edge/text/printable.ts'
 import type { Finding, Findings } from '../../minutes/check-file.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import { canonical } from '../../minutes/hashes.ts'

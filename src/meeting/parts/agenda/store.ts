@@ -1,4 +1,4 @@
-import { storeWording } from '../../../db/convening.ts'
+import { storeWording } from '../../../secretariat/convening.ts'
 import { Conflict } from '../../../hub/room-rules.ts'
 import type { PartStore } from '../../store/part-store.ts'
 

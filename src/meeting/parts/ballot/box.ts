@@ -1,7 +1,7 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import type { Sql } from 'postgres'
 import type { Retry } from '../../../db/contention.ts'
-import { hashOf } from '../../../edge/secret.ts'
+import { hashOf } from '../../../edge/tokens/secret.ts'
 import type { Election } from '../../assembly/data.ts'
 import type { Checked } from '../../model/secret.ts'
 import type { CastJob } from '../../commands/jobs.ts'

@@ -7,7 +7,7 @@ import { Random } from '../../../../test/support/random.ts'
 import type { Marks } from '../../assembly/data.ts'
 import { checkBallots } from './published.ts'
 import { makeBallotKeys, privateKeyOf, stampOf } from './sign.ts'
-import { FileError } from '../../../edge/text-file.ts'
+import { FileError } from '../../../edge/files/text-file.ts'
 import { verifyCommand } from '../../cli/verify.ts'
 
 type Second = { checkList: (text: string, code?: string) => { status: number; lines: string[] } }

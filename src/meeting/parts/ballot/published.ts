@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { printable } from '../../../edge/printable.ts'
+import { printable } from '../../../edge/text/printable.ts'
 import { allMethods } from '../../voting/methods.ts'
 import type { Read } from '../../model/secret.ts'
 import { type Checker, hexOf, isPaper, isSigned, isStamped, openChecker, sha256 } from './check.ts'

@@ -1,4 +1,4 @@
-import { hashOf } from '../../../edge/secret.ts'
+import { hashOf } from '../../../edge/tokens/secret.ts'
 import { readFields } from '../../../hub/json.ts'
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { PartEvent } from '../../assembly/data.ts'

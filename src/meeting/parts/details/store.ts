@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { readConvening } from '../../../db/convening.ts'
+import { readConvening } from '../../../secretariat/convening.ts'
 import type { PartStore } from '../../store/part-store.ts'
 import type { Convened } from './data.ts'
 

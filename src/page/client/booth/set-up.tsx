@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { readCode } from '../../../edge/typed-code.ts'
+import { readCode } from '../../../edge/tokens/typed-code.ts'
 import { Header } from '../kit/header.tsx'
 import { Alarm } from '../meeting/vote/step.tsx'
 import { codeLength } from './code.ts'

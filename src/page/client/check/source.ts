@@ -1,6 +1,6 @@
 import { isArchive } from '../../../belenios/is-archive.ts'
-import { decodeJson, type JsonFile } from '../../../edge/json-file.ts'
-import { checkSize, FileError, type FileFault, mib } from '../../../edge/text-file.ts'
+import { decodeJson, type JsonFile } from '../../../edge/files/json-file.ts'
+import { checkSize, FileError, type FileFault, mib } from '../../../edge/files/text-file.ts'
 import { usualMib } from '../../../meeting/minutes/check-file.ts'
 import type { MinutesFacts } from '../../../meeting/minutes/facts.ts'
 import { read } from '../kit/request.ts'

@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { readTellerCode, tellerCodeLength } from '../../../belenios/teller-code.ts'
-import { bareCode } from '../../../edge/typed-code.ts'
+import { bareCode } from '../../../edge/tokens/typed-code.ts'
 import { t } from './texts.ts'
 
 type Props = {

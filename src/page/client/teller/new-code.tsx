@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { newTellerCode } from '../../../belenios/teller-code.ts'
-import { codeText } from '../../../edge/typed-code.ts'
+import { codeText } from '../../../edge/tokens/typed-code.ts'
 import type { TellerData } from '../../../meeting/long/secret/data.ts'
 import { keepInTab, keptInTab } from '../kit/tab.ts'
 import { CodeForm } from './code-form.tsx'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { decodeText } from '../../../../edge/text-file.ts'
+import { decodeText } from '../../../../edge/files/text-file.ts'
 import { readInvitation } from './invitation.ts'
 
 /** The titles, each with its text in brackets; or the doubt, with its lines. */

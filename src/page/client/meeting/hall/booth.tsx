@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { codeFrom, codeText } from '../../../../edge/typed-code.ts'
+import { codeFrom, codeText } from '../../../../edge/tokens/typed-code.ts'
 import { codeLength, keyOf } from '../../booth/code.ts'
 import { useGive, useSend } from '../member/send.ts'
 import type { State } from '../state.ts'

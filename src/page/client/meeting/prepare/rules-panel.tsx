@@ -15,7 +15,7 @@ import { MoreRules } from './rules-more.tsx'
 import { Periods } from './rules-notice.tsx'
 import { asOwn, fromPreset, presetNames, presetOf, voidUnder } from './rules.ts'
 import { Section } from './section.tsx'
-import { usualRules } from '../../../../counting/usual-rules.ts'
+import { usualRules } from '../../../../secretariat/usual-rules.ts'
 
 const maxNamed = 10
 

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import type { MeetingData, MeetingSummary } from '../../../../association/data.ts'
-import { usualRules } from '../../../../counting/usual-rules.ts'
+import { usualRules } from '../../../../secretariat/usual-rules.ts'
 import type { Rules } from '../../../../meeting/assembly/data.ts'
 import {
   call,

@@ -1,0 +1,116 @@
+import type { Context } from 'hono'
+import { formTextsIn } from '../../../secretariat/advance.ts'
+import { brandOf } from '../../../edge/branding/brand.ts'
+import { brandingStyle, noticeHeader } from '../../../edge/branding/branding.ts'
+import { commonStyle, documentHeaders, inlinePolicy } from '../../../edge/html/document.ts'
+import { beginning, ending, saying } from '../../../edge/html/html.ts'
+import { type Markup, markup } from '../../../edge/html/markup.ts'
+import type { Owner } from '../../invitations/links.ts'
+import type { Holder } from '../../invitations/list.ts'
+import {
+  agendaHeading,
+  agendaLines,
+  factLines,
+  type InvitationTexts,
+  type Notice,
+  postTextsIn,
+  whenText,
+} from '../../invitations/notice.ts'
+import { advanceOffer } from '../../invitations/passages.ts'
+import { guidePath } from '../../invitations/passages.ts'
+
+const look = `${commonStyle}
+main { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; max-width: 32rem; margin: 0 auto; padding: min(8vh, 8vw) 1.25rem 3rem; }
+h1 { font-size: clamp(1.25rem, 6vw, 1.6rem); font-weight: 650; line-height: 1.2; }
+h2 { font-size: 1.1rem; }
+form { display: grid; gap: .6rem; }
+button { min-height: 3.25rem; font-size: 1.125rem; }
+#code { font: 600 1.35rem ui-monospace, monospace; text-transform: uppercase; }
+li { padding: .4rem 0; border-bottom: 1px solid var(--line); }
+input[type=email] { font-size: 1.125rem; }
+li form { padding: .5rem 0; }
+.soft { color: var(--soft); }
+.fault { color: var(--danger); font-weight: 600; }
+`
+
+export type Page = Readonly<{ title: string; body: Markup }>
+
+/**
+ * These pages have no script, and only their forms change anything. A browser keeps the `#invited` of a form across the
+ * redirect, and the meeting's page then loads an assembly's files at once.
+ */
+export function showPage(
+  c: Context,
+  t: InvitationTexts,
+  status: 200 | 400 | 404 | 429,
+  { title, body }: Page,
+): Response {
+  const brand = brandOf(c)
+  const style = look + brandingStyle(brand)
+  const all = markup`${noticeHeader(brand)}<main>\n${body}</main>\n`
+  return c.body(beginning(t.language, title, style) + all.text + ending, status, {
+    ...documentHeaders(inlinePolicy(style, null, true)),
+    'content-language': t.language,
+    'cache-control': 'no-store',
+  })
+}
+
+/** The two ways to vote before the meeting, for a member who may. */
+function advanceWays(notice: Notice, holder: Holder, t: InvitationTexts): Markup | null {
+  const [offer, f] = [advanceOffer(notice, holder, t), formTextsIn(t.language)]
+  return offer === ''
+    ? null
+    : markup`<form method="post" action="?to=vote"><p>${offer}</p><button>${f('join.vote')}</button>
+<p><a href="${holder.key}/form">${f('join.form')}</a></p></form>`
+}
+
+/** `holder` is needed only while the meeting takes votes in advance. */
+export function linkPage(notice: Notice, { name, usedAt }: Owner, t: InvitationTexts, holder?: Holder): Page {
+  const { vote, isOver } = notice
+  const p = postTextsIn(t.language)
+  const facts = factLines(notice, t).map((line) => markup`<p>${line}</p>`)
+  const when = facts.splice(0, vote ? facts.length : 1)
+  const enter = vote ? p(isOver ? 'join.result' : 'join.enter') : t('join.enter')
+  const over = vote ? vote.isClosed && p('join.over') : isOver && t('join.over')
+  const items = (vote?.isDraft ? [] : agendaLines(notice)).map((line) => markup`<li dir="auto">${line}</li>`)
+  const body = markup`<div><p class="soft" dir="auto">${notice.association}</p><h1 dir="auto">${notice.title}</h1></div>
+<div>${when}</div>
+<form method="post" action="#invited"><p><b>${t('join.for', { name })}</b></p>
+<button class="main">${enter}</button>
+<p class="soft">${over || t('join.keep')}</p></form>${holder ? advanceWays(notice, holder, t) : null}
+<p>${usedAt ? t('join.used', { when: whenText(notice, t, usedAt) }) : t('join.unused')}</p>
+${vote ? null : markup`<p><a href="../..${guidePath(notice)}">${t('notice.guide')}</a></p>`}
+${facts}
+${items.length === 0 ? null : markup`<div><h2>${agendaHeading(notice, t)}</h2><ul>${items}</ul></div>`}`
+  return { title: notice.title, body }
+}
+
+/** `lost` is the address of the page that mails links again; null if that is not offered. */
+export const lostLink = (lost: string | null, t: InvitationTexts): Markup | null =>
+  lost === null ? null : markup`<p><a href="${lost}">${postTextsIn(t.language)('lost.offer')}</a></p>`
+
+export const deadPage = (
+  why: 'ended' | 'suspended' | 'noProxy' | 'noForm',
+  t: InvitationTexts,
+  lost: string | null = null,
+): Page => ({
+  title: t(`join.${why}`),
+  body: markup`${saying(t(`join.${why}`), t(`join.${why}About`))}${lostLink(lost, t)}`,
+})
+
+/** `hasVotes`: a code may be that of a long vote. */
+export type CodeForm = Readonly<{ association: string; hasVotes: boolean; lost: string | null }>
+
+export function codePage(
+  { association, hasVotes, lost }: CodeForm,
+  typed: string,
+  fault: string | null,
+  t: InvitationTexts,
+): Page {
+  const body = markup`<div><p class="soft" dir="auto">${association}</p><h1>${t('code.title')}</h1></div>
+<form method="post" action="#invited"><label for="code">${t('code.label')}</label>
+<input id="code" name="code" value="${typed}" required autofocus maxlength="40" autocomplete="off" autocapitalize="characters" spellcheck="false" placeholder="XXXX-XXXX-XXXX">
+${fault === null ? null : markup`<p class="fault" role="alert">${fault}</p>`}
+<button class="main">${t(hasVotes ? 'code.enter' : 'join.enter')}</button></form>${lostLink(lost, t)}`
+  return { title: t('code.title'), body }
+}

@@ -1,0 +1,57 @@
+// What the routes below /join have in common. `root` is the way up to the server's root, which a proxy may have put
+// below a prefix.
+import type { Context } from 'hono'
+import type { ISql } from 'postgres'
+import { privateHeaders } from '../../../edge/html/document.ts'
+import { preferredLanguage } from '../../../edge/http/language.ts'
+import { refuseRequest } from '../../../edge/http/notice.ts'
+import { languages } from '../../../texts/languages.ts'
+import { type ApiDeps, readBytes } from '../api.ts'
+import { readSettings } from '../../settings.ts'
+import { deadPage, showPage } from './join-pages.ts'
+import { isSuspended, noteUse } from '../../invitations/links.ts'
+import { describeMailServer } from '../../invitations/mail-server.ts'
+import { type InvitationTexts, knownLanguage, textsIn } from '../../invitations/notice.ts'
+
+/** A key of any length, so that a link which a mail program has cut off gets its explanation. */
+export const linkPath = '/join/:meeting{[0-9]+}/:key{[A-Za-z0-9_-]+}'
+
+export const textsFor = (c: Context, language: string): InvitationTexts =>
+  textsIn(preferredLanguage(c.req.header('accept-language') ?? '', [knownLanguage(language), ...languages]))
+
+export const readField = async (c: Context, name: string): Promise<string> =>
+  new URLSearchParams((await readBytes(c, 1024)).toString()).get(name) ?? ''
+
+/** The address of the page that mails links again; null without a mail server. */
+export const lostAddress = async (sql: ISql, root: string): Promise<string | null> =>
+  (await describeMailServer(sql)) && `${root}join?lost`
+
+export async function enter(
+  c: Context,
+  { sql, transaction }: ApiDeps,
+  root: string,
+  meeting: number,
+  key: string,
+): Promise<Response> {
+  await transaction((tx) => noteUse(tx, meeting, key))
+  const [isVote] = await sql`select from plenum.long_vote where meeting_id = ${meeting}`
+  return c.body(null, 303, {
+    ...privateHeaders,
+    location: `${root}meeting/${meeting}/${key}${isVote || c.req.query('to') === 'vote' ? '/vote' : ''}`,
+  })
+}
+
+export async function turnAway(
+  c: Context,
+  { sql, authThrottle, callerOf }: ApiDeps,
+  root: string,
+  meeting: number,
+  key: string,
+): Promise<Response> {
+  if (!(await authThrottle.refused(callerOf(c).address))) return refuseRequest(c, 429, 'too many wrong links')
+  const t = textsFor(c, (await readSettings(sql)).language)
+  const page = (await isSuspended(sql, meeting, key))
+    ? deadPage('suspended', t)
+    : deadPage('ended', t, await lostAddress(sql, root))
+  return showPage(c, t, 404, page)
+}

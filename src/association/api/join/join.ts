@@ -1,0 +1,76 @@
+import { Hono, type MiddlewareHandler } from 'hono'
+import { isUnavailable } from '../../../db/failure.ts'
+import { documentHeaders } from '../../../edge/html/document.ts'
+import { refuseRequest } from '../../../edge/http/notice.ts'
+import { type ApiDeps, idOf } from '../api.ts'
+import { readSettings } from '../../settings.ts'
+import { findCode, mayTry, readCode } from '../../invitations/codes.ts'
+import { readForm } from '../../invitations/form.ts'
+import { codePage, deadPage, linkPage, showPage } from './join-pages.ts'
+import { enter, linkPath, lostAddress, readField, textsFor, turnAway } from './join-steps.ts'
+import { ownerOf } from '../../invitations/links.ts'
+import { readHolders } from '../../invitations/list.ts'
+import { readNotice } from '../../invitations/notice.ts'
+import { ownRoutes } from './own-routes.ts'
+import { mayGiveProxy } from '../../invitations/passages.ts'
+
+/** Where members' links and short codes lead. Mail scanners open links, so only a button goes on to the meeting. */
+export function joinRoutes(deps: ApiDeps, served: MiddlewareHandler): Hono {
+  const { sql, transaction, authThrottle, callerOf } = deps
+  const app = new Hono()
+  app.onError((error, c) => {
+    if (!isUnavailable(error)) throw error
+    return refuseRequest(c, 503, 'the database does not answer')
+  })
+  app.on(['GET', 'POST'], linkPath, served, async (c) => {
+    const [meeting, key] = [idOf(c, 'meeting'), c.req.param('key')]
+    const owner = await ownerOf(sql, meeting, key)
+    if (owner === null) return await turnAway(c, deps, '../../', meeting, key)
+    if (c.req.method === 'POST') return await enter(c, deps, '../../', meeting, key)
+    const notice = await readNotice(sql, meeting)
+    const t = textsFor(c, notice.language)
+    const [holder] = notice.advanceUntil ? await readHolders(sql, meeting, { member: owner.id }) : []
+    return showPage(c, t, 200, linkPage(notice, owner, t, holder))
+  })
+  app.on('GET', [`${linkPath}/proxy`, `${linkPath}/form`], served, async (c) => {
+    const [meeting, key] = [idOf(c, 'meeting'), c.req.param('key')]
+    const owner = await ownerOf(sql, meeting, key)
+    const [holder] = owner ? await readHolders(sql, meeting, { member: owner.id }) : []
+    if (!holder) return await turnAway(c, deps, '../../../', meeting, key)
+    const notice = await readNotice(sql, meeting)
+    const isProxy = c.req.path.endsWith('/proxy')
+    const form = !isProxy && holder.hasVote ? await readForm(sql, notice) : null
+    if (isProxy ? !mayGiveProxy(notice, holder) : !form) {
+      const t = textsFor(c, notice.language)
+      return showPage(c, t, 404, deadPage(isProxy ? 'noProxy' : 'noForm', t))
+    }
+    const { formPage, proxyPage, printPolicy } = await import('../../invitations/print.ts')
+    return c.body(form ? formPage(notice, form, holder) : proxyPage(notice, holder), 200, {
+      ...documentHeaders(printPolicy),
+      'cache-control': 'no-store',
+    })
+  })
+  app.route('/', ownRoutes(deps, served))
+  app.on(['GET', 'POST'], '/join', served, async (c) => {
+    const { name, language } = await readSettings(sql)
+    const t = textsFor(c, language)
+    const hasVotes = (await sql`select from plenum.long_vote limit 1`).length > 0
+    const form = { association: name, hasVotes, lost: await lostAddress(sql, './') }
+    if (c.req.method !== 'POST') return showPage(c, t, 200, codePage(form, '', null, t))
+    const typed = await readField(c, 'code')
+    const code = readCode(typed)
+    if (code === null) return showPage(c, t, 404, codePage(form, typed, t('code.malformed'), t))
+    const { address } = callerOf(c)
+    if (authThrottle.lockedMs('code', address) !== null || !(await transaction(mayTry)))
+      return showPage(c, t, 429, codePage(form, typed, t('code.throttled'), t))
+    const found = await findCode(sql, code)
+    if (!found) {
+      authThrottle.failed('code', address)
+      return showPage(c, t, 404, codePage(form, typed, t('code.wrong'), t))
+    }
+    // Everybody in a hall has one address, and some of them mistype.
+    authThrottle.proven('code', address)
+    return await enter(c, deps, './', found.meeting, found.key)
+  })
+  return app
+}

@@ -1,0 +1,178 @@
+import type { TransactionSql } from 'postgres'
+import * as v from 'valibot'
+import { byteOrderMark } from '../../edge/files/csv.ts'
+import { mib } from '../../edge/files/text-file.ts'
+import { type Api, type ApiDeps, check, idOf, newApi, readJson } from './api.ts'
+import { maxBoard, type Touched } from '../data.ts'
+import { filledLine, Id, line } from '../fields.ts'
+import { Refusal } from '../refusal.ts'
+import { addMembers, giveKeys, lockRoll } from '../roll.ts'
+import { readSettings } from '../settings.ts'
+import { touchedBy } from '../members/touched.ts'
+import { readBoard, storeBoard } from '../members/board.ts'
+import type { Preview, Some } from '../members/data.ts'
+import { todayIn } from '../list/dates.ts'
+import { isAddress } from '../list/cells.ts'
+import { readDate } from '../list/dates.ts'
+import { earliestBirth } from '../list/particulars.ts'
+import { limits, ListError } from '../list/remark.ts'
+import { readWeight } from '../list/weights.ts'
+import type { Known, Plan } from '../members/match.ts'
+import { remarkLine } from '../members/report.ts'
+import { findMembers, importList, planOf, readMember, readMembers, updateMembers } from '../members/store.ts'
+import { memberTable } from '../members/table.ts'
+
+const Day = v.pipe(
+  v.string(),
+  v.check((day) => readDate(day).dmy === day),
+)
+
+const MemberFields = v.object({
+  name: filledLine(limits.name),
+  number: v.nullable(filledLine(limits.number)),
+  email: v.nullable(v.pipe(v.string(), v.check(isAddress))),
+  entitled: v.boolean(),
+  isVoteless: v.optional(v.boolean()),
+  left: v.nullable(Day),
+  weight: v.pipe(
+    v.string(),
+    v.maxLength(20),
+    v.check((weight) => readWeight(weight, '.') === weight),
+  ),
+  born: v.nullish(
+    v.pipe(
+      Day,
+      v.minValue(earliestBirth),
+      v.check((day) => Date.parse(day) <= Date.now() + 86_400_000),
+    ),
+  ),
+  street: v.nullish(filledLine(limits.street)),
+  postcode: v.nullish(filledLine(limits.postcode)),
+  town: v.nullish(filledLine(limits.town)),
+  country: v.nullish(filledLine(limits.country)),
+})
+
+const ListedFields = v.object({
+  ...v.partial(MemberFields, ['number', 'email', 'weight', 'left']).entries,
+  isPresumed: v.optional(v.boolean()),
+  row: v.pipe(v.number(), v.safeInteger()),
+})
+
+const ImportFields = v.object({
+  members: v.pipe(
+    v.array(ListedFields),
+    v.minLength(1),
+    v.maxLength(limits.members),
+    v.check((members) => {
+      const numbers = members.flatMap(({ number }) => number ?? [])
+      return new Set(numbers).size === numbers.length
+    }),
+  ),
+  answers: v.record(v.pipe(v.string(), v.digits()), v.boolean()),
+  keepsOthers: v.boolean(),
+  stamp: v.optional(v.string()),
+})
+
+const BoardFields = v.object({ members: v.pipe(v.array(Id), v.maxLength(maxBoard)) })
+
+const Search = v.object({
+  search: v.optional(line(200), ''),
+  from: v.optional(v.pipe(v.string(), v.regex(/^\d{1,7}$/)), '0'),
+})
+
+/** The cells of the largest file, and the names of their fields. */
+const maxImportBytes = 40 * mib
+
+const some = <One>(all: readonly One[]): Some<One> => ({ count: all.length, first: all.slice(0, 100) })
+
+function previewOf(
+  { added, changed, freed, gone, voteless, doubts, unchanged }: Plan,
+  stamp: string,
+  touched: Touched[],
+): Preview {
+  const open = doubts.filter(({ isSame }) => isSame === null)
+  return {
+    added: some(added),
+    changed: some([...changed, ...freed]),
+    gone: some(gone),
+    voteless: some(voteless),
+    // While all fit, an answer does not move its question.
+    doubts: some(doubts.length > 100 ? [...open, ...doubts.filter(({ isSame }) => isSame !== null)] : doubts),
+    open: open.map(({ listed }) => listed.row),
+    unchanged,
+    touched,
+    stamp,
+  }
+}
+
+async function refuseTakenNumber(tx: TransactionSql, number: string | null, id: number): Promise<void> {
+  await lockRoll(tx)
+  const [other] = await tx<{ name: string }[]>`
+    select fullname as name from plenum.member join membership_member on user_id = member_id
+    where number = ${number} and member_id <> ${id}`
+  if (other) throw new Refusal(409, 'numberTaken', 'another member has this number', other)
+}
+
+/** The list of members. A file never comes here: the page reads it, and sends the chosen columns. */
+export function memberRoutes({ sql, transaction }: ApiDeps): Api {
+  const api = newApi()
+  api.get('/members', async (c) => {
+    const { search, from } = check(Search, c.req.query())
+    return c.json(await findMembers(sql, search, Number(from)))
+  })
+  api.get('/members.csv', async (c) => {
+    const table = memberTable(await readMembers(sql), todayIn((await readSettings(sql)).zone))
+    return c.body(byteOrderMark + table, 200, {
+      'content-type': 'text/csv; charset=utf-8',
+      'content-disposition': 'attachment; filename="members.csv"',
+    })
+  })
+  api.post('/members', async (c) => {
+    const member = await readJson(c, MemberFields)
+    const [id] = await transaction(async (tx) => {
+      await refuseTakenNumber(tx, member.number, 0)
+      const ids = await addMembers(tx, [{ ...member, leftOn: member.left }])
+      await giveKeys(tx, c.var.organiser.name)
+      return ids
+    })
+    return c.json({ id })
+  })
+  api.put('/members/:member{[0-9]+}', async (c) => {
+    const [given, id] = [await readJson(c, MemberFields), idOf(c, 'member')]
+    const touched = await transaction(async (tx) => {
+      await refuseTakenNumber(tx, given.number, id)
+      const known = await readMember(tx, id)
+      if (!known) throw new Refusal(404, 'noMember', 'there is no such member')
+      const member = { ...known, ...given, ...(given.isVoteless && { isUnlisted: false }) } as Known
+      const foreseen = await touchedBy(tx, [member])
+      await updateMembers(tx, [member], c.var.organiser.name)
+      await giveKeys(tx, c.var.organiser.name)
+      return foreseen
+    })
+    return c.json({ touched })
+  })
+  api.get('/board', async (c) => c.json(await readBoard(sql)))
+  api.put('/board', async (c) => {
+    const { members } = await readJson(c, BoardFields)
+    await transaction((tx) => storeBoard(tx, members))
+    return c.json({})
+  })
+  api.post('/members/import', async (c) => {
+    const request = await readJson(c, ImportFields, maxImportBytes)
+    try {
+      if (request.stamp === undefined) {
+        const { plan, stamp, touched } = await planOf(sql, request)
+        return c.json(previewOf(plan, stamp, touched))
+      }
+      const { plan, isMade, touched } = await transaction((tx) =>
+        importList(tx, request, c.var.organiser.name),
+      )
+      if (!isMade) throw new ListError('answerDoubts')
+      return c.json(previewOf(plan, request.stamp, touched))
+    } catch (error) {
+      if (!(error instanceof ListError)) throw error
+      throw new Refusal(409, error.remark.code, remarkLine(error.remark), error.remark.values)
+    }
+  })
+  return api
+}

@@ -1,0 +1,106 @@
+// Takes a mail out of those that wait, and finds what it has to say. One that is no longer true is dropped.
+import type { ISql } from 'postgres'
+import type { Post } from '../../secretariat/post.ts'
+import { presentVersion } from '../invitations/deliveries.ts'
+import { addressees, firstUse, type Holder, owesVote, readHolders } from '../invitations/list.ts'
+import { isClosedVote } from '../invitations/notice.ts'
+import { type Entry, readEntries } from '../invitations/own-links.ts'
+import type { Occasion } from '../invitations/passages.ts'
+
+/** How long a mail stays with a node that has died. */
+export const claimSeconds = 15
+
+/** The mails of a vote that do not repeat its invitation. */
+export type News = Exclude<Post, { kind: 'opening' | 'extension' | 'added' }>
+
+type ToHolder = { meeting: number; holder: Holder }
+
+/** What a mail says. `version` is that of the meeting's notice. */
+export type Errand = Readonly<
+  | (ToHolder & { type: 'notice'; occasion: Exclude<Occasion, 'minutes'>; version: number })
+  | (ToHolder & { type: 'minutes' })
+  | (ToHolder & { type: 'news'; news: News })
+  | { type: 'links'; member: number; name: string; entries: readonly Entry[] }
+>
+
+/** `id` is that of its row in `table`. */
+export type Claimed = Readonly<{
+  table: 'invitation' | 'post'
+  id: number
+  claim: string
+  email: string
+  errand: Errand
+}>
+
+type Taken = Pick<Claimed, 'id' | 'claim' | 'email'> & { meeting: number; member: number; isWanted: boolean }
+
+async function errandOf(
+  tx: ISql,
+  { meeting, member }: Taken,
+  about: Occasion | News,
+): Promise<Errand | null> {
+  const [holder] = await readHolders(tx, meeting, { member })
+  if (!holder) return null
+  if (about === 'minutes') return { type: 'minutes', meeting, holder }
+  if (typeof about !== 'string') return { type: 'news', meeting, holder, news: about }
+  return { type: 'notice', meeting, holder, occasion: about, version: await presentVersion(tx, meeting) }
+}
+
+export async function claimInvitation(tx: ISql): Promise<Claimed | null> {
+  const [mail] = await tx<(Taken & { occasion: Occasion })[]>`
+    with claimed as (
+      update plenum.invitation set claim = gen_random_uuid(), due_at = now() + make_interval(secs => ${claimSeconds})
+      where key_id = (select key_id from plenum.invitation where due_at <= now()
+        order by due_at, key_id limit 1 for update skip locked)
+      returning *)
+    select i.key_id id, k.meeting_id meeting, k.member_id member, i.claim, e.email,
+      coalesce(i.occasion, case when i.is_reminder then 'reminder' else 'invitation' end) occasion,
+      coalesce(e.email is not null and case when i.occasion = 'minutes' then m.state > 1
+        when m.state > 1 or ${isClosedVote(tx)} then false when not i.is_reminder then true
+        when v.phase is null then ${firstUse(tx)} is null else ${owesVote(tx)} end, false) "isWanted"
+    from claimed i left join membership_membermeetingkey k on k.id = i.key_id
+      left join membership_meeting m on m.id = k.meeting_id left join plenum.long_vote v on v.meeting_id = m.id
+      left join ${addressees(tx)} e on e.member_id = k.member_id`
+  if (!mail) return null
+  const errand = mail.isWanted ? await errandOf(tx, mail, mail.occasion) : null
+  if (errand) return { ...mail, table: 'invitation', errand }
+  await tx`update plenum.invitation set due_at = null, claim = null where key_id = ${mail.id}`
+  return null
+}
+
+type TakenPost = Taken & { name: string; post: Post | { kind: 'links' } }
+
+async function errandOfPost(tx: ISql, mail: TakenPost): Promise<Errand | null> {
+  const { post, member, name } = mail
+  if (post.kind === 'opening' || post.kind === 'extension' || post.kind === 'added')
+    return await errandOf(tx, mail, post.kind)
+  if (post.kind !== 'links') return await errandOf(tx, mail, post)
+  const entries = await readEntries(tx, member)
+  return entries.length === 0 ? null : { type: 'links', member, name, entries }
+}
+
+/** A newer mail of the same kind says what holds now, so the older one does not go. */
+export async function claimPost(tx: ISql, isBulk: boolean): Promise<Claimed | null> {
+  const [mail] = await tx<TakenPost[]>`
+    with claimed as (
+      update plenum.post set claim = gen_random_uuid(), due_at = now() + make_interval(secs => ${claimSeconds})
+      where id = (select id from plenum.post where is_bulk = ${isBulk} and due_at <= now()
+        order by due_at, id limit 1 for update skip locked)
+      returning *)
+    select k.id, k.meeting_id meeting, k.member_id member, k.claim, e.email, p.fullname as name, k.details post,
+      coalesce(e.email is not null
+        and not exists (select from plenum.ban where meeting_id = k.meeting_id and member_id = k.member_id)
+        and not exists (select from plenum.post
+          where meeting_id = k.meeting_id and member_id = k.member_id and kind = k.kind and id > k.id)
+        and case k.kind when 'opening' then ${owesVote(tx)} when 'outage' then v.phase = 'interrupted'
+          when 'nominated' then v.phase = 'waiting'
+          when 'teller' then v.phase <> 'over' when 'extension' then not ${isClosedVote(tx)}
+          when 'added' then not ${isClosedVote(tx)} else true end, false) "isWanted"
+    from claimed k left join plenum.long_vote v on v.meeting_id = k.meeting_id
+      left join ${addressees(tx)} e on e.member_id = k.member_id left join membership_member p on p.user_id = k.member_id`
+  if (!mail) return null
+  const errand = mail.isWanted ? await errandOfPost(tx, mail) : null
+  if (errand) return { ...mail, table: 'post', errand }
+  await tx`update plenum.post set due_at = null, claim = null, details = '{}' where id = ${mail.id}`
+  return null
+}

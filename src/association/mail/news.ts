@@ -1,0 +1,121 @@
+// The words of the mails that are no invitation: receipts, results, calls to tellers, nominees and chairs, and lost links.
+import type { ToldAnswer, ToldResult } from '../../secretariat/post.ts'
+import type { Settings } from '../settings.ts'
+import type { News } from './claims.ts'
+import { linkOf } from '../invitations/links.ts'
+import type { Holder } from '../invitations/list.ts'
+import { documentsOf, type Mail, paragraphs } from './mail.ts'
+import {
+  itemLine,
+  knownLanguage,
+  type Notice,
+  postTextsIn,
+  type PostTexts,
+  textsIn,
+  whenText,
+} from '../invitations/notice.ts'
+import { type Entry, entryTime } from '../invitations/own-links.ts'
+
+type Paragraphs = (string | string[])[]
+
+const indented = (line: string): string => `    ${line}`
+
+function answerLines({ label, question, marks, isOnPaper }: ToldAnswer, p: PostTexts): string[] {
+  const lines = marks.map(({ answer, mark }) => {
+    // The three usual answers are stored in English.
+    const usual = `answer.${answer}`
+    if (typeof mark === 'number') return `${mark}. ${answer}`
+    return p('receipt.mark', { answer: p.has(usual) ? p(usual) : answer, mark })
+  })
+  return [
+    itemLine({ label, title: question }),
+    ...(lines.length > 0 ? lines : [p('receipt.blank')]).map(indented),
+    ...(isOnPaper ? [indented(p('receipt.paper'))] : []),
+  ]
+}
+
+function resultLines(
+  { item, verdict, names, votes }: ToldResult,
+  { agenda }: Notice,
+  p: PostTexts,
+): string[] {
+  const [yes = 0, no = 0, abstain = 0] = votes ?? []
+  return [
+    ...agenda.filter(({ id }) => id === item).map(itemLine),
+    indented(p('result.verdict', { verdict, names: p.list(names) })),
+    ...(votes ? [indented(p('result.votes', { yes, no, abstain }))] : []),
+  ]
+}
+
+function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Paragraphs {
+  const [t, p] = [textsIn(notice.language), postTextsIn(notice.language)]
+  const { title, vote } = notice
+  const own = documentsOf(base, notice, holder)
+  const personal = t('mail.personalMinutes', { name: holder.name })
+  if (news.kind === 'outage')
+    return [p('outage', { title }), [p('outage.link'), `${base}/organise#vote/${notice.id}`]]
+  if (news.kind === 'teller')
+    return [p('teller', { step: news.step, title }), [p('teller.link'), `${own}/${news.page}`], personal]
+  if (news.kind === 'nominated')
+    return [
+      p('nominated', { title }),
+      vote?.nominationsUntil ? p('nominations', { when: whenText(notice, t, vote.nominationsUntil) }) : '',
+      [p('nominated.link'), `${own}/vote`],
+      t('mail.personal', { name: holder.name }),
+    ]
+  if (news.kind === 'calledOff')
+    return [p('calledOff', { title, reason: news.reason }), [p('result.minutes'), `${own}/minutes`], personal]
+  if (news.kind === 'result')
+    return [
+      p('result', { title }),
+      ...news.results.map((result) => resultLines(result, notice, p)),
+      [p('result.link'), `${own}/vote`],
+      [p('result.minutes'), `${own}/minutes`],
+      personal,
+    ]
+  const stored =
+    'tracking' in news
+      ? [p('receipt.secret', { title }), indented(news.tracking), p('receipt.tracking')]
+      : [p('receipt', { title }), ...news.answers.map((answer) => answerLines(answer, p))]
+  return [
+    ...stored,
+    vote && !vote.isFinal && !vote.isClosed
+      ? p('receipt.change', { when: whenText(notice, t, vote.until) })
+      : '',
+    [p('receipt.link'), `${own}/vote`],
+    p('receipt.notYou'),
+    t('mail.personal', { name: holder.name }),
+  ]
+}
+
+export function newsMail(notice: Notice, holder: Holder, news: News, base: string): Mail {
+  const { name, email } = holder
+  const { association, title, language } = notice
+  const greeting = textsIn(language)('notice.greeting', { name })
+  return {
+    from: association,
+    to: { name, address: email ?? '' },
+    subject: postTextsIn(language)('subject', { occasion: news.kind, title, name }),
+    text: `${paragraphs(greeting, ...bodyOf(notice, holder, news, base), association)}\n`,
+  }
+}
+
+/** `list` is the link to the member's own list. */
+export function linksMail(
+  settings: Settings,
+  to: Mail['to'],
+  entries: readonly Entry[],
+  { base, list }: Readonly<{ base: string; list: string }>,
+): Mail {
+  const language = knownLanguage(settings.language)
+  const [t, p] = [textsIn(language), postTextsIn(language)]
+  const text = paragraphs(
+    t('notice.greeting', to),
+    p('links'),
+    ...entries.map((entry) => [entry.title, entryTime(entry, t), linkOf(base, entry.meeting, entry.key)]),
+    [p('links.list'), list],
+    p('links.personal', to),
+    settings.name,
+  )
+  return { from: settings.name, to, subject: p('links.subject', to), text: `${text}\n` }
+}

@@ -1,0 +1,189 @@
+import type { ISql, PendingQuery, Row } from 'postgres'
+import { Refusal } from '../refusal.ts'
+import { lockRoll } from '../roll.ts'
+import { type Claimed, claimInvitation, claimPost, claimSeconds } from './claims.ts'
+import type { Trouble } from '../invitations/data.ts'
+import { noteDelivery } from '../invitations/deliveries.ts'
+import { type Asking, logAsking, noteAddress } from '../invitations/links.ts'
+import { chosen, notices, type Whom } from '../invitations/list.ts'
+import { describeMailServer, noMailServer, noteTrouble, noteWorking } from '../invitations/mail-server.ts'
+import { readNotice } from '../invitations/notice.ts'
+import type { Occasion } from '../invitations/passages.ts'
+import { isOfOneMail } from './trouble.ts'
+
+export const occasionOf = (whom: Whom): Occasion =>
+  whom === 'toRemind'
+    ? 'reminder'
+    : whom === 'toUpdate'
+      ? 'change'
+      : whom === 'toReport'
+        ? 'minutes'
+        : 'invitation'
+
+async function requireTimely(tx: ISql, meeting: number, occasion: Occasion): Promise<void> {
+  const { isOver, vote } = await readNotice(tx, meeting)
+  if (occasion !== 'minutes' && (isOver || vote?.isClosed))
+    throw new Refusal(409, 'over', 'the meeting is over')
+  if (occasion !== 'minutes') return
+  const sealed = await tx`select from plenum.seal where meeting_id = ${meeting} limit 1`
+  if (!isOver || sealed.length === 0)
+    throw new Refusal(409, 'noMinutes', 'the meeting has no finished minutes')
+}
+
+/** Stores the mails that an organiser asks for, and returns how many. */
+export async function queueMails(tx: ISql, asking: Asking): Promise<number> {
+  const { meeting, whom } = asking
+  await lockRoll(tx)
+  await requireTimely(tx, meeting, occasionOf(whom))
+  if (!(await describeMailServer(tx))) throw noMailServer()
+  const count = await storeMails(tx, meeting, whom)
+  if (count > 0) await logAsking(tx, 'mailed', asking)
+  return count
+}
+
+/**
+ * Stores a mail for each who has an address, and returns how many. One for a single member goes first. Who got a mail in
+ * the last `quietSeconds` is left out.
+ */
+export async function storeMails(
+  tx: ISql,
+  meeting: number,
+  whom: Whom,
+  quietSeconds: number | null = null,
+): Promise<number> {
+  const occasion = occasionOf(whom)
+  const { count } = await tx`
+    insert into plenum.invitation as known (key_id, meeting_id, member_id, due_at, is_reminder, occasion)
+    select key_id, ${meeting}, id, case when ${typeof whom === 'string'} then now() else 'epoch' end,
+      ${occasion === 'reminder'}, ${occasion === 'change' || occasion === 'minutes' ? occasion : null}
+    from (${chosen(tx, meeting, whom)}) invited
+    where email is not null and (sent_at > now() - make_interval(secs => ${quietSeconds})) is not true
+    on conflict (key_id) do update
+      set due_at = excluded.due_at, is_reminder = excluded.is_reminder, occasion = excluded.occasion, tries = 0, refusal = null,
+        unconfirmed = 0, blocked_at = null
+      where known.claim is null or known.due_at is null`
+  return count
+}
+
+/** Takes back the mails that wait. One that is on its way arrives, and is noted as sent. */
+export async function stopMails(tx: ISql, meeting: number): Promise<void> {
+  // A claim locks the rows of the two tables in the other order.
+  await lockRoll(tx)
+  await tx`
+    update plenum.invitation set due_at = null, refusal = null where meeting_id = ${meeting} and due_at is not null`
+  await tx`
+    update plenum.post set due_at = null where meeting_id = ${meeting} and due_at is not null and kind = any(${notices}::text[])`
+}
+
+/** Milliseconds until the rate lets a mail go; null if none is due. It writes nothing. */
+export async function untilTurn(sql: ISql): Promise<number | null> {
+  const [next] = await sql<{ ms: number }[]>`
+    select extract(epoch from next_at - now())::float8 * 1000 ms from plenum.mail_server
+    where exists (select from plenum.invitation where due_at <= now()) or exists (select from plenum.post where due_at <= now())`
+  return next?.ms ?? null
+}
+
+const lanes = [claimInvitation, (tx: ISql) => claimPost(tx, false), (tx: ISql) => claimPost(tx, true)]
+
+/**
+ * Takes the next turn of the rate, which all nodes share. Invitations, mails to one member and mails to all get it in
+ * turn, so that none holds up another. Of each, the one that has waited longest goes.
+ */
+export async function claimMail(tx: ISql): Promise<Claimed | null> {
+  // A change of the address either is seen here, or sees where the link goes.
+  await lockRoll(tx)
+  const [turn] = await tx<{ lane: number }[]>`
+    select lane from plenum.mail_server where next_at <= now() for update skip locked`
+  if (!turn) return null
+  for (const claim of [...lanes.slice(turn.lane), ...lanes.slice(0, turn.lane)]) {
+    const mail = await claim(tx)
+    if (!mail) continue
+    await tx`
+      update plenum.mail_server set next_at = now() + interval '1 hour' / per_hour, lane = ${lanes.indexOf(claim) + 1}`
+    const { errand } = mail
+    const keyIds = errand.type === 'links' ? errand.entries.map(({ keyId }) => keyId) : [errand.holder.keyId]
+    // Even if the mail server is never heard to confirm the mail.
+    await noteAddress(tx, keyIds, mail.email)
+    return mail
+  }
+  return null
+}
+
+const tableOf = (sql: ISql, { table }: Claimed) => sql(`plenum.${table}`)
+
+/** SQL for whether a row is that of this mail, and still claimed for it. */
+const isRowOf = (sql: ISql, { table, id, claim }: Claimed): PendingQuery<Row[]> =>
+  sql`${sql(table === 'post' ? 'id' : 'key_id')} = ${id} and claim = ${claim}`
+
+export async function renewClaim(sql: ISql, mail: Claimed): Promise<void> {
+  await sql`
+    update ${tableOf(sql, mail)} set due_at = now() + make_interval(secs => ${claimSeconds})
+    where ${isRowOf(sql, mail)} and due_at is not null`
+}
+
+/** With a try an hour these are the four days that RFC 5321, 4.5.4.1 asks for. */
+const maxTries = 100
+/** A mail that the server may have taken is handed over at most this often. */
+const maxCopies = 2
+
+/** Whether the server has taken other mails since it first would not have this one. Then the account is not the cause. */
+async function isSingledOut(tx: ISql, mail: Claimed): Promise<boolean> {
+  const taken = await tx`
+    select from (select sent_at from plenum.invitation union all select sent_at from plenum.post) sent
+    where sent_at > (select blocked_at from ${tableOf(tx, mail)} where ${isRowOf(tx, mail)}) limit 1`
+  return taken.length > 0
+}
+
+/** SQL for what a try changes in its row. A mail that is put off waits a minute, then twice as long each time, up to an hour. */
+function changeAfter(tx: ISql, trouble: Trouble | null): PendingQuery<Row[]> {
+  if (trouble === null) return tx`due_at = null, refusal = null, unconfirmed = 0, sent_at = now()`
+  // A mail that was stopped meanwhile stays so.
+  const again = (condition = tx`true`, wait = tx`interval '0'`) =>
+    tx`due_at = case when due_at is not null and ${condition} then now() + ${wait} end`
+  const { kind, answer } = trouble
+  if (kind === 'recipient') return tx`due_at = null, refusal = ${answer}`
+  if (kind === 'later')
+    return tx`${again(tx`tries + 1 < ${maxTries}`, tx`least(2 ^ least(tries, 6), 60) * interval '1 minute'`)},
+      tries = tries + 1, refusal = ${answer}`
+  if (kind === 'unconfirmed')
+    return tx`${again(tx`unconfirmed + 1 < ${maxCopies}`)}, unconfirmed = unconfirmed + 1, refusal = null`
+  return kind === 'blocked' ? tx`${again()}, blocked_at = coalesce(blocked_at, now())` : again()
+}
+
+/** Keeps what a member has been told by a mail that the server has taken. */
+async function noteTold(tx: ISql, { errand, email }: Claimed): Promise<void> {
+  if (errand.type === 'links') return
+  const { meeting, holder } = errand
+  if (errand.type === 'notice') {
+    await noteDelivery(tx, { meeting, version: errand.version, way: 'mail', address: email }, [holder.id])
+    // A link that has replaced this one meanwhile has no address yet.
+    await tx`update plenum.invitation set sent_at = now(), sent_to = ${email} where key_id = ${holder.keyId} and address is not null`
+  } else if (errand.type === 'minutes' || errand.news.kind === 'result' || errand.news.kind === 'calledOff')
+    await tx`
+      update plenum.invitation set minutes_sent = (select coalesce(max(version), 0) from plenum.minutes where meeting_id = ${meeting})
+      where key_id = ${holder.keyId}`
+}
+
+/** Shows the organiser that an address was refused. A link that has never arrived there need not be replaced. */
+async function noteRefusal(tx: ISql, { errand, table }: Claimed, answer: string): Promise<void> {
+  if (errand.type === 'links') return
+  await tx`
+    update plenum.invitation i set refusal = ${answer},
+      address = case when num_nonnulls(sent_at, exported_at) + unconfirmed > 0 or exists (
+        select from plenum.post p where p.member_id = i.member_id and coalesce(p.meeting_id, i.meeting_id) = i.meeting_id
+          and (p.sent_at is not null or p.unconfirmed > 0)) then address end
+    where key_id = ${errand.holder.keyId} and address is not null and (${table === 'invitation'} or due_at is null)`
+}
+
+/** Stores how a try has ended. */
+export async function settleMail(tx: ISql, mail: Claimed, met: Trouble | null): Promise<void> {
+  const trouble: Trouble | null =
+    met?.kind === 'blocked' && (await isSingledOut(tx, mail)) ? { ...met, kind: 'recipient' } : met
+  await (trouble && !isOfOneMail(trouble) ? noteTrouble(tx, trouble) : noteWorking(tx))
+  if (trouble === null) await noteTold(tx, mail)
+  if (trouble?.kind === 'recipient') await noteRefusal(tx, mail, trouble.answer)
+  await tx`update ${tableOf(tx, mail)} set claim = null, ${changeAfter(tx, trouble)} where ${isRowOf(tx, mail)}`
+  // A receipt holds the member's answers.
+  if (mail.table === 'post')
+    await tx`update plenum.post set details = '{}' where id = ${mail.id} and due_at is null`
+}

@@ -1,0 +1,116 @@
+import { setTimeout as wait } from 'node:timers/promises'
+import { codeOf } from '../../db/pool.ts'
+import type { Node } from '../../hub/door.ts'
+import type { Log } from '../events.ts'
+import type { AssociationConfig } from '../flags.ts'
+import { baseUrl } from '../settings.ts'
+import { type Claimed, claimSeconds } from './claims.ts'
+import type { Trouble } from '../invitations/data.ts'
+import { queueDue } from './due.ts'
+import { readMailServer } from '../invitations/mail-server.ts'
+import { claimMail, renewClaim, settleMail, untilTurn } from './queue.ts'
+import type { Smtp } from './smtp.ts'
+import { isOfOneMail } from './trouble.ts'
+import { writeMail } from './write.ts'
+
+/** As RFC 5321, 4.5.3.2 asks. Who gives up sooner after the end of a mail sends it twice. */
+const patience = { greetingMs: 5 * 60_000, answerMs: 10 * 60_000 }
+/** A connection is kept through shorter pauses. */
+const keepMs = 10_000
+/** How long a shutdown waits for the mail that is on its way. */
+const drainMs = 3000
+
+/** Works through the stored mails, one at a time. Every node has one. */
+export class Sender {
+  readonly #node: Node
+  readonly #log: Log
+  readonly #config: AssociationConfig
+  readonly #stop = new AbortController()
+  readonly #running: Promise<void>
+  #smtp: Smtp | null = null
+  /** What became of the last mail, until that is stored: while the database is away no mail is sent twice. */
+  #unsettled: { mail: Claimed; trouble: Trouble | null } | null = null
+  #lookedAt = -Infinity
+
+  constructor(node: Node, config: AssociationConfig) {
+    this.#node = node
+    this.#log = node.log
+    this.#config = config
+    this.#running = this.#run()
+  }
+
+  async drain(): Promise<void> {
+    this.#stop.abort()
+    await Promise.race([this.#running, wait(drainMs, null, { ref: false })])
+  }
+
+  close(): void {
+    this.#stop.abort()
+    this.#smtp?.close()
+  }
+
+  async #run(): Promise<void> {
+    const { signal } = this.#stop
+    let isFailing = false
+    while (!signal.aborted) {
+      let pauseMs = this.#node.pollMs
+      try {
+        pauseMs = await this.#turn()
+        isFailing = false
+      } catch (error) {
+        // Only the code: the driver's errors can hold a query's values.
+        if (!isFailing && !signal.aborted)
+          this.#log({ level: 'warn', event: 'mailQueueFailed', code: codeOf(error) ?? 'unknown' })
+        isFailing = true
+      }
+      await wait(pauseMs, null, { signal }).catch(() => null)
+    }
+  }
+
+  /** Sends a mail if one may go. Returns how long to pause. */
+  async #turn(): Promise<number> {
+    const { sql, pollMs } = this.#node
+    await this.#settle()
+    if (performance.now() - this.#lookedAt >= pollMs) {
+      this.#lookedAt = performance.now()
+      await queueDue(sql)
+    }
+    const ms = await untilTurn(sql)
+    if (ms === null || ms > keepMs) this.#smtp?.close()
+    if (ms === null || ms > 0) return Math.min(ms ?? pollMs, pollMs)
+    const mail = await sql.begin(claimMail)
+    // Another node was first, or the mail is not wanted any more.
+    if (!mail) return 10
+    const renewing = setInterval(
+      () => void renewClaim(sql, mail).catch(() => null),
+      (claimSeconds * 1000) / 4,
+    )
+    try {
+      await this.#send(mail)
+    } finally {
+      clearInterval(renewing)
+    }
+    return 0
+  }
+
+  async #send(mail: Claimed): Promise<void> {
+    const { sql } = this.#node
+    const server = await readMailServer(sql)
+    if (!server) return
+    const written = await writeMail(sql, mail, await baseUrl(sql, this.#config))
+    this.#smtp ??= new (await import('./smtp.ts')).Smtp(patience)
+    const trouble = await this.#smtp.send(server, written)
+    if (trouble && this.#stop.signal.aborted) return
+    if (trouble && !isOfOneMail(trouble))
+      this.#log({ level: 'warn', event: 'mailServerFailed', cause: trouble.kind })
+    this.#unsettled = { mail, trouble }
+    await this.#settle()
+  }
+
+  async #settle(): Promise<void> {
+    if (!this.#unsettled) return
+    const { mail, trouble } = this.#unsettled
+    await this.#node.sql.begin((tx) => settleMail(tx, mail, trouble))
+    this.#unsettled = null
+  }
+}

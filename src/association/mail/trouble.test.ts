@@ -1,0 +1,33 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import type { MailServer } from '../invitations/mail-server.ts'
+import { troubleOf } from './trouble.ts'
+
+test('only an answer about the recipient blames the recipient', () => {
+  for (const [command, response, kind] of [
+    ['DATA', '550 5.4.5 Daily user sending limit exceeded.', 'limit'],
+    ['DATA', '554 5.2.0 STOREDRV.Submission.Exception:SubmissionQuotaExceededException', 'limit'],
+    ['DATA', '554 5.2.0 STOREDRV.Submission.Exception:OutboundSpamException', 'blocked'],
+    ['DATA', '554 5.2.252 SendAsDenied; a@example.org not allowed to send as b@example.org', 'sender'],
+    ['DATA', '554 Nachricht abgelehnt', 'blocked'],
+    ['DATA', '454 Throttling failure: Daily message quota exceeded', 'limit'],
+    ['DATA', '451 4.7.1 Greylisted, try again', 'later'],
+    ['DATA', '550 5.1.1 No such user', 'recipient'],
+    ['MAIL FROM', '550 5.4.5 Tageskontingent erreicht', 'limit'],
+    ['RCPT TO', '554 5.7.1 <bo@example.org>: Relay access denied', 'relay'],
+    ['RCPT TO', '454 4.7.1 <bo@example.org>: Relay access denied', 'relay'],
+    ['RCPT TO', '550 relay not permitted', 'relay'],
+    ['RCPT TO', '553 5.7.1 <a@example.org>: Sender address rejected: not owned by user', 'sender'],
+    ['RCPT TO', '554 5.7.1 Client host blocked', 'blocked'],
+    ['RCPT TO', '450 Mail send limit exceeded', 'limit'],
+    ['RCPT TO', '421 Closing', 'busy'],
+    ['RCPT TO', '550 5.1.1 <bo@example.org>: User unknown in relay recipient table', 'recipient'],
+    ['RCPT TO', '550 5.4.1 Recipient address rejected: Access denied', 'recipient'],
+    ['RCPT TO', '552 5.2.2 Quota exceeded', 'recipient'],
+    ['RCPT TO', '452 4.2.2 The account is over quota', 'later'],
+    ['RCPT TO', '550 <relay@unlimited.example.org> unknown', 'recipient'],
+  ] as const) {
+    const failure = { command, response, responseCode: Number.parseInt(response, 10) }
+    assert.equal(troubleOf(failure, {} as MailServer, command === 'DATA').kind, kind, response)
+  }
+})

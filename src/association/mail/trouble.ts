@@ -1,0 +1,82 @@
+import type { Trouble } from '../invitations/data.ts'
+import type { MailServer } from '../invitations/mail-server.ts'
+
+/** What nodemailer adds to an error. */
+type Failure = Partial<
+  Readonly<{ code: string; command: string; message: string; response: string; responseCode: number }>
+>
+
+/** Whether it concerns one mail. Any other trouble would meet every mail. */
+export const isOfOneMail = ({ kind }: Trouble): boolean => kind === 'recipient' || kind === 'later'
+
+/**
+ * Names the cause of a failure. Of an answer to signing in only the numbers are kept: it could repeat the password.
+ * `isHandedOver`: the whole mail was written, so that the server may have it unless it has said otherwise.
+ */
+export function troubleOf(error: unknown, server: MailServer, isHandedOver: boolean): Trouble {
+  const failure = error as Failure
+  const { code, response, responseCode } = failure
+  const said = responseCode === undefined ? '' : String(response)
+  const answer = code === 'EAUTH' ? (/^\d{3}(?:[ -]\d\.\d+\.\d+)?/.exec(said)?.[0] ?? '') : said
+  return {
+    kind: isHandedOver && responseCode === undefined ? 'unconfirmed' : kindOf(failure, server),
+    // Spam filters quote links, which end in a key.
+    answer: answer
+      .replace(/[\w-]{54,}/g, '…')
+      .replace(/[\s\p{Cc}]+/gu, ' ')
+      .slice(0, 300),
+  }
+}
+
+function kindOf(failure: Failure, server: MailServer): Trouble['kind'] {
+  const { code, command, response = '', responseCode } = failure
+  if (responseCode === undefined) return kindOfSilence(failure, server)
+  if (command === 'STARTTLS') return 'noTls'
+  if (responseCode === 530 || responseCode === 538)
+    return /starttls|encrypt/i.test(response) ? 'wantsStarttls' : 'login'
+  if (command === 'RCPT TO' || command === 'DATA') return kindOfRefusal(command, responseCode, response)
+  if (code !== 'EAUTH' && isOfLimit(response)) return 'limit'
+  if (responseCode < 500) return 'busy'
+  if (code === 'EAUTH') return 'password'
+  return command === 'MAIL FROM' ? 'sender' : 'other'
+}
+
+/** The subject and the detail of a status code of RFC 3463, such as `4.5` of `550 5.4.5`; '' if the answer has none. */
+const statusIn = (response: string): string => /^\d{3}[ -][45]\.(\d+\.\d+)/.exec(response)?.[1] ?? ''
+
+/** Answers quote the address, which may have any word in it. */
+const wordsIn = (response: string): string => response.replace(/[^\s@]{1,64}@\S+/g, '')
+
+const isOfLimit = (response: string): boolean =>
+  statusIn(response) === '4.5' || /limit|quota|too (?:many|much)|exceed|throttl/i.test(wordsIn(response))
+
+/**
+ * Servers answer to the recipient, or to the finished mail, also when the account is the cause. All mails of a meeting
+ * are alike, so after the mail only a status about the address blames the recipient.
+ */
+function kindOfRefusal(command: 'RCPT TO' | 'DATA', responseCode: number, response: string): Trouble['kind'] {
+  const [status, words] = [statusIn(response), wordsIn(response)]
+  const ofOne = responseCode < 500 ? 'later' : 'recipient'
+  if (responseCode === 421) return isOfLimit(response) ? 'limit' : 'busy'
+  if (/^1\.(?:[1-6]|10)$/.test(status)) return ofOne
+  const isOfMailbox = /^2\.[1-3]$/.test(status) || /mailbox (?:is )?full|over quota/i.test(words)
+  if (command === 'RCPT TO' && (isOfMailbox || responseCode === 552)) return ofOne
+  if (isOfLimit(response)) return 'limit'
+  if (/relay|rcpthosts/i.test(words)) return 'relay'
+  if (responseCode < 500) return 'later'
+  if (/^1\.[78]$/.test(status) || /sender (?:address|verify|rejected)|send ?as/i.test(words)) return 'sender'
+  if (/authenticat/i.test(words)) return 'login'
+  return command === 'DATA' || /^[37]\./.test(status) ? 'blocked' : 'recipient'
+}
+
+function kindOfSilence({ code, command, message = '' }: Failure, { security }: MailServer): Trouble['kind'] {
+  if (code === 'EENVELOPE' && command === 'API') return /sender/.test(message) ? 'sender' : 'recipient'
+  if (code === 'EDNS') return 'host'
+  if (/certificate|altnames|UnknownIssuer/i.test(message)) return 'certificate'
+  // OpenSSL's words, and those of Deno's rustls.
+  if (/wrong version number|packet length too long|corrupt message|InvalidContentType/i.test(message))
+    return 'wantsStarttls'
+  if (/Greeting never received/.test(message)) return security === 'tls' ? 'silent' : 'wantsTls'
+  if (code === 'ETIMEDOUT' || /EPERM|EACCES|net access/.test(message)) return 'silent'
+  return /ECONNREFUSED|refused|UNREACH/i.test(message) ? 'connection' : 'other'
+}

@@ -1,0 +1,35 @@
+import type { ISql } from 'postgres'
+import { newUid } from './calendar.ts'
+import type { Claimed } from './claims.ts'
+import { keepUid } from '../invitations/deliveries.ts'
+import { attachesPapers, calendarOf, type Mail, mailTo } from './mail.ts'
+import { linksMail, newsMail } from './news.ts'
+import { readNotice } from '../invitations/notice.ts'
+import { newListLink } from '../invitations/own-links.ts'
+import { readSettings } from '../settings.ts'
+
+/** Puts a claimed mail into words, with its attachments. `base` is the address with which links begin. */
+export async function writeMail(sql: ISql, { errand, email }: Claimed, base: string): Promise<Mail> {
+  if (errand.type === 'links') {
+    const list = `${base}/join?list=${await newListLink(sql, errand.member, email)}`
+    return linksMail(await readSettings(sql), { name: errand.name, address: email }, errand.entries, {
+      base,
+      list,
+    })
+  }
+  const { meeting, holder } = errand
+  const notice = await readNotice(sql, meeting)
+  if (errand.type === 'news') return newsMail(notice, holder, errand.news, base)
+  if (errand.type === 'minutes') return mailTo(notice, holder, 'minutes', base)
+  const { occasion, version } = errand
+  const papers = attachesPapers(notice, occasion)
+    ? await sql<{ name: string; body: Buffer }[]>`
+        select name, body from plenum.attachment where id = any(${notice.papers.map(({ id }) => id)}::int[]) order by id`
+    : []
+  const mail = { ...mailTo(notice, holder, occasion, base), papers }
+  if (notice.vote) return mail
+  return {
+    ...mail,
+    calendar: calendarOf(notice, { uid: await keepUid(sql, meeting, newUid(notice, base)), version }),
+  }
+}

@@ -1,0 +1,76 @@
+import type { ISql } from 'postgres'
+import { printable } from '../../edge/text/printable.ts'
+import type { Touched } from '../data.ts'
+import { wentElsewhere } from '../keys.ts'
+import { type Actor, logMembers } from '../link-log.ts'
+import { isInvited } from './match.ts'
+
+// What changing members does to the meetings that are not finished.
+
+/** A member as they are about to be. */
+type Changed = Readonly<{
+  id: number
+  name: string
+  email: string | null
+  entitled: boolean
+  isVoteless?: boolean | undefined
+  isUnlisted?: boolean
+  left: string | null
+  weight: string
+}>
+
+/** Foresees what `giveKeys` will do to links that have gone out, and to chairs. */
+export async function touchedBy(sql: ISql, changed: readonly Changed[]): Promise<Touched[]> {
+  const given = changed.map((one) => ({
+    id: one.id,
+    email: one.email,
+    invited: isInvited(one),
+    left: one.left,
+  }))
+  const all = await sql<Touched[]>`
+    with coming as materialized (
+      select id, name, state, plenum.meeting_day(id) as day from membership_meeting where state < 2),
+    held as materialized (
+      select m.id, m.name, g.id member, m.state = 0 and not (g.invited and coalesce(g."left" >= m.day, true)) is_lost,
+        num_nonnulls(i.sent_at, i.printed_at, i.exported_at, i.used_at) > 0 is_out, ${wentElsewhere(sql, sql`g.email`)} is_misdirected
+      from json_to_recordset(${JSON.stringify(given)}::text::json) as g (id int, email text, invited boolean, "left" date)
+        join membership_membermeetingkey k on k.member_id = g.id join coming m on m.id = k.meeting_id
+        left join plenum.invitation i on i.key_id = k.id)
+    select h.name meeting, count(*) filter (where is_lost and is_out)::int suspended,
+      count(*) filter (where is_misdirected and not is_lost)::int replaced,
+      coalesce(json_agg((select fullname from membership_member where user_id = h.member) order by a.id)
+        filter (where is_lost and a.id is not null), '[]') chairs
+    from held h left join membership_meeting_meetingadmins a on a.meeting_id = h.id and a.member_id = h.member
+    group by h.id, h.name order by h.id`
+  return all.filter(({ suspended, replaced, chairs }) => suspended + replaced + chairs.length > 0)
+}
+
+/** The same for a terminal. */
+export const touchedLines = (touched: readonly Touched[]): string[] =>
+  touched.flatMap(({ meeting, suspended, replaced, chairs }) =>
+    [
+      ...chairs.map((name) => `${printable(name)} can no longer chair it`),
+      ...(suspended > 0
+        ? [`sent links that stop working, until the member is invited again: ${suspended}`]
+        : []),
+      ...(replaced > 0 ? [`links that went to a former address, and are replaced: ${replaced}`] : []),
+    ].map((line) => `meeting ${printable(meeting)}: ${line}`),
+  )
+
+/** Logs new names, addresses and shares of those who are invited. Call it before they are stored. */
+export async function logChanges(tx: ISql, changed: readonly Changed[], organiser: Actor): Promise<void> {
+  const found = await tx<
+    { meeting: number; action: 'renamed' | 'readdressed' | 'reweighed'; members: number[] }[]
+  >`
+    select k.meeting_id meeting, c.action, json_agg(g.id order by g.id) members
+    from json_to_recordset(${JSON.stringify(changed)}::text::json) as g (id int, name text, email text, weight numeric)
+      join plenum.member e on e.member_id = g.id join membership_member p on p.user_id = g.id
+      join membership_membermeetingkey k on k.member_id = g.id join membership_meeting m on m.id = k.meeting_id
+      cross join lateral (values ('renamed', g.name <> p.fullname),
+        ('readdressed', lower(g.email) is distinct from lower(e.email)),
+        -- The opening has fixed the shares.
+        ('reweighed', g.weight <> e.weight and m.state = 0)) c (action, is_done)
+    where c.is_done and m.state < 3 group by 1, 2 order by 1, 2`
+  for (const { meeting, action, members } of found)
+    await logMembers(tx, { action, meeting, organiser }, members)
+}

@@ -1,0 +1,20 @@
+import type { ISql } from 'postgres'
+import { meetingLockSpace } from '../db/schema.ts'
+
+// What the meeting door stores and the association door erases. Tables are found by their columns, so that a new one
+// cannot be forgotten.
+
+export type Column = { table: string; column: string; isOfMeeting: boolean }
+
+/** The columns of these names in schema plenum. `isOfMeeting`: each row of the table belongs to a meeting. */
+export const findColumns = (sql: ISql, ...names: string[]): Promise<Column[]> => sql<Column[]>`
+  select 'plenum.' || c.relname "table", a.attname "column",
+    exists (select from pg_attribute where attrelid = c.oid and attname = 'meeting_id') "isOfMeeting"
+  from pg_class c join pg_attribute a on a.attrelid = c.oid
+  where c.relnamespace = 'plenum'::regnamespace and c.relkind = 'r' and a.attname = any(${names}::text[])
+  order by 1, 2`
+
+/** Takes the lock that each write of a meeting takes, until the transaction ends. */
+export async function holdMeetingWrites(tx: ISql, id: number): Promise<void> {
+  await tx`select pg_advisory_xact_lock(${meetingLockSpace}, ${id % 2 ** 31}::integer)`
+}

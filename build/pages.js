@@ -60,7 +60,7 @@ const options = {
 
 /** What the documents that the server writes itself look like, as far as that is the same for all pages. */
 async function buildStyle() {
-  const { outputFiles } = await build({ ...options, entryPoints: [`${folder}/kit/document.css`] })
+  const { outputFiles } = await build({ ...options, entryPoints: [`${folder}/kit/style/document.css`] })
   return outputFiles[0].text.trim()
 }
 

@@ -91,12 +91,12 @@ export const meetingDoor = {
     // Everybody gets the same page. The key is only checked when the websocket joins, so this needs no lookup
     // and reveals nothing. (The trailing slash lets the record's page link back without containing the key.)
     app.on('GET', [address, `${address}/`], edge.page('meeting'))
-    app.get(`${address}/vote`, edge.page('vote'))
+    app.get(`${address}/vote`, edge.page('long-vote'))
     app.get(`${address}/teller`, edge.page('teller'))
     const check = edge.page('check')
     app.get(`${address}/check`, check)
-    const hall = edge.page('hall')
-    app.get(`${address}/hall`, hall)
+    const screen = edge.page('screen')
+    app.get(`${address}/hall`, screen)
     const booth = edge.page('booth')
     // These pages have URLs without a key, safe to show or to give away. They and the lazily loaded
     // parts share a wildcard route: a literal segment in the key's position would make Hono use a slower
@@ -111,7 +111,7 @@ export const meetingDoor = {
           c,
           file === 'chair-guide' ? 'chair' : 'member',
         )
-      return file === 'hall' ? await hall(c) : (edge.part(c, file) ?? (await next()))
+      return file === 'hall' ? await screen(c) : (edge.part(c, file) ?? (await next()))
     })
     return app
   },

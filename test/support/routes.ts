@@ -24,9 +24,9 @@ export async function allRoutes(): Promise<{ everyones: Route[]; operators: Rout
   Object.assign(globalThis, {
     PLENUM_PAGES: {
       meeting: page,
-      hall: page,
+      screen: page,
       booth: page,
-      vote: page,
+      'long-vote': page,
       teller: page,
       check: page,
       status: page,

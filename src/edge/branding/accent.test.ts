@@ -49,7 +49,7 @@ test('a readable color is left unchanged', () => {
 })
 
 test('the reference colors match those that the pages use', () => {
-  const css = readFileSync(new URL('../../page/client/kit/tokens.css', import.meta.url), 'utf8')
+  const css = readFileSync(new URL('../../page/client/kit/style/tokens.css', import.meta.url), 'utf8')
   const [light = '', dark = ''] = css.split('@media (prefers-color-scheme: dark)')
   for (const [part, { paper, card, ink, danger }] of [
     [light, schemes.light],

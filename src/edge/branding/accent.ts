@@ -11,7 +11,7 @@ export type Accents = Readonly<{ light: Accent; dark: Accent }>
 export const minContrast = 4.5
 
 /**
- * The backgrounds of an accent (src/page/client/kit/tokens.css), and the color mixed in to make it readable
+ * The backgrounds of an accent (src/page/client/kit/style/tokens.css), and the color mixed in to make it readable
  * on them.
  */
 export const schemes = {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 
-/** client/kit/document.css, as compiled by build/pages.js. */
+/** client/kit/style/document.css, as compiled by build/pages.js. */
 declare const PLENUM_STYLE: Readonly<{ text: string }> | undefined
 
 /** Colors, typeface, header, buttons and links of all pages. It is empty in unit tests, which run without a build. */

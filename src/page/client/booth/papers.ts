@@ -1,9 +1,9 @@
 import { useEffect, useReducer, useRef, useState } from 'preact/hooks'
 import { loadPart } from '../kit/part.ts'
-import { ballotsPrefix, isOfSecretVote } from '../meeting/ballot/types.ts'
-import * as hooks from '../meeting/hooks.ts'
-import type { State } from '../meeting/state.ts'
-import { lastEnded, urnAddress } from '../meeting/vote/secret.ts'
+import { ballotsPrefix, isOfSecretVote } from '../ballot-box/types.ts'
+import * as hooks from '../live/hooks.ts'
+import type { State } from '../live/state.ts'
+import { lastEnded, urnAddress } from '../ballot/secret.ts'
 import type * as part from './parts/ballot.ts'
 
 /**

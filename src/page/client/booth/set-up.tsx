@@ -2,8 +2,8 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { readCode } from '../../../edge/tokens/typed-code.ts'
 import { Header } from '../kit/header.tsx'
-import { Alarm } from '../meeting/vote/step.tsx'
-import { codeLength } from './code.ts'
+import { Alarm } from '../ballot/step.tsx'
+import { codeLength } from '../live/booth-code.ts'
 import { t } from './texts.ts'
 
 type SetUpProps = { isRefused: boolean; onCode: (code: string) => void }

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useMemo } from 'preact/hooks'
 import english from '../../../texts/en/vote.json' with { type: 'json' }
-import './changes.css'
+import './style/changes.css'
 import { Contained } from './contained.tsx'
 import { piecesOf } from './edits.ts'
 import { catalogue } from './texts.ts'

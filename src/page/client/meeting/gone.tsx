@@ -1,12 +1,12 @@
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import { recordAddress } from './addresses.ts'
-import { useTools } from './hooks.ts'
-import { elsewhereCode, finishedCode, isForGood, kickedCode } from './protocol.ts'
-import { refusalText } from './refusals.ts'
-import { isInLobby, type State } from './state.ts'
-import { t } from './texts.ts'
-import { goneWords } from './words.ts'
+import { recordAddress } from '../live/addresses.ts'
+import { useTools } from '../live/hooks.ts'
+import { elsewhereCode, finishedCode, isForGood, kickedCode } from '../live/protocol.ts'
+import { refusalText } from '../live/refusals.ts'
+import { isInLobby, type State } from '../live/state.ts'
+import { t } from '../live/texts.ts'
+import { goneWords } from '../live/words.ts'
 
 /** The view shown after the user has left or the connection has ended permanently. */
 export function Gone({ phase, wasIn }: Pick<State, 'phase' | 'wasIn'>): JSX.Element {

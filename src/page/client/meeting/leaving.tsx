@@ -1,8 +1,8 @@
 import type { JSX } from 'preact'
 import { AskDialog } from '../kit/dialog.tsx'
-import { useTools } from './hooks.ts'
-import type { State } from './state.ts'
-import { t } from './texts.ts'
+import { useTools } from '../live/hooks.ts'
+import type { State } from '../live/state.ts'
+import { t } from '../live/texts.ts'
 
 /** Asks whether the user wants to leave the meeting. */
 export function Leaving({ state, onClose }: { state: State; onClose: () => void }): JSX.Element {

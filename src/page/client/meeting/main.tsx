@@ -4,9 +4,9 @@ import { render } from 'preact'
 import { keepFocus } from '../kit/focus.ts'
 import { readersTag } from '../kit/language.ts'
 import { App } from './app.tsx'
-import { ToolsContext } from './hooks.ts'
-import { Caller } from './caller.ts'
-import { t } from './texts.ts'
+import { ToolsContext } from '../live/hooks.ts'
+import { Caller } from '../live/caller.ts'
+import { t } from '../live/texts.ts'
 
 const tag = readersTag()
 // A slow phone needs half a second to format its first date.

@@ -1,12 +1,12 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { Contained } from '../kit/contained.tsx'
-import { HowConnected } from './connection.tsx'
+import { HowConnected } from '../live/connection.tsx'
 import { canRunDesk, isAtDesk } from './desk/who.ts'
 import type { MemberPage } from './member/page.tsx'
 import { PeopleView } from './people-view.tsx'
-import type { State } from './state.ts'
+import type { State } from '../live/state.ts'
 import { TalkView } from './talk-view.tsx'
-import { t } from './texts.ts'
+import { t } from '../live/texts.ts'
 
 type FrameProps = {
   state: State

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
-import { pagePath } from './addresses.ts'
-import type { State } from './state.ts'
+import { pagePath } from '../live/addresses.ts'
+import type { State } from '../live/state.ts'
 
 /** Links to an item's papers. With null they are those of the whole meeting, and without `item` all. */
 export function Papers({ state, item }: { state: State; item?: number | null }): JSX.Element | null {

@@ -3,11 +3,11 @@ import { useMemo, useRef, useState } from 'preact/hooks'
 import { Check, Cross } from '../kit/icons.tsx'
 import { memo } from '../kit/memo.ts'
 import { colorClass } from '../kit/talk/log-view.tsx'
-import { useFocusAfter, useSearch, useTools } from './hooks.ts'
-import type { Person, Present } from './protocol.ts'
+import { useFocusAfter, useSearch, useTools } from '../live/hooks.ts'
+import type { Person, Present } from '../live/protocol.ts'
 import { plain } from '../../../meeting/model/search-text.ts'
-import { t } from './texts.ts'
-import { nameOf } from './words.ts'
+import { t } from '../live/texts.ts'
+import { nameOf } from '../live/words.ts'
 
 type PeopleProps = {
   people: ReadonlyMap<number, Person>

@@ -2,8 +2,8 @@ import { preload, readersLanguage } from '../kit/files.ts'
 import { replaceAddress } from '../kit/tab.ts'
 import { localDay } from '../kit/talk/log.ts'
 import { openVault } from '../kit/vault.ts'
-import { pagePath } from './addresses.ts'
-import { MeetingClient } from './client.ts'
+import { pagePath } from '../live/addresses.ts'
+import { MeetingClient } from '../live/client.ts'
 
 // This runs before the page has its texts, so that the server answers while they load and a slow phone starts up.
 // Nothing that is imported here may have words.

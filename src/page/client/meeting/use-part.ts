@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
 import { loadPart } from '../kit/part.ts'
-import * as hooks from './hooks.ts'
+import * as hooks from '../live/hooks.ts'
 import type * as assembly from './parts/assembly.ts'
 import type * as desk from './parts/desk.ts'
 import type * as forms from './parts/forms.ts'

@@ -1,6 +1,6 @@
 import { render } from 'preact'
 import { keepFocus } from '../kit/focus.ts'
-import { pagePath } from '../meeting/addresses.ts'
+import { pagePath } from '../live/addresses.ts'
 import { TellerClient } from './client.ts'
 import { TellerPage } from './page.tsx'
 import { t } from './texts.ts'

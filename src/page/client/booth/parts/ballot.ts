@@ -1,10 +1,10 @@
 /** The logic of secret votes at the booth. It is loaded when one begins. */
 import { hexOf, openChecker, sha256 } from '../../../../meeting/parts/ballot/check.ts'
 import { digestText, tellerText } from '../../../../meeting/parts/ballot/texts.ts'
-import type { Choice } from '../../meeting/assembly/protocol.ts'
-import { OwnBallots } from '../../meeting/ballot/ballots.ts'
-import type { Options } from '../../meeting/ballot/types.ts'
-import type { Poll } from '../../meeting/protocol.ts'
+import type { Choice } from '../../live/assembly/protocol.ts'
+import { OwnBallots } from '../../ballot-box/ballots.ts'
+import type { Options } from '../../ballot-box/types.ts'
+import type { Poll } from '../../live/protocol.ts'
 
 export type Asking = Options['ask']
 

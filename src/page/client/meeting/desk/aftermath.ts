@@ -1,9 +1,9 @@
 import { repeatOf, runOffOf, termsPut } from '../../../../meeting/voting/repeat.ts'
-import type { QuestionResult } from '../assembly/protocol.ts'
-import type { Draft, Result } from '../protocol.ts'
-import { isChair, type State } from '../state.ts'
+import type { QuestionResult } from '../../live/assembly/protocol.ts'
+import type { Draft, Result } from '../../live/protocol.ts'
+import { isChair, type State } from '../../live/state.ts'
 import { itemWith } from './order.ts'
-import { t } from './texts.ts'
+import { t } from '../../forms/terms/texts.ts'
 import { namesOn } from '../../../../meeting/voting/marks.ts'
 import { verdictOf } from '../../../../meeting/voting/verdict.ts'
 

@@ -1,9 +1,9 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import { memo } from '../../kit/memo.ts'
-import type { Item } from '../agenda/items.ts'
+import type { Item } from '../../live/assembly/items.ts'
 import { nameOf } from './order.ts'
-import { t } from './texts.ts'
+import { t } from '../../forms/terms/texts.ts'
 
 /** What has become of an item or, before that, what is special about it. */
 export function Standing({ item }: { item: Item }): JSX.Element | null {

@@ -1,12 +1,12 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
-import type { Assembly } from '../assembly/protocol.ts'
+import type { Assembly } from '../../live/assembly/protocol.ts'
 import { mayCheckIn } from '../hall/duties.ts'
-import { useTools } from '../hooks.ts'
-import { isChair, type State } from '../state.ts'
-import { Gauge, sharesHere } from '../vote/index.ts'
+import { useTools } from '../../live/hooks.ts'
+import { isChair, type State } from '../../live/state.ts'
+import { Gauge, sharesHere } from '../question/index.ts'
 import { Heading, Warning } from './heading.tsx'
-import { t } from './texts.ts'
+import { t } from '../../forms/terms/texts.ts'
 
 /** This delay avoids one request a person when a hundred come at once. */
 const askAgainMs = 500

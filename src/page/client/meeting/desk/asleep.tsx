@@ -1,9 +1,9 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
-import { useTools } from '../hooks.ts'
-import type { State } from '../state.ts'
+import { useTools } from '../../live/hooks.ts'
+import type { State } from '../../live/state.ts'
 import type { Phase } from './phase.ts'
-import { t } from './texts.ts'
+import { t } from '../../forms/terms/texts.ts'
 
 const askEveryMs = 2000
 const fewNames = 8

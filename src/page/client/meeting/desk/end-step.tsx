@@ -1,11 +1,11 @@
 import type { JSX } from 'preact'
 import { digestText } from '../../../../meeting/parts/ballot/texts.ts'
 import { CheckCode, OwnCheck } from '../member/closing.tsx'
-import type { State } from '../state.ts'
+import type { State } from '../../live/state.ts'
 import { Standing } from './agenda-column.tsx'
 import { Heading, Warning } from './heading.tsx'
 import { leftOpen, nameOf } from './order.ts'
-import { t } from './texts.ts'
+import { t } from '../../forms/terms/texts.ts'
 
 const fewItems = 8
 

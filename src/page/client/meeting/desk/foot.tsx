@@ -1,14 +1,14 @@
 import type { JSX } from 'preact'
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { Cross } from '../../kit/icons.tsx'
-import { useTools } from '../hooks.ts'
-import type { Command } from '../protocol.ts'
-import { named } from '../refusals.ts'
-import { deskRefusalText } from './refusals.ts'
-import type { State } from '../state.ts'
+import { useTools } from '../../live/hooks.ts'
+import type { Command } from '../../live/protocol.ts'
+import { named } from '../../live/refusals.ts'
+import { deskRefusalText } from '../../forms/terms/refusals.ts'
+import type { State } from '../../live/state.ts'
 import type { Actions } from './actions.ts'
 import { ActionButton, type Change } from './buttons.tsx'
-import { t } from './texts.ts'
+import { t } from '../../forms/terms/texts.ts'
 
 /** A vote can end by itself just before the chair presses "End and count", and the press must not skip its result. */
 const holdMs = 600

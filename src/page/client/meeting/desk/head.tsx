@@ -1,10 +1,10 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { Logo } from '../../kit/brand.tsx'
-import type { Assembly, Waiting } from '../assembly/protocol.ts'
-import type { State } from '../state.ts'
-import { needsQuorum } from '../vote/index.ts'
+import type { Assembly, Waiting } from '../../live/assembly/protocol.ts'
+import type { State } from '../../live/state.ts'
+import { needsQuorum } from '../question/index.ts'
 import { GiveButton } from './buttons.tsx'
-import { t } from './texts.ts'
+import { t } from '../../forms/terms/texts.ts'
 
 type HeadProps = {
   state: State

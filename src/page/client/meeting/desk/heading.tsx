@@ -1,6 +1,6 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { Changes } from '../../kit/changes.tsx'
-import type { Item } from '../agenda/items.ts'
+import type { Item } from '../../live/assembly/items.ts'
 
 /** A longer title is set in smaller type. */
 const shortTitle = 70

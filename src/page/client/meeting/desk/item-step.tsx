@@ -1,17 +1,17 @@
 import type { JSX } from 'preact'
 import { Changes } from '../../kit/changes.tsx'
-import type { Item } from '../agenda/items.ts'
+import type { Item } from '../../live/assembly/items.ts'
 import { Papers } from '../papers.tsx'
-import type { State } from '../state.ts'
-import { termsLine } from '../vote/index.ts'
+import type { State } from '../../live/state.ts'
+import { termsLine } from '../question/index.ts'
 import { Standing } from './agenda-column.tsx'
 import { type Change, GiveButton } from './buttons.tsx'
-import { Text } from './fields.tsx'
+import { Text } from '../../forms/terms/fields.tsx'
 import { Heading, Warning, Wording } from './heading.tsx'
 import { itemWith, nameOf, openAmendments } from './order.ts'
 import type { Amending, Phase } from './phase.ts'
-import { termsOf } from './terms.ts'
-import { t } from './texts.ts'
+import { termsOf } from '../../forms/terms/terms.ts'
+import { t } from '../../forms/terms/texts.ts'
 
 type ItemProps = { state: State; item: Item }
 

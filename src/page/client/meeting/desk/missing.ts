@@ -1,4 +1,4 @@
-import type { Missing } from '../assembly/protocol.ts'
+import type { Missing } from '../../live/assembly/protocol.ts'
 
 /**
  * The list of missing votes as it can stand beside a count that lacks `left`; null if it cannot. The two come in

@@ -1,12 +1,12 @@
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { minutesAddress } from '../addresses.ts'
-import type { Item } from '../agenda/items.ts'
-import { useKept, useTools } from '../hooks.ts'
-import type { State } from '../state.ts'
-import { Text } from './fields.tsx'
+import { minutesAddress } from '../../live/addresses.ts'
+import type { Item } from '../../live/assembly/items.ts'
+import { useKept, useTools } from '../../live/hooks.ts'
+import type { State } from '../../live/state.ts'
+import { Text } from '../../forms/terms/fields.tsx'
 import { itemWith, nameOf } from './order.ts'
-import { t } from './texts.ts'
+import { t } from '../../forms/terms/texts.ts'
 
 const pauseMs = 700
 const maxNotes = 20_000

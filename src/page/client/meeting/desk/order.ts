@@ -1,4 +1,4 @@
-import type { Item } from '../agenda/items.ts'
+import type { Item } from '../../live/assembly/items.ts'
 
 // In which order an agenda is dealt with.
 

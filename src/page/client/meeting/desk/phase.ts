@@ -1,7 +1,8 @@
+import type { Together } from '../../forms/terms/terms.ts'
 import { asAmended, withAmendments } from '../../kit/amended.ts'
-import { carriedAmendments, type Item } from '../agenda/items.ts'
-import type { Draft, Poll, Result } from '../protocol.ts'
-import { currentResult, isChair, type State } from '../state.ts'
+import { carriedAmendments, type Item } from '../../live/assembly/items.ts'
+import type { Draft, Poll, Result } from '../../live/protocol.ts'
+import { currentResult, isChair, type State } from '../../live/state.ts'
 import { itemAfter, itemNow, itemWith } from './order.ts'
 
 /**
@@ -9,8 +10,6 @@ import { itemAfter, itemNow, itemWith } from './order.ts'
  * the chair has ticked that the few on paper agree. `together`: how an unopposed election is held as one question.
  */
 export type Review = { terms: Draft; asksEach: boolean; fewAgree?: boolean; together?: Together | undefined }
-
-export type Together = 'bloc' | 'acclamation'
 
 /** An amendment that the desk is writing. `known` is the highest item id when it began. */
 export type Amending = { text: string; mover: string; known: number }

@@ -1,12 +1,12 @@
 import type { JSX } from 'preact'
-import type { Result as Ended } from '../protocol.ts'
-import type { State } from '../state.ts'
-import { answersOf, Result, termsLine } from '../vote/index.ts'
+import type { Result as Ended } from '../../live/protocol.ts'
+import type { State } from '../../live/state.ts'
+import { answersOf, Result, termsLine } from '../question/index.ts'
 import { type Aftermath, aftermathOf } from './aftermath.ts'
 import { ActionButton, type Change, GiveButton } from './buttons.tsx'
 import { Heading, Warning } from './heading.tsx'
 import { itemWith } from './order.ts'
-import { t } from './texts.ts'
+import { t } from '../../forms/terms/texts.ts'
 
 type ResultProps = { state: State; result: Ended; onChange: Change }
 

@@ -1,13 +1,14 @@
 import { majorityFor, quorumFor } from '../../../../meeting/voting/needed.ts'
-import type { Item } from '../agenda/items.ts'
+import type { Item } from '../../live/assembly/items.ts'
 import { byLastName } from '../../../../meeting/model/last-name.ts'
-import { type Fault, faultOf, tidy } from '../prepared.ts'
-import type { Draft } from '../protocol.ts'
-import type { State } from '../state.ts'
+import { type Fault, faultOf, tidy } from '../../live/prepared.ts'
+import type { Draft } from '../../live/protocol.ts'
+import type { State } from '../../live/state.ts'
 import { itemWith, openAmendments } from './order.ts'
-import type { Review, Together } from './phase.ts'
-import { blankTerms, electionOf, rolesOf, withMode } from './terms.ts'
-import { t } from './texts.ts'
+import type { Review } from './phase.ts'
+import type { Together } from '../../forms/terms/terms.ts'
+import { blankTerms, electionOf, rolesOf, withMode } from '../../forms/terms/terms.ts'
+import { t } from '../../forms/terms/texts.ts'
 
 /** A question as it would start now, and what the chair should know first. */
 export type Reviewed = {

@@ -3,7 +3,7 @@ import { test } from 'node:test'
 import { houseRules } from '../../../../../test/support/assembly.ts'
 import { noDetails } from '../../../../meeting/parts/details/data.ts'
 import { majorityFor } from '../../../../meeting/voting/needed.ts'
-import { termsOf, withMethod, withSeats } from './terms.ts'
+import { termsOf, withMethod, withSeats } from '../../forms/terms/terms.ts'
 
 const rules = { ...houseRules, elections: { method: 'single', order: 'name', showAll: true } }
 const termsFor = (title: string) =>

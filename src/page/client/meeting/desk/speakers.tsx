@@ -1,15 +1,15 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Cross } from '../../kit/icons.tsx'
-import { type Floor, handsWritten, isInHall, type Request } from '../floor/floor.ts'
-import { useTools } from '../hooks.ts'
+import { type Floor, handsWritten, isInHall, type Request } from '../../live/assembly/floor.ts'
+import { useTools } from '../../live/hooks.ts'
 import { PersonPicker } from '../member/person-picker.tsx'
-import { TimeLeft } from '../member/time-left.tsx'
-import type { Person } from '../protocol.ts'
-import { isChair, type State } from '../state.ts'
+import { TimeLeft } from '../../proceedings/time-left.tsx'
+import type { Person } from '../../live/protocol.ts'
+import { isChair, type State } from '../../live/state.ts'
 import { GiveButton } from './buttons.tsx'
-import { Text } from './fields.tsx'
-import { t } from './texts.ts'
+import { Text } from '../../forms/terms/fields.tsx'
+import { t } from '../../forms/terms/texts.ts'
 
 type FloorProps = { state: State; floor: Floor }
 

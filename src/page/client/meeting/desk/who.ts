@@ -1,5 +1,5 @@
 import { hasOffice } from '../../../../meeting/parts/office/data.ts'
-import { isChair, type State } from '../state.ts'
+import { isChair, type State } from '../../live/state.ts'
 
 /** Whether the user is a chair or a secretary of an assembly, whose page is the desk. */
 export const isAtDesk = (state: State): boolean =>

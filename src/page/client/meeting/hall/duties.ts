@@ -1,6 +1,6 @@
 import type { PaperCountData } from '../../../../meeting/parts/hall/data.ts'
 import { hasOffice, type Role } from '../../../../meeting/parts/office/data.ts'
-import { isChair, type State } from '../state.ts'
+import { isChair, type State } from '../../live/state.ts'
 
 const may = (state: State, role: Role): boolean =>
   isChair(state) || hasOffice(state.offices, state.you?.id ?? -1, role)

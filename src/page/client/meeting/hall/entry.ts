@@ -1,5 +1,5 @@
 import type { Count } from '../../../../meeting/parts/hall/data.ts'
-import type { Poll } from '../protocol.ts'
+import type { Poll } from '../../live/protocol.ts'
 
 /** What each form of a count gets: what is written down so far, and a way to change it. */
 export type EntryProps = { poll: Poll; entry: Count; onChange: (entry: Count) => void }

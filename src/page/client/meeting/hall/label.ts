@@ -1,4 +1,4 @@
-import type { State } from '../state.ts'
+import type { State } from '../../live/state.ts'
 
 /** Somebody's name at the door: with their number, if another has the same. */
 export function labelOf({ hall }: State, { id, name }: { id: number; name: string }): string {

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact'
 import type { Totals } from '../../../../meeting/parts/hall/data.ts'
-import type { Poll } from '../protocol.ts'
-import { sumOf } from '../results.ts'
-import { answersOf } from '../vote/terms.ts'
+import type { Poll } from '../../live/protocol.ts'
+import { sumOf } from '../../live/results.ts'
+import { answersOf } from '../../ballot/terms.ts'
 import type { EntryProps } from './entry.ts'
 import { t } from './texts.ts'
 

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
-import type { State } from '../state.ts'
-import { Recounts } from '../vote/recount.tsx'
+import type { State } from '../../live/state.ts'
+import { Recounts } from '../question/recount.tsx'
 import { Closing } from './closing.tsx'
 
 /** For a member who is out of the meeting: their ballots are still checked, and once it `isOver` they get its last screen. */

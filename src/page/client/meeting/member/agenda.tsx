@@ -1,14 +1,14 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { Item } from '../agenda/items.ts'
+import type { Item } from '../../live/assembly/items.ts'
 import { Papers } from '../papers.tsx'
-import type { State } from '../state.ts'
-import { Link, MainButton, Title, wordingOf } from '../vote/step.tsx'
+import type { State } from '../../live/state.ts'
+import { Link, MainButton, Title, wordingOf } from '../../ballot/step.tsx'
 import { CandidacyLinks, Candidates, takesNames } from './candidates.tsx'
 import { Details } from './details.tsx'
-import { ItemLine, takesAmendments } from './items.tsx'
+import { ItemLine, takesAmendments } from '../../proceedings/items.tsx'
 import type { Open } from './sheets.ts'
-import { t } from './texts.ts'
+import { t } from '../../proceedings/texts.ts'
 
 /** `instead` takes the place of the main button. */
 type AgendaProps = { state: State; open: Open; instead: ComponentChildren }

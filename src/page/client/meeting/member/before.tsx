@@ -1,16 +1,16 @@
 import type { JSX } from 'preact'
 import { wallNow } from '../../kit/clock.ts'
-import { pagePath } from '../addresses.ts'
+import { pagePath } from '../../live/addresses.ts'
 import { Papers } from '../papers.tsx'
-import { useTools } from '../hooks.ts'
-import type { State } from '../state.ts'
-import { MainButton, Title } from '../vote/step.tsx'
+import { useTools } from '../../live/hooks.ts'
+import type { State } from '../../live/state.ts'
+import { MainButton, Title } from '../../ballot/step.tsx'
 import { Details } from './details.tsx'
-import { ItemList } from './items.tsx'
+import { ItemList } from '../../proceedings/items.tsx'
 import { canGiveProxy, Proxies } from './proxies.tsx'
-import { Quorum } from './quorum.tsx'
+import { Quorum } from '../../proceedings/quorum.tsx'
 import type { Open } from './sheets.ts'
-import { t } from './texts.ts'
+import { t } from '../../proceedings/texts.ts'
 
 /** In the reader's own zone, as are the times in the talk. */
 const dayAndTime: Intl.DateTimeFormatOptions = {

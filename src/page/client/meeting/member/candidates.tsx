@@ -1,10 +1,10 @@
 import type { JSX } from 'preact'
-import type { Item } from '../agenda/items.ts'
-import type { State } from '../state.ts'
-import { Link } from '../vote/step.tsx'
-import { useGive } from './send.ts'
+import type { Item } from '../../live/assembly/items.ts'
+import type { State } from '../../live/state.ts'
+import { Link } from '../../ballot/step.tsx'
+import { useGive } from '../../live/send.ts'
 import type { Open } from './sheets.ts'
-import { t } from './texts.ts'
+import { t } from '../../proceedings/texts.ts'
 
 type ItemProps = { item: Item; state: State }
 

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
-import type { State } from '../state.ts'
-import { t } from './texts.ts'
+import type { State } from '../../live/state.ts'
+import { t } from '../../proceedings/texts.ts'
 
 /** Only a web address ever becomes a link. */
 export const CallLink = ({ state: { details } }: { state: State }): JSX.Element | null =>

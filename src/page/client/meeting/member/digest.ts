@@ -1,6 +1,6 @@
 import type { LogLine } from '../../kit/talk/log.ts'
-import type { Seal } from '../assembly/protocol.ts'
-import type { State } from '../state.ts'
+import type { Seal } from '../../live/assembly/protocol.ts'
+import type { State } from '../../live/state.ts'
 import { areTold, plain } from './results.ts'
 
 /** A line as it is sealed (docs/clients/verifying.md). `t` is more exact than the time that a page is sent. */

@@ -1,13 +1,13 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
-import { type Floor, markPassed, type RequestKind } from '../floor/floor.ts'
-import type { Command } from '../protocol.ts'
-import type { State } from '../state.ts'
-import { MainButton } from '../vote/step.tsx'
-import { useSpoken } from './quorum.tsx'
-import { useGive } from './send.ts'
-import { t } from './texts.ts'
-import { TimeLeft, useSecondsLeft } from './time-left.tsx'
+import { type Floor, markPassed, type RequestKind } from '../../live/assembly/floor.ts'
+import type { Command } from '../../live/protocol.ts'
+import type { State } from '../../live/state.ts'
+import { MainButton } from '../../ballot/step.tsx'
+import { useSpoken } from '../../proceedings/quorum.tsx'
+import { useGive } from '../../live/send.ts'
+import { t } from '../../proceedings/texts.ts'
+import { TimeLeft, useSecondsLeft } from '../../proceedings/time-left.tsx'
 
 export const hasFloor = ({ floor, you }: State): boolean => you !== null && floor?.speaker?.user === you.id
 

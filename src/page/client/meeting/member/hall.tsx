@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { countIn, mayCheckIn } from '../hall/duties.ts'
 import { usePart } from '../use-part.ts'
-import type { State } from '../state.ts'
+import type { State } from '../../live/state.ts'
 
 /** Whether the user has something to do in the hall, as an usher or a teller. */
 export const hasHallDuty = (state: State): boolean => mayCheckIn(state) || countIn(state) !== undefined

@@ -1,11 +1,11 @@
 import type { ComponentChildren, JSX } from 'preact'
-import { recordAddress } from '../addresses.ts'
-import type { State } from '../state.ts'
-import { Link, Title } from '../vote/step.tsx'
+import { recordAddress } from '../../live/addresses.ts'
+import type { State } from '../../live/state.ts'
+import { Link, Title } from '../../ballot/step.tsx'
 import { canGiveProxy, Proxies } from './proxies.tsx'
-import { Quorum } from './quorum.tsx'
+import { Quorum } from '../../proceedings/quorum.tsx'
 import type { Open } from './sheets.ts'
-import { t } from './texts.ts'
+import { t } from '../../proceedings/texts.ts'
 
 type PeopleProps = {
   state: State

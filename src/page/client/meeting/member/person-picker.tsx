@@ -1,10 +1,10 @@
 import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import { plain } from '../../../../meeting/model/search-text.ts'
-import { useSearch, useTools } from '../hooks.ts'
-import type { Person } from '../protocol.ts'
-import type { State } from '../state.ts'
-import { t } from './texts.ts'
+import { useSearch, useTools } from '../../live/hooks.ts'
+import type { Person } from '../../live/protocol.ts'
+import type { State } from '../../live/state.ts'
+import { t } from '../../proceedings/texts.ts'
 
 type PickerProps = {
   state: State

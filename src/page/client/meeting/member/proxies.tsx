@@ -1,9 +1,9 @@
 import type { JSX } from 'preact'
-import type { Mandate } from '../assembly/protocol.ts'
-import type { State } from '../state.ts'
-import { Link } from '../vote/step.tsx'
-import { useGive } from './send.ts'
-import { t } from './texts.ts'
+import type { Mandate } from '../../live/assembly/protocol.ts'
+import type { State } from '../../live/state.ts'
+import { Link } from '../../ballot/step.tsx'
+import { useGive } from '../../live/send.ts'
+import { t } from '../../proceedings/texts.ts'
 
 /** The proxies that the user holds. */
 export const proxiesOf = ({ mandates, you }: State): Mandate[] =>

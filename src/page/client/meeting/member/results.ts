@@ -1,8 +1,8 @@
 // Compares the results that a page has shown with what the record says of them.
 
 import { begins, postedLine, type Test, wordsOf } from '../../../../meeting/minutes/words.ts'
-import type { Item } from '../agenda/items.ts'
-import type { Result } from '../protocol.ts'
+import type { Item } from '../../live/assembly/items.ts'
+import type { Result } from '../../live/protocol.ts'
 import { namesOn } from '../../../../meeting/voting/marks.ts'
 
 export const plain = (text: string): string => text.replace(/\p{Bidi_Control}/gu, '')

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { t } from './texts.ts'
+import { t } from '../../proceedings/texts.ts'
 
 export type Tab = 'now' | 'agenda' | 'talk' | 'people' | 'hall'
 

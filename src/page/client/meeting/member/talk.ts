@@ -1,7 +1,7 @@
 import { useMemo, useRef } from 'preact/hooks'
 import { type Chunk, linesAfter, type Log } from '../../kit/talk/log.ts'
-import { belongsInTalk } from '../hooks.ts'
-import type { State } from '../state.ts'
+import { belongsInTalk } from '../../live/hooks.ts'
+import type { State } from '../../live/state.ts'
 
 /** Chunks never change, so each is filtered once, and the log does not draw it again. */
 const filtered = new WeakMap<Chunk, Chunk>()

@@ -1,3 +1,3 @@
 /** The numbers of a ranked count, which few meetings have. */
-export { Ranked } from '../vote/result-ranked.tsx'
-export { FirstPreferences } from '../vote/result-tallies.tsx'
+export { Ranked } from '../../ballot/result-ranked.tsx'
+export { FirstPreferences } from '../../ballot/result-tallies.tsx'

@@ -1,12 +1,12 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { useKept } from '../hooks.ts'
-import { excess, faultOf, tidy } from '../prepared.ts'
-import type { Fault, Prepared } from '../prepared.ts'
-import type { Draft, Limits } from '../protocol.ts'
-import { t as ofMeeting } from '../texts.ts'
+import { useKept } from '../../live/hooks.ts'
+import { excess, faultOf, tidy } from '../../live/prepared.ts'
+import type { Fault, Prepared } from '../../live/prepared.ts'
+import type { Draft, Limits } from '../../live/protocol.ts'
+import { t as ofMeeting } from '../../live/texts.ts'
 import { t } from './texts.ts'
-import { t as ofVote } from '../vote/texts.ts'
+import { t as ofVote } from '../../ballot/texts.ts'
 
 const usualAnswers = (): string[] => [ofVote('answer.yes'), ofVote('answer.no'), ofVote('answer.abstain')]
 

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { t } from './texts.ts'
-import { nameOf } from '../words.ts'
+import { nameOf } from '../../live/words.ts'
 
 type MissingProps = {
   summary: string

@@ -10,12 +10,12 @@ import { guess, type Kind, majorityOn } from '../../../../meeting/parts/agenda/i
 import { letterOf } from '../../../../meeting/parts/agenda/invitation/letter.ts'
 import { isKept, pairUp } from '../../../../meeting/parts/agenda/invitation/replace.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
-import { List, TextField, Tick } from './fields.tsx'
+import { List, TextField, Tick } from '../../forms/rules/fields.tsx'
 import { kinds } from './kinds.ts'
 import { byOffice } from './offices.ts'
 import { Panel, type PanelProps, useSend } from './panel.tsx'
-import { majorityName, shareName } from './rules-words.ts'
-import { t } from './texts.ts'
+import { majorityName, shareName } from '../../forms/rules/rules-words.ts'
+import { t } from '../../forms/rules/texts.ts'
 
 /** The items travel in one frame, and a larger one ends the connection. */
 const maxCommandBytes = 60_000

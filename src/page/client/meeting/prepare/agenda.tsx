@@ -1,12 +1,12 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { State } from '../state.ts'
+import type { State } from '../../live/state.ts'
 import { AddItems } from './add-items.tsx'
 import { AgendaTable } from './agenda-table.tsx'
 import { ItemForm } from './item-form.tsx'
 import { Panel, type PanelProps, useSend } from './panel.tsx'
 import { KeptPolls, Proposals } from './proposals.tsx'
-import { t } from './texts.ts'
+import { t } from '../../forms/rules/texts.ts'
 
 type Agenda = {
   /** The form that is in use in place of the table. */

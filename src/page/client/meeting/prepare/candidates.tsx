@@ -1,14 +1,14 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Candidate } from '../../../../meeting/parts/agenda/data.ts'
-import type { Item } from '../agenda/items.ts'
-import { useTools } from '../hooks.ts'
-import type { Command } from '../protocol.ts'
-import type { State } from '../state.ts'
+import type { Item } from '../../live/assembly/items.ts'
+import { useTools } from '../../live/hooks.ts'
+import type { Command } from '../../live/protocol.ts'
+import type { State } from '../../live/state.ts'
 import { Chip } from './chip.tsx'
-import { Tick } from './fields.tsx'
-import { MemberPicker } from './member-picker.tsx'
-import { t } from './texts.ts'
+import { Tick } from '../../forms/rules/fields.tsx'
+import { MemberPicker } from '../../forms/member-picker.tsx'
+import { t } from '../../forms/rules/texts.ts'
 
 /** Somebody is added, or accepts; or `leaves`. */
 export type Candidacy = Candidate & { leaves?: true }

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { Check } from '../../kit/icons.tsx'
-import { useKept } from '../hooks.ts'
-import type { State } from '../state.ts'
+import { useKept } from '../../live/hooks.ts'
+import type { State } from '../../live/state.ts'
 import { AgendaPanel, useAgenda } from './agenda.tsx'
 import { DetailsPanel } from './details-panel.tsx'
 import { GuideLinks } from './guides.tsx'
@@ -15,7 +15,7 @@ import { Untimely } from './untimely.tsx'
 import { ScreenPanel } from './screen-panel.tsx'
 import { SharesPanel } from './shares-panel.tsx'
 import { type StepName, stepsOf } from './steps.ts'
-import { t } from './texts.ts'
+import { t } from '../../forms/rules/texts.ts'
 
 const panels = {
   ...{ rules: RulesPanel, details: DetailsPanel, roles: RolesPanel },

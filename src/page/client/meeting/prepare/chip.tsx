@@ -1,8 +1,8 @@
 import type { JSX } from 'preact'
 import { useRef } from 'preact/hooks'
 import { Cross } from '../../kit/icons.tsx'
-import { useFocusAfter } from '../hooks.ts'
-import { t } from './texts.ts'
+import { useFocusAfter } from '../../live/hooks.ts'
+import { t } from '../../forms/rules/texts.ts'
 
 /** A chosen name, which a press takes away. `label` says so where "Remove" would not be clear. */
 export function Chip({

@@ -2,11 +2,11 @@ import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import type { Held, Sent } from '../../../../meeting/parts/details/data.ts'
 import { read } from '../../kit/request.ts'
-import { pagePath } from '../addresses.ts'
-import type { Details } from '../assembly/protocol.ts'
-import { Pills, TextField } from './fields.tsx'
+import { pagePath } from '../../live/addresses.ts'
+import type { Details } from '../../live/assembly/protocol.ts'
+import { Pills, TextField } from '../../forms/rules/fields.tsx'
 import { Panel, type PanelProps, useSend } from './panel.tsx'
-import { t } from './texts.ts'
+import { t } from '../../forms/rules/texts.ts'
 
 type Convening = Sent & Readonly<{ lastDay: string | null; unreachedNames: readonly string[] }>
 

@@ -1,9 +1,9 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { Details } from '../assembly/protocol.ts'
-import { List, TextField } from './fields.tsx'
+import type { Details } from '../../live/assembly/protocol.ts'
+import { List, TextField } from '../../forms/rules/fields.tsx'
 import { Panel, type PanelProps, useSend } from './panel.tsx'
-import { t } from './texts.ts'
+import { t } from '../../forms/rules/texts.ts'
 
 /** What the head of the minutes says about the meeting. */
 export function DetailsPanel({ state, onClose }: PanelProps): JSX.Element {

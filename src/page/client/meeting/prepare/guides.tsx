@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
-import { pagePath } from '../addresses.ts'
-import { t } from './texts.ts'
+import { pagePath } from '../../live/addresses.ts'
+import { t } from '../../forms/rules/texts.ts'
 
 /** The two pages to print. Their addresses have no key, since a browser prints the address too. */
 export const GuideLinks = (): JSX.Element => (

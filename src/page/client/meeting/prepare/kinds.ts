@@ -1,5 +1,5 @@
 import type { Kind } from '../../../../meeting/parts/agenda/invitation/kinds.ts'
-import type { Item } from '../agenda/items.ts'
+import type { Item } from '../../live/assembly/items.ts'
 
 export const kinds = ['other', 'report', 'motion', 'election'] as const satisfies readonly Kind[]
 

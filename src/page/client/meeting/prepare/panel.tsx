@@ -1,9 +1,9 @@
 import { type ComponentChildren, createContext, type JSX } from 'preact'
 import { useContext, useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { useTools } from '../hooks.ts'
-import type { Command } from '../protocol.ts'
-import type { State } from '../state.ts'
-import { t } from './texts.ts'
+import { useTools } from '../../live/hooks.ts'
+import type { Command } from '../../live/protocol.ts'
+import type { State } from '../../live/state.ts'
+import { t } from '../../forms/rules/texts.ts'
 
 export type Main = { label: string; onPress: () => void; disabled?: boolean }
 export type PanelProps = { state: State; onClose: () => void }

@@ -2,10 +2,10 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Asking } from '../polls/asking.tsx'
 import { PeopleView } from '../people-view.tsx'
-import type { Person } from '../protocol.ts'
-import { isChair } from '../state.ts'
+import type { Person } from '../../live/protocol.ts'
+import { isChair } from '../../live/state.ts'
 import { Panel, type PanelProps } from './panel.tsx'
-import { t } from './texts.ts'
+import { t } from '../../forms/rules/texts.ts'
 
 const nobody: readonly number[] = []
 

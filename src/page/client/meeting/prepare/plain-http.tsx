@@ -1,8 +1,8 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { read } from '../../kit/request.ts'
-import { pagePath } from '../addresses.ts'
-import { t } from './texts.ts'
+import { pagePath } from '../../live/addresses.ts'
+import { t } from '../../forms/rules/texts.ts'
 
 /** The members' address if it has no https, or null; undefined until the server has said. */
 let known: string | null | undefined

@@ -1,9 +1,9 @@
 import type { JSX } from 'preact'
 import { Changes } from '../../kit/changes.tsx'
-import { useKept, useTools } from '../hooks.ts'
-import type { PreparedPolls } from '../prepared.ts'
-import type { State } from '../state.ts'
-import { t } from './texts.ts'
+import { useKept, useTools } from '../../live/hooks.ts'
+import type { PreparedPolls } from '../../live/prepared.ts'
+import type { State } from '../../live/state.ts'
+import { t } from '../../forms/rules/texts.ts'
 
 /** The items and amendments that members have proposed, and that wait for an answer. */
 export function Proposals({ state: { agenda, phase } }: { state: State }): JSX.Element | null {

@@ -1,13 +1,13 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { Officer } from '../assembly/protocol.ts'
-import { useTools } from '../hooks.ts'
+import type { Officer } from '../../live/assembly/protocol.ts'
+import { useTools } from '../../live/hooks.ts'
 import { Chip } from './chip.tsx'
-import { Pills } from './fields.tsx'
-import { MemberPicker } from './member-picker.tsx'
+import { Pills } from '../../forms/rules/fields.tsx'
+import { MemberPicker } from '../../forms/member-picker.tsx'
 import { Panel, type PanelProps } from './panel.tsx'
 import { Section } from './section.tsx'
-import { t } from './texts.ts'
+import { t } from '../../forms/rules/texts.ts'
 
 const roles = ['secretary', 'teller', 'usher', 'checker', 'chair'] as const
 

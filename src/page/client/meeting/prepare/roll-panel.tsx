@@ -1,13 +1,13 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import { useTools } from '../hooks.ts'
-import type { Found } from '../assembly/protocol.ts'
-import type { State } from '../state.ts'
+import { useTools } from '../../live/hooks.ts'
+import type { Found } from '../../live/assembly/protocol.ts'
+import type { State } from '../../live/state.ts'
 import { ChosenMember } from './chosen-member.tsx'
-import { Pills, TextField } from './fields.tsx'
-import type { Named } from './member-picker.tsx'
+import { Pills, TextField } from '../../forms/rules/fields.tsx'
+import type { Named } from '../../forms/member-picker.tsx'
 import { Panel, type PanelProps, useSend } from './panel.tsx'
-import { t } from './texts.ts'
+import { t } from '../../forms/rules/texts.ts'
 
 /** One request for a hundred who come at once. */
 const askAfterMs = 500

@@ -2,11 +2,11 @@ import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { inShares, millionths, typedWeight } from '../../../../counting/shares.ts'
 import { plain } from '../../../../meeting/model/search-text.ts'
-import type { Found } from '../assembly/protocol.ts'
-import { useTools } from '../hooks.ts'
-import { TextField } from './fields.tsx'
+import type { Found } from '../../live/assembly/protocol.ts'
+import { useTools } from '../../live/hooks.ts'
+import { TextField } from '../../forms/rules/fields.tsx'
 import { Panel, type PanelProps, useSend } from './panel.tsx'
-import { t } from './texts.ts'
+import { t } from '../../forms/rules/texts.ts'
 
 /** The server finds, and takes, this many at a time. */
 const pageSize = 100

@@ -1,6 +1,6 @@
-import type { State } from '../state.ts'
-import { quorumWords } from './rules-words.ts'
-import { t } from './texts.ts'
+import type { State } from '../../live/state.ts'
+import { quorumWords } from '../../forms/rules/rules-words.ts'
+import { t } from '../../forms/rules/texts.ts'
 
 export type StepName = 'rules' | 'shares' | 'agenda' | 'details' | 'roles' | 'proxies' | 'screen'
 

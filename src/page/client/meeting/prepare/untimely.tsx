@@ -1,10 +1,10 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { documentMs, request } from '../../kit/request.ts'
-import { recordAddress } from '../addresses.ts'
-import type { Rules } from '../assembly/protocol.ts'
-import { t } from './texts.ts'
-import { untimelyDays } from './rules.ts'
+import { recordAddress } from '../../live/addresses.ts'
+import type { Rules } from '../../live/assembly/protocol.ts'
+import { t } from '../../forms/rules/texts.ts'
+import { untimelyDays } from '../../forms/rules/rules.ts'
 
 /** The meeting's scheduled date, in the association's time zone, is only in the record; no frame has it. */
 async function readDate(): Promise<string> {

@@ -1,7 +1,7 @@
 import { useEffect } from 'preact/hooks'
 import type { DeskData } from '../../../../meeting/long/data.ts'
 import type { Values } from '../../../../texts/texts.ts'
-import { deskRefusalText } from '../../meeting/desk/refusals.ts'
+import { deskRefusalText } from '../../forms/terms/refusals.ts'
 import type { Loaded } from '../api.ts'
 import { call, Refused, send, useLoaded } from '../hooks.ts'
 import { t } from './texts.ts'

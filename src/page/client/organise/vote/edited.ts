@@ -12,10 +12,10 @@ import {
 } from '../../../../meeting/long/data.ts'
 import { type LongPresetName, longPresets } from '../../../../meeting/long/presets.ts'
 import { randomId } from '../../kit/id.ts'
-import { blankTerms, electionOf, rolesOf } from '../../meeting/desk/terms.ts'
-import { t as deskText } from '../../meeting/desk/texts.ts'
-import { tidy } from '../../meeting/prepared.ts'
-import type { Draft } from '../../meeting/protocol.ts'
+import { blankTerms, electionOf, rolesOf } from '../../forms/terms/terms.ts'
+import { t as deskText } from '../../forms/terms/texts.ts'
+import { tidy } from '../../live/prepared.ts'
+import type { Draft } from '../../live/protocol.ts'
 import { eveningAfter, instantOf, wallNow, wallTimeOf } from './times.ts'
 
 export type Nominations = Required<Pick<PlannedQuestion, 'nominees' | 'struck'>>

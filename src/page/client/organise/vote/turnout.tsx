@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks'
 import { sum } from '../../../../counting/decimal.ts'
 import { inShares, millionths } from '../../../../counting/shares.ts'
 import type { DeskData, Voter } from '../../../../meeting/long/data.ts'
-import { Gauge } from '../../meeting/vote/gauge.tsx'
+import { Gauge } from '../../ballot/gauge.tsx'
 import { t } from './texts.ts'
 
 const atFirst = 20

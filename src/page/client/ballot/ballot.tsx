@@ -1,0 +1,97 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { hasThresholds } from '../../../meeting/voting/needed.ts'
+import type { Poll } from '../live/protocol.ts'
+import type { State } from '../live/state.ts'
+import { Countdown } from './countdown.tsx'
+import { OpenVote, votesIn } from './open-vote.tsx'
+import { SecretVote } from './secret-vote.tsx'
+import { ownShares } from './shares.tsx'
+import { BarredProxies, OnPaper } from './standing.tsx'
+import { ClippedText, fromFirstChange, Title, wordingOf } from './step.tsx'
+import { sealSentences } from './tellers.tsx'
+import { needsSentence } from './terms.ts'
+import { t } from './texts.ts'
+
+type BallotProps = {
+  state: State
+  poll: Poll
+  /** Only the user's own vote, for a page that shows the question and the count itself. */
+  compact?: boolean
+}
+
+/** All that a voter needs. It draws papers and does a teller's duties, so it stays mounted during the whole vote. */
+export function Ballot({ state, poll, compact = false }: BallotProps): JSX.Element {
+  const Vote = poll.mode === 'secret' ? SecretVote : OpenVote
+  const shares = ownShares(votesIn(state, poll), state.you?.id)
+  return (
+    <section class={compact ? 'step vote compact' : 'step vote'} aria-label={t('yours')}>
+      {compact ? <b>{t('yours')}</b> : <Question state={state} poll={poll} />}
+      {shares !== '' && <b>{shares}</b>}
+      {votesIn(state, poll).some((one) => one.isInAdvance) && <p class="hint">{t('advance.stands')}</p>}
+      <BarredProxies state={state} poll={poll} />
+      {votesIn(state, poll).length > 0 && <OnPaper state={state} />}
+      <Vote state={state} poll={poll} isCompact={compact} />
+    </section>
+  )
+}
+
+/** The lines of an item's text for which a small phone has room beside the answers. */
+function linesFor({ answers, question, majority }: Poll): number {
+  if (answers.length > 3 || hasThresholds(majority)) return 1
+  return question.length > 120 ? 2 : 3
+}
+
+export function Question({ state, poll }: BallotProps): JSX.Element {
+  const [isExplained, explain] = useState(false)
+  const { mode = 'named', phase = 'urn' } = poll
+  const item = state.agenda.find(({ id }) => id === poll.item)
+  const hasVote = votesIn(state, poll).length > 0
+  return (
+    <>
+      <p class="step-over">
+        <span>
+          {item && item.label !== '' && `${t('item', { label: item.label })} · `}
+          <button
+            type="button"
+            class="link"
+            aria-expanded={isExplained}
+            onClick={() => explain(!isExplained)}
+          >
+            {t(poll.kind ? `mode.${poll.manner ?? mode}` : 'mode.plain')}
+          </button>
+        </span>
+        {phase === 'urn' && !poll.manner && <Countdown endsAt={state.pollEndsAt} />}
+      </p>
+      {isExplained && (
+        <ul class="dots hint">
+          {[...explanationOf(poll, hasVote), needsSentence(poll)].map((sentence) => (
+            <li key={sentence}>{sentence}</li>
+          ))}
+        </ul>
+      )}
+      <Title>{poll.question}</Title>
+      {item && item.text !== '' && (
+        <ClippedText
+          lines={linesFor(poll)}
+          excerpt={item.kind === 'amendment' ? fromFirstChange(item) : undefined}
+        >
+          {wordingOf(item)}
+        </ClippedText>
+      )}
+    </>
+  )
+}
+
+/** Who can learn how somebody has voted. */
+function explanationOf(poll: Poll, hasVote: boolean): string[] {
+  const { mode = 'named', election } = poll
+  if (poll.manner) return [t(`hall.${poll.manner}`)]
+  if (mode !== 'secret') return [t(`about.${mode}`)]
+  return [
+    ...(['secret', 'operator', 'added', 'candidate', 'shoulder'] as const).map((key) => t(`about.${key}`)),
+    ...(hasVote ? [t('about.code')] : []),
+    ...(election && election.method !== 'single' ? [t('about.pattern')] : []),
+    ...sealSentences(poll),
+  ]
+}

@@ -1,0 +1,33 @@
+import type { ComponentChildren, JSX } from 'preact'
+import type { Result } from '../live/protocol.ts'
+import { Elected } from './result-elected.tsx'
+import { AnswerTallies } from './result-tallies.tsx'
+import { Thresholds } from './shares.tsx'
+import { reasonsOf, turnoutOf, verdictOf } from './verdict.ts'
+
+/** A longer verdict is set in smaller type. */
+const shortVerdict = 14
+
+/** The verdict of a vote and the numbers of its method. A ranked count is left to `children`, which come last. */
+export function Decided({ result, children }: { result: Result; children: ComponentChildren }): JSX.Element {
+  // The numbers of an annulled vote are in the minutes, and would mislead here.
+  const { outcome, tally } = result.annulled ? { outcome: null, tally: null } : result
+  const { word, isWon } = verdictOf(result)
+  const counted = outcome?.election
+  const reasons = reasonsOf(result).join(' ')
+  return (
+    <div class="decided">
+      <p class={`huge${isWon ? '' : ' no'}${word.length > shortVerdict ? ' long' : ''}`} dir="auto">
+        {word}
+      </p>
+      <Thresholds outcome={outcome} />
+      {tally && !counted && !outcome?.assent && (
+        <AnswerTallies terms={result} tally={tally} outcome={outcome} />
+      )}
+      {reasons !== '' && <p dir="auto">{reasons}</p>}
+      {counted && !counted.ranked && <Elected result={result} counted={counted} />}
+      {outcome && !outcome.assent && <p class="hint">{turnoutOf(outcome, result)}</p>}
+      {children}
+    </div>
+  )
+}

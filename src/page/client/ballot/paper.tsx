@@ -1,0 +1,72 @@
+import type { JSX } from 'preact'
+import { markedIn } from '../../../meeting/voting/marks.ts'
+import { isRanked, rankingText } from '../../../meeting/voting/ranks.ts'
+import type { Choice, Marks } from '../live/assembly/protocol.ts'
+import { Answers } from './paper-answers.tsx'
+import { EachName } from './paper-each.tsx'
+import { Names } from './paper-names.tsx'
+import { Ranking } from './paper-ranking.tsx'
+import { answersOf, type Asked } from './terms.ts'
+import { t } from './texts.ts'
+
+/** What can be chosen. A secret ballot that has no abstention can be left blank, which is the last of these. */
+function optionsOf(terms: Asked): readonly string[] {
+  const hasBlank = terms.mode === 'secret' && !terms.roles?.includes('abstain')
+  return hasBlank ? [...answersOf(terms), t('answer.blank')] : answersOf(terms)
+}
+
+export const noMarks = ({ answers }: Asked): Marks => answers.map(() => 0)
+
+type PaperProps = {
+  name: string
+  terms: Asked
+  /** Null until something is marked, so that a blank paper is always deliberate. */
+  choice: Choice | null
+  onChoose: (choice: Choice | null) => void
+}
+
+/** Those who are elected together, whatever the question's wording says. */
+export const Bloc = ({ terms: { bloc } }: { terms: Asked }): JSX.Element | null =>
+  bloc ? (
+    <p class="bloc" dir="auto">
+      {t('bloc')} <b>{t.list(bloc)}</b>
+    </p>
+  ) : null
+
+/** The ballot paper of a question's method. */
+export function Paper({ name, terms, choice, onChoose }: PaperProps): JSX.Element {
+  const { answers, election } = terms
+  if (!election)
+    return (
+      <>
+        <Bloc terms={terms} />
+        <Answers
+          name={name}
+          answers={optionsOf(terms)}
+          chosen={typeof choice === 'number' ? choice : null}
+          onChoose={onChoose}
+        />
+      </>
+    )
+  const paper = {
+    name,
+    answers,
+    marks: Array.isArray(choice) ? choice : noMarks(terms),
+    onMark: (marks: Marks) => onChoose(markedIn(marks) === 0 ? null : marks),
+  }
+  if (isRanked(election.method)) return <Ranking {...paper} />
+  if (election.method === 'each') return <EachName {...paper} />
+  return <Names {...paper} isSingle={election.method === 'single'} />
+}
+
+/** A marked paper in words. */
+export function choiceText(terms: Asked, choice: Choice): string {
+  if (typeof choice === 'number') return optionsOf(terms)[choice] ?? ''
+  const { answers, election } = terms
+  if (markedIn(choice) === 0) return t('answer.blank')
+  if (isRanked(election?.method)) return rankingText(answers, choice)
+  if (election?.method !== 'each') return t.list(answers.filter((_, index) => choice[index] === 1))
+  const said = (mark = 0): string =>
+    t(mark === 1 ? 'answer.yes' : mark === -1 ? 'answer.no' : 'answer.abstain')
+  return answers.map((name, index) => `${name} (${said(choice[index])})`).join(', ')
+}

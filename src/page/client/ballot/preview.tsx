@@ -1,0 +1,26 @@
+import type { JSX } from 'preact'
+import type { Rules } from '../live/assembly/protocol.ts'
+import { Paper } from './paper.tsx'
+import { ClippedText } from './step.tsx'
+import { type Asked, howTo, needsSentence } from './terms.ts'
+
+type PreviewProps = { terms: Asked; rules?: Rules | undefined; text?: string | undefined }
+
+/** A ballot as members will get it. It cannot be marked. */
+export function PaperPreview({ terms, rules, text }: PreviewProps): JSX.Element {
+  const { question, answers, election } = terms
+  return (
+    <div class="step vote compact">
+      <p class="cast-word" dir="auto">
+        {question}
+      </p>
+      {text && <ClippedText lines={2}>{text}</ClippedText>}
+      <p class={election ? 'hint' : 'hint needs'}>
+        {election && howTo(election, answers.length)} {needsSentence(terms, rules)}
+      </p>
+      <fieldset disabled>
+        <Paper name="preview" terms={terms} choice={null} onChoose={() => undefined} />
+      </fieldset>
+    </div>
+  )
+}

@@ -1,0 +1,44 @@
+import type { JSX } from 'preact'
+import type { RankedCount } from '../../../meeting/assembly/data.ts'
+import type { Result } from '../live/protocol.ts'
+import { needsSentence } from './terms.ts'
+import { t } from './texts.ts'
+import { namesIn } from './verdict.ts'
+import { Pairs } from './result-pairs.tsx'
+import { Stages } from './result-stages.tsx'
+import { namesOn } from '../../../meeting/voting/marks.ts'
+
+const settledKeys = { lot: 'lot', 'earlier-stage': 'stage', order: 'order' } as const
+
+/** `blt` is the address of the ballots' file. */
+type RankedProps = { result: Result; count: RankedCount; blt: string }
+
+/** How a ranked count came to its result. It has neither stages nor pairs if the rules withhold numbers. */
+export function Ranked({ result, count, blt }: RankedProps): JSX.Element {
+  const { stages, pairs, settled } = count
+  const Count = pairs ? Pairs : Stages
+  return (
+    <>
+      <p class="hint">{needsSentence(result)}</p>
+      {(pairs !== undefined || stages.length > 0) && (
+        <details open>
+          <summary>{t(pairs ? 'ranked.pairs' : 'ranked.stages')}</summary>
+          <Count answers={result.answers} count={count} people={namesOn(result).length} />
+          {settled.map((tie, index) => (
+            <p key={index} class="hint">
+              {t('ranked.level', { names: namesIn(result, tie.among) })}{' '}
+              {t(`ranked.settled.${settledKeys[tie.by]}`, {
+                pick: t(`ranked.${tie.for}`, { name: namesIn(result, [tie.picked]) }),
+              })}
+            </p>
+          ))}
+        </details>
+      )}
+      <p class="step-links">
+        <a class="link" href={blt} download="">
+          {t('ranked.blt')}
+        </a>
+      </p>
+    </>
+  )
+}

@@ -1,0 +1,133 @@
+import type { ComponentChildren, JSX } from 'preact'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { Changes } from '../kit/changes.tsx'
+import { Contained } from '../kit/contained.tsx'
+import { Check } from '../kit/icons.tsx'
+import { linked } from '../kit/linked.tsx'
+import type { Item } from '../live/assembly/items.ts'
+import { t } from './texts.ts'
+
+/** A longer title is set in smaller type. */
+const shortTitle = 60
+
+/** The heading of a step, which takes the focus when the step begins. */
+export const Title = ({ id, children }: { id?: string | undefined; children: string }): JSX.Element => (
+  <h2
+    id={id}
+    class={children.length > shortTitle ? 'step-title long' : 'step-title'}
+    dir="auto"
+    tabIndex={-1}
+  >
+    {children}
+  </h2>
+)
+
+type MainProps = {
+  label: string
+  /** Null while it cannot be pressed. */
+  onPress: (() => void) | null
+  look?: keyof typeof looks
+}
+
+const looks = { main: 'main big', other: 'big', slim: 'main slim', quiet: 'slim' }
+
+/** The main button. The next step's button takes its place, so the second click of a double click is ignored. */
+export const MainButton = ({ label, onPress, look = 'main' }: MainProps): JSX.Element => (
+  <button
+    type="button"
+    class={looks[look]}
+    aria-disabled={!onPress}
+    onClick={({ detail }) => detail < 2 && onPress?.()}
+  >
+    {label}
+  </button>
+)
+
+export const Link = ({ children, onPress }: { children: string; onPress: () => void }): JSX.Element => (
+  <button type="button" class="link" onClick={onPress}>
+    {children}
+  </button>
+)
+
+type StandingProps = { sign?: 'tick' | 'wait'; word: string; children?: ComponentChildren }
+
+/** Where the user's vote stands while there is nothing to mark. Only a stored vote has the tick. */
+export const Standing = ({ sign, word, children }: StandingProps): JSX.Element => (
+  <div class="step-middle">
+    {sign && <span class={`cast-${sign}`}>{sign === 'tick' && <Check />}</span>}
+    <p class="cast-word" role="status">
+      {word}
+    </p>
+    {children}
+  </div>
+)
+
+/** A text that the reader must act on. */
+export const Alarm = ({ text }: { text: string }): JSX.Element => (
+  <p class="alarm" role="alert">
+    {text}
+  </p>
+)
+
+const Linked = ({ text }: { text: string }): JSX.Element => <>{linked(text)}</>
+
+/** An item's text, with what an amendment changes in it. */
+export const wordingOf = ({ text, original }: Pick<Item, 'text' | 'original'>): ComponentChildren =>
+  original === undefined ? (
+    <Contained instead={text} until={text}>
+      <Linked text={text} />
+    </Contained>
+  ) : (
+    <Changes before={original} after={text} />
+  )
+
+/** An amendment keeps this many characters before its first change. */
+const lead = 30
+
+/** A text from shortly before its first change, if that is not near its start. */
+export function fromFirstChange({ text, original }: Pick<Item, 'text' | 'original'>): ComponentChildren {
+  if (original === undefined || original === text) return undefined
+  let same = 0
+  while (text[same] === original[same]) same++
+  const from = text.slice(0, Math.max(0, same - lead)).search(/\s\S*$/) + 1
+  return from === 0 ? undefined : (
+    <Changes before={`… ${original.slice(from)}`} after={`… ${text.slice(from)}`} />
+  )
+}
+
+type ClippedProps = {
+  lines: number
+  /** What is shown in place of the text's start. */
+  excerpt?: ComponentChildren
+  children: ComponentChildren
+}
+
+/** The text that is being decided, cut to a few lines until it is asked for, so that the answers stay in sight. */
+export function ClippedText({ lines, excerpt, children }: ClippedProps): JSX.Element {
+  const text = useRef<HTMLDivElement>(null)
+  const [isWhole, showWhole] = useState(false)
+  const [isLong, setLong] = useState(false)
+  const isLine = lines === 1 && !isWhole
+  useLayoutEffect(() => {
+    const { current } = text
+    if (!current || isWhole) return
+    const observer = new ResizeObserver(() =>
+      requestAnimationFrame(() => setLong(current.scrollHeight > current.clientHeight + 2)),
+    )
+    setLong(current.scrollHeight > current.clientHeight + 2)
+    observer.observe(current)
+    return () => observer.disconnect()
+  }, [isWhole])
+  return (
+    <div class={isLine ? 'step-text one-line' : 'step-text'}>
+      <div ref={text} class={isWhole ? '' : 'clipped'} style={{ '--lines': lines }} dir="auto">
+        {isWhole ? children : (excerpt ?? children)}
+      </div>
+      {(isLong || excerpt !== undefined) && (
+        <Link onPress={() => showWhole(!isWhole)}>
+          {t(isWhole ? 'text.less' : isLine ? 'text.rest' : 'text.more')}
+        </Link>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,138 @@
+import { majorityFor } from '../../../meeting/voting/needed.ts'
+import { isByPairs, isRanked } from '../../../meeting/voting/ranks.ts'
+import type { Census, Election, Fraction, Majority, Mode, Role, Rules } from '../live/assembly/protocol.ts'
+import { t } from './texts.ts'
+import type { Manner } from '../../../meeting/parts/hall/data.ts'
+
+/** What a prepared question, a vote under way and a result have in common. Without a kind it is a plain poll. */
+export type Asked = Readonly<{
+  question: string
+  answers: readonly string[]
+  kind?: 'motion' | 'choice' | 'election' | 'plain' | undefined
+  mode?: Mode | undefined
+  manner?: Manner | undefined
+  roles?: readonly Role[] | null | undefined
+  majority?: Majority | string | null | undefined
+  election?: Election | undefined
+  bloc?: readonly string[] | undefined
+}>
+
+const usualWords: readonly [Role, RegExp][] = [
+  ['yes', /^(yes|ja|oui|sí)$/i],
+  ['no', /^(no|nein|non|nej)$/i],
+  ['abstain', /^(abstain|enthaltung|abstention|avstår|abstención)$/i],
+]
+
+/** The answers. The usual three are in the reader's language, in whichever the chair has put them. */
+export function answersOf({ answers, roles, election }: Asked): readonly string[] {
+  const usual = answers.flatMap((answer, index) =>
+    usualWords.flatMap(([role, word]) =>
+      word.test(answer) && (roles?.[index] ?? role) === role ? [role] : [],
+    ),
+  )
+  return !election && new Set(usual).size === answers.length
+    ? usual.map((role) => t(`answer.${role}`))
+    : answers
+}
+
+/** The majority of a question; null if the most votes decide. Without rules the terms must spell it out. */
+function majorityOf({ kind, majority = null, election }: Asked, rules?: Rules): Majority | null {
+  if (!kind || kind === 'plain') return null
+  if (rules) return majorityFor(rules, { kind, majority, ...(election && { election }) }) ?? null
+  return typeof majority === 'string' ? null : majority
+}
+
+const namedParts = { '1/2': 'half', '1/3': 'third', '2/3': 'twoThirds', '3/4': 'threeQuarters' } as const
+
+/** Such as "at least two thirds". */
+export function shareOf([n, d]: Fraction, atLeast: boolean): string {
+  if (n === d) return t('share.all')
+  const named = Object.entries(namedParts).find(([part]) => part === `${n}/${d}`)?.[1]
+  const part = named ? t(`part.${named}`) : d === 100 ? t.percent(n / d) : `${n}/${d}`
+  return t(atLeast ? 'share.atLeast' : 'share.moreThan', { part })
+}
+
+const isHalf = ({ need: [n, d], atLeast }: Majority): boolean => n * 2 === d && !atLeast
+
+/** What a majority is counted of. Nobody abstains in a choice, and an election counts papers. */
+function baseOf({ kind, election }: Asked, { base }: Majority): Majority['base'] | 'votes' | 'papers' {
+  if (base === 'present' || base === 'entitled' || election?.method === 'each') return base
+  if (election) return base === 'decided' ? 'papers' : 'votes'
+  return kind === 'choice' ? 'votes' : base
+}
+
+/** What it takes to win, in whole sentences. */
+export function needsSentence(terms: Asked, rules?: Rules): string {
+  const { kind = 'plain', election } = terms
+  if (kind === 'plain') return t('needs.plain')
+  const majority = majorityOf(terms, rules)
+  if (!majority) {
+    const how = election && isRanked(election.method) ? t(`method.${election.method}`) : t('needs.most')
+    return election?.by === 'shares' ? `${how} ${t('needs.weighed')}` : how
+  }
+  const { need, atLeast, minimum, tie, base, by, and, leastCast } = majority
+  const canTie = kind === 'motion' && isHalf(majority) && (base === 'decided' || base === 'cast')
+  const of = baseOf(terms, majority)
+  return [
+    by === 'shares'
+      ? t('needs.shares', { share: shareOf(need, atLeast), base: of === 'papers' ? 'marked' : base })
+      : of === 'decided' && isHalf(majority)
+        ? t('needs.simple')
+        : t(`needs.${of}`, { share: shareOf(need, atLeast) }),
+    ...(and
+      ? [t(`needs.and.${and.by ?? 'heads'}`, { share: shareOf(and.need, and.atLeast), base: and.base })]
+      : []),
+    ...(minimum ? [t('needs.besides', { share: shareOf(minimum.need, minimum.atLeast) })] : []),
+    ...(leastCast
+      ? [
+          'persons' in leastCast
+            ? t('needs.voters', { n: leastCast.persons })
+            : t('needs.turnout', { share: shareOf(leastCast, true) }),
+        ]
+      : []),
+    ...(canTie && tie !== 'fails' ? [t(`needs.tie.${tie}`)] : []),
+  ].join(' ')
+}
+
+/** Who has no vote on a question, although they are on the voting list. */
+export const onlySentences = ({
+  class: only,
+  presiding,
+}: Pick<Census, 'class' | 'presiding'> = {}): string[] => [
+  ...(only ? [t('only.class', { name: only.name })] : []),
+  ...(presiding ? [t('only.casting', { name: presiding.name })] : []),
+]
+
+/** The terms in a few words, such as "Secret ballot · at least two thirds". */
+export function termsLine(terms: Asked, rules?: Rules): string {
+  const { kind = 'plain', mode = 'named', election } = terms
+  if (kind === 'plain') return t('mode.plain')
+  if (terms.bloc && terms.manner === 'assent') return t('short.acclamation')
+  const majority = majorityOf(terms, rules)
+  const needs = isRanked(election?.method)
+    ? t('short.ranked')
+    : !majority
+      ? t('short.most')
+      : baseOf(terms, majority) === 'decided' && isHalf(majority)
+        ? t('short.simple')
+        : shareOf(majority.need, majority.atLeast)
+  const counted = majority?.and
+    ? [t('short.double')]
+    : (majority ?? election)?.by === 'shares'
+      ? [t('short.shares')]
+      : []
+  return [
+    t(`mode.${terms.manner ?? mode}`),
+    ...(election ? [t('short.seats', { n: election.seats })] : []),
+    ...(terms.bloc ? [t('short.bloc')] : []),
+    needs,
+    ...counted,
+  ].join(' · ')
+}
+
+/** How an election's paper is marked. */
+export function howTo({ method, seats, unranked = 'last', reopen }: Election, names: number): string {
+  const how = isRanked(method) ? t('how.ranked') : t(`how.${method}`, { seats })
+  const left = isByPairs(method) ? [t(unranked === 'last' ? 'how.last' : 'how.noOpinion')] : []
+  return [t('how.size', { names: reopen ? names - 1 : names, seats }), how, ...left].join(' ')
+}

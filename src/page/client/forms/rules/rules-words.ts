@@ -1,0 +1,35 @@
+import type { Majority, Rules } from '../../live/assembly/protocol.ts'
+import { t } from './texts.ts'
+
+export type Share = Pick<Majority, 'need' | 'atLeast'>
+
+/** Such as "two thirds". */
+export function shareName({ need: [part, whole], atLeast }: Share): string {
+  const key = `share.${atLeast ? 'atLeast' : 'over'}.${part}/${whole}`
+  if (t.has(key)) return t(key)
+  const share = whole % 100 === 0 ? t.percent(part / whole) : `${part}/${whole}`
+  return atLeast ? share : t('share.over', { share })
+}
+
+/** The presets' majorities have names in every language. */
+export function majorityName(name: string): string {
+  const key = `majority.named.${name}`
+  return t.has(key) ? t(key) : name
+}
+
+/** The quorum in a few words. */
+export function quorumWords({ quorum, call }: Rules): string {
+  if (!quorum || call === 2) return t('quorum.isNone')
+  const { need, atLeast = true, persons, by } = quorum
+  const parts = [
+    ...(need
+      ? [
+          by === 'shares'
+            ? `${shareName({ need, atLeast })} ${t('pool.entitled')}`
+            : shareName({ need, atLeast }),
+        ]
+      : []),
+    ...(persons ? [t('members', { n: persons })] : []),
+  ]
+  return t('quorum.is', { quorum: t.list(parts) })
+}

@@ -1,0 +1,14 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { presets } from '../../../../meeting/assembly/presets.ts'
+import type { Rules } from '../../live/assembly/protocol.ts'
+import { untimelyDays } from './rules.ts'
+
+test('a reconvened meeting is untimely before the first day that the rules allow, and after the last', () => {
+  const rules: Rules = { ...presets.pgeu, call: 2, firstCallDate: '2026-03-01' }
+  const days = ['2026-03-07', '2026-03-08', '2026-03-31', '2026-04-01'].map((date) =>
+    untimelyDays(rules, date),
+  )
+  assert.deepEqual(days, [6, null, null, 31])
+  assert.equal(untimelyDays({ ...rules, call: 1 }, '2026-03-02'), null)
+})

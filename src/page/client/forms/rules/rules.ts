@@ -1,0 +1,59 @@
+import { presets } from '../../../../meeting/assembly/presets.ts'
+import type { Mandate, Rules } from '../../live/assembly/protocol.ts'
+
+const inOrder = (_: string, value: unknown): unknown =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+    ? Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)))
+    : value
+
+/** Whether two pieces of rules say the same. Stored rules come back with their fields in another order. */
+export const isAlike = (one: unknown, other: unknown): boolean =>
+  JSON.stringify(one, inOrder) === JSON.stringify(other, inOrder)
+
+/** These rules as an association's own, which cite no preset's source. */
+export function asOwn(rules: Rules): Rules {
+  const isBorrowed = Object.values(presets).some(({ source }) => source === rules.source)
+  return { ...rules, preset: null, source: isBorrowed ? '' : rules.source }
+}
+
+export const presetNames = ['de', 'fr', 'sv', 'pgeu', 'de-weg', 'fr-copro'] as const
+export type PresetName = (typeof presetNames)[number]
+
+/** A preset, with what `rules` say about this meeting alone. Choosing one must not publish withheld counts either. */
+export function fromPreset(name: PresetName, rules: Rules): Rules {
+  const { secretVotes, call, firstCall, firstCallDate, association, participation, elections } = rules
+  const preset = presets[name]
+  return {
+    ...preset,
+    votingAge: rules.votingAge,
+    ...{ secretVotes, call, firstCall, firstCallDate, association, participation },
+    ...{ noticeDays: rules.noticeDays, motionDays: rules.motionDays },
+    ...{ formsTo: rules.formsTo, building: rules.building },
+    ...(elections?.showAll !== undefined && { elections: { ...elections, ...preset.elections } }),
+  }
+}
+
+export const presetOf = (rules: Rules): PresetName | undefined =>
+  presetNames.find((name) => isAlike(rules, fromPreset(name, rules)))
+
+/** The proxies that these rules do not allow. As on the server, a holder keeps the oldest. */
+export function voidUnder(
+  { mandates: { allowed, perHolder } }: Rules,
+  mandates: readonly Mandate[],
+): Mandate[] {
+  const held = new Map<number, number>()
+  return mandates.filter(({ holder }) => {
+    const count = (held.get(holder) ?? 0) + 1
+    held.set(holder, count)
+    return !allowed || count > (perHolder ?? Infinity)
+  })
+}
+
+const dayMs = 86_400_000
+
+/** The days since the first call, if a second one on `date` (YYYY-MM-DD) is earlier or later than the rules allow. */
+export function untimelyDays({ call, firstCallDate, secondCall }: Rules, date: string): number | null {
+  if (call !== 2 || !secondCall || !firstCallDate) return null
+  const days = (Date.parse(date) - Date.parse(firstCallDate)) / dayMs
+  return days < secondCall.days[0] || days > secondCall.days[1] ? days : null
+}

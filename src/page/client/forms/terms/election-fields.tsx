@@ -1,0 +1,148 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { maxNames } from '../../../../meeting/voting/marks.ts'
+import { isByPairs, isRanked } from '../../../../meeting/voting/ranks.ts'
+import type { Election, Rules } from '../../live/assembly/protocol.ts'
+import type { Draft } from '../../live/protocol.ts'
+import { List, Text, Tick } from './fields.tsx'
+import { measureOf, withMethod, withSeats } from './terms.ts'
+import { t } from './texts.ts'
+
+const methods = ['single', 'limited', 'approval', 'each', 'scottish', 'meek', 'schulze'] as const
+
+type FieldsProps = {
+  id: string
+  rules: Rules
+  terms: Draft
+  election: Election
+  /** Whether each name gets a yes or a no, whatever method was prepared. */
+  isEach: boolean
+  hasMethod: boolean
+  onChange: (terms: Draft, isMethodChosen?: boolean) => void
+}
+
+/** An election's seats and method. */
+export function ElectionFields({
+  id,
+  rules,
+  terms,
+  election,
+  isEach,
+  hasMethod,
+  onChange,
+}: FieldsProps): JSX.Element {
+  const { seats } = election
+  const method = isEach ? 'each' : election.method
+  const by = isEach ? undefined : measureOf(terms, rules)
+  return (
+    <>
+      <div class="terms-pair">
+        {hasMethod && (
+          <List
+            id={`${id}-method`}
+            isWrapped
+            label={t('form.method')}
+            chosen={method}
+            options={methods
+              .filter((one) => one !== 'single' || seats === 1)
+              .map((one) => [one, t(`method.${one}`)])}
+            onChoose={(chosen) => onChange(withMethod(terms, chosen, seats, rules), true)}
+          />
+        )}
+        <List
+          id={`${id}-seats`}
+          label={t('form.seats')}
+          chosen={String(seats)}
+          options={Array.from({ length: maxNames }, (_, n) => [String(n + 1), t.number(n + 1)])}
+          onChoose={(chosen) => onChange(withSeats(terms, Number(chosen), rules))}
+        />
+      </div>
+      {by && (
+        <List
+          id={`${id}-by`}
+          label={t('form.by')}
+          chosen={by}
+          options={(['shares', 'heads'] as const).map((one) => [one, t(`form.by.${one}`)])}
+          onChoose={(chosen) => onChange({ ...terms, election: { ...election, by: chosen } })}
+        />
+      )}
+      {isRanked(method) && <p class="hint">{t(`method.about.${method}`)}</p>}
+      {isByPairs(method) && (
+        <List
+          id={`${id}-unranked`}
+          label={t('form.unranked')}
+          chosen={election.unranked ?? 'last'}
+          options={[
+            ['last', t('form.unranked.last')],
+            ['no-opinion', t('form.unranked.none')],
+          ]}
+          onChoose={(unranked) => onChange({ ...terms, election: { ...election, unranked } })}
+        />
+      )}
+    </>
+  )
+}
+
+/** What few elections have. */
+export function RareElectionFields({
+  id,
+  terms,
+  election,
+  hasRunOff,
+  onChange,
+}: Pick<FieldsProps, 'id' | 'terms' | 'election' | 'onChange'> & { hasRunOff: boolean }): JSX.Element {
+  const { leastCast, ...others } = election
+  const { method } = election
+  return (
+    <>
+      <Text
+        id={`${id}-least`}
+        label={t('form.leastCast')}
+        value={leastCast && 'persons' in leastCast ? String(leastCast.persons) : ''}
+        onWrite={(typed) => {
+          const persons = Number(typed.replace(/\D/g, '').slice(0, 6))
+          onChange({ ...terms, election: { ...others, ...(persons > 0 && { leastCast: { persons } }) } })
+        }}
+      />
+      {method !== 'each' && (
+        <Tick
+          isOn={election.reopen === true}
+          onTick={(reopen) => onChange({ ...terms, election: { ...election, reopen } })}
+        >
+          {t('form.reopen')}
+        </Tick>
+      )}
+      {method === 'single' && hasRunOff && (
+        <Tick
+          isOn={election.dropsLast === true}
+          onTick={(dropsLast) => onChange({ ...terms, election: { ...election, dropsLast } })}
+        >
+          {t('form.dropsLast')}
+        </Tick>
+      )}
+    </>
+  )
+}
+
+/** The role in this meeting that the elected get. Few elections give one, so it is folded away unless this one does. */
+export function OfficeField({
+  id,
+  terms,
+  onChange,
+}: Pick<FieldsProps, 'id' | 'terms' | 'onChange'>): JSX.Element {
+  const { office, ...rest } = terms
+  const [isOpen] = useState(office !== undefined)
+  return (
+    <details open={isOpen || undefined}>
+      <summary>{t('form.officeTitle')}</summary>
+      <List
+        id={`${id}-office`}
+        label={t('form.office')}
+        chosen={office ?? 'none'}
+        options={(['none', 'chair', 'secretary'] as const).map((one) => [one, t(`office.${one}`)])}
+        onChoose={(chosen) => onChange(chosen === 'none' ? rest : { ...rest, office: chosen })}
+      />
+      {office === 'chair' && <p class="hint">{t('form.officeChair')}</p>}
+    </details>
+  )
+}

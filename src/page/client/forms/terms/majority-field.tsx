@@ -1,0 +1,78 @@
+import type { JSX } from 'preact'
+import { moreThanHalf } from '../../../../meeting/voting/needed.ts'
+import { isAlike } from '../rules/rules.ts'
+import type { Majority, Rules } from '../../live/assembly/protocol.ts'
+import type { Draft } from '../../live/protocol.ts'
+import { List } from './fields.tsx'
+import { t } from './texts.ts'
+
+type FieldProps = {
+  id: string
+  rules: Rules
+  terms: Draft
+  /** The words for what carries a motion that names no majority, if that is not the rules' usual one. */
+  inherited?: string | undefined
+  onChange: (terms: Draft) => void
+}
+
+/** The option for a majority that the rules do not name. No name has a line break. */
+const unnamed = '\n'
+/** The option for more than half in an election that has no majority by default. */
+const half = '\nhalf'
+
+/** A majority in a few words. The share comes first, because a narrow list of options may cut off the end. */
+export function shareOf({ need: [part, whole], atLeast, base, by, and }: Omit<Majority, 'tie'>): string {
+  const share = whole === 100 || part === whole ? t.percent(part / whole) : `${part}/${whole}`
+  const isSimple = base === 'decided' && part * 2 === whole && !atLeast
+  const first = t(by === 'shares' ? 'majority.shares' : isSimple ? 'majority.simple' : 'majority.share', {
+    share,
+    atLeast: String(atLeast),
+    base,
+  })
+  return and ? `${first} + ${shareOf(and)}` : first
+}
+
+/** The majorities of the rules, by their names, each with its words. */
+export const namedMajorities = ({ majorities }: Rules): (readonly [string, string])[] =>
+  Object.entries(majorities).map(([name, one]) => {
+    const key = `majority.named.${name}`
+    return [name, `${shareOf(one)} (${t.has(key) ? t(key) : name})`]
+  })
+
+/** The choice of a question's majority. That of a repeated question is spelled out, and may have no name. */
+export function MajorityField({ id, rules, terms, inherited, onChange }: FieldProps): JSX.Element {
+  const { kind, election, majority = null } = terms
+  const named = Object.entries(rules.majorities)
+  const isLikeMotion = kind === 'motion' || election?.method === 'each'
+  const spelled = typeof majority === 'object' ? majority : null
+  const byDefault = isLikeMotion && !inherited ? 'ordinary' : ''
+  const hasHalf = election?.method === 'limited' || election?.method === 'approval'
+  const chosen =
+    spelled && election && !isLikeMotion && isAlike(spelled, moreThanHalf)
+      ? hasHalf
+        ? half
+        : ''
+      : spelled
+        ? (named.find(([, one]) => isAlike(one, spelled))?.[0] ?? unnamed)
+        : typeof majority === 'string'
+          ? majority
+          : byDefault
+  const usual = inherited ?? t(election?.method === 'single' ? 'majority.half' : 'majority.most')
+  return (
+    <List
+      id={id}
+      label={t('form.majority')}
+      chosen={chosen}
+      isWrapped
+      options={[
+        ...(spelled && chosen === unnamed ? [[unnamed, shareOf(spelled)] as const] : []),
+        ...(byDefault ? [] : [['', usual] as const]),
+        ...(hasHalf ? [[half, t('majority.half')] as const] : []),
+        ...namedMajorities(rules),
+      ]}
+      onChoose={(name) =>
+        name !== unnamed && onChange({ ...terms, majority: name === half ? moreThanHalf : name || null })
+      }
+    />
+  )
+}

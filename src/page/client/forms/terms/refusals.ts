@@ -1,0 +1,12 @@
+import english from '../../../../texts/en/rulings.json' with { type: 'json' }
+import { catalogue } from '../../kit/texts.ts'
+import { refusalText } from '../../live/refusals.ts'
+import type { Refusal } from '../../live/state.ts'
+
+const t = catalogue(english)
+
+/** Like `refusalText`, with the refusals that only an assembly's chair gets. Members do not load their words. */
+export function deskRefusalText(refusal: Partial<Refusal>): string {
+  const { code = '', values } = refusal
+  return t.has(code) ? t(code, values) : refusalText(refusal)
+}

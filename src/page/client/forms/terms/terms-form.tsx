@@ -1,0 +1,267 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { maxNames } from '../../../../meeting/voting/marks.ts'
+import { isRanked } from '../../../../meeting/voting/ranks.ts'
+import type { Item } from '../../live/assembly/items.ts'
+import { MemberPicker } from '../member-picker.tsx'
+import { excess, faultOf } from '../../live/prepared.ts'
+import type { Draft } from '../../live/protocol.ts'
+import { Chosen } from './chosen.tsx'
+import { ClassFields } from './class-fields.tsx'
+import { ElectionFields, OfficeField, RareElectionFields } from './election-fields.tsx'
+import { List, Text, Tick } from './fields.tsx'
+import { MajorityField } from './majority-field.tsx'
+import { type FormState, type Kind, secretMinutes, withKind, withMethod, withMode } from './terms.ts'
+import './terms-form.css'
+import { t } from './texts.ts'
+import { MannerField } from './manner-field.tsx'
+import type { Together } from './terms.ts'
+
+type FormProps = {
+  /** The prefix of the fields' ids. */
+  id: string
+  state: FormState
+  /** The item that the question decides, if any. */
+  item?: Pick<Item, 'kind' | 'candidates'> | undefined
+  terms: Draft
+  /** Set if the election's names are voted on as one. */
+  together?: Together | undefined
+  /** Whether each name gets a yes or a no. The method that was prepared returns if another name is added. */
+  isEach?: boolean
+  /**
+   * Set in a vote without a meeting, whose time and secrecy are the same for all its questions. `majority`: the words for
+   * the one that it gives its motions. `names` stands before an election's list of names, which `isNominated` takes away.
+   */
+  written?: { majority: string | undefined; names: JSX.Element | undefined; isNominated: boolean }
+  onChange: (terms: Draft, isMethodChosen?: boolean) => void
+}
+
+const usualMinutes = [1, 2, 3, 5, 10, 15, 30, 60]
+
+/** The one form for every question: its wording, what it needs, who sees the votes, who is barred, and its time. */
+export function TermsForm(props: FormProps): JSX.Element | null {
+  const { id, state, item, terms, together, isEach = false, written, onChange } = props
+  const { assembly, limits } = state
+  if (!assembly) return null
+  const { rules } = assembly
+  const { kind = 'plain', election, mode, minutes, barred = [] } = terms
+  const isDecided = kind !== 'plain'
+  const isCounted = isDecided && together !== 'acclamation'
+  const shown = election && isEach ? withMethod(terms, 'each', election.seats) : terms
+  const least = isDecided && mode === 'secret' ? secretMinutes : 1
+  const times = Array.from(new Set([...usualMinutes, minutes]))
+    .filter((one) => one === minutes || (one >= least && one <= limits.minutes))
+    .sort((a, b) => a - b)
+  const over = excess(terms.question, limits.question)
+  const hasAnswers = written
+    ? kind === 'motion'
+    : item?.kind !== 'election' || Boolean(terms.repeats) || item.candidates.length === 0
+  const time = (
+    <List
+      id={`${id}-minutes`}
+      label={t('form.time')}
+      chosen={String(minutes)}
+      options={times.map((n) => [String(n), t('form.minutes', { n })])}
+      onChoose={(chosen) => onChange({ ...terms, minutes: Number(chosen) })}
+    />
+  )
+  return (
+    <div class="terms-form">
+      <Text
+        id={`${id}-question`}
+        label={t('form.question')}
+        value={terms.question}
+        fault={over > 0 ? t('fault.long', { max: limits.question }) : null}
+        onWrite={(question) => onChange({ ...terms, question })}
+      />
+      {written && <KindField {...props} />}
+      {written?.names}
+      {written && !written.isNominated && kind !== 'motion' && <AnswerLines {...props} />}
+      {isCounted && isInHall(props) && <MannerField {...props} />}
+      {isCounted && !terms.manner && !written && <Modes {...props} hasSecret={rules.secretVotes === true} />}
+      {election && (
+        <ElectionFields
+          id={id}
+          rules={rules}
+          isEach={isEach}
+          terms={terms}
+          election={election}
+          hasMethod={!together}
+          onChange={onChange}
+        />
+      )}
+      {isCounted && !isRanked(shown.election?.method) && (
+        <MajorityField
+          id={`${id}-majority`}
+          rules={rules}
+          terms={shown}
+          inherited={kind === 'motion' ? written?.majority : undefined}
+          onChange={({ majority = null }) => onChange({ ...terms, majority })}
+        />
+      )}
+      <div class="terms-pair">
+        {isDecided && (
+          <MemberPicker
+            state={state}
+            label={t('form.barred')}
+            but={barred}
+            onPick={({ id }) => onChange({ ...terms, barred: [...barred, id] })}
+          />
+        )}
+        {!written && (!isDecided || (isCounted && !terms.manner)) && time}
+      </div>
+      {isDecided && (
+        <Chosen
+          state={state}
+          members={barred}
+          labelOf={(name) => t('form.unbar', { name })}
+          onChange={(left) => onChange({ ...terms, barred: left })}
+        />
+      )}
+      {hasAnswers && <Answers {...props} />}
+      {election && item && <OfficeField id={id} terms={terms} onChange={onChange} />}
+      {isCounted && mode === 'secret' && <Tellers terms={terms} onChange={onChange} />}
+      {isDecided && kind !== 'motion' && <RareTerms {...props} />}
+    </div>
+  )
+}
+
+/** Unless a meeting checks members in, the ways to vote in the hall are folded away. */
+const isInHall = ({ state, terms }: Pick<FormProps, 'state' | 'terms'>): boolean =>
+  Boolean(terms.manner ?? state.hall?.hall?.checkedIn)
+
+function Modes({ id, terms, onChange, hasSecret }: FormProps & { hasSecret: boolean }): JSX.Element {
+  const { mode = 'named' } = terms
+  return (
+    <fieldset class="terms-modes">
+      <legend class="hidden">{t('form.mode')}</legend>
+      {(['named', 'hidden', 'secret'] as const).map((one) => (
+        <label key={one}>
+          <input
+            type="radio"
+            name={`${id}-mode`}
+            checked={one === mode}
+            disabled={one === 'secret' && !hasSecret}
+            onChange={() => onChange(withMode(terms, one))}
+          />
+          {t(one === 'secret' && !hasSecret ? 'mode.noSecret' : `mode.${one}`)}
+        </label>
+      ))}
+    </fieldset>
+  )
+}
+
+/** What is wrong with the answers or names, as long as there are any. */
+function faultInAnswers(terms: Draft, limits: FormState['limits']): string | null {
+  const fault = faultOf({ ...terms, question: '?', minutes: 1 }, limits)
+  if (!fault || terms.answers.every((text) => text.trim() === '')) return null
+  if (fault.type === 'long') return t('fault.long', { max: limits.answer })
+  if (fault.type === 'equal') return t('fault.equal')
+  const [min, max] = terms.election ? [1, maxNames] : [2, limits.answers]
+  return t('fault.count', { min, max })
+}
+
+function KindField({ id, state, item, terms, written, onChange }: FormProps): JSX.Element {
+  const kinds: Kind[] = ['motion', 'choice']
+  if (item?.kind !== 'motion') kinds.push('election')
+  if (item?.kind !== 'motion' && !written) kinds.push('plain')
+  return (
+    <List
+      id={`${id}-kind`}
+      label={t('form.kind')}
+      chosen={terms.kind ?? 'plain'}
+      options={kinds.map((one) => [one, t(`kind.${one}`)])}
+      onChoose={(chosen) => onChange(withKind(terms, chosen, state.assembly?.rules))}
+    />
+  )
+}
+
+function AnswerLines({ id, state, terms, onChange }: FormProps): JSX.Element {
+  const { kind, answers } = terms
+  return (
+    <Text
+      id={`${id}-answers`}
+      label={t(kind === 'election' ? 'form.names' : kind === 'motion' ? 'form.roles' : 'form.answers')}
+      rows={Math.min(12, Math.max(3, answers.length))}
+      value={answers.join('\n')}
+      fault={faultInAnswers(terms, state.limits)}
+      // The roles of a repeated motion belong to its answers as they were.
+      onWrite={(text) => onChange({ ...terms, answers: text.split('\n'), roles: null })}
+    />
+  )
+}
+
+/** The kind of question and its answers. They are folded away for a motion, which nearly always has the usual three. */
+function Answers(props: FormProps): JSX.Element {
+  const { id, state, item, terms, written, onChange } = props
+  const [hadClass] = useState(Boolean(terms.class))
+  const { kind = 'plain', answers } = terms
+  const fault = faultInAnswers(terms, state.limits)
+  // An election item takes its names from its candidates, so a second place for them is not on show.
+  const isFolded = (kind === 'motion' && !hadClass) || (item?.kind === 'election' && answers.length === 0)
+  return (
+    <details open={!isFolded || fault !== null || undefined}>
+      <summary>
+        {t(written ? 'form.rare' : kind === 'election' ? 'form.namesTitle' : 'form.answersTitle')}
+      </summary>
+      {kind !== 'plain' && !written && !isInHall({ state, terms }) && (
+        <MannerField id={id} state={state} terms={terms} onChange={onChange} />
+      )}
+      {!written && item?.kind !== 'election' && item?.kind !== 'amendment' && <KindField {...props} />}
+      <AnswerLines {...props} />
+      {/* A phone has no room for another row between a motion's terms and its ballot. */}
+      {kind === 'motion' && (written ? <ClassFields {...props} /> : <RareTerms {...props} />)}
+    </details>
+  )
+}
+
+/** They are folded away, unless the question came with one of them. */
+function RareTerms(props: FormProps): JSX.Element {
+  const { id, terms, onChange } = props
+  const { election } = terms
+  const [isSet] = useState(
+    Boolean(terms.class ?? election?.leastCast ?? (election?.reopen || election?.dropsLast)),
+  )
+  return (
+    <details open={isSet || undefined}>
+      <summary>{t('form.rare')}</summary>
+      {election && (
+        <RareElectionFields
+          id={id}
+          terms={terms}
+          election={election}
+          hasRunOff={!props.written}
+          onChange={onChange}
+        />
+      )}
+      <ClassFields {...props} />
+    </details>
+  )
+}
+
+function Tellers({ terms, onChange }: Pick<FormProps, 'terms' | 'onChange'>): JSX.Element {
+  const { seal, signers, ...open } = terms
+  const isPatterned = terms.election !== undefined && terms.election.method !== 'single'
+  return (
+    <details>
+      <summary>{t(seal ? 'form.tellersSealed' : 'form.tellers')}</summary>
+      <Tick isOn={seal !== undefined} onTick={(on) => onChange(on ? { ...open, seal: 'tellers' } : open)}>
+        {t('form.seal')}
+      </Tick>
+      <p class="hint">{t('form.sealMore')}</p>
+      {seal && (
+        <>
+          <Tick
+            isOn={signers === true}
+            onTick={(on) => onChange({ ...open, seal, ...(on && { signers: on }) })}
+          >
+            {t('form.signers')}
+          </Tick>
+          <p class="hint">{t('form.signersMore')}</p>
+        </>
+      )}
+      <p class="hint">{t('form.secretLimits')}</p>
+      {isPatterned && <p class="hint">{t('form.pattern')}</p>}
+    </details>
+  )
+}

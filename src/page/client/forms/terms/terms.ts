@@ -1,0 +1,154 @@
+import {
+  guess,
+  isBoardsDischarge,
+  majorityOn,
+  seatsIn,
+} from '../../../../meeting/parts/agenda/invitation/kinds.ts'
+import { maxNames } from '../../../../meeting/voting/marks.ts'
+import { isRanked } from '../../../../meeting/voting/ranks.ts'
+import type { Item } from '../../live/assembly/items.ts'
+import type { Roster } from '../../live/assembly/names.ts'
+import type { Election, Mode, Role, Rules } from '../../live/assembly/protocol.ts'
+import type { Draft, Limits } from '../../live/protocol.ts'
+import type { State } from '../../live/state.ts'
+import { t } from './texts.ts'
+import { countsShares, moreThanHalf, usesShares } from '../../../../meeting/voting/needed.ts'
+import { officeIn } from './office.ts'
+
+export type Kind = Exclude<Draft['kind'], undefined>
+
+/** What the form of a question needs to know. A vote without a meeting has no hall, and no last result. */
+export type FormState = Roster &
+  Partial<Pick<State, 'hall' | 'result'>> & {
+    assembly: { rules: Rules } | null
+    limits: Pick<Limits, 'question' | 'answer' | 'answers' | 'minutes'>
+    agenda: readonly { draft?: unknown }[]
+  }
+
+const usualMinutes = 5
+/** A secret ballot needs this long for its papers and its delays. */
+export const secretMinutes = 2
+
+const usualAnswers = (): string[] => [t('answer.yes'), t('answer.no'), t('answer.abstain')]
+
+/** A question that nobody has worded yet. */
+export const blankTerms = (): Draft => ({
+  ...{ question: '', answers: usualAnswers(), minutes: usualMinutes },
+  ...{ kind: 'motion', mode: 'named', roles: null, majority: null, barred: [], repeats: null },
+})
+
+/** The question that an item is put with, until somebody words another. */
+export function usualQuestion({ kind, title }: Pick<Item, 'kind' | 'title'>): string {
+  if (kind === 'election' || /[?？]$/u.test(title)) return title
+  return t(kind === 'amendment' ? 'usual.amendment' : 'usual.motion', { title })
+}
+
+/** A motion to change the statutes, or the like, begins with the majority that the rules have for that. */
+function usualMajority({ kind, title }: Item, rules: Rules | undefined): string | null {
+  if (kind === 'election' || kind === 'amendment' || !rules) return null
+  return majorityOn(guess({ title }).matter, rules.majorities)
+}
+
+/** The board has no vote on its own discharge. */
+export const usuallyBarred = ({ kind, title }: Item, { board = [] }: State['details']): number[] =>
+  kind !== 'election' && kind !== 'amendment' && isBoardsDischarge(title) ? [...board] : []
+
+/** An item's question, with defaults for all that was not prepared. */
+export function termsOf(item: Item, { assembly, details }: Pick<State, 'assembly' | 'details'>): Draft {
+  const majority = usualMajority(item, assembly?.rules)
+  const barred = usuallyBarred(item, details)
+  // Only a desk can have written the draft, and the server validates it when the question is put.
+  const known: Draft = { ...blankTerms(), majority, barred, ...(item.draft as Partial<Draft> | null) }
+  const terms = { ...known, question: known.question.trim() || usualQuestion(item) }
+  // The item's kind may have changed since the draft was written.
+  const isOpenKind = item.kind === 'other' || item.kind === 'report'
+  const isElection = item.kind === 'election'
+  const isFit = isOpenKind || isElection === (terms.kind === 'election')
+  const rules = assembly?.rules
+  const fitted = isFit
+    ? terms
+    : withSeats(
+        withKind(terms, isElection ? 'election' : 'motion', rules),
+        Math.min(seatsIn(item.title), maxNames),
+        rules,
+      )
+  const office = isElection && officeIn(item.title)
+  return office ? { office, ...fitted } : fitted
+}
+
+/** Names do not carry over as answers, nor the reverse. */
+export function withKind(terms: Draft, kind: Kind, rules: Rules | undefined): Draft {
+  const { election: _, office: __, ...rest } = terms
+  // Only a motion can be adopted without objection.
+  if (rest.manner === 'assent') delete rest.manner
+  if (kind === 'election')
+    return withMethod({ ...rest, kind, answers: [], roles: null }, rules?.elections?.method ?? 'limited', 1)
+  const keeps = terms.kind !== 'election' && terms.kind !== 'motion' && kind !== 'motion'
+  return {
+    ...rest,
+    kind,
+    roles: null,
+    answers: keeps ? terms.answers : kind === 'choice' ? [] : usualAnswers(),
+  }
+}
+
+const withoutUnranked = ({ unranked: _unranked, ...others }: Partial<Election> = {}): Partial<Election> =>
+  others
+
+/** A ranked count takes no majority. The one that a single mark has by default stays if there are more marks. */
+export function withMethod(terms: Draft, method: Election['method'], seats: number, rules?: Rules): Draft {
+  const keepsHalf = terms.election?.method === 'single' && (method === 'limited' || method === 'approval')
+  const half = { ...moreThanHalf, ...(measureOf(terms, rules) === 'shares' && ({ by: 'shares' } as const)) }
+  return {
+    ...terms,
+    election: { ...withoutUnranked(terms.election), method, seats },
+    ...(keepsHalf && { majority: terms.majority ?? half }),
+    ...(isRanked(method) && { majority: null }),
+  }
+}
+
+/** One mark per paper could fill only one seat. */
+export function withSeats(terms: Draft, seats: number, rules: Rules | undefined): Draft {
+  const { election } = terms
+  if (!election) return terms
+  return election.method === 'single' && seats > 1
+    ? withMethod(terms, 'limited', seats, rules)
+    : { ...terms, election: { ...election, seats } }
+}
+
+/** What an election counts where no majority says so; undefined if one does, or the meeting has no shares. */
+export function measureOf({ election, majority }: Draft, rules: Rules | undefined): Election['by'] {
+  if (!election || !rules || majority || election.method === 'each' || !usesShares(rules)) return undefined
+  return election.by ?? (countsShares(rules.majorities['ordinary']) ? 'shares' : 'heads')
+}
+
+/** An election as it is put: with only those terms that the form shows for its method, and that differ from the usual. */
+export function electionOf(terms: Draft, rules: Rules | undefined): Election | undefined {
+  if (!terms.election) return undefined
+  const { by: chosen, reopen, dropsLast, ...plain } = terms.election
+  const election = {
+    ...plain,
+    ...(reopen && plain.method !== 'each' && { reopen }),
+    ...(dropsLast && plain.method === 'single' && { dropsLast }),
+  }
+  const by = measureOf(terms, rules)
+  return by && (chosen || by === 'shares') ? { ...election, by } : election
+}
+
+/** Unless the terms say otherwise, a motion's first answer is yes, and its second is no. */
+export function rolesOf({ kind, answers, roles }: Draft): Role[] | null {
+  if (kind !== 'motion') return null
+  return roles?.length === answers.length
+    ? roles
+    : answers.map((_, n) => (['yes', 'no'] as const)[n] ?? 'abstain')
+}
+
+/** Only a secret ballot has a box that can be sealed. */
+export function withMode(terms: Draft, mode: Mode): Draft {
+  const { seal: _seal, signers: _signers, ...open } = terms
+  return mode === 'secret'
+    ? { ...terms, mode, minutes: Math.max(secretMinutes, terms.minutes) }
+    : { ...open, mode }
+}
+
+export type Together = 'bloc' | 'acclamation'

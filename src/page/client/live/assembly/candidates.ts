@@ -1,0 +1,27 @@
+import { byLastName } from '../../../../meeting/model/last-name.ts'
+import type { Item } from './items.ts'
+import type { Rules } from './protocol.ts'
+
+/** The names in random order. */
+export function shuffled(names: readonly string[]): string[] {
+  const drawn = names.map((name) => ({ name, at: crypto.getRandomValues(new Uint32Array(1))[0] ?? 0 }))
+  return drawn.sort((a, b) => a.at - b.at).map(({ name }) => name)
+}
+
+export const isDrawn = (rules: Rules | undefined): boolean => rules?.elections?.order === 'drawn'
+
+/** An item's candidates, and the nominees who have not answered. */
+export function candidatesOf({ candidates }: Pick<Item, 'candidates'>): {
+  standing: string[]
+  waiting: string[]
+} {
+  const namesOf = (isOne: boolean): string[] =>
+    candidates.filter(({ stands }) => stands === isOne).map(({ name }) => name)
+  return { standing: namesOf(true), waiting: namesOf(false) }
+}
+
+/** Returns the candidates in the order that the rules require. A random order is drawn again on every call. */
+export function paperOf(item: Pick<Item, 'candidates'>, rules: Rules | undefined): string[] {
+  const { standing } = candidatesOf(item)
+  return isDrawn(rules) ? shuffled(standing) : standing.toSorted(byLastName)
+}

@@ -1,0 +1,154 @@
+// The frames and commands of an assembly (docs/clients/assembly-protocol.md). Frames use the server's own types.
+
+import type {
+  AssemblyData,
+  CountersignData,
+  Majority,
+  MandatesData,
+  MissingData,
+  PartEvent,
+  PaperData,
+  QuestionData,
+  QuestionTerms,
+  Rules,
+  SealData,
+  VisitData,
+  VotesData,
+} from '../../../../meeting/assembly/data.ts'
+
+import type { Terms } from '../../../../meeting/voting/repeat.ts'
+import type { FloorCommand, FloorData } from './floor.ts'
+import type { Item } from './items.ts'
+
+export type {
+  Census,
+  Choice,
+  Election,
+  Fraction,
+  Majority,
+  Marks,
+  Method,
+  Mode,
+  Outcome,
+  QuestionResult,
+  Role,
+  Rules,
+} from '../../../../meeting/assembly/data.ts'
+import type { Count, DoorData, Way } from '../../../../meeting/parts/hall/data.ts'
+
+export type Base = Majority['base']
+export type Assembly = AssemblyData
+export type Mandate = MandatesData[number]
+export type Question = QuestionData
+export type QuestionRules = QuestionTerms
+export type Votes = VotesData
+export type Vote = Votes['votes'][number]
+/** The ballot papers that the page has received for secret votes. */
+export type Papers = {
+  /** The user's own signed papers. */
+  papers: readonly PaperData[]
+  /** The papers that the user was asked to countersign as a teller, in any vote. */
+  unsigned?: readonly CountersignData[]
+}
+export type Seal = SealData
+export type Missing = MissingData
+export type Answers = { answers: readonly string[] }
+
+export type Waiting = Extract<PartEvent, { type: 'lobby' }>['data'][number]
+
+export type Details = Extract<PartEvent, { type: 'details' }>['data']
+
+/** The last of each event about the hall. */
+export type Hall = {
+  [
+    Frame in Extract<
+      AssemblyFrame,
+      { type: 'hall' | 'checkin' | 'papercount' | 'door' | 'booth' | 'visit' }
+    > as Frame['type']
+  ]?: Frame['data']
+}
+
+export type Officer = Extract<PartEvent, { type: 'offices' }>['data'][number]
+
+/** A chair's or secretary's change to an item. Without `item` it creates one. */
+export type ItemPatch = Partial<
+  Pick<Item, 'title' | 'text' | 'kind' | 'parent' | 'mover' | 'notes' | 'draft' | 'closed'>
+> & {
+  item?: number
+  state?: 'planned' | 'postponed' | 'withdrawn'
+  before?: number | null
+}
+
+/** The chair's options for deciding a question. `plain` is an ordinary poll, for which no rule is sent. */
+export type QuestionDraft = Omit<Terms, 'question' | 'answers' | 'minutes' | 'kind'> & {
+  kind: Terms['kind'] | 'plain'
+  anyway: boolean
+  fewAgree?: boolean
+  advanceKnown?: boolean
+}
+
+export type AssemblyCommand =
+  | { type: 'rules'; rules: Rules }
+  | { type: 'roll'; user: number; entitled: boolean; reason: string; weight?: string }
+  | { type: 'weights'; weights: { user: number; weight: string }[] }
+  | { type: 'census' | 'unopen' }
+  | { type: 'delegate'; holder: number | null }
+  | { type: 'mandate'; principal: number; holder: number | null; note: string }
+  | { type: 'extendpoll'; poll: number; minutes: number }
+  | { type: 'endpoll'; poll: number; to: 'count' | 'giveup' }
+  | { type: 'admit'; user: number }
+  | {
+      type: 'paper'
+      poll: number
+      for: number
+      blinded: string
+      more?: readonly string[]
+      countersign?: readonly string[]
+    }
+  | { type: 'openurn'; poll: number }
+  | { type: 'sealurn'; poll: number; key: string; signs?: string }
+  | { type: 'countersign'; poll: number; papers: { for: number; signed: string }[] }
+  | { type: 'appoint'; user: number; role: Officer['role']; appointed: boolean }
+  | ({ type: 'item' } & ItemPatch)
+  | {
+      type: 'items'
+      items: { title: string; text: string; kind?: Item['kind']; draft?: object }[]
+      replace: boolean
+    }
+  | { type: 'goto'; item: number | null }
+  | { type: 'propose'; title: string; text: string }
+  | { type: 'amend'; item: number; text: string; original: string; title?: string; mover?: string }
+  | { type: 'removeitem'; item: number }
+  | ({ type: 'details'; seen?: 'agenda' } & Partial<Details>)
+  | ({ type: 'convened' } & Required<Details>['convened'])
+  | { type: 'nominate'; item: number; user?: number; name?: string }
+  /** With `user` or `name`, the desk answers for somebody else. */
+  | { type: 'stand'; item: number; accept: boolean; user?: number; name?: string }
+  | { type: 'accept'; item: number; name: string; accepts: boolean }
+  | { type: 'annul'; poll?: number; item?: number; reason: string }
+  | { type: 'tiebreak'; poll: number; answer: number; by: 'chair' | 'lot' }
+  | { type: 'checkin'; user: number; way: Way | null; fewAgree?: boolean }
+  | ({ type: 'papercount'; poll: number } & Count)
+  | { type: 'confirmcount'; poll: number; version: number }
+  | { type: 'adopt' | 'object'; poll: number }
+  | { type: 'setbooth'; key: string }
+  | { type: 'openbooth' | 'closebooth'; user: number }
+  | { type: 'leavebooth' }
+  | FloorCommand
+
+/** A search result: the number of matches, and the first few by name. */
+export type Found = { count: number; people: { id: number; name: string; weight?: string }[] }
+
+export type AssemblyFrame =
+  | { type: 'assembly'; data: Assembly | null }
+  | { type: 'mandates'; data: Mandate[] }
+  | { type: 'votes'; data: Votes }
+  | { type: 'paper'; data: PaperData }
+  | { type: 'countersign'; data: CountersignData }
+  | { type: 'floor'; data: FloorData }
+  | { type: 'members'; data: Found }
+  | { type: 'door'; data: DoorData }
+  | { type: 'visit'; data: VisitData }
+  | { type: 'missing'; data: Missing | null }
+  | { type: 'seal'; data: Seal }
+  | PartEvent

@@ -1,0 +1,118 @@
+import type { JSX } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import type { ElectionHead } from '../../../meeting/long/secret/data.ts'
+import type { LongTerms, VoteData } from '../../../meeting/long/data.ts'
+import { isWeighed } from '../../../meeting/voting/needed.ts'
+import { ClippedText, wordingOf } from '../ballot/step.tsx'
+import { shareOf } from '../ballot/terms.ts'
+import { t as voteText } from '../ballot/texts.ts'
+import { linkPath } from './addresses.ts'
+import { isPreview } from './answers.ts'
+import type { VoteClient } from './client.ts'
+import { t } from './texts.ts'
+import { leftText, timeOf } from './times.ts'
+
+// What a member is told around the questions: the times, the organiser's text, papers and terms.
+
+const tickMs = 5000
+const urgentMs = 3_600_000
+
+/** A deadline, and the time until then by the server's clock. */
+export function Deadline({
+  client,
+  at,
+  words,
+}: {
+  client: VoteClient
+  at: string
+  words: string
+}): JSX.Element {
+  const [, tick] = useState(0)
+  useEffect(() => {
+    const timer = setInterval(() => tick((n) => n + 1), tickMs)
+    return () => clearInterval(timer)
+  }, [])
+  const leftMs = Date.parse(at) - client.now()
+  return (
+    <p class="deadline">
+      {words} <span class={leftMs < urgentMs ? 'badge no' : 'badge'}>{leftText(leftMs)}</span>
+    </p>
+  )
+}
+
+/** When a vote that has not ended opens and ends. */
+export function Times({ client, data }: { client: VoteClient; data: VoteData }): JSX.Element | null {
+  const { phase, kind } = data
+  const until = timeOf(data.until)
+  if (phase === 'open')
+    return <Deadline client={client} at={data.until} words={t(`until.${kind}`, { until })} />
+  const isPlanned = phase === 'waiting' || (phase === 'draft' && isPreview(data))
+  return isPlanned ? <p class="deadline">{t('period', { opens: timeOf(data.opens), until })}</p> : null
+}
+
+/** The text and the papers of a question, or with `item` null those of the whole vote. */
+export function Reading({
+  data,
+  item,
+  text,
+}: {
+  data: VoteData
+  item: number | null
+  text: string
+}): JSX.Element {
+  // The papers of an item that is no question belong to the whole.
+  const placeOf = (its: number | null): number | null =>
+    data.questions.find((one) => one.item === its)?.item ?? null
+  const papers = data.papers.filter((paper) => placeOf(paper.item) === item)
+  return (
+    <>
+      {text !== '' && <ClippedText lines={item === null ? 3 : 6}>{wordingOf({ text })}</ClippedText>}
+      {papers.length > 0 && (
+        <ul class="papers" aria-label={t('papers')}>
+          {papers.map(({ id, name }) => (
+            <li key={id}>
+              <a href={`${linkPath}/papers/${id}`} download="" dir="auto">
+                {name}
+              </a>{' '}
+              <span class="hint">PDF</span>
+            </li>
+          ))}
+        </ul>
+      )}
+    </>
+  )
+}
+
+function turnoutSentence(least: NonNullable<LongTerms['turnout']>): string {
+  if ('persons' in least) return voteText('needs.voters', { n: least.persons })
+  const share = shareOf(least.need, true)
+  return least.by === 'shares' ? t('terms.shares', { share }) : voteText('needs.turnout', { share })
+}
+
+const keySentence = ({ threshold, tellers }: ElectionHead): string =>
+  threshold === 0
+    ? t('terms.server')
+    : t('terms.tellers', { n: threshold, names: t.list(tellers.map(({ name }) => name)) })
+
+/** Whether a vote can be changed, and who learns of it. */
+export function Terms({ data }: { data: VoteData }): JSX.Element {
+  const { kind, terms, you, questions, secret } = data
+  const hasShares = you.hasVote && !isPreview(data) && questions.some(isWeighed)
+  const sentences = [
+    t(terms.isFinal ? 'terms.final' : 'terms.changeable'),
+    ...(kind === 'advance' ? [t('terms.advance')] : []),
+    t(`terms.${terms.names}`),
+    ...(secret ? [keySentence(secret)] : []),
+    ...(terms.showsTotals ? [t('terms.running')] : []),
+    ...(terms.turnout ? [turnoutSentence(terms.turnout)] : []),
+    ...(terms.endsWhenDecided ? [t('terms.decided')] : []),
+    ...(hasShares ? [voteText('shares.own', { shares: t.number(you.weight) })] : []),
+  ]
+  return (
+    <ul class="dots hint">
+      {sentences.map((sentence) => (
+        <li key={sentence}>{sentence}</li>
+      ))}
+    </ul>
+  )
+}

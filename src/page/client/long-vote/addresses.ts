@@ -1,0 +1,10 @@
+import { pagePath } from '../live/addresses.ts'
+
+/** The member's link. This page, its data and the meeting's documents are below it. */
+export const linkPath = pagePath.replace(/\/vote$/, '')
+
+/** Where a member asks for their link again. */
+export const joinAddress = pagePath.replace(/\/meeting\/.*$/, '/join?lost')
+
+/** Where a member asks for the list of their votes. */
+export const listAddress = `${linkPath.replace(/\/meeting(?=\/\d+\/[^/]+$)/, '/join')}/list`

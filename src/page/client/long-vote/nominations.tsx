@@ -1,0 +1,141 @@
+import type { JSX } from 'preact'
+import {
+  longLimits,
+  type Nominee,
+  type SentCandidacy,
+  type VoteData,
+  type WrittenQuestion,
+} from '../../../meeting/long/data.ts'
+import { useKept } from '../kit/kept.ts'
+import { ClippedText, MainButton, wordingOf } from '../ballot/step.tsx'
+import { Deadline } from './about.tsx'
+import { isPreview } from './answers.ts'
+import type { Fate } from './client.ts'
+import { Refused, useSending } from './sending.tsx'
+import { t } from './texts.ts'
+import { timeOf } from './times.ts'
+import type { VoteProps } from './voting.tsx'
+
+const NomineeList = ({ nominees }: { nominees: readonly Nominee[] }): JSX.Element => (
+  <ul class="nominees">
+    {nominees.map(({ name, stands, statement }, index) => (
+      <li key={index}>
+        <b dir="auto">{name}</b> {!stands && <span class="badge plain">{t('nominee.asked')}</span>}
+        {stands && statement !== '' && <ClippedText lines={4}>{wordingOf({ text: statement })}</ClippedText>}
+      </li>
+    ))}
+  </ul>
+)
+
+/** What the candidates say, in the order of the ballot. */
+export function Statements({ question }: { question: WrittenQuestion }): JSX.Element | null {
+  const { nominees = [], answers } = question
+  const written = nominees
+    .filter(({ stands, statement }) => stands && statement !== '')
+    .sort((one, other) => answers.indexOf(one.name) - answers.indexOf(other.name))
+  return written.length === 0 ? null : (
+    <details>
+      <summary>{t('statements', { n: written.length })}</summary>
+      <NomineeList nominees={written} />
+    </details>
+  )
+}
+
+type NominationsProps = VoteProps & { question: WrittenQuestion }
+
+/** Who stands in an election that has not opened, and the member's own candidacy while that can change. */
+export function Nominations(props: NominationsProps): JSX.Element {
+  const { client, data, question } = props
+  const until = data.nominationsUntil ?? data.opens
+  const isOpen = question.answers.length === 0 && Date.parse(data.now) < Date.parse(until)
+  const nominees = (question.nominees ?? []).filter(({ stands }) => stands || isOpen)
+  return (
+    <>
+      {isOpen ? (
+        <Deadline client={client} at={until} words={t('nominations.until', { until: timeOf(until) })} />
+      ) : (
+        <p class="hint">{t('nominations.over')}</p>
+      )}
+      {nominees.length > 0 ? <NomineeList nominees={nominees} /> : <p>{t('nominations.none')}</p>}
+      {isOpen && (data.phase === 'waiting' || isPreview(data)) && <Candidacy {...props} />}
+    </>
+  )
+}
+
+const ownIn = ({ questions, you }: VoteData, item: number): Nominee | undefined =>
+  questions.find((one) => one.item === item)?.nominees?.find(({ member }) => member === you.id)
+
+/** The server takes control characters out of a statement. */
+const lettersOf = (text: string): string => text.replace(/(?!\n)[\p{C}\ufffd]/gu, '').trim()
+
+function Candidacy({ client, vault, data, question: { item } }: NominationsProps): JSX.Element {
+  const own = ownIn(data, item)
+  const [typed, type] = useKept<string | null>(vault, `statement.${item}`, null)
+  const { state, refusal, send } = useSending(client)
+  const statement = typed ?? own?.statement ?? ''
+  const length = Array.from(statement).length
+  const isTooLong = length > longLimits.statement
+  const isIdle = state === 'idle' && !isPreview(data)
+  const stands = own?.stands === true
+
+  const declare = async (body: SentCandidacy): Promise<void> => {
+    const fateIn = (now: VoteData): Fate => {
+      const stored = ownIn(now, item)
+      const isAsSent = stored?.stands && lettersOf(stored.statement) === lettersOf(body.statement)
+      if (body.stands ? isAsSent : !stored) return 'stored'
+      return JSON.stringify(stored) === JSON.stringify(own) ? 'missing' : 'overtaken'
+    }
+    // Whoever withdraws keeps their text on this device, in case that was a slip.
+    if (await send({ route: 'vote.candidacy', body, fateIn })) type(body.stands ? null : statement)
+  }
+  const stand = (): void => void declare({ item, stands: true, statement: statement.trim() })
+  const withdraw = (): void => void declare({ item, stands: false, statement: '' })
+  const isChanged = !stands || statement.trim() !== own.statement
+  return (
+    <div class="candidacy">
+      <p role="status">
+        <b>
+          {state === 'idle'
+            ? t(
+                stands
+                  ? isChanged
+                    ? 'candidacy.unsaved'
+                    : 'candidacy.stands'
+                  : own
+                    ? 'candidacy.asked'
+                    : 'candidacy.none',
+              )
+            : t(state === 'stuck' ? 'candidacy.stuck' : 'candidacy.sending')}
+        </b>
+      </p>
+      <label for={`statement-${item}`}>{t('candidacy.statement')}</label>
+      <textarea
+        id={`statement-${item}`}
+        rows={3}
+        dir="auto"
+        value={statement}
+        readOnly={state !== 'idle'}
+        aria-invalid={isTooLong}
+        aria-describedby={`length-${item}`}
+        onInput={({ currentTarget }) => type(currentTarget.value)}
+      />
+      <p id={`length-${item}`} class={isTooLong ? 'fault' : 'hint'}>
+        {t(isTooLong ? 'candidacy.tooLong' : 'candidacy.length', { n: length, max: longLimits.statement })}
+      </p>
+      <Refused refusal={refusal} />
+      <div class="row">
+        <MainButton
+          label={t(stands ? 'candidacy.save' : own ? 'candidacy.accept' : 'candidacy.stand')}
+          onPress={isIdle && isChanged && !isTooLong ? stand : null}
+        />
+        {own && (
+          <MainButton
+            look="other"
+            label={t(stands ? 'candidacy.withdraw' : 'candidacy.decline')}
+            onPress={isIdle ? withdraw : null}
+          />
+        )}
+      </div>
+    </div>
+  )
+}

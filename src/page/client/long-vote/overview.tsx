@@ -1,0 +1,168 @@
+import type { JSX } from 'preact'
+import type { VoteData, WrittenResult } from '../../../meeting/long/data.ts'
+import { Contained } from '../kit/contained.tsx'
+import { Check } from '../kit/icons.tsx'
+import type { Result } from '../live/protocol.ts'
+import { Decided } from '../ballot/decided.tsx'
+import { Ranked } from '../ballot/result-ranked.tsx'
+import { MainButton } from '../ballot/step.tsx'
+import { answersOf, needsSentence } from '../ballot/terms.ts'
+import { Reading, Terms, Times } from './about.tsx'
+import { linkPath, listAddress } from './addresses.ts'
+import { hasVoted, isPreview, type Row } from './answers.ts'
+import { Nominations } from './nominations.tsx'
+import { Question, Stored } from './question.tsx'
+import { t } from './texts.ts'
+import { Tracking } from './tracking.tsx'
+import type { VoteProps } from './voting.tsx'
+
+type OverviewProps = VoteProps & {
+  rows: readonly Row[]
+  /** Null if nothing can be answered or changed. */
+  onChange: (() => void) | null
+}
+
+/** The page while there is nothing to mark: where the vote stands, what is stored, and what came of it. */
+export function Overview({ rows, onChange, ...props }: OverviewProps): JSX.Element {
+  const { client, data } = props
+  const { phase, kind, you, results, secret } = data
+  const isBefore = phase === 'draft' || phase === 'waiting'
+  const isVoter = you.hasVote && !isPreview(data)
+  const left = secret ? 0 : rows.filter(({ lock, stored }) => lock === null && !stored).length
+  const hasTick = phase === 'open' && hasVoted(data)
+  const [word, ...more] = standingOf(data, rows)
+  return (
+    <>
+      <div class="state">
+        {hasTick && (
+          <span class="cast-tick">
+            <Check />
+          </span>
+        )}
+        <p class="cast-word" role="status">
+          {word}
+        </p>
+      </div>
+      {more.length > 0 && <p>{more.join(' ')}</p>}
+      {left > 0 && <p class="notice">{t('review.left', { n: left })}</p>}
+      <Times client={client} data={data} />
+      {secret?.cast && !results && <Tracking key={secret.cast.code} client={client} cast={secret.cast} />}
+      {!hasTick && <Reading data={data} item={null} text={data.text} />}
+      {rows.map((row) => {
+        const { question } = row
+        const result = results?.find(({ item }) => item === question.item)
+        return (
+          <Question key={question.item} data={data} question={question}>
+            <Reading data={data} item={question.item} text={question.text} />
+            {result && <Outcome question={question} result={result} />}
+            {isBefore && question.nominees ? (
+              <Nominations {...props} question={question} />
+            ) : isBefore || (!result && (!isVoter || secret)) ? (
+              <p class="hint" dir="auto">
+                {answersOf(question).join(' · ')}
+                <br />
+                {needsSentence(question)}
+              </p>
+            ) : (
+              !secret && (isVoter || row.stored) && <Stored row={row} />
+            )}
+          </Question>
+        )
+      })}
+      {hasTick && <Reading data={data} item={null} text={data.text} />}
+      {secret?.cast && results && <Tracking client={client} cast={secret.cast} />}
+      {secret && results && (
+        <p class="step-links">
+          <a class="link" href={`${linkPath}/election.bel`} download="">
+            {t('secret.archive')}
+          </a>
+          <a class="link" href={`${linkPath}/check`}>
+            {t('secret.check')}
+          </a>
+        </p>
+      )}
+      {(phase === 'open' || phase === 'waiting') && <Terms data={data} />}
+      {kind === 'long' && !isPreview(data) && (
+        <p class="step-links">
+          <a class="link" href={listAddress}>
+            {t('list')}
+          </a>
+        </p>
+      )}
+      {(onChange || results || kind === 'advance') && (
+        <div class="step-foot">
+          {onChange && (
+            <MainButton
+              look={left > 0 ? 'main' : 'other'}
+              label={t(left > 0 ? 'stored.rest' : secret ? 'secret.voteAgain' : 'stored.change')}
+              onPress={onChange}
+            />
+          )}
+          {results && (
+            <a class="big" href={`${linkPath}/minutes`}>
+              {t('minutes')}
+            </a>
+          )}
+          {kind === 'advance' && !onChange && !isPreview(data) && (
+            <a class="big" href={linkPath}>
+              {t('meeting')}
+            </a>
+          )}
+        </div>
+      )}
+    </>
+  )
+}
+
+/** Where the vote stands for this member: a few words, and sentences that explain them. */
+function standingOf(data: VoteData, rows: readonly Row[]): string[] {
+  const { phase, kind, you, answers, secret, calledOff } = data
+  const stage = secret?.stage
+  const noVote = you.hasVote || isPreview(data) ? [] : [t('noVote.more')]
+  const own = hasVoted(data) ? [t('stored.stays')] : secret && you.hasVote ? [t('secret.none')] : []
+  const isOverdue = stage === 'keys' && Date.parse(data.now) >= Date.parse(data.opens)
+  if (calledOff !== null) return [t('calledOff'), t('calledOff.more', { reason: calledOff })]
+  if (stage === 'abandoned') return [t('over'), t('secret.abandoned')]
+  switch (phase) {
+    case 'draft':
+      return [t('waiting'), t('draft.more')]
+    case 'waiting':
+      return [t('waiting'), ...(isOverdue ? [t('secret.keys')] : []), ...noVote]
+    case 'interrupted':
+      return [t('interrupted'), t('interrupted.more'), ...own]
+    case 'counting':
+      return [
+        t('over'),
+        t(stage === 'shuffling' || stage === 'decrypting' ? 'secret.tellers' : 'counting.more'),
+        ...own,
+      ]
+    case 'over':
+      return kind === 'advance' ? [t('over.advance'), t('over.advanceMore')] : [t('over')]
+    case 'open':
+      if (answers.length > 0 && answers.every(({ way }) => way === 'paper'))
+        return [t('stored.onPaper'), t('stored.onPaperMore')]
+      if (hasVoted(data)) return [t('stored')]
+      return rows.length === 0 ? [t('noQuestions')] : [t('noVote'), ...noVote]
+  }
+}
+
+type OutcomeProps = { question: Row['question']; result: WrittenResult }
+
+function Outcome({ question, result: { poll, outcome, census } }: OutcomeProps): JSX.Element {
+  const result: Result = { ...question, id: poll, tally: outcome.tally, outcome, census, ending: 'time' }
+  const ranked = outcome.election?.ranked
+  const [least, perPaper] = [outcome.leastShares, census.shares?.perPaper]
+  return (
+    <Contained>
+      <Decided result={result}>
+        {least?.met === false && (
+          <p class="warning">
+            {t('result.fewShares', { cast: t.number(least.cast), needed: t.number(least.needed) })}
+          </p>
+        )}
+        {perPaper && <p class="hint">{t('result.perPaper', { shares: t.number(perPaper) })}</p>}
+        {ranked && <Ranked result={result} count={ranked} blt={`${linkPath}/ballots/${poll}.blt`} />}
+      </Decided>
+    </Contained>
+  )
+}

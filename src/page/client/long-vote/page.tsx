@@ -1,0 +1,41 @@
+import type { JSX } from 'preact'
+import { useEffect } from 'preact/hooks'
+import { brand } from '../kit/brand.tsx'
+import { Header } from '../kit/header.tsx'
+import type { Vault } from '../kit/vault.ts'
+import { Standing } from '../ballot/step.tsx'
+import { joinAddress } from './addresses.ts'
+import { isPreview } from './answers.ts'
+import type { VoteClient } from './client.ts'
+import { t } from './texts.ts'
+import { Voting } from './voting.tsx'
+
+/** A member's page of a vote that lasts days, or of the votes before a meeting. */
+export function VotePage({ client, vault }: { client: VoteClient; vault: Vault }): JSX.Element {
+  const { trouble } = client
+  const data = trouble === 'dead' ? null : client.data
+  const title = data?.title ?? t('title')
+  useEffect(() => void (document.title = title), [title])
+  return (
+    <>
+      <Header title={title}>
+        {data && !brand && data.association !== '' && <bdi class="association">{data.association}</bdi>}
+        {data && !isPreview(data) && <bdi>{data.you.name}</bdi>}
+      </Header>
+      <main class="step vote">
+        {data ? (
+          <Voting client={client} vault={vault} data={data} />
+        ) : trouble === 'dead' ? (
+          <Standing word={t('dead')}>
+            <p>{t('dead.more')}</p>
+            <a class="big" href={joinAddress}>
+              {t('dead.ask')}
+            </a>
+          </Standing>
+        ) : (
+          <Standing sign="wait" word={t(trouble ? 'away.first' : 'loading')} />
+        )}
+      </main>
+    </>
+  )
+}

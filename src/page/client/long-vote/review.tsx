@@ -1,0 +1,59 @@
+import type { JSX } from 'preact'
+import type { VoteData } from '../../../meeting/long/data.ts'
+import { markedIn } from '../../../meeting/voting/marks.ts'
+import { isRanked } from '../../../meeting/voting/ranks.ts'
+import { choiceText } from '../ballot/paper.tsx'
+import { MainButton, Title } from '../ballot/step.tsx'
+import { t as voteText } from '../ballot/texts.ts'
+import { Terms } from './about.tsx'
+import type { Row } from './answers.ts'
+import { Question, Stored } from './question.tsx'
+import { t } from './texts.ts'
+
+type ReviewProps = {
+  data: VoteData
+  rows: readonly Row[]
+  onBack: () => void
+  /** Null in a preview. */
+  onSend: (() => void) | null
+}
+
+/** What is about to be sent, and what is left out. */
+export function Review({ data, rows, onBack, onSend }: ReviewProps): JSX.Element {
+  const left = rows.filter(({ lock, unsent, stored }) => lock === null && unsent === null && !stored).length
+  return (
+    <>
+      <Title>{t('review')}</Title>
+      {left > 0 && <p class="notice">{t('review.left', { n: left })}</p>}
+      <Terms data={data} />
+      {rows.map((row) => (
+        <Question key={row.question.item} data={data} question={row.question}>
+          <Answer row={row} />
+        </Question>
+      ))}
+      <div class="step-foot">
+        {data.terms.isFinal && <p class="warning">{t('review.final')}</p>}
+        <MainButton look="other" label={voteText('back')} onPress={onBack} />
+        <MainButton label={t('review.send')} onPress={onSend} />
+      </div>
+    </>
+  )
+}
+
+function Answer({ row }: { row: Row }): JSX.Element {
+  const { question, unsent, stored, lock } = row
+  if (lock !== null || (unsent === null && stored)) return <Stored row={row} />
+  if (unsent === null)
+    return <p class="warning">{t(question.mode === 'secret' ? 'review.leftBlank' : 'review.unanswered')}</p>
+  const isBlank = Array.isArray(unsent) && markedIn(unsent) === 0
+  return (
+    <p class="step-text answer">
+      <b dir="auto">{choiceText(question, unsent)}</b>{' '}
+      {isBlank && (
+        <span class="warning">
+          {t(isRanked(question.election?.method) ? 'review.unranked' : 'review.blank')}
+        </span>
+      )}
+    </p>
+  )
+}

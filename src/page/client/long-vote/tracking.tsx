@@ -1,0 +1,60 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { MemberElection, TrackingCodes } from '../../../meeting/long/secret/data.ts'
+import { read } from '../kit/request.ts'
+import { Alarm, Link } from '../ballot/step.tsx'
+import { linkPath } from './addresses.ts'
+import type { VoteClient } from './client.ts'
+import { t } from './texts.ts'
+import { timeOf } from './times.ts'
+
+type TrackingProps = { client: VoteClient; cast: NonNullable<MemberElection['cast']> }
+
+/** The tracking code of a member's secret ballot, and its place in the list of those that count. */
+export function Tracking({ client, cast: { code, at } }: TrackingProps): JSX.Element {
+  const [codes, set] = useState<string[] | 'finding' | 'unlisted' | null>(null)
+  const find = async (): Promise<void> => {
+    set('finding')
+    try {
+      const answer = await read(`${linkPath}/vote.codes`)
+      if (!answer.ok) return set('unlisted')
+      const { codes: all } = (await answer.json()) as TrackingCodes
+      // A later ballot from another device has another code, which is no cause for alarm.
+      if (!all.includes(code)) await client.refresh()
+      set(all)
+    } catch {
+      set('unlisted')
+    }
+  }
+  const list = Array.isArray(codes) ? codes : null
+  const place = list?.indexOf(code) ?? -1
+  return (
+    <div class="tracking">
+      <p class="step-text answer">
+        <span class="hint">{t('secret.code')}</span> <code translate={false}>{code}</code>
+      </p>
+      <p class="hint">{t('secret.stored', { time: timeOf(at) })}</p>
+      <p role="status" class="found">
+        {typeof codes === 'string' && t(`secret.${codes}`)}
+        {list && place >= 0 && `✓ ${t('secret.found', { n: list.length })}`}
+      </p>
+      {list && place < 0 && <Alarm text={t('secret.missing')} />}
+      {(codes === null || codes === 'unlisted') && (
+        <Link onPress={() => void find()}>{t('secret.find')}</Link>
+      )}
+      {list && (
+        <details>
+          <summary>{t('secret.list')}</summary>
+          <code class="codes" translate={false}>
+            {list
+              .slice(0, Math.max(0, place))
+              .map((one) => `${one}\n`)
+              .join('')}
+            {place >= 0 && <mark>{`${code}\n`}</mark>}
+            {list.slice(place + 1).join('\n')}
+          </code>
+        </details>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,140 @@
+import type { JSX } from 'preact'
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import type { Choice } from '../../../meeting/assembly/data.ts'
+import type { VoteData } from '../../../meeting/long/data.ts'
+import { useBack } from '../kit/back.ts'
+import { useKept } from '../kit/kept.ts'
+import type { Vault } from '../kit/vault.ts'
+import { Gauge } from '../ballot/gauge.tsx'
+import { Alarm, Standing } from '../ballot/step.tsx'
+import { linkPath } from './addresses.ts'
+import { answersIn, type Draft, fateOf, hasVoted, isPreview, replacing, type Row, rowsOf } from './answers.ts'
+import type { Change, VoteClient } from './client.ts'
+import { Form } from './form.tsx'
+import { Overview } from './overview.tsx'
+import { Review } from './review.tsx'
+import { useEncrypting } from './secret.ts'
+import { Refused, useSending } from './sending.tsx'
+import { t } from './texts.ts'
+
+export type VoteProps = { client: VoteClient; vault: Vault; data: VoteData }
+
+const noDraft: Draft = {}
+
+/** Takes a member from the questions through the review to what is stored. */
+export function Voting(props: VoteProps): JSX.Element {
+  const { client, vault, data } = props
+  const { secret, you } = data
+  // The marks of a secret vote are never stored.
+  const [inMemory, inStorage] = [useState(noDraft), useKept(vault, 'draft', noDraft)]
+  const isSecret = data.terms.names === 'secret'
+  const [draft, keep] = isSecret || isPreview(data) ? inMemory : inStorage
+  const { progress, isUnloaded, encrypt } = useEncrypting(data)
+  const [wish, go] = useState<'form' | 'review' | null>(null)
+  const sending = useSending(client)
+  const rows = rowsOf(data, draft)
+  const unsent = answersIn(rows)
+  const isOpen = rows.some(({ lock }) => lock === null)
+  const isForm = wish !== null || unsent.length > 0 || !hasVoted(data)
+  const isBusy = sending.state !== 'idle' || progress !== null
+  const isReview = wish === 'review' && unsent.length > 0
+  const step = isBusy ? 'sending' : !isOpen || !isForm ? 'overview' : isReview ? 'review' : 'form'
+  const top = useTop(step)
+  useBack(step === 'review', () => go('form'))
+  useWarningOnLeave(isBusy || (isSecret && !isPreview(data) && unsent.length > 0))
+
+  const mark = ({ question, on }: Row, choice: Choice | null): void => {
+    go('form')
+    keep({ ...draft, [question.item]: { choice, on } })
+  }
+  const discard = (): void => {
+    keep(noDraft)
+    go(null)
+  }
+  const send = async (): Promise<void> => {
+    const change: Change | null = isSecret
+      ? await encrypt(unsent)
+      : { route: 'vote.answers', body: replacing(unsent, data), fateIn: (now) => fateOf(unsent, data, now) }
+    if (!change) sending.refuse({ code: 'cannotEncrypt' })
+    else if (await sending.send(change)) keep(noDraft)
+    go(null)
+  }
+  const review = (): void => {
+    sending.refuse(null)
+    go('review')
+  }
+  const isLeftOver = rows.some((row) => row.unsent !== null && row.lock !== null)
+  return (
+    <>
+      <div ref={top} tabIndex={-1} class="notices">
+        {isPreview(data) && <p class="notice">{t('preview')}</p>}
+        {client.trouble === 'away' && !isBusy && (
+          <p class="notice" role="status">
+            {t('away')}
+          </p>
+        )}
+        <Refused refusal={sending.refusal} />
+        {!isBusy && !sending.refusal && isLeftOver && <Alarm text={t('unsent.late')} />}
+        {step === 'form' && wish === null && unsent.length > 0 && <p class="notice">{t('unsent')}</p>}
+        {step === 'form' && secret?.cast && <p class="notice">{t('secret.again')}</p>}
+        {isUnloaded && <p class="notice">{t('secret.unloaded')}</p>}
+        {!isBusy && secret?.tellers.some(({ id, turn }) => id === you.id && turn) && (
+          <a class="big" href={`${linkPath}/teller`}>
+            {t('secret.turn')}
+          </a>
+        )}
+      </div>
+      {step === 'sending' && (
+        <Standing
+          sign="wait"
+          word={t(
+            progress !== null ? 'secret.encrypting' : sending.state === 'stuck' ? 'sending.stuck' : 'sending',
+          )}
+        >
+          {progress !== null && <Gauge value={progress} of={1} />}
+          <p>{t('sending.stay')}</p>
+        </Standing>
+      )}
+      {step === 'overview' && <Overview {...props} rows={rows} onChange={isOpen ? () => go('form') : null} />}
+      {step === 'form' && (
+        <Form
+          {...props}
+          rows={rows}
+          onMark={mark}
+          onReview={review}
+          onKeep={hasVoted(data) ? discard : null}
+        />
+      )}
+      {step === 'review' && (
+        <Review
+          data={data}
+          rows={rows}
+          onBack={() => go('form')}
+          onSend={isPreview(data) ? null : () => void send()}
+        />
+      )}
+    </>
+  )
+}
+
+/** Each step begins at the top of the page, and with the focus there. */
+function useTop(step: string): { current: HTMLDivElement | null } {
+  const top = useRef<HTMLDivElement>(null)
+  const shown = useRef(step)
+  useLayoutEffect(() => {
+    if (shown.current === step) return
+    shown.current = step
+    top.current?.focus({ preventScroll: true })
+    scrollTo(0, 0)
+  }, [step])
+  return top
+}
+
+function useWarningOnLeave(isOn: boolean): void {
+  useEffect(() => {
+    if (!isOn) return
+    const warn = (event: Event): void => event.preventDefault()
+    addEventListener('beforeunload', warn)
+    return () => removeEventListener('beforeunload', warn)
+  }, [isOn])
+}

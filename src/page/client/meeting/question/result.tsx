@@ -1,0 +1,20 @@
+import type { JSX } from 'preact'
+import type { Result as Ended } from '../../live/protocol.ts'
+import { usePart } from '../use-part.ts'
+import { Decided } from '../../ballot/decided.tsx'
+import { OwnRecount } from './recount.tsx'
+import { bltAddress } from '../../ballot/secret.ts'
+
+/** What came of a vote: the verdict, the numbers of its method, and this page's check of a secret ballot. */
+export function Result({ result }: { result: Ended }): JSX.Element {
+  const outcome = result.annulled ? null : result.outcome
+  const ranked = outcome?.election?.ranked
+  const { part: ranks } = usePart('ranked', ranked !== undefined)
+  return (
+    <Decided result={result}>
+      {outcome && result.mode === 'secret' && <OwnRecount poll={result.id} />}
+      {ranked && ranks && <ranks.Ranked result={result} count={ranked} blt={bltAddress(result.id)} />}
+      {ranked && ranks && <ranks.FirstPreferences result={result} />}
+    </Decided>
+  )
+}

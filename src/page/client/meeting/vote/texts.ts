@@ -1,4 +1,0 @@
-import english from '../../../../texts/en/vote.json' with { type: 'json' }
-import { catalogue } from '../../kit/texts.ts'
-
-export const t = catalogue(english)

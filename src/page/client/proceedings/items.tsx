@@ -1,0 +1,50 @@
+import type { JSX } from 'preact'
+import type { Item } from '../live/assembly/items.ts'
+import type { State } from '../live/state.ts'
+import { t } from './texts.ts'
+
+export const nameOf = ({ label, title }: Item): string => (label === '' ? title : `${label} ${title}`)
+
+/** Whether members can still move amendments to an item. */
+export const takesAmendments = (
+  { id, kind, text, voted, proposed, state }: Item,
+  { meeting, poll }: State,
+): boolean =>
+  kind === 'motion' &&
+  text !== '' &&
+  !voted &&
+  !proposed &&
+  state !== 'withdrawn' &&
+  poll?.item !== id &&
+  (meeting?.state === 'pending' || meeting?.state === 'open')
+
+/** What has become of an item, in a word. */
+export function ItemBadge({ item: { state, proposed, outcome } }: { item: Item }): JSX.Element | null {
+  if (outcome && state !== 'withdrawn' && state !== 'postponed') {
+    const { verdict } = outcome
+    const isWon = verdict === 'carried' || verdict === 'chosen' || verdict === 'elected'
+    return <span class={isWon ? 'badge' : 'badge no'}>{t(`outcome.${verdict}`)}</span>
+  }
+  if (state === 'planned') return proposed ? <span class="badge plain">{t('item.proposed')}</span> : null
+  return <span class={state === 'now' ? 'badge' : 'badge plain'}>{t(`item.${state}`)}</span>
+}
+
+/** An item in a list: its name and outcome, with who was elected or what was chosen. */
+export const ItemLine = ({ item }: { item: Item }): JSX.Element => (
+  <span class="item-line">
+    <span class="spread">
+      <bdi>{nameOf(item)}</bdi> <ItemBadge item={item} />
+    </span>{' '}
+    {item.outcome && item.outcome.names.length > 0 && <b dir="auto">{t.list(item.outcome.names)}</b>}
+  </span>
+)
+
+export const ItemList = ({ items }: { items: readonly Item[] }): JSX.Element => (
+  <ol class="entries">
+    {items.map((item) => (
+      <li key={item.id} class={item.parent === null ? '' : 'under'}>
+        <ItemLine item={item} />
+      </li>
+    ))}
+  </ol>
+)

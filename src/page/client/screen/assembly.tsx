@@ -1,0 +1,122 @@
+import type { JSX } from 'preact'
+import type { Item } from '../live/assembly/items.ts'
+import type { Assembly } from '../live/assembly/protocol.ts'
+import { candidatesOf } from '../live/assembly/candidates.ts'
+import { ItemList } from '../proceedings/items.tsx'
+import { QuorumBadge } from '../proceedings/quorum.tsx'
+import { t as ofMembers } from '../proceedings/texts.ts'
+import type { Poll, Result } from '../live/protocol.ts'
+import type { State } from '../live/state.ts'
+import { Elected } from '../ballot/result-elected.tsx'
+import { Stages } from '../ballot/result-stages.tsx'
+import { AnswerTallies } from '../ballot/result-tallies.tsx'
+import { sharesHere, Thresholds } from '../ballot/shares.tsx'
+import { SoFar } from '../ballot/standing.tsx'
+import { wordingOf } from '../ballot/step.tsx'
+import { termsLine } from '../ballot/terms.ts'
+import { reasonsOf, turnoutOf, verdictOf } from '../ballot/verdict.ts'
+import { Asked, Names } from './asked.tsx'
+import { t } from './texts.ts'
+import { t as ofVotes } from '../ballot/texts.ts'
+import { namesOn } from '../../../meeting/voting/marks.ts'
+
+/** The agenda before the opening and between items, or the decisions at the end. */
+export function Overview({ state: { agenda, meeting } }: { state: State }): JSX.Element {
+  const isOver = meeting?.state !== 'pending' && meeting?.state !== 'open'
+  const items = agenda.filter(({ voted, proposed, state }) =>
+    isOver ? voted : !proposed && state !== 'withdrawn',
+  )
+  return (
+    <section class="overview" aria-labelledby="question">
+      <p class="eyebrow" role="status">
+        {t(`standing.${meeting?.state ?? 'pending'}`)}
+      </p>
+      <Asked question={ofMembers(isOver ? 'end.decisions' : 'tab.agenda')} />
+      <ItemList items={items} />
+      {!isOver && <p class="ending">{t('takePart')}</p>}
+    </section>
+  )
+}
+
+const Wording = ({ item }: { item: Item | undefined }): JSX.Element | null =>
+  item && item.text !== '' ? (
+    <p class="wording" dir="auto">
+      {wordingOf(item)}
+    </p>
+  ) : null
+
+const standingFor = (item: Item): readonly string[] =>
+  item.kind === 'election' ? candidatesOf(item).standing : []
+
+/** Whether an item has more to show than its title. */
+export const hasMatter = (item: Item): boolean => item.text !== '' || standingFor(item).length > 0
+
+export function Debate({ item }: { item: Item }): JSX.Element {
+  const candidates = standingFor(item)
+  return (
+    <section aria-labelledby="question">
+      {item.mover !== '' && <p class="eyebrow">{ofMembers('item.mover', { name: item.mover })}</p>}
+      {candidates.length > 0 && <p class="eyebrow">{ofMembers('names.title')}</p>}
+      <Asked question={item.title} />
+      <Wording item={item} />
+      {candidates.length > 0 && <Names names={candidates} />}
+    </section>
+  )
+}
+
+export function Vote({ state, poll }: { state: State; poll: Poll }): JSX.Element {
+  return (
+    <section class="vote" aria-labelledby="question">
+      <p class="eyebrow">{termsLine(poll)}</p>
+      <Asked question={poll.question} />
+      <Wording item={state.agenda.find(({ id }) => id === poll.item)} />
+      {(poll.kind !== 'motion' || poll.bloc) && <Names names={poll.bloc ?? poll.answers} />}
+      <SoFar state={state} poll={poll} />
+      <p class="ending">
+        {poll.manner
+          ? ofVotes(`hall.${poll.manner}`)
+          : t(poll.phase === 'closed' ? 'counting' : poll.phase === 'papers' ? 'papers' : 'voteNow')}
+      </p>
+    </section>
+  )
+}
+
+/** Of a transferable vote it shows the last stage: members have them all on their pages. */
+export function Decided({ result }: { result: Result }): JSX.Element {
+  const { question, answers, bloc } = result
+  const { outcome, tally } = result.annulled ? { outcome: null, tally: null } : result
+  const { word, isWon } = verdictOf(result)
+  const counted = outcome?.election
+  const ranked = counted?.ranked
+  return (
+    <section class="decided" aria-labelledby="question">
+      <Asked question={question} />
+      <p class={`verdict${isWon ? '' : ' no'}${(counted ?? bloc) ? ' names' : ''}`} dir="auto">
+        {word}
+      </p>
+      <Thresholds outcome={outcome} />
+      {tally && !counted && !outcome?.assent && (
+        <AnswerTallies terms={result} tally={tally} outcome={outcome} />
+      )}
+      {counted && !ranked && <Elected result={result} counted={counted} />}
+      {ranked && <Stages answers={answers} count={ranked} people={namesOn(result).length} />}
+      <p class="ending" dir="auto">
+        {[...(outcome && !outcome.assent ? [turnoutOf(outcome, result)] : []), ...reasonsOf(result)].join(
+          ' ',
+        )}
+      </p>
+    </section>
+  )
+}
+
+export function Attendance({ assembly }: { assembly: Assembly }): JSX.Element {
+  const { present, represented, advance, entitled } = assembly
+  return (
+    <p class="figure quorum">
+      <span>{ofMembers('quorum.here', { present, represented, of: entitled })}</span>{' '}
+      {advance && <span>· {ofMembers('quorum.advance', { n: advance })} </span>}
+      {assembly.shares && <span>· {sharesHere(assembly)} </span>}
+      <QuorumBadge assembly={assembly} />
+    </p>
+  )
+}

@@ -22,7 +22,8 @@ import type { LobbyData } from '../parts/lobby/data.ts'
 import type { SealData } from '../minutes/data.ts'
 import type { ElectedOffice, OfficesData } from '../parts/office/data.ts'
 import type { Fraction, Majority, Rules } from './rules.ts'
-import type { CheckInData, HallData, HallSums, Manner, PaperCountData } from '../parts/hall/data.ts'
+import type { CheckInData, HallData, Manner, PaperCountData } from '../parts/hall/data.ts'
+import type { HallSums } from '../voting/data.ts'
 
 export type { Elected, Fraction, Majority, RankedCount, Rules, SealData, SettledTie, Stage }
 

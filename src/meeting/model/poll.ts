@@ -4,7 +4,7 @@ import type { MemberId } from './member.ts'
 import type { QuestionDraft, PackedQuestion } from './question.ts'
 import type { Ledger } from './ledger.ts'
 import type { SecretVote } from './secret.ts'
-import type { HallVote } from '../parts/hall/data.ts'
+import type { HallVote } from '../voting/data.ts'
 
 /** What an admin asked for, its texts already folded (see `foldText`) and its limits checked. */
 export type PollDraft = {

@@ -3,7 +3,7 @@ import type { Terms } from '../assembly/terms.ts'
 import type { HeldVotes } from './advance.ts'
 import type { MemberId } from './member.ts'
 import type { PackedSecret } from './secret.ts'
-import type { HallVote } from '../parts/hall/data.ts'
+import type { HallVote } from '../voting/data.ts'
 
 /**
  * The terms beyond those of a plain poll. `anyway`: whether to put the question even without a quorum. `fewAgree`: those

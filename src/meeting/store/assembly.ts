@@ -14,7 +14,8 @@ import { storedAdvance } from './advance.ts'
 import { forgetOpening } from './opening.ts'
 import { storedParts } from './parts.ts'
 import { secretFrom, storedSecret, type StoredSecret } from './ballot.ts'
-import type { HallVote, Manner } from '../parts/hall/data.ts'
+import type { Manner } from '../parts/hall/data.ts'
+import type { HallVote } from '../voting/data.ts'
 import type { ElectedOffice } from '../parts/office/data.ts'
 
 const json = (value: unknown): string => JSON.stringify(value)

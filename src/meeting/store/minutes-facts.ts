@@ -13,7 +13,8 @@ import { moment, readPolls, type RecordHead, type RecordPoll } from './record.ts
 import { readLinkLog } from './link-log.ts'
 import { readLongFacts } from './long-facts.ts'
 import { readSeals } from './seals.ts'
-import type { HallFacts, HallVote } from '../parts/hall/data.ts'
+import type { HallFacts } from '../parts/hall/data.ts'
+import type { HallVote } from '../voting/data.ts'
 import { readNamesakes } from '../parts/hall/store.ts'
 import { togetherWith } from '../parts/hall/together.ts'
 

@@ -2,7 +2,6 @@
 // it is counted. Until then nothing that anybody is told depends on their choices: not even which of them lapse.
 
 import type { Rejection } from '../../hub/rejection.ts'
-import type { Item } from '../parts/agenda/types.ts'
 import type { Choice } from '../assembly/data.ts'
 import type { AdvanceRules } from '../assembly/rules.ts'
 import type { AskedBefore, HeldVotes, Settled } from '../model/advance.ts'
@@ -29,7 +28,11 @@ export type Asking = Pick<
 /** How earlier answers are read in a question. `read` gives null for one that lapses. */
 export type Fit = { isChanged: boolean; read: (choice: Choice) => Choice | null }
 
-type OnItem = Pick<Item, 'title' | 'text' | 'counts'>
+type OnItem = Readonly<{
+  title: string
+  text: string
+  counts?: readonly { poll: number; isAnnulled: boolean }[]
+}>
 
 /** Null if the question is another than that which was answered, or the rules let all answers lapse with its change. */
 export function fitOf(asked: AskedBefore, now: Asking, item: OnItem, rules: AdvanceRules): Fit | null {
@@ -90,7 +93,11 @@ type Putting = Asking & Pick<Question, 'mode' | 'manner' | 'barred' | 'census'>
 export type Holding = { held: HeldVotes; terms: AdvanceTerms; notice: Rejection | null }
 
 /** Takes the votes of those who would have a vote in this question if they were there. Null if there are none. */
-export function holdAdvance(view: Attendance, item: Item | undefined, putting: Putting): Holding | null {
+export function holdAdvance(
+  view: Attendance,
+  item: (OnItem & { id: number }) | undefined,
+  putting: Putting,
+): Holding | null {
   const { assembly } = view
   const rules = assembly?.rules.advance
   const given = assembly?.advance.given.filter((one) => one.item === item?.id) ?? []

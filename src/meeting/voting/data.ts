@@ -1,8 +1,9 @@
-// What `plenum.v1` clients are told about shares (docs/clients/shares-protocol.md) and votes in advance
-// (docs/clients/advance-protocol.md).
+// What `plenum.v1` clients are told about shares (docs/clients/shares-protocol.md), votes in advance
+// (docs/clients/advance-protocol.md) and the count in the hall (docs/clients/hall-protocol.md).
 
 import type { Bound, Decimal } from '../../counting/shares.ts'
 import type { Fraction, Majority } from '../assembly/rules.ts'
+import type { MemberId } from '../model/member.ts'
 
 export type { Bound, Decimal }
 
@@ -59,4 +60,43 @@ export type AdvanceSums = {
   tally: (number | null)[]
   against?: (number | null)[]
   blank: number
+}
+
+/** The sums of papers without names. `against` is for yes or no to each name. `papers` includes the blank ones. */
+export type Totals = { papers: number; tally: number[]; against?: number[]; blank: number }
+
+/** What tellers enter: one of the first three. `invalid` papers are beside those, and count for nothing. */
+export type Count = {
+  votes?: { member: MemberId; answer: number | number[] }[]
+  totals?: Totals
+  rankings?: number[][]
+  invalid?: number
+}
+
+/** The hall's part of a running question. */
+export type HallVote = {
+  /** The members whose votes are on paper, each with whoever casts it. A vote never leaves this list. */
+  voters: Readonly<Record<MemberId, MemberId>>
+  /** The people who were told that they are too few for a secret, and agree to vote on paper. */
+  agreed?: readonly MemberId[]
+  count?: Count
+  /** `version` grows with each entry, so that nobody confirms numbers that they have not seen. */
+  entered?: { member: MemberId; name: string; version: number }
+  /** In place of `entered`, the version of an entry that was made for fewer voters. `count` stays, to begin the next with. */
+  outdated?: number
+  /** Once this is set, nothing changes. */
+  confirmedBy?: string
+}
+
+/** The hall's part of an outcome: how many could vote there, how many did, and how. */
+export type HallSums = {
+  voters: number
+  cast: number
+  tally: (number | null)[]
+  against?: (number | null)[]
+  blank: number | null
+  /** Set if few voted on paper in a secret vote. What is published then has null for their numbers, and no rankings. */
+  isHidden?: true
+  /** The papers of a ranked vote that name nobody, so that pages can repeat its count. */
+  rankings?: number[][]
 }

@@ -5,7 +5,7 @@ import type { MemberId } from '../model/member.ts'
 import type { Paper } from '../model/secret.ts'
 import type { CastVote } from '../model/facts.ts'
 import { oneShare } from '../../counting/shares.ts'
-import type { HallVote } from '../parts/hall/data.ts'
+import type { HallVote } from './data.ts'
 import type { Choice } from '../assembly/data.ts'
 
 export const newLedger = (held: HeldVotes = []): Ledger => ({

@@ -2,7 +2,7 @@
 
 import type { Choice, Outcome } from '../assembly/data.ts'
 import { type Asked, isChoice } from './method.ts'
-import type { Count, Totals, HallSums } from '../parts/hall/data.ts'
+import type { Count, Totals, HallSums } from './data.ts'
 
 const times = <One>(count: number, one: () => One): One[] => Array.from({ length: count }, one)
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0)

@@ -2,7 +2,7 @@ import { neededOf } from '../../counting/majority.ts'
 import type { RankedCount } from '../../counting/ranked.ts'
 import type { Outcome } from '../assembly/data.ts'
 import type { Rules } from '../assembly/rules.ts'
-import type { HallSums } from '../parts/hall/data.ts'
+import type { HallSums } from './data.ts'
 import type { AdvanceSums } from './data.ts'
 import { withoutHidden } from './totals.ts'
 

@@ -1,6 +1,7 @@
 // The data about the hall that is sent to `plenum.v1` clients (docs/clients/hall-protocol.md). Pages import these types.
 
 import type { MemberId } from '../../model/member.ts'
+import type { Count, HallVote } from '../../voting/data.ts'
 
 /** How somebody who is checked in votes: on a device of their own, at the booth, or on paper. */
 export type Way = 'device' | 'booth' | 'paper'
@@ -8,46 +9,7 @@ export type Way = 'device' | 'booth' | 'paper'
 /** How a vote is held wholly in the hall: by show of hands, on ballot papers, or by asking for objections. */
 export type Manner = 'hands' | 'paper' | 'assent'
 
-/** The sums of papers without names. `against` is for yes or no to each name. `papers` includes the blank ones. */
-export type Totals = { papers: number; tally: number[]; against?: number[]; blank: number }
-
-/** What tellers enter: one of the first three. `invalid` papers are beside those, and count for nothing. */
-export type Count = {
-  votes?: { member: MemberId; answer: number | number[] }[]
-  totals?: Totals
-  rankings?: number[][]
-  invalid?: number
-}
-
 export type Form = 'votes' | 'totals' | 'rankings'
-
-/** The hall's part of a running question. */
-export type HallVote = {
-  /** The members whose votes are on paper, each with whoever casts it. A vote never leaves this list. */
-  voters: Readonly<Record<MemberId, MemberId>>
-  /** The people who were told that they are too few for a secret, and agree to vote on paper. */
-  agreed?: readonly MemberId[]
-  count?: Count
-  /** `version` grows with each entry, so that nobody confirms numbers that they have not seen. */
-  entered?: { member: MemberId; name: string; version: number }
-  /** In place of `entered`, the version of an entry that was made for fewer voters. `count` stays, to begin the next with. */
-  outdated?: number
-  /** Once this is set, nothing changes. */
-  confirmedBy?: string
-}
-
-/** The hall's part of an outcome: how many could vote there, how many did, and how. */
-export type HallSums = {
-  voters: number
-  cast: number
-  tally: (number | null)[]
-  against?: (number | null)[]
-  blank: number | null
-  /** Set if few voted on paper in a secret vote. What is published then has null for their numbers, and no rankings. */
-  isHidden?: true
-  /** The papers of a ranked vote that name nobody, so that pages can repeat its count. */
-  rankings?: number[][]
-}
 
 /** A confirmed count in the minutes. Votes by name are among the poll's votes. `voters` is empty if all vote there. */
 export type HallFacts = Pick<Count, 'totals' | 'rankings' | 'invalid'> & {

@@ -4,7 +4,7 @@
 import type { Choice } from '../../assembly/data.ts'
 import { type Asked, countChoices } from '../../voting/method.ts'
 import type { Read } from '../../model/secret.ts'
-import type { Count, Totals } from './data.ts'
+import type { Count, Totals } from '../../voting/data.ts'
 
 type Nameless = Pick<Count, 'totals' | 'rankings'>
 

@@ -1,5 +1,6 @@
 import type { MemberId } from '../../model/member.ts'
-import type { Count, HallVote, Way } from './data.ts'
+import type { Way } from './data.ts'
+import type { Count, HallVote } from '../../voting/data.ts'
 
 export type HallCommand =
   | { type: 'checkin'; user: MemberId; way: Way | null; fewAgree?: boolean }

@@ -34,7 +34,8 @@ export type {
   Role,
   Rules,
 } from '../../../../meeting/assembly/data.ts'
-import type { Count, DoorData, Way } from '../../../../meeting/parts/hall/data.ts'
+import type { DoorData, Way } from '../../../../meeting/parts/hall/data.ts'
+import type { Count } from '../../../../meeting/voting/data.ts'
 
 export type Base = Majority['base']
 export type Assembly = AssemblyData

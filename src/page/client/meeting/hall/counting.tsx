@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { Count, PaperCountData } from '../../../../meeting/parts/hall/data.ts'
+import type { PaperCountData } from '../../../../meeting/parts/hall/data.ts'
+import type { Count } from '../../../../meeting/voting/data.ts'
 import { useKept } from '../../live/hooks.ts'
 import { useGive, useSend } from '../../live/send.ts'
 import type { Poll } from '../../live/protocol.ts'

@@ -1,4 +1,4 @@
-import type { Count } from '../../../../meeting/parts/hall/data.ts'
+import type { Count } from '../../../../meeting/voting/data.ts'
 import type { Poll } from '../../live/protocol.ts'
 
 /** What each form of a count gets: what is written down so far, and a way to change it. */

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import type { Totals } from '../../../../meeting/parts/hall/data.ts'
+import type { Totals } from '../../../../meeting/voting/data.ts'
 import type { Poll } from '../../live/protocol.ts'
 import { sumOf } from '../../live/results.ts'
 import { answersOf } from '../../ballot/terms.ts'

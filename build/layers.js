@@ -1,0 +1,151 @@
+// Which code may import which. The rules in lint-imports.js enforce these tables. Paths are below src/.
+
+const doors = ['association', 'chat', 'document', 'meeting', 'presence', 'topic']
+
+/**
+ * The entries of each folder in rows, from the top. Code imports only from rows below its own, so no circle can form.
+ * Types may come from any row. An entry that is in no row is an error.
+ */
+export const layers = {
+  '': [
+    ['main.ts'],
+    ['server'],
+    ['app.ts'],
+    ['doors.ts', 'page'],
+    doors,
+    ['acme', 'secretariat'],
+    ['hub'],
+    ['belenios', 'config', 'db', 'workbook'],
+    ['edge'],
+    ['counting', 'texts'],
+  ],
+  'association/': [
+    ['door.ts'],
+    ['api', 'certificate-warning.ts'],
+    ['mail', 'guests.ts', 'meeting-commands.ts', 'schema.ts'],
+    ['invitations', 'erase.ts'],
+    ['access-commands.ts', 'meetings.ts'],
+    ['members', 'init.ts', 'long-votes.ts'],
+    ['roll.ts'],
+    ['link-log.ts', 'own-command.ts'],
+    ['fields.ts', 'organisers.ts', 'settings.ts'],
+    ['list', 'keys.ts', 'roll-lock.ts', 'rules.ts', 'search.ts'],
+    ['data.ts', 'events.ts', 'flags.ts', 'refusal.ts'],
+  ],
+  'edge/': [
+    ['metrics', 'sockets', 'tokens'],
+    ['http'],
+    ['branding'],
+    ['files'],
+    ['html', 'log', 'network', 'process', 'text'],
+  ],
+  'meeting/': [
+    ['door.ts'],
+    ['hub.ts', 'routes.ts', 'schema.ts'],
+    ['poller.ts', 'flags.ts', 'events.ts', 'thread.ts'],
+    ['http', 'cli'],
+    ['live'],
+    ['documents'],
+    ['long'],
+    ['store'],
+    ['commands'],
+    ['assembly'],
+    ['minutes'],
+    ['parts'],
+    ['voting'],
+    ['model'],
+  ],
+  'meeting/documents/': [['guide', 'minutes'], ['record']],
+  'meeting/parts/': [
+    ['booth', 'floor', 'link-log'],
+    ['agenda', 'hall'],
+    ['ballot', 'details', 'guests', 'lobby', 'office', 'shares'],
+  ],
+  'page/client/': [
+    // The pages share one row, so none imports another.
+    'booth chat check long-vote meeting organise presence screen sketch status teller topics'.split(' '),
+    ['forms', 'proceedings'],
+    ['ballot'],
+    ['ballot-box', 'live'],
+    ['kit', 'css.d.ts'],
+  ],
+}
+
+const shared = ['{hub,db,edge,texts}/**', 'config/flag.ts']
+const ofAssociations = ['{secretariat,counting,belenios,workbook}/**']
+
+/**
+ * All that `files` may import of Plenum's own code, types included. Every entry that matches a file applies to it.
+ * In a pattern, `*` stands for a part of a name, `**` for any path, and `{a,b}` for either.
+ */
+export const boundaries = [
+  ...doors.map((door) => ({
+    files: `${door}/**`,
+    allowed: [`${door}/**`, ...shared, ...(['association', 'meeting'].includes(door) ? ofAssociations : [])],
+    reason: 'A door imports the shared folders, never another door or the app.',
+  })),
+  ...['acme', 'config', 'db', 'edge', 'hub', 'secretariat', 'texts', 'workbook'].map((folder) => ({
+    files: `${folder}/**`,
+    allowed: [`${folder}/**`, ...shared],
+    reason: 'A shared folder knows neither a door nor the app.',
+  })),
+  {
+    files: 'belenios/**',
+    allowed: ['belenios/**', 'edge/text/json.ts', 'edge/tokens/typed-code.ts'],
+    reason: "Commands and pages both check Belenios' format, so it knows nothing of meetings.",
+  },
+  {
+    files: 'counting/**',
+    allowed: ['counting/**'],
+    reason: 'Counting is arithmetic for the server, pages and commands, and imports nothing of Plenum.',
+  },
+  {
+    files: '{main.ts,app.ts,server/**}',
+    allowed: ['*.ts', 'page/*.ts', '{server,acme,config}/**', ...shared],
+    reason: 'Only doors.ts knows which doors there are.',
+  },
+  {
+    files: 'page/*.ts',
+    allowed: ['page/*.ts', '{edge,texts}/**'],
+    reason: 'Pages are served without a door, a database or the app. Their browser code is built separately.',
+  },
+  {
+    files: 'page/client/**',
+    allowed: [
+      'page/client/**',
+      'texts/{en/*.json,languages.ts,texts.ts}',
+      'association/{data.ts,*/data.ts,list/*}',
+      'association/members/{match,words}.ts',
+      'belenios/{fault,is-archive,make-ballot,teller,teller-code,trustees,verify}.ts',
+      'counting/{decimal,shares}.ts',
+      'edge/{files/json-file,files/text-file,tokens/typed-code}.ts',
+      'meeting/{assembly,long}/{data,presets}.ts',
+      'meeting/documents/{minutes/verdict,record/line-words}.ts',
+      'meeting/long/secret/{data,outcome,questions}.ts',
+      'meeting/minutes/{check-file,facts,hashes,words}.ts',
+      'meeting/model/{last-name,line-codes,refusal-codes,search-text,secret}.ts',
+      'meeting/parts/{agenda,details,floor,hall,office}/data.ts',
+      'meeting/parts/agenda/invitation/*',
+      'meeting/parts/ballot/{blind,check,published,root,sealed,texts}.ts',
+      'meeting/voting/{data,marks,needed,parts,ranked-count,ranks,repeat,verdict}.ts',
+      'secretariat/usual-rules.ts',
+    ],
+    reason: "Browser code imports only those of the server's files that build/layers.js lists.",
+  },
+  {
+    files: 'meeting/model/*',
+    allowed: [
+      'meeting/model/*',
+      'meeting/**/{data,types}.ts',
+      'meeting/assembly/{rules,terms}.ts',
+      'hub/{json,rejection,telling,text}.ts',
+      'edge/{text/*,http/origin.ts}',
+    ],
+    reason: 'The model imports nothing that decides, only the types of the parts, of rules and of terms.',
+  },
+  {
+    files: 'meeting/{minutes,parts/*}/types.ts',
+    allowed: ['./{data,facts,protocol}.ts', 'meeting/{model/member,voting/data}.ts', 'hub/telling.ts'],
+    reason: "The model imports a part's types, so they import nothing that knows the view.",
+  },
+]

@@ -5,17 +5,18 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { run } from 'node:test'
 import { spec } from 'node:test/reporters'
-import { setTimeout as wait } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { parseArgs, promisify } from 'node:util'
 import { folderOwner, openPostgres } from './support/postgres.ts'
 import { checkQuickly, runScript } from './support/check.ts'
 import { warmCodeCache } from './support/code-cache.ts'
 import { compileTests, type Place } from './support/compile.ts'
+import { CpuMeter, seesAllProcesses, type Usage } from './support/cpu-time.ts'
 import { copyCluster, createTemplate, templateName } from './support/database.ts'
 import { readDurations, writeDurations } from './support/durations.ts'
-import { idleMeter } from './support/idle.ts'
-import { type Choice, type Job, listJobs, titleOf } from './support/jobs.ts'
+import { type Choice, hosts, type Job, listJobs, titleOf } from './support/jobs.ts'
+import { describeMachine } from './support/machine-speed.ts'
+import { runInPlaces } from './support/places.ts'
 import { builtBundle } from './support/server.ts'
 import { isSummary, Tally } from './support/tally.ts'
 import { Watchdog } from './support/watchdog.ts'
@@ -24,30 +25,30 @@ const newestNode = process.env['PLENUM_NEWEST_NODE']
 
 /** A job fails if no test begins or ends for this long. The tests' own timeouts are shorter, and their errors say more. */
 const maxSilenceSeconds = 300
-/** What is assumed of a file that has no recorded duration yet. It starts first. */
-const unknown = { seconds: 1000, longestStep: 200 }
+/** What is assumed of a job that has no recorded duration yet, so that it starts first. */
+const unknownSeconds = 1000
+const cpuSampleMs = 250
 
 /** These tests are about the program's file and its start, so they run it as users do. */
 const withoutCodeCache = /^test.(deployment|releases|operations.(bundle|log|demo))/
 
-const idleLookMs = 500
-/** Another test process starts when at least this share of CPU time is idle. */
-const enoughIdle = 0.1
-
-// --prepare checks and builds first; `npm test` passes it. Arguments: [--prepare] [--quick | --all] [--runtime
+// --prepare checks and builds first; `npm test` passes it. Arguments: [--prepare] [--rest | --all] [--runtime
 // node|deno|newest] [--long] [--seed N] [--pictures] [--concurrency N] [--record] [--strict] [part of a test
 // file's path ...]
 process.chdir(fileURLToPath(new URL('..', import.meta.url)))
 const options = readArguments()
 const durations = readDurations()
-const recorded = (job: Job): typeof unknown => durations.get(titleOf(job)) ?? unknown
+const recorded = (job: Job): number => durations.get(titleOf(job))?.seconds ?? unknownSeconds
 // The longest jobs start first, so that none runs alone at the end.
-const jobs = (await listJobs(options)).toSorted((a, b) => recorded(b).seconds - recorded(a).seconds)
+const jobs = listJobs(options).toSorted((a, b) => recorded(b) - recorded(a))
 if (jobs.length === 0) {
-  const { patterns } = options
-  console.error(`no test file matches ${patterns.join(', ') || 'src/**/*.test.ts or test/**/*.test.ts'}`)
+  console.error(`no test file matches these arguments: ${process.argv.slice(2).join(' ')}`)
   process.exit(1)
 }
+
+const machine = describeMachine()
+const meter = new CpuMeter()
+setInterval(() => meter.sample(), cpuSampleMs).unref()
 
 // The check runs while the database is being prepared, which is mostly waiting.
 const checked = check()
@@ -90,12 +91,12 @@ Object.assign(process.env, {
   PLENUM_TEST_PRISTINE: pristine,
   PLENUM_LONG: options.long ? '1' : '',
   ...(options.seed !== undefined && { PLENUM_SEED: options.seed }),
-  PLENUM_QUICK: options.quick ? '1' : '',
+  PLENUM_QUICK: options.scope === 'quick' ? '1' : '',
   PLENUM_PICTURES: options.pictures ? '1' : '',
 })
 
 const tally = new Tally()
-const idleInAll = idleMeter()
+let postgresSeconds = 0
 try {
   await createTemplate(cluster)
   // Create Plenum's tables once, rather than for each test.
@@ -107,21 +108,23 @@ try {
   await cluster.start()
   if (await checked) {
     if (jobs.some(({ name }) => name.startsWith('test'))) await warmCodeCache(join(folder, 'code-cache'))
+    const postgresPid = Number.parseInt(await readFile(join(folder, 'data', 'postmaster.pid'), 'utf8'), 10)
     await runJobs()
+    meter.sample()
+    postgresSeconds = meter.secondsOf(postgresPid)
   }
 } finally {
   await cluster.remove()
 }
 if (!(await checked)) process.exit(1)
 if (options.record && !interruption.signal.aborted)
-  writeDurations(new Map([...(options.all ? [] : durations), ...tally.durations]))
+  writeDurations(
+    new Map([...(options.scope === 'all' && !options.runtime ? [] : durations), ...tally.durations]),
+  )
 if (options.strict) tally.failUnexpectedSkips()
 for (const line of tally.report()) console.log(line)
 if (options.seed !== undefined) console.log(`to repeat: --seed ${options.seed}`)
-const idlePercent = Math.round(idleInAll() * 100)
-console.log(
-  `in ${(performance.now() / 60_000).toFixed(1)} minutes, in which the cores were idle for ${idlePercent} %`,
-)
+console.log(`in ${(performance.now() / 60_000).toFixed(1)} minutes, ${describeCpu()}\non ${machine}`)
 if (interruption.signal.aborted) console.error('interrupted')
 process.exit(tally.failed > 0 || interruption.signal.aborted ? 1 : 0)
 
@@ -136,8 +139,8 @@ type Options = Choice & {
   seed: string | undefined
   /** Whether to take screenshots of pages during the tests, for people to review. */
   pictures: boolean
-  /** The minimum and maximum number of files that run concurrently. */
-  concurrency: { min: number; max: number }
+  /** How many jobs run at a time. */
+  concurrency: number
 }
 
 function readArguments(): Options {
@@ -145,38 +148,45 @@ function readArguments(): Options {
     allowPositionals: true,
     options: {
       prepare: { type: 'boolean', default: false },
-      quick: { type: 'boolean', default: false },
+      rest: { type: 'boolean', default: false },
       all: { type: 'boolean', default: false },
       record: { type: 'boolean', default: false },
-      strict: { type: 'boolean', default: false },
+      strict: { type: 'boolean', default: process.env['PLENUM_STRICT'] === '1' },
       runtime: { type: 'string' },
       long: { type: 'boolean', default: false },
       seed: { type: 'string' },
       pictures: { type: 'boolean', default: false },
-      concurrency: { type: 'string' },
+      concurrency: { type: 'string', default: '4' },
     },
   })
   const { long } = values
-  const runtimes = (['node', 'deno', 'newest'] as const).filter((name) => (values.runtime ?? name) === name)
-  if (runtimes.length === 0) throw new Error('--runtime takes node, deno or newest')
+  const runtime = hosts.find((name) => name === values.runtime)
+  if (runtime !== values.runtime) throw new Error('--runtime takes node, deno or newest')
   const seed = values.seed ?? (long ? String(randomInt(2 ** 31)) : undefined)
   if (seed !== undefined && !/^\d+$/.test(seed)) throw new Error('--seed takes a number')
-  let concurrency = { min: 2, max: 6 }
-  if (values.concurrency !== undefined) {
-    const given = Number(values.concurrency)
-    if (!Number.isInteger(given) || given < 1) throw new Error('--concurrency takes a number')
-    concurrency = { min: given, max: given }
-  }
-  return { ...values, runtimes, seed, concurrency, patterns: positionals }
+  const concurrency = Number(values.concurrency)
+  if (!Number.isInteger(concurrency) || concurrency < 1) throw new Error('--concurrency takes a number')
+  let scope: Choice['scope'] = 'quick'
+  if (positionals.length > 0) scope = 'named'
+  else if (values.all) scope = 'all'
+  else if (values.rest) scope = 'rest'
+  return { ...values, scope, runtime, seed, concurrency, patterns: positionals }
 }
 
 /** Resolves to whether the code passes the check that was asked for. */
 async function check(): Promise<boolean> {
   if (!options.prepare) return true
-  return await (options.quick ? checkQuickly() : runScript('check'))
+  return await (options.scope === 'all' ? runScript('check') : checkQuickly())
 }
 
-/** Most files wait more than they work, so another one starts whenever a core has been idle for a moment. */
+function describeCpu(): string {
+  const inJobs = Math.round([...tally.durations.values()].reduce((sum, { cpu }) => sum + cpu, 0))
+  if (!seesAllProcesses) return `with ${inJobs} s of CPU in the tests' own processes`
+  const [all, inPostgres] = [Math.round(meter.seconds), Math.round(postgresSeconds)]
+  const other = all - inJobs - inPostgres
+  return `with ${all} s of CPU: ${inJobs} for the tests, ${inPostgres} for their shared PostgreSQL, ${other} to prepare and run them`
+}
+
 async function runJobs(): Promise<void> {
   const { concurrency, long } = options
   const files = new Set(jobs.flatMap(({ files }) => files)).size
@@ -185,23 +195,12 @@ async function runJobs(): Promise<void> {
     `\n${files} test files${long ? ' in their long form' : ''}, ${onDeno} of them with a server on Deno`,
   )
   if (options.seed !== undefined) console.log(`seed ${options.seed}`)
-  const idle = idleMeter()
-  const running = new Set<Promise<void>>()
-  const waiting = [...jobs]
-  while (waiting.length > 0 && !interruption.signal.aborted) {
-    const isRoom = running.size < concurrency.min || (running.size < concurrency.max && idle() > enoughIdle)
-    if (isRoom) {
-      const ended = runJob(waiting.shift()!).finally(() => running.delete(ended))
-      running.add(ended)
-    }
-    if (running.size >= concurrency.min)
-      await Promise.race([...running, wait(idleLookMs, undefined, { ref: false })])
-  }
-  await Promise.all(running)
+  await runInPlaces(jobs, concurrency, runJob)
 }
 
 /** Runs a job and prints its output at the end, so that jobs do not interleave. */
 async function runJob(job: Job): Promise<void> {
+  if (interruption.signal.aborted) return
   const title = titleOf(job)
   const begun = performance.now()
   if (job.runtime === 'newest' && !newestNode) return tally.skip(title, 'PLENUM_NEWEST_NODE is not set')
@@ -229,11 +228,19 @@ async function runJob(job: Job): Promise<void> {
   await new Promise((resolve) => reporter.once('end', resolve))
   watchdog.stop()
   interruption.signal.removeEventListener('abort', interrupt)
-  // A killed process reports no CPU time.
-  const cpu = Number(await readFile(cpuFile, 'utf8').catch(() => 0))
+  const cpu = await readCpu(cpuFile)
   const seconds = (performance.now() - begun) / 1000
-  tally.durations.set(title, { seconds, cpu, longestStep: watchdog.longestStep })
+  tally.durations.set(title, { seconds, cpu })
   process.stdout.write(`\n${title}: ${seconds.toFixed(1)} s, ${cpu.toFixed(1)} s of a core\n${text}`)
+}
+
+/** Returns the CPU seconds of all processes of a job that has ended. A job that was killed reports none. */
+async function readCpu(cpuFile: string): Promise<number> {
+  const report = await readFile(cpuFile, 'utf8').catch(() => '')
+  if (report === '') return 0
+  const usage = JSON.parse(report) as Usage
+  meter.takeReport(usage)
+  return meter.secondsOf(usage.pid)
 }
 
 /** The runtime is set inside the process, because jobs for the other runtime start concurrently. */
@@ -243,8 +250,8 @@ async function writeStarter({ name, files, runtime }: Job): Promise<{ starter: s
   const addresses = files.map((file) => `'${compiled.address(file)}'`).join()
   const lines = [
     `import { writeFileSync } from 'node:fs'`,
-    `import { cpuSeconds } from '${compiled.address(cpuTime)}'`,
-    `process.on('exit', () => writeFileSync('${cpuFile}', String(cpuSeconds())))`,
+    `import { ownUsage } from '${compiled.address(cpuTime)}'`,
+    `process.on('exit', () => writeFileSync('${cpuFile}', JSON.stringify(ownUsage())))`,
     `process.setSourceMapsEnabled(true)`,
     `process.env.PLENUM_RUNTIME = '${runtime}'`,
     withoutCodeCache.test(name) ? `delete process.env.PLENUM_TEST_CODE_CACHE` : '',

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -134,13 +134,14 @@ test('a form’s export counts as it comes', async () => {
   assert.match(stdout, /^Columns that are left out: "Timestamp"\..*Elected: "Ada" \(1\)$/s)
 })
 
-// Real elections are other people's data, and so are not in the repository. PLENUM_BALLOTS names their folder.
-const real = process.env['PLENUM_BALLOTS'] ?? '../shared/ballots'
+// Real elections are other people's data, and so are not in the repository. PLENUM_BALLOTS names their folder, and
+// CONTRIBUTING.md their sources. In that folder, expected.json has the results by file name, with the fields read below.
+const real = process.env['PLENUM_BALLOTS'] ?? ''
 const index = join(real, 'expected.json')
 
 test(
   'real elections have their published winners and stages',
-  { skip: !existsSync(index) && `there is no ${index}` },
+  { skip: real === '' && 'PLENUM_BALLOTS is not set' },
   async () => {
     const elections = Object.entries<Record<string, never>>(JSON.parse(readFileSync(index, 'utf8')))
     assert.ok(elections.length > 0)

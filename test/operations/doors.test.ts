@@ -9,7 +9,7 @@ import { startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 import { appendMessage, initMessage, DocumentClient } from '../support/document-client.ts'
 
-// These tests cover one path of each door in seconds. `npm test -- --quick` runs them with the unit tests.
+// These tests cover one path of each door in seconds. `npm test` runs them with the unit tests.
 
 const db = await createDatabase()
 const { sql } = db

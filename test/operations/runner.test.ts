@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict'
+import { spawn } from 'node:child_process'
+import { setImmediate as turn } from 'node:timers/promises'
 import { test } from 'node:test'
 import { createServer } from 'node:net'
 import { once } from 'node:events'
+import { CpuMeter, seesAllProcesses } from '../support/cpu-time.ts'
+import { runInPlaces } from '../support/places.ts'
 import { runPlenum } from '../support/server.ts'
 import { Tally } from '../support/tally.ts'
 import { Watchdog } from '../support/watchdog.ts'
@@ -21,6 +25,38 @@ test('a test that ran on no runtime fails a strict run, unless the machine canno
     ['failed: behind nginx: skipped, as there is no nginx here'],
   )
 })
+
+test('jobs fill all places, and at most two of them have a browser', async () => {
+  const jobs = ['B1', 'B2', 'B3', 'B4', 'a', 'b', 'c'].map((name) => ({
+    name,
+    hasBrowser: name.startsWith('B'),
+  }))
+  const running = new Set<string>()
+  const seen: string[] = []
+  await runInPlaces(jobs, 4, async ({ name }) => {
+    seen.push([...running.add(name)].join(' '))
+    await turn()
+    running.delete(name)
+  })
+  assert.deepEqual(seen, ['B1', 'B1 B2', 'B1 B2 a', 'B1 B2 a b', 'B2 a b B3', 'a b B3 B4', 'b B3 B4 c'])
+  assert.equal(running.size, 0)
+})
+
+test(
+  'the CPU time of a process counts although its parent never waits for it',
+  { skip: !seesAllProcesses && 'this machine has no /proc' },
+  async () => {
+    const meter = new CpuMeter()
+    const work = 'while (process.cpuUsage().user < 300_000); console.log()'
+    const parent = spawn('/bin/sh', ['-c', '"$0" -e "$1" & exec cat', process.execPath, work])
+    await once(parent.stdout, 'data')
+    meter.sample()
+    parent.stdin.end()
+    await once(parent, 'close')
+    meter.sample()
+    assert.ok(meter.secondsOf(parent.pid) >= 0.29)
+  },
+)
 
 test('a job that hangs is reported with the tests that are under way', async () => {
   const reason = await new Promise((resolve) => {

@@ -1,8 +1,8 @@
 /** Whether tests run in their long form: `node test/run.js --long`. */
 export const isLong = process.env['PLENUM_LONG'] === '1'
 
-/** Whether this is a run of `--quick`. Its few random cases need not reach every situation. */
+/** Whether this is a plain `npm test`. Its few random cases need not reach every situation. */
 export const isQuick = process.env['PLENUM_QUICK'] === '1'
 
-/** Returns how many of its `usual` cases a costly randomized test runs: a tenth with `--quick`. */
+/** Returns how many of its `usual` cases a costly randomized test runs: a tenth in a plain `npm test`. */
 export const casesOf = (usual: number): number => (isQuick ? Math.ceil(usual / 10) : usual)

@@ -17,6 +17,14 @@ const machineLimits = [
   'this machine has no address but loopback',
   'this machine is in no network',
   'there is no lintian',
+  'this machine has no /proc',
+  // .ci/run says at its start which of the following apply.
+  'only root mounts a disk',
+  'only root on Linux can have a root of its own',
+  'podman is tried as root only',
+  "the PATH has no newer PostgreSQL than the system's",
+  'PLENUM_NEWEST_NODE is not set',
+  'PLENUM_BALLOTS is not set',
 ]
 
 /** Counts the tests of many files, for the summary of a run. */

@@ -2,11 +2,8 @@ import type { TestEvent } from './tally.ts'
 
 /** Notices a job in which no test begins or ends any more. It catches what waits without a timeout. */
 export class Watchdog {
-  /** The longest time between two events so far, in seconds. */
-  longestStep = 0
   readonly #underWay = new Set<string>()
   readonly #timer: NodeJS.Timeout
-  #lastEventAt = performance.now()
 
   /** `onHang` is called with a sentence that names what was waited for. */
   constructor(limitMs: number, onHang: (reason: string) => void) {
@@ -22,19 +19,11 @@ export class Watchdog {
     // The first event is about the file that starts the job.
     if (type === 'test:dequeue' && !name.endsWith('.mjs')) this.#underWay.add(name)
     else this.#underWay.delete(name)
-    this.#step()
     this.#timer.refresh()
   }
 
   stop(): void {
-    this.#step()
     clearTimeout(this.#timer)
-  }
-
-  #step(): void {
-    const now = performance.now()
-    this.longestStep = Math.max(this.longestStep, (now - this.#lastEventAt) / 1000)
-    this.#lastEventAt = now
   }
 
   #awaited(): string {

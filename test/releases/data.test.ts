@@ -48,7 +48,7 @@ async function verify(text: string): Promise<string> {
   return stdout
 }
 
-for (const name of readdirSync(folder).flatMap((file) => /^(.*)\.sql$/.exec(file)?.[1] ?? []))
+for (const name of readdirSync(folder).flatMap((file) => /^(schema-\d+)\.sql$/.exec(file)?.[1] ?? []))
   suite(`a database of ${name}`, () => {
     const { meeting, chat, document, assembly, downloads } = JSON.parse(read(`${name}.json`))
     let db
@@ -143,7 +143,7 @@ for (const name of readdirSync(folder).flatMap((file) => /^(.*)\.sql$/.exec(file
     })
   })
 
-for (const name of readdirSync(folder).flatMap((file) => /^(.*)\.backup$/.exec(file)?.[1] ?? []))
+for (const name of readdirSync(folder).flatMap((file) => /^(schema-\d+)\.backup$/.exec(file)?.[1] ?? []))
   test(`a backup of ${name} is restored, and what was finished is downloaded as it was`, async (t) => {
     const db = await createEmptyDatabase()
     const file = fileURLToPath(new URL(`${name}.backup`, folder))

@@ -1,0 +1,271 @@
+import assert from 'node:assert/strict'
+import { randomUUID } from 'node:crypto'
+import { readdirSync, readFileSync } from 'node:fs'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { after, before, suite, test } from 'node:test'
+import { setImmediate } from 'node:timers/promises'
+import { fileURLToPath } from 'node:url'
+import { freePort } from '../../demo/port.ts'
+import { verifyArchive } from '../../src/belenios/verify.ts'
+import { withArchive } from '../../src/meeting/long/secret/outcome.ts'
+import { council } from '../support/advance.ts'
+import { Association, createEmptyDatabase } from '../support/association.ts'
+import { connect } from '../support/database.ts'
+import { Electorate } from '../support/election.ts'
+import { LongVote } from '../support/long-vote.ts'
+import { join as joinMeeting } from '../support/meeting-client.ts'
+import { presenceFolder } from '../support/presence-client.ts'
+import { verifyBoth } from '../support/verifiers.ts'
+import { v1 } from './evening.ts'
+import { moveTimes } from './move-times.ts'
+import { type Access, enterForm, readMinutes, voteFlags } from './running-votes.ts'
+
+// Each release left the votes of running-votes.ts in a dump and a backup (make-dump.ts). This build has to finish them.
+
+const [yes, no, abstain] = [0, 1, 2]
+const dumps = fileURLToPath(new URL('dumps/', import.meta.url))
+const read = (name: string): string => readFileSync(join(dumps, name), 'utf8')
+const releases = readdirSync(dumps).flatMap((file) => /^(votes-\d+)\.sql$/.exec(file)?.[1] ?? [])
+assert.notEqual(releases.length, 0)
+
+/** Each fills the empty database, and puts the server's key into `folder`. */
+const loaders = {
+  async dump(club: Association, name: string, folder: string): Promise<void> {
+    // A dump changes the settings of its session.
+    const restoring = connect(club.db.url)
+    await restoring.unsafe(read(`${name}.sql`))
+    await restoring.end()
+    await writeFile(join(folder, 'signing.pem'), JSON.parse(read(`${name}.json`)).signingKey)
+  },
+  async backup(club: Association, name: string, folder: string): Promise<void> {
+    const { code, stderr } = await club.run('restore', join(dumps, `${name}.backup`), '-files', folder)
+    assert.equal(code, 0, stderr)
+  },
+}
+
+/** The vote as people reach it with the links that the release gave them. */
+function voteOf(club: Association, { id, officers, keys }: Access): LongVote {
+  const vote = new LongVote(club, id, officers)
+  vote.keys = new Map(keys)
+  return vote
+}
+
+function electorateOf(club: Association, access: Access): Electorate {
+  const people = new Electorate(voteOf(club, access))
+  for (const [member, code] of access.codes ?? []) people.codes.set(member, code)
+  return people
+}
+
+const choicesOf = async (vote: LongVote, member: number): Promise<unknown[]> =>
+  (await vote.as(member, 'json')).json.answers.map(({ choice }) => choice)
+
+/** Returns the outcomes in these minutes, once both verifiers have accepted them as signed. */
+async function verifiedOutcomes(text: string) {
+  const minutes = JSON.parse(text)
+  const { status, texts } = await verifyBoth(minutes)
+  assert.equal(status, 0, texts.join('\n'))
+  assert.match(texts[0], /^ok +Signed by key/m)
+  return minutes.facts.polls.map(({ decision }) => decision.outcome)
+}
+
+const outcomesOf = async (vote: LongVote) => await verifiedOutcomes((await vote.minutes()).text)
+
+/** Checks that the archive verifies, agrees with the minutes, and counts the ballot with this tracking code. */
+async function assertCounted(people: Electorate, tracker: string): Promise<void> {
+  const { facts } = (await people.vote.minutes()).json
+  // The pauses let the test see that the server has closed an idle connection.
+  const verdict = await verifyArchive(await people.archive(), { code: tracker, digest: null }, () =>
+    setImmediate(),
+  )
+  const checks = withArchive({ facts, checks: [] }, verdict)
+  const report = checks.map(({ text }) => text).join('\n')
+  assert.ok(
+    checks.every(({ ok }) => ok),
+    report,
+  )
+  assert.match(report, /^the ballot .* counts/m)
+  assert.match(report, /^The minutes name this archive, and have its result/m)
+}
+
+async function assertPapers(vote: LongVote, member: number, papers: Record<string, string>[]): Promise<void> {
+  assert.equal(papers.length, 2)
+  for (const { id, name, base64 } of papers) {
+    const response = await fetch(`${vote.club.origin}${await vote.pathOf(member)}/papers/${id}`)
+    assert.equal(response.status, 200, name)
+    assert.deepEqual(Buffer.from(await response.arrayBuffer()), Buffer.from(base64, 'base64'), name)
+  }
+}
+
+for (const name of releases)
+  for (const [source, load] of Object.entries(loaders))
+    suite(`the ${source} of ${name}`, () => {
+      const { stoppedAt, link, members, open, secret, keyGeneration, advance, chairCounted } = JSON.parse(
+        read(`${name}.json`),
+      )
+      const [ada, ben, cem, dora, eva, finn] = members
+      let club: Association
+
+      before(async () => {
+        const folder = await presenceFolder()
+        club = new Association(await createEmptyDatabase(), `http://127.0.0.1:${await freePort()}`, link)
+        await load(club, name, folder)
+        await moveTimes(club.db.sql, stoppedAt)
+        await club.start([...voteFlags, '-signkey', join(folder, 'signing.pem')])
+      })
+      after(async () => {
+        await club.plenum?.kill()
+        await club.db.drop()
+      })
+
+      test("the organiser's link signs in", async () => {
+        club.cookie = await club.signIn()
+        assert.match((await club.call('GET', '/members')).text, /Cem Yılmaz/)
+      })
+
+      test('an open long vote keeps its answers and papers, takes more answers, and is counted', async () => {
+        const vote = voteOf(club, open)
+        await assertPapers(vote, eva, open.papers)
+        assert.deepEqual(await choicesOf(vote, ben), [no, [0, 0, 1]])
+        await vote.cast(ben, yes, [0, 1, 0])
+        await vote.cast(eva, no, [1, 0, 0])
+        await enterForm(vote, finn, no, [1, 0, 1])
+        const { incidents } = await vote.end()
+        assert.deepEqual(
+          incidents.map(({ type, member }) => [type, member]),
+          [
+            ['paper', dora],
+            ['paper', finn],
+          ],
+        )
+        const [boat, board] = await outcomesOf(vote)
+        assert.deepEqual([boat.tally, boat.carried], [[3, 2, 1], true])
+        assert.deepEqual(
+          [board.tally, board.election.elected],
+          [
+            [5, 3, 2],
+            [0, 1],
+          ],
+        )
+        await assertPapers(vote, eva, open.papers)
+      })
+
+      test('a secret long vote keeps its ballots, takes more, and two tellers open it with their codes', async () => {
+        const people = electorateOf(club, secret)
+        const { vote } = people
+        assert.deepEqual((await vote.as(eva, 'codes')).json.codes, secret.trackers.toSorted())
+        const { status, text } = await vote.as(dora, 'ballot', { ballot: secret.unsent.ballot })
+        assert.equal(status, 200, text)
+        await people.cast(ben, yes, [1, 0, 0])
+        await vote.timeUp()
+        await people.reaches('shuffling')
+        await people.step(ben, dora, ben, dora)
+        await vote.reaches('over')
+        const [discharge, treasurer] = await outcomesOf(vote)
+        assert.deepEqual([discharge.tally, discharge.carried], [[3, 1, 0], true])
+        assert.deepEqual([treasurer.tally, treasurer.election.elected], [[3, 1, 0], [0]])
+        await assertCounted(people, secret.trackers[0])
+      })
+
+      test('tellers finish the key that they began, and it decrypts the vote', async () => {
+        const people = electorateOf(club, keyGeneration)
+        const { vote } = people
+        assert.deepEqual(
+          (await vote.desk()).secret.tellers.map(({ turn }) => turn),
+          [null, null, 'polynomial'],
+        )
+        await people.step(dora, ben, cem, dora)
+        await vote.reaches('open')
+        const { tracker } = await people.cast(ada, yes)
+        for (const member of [eva, finn]) await people.cast(member, no)
+        await vote.timeUp()
+        await people.reaches('decrypting')
+        await people.step(cem, dora)
+        await vote.reaches('over')
+        const [{ tally, carried }] = await outcomesOf(vote)
+        assert.deepEqual([tally, carried], [[1, 2, 0], false])
+        await assertCounted(people, tracker)
+      })
+
+      test('a meeting keeps its papers and votes in advance, takes more, and counts them with its own', async () => {
+        const vote = voteOf(club, advance)
+        await assertPapers(vote, eva, advance.papers)
+        assert.deepEqual(await choicesOf(vote, cem), [no, [1, 0, 1]])
+        await vote.cast(eva, yes, [1, 0, 0])
+        const chair = await joinMeeting(club.plenum, vote.id, vote.keys.get(ada), v1)
+        // The server remembers the ids that `ask` gave to the release's commands, and would take them for repeats.
+        const give = async (command: object): Promise<void> => {
+          const id = randomUUID()
+          chair.send({ ...command, id })
+          await chair.next('ack', ({ data }) => data.id === id)
+        }
+        await give({ type: 'open' })
+        await chair.next('assembly', ({ data }) => !data.forecast)
+        const question = 'Roof: do you agree?'
+        await give({ type: 'newpoll', kind: 'motion', question, minutes: 5, item: 1 })
+        await give({ type: 'vote', question, vote: abstain })
+        await chair.next('pollend')
+        const election = { ...council.draft.election, by: 'heads' }
+        await give({ type: 'newpoll', ...council.draft, election, minutes: 5, item: 2 })
+        await give({ type: 'vote', question: council.draft.question, vote: [0, 1, 0] })
+        await chair.next('pollend')
+        await give({ type: 'finish' })
+        await chair.line('This meeting is now finished')
+        const [roof, seats] = await outcomesOf(vote)
+        assert.deepEqual(
+          [roof.tally, roof.advance.tally],
+          [
+            [3, 1, 1],
+            [3, 1, 0],
+          ],
+        )
+        assert.deepEqual([roof.shares.tally, roof.carried], [['11010', '100', '1'], true])
+        assert.deepEqual(
+          [seats.tally, seats.election.elected],
+          [
+            [4, 3, 1],
+            [0, 1],
+          ],
+        )
+        await assertPapers(vote, eva, advance.papers)
+      })
+
+      if (chairCounted)
+        suite('where the release counted a chair who has only a casting vote', () => {
+          test('signed minutes still verify, and read the same', async () => {
+            const saved = chairCounted.finished.minutes
+            const served = await readMinutes(voteOf(club, chairCounted.finished), ada)
+            for (const { json } of [saved, served]) {
+              const [{ tally, tied, carried }] = await verifiedOutcomes(json)
+              assert.deepEqual([tally, tied, carried], [[3, 3, 0], true, null])
+            }
+            for (const [part, then] of Object.entries(JSON.parse(saved.json)))
+              assert.deepEqual(JSON.parse(served.json)[part], then, part)
+            assert.match(served.text, /Tied, and not decided: 3 for, 3 against/)
+            assert.equal(served.text, saved.text)
+          })
+
+          test("an open vote that has the chair's answer gets minutes that verify", async () => {
+            const vote = voteOf(club, chairCounted.open)
+            await vote.end()
+            const outcomes = await outcomesOf(vote)
+            assert.equal(outcomes.length, 1)
+          })
+
+          test("a secret vote ends as it began, with the chair's ballot counted", async () => {
+            const people = electorateOf(club, chairCounted.secret)
+            await people.cast(finn, no)
+            await people.vote.end()
+            const [{ tally, tied, carried, notVoted }] = await outcomesOf(people.vote)
+            assert.deepEqual([tally, tied, carried, notVoted], [[3, 3, 0], true, null, 0])
+            await assertCounted(people, chairCounted.secret.tracker)
+          })
+        })
+
+      test('the server has logged no error and no change to a sealed record', () => {
+        assert.deepEqual(
+          club.plenum.logs.filter(({ level, event }) => level === 'error' || event === 'recordChanged'),
+          [],
+        )
+      })
+    })

@@ -5,14 +5,8 @@ import process from 'node:process'
 import { isatty } from 'node:tty'
 import { AutoBackups } from './server/auto-backups.ts'
 import { filesOf, runBackup, runRestore } from './server/backup.ts'
-import { runCheck, runCommand, runHealth, runMigrate } from './server/commands.ts'
-import {
-  type Config,
-  type Invocation,
-  type LocalInvocation,
-  parseInvocation,
-  usage,
-} from './server/settings/config.ts'
+import { runCheck, runHealth, runMigrate } from './server/commands.ts'
+import { type Config, type Invocation, parseInvocation, usage } from './server/settings/config.ts'
 import { UsageError } from './config/flag.ts'
 import type { Settings } from './server/settings/settings.ts'
 import { type DataFolder, initialiseFolder, openFolder, runRebuild } from './server/data-folder.ts'
@@ -21,7 +15,7 @@ import { cannotRead } from './edge/network/place.ts'
 import { describeError } from './db/pool.ts'
 import { SetupError } from './db/schema.ts'
 import { type Brand, BrandError, readBrand } from './edge/branding/brand.ts'
-import { choosePort, describeAddress, ListenError } from './edge/network/listen.ts'
+import { choosePort, describeAddress } from './edge/network/listen.ts'
 import type { ServerEntry } from './edge/log/events.ts'
 import { createLog, type Log, type LogEntry, type LogFormat, stackOf } from './edge/log/log.ts'
 import { LogSink, print } from './edge/log/log-sink.ts'
@@ -32,8 +26,9 @@ import { Supervisor, type SupervisorOptions } from './edge/process/supervisor.ts
 import { leaveLostTerminals, terminals } from './edge/process/terminal.ts'
 import { type Certificate, CertificateError, readCertificate } from './edge/network/tls.ts'
 import { createReload } from './server/reload.ts'
-import type { Outcome } from './hub/door.ts'
+import type { Files, Outcome } from './hub/door.ts'
 import { type RunningNode, startNode } from './server/node.ts'
+import { failureOf, type Result, resultOf, runOneShot, usageStatus } from './server/one-shot.ts'
 import { Signals } from './server/signals.ts'
 import { openStage } from './server/stage.ts'
 
@@ -46,7 +41,6 @@ const stdoutFd = 1
 const stderrFd = 2
 /** How long the last log entries may wait for their reader at exit. */
 const flushMs = 500
-const usageStatus = 2
 
 const sayCannotRead = (path: string): string => cannotRead(path, { whyUnreadable })
 
@@ -87,7 +81,7 @@ function complain(text: string): void {
 }
 
 function fail(error: unknown): never {
-  complain(error instanceof SetupError || error instanceof ListenError ? error.message : describeError(error))
+  show(failureOf(error))
   process.exit(1)
 }
 
@@ -194,24 +188,20 @@ function standingReporter(supervisor: Supervisor, { standing }: { standing: () =
   }
 }
 
-async function finish(outcome: Promise<Outcome<string | null>>): Promise<void> {
-  const { text, ok, aside } = await outcome
-  if (aside) print(stderrFd, `${aside}\n`)
-  if (text === null) return
-  if (ok) return say(`${text}\n`)
-  print(stderrFd, `${text}\n`)
-  process.exitCode = 1
+function show({ status, answer, notes = [], complaint }: Result): void {
+  for (const note of notes) print(stderrFd, `${note}\n`)
+  if (complaint !== undefined) complain(complaint)
+  if (answer !== undefined) say(`${answer}\n`)
+  if (status > 0) process.exitCode = status
 }
 
-/** Runs a local command. Its result goes to stdout, even if negative; usage errors go to stderr. */
-async function runLocal({ command, input }: LocalInvocation): Promise<void> {
-  const { text, status } = await command.run(input, {
-    read: (path, maxBytes) => readBytes(path === '-' ? stdinFd : path, maxBytes),
-    progress: (text) => void (isatty(stderrFd) && print(stderrFd, `\r\x1b[K${text}`)),
-  })
-  if (status === usageStatus) complain(text)
-  else say(`${text}\n`)
-  if (status > 0) process.exitCode = status
+async function finish(outcome: Promise<Outcome<string | null>>): Promise<void> {
+  show(resultOf(await outcome))
+}
+
+const localFiles: Files = {
+  read: (path, maxBytes) => readBytes(path === '-' ? stdinFd : path, maxBytes),
+  progress: (text) => void (isatty(stderrFd) && print(stderrFd, `\r\x1b[K${text}`)),
 }
 
 /** Runs a staged command, which cleans up after itself however it is stopped. */
@@ -292,14 +282,10 @@ async function run(prepared: Prepared): Promise<void> {
       return say(`plenum ${PLENUM_VERSION} (${runtimeName()})${PLENUM_COMMIT_NOTE}\n`)
     case 'help':
       return say(usage())
-    case 'local':
-      return await runLocal(invocation.local)
     case 'staged':
       return await runStaged(invocation, prepared.folder)
-    default: {
-      const { command, input, config } = invocation
-      return await finish(runCommand(config, command, input))
-    }
+    default:
+      return show(await runOneShot(invocation, localFiles))
   }
 }
 

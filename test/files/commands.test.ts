@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
+import { runCommand } from '../support/command.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
-import { runPlenum } from '../support/server.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 
 const folder = await mkdtemp(join(tmpdir(), 'plenum-files-'))
@@ -22,7 +22,7 @@ test('an import shows its items, is added again or replaced, and a running serve
   const file = join(folder, 'invitation.txt')
   const agenda = async (text: string, ...flags: string[]) => {
     await writeFile(file, text)
-    return await runPlenum(['agenda', String(meeting.id), file, ...flags, '-dburl', url])
+    return await runCommand(['agenda', String(meeting.id), file, ...flags, '-dburl', url])
   }
   const stored = async () =>
     (
@@ -70,7 +70,7 @@ test('mandate finds names that have no quotes and no accents', async (t) => {
   for (const [at, name] of ['Jürgen Weiß', 'Anna Berg', 'Anna Lund'].entries())
     await sql`update membership_member set fullname = ${name} where user_id = ${meeting.user(at)}`
   const run = (command: string, words: string) =>
-    runPlenum([command, String(meeting.id), ...words.split(' '), '-dburl', url])
+    runCommand([command, String(meeting.id), ...words.split(' '), '-dburl', url])
   assert.equal((await run('rules', 'test/files/saved/rules-utf16.json')).code, 0)
   assert.match(
     (await run('mandate', 'Weiss Anna')).stderr,

@@ -12,8 +12,8 @@ import { readBrand } from '../../src/edge/branding/brand.ts'
 import { checkHome, homePage } from '../../src/edge/http/home.ts'
 import { authenticatorOf } from '../../src/edge/network/nats.ts'
 import { readSetting } from '../../src/edge/files/read-file.ts'
+import { runCommand } from '../support/command.ts'
 import { createDatabase } from '../support/database.ts'
-import { runPlenum } from '../support/server.ts'
 
 const saved = (name: string) => join('test', 'files', 'saved', name)
 const folder = mkdtempSync(join(tmpdir(), 'plenum-saved-'))
@@ -50,14 +50,14 @@ test('minutes and ballots that were saved again are right, or cannot be checked,
     [large, 2, /has more than 64 MiB/],
   ] as const
   for (const [file, status, words] of cases) {
-    const own = await runPlenum(['verify', file])
+    const own = await runCommand(['verify', file])
     const script = `release/verify-${file.includes('ballots') ? 'ballots' : 'minutes'}.mjs`
     const other = spawnSync(process.execPath, [script, file], { encoding: 'utf8' })
     assert.deepEqual([own.code, other.status], [status, status], file)
     assert.match(own.stdout + own.stderr, words)
     assert.match(other.stdout, words)
   }
-  assert.match((await runPlenum(['verify', '--max', '66', large])).stderr, /is not plain text/)
+  assert.match((await runCommand(['verify', '--max', '66', large])).stderr, /is not plain text/)
 })
 
 test('a brand and a home page keep their letters in Windows-1252 and UTF-16', async () => {
@@ -87,7 +87,7 @@ test('a comment behind a value stays part of it, as for systemd, and check warns
   )
   const file = written('remark', 'PLENUM_ORIGIN=*\nPGAPPNAME="a # b"\nPGPASSWORD=s3cret # ask Ann\n')
   const database = await createDatabase()
-  const { code, stdout } = await runPlenum(['check', '-config', file, '-dburl', database.url])
+  const { code, stdout } = await runCommand(['check', '-config', file, '-dburl', database.url])
   await database.drop()
   assert.deepEqual(
     [code, stdout.match(/in line \d|part of \w+|s3cret/g)],

@@ -6,9 +6,9 @@ import { isRejection } from '../../src/hub/rejection.ts'
 import { parseRules } from '../../src/meeting/assembly/rules.ts'
 import { parseRequest } from '../../src/meeting/commands/protocol.ts'
 import { ask, enroll, houseRules } from '../support/assembly.ts'
+import { runCommand } from '../support/command.ts'
 import type { Frame, FrameOf, Member } from '../support/meeting-client.ts'
 import { createMeetingFixture, shown } from '../support/meeting-fixture.ts'
-import { runPlenum } from '../support/server.ts'
 import { createRole } from '../support/database.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 
@@ -267,7 +267,7 @@ test('the operator sets rules and records a proxy on the command line, and atten
   const meeting = await createMeetingFixture(sql, plenum, 3)
   await enroll(sql, meeting, [0, 1, 2])
   const runAt = async (dburl: string, ...args: string[]): Promise<string> => {
-    const { code, stdout, stderr } = await runPlenum([...args, '-dburl', dburl])
+    const { code, stdout, stderr } = await runCommand([...args, '-dburl', dburl])
     return code === 0 ? stdout : `failed: ${stderr}`
   }
   const run = (...args: string[]): Promise<string> => runAt(url, ...args)

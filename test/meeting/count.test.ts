@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { rankedMethods } from '../../src/counting/ranked-methods.ts'
-import { runPlenum } from '../support/server.ts'
+import { runCommand } from '../support/command.ts'
 import { rowsOf, workbookOf } from '../support/workbook.ts'
 
 const folder = await mkdtemp(join(tmpdir(), 'plenum-count-'))
@@ -13,7 +13,7 @@ after(() => rm(folder, { recursive: true }))
 
 async function count(name: string, content: string | Buffer, ...flags: string[]) {
   await writeFile(join(folder, name), content)
-  return await runPlenum(['count', join(folder, name), ...flags])
+  return await runCommand(['count', join(folder, name), ...flags])
 }
 
 test('the example in the manual prints what the manual shows', async () => {
@@ -91,7 +91,7 @@ test('what cannot be counted ends with status 2 and the cause', async () => {
 })
 
 const ordinary = (name: string, ...flags: string[]) =>
-  runPlenum(['count', `test/files/ordinary/10-${name}.csv`, ...flags])
+  runCommand(['count', `test/files/ordinary/10-${name}.csv`, ...flags])
 
 test('higher numbers that seem to mean better get a warning, and a flag turns them round', async () => {
   const { stdout } = await ordinary('higher-is-better', '-method', 'schulze')
@@ -151,7 +151,7 @@ test(
         if (results.length === 0) continue
         const flags = ['-method', method, '-seats', String(seats), '-json']
         if (unranked === 'no opinion') flags.push('-unranked', 'no-opinion')
-        const found = JSON.parse((await runPlenum(['count', join(real, name), ...flags])).stdout)
+        const found = JSON.parse((await runCommand(['count', join(real, name), ...flags])).stdout)
         const what = `${name} by ${method}`
         assert.deepEqual([found.papers, found.warnings], [papers, []], what)
         for (const { winners, stages, order, pairwise } of results as Record<string, unknown>[]) {

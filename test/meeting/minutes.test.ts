@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import { test } from 'node:test'
 import { digestText } from '../../src/meeting/parts/ballot/texts.ts'
 import { ask, enroll, houseRules, toldOf } from '../support/assembly.ts'
+import { runCommand } from '../support/command.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
-import { runPlenum } from '../support/server.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { signedAgain, verifyBoth } from '../support/verifiers.ts'
 
@@ -16,7 +16,7 @@ test('an assembly has its record sealed and its minutes signed, through a crash 
   const folder = await mkdtemp(join(tmpdir(), 'plenum-test-'))
   t.after(() => rm(folder, { recursive: true }))
   const [key, file] = [join(folder, 'signing.pem'), join(folder, 'minutes.json')]
-  await writeFile(key, (await runPlenum(['keygen'])).stdout)
+  await writeFile(key, (await runCommand(['keygen'])).stdout)
   const flags = ['-rate', '0', '-signkey', key, '-publicurl', 'https://example.org']
   const fixture = await openServerFixture(t, { grace: 30, flags })
   const { sql } = fixture.db
@@ -58,7 +58,7 @@ test('an assembly has its record sealed and its minutes signed, through a crash 
 
   const verify = async (text: string, ...options: string[]): Promise<string> => {
     await writeFile(file, text)
-    const { stdout, stderr } = await runPlenum(['verify', file, ...options])
+    const { stdout, stderr } = await runCommand(['verify', file, ...options])
     return stdout + stderr
   }
   const finish = async (): Promise<string> => {

@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
 import { ask, enroll, houseRules } from '../support/assembly.ts'
+import { runCommand } from '../support/command.ts'
 import { openAssembly } from '../support/decided-meeting.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
-import { runPlenum } from '../support/server.ts'
 import { verify, verifyBoth } from '../support/verifiers.ts'
 
 const script = await import(new URL('../../release/verify-ballots.mjs', import.meta.url).href)
@@ -126,7 +126,7 @@ test('an untidy evening', async (t) => {
       const chair = await meeting.join(0, v1)
       assert.equal(await ask(chair, { type: 'rules', rules: houseRules }), 'done')
       const args = [meeting.id, ...argsOf(meeting)].map(String)
-      assert.equal((await runPlenum([command, '-dburl', url, ...args])).code, 0)
+      assert.equal((await runCommand([command, '-dburl', url, ...args])).code, 0)
       assert.equal(await ask(chair, { type: 'open' }), 'done')
       await chair.line('Members on the roll: 4')
       return { meeting, chair }

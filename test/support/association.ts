@@ -5,6 +5,7 @@ import type { Browser, Page } from 'playwright-core'
 import { freePort } from '../../demo/port.ts'
 import { addMembers, giveKeys, type NewMember } from '../../src/association/roll.ts'
 import { openPage, type Visit } from './browser.ts'
+import { runCommand } from './command.ts'
 import { administrator, connect, type Database } from './database.ts'
 import { press } from './in-sight.ts'
 import { connect as connectMember, type Member } from './meeting-client.ts'
@@ -107,8 +108,8 @@ export class Association {
   }
 
   /** Runs a command on the database. */
-  run(...args: string[]): ReturnType<typeof runPlenum> {
-    return runPlenum([...args, '-dburl', this.db.url])
+  run(...args: string[]): ReturnType<typeof runCommand> {
+    return runCommand([...args, '-dburl', this.db.url])
   }
 
   addMembers(members: readonly NewMember[]): Promise<number[]> {

@@ -1,29 +1,40 @@
 import assert from 'node:assert/strict'
-import { randomBytes } from 'node:crypto'
 import type { TestContext } from 'node:test'
 import type { Browser, Page } from 'playwright-core'
 import { freePort } from '../../demo/port.ts'
+import { firstOrganiser, linkOrganiser, organiserLink } from '../../src/association/organisers.ts'
 import { addMembers, giveKeys, type NewMember } from '../../src/association/roll.ts'
 import { openPage, type Visit } from './browser.ts'
 import { runCommand } from './command.ts'
-import { administrator, connect, type Database } from './database.ts'
+import { administrator, createDatabaseAs, type Database } from './database.ts'
 import { press } from './in-sight.ts'
 import { connect as connectMember, type Member } from './meeting-client.ts'
 import { type Plenum, runPlenum, startPlenum } from './server.ts'
 
 /** Creates a database without any table. */
-export async function createEmptyDatabase(): Promise<Database> {
-  const cluster = process.env['PLENUM_TEST_PG'] ?? ''
-  const name = `test_${randomBytes(8).toString('hex')}`
-  await administrator(cluster).unsafe(`create database ${name}`)
-  const url = new URL(cluster)
-  url.pathname = `/${name}`
-  const sql = connect(url.href, 4)
-  const drop = async (): Promise<void> => {
-    await sql.end({ timeout: 1 })
-    await administrator(cluster).unsafe(`drop database if exists ${name} with (force)`)
+export const createEmptyDatabase = (): Promise<Database> => createDatabaseAs('')
+
+const templateName = 'plenum_association_template'
+
+/** Copies a database that `plenum init` has made. The first test of a run that needs it makes the template. */
+async function createOwnDatabase(): Promise<Database> {
+  const cluster = administrator(process.env['PLENUM_TEST_PG'] ?? '')
+  const hasTemplate = async (): Promise<boolean> =>
+    (await cluster`select from pg_database where datname = ${templateName}`).length > 0
+  if (!(await hasTemplate())) {
+    const made = await createEmptyDatabase()
+    const { code, stderr } = await runPlenum(['init', '-dburl', made.url])
+    assert.equal(code, 0, stderr)
+    await cluster
+      .unsafe(`alter database ${made.name} rename to ${templateName}`)
+      .catch(async (error: unknown) => {
+        // Another file may have been faster.
+        if (!(await hasTemplate())) throw error
+      })
   }
-  return { name, url: url.href, sql, drop }
+  const db = await createDatabaseAs(`template ${templateName} strategy file_copy`)
+  await db.sql`update plenum.cluster set id = default, secret = default`
+  return db
 }
 
 // oxlint-disable-next-line typescript/no-explicit-any -- each test knows the answer of its route
@@ -163,11 +174,10 @@ export async function openAssociation(
   flags: string[] = [],
   env: Record<string, string> = {},
 ): Promise<Association> {
-  const db = await createEmptyDatabase()
+  const db = await createOwnDatabase()
   const origin = `http://127.0.0.1:${await freePort()}`
-  const { code, stdout, stderr } = await runPlenum(['init', '-dburl', db.url, '-origin', origin])
-  assert.equal(code, 0, stderr)
-  const association = new Association(db, origin, stdout.trim())
+  const link = organiserLink(origin, await linkOrganiser(db.sql, firstOrganiser))
+  const association = new Association(db, origin, link)
   association.env = env
   await association.start(flags)
   t.after(async () => {

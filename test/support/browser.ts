@@ -7,7 +7,6 @@ import { after } from 'node:test'
 import type { TestContext } from 'node:test'
 import { fileURLToPath } from 'node:url'
 import type { AxeResults } from 'axe-core'
-import { chromium } from 'playwright-core'
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core'
 import type { Sql } from 'postgres'
 import { freePort } from '../../demo/port.ts'
@@ -40,6 +39,8 @@ export async function launchChromium(...switches: string[]): Promise<Browser> {
     '--disable-dev-shm-usage',
     '--enable-precise-memory-info',
   ]
+  // Many tests import this file and start no browser, and Playwright is slow to load.
+  const { chromium } = await import('playwright-core')
   const browser = await chromium.launch({
     executablePath: headlessPath ?? '',
     args: [...defaultArgs, ...switches],

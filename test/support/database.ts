@@ -93,15 +93,24 @@ export async function createDatabase({
   /** Plenum has never run on it. */
   isNew?: boolean
 } = {}): Promise<Database> {
-  if (!clusterUrl) throw new Error('PLENUM_TEST_PG is not set: run tests by node test/run.js [name]')
-  const name = `test_${randomBytes(8).toString('hex')}`
   const kind = encoding
     ? `template template0 encoding '${encoding}' locale 'C'`
     : `template ${isNew ? siteTemplateName : templateName} strategy file_copy`
-  await administer(clusterUrl, `create database ${name} ${kind}`)
+  const db = await createDatabaseAs(kind, clusterUrl)
+  if (encoding) await db.sql.unsafe(`${pgeuSchema} insert into country values ('SE', 'Sweden');`)
+  return db
+}
+
+/** Creates a database with these options of `create database`. */
+export async function createDatabaseAs(
+  options: string,
+  clusterUrl = process.env['PLENUM_TEST_PG'],
+): Promise<Database> {
+  if (!clusterUrl) throw new Error('PLENUM_TEST_PG is not set: run tests by node test/run.js [name]')
+  const name = `test_${randomBytes(8).toString('hex')}`
+  await administer(clusterUrl, `create database ${name} ${options}`)
   const url = urlOf(clusterUrl, name)
   const sql = connect(url, 8)
-  if (encoding) await sql.unsafe(`${pgeuSchema} insert into country values ('SE', 'Sweden');`)
   return {
     name,
     url,

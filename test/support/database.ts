@@ -7,6 +7,7 @@ import { promisify } from 'node:util'
 import postgres from 'postgres'
 import type { Options, Sql } from 'postgres'
 import { newKey, pgeuSchema } from '../../src/secretariat/site-tables.ts'
+import { rememberChance } from './chance.ts'
 import { openPostgres } from './postgres.ts'
 import type { Postgres } from './postgres.ts'
 import { arrayTypes } from '../../src/db/array-types.ts'
@@ -117,6 +118,13 @@ export async function createDatabaseAs(
     sql,
     async drop() {
       await sql.end({ timeout: 1 })
+      // A private cluster may be stopped or frozen by now.
+      if (clusterUrl === process.env['PLENUM_TEST_PG']) {
+        const last = connect(url)
+        // The tables may be missing, locked or of an older release.
+        await rememberChance(last).catch(() => undefined)
+        await last.end({ timeout: 1 })
+      }
       await administer(clusterUrl, `drop database if exists ${name} with (force)`)
     },
   }

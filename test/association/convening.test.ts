@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { ask } from '../support/assembly.ts'
 import { openAssociation } from '../support/association.ts'
+import { fetch } from '../support/fetch.ts'
 import { openMailServer, trustingMail } from '../support/mail-server.ts'
 import { until } from '../support/until.ts'
 

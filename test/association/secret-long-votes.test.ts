@@ -7,16 +7,16 @@ import { request } from 'node:http'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, before, test } from 'node:test'
-import { setImmediate } from 'node:timers/promises'
 import { gunzipSync } from 'node:zlib'
 import { decryptionChallenge } from '../../src/belenios/decryption.ts'
 import { shareIn } from '../../src/belenios/teller.ts'
 import { verified } from '../../src/belenios/verified.ts'
-import { verifyArchive } from '../../src/belenios/verify.ts'
 import { withArchive } from '../../src/meeting/long/secret/outcome.ts'
 import { findColumns } from '../../src/secretariat/meeting-tables.ts'
+import { verifyInWorker } from '../support/archive.ts'
 import { openAssociation } from '../support/association.ts'
 import { makeElection, tellersOf } from '../support/election.ts'
+import { fetch } from '../support/fetch.ts'
 import { answersOf, election, makeLongVote, motion } from '../support/long-vote.ts'
 import { runPlenum, startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
@@ -54,7 +54,7 @@ async function assertMinutesHold(people) {
   const [{ json: minutes }, archive] = [await people.vote.minutes(), await people.archive()]
   const { status, texts } = await verifyBoth(minutes)
   assert.equal(status, 0, texts.join('\n'))
-  const verdict = await verifyArchive(archive, { code: null, digest: null })
+  const verdict = await verifyInWorker(archive, { code: null, digest: null })
   const last = (facts) => withArchive({ facts, checks: [] }, verdict).at(-1)
   assert.match(last(minutes.facts).text, /^The minutes name this archive, and have its result/)
   const paths = leavesOf(minutes.facts).filter((path) =>
@@ -67,8 +67,6 @@ async function assertMinutesHold(people) {
     changeAt(facts, path)
     assert.equal(last(facts).ok, false, path.join('.'))
   }
-  // Meanwhile the server may have closed idle connections, which the next request must not take.
-  for (let turn = 0; turn < 3; turn++) await setImmediate()
   return verdict
 }
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import { verifyArchive } from '../../src/belenios/verify.ts'
+import { verifyInWorker } from '../support/archive.ts'
 import { openAssociation } from '../support/association.ts'
 import { makeElection, tellersOf } from '../support/election.ts'
 import { election } from '../support/long-vote.ts'
@@ -64,7 +64,7 @@ test("a kill at every step of the tellers' exchange and of the count loses nothi
   await vote.reaches('over')
   const { results, secret } = await vote.desk()
   assert.deepEqual(results[0].outcome.election.elected, [1])
-  const { checks } = await verifyArchive(await people.archive(), {
+  const { checks } = await verifyInWorker(await people.archive(), {
     code: ballot.tracker,
     digest: secret.lastHash,
   })

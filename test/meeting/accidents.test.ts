@@ -5,6 +5,7 @@ import { disconnects } from '../../src/meeting/model/disconnects.ts'
 import { checkMinutes } from '../../src/meeting/minutes/verify.ts'
 import { ask, enroll } from '../support/assembly.ts'
 import { createDatabase } from '../support/database.ts'
+import { fetch } from '../support/fetch.ts'
 import type { Member } from '../support/meeting-client.ts'
 import { createMeetingFixture, type MeetingFixture } from '../support/meeting-fixture.ts'
 import {

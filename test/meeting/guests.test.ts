@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ask, enroll, toldOf } from '../support/assembly.ts'
+import { fetch } from '../support/fetch.ts'
 import type { Member } from '../support/meeting-client.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { checkerOf, draw, secretMotion, secretPollOf, secretRules, stampOf } from '../support/secret-vote.ts'

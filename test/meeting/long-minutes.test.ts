@@ -8,6 +8,7 @@ import { freePort } from '../../demo/port.ts'
 import { houseRules } from '../support/assembly.ts'
 import { Association, createEmptyDatabase, openAssociation } from '../support/association.ts'
 import { holdCouncilVote } from '../support/council-vote.ts'
+import { fetch } from '../support/fetch.ts'
 import { election, LongVote, makeLongVote, motion } from '../support/long-vote.ts'
 import { changeAt, leavesOf, sealedAgain, signedAgain, testKey, verifyBoth } from '../support/verifiers.ts'
 

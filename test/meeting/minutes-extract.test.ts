@@ -4,6 +4,7 @@ import { minutesTexts } from '../../src/meeting/documents/minutes/document.ts'
 import { docxOf } from '../../src/meeting/documents/minutes/docx.ts'
 import { holdClubEvening } from '../support/club-evening.ts'
 import { startSigning } from '../support/decided-meeting.ts'
+import { fetch } from '../support/fetch.ts'
 import { changeAt, leavesOf, verifyBoth } from '../support/verifiers.ts'
 import { noWriter, readInWriter } from '../support/writer.ts'
 

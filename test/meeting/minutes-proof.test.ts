@@ -6,6 +6,7 @@ import { addLine, beginChain } from '../../src/meeting/minutes/chain.ts'
 import { sha256 } from '../../src/meeting/minutes/hashes.ts'
 import { toldOf } from '../support/assembly.ts'
 import { openAssembly, startSigning } from '../support/decided-meeting.ts'
+import { fetch } from '../support/fetch.ts'
 import { secretPollOf } from '../support/secret-vote.ts'
 import { changeAt, leavesOf, signedAgain, signer, verifyBoth } from '../support/verifiers.ts'
 

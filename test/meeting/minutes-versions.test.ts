@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { openAssembly, startSigning } from '../support/decided-meeting.ts'
+import { fetch } from '../support/fetch.ts'
 import { signedAgain, verifyBoth } from '../support/verifiers.ts'
 
 test('the secretary writes the reports up in signed versions, until the minutes are approved', async (t) => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, suite, test } from 'node:test'
-import { verifyArchive } from '../../src/belenios/verify.ts'
+import { verifyInWorker } from '../support/archive.ts'
 import { openAssociation } from '../support/association.ts'
 import { launchChromium, noChromium, picture } from '../support/browser.ts'
 import { Electorate, makeElection, tellersOf } from '../support/election.ts'
@@ -106,7 +106,7 @@ suite('the organiser’s pages of a secret vote without a meeting', { skip }, as
       press(link(page, 'Download election.bel')),
     ])
     const { lastHash } = (await vote.desk()).secret
-    const { checks } = await verifyArchive(readFileSync(await download.path()), {
+    const { checks } = await verifyInWorker(readFileSync(await download.path()), {
       code: null,
       digest: lastHash,
     })

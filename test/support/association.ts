@@ -7,6 +7,7 @@ import { addMembers, giveKeys, type NewMember } from '../../src/association/roll
 import { openPage, type Visit } from './browser.ts'
 import { runCommand } from './command.ts'
 import { administrator, createDatabaseAs, type Database } from './database.ts'
+import { fetch } from './fetch.ts'
 import { press } from './in-sight.ts'
 import { connect as connectMember, type Member } from './meeting-client.ts'
 import { type Plenum, runPlenum, startPlenum } from './server.ts'

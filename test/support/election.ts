@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict'
-import { setImmediate as breathe } from 'node:timers/promises'
 import { groupNamed } from '../../src/belenios/election.ts'
 import { makeBallot } from '../../src/belenios/make-ballot.ts'
 import { newTellerCode } from '../../src/belenios/teller-code.ts'
@@ -7,11 +6,9 @@ import * as teller from '../../src/belenios/teller.ts'
 import type { Stage } from '../../src/meeting/long/secret/data.ts'
 import { plaintextOf } from '../../src/meeting/long/secret/questions.ts'
 import type { Association, Reply } from './association.ts'
+import { fetch } from './fetch.ts'
 import { answersOf, type LongVote, makeLongVote } from './long-vote.ts'
 import { until } from './until.ts'
-
-/** Lets the test see that the server has closed an idle connection, before it sends its next request on it. */
-const pause = (): Promise<void> => breathe()
 
 /** The members and tellers of a secret long vote, who do what their pages do. */
 export class Electorate {
@@ -29,7 +26,7 @@ export class Electorate {
     const numbers = change(plaintextOf(questions, answersOf(choices)))
     return await makeBallot(
       { ...secret, choices: numbers },
-      pause,
+      undefined,
       groupNamed(JSON.parse(secret.election).group),
     )
   }
@@ -60,12 +57,10 @@ export class Electorate {
       certificate: () => teller.makeCertificate(place, code),
       polynomial: () => teller.makePolynomial(place, code, turn.certs),
       key: () => teller.makeOutput(place, code, turn.certs, turn.input),
-      shuffle: async () => await teller.shuffleAsTeller(place, code, await this.archive(), pause),
-      decryption: async () =>
-        await teller.decryptAsTeller(place, code, await this.archive(), turn.output, pause),
+      shuffle: async () => await teller.shuffleAsTeller(place, code, await this.archive()),
+      decryption: async () => await teller.decryptAsTeller(place, code, await this.archive(), turn.output),
     }
     const text = await makers[turn.step]()
-    await pause()
     return { step: turn.step, text }
   }
 

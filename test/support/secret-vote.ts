@@ -1,12 +1,15 @@
 import assert from 'node:assert/strict'
+import { randomBytes } from 'node:crypto'
 import type { Choice, Election } from '../../src/meeting/assembly/data.ts'
 import { type Checker, openChecker } from '../../src/meeting/parts/ballot/check.ts'
 import { isListed, type Root, rootsIn, type Sought } from '../../src/meeting/parts/ballot/root.ts'
 import { makeSealKey, sealChoice, type SealKey } from '../../src/meeting/parts/ballot/sealed.ts'
 import { makeBallotKeys, openSigner, signBlinded } from '../../src/meeting/parts/ballot/sign.ts'
-import { type Ballot, fromBase64url, toBase64url } from '../../src/meeting/parts/ballot/texts.ts'
-import { blind, makeBallotKey, signBallot, unblind } from '../../src/meeting/parts/ballot/blind.ts'
+import { type Ballot, fromBase64url, paperText, toBase64url } from '../../src/meeting/parts/ballot/texts.ts'
+import { makeBallotKey, signBallot } from '../../src/meeting/parts/ballot/blind.ts'
 import { ask, houseRules } from './assembly.ts'
+import { blindFor } from './blinding.ts'
+import { fetch } from './fetch.ts'
 import type { FrameOf, Member } from './meeting-client.ts'
 import type { Plenum } from './server.ts'
 
@@ -119,13 +122,22 @@ export async function makePaper(checker: Checker): Promise<{
   unblind: (signed: string, countersigned?: readonly string[]) => Promise<WriteBallot>
 }> {
   const { pk, key } = await makeBallotKey()
-  const blinded = await blind(checker, pk)
+  const prefix = randomBytes(32)
+  const message = Buffer.concat([prefix, Buffer.from(paperText(checker.vote, pk))])
+  const [own = assert.fail(), ...others] = checker.papers.map((signer) => blindFor(signer, message))
   return {
-    blinded: blinded.blinded,
-    ...(blinded.countersign && { countersign: blinded.countersign.map(({ blinded }) => blinded) }),
+    blinded: own.blinded,
+    ...(others.length > 0 && { countersign: others.map(({ blinded }) => blinded) }),
     async unblind(signed, countersigned = []) {
-      const paper = await unblind(checker, blinded, { signed, countersigned })
-      assert.ok(paper)
+      const signatures = others.map(({ unblind }, n) =>
+        unblind(countersigned[n] ?? assert.fail('a teller has not signed')),
+      )
+      const paper = {
+        pk,
+        prefix: toBase64url(prefix),
+        paper: own.unblind(signed),
+        ...(others.length > 0 && { countersigned: signatures }),
+      }
       return async (choice, tellers) => {
         const written = tellers ? await sealChoice({ ...checker.vote, tellers }, pk, choice) : choice
         return await signBallot(checker, { ...paper, choice: written }, key)

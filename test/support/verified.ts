@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { fetch } from './fetch.ts'
 import type { MeetingFixture } from './meeting-fixture.ts'
 import type { Plenum } from './server.ts'
 import { verifyBoth } from './verifiers.ts'

@@ -6,6 +6,7 @@ import { ask } from '../support/assembly.ts'
 import { openAssociation } from '../support/association.ts'
 import { answersOf, makeLongVote } from '../support/long-vote.ts'
 import { openMailServer, trustingMail } from '../support/mail-server.ts'
+import { moveTime } from '../support/move-time.ts'
 import { until } from '../support/until.ts'
 import { signedAgain, verifyBoth } from '../support/verifiers.ts'
 
@@ -105,7 +106,8 @@ test('they end on the last day, after which forms that came in time can be enter
   await vote.cast(ben, yes)
   assert.equal(codeOf(await paper(vote, ben, daysAgo(0), yes)), '409 votedOtherWay')
   assert.equal(codeOf(await vote.as(ben, 'desk')), '403 notOfficer')
-  await club.db.sql`update membership_meeting set dateandtime = ${`${daysAgo(-1)}T12:00Z`} where id = ${id}`
+  await moveTime(club.db.sql, id)`
+    update membership_meeting set dateandtime = ${`${daysAgo(-1)}T12:00Z`} where id = ${id}`
   assert.equal(codeOf(await send(vote, cem, yes)), '409 voteOver')
   assert.equal(codeOf(await paper(vote, cem, daysAgo(2), yes)), '422 notReceivedInTime')
   assert.equal((await paper(vote, cem, daysAgo(5), yes)).status, 200)

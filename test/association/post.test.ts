@@ -6,6 +6,7 @@ import { makeElection, tellersOf } from '../support/election.ts'
 import { fetch } from '../support/fetch.ts'
 import { election, inHours, makeLongVote, motion } from '../support/long-vote.ts'
 import { openMailServer, trustingMail } from '../support/mail-server.ts'
+import { moveTime } from '../support/move-time.ts'
 import { startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
@@ -254,7 +255,7 @@ test('one reminder goes by itself, also with two nodes and a restart; after an o
   t.after(() => other.kill())
   await other.logged(({ event }) => event === 'organiseServing', 30_000)
   await sql`update plenum.invitation set sent_at = now() - interval '6 days' where meeting_id = ${vote.id} and sent_at is not null`
-  await sql`
+  await moveTime(sql, vote.id)`
     update plenum.long_vote set opened_at = now() - interval '6 days', until = now() + interval '1 day' where meeting_id = ${vote.id}`
   await smtp.has(2)
   assert.deepEqual(subjects(await arrived()).sort(), toAll('Reminder to vote', ['Bo', 'Cy']))

@@ -18,6 +18,7 @@ import { openAssociation } from '../support/association.ts'
 import { makeElection, tellersOf } from '../support/election.ts'
 import { fetch } from '../support/fetch.ts'
 import { answersOf, election, makeLongVote, motion } from '../support/long-vote.ts'
+import { moveTime } from '../support/move-time.ts'
 import { runPlenum, startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 import { changeAt, leavesOf, verifyBoth } from '../support/verifiers.ts'
@@ -213,7 +214,8 @@ test('a page that asks again after the end is not told that its waiting ballot i
   const { vote } = people
   const ballot = await people.ballot(ben, [yes])
   // The ballot waits for this transaction when it is to be stored, and holds the vote's row meanwhile.
-  await club.db.sql`update plenum.long_vote set until = now() + interval '5 s' where meeting_id = ${vote.id}`
+  await moveTime(club.db.sql, vote.id)`
+    update plenum.long_vote set until = now() + interval '5 s' where meeting_id = ${vote.id}`
   const { replies, late } = await club.db.sql.begin(async (tx) => {
     await tx`select from plenum.election_credential where meeting_id = ${vote.id} for update`
     const sent = [1, 2].map(() => vote.as(ben, 'ballot', ballot))

@@ -8,6 +8,7 @@ import { fetch } from '../support/fetch.ts'
 import { isLong } from '../support/long-form.ts'
 import type { Member } from '../support/meeting-client.ts'
 import { createMeetingFixture, type MeetingFixture } from '../support/meeting-fixture.ts'
+import { moveTime } from '../support/move-time.ts'
 import { NodesFixture, openNodes } from '../support/nodes.ts'
 import { Random } from '../support/random.ts'
 import { checkerOf, makePaper, secretPollOf, secretRules, stampOf } from '../support/secret-vote.ts'
@@ -537,8 +538,8 @@ test('whatever accidents happen, each member is offered their votes, and each vo
     const house = seed % 2 === 0 ? pair : alone
     const { fixture } = house
     const meeting = await createMeetingFixture(fixture.db.sql, house, weights.length + voteless.length)
-    await fixture.db
-      .sql`update membership_meeting set dateandtime = now() + interval '10 minutes' where id = ${meeting.id}`
+    await moveTime(fixture.db.sql, meeting.id)`
+      update membership_meeting set dateandtime = now() + interval '10 minutes' where id = ${meeting.id}`
     await enroll(fixture.db.sql, meeting, [...weights.keys(), ...voteless])
     const [passive, child] = voteless.map((one) => meeting.user(one))
     await fixture.db.sql`update membership_member set paiduntil = null where user_id = ${passive}`

@@ -9,6 +9,7 @@ import { openAssociation } from '../support/association.ts'
 import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { account, openMailServer, trustingMail } from '../support/mail-server.ts'
+import { moveTime } from '../support/move-time.ts'
 import { lookAt, scrollAndPress, typeIn } from '../support/preparing.ts'
 import { currentRuntime } from '../support/server.ts'
 
@@ -151,8 +152,8 @@ suite('the invitations of a meeting', { skip }, async () => {
       assert.deepEqual([(await fetch(link)).status, (await fetch(again)).status], [404, 200])
       await picture(page, `invitations-7-all-${viewport.width}`, true)
 
-      await club.db
-        .sql`update membership_meeting set dateandtime = now() + interval '3 days' where id = ${id}`
+      await moveTime(club.db.sql, id)`
+        update membership_meeting set dateandtime = now() + interval '3 days' where id = ${id}`
       await club.db
         .sql`update plenum.assembly set rules = rules || '{"noticeDays": 14}' where meeting_id = ${id}`
       await scrollAndPress(page.getByRole('link', { name: 'Overview' }))

@@ -4,6 +4,7 @@ import { openAssociation } from '../support/association.ts'
 import { launchChromium, noChromium } from '../support/browser.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { election, inHours, makeLongVote, motion } from '../support/long-vote.ts'
+import { moveTime } from '../support/move-time.ts'
 import { field, link, pick, refresh, see, tick, voteOn, write } from '../support/organise-vote.ts'
 import { radio, scrollAndPress } from '../support/preparing.ts'
 import { currentRuntime } from '../support/server.ts'
@@ -229,7 +230,7 @@ suite('the organiser’s pages of a vote without a meeting', { skip }, async () 
     const vote = await makeLongVote(club, { chair: ada, meeting: { title: 'Stormy vote' } })
     await vote.cast(ben, 0)
     const outage = JSON.stringify({ type: 'outage', from: `${inHours(-2)}:00Z`, until: `${inHours(0)}:00Z` })
-    await club.db.sql`
+    await moveTime(club.db.sql, vote.id)`
       with held as (update plenum.long_vote set phase = 'interrupted', until = now() where meeting_id = ${vote.id})
       insert into plenum.long_incident (meeting_id, incident) values (${vote.id}, ${outage}::text::jsonb)`
     const page = await club.visit(t, browser, 'meetings', { viewport: smallPhone })

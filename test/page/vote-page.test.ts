@@ -9,6 +9,7 @@ import { takingAway } from '../support/compat.ts'
 import { makeElection, tellersOf } from '../support/election.ts'
 import { assertInSight, button, press, smallPhone } from '../support/in-sight.ts'
 import { answersOf, election, makeLongVote, motion } from '../support/long-vote.ts'
+import { moveTime } from '../support/move-time.ts'
 import { currentRuntime } from '../support/server.ts'
 import { assertAtTop, lookAgain, questionOn, reach } from '../support/vote-page.ts'
 
@@ -52,7 +53,7 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
         { item: null, text: '', draft: { kind: 'choice', question: markup, answers: ['May', 'June'] } },
       ],
     })
-    await club.db.sql`
+    await moveTime(club.db.sql, vote.id)`
       update plenum.long_vote set until = date_trunc('hour', now()) + interval '6 days 12 hours'
       where meeting_id = ${vote.id}`
     const path = await vote.pathOf(bo)

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import type { Association } from './association.ts'
 import { answersOf, election, inHours, type LongVote, makeLongVote, motion } from './long-vote.ts'
+import { moveTime } from './move-time.ts'
 
 /** Holds a long vote of six members with nominations and every kind of incident. It adds a seventh to the club. */
 export async function holdCouncilVote(club: Association, members: number[]): Promise<LongVote> {
@@ -35,7 +36,7 @@ export async function holdCouncilVote(club: Association, members: number[]): Pro
   await vote.cast(gus, 1, [0, 0])
   await vote.desk('extension', { until: `${inHours(9 * 24)}:00Z` })
   // One statement, so that the clock cannot leave a sign of life in between.
-  await club.db.sql`
+  await moveTime(club.db.sql, vote.id)`
     with silent as (update plenum.long_clock set seen_at = now() - interval '1 hour')
     update plenum.long_vote set opened_at = now() - interval '9 days', until = now() where meeting_id = ${vote.id}`
   await vote.reaches('interrupted')

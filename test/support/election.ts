@@ -8,6 +8,7 @@ import { plaintextOf } from '../../src/meeting/long/secret/questions.ts'
 import type { Association, Reply } from './association.ts'
 import { fetch } from './fetch.ts'
 import { answersOf, type LongVote, makeLongVote } from './long-vote.ts'
+import { moveTime } from './move-time.ts'
 import { until } from './until.ts'
 
 /** The members and tellers of a secret long vote, who do what their pages do. */
@@ -100,7 +101,7 @@ export async function makeElection(
     plan: { keys },
     phase: 'draft',
   })
-  await club.db.sql`
+  await moveTime(club.db.sql, vote.id)`
     with moved as (update membership_meeting set dateandtime = now() where id = ${vote.id})
     update plenum.election set group_name = ${group} where meeting_id = ${vote.id}`
   await vote.desk('release', {})

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
-import { holdMeetingWrites } from '../../src/secretariat/meeting-tables.ts'
 import { type DeskData, type LongTerms, type Phase, usualTerms } from '../../src/meeting/long/data.ts'
 import type { Association, Reply } from './association.ts'
+import { moveTime } from './move-time.ts'
 import { until } from './until.ts'
 
 export const motion = (question: string, more = {}) => ({
@@ -75,21 +75,18 @@ export class LongVote {
 
   /** Lets the opening time come, also the end of any nominations, and waits for the clock. */
   async begin(phase: Phase = 'open'): Promise<void> {
-    await this.club.db.sql.begin(async (tx) => {
-      // The clock may be opening it already, and takes the two rows in the other order.
-      await holdMeetingWrites(tx, this.id)
-      await tx`
-        with moved as (update membership_meeting set dateandtime = now() where id = ${this.id})
-        update plenum.long_vote set planned_at = planned_at - interval '1 minute',
-          nominations_until = case when nominations_until is not null then now() end
-        where meeting_id = ${this.id}`
-    })
+    await moveTime(this.club.db.sql, this.id)`
+      with moved as (update membership_meeting set dateandtime = now() where id = ${this.id})
+      update plenum.long_vote set planned_at = planned_at - interval '1 minute',
+        nominations_until = case when nominations_until is not null then now() end
+      where meeting_id = ${this.id}`
     await this.reaches(phase)
   }
 
   /** Lets the closing time come now. */
   async timeUp(): Promise<void> {
-    await this.club.db.sql`update plenum.long_vote set until = now() where meeting_id = ${this.id}`
+    await moveTime(this.club.db.sql, this.id)`
+      update plenum.long_vote set until = now() where meeting_id = ${this.id}`
   }
 
   /** Lets the closing time come, and waits for the signed minutes. */

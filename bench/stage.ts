@@ -260,6 +260,7 @@ export class Stage {
     const { runtime, profileFolder } = this.#setting
     const profile = profileFolder === null ? [] : ['--cpu-prof', `--cpu-prof-dir=${profileFolder}`]
     const plenum = await startPlenum({
+      usualTimers: true,
       ...others,
       ...this.program,
       database,

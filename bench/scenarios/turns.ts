@@ -48,6 +48,7 @@ async function startWatched(
   const name = `plenum-loop-${randomBytes(9).toString('hex')}`
   const plenum = await startPlenum({
     database: stage.database,
+    usualTimers: true,
     ...options,
     ...stage.program,
     runtime: 'node',

@@ -29,7 +29,11 @@ test(
     for (const instance of ['1', '2']) {
       const flags = words.slice(words.indexOf('-bus')).map((word) => word.replace('%i', instance))
       nodes.push(
-        await fixture.start({ flags: [...flags, '-behindproxy'], listen: join(folder, instance), grace: 60 }),
+        await fixture.start({
+          flags: [...flags, '-behindproxy'],
+          listen: join(folder, instance),
+          grace: 3600,
+        }),
       )
     }
     const nginx = await startNginx(

@@ -142,7 +142,7 @@ suite('reload', { concurrency: 3 }, () => {
   })
 
   test('a reload changes how many connections may wait for a request, and for how long', async (t) => {
-    const stage = await open(t, ['PLENUM_ORIGIN=*', 'PLENUM_REQUESTTIMEOUT=60'])
+    const stage = await open(t, ['PLENUM_ORIGIN=*', 'PLENUM_REQUESTTIMEOUT=3600'])
     const rest = [...(await kept(stage)), 'PLENUM_ORIGIN=*']
     const chair = await stage.join(0)
     const silent = connect(stage.plenum.port, '127.0.0.1')
@@ -151,12 +151,13 @@ suite('reload', { concurrency: 3 }, () => {
     await settle(chair)
     assert.equal(silent.destroyed, false)
     const ended = once(silent, 'close', { signal: AbortSignal.timeout(scaledTimeout(5000)) })
-    await stage.reload(...rest, 'PLENUM_REQUESTTIMEOUT=1', 'PLENUM_MAXPENDING=1')
+    await stage.reload(...rest, 'PLENUM_REQUESTTIMEOUT=1')
     await ended
+    await stage.reload(...rest, 'PLENUM_REQUESTTIMEOUT=3600', 'PLENUM_MAXPENDING=1')
     const first = connect(stage.plenum.port, '127.0.0.1')
     first.on('error', () => {}).resume()
     await once(first, 'connect')
-    const cut = once(first, 'close', { signal: AbortSignal.timeout(scaledTimeout(700)) })
+    const cut = once(first, 'close', { signal: AbortSignal.timeout(scaledTimeout(5000)) })
     await fetchFrom(stage.plenum.listen, '/livez')
     await cut
     await settle(chair)

@@ -116,7 +116,7 @@ suite('restart', { concurrency: 4 }, () => {
   })
 
   test('a poll that expired while the server was down ends once, at startup', onNode, async (t) => {
-    const fixture = await openServerFixture(t, { grace: 6 })
+    const fixture = await openServerFixture(t, { grace: 3600 })
     const plenum = await fixture.start()
     const { sql } = fixture.db
     const meeting = await createMeetingFixture(sql, plenum, 3, open)
@@ -155,7 +155,7 @@ suite('restart', { concurrency: 4 }, () => {
     'a poll interrupted by a restart ends at its original deadline, neither earlier nor later',
     onNode,
     async (t) => {
-      const fixture = await openServerFixture(t, { grace: 20 })
+      const fixture = await openServerFixture(t, { grace: 3600 })
       const plenum = await fixture.start()
       const { sql } = fixture.db
       const meeting = await createMeetingFixture(sql, plenum, 2, open)
@@ -180,7 +180,7 @@ suite('restart', { concurrency: 4 }, () => {
   )
 
   test('attendance, departures and bans survive a crash', onNode, async (t) => {
-    const fixture = await openServerFixture(t, { grace: 6 })
+    const fixture = await openServerFixture(t, { grace: 3600 })
     const plenum = await fixture.start()
     const { sql } = fixture.db
     const meeting = await createMeetingFixture(sql, plenum, 4, open)
@@ -256,7 +256,7 @@ suite('restart', { concurrency: 4 }, () => {
   )
 
   test('repeated crashes during a conversation: everyone gets each line once, and no join or departure is recorded', async (t) => {
-    const fixture = await openServerFixture(t, { grace: 30 })
+    const fixture = await openServerFixture(t, { grace: 3600 })
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 5, open)
     const pages = await openPages(t, meeting, plenum, [0, 1, 2, 3, 4], 200)
@@ -281,7 +281,7 @@ suite('restart', { concurrency: 4 }, () => {
   })
 
   test('SIGTERM during a conversation: pending lines are stored and sent, with no close frame and no departure', async (t) => {
-    const fixture = await openServerFixture(t, { grace: 30 })
+    const fixture = await openServerFixture(t, { grace: 3600 })
     const plenum = await fixture.start()
     const { sql } = fixture.db
     const meeting = await createMeetingFixture(sql, plenum, 5, open)

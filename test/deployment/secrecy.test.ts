@@ -60,7 +60,7 @@ suite('ballot secrecy', { skip: hasNginx ? false : 'there is no nginx here' }, a
   const db = await cluster.createDatabase()
   const { sql } = db
   const flags = ['-rate', '0', '-behindproxy', '-loglevel', 'debug']
-  const plenum = await startPlenum({ database: db.url, origin: '*', grace: 30, flags })
+  const plenum = await startPlenum({ database: db.url, origin: '*', grace: 3600, flags })
   after(async () => {
     await plenum.kill()
     await db.drop()

@@ -34,7 +34,7 @@ test('a warm standby continues the chain: digests from both servers verify the m
   t.after(() => rm(folder, { recursive: true }))
   const [key, file] = [join(folder, 'signing.pem'), join(folder, 'minutes.json')]
   await writeFile(key, (await runPlenum(['keygen'])).stdout)
-  const fixture = await openServerFixture(t, { grace: 30, flags: ['-rate', '0', '-signkey', key] })
+  const fixture = await openServerFixture(t, { grace: 3600, flags: ['-rate', '0', '-signkey', key] })
   const { sql } = fixture.db
   let active = await fixture.start()
   const standby = await fixture.start({ ready: false })

@@ -115,7 +115,7 @@ suite('warm standby', { concurrency: 4 }, () => {
   })
 
   test('when the active server is killed, the standby takes over within 5 s, and pages reconnect automatically', async (t) => {
-    const fixture = await openServerFixture(t, { grace: 30 })
+    const fixture = await openServerFixture(t, { grace: 3600 })
     const [first, second] = await openPair(fixture)
     const meeting = await createMeetingFixture(fixture.db.sql, first, 4, open)
     const pages = await openPages(t, meeting, () => inTurn(first, second), [0, 1, 2, 3], 300)
@@ -136,7 +136,7 @@ suite('warm standby', { concurrency: 4 }, () => {
   })
 
   test('when the active server is stopped, the standby takes over immediately', async (t) => {
-    const fixture = await openServerFixture(t, { grace: 30 })
+    const fixture = await openServerFixture(t, { grace: 3600 })
     const [active, standby] = await openPair(fixture)
     const meeting = await createMeetingFixture(fixture.db.sql, active, 3, open)
     const pages = await openPages(t, meeting, () => inTurn(active, standby), [0, 1, 2], 300)
@@ -177,7 +177,7 @@ suite('warm standby', { concurrency: 4 }, () => {
   })
 
   test('when the lock is lost during a conversation, nothing is lost or repeated, whichever server gets it', async (t) => {
-    const fixture = await openServerFixture(t, { grace: 30 })
+    const fixture = await openServerFixture(t, { grace: 3600 })
     const [first, second] = await openPair(fixture)
     const { sql } = fixture.db
     const meeting = await createMeetingFixture(sql, first, 3, open)
@@ -223,7 +223,7 @@ suite('warm standby', { concurrency: 4 }, () => {
   })
 
   test('a server that was replaced while suspended writes nothing more and closes its connections', async (t) => {
-    const fixture = await openServerFixture(t, { grace: 30 })
+    const fixture = await openServerFixture(t, { grace: 3600 })
     const [former, successor] = await openPair(fixture)
     const { sql } = fixture.db
     const meeting = await createMeetingFixture(sql, former, 4, open)

@@ -329,7 +329,7 @@ suite('TLS', { concurrency: 3 }, () => {
   })
 
   test('beyond -maxpending the oldest pending connection is dropped, even during its handshake', async (t) => {
-    const { plenum, admin } = await open(t, ['-requesttimeout', '60', '-maxpending', '3'])
+    const { plenum, admin } = await open(t, ['-requesttimeout', '3600', '-maxpending', '3'])
     const sockets = []
     for (let n = 0; n < 3; n++) {
       sockets.push(connectPlain(plenum.port, '127.0.0.1'))

@@ -7,7 +7,7 @@ import { ScriptedMeeting } from '../support/scripted-meeting.ts'
 import { openPages } from '../support/server-fixture.ts'
 
 test('a rolling upgrade of three nodes while members talk and vote loses nothing and records no departure', async (t) => {
-  const house = await openNodes(t, ['node', 'deno', 'node'], { grace: 60 })
+  const house = await openNodes(t, ['node', 'deno', 'node'], { grace: 3600 })
   const { sql } = house.fixture.db
   const meeting = await createMeetingFixture(sql, house, 4, { state: 1, allowrejoin: true })
   const pages = await openPages(t, meeting, house, [0, 1, 2, 3])

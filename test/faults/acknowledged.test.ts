@@ -14,7 +14,7 @@ const memberCount = 5
 
 test(`kill -9 ${kills} times, and lost database sessions: a command that is resent until it is answered is executed once`, async (t) => {
   const random = new Random(seed)
-  const fixture = await openServerFixture(t, { grace: 60 })
+  const fixture = await openServerFixture(t, { grace: 3600 })
   const { sql } = fixture.db
   let server: Plenum = await fixture.start()
   const meeting = await createMeetingFixture(sql, server, memberCount, { state: 1, allowrejoin: true })

@@ -75,7 +75,7 @@ class Evening {
 }
 
 test(`kill -9 ${kills} times during agenda, floor, elections and sealing: everything acknowledged is stored once, and the minutes verify`, async (t) => {
-  const fixture = await openServerFixture(t, { grace: 600 })
+  const fixture = await openServerFixture(t, { grace: 3600 })
   const { sql } = fixture.db
   const first = await fixture.start()
   const meeting = await createMeetingFixture(sql, first, members, { allowrejoin: true })

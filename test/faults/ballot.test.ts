@@ -150,7 +150,7 @@ class SecretVoters {
 }
 
 test(`kill -9 ${kills} times during secret votes of ${present} members who hold ${holders} extra votes: each stamped ballot is counted once, and nothing else is`, async (t) => {
-  const fixture = await openServerFixture(t, { grace: 600 })
+  const fixture = await openServerFixture(t, { grace: 3600 })
   const { sql } = fixture.db
   const first = await fixture.start()
   const meeting = await createMeetingFixture(sql, first, present + holders, { allowrejoin: true })

@@ -13,7 +13,7 @@ test('a database standby that lacks the latest announcements takes over: everyth
   const address = new URL(first.url('postgres'))
   address.port = String(way.port)
   const db = createDatabase({ clusterUrl: address.href })
-  const house = await openNodes(t, ['node', 'node'], { db, grace: 60 })
+  const house = await openNodes(t, ['node', 'node'], { db, grace: 3600 })
   const { sql } = house.fixture.db
   const standby = await openStandby(first, { port: log.port, synchronous: false })
   t.after(async () => {

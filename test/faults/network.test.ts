@@ -113,7 +113,7 @@ suite('connections that send no request', { concurrency: 3 }, () => {
   })
 
   test('when there are too many, only the newest are kept, and members can still join', async (t) => {
-    const { db, plenum } = await open(t, ['-maxpending', '50', '-requesttimeout', '60'])
+    const { db, plenum } = await open(t, ['-maxpending', '50', '-requesttimeout', '3600'])
     const meeting = await createMeetingFixture(db.sql, plenum, 4)
     const [chair] = await meeting.joinAll(0)
     const idle: RawConnection[] = []
@@ -196,7 +196,7 @@ suite('websocket limits', { concurrency: 3 }, () => {
       .find((one) => one?.family === 'IPv4' && !one.internal)?.address
     if (own === undefined) return t.skip('this machine has no address but loopback')
     const port = await freePort()
-    const { db, plenum } = await open(t, ['-maxperaddress', '3', '-requesttimeout', '60'], {
+    const { db, plenum } = await open(t, ['-maxperaddress', '3', '-requesttimeout', '3600'], {
       listen: `0.0.0.0:${port}`,
       readyAt: `127.0.0.1:${port}`,
     })

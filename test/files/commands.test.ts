@@ -12,7 +12,7 @@ const folder = await mkdtemp(join(tmpdir(), 'plenum-files-'))
 after(() => rm(folder, { recursive: true }))
 
 test('an import shows its items, is added again or replaced, and a running server follows', async (t) => {
-  const fixture = await openServerFixture(t, { grace: 30 })
+  const fixture = await openServerFixture(t, { grace: 3600 })
   const { sql, url } = fixture.db
   const plenum = await fixture.start()
   const meeting = await createMeetingFixture(sql, plenum, 2, { allowrejoin: true })
@@ -64,7 +64,7 @@ test('an import shows its items, is added again or replaced, and a running serve
 })
 
 test('mandate finds names that have no quotes and no accents', async (t) => {
-  const fixture = await openServerFixture(t, { grace: 30 })
+  const fixture = await openServerFixture(t, { grace: 3600 })
   const { sql, url } = fixture.db
   const meeting = await createMeetingFixture(sql, { socketUrl: String }, 3)
   for (const [at, name] of ['Jürgen Weiß', 'Anna Berg', 'Anna Lund'].entries())

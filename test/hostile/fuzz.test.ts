@@ -56,7 +56,12 @@ let quietConnections: number
 before(async () => {
   db = await createDatabase()
   profileListen = `127.0.0.1:${await freePort()}`
-  plenum = await startPlenum({ database: db.url, grace: 1, ...countable(profileListen, ['-rate', '0']) })
+  plenum = await startPlenum({
+    database: db.url,
+    grace: 1,
+    usualTimers: true,
+    ...countable(profileListen, ['-rate', '0']),
+  })
   const testUsers = await createAssociation(db.sql, 4)
   hostiles = await createAssociation(db.sql, hostilesPerMeeting)
   await db.sql`

@@ -12,7 +12,7 @@ import { openServerFixture } from '../support/server-fixture.ts'
 const v1 = { protocols: ['plenum.v1'] }
 
 test('a secretary is appointed and prepares the agenda; an amendment is carried, and a crash changes nothing', async (t) => {
-  const fixture = await openServerFixture(t, { grace: 30 })
+  const fixture = await openServerFixture(t, { grace: 3600 })
   const { sql } = fixture.db
   let plenum = await fixture.start()
   const meeting = await createMeetingFixture(sql, { socketUrl: (path) => plenum.socketUrl(path) }, 3, {

@@ -10,7 +10,7 @@ import { signedAgain, verifyBoth } from '../support/verifiers.ts'
 const [yes, no] = [0, 1]
 
 test('elections as a bloc and annulled votes', async (t) => {
-  const fixture = await openServerFixture(t, { grace: 30, flags: ['-rate', '0'] })
+  const fixture = await openServerFixture(t, { grace: 3600, flags: ['-rate', '0'] })
   const { sql } = fixture.db
   let plenum = await fixture.start()
 

@@ -46,7 +46,7 @@ async function outcomeOf(member: Member, question: string): Promise<Outcome> {
 }
 
 test('a meeting with rules: no quorum, then a quorum; motions carried, not carried, tied and hidden; and a crash', async (t) => {
-  const fixture = await openServerFixture(t, { grace: 30 })
+  const fixture = await openServerFixture(t, { grace: 3600 })
   const { sql } = fixture.db
   let plenum = await fixture.start()
   // Ten may vote; the last two are guests.

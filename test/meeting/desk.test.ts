@@ -9,7 +9,7 @@ import { until } from '../support/until.ts'
 const v1 = { protocols: ['plenum.v1'] }
 
 test('a chair learns whose votes are missing, and items keep their outcomes through a crash', async (t) => {
-  const fixture = await openServerFixture(t, { grace: 30 })
+  const fixture = await openServerFixture(t, { grace: 3600 })
   const { sql } = fixture.db
   let plenum = await fixture.start()
   const meeting = await createMeetingFixture(sql, { socketUrl: (path) => plenum.socketUrl(path) }, 5, {

@@ -30,7 +30,7 @@ async function endOf(member: Member, question: string): Promise<Ended> {
 }
 
 test('three of five are elected: a crash, a tie for the last seat, a hidden run-off, a drawing of lots, and a secret election', async (t) => {
-  const fixture = await openServerFixture(t, { grace: 30, flags: ['-rate', '0'] })
+  const fixture = await openServerFixture(t, { grace: 3600, flags: ['-rate', '0'] })
   const { sql } = fixture.db
   let plenum = await fixture.start()
   const target = { socketUrl: (path: string) => plenum.socketUrl(path) }

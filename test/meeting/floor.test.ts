@@ -24,7 +24,7 @@ const floorsOf = (member: Member): FloorData[] =>
     .map(({ data }) => data as FloorData)
 
 test('fifty people see the same list at all times, also after a crash', async (t) => {
-  const fixture = await openServerFixture(t, { grace: 60 })
+  const fixture = await openServerFixture(t, { grace: 3600 })
   const { sql } = fixture.db
   let plenum = await fixture.start()
   const meeting = await createMeetingFixture(sql, { socketUrl: (path) => plenum.socketUrl(path) }, 51, {

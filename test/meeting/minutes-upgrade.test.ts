@@ -8,7 +8,7 @@ import { openServerFixture } from '../support/server-fixture.ts'
 import { verifyBoth } from '../support/verifiers.ts'
 
 test('a meeting that was begun on schema 23 gets minutes, which say what they do not prove', async (t) => {
-  const fixture = await openServerFixture(t, { grace: 60 })
+  const fixture = await openServerFixture(t, { grace: 3600 })
   const { sql } = fixture.db
   const dump = gunzipSync(readFileSync('test/meeting/released/open-meeting-23.sql.gz')).toString()
   await sql.unsafe(`drop schema if exists plenum, public cascade; create schema public; ${dump}`)

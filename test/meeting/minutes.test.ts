@@ -19,7 +19,7 @@ test('an assembly has its record sealed and its minutes signed, through a crash 
   const [key, file] = [join(folder, 'signing.pem'), join(folder, 'minutes.json')]
   await writeFile(key, (await runCommand(['keygen'])).stdout)
   const flags = ['-rate', '0', '-signkey', key, '-publicurl', 'https://example.org']
-  const fixture = await openServerFixture(t, { grace: 30, flags })
+  const fixture = await openServerFixture(t, { grace: 3600, flags })
   const { sql } = fixture.db
   let plenum = await fixture.start()
   const meeting = await createMeetingFixture(sql, { socketUrl: (path) => plenum.socketUrl(path) }, 4, {

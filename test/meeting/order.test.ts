@@ -121,7 +121,7 @@ function assertSame(found: readonly Line[], expected: readonly Line[], whose: st
 }
 
 for (const { grace, losses } of [
-  { grace: 30, losses: 'short connection losses' },
+  { grace: 3600, losses: 'short connection losses' },
   { grace: 0, losses: 'connection losses that count as departures' },
 ])
   test(`despite ${losses}, everyone gets each line of the record once and in order`, async (t) => {

@@ -434,7 +434,7 @@ suite('plenum.v1', { concurrency: 4 }, () => {
   })
 
   test('the close code tells a client whether to reconnect', async (t) => {
-    const fixture = await openServerFixture(t, { grace: 30 })
+    const fixture = await openServerFixture(t, { grace: 3600 })
     const plenum = await fixture.start()
     const { sql } = fixture.db
     const meeting = await createMeetingFixture(sql, plenum, 4, { ...open, admins: 1 })

@@ -12,7 +12,7 @@ const itemTold = async (member: Member, is: (item: ItemNews) => boolean): Promis
   (await toldOf(member, 'agenda', ({ items }) => items.some(is))).items.find(is)
 
 test('a member amends a motion by editing its text, and the text as moved outlasts a crash', async (t) => {
-  const fixture = await openServerFixture(t, { grace: 30 })
+  const fixture = await openServerFixture(t, { grace: 3600 })
   const { sql } = fixture.db
   let plenum = await fixture.start()
   const target = { socketUrl: (path: string) => plenum.socketUrl(path) }

@@ -177,7 +177,7 @@ test('ranked elections are named, hidden, secret or sealed, and their minutes pr
 })
 
 test('a count waits for its lots across restarts, and withholds its stages if the rules withhold votes', async (t) => {
-  const fixture = await openServerFixture(t, { grace: 60, flags: ['-rate', '0'] })
+  const fixture = await openServerFixture(t, { grace: 3600, flags: ['-rate', '0'] })
   let plenum = await fixture.start()
   const target = { socketUrl: (path: string) => plenum.socketUrl(path) }
   const meeting = await createMeetingFixture(fixture.db.sql, target, 3, { allowrejoin: true })

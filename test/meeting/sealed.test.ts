@@ -22,7 +22,7 @@ const v1 = { protocols: ['plenum.v1'] }
 const motion = { ...secretMotion, seal: 'tellers' }
 
 test('a sealed urn: nobody can count the votes until a teller’s key is provided, and without one the vote is void', async (t) => {
-  const fixture = await openServerFixture(t, { grace: 60 })
+  const fixture = await openServerFixture(t, { grace: 3600 })
   const { sql } = fixture.db
   let plenum = await fixture.start()
   const meeting = await createMeetingFixture(

@@ -19,7 +19,7 @@ import { openServerFixture } from '../support/server-fixture.ts'
 
 const v1 = { protocols: ['plenum.v1'] }
 test('a secret vote: papers, urn, a crash in between, and a list that anybody can check', async (t) => {
-  const fixture = await openServerFixture(t, { grace: 30, flags: ['-rate', '0', '-loglevel', 'debug'] })
+  const fixture = await openServerFixture(t, { grace: 3600, flags: ['-rate', '0', '-loglevel', 'debug'] })
   const { sql } = fixture.db
   let plenum = await fixture.start({
     flags: ['-rate', '0', '-loglevel', 'debug', '-publicurl', 'https://meetings.example.org/'],

@@ -26,7 +26,7 @@ const outcomeOf = async (member: Member, question: string) =>
   (await member.next('pollend', ({ data }) => data.question === question)).data.outcome ?? assert.fail()
 
 test('weights from the list and the desk are fixed with the roll, decide, and outlast a crash', async (t) => {
-  const fixture = await openServerFixture(t, { grace: 30 })
+  const fixture = await openServerFixture(t, { grace: 3600 })
   const { sql } = fixture.db
   let plenum = await fixture.start()
   const target = { socketUrl: (path: string) => plenum.socketUrl(path) }

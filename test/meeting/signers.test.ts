@@ -22,7 +22,7 @@ const v1 = { protocols: ['plenum.v1'] }
 const motion = { ...secretMotion, seal: 'tellers', signers: true }
 
 test('papers that two tellers countersign are valid only with both signatures, across a restart in the middle', async (t) => {
-  const fixture = await openServerFixture(t, { grace: 60 })
+  const fixture = await openServerFixture(t, { grace: 3600 })
   const { sql } = fixture.db
   let plenum = await fixture.start()
   const meeting = await createMeetingFixture(

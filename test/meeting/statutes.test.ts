@@ -24,7 +24,7 @@ const election = (method: string, seats = 1, more = {}) => ({
 
 /** An open meeting in which everybody is there, with these shares. Member 0 is its chair. */
 async function open(t, weights: string[], rules = {}) {
-  const fixture = await openServerFixture(t, { grace: 60, flags: ['-rate', '0'] })
+  const fixture = await openServerFixture(t, { grace: 3600, flags: ['-rate', '0'] })
   let plenum = await fixture.start()
   const target = { socketUrl: (path: string) => plenum.socketUrl(path) }
   const meeting = await createMeetingFixture(fixture.db.sql, target, weights.length, { allowrejoin: true })

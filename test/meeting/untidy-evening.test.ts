@@ -18,7 +18,7 @@ const single = { kind: 'election', answers: ['Ann', 'Bob'], election: { method: 
 
 test('an untidy evening', async (t) => {
   // The tables are polled so rarely that no test depends on it.
-  const fixture = await openServerFixture(t, { grace: 60, poll: 60 })
+  const fixture = await openServerFixture(t, { grace: 3600, poll: 60 })
   const { sql, url } = fixture.db
   const plenum = await fixture.start()
   const server = { sql, plenum }

@@ -38,7 +38,7 @@ async function verdicts(text: string): Promise<unknown[]> {
 }
 
 test('no result shows the votes of unelected candidates who are under the limit, and the minutes can be verified', async (t) => {
-  const fixture = await openServerFixture(t, { grace: 30, flags: ['-rate', '0'] })
+  const fixture = await openServerFixture(t, { grace: 3600, flags: ['-rate', '0'] })
   let plenum = await fixture.start()
   const target = { socketUrl: (path: string) => plenum.socketUrl(path) }
   const meeting = await createMeetingFixture(fixture.db.sql, target, 6, { allowrejoin: true })

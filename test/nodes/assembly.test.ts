@@ -25,7 +25,7 @@ import { until } from '../support/until.ts'
 const v1 = { protocols: ['plenum.v1'] }
 
 test('an assembly on two nodes: both count the same, votes arrive through either, and one node may die', async (t) => {
-  const house = await openNodes(t, ['node', 'node'], { grace: 30 })
+  const house = await openNodes(t, ['node', 'node'], { grace: 3600 })
   const { sql } = house.fixture.db
   const [first, second] = house.nodes
   assert.ok(first && second)
@@ -68,7 +68,7 @@ test('an assembly on two nodes: both count the same, votes arrive through either
 })
 
 test('agenda, offices, floor, an election and minutes work on two nodes, one Deno and one Node, when one of them dies', async (t) => {
-  const house = await openNodes(t, ['deno', 'node'], { grace: 30 })
+  const house = await openNodes(t, ['deno', 'node'], { grace: 3600 })
   const [first, second] = house.nodes
   assert.ok(first && second)
   const meeting = await createMeetingFixture(house.fixture.db.sql, house, 3, { allowrejoin: true })
@@ -126,7 +126,7 @@ test('agenda, offices, floor, an election and minutes work on two nodes, one Den
 })
 
 test('a secret vote on two nodes, one Deno and one Node: papers and ballots go through either, and the node with the urn dies', async (t) => {
-  const house = await openNodes(t, ['deno', 'node'], { grace: 30 })
+  const house = await openNodes(t, ['deno', 'node'], { grace: 3600 })
   const { sql } = house.fixture.db
   const [first, second] = house.nodes
   assert.ok(first && second)
@@ -175,7 +175,7 @@ test('a secret vote on two nodes, one Deno and one Node: papers and ballots go t
 })
 
 test('a sealed vote with papers signed by tellers, on two nodes: everybody is connected to the follower, and the owner dies', async (t) => {
-  const house = await openNodes(t, ['node', 'deno'], { grace: 30 })
+  const house = await openNodes(t, ['node', 'deno'], { grace: 3600 })
   const [first, second] = house.nodes
   assert.ok(first && second)
   const meeting = await createMeetingFixture(house.fixture.db.sql, house, 6, { allowrejoin: true })

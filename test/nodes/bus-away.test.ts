@@ -14,7 +14,7 @@ async function open(t: TestContext, options: { poll?: number } = {}) {
   const nats = await startNats()
   t.after(() => nats.stop())
   const bus = `nats://plenum:secret%20word@127.0.0.1:${nats.port}`
-  const house = await openNodes(t, ['node', currentRuntime()], { bus, grace: 120, ...options })
+  const house = await openNodes(t, ['node', currentRuntime()], { bus, grace: 3600, ...options })
   const [owner, follower] = house.nodes
   assert.ok(owner && follower)
   const meeting = await createMeetingFixture(house.fixture.db.sql, house, 4, { state: 1, allowrejoin: true })

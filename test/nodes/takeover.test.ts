@@ -21,7 +21,7 @@ function joinAt(house: NodesFixture, node: Plenum, meeting: MeetingFixture, inde
 
 suite('when a node dies', { concurrency: 2 }, () => {
   test('votes and ballots cast while the owner hung count, even though the time is up when another node takes over', async (t) => {
-    const house = await openNodes(t, ['node', 'node', currentRuntime()], { grace: 120 })
+    const house = await openNodes(t, ['node', 'node', currentRuntime()], { grace: 3600 })
     const { sql } = house.fixture.db
     const [owner, second, third] = house.nodes
     assert.ok(owner && second && third)

@@ -174,7 +174,7 @@ suite('connections dropped by a limit are counted and logged once, without their
   })
 
   test('-maxpending', async (t) => {
-    const told = await cut(t, ['-requesttimeout', '60', '-maxpending', '2'], async (address) => {
+    const told = await cut(t, ['-requesttimeout', '3600', '-maxpending', '2'], async (address) => {
       const [first, second] = [exchange(address, get), exchange(address, get)]
       const others = [get, get].map((text) => connection(address, text))
       await Promise.all([first, second])

@@ -40,7 +40,7 @@ suite('status', { concurrency: 4 }, () => {
   })
 
   test('a meeting is shown with its state and its current and former attendees', async (t) => {
-    const fixture = await openServerFixture(t, { grace: 60 })
+    const fixture = await openServerFixture(t, { grace: 3600 })
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 4)
     const [chair, left, lost] = await meeting.joinAll(0, 1, 2)

@@ -17,7 +17,7 @@ export async function startSigning(t: TestContext, ...flags: string[]) {
   const key = join(folder, 'signing.pem')
   await writeFile(key, testKey)
   const fixture = await openServerFixture(t, {
-    grace: 60,
+    grace: 3600,
     origin: '*',
     flags: ['-rate', '0', '-signkey', key, ...flags],
   })

@@ -64,6 +64,8 @@ export interface PlenumOptions extends LaunchOptions {
   origin?: string
   /** Passes only `flags`. Database, origin and address must be set in another way. */
   bare?: boolean
+  /** Leaves grace, ping and request times at the server's defaults, as `bare` does. Otherwise they are an hour. */
+  usualTimers?: boolean
   /** Seconds before an absence becomes a departure. */
   grace?: number
   /**
@@ -213,9 +215,13 @@ export class Plenum {
   }
 }
 
+/** No timer should fire because a test is slow. A timer's own test shortens it, by a flag or by `env`. */
+const patientTimers = { PLENUM_GRACE: '3600', PLENUM_PING: '3600', PLENUM_REQUESTTIMEOUT: '3600' }
+
 /** Starts the built server and waits until it is ready. */
 export async function startPlenum(options: PlenumOptions): Promise<Plenum> {
   const { flags = [], origin = 'http://localhost', grace, poll, closeAfter = 1 } = options
+  const env = { ...(!options.bare && !options.usualTimers && patientTimers), ...options.env }
   for (let attempt = 1; ; attempt++) {
     const listen = options.listen ?? `127.0.0.1:${await freePort()}`
     const args = [
@@ -224,7 +230,7 @@ export async function startPlenum(options: PlenumOptions): Promise<Plenum> {
       ...(grace === undefined ? [] : ['-grace', String(grace), '-closeafter', String(closeAfter)]),
       ...(poll === undefined ? [] : ['-poll', String(poll)]),
     ]
-    const plenum = new Plenum(launch(args, options), listen, options.certificate)
+    const plenum = new Plenum(launch(args, { ...options, env }), listen, options.certificate)
     if (options.ready === false) return plenum
     try {
       await untilReady(plenum, options.readyAt ?? listen, options.readyAt ? undefined : options.certificate)

@@ -29,7 +29,7 @@ export const layers = {
     ['roll.ts'],
     ['link-log.ts', 'own-command.ts'],
     ['fields.ts', 'organisers.ts', 'settings.ts'],
-    ['list', 'keys.ts', 'roll-lock.ts', 'rules.ts', 'search.ts'],
+    ['list', 'keys.ts', 'roll-lock.ts', 'search.ts'],
     ['data.ts', 'events.ts', 'flags.ts', 'refusal.ts'],
   ],
   'edge/': [
@@ -128,7 +128,7 @@ export const boundaries = [
       'meeting/parts/agenda/invitation/*',
       'meeting/parts/ballot/{blind,check,published,root,sealed,texts}.ts',
       'meeting/voting/{data,marks,needed,parts,ranked-count,ranks,repeat,verdict}.ts',
-      'secretariat/usual-rules.ts',
+      'secretariat/{uncontested,usual-rules}.ts',
     ],
     reason: "Browser code imports only those of the server's files that build/layers.js lists.",
   },

@@ -1,7 +1,12 @@
 import type { ISql } from 'postgres'
-import { findColumns, holdMeetingWrites } from '../secretariat/meeting-tables.ts'
+import {
+  deleteFromComing,
+  deleteMeetingRows,
+  findColumns,
+  holdMeetingWrites,
+} from '../secretariat/meeting-tables.ts'
 import { forgetInLog } from './link-log.ts'
-import { lockMeeting, open, pending } from './meetings.ts'
+import { lockMeeting, open } from './meetings.ts'
 import { Refusal } from './refusal.ts'
 import { isMemberOn, lockRoll } from './roll.ts'
 import { isOwn, today } from './settings.ts'
@@ -31,10 +36,7 @@ export async function eraseMeeting(tx: ISql, id: number): Promise<void> {
   // Without the meeting's row of the lease, the writes that follow fail.
   await holdMeetingWrites(tx, id)
   let rows = isOurs ? await eraseFromSiteTables(tx, id) : await requireDeleted(tx, id)
-  for (const { table } of await findColumns(tx, 'meeting_id'))
-    rows += (await tx`delete from ${tx(table)} where meeting_id = ${id}`).count
-  rows += (await tx`delete from plenum.lease where door = ${`meeting ${id}`}`).count
-  await tx`delete from plenum.room where name = ${`meeting.${id}`}`
+  rows += await deleteMeetingRows(tx, id)
   if (rows === 0) throw new Refusal(404, 'noMeeting', `Plenum holds nothing about a meeting ${id}`)
   if (isOurs) await forgetNames(tx)
 }
@@ -75,15 +77,14 @@ export async function eraseMember(tx: ISql, id: number): Promise<void> {
 
 /** Erases somebody from everything but the meetings that have been opened. */
 export async function eraseFromComing(tx: ISql, id: number): Promise<void> {
-  const toCome = () => tx`meeting_id in (select id from membership_meeting where state = ${pending})`
   await forgetInLog(tx, id)
   for (const { table, column, isOfMeeting } of await findColumns(tx, ...memberColumns)) {
     if (table === 'plenum.link_log') continue
     if (personalTables.includes(table)) await tx`delete from ${tx(table)} where ${tx(column)} = ${id}`
-    else if (isOfMeeting) await tx`delete from ${tx(table)} where ${tx(column)} = ${id} and ${toCome()}`
+    else if (isOfMeeting) await deleteFromComing(tx, { table, column }, id)
   }
   for (const table of invitationTables) await tx`delete from ${tx(table)} where member_id = ${id}`
-  await tx`delete from ${tx(chairTable)} where member_id = ${id} and ${toCome()}`
+  await deleteFromComing(tx, { table: chairTable, column: 'member_id' }, id)
   await tx`update membership_member set paiduntil = null where user_id = ${id}`
   await forgetNames(tx)
 }

@@ -1,26 +1,15 @@
 // The times and the links of a vote without a meeting. The meeting door has its questions, and runs it.
 
 import type { ISql } from 'postgres'
+import { maxVoteDays } from '../secretariat/limits.ts'
+import { setEnd } from '../secretariat/long-votes.ts'
 import type { Actor } from './link-log.ts'
 import { Refusal } from './refusal.ts'
 import { giveKeys, lockRoll } from './roll.ts'
 
-const maxDays = 366
-
-/** Makes a new meeting a vote without a meeting. It is a draft, and `storeEnd` has to follow. */
-export async function makeLong(tx: ISql, id: number): Promise<void> {
-  await tx`insert into plenum.long_vote (meeting_id, until) values (${id}, now())`
-  await tx`update plenum.details set unseen = '{}' where meeting_id = ${id}`
-}
-
 /** Stores when a vote ends, as a time in `zone`; null leaves that as it is. A meeting with a sitting has no end. */
 export async function storeEnd(tx: ISql, id: number, until: string | null, zone: string): Promise<void> {
-  const [stored] = await tx<{ exists: boolean; fits: boolean }[]>`
-    update plenum.long_vote l set until = coalesce(${until}::text::timestamp at time zone ${zone}, l.until)
-    from membership_meeting m where m.id = l.meeting_id and m.id = ${id}
-    returning coalesce(l.until at time zone ${zone} = ${until}::text::timestamp, true) as exists,
-      l.until > greatest(now(), m.dateandtime, l.nominations_until)
-        and l.until <= greatest(now(), m.dateandtime) + make_interval(days => ${maxDays}) fits`
+  const stored = await setEnd(tx, id, until, zone)
   if (!stored && until === null) return
   if (!stored) throw new Refusal(400, 'badEnd', 'a meeting cannot become a vote without a meeting')
   const { exists, fits } = stored
@@ -29,7 +18,7 @@ export async function storeEnd(tx: ISql, id: number, until: string | null, zone:
     throw new Refusal(
       400,
       'badEnd',
-      `a vote has to end in the future, after its opening and its nominations, and within ${maxDays} days`,
+      `a vote has to end in the future, after its opening and its nominations, and within ${maxVoteDays} days`,
     )
 }
 
@@ -49,9 +38,4 @@ export async function inviteLate(tx: ISql, id: number, member: number, organiser
   if (!invited)
     throw new Refusal(409, 'notEntitled', 'they are no member with a vote on the day of the opening')
   await giveKeys(tx, organiser)
-}
-
-/** Lets the clock open a vote, as soon as it has a question and its time has come. */
-export async function handToClock(tx: ISql, id: number): Promise<void> {
-  await tx`update plenum.long_vote set phase = 'waiting' where meeting_id = ${id} and phase = 'draft'`
 }

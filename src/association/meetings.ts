@@ -1,12 +1,14 @@
 import type { ISql } from 'postgres'
 import * as v from 'valibot'
+import { makeLong } from '../secretariat/long-votes.ts'
+import { copyRules, giveUsualRules, type SharedRules } from '../secretariat/rules.ts'
+import { copyAgenda, createDetails, storePlace, storeZone } from '../secretariat/scheduling.ts'
 import type { MeetingData, MeetingSummary } from './data.ts'
 import { filledLine, Id, line, Zone } from './fields.ts'
 import { type Actor, beginLog, logLinks } from './link-log.ts'
-import { makeLong, storeEnd } from './long-votes.ts'
+import { storeEnd } from './long-votes.ts'
 import { Refusal } from './refusal.ts'
 import { giveKeys, lockRoll } from './roll.ts'
-import { copyAgenda, copyRules, giveUsualRules } from './rules.ts'
 import { requireZone } from './settings.ts'
 
 /** Whether this is a day of the calendar, and a time of the clock. */
@@ -60,14 +62,13 @@ export async function createMeeting(
   const [{ id }] = await tx<[{ id: number }]>`
     insert into membership_meeting (name, dateandtime, allmembers, meetingtype)
     values ('', now(), true, ${webMeeting}) returning id`
-  await tx`
-    insert into plenum.details (meeting_id, association, register, unseen)
-    select ${id}, name, coalesce((select register from plenum.details order by meeting_id desc limit 1), ''), '{rules}'
-    from plenum.association`
+  await createDetails(tx, id)
   await giveUsualRules(tx, id)
   if (rulesOf !== null) {
     await lockMeeting(tx, rulesOf)
     await copyRules(tx, rulesOf, id)
+    await tx`
+      insert into plenum.wording (meeting_id, signature) select ${id}, signature from plenum.wording where meeting_id = ${rulesOf}`
   }
   if (copyOf !== null && !plan.until) {
     await lockMeeting(tx, copyOf)
@@ -87,7 +88,7 @@ export async function changeMeeting(tx: ISql, id: number, plan: Plan, organiser:
   if (state === pending) await storeNotice(tx, id, plan)
   else if (!isSameNotice(await readMeeting(tx, id), plan))
     throw new Refusal(409, 'opened', 'the meeting is open: its title, time and members are fixed')
-  await tx`update plenum.details set place = ${plan.place}, call_url = ${plan.call} where meeting_id = ${id}`
+  await storePlace(tx, id, plan)
   await giveKeys(tx, organiser)
   await storeChairs(tx, id, plan.chairs, organiser)
 }
@@ -111,7 +112,7 @@ async function storeNotice(
     where id = ${id} returning dateandtime at time zone ${known} = ${when}::text::timestamp as exists`
   if (!exists) throw new Refusal(400, 'noSuchTime', `the clocks skip ${when} in ${zone}`)
   await storeEnd(tx, id, until ?? null, known)
-  await tx`update plenum.details set timezone = ${zone} where meeting_id = ${id}`
+  await storeZone(tx, id, zone)
   await tx`delete from membership_meeting_members where meeting_id = ${id}`
   if (members !== null)
     await tx`
@@ -166,9 +167,11 @@ export async function listMeetings(sql: ISql, only: number | null = null): Promi
     order by m.dateandtime desc, m.id desc`
 }
 
+type MoreRow = Omit<MeetingData, keyof MeetingSummary | 'takesAdvance'> & { rules: SharedRules | null }
+
 export async function readMeeting(sql: ISql, id: number): Promise<MeetingData> {
   const [summary] = await listMeetings(sql, id)
-  const [more] = await sql<Omit<MeetingData, keyof MeetingSummary>[]>`
+  const [more] = await sql<MoreRow[]>`
     select
       case when not m.allmembers then (select coalesce(json_agg(member_id order by member_id), '[]')
         from membership_meeting_members where meeting_id = m.id) end members,
@@ -178,8 +181,9 @@ export async function readMeeting(sql: ISql, id: number): Promise<MeetingData> {
         from plenum.attachment where meeting_id = m.id) papers,
       (select coalesce(json_agg(json_build_object('id', user_id, 'name', fullname, 'email', email) order by user_id), '[]')
         from plenum.invited_guest join membership_member on user_id = member_id where meeting_id = m.id) guests,
-      m.state = ${pending} and exists (select from plenum.assembly where meeting_id = m.id and rules -> 'advance' is not null) "takesAdvance"
+      (select rules from plenum.assembly where meeting_id = m.id) rules
     from membership_meeting m where m.id = ${id}`
   if (!summary || !more) throw noMeeting(id)
-  return { ...summary, ...more }
+  const { rules, ...lists } = more
+  return { ...summary, ...lists, takesAdvance: summary.state === 'pending' && rules?.advance !== undefined }
 }

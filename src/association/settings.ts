@@ -1,4 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { renameInComingMeetings } from '../secretariat/scheduling.ts'
 import type { AssociationConfig } from './flags.ts'
 import { Refusal } from './refusal.ts'
 
@@ -19,10 +20,7 @@ export async function readSettings(sql: ISql): Promise<Settings> {
 
 export async function storeSettings(sql: ISql, { name, language, zone }: Settings): Promise<void> {
   if (zone !== null) await requireZone(sql, zone)
-  // Meetings that are still to come take the name, unless their chair has given another.
-  await sql`
-    update plenum.details d set association = ${name} from plenum.association a, membership_meeting m
-    where d.association = a.name and m.id = d.meeting_id and m.state = 0`
+  await renameInComingMeetings(sql, name)
   await sql`update plenum.association set name = ${name}, language = ${language}, zone = ${zone}`
 }
 

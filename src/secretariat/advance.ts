@@ -2,6 +2,8 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 import { catalogue } from '../texts/catalogue.ts'
 import english from '../texts/en/form.json' with { type: 'json' }
 import { languages } from '../texts/languages.ts'
+import type { SharedAdvanceRules } from './rules.ts'
+import { isUncontested } from './uncontested.ts'
 
 // What members can vote on before a meeting. The meeting door takes their answers, and the association door prints the forms.
 
@@ -12,21 +14,21 @@ const textsOf = (language: string | null): ReturnType<typeof formTextsIn> =>
 
 /** What a member must know before they vote in advance: what cancels their answer, and what an amendment does to it. */
 export function advanceTermsText(
-  { replacedBy, amended }: Readonly<{ replacedBy: string; amended: string }>,
+  { replacedBy, amended }: SharedAdvanceRules,
   language: string | null,
 ): string {
   const f = textsOf(language)
   return `${f('replacedBy', { replacedBy })} ${f('amended', { amended })}`
 }
 
-/** The fields of `newpoll`, as far as they are read here. The meeting door checks all of them. */
+/** The fields of `newpoll`, as far as they are read here. meeting/store/shared-types.ts checks them against its `Terms`. */
 export type Draft = Readonly<{
   question: string
-  kind: string
+  kind: 'motion' | 'choice' | 'election'
   answers?: string[]
-  roles?: string[] | null
-  mode?: string
-  manner?: string
+  roles?: ('yes' | 'no' | 'abstain')[] | null
+  mode?: 'named' | 'hidden' | 'secret'
+  manner?: 'hands' | 'paper' | 'assent'
   barred?: number[]
   class?: { members: number[] }
   election?: { method: string; seats: number; reopen?: boolean }
@@ -44,15 +46,16 @@ export type AskedItem = Readonly<{
 
 type StoredItem = Pick<AskedItem, 'item' | 'label' | 'title' | 'text'> & {
   kind: string
-  draft: Partial<Draft> | null
+  /** The desk also prepares plain polls, which no rules decide. */
+  draft: Partial<Draft> | { kind: 'plain'; question: string } | null
   candidates: { name: string; stands: boolean }[]
 }
 
-/** SQL for when the votes in advance of meeting `m`, with assembly `y` and details `d`, end. Null if it takes none. */
-export function advanceUntil(sql: ISql): PendingQuery<Row[]> {
+/** SQL for when the votes in advance of meeting `m` with details `d` end, given the `days` of its rules. Null for a long vote. */
+export function advanceUntil(sql: ISql, days: PendingQuery<Row[]>): PendingQuery<Row[]> {
   const zone = sql`coalesce(plenum.known_zone(d.timezone), current_setting('timezone'))`
-  return sql`case when y.rules -> 'advance' is not null and not exists (select from plenum.long_vote where meeting_id = m.id)
-    then coalesce(((m.dateandtime at time zone ${zone})::date - (y.rules #>> '{advance,days}')::int)::timestamp at time zone ${zone},
+  return sql`case when not exists (select from plenum.long_vote where meeting_id = m.id)
+    then coalesce(((m.dateandtime at time zone ${zone})::date - (${days})::int)::timestamp at time zone ${zone},
       m.dateandtime) end`
 }
 
@@ -63,11 +66,10 @@ function electionOn({ candidates }: StoredItem, draft: Draft, reopening: string)
   if (!draft.election || !Array.isArray(names) || names.length === 0) return null
   const seats = Math.min(draft.election.seats, names.length)
   const reopen = draft.election.reopen === true && draft.election.method !== 'each'
-  if (reopen) return { ...draft, answers: [...names, reopening], election: { ...draft.election, seats } }
-  const isEach = names.length === seats || draft.election.method === 'each'
+  const isEach = isUncontested({ seats, reopen }, names) || draft.election.method === 'each'
   return {
     ...draft,
-    answers: names,
+    answers: reopen ? [...names, reopening] : names,
     election: isEach ? { method: 'each', seats } : { ...draft.election, seats },
   }
 }
@@ -75,13 +77,14 @@ function electionOn({ candidates }: StoredItem, draft: Draft, reopening: string)
 /** Null for an item without a question, and for one that is to be decided in secret or without a count. */
 function draftOn(item: StoredItem, f: ReturnType<typeof formTextsIn>): Draft | null {
   if (!item.draft && item.kind !== 'motion') return null
-  const draft = { kind: 'motion', ...item.draft, question: item.draft?.question?.trim() || item.title }
+  if (item.draft?.kind === 'plain') return null
+  const draft: Draft = { kind: 'motion', ...item.draft, question: item.draft?.question?.trim() || item.title }
   if (draft.mode === 'secret' || (draft.manner ?? 'hands') !== 'hands') return null
   if (draft.kind === 'election') return item.kind === 'motion' ? null : electionOn(item, draft, f('reopen'))
-  if (item.kind === 'election' || draft.kind === 'plain') return null
+  if (item.kind === 'election') return null
   if (draft.kind !== 'motion') return draft
   const answers = Array.isArray(draft.answers) ? draft.answers : [f('yes'), f('no'), f('abstain')]
-  const roles = answers.map((_, n) => ['yes', 'no'][n] ?? 'abstain')
+  const roles = answers.map((_, n) => (['yes', 'no'] as const)[n] ?? 'abstain')
   return { ...draft, answers, roles: draft.roles?.length === answers.length ? draft.roles : roles }
 }
 

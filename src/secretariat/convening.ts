@@ -1,6 +1,7 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import type { Wording } from '../hub/wording.ts'
 import type { Convening } from './convening-data.ts'
+import { readRules } from './rules.ts'
 
 // The association door writes who was invited, and the meeting door needs it too.
 
@@ -18,13 +19,12 @@ export const outdatedNotices = (sql: ISql, meeting: Expression): Expression => s
   where n.meeting_id = ${meeting} and n.told - settled <> present - settled)`
 
 /** SQL for a meeting's `Convening`. It is null on a site's database, where Plenum invites nobody. */
-export const convening = (sql: ISql, meeting: Expression): Expression => sql`(
+const convening = (sql: ISql, meeting: number, noticeDays: number | null): Expression => sql`(
   with planned as materialized (
-    select held.id, zone, (held.dateandtime at time zone zone)::date as day, (r.rules ->> 'noticeDays')::int days
+    select held.id, zone, (held.dateandtime at time zone zone)::date as day, ${noticeDays}::int days
     from membership_meeting held left join plenum.details d on d.meeting_id = held.id
-      left join plenum.assembly r on r.meeting_id = held.id
       cross join coalesce(plenum.known_zone(d.timezone), current_setting('timezone')) zone
-    where held.id = ${meeting} and exists (select from plenum.association)),
+    where held.id = ${meeting}::bigint and exists (select from plenum.association)),
   same_day as materialized (
     select version from planned join plenum.notice n on n.meeting_id = planned.id
     where (to_timestamp((n.told ->> 'begins')::bigint) at time zone zone)::date = day),
@@ -49,8 +49,9 @@ export const convening = (sql: ISql, meeting: Expression): Expression => sql`(
 
 /** When and how a meeting's members were invited, who was not reached, and the period of notice. */
 export async function readConvening(sql: ISql, meeting: number): Promise<Convening | null> {
+  const rules = await readRules(sql, meeting)
   const [{ facts }] = await sql<[{ facts: Convening | null }]>`
-    select ${convening(sql, sql`${meeting}::bigint`)} facts`
+    select ${convening(sql, meeting, rules?.noticeDays ?? null)} facts`
   return facts
 }
 

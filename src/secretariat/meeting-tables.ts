@@ -18,3 +18,24 @@ export const findColumns = (sql: ISql, ...names: string[]): Promise<Column[]> =>
 export async function holdMeetingWrites(tx: ISql, id: number): Promise<void> {
   await tx`select pg_advisory_xact_lock(${meetingLockSpace}, ${id % 2 ** 31}::integer)`
 }
+
+/** Deletes all that schema plenum has of a meeting, and returns the number of rows. Call `holdMeetingWrites` first. */
+export async function deleteMeetingRows(tx: ISql, id: number): Promise<number> {
+  let rows = 0
+  for (const { table } of await findColumns(tx, 'meeting_id'))
+    rows += (await tx`delete from ${tx(table)} where meeting_id = ${id}`).count
+  rows += (await tx`delete from plenum.lease where door = ${`meeting ${id}`}`).count
+  await tx`delete from plenum.room where name = ${`meeting.${id}`}`
+  return rows
+}
+
+/** Deletes the rows that name a member in this column, in the meetings that have not been opened. */
+export async function deleteFromComing(
+  tx: ISql,
+  { table, column }: Pick<Column, 'table' | 'column'>,
+  member: number,
+): Promise<void> {
+  await tx`
+    delete from ${tx(table)}
+    where ${tx(column)} = ${member} and meeting_id in (select id from membership_meeting where state = 0)`
+}

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { readRules } from '../../secretariat/rules.ts'
 import type { Person } from '../data.ts'
 import { Id } from '../fields.ts'
 import { showChairsKey } from '../invitations/links.ts'
@@ -14,7 +15,6 @@ import {
 import { inviteLate } from '../long-votes.ts'
 import { givePass } from '../organisers.ts'
 import { isMemberOn } from '../roll.ts'
-import { readRules } from '../rules.ts'
 import { baseUrl, today } from '../settings.ts'
 import { type Api, type ApiDeps, check, idOf, newApi, readJson } from './api.ts'
 

@@ -1,5 +1,6 @@
 // The form on which a member answers in writing: before a meeting, or in a long vote.
 import type { ISql } from 'postgres'
+import { readRules, type SharedAdvanceRules } from '../../secretariat/rules.ts'
 import { advanceTermsText, type AskedItem, formTextsIn, readAskedItems } from '../../secretariat/advance.ts'
 import { type Markup, markup } from '../../edge/html/markup.ts'
 import { frenchForm } from './form-french.ts'
@@ -14,7 +15,7 @@ export type Form = Readonly<{
   items: readonly AskedItem[]
   returnTo: string
   building: string
-  advance: Readonly<{ replacedBy: string; amended: string; form?: string }> | null
+  advance: SharedAdvanceRules | null
 }>
 
 /** The names of a ballot are not known while its nominations run. */
@@ -30,11 +31,10 @@ export async function readForm(sql: ISql, { id, vote, advanceUntil }: Notice): P
   const until = vote ? !vote.isSecret && !vote.isClosed && vote.until : advanceUntil
   if (!until) return null
   const items = await (vote ? readQuestions(sql, id) : readAskedItems(sql, id))
-  const [rules] = await sql<Pick<Form, 'returnTo' | 'building' | 'advance'>[]>`
-    select coalesce(rules ->> 'formsTo', '') "returnTo", coalesce(rules ->> 'building', '') building,
-      case when ${vote === null} then rules -> 'advance' end advance
-    from plenum.assembly where meeting_id = ${id}`
-  return rules && items.length > 0 ? { ...rules, until, items } : null
+  const rules = await readRules(sql, id)
+  if (!rules || items.length === 0) return null
+  const { formsTo = '', building = '', advance = null } = rules
+  return { until, items, returnTo: formsTo, building, advance: vote ? null : advance }
 }
 
 /** It holds no link, because it is sent back. */

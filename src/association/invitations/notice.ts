@@ -1,4 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import type { SharedRules } from '../../secretariat/rules.ts'
 import { advanceUntil } from '../../secretariat/advance.ts'
 import type { Wording } from '../../hub/wording.ts'
 import { catalogue } from '../../texts/catalogue.ts'
@@ -43,7 +44,7 @@ export type Notice = Readonly<{
   /** How many days before the meeting members' motions have to be in. */
   motionDays: number | null
   /** Null unless the rules allow proxies. */
-  proxies: Readonly<{ perHolder: number | null; guests?: boolean }> | null
+  proxies: SharedRules['mandates'] | null
   /** Set for a vote without a meeting, whose agenda is its questions. */
   vote: LongVote | null
   /** The end of the votes in advance, while a meeting takes them. */
@@ -59,8 +60,21 @@ export const isOpenVote = (sql: ISql): PendingQuery<Row[]> => sql`(v.phase = 'op
 export const isClosedVote = (sql: ISql): PendingQuery<Row[]> =>
   sql`coalesce(v.phase not in ('draft', 'waiting') and not ${isOpenVote(sql)}, false)`
 
+/** Null once votes in advance have ended, and while there is nothing to vote on. */
+async function readAdvanceEnd(sql: ISql, id: number, days: number | null): Promise<string | null> {
+  const [row] = await sql<{ until: string }[]>`
+    select to_json(a.until) "until" from membership_meeting m left join plenum.details d on d.meeting_id = m.id,
+      lateral (select ${advanceUntil(sql, sql`${days}`)} "until") a
+    where m.id = ${id}::bigint and a.until > now() and m.state = 0
+      and exists (select from plenum.item where meeting_id = m.id and (kind = 'motion' or draft is not null))`
+  return row?.until ?? null
+}
+
+/** `rules` is null for a long vote, which has no motions, proxies or votes in advance. */
+type NoticeRow = Omit<Notice, 'motionDays' | 'proxies' | 'advanceUntil'> & { rules: SharedRules | null }
+
 export async function readNotice(sql: ISql, id: number): Promise<Notice> {
-  const [row] = await sql<Notice[]>`
+  const [row] = await sql<NoticeRow[]>`
     select m.id, coalesce(nullif(d.association, ''), a.name) association, a.language, m.name title, greatest(m.dateandtime, v.nominations_until) "start",
       coalesce(nullif(d.timezone, ''), a.zone, current_setting('timezone')) zone,
       coalesce(d.place, '') place, coalesce(d.call_url, '') call, m.state > 1 "isOver",
@@ -69,11 +83,7 @@ export async function readNotice(sql: ISql, id: number): Promise<Notice> {
       (select coalesce(json_agg(json_build_object('id', id, 'name', name, 'bytes', octet_length(body)) order by id), '[]')
         from plenum.attachment where meeting_id = m.id) papers,
       json_build_object('opening', coalesce(w.opening, ''), 'closing', coalesce(w.closing, ''), 'signature', coalesce(w.signature, '')) wording,
-      case when v.phase is null then (r.rules ->> 'motionDays')::int end "motionDays",
-      case when v.phase is null and (r.rules #>> '{mandates,allowed}')::boolean then r.rules -> 'mandates' end proxies,
-      (select to_json(until) from (select ${advanceUntil(sql)} until from plenum.assembly y where y.meeting_id = m.id) a
-        where until > now() and m.state = 0
-          and exists (select from plenum.item where meeting_id = m.id and (kind = 'motion' or draft is not null))) "advanceUntil",
+      case when v.phase is null then r.rules end rules,
       case when v.phase is not null then json_build_object('until', v.until, 'text', v.text,
         'nominationsUntil', case when v.nominations_until > now() then v.nominations_until end,
         'isFinal', coalesce((v.terms ->> 'isFinal')::boolean, false), 'isSecret', coalesce(v.terms ->> 'names' = 'secret', false),
@@ -83,7 +93,15 @@ export async function readNotice(sql: ISql, id: number): Promise<Notice> {
       left join plenum.long_vote v on v.meeting_id = m.id
     where m.id = ${id}::bigint`
   if (!row) throw noMeeting(id)
-  return { ...row, start: new Date(row.start), language: knownLanguage(row.language) }
+  const { rules, ...told } = row
+  return {
+    ...told,
+    start: new Date(told.start),
+    language: knownLanguage(told.language),
+    motionDays: rules?.motionDays ?? null,
+    proxies: rules?.mandates.allowed ? rules.mandates : null,
+    advanceUntil: rules?.advance ? await readAdvanceEnd(sql, id, rules.advance.days) : null,
+  }
 }
 
 /** A zone that this runtime does not know gives way to UTC. */

@@ -1,6 +1,7 @@
 // Votes in writing: those of a long vote, which has no sitting, and those cast before a meeting
 // (docs/clients/long-votes.md). Pages import this file, so it must import nothing server-only.
 
+import { maxVoteDays } from '../../secretariat/limits.ts'
 import type {
   Census,
   Choice,
@@ -51,7 +52,13 @@ export const usualTerms: LongTerms = {
 export const everybody: Majority = { base: 'entitled', need: [1, 1], atLeast: true, tie: 'fails' }
 
 /** Lengths are in characters. */
-export const longLimits = { questions: 50, text: 10_000, statement: 2000, reason: 500, days: 366 } as const
+export const longLimits = {
+  questions: 50,
+  text: 10_000,
+  statement: 2000,
+  reason: 500,
+  days: maxVoteDays,
+} as const
 
 /**
  * `draft`: the clock does not open it, and members see no questions. `waiting`: it opens at its time. `interrupted`: no

@@ -1,4 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { markRecorded } from '../../secretariat/link-log.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { lineOf } from '../parts/link-log/link-log.ts'
 import type { Entry } from '../parts/link-log/types.ts'
@@ -10,11 +11,7 @@ import { moment } from './record.ts'
 
 export const linkLogStore: PartStore<'linkLog'> = {
   stored: (sql) => sql`coalesce((select entry_id from plenum.link_log_said where meeting_id = m.id), 0)`,
-  async write(tx, meeting, upTo) {
-    await tx`
-      insert into plenum.link_log_said (meeting_id, entry_id) values (${meeting}, ${upTo})
-      on conflict (meeting_id) do update set entry_id = excluded.entry_id`
-  },
+  write: markRecorded,
 }
 
 /** SQL for the entries about meeting `m` that its record does not have yet, as JSON. */

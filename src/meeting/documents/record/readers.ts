@@ -8,7 +8,7 @@ import type { AuthThrottle } from '../../../edge/http/auth-throttle.ts'
 import { privateHeaders } from '../../../edge/html/document.ts'
 import { refuseRequest } from '../../../edge/http/notice.ts'
 import type { Caller } from '../../../edge/http/remote.ts'
-import { hashOf } from '../../../edge/tokens/secret.ts'
+import { findPass } from '../../../secretariat/passes.ts'
 import type { Log } from '../../events.ts'
 import type { Credential } from '../../commands/attendance.ts'
 import { findCredentials } from '../../store/credentials.ts'
@@ -89,12 +89,7 @@ export class Readers {
     const lookUp = <T>(query: () => Promise<T>): Promise<T> => this.#keys(() => this.#retry(query))
     const [credential] = await lookUp(() => findCredentials(sql, [{ meeting, key }]))
     if (credential) return credential.banned ? null : credential
-    const [pass] = await lookUp(
-      () => sql<{ mayAct: boolean; name: string }[]>`
-        select p.may_act "mayAct", o.name from plenum.reading_pass p join plenum.organiser_session s on s.hash = p.session
-          join plenum.organiser o on o.id = s.organiser_id
-        where p.hash = ${hashOf(key)} and p.meeting_id = ${meeting} and s.expires_at > now()`,
-    )
+    const pass = await lookUp(() => findPass(sql, meeting, key))
     if (!pass) return null
     return { meeting, id: nobody, name: '', admin: false, ...(pass.mayAct && { organiser: pass.name }) }
   }

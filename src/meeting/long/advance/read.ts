@@ -47,7 +47,7 @@ export async function readAdvanceVote(sql: ISql, meeting: number): Promise<Vote 
       coalesce(plenum.known_zone(d.timezone), current_setting('timezone')) "zone",
       y.roll_fixed_at is not null or m.state <> ${codeOf('pending')} "isFixed",
       (select language from plenum.association) "language",
-      ${instantOf(sql, sql`clock_timestamp()`)} "now", ${instantOf(sql, advanceUntil(sql))} "until"
+      ${instantOf(sql, sql`clock_timestamp()`)} "now", ${instantOf(sql, advanceUntil(sql, sql`y.rules #>> '{advance,days}'`))} "until"
     from membership_meeting m join plenum.assembly y on y.meeting_id = m.id left join plenum.details d using (meeting_id)
     where m.id = ${meeting}`
   if (!row?.until || !row.rules.advance) return null

@@ -1,3 +1,4 @@
+import { isUncontested } from '../../../../secretariat/uncontested.ts'
 import { majorityFor, quorumFor } from '../../../../meeting/voting/needed.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import { byLastName } from '../../../../meeting/model/last-name.ts'
@@ -120,12 +121,12 @@ export function reviewed(state: State, { terms: given, asksEach, fewAgree, ...re
   const answers = isFirst ? names.toSorted(byLastName) : names
   const election = electionOf(tidied, state.assembly?.rules)
   const seats = Math.max(1, Math.min(election?.seats ?? 1, answers.length))
-  const isUncontested = election !== undefined && !election.reopen && answers.length === seats
+  const hasNoContest = election !== undefined && isUncontested({ ...election, seats }, answers)
   // A motion that elects them together would lose the election's least number of votes.
-  const mayBeTogether = isUncontested && !election.leastCast
+  const mayBeTogether = hasNoContest && !election.leastCast
   // One name is no bloc.
   const together = mayBeTogether && (seats > 1 || review.together !== 'bloc') ? review.together : undefined
-  const isUnopposed = isUncontested && election.method !== 'each' && !together
+  const isUnopposed = hasNoContest && election.method !== 'each' && !together
   const listing: Draft = {
     ...tidied,
     answers: election?.reopen && answers.length > 0 ? [...answers, t('usual.reopen')] : answers,

@@ -1,0 +1,37 @@
+import type { ISql } from 'postgres'
+import { maxVoteDays } from './limits.ts'
+
+// What an organiser's planning writes into a long vote. The meeting door runs the vote.
+
+/** Makes a new meeting a vote without a meeting. It is a draft, and `setEnd` has to follow. */
+export async function makeLong(tx: ISql, id: number): Promise<void> {
+  await tx`insert into plenum.long_vote (meeting_id, until) values (${id}, now())`
+  await tx`update plenum.details set unseen = '{}' where meeting_id = ${id}`
+}
+
+/** `exists`: the clocks do not skip that time. `fits`: it is in the future, after opening and nominations, and within the limit. */
+type EndChecks = Readonly<{ exists: boolean; fits: boolean }>
+
+/**
+ * Sets a vote's end to a time in `zone`, or keeps it if `until` is null. Returns null if the meeting is no long vote.
+ * The caller has to roll back if a check has failed.
+ */
+export async function setEnd(
+  tx: ISql,
+  id: number,
+  until: string | null,
+  zone: string,
+): Promise<EndChecks | null> {
+  const [stored] = await tx<EndChecks[]>`
+    update plenum.long_vote l set until = coalesce(${until}::text::timestamp at time zone ${zone}, l.until)
+    from membership_meeting m where m.id = l.meeting_id and m.id = ${id}
+    returning coalesce(l.until at time zone ${zone} = ${until}::text::timestamp, true) as exists,
+      l.until > greatest(now(), m.dateandtime, l.nominations_until)
+        and l.until <= greatest(now(), m.dateandtime) + make_interval(days => ${maxVoteDays}) fits`
+  return stored ?? null
+}
+
+/** Lets the clock open a vote, as soon as it has a question and its time has come. */
+export async function handToClock(tx: ISql, id: number): Promise<void> {
+  await tx`update plenum.long_vote set phase = 'waiting' where meeting_id = ${id} and phase = 'draft'`
+}

@@ -1,0 +1,16 @@
+import type { ISql } from 'postgres'
+import { hashOf } from '../edge/tokens/secret.ts'
+
+// The association door gives an organiser a pass, and the meeting door accepts it in place of a member's key.
+
+/** `name` is the organiser's. Without `mayAct` the pass only opens documents. */
+export type Pass = Readonly<{ name: string; mayAct: boolean }>
+
+/** Returns null unless this is a pass to this meeting, and its organiser is still signed in. */
+export async function findPass(sql: ISql, meeting: number, secret: string): Promise<Pass | null> {
+  const [pass = null] = await sql<Pass[]>`
+    select p.may_act "mayAct", o.name from plenum.reading_pass p join plenum.organiser_session s on s.hash = p.session
+      join plenum.organiser o on o.id = s.organiser_id
+    where p.hash = ${hashOf(secret)} and p.meeting_id = ${meeting} and s.expires_at > now()`
+  return pass
+}

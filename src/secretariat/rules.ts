@@ -1,0 +1,47 @@
+import type { ISql } from 'postgres'
+import { usualRules } from './usual-rules.ts'
+
+/** The rules that are used outside the meeting door. meeting/store/shared-types.ts checks them against its `Rules`. */
+export type SharedRules = Readonly<{
+  call: 1 | 2
+  firstCall: number | null
+  firstCallDate?: string | undefined
+  association?: string | undefined
+  participation?: string | undefined
+  formsTo?: string | undefined
+  building?: string | undefined
+  noticeDays?: number | undefined
+  motionDays?: number | undefined
+  mandates: Readonly<{ allowed: boolean; perHolder: number | null; guests?: boolean | undefined }>
+  advance?: SharedAdvanceRules | undefined
+}>
+
+export type SharedAdvanceRules = Readonly<{
+  days: number | null
+  replacedBy: 'attending' | 'voting'
+  amended: 'lapse' | 'yesLapses' | 'stand'
+  form?: 'fr-copro' | undefined
+}>
+
+/** All of a meeting's rules, as the meeting door has checked them; null if it has none. */
+export async function readRules(sql: ISql, meeting: number): Promise<SharedRules | null> {
+  const [row] = await sql<{ rules: SharedRules }[]>`
+    select rules from plenum.assembly where meeting_id = ${meeting}`
+  return row?.rules ?? null
+}
+
+/** Makes a new meeting an assembly. */
+export async function giveUsualRules(tx: ISql, meeting: number): Promise<void> {
+  await tx`
+    insert into plenum.assembly (meeting_id, rules, changed_by)
+    values (${meeting}, ${JSON.stringify(usualRules)}::text::jsonb, 0)`
+}
+
+/** Gives a new meeting the rules of another, without a second call and what else belonged to that day. */
+export async function copyRules(tx: ISql, from: number, meeting: number): Promise<void> {
+  const old = await readRules(tx, from)
+  if (!old) return
+  const { firstCallDate: _date, association: _association, participation: _participation, ...lasting } = old
+  const rules: SharedRules = { ...lasting, call: 1, firstCall: null }
+  await tx`update plenum.assembly set rules = ${JSON.stringify(rules)}::text::jsonb where meeting_id = ${meeting}`
+}

@@ -1,0 +1,105 @@
+// The lint keeps one door from importing another. These tests do the same for SQL, by reading the source's text.
+import assert from 'node:assert/strict'
+import { readdirSync, readFileSync } from 'node:fs'
+import { test } from 'node:test'
+import { RulesFields } from '../meeting/assembly/rules.ts'
+import { siteTables } from './site-tables.ts'
+
+const sources = readdirSync('src', { recursive: true, encoding: 'utf8' })
+  .filter((path) => path.endsWith('.ts') && !path.endsWith('.test.ts') && !path.startsWith('page/'))
+  .map((path) => ({
+    path,
+    folder: path.split('/')[0],
+    code: readFileSync(`src/${path}`, 'utf8').replaceAll(/^\s*(?:\/\/|\/?\*|--).*$/gm, ''),
+  }))
+type Source = (typeof sources)[number]
+
+const found = (code: string, pattern: RegExp): string[] =>
+  Array.from(code.matchAll(pattern), ([, first]) => first)
+const distinct = (names: string[]): string[] => [...new Set(names)].sort()
+
+const doors = sources
+  .filter(({ path, folder }) => path === `${folder}/door.ts` && folder !== 'hub')
+  .map(({ folder }) => folder)
+
+/** A table belongs to the folder whose migration creates it. Where there is no site, the association takes its place. */
+const owners = new Map([
+  ...sources.flatMap(({ folder, code }) =>
+    found(code, /create (?:unlogged )?table (plenum\.\w+)/g).map((table) => [table, folder] as const),
+  ),
+  ...siteTables.map((table) => [table, 'association'] as const),
+])
+
+const isOfOtherDoor = (table: string, { folder }: Source): boolean =>
+  doors.some((door) => door !== folder && door === owners.get(table))
+
+/** What `find` finds in the files outside the secretariat, by folder. */
+function byFolder(find: (source: Source) => string[]): Record<string, string[]> {
+  const all: Record<string, string[]> = {}
+  for (const source of sources.filter(({ folder }) => folder !== 'secretariat'))
+    for (const one of find(source)) all[source.folder] = distinct([...(all[source.folder] ?? []), one])
+  return all
+}
+
+const write = String.raw`\b(insert\s+into|merge\s+into|(?<!(?:for|key) )update|delete\s+from|truncate(?:\s+table)?)\s+`
+
+/** The statements that write another door's table, with the columns that an update sets. */
+function writesAcross(source: Source): string[] {
+  const pattern = new RegExp(
+    String.raw`${write}([\w.]+)(?=(?:\s+\w+)?\s+set\b([^\x60]*?)(?:\bwhere\b|\x60)|)`,
+    'g',
+  )
+  return Array.from(source.code.matchAll(pattern))
+    .filter(([, , table]) => isOfOtherDoor(table, source))
+    .map(([, verb, table, set = '']) => [verb, table, ...found(set, /(?:^|,)\s*(\w+) =/g)].join(' '))
+}
+
+test("a door writes another door's tables only through the secretariat", () => {
+  // A rehearsal plays the site, in a database of its own.
+  const playsSite = (source: Source, statement: string): boolean =>
+    source.path === 'meeting/cli/rehearsal/association.ts' && !statement.includes('plenum.')
+  assert.deepEqual(
+    byFolder((source) => writesAcross(source).filter((statement) => !playsSite(source, statement))),
+    {
+      // A site grants its meeting server these three (docs/operator/database.md).
+      meeting: [
+        'insert into membership_meetingmessagelog',
+        'update membership_meeting state',
+        'update membership_membermeetingkey allowrejoin',
+      ],
+    },
+  )
+})
+
+test('only these files of the doors compute the name of a table that they write', () => {
+  // The test above cannot see such writes. Before you add a file, make sure that the tables are its door's own.
+  const computed = new RegExp(String.raw`${write}(?:plenum\.)?\$\{`)
+  assert.deepEqual(
+    distinct(
+      sources
+        .filter(({ folder, code }) => doors.includes(folder) && computed.test(code))
+        .map(({ path }) => path),
+    ),
+    ['association/erase.ts', 'association/mail/queue.ts', 'chat/schema.ts', 'meeting/store/opening.ts'],
+  )
+})
+
+test("a door reads only these of another door's tables in schema plenum", () => {
+  const readAcross = (source: Source): string[] =>
+    found(source.code, /\bplenum\.(\w+)/g).filter((name) => isOfOtherDoor(`plenum.${name}`, source))
+  assert.deepEqual(byFolder(readAcross), {
+    association: ['assembly', 'ban', 'details', 'item', 'long_vote', 'minutes', 'roll', 'seal', 'stay'],
+    meeting: ['association', 'attachment', 'board', 'invitation', 'link_log', 'link_log_said', 'member'],
+  })
+})
+
+test("SQL outside the meeting takes a meeting's rules whole, so that the compiler sees their keys", () => {
+  const byKey =
+    /(\brules(?:::\w+)?\s*(?:->>?|#>>?|#-|@[>?@]|\?[|&]?|-|\|\||\[)\s*(?:'[^']*'|\$\{|array\b)|\bjsonb?_\w+\((?:\w+\.)?rules\b)/g
+  const uses = sources
+    .filter(({ folder }) => folder !== 'meeting')
+    .flatMap(({ path, code }) => found(code, byKey).map((use) => `${path}: ${use}`))
+  // The function plenum.invited is part of a released migration, so its key is checked here.
+  assert.deepEqual(uses, ["association/schema.ts: rules ->> 'votingAge'"])
+  assert.ok('votingAge' in RulesFields.entries)
+})

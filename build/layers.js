@@ -21,8 +21,8 @@ export const layers = {
   ],
   'association/': [
     ['door.ts'],
-    ['api', 'certificate-warning.ts'],
-    ['mail', 'guests.ts', 'meeting-commands.ts', 'schema.ts'],
+    ['api', 'certificate-warning.ts', 'schema.ts'],
+    ['mail', 'guests.ts', 'meeting-commands.ts'],
     ['invitations', 'erase.ts'],
     ['access-commands.ts', 'meetings.ts'],
     ['members', 'init.ts', 'long-votes.ts'],

@@ -1,5 +1,5 @@
 import type { Node } from '../hub/door.ts'
-import { readMailServer } from './invitations/mail-server.ts'
+import { readMailServer } from './mail/mail-server.ts'
 import { knownLanguage, textsIn } from './invitations/notice.ts'
 import { readSettings } from './settings.ts'
 

@@ -1,6 +1,6 @@
 import { pgeuSchema, siteTables } from '../secretariat/site-tables.ts'
 import type { DoorSchema } from '../hub/door.ts'
-import { withoutPassword } from './invitations/mail-server.ts'
+import { withoutPassword } from './mail/mail-server.ts'
 import { conveningTables, invitationTables, postTables } from './invitations/schema.ts'
 import { noteBackup } from './link-log.ts'
 import { isOwn } from './settings.ts'

@@ -21,7 +21,7 @@ import {
   sampleCard,
 } from '../invitations/links.ts'
 import { countInvited, findInvited, type Whom } from '../invitations/list.ts'
-import { describeMailServer } from '../invitations/mail-server.ts'
+import { describeMailServer } from '../mail/mail-server.ts'
 import { mailTo } from '../mail/mail.ts'
 import { isMailsOnly } from '../invitations/mails-only.ts'
 import { readNotice } from '../invitations/notice.ts'

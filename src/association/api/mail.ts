@@ -3,6 +3,7 @@ import { type Api, type ApiDeps, newApi, readJson } from './api.ts'
 import { readSettings } from '../settings.ts'
 import {
   Address,
+  chooseMailsOnly,
   describeMailServer,
   MailServerFields,
   noMailServer,
@@ -11,8 +12,7 @@ import {
   readMailServer,
   requirePassword,
   storeMailServer,
-} from '../invitations/mail-server.ts'
-import { chooseMailsOnly } from '../invitations/mails-only.ts'
+} from '../mail/mail-server.ts'
 import { knownLanguage, textsIn } from '../invitations/notice.ts'
 import { isOfOneMail } from '../mail/trouble.ts'
 

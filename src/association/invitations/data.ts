@@ -1,6 +1,7 @@
 // What the API sends. The page imports this file.
 import type { Convening, Way } from '../../secretariat/convening-data.ts'
 import type { Wording } from '../../hub/wording.ts'
+import type { MailServerData } from '../mail/data.ts'
 
 export type { Convening }
 
@@ -43,45 +44,6 @@ export type Counts = Readonly<
   Record<Group | Mailing | 'waiting' | 'refused' | 'sent' | 'reported' | 'unreported', number>
 >
 
-/** Why a mail was not taken. `answer` is what the mail server said, if that may be shown. */
-export type Trouble = Readonly<{
-  kind:
-    | 'host'
-    | 'connection'
-    | 'silent'
-    | 'wantsTls'
-    | 'wantsStarttls'
-    | 'noTls'
-    | 'certificate'
-    | 'password'
-    | 'restored'
-    | 'login'
-    | 'sender'
-    | 'busy'
-    | 'limit'
-    | 'relay'
-    | 'blocked'
-    | 'unconfirmed'
-    | 'later'
-    | 'recipient'
-    | 'other'
-  answer: string
-}>
-
-export const usualPorts = { starttls: 587, tls: 465, none: 25 } as const
-
-/** The password is never sent to the page. */
-export type MailServerData = Readonly<{
-  sender: string
-  host: string
-  port: number
-  security: keyof typeof usualPorts
-  username: string
-  hasPassword: boolean
-  perHour: number
-  trouble: Trouble | null
-}>
-
 export type InvitationList = Readonly<{
   isOver: boolean
   /** Whether it is a vote without a meeting. */
@@ -105,4 +67,3 @@ export const isOnlyHere = (url: string): boolean =>
 export const listedAtOnce = 50
 /** A browser takes minutes to lay out more pages than this. */
 export const printedAtOnce = 500
-export const maxPerHour = 360_000

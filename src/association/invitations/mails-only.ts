@@ -1,22 +1,12 @@
 import type { ISql } from 'postgres'
-import { logLinks } from '../link-log.ts'
 import { Refusal } from '../refusal.ts'
 import { lockRoll } from '../roll.ts'
-import { describeMailServer, noMailServer } from './mail-server.ts'
 
 // An association can choose that links leave Plenum by mail alone. Taking the choice back does not uncover the links
 // that were mailed under it: they can only be replaced, which their members notice.
 
 export async function isMailsOnly(sql: ISql): Promise<boolean> {
   return (await sql`select from plenum.association where mails_only`).length > 0
-}
-
-export async function chooseMailsOnly(tx: ISql, isOn: boolean, organiser: string): Promise<void> {
-  await lockRoll(tx)
-  if (isOn && !(await describeMailServer(tx))) throw noMailServer()
-  const { count } = await tx`update plenum.association set mails_only = ${isOn} where mails_only <> ${isOn}`
-  const action = isOn ? 'mailsOnly' : 'mailsOnlyEnded'
-  if (count > 0) await logLinks(tx, { action, meeting: null, member: null, organiser })
 }
 
 /** Throws unless the keys with these ids may be shown. */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import type { MailServer } from '../invitations/mail-server.ts'
+import type { MailServer } from './mail-server.ts'
 import { troubleOf } from './trouble.ts'
 
 test('only an answer about the recipient blames the recipient', () => {

@@ -1,5 +1,5 @@
-import type { Trouble } from '../invitations/data.ts'
-import type { MailServer } from '../invitations/mail-server.ts'
+import type { Trouble } from './data.ts'
+import type { MailServer } from './mail-server.ts'
 
 /** What nodemailer adds to an error. */
 type Failure = Partial<

@@ -10,7 +10,7 @@ import { type ApiDeps, readBytes } from '../api.ts'
 import { readSettings } from '../../settings.ts'
 import { deadPage, showPage } from './join-pages.ts'
 import { isSuspended, noteUse } from '../../invitations/links.ts'
-import { describeMailServer } from '../../invitations/mail-server.ts'
+import { describeMailServer } from '../../mail/mail-server.ts'
 import { type InvitationTexts, knownLanguage, textsIn } from '../../invitations/notice.ts'
 
 /** A key of any length, so that a link which a mail program has cut off gets its explanation. */

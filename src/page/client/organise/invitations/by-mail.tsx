@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import type { MailServerData } from '../../../../association/invitations/data.ts'
+import type { MailServerData } from '../../../../association/mail/data.ts'
 import { type Action, call, useAction } from '../api.ts'
 import { Fault } from '../controls.tsx'
 import { warningOf } from './period.tsx'

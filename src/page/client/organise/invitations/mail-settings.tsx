@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { MailServerData } from '../../../../association/invitations/data.ts'
+import type { MailServerData } from '../../../../association/mail/data.ts'
 import { call, useLoaded } from '../api.ts'
 import { Asking, Fault } from '../controls.tsx'
 import type { SectionProps } from '../section.ts'

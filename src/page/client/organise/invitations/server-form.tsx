@@ -5,7 +5,7 @@ import {
   maxPerHour,
   type Trouble,
   usualPorts,
-} from '../../../../association/invitations/data.ts'
+} from '../../../../association/mail/data.ts'
 import { call, useAction } from '../api.ts'
 import { Field, Form } from '../controls.tsx'
 import { t, troubleText } from './texts.ts'

@@ -1,4 +1,4 @@
-import type { MailServerData, Trouble } from '../../../../association/invitations/data.ts'
+import type { MailServerData, Trouble } from '../../../../association/mail/data.ts'
 import english from '../../../../texts/en/invitations.json' with { type: 'json' }
 import { catalogue } from '../../kit/texts.ts'
 

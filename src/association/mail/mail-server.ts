@@ -103,3 +103,12 @@ export async function noteWorking(sql: ISql): Promise<void> {
     update plenum.mail_server set trouble = null, next_at = least(next_at, now() + interval '1 hour' / per_hour)
     where trouble is not null`
 }
+
+/** Stores whether links leave Plenum by mail alone. invitations/mails-only.ts enforces that. */
+export async function chooseMailsOnly(tx: ISql, isOn: boolean, organiser: string): Promise<void> {
+  await lockRoll(tx)
+  if (isOn && !(await describeMailServer(tx))) throw noMailServer()
+  const { count } = await tx`update plenum.association set mails_only = ${isOn} where mails_only <> ${isOn}`
+  const action = isOn ? 'mailsOnly' : 'mailsOnlyEnded'
+  if (count > 0) await logLinks(tx, { action, meeting: null, member: null, organiser })
+}

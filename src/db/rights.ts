@@ -5,6 +5,8 @@ import { grantsOnSchema, quoteName, SetupError } from './schema.ts'
 export type ForeignTables = Readonly<{
   /** The name of the program that owns them. */
   of: string
+  /** Advice for an operator whose database has none of them. */
+  alternative: string
   needs: readonly Readonly<{ object: string; privilege: string; columns?: string }>[]
   /** Id columns, whose values clients receive as numbers. */
   ids: readonly (readonly [table: string, column: string])[]
@@ -40,7 +42,7 @@ export async function lacksAll(sql: ISql, { needs }: ForeignTables): Promise<boo
   return found.length === 0
 }
 
-async function missingGrants(sql: ISql, { of, needs }: ForeignTables): Promise<string[]> {
+async function missingGrants(sql: ISql, { of, alternative, needs }: ForeignTables): Promise<string[]> {
   const rows = await sql<{ n: number; role: string; there: boolean; granted: boolean | null }[]>`
     select n::int, current_user as role, to_regclass(object) is not null as there,
       case when columns <> '' then has_column_privilege(to_regclass(object), columns, privilege)
@@ -50,10 +52,7 @@ async function missingGrants(sql: ISql, { of, needs }: ForeignTables): Promise<s
     order by n`
   const missing = rows.filter(({ there }) => !there)
   if (missing.length > 0) {
-    const advice =
-      missing.length === rows.length
-        ? `\n  for an association without ${of}, "plenum init" sets up an empty database`
-        : ''
+    const advice = missing.length === rows.length ? `\n  ${alternative}` : ''
     const names = new Set(missing.map(({ n }) => needs[n - 1]?.object))
     throw new SetupError(
       `this is not the database of ${of}, or its tables are not in the search_path: missing ${[...names].join(', ')}${advice}`,

@@ -10,9 +10,6 @@ export const lockSpace = 0x506c656e
  */
 export const locks = { migration: 0, lease: 1, fence: 2, stage: 4, certificate: 7 } as const
 
-/** The namespace of the per-meeting write locks. The second integer is the meeting's id. */
-export const meetingLockSpace = lockSpace + 1
-
 /** The namespace of the nodes' liveness locks. The second integer is the node's number. */
 export const nodeLockSpace = lockSpace + 3
 

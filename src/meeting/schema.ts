@@ -1,7 +1,8 @@
 import { openingColumns } from './assembly/opening-schema.ts'
-import { meetingLockSpace, type Migrations, outdatedState } from '../db/schema.ts'
+import { type Migrations, outdatedState } from '../db/schema.ts'
 import { weightTables } from './parts/shares/schema.ts'
 import type { ForeignTables } from '../db/rights.ts'
+import { meetingLockSpace } from '../secretariat/meeting-tables.ts'
 import { checkSite } from './cli/site-check.ts'
 import { ballotExposure } from './store/ballot.ts'
 import type { Trial } from '../db/trial.ts'
@@ -177,6 +178,7 @@ const migrations: Migrations = {
 
 const site: ForeignTables = {
   of: 'pgeu-system',
+  alternative: 'for an association without pgeu-system, "plenum init" sets up an empty database',
   needs: [
     ...[
       'membership_meeting',

@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { meetingLockSpace } from '../db/schema.ts'
+import { lockSpace } from '../db/schema.ts'
 
 // What the meeting door stores and the association door erases. Tables are found by their columns, so that a new one
 // cannot be forgotten.
@@ -13,6 +13,9 @@ export const findColumns = (sql: ISql, ...names: string[]): Promise<Column[]> =>
   from pg_class c join pg_attribute a on a.attrelid = c.oid
   where c.relnamespace = 'plenum'::regnamespace and c.relkind = 'r' and a.attname = any(${names}::text[])
   order by 1, 2`
+
+/** The namespace of the per-meeting write locks. The second integer is the meeting's id. */
+export const meetingLockSpace = lockSpace + 1
 
 /** Takes the lock that each write of a meeting takes, until the transaction ends. */
 export async function holdMeetingWrites(tx: ISql, id: number): Promise<void> {

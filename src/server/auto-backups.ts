@@ -4,17 +4,9 @@ import { dirname } from 'node:path'
 import process from 'node:process'
 import type { ISql, Sql } from 'postgres'
 import { takeBackup } from '../db/backup/backup.ts'
-import { contentsOf, readContents } from '../db/backup/contents.ts'
+import { contentsOf, readContents } from './backup-contents.ts'
 import { BadBackup } from '../db/backup/file.ts'
-import {
-  dayMs,
-  listShelved,
-  type Occasion,
-  ownerOf,
-  type Shelved,
-  shelve,
-  surplus,
-} from '../db/backup/shelf.ts'
+import { dayMs, listShelved, type Occasion, ownerOf, type Shelved, shelve, surplus } from './backup-shelf.ts'
 import { codeOf, describeError, openPool } from '../db/pool.ts'
 import { SetupError } from '../db/schema.ts'
 import { doors } from '../doors.ts'
@@ -158,7 +150,7 @@ export class AutoBackups {
     const { version, log } = this.#deps
     const contents = await contentsOf(sql)
     if (contents.id === null) return null
-    const about = { plenum: version, files: this.#readFiles(), reader: 'operator' } as const
+    const about = { plenum: version, files: this.#readFiles(), isForOperator: true } as const
     const { warnings, leftOut, bytes } = await takeBackup(sql, doors, about)
     if (warnings.length > 0) {
       this.#tell('waiting', `no backup is made now: ${warnings.join('; ')}`)

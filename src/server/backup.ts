@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import type { Sql } from 'postgres'
 import { type Backup, BackupRefused, takeBackup } from '../db/backup/backup.ts'
-import { type Contents, contentsOf, readContents } from '../db/backup/contents.ts'
+import { type Contents, contentsOf, readContents } from './backup-contents.ts'
 import { BadBackup, openBackup, type Opened } from '../db/backup/file.ts'
 import { checkRestorable, NotEmpty, restoreBackup } from '../db/backup/restore.ts'
 import { codeOf, describeError, openPool } from '../db/pool.ts'
@@ -35,7 +35,11 @@ function take(
     if (text === null) throw new BackupRefused(`${path} cannot be read: ${whyUnreadable(path)}`)
     return [name, text] as const
   })
-  return takeBackup(sql, doors, { plenum: version, files: Object.fromEntries(files), reader })
+  return takeBackup(sql, doors, {
+    plenum: version,
+    files: Object.fromEntries(files),
+    isForOperator: reader === 'operator',
+  })
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { Sql } from 'postgres'
 import { type Config, servedDoors } from './settings/config.ts'
-import { findBrokenDumps } from '../db/dump-rights.ts'
+import { findBrokenDumps } from './dump-rights.ts'
 import { checkRights, lacksAll } from '../db/rights.ts'
 import { lacksMigrations, migrate, requireMigrated } from '../db/schema.ts'
 import { tryWrites } from '../db/trial.ts'

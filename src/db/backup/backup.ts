@@ -48,7 +48,7 @@ const ownWithheld: Withheld = {
 export async function takeBackup(
   sql: Sql,
   doors: readonly StoredDoor[],
-  { reader, ...about }: Pick<Head, 'plenum' | 'files'> & { reader: 'operator' | 'organiser' },
+  { isForOperator, ...about }: Pick<Head, 'plenum' | 'files'> & { isForOperator: boolean },
 ): Promise<Backup> {
   // No migration runs between the snapshot and the locks: a table that it rewrote would seem empty.
   await sql`select pg_advisory_lock(${lockSpace}, ${locks.migration})`
@@ -87,7 +87,7 @@ export async function takeBackup(
     schema: state?.schema ?? 0,
     outside,
   }
-  const withheld = reader === 'operator' ? [] : [ownWithheld, ...doors.map(({ schema }) => schema.withheld)]
+  const withheld = isForOperator ? [] : [ownWithheld, ...doors.map(({ schema }) => schema.withheld)]
   return {
     leftOut: all.filter((table) => !names.has(table)).map(({ schema, name }) => `${schema}.${name}`),
     warnings,

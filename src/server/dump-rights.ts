@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { quoteName } from './schema.ts'
+import { quoteName } from '../db/schema.ts'
 
 type Closed = { role: string; schemas: string[]; owner: string }
 

@@ -1,7 +1,7 @@
 /** A folder of backups that Plenum has made by itself. Their names say all that is needed to choose among them. */
 import { readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import type { Contents } from './contents.ts'
+import type { Contents } from './backup-contents.ts'
 
 /** How many backups of each occasion stay. */
 const kept = { daily: 7, meeting: 3, stop: 2, upgrade: 2 } as const

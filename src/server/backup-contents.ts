@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { openBackup } from './file.ts'
+import { openBackup } from '../db/backup/file.ts'
 
 /** Whose data a database or a backup holds. */
 export type Contents = Readonly<{

@@ -3,7 +3,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
-import { dayMs, listShelved, type Occasion, type Shelved, shelve, surplus } from './shelf.ts'
+import { dayMs, listShelved, type Occasion, type Shelved, shelve, surplus } from './backup-shelf.ts'
 
 const club = { id: 'aaaaaaaa-0000', isEmpty: false }
 const on = (day: number, occasion: Occasion = 'daily', contents = club, folder = '/') =>

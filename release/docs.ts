@@ -1,9 +1,20 @@
 import { writeFileSync } from 'node:fs'
+import { createCluster } from '../test/support/database.ts'
 import { errorsDocument } from './errors.ts'
 import { eventsDocument } from './events.ts'
 import { flagsDocument } from './flags.ts'
+import { tablesDocument } from './tables.ts'
 
 // Writes the pages of docs/ that are made from tables in the code.
 writeFileSync(new URL('../docs/reference/flags.md', import.meta.url), flagsDocument())
 writeFileSync(new URL('../docs/reference/events.md', import.meta.url), eventsDocument())
 writeFileSync(new URL('../docs/reference/errors.md', import.meta.url), errorsDocument())
+
+const cluster = await createCluster()
+try {
+  const database = await cluster.createDatabase()
+  writeFileSync(new URL('../docs/reference/tables.sql', import.meta.url), await tablesDocument(database.sql))
+  await database.drop()
+} finally {
+  await cluster.remove()
+}

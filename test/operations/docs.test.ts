@@ -3,6 +3,7 @@ import { after, before, test } from 'node:test'
 import { errorsDocument } from '../../release/errors.ts'
 import { eventsDocument } from '../../release/events.ts'
 import { flagsDocument } from '../../release/flags.ts'
+import { tablesDocument } from '../../release/tables.ts'
 import { isRejection } from '../../src/hub/rejection.ts'
 import { disconnects } from '../../src/meeting/model/disconnects.ts'
 import { parseRequest } from '../../src/meeting/commands/protocol.ts'
@@ -29,6 +30,12 @@ test('docs/reference/flags.md matches the flag tables (npm run docs generates it
 
 test('docs/reference/events.md matches the tables of log events (npm run docs generates it)', () => {
   assert.equal(read('docs/reference/events.md'), eventsDocument())
+})
+
+test('docs/reference/tables.sql matches a migrated database (npm run docs generates it)', async (t) => {
+  const database = await createDatabase({ isNew: true })
+  t.after(() => database.drop())
+  assert.equal(read('docs/reference/tables.sql'), await tablesDocument(database.sql))
 })
 
 test('docs/operator/systemd.md names the permissions that the server is tested with under Deno', () => {

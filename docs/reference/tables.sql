@@ -1,0 +1,1075 @@
+-- Plenum's tables after all migrations, grouped by the door that owns them.
+-- "npm run docs" generates this file from a migrated PostgreSQL. It is for reading: "plenum migrate" sets up a database.
+-- The migrations in the source (schema.ts) have the functions, and comments on what the columns mean.
+
+--
+-- The server (src/db).
+--
+
+CREATE TABLE plenum.acme (
+  name text NOT NULL,
+  body text NOT NULL,
+  PRIMARY KEY (name)
+);
+
+CREATE TABLE plenum.cluster (
+  id uuid NOT NULL DEFAULT gen_random_uuid(),
+  secret bytea NOT NULL DEFAULT uuid_send(gen_random_uuid()) || uuid_send(gen_random_uuid())
+);
+
+CREATE TABLE plenum.lease (
+  door text NOT NULL,
+  epoch bigint NOT NULL,
+  PRIMARY KEY (door)
+);
+
+CREATE TABLE plenum.migration (
+  version integer NOT NULL,
+  applied_at timestamp with time zone NOT NULL DEFAULT now(),
+  PRIMARY KEY (version)
+);
+
+CREATE TABLE plenum.node (
+  number integer NOT NULL GENERATED ALWAYS AS IDENTITY,
+  name text NOT NULL,
+  started_at timestamp with time zone NOT NULL DEFAULT now(),
+  PRIMARY KEY (number)
+);
+
+CREATE TABLE plenum.room (
+  name text NOT NULL,
+  node integer NOT NULL,
+  term bigint NOT NULL DEFAULT 1,
+  PRIMARY KEY (name)
+);
+CREATE INDEX room_node ON plenum.room (node);
+
+--
+-- The meeting door (src/meeting).
+--
+
+CREATE TABLE plenum.advance_question (
+  meeting_id bigint NOT NULL,
+  version text NOT NULL,
+  asked jsonb NOT NULL,
+  PRIMARY KEY (meeting_id, version)
+);
+
+CREATE TABLE plenum.assembly (
+  meeting_id bigint NOT NULL,
+  rules jsonb NOT NULL,
+  changed_by bigint NOT NULL,
+  changed_at timestamp with time zone NOT NULL DEFAULT now(),
+  roll_fixed_at timestamp with time zone,
+  quorate boolean,
+  opening jsonb,
+  closing text,
+  record_after bigint NOT NULL DEFAULT 0,
+  PRIMARY KEY (meeting_id)
+);
+
+CREATE TABLE plenum.attendance (
+  meeting_id bigint NOT NULL,
+  member_id bigint NOT NULL,
+  entered_at timestamp with time zone NOT NULL DEFAULT now(),
+  left_at timestamp with time zone,
+  attended_at timestamp with time zone,
+  PRIMARY KEY (meeting_id, member_id)
+);
+CREATE INDEX attendance_present ON plenum.attendance (meeting_id) WHERE left_at IS NULL;
+
+CREATE TABLE plenum.ballot (
+  poll_id integer NOT NULL,
+  hash bytea NOT NULL,
+  body bytea NOT NULL,
+  stamp bytea NOT NULL,
+  PRIMARY KEY (poll_id, hash),
+  FOREIGN KEY (poll_id) REFERENCES plenum.poll(id) ON DELETE CASCADE
+);
+
+CREATE TABLE plenum.ballot_key (
+  poll_id integer NOT NULL,
+  public_key bytea NOT NULL,
+  private_key bytea,
+  stamp_public bytea NOT NULL,
+  stamp_private bytea,
+  PRIMARY KEY (poll_id),
+  FOREIGN KEY (poll_id) REFERENCES plenum.poll(id) ON DELETE CASCADE
+);
+
+CREATE TABLE plenum.ban (
+  meeting_id bigint NOT NULL,
+  member_id bigint NOT NULL,
+  banned_by bigint NOT NULL,
+  banned_at timestamp with time zone NOT NULL DEFAULT now(),
+  PRIMARY KEY (meeting_id, member_id)
+);
+
+CREATE TABLE plenum.booth (
+  meeting_id bigint NOT NULL,
+  key_hash text NOT NULL,
+  PRIMARY KEY (meeting_id)
+);
+
+CREATE TABLE plenum.booth_visit (
+  id integer NOT NULL GENERATED ALWAYS AS IDENTITY,
+  meeting_id bigint NOT NULL,
+  poll_id integer NOT NULL,
+  member_id bigint NOT NULL,
+  opened_by bigint NOT NULL,
+  closed boolean NOT NULL DEFAULT false,
+  PRIMARY KEY (id),
+  FOREIGN KEY (poll_id) REFERENCES plenum.poll(id) ON DELETE CASCADE
+);
+CREATE INDEX booth_visit_poll ON plenum.booth_visit (poll_id);
+
+CREATE TABLE plenum.check_in (
+  meeting_id bigint NOT NULL,
+  member_id bigint NOT NULL,
+  way text NOT NULL,
+  checked_by bigint NOT NULL,
+  came timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
+  went timestamp with time zone,
+  PRIMARY KEY (meeting_id, member_id, came),
+  CHECK (way = ANY (ARRAY['device'::text, 'paper'::text, 'booth'::text]))
+);
+CREATE UNIQUE INDEX check_in_present ON plenum.check_in (meeting_id, member_id) WHERE went IS NULL;
+
+CREATE TABLE plenum.command (
+  meeting_id bigint NOT NULL,
+  member_id bigint NOT NULL,
+  id text NOT NULL,
+  done_at timestamp with time zone NOT NULL DEFAULT now(),
+  PRIMARY KEY (meeting_id, member_id, id)
+);
+
+CREATE TABLE plenum.details (
+  meeting_id bigint NOT NULL,
+  association text NOT NULL DEFAULT ''::text,
+  kind text NOT NULL DEFAULT ''::text,
+  place text NOT NULL DEFAULT ''::text,
+  timezone text NOT NULL DEFAULT ''::text,
+  call_url text NOT NULL DEFAULT ''::text,
+  register text NOT NULL DEFAULT ''::text,
+  convened jsonb,
+  unseen text[] NOT NULL DEFAULT '{}'::text[],
+  PRIMARY KEY (meeting_id),
+  CHECK (call_url = ''::text OR call_url ~* '^https?://'::text)
+);
+
+CREATE TABLE plenum.elected (
+  meeting_id bigint NOT NULL,
+  item_id integer NOT NULL,
+  name text NOT NULL,
+  born_on date,
+  residence text NOT NULL,
+  PRIMARY KEY (meeting_id, item_id, name)
+);
+
+CREATE TABLE plenum.election (
+  meeting_id bigint NOT NULL,
+  stage text NOT NULL,
+  group_name text NOT NULL DEFAULT 'Ed25519'::text,
+  tellers integer NOT NULL,
+  threshold integer NOT NULL,
+  attempt integer NOT NULL DEFAULT 1,
+  description text,
+  fingerprint text,
+  seconds bigint,
+  server_key text,
+  is_ranked boolean NOT NULL DEFAULT false,
+  per_paper numeric,
+  result text,
+  PRIMARY KEY (meeting_id),
+  CHECK (stage = ANY (ARRAY['keys'::text, 'ready'::text, 'voting'::text, 'tallying'::text, 'shuffling'::text, 'decrypting'::text, 'finishing'::text, 'done'::text, 'abandoned'::text]))
+);
+
+CREATE TABLE plenum.election_credential (
+  meeting_id bigint NOT NULL,
+  credential text NOT NULL,
+  secret text,
+  shares numeric,
+  member_id bigint,
+  code text,
+  cast_at timestamp with time zone,
+  ballots integer NOT NULL DEFAULT 0,
+  PRIMARY KEY (meeting_id, credential),
+  UNIQUE (meeting_id, member_id)
+);
+
+CREATE TABLE plenum.election_event (
+  meeting_id bigint NOT NULL,
+  height integer NOT NULL,
+  hash text NOT NULL,
+  code text,
+  bytes bytea NOT NULL,
+  PRIMARY KEY (meeting_id, height),
+  UNIQUE (meeting_id, code)
+);
+
+CREATE TABLE plenum.election_teller (
+  meeting_id bigint NOT NULL,
+  place integer NOT NULL,
+  member_id bigint NOT NULL,
+  certificate text,
+  polynomial text,
+  output text,
+  shuffle text,
+  decryption text,
+  PRIMARY KEY (meeting_id, place)
+);
+
+CREATE TABLE plenum.elector (
+  poll_id integer NOT NULL,
+  member_id bigint NOT NULL,
+  holder_id bigint,
+  barred boolean NOT NULL DEFAULT false,
+  PRIMARY KEY (poll_id, member_id),
+  FOREIGN KEY (poll_id) REFERENCES plenum.poll(id) ON DELETE CASCADE
+);
+
+CREATE TABLE plenum.floor (
+  meeting_id bigint NOT NULL,
+  open boolean NOT NULL DEFAULT true,
+  question text,
+  PRIMARY KEY (meeting_id)
+);
+
+CREATE TABLE plenum.guest (
+  meeting_id bigint NOT NULL,
+  member_id bigint NOT NULL,
+  name text NOT NULL,
+  PRIMARY KEY (meeting_id, member_id)
+);
+
+CREATE TABLE plenum.hand (
+  meeting_id bigint NOT NULL,
+  member_id bigint NOT NULL,
+  yes boolean NOT NULL,
+  PRIMARY KEY (meeting_id, member_id)
+);
+
+CREATE TABLE plenum.item (
+  meeting_id bigint NOT NULL,
+  id integer NOT NULL,
+  "position" integer NOT NULL,
+  label text NOT NULL,
+  kind text NOT NULL,
+  parent_id integer,
+  title text NOT NULL,
+  text text NOT NULL DEFAULT ''::text,
+  mover text NOT NULL DEFAULT ''::text,
+  proposed_by bigint,
+  proposed boolean NOT NULL DEFAULT false,
+  draft jsonb,
+  state text NOT NULL DEFAULT 'planned'::text,
+  started_at timestamp with time zone,
+  ended_at timestamp with time zone,
+  notes text NOT NULL DEFAULT ''::text,
+  whole_at timestamp with time zone NOT NULL DEFAULT now(),
+  candidates jsonb NOT NULL DEFAULT '[]'::jsonb,
+  moved_text text,
+  original_text text,
+  nominations_closed boolean,
+  PRIMARY KEY (meeting_id, id),
+  CHECK (kind = ANY (ARRAY['report'::text, 'motion'::text, 'amendment'::text, 'election'::text, 'other'::text])),
+  CHECK (state = ANY (ARRAY['planned'::text, 'now'::text, 'done'::text, 'withdrawn'::text, 'postponed'::text]))
+);
+CREATE TRIGGER detach_papers AFTER DELETE ON plenum.item FOR EACH ROW EXECUTE FUNCTION plenum.detach_papers();
+
+CREATE TABLE plenum.line (
+  meeting_id bigint NOT NULL,
+  line_id bigint NOT NULL,
+  code text NOT NULL,
+  "values" json NOT NULL,
+  PRIMARY KEY (meeting_id, line_id)
+);
+
+CREATE TABLE plenum.long_clock (
+  one boolean NOT NULL DEFAULT true,
+  seen_at timestamp with time zone NOT NULL,
+  PRIMARY KEY (one),
+  CHECK (one)
+);
+
+CREATE TABLE plenum.long_incident (
+  id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  meeting_id bigint NOT NULL,
+  happened_at timestamp with time zone NOT NULL DEFAULT now(),
+  incident jsonb NOT NULL,
+  PRIMARY KEY (id)
+);
+CREATE INDEX long_incident_meeting ON plenum.long_incident (meeting_id);
+
+CREATE TABLE plenum.long_vote (
+  meeting_id bigint NOT NULL,
+  phase text NOT NULL DEFAULT 'draft'::text,
+  until timestamp with time zone NOT NULL,
+  nominations_until timestamp with time zone,
+  text text NOT NULL DEFAULT ''::text,
+  terms jsonb,
+  planned_at timestamp with time zone NOT NULL DEFAULT now(),
+  has_news boolean NOT NULL DEFAULT false,
+  opened_at timestamp with time zone,
+  closed_at timestamp with time zone,
+  ending text,
+  secret jsonb,
+  PRIMARY KEY (meeting_id),
+  CHECK (ending = ANY (ARRAY['time'::text, 'decided'::text, 'calledOff'::text])),
+  CHECK (phase = ANY (ARRAY['draft'::text, 'waiting'::text, 'open'::text, 'interrupted'::text, 'counting'::text, 'over'::text]))
+);
+CREATE INDEX long_vote_running ON plenum.long_vote (until) WHERE phase <> 'over'::text;
+
+CREATE TABLE plenum.mandate (
+  id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  meeting_id bigint NOT NULL,
+  principal_id bigint NOT NULL,
+  holder_id bigint NOT NULL,
+  source text NOT NULL,
+  note text,
+  granted_by bigint NOT NULL,
+  granted_at timestamp with time zone NOT NULL DEFAULT now(),
+  ended_by bigint,
+  ended_at timestamp with time zone,
+  unsaid boolean NOT NULL DEFAULT false,
+  PRIMARY KEY (id),
+  CHECK (source = ANY (ARRAY['self'::text, 'chair'::text, 'operator'::text]))
+);
+CREATE UNIQUE INDEX mandate_valid ON plenum.mandate (meeting_id, principal_id) WHERE ended_at IS NULL;
+
+CREATE TABLE plenum.minutes (
+  meeting_id bigint NOT NULL,
+  version integer NOT NULL,
+  line_id bigint NOT NULL,
+  facts text NOT NULL,
+  key text,
+  signature text,
+  made_at timestamp with time zone NOT NULL DEFAULT now(),
+  PRIMARY KEY (meeting_id, version)
+);
+
+CREATE TABLE plenum.minutes_note (
+  id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  meeting_id bigint NOT NULL,
+  version integer NOT NULL,
+  kind text NOT NULL,
+  member_id bigint NOT NULL,
+  name text NOT NULL,
+  text text NOT NULL,
+  key text,
+  signature text,
+  added text NOT NULL,
+  written jsonb,
+  PRIMARY KEY (id),
+  CHECK (kind = ANY (ARRAY['correction'::text, 'approval'::text, 'writeup'::text]))
+);
+
+CREATE TABLE plenum.office (
+  meeting_id bigint NOT NULL,
+  member_id bigint NOT NULL,
+  name text NOT NULL,
+  role text NOT NULL,
+  appointed_by bigint NOT NULL,
+  from_at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
+  to_at timestamp with time zone,
+  CHECK (role = ANY (ARRAY['chair'::text, 'secretary'::text, 'teller'::text, 'checker'::text, 'usher'::text]))
+);
+CREATE UNIQUE INDEX office_held ON plenum.office (meeting_id, member_id, role) WHERE to_at IS NULL;
+
+CREATE TABLE plenum.paper (
+  poll_id integer NOT NULL,
+  member_id bigint NOT NULL,
+  drawn_by bigint NOT NULL,
+  blinded bytea NOT NULL,
+  signed bytea NOT NULL,
+  countersigned jsonb,
+  PRIMARY KEY (poll_id, member_id),
+  FOREIGN KEY (poll_id) REFERENCES plenum.poll(id) ON DELETE CASCADE
+);
+
+CREATE TABLE plenum.poll (
+  id integer NOT NULL GENERATED ALWAYS AS IDENTITY,
+  meeting_id bigint NOT NULL,
+  question text NOT NULL,
+  answers text[] NOT NULL,
+  opened_by bigint NOT NULL,
+  opened_at timestamp with time zone NOT NULL DEFAULT now(),
+  closes_at timestamp with time zone NOT NULL,
+  ended_at timestamp with time zone,
+  ending text,
+  present integer,
+  number integer,
+  kind text NOT NULL DEFAULT 'plain'::text,
+  mode text NOT NULL DEFAULT 'named'::text,
+  roles text[],
+  majority jsonb,
+  repeats integer,
+  census jsonb,
+  outcome jsonb,
+  urn_opened_at timestamp with time zone,
+  item_id integer,
+  election jsonb,
+  seal text,
+  urn_closed_at timestamp with time zone,
+  signers jsonb,
+  last_call boolean NOT NULL DEFAULT false,
+  standing jsonb,
+  superseded jsonb NOT NULL DEFAULT '[]'::jsonb,
+  minutes integer,
+  manner text,
+  hall jsonb,
+  bloc text[],
+  office text,
+  annulled jsonb,
+  totals jsonb,
+  held jsonb,
+  advance jsonb,
+  PRIMARY KEY (id),
+  CHECK ((ended_at IS NULL) = (ending IS NULL)),
+  CHECK (ending = ANY (ARRAY['voted'::text, 'time'::text, 'ended'::text, 'finished'::text, 'aborted'::text])),
+  CHECK (kind = ANY (ARRAY['plain'::text, 'motion'::text, 'choice'::text, 'election'::text])),
+  CHECK (manner = ANY (ARRAY['hands'::text, 'paper'::text, 'assent'::text])),
+  CHECK (mode = ANY (ARRAY['named'::text, 'hidden'::text, 'secret'::text])),
+  CHECK (office = ANY (ARRAY['chair'::text, 'secretary'::text])),
+  CHECK (seal = 'tellers'::text)
+);
+CREATE INDEX poll_meeting ON plenum.poll (meeting_id, ended_at);
+CREATE UNIQUE INDEX poll_number ON plenum.poll (meeting_id, number) WHERE number IS NOT NULL;
+CREATE UNIQUE INDEX poll_under_way ON plenum.poll (meeting_id) WHERE ended_at IS NULL;
+
+CREATE TABLE plenum.request (
+  meeting_id bigint NOT NULL,
+  number integer NOT NULL,
+  member_id bigint NOT NULL,
+  item_id integer,
+  kind text NOT NULL,
+  note text NOT NULL,
+  asked_at timestamp with time zone NOT NULL DEFAULT now(),
+  called_at timestamp with time zone,
+  left_ms integer,
+  running_since timestamp with time zone,
+  ended_at timestamp with time zone,
+  ended_by bigint,
+  PRIMARY KEY (meeting_id, number),
+  CHECK (kind = ANY (ARRAY['speak'::text, 'order'::text, 'reply'::text, 'question'::text]))
+);
+CREATE UNIQUE INDEX request_open ON plenum.request (meeting_id, member_id, kind) WHERE ended_at IS NULL;
+CREATE UNIQUE INDEX request_speech ON plenum.request (meeting_id) WHERE called_at IS NOT NULL AND ended_at IS NULL;
+
+CREATE TABLE plenum.roll (
+  meeting_id bigint NOT NULL,
+  member_id bigint NOT NULL,
+  name text NOT NULL,
+  struck boolean NOT NULL DEFAULT false,
+  reason text,
+  changed_by bigint,
+  weight numeric(18,6) NOT NULL DEFAULT 1,
+  is_voteless boolean NOT NULL DEFAULT false,
+  PRIMARY KEY (meeting_id, member_id),
+  CHECK (weight >= 0::numeric)
+);
+
+CREATE TABLE plenum.roll_change (
+  id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  meeting_id bigint NOT NULL,
+  member_id bigint NOT NULL,
+  entitled boolean NOT NULL,
+  reason text NOT NULL,
+  changed_at timestamp with time zone DEFAULT now(),
+  PRIMARY KEY (id)
+);
+CREATE INDEX roll_change_meeting ON plenum.roll_change (meeting_id);
+
+CREATE TABLE plenum.seal (
+  meeting_id bigint NOT NULL,
+  line_id bigint NOT NULL,
+  t timestamp with time zone NOT NULL,
+  hash bytea NOT NULL,
+  changed_at timestamp with time zone,
+  PRIMARY KEY (meeting_id, line_id)
+);
+
+CREATE TABLE plenum.stay (
+  meeting_id bigint NOT NULL,
+  member_id bigint NOT NULL,
+  via text,
+  came timestamp with time zone NOT NULL DEFAULT now(),
+  went timestamp with time zone,
+  PRIMARY KEY (meeting_id, member_id, came)
+);
+
+CREATE TABLE plenum.teller_key (
+  poll_id integer NOT NULL,
+  member_id bigint NOT NULL,
+  name text NOT NULL,
+  public_key text NOT NULL,
+  private_key text,
+  signing_key text,
+  PRIMARY KEY (poll_id, member_id),
+  FOREIGN KEY (poll_id) REFERENCES plenum.poll(id) ON DELETE CASCADE
+);
+
+CREATE TABLE plenum.urn (
+  poll_id integer NOT NULL,
+  hash bytea NOT NULL,
+  body bytea NOT NULL,
+  PRIMARY KEY (poll_id, hash),
+  FOREIGN KEY (poll_id) REFERENCES plenum.poll(id) ON DELETE CASCADE
+);
+
+CREATE TABLE plenum.vote (
+  poll_id integer NOT NULL,
+  member_id bigint NOT NULL,
+  answer integer,
+  cast_at timestamp with time zone NOT NULL DEFAULT now(),
+  by_id bigint,
+  choices smallint[],
+  PRIMARY KEY (poll_id, member_id),
+  FOREIGN KEY (poll_id) REFERENCES plenum.poll(id) ON DELETE CASCADE,
+  CHECK ((answer IS NULL) <> (choices IS NULL))
+);
+
+CREATE TABLE plenum.weight (
+  meeting_id bigint NOT NULL,
+  member_id bigint NOT NULL,
+  weight numeric(18,6) NOT NULL,
+  changed_by bigint NOT NULL,
+  PRIMARY KEY (meeting_id, member_id),
+  CHECK (weight >= 0::numeric)
+);
+
+CREATE TABLE plenum.written_vote (
+  meeting_id bigint NOT NULL,
+  member_id bigint NOT NULL,
+  item_id integer NOT NULL,
+  choice jsonb NOT NULL,
+  cast_at timestamp with time zone NOT NULL DEFAULT now(),
+  received_on date,
+  entered_by text,
+  version text,
+  PRIMARY KEY (meeting_id, member_id, item_id)
+);
+
+--
+-- The chat door (src/chat).
+--
+
+CREATE TABLE plenum.chat_command (
+  room integer NOT NULL,
+  id text NOT NULL,
+  done_at timestamp with time zone NOT NULL DEFAULT now(),
+  PRIMARY KEY (room, id)
+);
+CREATE INDEX chat_command_done ON plenum.chat_command (done_at);
+
+--
+-- The document door (src/document).
+--
+
+CREATE TABLE plenum.document (
+  number bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  id text NOT NULL,
+  length bigint NOT NULL,
+  accessed_at timestamp with time zone NOT NULL DEFAULT now(),
+  quota_bytes bigint,
+  PRIMARY KEY (number),
+  UNIQUE (id)
+);
+CREATE INDEX document_accessed ON plenum.document (accessed_at);
+
+CREATE TABLE plenum.document_key (
+  document bigint NOT NULL,
+  name bytea NOT NULL,
+  value bytea NOT NULL,
+  version bigint NOT NULL,
+  PRIMARY KEY (document, name),
+  FOREIGN KEY (document) REFERENCES plenum.document(number) ON DELETE CASCADE
+);
+
+CREATE TABLE plenum.document_part (
+  document bigint NOT NULL,
+  at bigint NOT NULL,
+  data bytea NOT NULL,
+  PRIMARY KEY (document, at),
+  FOREIGN KEY (document) REFERENCES plenum.document(number) ON DELETE CASCADE
+);
+
+CREATE TABLE plenum.document_session (
+  document bigint NOT NULL,
+  due_at timestamp with time zone,
+  failures integer NOT NULL DEFAULT 0,
+  PRIMARY KEY (document),
+  FOREIGN KEY (document) REFERENCES plenum.document(number) ON DELETE CASCADE
+);
+CREATE INDEX document_session_due ON plenum.document_session (due_at);
+
+CREATE TABLE plenum.document_token (
+  hash text NOT NULL,
+  document text NOT NULL,
+  user_id text NOT NULL,
+  permissions text NOT NULL,
+  expires_at timestamp with time zone NOT NULL,
+  PRIMARY KEY (hash)
+);
+CREATE INDEX document_token_expires ON plenum.document_token (expires_at);
+CREATE INDEX document_token_user ON plenum.document_token (user_id);
+
+CREATE TABLE plenum.document_user (
+  id text NOT NULL,
+  permissions text NOT NULL,
+  changed_at timestamp with time zone NOT NULL DEFAULT now(),
+  PRIMARY KEY (id)
+);
+
+--
+-- The presence door (src/presence).
+--
+
+CREATE TABLE plenum.presence (
+  domain text COLLATE "C" NOT NULL,
+  user_id text COLLATE "C" NOT NULL,
+  client text COLLATE "C" NOT NULL,
+  node integer NOT NULL,
+  since timestamp with time zone NOT NULL DEFAULT now(),
+  expires_at timestamp with time zone,
+  PRIMARY KEY (domain, user_id, client, node)
+);
+CREATE INDEX presence_expires ON plenum.presence (expires_at) WHERE expires_at IS NOT NULL;
+
+CREATE TABLE plenum.presence_cutoff (
+  domain text COLLATE "C" NOT NULL,
+  user_id text COLLATE "C" NOT NULL,
+  client text COLLATE "C" NOT NULL,
+  at timestamp with time zone NOT NULL DEFAULT now(),
+  PRIMARY KEY (domain, user_id, client)
+);
+CREATE INDEX presence_cutoff_at ON plenum.presence_cutoff (at);
+
+CREATE TABLE plenum.presence_event (
+  domain text COLLATE "C" NOT NULL,
+  seq bigint NOT NULL,
+  at timestamp with time zone NOT NULL,
+  kind text NOT NULL,
+  user_id text COLLATE "C" NOT NULL,
+  client text COLLATE "C",
+  why text,
+  timeline integer NOT NULL DEFAULT plenum.presence_timeline(),
+  PRIMARY KEY (domain, seq)
+);
+CREATE INDEX presence_event_at ON plenum.presence_event (at);
+
+CREATE TABLE plenum.presence_link (
+  token text NOT NULL,
+  domain text COLLATE "C" NOT NULL,
+  a_user text COLLATE "C" NOT NULL,
+  a_client text COLLATE "C" NOT NULL,
+  b_user text COLLATE "C" NOT NULL,
+  b_client text COLLATE "C" NOT NULL,
+  a_query text NOT NULL,
+  b_query text NOT NULL,
+  asker text,
+  PRIMARY KEY (token),
+  UNIQUE (domain, a_user, a_client, b_user, b_client),
+  CHECK ((ROW(a_user, a_client) < ROW(b_user, b_client)))
+);
+CREATE INDEX presence_link_b ON plenum.presence_link (domain, b_user);
+
+CREATE TABLE plenum.presence_node (
+  number integer NOT NULL GENERATED ALWAYS AS IDENTITY,
+  member integer,
+  beat_at timestamp with time zone NOT NULL DEFAULT now(),
+  timeline integer NOT NULL DEFAULT plenum.presence_timeline(),
+  PRIMARY KEY (number)
+);
+
+CREATE UNLOGGED TABLE plenum.presence_posted (
+  name bytea NOT NULL,
+  sealed text NOT NULL,
+  at timestamp with time zone NOT NULL DEFAULT now()
+);
+
+CREATE TABLE plenum.presence_reader (
+  domain text COLLATE "C" NOT NULL,
+  seq bigint NOT NULL,
+  holder text,
+  held_until timestamp with time zone,
+  PRIMARY KEY (domain)
+);
+
+CREATE TABLE plenum.presence_session (
+  id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  domain text COLLATE "C" NOT NULL,
+  user_id text COLLATE "C" NOT NULL,
+  client text COLLATE "C" NOT NULL,
+  hash text NOT NULL,
+  domestic_hash text NOT NULL,
+  old_hash text,
+  old_domestic_hash text,
+  salt text,
+  remember boolean NOT NULL,
+  login_at timestamp with time zone NOT NULL DEFAULT now(),
+  renewed_at timestamp with time zone NOT NULL DEFAULT now(),
+  active_at timestamp with time zone NOT NULL DEFAULT now(),
+  ended_at timestamp with time zone,
+  PRIMARY KEY (id),
+  UNIQUE (hash),
+  UNIQUE (old_hash)
+);
+CREATE INDEX presence_session_ended ON plenum.presence_session (ended_at) WHERE ended_at IS NOT NULL;
+CREATE INDEX presence_session_user ON plenum.presence_session (domain, user_id);
+
+--
+-- The association door (src/association).
+--
+
+CREATE TABLE plenum.association (
+  one boolean NOT NULL DEFAULT true,
+  name text NOT NULL DEFAULT ''::text,
+  language text NOT NULL DEFAULT 'en'::text,
+  zone text,
+  url text,
+  created_at timestamp with time zone NOT NULL DEFAULT now(),
+  mails_only boolean NOT NULL DEFAULT false,
+  PRIMARY KEY (one),
+  CHECK (one)
+);
+
+CREATE TABLE plenum.attachment (
+  id integer NOT NULL GENERATED ALWAYS AS IDENTITY,
+  meeting_id bigint NOT NULL,
+  item_id integer,
+  name text NOT NULL,
+  body bytea NOT NULL,
+  added_at timestamp with time zone NOT NULL DEFAULT now(),
+  PRIMARY KEY (id)
+);
+CREATE INDEX attachment_meeting ON plenum.attachment (meeting_id);
+
+CREATE TABLE plenum.board (
+  member_id integer NOT NULL,
+  PRIMARY KEY (member_id)
+);
+
+CREATE TABLE plenum.code_tries (
+  one boolean NOT NULL DEFAULT true,
+  minute timestamp with time zone NOT NULL,
+  tries integer NOT NULL,
+  PRIMARY KEY (one),
+  CHECK (one)
+);
+
+CREATE TABLE plenum.delivery (
+  meeting_id bigint NOT NULL,
+  member_id integer NOT NULL,
+  version integer NOT NULL,
+  way text NOT NULL,
+  address text NOT NULL DEFAULT ''::text,
+  sent_at timestamp with time zone NOT NULL DEFAULT now(),
+  PRIMARY KEY (meeting_id, member_id, version, way, address),
+  CHECK (way = ANY (ARRAY['mail'::text, 'letter'::text, 'link'::text]))
+);
+
+CREATE TABLE plenum.invitation (
+  key_id integer NOT NULL,
+  meeting_id bigint NOT NULL,
+  member_id integer NOT NULL,
+  code text,
+  exported_at timestamp with time zone,
+  printed_at timestamp with time zone,
+  used_at timestamp with time zone,
+  sent_at timestamp with time zone,
+  sent_to text,
+  due_at timestamp with time zone,
+  claim uuid,
+  is_reminder boolean NOT NULL DEFAULT false,
+  tries integer NOT NULL DEFAULT 0,
+  refusal text,
+  address text,
+  is_private boolean NOT NULL DEFAULT false,
+  unconfirmed integer NOT NULL DEFAULT 0,
+  blocked_at timestamp with time zone,
+  occasion text,
+  minutes_sent integer,
+  PRIMARY KEY (key_id),
+  UNIQUE (code),
+  CHECK (occasion = ANY (ARRAY['change'::text, 'minutes'::text]))
+);
+CREATE INDEX invitation_due ON plenum.invitation (due_at, key_id) WHERE due_at IS NOT NULL;
+CREATE INDEX invitation_meeting ON plenum.invitation (meeting_id);
+
+CREATE TABLE plenum.invited_guest (
+  member_id integer NOT NULL,
+  meeting_id bigint NOT NULL,
+  email text,
+  PRIMARY KEY (member_id)
+);
+CREATE INDEX invited_guest_meeting ON plenum.invited_guest (meeting_id);
+
+CREATE TABLE plenum.link_log (
+  id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  action text NOT NULL,
+  meeting_id bigint,
+  member_id bigint,
+  organiser text,
+  done_at timestamp with time zone NOT NULL DEFAULT now(),
+  members integer,
+  PRIMARY KEY (id)
+);
+CREATE INDEX link_log_meeting ON plenum.link_log (meeting_id);
+
+CREATE TABLE plenum.link_log_said (
+  meeting_id bigint NOT NULL,
+  entry_id bigint NOT NULL,
+  PRIMARY KEY (meeting_id)
+);
+
+CREATE TABLE plenum.link_request (
+  id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  address text NOT NULL,
+  caller text NOT NULL,
+  asked_at timestamp with time zone NOT NULL DEFAULT now(),
+  is_answered boolean NOT NULL DEFAULT false,
+  PRIMARY KEY (id)
+);
+
+CREATE TABLE plenum.list_link (
+  hash text NOT NULL,
+  member_id integer NOT NULL,
+  address text NOT NULL,
+  expires_at timestamp with time zone NOT NULL,
+  PRIMARY KEY (hash)
+);
+
+CREATE TABLE plenum.mail_server (
+  one boolean NOT NULL DEFAULT true,
+  sender text NOT NULL,
+  host text NOT NULL,
+  port integer NOT NULL,
+  security text NOT NULL,
+  username text NOT NULL,
+  password text NOT NULL,
+  per_hour integer NOT NULL,
+  next_at timestamp with time zone NOT NULL DEFAULT now(),
+  trouble jsonb,
+  warn_at timestamp with time zone,
+  lane integer NOT NULL DEFAULT 0,
+  PRIMARY KEY (one),
+  CHECK (one),
+  CHECK (per_hour > 0),
+  CHECK (security = ANY (ARRAY['starttls'::text, 'tls'::text, 'none'::text]))
+);
+
+CREATE TABLE plenum.member (
+  member_id integer NOT NULL,
+  number text,
+  email text,
+  entitled boolean NOT NULL DEFAULT true,
+  left_on date,
+  weight numeric(18,6) NOT NULL DEFAULT 1,
+  is_unlisted boolean NOT NULL DEFAULT false,
+  born_on date,
+  street text,
+  postcode text,
+  town text,
+  country text,
+  is_voteless boolean NOT NULL DEFAULT false,
+  PRIMARY KEY (member_id),
+  UNIQUE (number) DEFERRABLE INITIALLY DEFERRED,
+  CHECK (weight >= 0::numeric)
+);
+
+CREATE TABLE plenum.notice (
+  meeting_id bigint NOT NULL,
+  version integer NOT NULL,
+  told jsonb NOT NULL,
+  uid text,
+  PRIMARY KEY (meeting_id, version)
+);
+
+CREATE TABLE plenum.organiser (
+  id integer NOT NULL GENERATED ALWAYS AS IDENTITY,
+  name text NOT NULL,
+  link_hash text NOT NULL,
+  linked_at timestamp with time zone NOT NULL DEFAULT now(),
+  PRIMARY KEY (id),
+  UNIQUE (link_hash),
+  UNIQUE (name)
+);
+
+CREATE TABLE plenum.organiser_session (
+  hash text NOT NULL,
+  organiser_id integer NOT NULL,
+  created_at timestamp with time zone NOT NULL DEFAULT now(),
+  expires_at timestamp with time zone NOT NULL,
+  PRIMARY KEY (hash),
+  FOREIGN KEY (organiser_id) REFERENCES plenum.organiser(id) ON DELETE CASCADE
+);
+
+CREATE TABLE plenum.post (
+  id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  meeting_id bigint,
+  member_id integer NOT NULL,
+  kind text NOT NULL,
+  occurrence text,
+  details jsonb NOT NULL,
+  is_bulk boolean NOT NULL DEFAULT false,
+  due_at timestamp with time zone,
+  claim uuid,
+  tries integer NOT NULL DEFAULT 0,
+  unconfirmed integer NOT NULL DEFAULT 0,
+  blocked_at timestamp with time zone,
+  refusal text,
+  sent_at timestamp with time zone,
+  PRIMARY KEY (id),
+  UNIQUE (meeting_id, member_id, kind, occurrence)
+);
+CREATE INDEX post_due ON plenum.post (is_bulk, due_at, id) WHERE due_at IS NOT NULL;
+
+CREATE TABLE plenum.reading_pass (
+  hash text NOT NULL,
+  meeting_id bigint NOT NULL,
+  session text NOT NULL,
+  may_act boolean NOT NULL DEFAULT false,
+  PRIMARY KEY (hash),
+  FOREIGN KEY (session) REFERENCES plenum.organiser_session(hash) ON DELETE CASCADE
+);
+
+CREATE TABLE plenum.reminded (
+  meeting_id bigint NOT NULL,
+  PRIMARY KEY (meeting_id)
+);
+
+CREATE TABLE plenum.suspended_key (
+  meeting_id bigint NOT NULL,
+  member_id integer NOT NULL,
+  key_id integer NOT NULL,
+  key text NOT NULL,
+  allowrejoin boolean NOT NULL,
+  PRIMARY KEY (meeting_id, member_id)
+);
+
+CREATE TABLE plenum.wording (
+  meeting_id bigint NOT NULL,
+  opening text NOT NULL DEFAULT ''::text,
+  closing text NOT NULL DEFAULT ''::text,
+  signature text NOT NULL DEFAULT ''::text,
+  PRIMARY KEY (meeting_id)
+);
+
+--
+-- The site's tables. Without pgeu-system, the association door creates and fills them.
+--
+
+CREATE TABLE auth_user (
+  id integer NOT NULL GENERATED BY DEFAULT AS IDENTITY,
+  username character varying(150) NOT NULL,
+  first_name character varying(150) NOT NULL DEFAULT ''::character varying,
+  last_name character varying(150) NOT NULL DEFAULT ''::character varying,
+  email character varying(254) NOT NULL DEFAULT ''::character varying,
+  is_superuser boolean NOT NULL DEFAULT false,
+  PRIMARY KEY (id),
+  UNIQUE (username)
+);
+
+CREATE TABLE country (
+  iso character(2) NOT NULL,
+  printable_name character varying(80) NOT NULL,
+  PRIMARY KEY (iso)
+);
+
+CREATE TABLE membership_meeting (
+  id integer NOT NULL GENERATED BY DEFAULT AS IDENTITY,
+  name character varying(100) NOT NULL,
+  dateandtime timestamp with time zone NOT NULL,
+  allmembers boolean NOT NULL,
+  meetingtype integer NOT NULL DEFAULT 0,
+  state integer NOT NULL DEFAULT 0,
+  botname character varying(50) NOT NULL DEFAULT ''::character varying,
+  PRIMARY KEY (id)
+);
+
+CREATE TABLE membership_meeting_meetingadmins (
+  id integer NOT NULL GENERATED BY DEFAULT AS IDENTITY,
+  meeting_id integer NOT NULL,
+  member_id integer NOT NULL,
+  PRIMARY KEY (id),
+  UNIQUE (meeting_id, member_id),
+  FOREIGN KEY (meeting_id) REFERENCES membership_meeting(id) DEFERRABLE INITIALLY DEFERRED,
+  FOREIGN KEY (member_id) REFERENCES membership_member(user_id) DEFERRABLE INITIALLY DEFERRED
+);
+CREATE INDEX membership_meeting_meetingadmins_meeting_id ON membership_meeting_meetingadmins (meeting_id);
+CREATE INDEX membership_meeting_meetingadmins_member_id ON membership_meeting_meetingadmins (member_id);
+
+CREATE TABLE membership_meeting_members (
+  id integer NOT NULL GENERATED BY DEFAULT AS IDENTITY,
+  meeting_id integer NOT NULL,
+  member_id integer NOT NULL,
+  PRIMARY KEY (id),
+  UNIQUE (meeting_id, member_id),
+  FOREIGN KEY (meeting_id) REFERENCES membership_meeting(id) DEFERRABLE INITIALLY DEFERRED,
+  FOREIGN KEY (member_id) REFERENCES membership_member(user_id) DEFERRABLE INITIALLY DEFERRED
+);
+
+CREATE TABLE membership_meetingmessagelog (
+  id integer NOT NULL GENERATED BY DEFAULT AS IDENTITY,
+  t timestamp with time zone NOT NULL,
+  message text NOT NULL,
+  meeting_id integer NOT NULL,
+  sender_id integer,
+  PRIMARY KEY (id),
+  FOREIGN KEY (meeting_id) REFERENCES membership_meeting(id) DEFERRABLE INITIALLY DEFERRED,
+  FOREIGN KEY (sender_id) REFERENCES membership_member(user_id) DEFERRABLE INITIALLY DEFERRED
+);
+CREATE INDEX membership__meeting_84cc48_idx ON membership_meetingmessagelog (meeting_id, t);
+CREATE INDEX membership_meetingmessagelog_sender_id ON membership_meetingmessagelog (sender_id);
+
+CREATE TABLE membership_member (
+  user_id integer NOT NULL,
+  fullname character varying(500) NOT NULL,
+  country_id character(2) NOT NULL,
+  listed boolean NOT NULL DEFAULT true,
+  paiduntil date,
+  membersince date,
+  expiry_warning_sent timestamp with time zone,
+  country_exception boolean NOT NULL DEFAULT false,
+  PRIMARY KEY (user_id),
+  FOREIGN KEY (country_id) REFERENCES country(iso) DEFERRABLE INITIALLY DEFERRED,
+  FOREIGN KEY (user_id) REFERENCES auth_user(id) DEFERRABLE INITIALLY DEFERRED
+);
+
+CREATE TABLE membership_membermeetingkey (
+  id integer NOT NULL GENERATED BY DEFAULT AS IDENTITY,
+  key character varying(100) NOT NULL,
+  meeting_id integer NOT NULL,
+  member_id integer NOT NULL,
+  proxyname character varying(200),
+  proxyaccesskey character varying(100),
+  allowrejoin boolean NOT NULL DEFAULT false,
+  PRIMARY KEY (id),
+  UNIQUE (member_id, meeting_id),
+  FOREIGN KEY (meeting_id) REFERENCES membership_meeting(id) DEFERRABLE INITIALLY DEFERRED,
+  FOREIGN KEY (member_id) REFERENCES membership_member(user_id) DEFERRABLE INITIALLY DEFERRED
+);
+CREATE INDEX membership_membermeetingkey_meeting_id ON membership_membermeetingkey (meeting_id);
+CREATE INDEX membership_membermeetingkey_member_id ON membership_membermeetingkey (member_id);
+
+--
+-- The chat door's tables in the schema of -chat-schema. They exist only with -chat.
+--
+
+CREATE TABLE chat.log (
+  message_id integer NOT NULL DEFAULT nextval('chat.message_id_sequence'::regclass),
+  room integer NOT NULL,
+  "time" timestamp without time zone NOT NULL,
+  "user" text NOT NULL,
+  message text NOT NULL,
+  UNIQUE (message_id)
+);
+CREATE INDEX log_room ON chat.log (room, message_id);
+
+CREATE TABLE chat.sessions (
+  key text NOT NULL,
+  "user" text NOT NULL,
+  room integer NOT NULL,
+  UNIQUE (key)
+);

@@ -40,7 +40,7 @@ class Reader {
         },
       },
     })
-    this.socket.on('error', () => undefined)
+    this.socket.on('error', (error) => this.#awaited?.fail(error))
     this.socket.on('close', () => {
       this.ended = true
       this.#awaited?.fail(new Error('the server has ended a reader before it was in'))

@@ -35,6 +35,7 @@ async function startNats(): Promise<TopicServer> {
   const web = await freePort()
   const broker = await startBroker({
     command: 'nats-server',
+    otherPorts: [web],
     async prepare({ folder, port }) {
       const file = join(folder, 'nats.conf')
       await writeFile(
@@ -56,6 +57,7 @@ async function startMosquitto(): Promise<TopicServer> {
   const web = await freePort()
   const broker = await startBroker({
     command: 'mosquitto',
+    otherPorts: [web],
     async prepare({ folder, port }) {
       const file = join(folder, 'mosquitto.conf')
       const listeners = `listener ${port} 127.0.0.1\nlistener ${web} 127.0.0.1\nprotocol websockets\n`
@@ -127,6 +129,7 @@ async function startPushpin(): Promise<TopicServer> {
   const web = await freePort()
   const broker = await startBroker({
     command: 'pushpin',
+    otherPorts: [web],
     async prepare({ folder, port }) {
       const file = join(folder, 'pushpin.conf')
       // With the target `test`, a request for /ws gets the channel `test` without any backend.
@@ -144,7 +147,6 @@ async function startPushpin(): Promise<TopicServer> {
       return { args: [`--config=${file}`] }
     },
   })
-  await until('pushpin lets browsers in', () => listenersAt(web).length > 0)
   const pids = siblingsOf(listenersAt(web)[0] ?? -1)
   const publish = poster(broker.port, '/publish/')
   return {

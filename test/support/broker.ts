@@ -30,6 +30,8 @@ export type BrokerProgram = {
     folder: string
     port: number
   }) => Promise<{ args: string[]; env?: Record<string, string> }>
+  /** Further ports that it listens on. A broker opens its ports one after another, so the start waits for each. */
+  otherPorts?: number[]
   /** How long the broker takes to start listening on a quiet machine, in milliseconds. */
   startMs?: number
 }
@@ -38,7 +40,12 @@ export type BrokerProgram = {
 export const hasProgram = (command: string): boolean =>
   spawnSync('/bin/sh', ['-c', `command -v ${command}`]).status === 0
 
-export async function startBroker({ command, prepare, startMs = 5000 }: BrokerProgram): Promise<Broker> {
+export async function startBroker({
+  command,
+  prepare,
+  otherPorts = [],
+  startMs = 5000,
+}: BrokerProgram): Promise<Broker> {
   const folder = await mkdtemp(join(tmpdir(), 'plenum-broker-'))
   const port = await freePort()
   const { args, env } = await prepare({ folder, port })
@@ -58,7 +65,7 @@ export async function startBroker({ command, prepare, startMs = 5000 }: BrokerPr
       `${command} listens`,
       async () => {
         if (starting.exitCode !== null) throw new Error(`${command} ended: ${said}`)
-        return await isListening(port)
+        return (await Promise.all([port, ...otherPorts].map(isListening))).every(Boolean)
       },
       startMs,
     )
@@ -105,6 +112,7 @@ export async function startSecureBroker(
   let ca = ''
   const broker = await startBroker({
     command,
+    otherPorts: [tlsPort],
     prepare(place) {
       const files = makeCertificate(place.folder, 'ec')
       ca = files.cert

@@ -43,7 +43,13 @@ if (contents) {
   const checkPage = htmlOf(pages.check).toString()
   await writeFile(
     contents,
-    JSON.stringify({ ...inOneFile([metafile, thread.metafile, ...metafiles]), pageHash, checkPage }),
+    JSON.stringify({
+      ...inOneFile([metafile, thread.metafile, ...metafiles]),
+      pageHash,
+      checkPage,
+      pages,
+      parts,
+    }),
   )
 }
 

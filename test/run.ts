@@ -89,6 +89,7 @@ const cluster = await openPostgres({
 Object.assign(process.env, {
   PLENUM_TEST_PG: cluster.url('postgres'),
   PLENUM_TEST_PRISTINE: pristine,
+  PLENUM_TEST_SECOND_BUILD: join(folder, 'second-build'),
   PLENUM_LONG: options.long ? '1' : '',
   ...(options.seed !== undefined && { PLENUM_SEED: options.seed }),
   PLENUM_QUICK: options.scope === 'quick' ? '1' : '',

@@ -13,6 +13,7 @@ import { bundledPackages } from '../../release/packages.ts'
 import { commands } from '../../src/server/settings/commands.ts'
 import { flags } from '../../src/server/settings/flags.ts'
 import { DebianMachine, noDebianMachine } from '../support/debian-machine.ts'
+import { secondBuild } from '../support/second-build.ts'
 import { builtBundle, currentRuntime } from '../support/server.ts'
 
 const run = promisify(execFile)
@@ -72,9 +73,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
     dist = join(base, 'dist')
     printed = await release(dist)
     bom = readJson(join(dist, 'plenum.cdx.json')) as Bom
-    const [bundle, contents] = [join(base, 'plenum.js'), join(base, 'contents.json')]
-    await run(process.execPath, ['build/build.js', bundle, contents], { cwd: root })
-    metafile = readJson(contents) as Metafile
+    metafile = (await secondBuild()).contents
   })
   after(() => rm(base, { recursive: true, force: true }))
 

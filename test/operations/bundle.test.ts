@@ -21,6 +21,7 @@ import { promisify } from 'node:util'
 import { freePort } from '../../demo/port.ts'
 import { serves } from '../support/meeting-fixture.ts'
 import { socketFolder } from '../support/database.ts'
+import { secondBuild } from '../support/second-build.ts'
 import { openServerFixture } from '../support/server-fixture.ts'
 import { builtBundle, currentRuntime, denoPermissions, runPlenum } from '../support/server.ts'
 
@@ -38,12 +39,9 @@ suite('the bundle', { concurrency: 4 }, () => {
   test(
     'two builds give the same bytes, which reveal nothing about the machine',
     { skip: isDeno && 'it is built with Node' },
-    async (t) => {
-      const base = await folder(t)
-      const files = [join(base, 'one.js'), join(base, 'other.js')]
-      for (const file of files) await run(process.execPath, ['build/build.js', file], { cwd: root })
-      const [one, other] = await Promise.all(files.map((file) => readFile(file)))
-      assert.ok(one && other && one.equals(other))
+    async () => {
+      const { bundle: one } = await secondBuild()
+      assert.ok(one.equals(await readFile(builtBundle)), 'dist/plenum.js differs from a new build')
       assert.equal(one.includes(root.replace(/\/$/, '')), false)
       assert.ok(
         !/[^\0-\x7f]/.test(one.toString('latin1')),

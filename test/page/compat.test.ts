@@ -2,8 +2,8 @@ import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { brotliDecompressSync } from 'node:zlib'
 import { oldestBrowsers } from '../../build/browsers.js'
-import { buildPages } from '../../build/pages.js'
 import { newInScript, newInStyle } from '../support/compat.ts'
+import { secondBuild } from '../support/second-build.ts'
 
 // Holds the built pages against browser-compat-data. old-phone.test.ts runs them without what is newer.
 
@@ -36,7 +36,7 @@ const except = (harmless: RegExp[], found: string[]): string[] =>
   found.filter((one) => !harmless.some((pattern) => pattern.test(one)))
 
 suite('the built pages in the oldest browsers', async () => {
-  const built = await buildPages()
+  const { contents: built } = await secondBuild()
   const open = (brotli: string): string => brotliDecompressSync(Buffer.from(brotli, 'base64')).toString()
   const pages = Object.entries<{ brotli: string }>(built.pages).map(([name, { brotli }]) => {
     const html = open(brotli)

@@ -78,3 +78,15 @@ test('messages sent in one turn are batched on the bus, and keep their order', a
   assert.deepEqual(heard, [...texts, 'to one', 'last'])
   assert.equal(published.mock.callCount(), 4)
 })
+
+test('a node that has just joined is asked, and asks the others, before any timer has fired', async (t) => {
+  mock.timers.enable({ apis: ['setInterval', 'setTimeout'] })
+  t.after(() => mock.timers.reset())
+  const medium = new Set<MemoryBus>()
+  const first = openNode(1, new MemoryBus(medium))
+  await pass(1000)
+  const second = openNode(2, new MemoryBus(medium))
+  for (let turn = 0; turn < 10; turn++) await new Promise(setImmediate)
+  assert.deepEqual(await first.ask('hello'), { answers: ['hello 2'], silent: 0 })
+  assert.deepEqual(await second.ask('hello'), { answers: ['hello 1'], silent: 0 })
+})

@@ -23,6 +23,9 @@ const nodes = [
   await startPlenum({ ...options, runtime: 'node' }),
   await startPlenum({ ...options, runtime: 'deno' }),
 ]
+// A node is ready even before it has reached the bus.
+for (const node of nodes)
+  await until('it knows the other', async () => /^plenum_nodes 2$/m.test((await node.get('/metrics')).body))
 const proxy = await openTcpProxy(nodes.map(({ port }) => port))
 after(async () => {
   await proxy.close()

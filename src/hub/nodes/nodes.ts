@@ -109,9 +109,13 @@ export class Nodes {
       key: deps.key,
       dropped: (reason) => deps.metrics.counted('bus_messages_dropped', { reason }),
     })
-    const quiet = { back: () => undefined, lost: () => undefined }
     this.#ends = [
-      this.#encryptedBus.subscribe(beats, { ...quiet, heard: ({ body }) => this.#beat(body) }),
+      this.#encryptedBus.subscribe(beats, {
+        heard: ({ body }) => this.#beat(body),
+        // Nodes send nothing to a node that they do not know, so it must not wait for its first tick.
+        back: () => this.#sendBeat(),
+        lost: () => undefined,
+      }),
       this.#encryptedBus.subscribe(inboxOf(deps.number), {
         heard: ({ body }) => this.#receive(body),
         back: () => {
@@ -299,10 +303,17 @@ export class Nodes {
     return { number, name, ...figures(), rooms: this.#owned }
   }
 
+  #sendBeat(): void {
+    const body = JSON.stringify(this.#ownBeat())
+    this.#encryptedBus.publish(beats, { seq: ++this.#seq, body }).catch(() => undefined)
+  }
+
   #beat(body: string): void {
     const beat = parseHeartbeat(body)
     if (!beat || beat.number === this.number) return
     const node = beat.number
+    // A newcomer does not know this node either.
+    if (!this.#heard.get(node)?.beat) this.#sendBeat()
     const wasSilent = this.#heard.get(node)?.isSilent ?? false
     this.#heard.set(node, { at: this.#deps.clock(), beat, isSilent: false })
     if (wasSilent) for (const room of this.#rooms.values()) room.nodeBack(node)
@@ -324,8 +335,7 @@ export class Nodes {
     // If this process was suspended it received nothing, and must not mistake the other nodes for silent.
     if (this.#busSince !== null && now - this.#tickedAt > silentMs) this.#busSince = now
     this.#tickedAt = now
-    const body = JSON.stringify(this.#ownBeat())
-    this.#encryptedBus.publish(beats, { seq: ++this.#seq, body }).catch(() => undefined)
+    this.#sendBeat()
     for (const [node, other] of this.#heard)
       if (!other.isSilent && this.silence(node) > silentMs) {
         other.isSilent = true

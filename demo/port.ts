@@ -20,7 +20,8 @@ export async function freePort(preferred?: number): Promise<number> {
 }
 
 function reserve(port: number): boolean {
-  const folder = join(tmpdir(), 'plenum-ports')
+  // One account cannot write into the folder that another has made.
+  const folder = join(tmpdir(), `plenum-ports-${process.getuid?.() ?? 0}`)
   const file = join(folder, String(port))
   try {
     mkdirSync(folder, { recursive: true })

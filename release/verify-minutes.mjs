@@ -30,7 +30,7 @@ export function checkMinutes(text, digest, { key, code } = {}) {
   if (minutes?.format === 'plenum-extract-1') return checkExtract(minutes, digest, { key, code })
   const format = isText(minutes?.format) && /^plenum-minutes-([1-9]\d*)$/.exec(minutes.format)?.[1]
   if (!format) return { status: 2, lines: ['there are no minutes in it'] }
-  if (Number(format) > 3)
+  if (Number(format) > 4)
     return {
       status: 2,
       lines: ['its minutes are of a newer format: check it with a newer release of this script'],
@@ -38,9 +38,10 @@ export function checkMinutes(text, digest, { key, code } = {}) {
   try {
     const { facts, lines } = minutes
     checkForm(minutes)
-    const due = minutes.notes.some(isWriteUp) ? 'plenum-minutes-3' : facts.format
+    const due =
+      minutes.notes.some(isWriteUp) && facts.format !== 'plenum-minutes-4' ? 'plenum-minutes-3' : facts.format
     need(
-      due === minutes.format && /^plenum-minutes-[123]$/.test(facts.format),
+      due === minutes.format && /^plenum-minutes-[1-4]$/.test(facts.format),
       'the facts are of another format',
     )
     checkRecord(minutes)
@@ -526,7 +527,7 @@ function checkQuestion(facts, poll, said, end) {
 }
 
 /** Holds a question of a long vote against the vote's terms. */
-function checkWritten({ long: { terms, ending }, chairs }, poll, said) {
+function checkWritten({ long: { terms, ending }, chairs, rules }, poll, said) {
   const { question, decision, electors, votes, totals, standing, present } = poll
   const { number, census, majority, barred, mode, outcome } = decision
   const of = `in ${quoted(question)} `
@@ -544,7 +545,8 @@ function checkWritten({ long: { terms, ending }, chairs }, poll, said) {
     census.entitled === Math.min(inClass?.size ?? Infinity, standing.roll.size) &&
       present === entitledOf(decision) &&
       headsIn(census) === 0 &&
-      (electors ?? []).every(({ id }) => !inClass || inClass.has(id)) &&
+      (!census.presiding || rules.castingVoteOnly) &&
+      (electors ?? []).every(({ id }) => id !== census.presiding?.member && (!inClass || inClass.has(id))) &&
       barred.every((name) => said.includes(`${name} may not vote on question ${number}`)),
     `${of}those who could vote are not those of the voting list`,
   )
@@ -565,7 +567,10 @@ function checkWritten({ long: { terms, ending }, chairs }, poll, said) {
   const { tiebreak } = outcome
   const isOwn = ({ name, answer }) => name === tiebreak.name && answer === tiebreak.answer
   need(
-    tiebreak?.by !== 'chair' || (chairs.includes(tiebreak.name) && votes?.some(isOwn)),
+    tiebreak?.by !== 'chair' ||
+      (census.presiding
+        ? terms.names === 'shown' && tiebreak.name === census.presiding.name
+        : chairs.includes(tiebreak.name) && votes?.some(isOwn)),
     `${of}the tie is not decided by the chair's own vote`,
   )
 }

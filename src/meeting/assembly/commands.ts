@@ -5,19 +5,16 @@ import { usesShares } from '../voting/needed.ts'
 import { both, type Change, change, changeOf } from '../model/change.ts'
 import { type SystemLine, systemLine } from '../model/lines.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
-import type { Census, Election, Outcome, Tiebreak } from './data.ts'
+import type { Census, Tiebreak } from './data.ts'
 import type { MemberId } from '../model/member.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
-import { censusLine, tieLine } from '../voting/lines.ts'
+import { censusLine } from '../voting/lines.ts'
 import { changeMandate } from '../voting/mandate.ts'
-import { breakTie } from '../voting/outcome.ts'
-import { drawFor } from '../voting/lots.ts'
-import { rankedLines } from '../voting/ranked-lines.ts'
+import { afterTiebreak } from '../voting/lots.ts'
 import type { Rules } from './rules.ts'
 import { refuse } from '../model/rejections.ts'
 import { verdictOf } from '../voting/verdict.ts'
 import { questionOf } from '../model/poll.ts'
-import { blocLines } from '../voting/result-lines.ts'
 
 type Checked<Fields> = Fields | Rejection
 type RollChange = { member: MemberId; entitled: boolean; reason: string; weight?: string }
@@ -167,47 +164,26 @@ function decideTie(
   asked: Checked<{ poll: number; answer: number; by: Tiebreak['by'] }>,
 ): Change | Rejection {
   if (isRejection(asked)) return asked
-  const { outcome, roles, answers = [] } = result ?? {}
+  const { outcome, roles } = result ?? {}
   if (result?.id !== asked.poll || !outcome?.tied || outcome.tiebreak || result.annulled)
     return refuse('notTied')
   if (result.election) {
     // The active poll may be the repeat of this vote.
     if (poll) return refuse('pollUnderWay')
-    return typeLot(result.election, { answers, outcome }, by, asked)
+    // The lot is drawn in public. In a meeting the server never draws one itself.
+    if (asked.by !== 'lot') return refuse('lotDecides')
+    if (!outcome.election?.runOff.includes(asked.answer)) return refuse('invalid', { field: 'vote' })
+  } else {
+    if (asked.by !== result.majority?.tie)
+      return asked.by === 'lot' ? refuse('chairDecides') : refuse('lotDecides')
+    if (asked.by === 'chair' && result.barred?.includes(by.id)) return refuse('mayNotVote')
+    const role = roles?.[asked.answer]
+    if (role !== 'yes' && role !== 'no') return refuse('invalid', { field: 'vote' })
   }
-  if (asked.by !== result.majority?.tie)
-    return asked.by === 'lot' ? refuse('chairDecides') : refuse('lotDecides')
-  if (asked.by === 'chair' && result.barred?.includes(by.id)) return refuse('mayNotVote')
-  const role = roles?.[asked.answer]
-  if (role !== 'yes' && role !== 'no') return refuse('invalid', { field: 'vote' })
   const tiebreak = { answer: asked.answer, by: asked.by, name: by.name }
-  const decided = breakTie(outcome, { roles: roles ?? null }, tiebreak)
+  const { outcome: decided, lines } = afterTiebreak(result, outcome, tiebreak)
   return changeOf(
-    {
-      lines: [tieLine(tiebreak, answers), ...blocLines(result, decided)],
-      assembly: { outcome: { poll: asked.poll, outcome: decided } },
-    },
-    { type: 'tieBroken', outcome: decided },
-  )
-}
-
-/** Records a lot that was drawn in public among tied candidates. The server never draws lots itself. */
-function typeLot(
-  election: Election,
-  { answers, outcome }: { answers: readonly string[]; outcome: Outcome },
-  by: Attendee,
-  { poll, answer, by: how }: { poll: number; answer: number; by: Tiebreak['by'] },
-): Change | Rejection {
-  if (how !== 'lot') return refuse('lotDecides')
-  if (!outcome.election?.runOff.includes(answer)) return refuse('invalid', { field: 'vote' })
-  const decided = drawFor(outcome, election, answer)
-  const ranked = decided.election?.ranked
-  const further = ranked ? rankedLines(election, answers, ranked, outcome.election.ranked) : []
-  return changeOf(
-    {
-      lines: [tieLine({ answer, by: how, name: by.name }, answers), ...further],
-      assembly: { outcome: { poll, outcome: decided } },
-    },
+    { lines, assembly: { outcome: { poll: asked.poll, outcome: decided } } },
     { type: 'tieBroken', outcome: decided },
   )
 }

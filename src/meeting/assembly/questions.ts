@@ -1,20 +1,19 @@
 import type { Assembly } from '../model/assembly.ts'
-import { sharesAsked, weightOf, withMeasure } from '../voting/weights.ts'
+import { sharesAsked, weightOf } from '../voting/weights.ts'
 import { papersRefusal } from '../voting/several-papers.ts'
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
-import type { PollDraft, Question } from '../model/poll.ts'
+import type { PollDraft } from '../model/poll.ts'
 import type { Elector, Put, QuestionDraft } from '../model/question.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
-import type { Census, Election, Outcome } from './data.ts'
+import type { Census } from './data.ts'
 import type { MemberId } from '../model/member.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import { putRefusal, defaultItem, itemOf } from '../parts/agenda/items.ts'
 import { putSecretly, signingLines } from '../parts/ballot/put.ts'
-import { resultLines, rulesOf } from '../voting/result-lines.ts'
 import { countedIn, personOf, personsAmong } from '../voting/census.ts'
 import { noRules } from './commands.ts'
-import { censusLine, heldVotes, votersLines, namedIn } from '../voting/lines.ts'
-import { countsShares, majorityFor, quorumFor } from '../voting/needed.ts'
+import { censusLine, heldVotes } from '../voting/lines.ts'
+import { quorumFor } from '../voting/needed.ts'
 import { nameIn } from '../voting/names.ts'
 import { isEntitled } from '../voting/roll.ts'
 import type { Listed } from '../model/wording.ts'
@@ -22,12 +21,12 @@ import { refuse } from '../model/rejections.ts'
 import { agreedLines } from '../parts/hall/few.ts'
 import { fewOnPaper, mannerLines, hallRefusal } from '../parts/hall/put.ts'
 import { minVoters } from '../voting/secrecy.ts'
-import { outcomeOf } from '../voting/poll.ts'
-import { newLedger, castIn } from '../voting/ledger.ts'
+import { newLedger } from '../voting/ledger.ts'
 import { holdAdvance } from '../voting/advance.ts'
 import { electorsOf } from '../voting/right.ts'
-import { classIn, presidingIn } from '../voting/franchise.ts'
+import { classIn, type Counted } from '../voting/franchise.ts'
 import { namesOn } from '../voting/marks.ts'
+import { type Basis, type Held, putQuestion } from '../voting/question.ts'
 
 function quorumRefusal(census: Census): Rejection {
   const { entitled, needed, presentAlone } = census
@@ -46,73 +45,78 @@ function heldByOthers(electors: readonly Elector[], mandates: Assembly['valid'])
   return Array.from(held.values())
 }
 
-/** A majority says itself what it counts. */
-const withoutMeasure = ({ by: _by, ...election }: Election): Election => election
+/** Whoever holds the office of chair, or else puts the question. */
+function chairOf({ parts }: Assembly, by: MemberId): MemberId {
+  const chairs = parts.office.flatMap(({ user, role }) => (role === 'chair' ? [user] : []))
+  return chairs.includes(by) ? by : (chairs[0] ?? by)
+}
 
-/** Puts a question that rules will decide, or returns why it cannot be put. */
-export function putQuestion(
+type Draft = QuestionDraft & Omit<PollDraft, 'assembly'>
+
+/** Puts a question that rules will decide to those who are there, or returns why it cannot be put. */
+export function putToMeeting(
   meeting: Meeting,
   by: Attendee,
   given: QuestionDraft,
-  { question: wording, minutes, answers }: Omit<PollDraft, 'assembly'>,
+  asked: Omit<PollDraft, 'assembly'>,
 ): { question: Put; lines: SystemLine[] } | Rejection {
   if (!meeting.assembly) return noRules
-  const { roll: all, census: counted, isFixed, recorded } = meeting.assembly
-  if (!all || !isFixed || !counted || recorded === null) return refuse('rollNotRead')
-  const whole = { ...meeting.assembly, roll: all, census: counted }
-  const assembly = given.class ? classIn(whole, given.class) : whole
-  const { rules, roll, census, questions, valid } = assembly
-  const draft = withMeasure(given, roll, rules)
-  if (isRejection(draft)) return draft
-  const { kind, roles, repeats, anyway, manner, bloc, office } = draft
+  const { rules, roll, census, isFixed, recorded, valid } = meeting.assembly
+  if (!roll || !isFixed || !census || recorded === null) return refuse('rollNotRead')
+  const whole = { ...meeting.assembly, roll, census }
+  const draft = { ...given, ...asked }
+  const holders = new Map(Array.from(valid.values(), ({ holder }) => [holder, nameIn(meeting, holder) ?? '']))
+  const put = putQuestion({ rules, roll, draft, chair: chairOf(whole, by.id), holders }, (basis) =>
+    withAttendance({ meeting, by, assembly: draft.class ? classIn(whole, basis.roll) : whole }, draft, basis),
+  )
+  if (isRejection(put)) return put
+  const { lines, ...question } = put
+  const { number, barred, census: there } = question.terms
+  return {
+    question,
+    lines: [
+      censusLine(there),
+      ...(there.quorate ? [] : [systemLine('withoutQuorum', { by: by.name })]),
+      ...lines,
+      ...listLines(
+        heldVotes(Array.from(valid.values()).filter(({ holder }) => barred.includes(holder))),
+        (people) => systemLine('proxiesBarred', { number, people }),
+      ),
+      ...listLines(heldByOthers(question.electors, valid), (people) => systemLine('votesHeld', { people })),
+    ],
+  }
+}
+
+/** Adds what only a meeting has: its agenda, the quorum, proxies, votes in advance, the ballot box and the hall. */
+function withAttendance(
+  { meeting, by, assembly }: Readonly<{ meeting: Meeting; by: Attendee; assembly: Counted }>,
+  draft: Draft,
+  basis: Basis,
+): (Put & Held) | Rejection {
+  const { rules, roll, census, questions } = assembly
+  const { majority, barred } = basis.terms
+  const { question: wording, answers, minutes, repeats, anyway, manner, bloc, office } = draft
   const mode = manner ? 'hidden' : draft.mode
   const { item = defaultItem(assembly.parts.agenda) } = draft
   const notNow =
-    item === null
-      ? null
-      : putRefusal(assembly.parts.agenda, item, draft.election ? namesOn({ ...draft, answers }) : bloc)
+    item === null ? null : putRefusal(assembly.parts.agenda, item, draft.election ? namesOn(draft) : bloc)
   if (notNow) return notNow
   // The role comes with the acceptance, which is recorded on an item.
   if (office && item === null) return refuse('invalid', { field: 'office' })
   if ((mode === 'secret' || manner === 'paper') && !rules.secretVotes) return refuse('noSecretVotes')
-  const majority = majorityFor(rules, draft)
-  if (majority === undefined) return refuse('invalidMajority')
-  const measure = draft.election?.by
-  if (majority && measure && (measure === 'shares') !== countsShares(majority))
-    return refuse('invalid', { field: 'election' })
-  const election = draft.election && (majority ? withoutMeasure(draft.election) : draft.election)
   const repeated = repeats === null ? null : questions.get(repeats)
   if (repeated === undefined) return refuse('invalid', { field: 'repeats' })
-  const holders = new Set(Array.from(valid.values(), ({ holder }) => holder))
-  const excluded = new Set(draft.barred.filter((member) => isEntitled(roll, member) || holders.has(member)))
-  const barredGuests = Array.from(excluded).filter((member) => !isEntitled(roll, member)).length
-  const barred = Array.from(excluded)
-  const { presiding } = presidingIn(assembly, by.id, barred)
-  const shares = sharesAsked(roll, assembly, {
-    ...draft,
-    majority,
-    barred: presiding ? [...barred, presiding.member] : barred,
-  })
+  const barredGuests = barred.filter((member) => !isEntitled(roll, member)).length
+  const shares = sharesAsked(roll, assembly, { ...draft, ...basis.terms, barred: basis.leftOut })
   if (isRejection(shares)) return shares
-  const there = { ...census, ...shares, ...(presiding && { presiding }) }
+  const there = { ...census, ...shares, ...basis.franchise }
   const asked = { ...there, ...quorumFor(majority, there, countedIn(census)) }
   if (!asked.quorate && !anyway) return quorumRefusal(asked)
-  const putting = {
-    question: wording,
-    answers,
-    kind,
-    mode,
-    roles,
-    repeats,
-    barred,
-    census: asked,
-    ...(election && { election }),
-    ...(manner && { manner }),
-    ...(bloc && { bloc }),
-  }
+  const common = { ...basis.terms, mode, repeats, ...(manner && { manner }) }
+  const putting = { ...common, question: wording, answers, census: asked }
   const advance = holdAdvance(meeting, itemOf(assembly.parts.agenda, item), putting)
   const held = advance?.held ?? []
-  const electors = electorsOf(meeting, roll.keys(), { ...putting, ledger: newLedger(held) })
+  const electors = electorsOf(meeting, basis.entitled, { ...putting, ledger: newLedger(held) })
   if (electors.length + held.length === 0) return refuse('noElectors')
   const people = new Set(electors.map(({ member, holder }) => holder ?? member))
   const ofSecret = putSecretly(meeting, draft, { people: personsAmong(meeting.attendees, people), minutes })
@@ -120,26 +124,16 @@ export function putQuestion(
   if (ofSecret.signers && asked.shares?.perPaper) return refuse('papersNotCountersigned')
   const number = questions.size + 1
   const terms = {
-    ...{
-      number,
-      kind,
-      mode,
-      roles,
-      majority,
-      repeats,
-      barred,
-      minutes,
-      census: {
-        ...asked,
-        ...(barredGuests > 0 && { barredGuests }),
-        ...(advance && { advanceVotes: advance.terms }),
-      },
+    ...common,
+    number,
+    minutes,
+    census: {
+      ...asked,
+      ...(barredGuests > 0 && { barredGuests }),
+      ...(advance && { advanceVotes: advance.terms }),
     },
     ...(item !== null && { item }),
-    ...(election && { election }),
     ...ofSecret,
-    ...(manner && { manner }),
-    ...(bloc && { bloc }),
     ...(office && { office }),
   }
   const question = { ...terms, answers, electors: new Set(electors.map(({ member }) => member)) }
@@ -156,39 +150,16 @@ export function putQuestion(
   const agreed = fewOnPaper({ ...meeting, assembly }, terms, people)
   if (agreed.length > 0 && !draft.fewAgree) return refuse('fewOnPaper', { min: minVoters })
   if (advance?.notice && !draft.advanceKnown) return advance.notice
-  const lines = [
-    censusLine(asked),
-    ...(asked.quorate ? [] : [systemLine('withoutQuorum', { by: by.name })]),
-    ...rulesOf(question, answers.length),
-    ...(mode === 'secret' ? signingLines(terms) : []),
-    ...mannerLines(terms),
-    ...(bloc ? [systemLine('electsBloc', { number, people: bloc })] : []),
-    ...agreedLines(meeting, by, number, agreed),
-    ...(repeated === null ? [] : [systemLine('repeats', { number, earlier: repeated })]),
-    ...barred.map((member) => systemLine('barred', { name: nameIn(meeting, member) ?? '', number })),
-    ...listLines(
-      heldVotes(Array.from(valid.values()).filter(({ holder }) => excluded.has(holder))),
-      (people) => systemLine('proxiesBarred', { number, people }),
-    ),
-    ...listLines(heldByOthers(electors, valid), (people) => systemLine('votesHeld', { people })),
-  ]
   return {
-    question: {
-      terms,
-      electors: [...electors, ...barred.map((member) => ({ member, holder: null, barred: true }))],
-      ...(agreed.length > 0 && !manner && { hall: { voters: {}, agreed } }),
-      ...(held.length > 0 && { held }),
-    },
-    lines,
+    terms,
+    electors,
+    ...(agreed.length > 0 && !manner && { hall: { voters: {}, agreed } }),
+    ...(held.length > 0 && { held }),
+    lines: [
+      ...(mode === 'secret' ? signingLines(terms) : []),
+      ...mannerLines(terms),
+      ...agreedLines(meeting, by, number, agreed),
+      ...(repeated === null ? [] : [systemLine('repeats', { number, earlier: repeated })]),
+    ],
   }
-}
-
-/** Returns a finished question's outcome, and the lines that follow an ordinary poll's. */
-export function endQuestion(question: Question, meeting: Meeting): { outcome: Outcome; lines: SystemLine[] } {
-  const { number, mode, answers, election, ledger } = question
-  const outcome = outcomeOf(question, meeting.assembly?.rules)
-  const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? `member ${member}`
-  const disclosed = mode === 'hidden' ? votersLines(answers, namedIn(castIn(ledger), nameOf), election) : []
-  const blanks = outcome.blank ? [systemLine('blanks', { number, papers: outcome.blank })] : []
-  return { outcome, lines: [...disclosed, ...blanks, ...resultLines(question, answers, outcome)] }
 }

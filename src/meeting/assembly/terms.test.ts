@@ -13,7 +13,7 @@ import type { Marks } from './data.ts'
 import { outcomeOf } from '../../../test/support/outcome.ts'
 import { presets } from './presets.ts'
 import { parseDraft } from './protocol.ts'
-import { putQuestion } from './questions.ts'
+import { putToMeeting } from './questions.ts'
 import { repeatOf, runOffOf, termsPut } from '../voting/repeat.ts'
 import { parseRules, type Rules } from './rules.ts'
 import { countAssembly } from './state.ts'
@@ -47,7 +47,7 @@ function meetingWith({ rules, here = 12, held = [] }: Setting = {}): Meeting {
 function tryToPut(meeting: Meeting, terms: object) {
   const draft = parseDraft({ kind: 'motion', question: 'Accept?', minutes: 5, ...structuredClone(terms) })
   assert.ok(!isRejection(draft) && draft.assembly, JSON.stringify([terms, draft]))
-  return putQuestion(meeting, ada, draft.assembly, draft)
+  return putToMeeting(meeting, ada, draft.assembly, draft)
 }
 
 function put(meeting: Meeting, terms: object) {

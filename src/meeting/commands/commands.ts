@@ -3,7 +3,7 @@ import { type LineDraft, systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import { closeItem } from '../parts/agenda/agenda.ts'
 import { type AssemblyCommand, decideAssembly, isTieOpen, noRules } from '../assembly/commands.ts'
-import { endQuestion, putQuestion } from '../assembly/questions.ts'
+import { putToMeeting } from '../assembly/questions.ts'
 import { settleAdvance, settledLines } from '../voting/advance.ts'
 import { nameIn } from '../voting/names.ts'
 import { voteRefusal, awaitsHall } from '../voting/right.ts'
@@ -28,6 +28,8 @@ import type { CastVote } from '../model/facts.ts'
 import { hasOffice, type Role } from '../parts/office/data.ts'
 import { castVote, endingLines, sameQuestionMs, type Vote } from './poll.ts'
 import { depart } from '../model/departure.ts'
+import { closingLines } from '../voting/question.ts'
+import { outcomeOf } from '../voting/poll.ts'
 
 /** A command about the running poll may name it: it is then refused if that poll is over. */
 export type OfPoll = { poll?: number }
@@ -205,7 +207,7 @@ function openPoll(
   const lines = [systemLine('pollOpened', { question: draft.question })]
   const { assembly, ...plain } = draft
   if (!assembly) return change({ lines, openPoll: { ...plain, by: by.id } })
-  const put = putQuestion(meeting, by, assembly, plain)
+  const put = putToMeeting(meeting, by, assembly, plain)
   if (isRejection(put)) return put
   const quorate = meeting.assembly?.census?.quorate === true
   const minutes = draft.minutes + (assembly.mode === 'secret' ? papersMinutes : 0)
@@ -277,11 +279,12 @@ function countPoll(poll: Poll, ending: PollEnding, meeting: Meeting): Change {
     )
   const { whole, settled } = settleAdvance(meeting, poll)
   const ofAdvance = settled ? settledLines(poll, settled, (member) => nameIn(meeting, member) ?? '') : []
-  const decided = endQuestion(whole, meeting)
-  const { outcome } = decided
+  const outcome = outcomeOf(whole, meeting.assembly?.rules)
+  const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? `member ${member}`
+  const closing = closingLines(whole, outcome, whole.mode === 'hidden' ? nameOf : null)
   return change(
     {
-      lines: [...ofAdvance, ...endingLines(whole, ending, outcome), ...decided.lines],
+      lines: [...ofAdvance, ...endingLines(whole, ending, outcome), ...closing],
       endPoll: { id: poll.id, ending, outcome, ...isSecret, ...(settled && { advance: settled }) },
     },
     { type: 'pollEnded', ending, outcome },

@@ -9,6 +9,7 @@ import type { Millis } from '../../hub/telling.ts'
 import type { Poll, PollEnding } from '../model/poll.ts'
 import { type SystemLine, systemLine } from '../model/lines.ts'
 import { refuse } from '../model/rejections.ts'
+import { tallyLines } from '../voting/question.ts'
 
 /**
  * A vote as it was sent. `answer` is null if the frame had no valid one, `poll` if it named none. `for`: the principal,
@@ -70,13 +71,7 @@ function textOf({ answers, election }: Poll, choice: Choice | null): string | Re
 /** The lines that end a poll in the record. */
 export function endingLines(poll: Poll, ending: PollEnding, outcome?: Outcome): SystemLine[] {
   if (ending === 'aborted') return [systemLine('pollAborted')]
-  const counts = tally(poll)
   // In a secret vote all issued papers may be in while some attendees never drew one.
   const isByAll = ending === 'voted' && !poll.secret && !poll.hall
-  // Pages add these lines up, so write all or none. The result carries the numbers that are shown.
-  const answers = outcome?.election?.withheld || outcome?.assent ? [] : poll.answers
-  return [
-    systemLine(isByAll ? 'allVoted' : 'pollEnded'),
-    ...answers.map((answer, index) => systemLine('tally', { answer, votes: counts[index] ?? 0 })),
-  ]
+  return [systemLine(isByAll ? 'allVoted' : 'pollEnded'), ...tallyLines(poll.answers, tally(poll), outcome)]
 }

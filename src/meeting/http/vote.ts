@@ -9,8 +9,10 @@ import { parseObject, readFields } from '../../hub/json.ts'
 import { readAdvanceVote } from '../long/advance/read.ts'
 import { planElection } from '../long/secret/plan.ts'
 import { readCodes } from '../long/secret/show.ts'
-import { abandon } from '../long/secret/tally.ts'
-import { addElector, callOff, countAnyway, extendVote, type Officer } from '../long/amend.ts'
+import { readElection } from '../long/secret/read.ts'
+import { callingOff, countingAnyway, extension, givingUp } from '../long/phases.ts'
+import { takeStep } from '../long/steps.ts'
+import { addElector, type Officer } from '../long/amend.ts'
 import { castAnswers, enterPaper } from '../long/cast.ts'
 import * as fields from '../long/fields.ts'
 import { storeCandidacy } from '../long/nominations.ts'
@@ -157,14 +159,14 @@ export function voteRoutes({ sql, retrier, clock, readers, publicUrl }: VoteRout
   post('paper', officers, fields.PaperFields, ({ tx, vote, by }, sent) => enterPaper(tx, vote, sent, by.name))
   post('elector', officers, fields.ElectorFields, ({ tx, vote, by }, sent) => addElector(tx, vote, sent, by))
   post('extension', officers, fields.ExtensionFields, ({ tx, vote, by }, { until }) =>
-    extendVote(tx, vote, until, by),
+    takeStep(tx, vote, extension(vote, until, by.name)),
   )
-  post('count', officers, nothing, ({ tx, vote, by }) => countAnyway(tx, vote, by))
+  post('count', officers, nothing, ({ tx, vote, by }) => takeStep(tx, vote, countingAnyway(vote, by.name)))
   post('calloff', officers, fields.ReasonFields, ({ tx, vote, by }, { reason }) =>
-    callOff(tx, vote, reason, by),
+    takeStep(tx, vote, callingOff(vote, reason, by.name)),
   )
-  post('abandon', officers, fields.ReasonFields, ({ tx, vote, by }, { reason }) =>
-    abandon(tx, vote.meeting, reason, by.name),
+  post('abandon', officers, fields.ReasonFields, async ({ tx, vote, by }, { reason }) =>
+    takeStep(tx, vote, givingUp(await readElection(tx, vote.meeting), reason, by.name)),
   )
   get('codes', { admit: (reader) => reader, show: (tx, vote) => readCodes(tx, vote.meeting) })
   addElectionRoutes(app, { sql, read: readers.read, clock, fromOwnPage, answer, transaction })

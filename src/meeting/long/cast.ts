@@ -1,17 +1,14 @@
 // Stores written votes, sent by a member or entered from paper.
 
-import { isDeepStrictEqual } from 'node:util'
 import type { ISql } from 'postgres'
-import type { Choice } from '../assembly/data.ts'
 import type { MemberId } from '../model/member.ts'
-import { refuse } from '../model/rejections.ts'
-import { marksRefusal } from '../voting/marks-refusal.ts'
 import type { SentAnswers, SentPaper, StoredAnswer, VoteData } from './data.ts'
 import { noteIncident } from './incidents.ts'
 import { mailReceipt } from './mails.ts'
-import { isBarred, type Question } from './questions.ts'
 import { type Elector, findElector, instantOf, type Vote } from './read.ts'
-import { accepted, refused } from './refused.ts'
+import { refused } from './refused.ts'
+import { newAnswers } from './answers.ts'
+import { requireOpen, requireRunning } from './phases.ts'
 
 /** An answer to an earlier wording of its question is only named in `outdated`, so that the member is asked again. */
 export async function readAnswers(
@@ -33,24 +30,9 @@ export async function readAnswers(
   return { answers, outdated }
 }
 
-/** `waitedMs` is the time since the request arrived: one that came in time is not late for having queued. */
-export function requireOpen({ phase, now, until }: Vote, waitedMs = 0): void {
-  if (phase === 'draft' || phase === 'waiting') throw refused('notOpenYet')
-  if (phase !== 'open' || Date.parse(now) - waitedMs >= Date.parse(until)) throw refused('voteOver')
-}
-
-function requireChoice({ item, terms: { answers, election } }: Question, choice: Choice): void {
-  if (election) accepted(marksRefusal(election, answers.length, choice), { item })
-  else if (typeof choice !== 'number' || answers[choice] === undefined)
-    accepted(refuse('invalid', { field: 'vote' }), { item })
-}
-
 type Paper = Readonly<{ receivedOn: string; by: string }>
 
-/**
- * Returns the member if anything is new, or else null. An officer may correct what was entered from paper, but never
- * replaces what a member has sent.
- */
+/** Returns the member if anything is new, or else null. */
 async function storeAnswers(
   tx: ISql,
   vote: Vote,
@@ -63,21 +45,7 @@ async function storeAnswers(
   const elector = await findElector(tx, vote, member)
   if (!elector) throw refused('noVote')
   const { answers: stored } = await readAnswers(tx, vote, member)
-  const changed = answers.filter(({ item, choice, version, replaces }) => {
-    const question = vote.questions.find((one) => one.item === item)
-    if (!question) throw refused('unknownQuestion', { item })
-    if (version !== undefined && version !== question.wording?.version)
-      throw refused('questionChanged', { item })
-    if (isBarred(question, member)) throw refused('barredFromQuestion', { item })
-    requireChoice(question, choice)
-    const before = stored.find((one) => one.item === item)
-    // This comes first, so that an officer cannot find a member's choice by trying.
-    if (paper && before?.way === 'online') throw refused('votedOtherWay', { item })
-    if (isDeepStrictEqual(before?.choice, choice)) return false
-    if (before && terms.isFinal && !paper) throw refused('voteFinal', { item })
-    if (before && replaces !== undefined && replaces !== before.at) throw refused('overtaken', { item })
-    return true
-  })
+  const changed = newAnswers(vote, { member, stored, isOnPaper: paper !== undefined }, answers)
   if (changed.length === 0) return null
   const rows = changed.map(({ item, choice }) => ({
     item,
@@ -114,7 +82,7 @@ export async function castAnswers(
 
 /** A paper may have arrived before the opening, in answer to the invitation. It can be entered until the count, or until its meeting is opened. */
 export async function enterPaper(tx: ISql, vote: Vote, sent: SentPaper, by: string): Promise<void> {
-  if (vote.kind === 'advance' ? vote.isFixed : vote.phase !== 'interrupted') requireOpen(vote)
+  if (vote.kind === 'long' || vote.isFixed) requireRunning(vote)
   const { member, receivedOn } = sent
   const [{ isInTime }] = await tx<[{ isInTime: boolean }]>`
     select ${receivedOn}::text::date between (${vote.opens}::text::timestamptz - interval '1 year')::date

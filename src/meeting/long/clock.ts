@@ -5,22 +5,21 @@ import { describeError } from '../../db/pool.ts'
 import { hasBallotsUnderWay } from './secret/cast.ts'
 import type { Log } from '../events.ts'
 import type { Signer } from '../minutes/sign.ts'
-import { closeVote, finishVote } from './close.ts'
+import { finishVote } from './close.ts'
 import type { Instant, Phase } from './data.ts'
-import { areAllDecided } from './decided.ts'
-import { interrupt } from './interruption.ts'
+import { areAllDecided } from './ledger.ts'
 import { openVote } from './open.ts'
-import { instantOf, isBefore, lockVote, openingTime, type Vote } from './read.ts'
+import { instantOf, lockVote, openingTime, type Vote } from './read.ts'
+import { closing, closingOnTime, graceSeconds, interruption, isDueToOpen } from './phases.ts'
 import { Refused } from './refused.ts'
 import { inTurn } from './turns.ts'
+import { takeStep } from './steps.ts'
 
 const maxTickMs = 1000
 /** A step that has failed is tried again after this time. */
 const againMs = 10_000
 /** Questions that a program adds one by one are all in before a vote opens whose time has come. */
 const restSeconds = 3
-/** Votes that arrived in time at another node are stored before the closing. */
-const graceSeconds = 1
 /** While votes are open the clock leaves a sign of life this often, and at every tick in the minute before a closing. */
 const signSeconds = 30
 /** A silence longer than this is an outage: to a clock that has just started or failed, and to one that has not. */
@@ -68,7 +67,8 @@ export class VoteClock {
       if (!isOwn) return
       // An outage is stored before the sign of life hides it.
       for (const { meeting, silentSince: since } of due)
-        if (since !== null) await this.#change(meeting, (tx, vote) => holdAfterOutage(tx, vote, since))
+        if (since !== null)
+          await this.#change(meeting, (tx, vote) => takeStep(tx, vote, interruption(vote, since)))
       if (isSignDue) await this.#retry(() => leaveSign(this.#deps.sql))
       this.#isAfresh = false
       for (const one of due) if (one.silentSince === null) this.#begin(one)
@@ -146,25 +146,22 @@ async function leaveSign(sql: Sql): Promise<void> {
   await sql`insert into plenum.long_clock (seen_at) values (now()) on conflict (one) do update set seen_at = now()`
 }
 
-async function holdAfterOutage(tx: TransactionSql, vote: Vote, since: Instant): Promise<void> {
-  if (vote.phase === 'open' && !isBefore(vote.now, vote.until)) await interrupt(tx, vote, since)
-}
-
 /** A vote that cannot open becomes a draft again. Its officers' page says why. */
 async function openIfDue(tx: TransactionSql, vote: Vote): Promise<void> {
-  if (vote.phase !== 'waiting' || isBefore(vote.now, vote.opens)) return
+  if (!isDueToOpen(vote)) return
   try {
     await tx.savepoint((inner) => openVote(inner, vote))
   } catch (error) {
     if (!(error instanceof Refused)) throw error
-    await tx`update plenum.long_vote set phase = 'draft' where meeting_id = ${vote.meeting}`
+    await takeStep(tx, vote, { phase: 'draft' })
   }
 }
 
 async function closeIfDue(tx: TransactionSql, vote: Vote): Promise<void> {
   if (vote.phase !== 'open' || hasBallotsUnderWay(vote.meeting)) return
-  if (Date.parse(vote.now) - Date.parse(vote.until) >= graceSeconds * 1000)
-    return await closeVote(tx, vote, 'time')
+  const onTime = closingOnTime(vote)
+  if (onTime) return await takeStep(tx, vote, onTime)
   await tx`update plenum.long_vote set has_news = false where meeting_id = ${vote.meeting}`
-  if (vote.terms.endsWhenDecided && (await areAllDecided(tx, vote))) await closeVote(tx, vote, 'decided')
+  if (vote.terms.endsWhenDecided && (await areAllDecided(tx, vote)))
+    await takeStep(tx, vote, closing('decided'))
 }

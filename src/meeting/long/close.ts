@@ -1,8 +1,8 @@
 // The end of a long vote has three steps, each stored before the next: closing, counting, and signing the minutes.
 
-import type { ISql, Sql } from 'postgres'
+import type { Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
-import { countElection, endBallots, readDecrypted } from './secret/tally.ts'
+import { countElection, readDecrypted } from './secret/tally.ts'
 import type { Log } from '../events.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { finishing } from '../store/finishing.ts'
@@ -10,17 +10,11 @@ import { writeMinutes } from '../store/minutes.ts'
 import { sealRecord } from '../store/seals.ts'
 import { codeOf } from '../store/states.ts'
 import { countLongVote } from './count.ts'
-import type { Ending } from './data.ts'
 import { writeLinkLog } from './lines.ts'
 import { mailResult } from './mails.ts'
-import { lockVote, type Vote } from './read.ts'
-
-export async function closeVote(tx: ISql, { meeting }: Vote, ending: Ending): Promise<void> {
-  await tx`
-    update plenum.long_vote set phase = 'counting', ending = ${ending}, closed_at = least(now(), until), has_news = false
-    where meeting_id = ${meeting}`
-  await endBallots(tx, meeting)
-}
+import { lockVote } from './read.ts'
+import { completion } from './phases.ts'
+import { takeStep } from './steps.ts'
 
 export type FinishDeps = Readonly<{ sql: Sql; retry: Retry; signer: Signer | null; log: Log }>
 
@@ -49,8 +43,9 @@ export async function finishVote({ sql, retry, signer, log }: FinishDeps, meetin
   await retry(() =>
     sql.begin(async (tx) => {
       const vote = await lockVote(tx, meeting)
-      if (vote?.phase !== 'counting') return
-      await tx`update plenum.long_vote set phase = 'over' where meeting_id = ${meeting}`
+      const step = vote && completion(vote)
+      if (!step) return
+      await takeStep(tx, vote, step)
       await mailResult(tx, vote)
     }),
   )

@@ -4,3 +4,11 @@ export const countColumns = `
   alter table plenum.poll add column totals jsonb;
   -- The turnout of a secret vote, and what names its archive.
   alter table plenum.long_vote add column secret jsonb`
+
+export const chairColumn = `
+  -- The member who has only a casting vote, or 0 for nobody. It is fixed at the opening.
+  alter table plenum.long_vote add column chair_id bigint;
+  -- A counted vote stays as it is, and no ballot can be taken out of a secret vote that has opened.
+  update plenum.long_vote l set chair_id = 0
+  where opened_at is not null
+    and (terms ->> 'names' = 'secret' or exists (select from plenum.poll where meeting_id = l.meeting_id))`

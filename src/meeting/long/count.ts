@@ -9,21 +9,22 @@ import { inSlices } from '../parts/ballot/list.ts'
 import { formatVersion, totalsIn } from './secret/outcome.ts'
 import type { LongFacts } from '../minutes/facts.ts'
 import type { Roll } from '../model/assembly.ts'
-import { type SystemLine, systemLine } from '../model/lines.ts'
+import { systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Question } from '../model/poll.ts'
 import { castIn } from '../voting/ledger.ts'
-import { namedIn, votersLines } from '../voting/lines.ts'
 import { isWeighed } from '../voting/needed.ts'
 import { decide } from '../voting/outcome.ts'
-import { ballotsIn, outcomeOf, termsOf } from '../voting/poll.ts'
+import { ballotsIn, outcomeOf } from '../voting/poll.ts'
 import { ballotsFor, pool, type Pooled, pooledElectorate } from '../voting/pooled.ts'
-import { resultLines, rulesOf } from '../voting/result-lines.ts'
 import { weightOf } from '../voting/weights.ts'
-import { readLedger, readRoll, termsFor } from './ledger.ts'
+import { readLedger, readRoll } from './ledger.ts'
 import { writeChange } from './lines.ts'
 import { readVote, type Vote } from './read.ts'
 import { type Chair, settleTie } from './ties.ts'
+import { closingLines, tallyLines } from '../voting/question.ts'
+import type { Answered } from './put.ts'
+import { fixChair } from './chair.ts'
 
 /** What the election of a secret vote has come to. */
 export type Decrypted = Readonly<{
@@ -56,6 +57,7 @@ export async function countLongVote(tx: TransactionSql, meeting: number, secret?
     ...{ tx, vote, roll: await readRoll(tx, meeting) },
     chairs: chairs.map(({ id, name }) => ({ id, name: withoutDirections(name) })),
   }
+  await fixChair(tx, vote)
   if (secret) await countSecret(counting, secret)
   else await countOpen(counting)
   await tx`
@@ -75,7 +77,7 @@ async function countOpen(counting: Counting): Promise<void> {
   const { tx, vote, roll } = counting
   for (const asked of vote.questions) {
     const question = await readLedger(tx, vote, asked, roll)
-    const poll = await putQuestion(counting, question)
+    const poll = await storePoll(counting, question)
     if (vote.calledOff !== null) await abortQuestion(counting, poll)
     else if (vote.terms.names === 'shown') await countByName(counting, { ...question, id: poll })
     else {
@@ -101,17 +103,14 @@ async function countSecret(counting: Counting, secret: Decrypted): Promise<void>
     archive: { hash, version: formatVersion, threshold, tellers: [...secret.tellers] },
   }
   await tx`update plenum.long_vote set secret = ${JSON.stringify(stated)}::text::jsonb where meeting_id = ${vote.meeting}`
-  const questions = vote.questions.map((asked) => {
-    const terms = termsFor(vote, asked, roll)
-    if (perPaper !== null && terms.census.shares) terms.census.shares.perPaper = inShares(perPaper)
-    return { ...asked.terms, ...terms, item: asked.item }
-  })
+  const questions = []
+  for (const asked of vote.questions)
+    questions.push({ ...(await readLedger(tx, { ...vote, perPaper }, asked, roll)), item: asked.item })
   const weights = voters.map((member) => weightOf(roll, member))
   const cast = perPaper === null ? voters.length : Number(sum(weights) / perPaper)
   const totals = result && totalsIn(questions, result, cast)
-  for (const [n, asked] of vote.questions.entries()) {
-    const question = { ...(await readLedger(tx, vote, asked, roll)), census: questions[n]!.census }
-    const id = await putQuestion(counting, question)
+  for (const [n, question] of questions.entries()) {
+    const id = await storePoll(counting, question)
     if (totals)
       await countTotals(counting, { ...question, id }, { voted: turnoutOf(question, weights), ...totals[n] })
     else await abortQuestion(counting, id)
@@ -126,42 +125,33 @@ async function abortQuestion({ tx, vote }: Counting, id: number): Promise<void> 
 }
 
 /** Stores the question as a running poll with its electors, and returns its id. */
-async function putQuestion({ tx, vote, roll, chairs }: Counting, question: Question): Promise<number> {
-  const { number, answers, ledger, barred, bloc } = question
-  const electors = [...ledger.entries.keys(), ...barred].map((member) => ({
-    ...{ member, holder: null, barred: !ledger.entries.has(member) },
-  }))
+async function storePoll({ tx, vote, chairs }: Counting, question: Answered): Promise<number> {
+  const { answers, opening } = question
   const id = await writeChange(tx, vote.meeting, {
-    lines: [
-      systemLine('pollOpened', { question: question.question }),
-      ...rulesOf({ ...question, electors: ledger.entries }, answers.length),
-      ...(bloc ? [systemLine('electsBloc', { number, people: bloc })] : []),
-      ...barred.map((member) => systemLine('barred', { name: roll.get(member)?.name ?? '', number })),
-    ],
+    lines: [systemLine('pollOpened', { question: question.question }), ...opening.lines],
     openPoll: {
       ...{ question: question.question, answers, minutes: 1, by: chairs[0]?.id ?? 0 },
-      assembly: { terms: termsOf(question), electors },
+      assembly: { terms: opening.terms, electors: opening.electors },
     },
   })
   if (id === null) throw new Error('a question was not stored')
   return id
 }
 
-async function countByName(counting: Counting, question: Question): Promise<void> {
-  const { tx, vote, roll, chairs } = counting
-  const { id, answers, ledger, election } = question
+async function countByName(counting: Counting, question: Answered): Promise<void> {
+  const { tx, vote } = counting
+  const { id, ledger } = question
   const cast = castIn(ledger)
   await writeChange(tx, vote.meeting, {
     lines: [],
     votes: { poll: id, cast: cast.map(({ member, answer }) => ({ member, answer })) },
   })
-  const named = namedIn(cast, (member) => roll.get(member)?.name ?? '')
   const outcome = await inSteps(() => outcomeOf(question, vote.rules), inSlices())
-  await endQuestion(counting, question, outcome, votersLines(answers, named, election), chairs)
+  await storeOutcome(counting, question, outcome)
 }
 
 /** No vote is stored with the poll, so nothing that reads polls can put a name beside a choice. */
-async function countTotals(counting: Counting, question: Question, totals: Pooled): Promise<void> {
+async function countTotals(counting: Counting, question: Answered, totals: Pooled): Promise<void> {
   const { tx, vote } = counting
   const ballots = ballotsFor(question, totals)
   if (!ballots) throw new Error('valid votes cannot give the totals of a question')
@@ -171,27 +161,23 @@ async function countTotals(counting: Counting, question: Question, totals: Poole
     () => decide(question, ballots, electorate, { rules: vote.rules }),
     inSlices(),
   )
-  // A tie that followed the chair's vote would show it.
-  await endQuestion(counting, question, outcome, [], [])
+  await storeOutcome(counting, question, outcome)
 }
 
-async function endQuestion(
-  { tx, vote }: Counting,
-  question: Question,
+async function storeOutcome(
+  { tx, vote, roll, chairs }: Counting,
+  question: Answered,
   counted: Outcome,
-  disclosed: readonly SystemLine[],
-  chairs: readonly Chair[],
 ): Promise<void> {
-  const { id, number, answers } = question
-  const tally = counted.election?.withheld ? [] : counted.tally
+  const { id, answers } = question
+  const showsNames = vote.terms.names === 'shown'
   const lines = [
     systemLine('pollEnded'),
-    ...tally.map((votes, n) => systemLine('tally', { answer: answers[n] ?? '', votes: votes ?? 0 })),
-    ...disclosed,
-    ...(counted.blank ? [systemLine('blanks', { number, papers: counted.blank })] : []),
-    ...resultLines(question, answers, counted),
+    ...tallyLines(answers, counted.tally, counted),
+    ...closingLines(question, counted, showsNames ? (member) => roll.get(member)?.name ?? '' : null),
   ]
   await writeChange(tx, vote.meeting, { lines, endPoll: { id, ending: 'time', outcome: counted } })
-  for await (const { outcome, lines } of settleTie(question, counted, vote.rules, chairs))
+  // A tie that followed the chair's vote would show it.
+  for await (const { outcome, lines } of settleTie(question, counted, vote.rules, showsNames ? chairs : []))
     await writeChange(tx, vote.meeting, { lines, assembly: { outcome: { poll: id, outcome } } })
 }

@@ -125,6 +125,8 @@ export type VoteHead = {
   results: WrittenResult[] | null
   /** The reason, if an officer has called the vote off. */
   calledOff: string | null
+  /** Set if the person in charge is on the voting list, and the rules give them only a casting vote. */
+  presiding?: NonNullable<Census['presiding']>
 }
 
 /** The answer of `GET vote.json`, and of each change that a member makes. */
@@ -196,6 +198,9 @@ export type Incident = { at: Instant } & (
   | { type: 'abandoned' | 'calledOff'; reason: string; by: string }
 )
 
+/** An incident before it is stored. */
+export type Happening<One = Incident> = One extends unknown ? Omit<One, 'at'> : never
+
 /** The answer of `GET vote.desk`, and of each change that an officer makes. */
 export type DeskData = VoteHead & {
   rules: Rules
@@ -243,6 +248,7 @@ export const voteFaults = {
   sameQuestion: [422, 'Two questions have the same words'],
   nominationsTooLate: [422, 'The nominations must end before the vote does'],
   endHasPassed: [409, 'The end of the vote has passed, or is not after its opening'],
+  oneChair: [409, 'The rules give the chair only a casting vote, so exactly one person must be in charge'],
   nobodyStands: [409, 'Nobody stands for election'],
   notInvited: [409, 'That member is not invited to this vote, or not with a vote'],
   onlyEncrypted: [409, 'A secret vote takes only encrypted ballots, from its own page'],

@@ -1,22 +1,18 @@
-import type { ISql } from 'postgres'
 import type { Choice } from '../assembly/data.ts'
-import type { Question } from '../model/poll.ts'
 import { unboundIn } from '../voting/ledger.ts'
 import { type Ballot, decide } from '../voting/outcome.ts'
 import { ballotsIn } from '../voting/poll.ts'
 import { sum } from '../../counting/decimal.ts'
-import { readLedger, readRoll } from './ledger.ts'
-import type { Vote } from './read.ts'
+import type { Answered } from './put.ts'
 
 /**
  * Whether the missing votes cannot change the result. For a motion or a choice it is enough to try them all on one answer,
  * for each answer, and not at all: any mix lies between these. An election is decided only when all have voted.
  */
-export function isDecided(question: Question): boolean {
+export function isDecided(question: Answered): boolean {
   const { entries } = question.ledger
   const missing = unboundIn(question.ledger)
-  if (missing.length === 0) return true
-  if (question.election) return false
+  if (question.election) return missing.length === 0
   const cast = ballotsIn(question)
   const electorate = {
     heads: entries.size,
@@ -28,12 +24,6 @@ export function isDecided(question: Question): boolean {
     const { carried, winner } = decide(question, [...cast, ...more], electorate)
     return question.kind === 'motion' || !carried ? carried : winner
   })
-  return new Set(verdicts).size === 1
-}
-
-export async function areAllDecided(sql: ISql, vote: Vote): Promise<boolean> {
-  const roll = await readRoll(sql, vote.meeting)
-  for (const question of vote.questions)
-    if (!isDecided(await readLedger(sql, vote, question, roll))) return false
-  return true
+  const awaitsChair = question.casting === null && verdicts.includes(null)
+  return new Set(verdicts).size === 1 && !awaitsChair
 }

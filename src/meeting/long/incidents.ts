@@ -1,8 +1,6 @@
 import type { ISql } from 'postgres'
-import type { Incident } from './data.ts'
+import type { Happening, Incident } from './data.ts'
 import { instantOf } from './read.ts'
-
-type Happening<One = Incident> = One extends unknown ? Omit<One, 'at'> : never
 
 export async function noteIncident(tx: ISql, meeting: number, incident: Happening): Promise<void> {
   await tx`

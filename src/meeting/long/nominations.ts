@@ -7,7 +7,8 @@ import { maxAnswer } from '../voting/poll-fields.ts'
 import type { SentCandidacy } from './data.ts'
 import { roomFor } from './plan.ts'
 import type { Question, Standing } from './questions.ts'
-import { isBefore, type Vote } from './read.ts'
+import type { Vote } from './read.ts'
+import { isBefore } from './phases.ts'
 import { refused } from './refused.ts'
 
 /** A member stands, accepts, changes their statement, or withdraws. They need no vote of their own to stand. */

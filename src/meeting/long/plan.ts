@@ -10,12 +10,9 @@ import { maxNames } from '../voting/marks.ts'
 import { longLimits, type PlannedQuestion, type VotePlan } from './data.ts'
 import { mailNominees } from './mails.ts'
 import { type Question, readDraft, type Standing, withMajority } from './questions.ts'
-import { isBefore, type Vote } from './read.ts'
+import type { Vote } from './read.ts'
+import { isBefore, requireUnopened } from './phases.ts'
 import { accepted, refused } from './refused.ts'
-
-export function requireUnopened({ phase }: Vote): void {
-  if (phase !== 'draft' && phase !== 'waiting') throw refused('voteOpened')
-}
 
 /** The plan that leaves a vote as it is. */
 export const planOf = ({ text, terms, nominationsUntil, questions }: Vote): VotePlan => ({

@@ -5,7 +5,6 @@ import type { Candidate } from '../parts/agenda/data.ts'
 import type { Rules } from '../assembly/rules.ts'
 import { readTerms, type Terms } from '../assembly/terms.ts'
 import type { AskedBefore } from '../model/advance.ts'
-import type { MemberId } from '../model/member.ts'
 import { refuse } from '../model/rejections.ts'
 import { majorityFor } from '../voting/needed.ts'
 import type { LongTerms, WrittenQuestion } from './data.ts'
@@ -46,15 +45,17 @@ export function readDraft(draft: Draft, isNominating: boolean): Terms | Rejectio
   return readTerms({ ...rest, mode: 'hidden', minutes: 1 })
 }
 
-/** The question with its majority in full. A motion without one of its own has that of the vote. */
+/** A motion without a majority of its own has that of the vote. */
+export const draftIn = (terms: Terms, vote: LongTerms): Terms => ({
+  ...terms,
+  majority: terms.majority ?? (terms.kind === 'motion' ? vote.majority : null),
+})
+
+/** The question with its majority in full. */
 export function withMajority(terms: Terms, vote: LongTerms, rules: Rules): Terms | Rejection {
-  const named = terms.majority ?? (terms.kind === 'motion' ? vote.majority : null)
-  const majority = majorityFor(rules, { ...terms, majority: named })
+  const majority = majorityFor(rules, draftIn(terms, vote))
   return majority === undefined ? refuse('invalidMajority') : { ...terms, majority }
 }
-
-export const isBarred = ({ terms }: Question, member: MemberId): boolean =>
-  terms.barred.includes(member) || terms.class?.members.includes(member) === false
 
 export function shownQuestion(question: Question, vote: LongTerms, rules: Rules): WrittenQuestion {
   const { item, label, text, terms, candidates, isClosed } = question

@@ -6,11 +6,14 @@ import type { Rules } from '../assembly/rules.ts'
 import type { MemberId } from '../model/member.ts'
 import { entitledWithWeights } from '../parts/shares/store.ts'
 import type { Decimal } from '../voting/data.ts'
-import { type Instant, type LongTerms, usualTerms, type VoteHead } from './data.ts'
+import { type LongTerms, usualTerms, type VoteHead } from './data.ts'
 import { type Draft, type Question, readDraft } from './questions.ts'
+import { castingChair } from './chair.ts'
 
 /** A vote as it is stored now. `isFixed` says whether its voting list is. */
-export type Vote = Omit<VoteHead, 'questions' | 'papers' | 'results'> & {
+export type Vote = Omit<VoteHead, 'questions' | 'papers' | 'results' | 'presiding'> & {
+  /** Set if the rules give this member only a casting vote. */
+  chair: MemberId | null
   rules: Rules
   isFixed: boolean
   questions: Question[]
@@ -39,6 +42,7 @@ function questionsIn(items: readonly StoredItem[]): Question[] {
 export async function readVote(sql: ISql, meeting: number): Promise<Vote | null> {
   const [row] = await sql<VoteRow[]>`
     select 'long' kind, l.meeting_id meeting, m.name title, d.association, l.text, l.phase, l.terms, y.rules,
+      ${castingChair(sql)} chair,
       coalesce(plenum.known_zone(d.timezone), current_setting('timezone')) "zone",
       y.roll_fixed_at is not null "isFixed", ${instantOf(sql, sql`clock_timestamp()`)} "now",
       ${instantOf(sql, sql`coalesce(l.opened_at, ${openingTime(sql)})`)} opens, ${instantOf(sql, sql`l.until`)} "until",
@@ -87,5 +91,3 @@ export async function findElector(sql: ISql, vote: Vote, member: MemberId): Prom
     select member_id id, name, trim_scale(weight)::text weight from ${votersOf(sql, vote)} v where member_id = ${member}`
   return row ? { ...row, name: withoutDirections(row.name) } : null
 }
-
-export const isBefore = (one: Instant, other: Instant): boolean => Date.parse(one) < Date.parse(other)

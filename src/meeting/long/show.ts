@@ -14,15 +14,18 @@ import { readIncidents } from './incidents.ts'
 import { readLedger, readRoll } from './ledger.ts'
 import { requireReady } from './open.ts'
 import { planOf } from './plan.ts'
-import { isBarred, shownQuestion } from './questions.ts'
+import { shownQuestion } from './questions.ts'
 import { findElector, type Vote, votersOf } from './read.ts'
 import { Refused } from './refused.ts'
+import { mayAnswer } from './put.ts'
+import { isUnopened } from './phases.ts'
 
 const electionOf = async (sql: ISql, { meeting, terms }: Vote): Promise<Election | null> =>
   terms.names === 'secret' ? await readElection(sql, meeting) : null
 
 async function headOf(sql: ISql, vote: Vote): Promise<VoteHead> {
-  const { rules, isFixed: _isFixed, questions, ...head } = vote
+  const { rules, isFixed: _isFixed, questions, chair, ...head } = vote
+  const presiding = chair === null ? null : await findElector(sql, vote, chair)
   const [{ papers, results }] = await sql<[Pick<VoteHead, 'papers' | 'results'>]>`
     select coalesce((select json_agg(json_build_object('id', id, 'item', item_id, 'name', name,
         'bytes', octet_length(body)) order by id) from plenum.attachment where meeting_id = ${vote.meeting}), '[]') papers,
@@ -32,6 +35,7 @@ async function headOf(sql: ISql, vote: Vote): Promise<VoteHead> {
         from plenum.poll where meeting_id = ${vote.meeting} and outcome is not null), '[]') end results`
   return {
     ...head,
+    ...(presiding && { presiding: { member: presiding.id, name: presiding.name } }),
     questions: questions.map((question) => shownQuestion(question, vote.terms, rules)),
     papers,
     results: results && results.map((result) => ({ ...result, outcome: shownOutcome(result.outcome) })),
@@ -46,7 +50,9 @@ export async function showVote(
 ): Promise<VoteData> {
   const isPreview = id === 0
   const elector = isPreview ? null : await findElector(sql, vote, id)
-  const barred = isPreview ? [] : vote.questions.flatMap((one) => (isBarred(one, id) ? [one.item] : []))
+  const barred = isPreview
+    ? []
+    : vote.questions.flatMap((one) => (mayAnswer(vote, one, id) ? [] : [one.item]))
   const election = await electionOf(sql, vote)
   return {
     ...(await headOf(sql, vote)),
@@ -60,7 +66,7 @@ export async function showVote(
 const named = <One extends { name: string }>(one: One): One => ({ ...one, name: withoutDirections(one.name) })
 
 async function obstacleTo(tx: TransactionSql, vote: Vote): Promise<DeskData['obstacle']> {
-  if (vote.kind !== 'long' || (vote.phase !== 'draft' && vote.phase !== 'waiting')) return null
+  if (vote.kind !== 'long' || !isUnopened(vote)) return null
   try {
     await requireReady(tx, vote)
     return null

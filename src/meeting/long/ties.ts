@@ -7,12 +7,9 @@ import { inSlices } from '../parts/ballot/list.ts'
 import type { SystemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Question } from '../model/poll.ts'
-import { tieLine } from '../voting/lines.ts'
-import { drawFor } from '../voting/lots.ts'
-import { breakTie } from '../voting/outcome.ts'
-import { rankedLines } from '../voting/ranked-lines.ts'
+import { afterTiebreak } from '../voting/lots.ts'
 import { isRanked } from '../voting/ranks.ts'
-import { blocLines } from '../voting/result-lines.ts'
+import type { Answered } from './put.ts'
 
 export type Chair = Readonly<{ id: MemberId; name: string }>
 
@@ -21,13 +18,15 @@ const byLot = (among: readonly number[]): Tiebreak => ({
   answer: among[randomInt(among.length)] as number,
 })
 
-/** The yes or no of the only chair. One who has only a casting vote has had it in the count. */
+/** The yes or no of the chair who has only a casting vote, or else the counted vote of the only chair. */
 function byChair(
-  { ledger, roles }: Question,
+  { ledger, roles, census, casting }: Answered,
   rules: Rules,
-  [chair, second]: readonly Chair[],
+  chairs: readonly Chair[],
 ): Tiebreak | null {
-  const answer = chair && !second && !rules.castingVoteOnly ? ledger.entries.get(chair.id)?.choice : null
+  const only = chairs.length === 1 && !rules.castingVoteOnly ? chairs[0] : undefined
+  const chair = census.presiding ?? only
+  const answer = only ? ledger.entries.get(only.id)?.choice : casting
   return chair && typeof answer === 'number' && roles?.[answer] !== 'abstain'
     ? { by: 'chair', name: chair.name, answer }
     : null
@@ -40,7 +39,7 @@ const drawsLots = ({ majority }: Question, { method }: Election, { majorities }:
 
 /** Yields the outcome after each casting vote or lot, with its lines. `chairs` are those whose vote may be shown. */
 export async function* settleTie(
-  question: Question,
+  question: Answered,
   counted: Outcome,
   rules: Rules,
   chairs: readonly Chair[],
@@ -50,17 +49,14 @@ export async function* settleTie(
   if (!election) {
     const sides = answers.flatMap((_, answer) => (roles?.[answer] === 'abstain' ? [] : [answer]))
     const tiebreak = majority?.tie === 'lot' ? byLot(sides) : byChair(question, rules, chairs)
-    if (!tiebreak) return
-    const outcome = breakTie(counted, question, tiebreak)
-    yield { outcome, lines: [tieLine(tiebreak, answers), ...blocLines(question, outcome)] }
+    if (tiebreak) yield afterTiebreak(question, counted, tiebreak)
     return
   }
   let outcome = counted
   while (outcome.tied && outcome.election && drawsLots(question, election, rules)) {
     const [before, lot] = [outcome, byLot(outcome.election.runOff)]
-    outcome = await inSteps(() => drawFor(before, election, lot.answer), inSlices())
-    const { ranked } = outcome.election ?? {}
-    const further = ranked ? rankedLines(election, answers, ranked, before.election?.ranked) : []
-    yield { outcome, lines: [tieLine(lot, answers), ...further] }
+    const drawn = await inSteps(() => afterTiebreak(question, before, lot), inSlices())
+    outcome = drawn.outcome
+    yield drawn
   }
 }

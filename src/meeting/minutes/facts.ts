@@ -123,7 +123,12 @@ export type LongFacts = {
   archive?: ArchiveFacts
 }
 
-export const formats = ['plenum-minutes-1', 'plenum-minutes-2', 'plenum-minutes-3'] as const
+export const formats = [
+  'plenum-minutes-1',
+  'plenum-minutes-2',
+  'plenum-minutes-3',
+  'plenum-minutes-4',
+] as const
 
 /**
  * The facts of an assembly, as read from its tables. The signature covers these (docs/clients/verifying.md). Stored minutes

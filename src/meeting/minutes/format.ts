@@ -24,9 +24,17 @@ const sinceThird: readonly ((facts: Content) => boolean)[] = [
   ({ advanceVoters }) => advanceVoters !== undefined,
 ]
 
+/** A verifier of the third format expects all who are not barred to have a vote in a long vote. */
+const needsFourth = ({ long, polls }: Content): boolean =>
+  long !== undefined && polls.some(({ decision }) => decision?.census.presiding)
+
 /** Gives facts the oldest format that can hold them, so that older verifiers check all that they understand. */
 export const withFormat = (facts: Content): MinutesFacts => ({
-  format: sinceThird.some((isUsed) => isUsed(facts)) ? 'plenum-minutes-3' : 'plenum-minutes-2',
+  format: needsFourth(facts)
+    ? 'plenum-minutes-4'
+    : sinceThird.some((isUsed) => isUsed(facts))
+      ? 'plenum-minutes-3'
+      : 'plenum-minutes-2',
   ...facts,
 })
 
@@ -34,4 +42,5 @@ export const withFormat = (facts: Content): MinutesFacts => ({
 export const fileFormat = (
   { format }: Pick<MinutesFacts, 'format'>,
   notes: readonly Pick<Note, 'kind'>[],
-): MinutesFacts['format'] => (notes.some(isWriteUp) ? 'plenum-minutes-3' : format)
+): MinutesFacts['format'] =>
+  notes.some(isWriteUp) && format !== 'plenum-minutes-4' ? 'plenum-minutes-3' : format

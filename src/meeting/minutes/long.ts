@@ -12,7 +12,7 @@ import { canonical } from './hashes.ts'
 /** What is wrong, or null. `texts` are the record's system lines. */
 export function faultOfWritten(
   { terms, ending: ofVote }: LongFacts,
-  { chairs }: Pick<MinutesFacts, 'chairs'>,
+  { chairs, rules }: Pick<MinutesFacts, 'chairs' | 'rules'>,
   { decision, standing, electors, votes, totals, present, ending }: MinutesPoll,
   texts: readonly string[],
 ): string | null {
@@ -28,17 +28,21 @@ export function faultOfWritten(
   )
     return 'its votes are not shown as the terms of the vote say'
   const inClass = census.class && new Set(census.class.members)
+  const { presiding } = census
   const hasAll =
+    (!presiding || rules.castingVoteOnly === true) &&
     census.entitled === Math.min(inClass?.size ?? Infinity, standing.roll.size) &&
     present === entitledIn(decision) &&
     census.present + census.represented === 0 &&
-    (electors ?? []).every(({ id }) => inClass?.has(id) !== false) &&
+    (electors ?? []).every(({ id }) => id !== presiding?.member && inClass?.has(id) !== false) &&
     barred.every((name) => texts.includes(`${name} may not vote on question ${number}`))
   if (!hasAll) return 'those who could vote are not those of the voting list'
   if (canonical(leastTurnout(terms.turnout, decision)) !== canonical({ turnout: census.turnout }))
     return 'its least turnout is not that of the terms'
   const { by, name = '', answer } = outcome?.tiebreak ?? {}
-  const isOwn = chairs.includes(name) && votes?.some((one) => one.name === name && one.answer === answer)
+  const isOwn = presiding
+    ? isNamed && name === presiding.name
+    : chairs.includes(name) && votes?.some((one) => one.name === name && one.answer === answer)
   return by === 'chair' && !isOwn ? "its tie is not decided by the chair's own vote" : null
 }
 

@@ -33,13 +33,13 @@ test('minutes of the first format verify under its rule on ties, and what they d
   for (const name of ['ballots-1', 'ballots-1-sealed']) assert.equal((await verify(released(name))).status, 0)
 })
 
-test('the third format is checked, and a later one is refused as newer', async () => {
+test('the third and fourth formats are checked, and a later one is refused as newer', async () => {
   const as = (format) => signedAgain(minutes, (file) => (file.format = file.facts.format = format))
-  const third = await verifyBoth(as('plenum-minutes-3'))
-  for (const text of third.texts) assert.match(text, /"Raise the fee\?"/)
-  const fourth = await verifyBoth(as('plenum-minutes-4'))
-  assert.equal(fourth.status, 2)
-  for (const text of fourth.texts) assert.match(text, /newer format/)
+  for (const format of ['plenum-minutes-3', 'plenum-minutes-4'])
+    for (const text of (await verifyBoth(as(format))).texts) assert.match(text, /"Raise the fee\?"/)
+  const later = await verifyBoth(as('plenum-minutes-5'))
+  assert.equal(later.status, 2)
+  for (const text of later.texts) assert.match(text, /newer format/)
 })
 
 const edits = casesOf(300)

@@ -5,7 +5,6 @@ import type { Assembly, Roll } from '../model/assembly.ts'
 import type { MemberId } from '../model/member.ts'
 import { censusOf } from './census.ts'
 import { usesShares } from './needed.ts'
-import { entitledBy, isEntitled } from './roll.ts'
 import { sharesIn } from './weights.ts'
 
 /** The rules for a class of this size. It needs the meeting's quorum among its own members, at the vote. */
@@ -18,17 +17,15 @@ export const rulesOfClass = ({ quorum, quorumBase: _base, ...rules }: Rules, siz
   },
 })
 
-type Counted = Assembly & { roll: Roll; census: Census }
-
-/** The assembly as if only these members were on its roll. */
-export function classIn(
-  assembly: Counted,
-  { name, members }: { name: string; members: readonly MemberId[] },
-): Counted {
+export function rollOfClass(roll: Roll, members: readonly MemberId[]): Roll {
   const chosen = new Set(members)
-  const roll: Roll = new Map(
-    Array.from(assembly.roll).filter(([member, { struck }]) => chosen.has(member) && !struck),
-  )
+  return new Map(Array.from(roll).filter(([member, { struck }]) => chosen.has(member) && !struck))
+}
+
+export type Counted = Assembly & { roll: Roll; census: Census }
+
+/** The assembly as if it had only the roll of one class. */
+export function classIn(assembly: Counted, roll: Roll): Counted {
   const among = (people: ReadonlySet<MemberId>): Set<MemberId> =>
     new Set(Array.from(people).filter((one) => roll.has(one)))
   const [present, represented] = [among(assembly.standings.present), among(assembly.standings.represented)]
@@ -45,21 +42,16 @@ export function classIn(
     ...(advance.size > 0 && { advance: advance.size }),
     ...(usesShares(rules) && { shares: sharesIn(roll, narrowed) }),
   }
-  return {
-    ...narrowed,
-    census: { ...censusOf(rules, sums, false), class: { name, members: [...entitledBy(roll)] } },
-  }
+  return { ...narrowed, census: censusOf(rules, sums, false) }
 }
 
-/** The member who has only a casting vote: whoever holds the office of chair, or else puts the question. */
-export function presidingIn(
-  { rules, roll, parts }: Counted,
-  by: MemberId,
-  barred: readonly MemberId[],
-): Pick<Census, 'presiding'> {
-  const chairs = parts.office.flatMap(({ user, role }) => (role === 'chair' ? [user] : []))
-  const member = chairs.includes(by) ? by : (chairs[0] ?? by)
-  return rules.castingVoteOnly && isEntitled(roll, member) && !barred.includes(member)
-    ? { presiding: { member, name: roll.get(member)?.name ?? '' } }
-    : {}
-}
+type Franchise = Readonly<{
+  barred: readonly MemberId[]
+  census?: Readonly<{ class?: Census['class'] | undefined; presiding?: { member: MemberId } }>
+}>
+
+/** Whether a question's terms give a member no vote of their own. Only the barred may not cast proxies either. */
+export const isLeftOut = ({ barred, census }: Franchise, member: MemberId): boolean =>
+  barred.includes(member) ||
+  census?.presiding?.member === member ||
+  census?.class?.members?.includes(member) === false

@@ -1,7 +1,12 @@
 import { draw } from '../../counting/marks.ts'
-import type { Election, Outcome } from '../assembly/data.ts'
+import type { Election, Outcome, QuestionTerms, Tiebreak } from '../assembly/data.ts'
 import { electByRanks } from './ranked-count.ts'
 import { isRanked, lotsIn } from './ranks.ts'
+import type { SystemLine } from '../model/lines.ts'
+import { tieLine } from './lines.ts'
+import { breakTie } from './outcome.ts'
+import { rankedLines } from './ranked-lines.ts'
+import { blocLines } from './result-lines.ts'
 
 /** The outcome after a lot has picked `name`, one of the tied candidates. */
 export function drawFor(outcome: Outcome, election: Election, name: number): Outcome {
@@ -17,4 +22,24 @@ export function drawFor(outcome: Outcome, election: Election, name: number): Out
         }
       : draw(election, before, name)
   return { ...outcome, tied, carried: elected.elected.length === seats, election: elected }
+}
+
+type Tied = Partial<Pick<QuestionTerms, 'number' | 'roles' | 'election' | 'bloc'>> & {
+  answers: readonly string[]
+}
+
+/** The outcome after a casting vote or a lot, and the lines that record it. */
+export function afterTiebreak(
+  question: Tied,
+  tied: Outcome,
+  tiebreak: Tiebreak,
+): { outcome: Outcome; lines: SystemLine[] } {
+  const { answers, election, roles = null } = question
+  const outcome = election ? drawFor(tied, election, tiebreak.answer) : breakTie(tied, { roles }, tiebreak)
+  const ranked = outcome.election?.ranked
+  const further =
+    election && ranked
+      ? rankedLines(election, answers, ranked, tied.election?.ranked)
+      : blocLines(question, outcome)
+  return { outcome, lines: [tieLine(tiebreak, answers), ...further] }
 }

@@ -13,6 +13,7 @@ import { holdsAll } from './mandate.ts'
 import { votesUsedBy, hallVoteOf } from './ledger.ts'
 import { areFew } from './secrecy.ts'
 import type { Census } from '../assembly/data.ts'
+import { isLeftOut } from './franchise.ts'
 
 /**
  * What can be done with a member's vote now. `voter` is who is there for it: the member, their holder, or nobody. `by` is
@@ -74,12 +75,6 @@ export function rightTo(
     isLost(view, member) || (holder !== undefined && !poll.barred.includes(holder) && isLost(view, holder))
   return is(isCutOff ? 'cutOff' : 'absent')
 }
-
-/** Whether a question's terms give a member no vote of their own. Only the barred may not cast proxies either. */
-const isLeftOut = ({ barred, census }: Asked, member: MemberId): boolean =>
-  barred.includes(member) ||
-  census?.presiding?.member === member ||
-  census?.class?.members?.includes(member) === false
 
 /** The rules may keep the vote of somebody who has voted in advance from their holder. */
 function voterFor(

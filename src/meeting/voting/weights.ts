@@ -45,15 +45,26 @@ const differ = (weights: readonly bigint[]): boolean => new Set(weights).size > 
  * A question that says what it counts. Without a majority that would be heads, which nobody expects where an ordinary
  * motion is decided by shares that differ.
  */
-export function withMeasure(
-  draft: QuestionDraft,
+export function withMeasure<Draft extends Omit<QuestionDraft, 'anyway'>>(
+  draft: Draft,
   roll: Roll,
   { majorities }: Rules,
-): QuestionDraft | Rejection {
+): Draft | Rejection {
   const { kind, majority, election, barred } = draft
   if (kind === 'motion' || majority !== null || election?.by) return draft
   if (!countsShares(majorities['ordinary']) || !differ(weightsBut(roll, barred))) return draft
   return election ? { ...draft, election: { ...election, by: 'shares' } } : refuse('mostVotesByShares')
+}
+
+/** The shares of those on the roll who have no vote in a question. */
+export function sharesBarred(roll: Roll, barred: readonly MemberId[]): Pick<CensusShares, 'barred'> {
+  const left = sum(
+    weightsIn(
+      roll,
+      barred.filter((member) => isEntitled(roll, member)),
+    ),
+  )
+  return left > 0n ? { barred: inShares(left) } : {}
 }
 
 type Weighing = Pick<QuestionTerms, 'majority' | 'barred' | 'mode' | 'manner' | 'election'>
@@ -66,13 +77,7 @@ export function sharesAsked(
 ): Pick<Census, 'shares'> | Rejection {
   const { majority, barred, election, manner } = terms
   if (!isWeighed(terms)) return hasSharesQuorum(majority) ? { shares: sharesIn(roll, assembly) } : {}
-  const left = sum(
-    weightsIn(
-      roll,
-      barred.filter((member) => isEntitled(roll, member)),
-    ),
-  )
-  const shares = { ...sharesIn(roll, assembly), ...(left > 0n && { barred: inShares(left) }) }
+  const shares = { ...sharesIn(roll, assembly), ...sharesBarred(roll, barred) }
   const weights = weightsBut(roll, barred)
   if (!isNameless(terms) || !differ(weights)) return { shares }
   if (!election || manner === 'hands') return refuse('secretByShares')

@@ -14,7 +14,8 @@ import type { Rules } from '../../assembly/rules.ts'
 import { readTerms } from '../../assembly/terms.ts'
 import { usualTerms } from '../data.ts'
 import type { Question } from '../questions.ts'
-import { instantOf, isBefore, type Vote } from '../read.ts'
+import { instantOf, type Vote } from '../read.ts'
+import { isBefore } from '../phases.ts'
 import { canonical, sha256 } from '../../minutes/hashes.ts'
 import type { AskedBefore } from '../../model/advance.ts'
 import { codeOf } from '../../store/states.ts'
@@ -63,6 +64,7 @@ export async function readAdvanceVote(sql: ISql, meeting: number): Promise<Vote 
       until,
       nominationsUntil: null,
       calledOff: null,
+      chair: null,
     },
     questions: (await readAskedItems(sql, meeting)).flatMap((item) => questionOn(item, rules)),
   }

@@ -3,7 +3,7 @@
 import type { ISql } from 'postgres'
 import { Fault } from '../../../belenios/fault.ts'
 import { askForMail } from '../../../secretariat/post.ts'
-import { requireOpen } from '../cast.ts'
+import { requireOpen } from '../phases.ts'
 import type { Vote } from '../read.ts'
 import { refused } from '../refused.ts'
 import type { MemberId } from '../../model/member.ts'

@@ -22,7 +22,9 @@ export const formatVersion = 1
 /** The shares of one unit of weight. Without `perPaper` all who have shares that count have the same. */
 function unitOf({ census }: Put): bigint {
   const { perPaper } = census.shares ?? {}
-  return perPaper === undefined ? sharesEntitled(census) / BigInt(census.entitled) : millionths(perPaper)
+  return perPaper === undefined
+    ? sharesEntitled(census) / BigInt(census.entitled - (census.presiding ? 1 : 0))
+    : millionths(perPaper)
 }
 
 /** The totals of each question. `weight` is that of all ballots that count. */
@@ -45,13 +47,13 @@ const isSame = (one: unknown, other: unknown): boolean => canonical(one) === can
 function faultsOf(facts: MinutesFacts | undefined, counted: Counted): string[] {
   const { hash, thresholds, credentials, ballots, weight, result } = counted
   if (!facts?.long?.archive) return ['This file is not the minutes of a vote that has an archive']
-  const { long, polls, entitled } = facts
+  const { long, polls } = facts
   const { threshold, tellers, version, hash: named } = facts.long.archive
   if (hash !== named || version !== formatVersion)
     return ['The archive has not the last hash and the format that the minutes name']
   if (!isSame(thresholds, [[1, 1], ...(threshold > 0 ? [[threshold, tellers.length]] : [])]))
     return ["The archive's key is not held as the minutes say"]
-  if (ballots !== long.voted.members || credentials < entitled)
+  if (ballots !== long.voted.members || credentials < votersIn(facts))
     return ["The archive's ballots or credentials are not as many as the minutes say"]
   const questions = polls.flatMap(({ item, question, answers, decision }) =>
     decision ? [{ ...decision, item: item ?? 0, question, answers }] : [],
@@ -84,9 +86,13 @@ export function withArchive(
   ]
   if (!counted || checks.some(({ ok }) => ok === false)) return all
   const wrong = faultsOf(facts, counted)
-  const more = counted.credentials - (facts?.entitled ?? 0)
+  const more = counted.credentials - (facts ? votersIn(facts) : 0)
   const text = `The minutes name this archive, and have its result; credentials beyond the voting list: ${more}`
   return wrong.length > 0
     ? [...all, ...wrong.map((text): Finding => ({ check: 'archive', ok: false, text }))]
     : [...all, { check: 'archive', ok: true, text }]
 }
+
+/** A chair who has only a casting vote is on the voting list, and has no credential. */
+const votersIn = ({ entitled, polls }: MinutesFacts): number =>
+  entitled - (polls[0]?.decision?.census.presiding ? 1 : 0)

@@ -13,7 +13,7 @@ import { requireTellers, weightsOn } from './setup.ts'
 /** The weighing that the vote would have if it opened now. Throws why it could not be secret. */
 export async function forecastWeighing(tx: TransactionSql, vote: Vote): Promise<Weighing> {
   const { questions, roll } = await forecast(tx, vote)
-  return weighingOf(vote, questions, weightsOn(roll))
+  return weighingOf(vote, questions, weightsOn(vote, roll))
 }
 
 /** Follows the storing of a plan, and throws if that cannot be secret. A teller who keeps their place keeps their code. */

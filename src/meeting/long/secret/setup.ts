@@ -4,7 +4,8 @@ import type { ISql } from 'postgres'
 import { inShares } from '../../../counting/shares.ts'
 import { noteIncident } from '../incidents.ts'
 import type { Question } from '../questions.ts'
-import { type Elector, isBefore, type Vote } from '../read.ts'
+import type { Elector, Vote } from '../read.ts'
+import { isBefore } from '../phases.ts'
 import { refused } from '../refused.ts'
 import type { Roll } from '../../model/assembly.ts'
 import type { MemberId } from '../../model/member.ts'
@@ -18,8 +19,12 @@ import { askedIn, spareWeights, type Weighing, weighingOf } from './fitness.ts'
 import { electionQuestions } from './questions.ts'
 import { type Election, readElection } from './read.ts'
 
-export const weightsOn = (roll: Roll): bigint[] =>
-  Array.from(entitledBy(roll), (member) => weightOf(roll, member))
+/** Those who get a credential. One ballot answers all questions, so only a chair without a vote can be left out. */
+const votersOn = ({ chair }: Vote, roll: Roll): MemberId[] =>
+  Array.from(entitledBy(roll)).filter((member) => member !== chair)
+
+export const weightsOn = (vote: Vote, roll: Roll): bigint[] =>
+  votersOn(vote, roll).map((member) => weightOf(roll, member))
 
 export async function requireTellers(
   sql: ISql,
@@ -43,7 +48,7 @@ export async function requireElection(
   questions: readonly Question[],
   roll: Roll,
 ): Promise<Election & { weighing: Weighing }> {
-  const weighing = weighingOf(vote, questions, weightsOn(roll))
+  const weighing = weighingOf(vote, questions, weightsOn(vote, roll))
   const election = await readElection(sql, vote.meeting)
   if (!election) throw refused('noKeyHolders')
   const { size, tellers, threshold } = election
@@ -101,8 +106,8 @@ export async function openElection(
   const { meeting, group, size, threshold } = election
   const uuid = await inThread('newUuid')
   const holders = [
-    ...Array.from(entitledBy(roll), (member) => ({ member, shares: weightOf(roll, member) })),
-    ...spareWeights(weightsOn(roll)).map((shares) => ({ member: null, shares })),
+    ...votersOn(vote, roll).map((member) => ({ member, shares: weightOf(roll, member) })),
+    ...spareWeights(weightsOn(vote, roll)).map((shares) => ({ member: null, shares })),
   ]
   const credentials = await storeCredentials(tx, election, uuid, holders, weighing)
   const { secret, trustee } = await inThread('makeTrusteeKey', group)

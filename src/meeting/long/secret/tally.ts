@@ -10,13 +10,13 @@ import type { Retry } from '../../../db/contention.ts'
 import { holdMeetingWrites } from '../../../secretariat/meeting-tables.ts'
 import type { Decrypted } from '../count.ts'
 import { noteIncident } from '../incidents.ts'
-import { refused } from '../refused.ts'
 import type { MemberId } from '../../model/member.ts'
 import { inThread } from './threads.ts'
 import { append, eventAfter, readArchive, storeEvent, type Written } from './archive.ts'
 import type { Stage } from './data.ts'
 import { callTellers } from './exchange.ts'
 import { type Election, readElection, setStage } from './read.ts'
+import { waitsForTellers } from '../phases.ts'
 
 /** Closes the archive to ballots. It does nothing for a vote that is not secret. */
 export async function endBallots(tx: ISql, meeting: number): Promise<void> {
@@ -37,19 +37,6 @@ async function end(tx: ISql, meeting: number, result: string | null): Promise<vo
 
 /** Ends an election without a result. Nothing of it can be decrypted afterwards. */
 export const dropKeys = (tx: ISql, meeting: number): Promise<void> => end(tx, meeting, null)
-
-const waitsForTellers = ({ stage }: Election): boolean => stage === 'shuffling' || stage === 'decrypting'
-
-/** Gives up a count for which too many codes are lost. The backup that an organiser downloads lacks the server's key. */
-export async function abandon(tx: ISql, meeting: number, reason: string, by: string): Promise<void> {
-  const election = await readElection(tx, meeting)
-  if (!election) throw refused('noElection')
-  if (election.stage === 'abandoned') return
-  if (!waitsForTellers(election) && (election.stage !== 'finishing' || election.hasKey))
-    throw refused('notWaitingForTellers')
-  await dropKeys(tx, meeting)
-  await noteIncident(tx, meeting, { type: 'abandoned', reason, by })
-}
 
 type Deps = Readonly<{ sql: Sql; retry: Retry }>
 

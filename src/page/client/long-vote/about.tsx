@@ -7,7 +7,7 @@ import { ClippedText, wordingOf } from '../ballot/step.tsx'
 import { shareOf } from '../ballot/terms.ts'
 import { t as voteText } from '../ballot/texts.ts'
 import { linkPath } from './addresses.ts'
-import { isPreview } from './answers.ts'
+import { isPreview, isPresiding } from './answers.ts'
 import type { VoteClient } from './client.ts'
 import { t } from './texts.ts'
 import { leftText, timeOf } from './times.ts'
@@ -96,14 +96,15 @@ const keySentence = ({ threshold, tellers }: ElectionHead): string =>
 
 /** Whether a vote can be changed, and who learns of it. */
 export function Terms({ data }: { data: VoteData }): JSX.Element {
-  const { kind, terms, you, questions, secret } = data
-  const hasShares = you.hasVote && !isPreview(data) && questions.some(isWeighed)
+  const { kind, terms, you, questions, secret, presiding } = data
+  const hasShares = you.hasVote && !isPreview(data) && !isPresiding(data) && questions.some(isWeighed)
   const sentences = [
     t(terms.isFinal ? 'terms.final' : 'terms.changeable'),
     ...(kind === 'advance' ? [t('terms.advance')] : []),
     t(`terms.${terms.names}`),
     ...(secret ? [keySentence(secret)] : []),
     ...(terms.showsTotals ? [t('terms.running')] : []),
+    ...(presiding ? [voteText('only.chair', { name: presiding.name })] : []),
     ...(terms.turnout ? [turnoutSentence(terms.turnout)] : []),
     ...(terms.endsWhenDecided ? [t('terms.decided')] : []),
     ...(hasShares ? [voteText('shares.own', { shares: t.number(you.weight) })] : []),

@@ -37,6 +37,9 @@ const storedIn = ({ answers }: VoteData, item: number): StoredAnswer | undefined
 /** An organiser looks at the page with a pass. */
 export const isPreview = ({ you }: VoteData): boolean => you.id === 0
 
+/** Whether this member is the chair, and has only a casting vote. */
+export const isPresiding = ({ you, presiding }: VoteData): boolean => presiding?.member === you.id
+
 export const hasVoted = ({ answers, secret }: VoteData): boolean =>
   answers.length > 0 || Boolean(secret?.cast)
 

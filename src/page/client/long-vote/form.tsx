@@ -6,7 +6,7 @@ import { Link, MainButton } from '../ballot/step.tsx'
 import { howTo, needsSentence } from '../ballot/terms.ts'
 import { t as voteText } from '../ballot/texts.ts'
 import { Reading, Terms, Times } from './about.tsx'
-import { answersIn, excessIn, type Row } from './answers.ts'
+import { answersIn, excessIn, type Row, isPresiding } from './answers.ts'
 import { Nominations, Statements } from './nominations.tsx'
 import { headingId, Question, Stored } from './question.tsx'
 import { t } from './texts.ts'
@@ -36,6 +36,7 @@ export function Form({ rows, onMark, onReview, onKeep, ...props }: FormProps): J
   return (
     <>
       <Times client={client} data={data} />
+      {isPresiding(data) && <p class="warning">{t('casting')}</p>}
       <Reading data={data} item={null} text={data.text} />
       {rows.map((row) => (
         <Question key={row.question.item} data={data} question={row.question}>

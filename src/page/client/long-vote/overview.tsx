@@ -9,7 +9,7 @@ import { MainButton } from '../ballot/step.tsx'
 import { answersOf, needsSentence } from '../ballot/terms.ts'
 import { Reading, Terms, Times } from './about.tsx'
 import { linkPath, listAddress } from './addresses.ts'
-import { hasVoted, isPreview, type Row } from './answers.ts'
+import { hasVoted, isPreview, type Row, isPresiding } from './answers.ts'
 import { Nominations } from './nominations.tsx'
 import { Question, Stored } from './question.tsx'
 import { t } from './texts.ts'
@@ -141,7 +141,7 @@ function standingOf(data: VoteData, rows: readonly Row[]): string[] {
     case 'open':
       if (answers.length > 0 && answers.every(({ way }) => way === 'paper'))
         return [t('stored.onPaper'), t('stored.onPaperMore')]
-      if (hasVoted(data)) return [t('stored')]
+      if (hasVoted(data)) return [t('stored'), ...(isPresiding(data) ? [t('casting')] : [])]
       return rows.length === 0 ? [t('noQuestions')] : [t('noVote'), ...noVote]
   }
 }

@@ -80,6 +80,8 @@ class Model {
   readonly seen: Set<string>
   /** Each member's weight. The first is the chair. */
   readonly roll: Map<number, number>
+  /** The chair, if the rules give them only a casting vote. */
+  readonly presiding: number | null
   readonly terms
   readonly questions
   /** For each question, by member. */
@@ -95,6 +97,7 @@ class Model {
     this.random = random
     this.seen = seen
     this.roll = new Map(members.map((member, n) => [member, weights[n]]))
+    this.presiding = place % 5 < 2 ? members[0] : null
     const endsWhenDecided = place % 4 === 3
     const isFinal = endsWhenDecided || random.chance(0.4)
     this.terms = {
@@ -109,7 +112,20 @@ class Model {
   electors(question): number[] {
     const { barred = [], class: only } = question
     return [...this.roll.keys()].filter(
-      (one) => !barred.includes(one) && only?.members.includes(one) !== false,
+      (one) => one !== this.presiding && !barred.includes(one) && only?.members.includes(one) !== false,
+    )
+  }
+
+  mayAnswer(question, member: number): boolean {
+    if (member !== this.presiding) return this.electors(question).includes(member)
+    const { tie } = question.majority ?? this.terms.majority
+    return this.terms.names === 'shown' && question.kind === 'motion' && tie === 'chair'
+  }
+
+  /** The answers to question `n`, without a casting vote. */
+  counted(n: number): [number, number][] {
+    return [...this.stored[n]].flatMap(([member, { choice }]) =>
+      member === this.presiding ? [] : [[member, choice]],
     )
   }
 
@@ -133,10 +149,10 @@ class Model {
     const member = random.pick([...this.roll.keys()])
     const way = random.chance(0.25) ? 'paper' : 'online'
     const choices = this.questions.map((question, n) => {
-      const isTried = this.electors(question).includes(member) ? random.chance(0.85) : random.chance(0.1)
+      const isTried = this.mayAnswer(question, member) ? random.chance(0.85) : random.chance(0.1)
       const before = this.stored[n].get(member)?.choice
       // Whoever joins the side that is behind makes a tie likely.
-      const others = [...this.stored[n]].flatMap(([one, { choice }]) => (one === member ? [] : [choice]))
+      const others = this.counted(n).flatMap(([one, choice]) => (one === member ? [] : [choice]))
       const lead = total(others.map((choice) => [1, -1, 0][choice]))
       if (isTried && n === 2 && before === undefined)
         return lead > 0 ? 1 : lead < 0 || others.length === 0 ? 0 : 2
@@ -154,7 +170,7 @@ class Model {
     if (sent.length === 0) return
     const changed = sent.filter(({ choice, before }) => !isDeepStrictEqual(before?.choice, choice))
     const isDue =
-      sent.every(({ n }) => this.electors(this.questions[n]).includes(member)) &&
+      sent.every(({ n }) => this.mayAnswer(this.questions[n], member)) &&
       (way === 'paper'
         ? sent.every(({ before }) => before?.way !== 'online')
         : !this.terms.isFinal || changed.every(({ before }) => !before))
@@ -258,9 +274,10 @@ class Model {
   checkQuestion(poll, n: number): void {
     const { seen, terms } = this
     const question = this.questions[n]
-    const cast = Array.from(this.stored[n], ([member, { choice }]): [number, number] => [member, choice])
+    const cast = this.counted(n)
     const expected = this.count(question, cast)
-    const { outcome } = poll.decision
+    const { outcome, census } = poll.decision
+    assert.equal(census.presiding?.member ?? null, this.presiding)
     assert.deepEqual(
       [poll.tally, poll.voters, outcome.electors],
       [expected.tally, cast.length, this.electors(question).length],
@@ -275,7 +292,11 @@ class Model {
       assert.deepEqual(byMember(poll.votes.map(({ id, answer }) => [id, answer])), byMember(cast))
     else
       assert.doesNotMatch(
-        JSON.stringify({ ...poll, by: null, decision: { ...poll.decision, barred: null } }),
+        JSON.stringify({
+          ...poll,
+          by: null,
+          decision: { ...poll.decision, barred: null, census: { ...poll.decision.census, presiding: null } },
+        }),
         /Member/,
       )
     assert.equal(outcome.leastCast?.met !== false && outcome.leastShares?.met !== false, expected.hasTurnout)
@@ -306,7 +327,7 @@ class Model {
 
   /** However the missing members might have voted, the result is the same. */
   checkDecided(question, n: number): void {
-    const cast = Array.from(this.stored[n], ([member, { choice }]): [number, number] => [member, choice])
+    const cast = this.counted(n)
     const missing = this.electors(question).filter((one) => !this.stored[n].has(one))
     const verdict = (votes) => {
       const { carried, winner, sure } = this.count(question, votes)
@@ -373,7 +394,7 @@ async function play(t, nodeCount: number): Promise<void> {
       chair: members[0],
       questions,
       terms: model.terms,
-      rules: houseRules,
+      rules: { ...houseRules, castingVoteOnly: model.presiding !== null },
     })
   }
   const [forgotten] = await club.addMembers([{ name: 'Member 8', weight: String(forgottenWeight / 100) }])

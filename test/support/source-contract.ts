@@ -62,7 +62,7 @@ class Place<B extends Broker> {
 
   async open(url: string, options = {}): Promise<RemoteSource> {
     const source = this.sources.open(url, options)
-    await begins(source)
+    await isUp(source)
     return source
   }
 }
@@ -73,12 +73,6 @@ export const isUp = ({ told }: RemoteSource): Promise<void> =>
     () => told.findLast(({ type }) => /^(up|down)$/.test(type))?.type === 'up',
     20_000,
   )
-
-/** Waits for the first connection, and forgets a failed attempt before it: a busy broker may not answer in time. */
-async function begins(source: RemoteSource): Promise<void> {
-  await isUp(source)
-  if (source.told[0]?.type === 'down') source.told.shift()
-}
 
 export const hears = (source: RemoteSource, topic: string, last: string): Promise<void> =>
   until(`"${last.slice(0, 50)}" is heard on ${topic}`, () => source.bodies(topic).includes(last), 20_000)
@@ -140,15 +134,10 @@ function playOne(kind: SourceKind, place: () => Place<Broker>): void {
   play('messages arrive in bus order, byte for byte, and are confirmed', playOrder)
 
   play('a running broker is reached at the first attempt', async ({ topic }) => {
-    // The other tests forgive a failed first attempt, because a busy broker may not answer in time.
-    for (let tries = 1; ; tries++) {
-      const source = place().sources.open(url(place().broker.port, topic))
-      await isUp(source)
-      await source.stop()
-      const [down] = source.of('down')
-      if (!down) return
-      assert.ok(tries < 3, down.reason)
-    }
+    const source = place().sources.open(url(place().broker.port, topic))
+    await isUp(source)
+    await source.stop()
+    assert.deepEqual(source.of('down'), [])
   })
 
   play('a broker that is down at startup is retried', async ({ topic, publish }, t) => {
@@ -294,7 +283,7 @@ async function playTrimming(
   const [publisher, paused] = await Promise.all([
     place.open(urls[0]),
     place.open(urls[0]),
-    ...lagging.map(begins),
+    ...lagging.map(isUp),
   ])
   const sources = [paused, ...lagging]
   await publishAll(publisher, topic, ['0'])

@@ -210,7 +210,7 @@ suite('warm standby', { concurrency: 4 }, () => {
     for (let attempt = 1; !pages[0].texts().includes(end) && attempt <= 5; attempt++) {
       end = `the end, attempt ${attempt}`
       pages[0].say(end)
-      await pages[0].until((page) => page.texts().includes(end), 5000).catch(() => {})
+      await pages[0].until((page) => page.texts().includes(end), 1500).catch(() => {})
     }
     for (const page of pages) await page.until((page) => page.texts().includes(end), 10_000)
     const record = await meeting.record()

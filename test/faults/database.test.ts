@@ -108,7 +108,7 @@ async function workingSessions(sql: Sql): Promise<number[]> {
 }
 
 suite('database faults', { concurrency: 4 }, () => {
-  test('the record is locked for 5 s: lines sent meanwhile are stored afterwards, in order', async (t) => {
+  test('the record is locked: lines sent meanwhile are stored afterwards, in order', async (t) => {
     const fixture = await openServerFixture(t)
     const plenum = await fixture.start()
     const meeting = await createMeetingFixture(fixture.db.sql, plenum, 4, open)
@@ -126,10 +126,14 @@ suite('database faults', { concurrency: 4 }, () => {
     await bob.caughtUp()
     bob.say('two')
     const newcomer = await meeting.connect(3)
-    const blocked = () => fixture.db.sql`
-      select from pg_stat_activity where datname = current_database() and wait_event_type = 'Lock'`
-    await until('the server waits for the lock', async () => (await blocked()).length > 0)
-    await wait(5000)
+    const attempts = new Set<string>()
+    await until('the server has given up on the lock three times, and tries again', async () => {
+      const waiting = await fixture.db.sql`
+        select virtualtransaction id from pg_locks join pg_stat_activity using (pid)
+        where datname = current_database() and not granted and mode = 'RowExclusiveLock'`
+      for (const { id } of waiting) attempts.add(id)
+      return attempts.size > 3
+    })
     assert.deepEqual(newsOf(bob, from), [], 'something was told before it was stored')
     assert.equal(newcomer.isClosed, false)
     await release()

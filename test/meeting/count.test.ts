@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { rankedMethods } from '../../src/counting/ranked-methods.ts'
 import { runCommand } from '../support/command.ts'
+import { runPlenum } from '../support/server.ts'
 import { rowsOf, workbookOf } from '../support/workbook.ts'
 
 const folder = await mkdtemp(join(tmpdir(), 'plenum-count-'))
@@ -92,6 +93,19 @@ test('what cannot be counted ends with status 2 and the cause', async () => {
 
 const ordinary = (name: string, ...flags: string[]) =>
   runCommand(['count', `test/files/ordinary/10-${name}.csv`, ...flags])
+
+test("the built program prints what the command returns in the test's process", async () => {
+  const file = 'test/files/ordinary/10-higher-is-better.csv'
+  for (const [code, ...args] of [
+    [0, file, '-method', 'schulze'],
+    [2, file, '-method', 'unknown'],
+    [2, join(folder, 'missing'), '-method', 'schulze'],
+  ] as const) {
+    const printed = await runPlenum(['count', ...args])
+    assert.equal(printed.code, code)
+    assert.deepEqual(await runCommand(['count', ...args]), printed)
+  }
+})
 
 test('higher numbers that seem to mean better get a warning, and a flag turns them round', async () => {
   const { stdout } = await ordinary('higher-is-better', '-method', 'schulze')

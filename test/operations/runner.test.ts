@@ -2,9 +2,13 @@ import assert from 'node:assert/strict'
 import { spawn } from 'node:child_process'
 import { setImmediate as turn } from 'node:timers/promises'
 import { test } from 'node:test'
+import { createServer as createHttpServer } from 'node:http'
 import { createServer } from 'node:net'
 import { once } from 'node:events'
+import { readChance } from '../support/chance.ts'
 import { CpuMeter, seesAllProcesses } from '../support/cpu-time.ts'
+import { createDatabase, createMeeting } from '../support/database.ts'
+import { fetch } from '../support/fetch.ts'
 import { runInPlaces } from '../support/places.ts'
 import { runPlenum } from '../support/server.ts'
 import { Tally } from '../support/tally.ts'
@@ -66,6 +70,25 @@ test('a job that hangs is reported with the tests that are under way', async () 
     watchdog.see({ type: 'test:complete', data: { name: 'the first' } })
   })
   assert.equal(reason, 'nothing began or ended for 0.02 s; it waited for "the second"')
+})
+
+test("the tests' HTTP client uses no connection twice", async (t) => {
+  let connections = 0
+  const server = createHttpServer((_, response) => response.end()).listen(0, '127.0.0.1')
+  server.on('connection', () => connections++)
+  t.after(() => server.close())
+  await once(server, 'listening')
+  for (let n = 0; n < 5; n++) await (await fetch(`http://127.0.0.1:${server.address().port}`)).text()
+  assert.equal(connections, 5)
+})
+
+test("the keys and lots that a failed file prints are found in today's tables", async (t) => {
+  const db = await createDatabase()
+  t.after(() => db.drop())
+  const { id } = await createMeeting(db.sql, { members: [] })
+  await db.sql`
+    insert into membership_meetingmessagelog (meeting_id, t, message) values (${id}, now(), 'Elected by lot: Ada')`
+  assert.deepEqual(await readChance(db.sql), [`lot in meeting ${id}: Elected by lot: Ada`])
 })
 
 test('a command that does not end fails its test, and is named', async (t) => {

@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url'
 import { createEmptyDatabase } from '../support/association.ts'
 import { ask } from '../support/assembly.ts'
 import { ChatClient } from '../support/chat-client.ts'
+import { runCommand } from '../support/command.ts'
 import { connect, createDatabase } from '../support/database.ts'
 import { appendMessage, DocumentClient, initMessage } from '../support/document-client.ts'
 import { join } from '../support/meeting-client.ts'
@@ -43,7 +44,7 @@ async function assertDownloads(plenum, downloads) {
 async function verify(text: string): Promise<string> {
   const file = joinPath(await presenceFolder(), 'file.json')
   await writeFile(file, text)
-  const { code, stdout, stderr } = await runPlenum(['verify', file])
+  const { code, stdout, stderr } = await runCommand(['verify', file])
   assert.equal(code, 0, stdout + stderr)
   return stdout
 }

@@ -120,6 +120,7 @@ export const secondTier = {
     'test/page/brand',
     'test/page/browser',
     'test/page/calling',
+    'test/page/casting-vote-page',
     'test/page/chat-page',
     'test/page/convened-page',
     'test/page/document-page',

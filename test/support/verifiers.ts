@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { hexOf } from '../../src/meeting/parts/ballot/check.ts'
 import { addLine, beginChain } from '../../src/meeting/minutes/chain.ts'
-import { closingLine, pollLines } from '../../src/meeting/minutes/fingerprints.ts'
+import { closingLine, openingLine, pollLines } from '../../src/meeting/minutes/fingerprints.ts'
 import { noteText } from '../../src/meeting/minutes/notes.ts'
 import { canonical, sha256 } from '../../src/meeting/minutes/hashes.ts'
 import { readSigner } from '../../src/meeting/minutes/sign.ts'
@@ -53,7 +53,9 @@ export function signedAgain(original, change) {
 export const sealedAgain = (original, change) =>
   signedAgain(original, ({ facts, lines }) => {
     const fingerprints = () =>
-      [...facts.polls.flatMap((poll) => pollLines(facts, poll)), closingLine(facts)].map(({ text }) => text)
+      [openingLine(facts), ...facts.polls.flatMap((poll) => pollLines(facts, poll)), closingLine(facts)].map(
+        ({ text }) => text,
+      )
     const before = fingerprints()
     change(facts)
     const after = fingerprints()

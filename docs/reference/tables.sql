@@ -285,6 +285,13 @@ CREATE TABLE plenum.line (
   PRIMARY KEY (meeting_id, line_id)
 );
 
+CREATE TABLE plenum.long_backlog (
+  node uuid NOT NULL,
+  oldest_at timestamp with time zone NOT NULL,
+  seen_at timestamp with time zone NOT NULL,
+  PRIMARY KEY (node)
+);
+
 CREATE TABLE plenum.long_clock (
   one boolean NOT NULL DEFAULT true,
   seen_at timestamp with time zone NOT NULL,
@@ -314,6 +321,7 @@ CREATE TABLE plenum.long_vote (
   closed_at timestamp with time zone,
   ending text,
   secret jsonb,
+  chair_id bigint,
   PRIMARY KEY (meeting_id),
   CHECK (ending = ANY (ARRAY['time'::text, 'decided'::text, 'calledOff'::text])),
   CHECK (phase = ANY (ARRAY['draft'::text, 'waiting'::text, 'open'::text, 'interrupted'::text, 'counting'::text, 'over'::text]))

@@ -17,7 +17,7 @@ import { conveningColumns, detailsTable } from './parts/details/schema.ts'
 import { zoneFunctions } from './parts/details/zones.ts'
 import { blocAndAnnulment, electionColumns } from './assembly/election-schema.ts'
 import { boothTables } from './parts/booth/schema.ts'
-import { chairColumn, countColumns } from './long/count-schema.ts'
+import { backlogTable, chairColumn, countColumns } from './long/count-schema.ts'
 import { electionTables } from './long/secret/schema.ts'
 import { advanceTables } from './long/advance/schema.ts'
 import { longTables } from './long/schema.ts'
@@ -175,6 +175,7 @@ const migrations: Migrations = {
   54: electionTables,
   55: advanceTables,
   56: chairColumn,
+  57: backlogTable,
 }
 
 const site: ForeignTables = {

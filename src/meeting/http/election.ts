@@ -10,6 +10,7 @@ import { parseObject, readFields } from '../../hub/json.ts'
 import { piecesOf } from '../long/secret/archive.ts'
 import {
   admitBallot,
+  type Ballot,
   ballotOf,
   checkBallot,
   inQueue,
@@ -20,6 +21,7 @@ import { electionLimits } from '../long/secret/data.ts'
 import { BallotFields, StepFields } from '../long/secret/fields.ts'
 import { readElection } from '../long/secret/read.ts'
 import { admitStep, checkStep, readSeat, showTeller, storeStep } from '../long/secret/steps.ts'
+import { inBacklog } from '../long/backlog.ts'
 import { lockVote, readVote } from '../long/read.ts'
 import { accepted, refused } from '../long/refused.ts'
 import { showVote } from '../long/show.ts'
@@ -54,27 +56,29 @@ export function addElectionRoutes(
   app: Hono,
   { sql, read, clock, fromOwnPage, answer, transaction }: Deps,
 ): void {
+  async function takeBallot(reader: Reader, ballot: Ballot, waitedMs: () => number): Promise<object | null> {
+    const { meeting, id } = reader
+    // A ballot that waits for its check will count, so its copy must not be refused as late.
+    requireNoneUnderWay(meeting, id)
+    const expected = await transaction(async (tx) => {
+      const vote = await readVote(tx, meeting)
+      return vote && (await admitBallot(tx, vote, ballot, waitedMs()))
+    })
+    const store = (): Promise<object | null> =>
+      transaction(async (tx) => {
+        const vote = await lockVote(tx, meeting)
+        if (vote && expected) await storeBallot(tx, vote, ballot, waitedMs())
+        return vote && (await showVote(tx, vote, reader))
+      })
+    return await (expected ? inQueue(meeting, id, () => checkBallot(expected, ballot).then(store)) : store())
+  }
+
   app.post(`${address}/vote.ballot`, fromOwnPage, (c) =>
     answer(c, async (reader) => {
-      const { meeting, id } = reader
+      const { id } = reader
       if (id === nobody) throw refused('notMember')
       const ballot = await ballotOf(id, (await fieldsOf(c, BallotFields, electionLimits.ballotBytes)).ballot)
-      const arrived = clock()
-      // A ballot that waits for its check will count, so its copy must not be refused as late.
-      requireNoneUnderWay(meeting, id)
-      const expected = await transaction(async (tx) => {
-        const vote = await readVote(tx, meeting)
-        return vote && (await admitBallot(tx, vote, ballot, clock() - arrived))
-      })
-      const store = (): Promise<object | null> =>
-        transaction(async (tx) => {
-          const vote = await lockVote(tx, meeting)
-          if (vote && expected) await storeBallot(tx, vote, ballot, clock() - arrived)
-          return vote && (await showVote(tx, vote, reader))
-        })
-      return await (expected
-        ? inQueue(meeting, id, () => checkBallot(expected, ballot).then(store))
-        : store())
+      return await inBacklog(clock, (waitedMs) => takeBallot(reader, ballot, waitedMs))
     }),
   )
 

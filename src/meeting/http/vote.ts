@@ -13,6 +13,7 @@ import { readElection } from '../long/secret/read.ts'
 import { callingOff, countingAnyway, extension, givingUp } from '../long/phases.ts'
 import { takeStep } from '../long/steps.ts'
 import { addElector, type Officer } from '../long/amend.ts'
+import { inBacklog } from '../long/backlog.ts'
 import { castAnswers, enterPaper } from '../long/cast.ts'
 import * as fields from '../long/fields.ts'
 import { storeCandidacy } from '../long/nominations.ts'
@@ -126,19 +127,20 @@ export function voteRoutes({ sql, retrier, clock, readers, publicUrl }: VoteRout
   ): void {
     app.post(`${address}/vote.${name}`, fromOwnPage, limit, async (c) => {
       const body = await c.req.text()
-      const arrived = clock()
-      return await answer(c, (reader) => {
-        const by = admit(reader)
-        const sent = accepted(readFields(schema, accepted(parseObject(body))))
-        return transaction(async (tx) => {
-          if (name === 'answers' && (await isClosed(tx, reader.meeting))) throw refused('voteOver')
-          await holdMeetingWrites(tx, reader.meeting)
-          const vote = await find(tx, reader.meeting)
-          if (!vote || (vote.kind === 'advance' && !beforeMeeting.includes(name))) return null
-          await change({ tx, vote, by, waitedMs: clock() - arrived }, sent)
-          return await show(tx, (await find(tx, reader.meeting)) ?? vote, reader)
-        })
-      })
+      return await inBacklog(clock, (waitedMs) =>
+        answer(c, (reader) => {
+          const by = admit(reader)
+          const sent = accepted(readFields(schema, accepted(parseObject(body))))
+          return transaction(async (tx) => {
+            if (name === 'answers' && (await isClosed(tx, reader.meeting))) throw refused('voteOver')
+            await holdMeetingWrites(tx, reader.meeting)
+            const vote = await find(tx, reader.meeting)
+            if (!vote || (vote.kind === 'advance' && !beforeMeeting.includes(name))) return null
+            await change({ tx, vote, by, waitedMs: waitedMs() }, sent)
+            return await show(tx, (await find(tx, reader.meeting)) ?? vote, reader)
+          })
+        }),
+      )
     })
   }
 

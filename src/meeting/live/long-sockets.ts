@@ -6,6 +6,7 @@ import { isRejection } from '../../hub/rejection.ts'
 import type { Client, ClientRoom } from './client.ts'
 import { closeCodes, disconnects } from '../model/disconnects.ts'
 import type { Log } from '../events.ts'
+import { inBacklog } from '../long/backlog.ts'
 import { carryOut } from '../long/commands.ts'
 import { greeting, news, type Server } from '../long/frames.ts'
 import { lockVote, readVote, type Vote } from '../long/read.ts'
@@ -108,15 +109,16 @@ export class LongSockets {
   ): Promise<void> {
     const { clock, server } = this.#deps
     const { meeting } = visitor.credential
-    const arrived = clock()
-    const result = await this.#transaction(async (tx) => {
-      const vote = await lockVote(tx, meeting)
-      // The link may have been suspended or replaced since the client connected.
-      const [by] = await findCredentials(tx, [{ meeting, key: visitor.key }])
-      if (!vote || !by || by.banned) return 'unknown'
-      await carryOut(tx, vote, by, command, clock() - arrived)
-      return 'done'
-    }).catch((error: unknown) => {
+    const result = await inBacklog(clock, (waitedMs) =>
+      this.#transaction(async (tx) => {
+        const vote = await lockVote(tx, meeting)
+        // The link may have been suspended or replaced since the client connected.
+        const [by] = await findCredentials(tx, [{ meeting, key: visitor.key }])
+        if (!vote || !by || by.banned) return 'unknown'
+        await carryOut(tx, vote, by, command, waitedMs())
+        return 'done'
+      }),
+    ).catch((error: unknown) => {
       if (error instanceof Refused) return error.rejection
       if (isUnavailable(error)) return unavailable
       this.#deps.log({ level: 'warn', event: 'recordFailed', meeting, error: describeError(error) })

@@ -2,7 +2,7 @@ import type { Sql, TransactionSql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
 import { isUnavailable } from '../../db/failure.ts'
 import { describeError } from '../../db/pool.ts'
-import { hasBallotsUnderWay } from './secret/cast.ts'
+import { hasBacklog, reportBacklog } from './backlog.ts'
 import type { Log } from '../events.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { finishVote } from './close.ts'
@@ -37,6 +37,8 @@ type Deps = Readonly<{
 /** `silentSince` is set if the closing time fell into an outage. */
 type Due = { meeting: number; phase: Phase; silentSince: Instant | null }
 
+type Look = { isOwn: boolean; isSignDue: boolean; isEndNear: boolean; due: Due[] }
+
 /** Opens and ends long votes by the database's time. It asks one query for all of them, and keeps none in memory. */
 export class VoteClock {
   readonly #deps: Deps
@@ -62,14 +64,15 @@ export class VoteClock {
 
   async #tick(): Promise<void> {
     try {
-      const { isOwn, isSignDue, due } = await this.#retry(() => this.#look())
+      const { isOwn, isSignDue, isEndNear, due } = await this.#retry(() => this.#look())
       // A site's database has no long votes.
       if (!isOwn) return
       // An outage is stored before the sign of life hides it.
       for (const { meeting, silentSince: since } of due)
         if (since !== null)
           await this.#change(meeting, (tx, vote) => takeStep(tx, vote, interruption(vote, since)))
-      if (isSignDue) await this.#retry(() => leaveSign(this.#deps.sql))
+      if (isSignDue || isEndNear) await this.#retry(() => leaveSign(this.#deps.sql))
+      if (isEndNear) await this.#retry(() => reportBacklog(this.#deps.sql))
       this.#isAfresh = false
       for (const one of due) if (one.silentSince === null) this.#begin(one)
     } catch (error) {
@@ -81,18 +84,18 @@ export class VoteClock {
     this.#timer = setTimeout(() => void this.#tick(), Math.min(this.#deps.pollMs, maxTickMs))
   }
 
-  async #look(): Promise<{ isOwn: boolean; isSignDue: boolean; due: Due[] }> {
+  async #look(): Promise<Look> {
     const { sql } = this.#deps
     const silence = silenceSeconds[this.#isAfresh ? 'afresh' : 'running']
-    const [look] = await sql<[{ isOwn: boolean; isSignDue: boolean; due: Due[] }]>`
+    const [look] = await sql<[Look]>`
       with running as (
         select l.*, greatest(l.opened_at, (select seen_at from plenum.long_clock)) seen_at
         from plenum.long_vote l where l.phase in ('waiting', 'open', 'counting')
           and not exists (select from plenum.election e
             where e.meeting_id = l.meeting_id and e.stage in ('keys', 'shuffling', 'decrypting')))
       select exists (select from plenum.association) "isOwn",
-        exists (select from running where phase = 'open'
-          and (seen_at < now() - make_interval(secs => ${signSeconds}) or until < now() + interval '1 minute')) "isSignDue",
+        exists (select from running where phase = 'open' and seen_at < now() - make_interval(secs => ${signSeconds})) "isSignDue",
+        exists (select from running where phase = 'open' and until < now() + interval '1 minute') "isEndNear",
         coalesce((select json_agg(json_build_object('meeting', meeting_id, 'phase', phase, 'silentSince',
             case when is_missed then ${instantOf(sql, sql`seen_at`)} end) order by until)
           from running l join membership_meeting m on m.id = l.meeting_id,
@@ -158,9 +161,9 @@ async function openIfDue(tx: TransactionSql, vote: Vote): Promise<void> {
 }
 
 async function closeIfDue(tx: TransactionSql, vote: Vote): Promise<void> {
-  if (vote.phase !== 'open' || hasBallotsUnderWay(vote.meeting)) return
+  if (vote.phase !== 'open') return
   const onTime = closingOnTime(vote)
-  if (onTime) return await takeStep(tx, vote, onTime)
+  if (onTime) return await takeStep(tx, vote, (await hasBacklog(tx, vote)) ? null : onTime)
   await tx`update plenum.long_vote set has_news = false where meeting_id = ${vote.meeting}`
   if (vote.terms.endsWhenDecided && (await areAllDecided(tx, vote)))
     await takeStep(tx, vote, closing('decided'))

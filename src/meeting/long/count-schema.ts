@@ -12,3 +12,11 @@ export const chairColumn = `
   update plenum.long_vote l set chair_id = 0
   where opened_at is not null
     and (terms ->> 'names' = 'secret' or exists (select from plenum.poll where meeting_id = l.meeting_id))`
+
+export const backlogTable = `
+  -- For each server process, when its oldest unfinished request arrived. It is written around closing times.
+  create table plenum.long_backlog (
+    node uuid primary key,
+    oldest_at timestamptz not null,
+    seen_at timestamptz not null
+  )`

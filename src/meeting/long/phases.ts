@@ -20,7 +20,7 @@ export type Step = Readonly<{
   mail?: Readonly<{ to: Recipients; post: Post }>
 }>
 
-/** Votes that arrived in time at another node are stored before the closing. */
+/** The closing waits at least this long after the end, so that each node can report its backlog. */
 export const graceSeconds = 1
 const dayMs = 86_400_000
 

@@ -1,8 +1,7 @@
 import pLimit from 'p-limit'
 
 /**
- * Requests about written votes take turns, so that a last-minute rush leaves database connections to the meetings. The
- * closing waits here too, behind the votes that arrived before it.
+ * Requests about written votes take turns, so that a last-minute rush leaves database connections to the meetings.
  */
 export const inTurn = pLimit(2)
 

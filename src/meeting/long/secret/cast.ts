@@ -62,9 +62,6 @@ export async function checkBallot({ description, credential }: Expected, { text 
 /** By meeting, the members whose ballots this process has in hand. */
 const underWay = new Map<number, Set<MemberId>>()
 
-/** A ballot that came in time is not late for being checked, so the closing waits for it. */
-export const hasBallotsUnderWay = (meeting: number): boolean => underWay.has(meeting)
-
 /** Each member has one request checked at a time, so nobody fills the threads' queue alone. */
 export function requireNoneUnderWay(meeting: number, member: MemberId): void {
   if (underWay.get(meeting)?.has(member)) throw refused('electionBusy')

@@ -4,8 +4,21 @@
 /** `npm test` runs this part of the first tier. It also leaves out the unit tests that need PostgreSQL. */
 export const quick = {
   node: ['src/', 'test/operations/doors', 'test/operations/tiers', 'test/page/short-vote'],
-  // The tellers' cryptography would take a tenth of the time.
-  except: ['src/meeting/parts/ballot/sealed', 'src/page/client/ballot-box/teller'],
+  // Together these take longer than all other unit tests.
+  except: [
+    'src/association/members/table',
+    'src/meeting/minutes/verify',
+    'src/meeting/parts/ballot/blind',
+    'src/meeting/parts/ballot/published',
+    'src/meeting/parts/ballot/root',
+    'src/meeting/parts/ballot/sealed',
+    'src/meeting/voting/ledger',
+    'src/meeting/voting/ranked-count',
+    'src/page/client/ballot-box/check-vote',
+    'src/page/client/ballot-box/teller',
+    'src/page/client/meeting/member/digest',
+    'src/topic/signature',
+  ],
 }
 
 /** `.ci/run` runs these for every change. It has to install the programs that they need. */

@@ -71,7 +71,7 @@ async function openSite(): Promise<{ port: number; found: () => Promise<Findings
 }
 
 suite('pages in Chromium', { skip: noChromium }, async () => {
-  const browser = await launchChromium('--host-resolver-rules=MAP *.example 127.0.0.1')
+  const browser = await launchChromium({ switches: ['--host-resolver-rules=MAP *.example 127.0.0.1'] })
   const site = await openSite()
   const ours = `http://www.domain.example:${site.port}`
   const db = await createDatabase()

@@ -7,6 +7,7 @@ import { screens } from '../support/browser.ts'
 import { askAll, castAll } from '../support/desk-page.ts'
 import { type Engine, press, shows } from '../support/engine.ts'
 import { FirefoxPage, noFirefox } from '../support/firefox.ts'
+import { dejaVu, noto } from '../support/fonts.ts'
 import { laptop, smallPhone } from '../support/in-sight.ts'
 import { makeLongVote } from '../support/long-vote.ts'
 import { checkerOf, draw, secretMotion, secretPollOf, secretRules, stampOf } from '../support/secret-vote.ts'
@@ -19,7 +20,12 @@ import { noWebKit, openWebKit } from '../support/webkit.ts'
 const notOnNode = currentRuntime() !== 'node' && 'the pages are the same on both runtimes'
 const engines = [
   { name: 'WebKit', skip: noWebKit, open: openWebKit, phone: { ...smallPhone, width: 448 } },
-  { name: 'Firefox', skip: noFirefox, open: () => FirefoxPage.open('about:blank', ''), phone: smallPhone },
+  ...[dejaVu, noto].map((font) => ({
+    name: `Firefox with ${font.family}`,
+    skip: noFirefox || font.missing,
+    open: () => FirefoxPage.open('about:blank', '', {}, font),
+    phone: smallPhone,
+  })),
 ]
 
 for (const { name, skip, open, phone } of engines)
@@ -43,7 +49,11 @@ for (const { name, skip, open, phone } of engines)
       assert.equal(await browser.evaluate('document.scrollingElement.scrollWidth <= innerWidth'), true)
       if (!process.env['PLENUM_PICTURES']) return
       await mkdir(screens, { recursive: true })
-      await writeFile(`${screens}/${name.toLowerCase()}-${picture}.png`, await browser.screenshot(), 'base64')
+      await writeFile(
+        `${screens}/${name.toLowerCase().replaceAll(' ', '-')}-${picture}.png`,
+        await browser.screenshot(),
+        'base64',
+      )
     }
 
     test('a member votes openly and in secret', async () => {

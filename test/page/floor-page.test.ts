@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
-import { suite, test } from 'node:test'
+import { test } from 'node:test'
 import { ask } from '../support/assembly.ts'
 import { assertAccessible, noChromium, openPage, picture, servePages, setClock } from '../support/browser.ts'
+import { suiteInEachFont } from '../support/fonts.ts'
 import { assertInSight, button, laptop, press } from '../support/in-sight.ts'
 import { KeyboardUser } from '../support/keyboard.ts'
 import { assertFits, said, stageAssembly, tab, v1 } from '../support/member-page.ts'
@@ -10,8 +11,8 @@ import { currentRuntime } from '../support/server.ts'
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 const hour = 3_600_000
 
-suite('the floor on a member’s page', { skip }, async () => {
-  const served = await servePages(() => ['-rate', '0'])
+suiteInEachFont('the floor on a member’s page', { skip }, async (font) => {
+  const served = await servePages(() => ['-rate', '0'], font)
 
   test('members raise their hands, and see their place and the speaking time', async (t) => {
     const floor = { mode: 'free', quietFirst: false, seconds: { speak: 60, order: 60 } }

@@ -32,7 +32,7 @@ test(
   'a page under a foreign name in Chromium reads health, and no metrics',
   { skip: noChromium },
   async (t) => {
-    const browser = await launchChromium(`--host-resolver-rules=MAP ${name} 127.0.0.1`)
+    const browser = await launchChromium({ switches: [`--host-resolver-rules=MAP ${name} 127.0.0.1`] })
     t.after(() => browser.close())
     const page = await browser.newPage()
     await page.goto(url)

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict'
-import { suite, test } from 'node:test'
+import { test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { noChromium, openPage, picture, servePages, visit } from '../support/browser.ts'
+import { suiteInEachFont } from '../support/fonts.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { putSecretMotion, said, stageAssembly, tab } from '../support/member-page.ts'
 import { currentRuntime } from '../support/server.ts'
@@ -29,8 +30,8 @@ const brokenIn = (page: Page, selector: string): Promise<string[]> =>
 const enlarge = (page: Page): Promise<unknown> =>
   page.evaluate(`document.documentElement.style.fontSize = '200%'`)
 
-suite('what a member must be able to read', { skip }, async () => {
-  const served = await servePages(() => ['-rate', '0'])
+suiteInEachFont('what a member must be able to read', { skip }, async (font) => {
+  const served = await servePages(() => ['-rate', '0'], font)
   const { plenum, browser } = served
   const names = ['Monika Albrecht', 'Karl Schwarzenberger']
   const election = { kind: 'election', question: 'Leitung', answers: names, minutes: 5 }

@@ -43,7 +43,7 @@ suite('in an unusual browser', { skip }, async () => {
     locale: 'en-GB',
   })
   forgetful.setDefaultTimeout(scaledTimeout(30_000))
-  const browser = await launchChromium('--host-resolver-rules=MAP 192.0.2.7 127.0.0.1')
+  const browser = await launchChromium({ switches: ['--host-resolver-rules=MAP 192.0.2.7 127.0.0.1'] })
   after(async () => {
     await forgetful.close()
     await browser.close()

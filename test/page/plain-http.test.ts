@@ -20,7 +20,7 @@ suite('where members have no https', { skip }, async () => {
   const [ada = 0, bo = 0, ...others] = await club.addMembers(
     ['Ada Müller', 'Bo Ek', 'Eva Lund', 'Jan Novák', 'Zoë Berg'].map((name) => ({ name })),
   )
-  const browser = await launchChromium('--host-resolver-rules=MAP hall.test 127.0.0.1')
+  const browser = await launchChromium({ switches: ['--host-resolver-rules=MAP hall.test 127.0.0.1'] })
   after(() => browser.close())
 
   async function prepare() {

@@ -1,16 +1,17 @@
 import assert from 'node:assert/strict'
-import { suite, test } from 'node:test'
+import { test } from 'node:test'
 import type { Locator } from 'playwright-core'
 import { ask } from '../support/assembly.ts'
 import { assertAccessible, noChromium, openPage, picture, servePages } from '../support/browser.ts'
+import { suiteInEachFont } from '../support/fonts.ts'
 import { assertInSight, laptop } from '../support/in-sight.ts'
 import { stageAssembly, v1 } from '../support/member-page.ts'
 import { currentRuntime } from '../support/server.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the page is the same on both runtimes')
 
-suite('an assembly on the big screen', { skip }, async () => {
-  const served = await servePages(() => ['-rate', '0'])
+suiteInEachFont('an assembly on the big screen', { skip }, async (font) => {
+  const served = await servePages(() => ['-rate', '0'], font)
 
   test('it shows the agenda, the text under debate, the turnout, bars and the decisions', async (t) => {
     const { meeting, chair, chairs } = await stageAssembly(t, served, 4)

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
-import { suite, test } from 'node:test'
+import { test } from 'node:test'
 import { enroll } from '../support/assembly.ts'
 import { noChromium, openPage, picture, servePages, visit } from '../support/browser.ts'
 import { askAll, castAll, goOn, mainButton, v1 } from '../support/desk-page.ts'
+import { suiteInEachFont } from '../support/fonts.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { createMeetingFixture } from '../support/meeting-fixture.ts'
 import { assertFits, said } from '../support/member-page.ts'
@@ -28,8 +29,8 @@ const owners = [
   ['Zoë Lang', '70'],
 ] as const
 
-suite('flat owners in the browser', { skip }, async () => {
-  const { sql, plenum, browser } = await servePages(() => ['-rate', '0'])
+suiteInEachFont('flat owners in the browser', { skip }, async (font) => {
+  const { sql, plenum, browser } = await servePages(() => ['-rate', '0'], font)
 
   test('a motion of twelve flat owners has its heads, and fails by shares', async (t) => {
     const meeting = await createMeetingFixture(sql, plenum, 12, {

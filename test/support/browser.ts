@@ -12,6 +12,7 @@ import type { Sql } from 'postgres'
 import { freePort } from '../../demo/port.ts'
 import { recordAnnouncements } from './announcements.ts'
 import { createDatabase } from './database.ts'
+import { dejaVu, type Font } from './fonts.ts'
 import type { MeetingFixture } from './meeting-fixture.ts'
 import { type Plenum, startPlenum } from './server.ts'
 import { scaledTimeout } from './timeouts.ts'
@@ -31,8 +32,10 @@ const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/
 export const phone = { width: 360, height: 740 }
 export const desktop = { width: 1280, height: 800 }
 
+type Launch = { switches?: string[]; font?: Font }
+
 /** Starts a browser, with optional extra switches. */
-export async function launchChromium(...switches: string[]): Promise<Browser> {
+export async function launchChromium({ switches = [], font = dejaVu }: Launch = {}): Promise<Browser> {
   const defaultArgs = [
     '--no-sandbox',
     '--disable-gpu',
@@ -44,6 +47,7 @@ export async function launchChromium(...switches: string[]): Promise<Browser> {
   const browser = await chromium.launch({
     executablePath: headlessPath ?? '',
     args: [...defaultArgs, ...switches],
+    env: { ...process.env, ...font.env },
   })
   browser.on('context', (context) => context.setDefaultTimeout(scaledTimeout(30_000)))
   return browser
@@ -63,12 +67,13 @@ function findProgram(...names: string[]): string | undefined {
  */
 export async function servePages(
   flags: (origin: string) => string[],
+  font = dejaVu,
 ): Promise<{ sql: Sql; plenum: Plenum; browser: Browser }> {
   const db = await createDatabase()
   const listen = `127.0.0.1:${await freePort()}`
   const origin = `http://${listen}`
   const plenum = await startPlenum({ database: db.url, listen, poll: 0.5, origin, flags: flags(origin) })
-  const browser = await launchChromium()
+  const browser = await launchChromium({ font })
   after(async () => {
     await browser.close()
     await plenum.kill()

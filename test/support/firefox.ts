@@ -7,6 +7,7 @@ import { WebSocket } from 'ws'
 import { freePort } from '../../demo/port.ts'
 import { tether } from '../../src/edge/process/tether.ts'
 import { clicking, type Engine } from './engine.ts'
+import { dejaVu } from './fonts.ts'
 import { scaledTimeout } from './timeouts.ts'
 import { until } from './until.ts'
 
@@ -39,7 +40,12 @@ export class FirefoxPage implements Engine {
     this.#end = end
   }
 
-  static async open(url: string, beforehand: string, preferences: object = {}): Promise<FirefoxPage> {
+  static async open(
+    url: string,
+    beforehand: string,
+    preferences: object = {},
+    font = dejaVu,
+  ): Promise<FirefoxPage> {
     const profile = await mkdtemp(join(tmpdir(), 'plenum-firefox-'))
     const settings = Object.entries({ ...quiet, ...preferences }).map(
       (pair) => `user_pref(${JSON.stringify(pair).slice(1, -1)});\n`,
@@ -49,7 +55,7 @@ export class FirefoxPage implements Engine {
     const child = spawn(
       'firefox-esr',
       ['--headless', '--no-remote', '--profile', profile, '--remote-debugging-port', String(port)],
-      { stdio: 'ignore', env: { ...process.env, HOME: profile } },
+      { stdio: 'ignore', env: { ...process.env, ...font.env, HOME: profile } },
     )
     tether(child, 'KILL')
     const end = async (): Promise<void> => {

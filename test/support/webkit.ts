@@ -6,6 +6,7 @@ import { join } from 'node:path'
 import { freePort } from '../../demo/port.ts'
 import { tether } from '../../src/edge/process/tether.ts'
 import { clicking, type Engine } from './engine.ts'
+import { dejaVu } from './fonts.ts'
 import { scaledTimeout } from './timeouts.ts'
 import { until } from './until.ts'
 
@@ -33,6 +34,7 @@ export async function openWebKit(): Promise<Engine> {
   const driver = spawn('WebKitWebDriver', [`--port=${port}`, '--host=127.0.0.1'], {
     stdio: 'ignore',
     env: {
+      ...dejaVu.env,
       PATH: process.env['PATH'],
       HOME: home,
       LANG: 'C.UTF-8',

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useCallback, useEffect, useState } from 'preact/hooks'
 import { obstacleText } from '../kit/door-errors.ts'
+import { Awaited } from '../kit/awaited.tsx'
 import { useBack } from '../kit/back.ts'
 import { Contained } from '../kit/contained.tsx'
 import { Header, Toggle } from '../kit/header.tsx'
@@ -240,6 +241,7 @@ export function App({ sound, onSound }: { sound: boolean; onSound: (on: boolean)
             {t('partMissing')}
           </p>
         )}
+        {!isGone && isIn && (poll || result) && !polls && !arePollsMissing && <Awaited />}
         {!isGone && isIn && poll && polls && <polls.PollCard key={poll.id} state={state} poll={poll} />}
         {!isGone && isIn && !poll && polls && result && result.id !== hiddenResult && (
           <Contained until={result.id}>

@@ -1,5 +1,6 @@
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks'
 import { read, request } from '../kit/request.ts'
+import { useAwaiting } from './awaiting.ts'
 import { t } from './texts.ts'
 
 type Values = Readonly<Record<string, string | number>>
@@ -74,19 +75,32 @@ export function explain(error: unknown, own?: Catalogue): string {
   return texts?.(key, error.values) ?? error.message
 }
 
-export type Loaded<Data> = { data: Data | null; fault: string | null; reload: () => Promise<void> }
+export type Loaded<Data> = {
+  data: Data | null
+  fault: string | null
+  /** Whether the first answer for this path is still to come. `data` may be that of the path before. */
+  isLoading: boolean
+  reload: () => Promise<void>
+}
 
 /** Gets a route's answer, and again on `reload` and when the person returns to the tab. With `get`, `path` only names it. */
-export function useLoaded<Data>(path: string, get = () => call<Data>('GET', path)): Loaded<Data> {
-  const [state, set] = useState<Omit<Loaded<Data>, 'reload'>>({ data: null, fault: null })
+export function useAnswer<Data>(path: string, get = () => call<Data>('GET', path)): Loaded<Data> {
+  const [state, set] = useState<Pick<Loaded<Data>, 'data' | 'fault'> & { path?: string }>({
+    data: null,
+    fault: null,
+  })
   const latest = useRef(0)
+  // An action may call `reload` after the path has changed.
+  const wanted = useRef({ path, get })
+  wanted.current = { path, get }
   const reload = useCallback(async () => {
+    const { path, get } = wanted.current
     const turn = ++latest.current
     try {
       const data = await get()
-      if (turn === latest.current) set({ data, fault: null })
+      if (turn === latest.current) set({ data, fault: null, path })
     } catch (error) {
-      if (turn === latest.current) set(({ data }) => ({ data, fault: explain(error) }))
+      if (turn === latest.current) set(({ data }) => ({ data, fault: explain(error), path }))
     }
   }, [path])
   useEffect(() => {
@@ -95,7 +109,14 @@ export function useLoaded<Data>(path: string, get = () => call<Data>('GET', path
     document.addEventListener('visibilitychange', look)
     return () => document.removeEventListener('visibilitychange', look)
   }, [reload])
-  return { ...state, reload }
+  return { data: state.data, fault: state.fault, isLoading: state.path !== path, reload }
+}
+
+/** Like `useAnswer`, and the section is drawn only when the answer is there. Use this unless the answer has a box of fixed size. */
+export function useLoaded<Data>(path: string, get?: () => Promise<Data>): Loaded<Data> {
+  const loaded = useAnswer(path, get)
+  useAwaiting(loaded.data === null && loaded.fault === null)
+  return loaded
 }
 
 export type Action = { run: (work: () => Promise<unknown>) => void; isBusy: boolean; fault: string | null }

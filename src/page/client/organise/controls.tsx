@@ -51,7 +51,12 @@ export function Form({ action, submit, onSubmit, isPlain, beside, children }: Fo
       {children}
       <div class={isPlain ? 'foot plain' : 'foot'}>
         <Fault>{action.fault}</Fault>
-        <button type="submit" class={isPlain ? '' : 'main'} aria-disabled={action.isBusy}>
+        <button
+          type="submit"
+          class={isPlain ? '' : 'main'}
+          aria-disabled={action.isBusy}
+          aria-busy={action.isBusy}
+        >
           {submit}
         </button>
         {beside}
@@ -85,7 +90,12 @@ export function Asking({
   const action = useAction()
   return (
     <>
-      <button type="button" aria-disabled={action.isBusy} onClick={() => setAsking(!action.isBusy)}>
+      <button
+        type="button"
+        aria-disabled={action.isBusy}
+        aria-busy={action.isBusy}
+        onClick={() => setAsking(!action.isBusy)}
+      >
         {label}
       </button>
       <Fault>{action.fault}</Fault>

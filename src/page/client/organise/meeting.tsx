@@ -1,7 +1,8 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import type { MeetingData, Person } from '../../../association/data.ts'
-import { call, useLoaded } from './api.ts'
+import { call, useAnswer, useLoaded } from './api.ts'
+import { useAwaiting } from './awaiting.ts'
 import { Asking, Fault, Places } from './controls.tsx'
 import { Guests } from './guests.tsx'
 import { Invitations, MailsDue } from './invitations/index.tsx'
@@ -20,10 +21,11 @@ const toPrepare = ({ state, items, unseen }: MeetingData): string[] => [
 
 /** `tab` is '' for the overview. */
 export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab: string }): JSX.Element {
-  const { data: meeting, fault, reload } = useLoaded<MeetingData>(`/meetings/${id}`)
-  // The desk may have changed it meanwhile.
-  useEffect(() => void reload(), [tab])
+  // Each tab asks anew, because the desk may have changed the meeting meanwhile.
+  const loaded = useAnswer(`${id}/${tab}`, () => call<MeetingData>('GET', `/meetings/${id}`))
+  const { data: meeting, fault, reload } = loaded
   const isVote = Boolean(meeting?.until)
+  useAwaiting(loaded.isLoading || isVote)
   useEffect(() => {
     if (isVote && location.hash.startsWith('#meeting/')) location.replace(`#vote/${id}${tab && `/${tab}`}`)
   }, [isVote])

@@ -37,6 +37,7 @@ export function Papers({
           type="button"
           class="main"
           aria-disabled={action.isBusy}
+          aria-busy={action.isBusy}
           onClick={() => action.isBusy || chooser.current?.click()}
         >
           {t(action.isBusy ? 'busy' : 'papers.add')}

@@ -81,7 +81,7 @@ function Download({ onMade }: { onMade: () => Promise<unknown> }): JSX.Element {
   }
   return (
     <div class="row">
-      <button type="button" aria-disabled={isBusy} onClick={() => run(save)}>
+      <button type="button" aria-disabled={isBusy} aria-busy={isBusy} onClick={() => run(save)}>
         {t(isBusy ? 'busy' : 'backup.download')}
       </button>
       <Fault>{fault}</Fault>

@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { Awaited } from '../../kit/awaited.tsx'
 import type { Result as Ended } from '../../live/protocol.ts'
 import { usePart } from '../use-part.ts'
 import { Decided } from '../../ballot/decided.tsx'
@@ -9,12 +10,15 @@ import { bltAddress } from '../../ballot/secret.ts'
 export function Result({ result }: { result: Ended }): JSX.Element {
   const outcome = result.annulled ? null : result.outcome
   const ranked = outcome?.election?.ranked
-  const { part: ranks } = usePart('ranked', ranked !== undefined)
+  const { part: ranks, isMissing } = usePart('ranked', ranked !== undefined)
   return (
-    <Decided result={result}>
-      {outcome && result.mode === 'secret' && <OwnRecount poll={result.id} />}
-      {ranked && ranks && <ranks.Ranked result={result} count={ranked} blt={bltAddress(result.id)} />}
-      {ranked && ranks && <ranks.FirstPreferences result={result} />}
-    </Decided>
+    <>
+      <Decided result={result}>
+        {outcome && result.mode === 'secret' && <OwnRecount poll={result.id} />}
+        {ranked && ranks && <ranks.Ranked result={result} count={ranked} blt={bltAddress(result.id)} />}
+        {ranked && ranks && <ranks.FirstPreferences result={result} />}
+      </Decided>
+      {ranked && !ranks && !isMissing && <Awaited />}
+    </>
   )
 }

@@ -38,7 +38,7 @@ export function Invitations({
   const window = association.language === 'fr' || association.language === 'es' ? 'right' : 'left'
   const [layout, setLayout] = useState<Layout>({ window, withForm: true })
   const query = new URLSearchParams({ ...search, from: String(search.from) }).toString()
-  const { data, fault, reload } = useList(`${path}?${query}`)
+  const { data, fault, isLoading, reload } = useList(`${path}?${query}`)
   const hasBegun = data !== null && data.counts.unsent < data.counts.all
   // A chair who has opened the desk has used a link already, so every further change is looked at.
   useEffect(() => {
@@ -63,7 +63,13 @@ export function Invitations({
       {!data.isOver && <Contents {...props} layout={queryOf(layout)} />}
       {!data.isOver && <ByMail {...props} />}
       {!data.isOver && !data.mailsOnly && <OnPaper {...props} layout={layout} onLayout={setLayout} />}
-      <InvitedList {...props} layout={queryOf(layout)} search={search} onSearch={setSearch} />
+      <InvitedList
+        {...props}
+        layout={queryOf(layout)}
+        isLoading={isLoading}
+        search={search}
+        onSearch={setSearch}
+      />
     </>
   )
 }

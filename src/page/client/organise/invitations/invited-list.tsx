@@ -12,10 +12,15 @@ import { t } from './texts.ts'
 export type Search = Readonly<{ group: Group; search: string; from: number }>
 
 /** `layout` is the query for letters. */
-type Props = ListProps & { layout: string; search: Search; onSearch: (search: Search) => void }
+type Props = ListProps & {
+  layout: string
+  isLoading: boolean
+  search: Search
+  onSearch: (search: Search) => void
+}
 
 /** Who was sent a link and who has used it, a page at a time. */
-export function InvitedList({ search, onSearch, ...props }: Props): JSX.Element {
+export function InvitedList({ isLoading, search, onSearch, ...props }: Props): JSX.Element {
   const { counts, convening, found, invited } = props.list
   const [opened, open] = useState<number | null>(null)
   const { from } = search
@@ -42,7 +47,7 @@ export function InvitedList({ search, onSearch, ...props }: Props): JSX.Element 
         />
       </div>
       {found === 0 && <p>{t('list.nobody')}</p>}
-      <ul class="rows invited">
+      <ul class="rows invited" aria-busy={isLoading}>
         {invited.map((one) => (
           <li key={one.id}>
             <button

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import type { Mailing, MailPreview } from '../../../../association/invitations/data.ts'
-import { useLoaded } from '../api.ts'
+import { useAnswer } from '../api.ts'
 import { Fault } from '../controls.tsx'
 import { t } from './texts.ts'
 
@@ -9,10 +9,10 @@ export type Whom = Mailing | { member: number }
 /** The mail that one of them would get, but for the link. */
 export function Preview({ path, whom }: { path: string; whom: Whom }): JSX.Element {
   const query = typeof whom === 'string' ? `whom=${whom}` : `member=${whom.member}`
-  const { data, fault } = useLoaded<MailPreview>(`${path}/preview/mail?${query}`)
+  const { data, fault, isLoading } = useAnswer<MailPreview>(`${path}/preview/mail?${query}`)
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls, also by keyboard
-    <div class="mail" role="region" aria-label={t('preview')} tabIndex={0}>
+    <div class="mail" role="region" aria-label={t('preview')} aria-busy={isLoading} tabIndex={0}>
       <Fault>{fault}</Fault>
       <b dir="auto">{data?.subject}</b>
       <p dir="auto">{data?.text}</p>

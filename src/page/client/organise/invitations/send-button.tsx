@@ -46,6 +46,7 @@ export function SendButton({
         type="button"
         class={isMain ? 'main' : ''}
         aria-disabled={action.isBusy}
+        aria-busy={action.isBusy}
         onClick={() => (asks ? setAsking(!action.isBusy) : send())}
       >
         {label}

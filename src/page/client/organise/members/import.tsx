@@ -9,6 +9,7 @@ import type { Choices, Sheet } from '../../../../association/list/types.ts'
 import { withAnswer } from '../../../../association/list/unused.ts'
 import { type Answers, isInvited } from '../../../../association/members/match.ts'
 import { call } from '../api.ts'
+import { useAwaiting } from '../awaiting.ts'
 import { Fault, Field } from '../controls.tsx'
 import { Columns } from './columns.tsx'
 import { Changes, Doubts } from './preview.tsx'
@@ -105,6 +106,8 @@ function SheetImport({
   }, [request])
 
   const preview = request && shown?.preview
+  const isLoading = request !== null && shown?.of !== request && fault === null
+  useAwaiting(isLoading && shown === null)
   const asked =
     list instanceof ListError ? [] : list.questions.filter(({ column }) => !answered.includes(column))
   const statuses = list instanceof ListError ? [] : list.statuses
@@ -179,6 +182,7 @@ function SheetImport({
             type="button"
             class="main"
             aria-disabled={!isReady && fault === null}
+            aria-busy={isLoading || isSending}
             onClick={() => void send()}
           >
             {open > 0

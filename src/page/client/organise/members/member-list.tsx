@@ -13,7 +13,7 @@ export function MemberList({ onEdit, children }: Props): JSX.Element {
   const [search, setSearch] = useState('')
   const [starts, setStarts] = useState<readonly number[]>([])
   const from = starts.at(-1) ?? 0
-  const { data, fault } = useLoaded<Found>(
+  const { data, fault, isLoading } = useLoaded<Found>(
     `/members?${new URLSearchParams({ search, from: String(from) }).toString()}`,
   )
   const { members = [], found = 0, hasWeights = false } = data ?? {}
@@ -42,7 +42,7 @@ export function MemberList({ onEdit, children }: Props): JSX.Element {
       />
       <Fault>{fault}</Fault>
       {data && found === 0 && <p>{t('nobodyFound')}</p>}
-      <ul class="rows members">
+      <ul class="rows members" aria-busy={isLoading}>
         {members.map((member) => (
           <li key={member.id}>
             <button type="button" class="link" dir="auto" onClick={() => onEdit(member, hasWeights)}>

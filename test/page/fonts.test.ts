@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { launchChromium, noChromium } from '../support/browser.ts'
 import { dejaVu, noto } from '../support/fonts.ts'
+import { isInSight } from '../support/in-sight.ts'
 
 for (const font of [dejaVu, noto])
   test(
@@ -23,3 +24,23 @@ for (const font of [dejaVu, noto])
       )
     },
   )
+
+test(
+  'tight lines in a tall font are in sight, but not lines or buttons that overlap',
+  { skip: noChromium || noto.missing },
+  async (t) => {
+    const browser = await launchChromium({ font: noto })
+    t.after(() => browser.close())
+    const page = await browser.newPage()
+    const style = '<style>* { font: 60px/1.1 system-ui; margin: 0; padding: 0; border: 0 }</style>'
+    for (const [html, isSeen] of [
+      ['<p><b>Yes</b></p><p>Abstain</p>', true],
+      ['<p><b>Yes</b></p><p style="margin-top: -6px">Abstain</p>', false],
+      ['<p style="height: 60px; overflow: hidden"><b>Yes</b></p>', false],
+      ['<button>Yes</button><br><button>Abstain</button>', false],
+    ] as const) {
+      await page.setContent(style + html)
+      assert.equal(await isInSight(page.getByText('Yes')), isSeen, html)
+    }
+  },
+)

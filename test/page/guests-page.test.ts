@@ -4,25 +4,16 @@ import type { Locator, Page } from 'playwright-core'
 import { openAssociation } from '../support/association.ts'
 import { launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
 import { askAll } from '../support/desk-page.ts'
-import {
-  assertInSight,
-  button,
-  isInSight,
-  laptop,
-  press,
-  pressAfter,
-  smallPhone,
-} from '../support/in-sight.ts'
+import { assertInSight, button, isInSight, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { assertFits, said } from '../support/member-page.ts'
 import { secretRules } from '../support/secret-vote.ts'
 
 /** Turns the wheel as a person does, until the control can be seen, and presses it. */
 async function scrollAndPress(control: Locator): Promise<void> {
-  await pressAfter(async () => {
-    await control.page().mouse.move(180, 400)
-    for (let turns = 0; turns < 40 && !(await isInSight(control)); turns++)
-      await control.page().mouse.wheel(0, 100)
-  }, control)
+  await control.page().mouse.move(180, 400)
+  for (let turns = 0; turns < 40 && !(await isInSight(control)); turns++)
+    await control.page().mouse.wheel(0, 100)
+  await press(control)
 }
 
 async function look(page: Page, name: string): Promise<void> {

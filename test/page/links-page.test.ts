@@ -34,8 +34,6 @@ suite("what the organiser's pages say of links", { skip }, async () => {
       await shot('preview')
 
       await page.goto(`${club.origin}/organise#settings`)
-      // The mail server's form arrives by itself, and moves what is below it.
-      await button(page.locator('section', { hasText: 'Mail server' }), 'Remove').waitFor()
       await scrollAndPress(button(page, 'Only mail the links'))
       await shot('asking')
       await press(

@@ -6,7 +6,7 @@ import { explainTrouble, Trouble } from '../../src/acme/trouble.ts'
 import { ask } from '../support/assembly.ts'
 import { createEmptyDatabase, openAssociation } from '../support/association.ts'
 import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
-import { assertInSight, isInSight, laptop, press, pressAfter, smallPhone } from '../support/in-sight.ts'
+import { assertInSight, isInSight, laptop, press, smallPhone } from '../support/in-sight.ts'
 
 import { runPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
@@ -15,10 +15,9 @@ const hostile = '<img src=x onerror=alert(1)> "Club" {n}'
 
 /** Scrolls down as a person does, until the control can be seen, and presses it. */
 async function scrollAndPress(control: Locator): Promise<void> {
-  await pressAfter(async () => {
-    for (let turns = 0; turns < 40 && !(await isInSight(control)); turns++)
-      await control.page().evaluate('scrollBy(0, 150)')
-  }, control)
+  for (let turns = 0; turns < 40 && !(await isInSight(control)); turns++)
+    await control.page().evaluate('scrollBy(0, 150)')
+  await press(control)
 }
 
 async function confirm(opener: Locator, yes: string): Promise<void> {

@@ -13,6 +13,7 @@ import { freePort } from '../../demo/port.ts'
 import { recordAnnouncements } from './announcements.ts'
 import { createDatabase } from './database.ts'
 import { dejaVu, type Font } from './fonts.ts'
+import { settled } from './in-sight.ts'
 import type { MeetingFixture } from './meeting-fixture.ts'
 import { type Plenum, startPlenum } from './server.ts'
 import { scaledTimeout } from './timeouts.ts'
@@ -178,6 +179,8 @@ const standards = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best
  * same.
  */
 export async function assertAccessible(page: Page, what: string): Promise<void> {
+  // Axe would pass over a section that is not drawn yet.
+  await settled(page.locator('html'))
   // The page's policy forbids adding it as a script.
   if (!(await page.evaluate(`'axe' in window`))) await page.evaluate(axeSource)
   for (const [colorScheme, runOnly] of [

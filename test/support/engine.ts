@@ -27,11 +27,11 @@ export const clicking = (x: number, y: number): object[] => [
   },
 ]
 
-/** Runs in the page. Gives the middle of the control whose first line is this text, once nothing covers it. */
+/** Runs in the page. Gives the middle of the control whose first line is this text, once nothing loads or covers it. */
 const middleOf = `(text) => {
   const control = [...document.querySelectorAll('button, a, label')].find((one) =>
     one.getClientRects().length > 0 && one.innerText.trim().split('\\n')[0] === text && !one.matches(':disabled, [aria-disabled=true]'))
-  if (!control) return ''
+  if (!control || document.querySelector('[aria-busy=true]')) return ''
   const box = control.getClientRects()[0]
   const middle = [box.x + box.width / 2, box.y + box.height / 2].map(Math.round)
   return control.contains(document.elementFromPoint(...middle)) ? middle.join() : ''
@@ -46,8 +46,6 @@ const noteMiss = `(text) => {
   addEventListener('click', note, { capture: true, once: true })
   return true
 }`
-
-const maxPresses = 3
 
 /** Waits until an expression is truthy in the page, which may be loading meanwhile. A failure says what the page shows. */
 async function waitFor(engine: Engine, what: string, expression: string): Promise<string> {
@@ -64,20 +62,15 @@ async function waitFor(engine: Engine, what: string, expression: string): Promis
   return String(value)
 }
 
-/** Clicks a control where it is, without scrolling. */
+/** Clicks a control once, where it is, without scrolling. */
 export async function press(engine: Engine, text: string): Promise<void> {
-  const find = (): Promise<string> =>
-    waitFor(engine, `"${text}" is in sight`, `(${middleOf})(${JSON.stringify(text)})`)
-  // A page that is still loading its data moves its controls. As a person would, press again after a miss.
-  for (let tries = 0; tries < maxPresses; tries++) {
-    let middle = await find()
-    for (let before = ''; middle !== before; middle = await find()) before = middle
-    const [x = 0, y = 0] = middle.split(',').map(Number)
-    await engine.evaluate(`(${noteMiss})(${JSON.stringify(text)})`)
-    await engine.clickAt(x, y)
-    if ((await engine.evaluate('window.hasMissed === true').catch(() => false)) !== true) return
-  }
-  throw new Error(`"${text}" moves away whenever it is pressed`)
+  const middle = await waitFor(engine, `"${text}" is in sight`, `(${middleOf})(${JSON.stringify(text)})`)
+  const [x = 0, y = 0] = middle.split(',').map(Number)
+  await engine.evaluate(`(${noteMiss})(${JSON.stringify(text)})`)
+  await engine.clickAt(x, y)
+  // A page that is being left cannot answer.
+  if ((await engine.evaluate('window.hasMissed === true').catch(() => false)) === true)
+    throw new Error(`"${text}" moved or was covered under the press`)
 }
 
 export async function shows(engine: Engine, text: string): Promise<void> {

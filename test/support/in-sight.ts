@@ -14,22 +14,54 @@ export const button = (within: Page | Locator, name: string | RegExp, { disabled
 /** Runs in the page, and returns the middle of a control if all of it can be seen, or else the reason why not. */
 const lookAt = `(control) => {
   const shown = control.closest('label') ?? control
-  const box = shown.getBoundingClientRect()
+  // A tall font has empty room above and below its letters, which reaches out of a tight line. That room need not be seen.
+  const linesOf = (element) => {
+    const { x, y, width, height } = element.getBoundingClientRect()
+    const { display, lineHeight } = getComputedStyle(element)
+    const isText = display === 'inline' && element.textContent !== ''
+    const room = (isText && Math.max(0, element.getClientRects()[0]?.height - parseFloat(lineHeight))) || 0
+    return new DOMRect(x, y + room / 2, width, height - room)
+  }
+  // Nor does it hide a text beside it. It would take a press from a control.
+  const isEmptyRoom = (element, y) => {
+    if (shown.contains(element) || shown.closest('a, button, input, label, select, summary, textarea')) return false
+    const { top, bottom } = linesOf(element)
+    const beyond = Math.max(top - y, y - bottom)
+    return beyond > 0 && beyond < 0.2 * parseFloat(getComputedStyle(element).fontSize)
+  }
+  const box = linesOf(shown)
   if (document.scrollingElement.scrollWidth > innerWidth) return 'the page is wider than the window'
   if (Math.min(box.width, box.height) < 16) return 'it is too small'
   // The middle of each edge and the centre: corners may be round.
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2]
   const points = [[x, y], [x, box.top + 2], [x, box.bottom - 2], [box.left + 2, y], [box.right - 2, y]]
   for (const point of points) {
-    const top = document.elementFromPoint(...point)
+    const top = document.elementsFromPoint(...point).find((one) => !isEmptyRoom(one, point[1]))
     if (!top) return 'it reaches out of the window'
     if (!shown.contains(top)) return 'it is cut off, or lies under ' + top.cloneNode().outerHTML
   }
   return { x, y }
 }`
 
-async function look(control: Locator): Promise<string | { x: number; y: number }> {
+/** Runs in the page, and waits for its next frame. An observer also works where a test has replaced the page's timers. */
+const isBusyAtNextFrame = `new Promise((resolve) => {
+  const observer = new IntersectionObserver(() => {
+    observer.disconnect()
+    resolve(document.querySelector('[aria-busy=true]') !== null)
+  })
+  observer.observe(document.documentElement)
+})`
+
+/** Waits until a control is there, and the page has followed the last input and loads nothing that could move it. */
+export async function settled(control: Locator): Promise<void> {
   await control.waitFor()
+  const page = control.page()
+  while (await page.evaluate(isBusyAtNextFrame))
+    await page.locator('[aria-busy=true]').first().waitFor({ state: 'detached' })
+}
+
+async function look(control: Locator): Promise<string | { x: number; y: number }> {
+  await settled(control)
   const inPage = await control
     .page()
     .evaluateHandle<(control: unknown) => string | { x: number; y: number }>(`[${lookAt}][0]`)
@@ -48,59 +80,36 @@ export async function assertInSight(...controls: Locator[]): Promise<void> {
 }
 
 /**
- * Runs in the page. If the next press lands beside the control, which has moved since it was looked at, the page gets
- * nothing of it. The returned function ends this, and says whether that has happened.
+ * Runs in the page, and watches the next press. The returned function ends this, and says what was hit in place of the
+ * control, or gives null.
  */
-const guard = `(control) => {
+const watchPress = `(control) => {
   const shown = control.closest('label') ?? control
-  const types = ['pointerdown', 'mousedown', 'pointerup', 'mouseup', 'click']
-  let isMiss = null
+  const types = ['pointerdown', 'pointerup']
+  let hit = null
   const see = (event) => {
-    if (!event.isTrusted) return
-    if (event.type === 'pointerdown') isMiss ??= !event.composedPath().includes(shown)
-    if (!isMiss) return
-    event.preventDefault()
-    event.stopImmediatePropagation()
+    if (!event.composedPath().includes(shown)) hit ??= event.target.cloneNode().outerHTML
   }
   for (const type of types) addEventListener(type, see, true)
   return () => {
     for (const type of types) removeEventListener(type, see, true)
-    return isMiss === true
+    return hit
   }
 }`
 
-/** Returns why the control was not pressed, or null. */
-async function tryPress(control: Locator): Promise<string | null> {
-  const seen = await look(control)
-  if (typeof seen === 'string') return seen
-  const page = control.page()
-  const inPage = await page.evaluateHandle<(control: unknown) => () => boolean>(`[${guard}][0]`)
-  const ending = await control.evaluateHandle((element, guarding) => guarding(element), inPage)
-  await page.mouse.click(seen.x, seen.y)
-  // A page that is being left cannot answer, and was not left by a press that it did not get.
-  const hasMissed = await Promise.race([
-    ending.evaluate((end) => end()).catch(() => false),
-    wait(5000, false, { ref: false }),
-  ])
-  return hasMissed ? moved : null
-}
-
-const moved = 'it moves away whenever it is pressed'
-const maxTries = 20
-
-/** Presses a control where it is, without scrolling. Fails if a person could not see it. */
+/** Presses a control once, where it is, without scrolling. Fails if a person could not see it, or would have missed it. */
 export async function press(control: Locator): Promise<void> {
-  let fault: string | null = moved
-  for (let tries = 0; tries < maxTries && fault === moved; tries++) fault = await tryPress(control)
-  if (fault !== null) assert.fail(`${String(control)}: ${fault}`)
-}
-
-/** Presses a control that `approach` brings into sight. A page that is still loading may push it out again. */
-export async function pressAfter(approach: () => Promise<unknown>, control: Locator): Promise<void> {
-  let fault: string | null = moved
-  for (let tries = 0; tries < maxTries && fault !== null; tries++) {
-    await approach()
-    fault = await tryPress(control)
-  }
-  if (fault !== null) assert.fail(`${String(control)}: ${fault}`)
+  const seen = await look(control)
+  if (typeof seen === 'string') assert.fail(`${String(control)}: ${seen}`)
+  const page = control.page()
+  const inPage = await page.evaluateHandle<(control: unknown) => () => string | null>(`[${watchPress}][0]`)
+  const ending = await control.evaluateHandle((element, watching) => watching(element), inPage)
+  await page.mouse.click(seen.x, seen.y)
+  // A page that is being left cannot answer.
+  const hit = await Promise.race([
+    ending.evaluate((end) => end()).catch(() => null),
+    wait(5000, null, { ref: false }),
+  ])
+  if (hit !== null)
+    assert.fail(`${String(control)}: it moved or was covered under the press, which hit ${hit}`)
 }

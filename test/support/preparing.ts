@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import type { Locator, Page } from 'playwright-core'
 import { assertAccessible, picture } from './browser.ts'
-import { laptop, press, pressAfter, smallPhone } from './in-sight.ts'
+import { laptop, press, settled, smallPhone } from './in-sight.ts'
 
 export const radio = (page: Page | Locator, name: string): Locator =>
   page.getByRole('radio', { name, exact: true })
@@ -14,7 +14,9 @@ export async function typeIn(field: Locator, text: string): Promise<void> {
 
 /** A scroll is a step of its own. */
 export async function scrollAndPress(control: Locator): Promise<void> {
-  await pressAfter(() => control.evaluate((element) => element.scrollIntoView({ block: 'center' })), control)
+  await settled(control)
+  await control.evaluate((element) => element.scrollIntoView({ block: 'center' }))
+  await press(control)
 }
 
 /** Checks a view on a phone and on a laptop, and takes its pictures. */

@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright-core'
 import { picture } from './browser.ts'
-import { assertInSight, laptop, press, smallPhone } from './in-sight.ts'
+import { assertInSight, laptop, press, settled, smallPhone } from './in-sight.ts'
 
 /** The part of a vote's page that has this question. */
 export const questionOn = (page: Page, question: string | RegExp): Locator =>
@@ -8,6 +8,7 @@ export const questionOn = (page: Page, question: string | RegExp): Locator =>
 
 /** Scrolls down to a control among the questions, as their reader does, and presses it. */
 export async function reach(control: Locator): Promise<void> {
+  await settled(control)
   await control.evaluate((element) => element.scrollIntoView({ block: 'center' }))
   await press(control)
 }

@@ -47,7 +47,13 @@ export async function openWebKit(): Promise<Engine> {
   let base = `http://127.0.0.1:${port}`
   async function call<Value>(method: string, path: string, body?: object): Promise<Value> {
     const signal = AbortSignal.timeout(scaledTimeout(30_000))
-    const answer = await fetch(base + path, { method, body: body ? JSON.stringify(body) : null, signal })
+    const answer = await fetch(base + path, {
+      method,
+      body: body ? JSON.stringify(body) : null,
+      signal,
+    }).catch((cause: unknown) => {
+      throw new Error(`WebKit does not answer ${method} ${path}: ${String(cause)}`)
+    })
     const { value } = (await answer.json()) as { value: Value }
     if (!answer.ok) throw new Error(`WebKit refuses ${path}: ${JSON.stringify(value)}`)
     return value

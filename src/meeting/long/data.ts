@@ -185,6 +185,8 @@ export type Voter = {
   weight: Decimal
   answered: number
   way: StoredAnswer['way'] | null
+  /** When each answer on paper was entered. A correction names that in `replaces`. */
+  onPaper: Pick<StoredAnswer, 'item' | 'at'>[]
 }
 
 /** What officers did or met while a long vote ran. All of it is in the minutes. `by` is a name. */

@@ -15,7 +15,7 @@ import { readLedger, readRoll } from './ledger.ts'
 import { requireReady } from './open.ts'
 import { planOf } from './plan.ts'
 import { shownQuestion } from './questions.ts'
-import { findElector, type Vote, votersOf } from './read.ts'
+import { findElector, instantOf, type Vote, votersOf } from './read.ts'
 import { Refused } from './refused.ts'
 import { mayAnswer } from './put.ts'
 import { isUnopened } from './phases.ts'
@@ -89,11 +89,14 @@ async function totalsOf(sql: ISql, vote: Vote): Promise<DeskData['totals']> {
 export async function showDesk(tx: TransactionSql, vote: Vote): Promise<DeskData> {
   const { meeting, rules } = vote
   const voters = await tx<Voter[]>`
-    select member_id id, name, trim_scale(weight)::text weight, coalesce(answered, 0) answered, way
+    select member_id id, name, trim_scale(weight)::text weight, coalesce(answered, 0) answered, way,
+      coalesce(on_paper, '[]') "onPaper"
     from ${votersOf(tx, vote)} v left join (
-      select member_id, count(*)::int answered, case when bool_or(received_on is null) then 'online' else 'paper' end way
+      select member_id, count(*)::int answered, case when bool_or(received_on is null) then 'online' else 'paper' end way,
+        json_agg(json_build_object('item', item_id, 'at', ${instantOf(tx, tx`cast_at`)}) order by item_id)
+          filter (where received_on is not null) on_paper
       from plenum.written_vote where meeting_id = ${meeting} group by member_id
-      union all select member_id, ${vote.questions.length}::int, 'online' from plenum.election_credential
+      union all select member_id, ${vote.questions.length}::int, 'online', null from plenum.election_credential
       where meeting_id = ${meeting} and code is not null) w using (member_id)
     order by name, member_id`
   const unlisted = await tx<DeskData['unlisted']>`

@@ -20,7 +20,7 @@ export function AdvanceVotes({ id }: { id: number }): JSX.Element {
         <PaperAnswer
           desk={desk}
           back={`meeting/${id}`}
-          onSend={(paper) => askDesk(id, 'paper', paper).then(reload)}
+          onSend={(paper) => askDesk(id, 'paper', paper).finally(reload)}
         />
       )}
     </div>

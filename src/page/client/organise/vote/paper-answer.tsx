@@ -31,7 +31,9 @@ export function PaperAnswer({ desk, back, onSend }: Props): JSX.Element {
   const enter = async (): Promise<void> => {
     const answers = questions.flatMap(({ item, version }) => {
       const choice = choices[item] ?? null
-      return choice === null ? [] : [{ item, choice, version }]
+      // With this, a request that the network has held up cannot undo a later one.
+      const replaces = voter?.onPaper.find((one) => one.item === item)?.at ?? null
+      return choice === null ? [] : [{ item, choice, version, replaces }]
     })
     setEntered(null)
     if (!voter) throw new Refused('nobodyChosen')

@@ -97,7 +97,11 @@ export function Vote({ id, tab, ...props }: SectionProps & { id: number; tab: st
           onSaved={done}
         />
       ) : tab === 'paper' ? (
-        <PaperAnswer desk={desk} back={here} onSend={(paper) => askDesk(id, 'paper', paper).then(reload)} />
+        <PaperAnswer
+          desk={desk}
+          back={here}
+          onSend={(paper) => askDesk(id, 'paper', paper).finally(reload)}
+        />
       ) : tab === 'add' ? (
         <Forgotten desk={desk} onDone={done} />
       ) : tab === 'extend' ? (

@@ -37,7 +37,7 @@ test(
       ['<p><b>Yes</b></p><p>Abstain</p>', true],
       ['<p><b>Yes</b></p><p style="margin-top: -6px">Abstain</p>', false],
       ['<p style="height: 60px; overflow: hidden"><b>Yes</b></p>', false],
-      ['<button>Yes</button><br><button>Abstain</button>', false],
+      ['<p style="display: grid"><button>Yes</button><button>Abstain</button></p>', false],
     ] as const) {
       await page.setContent(style + html)
       assert.equal(await isInSight(page.getByText('Yes')), isSeen, html)

@@ -93,6 +93,7 @@ Object.assign(process.env, {
   PLENUM_LONG: options.long ? '1' : '',
   ...(options.seed !== undefined && { PLENUM_SEED: options.seed }),
   PLENUM_QUICK: options.scope === 'quick' ? '1' : '',
+  PLENUM_ALL: options.scope === 'all' ? '1' : '',
   PLENUM_PICTURES: options.pictures ? '1' : '',
 })
 

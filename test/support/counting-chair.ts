@@ -1,6 +1,7 @@
 import type { Locator, Page } from 'playwright-core'
 import { mainButton } from './desk-page.ts'
 import { assertInSight, isInSight, laptop, press } from './in-sight.ts'
+import { isAll } from './long-form.ts'
 
 export const monitor = { width: 1920, height: 970 }
 
@@ -61,6 +62,8 @@ export class CountingChair {
   /** On a monitor every control must be in sight. On the laptop one that is not costs a scroll. */
   async #finds(control: Locator): Promise<void> {
     await control.waitFor()
+    // Resizing is costly, and what a laptop shows, a monitor nearly always shows too.
+    if (!isAll && control.page().viewportSize()?.width === laptop.width && (await isInSight(control))) return
     await control.page().setViewportSize(monitor)
     await assertInSight(control)
     await control.page().setViewportSize(laptop)

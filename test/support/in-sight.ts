@@ -36,7 +36,9 @@ const lookAt = `(control) => {
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2]
   const points = [[x, y], [x, box.top + 2], [x, box.bottom - 2], [box.left + 2, y], [box.right - 2, y]]
   for (const point of points) {
-    const top = document.elementsFromPoint(...point).find((one) => !isEmptyRoom(one, point[1]))
+    // The list alone leaves out an element of which only overflowing text is there.
+    const stack = [document.elementFromPoint(...point), ...document.elementsFromPoint(...point)]
+    const top = stack.find((one) => one && !isEmptyRoom(one, point[1]))
     if (!top) return 'it reaches out of the window'
     if (!shown.contains(top)) return 'it is cut off, or lies under ' + top.cloneNode().outerHTML
   }

@@ -166,6 +166,30 @@ const voteless = `
         and (chosen is null or l.member_id in (select unnest(chosen)));
   end $$`
 
+/** The same function, which asks the meeting door for the voting age. */
+const invitedByAge = `
+  create or replace function plenum.invited(meeting bigint) returns table (member_id bigint, name text, is_voteless boolean)
+  language plpgsql stable as $$
+  declare
+    day date := plenum.meeting_day(meeting);
+    latest_birth date := day - make_interval(years => plenum.voting_age(meeting));
+    chosen integer[];
+  begin
+    if latest_birth is null then
+      return query select e.member_id, e.name, false from plenum.entitled(meeting) e;
+    else
+      return query select e.member_id, e.name, coalesce(l.born_on > latest_birth, false)
+        from plenum.entitled(meeting) e left join plenum.member l on l.member_id = e.member_id;
+    end if;
+    if not (select m.allmembers from membership_meeting m where m.id = meeting) then
+      chosen := array(select c.member_id from membership_meeting_members c where c.meeting_id = meeting);
+    end if;
+    return query select p.user_id::bigint, p.fullname::text, true
+      from plenum.member l join membership_member p on p.user_id = l.member_id
+      where l.is_voteless and not l.entitled and not l.is_unlisted and coalesce(l.left_on >= day, true)
+        and (chosen is null or l.member_id in (select unnest(chosen)));
+  end $$`
+
 /** What the site's tables lack. */
 export const associationSchema: DoorSchema = {
   migrations: {
@@ -181,6 +205,7 @@ export const associationSchema: DoorSchema = {
     44: conveningTables,
     47: voteless,
     52: postTables,
+    59: invitedByAge,
   },
   belongs: isOwn,
   async finished(sql) {

@@ -176,6 +176,10 @@ const migrations: Migrations = {
   55: advanceTables,
   56: chairColumn,
   57: backlogTable,
+  58: `
+  create function plenum.voting_age(meeting bigint) returns integer language sql stable as $$
+    select (rules ->> 'votingAge')::int from plenum.assembly where meeting_id = meeting
+  $$`,
 }
 
 const site: ForeignTables = {

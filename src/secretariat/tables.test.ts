@@ -99,7 +99,7 @@ test("SQL outside the meeting takes a meeting's rules whole, so that the compile
   const uses = sources
     .filter(({ folder }) => folder !== 'meeting')
     .flatMap(({ path, code }) => found(code, byKey).map((use) => `${path}: ${use}`))
-  // The function plenum.invited is part of a released migration, so its key is checked here.
+  // This is the text of a released migration. Migration 59 replaces its function by one that calls plenum.voting_age.
   assert.deepEqual(uses, ["association/schema.ts: rules ->> 'votingAge'"])
   assert.ok('votingAge' in RulesFields.entries)
 })

@@ -209,6 +209,16 @@ test('a member has one ballot checked at a time and twenty in all, and a refusal
   assert.deepEqual((await vote.as(ben, 'codes')).json.codes, [last.tracker])
 })
 
+test('a ballot that was held up on its way does not replace a newer one', async () => {
+  const people = await make()
+  const { vote } = people
+  const { ballot, tracker } = await people.ballot(ben, [yes])
+  const newer = await people.cast(ben, no)
+  assert.equal(codeOf(await vote.as(ben, 'ballot', { ballot, replaces: null })), '409 overtaken')
+  const { json } = await vote.as(ben, 'ballot', { ballot, replaces: newer.tracker })
+  assert.equal(json.secret.cast.code, tracker)
+})
+
 test('a page that asks again after the end is not told that its waiting ballot is late', async () => {
   const people = await make()
   const { vote } = people

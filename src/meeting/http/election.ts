@@ -77,7 +77,7 @@ export function addElectionRoutes(
     answer(c, async (reader) => {
       const { id } = reader
       if (id === nobody) throw refused('notMember')
-      const ballot = await ballotOf(id, (await fieldsOf(c, BallotFields, electionLimits.ballotBytes)).ballot)
+      const ballot = await ballotOf(id, await fieldsOf(c, BallotFields, electionLimits.ballotBytes))
       return await inBacklog(clock, (waitedMs) => takeBallot(reader, ballot, waitedMs))
     }),
   )

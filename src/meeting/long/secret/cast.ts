@@ -9,24 +9,29 @@ import { refused } from '../refused.ts'
 import type { MemberId } from '../../model/member.ts'
 import { inThread } from './threads.ts'
 import { append } from './archive.ts'
-import { electionLimits } from './data.ts'
+import { electionLimits, type SentBallot } from './data.ts'
 import { readElection } from './read.ts'
 
-export type Ballot = Readonly<{ member: MemberId; text: string; code: string }>
+export type Ballot = Readonly<{
+  member: MemberId
+  text: string
+  code: string
+  replaces: SentBallot['replaces']
+}>
 
 /** What a ballot is checked against: the election's description, and its member's public credential. */
 export type Expected = Readonly<{ description: string; credential: string }>
 
-export async function ballotOf(member: MemberId, text: string): Promise<Ballot> {
+export async function ballotOf(member: MemberId, { ballot: text, replaces }: SentBallot): Promise<Ballot> {
   const { trackerOf } = await import('../../../belenios/hashes.ts')
-  return { member, text, code: trackerOf(text) }
+  return { member, text, code: trackerOf(text), replaces }
 }
 
 /** Throws unless the member may cast this ballot now. Returns null if it is the one that is stored for them. */
 export async function admitBallot(
   sql: ISql,
   vote: Vote,
-  { member, code }: Ballot,
+  { member, code, replaces }: Ballot,
   waitedMs: number,
 ): Promise<Expected | null> {
   if (vote.terms.names !== 'secret') throw refused('noElection')
@@ -40,6 +45,7 @@ export async function admitBallot(
   if (!own) throw refused('noVote')
   if (own.ballots > 0 && vote.terms.isFinal) throw refused('voteFinal')
   if (own.isKnown) throw refused('ballotReplayed')
+  if (own.code !== null && replaces !== undefined && replaces !== own.code) throw refused('overtaken')
   if (own.ballots >= electionLimits.ballotsEach) throw refused('tooManyBallots')
   return own
 }

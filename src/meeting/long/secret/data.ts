@@ -75,7 +75,11 @@ export type MemberElection = ElectionHead & {
 export type DeskElection = ElectionHead & { isWeighed: boolean; sparesLeft: number | null }
 
 /** The body of `POST vote.ballot`: the ballot's JSON, as the text whose hash is its tracking code. */
-export type SentBallot = { ballot: string }
+export type SentBallot = {
+  ballot: string
+  /** The tracking code of the stored ballot that the sender knows, or null if they know of none. No other is replaced. */
+  replaces?: string | null | undefined
+}
 
 /** The answer of `GET vote.codes`: the tracking codes of the ballots that count, sorted. */
 export type TrackingCodes = { codes: string[] }

@@ -25,7 +25,10 @@ export const KeysField = v.variant(
 /** The format's texts are compact JSON in ASCII. */
 const jsonText = (field: string) => v.pipe(v.string(invalid(field)), v.regex(/^[ -~]+$/, invalid(field)))
 
-export const BallotFields = v.object({ ballot: jsonText('ballot') })
+export const BallotFields = v.object({
+  ballot: jsonText('ballot'),
+  replaces: v.optional(v.nullable(v.string(invalid('replaces')))),
+})
 
 export const StepFields = v.object({
   step: v.picklist(['certificate', 'polynomial', 'key', 'shuffle', 'decryption'], invalid('step')),

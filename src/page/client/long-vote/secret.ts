@@ -48,7 +48,7 @@ export function useEncrypting({ secret, questions }: VoteData): Encrypting {
         const code = now.secret?.cast?.code
         return code === tracker ? 'stored' : code === cast?.code ? 'missing' : 'overtaken'
       }
-      return { route: 'vote.ballot', body: { ballot }, fateIn }
+      return { route: 'vote.ballot', body: { ballot, replaces: cast?.code ?? null }, fateIn }
     } catch {
       return null
     } finally {

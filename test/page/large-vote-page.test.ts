@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
-import pLimit from 'p-limit'
 import type { Page } from 'playwright-core'
 import { checkMinutes } from '../../src/meeting/minutes/verify.ts'
 import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
@@ -70,9 +69,8 @@ suite('a large secret vote on members’ pages', { skip }, async () => {
     // The chair draws no paper.
     const told = await secretPollOf(chair, secretMotion.question, ({ tellers }) => tellers?.length === 1)
     const checker = await checkerOf(meeting.id, told)
-    // Blinding all papers in one go would block this process for so long that the server drops its silent connections.
-    const papers = await pLimit(4).map([thief, ...scripts], (script, n) =>
-      draw(script, checker, meeting.user(n + 7)),
+    const papers = await Promise.all(
+      [thief, ...scripts].map((script, n) => draw(script, checker, meeting.user(n + 7))),
     )
     const robbed = await enter(7, { beforehand: spared })
     const voters = [member, teller, drawn, cheated, late, away]

@@ -282,6 +282,8 @@ async function run(prepared: Prepared): Promise<void> {
       return say(`plenum ${PLENUM_VERSION} (${runtimeName()})${PLENUM_COMMIT_NOTE}\n`)
     case 'help':
       return say(usage())
+    case 'local':
+      return show(await runOneShot(invocation, localFiles))
     case 'staged':
       return await runStaged(invocation, prepared.folder)
     default:

@@ -551,11 +551,12 @@ function checkWritten({ long: { terms, ending }, chairs, rules }, poll, said) {
     `${of}those who could vote are not those of the voting list`,
   )
   const { persons = 0, need: part, by } = terms.turnout ?? {}
-  const members = Math.max(
+  const most = Math.max(
     inClass ? Math.min(persons, census.entitled) : persons,
     by === 'heads' ? membersIn(part, present) : 0,
     membersIn(majority?.quorum, present),
   )
+  const members = census.presiding && most === census.entitled ? most - 1 : most
   const limits = [by === 'shares' && part, majority?.sharesQuorum]
     .filter(Boolean)
     .map(([one, whole]) => (sharesEntitled(census) * BigInt(one) + BigInt(whole) - 1n) / BigInt(whole))

@@ -3,6 +3,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { test } from 'node:test'
+import { longPresets } from '../../src/meeting/long/presets.ts'
 import { houseRules } from '../support/assembly.ts'
 import { openAssociation } from '../support/association.ts'
 import { makeElection } from '../support/election.ts'
@@ -48,6 +49,7 @@ test('a long vote whose chair has only a casting vote', async (t) => {
     await vote.end()
     const { text } = await verified(vote)
     assert.match(text, /Carried: 3 for, 2 against/)
+    assert.match(text, /Turnout: 5 of 5/)
     assert.match(text, /Ann is in the chair, and has only a casting vote/)
   })
 
@@ -98,6 +100,43 @@ test('a long vote whose chair has only a casting vote', async (t) => {
       [true, ['6', '4', '0'], '10'],
     )
   })
+
+  await t.test('meets a least turnout of everybody without the chair', async () => {
+    const questions = [
+      motion('Boat?'),
+      motion('Oars?', { class: { name: 'A', members: [chair, others[0]] } }),
+    ]
+    const vote = await makeLongVote(club, { chair, rules, questions, terms: { turnout: { persons: 6 } } })
+    await castAll(vote, [yes, yes, yes, no, no])
+    await vote.cast(others[0], null, yes)
+    const { results } = await vote.end()
+    await verified(vote)
+    assert.deepEqual(
+      results.map(({ outcome }) => [outcome.carried, outcome.leastCast.needed]),
+      [
+        [true, 5],
+        [true, 1],
+      ],
+    )
+  })
+
+  await t.test(
+    'counts the chair’s no where a law asks for everybody, or the plan drops the rule',
+    async () => {
+      const { terms } = longPresets['de-club']
+      for (const options of [
+        { terms },
+        { terms: { ...terms, preset: null }, plan: { castingVoteOnly: false } },
+      ]) {
+        const vote = await makeLongVote(club, { chair, rules, ...options })
+        await castAll(vote, [yes, yes, yes, yes, yes])
+        await vote.cast(chair, no)
+        await vote.reaches('over')
+        const [{ outcome }] = (await vote.desk()).results
+        assert.deepEqual([outcome.tally, outcome.carried], [[5, 1, 0], false])
+      }
+    },
+  )
 
   await t.test('is not released with two people in charge', async () => {
     const vote = await makeLongVote(club, {

@@ -237,7 +237,7 @@ class Model {
     const { persons = 0, need, by: measure } = this.terms.turnout ?? {}
     const hasPart = (part, by) => !part || sum(by, () => true) * part[1] >= all(by) * part[0]
     const hasTurnout =
-      cast.length >= (only ? Math.min(persons, only.members.length) : persons) &&
+      cast.length >= (only ? Math.min(persons, this.electors(question).length) : persons) &&
       hasPart(need, measure) &&
       hasPart(majority?.quorum, 'heads')
     const by = majority?.by ?? election?.by
@@ -353,7 +353,10 @@ class Model {
       long.incidents.map(({ type }) => type),
       this.incidents,
     )
-    assert.equal(long.voted.members, new Set(this.stored.flatMap((one) => [...one.keys()])).size)
+    assert.equal(
+      long.voted.members,
+      new Set(this.stored.flatMap((_, n) => this.counted(n).map(([member]) => member))).size,
+    )
     for (const type of this.incidents) this.seen.add(type)
     if (this.isCalledOff) {
       for (const { tally, votes, decision } of polls)

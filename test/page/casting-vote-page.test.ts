@@ -2,8 +2,10 @@ import { test } from 'node:test'
 import { houseRules } from '../support/assembly.ts'
 import { openAssociation } from '../support/association.ts'
 import { launchChromium, noChromium, openPage } from '../support/browser.ts'
-import { button, press, smallPhone } from '../support/in-sight.ts'
+import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { makeLongVote } from '../support/long-vote.ts'
+import { field, link, see, tick, write } from '../support/organise-vote.ts'
+import { scrollAndPress } from '../support/preparing.ts'
 import { assertAtTop, lookAgain, reach } from '../support/vote-page.ts'
 
 test(
@@ -46,5 +48,33 @@ test(
       without.getByText('You have no vote here'),
       without.getByText('by the rules has no vote'),
     )
+  },
+)
+
+test(
+  'the organiser sets that rule for one vote, and sees whom it concerns',
+  { skip: noChromium },
+  async (t) => {
+    const club = await openAssociation(t)
+    await club.ok('PUT', '/association', {
+      name: 'Rowing Club',
+      language: 'en',
+      zone: 'UTC',
+      organiser: 'Olga',
+    })
+    await club.addMembers([{ name: 'Ada Müller' }, { name: 'Ben Okafor' }])
+    const browser = await launchChromium()
+    t.after(() => browser.close())
+    const page = await club.visit(t, browser, 'meetings', { viewport: laptop })
+    await press(link(page, 'A vote without a meeting'))
+    await write(field(page, 'Title'), 'A boat')
+    await write(field(page, 'Question'), 'Buy a boat?')
+    await tick(page, 'In charge of the vote', 'Ada Müller')
+    await scrollAndPress(page.getByText('The majorities of your statutes'))
+    await scrollAndPress(page.getByText('The chair has no vote of their own'))
+    await see(page, 'casting-rule')
+    await press(button(page, 'Continue'))
+    await assertInSight(page.getByText('Ada Müller is in the chair, and by the rules has no vote'))
+    await see(page, 'casting-check')
   },
 )

@@ -245,11 +245,11 @@ for (const name of releases)
             assert.equal(served.text, saved.text)
           })
 
-          test("an open vote is counted without the chair's answer", async () => {
+          test("an open vote ends as it began, with the chair's answer counted", async () => {
             const vote = voteOf(club, chairCounted.open)
             await vote.end()
             const [{ tally, carried, electors }] = await outcomesOf(vote)
-            assert.deepEqual([tally, carried, electors], [[3, 2, 0], true, 5])
+            assert.deepEqual([tally, carried, electors], [[3, 3, 0], null, 6])
           })
 
           test("a secret vote ends as it began, with the chair's ballot counted", async () => {

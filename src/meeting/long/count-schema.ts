@@ -8,10 +8,8 @@ export const countColumns = `
 export const chairColumn = `
   -- The member who has only a casting vote, or 0 for nobody. It is fixed at the opening.
   alter table plenum.long_vote add column chair_id bigint;
-  -- A counted vote stays as it is, and no ballot can be taken out of a secret vote that has opened.
-  update plenum.long_vote l set chair_id = 0
-  where opened_at is not null
-    and (terms ->> 'names' = 'secret' or exists (select from plenum.poll where meeting_id = l.meeting_id))`
+  -- A vote that has opened finishes as it began, with every answer that it has confirmed.
+  update plenum.long_vote set chair_id = 0 where opened_at is not null`
 
 export const backlogTable = `
   -- For each server process, when its oldest unfinished request arrived. It is written around closing times.

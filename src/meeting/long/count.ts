@@ -24,7 +24,6 @@ import { readVote, type Vote } from './read.ts'
 import { type Chair, settleTie } from './ties.ts'
 import { closingLines, tallyLines } from '../voting/question.ts'
 import type { Answered } from './put.ts'
-import { fixChair } from './chair.ts'
 
 /** What the election of a secret vote has come to. */
 export type Decrypted = Readonly<{
@@ -57,7 +56,6 @@ export async function countLongVote(tx: TransactionSql, meeting: number, secret?
     ...{ tx, vote, roll: await readRoll(tx, meeting) },
     chairs: chairs.map(({ id, name }) => ({ id, name: withoutDirections(name) })),
   }
-  await fixChair(tx, vote)
   if (secret) await countSecret(counting, secret)
   else await countOpen(counting)
   await tx`

@@ -174,6 +174,8 @@ export type VotePlan = {
   questions: PlannedQuestion[]
   /** Replaces the majorities of the vote's rules. */
   majorities?: Rules['majorities']
+  /** Replaces that rule of the vote. */
+  castingVoteOnly?: boolean
   /** Needed for a secret vote. */
   keys?: KeyPlan
 }

@@ -102,5 +102,6 @@ export const PlanFields = v.object({
   nominationsUntil: v.nullable(instant('nominationsUntil')),
   questions: v.array(QuestionFields),
   majorities: v.exactOptional(RulesFields.entries.majorities),
+  castingVoteOnly: v.exactOptional(v.boolean(invalid('castingVoteOnly'))),
   keys: v.exactOptional(KeysField),
 })

@@ -16,6 +16,7 @@ import { isBefore, opening, release } from './phases.ts'
 import type { Question } from './questions.ts'
 import type { Vote } from './read.ts'
 import { refused } from './refused.ts'
+import { followsLaw } from './presets.ts'
 import { fixChair } from './chair.ts'
 import { censusIn, settled } from './put.ts'
 import { takeStep } from './steps.ts'
@@ -37,7 +38,8 @@ export async function requireReady(tx: TransactionSql, vote: Vote): Promise<void
   if (vote.questions.length === 0) throw refused('noQuestions')
   if (!isBefore(vote.now, vote.until) || !isBefore(vote.opens, vote.until)) throw refused('endHasPassed')
   // A vote that members already expect opens all the same. Nobody is its chair then, and all vote.
-  if (vote.phase === 'draft' && vote.rules.castingVoteOnly && vote.chair === null) throw refused('oneChair')
+  if (vote.phase === 'draft' && vote.rules.castingVoteOnly && !followsLaw(vote.terms) && vote.chair === null)
+    throw refused('oneChair')
   const { roll, questions } = await forecast(tx, vote)
   if (vote.terms.names === 'secret') await requireElection(tx, vote, questions, roll)
 }

@@ -63,11 +63,16 @@ const withMajorities = (rules: Rules, { majorities = rules.majorities }: VotePla
     ? rules
     : { ...rules, majorities, preset: null, source: rules.preset === null ? rules.source : '' }
 
+const withCastingVote = (rules: Rules, { castingVoteOnly }: VotePlan): Rules =>
+  castingVoteOnly === undefined || castingVoteOnly === (rules.castingVoteOnly ?? false)
+    ? rules
+    : { ...rules, castingVoteOnly }
+
 /** Replaces what is planned. A refusal about a question has its `place`, counted from 0. */
 export async function storePlan(tx: TransactionSql, vote: Vote, plan: VotePlan): Promise<void> {
   requireUnopened(vote)
   const { meeting } = vote
-  const rules = withMajorities(vote.rules, plan)
+  const rules = withCastingVote(withMajorities(vote.rules, plan), plan)
   if (rules !== vote.rules) await storeRules(tx, meeting, rules, 0)
   if (plan.questions.length > longLimits.questions) throw refused('tooManyQuestions')
   if (vote.phase === 'waiting' && plan.questions.length === 0) throw refused('noQuestions')

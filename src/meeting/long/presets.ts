@@ -40,3 +40,7 @@ export const longPresets: Readonly<Record<LongPresetName, LongPreset>> = {
 /** Stored terms may name a preset that this version does not have. */
 export const isLongPreset = (name: string | null): name is LongPresetName =>
   longPresetNames.some((one) => one === name)
+
+/** A law that asks for the consent of members gives the chair of their meetings no less of a say. */
+export const followsLaw = ({ preset }: LongTerms): boolean =>
+  isLongPreset(preset) && longPresets[preset].source !== null

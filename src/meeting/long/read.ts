@@ -8,6 +8,7 @@ import { entitledWithWeights } from '../parts/shares/store.ts'
 import type { Decimal } from '../voting/data.ts'
 import { type LongTerms, usualTerms, type VoteHead } from './data.ts'
 import { type Draft, type Question, readDraft } from './questions.ts'
+import { followsLaw } from './presets.ts'
 import { castingChair } from './chair.ts'
 
 /** A vote as it is stored now. `isFixed` says whether its voting list is. */
@@ -60,6 +61,7 @@ export async function readVote(sql: ISql, meeting: number): Promise<Vote | null>
   return {
     ...vote,
     title: withoutDirections(title),
+    chair: terms && followsLaw(terms) ? null : vote.chair,
     terms: terms ?? usualTerms,
     questions: questionsIn(items),
   }

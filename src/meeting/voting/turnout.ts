@@ -13,12 +13,14 @@ export function leastTurnout(turnout: LongTerms['turnout'], asked: Asked): Pick<
   const { majority, census } = asked
   const part = turnout && 'need' in turnout ? turnout : null
   const persons = turnout && 'persons' in turnout ? turnout.persons : 0
-  const members = Math.max(
+  const most = Math.max(
     census.class ? Math.min(persons, census.entitled) : persons,
     ...[part?.by === 'heads' ? part.need : undefined, majority?.quorum].map((amount) =>
       amount ? membersIn(amount, entitledIn(asked)) : 0,
     ),
   )
+  // A number that takes everybody does not wait for a chair who has no vote.
+  const members = census.presiding && most === census.entitled ? most - 1 : most
   const [shares] = [part?.by === 'shares' ? part.need : undefined, majority?.sharesQuorum]
     .flatMap((need) => (need ? [boundOf(sharesEntitled(census), need, true).limit] : []))
     .sort((one, other) => Number(millionths(other) - millionths(one)))

@@ -21,6 +21,7 @@ export function longHead(facts: MinutesFacts, long: LongFacts, { t, times }: Wor
   const { opened, chairs, entitled, roll } = facts
   const { until, closed, ending, voted } = long
   const first = roll?.size ?? entitled
+  const all = entitled - (facts.polls.some(({ decision }) => decision?.census.presiding) ? 1 : 0)
   return [
     [t('long.procedure'), t('long.title')],
     [
@@ -40,7 +41,7 @@ export function longHead(facts: MinutesFacts, long: LongFacts, { t, times }: Wor
         : t('listSizes', { opening: first, end: entitled }),
     ],
     [t('voteless'), facts.voteless ? t.number(facts.voteless) : ''],
-    [t('long.turnout'), t('long.voted', { count: voted.members, all: entitled, paper: voted.onPaper })],
+    [t('long.turnout'), t('long.voted', { count: voted.members, all, paper: voted.onPaper })],
   ]
 }
 

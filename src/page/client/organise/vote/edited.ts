@@ -155,7 +155,10 @@ function keysOf({ keys, formerTellers }: Edited): KeyPlan {
 export function planOf(edited: Edited): VotePlan {
   const { text, terms, rules, zone, nominationsUntil, questions } = edited
   return {
-    ...{ text, terms, majorities: rules.majorities },
+    text,
+    terms,
+    majorities: rules.majorities,
+    castingVoteOnly: rules.castingVoteOnly === true,
     ...(terms.names === 'secret' && { keys: keysOf(edited) }),
     nominationsUntil: hasNominations(edited) ? instantOf(nominationsUntil, zone) : null,
     questions: questions.map((one) => plannedOf(one, rules)),

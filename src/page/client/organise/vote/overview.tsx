@@ -10,6 +10,7 @@ import { Questions } from './questions.tsx'
 import { Sending } from './sending.tsx'
 import { Tellers } from './tellers.tsx'
 import { termsSentences } from './terms-fields.tsx'
+import { t as voteText } from '../../ballot/texts.ts'
 import { presetText, t } from './texts.ts'
 import { wallTimeOf } from './times.ts'
 import { Turnout } from './turnout.tsx'
@@ -55,6 +56,9 @@ export function Overview(props: VoteProps): JSX.Element {
   return (
     <>
       <Obstacle desk={desk} />
+      {desk.presiding && phase !== 'over' && (
+        <p class="caution">{voteText('only.chair', { name: desk.presiding.name })}</p>
+      )}
       {isAhead && terms.turnout && 'persons' in terms.turnout && terms.turnout.persons > voters.length && (
         <p class="caution">{t('turnout.unreachable', { n: voters.length })}</p>
       )}

@@ -12,7 +12,6 @@ import type { Nominations } from './edited.ts'
 import { Nominees, rosterOf } from './nominees.tsx'
 import type { VoteProps } from './overview.tsx'
 import { t } from './texts.ts'
-import { t as voteText } from '../../ballot/texts.ts'
 
 /** Each question with what there is to know by now: its nominees, its totals or its result. */
 export function Questions(props: VoteProps): JSX.Element {
@@ -52,20 +51,13 @@ export function Questions(props: VoteProps): JSX.Element {
 }
 
 /** Who does not vote on a question. */
-function Excluded({
-  desk: { plan, voters, presiding },
-  item,
-}: {
-  desk: DeskData
-  item: number
-}): JSX.Element | null {
+function Excluded({ desk: { plan, voters }, item }: { desk: DeskData; item: number }): JSX.Element | null {
   // The server has checked the draft.
   const { barred = [], class: only } = (plan.questions.find((one) => one.item === item)?.draft ??
     {}) as Partial<Draft>
   const names = voters.filter(({ id }) => barred.includes(id)).map(({ name }) => name)
   const sentences = [
     ...onlySentences(only && { class: only }),
-    ...(presiding ? [voteText('only.chair', { name: presiding.name })] : []),
     ...(names.length > 0 ? [t('barred', { names: t.list(names) })] : []),
   ]
   return sentences.length > 0 ? <p class="hint">{sentences.join(' ')}</p> : null

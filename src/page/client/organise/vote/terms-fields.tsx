@@ -1,13 +1,14 @@
 import type { JSX } from 'preact'
 import type { Majority, Rules } from '../../../../meeting/assembly/data.ts'
 import { everybody, type LongTerms } from '../../../../meeting/long/data.ts'
-import { overHalfOfAll } from '../../../../meeting/long/presets.ts'
+import { followsLaw, overHalfOfAll } from '../../../../meeting/long/presets.ts'
 import { List, Tick } from '../../forms/terms/fields.tsx'
 import { namedMajorities, shareOf } from '../../forms/terms/majority-field.tsx'
 import { AmountField } from '../../forms/rules/rules-amount.tsx'
 import { Majorities } from '../../forms/rules/rules-majorities.tsx'
 import { CountedBy, Thresholds } from '../../forms/rules/rules-shares.tsx'
 import { majorityName } from '../../forms/rules/rules-words.ts'
+import { t as rulesText } from '../../forms/rules/texts.ts'
 import { isAlike } from '../../forms/rules/rules.ts'
 import { shareOf as partOf } from '../../ballot/terms.ts'
 import { withTerms } from './edited.ts'
@@ -103,14 +104,24 @@ export function TermsFields(props: TermsProps): JSX.Element {
 /** The majorities from which the questions choose, in the fields that the desk has for them. */
 export function RulesFields({
   rules,
+  terms,
   onChange,
 }: {
+  terms: LongTerms
   rules: Rules
   onChange: (rules: Rules) => void
 }): JSX.Element {
   return (
     <div class="prepare">
       <p class="hint">{t('rules.about')}</p>
+      {!followsLaw(terms) && (
+        <Tick
+          isOn={rules.castingVoteOnly === true}
+          onTick={(castingVoteOnly) => onChange({ ...rules, castingVoteOnly })}
+        >
+          {rulesText('chair.castingOnly')}
+        </Tick>
+      )}
       <Majorities rules={rules} onChange={onChange} />
       {Object.entries(rules.majorities).map(([name, majority]) => (
         <details key={name}>

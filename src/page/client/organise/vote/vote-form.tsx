@@ -153,7 +153,11 @@ export function VoteForm({
         {/* A browser cannot point at a faulty field that is folded away. */}
         <details onInvalidCapture={({ currentTarget }) => currentTarget.setAttribute('open', '')}>
           <summary>{t('rules')}</summary>
-          <RulesFields rules={rules} onChange={(changed) => change({ rules: changed })} />
+          <RulesFields
+            rules={rules}
+            terms={edited.terms}
+            onChange={(changed) => change({ rules: changed })}
+          />
         </details>
       </section>
     </Form>

@@ -1,10 +1,11 @@
+import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { houseRules } from '../support/assembly.ts'
 import { openAssociation } from '../support/association.ts'
 import { launchChromium, noChromium, openPage } from '../support/browser.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { makeLongVote } from '../support/long-vote.ts'
-import { field, link, see, tick, write } from '../support/organise-vote.ts'
+import { field, link, see, tick, voteOn, write } from '../support/organise-vote.ts'
 import { scrollAndPress } from '../support/preparing.ts'
 import { assertAtTop, lookAgain, reach } from '../support/vote-page.ts'
 
@@ -76,5 +77,7 @@ test(
     await press(button(page, 'Continue'))
     await assertInSight(page.getByText('Ada Müller is in the chair, and by the rules has no vote'))
     await see(page, 'casting-check')
+    const { questions } = await (await voteOn(club, page)).desk()
+    assert.equal(questions[0].majority.tie, 'chair')
   },
 )

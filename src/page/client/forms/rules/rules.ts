@@ -57,3 +57,11 @@ export function untimelyDays({ call, firstCallDate, secondCall }: Rules, date: s
   const days = (Date.parse(date) - Date.parse(firstCallDate)) / dayMs
   return days < secondCall.days[0] || days > secondCall.days[1] ? days : null
 }
+
+/** A casting vote needs a majority whose tie the chair decides, so the ordinary one becomes that. */
+export function withCastingVote(rules: Rules, isOn: boolean): Rules {
+  const { majorities } = rules
+  const { ordinary } = majorities
+  const withTie = ordinary ? { ...majorities, ordinary: { ...ordinary, tie: 'chair' as const } } : majorities
+  return { ...rules, castingVoteOnly: isOn || undefined, majorities: isOn ? withTie : majorities }
+}

@@ -4,6 +4,7 @@ import { List, NumberField, TextField, Tick } from '../../forms/rules/fields.tsx
 import { t } from '../../forms/rules/texts.ts'
 import { MajorityConditions, type RulesProps } from '../../forms/rules/rules-majorities.tsx'
 import { CountedBy } from '../../forms/rules/rules-shares.tsx'
+import { withCastingVote } from '../../forms/rules/rules.ts'
 import { Section } from './section.tsx'
 import { Untimely } from './untimely.tsx'
 
@@ -92,19 +93,13 @@ function Reconvened({ rules, onChange }: RulesProps): JSX.Element {
   )
 }
 
-/** A casting vote needs a majority whose tie the chair decides, so the ordinary one becomes that. */
 function CastingVote({ rules, onChange }: RulesProps): JSX.Element {
-  const { majorities } = rules
-  const { ordinary } = majorities
-  const withTie = ordinary ? { ...majorities, ordinary: { ...ordinary, tie: 'chair' as const } } : majorities
   return (
     <Section title={t('role.chair')}>
       <Tick
         label={t('chair.castingOnly')}
         value={rules.castingVoteOnly === true}
-        onChange={(isOn) =>
-          onChange({ ...rules, castingVoteOnly: isOn || undefined, majorities: isOn ? withTie : majorities })
-        }
+        onChange={(isOn) => onChange(withCastingVote(rules, isOn))}
       />
     </Section>
   )

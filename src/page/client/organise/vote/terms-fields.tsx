@@ -9,7 +9,7 @@ import { Majorities } from '../../forms/rules/rules-majorities.tsx'
 import { CountedBy, Thresholds } from '../../forms/rules/rules-shares.tsx'
 import { majorityName } from '../../forms/rules/rules-words.ts'
 import { t as rulesText } from '../../forms/rules/texts.ts'
-import { isAlike } from '../../forms/rules/rules.ts'
+import { isAlike, withCastingVote } from '../../forms/rules/rules.ts'
 import { shareOf as partOf } from '../../ballot/terms.ts'
 import { withTerms } from './edited.ts'
 import { t } from './texts.ts'
@@ -115,10 +115,7 @@ export function RulesFields({
     <div class="prepare">
       <p class="hint">{t('rules.about')}</p>
       {!followsLaw(terms) && (
-        <Tick
-          isOn={rules.castingVoteOnly === true}
-          onTick={(castingVoteOnly) => onChange({ ...rules, castingVoteOnly })}
-        >
+        <Tick isOn={rules.castingVoteOnly === true} onTick={(isOn) => onChange(withCastingVote(rules, isOn))}>
           {rulesText('chair.castingOnly')}
         </Tick>
       )}

@@ -62,11 +62,11 @@ export async function settled(control: Locator): Promise<void> {
     await page.locator('[aria-busy=true]').first().waitFor({ state: 'detached' })
 }
 
-async function look(control: Locator): Promise<string | { x: number; y: number }> {
+async function look(control: Locator, script = lookAt): Promise<string | { x: number; y: number }> {
   await settled(control)
   const inPage = await control
     .page()
-    .evaluateHandle<(control: unknown) => string | { x: number; y: number }>(`[${lookAt}][0]`)
+    .evaluateHandle<(control: unknown) => string | { x: number; y: number }>(`[${script}][0]`)
   return await control.evaluate((element, looking) => looking(element), inPage)
 }
 
@@ -82,10 +82,10 @@ export async function assertInSight(...controls: Locator[]): Promise<void> {
 }
 
 /**
- * Runs in the page, and watches the next press. The returned function ends this, and says what was hit in place of the
- * control, or gives null.
+ * Like `lookAt`, and watches the next press. The page's `endPress()` then says what was hit in place of the control, or
+ * gives null.
  */
-const watchPress = `(control) => {
+const aimAt = `(control) => {
   const shown = control.closest('label') ?? control
   const types = ['pointerdown', 'pointerup']
   let hit = null
@@ -93,23 +93,22 @@ const watchPress = `(control) => {
     if (!event.composedPath().includes(shown)) hit ??= event.target.cloneNode().outerHTML
   }
   for (const type of types) addEventListener(type, see, true)
-  return () => {
+  window.endPress = () => {
     for (const type of types) removeEventListener(type, see, true)
     return hit
   }
+  return (${lookAt})(control)
 }`
 
 /** Presses a control once, where it is, without scrolling. Fails if a person could not see it, or would have missed it. */
 export async function press(control: Locator): Promise<void> {
-  const seen = await look(control)
+  const seen = await look(control, aimAt)
   if (typeof seen === 'string') assert.fail(`${String(control)}: ${seen}`)
   const page = control.page()
-  const inPage = await page.evaluateHandle<(control: unknown) => () => string | null>(`[${watchPress}][0]`)
-  const ending = await control.evaluateHandle((element, watching) => watching(element), inPage)
   await page.mouse.click(seen.x, seen.y)
   // A page that is being left cannot answer.
   const hit = await Promise.race([
-    ending.evaluate((end) => end()).catch(() => null),
+    page.evaluate<string | null>('endPress()').catch(() => null),
     wait(5000, null, { ref: false }),
   ])
   if (hit !== null)

@@ -68,6 +68,7 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
         type="button"
         class={look}
         aria-disabled={isOff}
+        aria-busy={isBusy && state.phase.type === 'in'}
         // The second half of a double click, or a key that is held, would press what the button says next.
         onKeyDown={(event) => event.repeat && event.key === 'Enter' && event.preventDefault()}
         onClick={({ detail }) => {

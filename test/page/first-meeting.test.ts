@@ -4,7 +4,7 @@ import type { Locator, Page } from 'playwright-core'
 import { ask } from '../support/assembly.ts'
 import { launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
 import { dataFolder } from '../support/data-folder.ts'
-import { castAll, confirm, goOn, mainButton, v1 } from '../support/desk-page.ts'
+import { castAll, confirm, goOn, v1 } from '../support/desk-page.ts'
 import { button, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { account, openMailServer, trustingMail } from '../support/mail-server.ts'
 import { connect } from '../support/meeting-client.ts'
@@ -157,6 +157,7 @@ test(
     assert.match(adult, /stimmen ab.*3 Vollmachten/s)
     assert.match(child, /kein Stimmrecht/)
     assert.doesNotMatch(child, /stimmen|Vollmacht/)
+    await page.getByText('54 Einladungen sind versandt.', { exact: true }).waitFor()
     await page.getByLabel('Für wen').selectOption('unmailed')
     const letters = await newTab(scrollAndPress(link('Briefe drucken')))
     await letters.getByText('Lindenweg 52').waitFor()
@@ -184,9 +185,7 @@ test(
     await chair.getByText('Für jedes Mitglied ging eine Einladung hinaus.').waitFor()
     await press(button(chair, 'Ordnungsgemäß einberufen').last())
     await goOn(chair, /^Weiter: 1 /, /^Weiter: 2 /)
-    await mainButton(chair, /^Weiter: 2 /).waitFor({ state: 'detached' })
-    await press(button(chair, 'Abstimmen lassen'))
-    await goOn(chair, 'Abstimmung starten')
+    await goOn(chair, 'Abstimmen lassen', 'Abstimmung starten')
     const { data: poll } = await youth.next('poll', ({ data }) => data !== null, 30_000)
     assert.notEqual(
       await ask(youth, { type: 'vote', question: poll?.question, poll: poll?.id, vote: 0 }),

@@ -10,6 +10,7 @@ import { assertAccessible, launchChromium, noChromium, openPage, picture } from 
 import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { account, openMailServer, trustingMail } from '../support/mail-server.ts'
 import { moveTime } from '../support/move-time.ts'
+import { confirmMails } from '../support/organise-vote.ts'
 import { lookAt, scrollAndPress, typeIn } from '../support/preparing.ts'
 import { currentRuntime } from '../support/server.ts'
 
@@ -38,12 +39,6 @@ async function scan(page: Page, format: string): Promise<string[][]> {
   } finally {
     rmSync(folder, { recursive: true })
   }
-}
-
-/** Answers the question before mails go. The links of these tests lead to this computer. */
-async function insist(page: Page): Promise<void> {
-  await press(page.getByLabel('Send although the links work only on this computer'))
-  await press(button(page, 'Send now'))
 }
 
 suite('the invitations of a meeting', { skip }, async () => {
@@ -126,7 +121,7 @@ suite('the invitations of a meeting', { skip }, async () => {
       await press(button(page, 'Send now'))
       await assertInSight(page.getByRole('alert').getByText(/^Nothing was sent/))
       await press(button(page, 'Send 8 invitations'))
-      await insist(page)
+      await confirmMails(page)
       await page.getByText('7 invitations are sent.', { exact: true }).waitFor()
       await see('5-sent')
       const first = page.locator('.invited li').first()
@@ -136,7 +131,7 @@ suite('the invitations of a meeting', { skip }, async () => {
       await fetch(link, { method: 'POST', redirect: 'manual' })
       await page.reload()
       await scrollAndPress(button(page, 'Remind 6 members'))
-      await insist(page)
+      await confirmMails(page)
       assert.match((await smtp.has(14))[13].subject, /^Reminder for /)
 
       await scrollAndPress(button(page, /^Ada Müller.*Link used$/))
@@ -145,7 +140,7 @@ suite('the invitations of a meeting', { skip }, async () => {
       await assertInSight(page.getByText('The old link has ended.'))
       await see('6-replaced')
       await press(button(page, 'Send the link'))
-      await insist(page)
+      await confirmMails(page)
       const again = (await smtp.has(15))[14].link
       await press(button(page, 'Show the link'))
       assert.equal(await page.getByLabel('The link of Ada Müller').inputValue(), again)
@@ -162,7 +157,7 @@ suite('the invitations of a meeting', { skip }, async () => {
       await picture(page, `invitations-8-changed-${viewport.width}`, true)
       await scrollAndPress(button(page, 'Mail the change to 7 people'))
       await see('9-change')
-      await insist(page)
+      await confirmMails(page)
       assert.match((await smtp.has(22))[21].subject, /^Change for /)
     })
 

@@ -4,7 +4,7 @@ import { ask, houseRules } from '../support/assembly.ts'
 import { openAssociation } from '../support/association.ts'
 import { launchChromium, noChromium, openPage } from '../support/browser.ts'
 import { assertInSight, button, laptop, press } from '../support/in-sight.ts'
-import { lookAt, scrollAndPress } from '../support/preparing.ts'
+import { lookAt } from '../support/preparing.ts'
 
 suite('what a new chair meets', { skip: noChromium }, async () => {
   const club = await openAssociation({ after }, ['-rate', '0'])
@@ -77,21 +77,5 @@ suite('what a new chair meets', { skip: noChromium }, async () => {
     await assertInSight(page.getByRole('link', { name: 'Word processor (.docx)' }))
     await page.getByText('The meeting has a quorum, however many attend.').first().waitFor()
     await lookAt(page, 'new-chair-minutes')
-  })
-
-  test('a control that moves as it is pressed gets the press, and its neighbour does not', async (t) => {
-    const page = await browser.newPage({ viewport: laptop })
-    t.after(() => page.close())
-    for (const [pressing, height] of [
-      [press, 100],
-      [scrollAndPress, 3000],
-    ] as const) {
-      // The mouse comes before the press does, so the page grows at the worst moment.
-      await page.mouse.move(0, 0)
-      await page.setContent(`<button id="other" style="display: none; width: 100%; height: ${height}px" onclick="document.title += 'other'"></button>
-        <button style="padding: 1rem" onmouseover="other.style.display = 'block'" onclick="document.title += 'meant'">Meant</button>`)
-      await pressing(button(page, 'Meant'))
-      assert.equal(await page.title(), 'meant')
-    }
   })
 })

@@ -6,7 +6,7 @@ import { explainTrouble, Trouble } from '../../src/acme/trouble.ts'
 import { ask } from '../support/assembly.ts'
 import { createEmptyDatabase, openAssociation } from '../support/association.ts'
 import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
-import { assertInSight, isInSight, laptop, press, smallPhone } from '../support/in-sight.ts'
+import { assertInSight, isInSight, laptop, press, settled, smallPhone } from '../support/in-sight.ts'
 
 import { runPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
@@ -140,6 +140,9 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       await page.evaluate('scrollTo(0, 0)')
       await press(link('Meetings'))
       await press(link('Annual general meeting'))
+      await settled(button('Erase the meeting'))
+      // The page asks for this every few seconds. In the moment of the erasure, the browser would log a 404.
+      await page.route('**/invitations', () => undefined)
       await confirm(button('Erase the meeting'), 'Erase for good')
       await page.waitForURL(/#new$/)
       assert.deepEqual(await club.ok('GET', '/meetings'), [])

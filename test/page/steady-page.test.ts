@@ -57,7 +57,6 @@ suite('a page does not move under a press', { skip }, async () => {
       const below = page.locator('a[href^="#board"]')
       assert.deepEqual(await stateOf(below), [false, false])
       assert.deepEqual(await stateOf(tab), [true, true])
-      await picture(page, `steady-loading-${viewport.width}`)
       release()
       await settled(below)
       assert.deepEqual(await stateOf(below), [true, true])

@@ -3,7 +3,7 @@ import type { Locator, Page } from 'playwright-core'
 import type { Association } from './association.ts'
 import { picture } from './browser.ts'
 import { fetch } from './fetch.ts'
-import { button, laptop, press, smallPhone } from './in-sight.ts'
+import { button, laptop, press, settled, smallPhone } from './in-sight.ts'
 import { LongVote } from './long-vote.ts'
 import { lookAt, scrollAndPress } from './preparing.ts'
 import { until } from './until.ts'
@@ -39,10 +39,12 @@ export async function tick(page: Page, list: string, ...names: string[]): Promis
   for (const name of names) await scrollAndPress(page.getByRole('group', { name: list }).getByLabel(name))
 }
 
-/** Answers the question before mails go. The links of these tests lead to this computer. */
+/** Answers the question before mails go, and waits until the page says that they are out. The links of these tests lead to this computer. */
 export async function confirmMails(page: Page, yes = 'Send now'): Promise<void> {
   await press(page.getByRole('dialog').getByRole('checkbox'))
   await press(button(page.getByRole('dialog'), yes))
+  await settled(page.getByRole('main'))
+  await button(page, /^(Stop sending|Versand stoppen)$/).waitFor({ state: 'detached' })
 }
 
 /** Checks a view at both sizes, and takes pictures of its top and of all of it. */

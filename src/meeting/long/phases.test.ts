@@ -52,7 +52,7 @@ for (const [name, act, expected] of [
     (vote) => phases.countingAnyway(vote, 'Ann'),
     `${'notInterrupted '.repeat(4)}counting notInterrupted notInterrupted`,
   ],
-])
+] as const)
   test(`what ${name} does in each phase`, () =>
     assert.equal(
       Object.values(states)

@@ -138,7 +138,8 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
   }
   async function next(item: string): Promise<void> {
     chair.begins('next item')
-    await chair.goesOn(`Next: ${item}`)
+    // A subtest shows the watchdog that the evening goes on. On a slow machine all of it takes several minutes.
+    await t.test(`the chair goes on to ${item}`, () => chair.goesOn(`Next: ${item}`))
   }
   async function type(answer: string): Promise<void> {
     await typist.choose(answer)

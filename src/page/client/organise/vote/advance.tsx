@@ -20,7 +20,8 @@ export function AdvanceVotes({ id }: { id: number }): JSX.Element {
         <PaperAnswer
           desk={desk}
           back={`meeting/${id}`}
-          onSend={(paper) => askDesk(id, 'paper', paper).finally(reload)}
+          onSend={(paper) => askDesk(id, 'paper', paper)}
+          reload={reload}
         />
       )}
     </div>

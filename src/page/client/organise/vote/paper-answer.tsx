@@ -15,10 +15,11 @@ type Props = {
   /** The place to which its way out leads, such as `vote/3`. */
   back: string
   onSend: (paper: SentPaper) => Promise<unknown>
+  reload: () => Promise<void>
 }
 
 /** Enters answers that came on paper, one member after another. */
-export function PaperAnswer({ desk, back, onSend }: Props): JSX.Element {
+export function PaperAnswer({ desk, back, onSend, reload }: Props): JSX.Element {
   const { voters, questions, zone, now } = desk
   const today = wallTimeOf(now, zone).slice(0, 10)
   const action = useAction(t)
@@ -38,7 +39,12 @@ export function PaperAnswer({ desk, back, onSend }: Props): JSX.Element {
     setEntered(null)
     if (!voter) throw new Refused('nobodyChosen')
     if (answers.length === 0) throw new Refused('nothingMarked')
-    await onSend({ member: voter.id, receivedOn, answers })
+    try {
+      await onSend({ member: voter.id, receivedOn, answers })
+    } finally {
+      // After a refusal too, the next attempt has to know what is stored.
+      await reload()
+    }
     setEntered(voter.name)
     choose(null)
     setChoices({})

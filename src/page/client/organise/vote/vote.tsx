@@ -100,7 +100,8 @@ export function Vote({ id, tab, ...props }: SectionProps & { id: number; tab: st
         <PaperAnswer
           desk={desk}
           back={here}
-          onSend={(paper) => askDesk(id, 'paper', paper).finally(reload)}
+          onSend={(paper) => askDesk(id, 'paper', paper)}
+          reload={reload}
         />
       ) : tab === 'add' ? (
         <Forgotten desk={desk} onDone={done} />

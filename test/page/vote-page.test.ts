@@ -324,7 +324,7 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     await assertAtTop(phone, 'secret-stored', phone.getByText('Your vote is stored'), code)
     assert.ok((await phone.evaluate<number>('drawn.size')) > 10)
     const [{ ballot, ...rest }, ...more] = sent.map((body) => JSON.parse(body))
-    assert.deepEqual([await code.innerText(), rest, more], [trackerOf(ballot), {}, []])
+    assert.deepEqual([await code.innerText(), rest, more], [trackerOf(ballot), { replaces: null }, []])
     assert.equal(await phone.evaluate('localStorage.length + sessionStorage.length'), 0)
     await electorate.cast(eva, 0, [1, 0, 0], [0, 0, 1])
     await press(button(phone, 'Find it in the list'))

@@ -128,6 +128,7 @@ export const boundaries = [
       'meeting/parts/agenda/invitation/*',
       'meeting/parts/ballot/{blind,check,published,root,sealed,texts}.ts',
       'meeting/voting/{data,marks,needed,parts,ranked-count,ranks,repeat,verdict}.ts',
+      'secretariat/{incident-kinds,incident-words}.ts',
       'secretariat/{uncontested,usual-rules}.ts',
     ],
     reason: "Browser code imports only those of the server's files that build/layers.js lists.",

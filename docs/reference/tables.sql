@@ -306,7 +306,7 @@ CREATE TABLE plenum.long_incident (
   incident jsonb NOT NULL,
   PRIMARY KEY (id)
 );
-CREATE INDEX long_incident_meeting ON plenum.long_incident (meeting_id);
+CREATE INDEX long_incident_type ON plenum.long_incident (meeting_id, (incident ->> 'type'::text));
 
 CREATE TABLE plenum.long_vote (
   meeting_id bigint NOT NULL,

@@ -206,6 +206,11 @@ export const associationSchema: DoorSchema = {
     47: voteless,
     52: postTables,
     59: invitedByAge,
+    // A mail about an outage that still waits becomes the mail of its incident.
+    61: `
+  update plenum.post p set kind = 'incident', details = jsonb_build_object('kind', 'incident', 'reader', 'officer', 'id',
+      (select max(id) from plenum.long_incident where meeting_id = p.meeting_id and incident ->> 'type' = 'outage'))
+    where kind = 'outage' and due_at is not null`,
   },
   belongs: isOwn,
   async finished(sql) {

@@ -23,7 +23,8 @@ export type Post = Readonly<
   | { kind: 'opening' }
   | { kind: 'added' }
   | { kind: 'extension' }
-  | { kind: 'outage' }
+  /** `id` is that of its row in plenum.long_incident. */
+  | { kind: 'incident'; id: number; reader: 'member' | 'officer' }
   | { kind: 'nominated' }
   | { kind: 'calledOff'; reason: string }
   | { kind: 'result'; results: readonly ToldResult[] }
@@ -35,7 +36,7 @@ export type Post = Readonly<
 >
 
 /** `all` have a link to the meeting. `voters` are on its voting list. */
-export type Recipients = readonly number[] | 'all' | 'voters' | 'chairs'
+export type Recipients = readonly number[] | 'all' | 'voters' | 'chairs' | 'tellers'
 
 type Expression = PendingQuery<Row[]>
 
@@ -56,6 +57,8 @@ function recipients(sql: ISql, meeting: number, whom: Recipients): Expression {
     return sql`k.member_id in (select member_id from plenum.roll where meeting_id = ${meeting} and not struck)`
   if (whom === 'chairs')
     return sql`k.member_id in (select member_id from membership_meeting_meetingadmins where meeting_id = ${meeting})`
+  if (whom === 'tellers')
+    return sql`k.member_id in (select member_id from plenum.election_teller where meeting_id = ${meeting})`
   return sql`k.member_id = any(${whom as number[]}::int[])`
 }
 
@@ -63,7 +66,8 @@ function recipients(sql: ISql, meeting: number, whom: Recipients): Expression {
 function occurrence(sql: ISql, meeting: number, post: Post): Expression {
   if (post.kind === 'receipt') return sql`${'tracking' in post ? post.tracking : null}::text`
   if (post.kind === 'teller') return sql`${`${post.step} ${post.turn}`}::text`
-  if (post.kind === 'extension' || post.kind === 'outage')
+  if (post.kind === 'incident') return sql`${`${post.id} ${post.reader}`}::text`
+  if (post.kind === 'extension')
     return sql`(select extract(epoch from until)::text from plenum.long_vote where meeting_id = ${meeting})`
   return sql`''`
 }

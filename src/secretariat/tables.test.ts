@@ -88,7 +88,18 @@ test("a door reads only these of another door's tables in schema plenum", () => 
   const readAcross = (source: Source): string[] =>
     found(source.code, /\bplenum\.(\w+)/g).filter((name) => isOfOtherDoor(`plenum.${name}`, source))
   assert.deepEqual(byFolder(readAcross), {
-    association: ['assembly', 'ban', 'details', 'item', 'long_vote', 'minutes', 'roll', 'seal', 'stay'],
+    association: [
+      'assembly',
+      'ban',
+      'details',
+      'item',
+      'long_incident',
+      'long_vote',
+      'minutes',
+      'roll',
+      'seal',
+      'stay',
+    ],
     meeting: ['association', 'attachment', 'board', 'invitation', 'link_log', 'link_log_said', 'member'],
   })
 })

@@ -136,7 +136,7 @@ test('the count and the minutes of a long vote', async (t) => {
         /Preset: A board’s vote by mail/,
         /Least turnout: Who must vote, abstentions included: at least half of all members/,
         /added Gus Quinn to the voting list, for this reason: “Paid on time”.*moved the end from/s,
-        /The server was down at the closing time.*had the votes counted without extending/s,
+        /The server was down from .* until .*had the votes counted without extending/s,
         /Annex 1: Answers on paper.*Di Nash +\d+ \w+ 20\d\d/s,
         /Annex 2: Votes by name.*Yes: Ann Berg, Bo Lind, Di Nash/s,
       ])

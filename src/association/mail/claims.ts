@@ -1,5 +1,8 @@
 // Takes a mail out of those that wait, and finds what it has to say. One that is no longer true is dropped.
 import type { ISql } from 'postgres'
+import type { Incident } from '../../secretariat/incident-kinds.ts'
+import { readHolds, readIncident } from '../../secretariat/incidents.ts'
+import type { Period } from '../../secretariat/outages.ts'
 import type { Post } from '../../secretariat/post.ts'
 import { presentVersion } from '../invitations/deliveries.ts'
 import { addressees, firstUse, type Holder, owesVote, readHolders } from '../invitations/list.ts'
@@ -10,8 +13,15 @@ import type { Occasion } from '../invitations/passages.ts'
 /** How long a mail stays with a node that has died. */
 export const claimSeconds = 15
 
+/** `holds` are the incidents that hold the count now. `isWaiting`: the vote stands still until an officer decides. */
+export type IncidentNews = Extract<Post, { kind: 'incident' }> & {
+  incident: Incident
+  holds: Incident[]
+  isWaiting: boolean
+}
+
 /** The mails of a vote that do not repeat its invitation. */
-export type News = Exclude<Post, { kind: 'opening' | 'extension' | 'added' }>
+export type News = Exclude<Post, { kind: 'opening' | 'extension' | 'added' | 'incident' }> | IncidentNews
 
 type ToHolder = { meeting: number; holder: Holder }
 
@@ -70,16 +80,32 @@ export async function claimInvitation(tx: ISql): Promise<Claimed | null> {
 
 type TakenPost = Taken & { name: string; post: Post | { kind: 'links' } }
 
+async function errandOfIncident(
+  tx: ISql,
+  mail: Taken,
+  post: Extract<Post, { kind: 'incident' }>,
+): Promise<Errand | null> {
+  const incident = await readIncident(tx, mail.meeting, post.id)
+  const [running] = await tx<(Period & { isWaiting: boolean })[]>`
+    select to_json(opened_at) opens, to_json(until) "until", phase = 'interrupted' "isWaiting" from plenum.long_vote
+    where meeting_id = ${mail.meeting} and phase in ('open', 'interrupted') and ${post.reader === 'officer'}`
+  const holds = running ? await readHolds(tx, mail.meeting, running) : []
+  return incident
+    ? await errandOf(tx, mail, { ...post, incident, holds, isWaiting: running?.isWaiting === true })
+    : null
+}
+
 async function errandOfPost(tx: ISql, mail: TakenPost): Promise<Errand | null> {
   const { post, member, name } = mail
   if (post.kind === 'opening' || post.kind === 'extension' || post.kind === 'added')
     return await errandOf(tx, mail, post.kind)
+  if (post.kind === 'incident') return await errandOfIncident(tx, mail, post)
   if (post.kind !== 'links') return await errandOf(tx, mail, post)
   const entries = await readEntries(tx, member)
   return entries.length === 0 ? null : { type: 'links', member, name, entries }
 }
 
-/** A newer mail of the same kind says what holds now, so the older one does not go. */
+/** A newer mail of the same kind says what holds now, so the older one does not go. Every incident is told. */
 export async function claimPost(tx: ISql, isBulk: boolean): Promise<Claimed | null> {
   const [mail] = await tx<TakenPost[]>`
     with claimed as (
@@ -91,8 +117,8 @@ export async function claimPost(tx: ISql, isBulk: boolean): Promise<Claimed | nu
       coalesce(e.email is not null
         and not exists (select from plenum.ban where meeting_id = k.meeting_id and member_id = k.member_id)
         and not exists (select from plenum.post
-          where meeting_id = k.meeting_id and member_id = k.member_id and kind = k.kind and id > k.id)
-        and case k.kind when 'opening' then ${owesVote(tx)} when 'outage' then v.phase = 'interrupted'
+          where meeting_id = k.meeting_id and member_id = k.member_id and kind = k.kind and kind <> 'incident' and id > k.id)
+        and case k.kind when 'opening' then ${owesVote(tx)}
           when 'nominated' then v.phase = 'waiting'
           when 'teller' then v.phase <> 'over' when 'extension' then not ${isClosedVote(tx)}
           when 'added' then not ${isClosedVote(tx)} else true end, false) "isWanted"

@@ -1,11 +1,15 @@
 // The words of the mails that are no invitation: receipts, results, calls to tellers, nominees and chairs, and lost links.
+import { incidentAdvice, incidentText, type IncidentWording } from '../../secretariat/incident-words.ts'
+import { catalogue } from '../../texts/catalogue.ts'
+import incidentsInEnglish from '../../texts/en/incidents.json' with { type: 'json' }
 import type { ToldAnswer, ToldResult } from '../../secretariat/post.ts'
 import type { Settings } from '../settings.ts'
-import type { News } from './claims.ts'
+import type { IncidentNews, News } from './claims.ts'
 import { linkOf } from '../invitations/links.ts'
 import type { Holder } from '../invitations/list.ts'
 import { documentsOf, type Mail, paragraphs } from './mail.ts'
 import {
+  dayText,
   itemLine,
   knownLanguage,
   type Notice,
@@ -47,13 +51,36 @@ function resultLines(
   ]
 }
 
+const incidentTextsIn = catalogue('incidents', incidentsInEnglish)
+
+function incidentParagraphs(notice: Notice, { incident, reader, holds, isWaiting }: IncidentNews): string[] {
+  const { language, title } = notice
+  const [t, p] = [textsIn(language), postTextsIn(language)]
+  const wording: IncidentWording = {
+    t: incidentTextsIn(language),
+    time: (instant) => whenText(notice, t, instant),
+    day: (day) => dayText(new Date(day), { ...notice, zone: 'UTC' }, t),
+  }
+  return [
+    p('incident', { title }),
+    ...new Set([...holds, incident].map((one) => incidentText(one, wording))),
+    incidentAdvice(incident, reader, wording),
+    holds.length > 0 ? p(isWaiting ? 'incident.waits' : 'incident.holds') : '',
+  ]
+}
+
 function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Paragraphs {
   const [t, p] = [textsIn(notice.language), postTextsIn(notice.language)]
   const { title, vote } = notice
   const own = documentsOf(base, notice, holder)
   const personal = t('mail.personalMinutes', { name: holder.name })
-  if (news.kind === 'outage')
-    return [p('outage', { title }), [p('outage.link'), `${base}/organise#vote/${notice.id}`]]
+  if (news.kind === 'incident')
+    return [
+      ...incidentParagraphs(notice, news),
+      ...(news.reader === 'officer'
+        ? [[p('incident.officer'), `${base}/organise#${vote ? 'vote' : 'meeting'}/${notice.id}`]]
+        : [[p('incident.member'), `${own}/vote`], t('mail.personal', { name: holder.name })]),
+    ]
   if (news.kind === 'teller')
     return [p('teller', { step: news.step, title }), [p('teller.link'), `${own}/${news.page}`], personal]
   if (news.kind === 'nominated')
@@ -91,11 +118,12 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Parag
 export function newsMail(notice: Notice, holder: Holder, news: News, base: string): Mail {
   const { name, email } = holder
   const { association, title, language } = notice
+  const occasion = news.kind === 'incident' && news.isWaiting ? 'held' : news.kind
   const greeting = textsIn(language)('notice.greeting', { name })
   return {
     from: association,
     to: { name, address: email ?? '' },
-    subject: postTextsIn(language)('subject', { occasion: news.kind, title, name }),
+    subject: postTextsIn(language)('subject', { occasion, title, name }),
     text: `${paragraphs(greeting, ...bodyOf(notice, holder, news, base), association)}\n`,
   }
 }

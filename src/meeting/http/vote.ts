@@ -3,6 +3,7 @@ import { bodyLimit } from 'hono/body-limit'
 import type { Sql, TransactionSql } from 'postgres'
 import * as v from 'valibot'
 import type { Retry } from '../../db/contention.ts'
+import { readHolds } from '../../secretariat/incidents.ts'
 import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
 import { isFromOwnPage } from '../../edge/http/own-page.ts'
 import { parseObject, readFields } from '../../hub/json.ts'
@@ -163,7 +164,9 @@ export function voteRoutes({ sql, retrier, clock, readers, publicUrl }: VoteRout
   post('extension', officers, fields.ExtensionFields, ({ tx, vote, by }, { until }) =>
     takeStep(tx, vote, extension(vote, until, by.name)),
   )
-  post('count', officers, nothing, ({ tx, vote, by }) => takeStep(tx, vote, countingAnyway(vote, by.name)))
+  post('count', officers, fields.CountFields, async ({ tx, vote, by }, { reason }) =>
+    takeStep(tx, vote, countingAnyway(vote, by.name, await readHolds(tx, vote.meeting, vote), reason)),
+  )
   post('calloff', officers, fields.ReasonFields, ({ tx, vote, by }, { reason }) =>
     takeStep(tx, vote, callingOff(vote, reason, by.name)),
   )

@@ -3,7 +3,7 @@
 import type { ISql } from 'postgres'
 import type { MemberId } from '../model/member.ts'
 import type { SentAnswers, SentPaper, StoredAnswer, VoteData } from './data.ts'
-import { noteIncident } from './incidents.ts'
+import { recordIncident } from '../../secretariat/incidents.ts'
 import { mailReceipt } from './mails.ts'
 import { type Elector, findElector, instantOf, type Vote } from './read.ts'
 import { refused } from './refused.ts'
@@ -90,5 +90,5 @@ export async function enterPaper(tx: ISql, vote: Vote, sent: SentPaper, by: stri
   if (!isInTime) throw refused('notReceivedInTime')
   const elector = await storeAnswers(tx, vote, member, sent, { receivedOn, by })
   if (elector && vote.kind === 'long')
-    await noteIncident(tx, vote.meeting, { type: 'paper', member, name: elector.name, receivedOn, by })
+    await recordIncident(tx, vote.meeting, { type: 'paper', member, name: elector.name, receivedOn, by })
 }

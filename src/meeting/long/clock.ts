@@ -2,6 +2,7 @@ import type { Sql, TransactionSql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
 import { isUnavailable } from '../../db/failure.ts'
 import { describeError } from '../../db/pool.ts'
+import { readHolds, readIncidents, recordIncident } from '../../secretariat/incidents.ts'
 import { hasBacklog, reportBacklog } from './backlog.ts'
 import type { Log } from '../events.ts'
 import type { Signer } from '../minutes/sign.ts'
@@ -10,7 +11,18 @@ import type { Instant, Phase } from './data.ts'
 import { areAllDecided } from './ledger.ts'
 import { openVote } from './open.ts'
 import { instantOf, lockVote, openingTime, type Vote } from './read.ts'
-import { closing, closingOnTime, graceSeconds, interruption, isDueToOpen } from './phases.ts'
+import {
+  closing,
+  closingOnTime,
+  graceSeconds,
+  isDueToClose,
+  isDueToOpen,
+  lateSeconds,
+  signSeconds,
+  silenceSeconds,
+} from './phases.ts'
+import { leaveSign, recordOutage, runningSince } from './outages.ts'
+import { readElection } from './secret/read.ts'
 import { Refused } from './refused.ts'
 import { inTurn } from './turns.ts'
 import { takeStep } from './steps.ts'
@@ -20,10 +32,6 @@ const maxTickMs = 1000
 const againMs = 10_000
 /** Questions that a program adds one by one are all in before a vote opens whose time has come. */
 const restSeconds = 3
-/** While votes are open the clock leaves a sign of life this often, and at every tick in the minute before a closing. */
-const signSeconds = 30
-/** A silence longer than this is an outage: to a clock that has just started or failed, and to one that has not. */
-const silenceSeconds = { afresh: 3, running: 3 * signSeconds }
 
 type Deps = Readonly<{
   sql: Sql
@@ -34,10 +42,16 @@ type Deps = Readonly<{
   pollMs: number
 }>
 
-/** `silentSince` is set if the closing time fell into an outage. */
-type Due = { meeting: number; phase: Phase; silentSince: Instant | null }
+type Due = { meeting: number; phase: Phase }
 
-type Look = { isOwn: boolean; isSignDue: boolean; isEndNear: boolean; due: Due[] }
+/** `silentSince` is the last sign of life, if it may be followed by an outage. */
+type Look = {
+  isOwn: boolean
+  silentSince: Instant | null
+  isSignDue: boolean
+  isEndNear: boolean
+  due: Due[]
+}
 
 /** Opens and ends long votes by the database's time. It asks one query for all of them, and keeps none in memory. */
 export class VoteClock {
@@ -64,17 +78,15 @@ export class VoteClock {
 
   async #tick(): Promise<void> {
     try {
-      const { isOwn, isSignDue, isEndNear, due } = await this.#retry(() => this.#look())
+      const { isOwn, silentSince, isSignDue, isEndNear, due } = await this.#retry(() => this.#look())
       // A site's database has no long votes.
       if (!isOwn) return
       // An outage is stored before the sign of life hides it.
-      for (const { meeting, silentSince: since } of due)
-        if (since !== null)
-          await this.#change(meeting, (tx, vote) => takeStep(tx, vote, interruption(vote, since)))
-      if (isSignDue || isEndNear) await this.#retry(() => leaveSign(this.#deps.sql))
+      if (silentSince !== null) await this.#recordOutages(silentSince)
+      if (isSignDue || isEndNear || silentSince !== null) await this.#retry(() => leaveSign(this.#deps.sql))
       if (isEndNear) await this.#retry(() => reportBacklog(this.#deps.sql))
       this.#isAfresh = false
-      for (const one of due) if (one.silentSince === null) this.#begin(one)
+      for (const one of due) this.#begin(one)
     } catch (error) {
       this.#isAfresh = true
       // The poller reports a database that is away.
@@ -86,27 +98,34 @@ export class VoteClock {
 
   async #look(): Promise<Look> {
     const { sql } = this.#deps
-    const silence = silenceSeconds[this.#isAfresh ? 'afresh' : 'running']
+    // A clock that has been running knows that a short silence was only a slow tick.
+    const silence = silenceSeconds[this.#isAfresh ? 'atEnd' : 'usual']
     const [look] = await sql<[Look]>`
       with running as (
-        select l.*, greatest(l.opened_at, (select seen_at from plenum.long_clock)) seen_at
-        from plenum.long_vote l where l.phase in ('waiting', 'open', 'counting')
-          and not exists (select from plenum.election e
-            where e.meeting_id = l.meeting_id and e.stage in ('keys', 'shuffling', 'decrypting')))
+        select l.*, e.stage from plenum.long_vote l left join plenum.election e using (meeting_id)
+        where l.phase in ('waiting', 'open', 'counting') and coalesce(e.stage not in ('shuffling', 'decrypting'), true))
       select exists (select from plenum.association) "isOwn",
-        exists (select from running where phase = 'open' and seen_at < now() - make_interval(secs => ${signSeconds})) "isSignDue",
+        (select ${instantOf(sql, sql`seen_at`)} from plenum.long_clock
+          where seen_at < now() - make_interval(secs => ${silence})) "silentSince",
+        not exists (select from plenum.long_clock where seen_at >= now() - make_interval(secs => ${signSeconds})) "isSignDue",
         exists (select from running where phase = 'open' and until < now() + interval '1 minute') "isEndNear",
-        coalesce((select json_agg(json_build_object('meeting', meeting_id, 'phase', phase, 'silentSince',
-            case when is_missed then ${instantOf(sql, sql`seen_at`)} end) order by until)
-          from running l join membership_meeting m on m.id = l.meeting_id,
-            lateral (select phase = 'open' and until between seen_at and now()
-              and seen_at < now() - make_interval(secs => ${silence}) is_missed) outage
-          where is_missed or phase = 'counting'
+        coalesce((select json_agg(json_build_object('meeting', meeting_id, 'phase', phase) order by until)
+          from running l join membership_meeting m on m.id = l.meeting_id
+          where phase = 'counting'
             or (phase = 'open' and (has_news or until <= now() - make_interval(secs => ${graceSeconds})))
             or (phase = 'waiting' and ${openingTime(sql)} <= now()
               and planned_at <= now() - make_interval(secs => ${restSeconds})
-              and exists (select from plenum.item i where i.meeting_id = m.id))), '[]') due`
+              and exists (select from plenum.item i where i.meeting_id = m.id)
+              and (stage is distinct from 'keys' or (${openingTime(sql)} < now() - make_interval(secs => ${lateSeconds})
+                and not exists (select from plenum.long_incident where meeting_id = m.id and incident ->> 'type' = 'overdue'
+                  and incident ->> 'from' = ${instantOf(sql, openingTime(sql))}))))), '[]') due`
     return look
+  }
+
+  async #recordOutages(since: Instant): Promise<void> {
+    const { sql } = this.#deps
+    for (const meeting of await this.#retry(() => runningSince(sql, since)))
+      await inTurn(() => this.#retry(() => sql.begin((tx) => recordOutage(tx, meeting, since))))
   }
 
   #begin({ meeting, phase }: Due): void {
@@ -145,26 +164,33 @@ export class VoteClock {
   }
 }
 
-async function leaveSign(sql: Sql): Promise<void> {
-  await sql`insert into plenum.long_clock (seen_at) values (now()) on conflict (one) do update set seen_at = now()`
+/** Tells the people in charge, once, that the vote still waits for its tellers' key. */
+async function reportOverdue(tx: TransactionSql, { meeting, opens, until }: Vote): Promise<void> {
+  if ((await readIncidents(tx, meeting, 'overdue')).some(({ from }) => from === opens)) return
+  await recordIncident(tx, meeting, { type: 'overdue', from: opens, until })
 }
 
 /** A vote that cannot open becomes a draft again. Its officers' page says why. */
 async function openIfDue(tx: TransactionSql, vote: Vote): Promise<void> {
   if (!isDueToOpen(vote)) return
+  if ((await readElection(tx, vote.meeting))?.stage === 'keys') return await reportOverdue(tx, vote)
   try {
     await tx.savepoint((inner) => openVote(inner, vote))
   } catch (error) {
     if (!(error instanceof Refused)) throw error
-    await takeStep(tx, vote, { phase: 'draft' })
+    await takeStep(tx, vote, {
+      phase: 'draft',
+      incident: { type: 'unopened', cause: error.rejection.code ?? '' },
+    })
   }
 }
 
 async function closeIfDue(tx: TransactionSql, vote: Vote): Promise<void> {
   if (vote.phase !== 'open') return
-  const onTime = closingOnTime(vote)
-  if (onTime) return await takeStep(tx, vote, (await hasBacklog(tx, vote)) ? null : onTime)
+  const holds = await readHolds(tx, vote.meeting, vote)
+  if (isDueToClose(vote))
+    return await takeStep(tx, vote, (await hasBacklog(tx, vote)) ? null : closingOnTime(vote, holds))
   await tx`update plenum.long_vote set has_news = false where meeting_id = ${vote.meeting}`
-  if (vote.terms.endsWhenDecided && (await areAllDecided(tx, vote)))
+  if (vote.terms.endsWhenDecided && holds.length === 0 && (await areAllDecided(tx, vote)))
     await takeStep(tx, vote, closing('decided'))
 }

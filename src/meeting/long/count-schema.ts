@@ -18,3 +18,11 @@ export const backlogTable = `
     oldest_at timestamptz not null,
     seen_at timestamptz not null
   )`
+
+export const incidentIndex = `
+  drop index plenum.long_incident_meeting;
+  create index long_incident_type on plenum.long_incident (meeting_id, (incident ->> 'type'));
+  -- Until now the clock left signs of life only while a vote was open, so an older sign tells of no outage.
+  insert into plenum.long_clock (seen_at) select min(opened_at) from plenum.long_vote where phase = 'open' having count(*) > 0
+    on conflict (one) do update set seen_at = greatest(long_clock.seen_at, excluded.seen_at);
+  delete from plenum.long_clock where not exists (select from plenum.long_vote where phase = 'open')`

@@ -1,6 +1,7 @@
 // Votes in writing: those of a long vote, which has no sitting, and those cast before a meeting
 // (docs/clients/long-votes.md). Pages import this file, so it must import nothing server-only.
 
+import type { Incident } from '../../secretariat/incident-kinds.ts'
 import { maxVoteDays } from '../../secretariat/limits.ts'
 import type {
   Census,
@@ -61,8 +62,8 @@ export const longLimits = {
 } as const
 
 /**
- * `draft`: the clock does not open it, and members see no questions. `waiting`: it opens at its time. `interrupted`: no
- * server ran at the closing time, and an officer has to choose between counting and extending. `counting`: it is closed,
+ * `draft`: the clock does not open it, and members see no questions. `waiting`: it opens at its time. `interrupted`: an
+ * incident holds it, and an officer has to choose between counting and extending. `counting`: it is closed,
  * and its minutes are not signed yet. A secret vote waits for its tellers in this phase.
  */
 export type Phase = 'draft' | 'waiting' | 'open' | 'interrupted' | 'counting' | 'over'
@@ -136,6 +137,8 @@ export type VoteData = VoteHead & {
   answers: StoredAnswer[]
   /** The items that they have answered in an earlier wording. `answers` leaves those out. */
   outdated: number[]
+  /** The incidents that this member is shown. */
+  notices: Incident[]
   /** Set for a secret vote, whose `answers` stay empty. */
   secret?: MemberElection
 }
@@ -191,20 +194,6 @@ export type Voter = {
   onPaper: Pick<StoredAnswer, 'item' | 'at'>[]
 }
 
-/** What officers did or met while a long vote ran. All of it is in the minutes. `by` is a name. */
-export type Incident = { at: Instant } & (
-  | { type: 'extended'; from: Instant; until: Instant; by: string }
-  | { type: 'added'; member: MemberId; name: string; reason: string; by: string }
-  | { type: 'paper'; member: MemberId; name: string; receivedOn: string; by: string }
-  | { type: 'outage'; from: Instant; until: Instant }
-  | { type: 'countedAnyway'; by: string }
-  | { type: 'spare'; member: MemberId; name: string }
-  | { type: 'abandoned' | 'calledOff'; reason: string; by: string }
-)
-
-/** An incident before it is stored. */
-export type Happening<One = Incident> = One extends unknown ? Omit<One, 'at'> : never
-
 /** The answer of `GET vote.desk`, and of each change that an officer makes. */
 export type DeskData = VoteHead & {
   rules: Rules
@@ -213,6 +202,8 @@ export type DeskData = VoteHead & {
   /** Members with a link who are not on the voting list, and could be added. */
   unlisted: { id: MemberId; name: string }[]
   incidents: Incident[]
+  /** Those of them that hold the count. */
+  holds: Incident[]
   /** What keeps the vote from opening, as a refusal would say it. */
   obstacle: { code: string; text: string; values: Readonly<Record<string, string | number>> } | null
   /** The votes for each answer so far, if the terms show them. */
@@ -242,6 +233,8 @@ export const voteFaults = {
   tooManyNominees: [409, 'The ballot has no room for another name'],
   questionChanged: [409, 'That question has changed since it was read'],
   notInterrupted: [409, 'The vote was not interrupted'],
+  needsNewEnd: [409, 'The vote opened too late, and needs a new end'],
+  needsReason: [422, 'Counting in spite of this incident needs a reason'],
   notLater: [
     422,
     'The new end must be later than the old one and than now, and within a year of the opening',

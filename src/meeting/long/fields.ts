@@ -61,6 +61,8 @@ export const ElectorFields = v.object({
 
 export const ReasonFields = v.pick(ElectorFields, ['reason'])
 
+export const CountFields = v.partial(ReasonFields)
+
 export const ExtensionFields = v.object({ until: instant('until') })
 
 const TermsFields = v.pipe(

@@ -1,4 +1,6 @@
 import type { TransactionSql } from 'postgres'
+import { readIncidents } from '../../secretariat/incidents.ts'
+import type { Period } from '../../secretariat/outages.ts'
 import { callTellers } from './secret/exchange.ts'
 import { readElection } from './secret/read.ts'
 import { openElection, requireElection } from './secret/setup.ts'
@@ -14,7 +16,7 @@ import { mailNominees } from './mails.ts'
 import { closeNominations, drawOrder } from './nominations.ts'
 import { isBefore, opening, release } from './phases.ts'
 import type { Question } from './questions.ts'
-import type { Vote } from './read.ts'
+import { instantOf, type Vote } from './read.ts'
 import { refused } from './refused.ts'
 import { followsLaw } from './presets.ts'
 import { fixChair } from './chair.ts'
@@ -54,9 +56,20 @@ function onBallot(question: Question, { rules }: Vote): Question | null {
   return { ...question, terms: { ...terms, answers } }
 }
 
+/** The period as it stood when the vote should have opened. A vote cannot be late before it has its questions. */
+async function promisedPeriod(tx: TransactionSql, vote: Vote): Promise<Period> {
+  const { meeting, opens, until } = vote
+  const overdue = (await readIncidents(tx, meeting, 'overdue')).find(({ from }) => from === opens)
+  // Replacing a late teller plans a secret vote anew.
+  if (vote.terms.names === 'secret') return { opens, until: overdue?.until ?? until }
+  const [{ planned }] = await tx<[{ planned: string }]>`
+    select ${instantOf(tx, tx`planned_at`)} planned from plenum.long_vote where meeting_id = ${meeting}`
+  return { opens: isBefore(opens, planned) ? planned : opens, until }
+}
+
 /** Fixes the voting list, the rules and the questions, and begins the record. An election without names is withdrawn. */
 export async function openVote(tx: TransactionSql, vote: Vote): Promise<void> {
-  const step = opening(vote)
+  const step = opening(vote, await promisedPeriod(tx, vote))
   const { meeting } = vote
   // An organiser who is changing who is invited holds this row.
   await tx`select from membership_meeting where id = ${meeting} for no key update`

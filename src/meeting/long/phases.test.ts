@@ -29,7 +29,7 @@ const forgotten = { member: 7, name: 'Eva', isListed: false, reason: 'forgotten'
 for (const [name, act, expected] of [
   ['releasing', phases.release, 'waiting waiting - - - - -'],
   ['opening', phases.opening, 'open open voteOpened voteOpened voteOpened voteOpened voteOpened'],
-  ['an outage', (vote) => phases.interruption(vote, day(14)), '- - - interrupted - - -'],
+  ['an outage', (vote) => phases.outage(vote, day(14)), '- - open interrupted - - -'],
   ['closing', phases.closingOnTime, '- - - counting - - -'],
   ['completing', phases.completion, '- - - - - over -'],
   [
@@ -49,7 +49,7 @@ for (const [name, act, expected] of [
   ],
   [
     'counting anyway',
-    (vote) => phases.countingAnyway(vote, 'Ann'),
+    (vote) => phases.countingAnyway(vote, 'Ann', [], 'all have voted'),
     `${'notInterrupted '.repeat(4)}counting notInterrupted notInterrupted`,
   ],
 ] as const)
@@ -61,12 +61,11 @@ for (const [name, act, expected] of [
       expected,
     ))
 
-test('an extension is recorded and mailed, and ends in the future and within a year', () => {
+test('an extension is recorded, and ends in the future and within a year', () => {
   assert.deepEqual(phases.extension(states.open, day(25), 'Ann'), {
     phase: 'open',
     until: day(25),
     incident: { type: 'extended', from: day(20), until: day(25), by: 'Ann' },
-    mail: { to: 'voters', post: { kind: 'extension' } },
   })
   for (const until of [day(19), day(20), day(21), '2031-03-11T12:00:00.001Z'])
     assert.equal(

@@ -1,9 +1,11 @@
 // How a long vote moves from phase to phase, by the clock and by its officers' acts. Pure functions: each returns the
 // step that `takeStep` stores, returns null if there is nothing to do, or throws why it is refused.
 
+import { msBetween, type Period, tenthOf } from '../../secretariat/outages.ts'
 import type { Post, Recipients } from '../../secretariat/post.ts'
 import type { MemberId } from '../model/member.ts'
-import { type Ending, type Happening, type Instant, longLimits, type Phase, type VoteHead } from './data.ts'
+import { type Ending, type Instant, longLimits, type Phase, type VoteHead } from './data.ts'
+import type { Happening, Incident } from '../../secretariat/incident-kinds.ts'
 import { refused } from './refused.ts'
 import type { Stage } from './secret/data.ts'
 
@@ -22,6 +24,14 @@ export type Step = Readonly<{
 
 /** The closing waits at least this long after the end, so that each node can report its backlog. */
 export const graceSeconds = 1
+/** An opening within this time of the planned one is not late. */
+export const lateSeconds = 120
+/** The clock leaves a sign of life this often, and at every tick in the minute before a closing. */
+export const signSeconds = 30
+/** A longer silence means that no server ran: in that last minute, and at any other time. */
+export const silenceSeconds = { atEnd: 3, usual: 3 * signSeconds }
+/** Every longer outage is an incident. */
+const outageMs = 15 * 60_000
 const dayMs = 86_400_000
 
 export const isBefore = (one: Instant, other: Instant): boolean => Date.parse(one) < Date.parse(other)
@@ -39,7 +49,7 @@ export function requireOpen(vote: State, waitedMs = 0): void {
     throw refused('voteOver')
 }
 
-/** Nothing reopens: officers can act only on a vote that is open, or that an outage has interrupted. */
+/** Nothing reopens: officers can act only on a vote that is open, or that an incident has interrupted. */
 export function requireRunning(vote: State): void {
   if (vote.phase !== 'interrupted') requireOpen(vote)
 }
@@ -50,27 +60,49 @@ export const release = (vote: State): Step | null => (isUnopened(vote) ? { phase
 export const isDueToOpen = ({ phase, now, opens }: State): boolean =>
   phase === 'waiting' && !isBefore(now, opens)
 
-/** A vote whose whole period fell into an outage is interrupted at once. */
-export function opening(vote: State): Step {
+/** `planned` is the period that members were promised. A vote that has lost a tenth of it waits for a new end. */
+export function opening(vote: State, planned: Period = vote): Step {
   requireUnopened(vote)
+  const { now, until } = vote
+  if (!isBefore(now, until))
+    return { phase: 'interrupted', incident: { type: 'outage', from: vote.opens, until: now } }
   const open: Step = { phase: 'open', mail: { to: 'voters', post: { kind: 'opening' } } }
-  return interruption({ ...vote, phase: 'open' }, vote.opens) ?? open
+  const lateMs = msBetween(planned.opens, now)
+  if (vote.phase === 'draft' || lateMs <= lateSeconds * 1000) return open
+  const isShort = lateMs - msBetween(planned.until, until) >= tenthOf(planned)
+  const incident: Happening = { type: 'late', from: planned.opens, until: now, isShort }
+  return isShort ? { phase: 'interrupted', incident } : { ...open, incident }
 }
 
-/** Holds a vote whose closing time fell into an outage, until an officer counts or extends it. */
-export function interruption({ phase, now, until }: State, since: Instant): Step | null {
-  if (phase !== 'open' || isBefore(now, until)) return null
-  return {
-    phase: 'interrupted',
-    incident: { type: 'outage', from: since, until: now },
-    mail: { to: 'chairs', post: { kind: 'outage' } },
-  }
+/** Records that no server has run since a time, if that is more than 15 minutes ago. */
+export const longOutage = ({ now, until }: State, from: Instant): Step | null =>
+  isBefore(from, until) && msBetween(from, now) > outageMs
+    ? { incident: { type: 'outage', from, until: now } }
+    : null
+
+/** In an open vote a shorter gap matters too if it comes near the end, or takes a tenth of the period. */
+export function outage(vote: State, since: Instant): Step | null {
+  const { phase, now, opens, until } = vote
+  const from = isBefore(since, opens) ? opens : since
+  const gapMs = msBetween(from, now)
+  if (phase !== 'open' || isBefore(until, from) || gapMs <= silenceSeconds.atEnd * 1000) return null
+  const incident: Happening = { type: 'outage', from, until: now }
+  if (!isBefore(now, until)) return { phase: 'interrupted', incident }
+  const isCertain = gapMs > silenceSeconds.usual * 1000 || msBetween(from, until) < 60_000
+  const matters = msBetween(now, until) < outageMs || gapMs >= tenthOf(vote)
+  return isCertain && matters ? { incident } : longOutage(vote, from)
 }
 
 export const closing = (ending: Ending): Step => ({ phase: 'counting', ending })
 
-export const closingOnTime = ({ phase, now, until }: State): Step | null =>
-  phase === 'open' && Date.parse(now) - Date.parse(until) >= graceSeconds * 1000 ? closing('time') : null
+export const isDueToClose = ({ phase, now, until }: State): boolean =>
+  phase === 'open' && msBetween(until, now) >= graceSeconds * 1000
+
+/** Closes a vote whose time is up, unless incidents hold it. */
+export function closingOnTime(vote: State, holds: readonly Incident[] = []): Step | null {
+  if (!isDueToClose(vote)) return null
+  return holds.length > 0 ? { phase: 'interrupted', incident: { type: 'held' } } : closing('time')
+}
 
 /** Ends a vote that is counted. */
 export const completion = ({ phase }: State): Step | null => (phase === 'counting' ? { phase: 'over' } : null)
@@ -85,14 +117,27 @@ export function extension(vote: State, until: Instant, by: string): Step | null 
     phase: 'open',
     until,
     incident: { type: 'extended', from: vote.until, until, by },
-    mail: { to: 'voters', post: { kind: 'extension' } },
   }
 }
 
 /** Has the votes counted as they are, although members may have been kept from voting. */
-export function countingAnyway({ phase }: State, by: string): Step {
+export function countingAnyway(
+  { phase, now, until }: State,
+  by: string,
+  holds: readonly Incident[],
+  reason?: string,
+): Step {
   if (phase !== 'interrupted') throw refused('notInterrupted')
-  return { ...closing('time'), incident: { type: 'countedAnyway', by } }
+  if (isBefore(now, until)) throw refused('needsNewEnd')
+  // Existing programs answer an outage at the closing time without a reason.
+  const isOutageAtEnd =
+    holds.every(({ type }) => type === 'outage') &&
+    holds.some((one) => one.type === 'outage' && !isBefore(one.until, until))
+  if (reason === undefined && !isOutageAtEnd) throw refused('needsReason')
+  return {
+    ...closing('time'),
+    incident: { type: 'countedAnyway', by, ...(reason !== undefined && { reason }) },
+  }
 }
 
 /** Ends a vote without a count, as when its question is wrong. A vote whose time is up can no longer be called off. */
@@ -115,10 +160,7 @@ export function addition(
   requireRunning(vote)
   if (isListed) return null
   if (name === null) throw refused('notInvited')
-  return {
-    incident: { type: 'added', member, name, reason, by },
-    mail: { to: [member], post: { kind: 'added' } },
-  }
+  return { incident: { type: 'added', member, name, reason, by } }
 }
 
 /** Gives up the count of a secret vote whose tellers have lost too many codes, or whose server has lost its key. */

@@ -10,7 +10,8 @@ import { tally } from '../voting/poll.ts'
 import { shownOutcome } from '../voting/withheld.ts'
 import { readAnswers } from './cast.ts'
 import type { DeskData, VoteData, VoteHead, Voter } from './data.ts'
-import { readIncidents } from './incidents.ts'
+import { holdsAmong } from '../../secretariat/incident-kinds.ts'
+import { readIncidents, readNotices } from '../../secretariat/incidents.ts'
 import { readLedger, readRoll } from './ledger.ts'
 import { requireReady } from './open.ts'
 import { planOf } from './plan.ts'
@@ -58,6 +59,7 @@ export async function showVote(
     ...(await headOf(sql, vote)),
     ...(election && { secret: await showToMember(sql, vote, election, id) }),
     ...(vote.phase === 'draft' && !isPreview && !admin && { text: '', questions: [], papers: [] }),
+    notices: await readNotices(sql, vote.meeting, id),
     you: { id, name, hasVote: isPreview || elector !== null, weight: elector?.weight ?? '1', barred },
     ...(isPreview ? { answers: [], outdated: [] } : await readAnswers(sql, vote, id)),
   }
@@ -103,12 +105,14 @@ export async function showDesk(tx: TransactionSql, vote: Vote): Promise<DeskData
     select member_id id, name from (${entitledWithWeights(tx, meeting)}) e
     where not is_voteless and member_id not in (select member_id from ${votersOf(tx, vote)} v) order by name, member_id`
   const election = await electionOf(tx, vote)
+  const incidents = await readIncidents(tx, meeting)
   const plan = { ...planOf(vote), ...(election && { keys: keysOf(election) }) }
   return {
     ...(await headOf(tx, vote)),
     ...(election && { secret: await showToOfficer(tx, vote, election) }),
     ...{ rules, plan, voters: voters.map(named), unlisted: unlisted.map(named) },
-    incidents: await readIncidents(tx, meeting),
+    incidents,
+    holds: vote.kind === 'long' ? holdsAmong(incidents, vote) : [],
     obstacle: await obstacleTo(tx, vote),
     totals: await totalsOf(tx, vote),
   }

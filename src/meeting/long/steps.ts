@@ -1,6 +1,6 @@
 import type { ISql } from 'postgres'
 import { askForMail } from '../../secretariat/post.ts'
-import { noteIncident } from './incidents.ts'
+import { recordIncident } from '../../secretariat/incidents.ts'
 import type { Step } from './phases.ts'
 import type { Vote } from './read.ts'
 import { dropKeys, endBallots } from './secret/tally.ts'
@@ -19,6 +19,6 @@ export async function takeStep(tx: ISql, { meeting }: Vote, step: Step | null): 
     await endBallots(tx, meeting)
   }
   if (dropsKeys) await dropKeys(tx, meeting)
-  if (incident) await noteIncident(tx, meeting, incident)
+  if (incident) await recordIncident(tx, meeting, incident)
   if (mail) await askForMail(tx, meeting, mail.to, mail.post)
 }

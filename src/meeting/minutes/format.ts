@@ -1,4 +1,4 @@
-import type { MinutesFacts, MinutesPoll, Note } from './facts.ts'
+import type { LongFacts, MinutesFacts, MinutesPoll, Note } from './facts.ts'
 import { isWriteUp } from './versions.ts'
 import { hasNewFields } from '../parts/ballot/published.ts'
 import { hasSharesQuorum, hasThresholds } from '../voting/needed.ts'
@@ -24,13 +24,26 @@ const sinceThird: readonly ((facts: Content) => boolean)[] = [
   ({ advanceVoters }) => advanceVoters !== undefined,
 ]
 
-/** A verifier of the third format expects all who are not barred to have a vote in a long vote. */
-const needsFourth = ({ long, polls }: Content): boolean =>
-  long !== undefined && polls.some(({ decision }) => decision?.census.presiding)
+/** The third format knows an outage only at a closing time, and no reason for counting in spite of it. */
+function hasNewIncident({ incidents, until }: LongFacts): boolean {
+  return incidents.some((one, n) => {
+    if (one.type === 'countedAnyway') return one.reason !== undefined
+    if (one.type !== 'outage')
+      return !['extended', 'added', 'paper', 'spare', 'abandoned', 'calledOff'].includes(one.type)
+    const end = incidents.slice(n).find((later) => later.type === 'extended')?.from ?? until
+    return Date.parse(one.until) < Date.parse(end)
+  })
+}
+
+/** The same for a verifier of the third format. */
+const sinceFourth: readonly ((facts: Content) => boolean)[] = [
+  ({ long, polls }) => long !== undefined && polls.some(({ decision }) => decision?.census.presiding),
+  ({ long }) => long !== undefined && hasNewIncident(long),
+]
 
 /** Gives facts the oldest format that can hold them, so that older verifiers check all that they understand. */
 export const withFormat = (facts: Content): MinutesFacts => ({
-  format: needsFourth(facts)
+  format: sinceFourth.some((isUsed) => isUsed(facts))
     ? 'plenum-minutes-4'
     : sinceThird.some((isUsed) => isUsed(facts))
       ? 'plenum-minutes-3'

@@ -1,9 +1,12 @@
 // What the minutes of a long vote have in place of a sitting: its period, its terms, and what happened while it ran.
 
+import { incidentText } from '../../../secretariat/incident-words.ts'
+import incidentsInEnglish from '../../../texts/en/incidents.json' with { type: 'json' }
 import { catalogue } from '../../../texts/catalogue.ts'
 import presetsInEnglish from '../../../texts/en/presets.json' with { type: 'json' }
 import { digestText } from '../../parts/ballot/texts.ts'
-import type { Incident, LongTerms } from '../../long/data.ts'
+import type { LongTerms } from '../../long/data.ts'
+import type { Incident } from '../../../secretariat/incident-kinds.ts'
 import { isLongPreset, longPresets } from '../../long/presets.ts'
 import type { LongFacts, MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { formatsOf } from '../record/formats.ts'
@@ -12,6 +15,7 @@ import { namingIn } from './namesakes.ts'
 import { membersText, shareText } from './share.ts'
 import type { MinutesTexts, Wording } from './wording.ts'
 
+const incidentTexts = catalogue('incidents', incidentsInEnglish)
 const presetTexts = catalogue('presets', presetsInEnglish)
 
 export const draftText = ({ long }: MinutesFacts, t: MinutesTexts): string => t(long ? 'long.draft' : 'draft')
@@ -73,12 +77,9 @@ function presetText(preset: string | null, t: MinutesTexts): string {
 
 /** The terms of the vote, and what happened while it ran. Each question states its own majority. */
 export function longSections(long: LongFacts, wording: Wording): Block[] {
-  const { t, times } = wording
+  const { t } = wording
   const { terms, archive, incidents } = long
   const { tellers = [], threshold = 0 } = archive ?? {}
-  const rows = incidents.flatMap((one): Fact[] =>
-    one.type === 'paper' ? [] : [[times.moment(one.at), incidentText(one, wording)]],
-  )
   return [
     ...section(
       'rules',
@@ -97,24 +98,18 @@ export function longSections(long: LongFacts, wording: Wording): Block[] {
         ],
       ]),
     ),
-    ...section('incidents', t('long.incidents'), factBlocks(rows)),
+    ...section('incidents', t('long.incidents'), incidentBlocks(incidents, wording)),
   ]
 }
 
-function incidentText(incident: Exclude<Incident, { type: 'paper' }>, { t, times }: Wording): string {
-  switch (incident.type) {
-    case 'extended':
-    case 'outage': {
-      const { from, until } = incident
-      return t(`long.${incident.type}`, { ...incident, from: times.moment(from), until: times.moment(until) })
-    }
-    case 'added':
-    case 'countedAnyway':
-    case 'spare':
-    case 'abandoned':
-    case 'calledOff':
-      return t(`long.${incident.type}`, incident)
-  }
+/** Answers on paper have a table of their own. */
+export function incidentBlocks(incidents: readonly Incident[], { t, times }: Wording): Block[] {
+  const wording = { t: incidentTexts(t.language), time: times.moment, day: formatsOf(t).date }
+  return factBlocks(
+    incidents.flatMap((one): Fact[] =>
+      one.type === 'paper' ? [] : [[times.moment(one.at), incidentText(one, wording)]],
+    ),
+  )
 }
 
 /** Whose answers came on paper, when, and who entered them. */

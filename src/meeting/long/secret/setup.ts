@@ -2,7 +2,7 @@
 
 import type { ISql } from 'postgres'
 import { inShares } from '../../../counting/shares.ts'
-import { noteIncident } from '../incidents.ts'
+import { recordIncident } from '../../../secretariat/incidents.ts'
 import type { Question } from '../questions.ts'
 import type { Elector, Vote } from '../read.ts'
 import { isBefore } from '../phases.ts'
@@ -138,5 +138,5 @@ export async function giveSpare(tx: ISql, meeting: number, { id, name, weight }:
       select min(credential) from plenum.election_credential
       where meeting_id = ${meeting} and member_id is null and (shares is null or shares = ${weight}::text::numeric))`
   if (given.count === 0) throw refused('noSpare')
-  await noteIncident(tx, meeting, { type: 'spare', member: id, name })
+  await recordIncident(tx, meeting, { type: 'spare', member: id, name })
 }

@@ -9,7 +9,7 @@ import { millionths } from '../../../counting/shares.ts'
 import type { Retry } from '../../../db/contention.ts'
 import { holdMeetingWrites } from '../../../secretariat/meeting-tables.ts'
 import type { Decrypted } from '../count.ts'
-import { noteIncident } from '../incidents.ts'
+import { recordIncident } from '../../../secretariat/incidents.ts'
 import type { MemberId } from '../../model/member.ts'
 import { inThread } from './threads.ts'
 import { append, eventAfter, readArchive, storeEvent, type Written } from './archive.ts'
@@ -87,7 +87,7 @@ async function tally(deps: Deps, election: Election): Promise<void> {
 /** The format's proof lets a teller pass a wrong decryption. No sum comes out then, and the archive cannot take it back. */
 async function endSpoilt(tx: ISql, meeting: number): Promise<void> {
   await dropKeys(tx, meeting)
-  await noteIncident(tx, meeting, {
+  await recordIncident(tx, meeting, {
     type: 'abandoned',
     reason: "A teller's decryption is wrong",
     by: 'Plenum',

@@ -11,6 +11,7 @@ import { Reading, Terms, Times } from './about.tsx'
 import { linkPath, listAddress } from './addresses.ts'
 import { hasVoted, isPreview, type Row, isPresiding } from './answers.ts'
 import { Nominations } from './nominations.tsx'
+import { Notices } from './notices.tsx'
 import { Question, Stored } from './question.tsx'
 import { t } from './texts.ts'
 import { Tracking } from './tracking.tsx'
@@ -45,6 +46,7 @@ export function Overview({ rows, onChange, ...props }: OverviewProps): JSX.Eleme
       </div>
       {more.length > 0 && <p>{more.join(' ')}</p>}
       {left > 0 && <p class="notice">{t('review.left', { n: left })}</p>}
+      <Notices data={data} />
       <Times client={client} data={data} />
       {secret?.cast && !results && <Tracking key={secret.cast.code} client={client} cast={secret.cast} />}
       {!hasTick && <Reading data={data} item={null} text={data.text} />}

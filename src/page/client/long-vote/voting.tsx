@@ -11,6 +11,7 @@ import { linkPath } from './addresses.ts'
 import { answersIn, type Draft, fateOf, hasVoted, isPreview, replacing, type Row, rowsOf } from './answers.ts'
 import type { Change, VoteClient } from './client.ts'
 import { Form } from './form.tsx'
+import { Notices } from './notices.tsx'
 import { Overview } from './overview.tsx'
 import { Review } from './review.tsx'
 import { useEncrypting } from './secret.ts'
@@ -77,6 +78,7 @@ export function Voting(props: VoteProps): JSX.Element {
         {!isBusy && !sending.refusal && isLeftOver && <Alarm text={t('unsent.late')} />}
         {step === 'form' && wish === null && unsent.length > 0 && <p class="notice">{t('unsent')}</p>}
         {step === 'form' && secret?.cast && <p class="notice">{t('secret.again')}</p>}
+        {step === 'form' && <Notices data={data} />}
         {isUnloaded && <p class="notice">{t('secret.unloaded')}</p>}
         {!isBusy && secret?.tellers.some(({ id, turn }) => id === you.id && turn) && (
           <a class="big" href={`${linkPath}/teller`}>

@@ -1,46 +1,26 @@
 import type { JSX } from 'preact'
 import type { MeetingData } from '../../../../association/data.ts'
-import type { DeskData, Incident } from '../../../../meeting/long/data.ts'
+import type { DeskData } from '../../../../meeting/long/data.ts'
 import { isLongPreset } from '../../../../meeting/long/presets.ts'
-import { Asking, call, common, dayOf, goTo, timeOf, Visit } from '../hooks.ts'
+import { Asking, call, common, goTo, Visit } from '../hooks.ts'
 import type { SectionProps } from '../section.ts'
-import { askDesk, refusalWords } from './desk.ts'
-import { GivingUp } from './giving-up.tsx'
+import { refusalWords } from './desk.ts'
+import { WithReason } from './with-reason.tsx'
 import { Questions } from './questions.tsx'
 import { Sending } from './sending.tsx'
 import { Tellers } from './tellers.tsx'
 import { termsSentences } from './terms-fields.tsx'
 import { t as voteText } from '../../ballot/texts.ts'
 import { presetText, t } from './texts.ts'
-import { wallTimeOf } from './times.ts'
+import { Holds, Incidents, timeIn } from './incidents.tsx'
 import { Turnout } from './turnout.tsx'
 
 export type VoteProps = SectionProps & { meeting: MeetingData; desk: DeskData; reload: () => Promise<void> }
 
-const timeIn = ({ zone }: DeskData, instant: string): string =>
-  timeOf({ when: wallTimeOf(instant, zone), zone })
-
-function incidentWords(desk: DeskData, incident: Incident): string {
-  switch (incident.type) {
-    case 'extended':
-      return t('incident.extended', { by: incident.by, until: timeIn(desk, incident.until) })
-    case 'outage':
-      return t('incident.outage', { from: timeIn(desk, incident.from), until: timeIn(desk, incident.until) })
-    case 'paper':
-      return t('incident.paper', { ...incident, day: dayOf(incident.receivedOn) })
-    case 'added':
-    case 'countedAnyway':
-    case 'spare':
-    case 'abandoned':
-    case 'calledOff':
-      return t(`incident.${incident.type}`, incident)
-  }
-}
-
 /** Where a vote stands, and what can be done now. */
 export function Overview(props: VoteProps): JSX.Element {
   const { meeting, desk } = props
-  const { phase, terms, incidents, nominationsUntil, secret, voters } = desk
+  const { phase, terms, nominationsUntil, secret, voters } = desk
   const isAhead = phase === 'draft' || phase === 'waiting'
   const isRunning = phase === 'open' || phase === 'interrupted'
   const isForKeys = phase === 'waiting' && secret?.stage === 'keys'
@@ -62,7 +42,7 @@ export function Overview(props: VoteProps): JSX.Element {
       {isAhead && terms.turnout && 'persons' in terms.turnout && terms.turnout.persons > voters.length && (
         <p class="caution">{t('turnout.unreachable', { n: voters.length })}</p>
       )}
-      {phase === 'interrupted' && <Interrupted {...props} />}
+      {isRunning && <Holds desk={desk} reload={props.reload} />}
       {phase === 'over' && <Minutes {...props} />}
       {phase === 'counting' && !secret?.tellers.length && <p role="status">{t('counting')}</p>}
       {phase === 'waiting' && !desk.obstacle && (
@@ -86,18 +66,7 @@ export function Overview(props: VoteProps): JSX.Element {
             ),
         )}
       </dl>
-      {incidents.length > 0 && (
-        <details>
-          <summary>{t('incidents', { n: incidents.length })}</summary>
-          <ul class="rows">
-            {incidents.map((one, at) => (
-              <li key={at} dir="auto">
-                {incidentWords(desk, one)}
-              </li>
-            ))}
-          </ul>
-        </details>
-      )}
+      <Incidents desk={desk} />
       <div class="row">
         {phase === 'waiting' && (
           <a class="button" href={`#vote/${meeting.id}/change`}>
@@ -109,7 +78,7 @@ export function Overview(props: VoteProps): JSX.Element {
             {t('preview')}
           </Visit>
         )}
-        {isRunning && <GivingUp meeting={meeting.id} how="calloff" reload={props.reload} />}
+        {isRunning && <WithReason meeting={meeting.id} how="calloff" reload={props.reload} />}
         {(isAhead || phase === 'over') && <Erase {...props} />}
       </div>
     </>
@@ -121,31 +90,6 @@ function Obstacle({ desk: { obstacle, questions } }: { desk: DeskData }): JSX.El
   const place = questions.findIndex(({ item }) => item === obstacle.values['item'])
   const values = { ...obstacle.values, ...(place >= 0 && { place }) }
   return <p class="caution">{t('obstacle', { why: refusalWords({ ...obstacle, values }) })}</p>
-}
-
-function Interrupted({ desk, reload }: VoteProps): JSX.Element {
-  const outage = desk.incidents.findLast(({ type }) => type === 'outage')
-  return (
-    <section class="card stack">
-      <h3>{t('outage')}</h3>
-      <p class="caution">
-        {outage && incidentWords(desk, outage)} {t('outage.about')}
-      </p>
-      <div class="row">
-        <a class="button main" href={`#vote/${desk.meeting}/extend`}>
-          {t('extend')}
-        </a>
-        <Asking
-          label={t('outage.count')}
-          title={t('outage.countTitle')}
-          yes={t('outage.count')}
-          onYes={() => askDesk(desk.meeting, 'count', {}).then(reload)}
-        >
-          <p>{t('outage.countAbout')}</p>
-        </Asking>
-      </div>
-    </section>
-  )
 }
 
 function Minutes({ meeting, desk: { secret, calledOff } }: VoteProps): JSX.Element {

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { DeskElection, Teller } from '../../../../meeting/long/secret/data.ts'
 import { call, Fault, Field, useAction } from '../hooks.ts'
-import { GivingUp } from './giving-up.tsx'
+import { WithReason } from './with-reason.tsx'
 import type { VoteProps } from './overview.tsx'
 import { t } from './texts.ts'
 
@@ -43,7 +43,7 @@ export function Tellers(props: Props): JSX.Element {
                   {t('tellers.replace')}
                 </a>
               ) : (
-                <GivingUp meeting={meeting.id} how="abandon" reload={props.reload} />
+                <WithReason meeting={meeting.id} how="abandon" reload={props.reload} />
               )}
             </div>
           )}

@@ -5,11 +5,11 @@ import { Asking, Field } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import { t } from './texts.ts'
 
-/** `calloff` ends a vote that runs, and `abandon` a count that waits for tellers. */
-type Props = { meeting: number; how: 'calloff' | 'abandon'; reload: () => Promise<void> }
+/** `calloff` ends a vote that runs, and `abandon` a count that waits for tellers. `count` overrides a hold. */
+type Props = { meeting: number; how: 'calloff' | 'abandon' | 'count'; reload: () => Promise<void> }
 
-/** Ends a vote without a result, after asking for the reason. */
-export function GivingUp({ meeting, how, reload }: Props): JSX.Element {
+/** Ends a vote, after asking for the reason. */
+export function WithReason({ meeting, how, reload }: Props): JSX.Element {
   const [reason, setReason] = useState('')
   return (
     <Asking

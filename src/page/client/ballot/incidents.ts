@@ -1,0 +1,25 @@
+import type { Incident } from '../../../secretariat/incident-kinds.ts'
+import { incidentAdvice, incidentText } from '../../../secretariat/incident-words.ts'
+import english from '../../../texts/en/incidents.json' with { type: 'json' }
+import { readersTag } from '../kit/language.ts'
+import { catalogue } from '../kit/texts.ts'
+
+const t = catalogue(english)
+
+const day = (date: string): string =>
+  new Date(date).toLocaleDateString(readersTag(), {
+    day: 'numeric',
+    month: 'long',
+    year: 'numeric',
+    timeZone: 'UTC',
+  })
+
+/** What happened. With a `reader`, also what they should do about it. */
+export function incidentWords(
+  incident: Incident,
+  time: (instant: string) => string,
+  reader?: 'member' | 'officer',
+): string {
+  const wording = { t, time, day }
+  return `${incidentText(incident, wording)} ${reader ? incidentAdvice(incident, reader, wording) : ''}`.trim()
+}

@@ -1,0 +1,49 @@
+import type { JSX } from 'preact'
+import type { DeskData } from '../../../../meeting/long/data.ts'
+import { incidentWords } from '../../ballot/incidents.ts'
+import { timeOf } from '../hooks.ts'
+import { WithReason } from './with-reason.tsx'
+import { t } from './texts.ts'
+import { wallTimeOf } from './times.ts'
+
+export const timeIn = ({ zone }: DeskData, instant: string): string =>
+  timeOf({ when: wallTimeOf(instant, zone), zone })
+
+/** All that the minutes will say about the time of the vote. */
+export function Incidents({ desk }: { desk: DeskData }): JSX.Element | null {
+  if (desk.incidents.length === 0) return null
+  return (
+    <details>
+      <summary>{t('incidents', { n: desk.incidents.length })}</summary>
+      <ul class="rows">
+        {desk.incidents.map((one, n) => (
+          <li key={n} dir="auto">
+            {incidentWords(one, (time) => timeIn(desk, time))}
+          </li>
+        ))}
+      </ul>
+    </details>
+  )
+}
+
+/** What holds the count, and what an officer can do about it now. */
+export function Holds({ desk, reload }: { desk: DeskData; reload: () => Promise<void> }): JSX.Element | null {
+  const { meeting, phase, holds, now, until } = desk
+  if (phase !== 'interrupted' && holds.length === 0) return null
+  const when = phase === 'open' ? 'open' : now < until ? 'unopened' : 'ended'
+  return (
+    <section class="card stack">
+      <h3>{t('hold', { when })}</h3>
+      <p class="caution" dir="auto">
+        {holds.map((one) => incidentWords(one, (time) => timeIn(desk, time), 'officer')).join(' ')}{' '}
+        {t('hold.about', { when })}
+      </p>
+      <div class="row">
+        <a class="button main" href={`#vote/${meeting}/extend`}>
+          {t('extend')}
+        </a>
+        {when === 'ended' && <WithReason meeting={meeting} how="count" reload={reload} />}
+      </div>
+    </section>
+  )
+}

@@ -1,0 +1,91 @@
+// Whatever the losing side of a vote could object to is an incident. This table has every kind, and says who learns of it.
+// Its sentence is in texts/*/incidents.json, under its type. Pages import this file, so it imports nothing server-only.
+
+import { outagesHold, type Period, type Span } from './outages.ts'
+
+/** `concerned` are the incident's `member` or `members`. `chairs` are the people in charge. */
+export type Audience = 'all' | 'voters' | 'concerned' | 'chairs' | 'tellers'
+
+/** Officers see every incident, and so does anyone who reads the minutes. */
+type Kind<Fields> = Readonly<{
+  /** Which members find it on the vote's page. */
+  shown?: 'all' | 'concerned'
+  mailed?: readonly Audience[]
+  /** Whether it holds the count. A function gets all incidents of this kind. */
+  holds?: true | ((all: readonly Fields[], period: Period) => boolean)
+  /** Set for an officer's answer to the holds that came before it. */
+  lifts?: true
+}>
+
+const kind = <Fields>(entry: Kind<Fields>): Kind<Fields> => entry
+
+/** The name of the officer who acted. */
+type By = { by: string }
+type Reasoned = By & { reason: string }
+type Member = { member: number; name: string }
+
+/** `from` and `until` are times, and `receivedOn` is a day. No field may tell how somebody voted. */
+export const incidentKinds = {
+  // The period
+  overdue: kind<Span>({ mailed: ['chairs'] }),
+  unopened: kind<{ cause: string }>({ shown: 'all', mailed: ['chairs'] }),
+  late: kind<Span & { isShort: boolean }>({
+    shown: 'all',
+    mailed: ['chairs'],
+    holds: (all) => all.some(({ isShort }) => isShort),
+  }),
+  outage: kind<Span>({ shown: 'all', mailed: ['chairs'], holds: outagesHold }),
+  extended: kind<Span & By>({ shown: 'all', mailed: ['voters'], lifts: true }),
+
+  // The server and its mail
+
+  // What is asked
+
+  // Voters and their answers
+  added: kind<Member & Reasoned>({ mailed: ['concerned'] }),
+  paper: kind<Member & By & { receivedOn: string }>({}),
+
+  // Votes in advance
+
+  // Candidates
+
+  // Tellers and keys
+  spare: kind<Member>({}),
+
+  // The end
+  held: kind<object>({ mailed: ['chairs'] }),
+  countedAnyway: kind<By & { reason?: string }>({ shown: 'all', lifts: true }),
+  abandoned: kind<Reasoned>({}),
+  calledOff: kind<Reasoned>({ lifts: true }),
+}
+
+export type IncidentType = keyof typeof incidentKinds
+
+/** An incident before it is stored. */
+export type Happening = {
+  [Type in IncidentType]: { type: Type } & ((typeof incidentKinds)[Type] extends Kind<infer Fields>
+    ? Fields
+    : never)
+}[IncidentType]
+
+export type Incident = Happening & { at: string }
+
+export const kindOf = (type: IncidentType): Kind<Happening> => incidentKinds[type] as Kind<Happening>
+
+export const typesWhere = (test: (one: Kind<Happening>) => boolean): IncidentType[] =>
+  (Object.keys(incidentKinds) as IncidentType[]).filter((type) => test(kindOf(type)))
+
+/** The incidents that keep a vote from being counted until an officer extends it, counts anyway, or calls it off. */
+export function holdsAmong(incidents: readonly Incident[], period: Period): Incident[] {
+  const unanswered = incidents.slice(incidents.map(({ type }) => kindOf(type).lifts).lastIndexOf(true) + 1)
+  return unanswered.filter(({ type }) => {
+    const { holds } = kindOf(type)
+    return (
+      holds === true ||
+      holds?.(
+        incidents.filter((one) => one.type === type),
+        period,
+      )
+    )
+  })
+}

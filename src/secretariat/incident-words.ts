@@ -1,0 +1,37 @@
+// The words of an incident, for pages, mails and minutes alike. Pages import this file.
+
+import type english from '../texts/en/incidents.json'
+import type { Texts, Values } from '../texts/texts.ts'
+import type { Happening } from './incident-kinds.ts'
+
+/** `time` and `day` write those as the reader's document does. */
+export type IncidentWording = Readonly<{
+  t: Texts<typeof english>
+  time: (instant: string) => string
+  day: (day: string) => string
+}>
+
+/** A message gets a list of texts as one text, and `members` as their number. `hasReason` says whether one is given. */
+function valuesOf(incident: Happening, { t, time, day }: IncidentWording): Values {
+  const values: Record<string, string | number> = { hasReason: String('reason' in incident) }
+  for (const [name, value] of Object.entries<unknown>(incident))
+    if (name === 'from' || name === 'until') values[name] = time(String(value))
+    else if (name === 'receivedOn') values[name] = day(String(value))
+    else if (Array.isArray(value))
+      values[name] = name === 'members' ? value.length : t.list(value.map(String))
+    else values[name] = typeof value === 'number' ? value : String(value)
+  return values
+}
+
+export const incidentText = (incident: Happening, wording: IncidentWording): string =>
+  wording.t(incident.type, valuesOf(incident, wording))
+
+/** What the reader should do about it: the message `TYPE.member` or `TYPE.officer`, or '' if there is none. */
+export function incidentAdvice(
+  incident: Happening,
+  reader: 'member' | 'officer',
+  wording: IncidentWording,
+): string {
+  const key = `${incident.type}.${reader}`
+  return wording.t.has(key) ? wording.t(key, valuesOf(incident, wording)) : ''
+}

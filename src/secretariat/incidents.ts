@@ -1,0 +1,90 @@
+// Stores and reads the incidents of a long vote, or of the time before a meeting.
+
+import type { ISql, PendingQuery, Row } from 'postgres'
+import {
+  type Audience,
+  type Happening,
+  holdsAmong,
+  type Incident,
+  type IncidentType,
+  kindOf,
+  typesWhere,
+} from './incident-kinds.ts'
+import type { Period } from './outages.ts'
+import { askForMail, type Post } from './post.ts'
+
+function concernedBy(incident: Happening): readonly number[] {
+  const { member, members } = incident as { member?: number | null; members?: readonly number[] }
+  return members ?? (typeof member === 'number' ? [member] : [])
+}
+
+/** Two kinds are told by repeating the invitation, which has the link and the period. */
+function postOf({ type }: Happening, id: number, audience: Audience): Post {
+  if (type === 'extended') return { kind: 'extension' }
+  if (type === 'added') return { kind: 'added' }
+  return { kind: 'incident', id, reader: audience === 'chairs' ? 'officer' : 'member' }
+}
+
+/**
+ * The only way to record an incident. The notice on the page, the mails, the officers' list, the hold and the line in the
+ * minutes all follow from it. The caller holds the meeting's lock (`holdMeetingWrites`).
+ */
+export async function recordIncident(tx: ISql, meeting: number, incident: Happening): Promise<void> {
+  const [{ id }] = await tx<[{ id: number }]>`
+    insert into plenum.long_incident (meeting_id, incident) values (${meeting}, ${JSON.stringify(incident)}::text::jsonb)
+    returning id`
+  for (const audience of kindOf(incident.type).mailed ?? [])
+    await askForMail(
+      tx,
+      meeting,
+      audience === 'concerned' ? concernedBy(incident) : audience,
+      postOf(incident, id, audience),
+    )
+}
+
+async function readWhere(sql: ISql, meeting: number, condition: PendingQuery<Row[]>): Promise<Incident[]> {
+  const rows = await sql<{ incident: Happening; at: Date }[]>`
+    select incident, happened_at "at" from plenum.long_incident where meeting_id = ${meeting} and (${condition}) order by id`
+  return rows.map(({ incident, at }) => ({ ...incident, at: new Date(at).toISOString() }))
+}
+
+const isOf = (sql: ISql, types: IncidentType[]): PendingQuery<Row[]> =>
+  sql`incident ->> 'type' = any(${types}::text[])`
+
+/** All incidents, or those of one type. The oldest comes first. */
+export async function readIncidents<Type extends IncidentType>(
+  sql: ISql,
+  meeting: number,
+  type?: Type,
+): Promise<Extract<Incident, { type: Type }>[]> {
+  return (await readWhere(sql, meeting, type ? isOf(sql, [type]) : sql`true`)) as Extract<
+    Incident,
+    { type: Type }
+  >[]
+}
+
+export const readIncident = async (sql: ISql, meeting: number, id: number): Promise<Incident | undefined> =>
+  (await readWhere(sql, meeting, sql`id = ${id}`))[0]
+
+export async function readHolds(sql: ISql, meeting: number, period: Period): Promise<Incident[]> {
+  const types = typesWhere(({ holds, lifts }) => (holds ?? lifts) !== undefined)
+  return holdsAmong(await readWhere(sql, meeting, isOf(sql, types)), period)
+}
+
+/** What a member's page shows. Of the `members` that an incident concerns, the others are given as 0. */
+export async function readNotices(sql: ISql, meeting: number, member: number): Promise<Incident[]> {
+  const shown = await readWhere(
+    sql,
+    meeting,
+    isOf(
+      sql,
+      typesWhere((one) => one.shown !== undefined),
+    ),
+  )
+  return shown
+    .filter((one) => kindOf(one.type).shown === 'all' || concernedBy(one).includes(member))
+    .map((one) => ({
+      ...one,
+      ...('members' in one && { members: concernedBy(one).map((id) => (id === member ? id : 0)) }),
+    }))
+}

@@ -16,7 +16,7 @@ export type Result = readonly (readonly bigint[] | readonly (readonly number[])[
 /** A partial decryption that helps to open the tally, and the exponent with which it does. */
 export type Share = Readonly<{ text: string; exponent: bigint }>
 
-function readDecryption(group: Group, text: string) {
+export function readDecryption(group: Group, text: string) {
   const { element, proof } = looseShapesOf(group)
   const shape = v.object({
     decryption_factors: v.array(v.array(element)),

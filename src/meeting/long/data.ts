@@ -37,6 +37,8 @@ export type LongTerms = {
   names: 'shown' | 'totals' | 'secret'
   /** Whether officers see the totals while it runs. It is not for a secret vote. */
   showsTotals: boolean
+  /** A secret vote with fewer ballots is not decrypted, as its result would show how members voted. */
+  leastBallots?: number
 }
 
 export const usualTerms: LongTerms = {

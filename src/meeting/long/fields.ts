@@ -79,7 +79,9 @@ const TermsFields = v.pipe(
     ),
     names: v.picklist(['shown', 'totals', 'secret']),
     showsTotals: v.boolean(),
+    leastBallots: v.exactOptional(persons),
   }),
+  v.check(({ leastBallots, names }) => !leastBallots || names === 'secret', invalid('leastBallots')),
   v.check(({ endsWhenDecided, isFinal }) => isFinal || !endsWhenDecided, invalid('endsWhenDecided')),
 )
 

@@ -322,6 +322,7 @@ CREATE TABLE plenum.long_vote (
   ending text,
   secret jsonb,
   chair_id bigint,
+  in_charge bigint[],
   PRIMARY KEY (meeting_id),
   CHECK (ending = ANY (ARRAY['time'::text, 'decided'::text, 'calledOff'::text])),
   CHECK (phase = ANY (ARRAY['draft'::text, 'waiting'::text, 'open'::text, 'interrupted'::text, 'counting'::text, 'over'::text]))

@@ -17,7 +17,13 @@ import { conveningColumns, detailsTable } from './parts/details/schema.ts'
 import { zoneFunctions } from './parts/details/zones.ts'
 import { blocAndAnnulment, electionColumns } from './assembly/election-schema.ts'
 import { boothTables } from './parts/booth/schema.ts'
-import { backlogTable, chairColumn, countColumns, incidentIndex } from './long/count-schema.ts'
+import {
+  backlogTable,
+  chairColumn,
+  countColumns,
+  inChargeColumn,
+  incidentIndex,
+} from './long/count-schema.ts'
 import { electionTables } from './long/secret/schema.ts'
 import { advanceTables } from './long/advance/schema.ts'
 import { longTables } from './long/schema.ts'
@@ -180,7 +186,7 @@ const migrations: Migrations = {
   create function plenum.voting_age(meeting bigint) returns integer language sql stable as $$
     select (rules ->> 'votingAge')::int from plenum.assembly where meeting_id = meeting
   $$`,
-  60: incidentIndex,
+  60: `${incidentIndex}; ${inChargeColumn}`,
 }
 
 const site: ForeignTables = {

@@ -29,6 +29,7 @@ export const incidentKinds = {
   // The period
   overdue: kind<Span>({ mailed: ['chairs'] }),
   unopened: kind<{ cause: string }>({ shown: 'all', mailed: ['chairs'] }),
+  noChair: kind<object>({ shown: 'all', mailed: ['chairs'] }),
   late: kind<Span & { isShort: boolean }>({
     shown: 'all',
     mailed: ['chairs'],

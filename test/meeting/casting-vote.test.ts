@@ -138,13 +138,26 @@ test('a long vote whose chair has only a casting vote', async (t) => {
     },
   )
 
-  await t.test('is not released with two people in charge', async () => {
-    const vote = await makeLongVote(club, {
-      chair,
-      rules,
-      meeting: { chairs: [chair, others[0]] },
-      phase: 'draft',
-    })
-    assert.equal((await vote.at(vote.officers, 'release', {})).json.code, 'oneChair')
+  await t.test('with two people in charge all vote, and members and minutes say so', async () => {
+    const vote = await makeLongVote(club, { chair, rules, meeting: { chairs: [chair, others[0]] } })
+    await vote.cast(chair, yes)
+    assert.equal((await vote.as(others[1], 'json')).json.notices[0].type, 'noChair')
+    assert.deepEqual((await vote.end()).results[0].outcome.tally, [1, 0, 0])
+    assert.match((await vote.minutes('minutes')).text, /no single person was in charge at the opening/)
+  })
+
+  await t.test('without the rule, a tie follows the person who was in charge at the opening', async () => {
+    const majority = { base: 'decided', need: [1, 2], atLeast: false, tie: 'chair' }
+    const vote = await makeLongVote(club, { chair, terms: { majority } })
+    await vote.cast(chair, no)
+    await vote.cast(others[0], yes)
+    const meeting = await club.ok('GET', `/meetings/${vote.id}`)
+    await club.ok('PUT', `/meetings/${vote.id}`, { ...meeting, chairs: [others[0]] })
+    const { carried, tiebreak } = (await vote.end()).results[0].outcome
+    const { json } = await vote.minutes()
+    assert.deepEqual(
+      [carried, [tiebreak.name], (await verifyBoth(json)).status],
+      [false, json.facts.chairs, 0],
+    )
   })
 })

@@ -83,6 +83,18 @@ export class LongVote {
     await this.reaches(phase)
   }
 
+  /** Makes an open vote `hours` long, of which `left` remain, and lets no server have run for the last `down` hours. */
+  async wasDown({ hours = 336, left, down }: { hours?: number; left: number; down: number }): Promise<void> {
+    const { sql } = this.club.db
+    await moveTime(sql, this.id)`
+      with silent as (update plenum.long_clock set seen_at = now() - ${down}::float * interval '1 hour')
+      update plenum.long_vote set opened_at = now() - ${hours - left}::float * interval '1 hour',
+        until = now() + ${left}::float * interval '1 hour'
+      where meeting_id = ${this.id}`
+    const signs = () => sql`select from plenum.long_clock where seen_at > now() - interval '1 minute'`
+    await until('the clock has seen the gap', async () => (await signs()).length > 0, 20_000)
+  }
+
   /** Lets the closing time come now. */
   async timeUp(): Promise<void> {
     await moveTime(this.club.db.sql, this.id)`

@@ -1,17 +1,25 @@
-// The chair of a long vote whose rules give the chair only a casting vote.
+// The chair of a long vote, who may decide a tie and may have no other vote.
 
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { recordIncident } from '../../secretariat/incidents.ts'
+import { hasCastingRule } from './presets.ts'
 import type { MemberId } from '../model/member.ts'
+import type { DeskData } from './data.ts'
 
-/** SQL for that member in long vote `l` with the rules of `y`, or null. Until it is fixed, it is the only person in charge. */
+/** SQL for who has only a casting vote in long vote `l` with the rules of `y`, or null. Until it is fixed, it is the only person in charge. */
 export const castingChair = (sql: ISql): PendingQuery<Row[]> => sql`
   case when y.rules ->> 'castingVoteOnly' = 'true' then nullif(coalesce(l.chair_id, (
     select min(member_id) from membership_meeting_meetingadmins where meeting_id = l.meeting_id having count(*) = 1)), 0) end`
 
-/** From now on, putting somebody else in charge neither takes a vote away nor gives one. */
+/** From now on, putting somebody else in charge neither takes a vote away, gives one, nor turns a tie. */
 export async function fixChair(
   tx: ISql,
-  { meeting, chair }: { meeting: number; chair: MemberId | null },
+  vote: Pick<DeskData, 'meeting' | 'rules' | 'terms'> & { chair: MemberId | null },
 ): Promise<void> {
-  await tx`update plenum.long_vote set chair_id = ${chair ?? 0} where meeting_id = ${meeting}`
+  const { meeting, chair } = vote
+  await tx`
+    update plenum.long_vote set chair_id = ${chair ?? 0},
+      in_charge = array(select member_id from membership_meeting_meetingadmins where meeting_id = ${meeting})
+    where meeting_id = ${meeting}`
+  if (chair === null && hasCastingRule(vote)) await recordIncident(tx, meeting, { type: 'noChair' })
 }

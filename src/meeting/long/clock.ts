@@ -83,7 +83,8 @@ export class VoteClock {
       if (!isOwn) return
       // An outage is stored before the sign of life hides it.
       if (silentSince !== null) await this.#recordOutages(silentSince)
-      if (isSignDue || isEndNear || silentSince !== null) await this.#retry(() => leaveSign(this.#deps.sql))
+      if (isSignDue || isEndNear || silentSince !== null)
+        await this.#retry(() => leaveSign(this.#deps.sql, silentSince))
       if (isEndNear) await this.#retry(() => reportBacklog(this.#deps.sql))
       this.#isAfresh = false
       for (const one of due) this.#begin(one)

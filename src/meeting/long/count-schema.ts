@@ -26,3 +26,7 @@ export const incidentIndex = `
   insert into plenum.long_clock (seen_at) select min(opened_at) from plenum.long_vote where phase = 'open' having count(*) > 0
     on conflict (one) do update set seen_at = greatest(long_clock.seen_at, excluded.seen_at);
   delete from plenum.long_clock where not exists (select from plenum.long_vote where phase = 'open')`
+
+export const inChargeColumn = `
+  -- Who was in charge at the opening. The minutes name them as chairs, and a tie may follow the vote of the only one.
+  alter table plenum.long_vote add column in_charge bigint[]`

@@ -19,6 +19,8 @@ import { ballotsIn, outcomeOf } from '../voting/poll.ts'
 import { ballotsFor, pool, type Pooled, pooledElectorate } from '../voting/pooled.ts'
 import { weightOf } from '../voting/weights.ts'
 import { readLedger, readRoll } from './ledger.ts'
+import { chairsOfVote } from '../store/long-facts.ts'
+import { hasCastingRule } from './presets.ts'
 import { writeChange } from './lines.ts'
 import { readVote, type Vote } from './read.ts'
 import { type Chair, settleTie } from './ties.ts'
@@ -49,9 +51,9 @@ export async function countLongVote(tx: TransactionSql, meeting: number, secret?
   if ((vote.terms.names === 'secret') !== (secret !== undefined))
     throw new Error('a secret vote, and no other, is counted from the result of its election')
   const chairs = await tx<Chair[]>`
-    select member_id id, coalesce(r.name, p.fullname) as name from membership_meeting_meetingadmins a
+    select member_id id, coalesce(r.name, p.fullname) as name from ${chairsOfVote(tx, meeting)} a
       join membership_member p on p.user_id = a.member_id left join plenum.roll r using (meeting_id, member_id)
-    where meeting_id = ${meeting} order by member_id`
+    order by member_id`
   const counting = {
     ...{ tx, vote, roll: await readRoll(tx, meeting) },
     chairs: chairs.map(({ id, name }) => ({ id, name: withoutDirections(name) })),
@@ -176,6 +178,7 @@ async function storeOutcome(
   ]
   await writeChange(tx, vote.meeting, { lines, endPoll: { id, ending: 'time', outcome: counted } })
   // A tie that followed the chair's vote would show it.
-  for await (const { outcome, lines } of settleTie(question, counted, vote.rules, showsNames ? chairs : []))
+  const voting = showsNames && !hasCastingRule(vote) ? chairs : []
+  for await (const { outcome, lines } of settleTie(question, counted, vote.rules, voting))
     await writeChange(tx, vote.meeting, { lines, assembly: { outcome: { poll: id, outcome } } })
 }

@@ -247,7 +247,6 @@ export const voteFaults = {
   sameQuestion: [422, 'Two questions have the same words'],
   nominationsTooLate: [422, 'The nominations must end before the vote does'],
   endHasPassed: [409, 'The end of the vote has passed, or is not after its opening'],
-  oneChair: [409, 'The rules give the chair only a casting vote, so exactly one person must be in charge'],
   nobodyStands: [409, 'Nobody stands for election'],
   notInvited: [409, 'That member is not invited to this vote, or not with a vote'],
   onlyEncrypted: [409, 'A secret vote takes only encrypted ballots, from its own page'],

@@ -16,9 +16,8 @@ import { mailNominees } from './mails.ts'
 import { closeNominations, drawOrder } from './nominations.ts'
 import { isBefore, opening, release } from './phases.ts'
 import type { Question } from './questions.ts'
-import { instantOf, type Vote } from './read.ts'
+import { instantOf, readVote, type Vote } from './read.ts'
 import { refused } from './refused.ts'
-import { followsLaw } from './presets.ts'
 import { fixChair } from './chair.ts'
 import { censusIn, settled } from './put.ts'
 import { takeStep } from './steps.ts'
@@ -39,9 +38,6 @@ export async function forecast(
 export async function requireReady(tx: TransactionSql, vote: Vote): Promise<void> {
   if (vote.questions.length === 0) throw refused('noQuestions')
   if (!isBefore(vote.now, vote.until) || !isBefore(vote.opens, vote.until)) throw refused('endHasPassed')
-  // A vote that members already expect opens all the same. Nobody is its chair then, and all vote.
-  if (vote.phase === 'draft' && vote.rules.castingVoteOnly && !followsLaw(vote.terms) && vote.chair === null)
-    throw refused('oneChair')
   const { roll, questions } = await forecast(tx, vote)
   if (vote.terms.names === 'secret') await requireElection(tx, vote, questions, roll)
 }
@@ -68,11 +64,14 @@ async function promisedPeriod(tx: TransactionSql, vote: Vote): Promise<Period> {
 }
 
 /** Fixes the voting list, the rules and the questions, and begins the record. An election without names is withdrawn. */
-export async function openVote(tx: TransactionSql, vote: Vote): Promise<void> {
-  const step = opening(vote, await promisedPeriod(tx, vote))
-  const { meeting } = vote
+export async function openVote(tx: TransactionSql, due: Vote): Promise<void> {
+  const { meeting, phase } = due
   // An organiser who is changing who is invited holds this row.
   await tx`select from membership_meeting where id = ${meeting} for no key update`
+  const vote = await readVote(tx, meeting)
+  // They may have moved the opening meanwhile, or put somebody else in charge.
+  if (vote?.opens !== due.opens) return
+  const step = opening({ ...vote, phase }, await promisedPeriod(tx, vote))
   // The clock opens it when the tellers have exchanged their keys.
   if ((await readElection(tx, meeting))?.stage === 'keys') return
   const roll = await readRoll(tx, meeting, 'fixed')

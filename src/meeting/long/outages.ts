@@ -6,12 +6,15 @@ import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
 import { codeOf } from '../store/states.ts'
 import { readAdvanceVote } from './advance/read.ts'
 import type { Instant } from './data.ts'
-import { isBefore, longOutage, outage } from './phases.ts'
+import { isBefore, longOutage, outage, silenceSeconds } from './phases.ts'
 import { readVote } from './read.ts'
 import { takeStep } from './steps.ts'
 
-export async function leaveSign(sql: ISql): Promise<void> {
-  await sql`insert into plenum.long_clock (seen_at) values (now()) on conflict (one) do update set seen_at = now()`
+/** Replaces only the sign that the clock has looked at, so that a gap which began since then is not covered up. */
+export async function leaveSign(sql: ISql, silentSince: Instant | null): Promise<void> {
+  await sql`
+    insert into plenum.long_clock (seen_at) values (now()) on conflict (one) do update set seen_at = now()
+    where long_clock.seen_at >= coalesce(${silentSince}::text::timestamptz, now() - make_interval(secs => ${silenceSeconds.usual}))`
 }
 
 /** The votes that were open or took nominations at that time, and the meetings that may have taken votes in advance. */

@@ -111,3 +111,15 @@ test('a secret count is given up only while it waits for tellers, or lacks the s
       'notWaitingForTellers',
     )
 })
+
+test('a restart in the last minute is an outage, and an earlier one is not', () => {
+  const gap = (from, until) => phases.outage(voteIn('open', day(20, until)), day(20, from))?.incident.type
+  assert.deepEqual([gap('11:59:25', '11:59:50'), gap('11:50:00', '11:55:00')], ['outage', 'outage'])
+  assert.deepEqual([gap('11:50:00', '11:50:25'), gap('11:00:00', '11:15:00')], [undefined, undefined])
+})
+
+test('a late vote opens by itself if its end was moved to make up for the delay', () => {
+  const planned = { opens: day(10), until: day(20) }
+  const phaseWith = (until) => phases.opening({ ...voteIn('waiting', day(13)), until }, planned).phase
+  assert.deepEqual([phaseWith(day(21)), phaseWith(day(23))], ['interrupted', 'open'])
+})

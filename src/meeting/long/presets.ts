@@ -2,7 +2,7 @@
 // name, and says what it leaves out. Pages import this file, so it must import nothing server-only.
 
 import type { Majority } from '../assembly/data.ts'
-import { everybody, type LongTerms, usualTerms } from './data.ts'
+import { everybody, type DeskData, type LongTerms, usualTerms } from './data.ts'
 
 export const longPresetNames = ['board', 'de-club', 'de-weg', 'uk-written'] as const
 export type LongPresetName = (typeof longPresetNames)[number]
@@ -44,3 +44,7 @@ export const isLongPreset = (name: string | null): name is LongPresetName =>
 /** A law that asks for the consent of members gives the chair of their meetings no less of a say. */
 export const followsLaw = ({ preset }: LongTerms): boolean =>
   isLongPreset(preset) && longPresets[preset].source !== null
+
+/** A preset that cites a law gives every member a vote, whatever the rules say. */
+export const hasCastingRule = ({ rules, terms }: Pick<DeskData, 'rules' | 'terms'>): boolean =>
+  rules.castingVoteOnly === true && !followsLaw(terms)

@@ -19,12 +19,8 @@ const byLot = (among: readonly number[]): Tiebreak => ({
 })
 
 /** The yes or no of the chair who has only a casting vote, or else the counted vote of the only chair. */
-function byChair(
-  { ledger, roles, census, casting }: Answered,
-  rules: Rules,
-  chairs: readonly Chair[],
-): Tiebreak | null {
-  const only = chairs.length === 1 && !rules.castingVoteOnly ? chairs[0] : undefined
+function byChair({ ledger, roles, census, casting }: Answered, chairs: readonly Chair[]): Tiebreak | null {
+  const only = chairs.length === 1 ? chairs[0] : undefined
   const chair = census.presiding ?? only
   const answer = only ? ledger.entries.get(only.id)?.choice : casting
   return chair && typeof answer === 'number' && roles?.[answer] !== 'abstain'
@@ -37,7 +33,7 @@ const drawsLots = ({ majority }: Question, { method }: Election, { majorities }:
   isRanked(method) ||
   [majority, majorities['persons'] ?? majorities['ordinary']].some((one) => one?.tie === 'lot')
 
-/** Yields the outcome after each casting vote or lot, with its lines. `chairs` are those whose vote may be shown. */
+/** Yields the outcome after each casting vote or lot, with its lines. `chairs` are those whose own vote may decide it. */
 export async function* settleTie(
   question: Answered,
   counted: Outcome,
@@ -48,7 +44,7 @@ export async function* settleTie(
   if (!counted.tied) return
   if (!election) {
     const sides = answers.flatMap((_, answer) => (roles?.[answer] === 'abstain' ? [] : [answer]))
-    const tiebreak = majority?.tie === 'lot' ? byLot(sides) : byChair(question, rules, chairs)
+    const tiebreak = majority?.tie === 'lot' ? byLot(sides) : byChair(question, chairs)
     if (tiebreak) yield afterTiebreak(question, counted, tiebreak)
     return
   }

@@ -1,6 +1,12 @@
-import type { ISql } from 'postgres'
+import type { ISql, PendingQuery, Row } from 'postgres'
 import type { LongFacts } from '../minutes/facts.ts'
 import { moment } from './record.ts'
+
+/** SQL for the table of a long vote's chairs. An older vote has not stored who was in charge at its opening. */
+export const chairsOfVote = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`(
+  select meeting_id, unnest(coalesce(in_charge,
+    array(select member_id::bigint from membership_meeting_meetingadmins where meeting_id = ${meeting}))) member_id
+  from plenum.long_vote where meeting_id = ${meeting})`
 
 /** Reads what the minutes say of a long vote as a whole; null for a meeting. It has no choice, and no total of one. */
 export async function readLongFacts(sql: ISql, meeting: number): Promise<LongFacts | null> {

@@ -11,7 +11,7 @@ import { withFormat } from '../minutes/format.ts'
 import { type RollHistory, type RollMark, rollMarks } from '../minutes/roll.ts'
 import { moment, readPolls, type RecordHead, type RecordPoll } from './record.ts'
 import { readLinkLog } from './link-log.ts'
-import { readLongFacts } from './long-facts.ts'
+import { chairsOfVote, readLongFacts } from './long-facts.ts'
 import { readSeals } from './seals.ts'
 import type { HallFacts } from '../parts/hall/data.ts'
 import type { HallVote } from '../voting/data.ts'
@@ -60,7 +60,7 @@ async function readPeople(
       (select count(*)::int from plenum.roll r where r.meeting_id = y.meeting_id and not r.struck) entitled,
       coalesce(
         (select json_agg(${nameOf(sql, sql`a.member_id`)} order by a.member_id)
-          from membership_meeting_meetingadmins a join plenum.long_vote using (meeting_id) where a.meeting_id = y.meeting_id),
+          from ${chairsOfVote(sql, meeting)} a),
         (select json_agg(c.name order by c.first) from (select f.name, min(f.from_at) as first from plenum.office f
           where f.meeting_id = y.meeting_id and f.role = 'chair' and ${heldSince} group by f.member_id, f.name) c),
         (select json_agg(c.name order by c.name) from (select distinct o.opened_by, ${nameOf(sql, sql`o.opened_by`)} as name

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import type { MeetingData } from '../../../../association/data.ts'
 import type { DeskData } from '../../../../meeting/long/data.ts'
-import { isLongPreset } from '../../../../meeting/long/presets.ts'
+import { hasCastingRule, isLongPreset } from '../../../../meeting/long/presets.ts'
 import { Asking, call, common, goTo, Visit } from '../hooks.ts'
 import type { SectionProps } from '../section.ts'
 import { refusalWords } from './desk.ts'
@@ -36,6 +36,9 @@ export function Overview(props: VoteProps): JSX.Element {
   return (
     <>
       <Obstacle desk={desk} />
+      {isAhead && hasCastingRule(desk) && meeting.chairs.length !== 1 && (
+        <p class="caution">{t('oneChair')}</p>
+      )}
       {desk.presiding && phase !== 'over' && (
         <p class="caution">{voteText('only.chair', { name: desk.presiding.name })}</p>
       )}

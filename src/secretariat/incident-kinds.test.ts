@@ -1,0 +1,26 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import english from '../texts/en/incidents.json' with { type: 'json' }
+import { holdsAmong, incidentKinds } from './incident-kinds.ts'
+
+const hour = (n) => new Date(Date.UTC(2030, 0, 1) + n * 3_600_000).toISOString()
+const period = { opens: hour(0), until: hour(300) }
+const down = (from, until) => ({ type: 'outage', from: hour(from), until: hour(until) })
+const isHeld = (...incidents) => holdsAmong(incidents, period).length > 0
+
+test('each kind of incident has its sentence, and each sentence its kind', () => {
+  const worded = new Set(Object.keys(english).map((key) => key.split('.')[0]))
+  assert.deepEqual([...worded].sort(), Object.keys(incidentKinds).sort())
+})
+
+test('outages hold the count from a tenth of the period, from an hour of the last day, and at the end', () => {
+  assert.deepEqual([isHeld(down(10, 25), down(50, 64)), isHeld(down(10, 25), down(50, 65))], [false, true])
+  assert.deepEqual([isHeld(down(270, 276.9)), isHeld(down(270, 277))], [false, true])
+  assert.deepEqual([isHeld(down(299.5, 299.9)), isHeld(down(299.9, 300))], [false, true])
+  assert.equal(isHeld(down(-100, 1)), false)
+})
+
+test('an extension answers the outages before it, but they still add up with later ones', () => {
+  assert.equal(isHeld(down(10, 60), { type: 'extended' }), false)
+  assert.equal(isHeld(down(10, 30), { type: 'extended' }, down(40, 50)), true)
+})

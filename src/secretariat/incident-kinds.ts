@@ -51,6 +51,11 @@ export const incidentKinds = {
   // Candidates
 
   // Tellers and keys
+  newCode: kind<Member>({ mailed: ['tellers'] }),
+  // `members` are the former tellers and the new ones. Without tellers `threshold` is 0.
+  newTellers: kind<By & { members: number[]; former: string[]; names: string[]; threshold: number }>({
+    mailed: ['concerned'],
+  }),
   spare: kind<Member>({}),
 
   // The end

@@ -154,9 +154,9 @@ export function voteRoutes({ sql, retrier, clock, readers, publicUrl }: VoteRout
     storeCandidacy(tx, vote, by.id, sent),
   )
   get('desk', officers)
-  post('plan', officers, fields.PlanFields, async ({ tx, vote }, plan) => {
+  post('plan', officers, fields.PlanFields, async ({ tx, vote, by }, plan) => {
     await storePlan(tx, vote, plan)
-    await planElection(tx, vote.meeting, plan.keys)
+    await planElection(tx, vote.meeting, plan.keys, by.name)
   })
   post('release', officers, nothing, ({ tx, vote }) => releaseVote(tx, vote))
   post('paper', officers, fields.PaperFields, ({ tx, vote, by }, sent) => enterPaper(tx, vote, sent, by.name))

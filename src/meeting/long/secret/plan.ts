@@ -1,13 +1,14 @@
 // Who holds the key of a secret vote. It can change until the opening.
 
 import type { TransactionSql } from 'postgres'
+import { recordIncident } from '../../../secretariat/incidents.ts'
 import { forecast } from '../open.ts'
 import { readVote, type Vote } from '../read.ts'
 import { refused } from '../refused.ts'
 import type { KeyPlan } from './data.ts'
 import { callTellers, restartExchange } from './exchange.ts'
 import { type Weighing, weighingOf } from './fitness.ts'
-import { readElection } from './read.ts'
+import { type Election, howManyDid, readElection } from './read.ts'
 import { requireTellers, weightsOn } from './setup.ts'
 
 /** The weighing that the vote would have if it opened now. Throws why it could not be secret. */
@@ -21,9 +22,33 @@ export async function planElection(
   tx: TransactionSql,
   meeting: number,
   keys: KeyPlan | undefined,
+  by: string,
 ): Promise<void> {
-  const vote = await readVote(tx, meeting)
-  if (vote?.terms.names !== 'secret') {
+  const [vote, before] = [await readVote(tx, meeting), await readElection(tx, meeting)]
+  if (!vote) return
+  await storeKeyPlan(tx, vote, before, keys)
+  // The tellers of a draft know nothing of it, unless one has made a code.
+  if (!before?.size || (vote.phase === 'draft' && howManyDid(before, 'certificate') === 0)) return
+  const { tellers = [], threshold = 0, attempt } = (await readElection(tx, meeting)) ?? {}
+  if (threshold > 0 && attempt === before.attempt) return
+  await recordIncident(tx, meeting, {
+    type: 'newTellers',
+    members: [...new Set([...before.tellers, ...tellers].map(({ id }) => id))],
+    former: before.tellers.map(({ name }) => name),
+    names: tellers.map(({ name }) => name),
+    threshold,
+    by,
+  })
+}
+
+async function storeKeyPlan(
+  tx: TransactionSql,
+  vote: Vote,
+  before: Election | null,
+  keys: KeyPlan | undefined,
+): Promise<void> {
+  const { meeting } = vote
+  if (vote.terms.names !== 'secret') {
     await tx`delete from plenum.election_teller where meeting_id = ${meeting}`
     await tx`delete from plenum.election where meeting_id = ${meeting}`
     return
@@ -32,7 +57,6 @@ export async function planElection(
   if (!keys) throw refused('noKeyHolders')
   const { tellers, threshold } = keys.holders === 'server' ? { tellers: [], threshold: 0 } : keys
   if (keys.holders === 'tellers') await requireTellers(tx, meeting, tellers, threshold)
-  const before = await readElection(tx, meeting)
   // A certificate names the threshold, the number of tellers, and its place among them.
   const kept =
     before?.threshold === threshold && before.size === tellers.length

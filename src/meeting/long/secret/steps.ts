@@ -3,6 +3,7 @@
 import type { ISql } from 'postgres'
 import { Fault } from '../../../belenios/fault.ts'
 import type { Retry } from '../../../db/contention.ts'
+import { recordIncident } from '../../../secretariat/incidents.ts'
 import type { Vote } from '../read.ts'
 import { refused } from '../refused.ts'
 import type { MemberId } from '../../model/member.ts'
@@ -132,6 +133,9 @@ export async function storeStep(
       await setStage(tx, meeting, step === 'shuffle' ? 'decrypting' : 'finishing')
     }
   } else if (step === 'key' && done === election.size) await setStage(tx, meeting, 'ready')
-  else if (step === 'certificate' && teller.done.includes(step)) await restartExchange(tx, meeting)
+  else if (step === 'certificate' && teller.done.includes(step)) {
+    await restartExchange(tx, meeting)
+    await recordIncident(tx, meeting, { type: 'newCode', member, name: teller.name })
+  }
   await callTellers(tx, meeting, member)
 }

@@ -748,11 +748,20 @@ CREATE TABLE plenum.attachment (
   meeting_id bigint NOT NULL,
   item_id integer,
   name text NOT NULL,
-  body bytea NOT NULL,
+  sha256 text NOT NULL,
   added_at timestamp with time zone NOT NULL DEFAULT now(),
+  bytes integer NOT NULL,
   PRIMARY KEY (id)
 );
 CREATE INDEX attachment_meeting ON plenum.attachment (meeting_id);
+
+CREATE TABLE plenum.attachment_piece (
+  attachment_id integer NOT NULL,
+  start integer NOT NULL,
+  body bytea NOT NULL,
+  PRIMARY KEY (attachment_id, start),
+  FOREIGN KEY (attachment_id) REFERENCES plenum.attachment(id) ON DELETE CASCADE
+);
 
 CREATE TABLE plenum.board (
   member_id integer NOT NULL,

@@ -190,6 +190,24 @@ const invitedByAge = `
         and (chosen is null or l.member_id in (select unnest(chosen)));
   end $$`
 
+const paperPieces = `
+  -- start: the position of the piece's first byte in its paper.
+  create table plenum.attachment_piece (
+    attachment_id integer not null references plenum.attachment on delete cascade,
+    start integer not null,
+    body bytea not null,
+    primary key (attachment_id, start)
+  );
+  alter table plenum.attachment_piece alter body set storage external;
+  insert into plenum.attachment_piece
+    select id, start, substring(body from start + 1 for 131072)
+    from plenum.attachment, generate_series(0, octet_length(body) - 1, 131072) start;
+  alter table plenum.attachment add bytes integer;
+  update plenum.attachment set bytes = octet_length(body);
+  -- A change of type rewrites the table, and so frees the disk. Dropping the column would not.
+  alter table plenum.attachment alter bytes set not null, alter body type text using encode(sha256(body), 'hex');
+  alter table plenum.attachment rename body to sha256`
+
 /** What the site's tables lack. */
 export const associationSchema: DoorSchema = {
   migrations: {
@@ -211,6 +229,7 @@ export const associationSchema: DoorSchema = {
   update plenum.post p set kind = 'incident', details = jsonb_build_object('kind', 'incident', 'reader', 'officer', 'id',
       (select max(id) from plenum.long_incident where meeting_id = p.meeting_id and incident ->> 'type' = 'outage'))
     where kind = 'outage' and due_at is not null`,
+    70: paperPieces,
   },
   belongs: isOwn,
   async finished(sql) {

@@ -179,7 +179,7 @@ test('a paper that is no PDF, too large, one too many or for no item is refused'
   assert.equal(await refusal('POST', path, Buffer.from('<script>')), 'notPdf')
   assert.equal(await refusal('POST', path, Buffer.alloc(20 * 1024 * 1024 + 1, '%PDF-')), 'tooLarge')
   assert.equal(await refusal('POST', `${path}&item=4`, pdf), 'noItem')
-  await sql`insert into plenum.attachment (meeting_id, name, body) select ${id}, 'a', '' from generate_series(1, 50)`
+  await sql`insert into plenum.attachment (meeting_id, name, bytes, sha256) select ${id}, 'a', 0, '' from generate_series(1, 50)`
   assert.equal(await refusal('POST', path, pdf), 'tooManyPapers')
 })
 

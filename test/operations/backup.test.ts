@@ -11,6 +11,7 @@ import { promisify } from 'node:util'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import type { Sql } from 'postgres'
 import { BackupRefused } from '../../src/db/backup/backup.ts'
+import { storePaper } from '../../src/secretariat/papers.ts'
 import { pack } from '../../src/db/backup/file.ts'
 import { streamBackup } from '../../src/server/backup.ts'
 import { parseInvocation } from '../../src/server/settings/config.ts'
@@ -84,9 +85,7 @@ suite('backup and restore', () => {
     db = await releasedDatabase()
     assert.equal((await runPlenum(['migrate', '-dburl', db.url])).code, 0)
     await db.sql`insert into plenum.association (name) values (${oddText})`
-    await db.sql`
-      insert into plenum.attachment (meeting_id, name, body)
-      select 1, '', decode(repeat(md5(g::text), 35000), 'hex') from generate_series(1, 2) g`
+    await storePaper(db.sql, 1, { item: null, name: '' }, Buffer.alloc(1_120_000, '%PDF-'))
     await db.sql`insert into plenum.link_log (action) select 'export' from generate_series(1, 5001)`
     await db.sql`create table visitors (name text)`
     made = await backup(file)

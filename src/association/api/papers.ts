@@ -1,5 +1,6 @@
 import type { ISql } from 'postgres'
 import * as v from 'valibot'
+import { listPapers, storePaper } from '../../secretariat/papers.ts'
 import { maxPaperMegabytes } from '../data.ts'
 import { filledLine, Id } from '../fields.ts'
 import { lockMeeting } from '../meetings.ts'
@@ -31,16 +32,16 @@ export function paperRoutes({ transaction }: ApiDeps): Api {
     // Readers take a header anywhere in the first kilobyte.
     if (!body.subarray(0, 1024).includes('%PDF-'))
       throw new Refusal(400, 'notPdf', 'this is not a PDF file', { name })
-    const [paper] = await transaction(async (tx) => {
+    const { id } = await transaction(async (tx) => {
       await lockMeeting(tx, meeting)
       await requireItem(tx, meeting, item)
-      return await tx`
-        insert into plenum.attachment (meeting_id, item_id, name, body) select ${meeting}, ${item}, ${name}, ${body}
-        where (select count(*) from plenum.attachment where meeting_id = ${meeting}) < ${maxPapers} returning id`
+      if ((await listPapers(tx, meeting)).length >= maxPapers)
+        throw new Refusal(409, 'tooManyPapers', `a meeting has at most ${maxPapers} papers`, {
+          max: maxPapers,
+        })
+      return await storePaper(tx, meeting, { item, name }, body)
     })
-    if (!paper)
-      throw new Refusal(409, 'tooManyPapers', `a meeting has at most ${maxPapers} papers`, { max: maxPapers })
-    return c.json(paper)
+    return c.json({ id })
   })
   api.put(paperPath, async (c) => {
     const meeting = idOf(c, 'meeting')

@@ -80,7 +80,7 @@ export async function readNotice(sql: ISql, id: number): Promise<Notice> {
       coalesce(d.place, '') place, coalesce(d.call_url, '') call, m.state > 1 "isOver",
       (select coalesce(json_agg(json_build_object('id', id, 'label', label, 'title', title, 'text', text) order by position), '[]')
         from plenum.item where meeting_id = m.id and label <> '' and not proposed and state <> 'withdrawn') agenda,
-      (select coalesce(json_agg(json_build_object('id', id, 'name', name, 'bytes', octet_length(body)) order by id), '[]')
+      (select coalesce(json_agg(json_build_object('id', id, 'name', name, 'bytes', bytes) order by id), '[]')
         from plenum.attachment where meeting_id = m.id) papers,
       json_build_object('opening', coalesce(w.opening, ''), 'closing', coalesce(w.closing, ''), 'signature', coalesce(w.signature, '')) wording,
       case when v.phase is null then r.rules end rules,

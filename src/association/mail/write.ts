@@ -1,4 +1,5 @@
 import type { ISql } from 'postgres'
+import { readPaper } from '../../secretariat/papers.ts'
 import { newUid } from './calendar.ts'
 import type { Claimed } from './claims.ts'
 import { keepUid } from '../invitations/deliveries.ts'
@@ -22,10 +23,13 @@ export async function writeMail(sql: ISql, { errand, email }: Claimed, base: str
   if (errand.type === 'news') return newsMail(notice, holder, errand.news, base)
   if (errand.type === 'minutes') return mailTo(notice, holder, 'minutes', base)
   const { occasion, version } = errand
-  const papers = attachesPapers(notice, occasion)
-    ? await sql<{ name: string; body: Buffer }[]>`
-        select name, body from plenum.attachment where id = any(${notice.papers.map(({ id }) => id)}::int[]) order by id`
-    : []
+  const papers = []
+  if (attachesPapers(notice, occasion))
+    for (const paper of notice.papers) {
+      const pieces = []
+      for await (const piece of readPaper(sql, paper)) pieces.push(piece)
+      papers.push({ name: paper.name, body: Buffer.concat(pieces) })
+    }
   const mail = { ...mailTo(notice, holder, occasion, base), papers }
   if (notice.vote) return mail
   return {

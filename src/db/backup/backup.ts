@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto'
 import type { ISql, Sql } from 'postgres'
 import { type ForeignTables, lacksAll } from '../rights.ts'
 import { lockSpace, locks, type Migrations, quoteName, SetupError } from '../schema.ts'
@@ -31,7 +32,7 @@ export type Backup = Readonly<{
 }>
 
 /** About this much is read from the database at a time. */
-const fetchBytes = 4_000_000
+const fetchBytes = 500_000
 const maxFetch = 5000
 
 const ownWithheld: Withheld = {
@@ -107,16 +108,16 @@ async function* linesOf(
   let rows = 0
   for (const [table, { schema, name }] of names) {
     yield `${JSON.stringify({ table: { schema, name, columns: table.columns.map(({ name }) => name) } })}\n`
-    for await (const lines of rowsOf(sql, table, withheld[`${table.schema}.${name}`] ?? {})) {
-      rows += lines.length
-      yield `${lines.join('\n')}\n`
-    }
+    rows += yield* rowsOf(sql, table, withheld[`${table.schema}.${name}`] ?? {})
   }
   yield `${JSON.stringify({ end: { rows, sequences: await readSequences(sql, names) } })}\n`
 }
 
-/** In the order of the key, which does not tell when a row was written. A cursor does not outlive the snapshot. */
-async function* rowsOf(sql: Sql, table: Table, instead: Withheld[string]): AsyncGenerator<string[]> {
+/**
+ * Writes a table's lines, and returns their number. They are in the order of the key, which does not tell when a row was
+ * written. A cursor does not outlive the snapshot.
+ */
+async function* rowsOf(sql: Sql, table: Table, instead: Withheld[string]): AsyncGenerator<string, number> {
   const from = `${qualified(table)} t`
   const sizes = table.columns.map(
     ({ name, type }) =>
@@ -125,20 +126,49 @@ async function* rowsOf(sql: Sql, table: Table, instead: Withheld[string]): Async
   const [{ widest }] = await sql.unsafe<[{ widest: number | null }]>(
     `select max(${sizes.join(' + ')}) as widest from ${from}`,
   )
-  if (widest === null) return
+  if (widest === null) return 0
   const atOnce = Math.max(1, Math.min(maxFetch, Math.floor(fetchBytes / widest)))
-  const values = table.columns.map(({ name }) => `(${instead[name] ?? `t.${quoteName(name)}`})::text`).join()
+  // In place of a long binary value, the cursor gives its column and row between two marks.
+  const mark = randomUUID()
+  const values = table.columns.map(({ name, type }, index) => {
+    const value = instead[name] ?? `t.${quoteName(name)}`
+    if (type !== 'bytea' || name in instead) return `(${value})::text`
+    return `case when octet_length(${value}) > ${fetchBytes} then '${mark}${index} ' || t.ctid || '${mark}' else ${value}::text end`
+  })
   const order =
     table.key.length > 0 ? `order by ${table.key.map((name) => `t.${quoteName(name)}`).join()}` : ''
   await sql.unsafe(
-    `declare backup no scroll cursor for select to_json(array[${values}])::text as line from ${from} ${order}`,
+    `declare backup no scroll cursor for select to_json(array[${values.join()}])::text as line from ${from} ${order}`,
   )
+  let count = 0
   for (;;) {
     const rows = await sql.unsafe<{ line: string }[]>(`fetch ${atOnce} from backup`)
-    if (rows.length > 0) yield rows.map(({ line }) => line)
+    const parts = rows
+      .map(({ line }) => `${line}\n`)
+      .join('')
+      .split(mark)
+    for (const [n, part] of parts.entries()) yield* n % 2 === 0 ? [part] : longValue(sql, table, part)
+    count += rows.length
     if (rows.length < atOnce) break
   }
   await sql.unsafe('close backup')
+  return count
+}
+
+/** Writes a binary value piece by piece, as PostgreSQL would write it in a JSON string. */
+async function* longValue(sql: Sql, table: Table, place: string): AsyncGenerator<string> {
+  const [index, row = ''] = place.split(' ')
+  const column = quoteName(table.columns[Number(index)]?.name ?? '')
+  yield String.raw`\\x`
+  for (let start = 1; ; start += fetchBytes) {
+    const [{ hex }] = await sql.unsafe<[{ hex: string }]>(
+      `select encode(substring(${column} from ${start} for ${fetchBytes}), 'hex') as hex
+      from ${qualified(table)} where ctid = $1::text::tid`,
+      [row],
+    )
+    if (hex === '') return
+    yield hex
+  }
 }
 
 async function readSequences(sql: Sql, names: ReadonlyMap<Table, Named>): Promise<End['sequences']> {

@@ -40,8 +40,11 @@ export type TableHead = v.InferOutput<typeof Table>['table']
 export type End = v.InferOutput<typeof End>['end']
 export type Named = Pick<TableHead, 'schema' | 'name'>
 
+/** Bytes that were taken off the front of a long binary value. They belong to the next row, which comes alone. */
+export type Piece = Readonly<{ column: number; hex: string }>
+
 /** `rows` is the text of a JSON array of rows. */
-export type Entry = { table: TableHead } | { rows: string } | { end: End }
+export type Entry = { table: TableHead } | { piece: Piece } | { rows: string } | { end: End }
 
 /** The file is not a whole backup. The message continues a sentence that begins with its name. */
 export class BadBackup extends SetupError {}
@@ -50,7 +53,8 @@ export class BadBackup extends SetupError {}
 const maxLineBytes = 500_000_000
 /** Far more than a line has: a table has at most 1600 columns. */
 const lineBounds: JsonBounds = { depth: 8, objects: 10_000, values: 100_000 }
-const batchBytes = 1_000_000
+const batchBytes = 500_000
+const chunkSize = 64 * 1024
 const opening = '{"format":"plenum-backup-'
 
 /** Sends `source` through a stream of zlib. An error of either ends both. */
@@ -79,7 +83,7 @@ async function* through(
   }
 }
 
-const digestLine = (hash: Hash): string => JSON.stringify({ sha256: hash.digest('hex') })
+const digestLine = (hash: Hash): string => `${JSON.stringify({ sha256: hash.digest('hex') })}\n`
 
 async function* withDigest(texts: AsyncIterable<string>): AsyncGenerator<string> {
   const hash = createHash('sha256')
@@ -87,33 +91,41 @@ async function* withDigest(texts: AsyncIterable<string>): AsyncGenerator<string>
     hash.update(text)
     yield text
   }
-  yield `${digestLine(hash)}\n`
+  yield digestLine(hash)
 }
 
-/** Makes the file from texts of whole lines. */
+/** Makes the file from the text of its lines. A higher level takes several times as long over papers, and saves little. */
 export const pack = (texts: AsyncIterable<string>): AsyncGenerator<Buffer> =>
-  through(withDigest(texts), createGzip())
+  through(withDigest(texts), createGzip({ level: 1, chunkSize }))
 
 const notABackup = (): BadBackup => new BadBackup('is not a backup of Plenum')
 const damaged = (why: string): BadBackup => new BadBackup(`is damaged (${why}): take another copy`)
 const cutShort = (): BadBackup => new BadBackup('is incomplete, its end is missing: take another copy')
 
+/** Gives each line with its line feed. A long row comes in several parts. */
 async function* linesOf(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
   let parts: Buffer[] = []
-  let [size, total] = [0, 0]
+  let [size, given, total] = [0, 0, 0]
   try {
-    for await (let rest of through(bytes, createGunzip())) {
+    for await (let rest of through(bytes, createGunzip({ chunkSize }))) {
       if (total === 0 && !opening.startsWith(rest.toString('latin1', 0, opening.length))) throw notABackup()
       total += rest.length
       for (let at; (at = rest.indexOf(10)) >= 0; rest = rest.subarray(at + 1)) {
         yield size === 0
-          ? rest.toString('utf8', 0, at)
-          : Buffer.concat([...parts, rest.subarray(0, at)]).toString()
+          ? rest.toString('utf8', 0, at + 1)
+          : Buffer.concat([...parts, rest.subarray(0, at + 1)]).toString()
         parts = []
-        size = 0
+        size = given = 0
       }
+      if (rest.length === 0) continue
       parts.push(rest)
       if ((size += rest.length) > maxLineBytes) throw damaged('a line is too long')
+      const isRow = given > 0 || parts[0]?.toString('latin1', 0, 1) === '['
+      // Only a byte of ASCII is sure to end a character.
+      if (!isRow || size - given < batchBytes || rest.readUint8(rest.length - 1) > 127) continue
+      yield Buffer.concat(parts).toString()
+      parts = []
+      given = size
     }
   } catch (error) {
     if (error instanceof BadBackup || !(error instanceof Error) || 'syscall' in error) throw error
@@ -131,7 +143,7 @@ async function* checkDigest(lines: AsyncIterable<string>): AsyncGenerator<string
     isWhole = line.startsWith('{"sha256"')
     if (isWhole && line !== digestLine(hash)) throw damaged('its checksum does not match')
     if (isWhole) continue
-    hash.update(`${line}\n`)
+    hash.update(line)
     yield line
   }
   if (!isWhole) throw cutShort()
@@ -164,21 +176,40 @@ export async function openBackup(bytes: AsyncIterable<Uint8Array>): Promise<Open
   }
 }
 
-async function* entriesOf(lines: AsyncIterable<string>): AsyncGenerator<Entry> {
+/** If the beginning of a row ends within a binary value, takes that value's whole bytes out. */
+function takePiece(begun: string): { piece: Piece; rest: string } | null {
+  // A row with a long text is not searched again for each of its parts.
+  if (begun.length > 4 * batchBytes) return null
+  const quote = begun.lastIndexOf('"')
+  const start = quote + 4
+  if (!/^[[,]"\\\\x$/.test(begun.slice(quote - 1, start)) || /[^\da-f]/.test(begun.slice(start))) return null
+  const end = begun.length - ((begun.length - start) % 2)
+  const column = parse(v.array(v.unknown()), `${begun.slice(0, quote)}0]`).length - 1
+  return { piece: { column, hex: begun.slice(start, end) }, rest: begun.slice(0, start) + begun.slice(end) }
+}
+
+async function* entriesOf(parts: AsyncIterable<string>): AsyncGenerator<Entry> {
   let batch: string[] = []
   let size = 0
+  let begun = ''
   let end: End | null = null
-  for await (const line of lines) {
-    const isRow = line.startsWith('[')
-    if (batch.length > 0 && (!isRow || size > batchBytes)) {
+  for await (const part of parts) {
+    const line = begun + part
+    const [isRow, isWhole] = [begun !== '' || part.startsWith('['), part.endsWith('\n')]
+    if (batch.length > 0 && (!isRow || !isWhole || size > batchBytes)) {
       yield { rows: `[${batch.join()}]` }
       batch = []
       size = 0
     }
-    if (isRow) {
+    if (!isWhole) {
+      const taken = takePiece(line)
+      begun = taken?.rest ?? line
+      if (taken) yield { piece: taken.piece }
+    } else if (isRow) {
       if (findExcess(line, lineBounds)) throw damaged('a line cannot be read')
       batch.push(line)
-      size += line.length
+      size += begun === '' ? line.length : Infinity
+      begun = ''
     } else if (line.startsWith('{"end"')) end = parse(End, line).end
     else yield parse(Table, line)
   }

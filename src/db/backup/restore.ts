@@ -72,14 +72,28 @@ async function load(
   tables: readonly Table[],
   entries: AsyncIterable<Entry>,
 ): Promise<number> {
-  let [insert, rows] = ['', 0]
+  let rows = 0
+  let head: TableHead = { schema: null, name: '', columns: [] }
+  let insert = ''
+  /** The columns of the next row whose first bytes wait in plenum.restored_piece. */
+  const pieced = new Set<number>()
+  // A temporary table would need a right of its own.
+  await tx`create unlogged table plenum.restored_piece (n serial, place integer, body bytea)`
   let failure: Error | null = null
   // After a failure the file is read on: if it is damaged, that is the cause to name.
   for await (const entry of entries) {
     if (failure) continue
     try {
-      if ('table' in entry) insert = insertInto(entry.table, tables)
-      else if ('rows' in entry) await tx.unsafe(insert, [entry.rows])
+      if ('table' in entry) insert = insertInto((head = entry.table), tables, pieced)
+      else if ('piece' in entry) {
+        const { column, hex } = entry.piece
+        pieced.add(column)
+        await tx`insert into plenum.restored_piece (place, body) values (${column}, decode(${hex}, 'hex'))`
+      } else if ('rows' in entry && pieced.size > 0) {
+        await tx.unsafe(insertInto(head, tables, pieced), [entry.rows])
+        await tx`truncate plenum.restored_piece`
+        pieced.clear()
+      } else if ('rows' in entry) await tx.unsafe(insert, [entry.rows])
       else {
         rows = entry.end.rows
         for (const sequence of entry.end.sequences)
@@ -90,10 +104,11 @@ async function load(
     }
   }
   if (failure) throw failure
+  await tx`drop table plenum.restored_piece`
   return rows
 }
 
-function insertInto(head: TableHead, tables: readonly Table[]): string {
+function insertInto(head: TableHead, tables: readonly Table[], pieced: ReadonlySet<number>): string {
   const table = tables.find(
     ({ schema, name, isDefault }) =>
       name === head.name && (head.schema === null ? isDefault : schema === head.schema),
@@ -102,7 +117,12 @@ function insertInto(head: TableHead, tables: readonly Table[]): string {
   const values = head.columns.map((column, index) => {
     const type = table.columns.find(({ name }) => name === column)?.type
     if (!type) throw new Error(`the table ${table.name} has no column ${JSON.stringify(column)}`)
-    return `(r ->> ${index})::${type}`
+    const value = `(r ->> ${index})`
+    if (!pieced.has(index)) return `${value}::${type}`
+    const front = `(select string_agg(body, '') from (select body from plenum.restored_piece where place = ${index} order by n) p)`
+    if (type === 'bytea') return `${front} || ${value}::bytea`
+    // A text may begin as a binary value does.
+    return `overlay(${value} placing encode(${front}, 'hex') from 3 for 0)::${type}`
   })
   return `insert into ${qualified(table)} (${head.columns.map(quoteName).join()}) overriding system value
     select ${values.join()} from jsonb_array_elements($1::text::jsonb) r`

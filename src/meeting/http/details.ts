@@ -2,39 +2,23 @@ import type { HttpBindings } from '@hono/node-server'
 import { create as contentDisposition } from 'content-disposition'
 import { Hono } from 'hono'
 import { readConvening } from '../../secretariat/convening.ts'
+import { listPapers, readPaper } from '../../secretariat/papers.ts'
 import { streamOf } from '../../edge/http/body.ts'
 import { address, denyReader, readerHeaders, toId } from '../documents/record/readers.ts'
 import type { RecordRouteDeps } from '../documents/record/routes.ts'
 import { mayAddNotes } from '../store/minutes-notes.ts'
 
-/** A paper is read in pieces, so that hundreds who fetch it at once hold neither a connection nor all of it. */
-const pieceBytes = 256 * 1024
-
 /** Serves a meeting's papers to its key holders. */
 export function paperRoutes({ sql, readers, connectionLimits }: RecordRouteDeps): Hono {
-  async function* pieces(paper: number, bytes: number): AsyncGenerator<Uint8Array> {
-    for (let at = 0; at < bytes; at += pieceBytes) {
-      const [row] = await readers.read(
-        () => sql<{ piece: Uint8Array }[]>`
-          select substring(body from ${at + 1}::int for ${pieceBytes}::int) piece from plenum.attachment where id = ${paper}`,
-      )
-      if (!row) throw new Error('the paper was removed')
-      yield row.piece
-    }
-  }
-
   return new Hono().get(`${address}/papers/:paper{[0-9]+}`, async (c) => {
     const id = toId(c.req.param('paper'))
     const found = await readers.open(c, async ({ meeting }) => {
-      const [paper] = await readers.read(
-        () => sql<{ name: string; bytes: number }[]>`
-          select name, octet_length(body) bytes from plenum.attachment where meeting_id = ${meeting} and id = ${id}::bigint`,
-      )
+      const paper = (await readers.read(() => listPapers(sql, meeting))).find((one) => one.id === id)
       return paper ? { ...paper, meeting } : null
     })
     if (typeof found === 'string') return denyReader(c, found, 'There is no such paper')
     const { socket } = (c.env as HttpBindings).incoming
-    const body = streamOf(pieces(id, found.bytes), {
+    const body = streamOf(readPaper(sql, found, readers.read), {
       onRead: () => connectionLimits.requested(socket),
       onError(error) {
         readers.failed(found.meeting, error)

@@ -29,7 +29,7 @@ async function headOf(sql: ISql, vote: Vote): Promise<VoteHead> {
   const presiding = chair === null ? null : await findElector(sql, vote, chair)
   const [{ papers, results }] = await sql<[Pick<VoteHead, 'papers' | 'results'>]>`
     select coalesce((select json_agg(json_build_object('id', id, 'item', item_id, 'name', name,
-        'bytes', octet_length(body)) order by id) from plenum.attachment where meeting_id = ${vote.meeting}), '[]') papers,
+        'bytes', bytes) order by id) from plenum.attachment where meeting_id = ${vote.meeting}), '[]') papers,
       case when ${vote.kind === 'long' && vote.phase === 'over'} then coalesce((
         select json_agg(json_build_object('item', item_id, 'poll', id, 'outcome', outcome,
           'census', census #- '{class,members}') order by id)

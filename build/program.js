@@ -63,6 +63,8 @@ export async function buildThread() {
     format: 'cjs',
     banner: { js: "import('node:module').then(({createRequire})=>{const require=createRequire('file:///');" },
     footer: { js: '})' },
+    // libsodium asks for its own address, and does not use it.
+    define: { 'import.meta.url': '"file:///"' },
     legalComments: 'none',
     metafile: true,
     logLevel: 'warning',

@@ -1,7 +1,7 @@
 import { mod } from '@noble/curves/abstract/modular.js'
 import { ed25519 } from '@noble/curves/ed25519.js'
 import { numberToBytesLE } from '@noble/curves/utils.js'
-import { bytesToHex } from '@noble/hashes/utils.js'
+import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js'
 import { bytesIn, type Element, embedded, type Group } from './group.ts'
 import { numberHash } from './hashes.ts'
 
@@ -60,33 +60,48 @@ function uncompress(number: bigint): OnCurve | null {
   }
 }
 
-const restore = (text: string): OnCurve | null =>
-  /^[0-9a-f]{64}$/.test(text) ? uncompress(BigInt(`0x${text}`)) : null
-
 const padding = 14
 
-export const curve: Group = {
-  name: 'Ed25519',
-  order,
+/** What a library brings. `prepare` is called for an element that will be raised to many powers. */
+type Arithmetic = Pick<Group, 'one' | 'generator'> &
+  Readonly<{ uncompress: (number: bigint) => Element | null; prepare?: (base: Element) => void }>
+
+const doubled = (element: Element): Element => element.times(element)
+
+export function curveWith({ one, generator, uncompress, prepare }: Arithmetic): Group {
+  const restore = (text: string): Element | null =>
+    /^[0-9a-f]{64}$/.test(text) ? uncompress(BigInt(`0x${text}`)) : null
+  return {
+    name: 'Ed25519',
+    order,
+    one,
+    generator,
+    read(text, isBase = false) {
+      const element = restore(text)
+      if (!element?.isInGroup()) return null
+      if (isBase) prepare?.(element)
+      return element
+    },
+    restore,
+    ranked: {
+      capacity: 30,
+      embed: (numbers) => embedded(numbers, padding, uncompress),
+      sortKey: (element) => bytesToHex(hexToBytes(element.toString()).reverse()),
+      numbersIn: (element, count) => bytesIn(BigInt(`0x${element.toString()}`), padding, count),
+      generatorAt(index) {
+        for (let number = numberHash(`ggen|${index}`) >> 2n; ; number++) {
+          const element = uncompress(number)
+          // Eight times any point lies in the group.
+          if (element) return doubled(doubled(doubled(element)))
+        }
+      },
+    },
+  }
+}
+
+export const curve: Group = curveWith({
   one: new OnCurve(Point.ZERO),
   generator: new OnCurve(Point.BASE),
-  read(text, isBase = false) {
-    const element = restore(text)
-    if (!element?.isInGroup()) return null
-    if (isBase) element.point.precompute()
-    return element
-  },
-  restore,
-  ranked: {
-    capacity: 30,
-    embed: (numbers) => embedded(numbers, padding, uncompress),
-    sortKey: (element) => bytesToHex((element as OnCurve).point.toBytes()),
-    numbersIn: (element, count) => bytesIn(BigInt(`0x${element.toString()}`), padding, count),
-    generatorAt(index) {
-      for (let number = numberHash(`ggen|${index}`) >> 2n; ; number++) {
-        const element = uncompress(number)
-        if (element) return new OnCurve(element.point.clearCofactor())
-      }
-    },
-  },
-}
+  uncompress,
+  prepare: (base) => void (base as OnCurve).point.precompute(),
+})

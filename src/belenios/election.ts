@@ -31,9 +31,16 @@ export type Election = Readonly<{
 /** The texts that the first event names. */
 export type Setup = Readonly<{ election: string; trustees: string; credentials: string }>
 
+let ed25519 = curve
+
+/** Lets a program use faster arithmetic (sodium.ts). It has to call this before it reads an election. */
+export function speedUpCurve(faster: Group): void {
+  ed25519 = faster
+}
+
 /** @throws Unknown */
 export function groupNamed(name: string): Group {
-  const group = [curve, belenios2048, rfc3526].find((one) => one.name === name)
+  const group = [ed25519, belenios2048, rfc3526].find((one) => one.name === name)
   if (!group) throw new Unknown(`the group ${name.slice(0, 40)}`)
   return group
 }

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
-import { groupNamed } from '../../src/belenios/election.ts'
+import { groupNamed, speedUpCurve } from '../../src/belenios/election.ts'
 import { makeBallot } from '../../src/belenios/make-ballot.ts'
+import { loadSodiumCurve } from '../../src/belenios/sodium.ts'
 import { newTellerCode } from '../../src/belenios/teller-code.ts'
 import * as teller from '../../src/belenios/teller.ts'
 import type { Stage } from '../../src/meeting/long/secret/data.ts'
@@ -10,6 +11,9 @@ import { fetch } from './fetch.ts'
 import { answersOf, type LongVote, makeLongVote } from './long-vote.ts'
 import { moveTime } from './move-time.ts'
 import { until } from './until.ts'
+
+// The pages' own arithmetic runs in test/belenios, in browsers, and in `verifyInWorker`.
+speedUpCurve(await loadSodiumCurve())
 
 /** The members and tellers of a secret long vote, who do what their pages do. */
 export class Electorate {

@@ -49,6 +49,7 @@ export class Audit {
   readonly shufflers = new Set<number>()
   tally: Tally | null = null
   shuffles = 0
+  /** As the archive states it, until `verified` replaces it with the result that counts. */
   result: Result | null = null
   /** The type of the last event that was taken. */
   last: Type | null = null

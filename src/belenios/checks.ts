@@ -34,7 +34,7 @@ export function workOf(electionText: string, check: Check): Work<unknown> {
 }
 
 /** @throws Fault */
-export const runCheck = (election: string, check: Check): void => void finish(workOf(election, check))
+export const runCheck = (election: string, check: Check): unknown => finish(workOf(election, check))
 
 /** Roughly how many steps a check takes, for a bar of progress. The numbers are those of Ed25519. */
 export function stepsOf(check: Check): number {

@@ -108,22 +108,43 @@ export function readResult({ questions }: Election, text: string): Result {
   return parsed(v.object({ result: v.strictTuple(shapes) }), text, 'the result').result
 }
 
-/** Checks that the result is what the tally decrypts to. */
+/**
+ * A ranking counts only if the decrypted element is exactly the embedding of its numbers. An archive's result has numbers for any element;
+ * in the result that counts, an invalid ranking has none.
+ */
+export const countedRanking = (
+  { ranked }: Group,
+  plain: Element,
+  numbers: readonly number[],
+): readonly number[] =>
+  ranked && numbers.length <= ranked.capacity && ranked.embed(numbers).equals(plain) ? numbers : []
+
+export const isInvalid = (entry: Result[number][number]): boolean =>
+  typeof entry !== 'bigint' && entry.length === 0
+
+/** Checks that the result is what the tally decrypts to, and returns the result that counts. */
 export function* checkResult(
   election: Election,
   result: Result,
   tally: Tally,
   shares: readonly Share[],
-): Work {
+): Work<Result> {
   const { group, questions } = election
   const plains = yield* decrypted(election, tally, shares)
-  for (const [at, [{ answers }, claims]] of paired(questions, result, 'questions').entries())
-    yield* stepwise(paired(plains[at] ?? [], claims as (bigint | number[])[], 'numbers'), ([plain, claim]) =>
-      demand(
-        typeof claim === 'bigint'
-          ? group.generator.power(claim).equals(plain)
-          : String(group.ranked?.numbersIn(plain, answers.length)) === String(claim),
-        `the result of question ${at + 1} is not what was decrypted`,
-      ),
+  const counted = []
+  for (const [at, [{ answers }, claims]] of paired(questions, result, 'questions').entries()) {
+    const stated = paired(plains[at] ?? [], claims as (bigint | number[])[], 'numbers')
+    counted.push(
+      yield* stepwise(stated, ([plain, claim]) => {
+        demand(
+          typeof claim === 'bigint'
+            ? group.generator.power(claim).equals(plain)
+            : String(group.ranked?.numbersIn(plain, answers.length)) === String(claim),
+          `the result of question ${at + 1} is not what was decrypted`,
+        )
+        return typeof claim === 'bigint' ? claim : countedRanking(group, plain, claim)
+      }),
     )
+  }
+  return counted as Result
 }

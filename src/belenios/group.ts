@@ -30,7 +30,7 @@ export type Group = Readonly<{
     capacity: number
     /** The element that holds these numbers, each of one byte. */
     embed(numbers: readonly number[]): Element
-    /** Rankings are sorted by this text of their `alpha` before the first shuffle. */
+    /** Before the first shuffle, rankings are sorted by this text of their `alpha`, and then of their `beta`. */
     sortKey(element: Element): string
     /** The numbers of a ranking that is embedded in an element. */
     numbersIn(element: Element, count: number): number[]

@@ -2,7 +2,7 @@ import { readArchive } from './archive.ts'
 import { Audit } from './audit.ts'
 import { checkProofs } from './ballot.ts'
 import { type Check, runCheck } from './checks.ts'
-import { decrypted, type Result, sharesOf } from './decryption.ts'
+import { countedRanking, decrypted, type Result, sharesOf } from './decryption.ts'
 import { rankedIn, readElection } from './election.ts'
 import { demand, paired } from './fault.ts'
 import { trackerOf } from './hashes.ts'
@@ -12,7 +12,7 @@ import { shuffleOf } from './make-shuffle.ts'
 import { type Tally, tallyOf, weightOf } from './tally.ts'
 import { finish } from './work.ts'
 import { type Content, type Contribution, joined, writeEvent } from './write.ts'
-import { writtenWeight } from './written.ts'
+import { writtenResult } from './written.ts'
 
 // The server's part from the first ballot to the result. It checks what it is sent, and trusts its own archive.
 
@@ -83,7 +83,11 @@ export function checkContribution(archive: Uint8Array, contribution: Contributio
   for (const check of checks) runCheck(audit.election.text, check)
 }
 
-/** @throws Fault if too few trustees have decrypted */
+/**
+ * `text` is for the archive, and `result` is what counts.
+ *
+ * @throws Fault if too few trustees have decrypted, or no sum comes out
+ */
 export function makeResult(archive: Uint8Array): Readonly<{ type: 'Result'; text: string; result: Result }> {
   const { audit } = followed(archive)
   const { election, parts, decryptions, counted } = audit
@@ -95,13 +99,15 @@ export function makeResult(archive: Uint8Array): Readonly<{ type: 'Result'; text
     lists.flatMap(([{ type }, list]) => (type === 'summed' ? list : [])),
     [...counted.values()].map(({ weight }) => weight),
   )
-  const result = lists.map(([{ type, answers }, list]) =>
+  const stated = lists.map(([{ type, answers }, list]) =>
     type === 'summed'
       ? sums.splice(0, list.length)
       : list.map((plain) => group.ranked?.numbersIn(plain, answers.length) ?? []),
   )
-  const text = JSON.stringify({ result }, (_, one: unknown) =>
-    typeof one === 'bigint' ? writtenWeight(one) : one,
+  const result = paired(stated, plains, 'questions').map(([entries, list]) =>
+    paired(entries as (bigint | number[])[], list, 'numbers').map(([one, plain]) =>
+      typeof one === 'bigint' ? one : countedRanking(group, plain, one),
+    ),
   )
-  return { type: 'Result', text, result }
+  return { type: 'Result', text: writtenResult(stated), result: result as Result }
 }

@@ -47,7 +47,7 @@ export function* tallyOf({ group, questions }: Election, ballots: readonly Ballo
   for (const [{ type }, list] of paired(questions, lists, 'questions')) {
     const keyed = yield* stepwise(list, (one) => ({
       pair: pairOf(one),
-      key: (type === 'ranked' && group.ranked?.sortKey(one.alpha)) || '',
+      key: type === 'ranked' ? [one.alpha, one.beta].map((half) => group.ranked?.sortKey(half)).join() : '',
     }))
     keyed.sort((one, other) => Number(one.key > other.key) - Number(one.key < other.key))
     tally.push(keyed.map(({ pair }) => pair))

@@ -71,14 +71,14 @@ export function provenKey(group: Group, { pok, public_key: key }: PublicKey): El
   return key
 }
 
-/** Older releases of Belenios sign neither the list of certificates nor the keys. What is there is checked. */
+/** A signature may be missing only for a certificate without a context: older releases of Belenios sign neither the list of certificates nor the keys. */
 export function demandSigned(
   group: Group,
-  { verification }: Certified,
+  { verification, context }: Certified,
   { message, signature }: Readonly<{ message: string; signature: Proof | undefined }>,
   fault: string,
 ): void {
-  demand(!signature || provesKnowledge(group, `sigmsg|${message}`, verification, signature), fault)
+  demand(signature ? provesKnowledge(group, `sigmsg|${message}`, verification, signature) : !context, fault)
 }
 
 export const unsigned = (index: number, what: string): string =>
@@ -147,9 +147,9 @@ export function shareKey(
   published: PublicKey,
 ): Element {
   const { public_key, signature } = published
-  demandSigned(group, keys, { message: public_key.toString(), signature }, unsigned(index, 'their key'))
   const key = provenKey(group, published)
   demand(key.equals(valueAt(group, joint, index)), "a trustee's key does not follow from the polynomials")
+  demandSigned(group, keys, { message: public_key.toString(), signature }, unsigned(index, 'their key'))
   return key
 }
 
@@ -170,6 +170,10 @@ function sharedPart(
       powers: signedPowers(group, place, keys, { certs, coefexps: signed, signature: signatures?.[at] }),
     }
   })
+  demand(
+    new Set(holders.map(({ keys }) => !keys.context)).size === 1,
+    'only some certificates of a threshold name their place',
+  )
   const joint = jointOf(
     group,
     holders.map(({ powers }) => powers),

@@ -5,7 +5,7 @@ import { Fault } from './fault.ts'
 import { paced, type Progress } from './work.ts'
 
 /** Runs checks elsewhere, `count` at a time. */
-export type Threads = Readonly<{ count: number; run: (election: string, check: Check) => Promise<void> }>
+export type Threads = Readonly<{ count: number; run: (election: string, check: Check) => Promise<unknown> }>
 
 type Job = Readonly<{ event: Event; check: Check; steps: number }>
 
@@ -32,19 +32,20 @@ export async function verified(bytes: Uint8Array, progress?: Progress, threads?:
     }
   } catch (error) {
     // An earlier event may have a fault too, and be the cause of this one.
-    if (audit && error instanceof Fault) await runJobs(audit.election.text, jobs, progress, threads)
+    if (audit && error instanceof Fault) await runJobs(audit, jobs, progress, threads)
     throw placed(error, event)
   }
-  await runJobs(audit.election.text, jobs, progress, threads)
+  await runJobs(audit, jobs, progress, threads)
   return audit
 }
 
 async function runJobs(
-  election: string,
+  audit: Audit,
   jobs: readonly Job[],
   progress?: Progress,
   threads?: Threads,
 ): Promise<void> {
+  const election = audit.election.text
   const all = jobs.reduce((sum, { steps }) => sum + steps, 0)
   const failures: { at: number; error: unknown }[] = []
   let [next, done] = [0, 0]
@@ -53,8 +54,10 @@ async function runJobs(
       const at = next++
       const { event, check, steps } = jobs[at] as Job
       try {
-        if (threads) await threads.run(election, check)
-        else await paced(workOf(election, check), steps, (step) => progress?.(done + step, all))
+        const found = await (threads
+          ? threads.run(election, check)
+          : paced(workOf(election, check), steps, (step) => progress?.(done + step, all)))
+        if (check.type === 'result') audit.result = found as Audit['result']
         done += steps
         await progress?.(done, all)
       } catch (error) {

@@ -1,5 +1,6 @@
 import type { Event } from './archive.ts'
 import type { Audit } from './audit.ts'
+import { isInvalid } from './decryption.ts'
 import type { Election } from './election.ts'
 import { Fault, Unknown } from './fault.ts'
 import { type Threads, verified } from './verified.ts'
@@ -18,7 +19,7 @@ export type Kept = Readonly<{ code: string | null; digest: string | null }>
 
 /** What a sound archive has come to. `hash` is that of its last event, and `weight` that of the ballots which count. */
 export type Counted = Readonly<
-  Pick<Election, 'questions'> &
+  Pick<Election, 'questions' | 'fingerprint'> &
     Pick<Audit, 'result'> & {
       hash: string
       /** For each part of the key: how many trustees it takes, and of how many. */
@@ -26,6 +27,8 @@ export type Counted = Readonly<
       credentials: number
       ballots: number
       weight: bigint
+      /** The rankings that are not the embedding of their numbers. */
+      invalid: number
     }
 >
 
@@ -61,9 +64,13 @@ export async function verifyArchive(
 const good = (check: Finding['check'], text: string): Finding => ({ check, ok: true, text })
 const open = (check: Finding['check'], text: string): Finding => ({ check, ok: null, text })
 
+const invalidIn = (result: Audit['result']): number => result?.flat().filter(isInvalid).length ?? 0
+
 const countedIn = ({ election, events, parts, weights, counted, result }: Audit): Counted => ({
   ...{ result, hash: events.at(-1)?.hash ?? '', questions: election.questions, credentials: weights.size },
   thresholds: parts.map(({ threshold, keys }) => [threshold, keys.length]),
+  fingerprint: election.fingerprint,
+  invalid: invalidIn(result),
   ballots: counted.size,
   weight: weightOf([...counted.values()]),
 })
@@ -91,10 +98,17 @@ function findingsOf({ election, parts, weights, cast, counted, tally, shuffles, 
     ]
   if (shuffles === 0 && questions.some(({ type }) => type === 'ranked'))
     findings.push(open('shuffles', 'the rankings were not shuffled, so each can be traced to its credential'))
+  if (invalidIn(result) > 0)
+    findings.push(
+      open(
+        'result',
+        `${invalidIn(result)} of the rankings must be counted as invalid: what was decrypted is not the embedding of the numbers that the archive states`,
+      ),
+    )
   const lines = questions.map((one, at) => {
     const numbers = result[at] ?? []
     if (one.type === 'ranked')
-      return `"${one.question}": ${numbers.length} rankings of ${one.answers.join(', ')}: ${numbers.map((ranking) => JSON.stringify(ranking)).join(' ')}`
+      return `"${one.question}": ${numbers.length} rankings of ${one.answers.join(', ')}: ${numbers.map((ranking) => (isInvalid(ranking) ? 'invalid' : JSON.stringify(ranking))).join(' ')}`
     const names = one.blank ? ['(blank)', ...one.answers] : one.answers
     return `"${one.question}": ${names.map((answer, place) => `${answer} ${String(numbers[place])}`).join(', ')}`
   })

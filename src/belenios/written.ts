@@ -9,3 +9,6 @@ export const written = (value: unknown): string =>
 /** A weight or a sum of weights, which is written as a number while that is small. */
 export const writtenWeight = (weight: bigint): number | string =>
   weight < 2n ** 30n ? Number(weight) : String(weight)
+
+export const writtenResult = (result: readonly unknown[]): string =>
+  JSON.stringify({ result }, (_, one: unknown) => (typeof one === 'bigint' ? writtenWeight(one) : one))

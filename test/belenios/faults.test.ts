@@ -113,6 +113,14 @@ suite('the setup', () => {
       of(({ shared }) => bump(shared.signatures[2], 'response')),
       /trustee 3 .* not signed the certificates/,
     ],
+    'no signatures of the certificates': [
+      of(({ shared }) => delete shared.signatures),
+      /trustee 1 of a threshold has not signed the certificates/,
+    ],
+    'no signature of a share': [
+      of(({ shared }) => delete shared.verification_keys[1].signature),
+      /trustee 2 of a threshold has not signed their key/,
+    ],
     "a share's signature": [
       of(({ shared }) => bump(shared.verification_keys[0].signature, 'response')),
       /not signed their key/,

@@ -10,7 +10,7 @@ import * as teller from '../../src/belenios/teller.ts'
 import { verifyArchive } from '../../src/belenios/verify.ts'
 import { finish } from '../../src/belenios/work.ts'
 import { codeText, signs } from '../../src/edge/tokens/typed-code.ts'
-import { exchange, openElection } from '../support/belenios-election.ts'
+import { exchange, openElection, withInexactRanking } from '../support/belenios-election.ts'
 import { eventsOf } from '../support/belenios.ts'
 
 const motion = { type: 'summed', question: 'Dues', answers: ['yes', 'no'], blank: true, min: 1, max: 1 }
@@ -80,6 +80,26 @@ test('the tally of rankings has the order that belenios-tool 3.3 has accepted', 
   const ballots = [...new Map(cast).values()].map((data) => ({ text: JSON.stringify(data), weight: 1n }))
   const election = readElection(JSON.stringify(events[0].data.election))
   assert.deepEqual(finish(tallyOf(election, ballots)), events[8].data.encrypted_tally)
+})
+
+test('rankings with the same alpha are sorted by their beta', () => {
+  const election = readElection(openElection({ questions: [ranking], weights: [1] }).setup.election)
+  const pairs = [curve.one, curve.generator].map((beta) => ({
+    alpha: curve.generator.toString(),
+    beta: beta.toString(),
+  }))
+  const ballots = pairs.map((choices) => ({ text: JSON.stringify({ answers: [{ choices }] }), weight: 1n }))
+  for (const cast of [ballots, ballots.toReversed()])
+    assert.deepEqual(finish(tallyOf(election, cast)), [pairs])
+})
+
+test('a ranking that is not exactly the embedding of its numbers is invalid, in the count and in the check', async () => {
+  const { result, archive } = await withInexactRanking()
+  assert.deepEqual(result[0].map(String).sort(), ['', '1,2'])
+  const { checks, counted } = await verifyArchive(archive, { code: null, digest: null })
+  assert.deepEqual(counted.result, result)
+  assert.match(checks.find(({ ok }) => ok !== true).text, /^1 of the rankings must be counted as invalid/)
+  assert.doesNotMatch(checks.at(-1).text, /\[2,1\]/)
 })
 
 test('sums are decoded from none to all, also of large weights', () => {

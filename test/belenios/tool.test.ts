@@ -1,6 +1,12 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
-import { exchange, noTool, openElection, verifiedByTool } from '../support/belenios-election.ts'
+import {
+  exchange,
+  noTool,
+  openElection,
+  verifiedByTool,
+  withInexactRanking,
+} from '../support/belenios-election.ts'
 
 // Debian's belenios-tool has no Ed25519, so these elections are held in the two groups that it has.
 
@@ -48,6 +54,12 @@ suite('belenios-tool accepts', { skip: noTool }, () => {
     const [rankings] = await election.count({ byServer: 2 })
     assert.deepEqual(rankings.map(String).sort(), ['0,0,0', '0,1,0', '2,1,3'])
     assertAccepted(election)
+  })
+
+  test('an election in which Plenum counts a ranking as invalid', async () => {
+    const { uuid, archive, result } = await withInexactRanking('RFC-3526-2048')
+    assert.deepEqual(result[0].map(String).sort(), ['', '1,2'])
+    assertAccepted({ uuid, archive: () => archive })
   })
 
   test('an election without ballots, but not one with a wrong result', async () => {

@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { groupNamed } from '../../src/belenios/election.ts'
+import type { Group } from '../../src/belenios/group.ts'
 import { type Choice, makeBallot } from '../../src/belenios/make-ballot.ts'
 import * as make from '../../src/belenios/make.ts'
 import { newTellerCode } from '../../src/belenios/teller-code.ts'
@@ -110,6 +111,30 @@ export function openElection({ group = 'Ed25519', questions, weights, tellers }:
     return made.result
   }
   return { uuid, server, setup, credentials, add, archive, ballotOf, vote, close, turnOf, take, count }
+}
+
+/** The group of a voter who encrypts an element that holds their numbers, but is not their embedding. */
+export function inexactGroup(name = 'Ed25519'): Group {
+  const group = groupNamed(name)
+  const ranked = group.ranked!
+  return { ...group, ranked: { ...ranked, embed: (numbers) => ranked.embed([1, ...numbers]) } }
+}
+
+/** A counted election with one such ballot, and a sound one. */
+export async function withInexactRanking(group = 'Ed25519') {
+  const election = openElection({
+    group,
+    questions: [{ type: 'ranked', question: 'Chair', answers: ['Ann', 'Bo'] }],
+    weights: [1, 1],
+  })
+  await election.vote(0, [[1, 2]])
+  const given = {
+    election: election.setup.election,
+    credential: nth(election.credentials, 1).secret,
+    choices: [[2, 1]],
+  }
+  election.add({ type: 'Ballot', text: (await makeBallot(given, undefined, inexactGroup(group))).ballot })
+  return { result: await election.count(), uuid: election.uuid, archive: election.archive() }
 }
 
 export const noTool = spawnSync('belenios-tool', ['--version']).status !== 0 && 'no belenios-tool here'

@@ -5,6 +5,7 @@ import type { ISql, Sql } from 'postgres'
 import type { Result } from '../../../belenios/decryption.ts'
 import { Fault } from '../../../belenios/fault.ts'
 import type { Content } from '../../../belenios/write.ts'
+import { writtenResult } from '../../../belenios/written.ts'
 import { millionths } from '../../../counting/shares.ts'
 import type { Retry } from '../../../db/contention.ts'
 import { holdMeetingWrites } from '../../../secretariat/meeting-tables.ts'
@@ -114,7 +115,7 @@ async function finish(deps: Deps, election: Election): Promise<void> {
   })
   if (!content) return await new Sequel(election, sequel.archive).store(deps, (tx) => endSpoilt(tx, meeting))
   await sequel.add(content)
-  await sequel.store(deps, (tx) => end(tx, meeting, content.text))
+  await sequel.store(deps, (tx) => end(tx, meeting, writtenResult(content.result)))
 }
 
 /** Does what is the server's to do in the count. Returns whether nothing is left to wait for. */

@@ -8,6 +8,7 @@ import { pathToFileURL } from 'node:url'
 import type { Page } from 'playwright-core'
 import { codeOf, digestText } from '../../src/meeting/parts/ballot/texts.ts'
 import { sha256 } from '../../src/meeting/minutes/hashes.ts'
+import { withInexactRanking } from '../support/belenios-election.ts'
 import { archiveOf, eventsOf } from '../support/belenios.ts'
 import { assertAccessible, launchChromium, noChromium, picture } from '../support/browser.ts'
 import { holdClubEvening } from '../support/club-evening.ts'
@@ -99,31 +100,26 @@ test('the page "Check"', { skip }, async (t) => {
     await says(page, 'neither', 'There is nothing to check at this address')
   })
 
-  await t.test(
-    'checks an election’s archive and a tracking code, and loads that code only then',
-    async () => {
-      const page = await open(server.plenum.url('/meeting/1/check'))
-      const loaded = () => page.evaluate("performance.getEntriesByType('resource').length")
-      await page.locator('.intro').waitFor()
-      assert.equal(await loaded(), 0)
-      const events = eventsOf('tool-3.3-ed25519')
-      await choose(page, 'election.bel', archiveOf(events))
-      await says(page, 'good', 'The election “n” is in order')
-      await type(
-        page,
-        createHash('sha256').update(JSON.stringify(events[2].data)).digest('base64').slice(0, 43),
-      )
-      await says(page, 'good', 'Your ballot counts in it')
-      await picture(page, 'check-archive-phone')
-      await page.setViewportSize(laptop)
-      await assertInSight(page.getByText('"q": (blank) 0, yes 6, no 2'))
-      await picture(page, 'check-archive')
-      events[7].data.result = [[0, 2, 6]]
-      await choose(page, 'election.bel', archiveOf(events))
-      await says(page, 'bad', 'does not pass the check')
-      await assertInSight(page.getByText('event 7 (Result)'))
-    },
-  )
+  await t.test('checks an election’s archive and a tracking code, and shows the fingerprint', async () => {
+    const page = await open(server.plenum.url('/meeting/1/check'))
+    const events = eventsOf('tool-3.3-ed25519')
+    await choose(page, 'election.bel', archiveOf(events))
+    await says(page, 'good', 'The election “n” is in order')
+    await type(
+      page,
+      createHash('sha256').update(JSON.stringify(events[2].data)).digest('base64').slice(0, 43),
+    )
+    await says(page, 'good', 'Your ballot counts in it')
+    await assertInSight(page.locator('.fingerprint').getByText(events[2].data.election_hash))
+    await picture(page, 'check-archive-phone')
+    await page.setViewportSize(laptop)
+    await assertInSight(page.getByText('"q": (blank) 0, yes 6, no 2'))
+    await picture(page, 'check-archive')
+    events[7].data.result = [[0, 2, 6]]
+    await choose(page, 'election.bel', archiveOf(events))
+    await says(page, 'bad', 'does not pass the check')
+    await assertInSight(page.getByText('event 7 (Result)'))
+  })
 
   await t.test(
     'works as a file without a network, and tells forged files from damaged and other ones',
@@ -151,7 +147,8 @@ test('the page "Check"', { skip }, async (t) => {
         [await readFile('test/files/saved/minutes-utf16.json'), 'good', 'These minutes are in order'],
         [{ ...list, tally: [3, 2, 0] }, 'bad', 'A result does not agree with its votes'],
         [JSON.stringify(file).slice(0, 500), 'neither', 'This file was cut off'],
-        [archiveOf(eventsOf('tool-3.3-ed25519')), 'neither', 'this page needs its server'],
+        [archiveOf(eventsOf('tool-3.3-ed25519')), 'good', 'The election “n” is in order'],
+        [(await withInexactRanking()).archive, 'neither', 'One ranking in this file is invalid'],
         ['Minutes\nGeneral assembly', 'neither', 'neither minutes nor ballots'],
       ]) {
         await choose(page, 'minutes.json', content)

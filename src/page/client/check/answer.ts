@@ -16,7 +16,9 @@ export type Answer = Readonly<{
   tone: 'good' | 'bad' | 'neither'
   sentence: string
   advice?: string
-  findings?: Findings
+  findings?: Findings & { fingerprint?: string | undefined }
+  /** That of a sound archive's election. */
+  fingerprint?: string | undefined
   /** Of an archive, which has no `findings`. */
   lines?: readonly Pick<Finding, 'ok' | 'text'>[]
   open?: readonly string[]

@@ -1,20 +1,12 @@
+import { verifyArchive } from '../../../belenios/verify.ts'
 import { breathing } from '../kit/breathe.ts'
 import { withArchive } from '../../../meeting/long/secret/outcome.ts'
 import type { Findings, Kept } from '../../../meeting/minutes/check-file.ts'
-import { importFile } from '../kit/files.ts'
 import type { Answer } from './answer.ts'
-import type * as part from './parts/belenios.ts'
 import { t } from './texts.ts'
 
 /** Is told which share of a long check is done. Returns whether its answer is still wanted. */
 export type Report = (done: number) => boolean
-
-/** Resolves to null if the code does not arrive, or this page is a file and has no server to ask. */
-const loadVerifier = (): Promise<typeof part | null> =>
-  new Promise((resolve) => {
-    if (location.protocol === 'file:') resolve(null)
-    else void importFile('belenios', () => resolve(null)).then((module) => resolve(module as typeof part))
-  })
 
 const drawing = (report: Report): ReturnType<typeof breathing> =>
   breathing((share) => {
@@ -27,34 +19,36 @@ export async function addArchive(
   bytes: Uint8Array,
   code: string | null,
   report: Report,
-): Promise<Findings | string> {
-  const verifier = await loadVerifier()
-  if (!verifier) return t('archive.noServer')
-  const verdict = await verifier.verifyArchive(bytes, { code, digest: null }, drawing(report))
-  return 'unknown' in verdict ? t('archive.unknown') : { ...found, checks: withArchive(found, verdict) }
+): Promise<(Findings & Pick<Answer, 'fingerprint'>) | string> {
+  const verdict = await verifyArchive(bytes, { code, digest: null }, drawing(report))
+  return 'unknown' in verdict
+    ? t('archive.unknown')
+    : { ...found, checks: withArchive(found, verdict), fingerprint: verdict.counted?.fingerprint }
 }
 
 /** The answer for the archive of an election over days. */
 export async function answerForArchive(bytes: Uint8Array, kept: Kept, report: Report): Promise<Answer> {
-  const verifier = await loadVerifier()
-  if (!verifier) return { tone: 'neither', sentence: t('archive.noServer') }
   // An archive has no signing key, so what looks like one is too short a check code.
-  const verdict = await verifier.verifyArchive(
+  const verdict = await verifyArchive(
     bytes,
     { code: kept.code, digest: kept.digest ?? kept.key },
     drawing(report),
   )
   if ('unknown' in verdict) return { tone: 'neither', sentence: t('archive.unknown') }
-  const { name, checks } = verdict
+  const { name, checks, counted } = verdict
   const wrong = checks.find(({ ok }) => ok === false)?.check
   if (wrong === 'code' || wrong === 'digest')
     return { tone: 'bad', sentence: t(`archive.${wrong}`), advice: t('retype'), lines: checks }
   if (wrong) return { tone: 'bad', sentence: t('archive.bad'), advice: t('report'), lines: checks }
+  const { fingerprint, invalid = 0 } = counted ?? {}
+  if (invalid > 0)
+    return { tone: 'neither', sentence: t('archive.invalid', { n: invalid }), lines: checks, fingerprint }
   const isOver = checks.some(({ check, ok }) => check === 'result' && ok)
   return {
     tone: isOver ? 'good' : 'neither',
     sentence: t(isOver ? 'archive.good' : 'archive.unfinished', { name: name ?? '' }),
     ...(kept.code !== null && { advice: t('archive.counts') }),
     lines: checks,
+    fingerprint,
   }
 }

@@ -80,6 +80,7 @@ function Page(): JSX.Element {
   const shown = isBad ? null : answer
   const { findings, open = [] } = shown ?? {}
   const lines = findings?.checks ?? shown?.lines
+  const fingerprint = findings?.fingerprint ?? shown?.fingerprint
   const about = [(findings?.facts ?? findings?.extract)?.meeting.name, answer?.name].filter(
     (one) => typeof one === 'string',
   )
@@ -130,6 +131,11 @@ function Page(): JSX.Element {
           {shown ? <Verdict answer={shown} /> : source && !isBad && <p class="verdict">{t('checking')}</p>}
         </div>
         {!answer && done > 0 && <progress value={done} aria-label={t('checking')} />}
+        {fingerprint && (
+          <p class="fingerprint">
+            {t('archive.fingerprint')} <code translate={false}>{fingerprint}</code>
+          </p>
+        )}
         {findings?.ballot && shown?.tone === 'good' && <Choice ballot={findings.ballot} />}
         {findings && shown?.open && <Recounted findings={findings} />}
         {findings?.extract && shown?.open && (

@@ -551,11 +551,12 @@ CREATE TABLE plenum.written_vote (
   meeting_id bigint NOT NULL,
   member_id bigint NOT NULL,
   item_id integer NOT NULL,
-  choice jsonb NOT NULL,
+  choice jsonb,
   cast_at timestamp with time zone NOT NULL DEFAULT now(),
   received_on date,
   entered_by text,
   version text,
+  tag text,
   PRIMARY KEY (meeting_id, member_id, item_id)
 );
 

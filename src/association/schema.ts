@@ -1,7 +1,7 @@
 import { pgeuSchema, siteTables } from '../secretariat/site-tables.ts'
 import type { DoorSchema } from '../hub/door.ts'
 import { withoutPassword } from './mail/mail-server.ts'
-import { conveningTables, invitationTables, postTables } from './invitations/schema.ts'
+import { conveningTables, invitationTables, postTables, silentReceipts } from './invitations/schema.ts'
 import { noteBackup } from './link-log.ts'
 import { isOwn } from './settings.ts'
 
@@ -229,6 +229,7 @@ export const associationSchema: DoorSchema = {
   update plenum.post p set kind = 'incident', details = jsonb_build_object('kind', 'incident', 'reader', 'officer', 'id',
       (select max(id) from plenum.long_incident where meeting_id = p.meeting_id and incident ->> 'type' = 'outage'))
     where kind = 'outage' and due_at is not null`,
+    67: silentReceipts,
     70: paperPieces,
   },
   belongs: isOwn,

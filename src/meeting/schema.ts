@@ -23,6 +23,7 @@ import {
   countColumns,
   inChargeColumn,
   incidentIndex,
+  partedAnswers,
 } from './long/count-schema.ts'
 import { electionTables } from './long/secret/schema.ts'
 import { advanceTables } from './long/advance/schema.ts'
@@ -187,6 +188,7 @@ const migrations: Migrations = {
     select (rules ->> 'votingAge')::int from plenum.assembly where meeting_id = meeting
   $$`,
   60: `${incidentIndex}; ${inChargeColumn}`,
+  66: partedAnswers,
 }
 
 const site: ForeignTables = {

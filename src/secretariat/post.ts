@@ -2,11 +2,11 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 
 // Any door asks for mail here, in the transaction that stores what the mail tells. The association door sends it.
 
-/** One stored answer. `mark`: a rank, or how a name is voted on. */
+/** One stored answer. `mark`: a rank, or how a name is voted on. `marks` is null if a mail must not tell them. */
 export type ToldAnswer = Readonly<{
   label: string
   question: string
-  marks: readonly Readonly<{ answer: string; mark: number | 'chosen' | 'yes' | 'no' }>[]
+  marks: readonly Readonly<{ answer: string; mark: number | 'chosen' | 'yes' | 'no' }>[] | null
   isOnPaper: boolean
 }>
 

@@ -168,7 +168,7 @@ class Model {
       before: this.stored[item - 1].get(member),
     }))
     if (sent.length === 0) return
-    const changed = sent.filter(({ choice, before }) => !isDeepStrictEqual(before?.choice, choice))
+    const changed = sent.filter(({ choice, before }) => !this.isRepeat(before?.choice, choice))
     const isDue =
       sent.every(({ n }) => this.mayAnswer(this.questions[n], member)) &&
       (way === 'paper'
@@ -192,11 +192,16 @@ class Model {
     else if (!this.firstSent.has(member)) this.firstSent.set(member, answers)
   }
 
+  /** With only the totals, the server must not show that it has been sent the same choice again. */
+  isRepeat(stored: unknown, choice: unknown): boolean {
+    return this.terms.names === 'shown' && isDeepStrictEqual(stored, choice)
+  }
+
   /** Copies of old requests arrive, and change nothing. */
   async repeat(node: Association): Promise<void> {
     for (const [member, sent] of this.firstSent) {
       const isDue = sent.every(({ item, choice }) =>
-        isDeepStrictEqual(this.stored[item - 1].get(member)?.choice, choice),
+        this.isRepeat(this.stored[item - 1].get(member)?.choice, choice),
       )
       const answers = sent.map((one) => ({ ...one, replaces: null }))
       await this.send(node, await this.vote.pathOf(member), 'answers', { answers }, isDue)

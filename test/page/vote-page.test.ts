@@ -39,7 +39,10 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
   const open = (t, path, options = {}) =>
     openPage(t, browser, club.plenum, path, { viewport: smallPhone, ...options })
   const storedFor = async (vote, member) =>
-    (await vote.as(member, 'json')).json.answers.map(({ choice }) => choice)
+    (
+      await club.db.sql`
+      select choice from plenum.written_vote where meeting_id = ${vote.id} and member_id = ${member} order by item_id`
+    ).map(({ choice }) => choice)
 
   test('on an old phone they answer, review and send, change it on another device, and read the result', async (t) => {
     const vote = await makeLongVote(club, {
@@ -103,7 +106,7 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
 
     const other = await open(t, `${path}/vote`, { locale: 'de' })
     await assertAtTop(other, 'stored-de', other.getByText('Ihre Stimme ist gespeichert'))
-    await questionOn(other, 'Auditors').getByText('Ada Müller und Eva Lund').waitFor()
+    await questionOn(other, 'Auditors').getByText('zu Ihrem Schutz verborgen').waitFor()
     await press(button(other, 'Zurück zu den Fragen'))
     for (const name of ['Eva Lund', 'Ada Müller'])
       await reach(questionOn(other, 'Treasurer').getByRole('checkbox', { name }))

@@ -141,7 +141,8 @@ export async function makeLongVote(
       .sql`update plenum.assembly set rules = ${JSON.stringify(rules)}::text::jsonb where meeting_id = ${id}`
   const { path } = await club.ok('POST', `/meetings/${id}/pass`)
   const vote = new LongVote(club, id, path)
-  const whole = { text: '', terms: { ...usualTerms, ...terms }, nominationsUntil: null, questions, ...plan }
+  const usual = { ...usualTerms, ...(terms?.names === 'totals' && { sharesMayTell: true }) }
+  const whole = { text: '', terms: { ...usual, ...terms }, nominationsUntil: null, questions, ...plan }
   await vote.desk('plan', whole)
   if (phase !== 'draft') assert.equal((await vote.desk('release', {})).phase, phase)
   return vote

@@ -142,3 +142,12 @@ export const postTables = `
         || coalesce((select jsonb_build_object('until', extract(epoch from until)::bigint) from plenum.long_vote where meeting_id = m.id), '{}')
       from membership_meeting m left join plenum.details d on d.meeting_id = m.id where m.id = meeting);
   end $$`
+
+/** Takes the answers out of waiting receipts that must not tell them. */
+export const silentReceipts = `
+  update plenum.post p set details = details || jsonb_build_object('answers',
+    (select jsonb_agg(a || '{"marks": null}' order by n) from jsonb_array_elements(details -> 'answers') with ordinality told(a, n)))
+  where kind = 'receipt' and jsonb_array_length(details -> 'answers') > 0 and coalesce(
+    (select terms ->> 'names' = 'totals' from plenum.long_vote where meeting_id = p.meeting_id),
+    exists (select from plenum.item
+      where meeting_id = p.meeting_id and (draft ->> 'mode' = 'hidden' or draft ->> 'manner' = 'hands')))`

@@ -25,12 +25,12 @@ type Paragraphs = (string | string[])[]
 const indented = (line: string): string => `    ${line}`
 
 function answerLines({ label, question, marks, isOnPaper }: ToldAnswer, p: PostTexts): string[] {
-  const lines = marks.map(({ answer, mark }) => {
+  const lines = marks?.map(({ answer, mark }) => {
     // The three usual answers are stored in English.
     const usual = `answer.${answer}`
     if (typeof mark === 'number') return `${mark}. ${answer}`
     return p('receipt.mark', { answer: p.has(usual) ? p(usual) : answer, mark })
-  })
+  }) ?? [p('receipt.withheld')]
   return [
     itemLine({ label, title: question }),
     ...(lines.length > 0 ? lines : [p('receipt.blank')]).map(indented),
@@ -104,13 +104,15 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Parag
     'tracking' in news
       ? [p('receipt.secret', { title }), indented(news.tracking), p('receipt.tracking')]
       : [p('receipt', { title }), ...news.answers.map((answer) => answerLines(answer, p))]
+  const isWithheld = 'answers' in news && news.answers.some(({ marks }) => marks === null)
   return [
     ...stored,
+    isWithheld ? p('receipt.whyWithheld') : '',
     vote && !vote.isFinal && !vote.isClosed
       ? p('receipt.change', { when: whenText(notice, t, vote.until) })
       : '',
-    [p('receipt.link'), `${own}/vote`],
-    p('receipt.notYou'),
+    [p(isWithheld ? 'receipt.page' : 'receipt.link'), `${own}/vote`],
+    p(isWithheld ? 'receipt.notSent' : 'receipt.notYou'),
     t('mail.personal', { name: holder.name }),
   ]
 }

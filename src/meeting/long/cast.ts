@@ -13,18 +13,20 @@ import { requireOpen, requireRunning } from './phases.ts'
 /** An answer to an earlier wording of its question is only named in `outdated`, so that the member is asked again. */
 export async function readAnswers(
   sql: ISql,
-  { meeting, questions }: Vote,
+  { meeting, questions, terms }: Vote,
   member: MemberId,
 ): Promise<Pick<VoteData, 'answers' | 'outdated'>> {
+  // A choice that is not read here reaches no link or receipt, and cannot be found by sending it again.
   const rows = await sql<(StoredAnswer & { version: string | null })[]>`
-    select item_id item, choice, version, ${instantOf(sql, sql`cast_at`)} "at",
+    select item_id item, case when ${terms.names === 'shown'} then choice end choice, tag, version, ${instantOf(sql, sql`cast_at`)} "at",
       case when received_on is null then 'online' else 'paper' end way
     from plenum.written_vote where meeting_id = ${meeting} and member_id = ${member} order by item_id`
   const answers: StoredAnswer[] = []
   const outdated: number[] = []
-  for (const { version, ...answer } of rows) {
+  for (const { version, tag, ...answer } of rows) {
     const question = questions.find(({ item }) => item === answer.item)
-    if (version === null || version === question?.wording?.version) answers.push(answer)
+    if (version === null || version === question?.wording?.version)
+      answers.push({ ...answer, ...(tag && { tag }) })
     else if (question) outdated.push(answer.item)
   }
   return { answers, outdated }
@@ -47,21 +49,22 @@ async function storeAnswers(
   const { answers: stored } = await readAnswers(tx, vote, member)
   const changed = newAnswers(vote, { member, stored, isOnPaper: paper !== undefined }, answers)
   if (changed.length === 0) return null
-  const rows = changed.map(({ item, choice }) => ({
+  const rows = changed.map(({ item, choice, tag }) => ({
     item,
     choice,
+    tag,
     ...vote.questions.find((one) => one.item === item)?.wording,
   }))
   await tx`
     with a as (
-      select * from jsonb_to_recordset(${JSON.stringify(rows)}::text::jsonb) a(item integer, choice jsonb, version text, asked jsonb)),
+      select * from jsonb_to_recordset(${JSON.stringify(rows)}::text::jsonb) a(item integer, choice jsonb, tag text, version text, asked jsonb)),
     worded as (
       insert into plenum.advance_question (meeting_id, version, asked)
       select ${meeting}::bigint, version, asked from a where version is not null on conflict do nothing)
-    insert into plenum.written_vote (meeting_id, member_id, item_id, choice, version, received_on, entered_by)
-    select ${meeting}::bigint, ${member}::bigint, item, choice, version, ${paper?.receivedOn ?? null}::text::date, ${paper?.by ?? null}
+    insert into plenum.written_vote (meeting_id, member_id, item_id, choice, tag, version, received_on, entered_by)
+    select ${meeting}::bigint, ${member}::bigint, item, choice, tag, version, ${paper?.receivedOn ?? null}::text::date, ${paper?.by ?? null}
     from a
-    on conflict (meeting_id, member_id, item_id) do update set choice = excluded.choice, cast_at = excluded.cast_at,
+    on conflict (meeting_id, member_id, item_id) do update set choice = excluded.choice, tag = excluded.tag, cast_at = excluded.cast_at,
       version = excluded.version, received_on = excluded.received_on, entered_by = excluded.entered_by`
   if (terms.endsWhenDecided)
     await tx`update plenum.long_vote set has_news = true where meeting_id = ${meeting} and not has_news`

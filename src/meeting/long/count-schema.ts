@@ -5,6 +5,14 @@ export const countColumns = `
   -- The turnout of a secret vote, and what names its archive.
   alter table plenum.long_vote add column secret jsonb`
 
+export const partedAnswers = `
+  -- choice is null once a vote that gives only totals is counted or called off. tag is the sender's name for the answer.
+  alter table plenum.written_vote alter column choice drop not null, add column tag text;
+  update plenum.written_vote w set choice = null from plenum.long_vote l
+  where l.meeting_id = w.meeting_id and l.terms ->> 'names' = 'totals'
+    and exists (select from plenum.poll where meeting_id = l.meeting_id);
+  update plenum.long_vote set terms = terms || '{"showsTotals": false}' where terms ->> 'names' = 'totals' and opened_at is null`
+
 export const chairColumn = `
   -- The member who has only a casting vote, or 0 for nobody. It is fixed at the opening.
   alter table plenum.long_vote add column chair_id bigint;

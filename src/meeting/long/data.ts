@@ -33,10 +33,12 @@ export type LongTerms = {
   endsWhenDecided: boolean
   /** Nothing is decided by a question on which fewer have voted. */
   turnout: null | { persons: number } | { need: Fraction; by: 'heads' | 'shares' }
-  /** `shown`: the minutes say who voted how. `totals`: they do not, but the database knows. `secret`: encrypted. */
+  /** `shown`: the minutes say who voted how. `totals`: only the database knows, until the count. `secret`: encrypted. */
   names: 'shown' | 'totals' | 'secret'
-  /** Whether officers see the totals while it runs. It is not for a secret vote. */
+  /** Whether officers see the totals while it runs. It is only for a vote whose names are shown. */
   showsTotals: boolean
+  /** Set if a vote that gives only totals may count unequal shares, although their sums can show who voted how. */
+  sharesMayTell?: boolean
   /** A secret vote with fewer ballots is not decrypted, as its result would show how members voted. */
   leastBallots?: number
 }
@@ -97,7 +99,14 @@ export type WrittenQuestion = {
 }
 
 /** What is stored for a member. Nobody else is sent the choice. */
-export type StoredAnswer = { item: number; choice: Choice; at: Instant; way: 'online' | 'paper' }
+export type StoredAnswer = {
+  item: number
+  /** Null in a vote that gives only totals, because organisers can open every member's link. */
+  choice: Choice | null
+  at: Instant
+  way: 'online' | 'paper'
+  tag?: string
+}
 
 /** What a question has come to. `poll` is its id in the minutes. */
 export type WrittenResult = { item: number; poll: number; outcome: Outcome; census: Census }
@@ -154,6 +163,8 @@ type SentAnswer = {
   version?: string | undefined
   /** The `at` of the stored answer that the sender knows, or null if they know of none. No other answer is replaced. */
   replaces?: string | null | undefined
+  /** A random text that is stored with the answer. It lets the sender recognise an answer whose choice is not shown. */
+  tag?: string | undefined
 }
 
 /** The body of `POST vote.candidacy`. */
@@ -250,6 +261,10 @@ export const voteFaults = {
   nobodyStands: [409, 'Nobody stands for election'],
   notInvited: [409, 'That member is not invited to this vote, or not with a vote'],
   onlyEncrypted: [409, 'A secret vote takes only encrypted ballots, from its own page'],
+  tellingShares: [
+    409,
+    'The totals of unequal shares can show who voted how, and the terms do not allow that',
+  ],
   notSecret: [422, 'A question can be secret only if the whole vote is, which the organiser sets'],
   noSitting: [409, 'A vote without a meeting has no such command'],
   unknownQuestion: [422, 'There is no such question'],

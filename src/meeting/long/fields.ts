@@ -35,6 +35,7 @@ const answers = v.pipe(
       choice: v.union([v.pipe(v.number(), v.safeInteger()), MarksField], invalid('vote')),
       version: v.optional(v.string(invalid('version'))),
       replaces: v.optional(v.nullable(instant('replaces'))),
+      tag: v.optional(v.pipe(v.string(invalid('tag')), v.regex(/^[\w-]{1,64}$/, invalid('tag')))),
     }),
   ),
   v.check((all) => new Set(all.map((one) => one.item)).size === all.length, invalid('answers')),
@@ -79,10 +80,13 @@ const TermsFields = v.pipe(
     ),
     names: v.picklist(['shown', 'totals', 'secret']),
     showsTotals: v.boolean(),
+    sharesMayTell: v.exactOptional(v.boolean()),
     leastBallots: v.exactOptional(persons),
   }),
   v.check(({ leastBallots, names }) => !leastBallots || names === 'secret', invalid('leastBallots')),
   v.check(({ endsWhenDecided, isFinal }) => isFinal || !endsWhenDecided, invalid('endsWhenDecided')),
+  // Running totals beside the list of who has voted would show each answer. Existing programs may still ask for them.
+  v.transform((terms) => (terms.names === 'totals' ? { ...terms, showsTotals: false } : terms)),
 )
 
 const nominee = v.object({

@@ -32,11 +32,13 @@ export async function mailReceipt(
   const answers = vote.questions.flatMap((one): ToldAnswer[] => {
     const answer = stored.find(({ item }) => item === one.item)
     if (!answer) return []
+    // The sending mailbox may keep a copy, where officers would read it.
+    const isByName = vote.kind === 'long' || (one.terms.mode === 'named' && !one.terms.manner)
     return [
       {
         label: one.label,
         question: one.terms.question,
-        marks: marksOf(one, answer.choice),
+        marks: isByName && answer.choice !== null ? marksOf(one, answer.choice) : null,
         isOnPaper: answer.way === 'paper',
       },
     ]

@@ -19,7 +19,7 @@ import type { Question } from './questions.ts'
 import { instantOf, readVote, type Vote } from './read.ts'
 import { refused } from './refused.ts'
 import { fixChair } from './chair.ts'
-import { censusIn, settled } from './put.ts'
+import { censusIn, hasTellingShares, settled } from './put.ts'
 import { takeStep } from './steps.ts'
 
 const readRoll = async (tx: TransactionSql, meeting: number, as: 'forecast' | 'fixed'): Promise<Roll> =>
@@ -40,6 +40,9 @@ export async function requireReady(tx: TransactionSql, vote: Vote): Promise<void
   if (!isBefore(vote.now, vote.until) || !isBefore(vote.opens, vote.until)) throw refused('endHasPassed')
   const { roll, questions } = await forecast(tx, vote)
   if (vote.terms.names === 'secret') await requireElection(tx, vote, questions, roll)
+  // A vote that members already expect opens all the same, and its ballot warns them.
+  const mustHide = vote.phase === 'draft' && vote.terms.names === 'totals' && !vote.terms.sharesMayTell
+  if (mustHide && questions.some((one) => hasTellingShares(vote, one, roll))) throw refused('tellingShares')
 }
 
 /** The names on the ballot, in their final order. */

@@ -83,6 +83,12 @@ export function settled(vote: Putting, question: Question, roll: Roll): Question
   return { ...question, terms: { ...question.terms, majority, ...(election && { election }) } }
 }
 
+/** Whether the question counts shares that differ, so that their totals can show who voted how. */
+export function hasTellingShares(vote: Putting, question: Question, roll: Roll): boolean {
+  const { terms, entitled } = putInWriting(vote, question, roll).basis
+  return isWeighed(terms) && new Set(entitled.map((member) => weightOf(roll, member))).size > 1
+}
+
 /**
  * Whether a member on the voting list may answer a question. Nobody can be asked after the end, so a chair who has only
  * a casting vote gives it beforehand. That needs minutes that show names, as a decided tie shows the answer.

@@ -80,7 +80,7 @@ async function obstacleTo(tx: TransactionSql, vote: Vote): Promise<DeskData['obs
 }
 
 async function totalsOf(sql: ISql, vote: Vote): Promise<DeskData['totals']> {
-  if (!vote.terms.showsTotals || vote.terms.names === 'secret' || !vote.isFixed) return null
+  if (!vote.terms.showsTotals || vote.terms.names !== 'shown' || !vote.isFixed) return null
   const roll = await readRoll(sql, vote.meeting)
   const totals = []
   for (const question of vote.questions)

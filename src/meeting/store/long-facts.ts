@@ -11,7 +11,7 @@ export const chairsOfVote = (sql: ISql, meeting: number): PendingQuery<Row[]> =>
 /** Reads what the minutes say of a long vote as a whole; null for a meeting. It has no choice, and no total of one. */
 export async function readLongFacts(sql: ISql, meeting: number): Promise<LongFacts | null> {
   const [row] = await sql<{ long: LongFacts }[]>`
-    select jsonb_build_object('text', v.text, 'terms', v.terms, 'ending', v.ending,
+    select jsonb_build_object('text', v.text, 'terms', v.terms - 'sharesMayTell', 'ending', v.ending,
       'until', ${moment(sql, 'v.until')}, 'closed', ${moment(sql, 'v.closed_at')},
       'voted', coalesce(v.secret -> 'voted', (select jsonb_build_object('members', count(distinct member_id),
           'onPaper', count(distinct member_id) filter (where received_on is not null))

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'preact/hooks'
 import type { ElectionHead } from '../../../meeting/long/secret/data.ts'
 import type { LongTerms, VoteData } from '../../../meeting/long/data.ts'
 import { isWeighed } from '../../../meeting/voting/needed.ts'
+import { isRanked } from '../../../meeting/voting/ranks.ts'
 import { ClippedText, wordingOf } from '../ballot/step.tsx'
 import { shareOf } from '../ballot/terms.ts'
 import { t as voteText } from '../ballot/texts.ts'
@@ -94,14 +95,23 @@ const keySentence = ({ threshold, tellers }: ElectionHead): string =>
     ? t('terms.server')
     : t('terms.tellers', { n: threshold, names: t.list(tellers.map(({ name }) => name)) })
 
+const whatTotalsTell = ({ terms, questions }: VoteData): string[] => [
+  t('totals.stored'),
+  t('totals.few'),
+  ...(questions.some(isWeighed) ? [t('totals.shares')] : []),
+  ...(questions.some(({ election }) => isRanked(election?.method)) ? [t('totals.rankings')] : []),
+  ...(terms.endsWhenDecided ? [t('totals.early')] : []),
+]
+
 /** Whether a vote can be changed, and who learns of it. */
 export function Terms({ data }: { data: VoteData }): JSX.Element {
   const { kind, terms, you, questions, secret, presiding } = data
   const hasShares = you.hasVote && !isPreview(data) && !isPresiding(data) && questions.some(isWeighed)
   const sentences = [
     t(terms.isFinal ? 'terms.final' : 'terms.changeable'),
-    ...(kind === 'advance' ? [t('terms.advance')] : []),
+    ...(kind === 'advance' ? [t('terms.advance'), t('terms.seenBefore')] : []),
     t(`terms.${terms.names}`),
+    ...(terms.names === 'totals' ? whatTotalsTell(data) : []),
     ...(secret ? [keySentence(secret)] : []),
     ...(terms.showsTotals ? [t('terms.running')] : []),
     ...(presiding ? [voteText('only.chair', { name: presiding.name })] : []),

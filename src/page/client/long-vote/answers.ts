@@ -97,7 +97,10 @@ export const replacing = (sent: SentAnswers['answers'], known: VoteData): SentAn
 
 /** What has become of answers that were sent when the page knew `before`. */
 export function fateOf(sent: SentAnswers['answers'], before: VoteData, now: VoteData): Fate {
-  if (sent.every(({ item, choice }) => isSame(storedIn(now, item)?.choice, choice))) return 'stored'
+  const isStored = sent.every(({ item, choice, tag }) =>
+    tag ? storedIn(now, item)?.tag === tag : isSame(storedIn(now, item)?.choice, choice),
+  )
+  if (isStored) return 'stored'
   return sent.some(({ item }) => storedIn(now, item)?.at !== storedIn(before, item)?.at)
     ? 'overtaken'
     : 'missing'

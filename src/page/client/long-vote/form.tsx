@@ -1,14 +1,14 @@
 import type { JSX } from 'preact'
 import type { Choice } from '../../../meeting/assembly/data.ts'
 import { markedIn } from '../../../meeting/voting/marks.ts'
-import { choiceText, noMarks, Paper } from '../ballot/paper.tsx'
+import { noMarks, Paper } from '../ballot/paper.tsx'
 import { Link, MainButton } from '../ballot/step.tsx'
 import { howTo, needsSentence } from '../ballot/terms.ts'
 import { t as voteText } from '../ballot/texts.ts'
 import { Reading, Terms, Times } from './about.tsx'
 import { answersIn, excessIn, type Row, isPresiding } from './answers.ts'
 import { Nominations, Statements } from './nominations.tsx'
-import { headingId, Question, Stored } from './question.tsx'
+import { headingId, Question, Stored, storedText } from './question.tsx'
 import { t } from './texts.ts'
 import type { VoteProps } from './voting.tsx'
 
@@ -89,7 +89,7 @@ function Ballot({ row, onMark }: BallotProps): JSX.Element {
         {unsent !== null && <Link onPress={() => onMark(stored?.choice ?? null)}>{t('form.undo')}</Link>}
         {stored && (
           <span class="hint" dir="auto">
-            {t('form.stored', { answer: choiceText(question, stored.choice) })}
+            {t('form.stored', { answer: storedText(question, stored) })}
           </span>
         )}
       </p>

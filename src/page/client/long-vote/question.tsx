@@ -1,5 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact'
-import type { VoteData, WrittenQuestion } from '../../../meeting/long/data.ts'
+import type { StoredAnswer, VoteData, WrittenQuestion } from '../../../meeting/long/data.ts'
 import { choiceText } from '../ballot/paper.tsx'
 import type { Row } from './answers.ts'
 import { t } from './texts.ts'
@@ -23,13 +23,16 @@ export function Question({ data, question, children }: QuestionProps): JSX.Eleme
   )
 }
 
+export const storedText = (question: Row['question'], { choice }: StoredAnswer): string =>
+  choice === null ? t('stored.withheld') : choiceText(question, choice)
+
 /** A member's stored answer to a question, and when and how it came. */
 export function Stored({ row: { question, stored, lock, isChanged } }: { row: Row }): JSX.Element {
   if (!stored && isChanged) return <p class="warning">{t('stored.outdated')}</p>
   if (!stored) return <p class="hint">{t(lock === 'barred' ? 'barred' : 'stored.none')}</p>
   return (
     <p class="step-text answer">
-      <b dir="auto">{choiceText(question, stored.choice)}</b>{' '}
+      <b dir="auto">{storedText(question, stored)}</b>{' '}
       <span class="hint">{t(`stored.${stored.way}`, { time: timeOf(stored.at) })}</span>
     </p>
   )

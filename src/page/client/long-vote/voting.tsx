@@ -3,6 +3,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { Choice } from '../../../meeting/assembly/data.ts'
 import type { VoteData } from '../../../meeting/long/data.ts'
 import { useBack } from '../kit/back.ts'
+import { randomId } from '../kit/id.ts'
 import { useKept } from '../kit/kept.ts'
 import type { Vault } from '../kit/vault.ts'
 import { Gauge } from '../ballot/gauge.tsx'
@@ -53,9 +54,10 @@ export function Voting(props: VoteProps): JSX.Element {
     go(null)
   }
   const send = async (): Promise<void> => {
+    const sent = data.terms.names === 'totals' ? unsent.map((one) => ({ ...one, tag: randomId() })) : unsent
     const change: Change | null = isSecret
       ? await encrypt(unsent)
-      : { route: 'vote.answers', body: replacing(unsent, data), fateIn: (now) => fateOf(unsent, data, now) }
+      : { route: 'vote.answers', body: replacing(sent, data), fateIn: (now) => fateOf(sent, data, now) }
     if (!change) sending.refuse({ code: 'cannotEncrypt' })
     else if (await sending.send(change)) keep(noDraft)
     go(null)

@@ -124,7 +124,7 @@ export function withTerms(terms: LongTerms, change: Partial<LongTerms>): LongTer
   return {
     ...changed,
     endsWhenDecided: changed.endsWhenDecided && changed.isFinal && !isSecret,
-    showsTotals: changed.showsTotals && !isSecret,
+    showsTotals: changed.showsTotals && changed.names === 'shown',
   }
 }
 

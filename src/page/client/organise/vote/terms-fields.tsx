@@ -77,7 +77,12 @@ export function TermsFields(props: TermsProps): JSX.Element {
           {t('terms.endsWhenDecided')}
         </Tick>
       )}
-      {names !== 'secret' && (
+      {names === 'totals' && (
+        <Tick isOn={terms.sharesMayTell === true} onTick={(sharesMayTell) => change({ sharesMayTell })}>
+          {t('terms.sharesMayTell')}
+        </Tick>
+      )}
+      {names === 'shown' && (
         <Tick isOn={terms.showsTotals} onTick={(showsTotals) => change({ showsTotals })}>
           {t('terms.showsTotals')}
         </Tick>

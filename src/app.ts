@@ -2,6 +2,7 @@ import type { HttpBindings } from '@hono/node-server'
 import { type Context, Hono, type MiddlewareHandler } from 'hono'
 import { requestId } from 'hono/request-id'
 import { randomUUID } from 'node:crypto'
+import { releaseBody } from './edge/http/request-body.ts'
 import { mainDoor } from './doors.ts'
 import type { ListenAddress } from './edge/network/address.ts'
 import type { UpgradeDeps } from './edge/sockets/upgrade.ts'
@@ -14,6 +15,7 @@ import type { MetricsRegistry } from './edge/metrics/metrics.ts'
 import { refuseRequest, spareFromJson } from './edge/http/notice.ts'
 import type { ListenerName, OwnListener } from './edge/http/refusals.ts'
 import { type Caller, clientAddress, type ProxyTrust } from './edge/http/remote.ts'
+import { limitRate } from './edge/http/request-rate.ts'
 import { isLiteralPath } from './edge/http/target.ts'
 import { createWebSockets, isUpgrade, type WebSocketOptions } from './edge/sockets/websocket.ts'
 import type { About, Door } from './hub/door.ts'
@@ -26,6 +28,8 @@ export type AppDeps = Omit<UpgradeDeps, 'callerOf' | 'upgradeWebSocket'> & {
   doors: readonly ServedDoor[]
   serving: Serving
   proxy: ProxyTrust
+  /** Set with -domain, where no proxy stands in front. */
+  isExposed: boolean
   registry: MetricsRegistry
   readiness: Readiness
   /** Resolves to what somebody has to see to, though the server is ready; otherwise to null. */
@@ -67,6 +71,14 @@ export function createApps(deps: AppDeps): AttachedApp & { admin: Hono; own: rea
   const { app, attach, upgradeWebSocket } = openApp(doors, 'listen', deps)
   const admin = deps.adminApart ? new Hono() : app
   for (const each of new Set([app, admin])) answerInOrder(each, callerOf, deps)
+  if (deps.isExposed)
+    app.use(
+      limitRate({
+        addressOf: (c) => callerOf(c).address,
+        maxPerAddress: () => deps.connectionLimits.maxPerAddress,
+        clock: deps.clock,
+      }),
+    )
   for (const served of doors) routeDoor(app, served, served.door, { ...deps, callerOf, upgradeWebSocket })
   routeHome(app, deps)
   routeOperators(admin, deps)
@@ -111,12 +123,13 @@ function answerInOrder(app: Hono, callerOf: CallerOf, { log, clock, proxy, brand
       generator: () => randomUUID().slice(0, 13),
     }),
   )
-  // One middleware does three things, because each costs every upgrade several promises.
+  // One middleware does several things, because each costs every upgrade several promises.
   app.use(async function common(c, next) {
     const begun = clock()
     setBrand(c, brand())
     if (isLiteralPath((c.env as HttpBindings).incoming.url ?? '')) await next()
     else c.res = await c.notFound()
+    releaseBody(c)
     spareFromJson(c)
     if ((isUpgrade(c) && c.res.ok) || isLoggingSuppressed(c)) return
     const ms = Math.round(clock() - begun)

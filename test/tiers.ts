@@ -238,6 +238,7 @@ export const secondTier = {
   ],
   // What can differ from Node: the bundle, sockets, TLS, signals, files, processes, memory and cryptography.
   deno: [
+    'test/association/bodies',
     'test/association/guards',
     'test/association/secret-long-votes',
     'test/chat/chat',
@@ -265,6 +266,7 @@ export const secondTier = {
     'test/topic/zmq',
   ],
   newest: [
+    'test/association/bodies',
     'test/association/guards',
     'test/operations/doors',
     'test/operations/guards',

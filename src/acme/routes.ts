@@ -18,7 +18,8 @@ export function plainRoutes(keeper: Pick<Keeper, 'answer' | 'certificate'>, orig
   app.all('*', (c) => {
     // A program would follow a redirect, and go on sending its secrets in clear text.
     if (c.req.method !== 'GET' && c.req.method !== 'HEAD') return c.text(onlyTls, 403)
-    if (c.req.header('upgrade') === 'websocket') return c.text(onlyTls, 403)
+    if (c.req.header('upgrade') === 'websocket' || c.req.header('authorization') || c.req.query('EIO'))
+      return c.text(onlyTls, 403)
     if (!keeper.certificate) return c.text(noCertificate, 503, { 'retry-after': '10' })
     const { pathname, search } = new URL(c.req.url)
     return c.redirect(`${origin}${pathname}${search}`, 301)

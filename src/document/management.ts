@@ -1,11 +1,11 @@
 import type { HttpBindings } from '@hono/node-server'
 import type { Context } from 'hono'
+import { readBody } from '../edge/http/request-body.ts'
 import { explainRefusal, isRefused, isSchemaFault } from '../db/failure.ts'
 import { describeError } from '../db/pool.ts'
 import type { ConnectionLimits } from '../edge/http/connection-limits.ts'
-import { pieceBytes, streamOf } from '../edge/http/body.ts'
+import { streamOf } from '../edge/http/body.ts'
 import { type Form, readForm, readUrlencoded, TooManyFields } from '../edge/http/form.ts'
-import { GrowingBuffer } from '../edge/network/growing-buffer.ts'
 import type { AuthThrottle } from '../edge/http/auth-throttle.ts'
 import { HttpError } from '../edge/http/http-error.ts'
 import type { Caller } from '../edge/http/remote.ts'
@@ -121,7 +121,7 @@ export async function manage(c: Context, deps: ManagementDeps): Promise<Response
     const hub = deps.hub()
     if (!hub) throw new HttpError(503, notServed)
     const isKnown = authenticate(c, deps)
-    const body = await readBody(c, isKnown, deps)
+    const body = await bodyOf(c, isKnown, deps)
     if (body === null && !isKnown) throw unauthorized(c, deps)
     if (body === null) throw new HttpError(413, 'The request is too large')
     const sent = await readForm(c.req.header('content-type'), body)
@@ -180,36 +180,11 @@ function authenticate(c: Context, { credentials, authThrottle, callerOf }: Manag
   return isRight
 }
 
-/**
- * Returns null if the body is too long, or is chunked and unauthenticated. An authenticated client must send 16 KiB in
- * each -requesttimeout; all others have that time for the whole body.
- */
-async function readBody(
-  c: Context,
-  isKnown: boolean,
-  { maxMessage, connectionLimits }: ManagementDeps,
-): Promise<Buffer | null> {
-  const limit = isKnown ? maxMessage + otherBytes : otherBytes
-  const { socket } = (c.env as HttpBindings).incoming
-  let renewedAt = 0
-  if (Number(c.req.header('content-length') ?? 0) > limit) return null
+/** Returns null if the body is too long, or is chunked and unauthenticated. */
+async function bodyOf(c: Context, isKnown: boolean, { maxMessage }: ManagementDeps): Promise<Buffer | null> {
+  if (isKnown) return await readBody(c, maxMessage + otherBytes, 'trusted')
   // Each chunk has a high fixed cost, and an attacker could send thousands of one-byte chunks.
-  if (!isKnown && c.req.header('transfer-encoding') !== undefined) return null
-  const body = new GrowingBuffer(limit)
-  const reader = c.req.raw.body?.getReader()
-  while (reader) {
-    const { value, done } = (await reader.read()) as { value?: Uint8Array; done: boolean }
-    if (done || !value) break
-    if (body.length + value.length > limit) {
-      await reader.cancel()
-      return null
-    }
-    body.append(value)
-    if (!isKnown || body.length < renewedAt + pieceBytes) continue
-    renewedAt = body.length
-    connectionLimits.requested(socket)
-  }
-  return body.take()
+  return c.req.header('transfer-encoding') === undefined ? await readBody(c, otherBytes, 'stranger') : null
 }
 
 const textOf = (form: Form, field: string): string => form.get(field)?.toString() ?? ''

@@ -1,6 +1,7 @@
 import type { IncomingMessage, Server, ServerResponse } from 'node:http'
 import type { Server as TlsServer } from 'node:https'
 import type { Hono } from 'hono'
+import { progressEvent } from '../edge/http/request-body.ts'
 import type { AttachedApp, OwnApp } from '../app.ts'
 import type { ServerConfig } from './settings/server-flags.ts'
 import type { ConnectionLimits, Progress } from '../edge/http/connection-limits.ts'
@@ -92,6 +93,10 @@ export class Listeners {
     for (const { server } of opened) {
       this.#servers.push(server)
       this.#limitConnections(server, listener)
+      if (this.#config.domain)
+        server.prependListener('request', (_: IncomingMessage, response: ServerResponse) =>
+          response.setHeader('strict-transport-security', 'max-age=31536000'),
+        )
       attach(server)
     }
     return opened
@@ -132,6 +137,7 @@ export class Listeners {
     server.on('request', (request: IncomingMessage, response: ServerResponse) => {
       const { socket } = request
       connectionLimits.requested(socket, () => progressOf(request, response))
+      request.on(progressEvent, () => connectionLimits.requested(socket))
       // The time for the next request starts with the answer. A client that reuses the connection would otherwise be cut off.
       response.once('finish', () => connectionLimits.requested(socket))
     })
@@ -142,7 +148,9 @@ export class Listeners {
 }
 
 function progressOf(request: IncomingMessage, response: ServerResponse): Progress {
-  if (!request.complete) return 'asking'
+  // A client cannot send while its body waits unread, for the check of its key or for memory.
+  const isHeldUp = !response.headersSent && request.readableLength >= request.readableHighWaterMark
+  if (!request.complete && !isHeldUp) return 'asking'
   if (!response.headersSent) return 'owed'
   return response.writableFinished ? 'answered' : 'asking'
 }

@@ -326,6 +326,7 @@ export class RunningNode {
       doors: this.#doors,
       serving,
       proxy: this.#config,
+      isExposed: this.#config.domain !== null,
       registry: this.#registry,
       origins: () => this.#adjusted.origins,
       brand: () => this.#brand,

@@ -1,5 +1,5 @@
 import { Hono } from 'hono'
-import { bodyLimit } from 'hono/body-limit'
+import { readBodyText } from '../edge/http/request-body.ts'
 import { parseObject } from '../hub/json.ts'
 import { isRejection } from '../hub/rejection.ts'
 import type { Rights } from './access.ts'
@@ -41,10 +41,10 @@ export function publishRoutes({ service }: TopicRouteDeps): Hono<Known> {
       c.set('rights', rights)
       return await next()
     },
-    bodyLimit({ maxSize: maxBytes, onError: (c) => answer(c, 413, `at most ${maxBytes} bytes`) }),
     async function publish(c) {
       const { topics, access } = c.get('serving')
-      const text = await c.req.text()
+      const text = await readBodyText(c, maxBytes, 'trusted')
+      if (text === null) return answer(c, 413, `at most ${maxBytes} bytes`)
       const json = parseObject(text)
       const publication = isRejection(json) ? json : parsePublication(json, text)
       if (isRejection(publication)) return answer(c, 400, publication.text)

@@ -70,6 +70,8 @@ suite('-domain', { skip: noPebble }, async () => {
     })
     assert.equal(status, 200)
     assert.match(String(headers['set-cookie']), /Secure/)
+    assert.equal(headers['strict-transport-security'], 'max-age=31536000')
+    assert.equal((await plain('/presence/users', { authorization: 'Bearer x' })).status, 403)
     const moved = await plain('/join?a=1', { host: 'elsewhere.test' })
     assert.deepEqual(
       [moved.status, moved.headers.location],

@@ -1,6 +1,7 @@
 import { type Context, Hono } from 'hono'
 import type { TransactionSql } from 'postgres'
 import * as v from 'valibot'
+import { readBody } from '../../edge/http/request-body.ts'
 import { JsonExcess, parseJson } from '../../edge/text/json.ts'
 import type { Edge } from '../../hub/door.ts'
 import type { AssociationConfig } from '../flags.ts'
@@ -25,21 +26,11 @@ const megabyte = 1024 * 1024
 
 /** Reads a request's body, and refuses it as soon as it is known to be longer than `maxBytes`. */
 export async function readBytes(c: Context, maxBytes: number): Promise<Buffer> {
-  const megabytes = maxBytes / megabyte
-  const tooLarge = new Refusal(413, 'tooLarge', `this may have at most ${maxBytes} bytes`, { megabytes })
-  if (Number(c.req.header('content-length')) > maxBytes) throw tooLarge
-  const reader = c.req.raw.body?.getReader()
-  const pieces: Uint8Array[] = []
-  for (let length = 0; reader;) {
-    const { done, value } = await reader.read().catch(() => {
-      throw new Refusal(400, 'unreachable', 'the request broke off')
-    })
-    if (done) break
-    length += value.length
-    if (length > maxBytes) throw tooLarge
-    pieces.push(value)
-  }
-  return Buffer.concat(pieces)
+  const body = await readBody(c, maxBytes, c.get('organiser') ? 'trusted' : 'stranger')
+  if (body) return body
+  throw new Refusal(413, 'tooLarge', `this may have at most ${maxBytes} bytes`, {
+    megabytes: maxBytes / megabyte,
+  })
 }
 
 /** Reads a body of JSON. A refusal names the first field that is wrong. */

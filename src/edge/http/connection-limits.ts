@@ -140,6 +140,10 @@ export class ConnectionLimits {
     return this.#connections
   }
 
+  get maxPerAddress(): number {
+    return this.#limits.maxPerAddress
+  }
+
   get maxPending(): number {
     return this.#limits.maxPending
   }

@@ -1,4 +1,4 @@
-import { createPrivateKey, X509Certificate } from 'node:crypto'
+import { constants, createPrivateKey, X509Certificate } from 'node:crypto'
 import type { Socket } from 'node:net'
 import { createSecureContext } from 'node:tls'
 
@@ -12,7 +12,11 @@ export type Certificate = Readonly<{ cert: string; key: string; validFrom: Date;
 export class CertificateError extends Error {}
 
 /** TLS settings for all listeners. */
-export const tlsOptions = { minVersion: 'TLSv1.2' } as const
+export const tlsOptions = {
+  minVersion: 'TLSv1.2',
+  // The key of session tickets would last as long as the process, and open all that was recorded meanwhile.
+  secureOptions: constants.SSL_OP_NO_TICKET,
+} as const
 
 /**
  * Reads and validates a certificate and its key. `readFile` returns null for an unreadable file, and

@@ -1,6 +1,6 @@
 import { type Context, Hono } from 'hono'
-import { bodyLimit } from 'hono/body-limit'
 import type { Sql } from 'postgres'
+import { readBodyText } from '../../edge/http/request-body.ts'
 import { suppressLogging } from '../../edge/http/unlogged.ts'
 import { parseObject } from '../../hub/json.ts'
 import type { Retry } from '../../db/contention.ts'
@@ -53,19 +53,22 @@ export function ballotRoutes(deps: Deps): Hono {
     suppressLogging(c)
     await next()
   })
-  const limit = bodyLimit({
-    maxSize: maxBytes,
-    onError: (c) => c.text(`at most ${maxBytes} bytes\n`, 413, headers),
-  })
-  app.post('/ballot/:poll{[0-9]{1,9}}', limit, async (c) => {
-    const read = v.safeParse(Cast, parseObject(await c.req.text()))
+  const post = (path: string, answer: (c: Context, sent: unknown) => Promise<Response>): unknown =>
+    app.post(path, async (c) => {
+      const text = await readBodyText(c, maxBytes, 'stranger')
+      return text === null
+        ? c.text(`at most ${maxBytes} bytes\n`, 413, headers)
+        : await answer(c, parseObject(text))
+    })
+  post('/ballot/:poll{[0-9]{1,9}}', async (c, sent) => {
+    const read = v.safeParse(Cast, sent)
     const receipt = read.success ? await orNot(box.take(Number(c.req.param('poll')), read.output)) : 'invalid'
     if (typeof receipt !== 'string') return c.json(receipt, 200, headers)
     const [status, text] = refusals[receipt]
     return c.text(`${text}\n`, status, headers)
   })
-  app.post('/ballot/:poll{[0-9]{1,9}}/key', limit, async (c) => {
-    const read = v.safeParse(Key, parseObject(await c.req.text()))
+  post('/ballot/:poll{[0-9]{1,9}}/key', async (c, sent) => {
+    const read = v.safeParse(Key, sent)
     const poll = Number(c.req.param('poll'))
     const opening = read.success
       ? await orNot(openUrn({ sql, retry, cast: cast() }, poll, read.output))
@@ -74,8 +77,8 @@ export function ballotRoutes(deps: Deps): Hono {
     const [status, text] = refusals[opening === 'foreign' ? 'noKey' : opening]
     return c.text(`${text}\n`, status, headers)
   })
-  app.post('/ballot/:poll{[0-9]{1,9}}/proof', limit, async (c) => {
-    const read = v.safeParse(Asked, parseObject(await c.req.text()))
+  post('/ballot/:poll{[0-9]{1,9}}/proof', async (c, sent) => {
+    const read = v.safeParse(Asked, sent)
     const poll = Number(c.req.param('poll'))
     const proof = read.success ? await orNot(lists.proof(poll, read.output.root, read.output.group)) : null
     if (proof !== null && proof !== 'unavailable') return c.json(proof, 200, headers)

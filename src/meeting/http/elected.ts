@@ -1,6 +1,6 @@
 import { Hono } from 'hono'
-import { bodyLimit } from 'hono/body-limit'
 import type { Sql } from 'postgres'
+import { readBody } from '../../edge/http/request-body.ts'
 import type { Retry } from '../../db/contention.ts'
 import { readForm } from '../../edge/http/form.ts'
 import { cleanText, isAtMost, withoutDirections } from '../../hub/text.ts'
@@ -36,11 +36,7 @@ const isBirthday = (text: string, opened: string): boolean => isDay(text) && tex
 
 /** The route by which a chair or the secretary gives the birth date and residence of those elected. */
 export function electedRoutes({ sql, readers }: RecordRouteDeps, shelf: Shelf): Hono {
-  const limit = bodyLimit({
-    maxSize: maxBytes,
-    onError: (c) => c.text(`at most ${maxBytes} bytes\n`, 413, headers),
-  })
-  return new Hono().post(`${address}/minutes.elected`, limit, async (c) => {
+  return new Hono().post(`${address}/minutes.elected`, async (c) => {
     const t = minutesTexts(chooseWords(c.req.header('accept-language') ?? '').language)
     const answer = await readers.open(c, async (reader) => {
       if (!(await mayAddNotes(sql, readers.read, reader)))
@@ -48,7 +44,8 @@ export function electedRoutes({ sql, readers }: RecordRouteDeps, shelf: Shelf): 
       const { facts } = (await shelf.open(sql, readers.read, reader.meeting))?.minutes ?? {}
       if (!facts) return null
       const elected = electedOf(facts)
-      const body = Buffer.from(await c.req.arrayBuffer())
+      const body = await readBody(c, maxBytes, reader)
+      if (!body) return c.text(`at most ${maxBytes} bytes\n`, 413, headers)
       const form = await readForm(c.req.header('content-type'), body, 2 * elected.length + 100).catch(
         () => null,
       )

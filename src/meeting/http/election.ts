@@ -2,9 +2,9 @@
 // (docs/clients/secret-long-votes.md).
 
 import type { Context, Hono, MiddlewareHandler } from 'hono'
-import { bodyLimit } from 'hono/body-limit'
 import type { Sql, TransactionSql } from 'postgres'
 import type * as v from 'valibot'
+import { readBodyText, sendingMs } from '../../edge/http/request-body.ts'
 import type { Retry } from '../../db/contention.ts'
 import { parseObject, readFields } from '../../hub/json.ts'
 import { piecesOf } from '../long/secret/archive.ts'
@@ -42,14 +42,13 @@ type Deps = Readonly<{
 /** Reads the body only now, when it is known who sends it. */
 async function fieldsOf<Schema extends v.GenericSchema>(
   c: Context,
+  reader: Reader,
   schema: Schema,
   maxSize: number,
 ): Promise<v.InferOutput<Schema>> {
-  const onError = (): never => {
-    throw refused('bodyTooLarge', { max: maxSize })
-  }
-  await bodyLimit({ maxSize, onError })(c, () => Promise.resolve())
-  return accepted(readFields(schema, accepted(parseObject(await c.req.text()))))
+  const body = await readBodyText(c, maxSize, reader)
+  if (body === null) throw refused('bodyTooLarge', { max: maxSize })
+  return accepted(readFields(schema, accepted(parseObject(body))))
 }
 
 export function addElectionRoutes(
@@ -74,12 +73,19 @@ export function addElectionRoutes(
   }
 
   app.post(`${address}/vote.ballot`, fromOwnPage, (c) =>
-    answer(c, async (reader) => {
-      const { id } = reader
-      if (id === nobody) throw refused('notMember')
-      const ballot = await ballotOf(id, await fieldsOf(c, BallotFields, electionLimits.ballotBytes))
-      return await inBacklog(clock, (waitedMs) => takeBallot(reader, ballot, waitedMs))
-    }),
+    inBacklog(
+      () => clock() - sendingMs(c),
+      (waitedMs) =>
+        answer(c, async (reader) => {
+          const { id } = reader
+          if (id === nobody) throw refused('notMember')
+          const ballot = await ballotOf(
+            id,
+            await fieldsOf(c, reader, BallotFields, electionLimits.ballotBytes),
+          )
+          return await takeBallot(reader, ballot, waitedMs)
+        }),
+    ),
   )
 
   const tellerData = ({ meeting, id }: Reader): Promise<object | null> =>
@@ -99,6 +105,7 @@ export function addElectionRoutes(
       if (!seat) return null
       const sent = await fieldsOf(
         c,
+        reader,
         StepFields,
         electionLimits[seat.election.last ? 'countBytes' : 'keyBytes'],
       )

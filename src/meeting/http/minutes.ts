@@ -1,6 +1,6 @@
 import { type Context, Hono } from 'hono'
-import { bodyLimit } from 'hono/body-limit'
 import type { Sql } from 'postgres'
+import { readBody } from '../../edge/http/request-body.ts'
 import type { Retry } from '../../db/contention.ts'
 import type { Brand } from '../../edge/branding/brand.ts'
 import { readForm } from '../../edge/http/form.ts'
@@ -161,14 +161,12 @@ export function minutesRoutes(deps: RecordRouteDeps, signer: Signer | null): Hon
   app.get('/.well-known/plenum-signing-key', (c) =>
     signer ? c.text(signer.pem, 200) : c.text('minutes are not signed here\n', 404),
   )
-  const limit = bodyLimit({
-    maxSize: maxBytes,
-    onError: (c) => c.text(`at most ${maxBytes} bytes\n`, 413, headers),
-  })
   const takeNote = async (c: Context, reader: Reader): Promise<Response> => {
     if (!(await mayAddNotes(sql, readers.read, reader)))
       return c.text('Only who chairs the meeting and its secretary may do this\n', 403, headers)
-    const form = await readForm(c.req.header('content-type'), Buffer.from(await c.req.arrayBuffer()))
+    const body = await readBody(c, maxBytes, reader)
+    if (!body) return c.text(`at most ${maxBytes} bytes\n`, 413, headers)
+    const form = await readForm(c.req.header('content-type'), body)
     const kind = form?.get('kind')?.toString()
     const text = cleanText(form?.get('text')?.toString() ?? '').trim()
     if (
@@ -201,7 +199,7 @@ export function minutesRoutes(deps: RecordRouteDeps, signer: Signer | null): Hon
       return c.text(`The meeting has to be finished first, and has ${maxNotes} notes at most\n`, 409, headers)
     return c.body(null, 303, { ...headers, location: 'minutes' })
   }
-  app.post(`${address}/minutes`, limit, async (c) => {
+  app.post(`${address}/minutes`, async (c) => {
     const answer = await readers.open(c, (reader) => takeNote(c, reader))
     return typeof answer === 'string' ? denyReader(c, answer, 'There are no minutes here') : answer
   })

@@ -1,7 +1,7 @@
 import { type Context, Hono, type MiddlewareHandler } from 'hono'
-import { bodyLimit } from 'hono/body-limit'
 import type { Sql, TransactionSql } from 'postgres'
 import * as v from 'valibot'
+import { readBodyText, sendingMs } from '../../edge/http/request-body.ts'
 import type { Retry } from '../../db/contention.ts'
 import { readHolds } from '../../secretariat/incidents.ts'
 import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
@@ -118,7 +118,6 @@ export function voteRoutes({ sql, retrier, clock, readers, publicUrl }: VoteRout
 
   const fromOwnPage: MiddlewareHandler = async (c, next) =>
     isFromOwnPage(c, publicUrl) || isFromOldBrowser(c) ? await next() : refuse(c, refused('otherOrigin'))
-  const limit = bodyLimit({ maxSize: maxBytes, onError: (c) => refuse(c, refused('tooLarge')) })
 
   function post<By, Schema extends v.GenericSchema>(
     name: string,
@@ -126,21 +125,24 @@ export function voteRoutes({ sql, retrier, clock, readers, publicUrl }: VoteRout
     schema: Schema,
     change: (asked: Asked<By>, sent: v.InferOutput<Schema>) => Promise<void>,
   ): void {
-    app.post(`${address}/vote.${name}`, fromOwnPage, limit, async (c) => {
-      const body = await c.req.text()
-      return await inBacklog(clock, (waitedMs) =>
-        answer(c, (reader) => {
-          const by = admit(reader)
-          const sent = accepted(readFields(schema, accepted(parseObject(body))))
-          return transaction(async (tx) => {
-            if (name === 'answers' && (await isClosed(tx, reader.meeting))) throw refused('voteOver')
-            await holdMeetingWrites(tx, reader.meeting)
-            const vote = await find(tx, reader.meeting)
-            if (!vote || (vote.kind === 'advance' && !beforeMeeting.includes(name))) return null
-            await change({ tx, vote, by, waitedMs: waitedMs() }, sent)
-            return await show(tx, (await find(tx, reader.meeting)) ?? vote, reader)
-          })
-        }),
+    app.post(`${address}/vote.${name}`, fromOwnPage, async (c) => {
+      return await inBacklog(
+        () => clock() - sendingMs(c),
+        (waitedMs) =>
+          answer(c, async (reader) => {
+            const by = admit(reader)
+            const body = await readBodyText(c, maxBytes, reader)
+            if (body === null) throw refused('tooLarge')
+            const sent = accepted(readFields(schema, accepted(parseObject(body))))
+            return await transaction(async (tx) => {
+              if (name === 'answers' && (await isClosed(tx, reader.meeting))) throw refused('voteOver')
+              await holdMeetingWrites(tx, reader.meeting)
+              const vote = await find(tx, reader.meeting)
+              if (!vote || (vote.kind === 'advance' && !beforeMeeting.includes(name))) return null
+              await change({ tx, vote, by, waitedMs: waitedMs() }, sent)
+              return await show(tx, (await find(tx, reader.meeting)) ?? vote, reader)
+            })
+          }),
       )
     })
   }

@@ -1,5 +1,5 @@
 import { type Context, Hono } from 'hono'
-import { bodyLimit } from 'hono/body-limit'
+import { readBody } from '../../edge/http/request-body.ts'
 import { brandOf } from '../../edge/branding/brand.ts'
 import { readForm } from '../../edge/http/form.ts'
 import { cleanText, isAtMost, withoutDirections } from '../../hub/text.ts'
@@ -73,7 +73,8 @@ function show(c: Context, { head, minutes }: Opened, typed: Typed, fault: Fault 
 export function writeUpRoutes({ sql, readers }: RecordRouteDeps, shelf: Shelf, signer: Signer | null): Hono {
   const save = async (c: Context, opened: Opened, reader: Reader): Promise<Response> => {
     const { minutes } = opened
-    const body = Buffer.from(await c.req.arrayBuffer())
+    const body = await readBody(c, maxBytes, reader)
+    if (!body) return c.text(`at most ${maxBytes} bytes: go back, and shorten the reports\n`, 413, headers)
     const form = await readForm(c.req.header('content-type'), body, minutes.facts.items.length + 1).catch(
       () => null,
     )
@@ -95,11 +96,7 @@ export function writeUpRoutes({ sql, readers }: RecordRouteDeps, shelf: Shelf, s
     if (result === 'added') return saved()
     return show(c, (await shelf.open(sql, readers.read, meeting)) ?? opened, typed, result)
   }
-  const limit = bodyLimit({
-    maxSize: maxBytes,
-    onError: (c) => c.text(`at most ${maxBytes} bytes: go back, and shorten the reports\n`, 413, headers),
-  })
-  return new Hono().on(['GET', 'POST'], `${address}/minutes.write`, limit, async (c) => {
+  return new Hono().on(['GET', 'POST'], `${address}/minutes.write`, async (c) => {
     const answer = await readers.open(c, async (reader) => {
       if (!(await mayAddNotes(sql, readers.read, reader)))
         return c.text('Only who chairs the meeting and its secretary may do this\n', 403, headers)

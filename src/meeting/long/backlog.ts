@@ -10,10 +10,10 @@ import type { Vote } from './read.ts'
 const deadSeconds = 15
 
 const node = randomUUID()
-/** For each unfinished request, the time since it arrived. The oldest comes first. */
+/** For each unfinished request, the time since it arrived. */
 const unfinished = new Set<() => number>()
 
-/** Works on a request that has just arrived whole. */
+/** Works on a request that has just begun. `clock` stands still while its sender keeps it waiting for the body. */
 export async function inBacklog<T>(
   clock: () => number,
   work: (waitedMs: () => number) => Promise<T>,
@@ -29,12 +29,12 @@ export async function inBacklog<T>(
 }
 
 export async function reportBacklog(sql: ISql): Promise<void> {
-  const [oldest] = unfinished
+  const oldestMs = [...unfinished].reduce((most, waitedMs) => Math.max(most, waitedMs()), 0)
   await sql`
     with dead as (delete from plenum.long_backlog where node in (
       select node from plenum.long_backlog where node <> ${node} and seen_at < now() - interval '1 day' for update skip locked))
     insert into plenum.long_backlog (node, oldest_at, seen_at)
-    values (${node}, now() - make_interval(secs => ${(oldest?.() ?? 0) / 1000}), now())
+    values (${node}, now() - make_interval(secs => ${oldestMs / 1000}), now())
     on conflict (node) do update set oldest_at = excluded.oldest_at, seen_at = excluded.seen_at`
 }
 

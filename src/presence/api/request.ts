@@ -1,8 +1,6 @@
-import { text as readText } from 'node:stream/consumers'
-import type { HttpBindings } from '@hono/node-server'
 import type { Context, MiddlewareHandler } from 'hono'
-import { bodyLimit } from 'hono/body-limit'
 import * as v from 'valibot'
+import { readBodyText } from '../../edge/http/request-body.ts'
 import { isRefused } from '../../db/failure.ts'
 import { describeError } from '../../db/pool.ts'
 import { HttpError } from '../../edge/http/http-error.ts'
@@ -27,21 +25,6 @@ export const Name = (field: keyof typeof nameLimits) =>
 export const Domain = v.optional(v.pipe(Name('domain')))
 
 const maxBody = 1024 * 1024
-const measureBody = bodyLimit({
-  maxSize: maxBody,
-  onError: (c) => refuse(c, new HttpError(413, `at most ${maxBody} bytes`)),
-})
-
-/**
- * Whether the body has a declared length within the limit, which the HTTP parser enforces. Such a body is read directly:
- * Hono would build a full `Request` with a web stream for it, which costs more than the delivery of an event.
- */
-const isBounded = (c: Context): boolean =>
-  c.req.header('transfer-encoding') === undefined && Number(c.req.header('content-length')) <= maxBody
-
-export const limitBody: MiddlewareHandler = async function limitBody(c, next) {
-  return await (isBounded(c) ? next() : measureBody(c, next))
-}
 
 /** Parses the JSON body and validates it with `schema`. Throws `HttpError`. */
 export async function bodyOf<Schema extends v.GenericSchema>(
@@ -51,8 +34,11 @@ export async function bodyOf<Schema extends v.GenericSchema>(
   return fieldsOf(await textOf(c), schema)
 }
 
-export const textOf = (c: Context): Promise<string> =>
-  isBounded(c) ? readText((c.env as HttpBindings).incoming) : c.req.text()
+export async function textOf(c: Context): Promise<string> {
+  const text = await readBodyText(c, maxBody, 'trusted')
+  if (text === null) throw new HttpError(413, `at most ${maxBody} bytes`)
+  return text
+}
 
 /** Like `bodyOf`, for a caller that needs the text too. */
 export function fieldsOf<Schema extends v.GenericSchema>(

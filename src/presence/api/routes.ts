@@ -10,7 +10,6 @@ import {
   bodyOf,
   Domain,
   fieldsOf,
-  limitBody,
   Name,
   textOf,
 } from './request.ts'
@@ -74,7 +73,7 @@ export function apiRoutes(deps: ApiDeps): Hono {
     'events',
     'links/*',
   ]
-  for (const path of paths) app.use(`/${path}`, known, limitBody)
+  for (const path of paths) app.use(`/${path}`, known)
   app.post('/send', async function send(c) {
     const text = await textOf(c)
     const { domain, to, user, client, except = null, confirm = null } = fieldsOf(text, Send)

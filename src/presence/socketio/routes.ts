@@ -1,6 +1,6 @@
 import { type Context, Hono, type MiddlewareHandler } from 'hono'
-import { bodyLimit } from 'hono/body-limit'
 import { cors } from 'hono/cors'
+import { readBodyText } from '../../edge/http/request-body.ts'
 import { shortHeader } from '../../edge/log/log.ts'
 import type { Metrics } from '../../edge/metrics/metrics.ts'
 import { refuseRequest } from '../../edge/http/notice.ts'
@@ -68,11 +68,7 @@ export function socketIoRoutes(deps: SocketIoRouteDeps): Hono<Known> {
     asked,
   )
   app.get(socketIoPath, (c) => poll(c, deps))
-  app.post(
-    socketIoPath,
-    bodyLimit({ maxSize: maxPosted, onError: (c) => c.text(`at most ${maxPosted} bytes\n`, 413) }),
-    (c) => post(c),
-  )
+  app.post(socketIoPath, (c) => post(c))
   return app
 }
 
@@ -132,7 +128,9 @@ async function post(c: Context<Known>): Promise<Response> {
   const { revision, ticket } = c.get('asked')
   const { polls } = c.get('service')
   if (ticket === null) return refuse(c, 'request')
-  const messages = readPayload(await c.req.text(), revision)
+  const text = await readBodyText(c, maxPosted, 'stranger')
+  if (text === null) return c.text(`at most ${maxPosted} bytes\n`, 413)
+  const messages = readPayload(text, revision)
   if (messages.length > 0 && !(await polls.post(ticket, messages))) return refuse(c, 'session')
   return c.text('ok', 200, { 'cache-control': 'no-store' })
 }

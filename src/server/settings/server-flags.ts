@@ -253,7 +253,7 @@ export const serverFlags = {
     live: true,
     help: 'how long a connection may take to send a request',
     meaning:
-      'How long a connection may take to send a request, or 16 KiB of a long one. It may take six times as long to read 16 KiB of a response',
+      'How long a connection may take to send a request, or each 16 KiB of an upload with a valid link, key or session. It may take six times as long to read 16 KiB of a response',
   }),
   timezone: flag({
     value: 'NAME',

@@ -65,6 +65,7 @@ export function checkMinutes(text, digest, { key, code } = {}) {
           ({ verdict }, n) => `${quoted(facts.polls[n].question)}: ${withEffects(facts.polls[n], verdict)}`,
         ),
         ...(facts.guestHolders ?? []).map((holder) => checkGuestHolder(holder, facts)),
+        ...checkPapers(facts),
         ...limitsOf(facts, covered),
         ...findDigest(minutes, covered, digest, versions),
         ...(code === undefined ? [] : [findBallot(lists, code)]),
@@ -1546,6 +1547,19 @@ function limitsOf({ format, polls, long }, covered) {
       ? []
       : ['Not proven, as the chair has not finished this record: agenda, attendance, offices and times']),
   ]
+}
+
+/** Names each paper with its hash. Those that voters were told of must be listed as added. */
+function checkPapers({ papers = [], long }) {
+  for (const { file, sha256: hash } of long?.incidents.filter(({ type }) => type === 'paperAdded') ?? [])
+    need(
+      papers.some((one) => one.added && one.name === file && one.sha256 === hash),
+      `the paper ${quoted(file)} was added during the vote, and is not listed so`,
+    )
+  return papers.map(({ name, sha256: hash }) => {
+    need(/^[0-9a-f]{64}$/.test(hash), `the paper ${quoted(name)} has no hash`)
+    return `The paper ${quoted(name)} has the SHA-256 ${hash}`
+  })
 }
 
 function findDigest({ facts, lines }, covered, digest, versions) {

@@ -231,6 +231,11 @@ export const associationSchema: DoorSchema = {
     where kind = 'outage' and due_at is not null`,
     67: silentReceipts,
     70: paperPieces,
+    71: `
+  -- It was added after the opening. The times cannot tell that of two transactions that overlap.
+  alter table plenum.attachment add is_late boolean not null default false;
+  update plenum.attachment a set is_late = true from plenum.assembly y
+    where y.meeting_id = a.meeting_id and a.added_at > y.roll_fixed_at`,
   },
   belongs: isOwn,
   async finished(sql) {

@@ -41,6 +41,7 @@ export const incidentKinds = {
   // The server and its mail
 
   // What is asked
+  paperAdded: kind<By & { file: string; sha256: string }>({ shown: 'all', mailed: ['voters'] }),
 
   // Voters and their answers
   added: kind<Member & Reasoned>({ mailed: ['concerned'] }),

@@ -17,13 +17,13 @@ export async function listPapers(sql: ISql, meeting: number): Promise<Paper[]> {
 export async function storePaper(
   tx: ISql,
   meeting: number,
-  { item, name }: Pick<Paper, 'item' | 'name'>,
+  { item, name, isLate = false }: Pick<Paper, 'item' | 'name'> & { isLate?: boolean },
   body: Buffer,
 ): Promise<Paper> {
   const sha256 = createHash('sha256').update(body).digest('hex')
   const [{ id }] = await tx<[{ id: number }]>`
-    insert into plenum.attachment (meeting_id, item_id, name, bytes, sha256)
-    values (${meeting}, ${item}, ${name}, ${body.length}, ${sha256}) returning id`
+    insert into plenum.attachment (meeting_id, item_id, name, bytes, sha256, is_late, added_at)
+    values (${meeting}, ${item}, ${name}, ${body.length}, ${sha256}, ${isLate}, clock_timestamp()) returning id`
   for (let start = 0; start < body.length; start += pieceBytes)
     await tx`
       insert into plenum.attachment_piece (attachment_id, start, body)

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
+import { createHash, randomBytes } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { mkdtemp, open, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
@@ -11,8 +12,8 @@ import { promisify } from 'node:util'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import type { Sql } from 'postgres'
 import { BackupRefused } from '../../src/db/backup/backup.ts'
-import { storePaper } from '../../src/secretariat/papers.ts'
-import { pack } from '../../src/db/backup/file.ts'
+import { listPapers, readPaper, storePaper } from '../../src/secretariat/papers.ts'
+import { openBackup, pack } from '../../src/db/backup/file.ts'
 import { streamBackup } from '../../src/server/backup.ts'
 import { parseInvocation } from '../../src/server/settings/config.ts'
 import { dataFolder } from '../support/data-folder.ts'
@@ -32,10 +33,10 @@ async function emptyDatabase(): Promise<Database> {
 }
 
 /** A database as a release left it: meetings, votes, minutes, a running secret vote, a chat and a document. */
-async function releasedDatabase(): Promise<Database> {
+async function releasedDatabase(dump = 'schema-26.sql'): Promise<Database> {
   const db = await emptyDatabase()
   const restoring = connect(db.url)
-  await restoring.unsafe(await released('schema-26.sql'))
+  await restoring.unsafe(await released(dump))
   await restoring.end()
   return db
 }
@@ -167,6 +168,29 @@ suite('backup and restore', () => {
     const [name, ...more] = await readdir(shelf)
     assert.deepEqual([name.includes('-upgrade-'), more], [true, []])
     assert.match(gunzipSync(await readFile(join(shelf, name))).toString(), /^.*"schema":26,/)
+  })
+
+  test('papers that were stored whole are saved in the same format, read in pieces, and migrated', async (t) => {
+    const old = await releasedDatabase('votes-55.sql')
+    t.after(() => old.drop())
+    const bodies = [10, 3_000_001, 1_000_000, 0].map((bytes) => randomBytes(bytes))
+    const names = ['a', '","\\x', `\\x${'abc'.repeat(300_001)}!`, 'ä"{'.repeat(200_000)]
+    for (const [n, body] of bodies.entries())
+      await old.sql`insert into plenum.attachment (meeting_id, name, body) values (99, ${names[n]}, ${body})`
+    const to = join(folder, 'whole.plenum')
+    assert.equal((await runPlenum(['backup', to, '-dburl', old.url])).code, 0)
+    const saved = await readFile(to)
+    assert.ok(gunzipSync(saved).includes(JSON.stringify(`\\x${bodies[1].toString('hex')}`)))
+    for await (const entry of (await openBackup(Readable.from([saved]))).entries)
+      assert.ok(JSON.stringify(entry).length < 2_000_000)
+    const { sql, args } = await target(t)
+    const { code, stderr } = await runPlenum(args(to))
+    assert.equal(code, 0, stderr)
+    const papers = await listPapers(sql, 99)
+    for (const [n, body] of bodies.entries()) {
+      assert.ok(papers[n].name === names[n] && body.equals(await buffer(readPaper(sql, papers[n]))))
+      assert.equal(papers[n].sha256, createHash('sha256').update(body).digest('hex'))
+    }
   })
 
   test('a damaged, cut, newer or foreign file is named, and nothing is restored', async (t) => {

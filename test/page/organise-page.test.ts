@@ -7,7 +7,7 @@ import { ask } from '../support/assembly.ts'
 import { createEmptyDatabase, openAssociation } from '../support/association.ts'
 import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
 import { assertInSight, isInSight, laptop, press, settled, smallPhone } from '../support/in-sight.ts'
-
+import { makeLongVote } from '../support/long-vote.ts'
 import { runPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 
@@ -149,6 +149,42 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       await press(button('Sign out'))
       await page.reload()
       await page.getByText('Open your personal link').waitFor()
+    })
+
+  for (const viewport of [smallPhone, laptop])
+    test(`a running vote's papers open and stay, and adding one asks first, at ${viewport.width}`, async (t) => {
+      const club = await openAssociation(t)
+      const [ada] = await club.addMembers([{ name: 'Ada' }, { name: 'Bo' }])
+      const vote = await makeLongVote(club, { chair: ada, phase: 'waiting' })
+      await club.ok('POST', `/meetings/${vote.id}/papers?name=Quote.pdf`, Buffer.from('%PDF-quote'))
+      await vote.begin()
+      const page = await club.visit(t, browser, `meeting/${vote.id}/papers`, { viewport })
+      await page.getByText('no paper can be removed').waitFor()
+      assert.equal(await page.getByRole('button', { name: 'Remove' }).count(), 0)
+      const [chooser] = await Promise.all([
+        page.waitForEvent('filechooser'),
+        scrollAndPress(page.getByRole('button', { name: 'Add PDF files' })),
+      ])
+      await chooser.setFiles({
+        name: 'Survey.pdf',
+        mimeType: 'application/pdf',
+        buffer: Buffer.from('%PDF-survey'),
+      })
+      const dialog = page.getByRole('dialog')
+      await dialog.getByRole('combobox').selectOption('1')
+      await picture(page, `papers-asking-${viewport.width}`)
+      await press(dialog.getByRole('button', { name: 'Add', disabled: false }))
+      await page.locator('.paper').getByText('1 Buy a boat?').waitFor()
+      const [download] = await Promise.all([
+        page.waitForEvent('download'),
+        scrollAndPress(page.getByRole('link', { name: 'Survey.pdf' })),
+      ])
+      assert.equal(await readFile(await download.path(), 'utf8'), '%PDF-survey')
+      await picture(page, `papers-fixed-${viewport.width}`)
+      await vote.end()
+      await page.goto(`${club.origin}${vote.officers}/minutes#papers`)
+      await assertInSight(page.getByText('Added after the opening'))
+      await picture(page, `papers-minutes-${viewport.width}`)
     })
 
   test('a member finds the papers before the opening, and with the item that is under way', async (t) => {

@@ -26,7 +26,10 @@ const NewFields = v.object({
   rulesOf: v.nullish(Id, null),
 })
 const VisitFields = v.object({
-  to: v.picklist(['desk', 'minutes', 'minutes.json', 'vote', 'election.bel']),
+  to: v.union([
+    v.picklist(['desk', 'minutes', 'minutes.json', 'vote', 'election.bel']),
+    v.pipe(v.string(), v.regex(/^papers\/\d{1,10}$/)),
+  ]),
   chair: v.optional(v.pipe(v.string(), v.transform(Number), Id)),
 })
 

@@ -155,6 +155,8 @@ export type MinutesFacts = {
   guestSpeakers?: string[]
   /** Those who were given proxies and were never on the roll; absent if there are none, or the rules allow none. */
   guestHolders?: { id: number; name: string; principals: { id: number; name: string }[] }[]
+  /** The PDF files; absent if there are none. `added` is set for one that came after the opening. */
+  papers?: { item: number | null; name: string; bytes: number; sha256: string; added?: Moment }[]
   /** Set for a long vote. Nobody attends one. */
   long?: LongFacts
   /** Absent if nobody has voted in advance. */

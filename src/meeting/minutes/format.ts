@@ -37,6 +37,7 @@ function hasNewIncident({ incidents, until }: LongFacts): boolean {
 
 /** The same for a verifier of the third format. */
 const sinceFourth: readonly ((facts: Content) => boolean)[] = [
+  ({ papers }) => papers !== undefined,
   ({ long, polls }) => long !== undefined && polls.some(({ decision }) => decision?.census.presiding),
   ({ long }) => long !== undefined && hasNewIncident(long),
 ]

@@ -8,6 +8,7 @@ import { formats, type MinutesCheck, type MinutesFacts, type MinutesPoll } from 
 import { fileFormat } from './format.ts'
 import { checkGuestHolders } from './guest-holders.ts'
 import { forgedNote } from './notes.ts'
+import { checkPapers } from './papers.ts'
 import { checkSecret, recount } from './recount.ts'
 import { checkSeals } from './seals.ts'
 import { faultOfVersions, isWriteUp, newestCode, versionCodes } from './versions.ts'
@@ -84,7 +85,7 @@ export async function checkMinutes(
     for (const poll of facts.polls) checks.push(...(await recount(poll, facts)))
     const said = minutes.lines.flatMap(({ sender, text }) => (sender === null ? [text] : []))
     for (const poll of facts.polls) if (poll.ballots) checks.push(await checkSecret(poll, facts, said))
-    checks.push(...checkGuestHolders(facts))
+    checks.push(...checkGuestHolders(facts), ...checkPapers(facts))
     if (facts.long?.archive) checks.push(withoutArchive)
     return [...checks, ...findDigest(facts, minutes, agreement, digest)]
   } catch {

@@ -115,6 +115,17 @@ async function readDetails(sql: ISql, meeting: number): Promise<Pick<MinutesFact
   return { ...(Object.values(details).some(Boolean) && { details }), ...(convened && { convened }) }
 }
 
+/** An opening may have been taken back, and the minutes leave out items that are only proposed. */
+async function readPapers(sql: ISql, meeting: number, opened: string): Promise<Pick<MinutesFacts, 'papers'>> {
+  const [{ papers }] = await sql<[Pick<MinutesFacts, 'papers'>]>`
+    select jsonb_agg(jsonb_build_object('item', i.id, 'name', a.name, 'bytes', a.bytes, 'sha256', a.sha256)
+      || case when a.is_late and a.added_at >= ${opened}::text::timestamptz
+        then jsonb_build_object('added', ${moment(sql, 'a.added_at')}) else '{}' end order by a.id) papers
+    from plenum.attachment a left join plenum.item i on i.meeting_id = a.meeting_id and i.id = a.item_id and not i.proposed
+    where a.meeting_id = ${meeting}`
+  return papers ? { papers: bare(papers) } : {}
+}
+
 async function readGuests(sql: ISql, meeting: number): Promise<GuestFacts> {
   const [{ guests }] = await sql<[{ guests: GuestFacts }]>`
     ${withNames(sql, meeting)}
@@ -328,6 +339,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     ...{ version: 1, previous: null, key: null },
     meeting: { id, name, scheduled, timezone },
     ...(await read(() => readDetails(sql, id))),
+    ...(await read(() => readPapers(sql, id, opened))),
     ...(await read(() => readGuests(sql, id))),
     ...(long && { long }),
     ...(advanceVoters.length > 0 && {

@@ -13,6 +13,7 @@ import { head } from './head.ts'
 import { links } from './links.ts'
 import { namedVotes } from './named-votes.ts'
 import { proof } from './proof.ts'
+import { papersSection } from './papers.ts'
 import { rulesSections } from './rules-in-force.ts'
 import { corrections, laterChanges, signatures } from './signatures.ts'
 import { timesOf } from './times.ts'
@@ -74,6 +75,7 @@ export function minutesDocument(
     ...section('elected', t('elected.title'), particulars(votes, persons, t)),
     ...section('agenda', t(facts.long ? 'long.questions' : 'agenda'), items),
     ...section('other-votes', t('otherVotes'), others),
+    ...papersSection(facts, wording),
     ...rulesSections(facts, wording),
     ...section('corrections', t('corrections'), corrections(minutes, wording)),
     ...section('signatures', t('signatures'), [

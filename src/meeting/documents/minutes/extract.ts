@@ -11,6 +11,7 @@ import { decisions } from './decisions.ts'
 import { particulars } from './elected.ts'
 import { head } from './head.ts'
 import { checkCode, versionCode } from './proof.ts'
+import { papersSection } from './papers.ts'
 import { rulesSections } from './rules-in-force.ts'
 import { corrections, laterChanges, signers } from './signatures.ts'
 import { textOf } from './text.ts'
@@ -107,6 +108,7 @@ function bodyOf(
     ...section('elected', t('elected.title'), particulars(votes, persons, t)),
     ...section('agenda', t(facts.long ? 'long.questions' : 'agenda'), items),
     ...section('other-votes', t('otherVotes'), others),
+    ...papersSection(facts, wording),
     ...rulesSections(facts, wording),
     ...section('corrections', t('corrections'), corrections(minutes, wording)),
   ]

@@ -1,7 +1,8 @@
 import type { JSX } from 'preact'
-import { useRef } from 'preact/hooks'
+import { useRef, useState } from 'preact/hooks'
 import { maxPaperMegabytes, type MeetingData } from '../../../association/data.ts'
-import { call, Refused, useAction } from './api.ts'
+import { AskDialog } from '../kit/dialog.tsx'
+import { addressOf, call, inNewTab, Refused, useAction } from './api.ts'
 import { Asking, Fault } from './controls.tsx'
 import { t } from './texts.ts'
 
@@ -14,15 +15,35 @@ export function Papers({
   meeting: MeetingData
   onChange: () => Promise<void>
 }): JSX.Element {
-  const { agenda, papers } = meeting
+  const { agenda, papers, state, phase } = meeting
+  const hasEnded = state === 'over' || ['interrupted', 'counting', 'over'].includes(phase ?? '')
+  const isFixed = hasEnded || state === 'open'
+  /** Files that are added after the opening wait for a yes. Their item cannot be chosen afterwards. */
+  const [late, setLate] = useState<{ files: File[]; item: string } | null>(null)
+  const lateNames = t.list(late?.files.map(({ name }) => name) ?? [])
+  const whole = t(meeting.until ? 'papers.wholeVote' : 'papers.whole')
+  const places = new Map([
+    ['', whole],
+    ...agenda.map(({ id, label, title }) => [String(id), `${label} ${title}`] as const),
+  ])
+  const options = (): JSX.Element[] =>
+    Array.from(places, ([id, text]) => (
+      <option key={id} value={id}>
+        {text}
+      </option>
+    ))
   const action = useAction()
   const chooser = useRef<HTMLInputElement>(null)
   const path = `/meetings/${meeting.id}/papers`
-  const add = async (files: readonly File[]): Promise<void> => {
+  const add = async (files: readonly File[], item = ''): Promise<void> => {
     for (const file of files) {
       if (file.size > maxPaperMegabytes * megabyte)
         throw new Refused('tooLarge', { megabytes: maxPaperMegabytes })
-      await call('POST', `${path}?${new URLSearchParams({ name: file.name.slice(-200) })}`, file)
+      await call(
+        'POST',
+        `${path}?${new URLSearchParams({ name: file.name.slice(-200), ...(item && { item }) })}`,
+        file,
+      )
       await onChange()
     }
   }
@@ -32,16 +53,19 @@ export function Papers({
     <section class="stack">
       <h3 class="hidden">{t('papers')}</h3>
       <p>{t(meeting.until ? 'papers.aboutVote' : 'papers.about', { megabytes: maxPaperMegabytes })}</p>
+      {isFixed && <p>{t(hasEnded ? 'refused.papersClosed' : 'refused.papersFixed')}</p>}
       <div class="row">
-        <button
-          type="button"
-          class="main"
-          aria-disabled={action.isBusy}
-          aria-busy={action.isBusy}
-          onClick={() => action.isBusy || chooser.current?.click()}
-        >
-          {t(action.isBusy ? 'busy' : 'papers.add')}
-        </button>
+        {!hasEnded && (
+          <button
+            type="button"
+            class="main"
+            aria-disabled={action.isBusy}
+            aria-busy={action.isBusy}
+            onClick={() => action.isBusy || chooser.current?.click()}
+          >
+            {t(action.isBusy ? 'busy' : 'papers.add')}
+          </button>
+        )}
         <Fault>{action.fault}</Fault>
       </div>
       <input
@@ -53,37 +77,61 @@ export function Papers({
         onChange={({ currentTarget }) => {
           const files = [...(currentTarget.files ?? [])]
           currentTarget.value = ''
-          action.run(() => add(files))
+          if (isFixed && files.length > 0) setLate({ files, item: '' })
+          else action.run(() => add(files))
         }}
       />
+      {late && (
+        <AskDialog
+          title={t('papers.late', { names: lateNames })}
+          yes={t('papers.lateYes')}
+          no={t('cancel')}
+          onYes={() => action.run(() => add(late.files, late.item))}
+          onClose={() => setLate(null)}
+        >
+          <p>{t('papers.lateMinutes')}</p>
+          {meeting.until && <p>{t('papers.lateVote')}</p>}
+          <select
+            aria-label={t('papers.itemOf', { name: lateNames })}
+            value={late.item}
+            onChange={({ currentTarget }) => setLate({ ...late, item: currentTarget.value })}
+          >
+            {options()}
+          </select>
+        </AskDialog>
+      )}
       <ul class="rows">
         {papers.map(({ id, item, name, bytes }) => (
           <li key={id} class="paper">
             <p>
-              <bdi>{name}</bdi> <span class="hint">{t('papers.size', { n: Math.ceil(bytes / 1024) })}</span>
+              <a href={addressOf(`/meetings/${meeting.id}/visit?to=papers/${id}`)} {...inNewTab}>
+                <bdi>{name}</bdi>
+              </a>{' '}
+              <span class="hint">{t('papers.size', { n: Math.ceil(bytes / 1024) })}</span>
             </p>
-            <select
-              aria-label={t('papers.itemOf', { name })}
-              value={agenda.find((one) => one.id === item)?.id ?? ''}
-              onChange={({ currentTarget: { value } }) =>
-                action.run(() => change('PUT', id, { item: Number(value) || null }))
-              }
-            >
-              <option value="">{t(meeting.until ? 'papers.wholeVote' : 'papers.whole')}</option>
-              {agenda.map((one) => (
-                <option key={one.id} value={one.id}>
-                  {`${one.label} ${one.title}`}
-                </option>
-              ))}
-            </select>
-            <Asking
-              label={t('remove')}
-              title={t('remove.title', { name })}
-              yes={t('remove')}
-              onYes={() => change('DELETE', id)}
-            >
-              <p>{t('papers.removing')}</p>
-            </Asking>
+            {isFixed ? (
+              <p class="hint">{places.get(String(item)) ?? whole}</p>
+            ) : (
+              <>
+                <select
+                  aria-label={t('papers.itemOf', { name })}
+                  value={agenda.find((one) => one.id === item)?.id ?? ''}
+                  onChange={({ currentTarget: { value } }) =>
+                    action.run(() => change('PUT', id, { item: Number(value) || null }))
+                  }
+                >
+                  {options()}
+                </select>
+                <Asking
+                  label={t('remove')}
+                  title={t('remove.title', { name })}
+                  yes={t('remove')}
+                  onYes={() => change('DELETE', id)}
+                >
+                  <p>{t('papers.removing')}</p>
+                </Asking>
+              </>
+            )}
           </li>
         ))}
       </ul>

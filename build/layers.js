@@ -23,7 +23,7 @@ export const layers = {
     ['door.ts'],
     ['api', 'certificate-warning.ts', 'schema.ts'],
     ['mail', 'guests.ts', 'meeting-commands.ts'],
-    ['invitations', 'erase.ts'],
+    ['invitations', 'copy-vote.ts', 'erase.ts'],
     ['access-commands.ts', 'meetings.ts'],
     ['members', 'init.ts', 'long-votes.ts'],
     ['roll.ts'],

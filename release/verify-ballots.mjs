@@ -391,7 +391,9 @@ export function countRanks({ answers, election, weights = [] }, choices, lots = 
     [...piles.values()].every(({ times }) => times % stepAt(places) === 0n),
   )
   const names = answers.map((_, n) => n)
+  const standing = names.filter((n) => !election.withdrawn?.includes(n))
   const papers = [...piles.values()]
+    .map(({ ranks, times }) => ({ times, ranks: ranks.map((rank, n) => (standing.includes(n) ? rank : 0)) }))
     .filter(({ ranks, times }) => times > 0n && ranks.some(Boolean))
     .map(({ ranks, times }) => {
       const order = names.filter((n) => ranks[n] > 0).sort((one, other) => ranks[one] - ranks[other])
@@ -400,7 +402,7 @@ export function countRanks({ answers, election, weights = [] }, choices, lots = 
   const count = (supposed) => {
     const found = { elected: [], stages: [], settled: [], tie: null }
     const picks = [...lots.map((n) => ['lot', n]), ...supposed.map((n) => ['order', n])]
-    rankedCounts[election.method]({ ...election, names, papers, decimals, found, picks })
+    rankedCounts[election.method]({ ...election, names, standing, papers, decimals, found, picks })
     return found
   }
   const stopped = count([])
@@ -459,7 +461,7 @@ function scottish(count) {
   const quota = (total(papers.map(({ times }) => times)) / BigInt(seats + 1) + 1n) * whole
   const history = []
   const kept = names.map(() => 0n)
-  let [hopeful, step, candidate] = [names, 'first', null]
+  let [hopeful, step, candidate] = [count.standing, 'first', null]
   for (;;) {
     const votes = [...kept]
     for (const { holder, value, times } of papers) if (holder !== undefined) votes[holder] += value * times
@@ -512,7 +514,7 @@ function meek(count) {
     }
   }
   const history = []
-  let [hopeful, step] = [names, { step: 'first', candidate: null }]
+  let [hopeful, step] = [count.standing, { step: 'first', candidate: null }]
   for (;;) {
     const { votes, quota, surplus } = balance(hopeful)
     hopeful = endStage(count, hopeful, { ...step, votes, quota, places: 9 })
@@ -535,10 +537,14 @@ function meek(count) {
 }
 
 function schulze(count) {
-  const { names, seats, unranked = 'last', papers, found } = count
+  const { names, standing, seats, unranked = 'last', papers, found } = count
   const prefers = (one, other) => one > 0 && (other > 0 ? one < other : unranked === 'last')
   const pairs = names.map((a) =>
-    names.map((b) => total(papers.map(({ ranks, times }) => (prefers(ranks[a], ranks[b]) ? times : 0n)))),
+    names.map((b) =>
+      total(
+        papers.map(({ ranks, times }) => (standing.includes(b) && prefers(ranks[a], ranks[b]) ? times : 0n)),
+      ),
+    ),
   )
   const paths = names.map((a) => names.map((b) => (pairs[a][b] > pairs[b][a] ? pairs[a][b] : 0n)))
   for (const via of names)
@@ -547,8 +553,8 @@ function schulze(count) {
   const beats = (a, b) => paths[a][b] > paths[b][a]
   const wins = (a) => names.filter((b) => beats(a, b)).length
   found.pairs = pairs.map((row) => row.map((votes) => withPoint(votes, count.decimals)))
-  found.order = [...names].sort((a, b) => wins(b) - wins(a))
-  for (let open = Math.min(seats, names.length); open > 0 && papers.length > 0; open--) {
+  found.order = [...standing].sort((a, b) => wins(b) - wins(a))
+  for (let open = Math.min(seats, standing.length); open > 0 && papers.length > 0; open--) {
     const left = found.order.filter((n) => !found.elected.includes(n))
     const safe = left.find((a) => left.filter((b) => !beats(a, b)).length <= open)
     const unbeaten = names.filter((a) => left.includes(a) && !left.some((b) => beats(b, a)))

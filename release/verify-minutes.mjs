@@ -528,7 +528,7 @@ function checkQuestion(facts, poll, said, end) {
 }
 
 /** Holds a question of a long vote against the vote's terms. */
-function checkWritten({ long: { terms, ending }, chairs, rules }, poll, said) {
+function checkWritten({ long: { terms, ending, incidents }, chairs, rules }, poll, said) {
   const { question, decision, electors, votes, totals, standing, present } = poll
   const { number, census, majority, barred, mode, outcome } = decision
   const of = `in ${quoted(question)} `
@@ -550,6 +550,21 @@ function checkWritten({ long: { terms, ending }, chairs, rules }, poll, said) {
       (electors ?? []).every(({ id }) => id !== census.presiding?.member && (!inClass || inClass.has(id))) &&
       barred.every((name) => said.includes(`${name} may not vote on question ${number}`)),
     `${of}those who could vote are not those of the voting list`,
+  )
+  const [struck, withdrawn] = [new Set(), new Set()]
+  for (const { type, member, item, answer } of incidents) {
+    if (type === 'struck') struck.add(member)
+    if (type === 'putBack') struck.delete(member)
+    if (type === 'withdrew' && item === poll.item) withdrawn.add(answer)
+    if (type === 'standsAgain' && item === poll.item) withdrawn.delete(answer)
+  }
+  need(!electors?.some(({ id }) => struck.has(id)), `${of}somebody who was struck off could vote`)
+  need(
+    same(
+      [...withdrawn].sort((a, b) => a - b),
+      decision.election?.withdrawn ?? [],
+    ),
+    `${of}the names that were passed over are not those that were withdrawn`,
   )
   const { persons = 0, need: part, by } = terms.turnout ?? {}
   const most = Math.max(
@@ -593,6 +608,7 @@ function rulesOf(decision) {
     perPaper && `members get one ballot paper for every ${perPaper} of their shares`,
     election?.reopen && 'the last answer is no person, but re-opens the nominations',
     election?.dropsLast && 'if nobody is elected, the last drops out',
+    ...(election?.withdrawn ?? []).map((n) => `the count passes over name ${n + 1} of the ballot`),
     asksForVotes(decision) && `at least ${leastCastOf(decision)} votes must be cast`,
     census.turnout?.shares && `at least ${census.turnout.shares} shares must vote`,
     census.class && `only the class "${census.class.name}" votes; its members: ${census.entitled}`,
@@ -1350,20 +1366,24 @@ function elect(
   const { method, seats, reopen, dropsLast } = election
   const [yes, no] = [tallyOf(1), tallyOf(-1)]
   const marked = howMany((marks) => marks.some(Boolean))
+  // A paper whose single name is withdrawn counts as blank for the majority.
+  const isValid = (marks) =>
+    marks.some((mark, n) => mark && !(method === 'single' && election.withdrawn?.includes(n)))
+  const valid = howMany(isValid)
   const measureOf = ({ by }) => (by === 'shares' ? shares : heads)
   const deciding = measureOf(majority ?? election)
   const votesIn = (measure, n) => sumOf(read, measure, (marks) => marks[n] === 1)
   const votes = answers.map((_, n) => votesIn(deciding, n))
   const decidedIn = (measure, n) =>
-    sumOf(read, measure, (marks) => (method === 'each' ? marks[n] !== 0 : marks.some(Boolean)))
+    sumOf(read, measure, (marks) => (method === 'each' ? marks[n] !== 0 : isValid(marks)))
   const thresholds = answers.map((_, n) =>
     [majority, majority?.and]
       .filter(Boolean)
       .map((one) => faredAt(one, measureOf(one), votesIn(measureOf(one), n), decidedIn(measureOf(one), n))),
   )
   const weighed = thresholds.map(([first, second], n) => {
-    if (!first) return { of: marked, needed: isRanked(election) ? 0 : 1, isEnough: votes[n] > 0n }
-    const { of, needed, minimum, mayTie } = weigh(yes[n], method === 'each' ? no[n] : marked - yes[n])
+    if (!first) return { of: valid, needed: isRanked(election) ? 0 : 1, isEnough: votes[n] > 0n }
+    const { of, needed, minimum, mayTie } = weigh(yes[n], method === 'each' ? no[n] : valid - yes[n])
     const isRestMet = (!second || second.met) && minimum?.met !== false
     const [part, whole] = first.need.map(BigInt)
     return {
@@ -1373,6 +1393,7 @@ function elect(
   })
   const ranked = answers
     .map((_, n) => n)
+    .filter((n) => !election.withdrawn?.includes(n))
     .sort(
       (one, other) => Number(votes[other] > votes[one]) - Number(votes[other] < votes[one]) || one - other,
     )
@@ -1387,21 +1408,17 @@ function elect(
   let tied = level !== null
   const isOpen = hasTurnout && enough.length === 0 && !(reopen && weighed[last].isEnough)
   if (method === 'single' && isOpen && votes[ranked[1]] > 0n) {
+    const all = decidedIn(deciding)
     runOff = ranked.filter(
       (n) => votes[n] >= votes[ranked[1]] || (dropsLast && votes[n] > votes[ranked.at(-1)]),
     )
     // Whoever only draws level with re-opening the nominations is not elected, not even by lot.
-    if (
-      reopen &&
-      runOff.includes(last) &&
-      runOff.every((n) => votes[n] * BigInt(runOff.length) === total(votes))
-    )
+    if (reopen && runOff.includes(last) && runOff.every((n) => votes[n] * BigInt(runOff.length) === all))
       runOff = []
     tied =
       runOff.length > 0 &&
       runOff.every(
-        (n) =>
-          votes[n] * BigInt(runOff.length) === total(votes) && (isLevel || weighed[n].isOneShort === true),
+        (n) => votes[n] * BigInt(runOff.length) === all && (isLevel || weighed[n].isOneShort === true),
       )
   }
   const isUnfilled = hasTurnout && elected.length < seats && runOff.length === 0

@@ -123,6 +123,14 @@ CREATE TABLE plenum.booth_visit (
 );
 CREATE INDEX booth_visit_poll ON plenum.booth_visit (poll_id);
 
+CREATE TABLE plenum.candidacy (
+  meeting_id bigint NOT NULL,
+  member_id bigint NOT NULL,
+  item_id integer NOT NULL,
+  changed_at timestamp with time zone NOT NULL,
+  PRIMARY KEY (meeting_id, member_id, item_id)
+);
+
 CREATE TABLE plenum.check_in (
   meeting_id bigint NOT NULL,
   member_id bigint NOT NULL,
@@ -271,6 +279,7 @@ CREATE TABLE plenum.item (
   moved_text text,
   original_text text,
   nominations_closed boolean,
+  withdrawals jsonb,
   PRIMARY KEY (meeting_id, id),
   CHECK (kind = ANY (ARRAY['report'::text, 'motion'::text, 'amendment'::text, 'election'::text, 'other'::text])),
   CHECK (state = ANY (ARRAY['planned'::text, 'now'::text, 'done'::text, 'withdrawn'::text, 'postponed'::text]))
@@ -325,7 +334,7 @@ CREATE TABLE plenum.long_vote (
   in_charge bigint[],
   PRIMARY KEY (meeting_id),
   CHECK (ending = ANY (ARRAY['time'::text, 'decided'::text, 'calledOff'::text])),
-  CHECK (phase = ANY (ARRAY['draft'::text, 'waiting'::text, 'open'::text, 'interrupted'::text, 'counting'::text, 'over'::text]))
+  CHECK (phase = ANY (ARRAY['draft'::text, 'waiting'::text, 'open'::text, 'collecting'::text, 'interrupted'::text, 'counting'::text, 'over'::text]))
 );
 CREATE INDEX long_vote_running ON plenum.long_vote (until) WHERE phase <> 'over'::text;
 
@@ -474,6 +483,7 @@ CREATE TABLE plenum.roll (
   changed_by bigint,
   weight numeric(18,6) NOT NULL DEFAULT 1,
   is_voteless boolean NOT NULL DEFAULT false,
+  struck_too_late boolean NOT NULL DEFAULT false,
   PRIMARY KEY (meeting_id, member_id),
   CHECK (weight >= 0::numeric)
 );
@@ -752,6 +762,7 @@ CREATE TABLE plenum.attachment (
   sha256 text NOT NULL,
   added_at timestamp with time zone NOT NULL DEFAULT now(),
   bytes integer NOT NULL,
+  is_late boolean NOT NULL DEFAULT false,
   PRIMARY KEY (id)
 );
 CREATE INDEX attachment_meeting ON plenum.attachment (meeting_id);

@@ -48,7 +48,7 @@ export type MeetingSummary = Readonly<{
   when: string
   /** Both are null except for a vote without a meeting. `until` is its end, written like `when`. */
   until: string | null
-  phase: 'draft' | 'waiting' | 'open' | 'interrupted' | 'counting' | 'over' | null
+  phase: 'draft' | 'waiting' | 'open' | 'collecting' | 'interrupted' | 'counting' | 'over' | null
   zone: string
   place: string
   call: string

@@ -7,10 +7,10 @@ import type { Actor } from './link-log.ts'
 import { Refusal } from './refusal.ts'
 import { giveKeys, lockRoll } from './roll.ts'
 
-/** Stores when a vote ends, as a time in `zone`; null leaves that as it is. A meeting with a sitting has no end. */
-export async function storeEnd(tx: ISql, id: number, until: string | null, zone: string): Promise<void> {
+/** Stores when a vote ends, as a time in `zone`; null leaves that as it is. Returns false for a meeting, which has no end. */
+export async function storeEnd(tx: ISql, id: number, until: string | null, zone: string): Promise<boolean> {
   const stored = await setEnd(tx, id, until, zone)
-  if (!stored && until === null) return
+  if (!stored && until === null) return false
   if (!stored) throw new Refusal(400, 'badEnd', 'a meeting cannot become a vote without a meeting')
   const { exists, fits } = stored
   if (!exists) throw new Refusal(400, 'noSuchTime', `the clocks skip ${until} in ${zone}`)
@@ -20,6 +20,7 @@ export async function storeEnd(tx: ISql, id: number, until: string | null, zone:
       'badEnd',
       `a vote has to end in the future, after its opening and its nominations, and within ${maxVoteDays} days`,
     )
+  return true
 }
 
 /** Gives a forgotten member a link to a vote that is under way. The meeting door then puts them on its voting list. */

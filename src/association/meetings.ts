@@ -29,7 +29,7 @@ export const PlanFields = v.object({
     v.check((text) => text === '' || (/^https?:\/\/\S+$/i.test(text) && URL.canParse(text))),
   ),
   chairs: v.pipe(v.array(Id), v.minLength(1), v.maxLength(100)),
-  /** Null for all members. The chairs are always among them. */
+  /** Null for all members. A meeting's chairs are always among them; those in charge of a long vote need not be. */
   members: v.nullable(v.pipe(v.array(Id), v.maxLength(100_000))),
 })
 
@@ -89,7 +89,6 @@ export async function changeMeeting(tx: ISql, id: number, plan: Plan, organiser:
   else if (!isSameNotice(await readMeeting(tx, id), plan))
     throw new Refusal(409, 'opened', 'the meeting is open: its title, time and members are fixed')
   await storePlace(tx, id, plan)
-  await giveKeys(tx, organiser)
   await storeChairs(tx, id, plan.chairs, organiser)
 }
 
@@ -111,16 +110,26 @@ async function storeNotice(
     set name = ${title}, dateandtime = ${when}::text::timestamp at time zone ${known}, allmembers = ${members === null}
     where id = ${id} returning dateandtime at time zone ${known} = ${when}::text::timestamp as exists`
   if (!exists) throw new Refusal(400, 'noSuchTime', `the clocks skip ${when} in ${zone}`)
-  await storeEnd(tx, id, until ?? null, known)
+  const isLong = await storeEnd(tx, id, until ?? null, known)
   await storeZone(tx, id, zone)
   await tx`delete from membership_meeting_members where meeting_id = ${id}`
   if (members !== null)
     await tx`
       insert into membership_meeting_members (meeting_id, member_id)
-      select ${id}, member_id from plenum.member where member_id in (select unnest(${[...members, ...chairs]}::int[]))`
+      select ${id}, member_id from plenum.member where member_id in (select unnest(${isLong ? members : [...members, ...chairs]}::int[]))`
 }
 
+/** Also gives everybody their key, because who is invited depends on who is in charge. */
 async function storeChairs(tx: ISql, id: number, chairs: number[], organiser: Actor): Promise<void> {
+  const gone = await tx<{ member: number }[]>`
+    delete from membership_meeting_meetingadmins where meeting_id = ${id} and member_id <> all(${chairs}::int[])
+    returning member_id member`
+  const come = await tx<{ member: number }[]>`
+    insert into membership_meeting_meetingadmins (meeting_id, member_id)
+    select ${id}, chair from unnest(${chairs}::int[]) with ordinality c(chair, n)
+    where chair in (select user_id from membership_member) order by n
+    on conflict do nothing returning member_id member`
+  await giveKeys(tx, organiser)
   const [without] = await tx<{ name: string }[]>`
     select coalesce(p.fullname, chair::text) as name
     from unnest(${chairs}::int[]) chair left join membership_member p on p.user_id = chair
@@ -132,12 +141,6 @@ async function storeChairs(tx: ISql, id: number, chairs: number[], organiser: Ac
       'a chair has to be a member who is invited to the meeting, or one of its guests',
       without,
     )
-  const gone = await tx<{ member: number }[]>`
-    delete from membership_meeting_meetingadmins where meeting_id = ${id} and member_id <> all(${chairs}::int[])
-    returning member_id member`
-  const come = await tx<{ member: number }[]>`
-    insert into membership_meeting_meetingadmins (meeting_id, member_id)
-    select ${id}, unnest(${chairs}::int[]) on conflict do nothing returning member_id member`
   for (const { member } of gone) await logLinks(tx, { action: 'unchair', meeting: id, member, organiser })
   for (const { member } of come) await logLinks(tx, { action: 'chair', meeting: id, member, organiser })
 }

@@ -208,6 +208,37 @@ const paperPieces = `
   alter table plenum.attachment alter bytes set not null, alter body type text using encode(sha256(body), 'hex');
   alter table plenum.attachment rename body to sha256`
 
+/** A member who is in charge of a long vote, and not among its chosen voters, is invited without a vote. */
+const invitedInCharge = `
+  create or replace function plenum.invited(meeting bigint) returns table (member_id bigint, name text, is_voteless boolean)
+  language plpgsql stable as $$
+  declare
+    day date := plenum.meeting_day(meeting);
+    latest_birth date := day - make_interval(years => plenum.voting_age(meeting));
+    chosen integer[];
+  begin
+    if latest_birth is null then
+      return query select e.member_id, e.name, false from plenum.entitled(meeting) e;
+    else
+      return query select e.member_id, e.name, coalesce(l.born_on > latest_birth, false)
+        from plenum.entitled(meeting) e left join plenum.member l on l.member_id = e.member_id;
+    end if;
+    if not (select m.allmembers from membership_meeting m where m.id = meeting) then
+      chosen := array(select c.member_id from membership_meeting_members c where c.meeting_id = meeting);
+    end if;
+    return query select p.user_id::bigint, p.fullname::text, true
+      from plenum.member l join membership_member p on p.user_id = l.member_id
+      where l.is_voteless and not l.entitled and not l.is_unlisted and coalesce(l.left_on >= day, true)
+        and (chosen is null or l.member_id in (select unnest(chosen)));
+    if chosen is not null and exists (select from plenum.long_vote v where v.meeting_id = meeting) then
+      return query select p.user_id::bigint, p.fullname::text, true
+        from membership_meeting_meetingadmins a join plenum.member l on l.member_id = a.member_id
+          join membership_member p on p.user_id = l.member_id
+        where a.meeting_id = meeting and a.member_id <> all(chosen)
+          and (l.entitled or (l.is_voteless and not l.is_unlisted)) and coalesce(l.left_on >= day, true);
+    end if;
+  end $$`
+
 /** What the site's tables lack. */
 export const associationSchema: DoorSchema = {
   migrations: {
@@ -229,6 +260,7 @@ export const associationSchema: DoorSchema = {
   update plenum.post p set kind = 'incident', details = jsonb_build_object('kind', 'incident', 'reader', 'officer', 'id',
       (select max(id) from plenum.long_incident where meeting_id = p.meeting_id and incident ->> 'type' = 'outage'))
     where kind = 'outage' and due_at is not null`,
+    65: invitedInCharge,
     67: silentReceipts,
     70: paperPieces,
     71: `

@@ -10,6 +10,7 @@ import {
   type Sums,
   type Terms,
 } from './method.ts'
+import { sum } from './decimal.ts'
 
 type Way = Readonly<{
   maxMarks: (layout: Layout) => number
@@ -55,17 +56,25 @@ const byVotes = (one: Standing, other: Standing): number =>
  * Fills the seats with candidates who have enough votes, the most votes first. In a tie for the last seat none of the
  * tied is elected: a new vote or a lot decides. `majority`: the minimum share of the marked papers, or in the method
  * `each` of the votes on that name; null if a plurality is enough. Where re-opening the nominations is on the paper, a
- * candidate also needs more votes than that.
+ * candidate also needs more votes than that. A withdrawn name gets no seat and no run-off. In the method `single`
+ * its papers count as blank. In the others they stay in the base: totals do not tell which have no other mark.
  */
 function elect(
   { hasNo, hasRunOff }: Way,
-  { seats, majority, by, reopen, dropsLast, ties = 'deciding' }: Terms,
+  { seats, majority, by, reopen, dropsLast, withdrawn = [], ties = 'deciding' }: Terms,
   counts: Readonly<Record<Measure, Sums & Basis>>,
 ): Elected & { tied: boolean; byName: Fared[][] } {
-  const { yes: tally, papers, blank } = counts[(majority ? majority.by : by) ?? 'heads']
+  const countIn = (measure: Measure): Sums & Basis => {
+    const { yes, blank } = counts[measure]
+    return {
+      ...counts[measure],
+      blank: blank + sum(yes.filter((_, name) => hasRunOff && withdrawn.includes(name))),
+    }
+  }
+  const { yes: tally, papers, blank } = countIn((majority ? majority.by : by) ?? 'heads')
   const decided = tally.map((yes, name) => {
     const votesIn = (measure: Measure): Votes => {
-      const { papers, blank, ...count } = counts[measure]
+      const { papers, blank, ...count } = countIn(measure)
       const yes = count.yes[name] ?? 0n
       const no = hasNo && majority ? (count.no[name] ?? 0n) : papers - blank - yes
       return { ...count, yes, no, silent: papers - yes - no }
@@ -73,13 +82,14 @@ function elect(
     return { name, yes, ...judge(majority && { ...majority, tie: 'fails' }, votesIn) }
   })
   const nobody = reopen ? decided.at(-1) : undefined
-  const enough = decided.filter(({ carried, yes }) => carried && yes > (nobody?.yes ?? 0n)).sort(byVotes)
+  const standing = decided.filter(({ name }) => !withdrawn.includes(name))
+  const enough = standing.filter(({ carried, yes }) => carried && yes > (nobody?.yes ?? 0n)).sort(byVotes)
   const [last, next] = [enough[seats - 1], enough[seats]]
   const isTied = last !== undefined && last.yes === next?.yes
   const namesOf = (some: readonly Standing[]): number[] => some.map(({ name }) => name)
   const elected = isTied ? enough.filter((one) => one.yes > last.yes) : enough.slice(0, seats)
   const equal = isTied ? enough.filter((one) => one.yes === last.yes) : []
-  const best = hasRunOff && enough.length === 0 && !nobody?.carried ? leadersOf(decided, dropsLast) : []
+  const best = hasRunOff && enough.length === 0 && !nobody?.carried ? leadersOf(standing, dropsLast) : []
   // The leaders share all votes equally, so a run-off between them might end the same way.
   const isDivided = best.length > 1 && best.every((one) => one.yes * BigInt(best.length) === papers - blank)
   const runOff = isTied ? equal : isDivided && nobody && best.includes(nobody) ? [] : best
@@ -88,7 +98,7 @@ function elect(
     nobody.yes > 0n &&
     elected.length < seats &&
     runOff.length === 0 &&
-    decided.every((one) => one.yes <= nobody.yes || elected.includes(one))
+    standing.every((one) => one.yes <= nobody.yes || elected.includes(one))
   return {
     elected: namesOf(elected),
     drawn: [],

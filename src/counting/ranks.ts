@@ -48,11 +48,20 @@ export const papersIn = (piles: Piles): ReturnType<typeof weighed> =>
 /** Counts piles as far as `lots` settle their ties. */
 export function countPiles(
   method: RankedMethod,
-  { answers: candidates, seats, unranked = 'last', lots = [], reopen = false }: Omit<Terms, 'majority'>,
+  {
+    answers: candidates,
+    seats,
+    unranked = 'last',
+    lots = [],
+    reopen = false,
+    withdrawn = [],
+  }: Omit<Terms, 'majority'>,
   piles: Piles,
 ): Omit<Elected, 'counts'> & { tied: boolean } {
   const { places, papers } = papersIn(piles)
-  const ranked = resultOf(method.count({ candidates, seats, unranked, lots, places, reopen }, papers))
+  const ranked = resultOf(
+    method.count({ candidates, seats, unranked, lots, places, reopen, withdrawn }, papers),
+  )
   const { elected, settled, tie } = ranked
   const people = elected.filter((name) => !reopen || name < candidates - 1)
   return {

@@ -27,7 +27,7 @@ import {
 } from './long/count-schema.ts'
 import { electionTables } from './long/secret/schema.ts'
 import { advanceTables } from './long/advance/schema.ts'
-import { longTables } from './long/schema.ts'
+import { correctionTables, longTables } from './long/schema.ts'
 import { hallTables } from './parts/hall/schema.ts'
 
 // The pgeu tables are not referenced: a foreign key would put triggers on tables that belong to the site, and stop it
@@ -188,6 +188,7 @@ const migrations: Migrations = {
     select (rules ->> 'votingAge')::int from plenum.assembly where meeting_id = meeting
   $$`,
   60: `${incidentIndex}; ${inChargeColumn}`,
+  64: correctionTables,
   66: partedAnswers,
 }
 

@@ -23,6 +23,8 @@ const kind = <Fields>(entry: Kind<Fields>): Kind<Fields> => entry
 type By = { by: string }
 type Reasoned = By & { reason: string }
 type Member = { member: number; name: string }
+/** `answer` is the index of the name on the ballot. */
+type Candidate = { item: number; question: string; answer: number; name: string }
 
 /** `from` and `until` are times, and `receivedOn` is a day. No field may tell how somebody voted. */
 export const incidentKinds = {
@@ -41,15 +43,26 @@ export const incidentKinds = {
   // The server and its mail
 
   // What is asked
+  notice: kind<By & { text: string }>({ shown: 'all', mailed: ['all'] }),
   paperAdded: kind<By & { file: string; sha256: string }>({ shown: 'all', mailed: ['voters'] }),
 
   // Voters and their answers
   added: kind<Member & Reasoned>({ mailed: ['concerned'] }),
   paper: kind<Member & By & { receivedOn: string }>({}),
+  paperTakenBack: kind<Member & Reasoned>({ shown: 'concerned', mailed: ['concerned'] }),
+  paperReplaced: kind<Member & { questions: string[] }>({}),
+  struck: kind<Member & Reasoned & { vote: 'none' | 'leftOut' | 'stays' }>({
+    shown: 'concerned',
+    mailed: ['concerned'],
+  }),
+  putBack: kind<Member & Reasoned>({ shown: 'concerned', mailed: ['concerned'] }),
 
   // Votes in advance
 
   // Candidates
+  candidateLeft: kind<{ question: string; name: string }>({ shown: 'all', mailed: ['chairs'] }),
+  withdrew: kind<Candidate & Partial<Reasoned> & { isFinal: boolean }>({ shown: 'all', mailed: ['all'] }),
+  standsAgain: kind<Candidate & Reasoned & { isFinal: boolean }>({ shown: 'all', mailed: ['all'] }),
 
   // Tellers and keys
   newCode: kind<Member>({ mailed: ['tellers'] }),
@@ -60,6 +73,8 @@ export const incidentKinds = {
   spare: kind<Member>({}),
 
   // The end
+  collecting: kind<{ until: string }>({ shown: 'all', mailed: ['chairs'] }),
+  collected: kind<By>({}),
   held: kind<object>({ mailed: ['chairs'] }),
   countedAnyway: kind<By & { reason?: string }>({ shown: 'all', lifts: true }),
   abandoned: kind<Reasoned>({}),

@@ -96,3 +96,10 @@ export async function askForMail(tx: ISql, meeting: number, whom: Recipients, po
     order by k.member_id
     on conflict do nothing`
 }
+
+/** Drops a member's receipts that have not gone out, because the answers that they confirm no longer count. */
+export async function dropReceipts(tx: ISql, meeting: number, member: number): Promise<void> {
+  await tx`
+    update plenum.post set due_at = null, details = '{}'
+    where meeting_id = ${meeting} and member_id = ${member} and kind = 'receipt' and due_at is not null`
+}

@@ -205,7 +205,7 @@ test('a vote counts once, on paper or online, and a forgotten member can be adde
   assert.deepEqual([results[0].outcome.tally, results[0].outcome.electors], [[2, 1, 1], 6])
   assert.deepEqual(
     incidents.map(({ type }) => type),
-    ['paper', 'paper', 'added', 'extended'],
+    ['paper', 'paper', 'paperReplaced', 'added', 'extended'],
   )
   assert.equal(
     codeOf(await vote.at(vote.officers, 'extension', { until: `${inHours(500)}:00Z` })),
@@ -233,7 +233,7 @@ test('members stand or accept, and the lot orders the names', async () => {
   await vote.desk('plan', stale)
   await vote.begin()
   const [council, ...others] = (await vote.as(ada, 'json')).json.questions
-  assert.deepEqual([council.answers.toSorted(), others], [['Ben', 'Dora', 'Dora (2)'], []])
+  assert.deepEqual([council.answers.toSorted(), others], [['Ben', 'Dora', 'Dora *'], []])
   assert.deepEqual(
     council.nominees.map(({ name }) => name),
     council.answers,

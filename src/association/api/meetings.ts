@@ -17,6 +17,7 @@ import { givePass } from '../organisers.ts'
 import { isMemberOn } from '../roll.ts'
 import { baseUrl, today } from '../settings.ts'
 import { type Api, type ApiDeps, check, idOf, newApi, readJson } from './api.ts'
+import { copyVote } from '../copy-vote.ts'
 
 export const meetingPath = '/meetings/:meeting{[0-9]+}'
 
@@ -59,6 +60,9 @@ export function meetingRoutes({ sql, transaction, config }: ApiDeps): Api {
     if (!rules) throw noMeeting(meeting)
     return c.json(rules)
   })
+  api.post(`${meetingPath}/copy`, async (c) =>
+    c.json({ id: await transaction((tx) => copyVote(tx, idOf(c, 'meeting'))) }),
+  )
   api.post(`${meetingPath}/invited`, async (c) => {
     const { member } = await readJson(c, v.object({ member: Id }))
     await transaction((tx) => inviteLate(tx, idOf(c, 'meeting'), member, c.var.organiser.name))

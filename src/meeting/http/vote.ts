@@ -3,7 +3,6 @@ import type { Sql, TransactionSql } from 'postgres'
 import * as v from 'valibot'
 import { readBodyText, sendingMs } from '../../edge/http/request-body.ts'
 import type { Retry } from '../../db/contention.ts'
-import { readHolds } from '../../secretariat/incidents.ts'
 import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
 import { isFromOwnPage } from '../../edge/http/own-page.ts'
 import { parseObject, readFields } from '../../hub/json.ts'
@@ -11,13 +10,13 @@ import { readAdvanceVote } from '../long/advance/read.ts'
 import { planElection } from '../long/secret/plan.ts'
 import { readCodes } from '../long/secret/show.ts'
 import { readElection } from '../long/secret/read.ts'
-import { callingOff, countingAnyway, extension, givingUp } from '../long/phases.ts'
+import { callingOff, extension, givingUp } from '../long/phases.ts'
 import { takeStep } from '../long/steps.ts'
-import { addElector, type Officer } from '../long/amend.ts'
+import { addNotice, changeElector, countNow, type Officer } from '../long/amend.ts'
 import { inBacklog } from '../long/backlog.ts'
 import { castAnswers, enterPaper } from '../long/cast.ts'
 import * as fields from '../long/fields.ts'
-import { storeCandidacy } from '../long/nominations.ts'
+import { storeCandidacy, storeWithdrawal } from '../long/nominations.ts'
 import { releaseVote } from '../long/open.ts'
 import { storePlan } from '../long/plan.ts'
 import { isClosed, readVote, type Vote } from '../long/read.ts'
@@ -50,7 +49,7 @@ const find = async (tx: TransactionSql, meeting: number): Promise<Vote | null> =
   (await readVote(tx, meeting)) ?? (await readAdvanceVote(tx, meeting))
 
 /** All else about a meeting is changed at its desk. */
-const beforeMeeting = ['answers', 'paper']
+const beforeMeeting = ['answers', 'paper', 'notice']
 
 function officerOf({ id, name, admin, organiser }: Reader): Officer {
   if (!admin && organiser === undefined) throw refused('notOfficer')
@@ -162,12 +161,20 @@ export function voteRoutes({ sql, retrier, clock, readers, publicUrl }: VoteRout
   })
   post('release', officers, nothing, ({ tx, vote }) => releaseVote(tx, vote))
   post('paper', officers, fields.PaperFields, ({ tx, vote, by }, sent) => enterPaper(tx, vote, sent, by.name))
-  post('elector', officers, fields.ElectorFields, ({ tx, vote, by }, sent) => addElector(tx, vote, sent, by))
+  post('elector', officers, fields.ElectorFields, ({ tx, vote, by }, sent) =>
+    changeElector(tx, vote, sent, by),
+  )
   post('extension', officers, fields.ExtensionFields, ({ tx, vote, by }, { until }) =>
     takeStep(tx, vote, extension(vote, until, by.name)),
   )
-  post('count', officers, fields.CountFields, async ({ tx, vote, by }, { reason }) =>
-    takeStep(tx, vote, countingAnyway(vote, by.name, await readHolds(tx, vote.meeting, vote), reason)),
+  post('notice', officers, fields.NoticeFields, ({ tx, vote, by }, { text }) =>
+    addNotice(tx, vote, text, by.name),
+  )
+  post('withdrawal', officers, fields.WithdrawalFields, ({ tx, vote, by }, sent) =>
+    storeWithdrawal(tx, vote, sent, { by: by.name, reason: sent.reason }),
+  )
+  post('count', officers, fields.CountFields, ({ tx, vote, by }, { reason }) =>
+    countNow(tx, vote, by.name, reason),
   )
   post('calloff', officers, fields.ReasonFields, ({ tx, vote, by }, { reason }) =>
     takeStep(tx, vote, callingOff(vote, reason, by.name)),

@@ -1,22 +1,31 @@
-import type { TransactionSql } from 'postgres'
+import type { ISql, TransactionSql } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
 import { giveSpare } from './secret/setup.ts'
 import { systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import { entitledWithWeights } from '../parts/shares/store.ts'
-import { addition } from './phases.ts'
+import { addition, closingUnlessHeld, countingAnyway, requireRunning, requireUncounted } from './phases.ts'
 import { writeChange } from './lines.ts'
 import { findElector, type Vote } from './read.ts'
 import { takeStep } from './steps.ts'
+import { readHolds, readIncidents, recordIncident } from '../../secretariat/incidents.ts'
+import { dropReceipts, hasVoted } from '../../secretariat/post.ts'
+import { noteNews } from './cast.ts'
+import { type DeskData, longLimits } from './data.ts'
+import { readRoll } from './ledger.ts'
+import { putInWriting } from './put.ts'
+import { refused } from './refused.ts'
 
 /** `id` is 0 for an organiser. */
 export type Officer = Readonly<{ id: MemberId; name: string }>
 
+type Listing = Readonly<{ member: MemberId; entitled: boolean; reason: string }>
+
 /** Adds somebody who has a link and the right to vote, and was not on the list at the opening. */
-export async function addElector(
+async function addElector(
   tx: TransactionSql,
   vote: Vote,
-  { member, reason }: { member: MemberId; reason: string },
+  { member, reason }: Listing,
   by: Officer,
 ): Promise<void> {
   const { meeting } = vote
@@ -27,11 +36,105 @@ export async function addElector(
   const isListed = (await findElector(tx, vote, member)) !== null
   const step = addition(vote, { member, name, isListed, reason }, by.name)
   if (!step || !known || name === null) return
-  await writeChange(tx, meeting, {
-    lines: [systemLine('enrolled', { by: by.name, name, reason })],
-    assembly: { roll: { member, name, entitled: true, reason, by: by.id, weight: known.weight } },
-  })
+  await writeRoll(tx, vote, { member, name, entitled: true, reason, weight: known.weight }, by)
   await takeStep(tx, vote, step)
   if (vote.terms.names === 'secret' && member !== vote.chair)
     await giveSpare(tx, meeting, { id: member, name, weight: known.weight })
+}
+
+async function writeRoll(
+  tx: TransactionSql,
+  { meeting }: Vote,
+  change: Listing & { name: string; weight?: string },
+  by: Officer,
+): Promise<void> {
+  const { entitled, name, reason } = change
+  await writeChange(tx, meeting, {
+    lines: [systemLine(entitled ? 'enrolled' : 'struck', { by: by.name, name, reason })],
+    assembly: { roll: { ...change, by: by.id } },
+  })
+}
+
+/**
+ * Adds a voter, strikes one off, or puts them back. The answers of a voter who is struck off stay stored, so that they
+ * count again if that was a slip. A secret ballot cannot be taken out, so its voter remains in the base.
+ */
+export async function changeElector(
+  tx: TransactionSql,
+  vote: Vote,
+  sent: Listing,
+  by: Officer,
+): Promise<void> {
+  const { meeting, terms } = vote
+  const { member, entitled, reason } = sent
+  requireUncounted(vote)
+  const struck = (await readStruck(tx, vote)).find(({ id }) => id === member)
+  if (entitled && !struck) return await addElector(tx, vote, sent, by)
+  // The same request again.
+  if (!entitled && struck) return
+  const { name } = struck ?? (await findElector(tx, vote, member)) ?? {}
+  if (name === undefined) throw refused('noVote')
+  const [{ isCast }] = await tx<
+    [{ isCast: boolean }]
+  >`select ${hasVoted(tx, tx`${meeting}`, tx`${member}`)} "isCast"`
+  const stays = isCast && terms.names === 'secret'
+  if (stays)
+    await tx`update plenum.roll set struck_too_late = ${!entitled} where meeting_id = ${meeting} and member_id = ${member}`
+  else await writeRoll(tx, vote, { ...sent, name }, by)
+  const roll = await readRoll(tx, meeting)
+  const deserted = vote.questions.find((one) => putInWriting(vote, one, roll).basis.entitled.length === 0)
+  if (deserted) throw refused('lastVoter', { item: deserted.item })
+  if (!entitled && !stays) await dropReceipts(tx, meeting, member)
+  await noteNews(tx, vote)
+  const told = { member, name, reason, by: by.name }
+  await recordIncident(
+    tx,
+    meeting,
+    entitled
+      ? { type: 'putBack', ...told }
+      : { type: 'struck', ...told, vote: stays ? 'stays' : isCast ? 'leftOut' : 'none' },
+  )
+}
+
+/** Members without a vote are stored as struck too, but without a reason. */
+export async function readStruck(sql: ISql, { meeting }: Vote): Promise<DeskData['struck']> {
+  const rows = await sql<DeskData['struck']>`
+    select member_id id, name from plenum.roll
+    where meeting_id = ${meeting} and (struck_too_late or (struck and reason is not null)) order by name, member_id`
+  return rows.map(({ id, name }) => ({ id, name: withoutDirections(name) }))
+}
+
+export async function readDeparted(
+  sql: ISql,
+  { meeting, phase, zone, questions }: Vote,
+): Promise<DeskData['departed']> {
+  if (phase === 'counting' || phase === 'over') return []
+  const standing = questions.flatMap(({ candidates, terms }) =>
+    candidates.flatMap(({ user }, n) =>
+      user === null || terms.election?.withdrawn?.includes(n) ? [] : [user],
+    ),
+  )
+  return await sql<DeskData['departed']>`
+    select member_id id, name from plenum.roll r join plenum.member e using (member_id)
+    where meeting_id = ${meeting} and (not (struck or struck_too_late) or member_id = any(${standing}::bigint[]))
+      and (e.left_on < (now() at time zone ${zone})::date or not (e.entitled or (e.is_voteless and not e.is_unlisted)))
+    order by name, member_id`
+}
+
+/** Tells everybody something about the vote, such as a typo in it. The questions stay as they are. */
+export async function addNotice(tx: ISql, vote: Vote, text: string, by: string): Promise<void> {
+  if (vote.phase !== 'waiting') requireRunning(vote)
+  const notices = await readIncidents(tx, vote.meeting, 'notice')
+  // The same request again.
+  if (notices.some((one) => one.text === text)) return
+  if (notices.length >= longLimits.notices) throw refused('tooManyNotices', { max: longLimits.notices })
+  await recordIncident(tx, vote.meeting, { type: 'notice', text, by })
+}
+
+/** An officer says that all paper is entered, or overrides a hold. The first does not imply the second. */
+export async function countNow(tx: ISql, vote: Vote, by: string, reason?: string): Promise<void> {
+  const holds = await readHolds(tx, vote.meeting, vote)
+  if (vote.phase !== 'collecting') return await takeStep(tx, vote, countingAnyway(vote, by, holds, reason))
+  await recordIncident(tx, vote.meeting, { type: 'collected', by })
+  await takeStep(tx, vote, closingUnlessHeld(holds))
 }

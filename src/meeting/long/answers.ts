@@ -5,7 +5,7 @@ import type { Choice } from '../assembly/data.ts'
 import type { MemberId } from '../model/member.ts'
 import { refuse } from '../model/rejections.ts'
 import { marksRefusal } from '../voting/marks-refusal.ts'
-import type { SentAnswers, StoredAnswer } from './data.ts'
+import { isFinalVote, type SentAnswers, type StoredAnswer } from './data.ts'
 import { mayAnswer, type Putting } from './put.ts'
 import type { Question } from './questions.ts'
 import { accepted, refused } from './refused.ts'
@@ -16,7 +16,13 @@ function requireChoice({ item, terms: { answers, election } }: Question, choice:
     accepted(refuse('invalid', { field: 'vote' }), { item })
 }
 
-type Sender = Readonly<{ member: MemberId; stored: readonly StoredAnswer[]; isOnPaper: boolean }>
+type Sender = Readonly<{
+  member: MemberId
+  stored: readonly StoredAnswer[]
+  isOnPaper: boolean
+  /** The items that are stored from paper with another day of receipt than this request has. */
+  redated?: readonly number[]
+}>
 
 /**
  * Returns the answers that differ from the stored ones, or throws why one is refused. An officer may correct what was
@@ -24,7 +30,7 @@ type Sender = Readonly<{ member: MemberId; stored: readonly StoredAnswer[]; isOn
  */
 export function newAnswers(
   vote: Putting,
-  { member, stored, isOnPaper }: Sender,
+  { member, stored, isOnPaper, redated = [] }: Sender,
   answers: SentAnswers['answers'],
 ): SentAnswers['answers'] {
   return answers.filter(({ item, choice, version, replaces }) => {
@@ -37,8 +43,11 @@ export function newAnswers(
     const before = stored.find((one) => one.item === item)
     // This comes first, so that an officer cannot find a member's choice by trying.
     if (isOnPaper && before?.way === 'online') throw refused('votedOtherWay', { item })
-    if (isDeepStrictEqual(before?.choice, choice)) return false
-    if (before && vote.terms.isFinal && !isOnPaper) throw refused('voteFinal', { item })
+    // A member who confirms their paper makes the answer their own, so that no officer can replace it.
+    if (isDeepStrictEqual(before?.choice, choice) && !redated.includes(item))
+      return !isOnPaper && before?.way === 'paper'
+    if (before && isFinalVote(vote.terms, [question], before.at) && !isOnPaper)
+      throw refused('voteFinal', { item })
     if (before && replaces !== undefined && replaces !== before.at) throw refused('overtaken', { item })
     return true
   })

@@ -6,9 +6,11 @@ import type { SentAnswers, SentPaper, StoredAnswer, VoteData } from './data.ts'
 import { recordIncident } from '../../secretariat/incidents.ts'
 import { mailReceipt } from './mails.ts'
 import { type Elector, findElector, instantOf, type Vote } from './read.ts'
-import { refused } from './refused.ts'
+import { refused, Refused } from './refused.ts'
 import { newAnswers } from './answers.ts'
-import { requireOpen, requireRunning } from './phases.ts'
+import { requireOpen, requireUncounted } from './phases.ts'
+import { dropReceipts } from '../../secretariat/post.ts'
+import { refuse } from '../model/rejections.ts'
 
 /** An answer to an earlier wording of its question is only named in `outdated`, so that the member is asked again. */
 export async function readAnswers(
@@ -32,6 +34,12 @@ export async function readAnswers(
   return { answers, outdated }
 }
 
+/** Has the clock look whether the vote is decided. */
+export async function noteNews(tx: ISql, { meeting, terms }: Vote): Promise<void> {
+  if (terms.endsWhenDecided)
+    await tx`update plenum.long_vote set has_news = true where meeting_id = ${meeting} and not has_news`
+}
+
 type Paper = Readonly<{ receivedOn: string; by: string }>
 
 /** Returns the member if anything is new, or else null. */
@@ -47,7 +55,14 @@ async function storeAnswers(
   const elector = await findElector(tx, vote, member)
   if (!elector) throw refused('noVote')
   const { answers: stored } = await readAnswers(tx, vote, member)
-  const changed = newAnswers(vote, { member, stored, isOnPaper: paper !== undefined }, answers)
+  const redated = paper
+    ? (
+        await tx<{ item: number }[]>`
+      select item_id item from plenum.written_vote
+      where meeting_id = ${meeting} and member_id = ${member} and received_on <> ${paper.receivedOn}::text::date`
+      ).map(({ item }) => item)
+    : []
+  const changed = newAnswers(vote, { member, stored, isOnPaper: paper !== undefined, redated }, answers)
   if (changed.length === 0) return null
   const rows = changed.map(({ item, choice, tag }) => ({
     item,
@@ -66,8 +81,14 @@ async function storeAnswers(
     from a
     on conflict (meeting_id, member_id, item_id) do update set choice = excluded.choice, tag = excluded.tag, cast_at = excluded.cast_at,
       version = excluded.version, received_on = excluded.received_on, entered_by = excluded.entered_by`
-  if (terms.endsWhenDecided)
-    await tx`update plenum.long_vote set has_news = true where meeting_id = ${meeting} and not has_news`
+  await noteNews(tx, vote)
+  const questions = vote.questions.flatMap(({ item, label }) =>
+    changed.some((one) => one.item === item) && stored.some((one) => one.item === item && one.way === 'paper')
+      ? [label]
+      : [],
+  )
+  if (!paper && vote.kind === 'long' && questions.length > 0)
+    await recordIncident(tx, meeting, { type: 'paperReplaced', member, name: elector.name, questions })
   await mailReceipt(tx, vote, member, (await readAnswers(tx, vote, member)).answers)
   return elector
 }
@@ -85,7 +106,8 @@ export async function castAnswers(
 
 /** A paper may have arrived before the opening, in answer to the invitation. It can be entered until the count, or until its meeting is opened. */
 export async function enterPaper(tx: ISql, vote: Vote, sent: SentPaper, by: string): Promise<void> {
-  if (vote.kind === 'long' || vote.isFixed) requireRunning(vote)
+  if (vote.kind === 'long' || vote.isFixed) requireUncounted(vote)
+  if (sent.answers.length === 0) return await takePaperBack(tx, vote, sent, by)
   const { member, receivedOn } = sent
   const [{ isInTime }] = await tx<[{ isInTime: boolean }]>`
     select ${receivedOn}::text::date between (${vote.opens}::text::timestamptz - interval '1 year')::date
@@ -94,4 +116,19 @@ export async function enterPaper(tx: ISql, vote: Vote, sent: SentPaper, by: stri
   const elector = await storeAnswers(tx, vote, member, sent, { receivedOn, by })
   if (elector && vote.kind === 'long')
     await recordIncident(tx, vote.meeting, { type: 'paper', member, name: elector.name, receivedOn, by })
+}
+
+/** Removes all that was entered from paper for a member. What they have sent themselves stays. */
+async function takePaperBack(tx: ISql, vote: Vote, { member, reason }: SentPaper, by: string): Promise<void> {
+  const { meeting } = vote
+  if (vote.terms.names === 'secret') throw refused('onlyEncrypted')
+  if (reason === undefined) throw new Refused(refuse('noReason'))
+  const elector = await findElector(tx, vote, member)
+  if (!elector) throw refused('noVote')
+  const { count } = await tx`
+    delete from plenum.written_vote where meeting_id = ${meeting} and member_id = ${member} and received_on is not null`
+  if (count > 0) {
+    await dropReceipts(tx, meeting, member)
+    await recordIncident(tx, meeting, { type: 'paperTakenBack', member, name: elector.name, reason, by })
+  } else if ((await readAnswers(tx, vote, member)).answers.length > 0) throw refused('votedOtherWay')
 }

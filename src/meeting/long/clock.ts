@@ -14,10 +14,13 @@ import { instantOf, lockVote, openingTime, type Vote } from './read.ts'
 import {
   closing,
   closingOnTime,
+  closingUnlessHeld,
   graceSeconds,
+  isBefore,
   isDueToClose,
   isDueToOpen,
   lateSeconds,
+  paperDeadline,
   signSeconds,
   silenceSeconds,
 } from './phases.ts'
@@ -104,7 +107,7 @@ export class VoteClock {
     const [look] = await sql<[Look]>`
       with running as (
         select l.*, e.stage from plenum.long_vote l left join plenum.election e using (meeting_id)
-        where l.phase in ('waiting', 'open', 'counting') and coalesce(e.stage not in ('shuffling', 'decrypting'), true))
+        where l.phase in ('waiting', 'open', 'collecting', 'counting') and coalesce(e.stage not in ('shuffling', 'decrypting'), true))
       select exists (select from plenum.association) "isOwn",
         (select ${instantOf(sql, sql`seen_at`)} from plenum.long_clock
           where seen_at < now() - make_interval(secs => ${silence})) "silentSince",
@@ -113,6 +116,7 @@ export class VoteClock {
         coalesce((select json_agg(json_build_object('meeting', meeting_id, 'phase', phase) order by until)
           from running l join membership_meeting m on m.id = l.meeting_id
           where phase = 'counting'
+            or (phase = 'collecting' and until + (terms ->> 'paperDays')::int * interval '24 hours' <= now())
             or (phase = 'open' and (has_news or until <= now() - make_interval(secs => ${graceSeconds})))
             or (phase = 'waiting' and ${openingTime(sql)} <= now()
               and planned_at <= now() - make_interval(secs => ${restSeconds})
@@ -187,6 +191,8 @@ async function openIfDue(tx: TransactionSql, vote: Vote): Promise<void> {
 }
 
 async function closeIfDue(tx: TransactionSql, vote: Vote): Promise<void> {
+  if (vote.phase === 'collecting' && !isBefore(vote.now, paperDeadline(vote)))
+    return await takeStep(tx, vote, closingUnlessHeld(await readHolds(tx, vote.meeting, vote)))
   if (vote.phase !== 'open') return
   const holds = await readHolds(tx, vote.meeting, vote)
   if (isDueToClose(vote))

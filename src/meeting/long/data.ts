@@ -37,6 +37,8 @@ export type LongTerms = {
   names: 'shown' | 'totals' | 'secret'
   /** Whether officers see the totals while it runs. It is only for a vote whose names are shown. */
   showsTotals: boolean
+  /** After its end the count waits at most so many days, until an officer says that all paper is entered. */
+  paperDays?: number
   /** Set if a vote that gives only totals may count unequal shares, although their sums can show who voted how. */
   sharesMayTell?: boolean
   /** A secret vote with fewer ballots is not decrypted, as its result would show how members voted. */
@@ -62,15 +64,19 @@ export const longLimits = {
   text: 10_000,
   statement: 2000,
   reason: 500,
+  notice: 1000,
+  notices: 10,
+  paperDays: 30,
   days: maxVoteDays,
 } as const
 
 /**
  * `draft`: the clock does not open it, and members see no questions. `waiting`: it opens at its time. `interrupted`: an
  * incident holds it, and an officer has to choose between counting and extending. `counting`: it is closed,
- * and its minutes are not signed yet. A secret vote waits for its tellers in this phase.
+ * and its minutes are not signed yet. A secret vote waits for its tellers in this phase. `collecting`: its time is up, and
+ * officers still enter the paper that came in time.
  */
-export type Phase = 'draft' | 'waiting' | 'open' | 'interrupted' | 'counting' | 'over'
+export type Phase = 'draft' | 'waiting' | 'open' | 'collecting' | 'interrupted' | 'counting' | 'over'
 
 /** How a long vote has ended: at its time, once it was decided, or by an officer and without a count. */
 export type Ending = 'time' | 'decided' | 'calledOff'
@@ -94,9 +100,18 @@ export type WrittenQuestion = {
   election?: Election
   /** Set for an election that takes nominations. */
   nominees?: Nominee[]
+  /** When a name was last withdrawn or put back. `election.withdrawn` has the names. */
+  changedAt?: Instant
   /** Set before a meeting. It changes with the question, and an answer that names another is refused. */
   version?: string
 }
+
+/** Whether a vote on these questions can no longer be changed. Even a final one can, if the names have changed since. */
+export const isFinalVote = (
+  { isFinal }: LongTerms,
+  questions: readonly Pick<WrittenQuestion, 'changedAt'>[],
+  castAt: Instant,
+): boolean => isFinal && questions.every(({ changedAt }) => changedAt === undefined || changedAt < castAt)
 
 /** What is stored for a member. Nobody else is sent the choice. */
 export type StoredAnswer = {
@@ -150,6 +165,8 @@ export type VoteData = VoteHead & {
   outdated: number[]
   /** The incidents that this member is shown. */
   notices: Incident[]
+  /** When they last changed their candidacy in each election. The next change names that in `replaces`. */
+  candidacies: { item: number; at: Instant }[]
   /** Set for a secret vote, whose `answers` stay empty. */
   secret?: MemberElection
 }
@@ -168,7 +185,12 @@ type SentAnswer = {
 }
 
 /** The body of `POST vote.candidacy`. */
-export type SentCandidacy = { item: number; stands: boolean; statement: string }
+export type SentCandidacy = {
+  item: number
+  stands: boolean
+  statement: string
+  replaces?: Instant | null | undefined
+}
 
 /** A question as an officer writes it. `draft` has the fields of `newpoll`, without `minutes` and `mode`. */
 export type PlannedQuestion = {
@@ -214,6 +236,10 @@ export type DeskData = VoteHead & {
   voters: Voter[]
   /** Members with a link who are not on the voting list, and could be added. */
   unlisted: { id: MemberId; name: string }[]
+  /** Those who were struck off the voting list, and could be put back. */
+  struck: { id: MemberId; name: string }[]
+  /** The voters and candidates of a running vote who are no longer members. */
+  departed: { id: MemberId; name: string }[]
   incidents: Incident[]
   /** Those of them that hold the count. */
   holds: Incident[]
@@ -226,7 +252,12 @@ export type DeskData = VoteHead & {
 }
 
 /** The body of `POST vote.paper`. `receivedOn` is a day such as 2026-03-14. */
-export type SentPaper = SentAnswers & { member: MemberId; receivedOn: string }
+export type SentPaper = SentAnswers & {
+  member: MemberId
+  receivedOn: string
+  /** Needed if `answers` is empty, which takes the paper back. */
+  reason?: string | undefined
+}
 
 /** Why a request is refused: its status, and its English. The answer is JSON with `code`, `text` and `values`. */
 export const voteFaults = {
@@ -244,6 +275,9 @@ export const voteFaults = {
   noQuestions: [409, 'The vote has no questions'],
   noNominations: [409, 'Nominations are not open'],
   tooManyNominees: [409, 'The ballot has no room for another name'],
+  tooManyNotices: [409, `A vote has at most ${longLimits.notices} notices`],
+  lastVoter: [409, 'Nobody else may vote on one of the questions'],
+  noSuchCandidate: [422, 'That is no candidate in this election'],
   questionChanged: [409, 'That question has changed since it was read'],
   notInterrupted: [409, 'The vote was not interrupted'],
   needsNewEnd: [409, 'The vote opened too late, and needs a new end'],

@@ -27,7 +27,7 @@ const member = idField(invalid('member'))
 
 const answers = v.pipe(
   v.array(v.unknown(), invalid('answers')),
-  v.minLength(1, invalid('answers')),
+
   v.maxLength(500, invalid('answers')),
   v.array(
     v.object({
@@ -41,23 +41,39 @@ const answers = v.pipe(
   v.check((all) => new Set(all.map((one) => one.item)).size === all.length, invalid('answers')),
 )
 
-export const AnswersFields = v.object({ answers })
+const reason = v.pipe(text('reason', longLimits.reason), v.transform(foldText), v.nonEmpty(fault('noReason')))
+
+export const AnswersFields = v.object({ answers: v.pipe(answers, v.minLength(1, invalid('answers'))) })
 
 export const PaperFields = v.object({
   answers,
   member,
   receivedOn: v.pipe(v.string(invalid('receivedOn')), v.check(isDay, invalid('receivedOn'))),
+  reason: v.optional(reason),
 })
 
 export const CandidacyFields = v.object({
   item,
   stands: v.boolean(),
   statement: v.optional(text('statement', longLimits.statement), ''),
+  replaces: v.optional(v.nullable(instant('replaces'))),
+})
+
+export const WithdrawalFields = v.object({
+  item,
+  answer: v.number(),
+  stands: v.optional(v.boolean(), false),
+  reason,
 })
 
 export const ElectorFields = v.object({
   member,
-  reason: v.pipe(text('reason', longLimits.reason), v.transform(foldText), v.nonEmpty(fault('noReason'))),
+  entitled: v.optional(v.boolean(invalid('entitled')), true),
+  reason,
+})
+
+export const NoticeFields = v.object({
+  text: v.pipe(text('text', longLimits.notice), v.transform(foldText), v.nonEmpty(invalid('text'))),
 })
 
 export const ReasonFields = v.pick(ElectorFields, ['reason'])
@@ -80,11 +96,18 @@ const TermsFields = v.pipe(
     ),
     names: v.picklist(['shown', 'totals', 'secret']),
     showsTotals: v.boolean(),
+    paperDays: v.exactOptional(
+      v.message(
+        v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(longLimits.paperDays)),
+        invalid('paperDays'),
+      ),
+    ),
     sharesMayTell: v.exactOptional(v.boolean()),
     leastBallots: v.exactOptional(persons),
   }),
   v.check(({ leastBallots, names }) => !leastBallots || names === 'secret', invalid('leastBallots')),
   v.check(({ endsWhenDecided, isFinal }) => isFinal || !endsWhenDecided, invalid('endsWhenDecided')),
+  v.check(({ paperDays, names }) => paperDays === undefined || names !== 'secret', invalid('paperDays')),
   // Running totals beside the list of who has voted would show each answer. Existing programs may still ask for them.
   v.transform((terms) => (terms.names === 'totals' ? { ...terms, showsTotals: false } : terms)),
 )

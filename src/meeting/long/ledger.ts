@@ -28,6 +28,8 @@ export async function readLedger(
 }
 
 export async function areAllDecided(sql: ISql, vote: Vote): Promise<boolean> {
+  // After a withdrawal voters may change even a final vote, so they get the whole period.
+  if (vote.questions.some(({ changedAt }) => changedAt)) return false
   const roll = await readRoll(sql, vote.meeting)
   for (const question of vote.questions)
     if (!isDecided(await readLedger(sql, vote, question, roll))) return false

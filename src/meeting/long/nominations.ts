@@ -4,33 +4,131 @@ import { withoutDirections } from '../../hub/text.ts'
 import { foldText } from '../model/fields.ts'
 import type { MemberId } from '../model/member.ts'
 import { maxAnswer } from '../voting/poll-fields.ts'
-import type { SentCandidacy } from './data.ts'
+import type { SentCandidacy, VoteData } from './data.ts'
 import { roomFor } from './plan.ts'
 import type { Question, Standing } from './questions.ts'
-import type { Vote } from './read.ts'
-import { isBefore } from './phases.ts'
+import { instantOf, type Vote } from './read.ts'
+import { isBefore, requireRunning } from './phases.ts'
 import { refused } from './refused.ts'
+import { recordIncident } from '../../secretariat/incidents.ts'
+import type { Roll } from '../model/assembly.ts'
+import { readNamesakes } from '../parts/hall/store.ts'
+import { namesOn } from '../voting/marks.ts'
 
-/** A member stands, accepts, changes their statement, or withdraws. They need no vote of their own to stand. */
+export async function readCandidacies(
+  sql: ISql,
+  { meeting, nominationsUntil }: Vote,
+  member: MemberId,
+): Promise<VoteData['candidacies']> {
+  if (nominationsUntil === null) return []
+  return await sql<VoteData['candidacies']>`
+    select item_id item, ${instantOf(sql, sql`changed_at`)} "at" from plenum.candidacy
+    where meeting_id = ${meeting} and member_id = ${member} order by item_id`
+}
+
+/**
+ * A member stands, accepts, changes their statement, or withdraws. They need no vote of their own to stand, and can
+ * withdraw until the vote ends.
+ */
 export async function storeCandidacy(
   tx: ISql,
-  { meeting, phase, now, nominationsUntil, questions }: Vote,
+  vote: Vote,
   member: MemberId,
-  { item, stands, statement }: SentCandidacy,
+  { item, stands, statement, replaces }: SentCandidacy,
 ): Promise<void> {
+  const { meeting, phase, now, nominationsUntil, questions } = vote
   const question = questions.find((one) => one.item === item)
   if (!question) throw refused('unknownQuestion', { item })
+  const answer = question.candidates.findIndex(({ user }) => user === member)
+  const before = question.candidates[answer]
   const isInTime = phase === 'waiting' && nominationsUntil !== null && isBefore(now, nominationsUntil)
-  if (!isInTime || question.isClosed !== false) throw refused('noNominations')
+  if (!(isInTime && question.isClosed === false) && (stands || !before)) throw refused('noNominations')
+  const isGone = !before || question.terms.election?.withdrawn?.includes(answer)
+  if (stands ? before?.stands && before.statement === statement : isGone) return
+  const last = (await readCandidacies(tx, vote, member)).find((one) => one.item === item)
+  if (last && replaces !== undefined && replaces !== last.at) throw refused('overtaken', { item })
+  await tx`
+    insert into plenum.candidacy (meeting_id, member_id, item_id, changed_at) values (${meeting}, ${member}, ${item}, clock_timestamp())
+    on conflict (meeting_id, member_id, item_id) do update set changed_at = excluded.changed_at`
+  if (question.isClosed) return await storeWithdrawal(tx, vote, { item, answer, stands })
   const [invited] = await tx<{ name: string }[]>`
     select name from plenum.invited(${meeting}::bigint) where member_id = ${member}`
   if (!invited) throw refused('notInvited')
   const others = question.candidates.filter(({ user }) => user !== member)
   if (stands && others.length >= roomFor(question)) throw refused('tooManyNominees')
   const own = { user: member, name: withoutDirections(invited.name), stands, statement }
+  await storeCandidates(tx, meeting, item, stands ? [...others, own] : others)
+}
+
+async function storeCandidates(tx: ISql, meeting: number, item: number, all: Standing[]): Promise<void> {
+  await tx`update plenum.item set candidates = ${JSON.stringify(all)}::text::jsonb where meeting_id = ${meeting} and id = ${item}`
+}
+
+/** Withdraws a name after the opening. It stays on the ballot, and the count passes over it. Only an officer can undo that. */
+export async function storeWithdrawal(
+  tx: ISql,
+  vote: Vote,
+  { item, answer, stands }: { item: number; answer: number; stands: boolean },
+  officer?: { by: string; reason: string },
+): Promise<void> {
+  requireRunning(vote)
+  const { meeting, questions, now } = vote
+  const terms = questions.find((one) => one.item === item)?.terms
+  if (!terms) throw refused('unknownQuestion', { item })
+  const name = namesOn(terms)[answer]
+  if (!terms.election || name === undefined) throw refused('noSuchCandidate', { item })
+  const { withdrawn = [] } = terms.election
+  // The same request again.
+  if (withdrawn.includes(answer) !== stands) return
+  const names = stands
+    ? withdrawn.filter((one) => one !== answer)
+    : [...withdrawn, answer].sort((a, b) => a - b)
   await tx`
-    update plenum.item set candidates = ${JSON.stringify(stands ? [...others, own] : others)}::text::jsonb
+    update plenum.item set withdrawals = ${JSON.stringify({ names, at: now })}::text::jsonb
     where meeting_id = ${meeting} and id = ${item}`
+  const told = {
+    item,
+    question: terms.question,
+    answer,
+    name,
+    isFinal: vote.terms.isFinal && vote.phase === 'open',
+  }
+  await recordIncident(
+    tx,
+    meeting,
+    stands && officer
+      ? { type: 'standsAgain', ...told, ...officer }
+      : { type: 'withdrew', ...told, ...officer },
+  )
+}
+
+/** The questions with their candidates as the roll has them at the opening. Namesakes get their member numbers. */
+export async function rereadCandidates(
+  tx: ISql,
+  { meeting, questions }: Vote,
+  roll: Roll,
+): Promise<Question[]> {
+  if (questions.every(({ isClosed }) => isClosed !== false)) return questions
+  const namesakes = await readNamesakes(tx, meeting)
+  const reread = []
+  for (const question of questions) {
+    const candidates = []
+    for (const one of question.candidates) {
+      const name = one.user === null ? one.name : roll.get(one.user)?.name
+      const number = namesakes.find(({ id }) => id === one.user)?.number
+      if (name !== undefined)
+        candidates.push({ ...one, name: withSuffix(name, number ? ` (${number})` : '') })
+      else if (one.stands)
+        await recordIncident(tx, meeting, {
+          type: 'candidateLeft',
+          question: question.terms.question,
+          name: one.name,
+        })
+    }
+    await storeCandidates(tx, meeting, question.item, candidates)
+    reread.push({ ...question, candidates })
+  }
+  return reread
 }
 
 /** Puts them into an order that is drawn by lot. */
@@ -39,15 +137,23 @@ export function drawOrder<One>(all: readonly One[]): One[] {
   return all.flatMap(() => left.splice(randomInt(left.length), 1))
 }
 
-/** Answers must differ, so a namesake gets a number. */
+/** A name is shortened so that it fits on a ballot with its suffix. */
+const withSuffix = (name: string, suffix: string): string =>
+  foldText(
+    [...Array.from(foldText(name)).slice(0, Math.max(1, maxAnswer - suffix.length)), ...Array.from(suffix)]
+      .slice(0, maxAnswer)
+      .join(''),
+  )
+
+/** Answers must differ. A namesake who is no member gets a star, as a number would be taken for a member's. */
 function withDistinctNames(candidates: readonly Standing[], taken: readonly string[]): Standing[] {
   const used = new Set(taken)
-  return candidates.map((one) => {
-    const plain = Array.from(foldText(one.name), String)
-      .slice(0, maxAnswer - 5)
-      .join('')
-    let name = plain
-    for (let n = 2; used.has(name); n++) name = `${plain} (${n})`
+  const membersFirst = candidates.toSorted(
+    (one, other) => Number(one.user === null) - Number(other.user === null),
+  )
+  return membersFirst.map((one) => {
+    let { name } = one
+    for (let n = 1; used.has(name); n++) name = withSuffix(one.name, ` ${'*'.repeat(n)}`)
     used.add(name)
     return { ...one, name }
   })

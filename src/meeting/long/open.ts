@@ -13,7 +13,7 @@ import { usesShares } from '../voting/needed.ts'
 import { rollOf } from '../voting/roll.ts'
 import { writeChange, writeLinkLog } from './lines.ts'
 import { mailNominees } from './mails.ts'
-import { closeNominations, drawOrder } from './nominations.ts'
+import { closeNominations, drawOrder, rereadCandidates } from './nominations.ts'
 import { isBefore, opening, release } from './phases.ts'
 import type { Question } from './questions.ts'
 import { instantOf, readVote, type Vote } from './read.ts'
@@ -78,7 +78,9 @@ export async function openVote(tx: TransactionSql, due: Vote): Promise<void> {
   // The clock opens it when the tellers have exchanged their keys.
   if ((await readElection(tx, meeting))?.stage === 'keys') return
   const roll = await readRoll(tx, meeting, 'fixed')
-  const questions = vote.questions.flatMap((one) => onBallot(settled(vote, one, roll), vote) ?? [])
+  const questions = (await rereadCandidates(tx, vote, roll)).flatMap(
+    (one) => onBallot(settled(vote, one, roll), vote) ?? [],
+  )
   if (questions.length === 0) throw refused(vote.questions.length > 0 ? 'nobodyStands' : 'noQuestions')
   if (vote.terms.names === 'secret') await openElection(tx, vote, questions, roll)
   await tx`

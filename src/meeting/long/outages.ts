@@ -22,7 +22,7 @@ export async function runningSince(sql: ISql, since: Instant): Promise<number[]>
   const rows = await sql<{ id: number }[]>`
     select m.id from membership_meeting m join plenum.assembly y on y.meeting_id = m.id
       left join plenum.long_vote l on l.meeting_id = m.id
-    where l.phase = 'open' or (l.phase = 'waiting' and l.nominations_until > ${since}::text::timestamptz)
+    where l.phase in ('open', 'collecting') or (l.phase = 'waiting' and l.nominations_until > ${since}::text::timestamptz)
       or (l.phase is null and m.state = ${codeOf('pending')} and y.rules ? 'advance')
     order by m.id`
   return rows.map(({ id }) => id)

@@ -9,7 +9,9 @@ import type { Happening, Incident } from '../../secretariat/incident-kinds.ts'
 import { refused } from './refused.ts'
 import type { Stage } from './secret/data.ts'
 
-type State = Pick<VoteHead, 'phase' | 'now' | 'opens' | 'until' | 'calledOff'>
+type State = Pick<VoteHead, 'phase' | 'now' | 'opens' | 'until' | 'calledOff'> & {
+  terms?: Pick<VoteHead['terms'], 'paperDays'>
+}
 
 /** What changes, what the minutes say of it, and who is told. `ending` closes the vote. */
 export type Step = Readonly<{
@@ -54,6 +56,11 @@ export function requireRunning(vote: State): void {
   if (vote.phase !== 'interrupted') requireOpen(vote)
 }
 
+/** Paper and the voting list can also be corrected while the count waits for paper. */
+export function requireUncounted(vote: State): void {
+  if (!vote.terms?.paperDays || (vote.phase !== 'open' && vote.phase !== 'collecting')) requireRunning(vote)
+}
+
 /** Hands a draft to the clock. */
 export const release = (vote: State): Step | null => (isUnopened(vote) ? { phase: 'waiting' } : null)
 
@@ -83,6 +90,7 @@ export const longOutage = ({ now, until }: State, from: Instant): Step | null =>
 /** In an open vote a shorter gap matters too if it comes near the end, or takes a tenth of the period. */
 export function outage(vote: State, since: Instant): Step | null {
   const { phase, now, opens, until } = vote
+  if (phase === 'collecting') return longOutage({ ...vote, until: paperDeadline(vote) }, since)
   const from = isBefore(since, opens) ? opens : since
   const gapMs = msBetween(from, now)
   if (phase !== 'open' || isBefore(until, from) || gapMs <= silenceSeconds.atEnd * 1000) return null
@@ -98,10 +106,19 @@ export const closing = (ending: Ending): Step => ({ phase: 'counting', ending })
 export const isDueToClose = ({ phase, now, until }: State): boolean =>
   phase === 'open' && msBetween(until, now) >= graceSeconds * 1000
 
-/** Closes a vote whose time is up, unless incidents hold it. */
+/** When a vote stops waiting for paper. */
+export const paperDeadline = ({ until, terms }: State): Instant =>
+  new Date(Date.parse(until) + (terms?.paperDays ?? 0) * dayMs).toISOString()
+
+export const closingUnlessHeld = (holds: readonly Incident[]): Step =>
+  holds.length > 0 ? { phase: 'interrupted', incident: { type: 'held' } } : closing('time')
+
+/** Closes a vote whose time is up, unless incidents hold it or it waits for paper. */
 export function closingOnTime(vote: State, holds: readonly Incident[] = []): Step | null {
   if (!isDueToClose(vote)) return null
-  return holds.length > 0 ? { phase: 'interrupted', incident: { type: 'held' } } : closing('time')
+  return vote.terms?.paperDays && holds.length === 0
+    ? { phase: 'collecting', incident: { type: 'collecting', until: paperDeadline(vote) } }
+    : closingUnlessHeld(holds)
 }
 
 /** Ends a vote that is counted. */

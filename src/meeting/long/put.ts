@@ -132,6 +132,6 @@ export function withAnswers(
   }
   for (const member of basis.entitled) enter(poll, member, weightOf(roll, member))
   for (const [member, answer] of answers)
-    if (member !== presiding?.member) enterCast(poll, { member, answer })
+    if (poll.ledger.entries.has(member)) enterCast(poll, { member, answer })
   return poll
 }

@@ -7,7 +7,8 @@ import { readTerms, type Terms } from '../assembly/terms.ts'
 import type { AskedBefore } from '../model/advance.ts'
 import { refuse } from '../model/rejections.ts'
 import { majorityFor } from '../voting/needed.ts'
-import type { LongTerms, WrittenQuestion } from './data.ts'
+import type { Instant, LongTerms, WrittenQuestion } from './data.ts'
+import type { Election } from '../assembly/data.ts'
 
 export type Draft = Readonly<Record<string, unknown>>
 
@@ -18,7 +19,9 @@ export type Question = {
   item: number
   label: string
   text: string
-  terms: Terms
+  terms: Terms & { election?: Election }
+  /** When a name was last withdrawn or put back. */
+  changedAt?: Instant
   candidates: Standing[]
   isClosed: boolean | null
   /** Set before a meeting, whose agenda can still change. An answer is stored with the `version` that it was given to. */
@@ -69,6 +72,7 @@ export function shownQuestion(question: Question, vote: LongTerms, rules: Rules)
     majority: isRejection(full) ? null : (majorityFor(rules, full) ?? null),
     ...(terms.election && { election: terms.election }),
     ...(isClosed !== null && { nominees }),
+    ...(question.changedAt && { changedAt: question.changedAt }),
     ...(question.wording && { version: question.wording.version }),
   }
 }

@@ -28,14 +28,22 @@ export const instantOf = (sql: ISql, time: PendingQuery<Row[]>): PendingQuery<Ro
 export const openingTime = (sql: ISql): PendingQuery<Row[]> =>
   sql`greatest(m.dateandtime, l.nominations_until)`
 
-type StoredItem = Omit<Question, 'terms'> & { draft: Draft }
+type StoredItem = Omit<Question, 'terms'> & {
+  draft: Draft
+  withdrawals: { names: number[]; at: string } | null
+}
 type VoteRow = Omit<Vote, 'terms' | 'questions'> & { terms: LongTerms | null; items: StoredItem[] }
 
 function questionsIn(items: readonly StoredItem[]): Question[] {
-  return items.map(({ draft, ...item }) => {
+  return items.map(({ draft, withdrawals, ...item }) => {
     const terms = readDraft(draft, item.isClosed === false)
     if (isRejection(terms)) throw new Error(`the stored question ${item.item} cannot be read: ${terms.text}`)
-    return { ...item, terms }
+    if (!withdrawals || !terms.election) return { ...item, terms }
+    const election = {
+      ...terms.election,
+      ...(withdrawals.names.length > 0 && { withdrawn: withdrawals.names }),
+    }
+    return { ...item, terms: { ...terms, election }, changedAt: withdrawals.at }
   })
 }
 
@@ -51,7 +59,7 @@ export async function readVote(sql: ISql, meeting: number): Promise<Vote | null>
       case when l.ending = 'calledOff' then (select incident ->> 'reason' from plenum.long_incident
         where meeting_id = m.id and incident ->> 'type' = 'calledOff') end "calledOff",
       coalesce((select json_agg(json_build_object('item', i.id, 'label', i.label, 'text', i.text, 'draft', i.draft,
-          'candidates', i.candidates, 'isClosed', i.nominations_closed) order by i.position)
+          'candidates', i.candidates, 'withdrawals', i.withdrawals, 'isClosed', i.nominations_closed) order by i.position)
         from plenum.item i where i.meeting_id = m.id and i.draft is not null and i.state <> 'withdrawn'), '[]') items
     from plenum.long_vote l join membership_meeting m on m.id = l.meeting_id
       join plenum.assembly y using (meeting_id) join plenum.details d using (meeting_id)
@@ -83,7 +91,7 @@ export async function isClosed(sql: ISql, meeting: number): Promise<boolean> {
 /** SQL for the table of those who may vote: the voting list, or until that is fixed, who would be on it. */
 export const votersOf = (sql: ISql, { meeting, isFixed }: Vote): PendingQuery<Row[]> =>
   isFixed
-    ? sql`(select member_id, name, weight from plenum.roll where meeting_id = ${meeting} and not struck)`
+    ? sql`(select member_id, name, weight from plenum.roll where meeting_id = ${meeting} and not struck and not struck_too_late)`
     : sql`(select member_id, name, weight from (${entitledWithWeights(sql, meeting)}) e where not is_voteless)`
 
 export type Elector = { id: MemberId; name: string; weight: Decimal }

@@ -40,3 +40,20 @@ export const longTables = `
     one boolean primary key default true check (one),
     seen_at timestamptz not null
   )`
+
+/** What officers and candidates can correct while a vote runs. */
+export const correctionTables = `
+  alter table plenum.long_vote drop constraint long_vote_phase_check, add constraint long_vote_phase_check
+    check (phase in ('draft', 'waiting', 'open', 'collecting', 'interrupted', 'counting', 'over'));
+  -- Set in place of struck for a voter whose secret ballot cannot be taken out. They remain in the base of the count.
+  alter table plenum.roll add column struck_too_late boolean not null default false;
+  -- The indexes of the names that were withdrawn after the opening, and when that list last changed.
+  alter table plenum.item add column withdrawals jsonb;
+  -- When a member last stood, changed their statement or withdrew.
+  create table plenum.candidacy (
+    meeting_id bigint not null,
+    member_id bigint not null,
+    item_id integer not null,
+    changed_at timestamptz not null,
+    primary key (meeting_id, member_id, item_id)
+  )`

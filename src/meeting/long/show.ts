@@ -20,6 +20,8 @@ import { findElector, instantOf, type Vote, votersOf } from './read.ts'
 import { Refused } from './refused.ts'
 import { mayAnswer } from './put.ts'
 import { isUnopened } from './phases.ts'
+import { readDeparted, readStruck } from './amend.ts'
+import { readCandidacies } from './nominations.ts'
 
 const electionOf = async (sql: ISql, { meeting, terms }: Vote): Promise<Election | null> =>
   terms.names === 'secret' ? await readElection(sql, meeting) : null
@@ -60,8 +62,11 @@ export async function showVote(
     ...(election && { secret: await showToMember(sql, vote, election, id) }),
     ...(vote.phase === 'draft' && !isPreview && !admin && { text: '', questions: [], papers: [] }),
     notices: await readNotices(sql, vote.meeting, id),
+    candidacies: await readCandidacies(sql, vote, id),
     you: { id, name, hasVote: isPreview || elector !== null, weight: elector?.weight ?? '1', barred },
-    ...(isPreview ? { answers: [], outdated: [] } : await readAnswers(sql, vote, id)),
+    ...(isPreview || (vote.kind === 'long' && !elector)
+      ? { answers: [], outdated: [] }
+      : await readAnswers(sql, vote, id)),
   }
 }
 
@@ -113,6 +118,8 @@ export async function showDesk(tx: TransactionSql, vote: Vote): Promise<DeskData
     ...{ rules, plan, voters: voters.map(named), unlisted: unlisted.map(named) },
     incidents,
     holds: vote.kind === 'long' ? holdsAmong(incidents, vote) : [],
+    struck: await readStruck(tx, vote),
+    departed: (await readDeparted(tx, vote)).map(named),
     obstacle: await obstacleTo(tx, vote),
     totals: await totalsOf(tx, vote),
   }

@@ -40,6 +40,8 @@ const sinceFourth: readonly ((facts: Content) => boolean)[] = [
   ({ papers }) => papers !== undefined,
   ({ long, polls }) => long !== undefined && polls.some(({ decision }) => decision?.census.presiding),
   ({ long }) => long !== undefined && hasNewIncident(long),
+  ({ long, polls }) =>
+    long?.terms.paperDays !== undefined || polls.some(({ decision }) => decision?.election?.withdrawn),
 ]
 
 /** Gives facts the oldest format that can hold them, so that older verifiers check all that they understand. */

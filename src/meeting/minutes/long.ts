@@ -72,3 +72,21 @@ export function fromTotals({
         : millionths(voted) <= electorate.shares))
   return isRight ? { ballots, electorate } : null
 }
+
+/** Holds a question against the voters who were struck off and the names that were withdrawn. */
+export function faultOfIncidents(
+  { incidents }: LongFacts,
+  { item, decision, electors }: MinutesPoll,
+): string | null {
+  const [struck, withdrawn] = [new Set<number>(), new Set<number>()]
+  for (const one of incidents) {
+    if (one.type === 'struck') struck.add(one.member)
+    if (one.type === 'putBack') struck.delete(one.member)
+    if (one.type === 'withdrew' && one.item === item) withdrawn.add(one.answer)
+    if (one.type === 'standsAgain' && one.item === item) withdrawn.delete(one.answer)
+  }
+  if (electors?.some(({ id }) => struck.has(id))) return 'somebody who was struck off could vote'
+  return canonical([...withdrawn].sort((a, b) => a - b)) === canonical(decision?.election?.withdrawn ?? [])
+    ? null
+    : 'the names that were passed over are not those that were withdrawn'
+}

@@ -183,6 +183,7 @@ export const lineCodes = {
   severalPapers: poll(`${special}members get one ballot paper for every {shares:decimal} of their shares`),
   mayReopen: poll(`${special}the last answer is no person, but re-opens the nominations`),
   dropsLast: poll(`${special}if nobody is elected, the last drops out`),
+  passedOver: poll(`${special}the count passes over name {place:n} of the ballot`),
   leastCast: poll(`${special}at least {needed:n} votes must be cast`),
   leastShares: poll(`${special}at least {shares:decimal} shares must vote`),
   classVotes: poll(`${special}only the class "{name}" votes; its members: {members:n}`),

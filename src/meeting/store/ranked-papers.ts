@@ -4,7 +4,13 @@ import type { Piles } from '../../counting/method.ts'
 import { papersIn } from '../../counting/ranks.ts'
 import { withoutDirections } from '../../hub/text.ts'
 
-type Row = { question: string; answers: string[]; seats: number; piles: Piles | null }
+type Row = {
+  question: string
+  answers: string[]
+  seats: number
+  withdrawn: number[] | null
+  piles: Piles | null
+}
 
 /** Reads the papers of a ranked election as a BLT file; null unless the meeting has counted such a poll. */
 export async function readRankedPapers(
@@ -13,11 +19,11 @@ export async function readRankedPapers(
   poll: number,
 ): Promise<{ blt: string } | null> {
   const [row] = await sql<Row[]>`
-    select question, answers, election -> 'seats' seats, outcome -> 'election' -> 'piles' piles
+    select question, answers, election -> 'seats' seats, election -> 'withdrawn' withdrawn, outcome -> 'election' -> 'piles' piles
     from plenum.poll where id = ${poll} and meeting_id = ${meeting}`
   if (!row?.piles) return null
   const [title, names] = [withoutDirections(row.question), row.answers.map(withoutDirections)]
   return {
-    blt: writeBlt({ title, names, seats: row.seats, withdrawn: [], ...papersIn(row.piles) }),
+    blt: writeBlt({ title, names, seats: row.seats, withdrawn: row.withdrawn ?? [], ...papersIn(row.piles) }),
   }
 }

@@ -88,6 +88,7 @@ export function longSections(long: LongFacts, wording: Wording): Block[] {
         [t('long.preset'), presetText(terms.preset, t)],
         [t('long.castVote'), t(terms.isFinal ? 'long.final' : 'long.changeable')],
         [t('long.end'), t(terms.endsWhenDecided ? 'long.endsEarly' : 'long.endsOnTime')],
+        [t('long.paperWait'), terms.paperDays ? t('long.paperDays', { days: terms.paperDays }) : ''],
         [t('long.leastTurnout'), turnoutText(terms.turnout, t)],
         [t('long.names'), t(`long.names.${terms.names}`)],
         [t('long.interim'), t(terms.showsTotals ? 'long.showsTotals' : 'long.hidesTotals')],
@@ -112,16 +113,30 @@ export function incidentBlocks(incidents: readonly Incident[], { t, times }: Wor
   )
 }
 
-/** Whose answers came on paper, when, and who entered them. */
+/** Whose answers came on paper, when, who entered them, and what became of them. */
 export function paperAnswers(facts: MinutesFacts, { incidents }: LongFacts, { t, times }: Wording): Block[] {
   const [{ date }, named] = [formatsOf(t), namingIn(facts)]
+  const rows: { cells: string[]; fate: string }[] = []
+  const standing = new Map<number, typeof rows>()
+  const struck = new Set<number>()
+  for (const one of incidents) {
+    if (one.type === 'struck') struck.add(one.member)
+    if (one.type === 'putBack') struck.delete(one.member)
+    if (one.type !== 'paper' && one.type !== 'paperReplaced' && one.type !== 'paperTakenBack') continue
+    const earlier = standing.get(one.member) ?? []
+    for (const row of earlier) row.fate = one.type
+    if (one.type === 'paperTakenBack') standing.delete(one.member)
+    if (one.type !== 'paper') continue
+    const cells = [named(one.name, one.member), date(one.receivedOn), `${one.by}, ${times.moment(one.at)}`]
+    const row = { cells, fate: '' }
+    rows.push(row)
+    standing.set(one.member, [...earlier, row])
+  }
+  for (const member of struck) for (const row of standing.get(member) ?? []) row.fate = 'struck'
+  const hasFates = rows.some(({ fate }) => fate !== '')
   return table(
-    [t('member'), t('long.received'), t('long.entered')],
-    incidents.flatMap((one) =>
-      one.type === 'paper'
-        ? [[named(one.name, one.member), date(one.receivedOn), `${one.by}, ${times.moment(one.at)}`]]
-        : [],
-    ),
+    [t('member'), t('long.received'), t('long.entered'), ...(hasFates ? [t('long.afterwards')] : [])],
+    rows.map(({ cells, fate }) => (hasFates ? [...cells, t('long.paperFate', { fate })] : cells)),
   )
 }
 

@@ -95,6 +95,14 @@ function specialRules({ poll: { decision, answers }, isWritten }: Vote, t: Minut
     ...(election?.reopen ? [t('mayReopen', { answer: answers.at(-1) ?? '' })] : []),
     ...(election?.leastCast ? [t('leastCast', { members: membersText(election.leastCast, t) })] : []),
     ...(election?.dropsLast ? [t('dropsLast')] : []),
+    ...(election?.withdrawn
+      ? [
+          t('passedOver', {
+            names: t.list(election.withdrawn.map((name) => answers[name] ?? '')),
+            method: isRanked(election.method) ? 'ranked' : election.method,
+          }),
+        ]
+      : []),
     ...(census?.class
       ? [t(isWritten ? 'long.classVotes' : 'classVotes', { name: census.class.name, count: census.entitled })]
       : []),

@@ -4,13 +4,14 @@ import type { ISql } from 'postgres'
 import { Fault } from '../../../belenios/fault.ts'
 import { askForMail } from '../../../secretariat/post.ts'
 import { requireOpen } from '../phases.ts'
-import type { Vote } from '../read.ts'
+import { findElector, instantOf, type Vote } from '../read.ts'
 import { refused } from '../refused.ts'
 import type { MemberId } from '../../model/member.ts'
 import { inThread } from './threads.ts'
 import { append } from './archive.ts'
 import { electionLimits, type SentBallot } from './data.ts'
 import { readElection } from './read.ts'
+import { isFinalVote } from '../data.ts'
 
 export type Ballot = Readonly<{
   member: MemberId
@@ -35,15 +36,17 @@ export async function admitBallot(
   waitedMs: number,
 ): Promise<Expected | null> {
   if (vote.terms.names !== 'secret') throw refused('noElection')
-  const [own] = await sql<(Expected & { code: string | null; ballots: number; isKnown: boolean })[]>`
-    select e.description, c.credential, c.code, c.ballots,
+  const [own] = await sql<
+    (Expected & { code: string | null; at: string | null; ballots: number; isKnown: boolean })[]
+  >`
+    select e.description, c.credential, c.code, c.ballots, ${instantOf(sql, sql`c.cast_at`)} "at",
       exists (select from plenum.election_event where meeting_id = c.meeting_id and code = ${code}) "isKnown"
     from plenum.election_credential c join plenum.election e using (meeting_id)
     where c.meeting_id = ${vote.meeting} and c.member_id = ${member}`
   if (own?.code === code) return null
   requireOpen(vote, waitedMs)
-  if (!own) throw refused('noVote')
-  if (own.ballots > 0 && vote.terms.isFinal) throw refused('voteFinal')
+  if (!own || !(await findElector(sql, vote, member))) throw refused('noVote')
+  if (own.at !== null && isFinalVote(vote.terms, vote.questions, own.at)) throw refused('voteFinal')
   if (own.isKnown) throw refused('ballotReplayed')
   if (own.code !== null && replaces !== undefined && replaces !== own.code) throw refused('overtaken')
   if (own.ballots >= electionLimits.ballotsEach) throw refused('tooManyBallots')

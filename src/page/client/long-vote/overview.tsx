@@ -132,6 +132,8 @@ function standingOf(data: VoteData, rows: readonly Row[]): string[] {
       return [t('waiting'), ...(isOverdue ? [t('secret.keys')] : []), ...noVote]
     case 'interrupted':
       return [t('interrupted'), t('interrupted.more'), ...own]
+    case 'collecting':
+      return [t('over'), ...own]
     case 'counting':
       return [
         t('over'),

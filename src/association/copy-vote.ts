@@ -1,0 +1,48 @@
+import type { ISql } from 'postgres'
+import { copyVotePlan } from '../secretariat/copy-vote.ts'
+import { maxVoteDays } from '../secretariat/limits.ts'
+import { createMeeting, type Plan, readMeeting } from './meetings.ts'
+import { Refusal } from './refusal.ts'
+import { isMemberOn, lockRoll } from './roll.ts'
+
+/** The time for new nominations, where an election is copied after its count. */
+const nominationDays = 7
+
+/**
+ * Makes a draft that is like another long vote, and returns its id. It runs for as many days, from now at the earliest.
+ * Nobody who was struck off is among its chosen members.
+ */
+export async function copyVote(tx: ISql, id: number): Promise<number> {
+  await lockRoll(tx)
+  const { title, zone, members } = await readMeeting(tx, id)
+  const [source] = await tx<
+    (Required<Pick<Plan, 'when' | 'until' | 'chairs'>> & { wasHeld: boolean; struck: number[] })[]
+  >`
+    select to_char(opens at time zone zone, 'YYYY-MM-DD"T"HH24:MI') "when", was_held "wasHeld",
+      to_char((opens + days * interval '1 day') at time zone zone, 'YYYY-MM-DD"T"HH24:MI') "until",
+      to_json(array(select member_id from membership_meeting_meetingadmins a join plenum.member using (member_id)
+        where meeting_id = m.id and ${isMemberOn(tx, tx`(opens at time zone zone)::date`)} order by a.id)) chairs,
+      to_json(array(select member_id from plenum.roll
+        where meeting_id = m.id and (struck_too_late or (struck and reason is not null)))) struck
+    from membership_meeting m join plenum.long_vote l on l.meeting_id = m.id, plenum.known_zone(${zone}) zone,
+      coalesce(l.ending <> 'calledOff', false) was_held,
+      coalesce(l.opened_at, greatest(m.dateandtime, l.nominations_until)) opened,
+      greatest(opened, now() + make_interval(days => case when was_held and l.nominations_until is not null
+        then ${nominationDays}::int else 0 end)) opens,
+      least(greatest(1, round(extract(epoch from l.until - opened) / 86400)::int), ${maxVoteDays - 1}) days
+    where m.id = ${id}`
+  if (!source) throw new Refusal(409, 'notLong', 'this is no vote without a meeting')
+  const { wasHeld, struck, ...plan } = source
+  const chosen = members && members.filter((member) => !struck.includes(member))
+  const copy = await createMeeting(
+    tx,
+    { ...plan, title, zone, members: chosen, place: '', call: '' },
+    null,
+    id,
+  )
+  await copyVotePlan(tx, id, copy, wasHeld)
+  await tx`
+    update plenum.wording w set opening = source.opening, closing = source.closing
+    from plenum.wording source where source.meeting_id = ${id} and w.meeting_id = ${copy}`
+  return copy
+}

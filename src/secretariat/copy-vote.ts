@@ -1,0 +1,57 @@
+import type { ISql } from 'postgres'
+import type { Draft } from './advance.ts'
+import { copyPapers } from './papers.ts'
+
+type Item = {
+  id: number
+  draft: Draft
+  candidates: object[]
+  isNominated: boolean
+  withdrawn: number[] | null
+}
+
+/** A question without its withdrawn names, unless it has no others. */
+function withoutWithdrawn({ withdrawn, ...item }: Item): Omit<Item, 'withdrawn'> {
+  const stays = (_: unknown, n: number): boolean => !withdrawn?.includes(n)
+  const { election, answers = [] } = item.draft
+  const names = answers.filter(stays).length - (election?.reopen ? 1 : 0)
+  const draft =
+    election && names > 0 && !item.isNominated
+      ? {
+          ...item.draft,
+          answers: answers.filter(stays),
+          election: { ...election, seats: Math.min(election.seats, names) },
+        }
+      : item.draft
+  return { ...item, draft, candidates: item.candidates.filter(stays) }
+}
+
+/**
+ * Gives a new long vote the text, terms, questions, papers and tellers of another. Its nominations end when it opens.
+ * Those who stood in an election that `wasHeld` have not agreed to stand in the next.
+ */
+export async function copyVotePlan(tx: ISql, from: number, to: number, wasHeld: boolean): Promise<void> {
+  await tx`
+    update plenum.long_vote l set text = source.text, terms = source.terms,
+      nominations_until = case when source.nominations_until is not null then m.dateandtime end
+    from plenum.long_vote source, membership_meeting m where source.meeting_id = ${from} and l.meeting_id = ${to} and m.id = ${to}`
+  const items = await tx<Item[]>`
+    select id, draft, case when ${wasHeld} then '[]' else candidates end candidates,
+      nominations_closed is not null "isNominated", withdrawals -> 'names' withdrawn
+    from plenum.item where meeting_id = ${from} and draft is not null`
+  await tx`
+    insert into plenum.item (meeting_id, id, position, label, kind, title, text, draft, candidates, nominations_closed)
+    select ${to}, id, position, label, kind, title, text, c.draft, c.candidates, case when c."isNominated" then false end
+    from plenum.item join jsonb_to_recordset(${JSON.stringify(items.map(withoutWithdrawn))}::text::jsonb)
+      c(id integer, draft jsonb, candidates jsonb, "isNominated" boolean) using (id)
+    where meeting_id = ${from}`
+  await copyPapers(tx, from, to)
+  await tx`
+    insert into plenum.election (meeting_id, stage, tellers, threshold)
+    select ${to}, case when tellers > 0 then 'keys' else 'ready' end, tellers, threshold
+    from plenum.election where meeting_id = ${from}`
+  await tx`
+    insert into plenum.election_teller (meeting_id, place, member_id)
+    select ${to}, place, member_id from plenum.election_teller where meeting_id = ${from}
+      and member_id in (select member_id from membership_membermeetingkey where meeting_id = ${to})`
+}

@@ -35,7 +35,7 @@ export const Bloc = ({ terms: { bloc } }: { terms: Asked }): JSX.Element | null 
 
 /** The ballot paper of a question's method. */
 export function Paper({ name, terms, choice, onChoose }: PaperProps): JSX.Element {
-  const { answers, election } = terms
+  const [answers, { election }] = [answersOf(terms), terms]
   if (!election)
     return (
       <>
@@ -62,7 +62,7 @@ export function Paper({ name, terms, choice, onChoose }: PaperProps): JSX.Elemen
 /** A marked paper in words. */
 export function choiceText(terms: Asked, choice: Choice): string {
   if (typeof choice === 'number') return optionsOf(terms)[choice] ?? ''
-  const { answers, election } = terms
+  const [answers, { election }] = [answersOf(terms), terms]
   if (markedIn(choice) === 0) return t('answer.blank')
   if (isRanked(election?.method)) return rankingText(answers, choice)
   if (election?.method !== 'each') return t.list(answers.filter((_, index) => choice[index] === 1))

@@ -5,6 +5,7 @@ import { partsOf } from './parts.ts'
 import { thresholdSentence } from './shares.tsx'
 import { t } from './texts.ts'
 import { Tallies, type Tally } from './result-tallies.tsx'
+import { answersOf } from './terms.ts'
 
 /** Each candidate's votes, the elected first. The mark on a bar is what they needed. */
 export function Elected({
@@ -14,7 +15,8 @@ export function Elected({
   result: Result
   counted: NonNullable<Outcome['election']>
 }): JSX.Element {
-  const { answers, election, outcome, census } = result
+  const answers = answersOf(result)
+  const { election, outcome, census } = result
   const { shares } = outcome ?? {}
   /** The votes that decide, in heads or in shares. */
   const votesOf = (index: number): number =>

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import type { RankedCount } from '../../../meeting/assembly/data.ts'
 import type { Result } from '../live/protocol.ts'
-import { needsSentence } from './terms.ts'
+import { answersOf, needsSentence } from './terms.ts'
 import { t } from './texts.ts'
 import { namesIn } from './verdict.ts'
 import { Pairs } from './result-pairs.tsx'
@@ -23,7 +23,7 @@ export function Ranked({ result, count, blt }: RankedProps): JSX.Element {
       {(pairs !== undefined || stages.length > 0) && (
         <details open>
           <summary>{t(pairs ? 'ranked.pairs' : 'ranked.stages')}</summary>
-          <Count answers={result.answers} count={count} people={namesOn(result).length} />
+          <Count answers={answersOf(result)} count={count} people={namesOn(result).length} />
           {settled.map((tie, index) => (
             <p key={index} class="hint">
               {t('ranked.level', { names: namesIn(result, tie.among) })}{' '}

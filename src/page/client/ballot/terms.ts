@@ -25,14 +25,14 @@ const usualWords: readonly [Role, RegExp][] = [
 
 /** The answers. The usual three are in the reader's language, in whichever the chair has put them. */
 export function answersOf({ answers, roles, election }: Asked): readonly string[] {
+  if (election)
+    return answers.map((name, n) => (election.withdrawn?.includes(n) ? t('withdrawn', { name }) : name))
   const usual = answers.flatMap((answer, index) =>
     usualWords.flatMap(([role, word]) =>
       word.test(answer) && (roles?.[index] ?? role) === role ? [role] : [],
     ),
   )
-  return !election && new Set(usual).size === answers.length
-    ? usual.map((role) => t(`answer.${role}`))
-    : answers
+  return new Set(usual).size === answers.length ? usual.map((role) => t(`answer.${role}`)) : answers
 }
 
 /** The majority of a question; null if the most votes decide. Without rules the terms must spell it out. */

@@ -117,6 +117,7 @@ export function Terms({ data }: { data: VoteData }): JSX.Element {
     ...(presiding ? [voteText('only.chair', { name: presiding.name })] : []),
     ...(terms.turnout ? [turnoutSentence(terms.turnout)] : []),
     ...(terms.endsWhenDecided ? [t('terms.decided')] : []),
+    ...(terms.paperDays ? [voteText('paperDays', { days: terms.paperDays })] : []),
     ...(hasShares ? [voteText('shares.own', { shares: t.number(you.weight) })] : []),
   ]
   return (

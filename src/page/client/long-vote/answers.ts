@@ -1,5 +1,11 @@
 import type { Choice, Mode } from '../../../meeting/assembly/data.ts'
-import type { SentAnswers, StoredAnswer, VoteData, WrittenQuestion } from '../../../meeting/long/data.ts'
+import {
+  isFinalVote,
+  type SentAnswers,
+  type StoredAnswer,
+  type VoteData,
+  type WrittenQuestion,
+} from '../../../meeting/long/data.ts'
 import { markedIn, maxMarks } from '../../../meeting/voting/marks.ts'
 import { ofAll } from '../../../meeting/voting/needed.ts'
 import type { Fate } from './client.ts'
@@ -56,7 +62,8 @@ function lockOf(data: VoteData, question: WrittenQuestion): Row['lock'] {
     return question.answers.length > 0 && ['draft', 'waiting', 'open'].includes(phase) ? null : 'closed'
   if (you.barred.includes(question.item)) return 'barred'
   if (phase !== 'open' || !you.hasVote) return 'closed'
-  return terms.isFinal && (storedIn(data, question.item) ?? secret?.cast) ? 'final' : null
+  const cast = storedIn(data, question.item) ?? secret?.cast
+  return cast && isFinalVote(terms, secret ? data.questions : [question], cast.at) ? 'final' : null
 }
 
 export const rowsOf = (data: VoteData, draft: Draft): Row[] =>

@@ -10,11 +10,13 @@ import { useKept } from '../kit/kept.ts'
 import { ClippedText, MainButton, wordingOf } from '../ballot/step.tsx'
 import { Deadline } from './about.tsx'
 import { isPreview } from './answers.ts'
-import type { Fate } from './client.ts'
+import type { Change, Fate } from './client.ts'
 import { Refused, useSending } from './sending.tsx'
 import { t } from './texts.ts'
 import { timeOf } from './times.ts'
 import type { VoteProps } from './voting.tsx'
+import { AskDialog } from '../kit/dialog.tsx'
+import { useState } from 'preact/hooks'
 
 const NomineeList = ({ nominees }: { nominees: readonly Nominee[] }): JSX.Element => (
   <ul class="nominees">
@@ -65,6 +67,65 @@ export function Nominations(props: NominationsProps): JSX.Element {
 const ownIn = ({ questions, you }: VoteData, item: number): Nominee | undefined =>
   questions.find((one) => one.item === item)?.nominees?.find(({ member }) => member === you.id)
 
+/** Names the change that it follows, so that a request which the network has held up cannot undo a later one. */
+function changeOf({ candidacies }: VoteData, body: SentCandidacy, fateIn: Change['fateIn']): Change {
+  const replaces = candidacies.find(({ item }) => item === body.item)?.at ?? null
+  return { route: 'vote.candidacy', body: { ...body, replaces }, fateIn }
+}
+
+function standsIn({ questions, you }: VoteData, item: number): boolean {
+  const { nominees = [], election } = questions.find((one) => one.item === item) ?? {}
+  return nominees.some(
+    ({ member, stands }, n) => member === you.id && stands && !election?.withdrawn?.includes(n),
+  )
+}
+
+/** Lets a candidate withdraw once the nominations have ended. */
+export function Withdrawal({
+  client,
+  data,
+  question: { item, question },
+}: NominationsProps): JSX.Element | null {
+  const [isAsking, setAsking] = useState(false)
+  const { state, refusal, send } = useSending(client)
+  const { phase, now, nominationsUntil, opens } = data
+  const isPossible =
+    phase === 'waiting' ? now >= (nominationsUntil ?? opens) : phase === 'open' || phase === 'interrupted'
+  if (!isPossible || !standsIn(data, item)) return null
+  const withdraw = (): void =>
+    void send(
+      changeOf(data, { item, stands: false, statement: '' }, (later) =>
+        standsIn(later, item) ? 'missing' : 'stored',
+      ),
+    )
+  return (
+    <>
+      <p class="notice" dir="auto">
+        {t('withdrawal', { question })}{' '}
+        {state === 'idle' ? (
+          <button type="button" class="link" onClick={() => setAsking(true)}>
+            {t('candidacy.withdraw')}
+          </button>
+        ) : (
+          t(`candidacy.${state}`)
+        )}
+      </p>
+      <Refused refusal={refusal} />
+      {isAsking && (
+        <AskDialog
+          title={question}
+          yes={t('candidacy.withdraw')}
+          no={t('candidacy.stand')}
+          onYes={withdraw}
+          onClose={() => setAsking(false)}
+        >
+          <p>{t('withdrawal.about')}</p>
+        </AskDialog>
+      )}
+    </>
+  )
+}
+
 /** The server takes control characters out of a statement. */
 const lettersOf = (text: string): string => text.replace(/(?!\n)[\p{C}\ufffd]/gu, '').trim()
 
@@ -86,7 +147,7 @@ function Candidacy({ client, vault, data, question: { item } }: NominationsProps
       return JSON.stringify(stored) === JSON.stringify(own) ? 'missing' : 'overtaken'
     }
     // Whoever withdraws keeps their text on this device, in case that was a slip.
-    if (await send({ route: 'vote.candidacy', body, fateIn })) type(body.stands ? null : statement)
+    if (await send(changeOf(data, body, fateIn))) type(body.stands ? null : statement)
   }
   const stand = (): void => void declare({ item, stands: true, statement: statement.trim() })
   const withdraw = (): void => void declare({ item, stands: false, statement: '' })

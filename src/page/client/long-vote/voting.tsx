@@ -18,6 +18,7 @@ import { Review } from './review.tsx'
 import { useEncrypting } from './secret.ts'
 import { Refused, useSending } from './sending.tsx'
 import { t } from './texts.ts'
+import { Withdrawal } from './nominations.tsx'
 
 export type VoteProps = { client: VoteClient; vault: Vault; data: VoteData }
 
@@ -81,6 +82,8 @@ export function Voting(props: VoteProps): JSX.Element {
         {step === 'form' && wish === null && unsent.length > 0 && <p class="notice">{t('unsent')}</p>}
         {step === 'form' && secret?.cast && <p class="notice">{t('secret.again')}</p>}
         {step === 'form' && <Notices data={data} />}
+        {(step === 'form' || step === 'overview') &&
+          data.questions.map((one) => <Withdrawal key={one.item} {...props} question={one} />)}
         {isUnloaded && <p class="notice">{t('secret.unloaded')}</p>}
         {!isBusy && secret?.tellers.some(({ id, turn }) => id === you.id && turn) && (
           <a class="big" href={`${linkPath}/teller`}>

@@ -3,6 +3,7 @@ import { Fault } from '../hooks.ts'
 import { askDesk, useDesk } from './desk.ts'
 import { PaperAnswer } from './paper-answer.tsx'
 import { t } from './texts.ts'
+import { Corrections } from './corrections.tsx'
 
 /** How many have voted before a meeting, and the way to enter the forms that come back. */
 export function AdvanceVotes({ id }: { id: number }): JSX.Element {
@@ -24,6 +25,7 @@ export function AdvanceVotes({ id }: { id: number }): JSX.Element {
           reload={reload}
         />
       )}
+      <Corrections desk={desk} reload={reload} />
     </div>
   )
 }

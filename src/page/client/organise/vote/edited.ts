@@ -107,19 +107,16 @@ export function withPreset(edited: Edited, name: LongPresetName, board: readonly
   const { terms, days } = longPresets[name]
   const until = eveningAfter(edited.when || wallNow(edited.zone), days)
   const changed = { ...edited, terms, ...(edited.id === null && { until }) }
-  return name === 'board' && board.length > 0 ? withMembers(changed, board) : changed
+  return name === 'board' && board.length > 0 ? { ...changed, members: board } : changed
 }
 
-/** A chair is always invited, so one who is not among those who vote would be given a vote. */
-export const withMembers = (edited: Edited, members: readonly number[] | null): Edited => ({
-  ...edited,
-  members,
-  chairs: edited.chairs.filter((id) => members?.includes(id) ?? true),
-})
+/** Waiting for paper changes nothing that a preset asks for. With 0 days the count does not wait. */
+export const withPaperDays = ({ paperDays: _paperDays, ...terms }: LongTerms, paperDays = 0): LongTerms =>
+  paperDays > 0 && terms.names !== 'secret' ? { ...terms, paperDays } : terms
 
 /** Changed terms are no longer a preset's, and lose what no longer fits. */
 export function withTerms(terms: LongTerms, change: Partial<LongTerms>): LongTerms {
-  const changed = { ...terms, ...change, preset: null }
+  const changed = withPaperDays({ ...terms, ...change, preset: null }, terms.paperDays)
   const isSecret = changed.names === 'secret'
   return {
     ...changed,

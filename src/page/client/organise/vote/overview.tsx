@@ -4,7 +4,7 @@ import type { DeskData } from '../../../../meeting/long/data.ts'
 import { hasCastingRule, isLongPreset } from '../../../../meeting/long/presets.ts'
 import { Asking, call, common, goTo, Visit } from '../hooks.ts'
 import type { SectionProps } from '../section.ts'
-import { refusalWords } from './desk.ts'
+import { askDesk, refusalWords } from './desk.ts'
 import { WithReason } from './with-reason.tsx'
 import { Questions } from './questions.tsx'
 import { Sending } from './sending.tsx'
@@ -14,6 +14,8 @@ import { t as voteText } from '../../ballot/texts.ts'
 import { presetText, t } from './texts.ts'
 import { Holds, Incidents, timeIn } from './incidents.tsx'
 import { Turnout } from './turnout.tsx'
+import { Corrections } from './corrections.tsx'
+import { incidentWords } from '../../ballot/incidents.ts'
 
 export type VoteProps = SectionProps & { meeting: MeetingData; desk: DeskData; reload: () => Promise<void> }
 
@@ -51,7 +53,13 @@ export function Overview(props: VoteProps): JSX.Element {
       {phase === 'waiting' && !desk.obstacle && (
         <p role="status">{t(isForKeys ? 'waiting.keys' : 'waiting')}</p>
       )}
-      {isRunning && <Turnout desk={desk} />}
+      {desk.departed.length > 0 && (
+        <p class="caution" dir="auto">
+          {t('departed', { names: t.list(desk.departed.map(({ name }) => name)) })}
+        </p>
+      )}
+      {phase === 'collecting' && <Collecting {...props} />}
+      {(isRunning || phase === 'collecting') && <Turnout desk={desk} />}
       {isForKeys && tellers}
       {(isAhead || phase === 'open') && <Sending {...props} />}
       {!isForKeys && tellers}
@@ -69,6 +77,7 @@ export function Overview(props: VoteProps): JSX.Element {
             ),
         )}
       </dl>
+      <Corrections desk={desk} reload={props.reload} />
       <Incidents desk={desk} />
       <div class="row">
         {phase === 'waiting' && (
@@ -81,9 +90,64 @@ export function Overview(props: VoteProps): JSX.Element {
             {t('preview')}
           </Visit>
         )}
-        {isRunning && <WithReason meeting={meeting.id} how="calloff" reload={props.reload} />}
+        <StartingOver {...props} isRunning={isRunning} />
         {(isAhead || phase === 'over') && <Erase {...props} />}
       </div>
+    </>
+  )
+}
+
+function Collecting({ desk, reload }: VoteProps): JSX.Element {
+  const { meeting, incidents, voters } = desk
+  const wait = incidents.filter(({ type }) => type === 'collecting').at(-1)
+  return (
+    <section class="card stack">
+      <p>{wait && incidentWords(wait, (time) => timeIn(desk, time), 'officer')}</p>
+      <div class="row">
+        <Asking
+          label={t('collected')}
+          title={t('collected')}
+          yes={t('count')}
+          onYes={() => askDesk(meeting, 'count', {}).then(reload)}
+        >
+          <p>{t('collected.about', { n: voters.filter(({ onPaper }) => onPaper.length > 0).length })}</p>
+        </Asking>
+      </div>
+    </section>
+  )
+}
+
+/** Calls the vote off, copies it to a new draft, or does both. */
+function StartingOver({
+  desk: { meeting, voters },
+  reload,
+  onChange,
+  isRunning,
+}: VoteProps & { isRunning: boolean }): JSX.Element {
+  const copy = async (): Promise<void> => {
+    const { id } = await call<{ id: number }>('POST', `/meetings/${meeting}/copy`, {})
+    await onChange()
+    goTo(`vote/${id}/change`)
+  }
+  const lost = (
+    <p>{t('turnout', { n: voters.filter(({ answered }) => answered > 0).length, of: voters.length })}</p>
+  )
+  return (
+    <>
+      {isRunning && (
+        <WithReason meeting={meeting} how="calloff" reload={reload}>
+          {lost}
+        </WithReason>
+      )}
+      {isRunning && (
+        <WithReason meeting={meeting} how="calloff" label={t('copy.calloff')} reload={copy}>
+          {lost}
+          <p>{t('copy.about')}</p>
+        </WithReason>
+      )}
+      <Asking label={t('copy')} title={t('copy')} yes={t('copy')} isHarmless onYes={copy}>
+        <p>{t('copy.about')}</p>
+      </Asking>
     </>
   )
 }

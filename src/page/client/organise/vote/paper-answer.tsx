@@ -61,6 +61,7 @@ export function PaperAnswer({ desk, back, onSend, reload }: Props): JSX.Element 
     <Form action={action} submit={t('paper.submit')} onSubmit={enter} beside={beside}>
       <OneMember label={t('paper.who')} people={voters} chosen={member} onChoose={choose} />
       {voter?.way && <p class="caution">{t('paper.hasVoted', { name: voter.name, way: voter.way })}</p>}
+      {desk.terms.endsWhenDecided && desk.phase === 'open' && <p class="hint">{t('mayDecide')}</p>}
       <Field label={t('paper.day')} hint={t('paper.about')}>
         <input
           required

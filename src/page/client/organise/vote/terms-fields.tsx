@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import type { Majority, Rules } from '../../../../meeting/assembly/data.ts'
-import { everybody, type LongTerms } from '../../../../meeting/long/data.ts'
+import { everybody, longLimits, type LongTerms } from '../../../../meeting/long/data.ts'
 import { followsLaw, overHalfOfAll } from '../../../../meeting/long/presets.ts'
 import { List, Tick } from '../../forms/terms/fields.tsx'
 import { namedMajorities, shareOf } from '../../forms/terms/majority-field.tsx'
@@ -11,8 +11,9 @@ import { majorityName } from '../../forms/rules/rules-words.ts'
 import { t as rulesText } from '../../forms/rules/texts.ts'
 import { isAlike, withCastingVote } from '../../forms/rules/rules.ts'
 import { shareOf as partOf } from '../../ballot/terms.ts'
-import { withTerms } from './edited.ts'
+import { withPaperDays, withTerms } from './edited.ts'
 import { t } from './texts.ts'
+import { t as voteText } from '../../ballot/texts.ts'
 
 export function majorityWords(majority: string | Majority, rules: Rules): string {
   if (typeof majority === 'string')
@@ -21,7 +22,14 @@ export function majorityWords(majority: string | Majority, rules: Rules): string
 }
 
 /** The terms in sentences, without the majority, which stands at each question. */
-export function termsSentences({ isFinal, endsWhenDecided, turnout, names, showsTotals }: LongTerms): string {
+export function termsSentences({
+  paperDays,
+  isFinal,
+  endsWhenDecided,
+  turnout,
+  names,
+  showsTotals,
+}: LongTerms): string {
   return [
     t(isFinal ? 'said.final' : 'said.changeable'),
     endsWhenDecided && t('said.endsWhenDecided'),
@@ -31,6 +39,7 @@ export function termsSentences({ isFinal, endsWhenDecided, turnout, names, shows
         : t('said.part', { share: partOf(turnout.need, true), by: turnout.by })),
     t(`said.${names}`),
     showsTotals && t('said.showsTotals'),
+    paperDays && voteText('paperDays', { days: paperDays }),
   ]
     .filter(Boolean)
     .join(' ')
@@ -86,6 +95,18 @@ export function TermsFields(props: TermsProps): JSX.Element {
         <Tick isOn={terms.showsTotals} onTick={(showsTotals) => change({ showsTotals })}>
           {t('terms.showsTotals')}
         </Tick>
+      )}
+      {names !== 'secret' && (
+        <List
+          id="terms-paper"
+          label={t('terms.paperDays')}
+          chosen={String(terms.paperDays ?? 0)}
+          options={Array.from({ length: longLimits.paperDays + 1 }, (_, days) => [
+            String(days),
+            t('terms.days', { days }),
+          ])}
+          onChoose={(days) => onChange(withPaperDays(terms, Number(days)))}
+        />
       )}
       <AmountField
         label={t('terms.turnout')}

@@ -31,7 +31,10 @@ export function Turnout({ desk }: { desk: DeskData }): JSX.Element {
   const { voters, phase, meeting, secret } = desk
   const voted = voters.filter(({ answered }) => answered > 0)
   const isWeighed = voters.some(({ weight }) => weight !== voters[0]?.weight)
-  const ways = [...(secret ? [] : (['paper'] as const)), 'add', 'extend'] as const
+  const ways = [
+    ...(secret ? [] : (['paper'] as const)),
+    ...(phase === 'open' ? (['add', 'extend'] as const) : []),
+  ]
   return (
     <section class="card stack">
       <h3 aria-live="polite">{t('turnout', { n: voted.length, of: voters.length })}</h3>
@@ -40,7 +43,7 @@ export function Turnout({ desk }: { desk: DeskData }): JSX.Element {
         <p class="hint">{t('turnout.shares', { shares: sharesOf(voted), of: sharesOf(voters) })}</p>
       )}
       <Missing voters={voters.filter(({ answered }) => answered === 0)} />
-      {phase === 'open' && (
+      {ways.length > 0 && (
         <div class="row">
           {ways.map((way) => (
             <a key={way} class="button" href={`#vote/${meeting}/${way}`}>

@@ -5,7 +5,7 @@ import type { LongTerms, WrittenQuestion } from '../../../../meeting/long/data.t
 import { isLongPreset, longPresetNames, longPresets } from '../../../../meeting/long/presets.ts'
 import { openVault } from '../../kit/vault.ts'
 import { common, Fault, Field, Form, goTo, PeopleField, useAction, useLoaded, ZoneField } from '../hooks.ts'
-import { type Edited, hasNominations, withMembers, withPreset, withQuestions, withTerms } from './edited.ts'
+import { type Edited, hasNominations, withPreset, withQuestions, withTerms } from './edited.ts'
 import { KeyFields } from './key-fields.tsx'
 import { rosterOf } from './nominees.tsx'
 import { QuestionFields } from './question-fields.tsx'
@@ -119,10 +119,13 @@ export function VoteForm({
         <WhoFields {...fields} people={people} board={board} />
         <PeopleField
           label={t('chairs')}
-          people={voters}
+          people={people}
           chosen={edited.chairs}
           onChange={(chairs) => change({ chairs })}
         />
+        {members && edited.chairs.some((id) => !members.includes(id)) && (
+          <p class="hint">{t('chairs.noVote')}</p>
+        )}
         <TimeFields {...fields} />
       </section>
       <section class="card stack">
@@ -206,9 +209,10 @@ function WhoFields({
           value={who}
           onChange={({ currentTarget: { value } }) => {
             askForList(value === 'some')
-            onChange(
-              withMembers(edited, value === 'all' ? null : value === 'board' ? board : (members ?? [])),
-            )
+            onChange({
+              ...edited,
+              members: value === 'all' ? null : value === 'board' ? board : (members ?? []),
+            })
           }}
         >
           <option value="all">{common('meeting.all', { n: people.length })}</option>
@@ -221,7 +225,7 @@ function WhoFields({
           label={t('who.some')}
           people={people}
           chosen={members}
-          onChange={(chosen) => onChange(withMembers(edited, chosen))}
+          onChange={(chosen) => onChange({ ...edited, members: chosen })}
         />
       )}
     </>

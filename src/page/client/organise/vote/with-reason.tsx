@@ -1,4 +1,4 @@
-import type { JSX } from 'preact'
+import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { longLimits } from '../../../../meeting/long/data.ts'
 import { Asking, Field } from '../hooks.ts'
@@ -6,20 +6,28 @@ import { askDesk } from './desk.ts'
 import { t } from './texts.ts'
 
 /** `calloff` ends a vote that runs, and `abandon` a count that waits for tellers. `count` overrides a hold. */
-type Props = { meeting: number; how: 'calloff' | 'abandon' | 'count'; reload: () => Promise<void> }
+type Props = {
+  meeting: number
+  how: 'calloff' | 'abandon' | 'count'
+  reload: () => Promise<void>
+  /** Replaces the usual words of its buttons. */
+  label?: string
+  children?: ComponentChildren
+}
 
 /** Ends a vote, after asking for the reason. */
-export function WithReason({ meeting, how, reload }: Props): JSX.Element {
+export function WithReason({ meeting, how, reload, label = t(how), children }: Props): JSX.Element {
   const [reason, setReason] = useState('')
   return (
     <Asking
-      label={t(how)}
+      label={label}
       title={t(`${how}.title`)}
-      yes={t(how)}
+      yes={label}
       isIncomplete={reason.trim() === ''}
       onYes={() => askDesk(meeting, how, { reason }).then(reload)}
     >
       <p>{t(`${how}.about`)}</p>
+      {children}
       <Field label={t('abandon.reason')}>
         <input
           dir="auto"

@@ -1,0 +1,163 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { Person } from '../../../../association/data.ts'
+import { type DeskData, longLimits } from '../../../../meeting/long/data.ts'
+import { namesOn } from '../../../../meeting/voting/marks.ts'
+import { Asking, Field, useLoaded } from '../hooks.ts'
+import { askDesk } from './desk.ts'
+import { t } from './texts.ts'
+import { wallTimeOf } from './times.ts'
+
+type Props = { desk: DeskData; reload: () => Promise<void> }
+
+const routes = {
+  notice: 'notice',
+  takeBack: 'paper',
+  strike: 'elector',
+  putBack: 'elector',
+  withdraw: 'withdrawal',
+  standsAgain: 'withdrawal',
+} as const
+type Act = keyof typeof routes
+
+/** Somebody whom an act can concern: the fields that name them in its request, and what it would do. */
+type Subject = { name: string; id?: number; body: object; effect: () => string }
+
+function subjectsOf(
+  act: Exclude<Act, 'notice'>,
+  { voters, struck, questions, terms, secret, presiding, now, zone }: DeskData,
+): Subject[] {
+  if (act === 'putBack')
+    return struck.map((one) => ({ ...one, body: { member: one.id }, effect: () => t('putBack.about') }))
+  if (act === 'takeBack') {
+    const receivedOn = wallTimeOf(now, zone).slice(0, 10)
+    return voters
+      .filter(({ onPaper }) => onPaper.length > 0)
+      .map(({ id, name, onPaper }) => ({
+        id,
+        name,
+        body: { member: id, receivedOn, answers: [] },
+        effect: () => t('takeBack.about', { n: onPaper.length }),
+      }))
+  }
+  if (act === 'strike')
+    return voters.map(({ id, name, answered }) => ({
+      id,
+      name,
+      body: { member: id, entitled: false },
+      effect: () =>
+        [
+          secret && answered > 0 ? t('strike.secret') : t('strike.about', { n: answered }),
+          presiding?.member === id && t('strike.chair'),
+          secret?.tellers.some((one) => one.id === id) && t('strike.teller'),
+          terms.endsWhenDecided && t('mayDecide'),
+        ]
+          .filter(Boolean)
+          .join(' '),
+    }))
+  const stands = act === 'standsAgain'
+  const effect = (): string =>
+    `${t(`${act}.about`)} ${t('withdraw.voters', { n: voters.filter(({ answered }) => answered > 0).length })}`
+  return questions.flatMap(({ item, question, answers, election }) =>
+    namesOn({ answers, election }).flatMap((name, answer) =>
+      election && (election.withdrawn ?? []).includes(answer) === stands
+        ? [{ name: `${name} – ${question}`, body: { item, answer, stands }, effect }]
+        : [],
+    ),
+  )
+}
+
+const keyOf = ({ body }: Subject): string => JSON.stringify(body)
+
+/** Member numbers tell namesakes apart. */
+function SubjectField({
+  subjects,
+  chosen,
+  onChoose,
+}: {
+  subjects: Subject[]
+  chosen: string
+  onChoose: (key: string) => void
+}): JSX.Element {
+  const numbers = new Map<number | undefined, string | null>(
+    useLoaded<Person[]>('/people').data?.map(({ id, number }) => [id, number]),
+  )
+  return (
+    <Field label={t('correct.who')}>
+      <select value={chosen} onChange={({ currentTarget }) => onChoose(currentTarget.value)}>
+        <option value="">–</option>
+        {subjects.map((one) => (
+          <option key={keyOf(one)} value={keyOf(one)}>
+            {numbers.get(one.id) ? `${one.name} (${numbers.get(one.id)})` : one.name}
+          </option>
+        ))}
+      </select>
+    </Field>
+  )
+}
+
+/** Asks whom an act concerns and why, and says what it does to answers. A notice concerns everybody. */
+function Correction({ act, desk, reload }: Props & { act: Act }): JSX.Element | null {
+  const [chosen, choose] = useState('')
+  const [text, setText] = useState('')
+  const subjects = act === 'notice' ? null : subjectsOf(act, desk)
+  if (subjects?.length === 0) return null
+  const subject = chosen === '' ? undefined : subjects?.find((one) => keyOf(one) === chosen)
+  const send = async (): Promise<void> => {
+    await askDesk(desk.meeting, routes[act], subject ? { ...subject.body, reason: text } : { text })
+    choose('')
+    setText('')
+    await reload()
+  }
+  return (
+    <Asking
+      label={t(act)}
+      title={t(act)}
+      yes={t('correct.yes')}
+      isIncomplete={text.trim() === '' || (subjects !== null && !subject)}
+      onYes={send}
+    >
+      {subjects && <SubjectField subjects={subjects} chosen={chosen} onChoose={choose} />}
+      <p role="status">
+        {subjects
+          ? subject?.effect()
+          : t('notice.about', { length: longLimits.notice, max: longLimits.notices })}
+      </p>
+      <Field label={t(subjects ? 'abandon.reason' : 'notice.text')}>
+        <textarea
+          rows={subjects ? 2 : 4}
+          dir="auto"
+          maxLength={subjects ? longLimits.reason : longLimits.notice}
+          value={text}
+          onInput={({ currentTarget }) => setText(currentTarget.value)}
+        />
+      </Field>
+    </Asking>
+  )
+}
+
+function actsIn({ kind, phase }: DeskData): Act[] {
+  if (kind === 'advance') return phase === 'open' ? ['notice', 'takeBack'] : ['takeBack']
+  if (phase === 'waiting') return ['notice']
+  if (phase === 'collecting') return ['takeBack', 'strike', 'putBack']
+  return phase === 'open' || phase === 'interrupted' ? (Object.keys(routes) as Act[]) : []
+}
+
+/** What an officer can put right without calling the vote off. */
+export function Corrections({ desk, reload }: Props): JSX.Element | null {
+  const [isDone, setDone] = useState(false)
+  const acts = actsIn(desk)
+  return acts.length === 0 ? null : (
+    <section class="card stack" onClickCapture={() => setDone(false)}>
+      <h3>{t('correct')}</h3>
+      <div class="row">
+        {acts.map((act) => (
+          <Correction key={act} act={act} desk={desk} reload={() => reload().then(() => setDone(true))} />
+        ))}
+      </div>
+      <p class="hint" role="status">
+        {t(isDone ? 'correct.done' : 'correct.about')}
+      </p>
+    </section>
+  )
+}

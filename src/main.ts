@@ -406,9 +406,7 @@ async function runInFolder(prepared: Prepared): Promise<void> {
     { machine, log: logSoon, takeTime },
   ]
   if (first.command === 'rebuild')
-    return await finish(
-      runRebuild(config, first.file, { ...deps, backups: autoBackups(config, first.settings) }),
-    )
+    return await finish(runRebuild(config, first, { ...deps, backups: autoBackups(config, first.settings) }))
   const folder = await openFolder(config, name, deps)
   const backups = autoBackups(config, first.settings)
   let serves = false

@@ -36,6 +36,11 @@ CREATE TABLE plenum.node (
   PRIMARY KEY (number)
 );
 
+CREATE TABLE plenum.restore (
+  lost_since timestamp with time zone NOT NULL,
+  is_copy boolean NOT NULL
+);
+
 CREATE TABLE plenum.room (
   name text NOT NULL,
   node integer NOT NULL,

@@ -2,6 +2,7 @@ import type { Node } from '../hub/door.ts'
 import { readMailServer } from './mail/mail-server.ts'
 import { knownLanguage, textsIn } from './invitations/notice.ts'
 import { readSettings } from './settings.ts'
+import { isCopy } from '../db/backup/restored.ts'
 
 const patience = { greetingMs: 30_000, answerMs: 120_000 }
 
@@ -18,7 +19,7 @@ export function watchCertificate(node: Node): () => void {
  */
 async function mailWarning({ sql, certificateEnding }: Node): Promise<void> {
   const ending = certificateEnding()
-  if (ending === null) return
+  if (ending === null || (await isCopy(sql))) return
   // Of several nodes, one gets the row. A mail server that is being left alone is left alone here too.
   const { count } = await sql`
     update plenum.mail_server set warn_at = now() + interval '1 hour'

@@ -37,6 +37,8 @@ export type UpkeepData = Readonly<{
   lastDownload: string | null
   /** Whether there are minutes that no organiser has downloaded a backup of. */
   isCopyDue: boolean
+  /** Set after a restore, until an organiser has looked at what was lost `since`. */
+  restored: Readonly<{ since: string; isCopy: boolean }> | null
 }>
 
 export type Person = Readonly<{ id: number; name: string; number: string | null }>

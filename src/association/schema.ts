@@ -277,6 +277,12 @@ export const associationSchema: DoorSchema = {
       from membership_meeting where state > 1`
     return JSON.stringify(counts)
   },
+  async unfinished(sql) {
+    const [{ mails }] = await sql<[{ mails: number }]>`
+      select ((select count(due_at) from plenum.post) + (select count(due_at) from plenum.invitation)
+        + (select count(*) from plenum.link_request where not is_answered))::int mails`
+    return mails > 0 ? [{ text: `mails that wait: ${mails}`, isAtStake: true }] : []
+  },
   noteBackup,
   withheld: { 'plenum.mail_server': withoutPassword },
   outside: {

@@ -125,6 +125,12 @@ export const ownMigrations: Migrations = {
     name text primary key,
     body text not null
   )`,
+  68: `
+  -- A restore that no organiser has dealt with yet. is_copy: nobody has said that this is the real server.
+  create table plenum.restore (
+    lost_since timestamptz not null,
+    is_copy boolean not null
+  )`,
 }
 
 /**

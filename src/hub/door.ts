@@ -21,6 +21,9 @@ import type { Metrics } from '../edge/metrics/metrics.ts'
 import type { InLanguages } from '../edge/http/notice.ts'
 import type { Nodes } from './nodes/nodes.ts'
 
+/** A line for the operator. `isAtStake`: two servers must not both go on with it. */
+export type Unfinished = Readonly<{ text: string; isAtStake: boolean }>
+
 /** The tables of a door. (Method syntax lets schemas with different configs share one list.) */
 export type DoorSchema<Config = unknown> = Readonly<{
   /** Migrations of its tables in schema plenum. They run whether the door is served or not. */
@@ -35,6 +38,10 @@ export type DoorSchema<Config = unknown> = Readonly<{
   secretsAtHand?(sql: ISql): Promise<string | null>
   /** A text that changes when something is finished that deserves a backup. */
   finished?(sql: ISql): Promise<string>
+  /** What is unfinished in a backup that was made at `since`, and has just been restored. */
+  unfinished?(tx: ISql, since: string): Promise<Unfinished[]>
+  /** Called when a restored database is confirmed as the real one. Everything after `since` is lost. */
+  resume?(tx: ISql, since: string): Promise<void>
   /** Called before `plenum backup` copies the database. */
   noteBackup?(sql: Sql): Promise<void>
   /** Whether the door belongs on this database. If not, it is left out without a warning. */
@@ -158,6 +165,8 @@ export type Upkeep = Readonly<{
   /** It works without the database. */
   disk(): Promise<Standing['disk']>
   acceptKey(): Promise<void>
+  /** Makes a restored copy the real server. */
+  confirmReal(tx: ISql): Promise<void>
 }>
 
 /** The server's certificate ends soon. `reason` says why Plenum cannot renew it; null if that is the operator's work. */

@@ -1,4 +1,4 @@
-import { Hono } from 'hono'
+import { type Context, Hono } from 'hono'
 import { noticeOf } from '../edge/http/notice.ts'
 import type { Door, DoorHub, MainDoor } from '../hub/door.ts'
 import { ballotRoutes } from './http/ballots.ts'
@@ -17,13 +17,16 @@ import { extractForms } from './http/extract.ts'
 import { minutesForms, minutesRoutes } from './http/minutes.ts'
 import { Shelf } from './http/shelf.ts'
 import { writeUpRoutes } from './http/write-up.ts'
-import { address, Readers } from './documents/record/readers.ts'
+import { address, denyReader, Readers } from './documents/record/readers.ts'
 import { recordForms, recordRoutes } from './documents/record/routes.ts'
 import { meetingRoutes } from './routes.ts'
 import type { CastJob, OpenJob } from './commands/jobs.ts'
 import { meetingSchema } from './schema.ts'
 import { verifyCommand } from './cli/verify.ts'
-import { voteRoutes } from './http/vote.ts'
+import { refuse, voteRoutes } from './http/vote.ts'
+import { isCopy } from '../db/backup/restored.ts'
+import { copyNotice } from '../secretariat/copy-notice.ts'
+import { refused } from './long/refused.ts'
 
 type Hub = DoorHub<MeetingStats> & { readonly meetings: MeetingHub }
 
@@ -65,6 +68,16 @@ export const meetingDoor = {
 
   routes(edge, { publicUrl, plainHttp, signer }, hub) {
     const app = new Hono()
+    // One guard stands before all that this door stores over HTTP, so that a new route cannot forget it.
+    app.post('/meeting/:meeting{[0-9]+}/*', async (c, next) => {
+      const found = await isCopy(edge.sql).catch(() => null)
+      if (found === null) return denyReader(c, 'unavailable', '')
+      return found ? refuse(c, refused('restoredCopy')) : await next()
+    })
+    const page = (name: string) => {
+      const serve = edge.page(name)
+      return async (c: Context) => (await copyNotice(c, edge)) ?? (await serve(c))
+    }
     app.route('/', meetingRoutes({ ...edge, publicUrl, hub: () => hub()?.meetings ?? null }))
     const documents = { ...edge, readers: new Readers(edge) }
     const shelf = new Shelf(signer)
@@ -90,14 +103,14 @@ export const meetingDoor = {
     app.route('/', ballotRoutes({ ...documents, cast }))
     // Everybody gets the same page. The key is only checked when the websocket joins, so this needs no lookup
     // and reveals nothing. (The trailing slash lets the record's page link back without containing the key.)
-    app.on('GET', [address, `${address}/`], edge.page('meeting'))
-    app.get(`${address}/vote`, edge.page('long-vote'))
-    app.get(`${address}/teller`, edge.page('teller'))
+    app.on('GET', [address, `${address}/`], page('meeting'))
+    app.get(`${address}/vote`, page('long-vote'))
+    app.get(`${address}/teller`, page('teller'))
     const check = edge.page('check')
     app.get(`${address}/check`, check)
-    const screen = edge.page('screen')
+    const screen = page('screen')
     app.get(`${address}/hall`, screen)
-    const booth = edge.page('booth')
+    const booth = page('booth')
     // These pages have URLs without a key, safe to show or to give away. They and the lazily loaded
     // parts share a wildcard route: a literal segment in the key's position would make Hono use a slower
     // router for all requests.

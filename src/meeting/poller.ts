@@ -15,6 +15,7 @@ import { readRecordEnds } from './store/follow.ts'
 import { readMeeting } from './store/load.ts'
 import { readSite, type SiteLook, type Watched, type Zone } from './store/site.ts'
 import { rememberedMs } from './model/view.ts'
+import { isCopy } from '../db/backup/restored.ts'
 
 const maxBackoffMs = 5000
 /** The site numbers its meetings from 1. */
@@ -107,6 +108,8 @@ export class Poller {
     const owned = Array.from(rooms()).filter(([, { isOwner }]) => isOwner)
     const watched = owned.map(([id, room]) => ({ id, fingerprint: room.siteFingerprint }))
     try {
+      // A room would end its poll, and record who has left.
+      const opensRooms = !(await isCopy(this.#deps.sql))
       const { reports, live, zone } = await this.#read(watched)
       if (this.#closed) return
       this.#outage.answered()
@@ -117,7 +120,7 @@ export class Poller {
         if (!about || rooms().get(report.id) !== about.room) continue
         if (report.site !== undefined) about.room.followSite(report, about.revision)
       }
-      for (const id of live) open(id).wake()
+      if (opensRooms) for (const id of live) open(id).wake()
     } catch (error) {
       if (!this.#closed) this.#outage.failed(error)
     }

@@ -29,6 +29,7 @@ import { electionTables } from './long/secret/schema.ts'
 import { advanceTables } from './long/advance/schema.ts'
 import { correctionTables, longTables } from './long/schema.ts'
 import { hallTables } from './parts/hall/schema.ts'
+import { describeUnfinished, resumeVotes } from './long/restored.ts'
 
 // The pgeu tables are not referenced: a foreign key would put triggers on tables that belong to the site, and stop it
 // from deleting a meeting.
@@ -274,5 +275,7 @@ export const meetingSchema: DoorSchema = {
       : []
     return running.length > 0 ? 'a secret vote is under way, and its private keys are in the database' : null
   },
+  unfinished: describeUnfinished,
+  resume: resumeVotes,
   pitfalls: checkSite,
 }

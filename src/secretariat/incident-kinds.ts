@@ -41,6 +41,13 @@ export const incidentKinds = {
   extended: kind<Span & By>({ shown: 'all', mailed: ['voters'], lifts: true }),
 
   // The server and its mail
+  restored: kind<Span & { stood: 'running' | 'ended' | 'counting' | 'keyless'; isSecret: boolean }>({
+    shown: 'all',
+    mailed: ['all', 'chairs'],
+    holds: (all) => all.some(({ stood }) => stood !== 'counting'),
+  }),
+  restoredDraft: kind<Span>({ shown: 'all', mailed: ['chairs'] }),
+  restoredMeeting: kind<Span>({ shown: 'all', mailed: ['chairs'] }),
 
   // What is asked
   notice: kind<By & { text: string }>({ shown: 'all', mailed: ['all'] }),

@@ -17,6 +17,7 @@ import type { Door, Standing } from '../hub/door.ts'
 import { freeBytes, spareBytes } from './disk.ts'
 import type { Config } from './settings/config.ts'
 import { isBehind } from './setup.ts'
+import { isCopy } from '../db/backup/restored.ts'
 
 /** How long a backup may take, and how long while people wait for a restart. */
 export const maxBackupMs = 600_000
@@ -75,7 +76,7 @@ export class AutoBackups {
 
   /** Makes a backup if a meeting has ended, or a day has passed. */
   async look(sql: ISql, stopping: AbortSignal): Promise<void> {
-    if (this.#config.backups === null || this.#pause-- > 0) return
+    if (this.#config.backups === null || this.#pause-- > 0 || (await isCopy(sql))) return
     const finished = await finishedIn(sql)
     const daily = (await this.#own(sql)).find(({ occasion }) => occasion === 'daily')
     const hasEnded = finished !== (this.#finished ?? finished)
@@ -149,7 +150,8 @@ export class AutoBackups {
   async #write(sql: Sql, folder: string, occasion: Occasion): Promise<Made | null> {
     const { version, log } = this.#deps
     const contents = await contentsOf(sql)
-    if (contents.id === null) return null
+    // A copy may share this folder with the real server, whose backups it would push out.
+    if (contents.id === null || (await isCopy(sql))) return null
     const about = { plenum: version, files: this.#readFiles(), isForOperator: true } as const
     const { warnings, leftOut, bytes } = await takeBackup(sql, doors, about)
     if (warnings.length > 0) {

@@ -16,6 +16,7 @@ import type { Outcome } from '../hub/door.ts'
 import { withDatabase } from './commands.ts'
 import type { Config } from './settings/config.ts'
 import { folderFiles, hasFile, settingsName } from './settings/folder-defaults.ts'
+import { type Known, settleRestore, withoutDomain } from './restored.ts'
 
 const noTimeout = { statementTimeoutMs: 0 }
 
@@ -160,10 +161,12 @@ async function naming<T>(file: string, work: () => Promise<T>): Promise<T> {
   }
 }
 
+type Restore = Readonly<{ file: string; filesTo: string; known: Known; withFiles?: boolean }>
+
 /** `plenum restore FILE`. Without -data, the backup's files go into `filesTo`. */
 export async function runRestore(
   config: Config,
-  { file, filesTo, withFiles = true }: { file: string; filesTo: string; withFiles?: boolean },
+  { file, filesTo, known, withFiles = true }: Restore,
 ): Promise<Outcome> {
   return await naming(file, async () => {
     const opened = await openBackup(file === '-' ? process.stdin : createReadStream(file))
@@ -171,7 +174,7 @@ export async function runRestore(
       checkRestorable(opened.head, doors)
       return await withDatabase(
         config,
-        (sql) => restore(sql, config, opened, withFiles ? (config.data ?? filesTo) : null),
+        (sql) => restore(sql, config, opened, { known, folder: withFiles ? (config.data ?? filesTo) : null }),
         noTimeout,
       )
     } finally {
@@ -180,11 +183,16 @@ export async function runRestore(
   })
 }
 
-async function restore(sql: Sql, config: Config, opened: Opened, folder: string | null): Promise<Outcome> {
+async function restore(
+  sql: Sql,
+  config: Config,
+  opened: Opened,
+  { known, folder }: { known: Known; folder: string | null },
+): Promise<Outcome> {
   const { files, made } = opened.head
   const notes: string[] = []
   // Files come first: without the commit they do no harm, and the next attempt finds them as it needs them.
-  const writeFiles = async (): Promise<void> => {
+  const writeFiles = async (isCopy: boolean): Promise<void> => {
     if (folder === null) return
     for (const { flag, name, make } of folderFiles) {
       const set = config.keyFiles[name]
@@ -196,13 +204,21 @@ async function restore(sql: Sql, config: Config, opened: Opened, folder: string 
         throw new SetupError(`${path} is not the one in the backup: move it away; nothing is restored`)
       if (config.data === null) notes.push(`give the server -${flag} ${path}`)
     }
-    const settings = files[settingsName]
+    const saved = files[settingsName]
+    if (saved === undefined || config.data === null) return
     const path = join(folder, settingsName)
-    if (settings !== undefined && config.data !== null && !(await put(path, settings)))
+    const settings = isCopy && !hasFile(path) ? withoutDomain(saved) : saved
+    if (!(await put(path, settings)))
       notes.push(`${path} stays as it is, though the backup has other settings`)
+    else if (settings !== saved)
+      notes.push(`a copy does not take the domain: for the real server, remove each "#real: " in ${path}`)
   }
   try {
-    const rows = await restoreBackup(sql, doors, opened, writeFiles)
+    const rows = await restoreBackup(sql, doors, opened, async (tx) => {
+      const settled = await settleRestore(tx, made, known)
+      notes.push(...settled.notes)
+      await writeFiles(settled.isCopy)
+    })
     return { ok: true, text: [`restored the backup of ${made}: ${rows} rows`, ...notes].join('\n') }
   } catch (error) {
     if (!(error instanceof NotEmpty)) throw error

@@ -1,5 +1,5 @@
 import { chmod, mkdir, stat } from 'node:fs/promises'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import type { Sql } from 'postgres'
 import { contentsOf } from './backup-contents.ts'
 import { listShelved, ownerOf } from './backup-shelf.ts'
@@ -32,6 +32,7 @@ import {
 import { doorCommands } from './settings/commands.ts'
 import type { Config } from './settings/config.ts'
 import { backupsName, folderFiles, postgresName, settingsName } from './settings/folder-defaults.ts'
+import { hasOrganisers, type Known } from './restored.ts'
 
 const firstSettings = `# Plenum's settings: one NAME=value a line. "plenum help" lists the variables. Restart Plenum after a change.
 # Where it listens. :8199 lets the other devices of your network in:
@@ -144,8 +145,7 @@ async function makeFiles(config: FolderConfig, command: string, log: Log): Promi
 
 /** The mark on the backups of the database's association; null if it has none yet. */
 async function associationIn(sql: Sql): Promise<string | null> {
-  const found = await Promise.all(doors.map(async ({ schema }: Door) => await schema.belongs?.(sql)))
-  return found.includes(true) ? ownerOf(await contentsOf(sql)) : null
+  return (await hasOrganisers(sql)) ? ownerOf(await contentsOf(sql)) : null
 }
 
 /** A folder that has backups but no data has lost it, and must not become a new association in silence. */
@@ -209,7 +209,7 @@ async function backUpAll(config: FolderConfig, backups: AutoBackups): Promise<Om
 /** `plenum rebuild`: from `file`, or else with everything that the folder holds. */
 export async function runRebuild(
   config: FolderConfig,
-  file: string | null,
+  { file, known }: { file: string | null; known: Known },
   deps: FolderDeps & { backups: AutoBackups },
 ): Promise<Outcome> {
   const { data: folder } = config
@@ -218,8 +218,11 @@ export async function runRebuild(
   try {
     await prepare(folder, 'rebuild')
     const target = await requireTarget(folder, machine)
-    if (file !== null)
-      return { ok: true, text: await rebuild(config, { machine, target, backup: file, withFiles: true }) }
+    if (file !== null) {
+      const isCurrent = resolve(file) === (await currentBackup(cluster))
+      const plan = { machine, target, backup: file, withFiles: true }
+      return { ok: true, text: await rebuild(config, { ...plan, known: isCurrent ? 'current' : known }) }
+    }
     // If the old version is gone, opening it is all that is needed.
     await (await openFolder(config, 'rebuild', deps)).close(deps.backups)
     if ((await majorOf(cluster)) === target.major)
@@ -229,7 +232,10 @@ export async function runRebuild(
       }
     const backup = await currentBackup(cluster)
     if (backup === null) return { ok: false, text: await describeLoss(config, target) }
-    return { ok: true, text: await rebuild(config, { machine, target, backup, withFiles: false }) }
+    return {
+      ok: true,
+      text: await rebuild(config, { machine, target, backup, withFiles: false, known: 'current' }),
+    }
   } catch (error) {
     throw explain(error, folder)
   }

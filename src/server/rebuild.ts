@@ -16,9 +16,11 @@ import { controlOf, currentBackup, lastWritten } from '../db/local/seal.ts'
 import { SetupError } from '../db/schema.ts'
 import { isAlive } from '../edge/process/processes.ts'
 import { syncFolder } from '../edge/files/write-file.ts'
+import type { Outcome } from '../hub/door.ts'
 import { runRestore } from './backup.ts'
 import type { Config } from './settings/config.ts'
 import { backupsName, postgresName } from './settings/folder-defaults.ts'
+import type { Known } from './restored.ts'
 
 export type FolderConfig = Config & Readonly<{ data: string }>
 
@@ -62,7 +64,7 @@ export async function rebuildUnasked(
   const backup = await currentBackup(join(config.data, postgresName))
   if (backup === null) throw new SetupError(`${gone.message}\n${await describeLoss(config, target)}`)
   try {
-    return await rebuild(config, { machine, target, backup, withFiles: false })
+    return await rebuild(config, { machine, target, backup, withFiles: false, known: 'current' })
   } catch (error) {
     if (!(error instanceof SetupError)) throw error
     throw new SetupError(
@@ -91,12 +93,12 @@ export async function requireTarget(folder: string, machine: Machine): Promise<B
   )
 }
 
-type Plan = Readonly<{ machine: Machine; target: Binaries; backup: string; withFiles: boolean }>
+type Plan = Readonly<{ machine: Machine; target: Binaries; backup: string; withFiles: boolean; known: Known }>
 
 /** Resolves to a sentence about what was done. */
 export async function rebuild(
   config: FolderConfig,
-  { machine, target, backup, withFiles }: Plan,
+  { machine, target, backup, withFiles, known }: Plan,
 ): Promise<string> {
   const folder = config.data
   const cluster = join(folder, postgresName)
@@ -110,13 +112,14 @@ export async function rebuild(
       throw new FolderInUse('this folder is in use by another Plenum: stop that first')
   }
   await requireUntouched()
+  let restored: Outcome
   try {
     const only = { ...machine, folders: [dirname(target.postgres)] }
     const postgres = await LocalPostgres.open(half, { machine: only, alone: true, log: () => undefined })
     try {
-      await runRestore(
+      restored = await runRestore(
         { ...config, database: localOptions(half) },
-        { file: backup, filesTo: folder, withFiles },
+        { file: backup, filesTo: folder, withFiles, known },
       )
     } finally {
       await postgres.close()
@@ -135,7 +138,7 @@ export async function rebuild(
   for (const name of await readdir(folder))
     if (name.startsWith('postgres.ready-')) await remove(join(folder, name))
   const what = major === target.major ? 'been rebuilt' : `moved from PostgreSQL ${major} to ${target.major}`
-  return `the folder has ${what}, with the data of ${backup}. The old files are in ${old}: delete them once you have seen that all is well`
+  return `the folder has ${what}, with the data of ${backup}. The old files are in ${old}: delete them once you have seen that all is well${known === 'current' ? '' : `\n${restored.text}`}`
 }
 
 const remove = (path: string): Promise<void> =>

@@ -7,6 +7,8 @@ import type { AutoBackups } from './auto-backups.ts'
 import { freeBytes, megabyte, spareBytes } from './disk.ts'
 import type { LostKeys } from './folder-keys.ts'
 import type { Config } from './settings/config.ts'
+import { confirmReal } from './restored.ts'
+import { copyWords, isCopy } from '../db/backup/restored.ts'
 
 /** Disk and backups are looked after once in this many intervals of -poll. */
 const pollsPerLook = 5
@@ -27,6 +29,7 @@ export class Caretaker implements Upkeep {
   readonly #deps: CaretakerDeps
   readonly #stopping = new AbortController()
   #running: Promise<void> = Promise.resolve()
+  #isCopy = false
   #refusedAt = -Infinity
   #toldDisk: Standing['disk'] = 'fine'
 
@@ -41,9 +44,11 @@ export class Caretaker implements Upkeep {
     // A database that does not answer is logged by those who serve from it.
     const ignore = (): void => undefined
     this.#running = (async () => {
+      await this.#tellCopy(sql).catch(ignore)
       if (!signal.aborted) await backups.begin(sql).catch(ignore)
       while (await wait(this.#config.pollMs * pollsPerLook, true, { signal }).catch(() => false)) {
         await this.#tellDisk()
+        await this.#tellCopy(sql).catch(ignore)
         await backups.look(sql, signal).catch(ignore)
       }
     })()
@@ -80,6 +85,8 @@ export class Caretaker implements Upkeep {
     await this.#deps.lostKeys?.accept()
   }
 
+  readonly confirmReal = confirmReal
+
   /** Why this process is not ready; null if it is. Nodes that share a full disk elsewhere must not all be dropped. */
   async obstacle(): Promise<string | null> {
     return this.#config.data !== null && (await this.disk()) === 'full' ? diskWords.full : null
@@ -89,11 +96,18 @@ export class Caretaker implements Upkeep {
   async worry(): Promise<string | null> {
     const disk = await this.disk()
     const worries = [
+      this.#isCopy && copyWords,
       disk !== 'fine' && diskWords[disk],
       (await this.#deps.lostKeys?.any()) && 'the signing key was lost, and a new one signs the minutes',
       this.#deps.backups.isFailing && 'backups fail',
     ]
     return worries.filter(Boolean).join('; ') || null
+  }
+
+  async #tellCopy(sql: ISql): Promise<void> {
+    const wasCopy = this.#isCopy
+    this.#isCopy = await isCopy(sql)
+    if (this.#isCopy && !wasCopy) this.#deps.log({ level: 'warn', event: 'restoredCopy', reason: copyWords })
   }
 
   async #tellDisk(): Promise<void> {

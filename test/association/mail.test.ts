@@ -361,7 +361,7 @@ test('a downloaded backup has no password, and after its restore mails wait unti
     await Promise.all([restored.db.drop(), rm(folder, { recursive: true })])
   })
   await writeFile(join(folder, 'backup'), bytes)
-  assert.equal((await restored.run('restore', join(folder, 'backup'))).code, 0)
+  assert.equal((await restored.run('restore', join(folder, 'backup'), '-real')).code, 0)
   await restored.db.sql`update plenum.invitation set due_at = null`
   Object.assign(restored, { env: trustingMail, cookie: club.cookie })
   await restored.start()

@@ -212,7 +212,7 @@ test('the count and the minutes of a long vote', async (t) => {
       await restored.db.drop()
     })
     assert.equal((await club.run('backup', join(folder, 'backup'))).code, 0)
-    assert.equal((await restored.run('restore', join(folder, 'backup'))).code, 0)
+    assert.equal((await restored.run('restore', join(folder, 'backup'), '-real')).code, 0)
     await restored.start(flags)
     const again = new LongVote(restored, vote.id, `/meeting/${vote.id}/${vote.keys.get(chair)}`)
     assert.deepEqual(
@@ -220,6 +220,7 @@ test('the count and the minutes of a long vote', async (t) => {
       [1],
     )
     await again.cast(members[3], 1)
+    await again.desk('extension', { until: new Date(Date.now() + 8 * 86_400_000).toISOString() })
     await again.end()
     const { facts, signature } = await verified(again)
     assert.ok(signature)

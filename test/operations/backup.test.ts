@@ -93,6 +93,14 @@ suite('backup and restore', () => {
     // The backup has logged itself.
     expected = await contents(db.sql)
     delete expected['public.visitors']
+    // A meeting is under way, so a restore makes a copy.
+    const head = JSON.parse(
+      gunzipSync(await readFile(file))
+        .toString()
+        .split('\n', 1)[0],
+    )
+    const since = head.made.replace(/\.?0*Z$/, '+00:00')
+    expected['plenum.restore'] = [`{"is_copy": true, "lost_since": "${since}"}`]
   })
   after(async () => {
     await db.drop()

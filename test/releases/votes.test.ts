@@ -123,6 +123,23 @@ for (const name of releases)
         assert.match((await club.call('GET', '/members')).text, /Cem Yılmaz/)
       })
 
+      const afterRestore = source === 'backup' ? ['restored', 'extended'] : []
+      /** A restore holds the count until an officer extends the vote. */
+      async function extend(vote: LongVote): Promise<void> {
+        if (source !== 'backup') return
+        const { until, holds } = await vote.desk()
+        assert.ok(holds.some(({ type }) => type === 'restored'))
+        await vote.desk('extension', { until: new Date(Date.parse(until) + 3_600_000).toISOString() })
+      }
+
+      if (source === 'backup')
+        test('it is a copy until the organiser confirms it', async () => {
+          assert.equal((await club.ok('GET', '/upkeep')).restored.isCopy, true)
+          await club.ok('POST', '/upkeep/real')
+          for (const access of [open, secret, chairCounted?.open, chairCounted?.secret])
+            if (access) await extend(voteOf(club, access))
+        })
+
       test('an open long vote keeps its answers and papers, takes more answers, and is counted', async () => {
         const vote = voteOf(club, open)
         await assertPapers(vote, eva, open.papers)
@@ -133,10 +150,7 @@ for (const name of releases)
         const { incidents } = await vote.end()
         assert.deepEqual(
           incidents.map(({ type, member }) => [type, member]),
-          [
-            ['paper', dora],
-            ['paper', finn],
-          ],
+          [['paper', dora], ...afterRestore.map((type) => [type, undefined]), ['paper', finn]],
         )
         const [boat, board] = await outcomesOf(vote)
         assert.deepEqual([boat.tally, boat.carried], [[3, 2, 1], true])
@@ -176,6 +190,7 @@ for (const name of releases)
         )
         await people.step(dora, ben, cem, dora)
         await vote.reaches('open')
+        await extend(vote)
         const { tracker } = await people.cast(ada, yes)
         for (const member of [eva, finn]) await people.cast(member, no)
         await vote.timeUp()

@@ -52,7 +52,8 @@ export const somePlan = {
 
 /** An association that `plenum init` has made, with its server and a signed-in organiser. */
 export class Association {
-  readonly db: Database
+  /** A restore replaces it. */
+  db: Database
   readonly origin: string
   /** The organiser's link. */
   readonly link: string
@@ -183,7 +184,7 @@ export async function openAssociation(
   await association.start(flags)
   t.after(async () => {
     await association.plenum.kill()
-    await db.drop()
+    await association.db.drop()
   })
   association.cookie = await association.signIn()
   return association

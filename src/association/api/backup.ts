@@ -8,6 +8,7 @@ import { requireDownloadable } from '../invitations/mails-only.ts'
 import { logLinks } from '../link-log.ts'
 import { Refusal } from '../refusal.ts'
 import { type Api, type ApiDeps, newApi } from './api.ts'
+import { forgetRestores, readRestored } from '../../db/backup/restored.ts'
 
 async function* piecesOf(stream: ReadableStream<Uint8Array>): AsyncGenerator<Uint8Array> {
   yield* stream
@@ -22,7 +23,15 @@ export function backupRoutes(deps: ApiDeps): Api {
       select at "lastDownload", exists (select from plenum.minutes where at is null or made_at > at)
         and not (select mails_only from plenum.association) "isCopyDue"
       from (select max(done_at) at from plenum.link_log where action = 'backup' and organiser is not null) last`
-    return c.json({ ...(await upkeep.standing(sql)), ...copies })
+    return c.json({ ...(await upkeep.standing(sql)), ...copies, restored: await readRestored(sql) })
+  })
+  api.post('/upkeep/real', async (c) => {
+    await transaction((tx) => upkeep.confirmReal(tx))
+    return c.json({})
+  })
+  api.delete('/upkeep/restored', async (c) => {
+    await transaction(forgetRestores)
+    return c.json({})
   })
   api.post('/upkeep/key', async (c) => {
     await upkeep.acceptKey()

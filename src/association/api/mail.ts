@@ -15,6 +15,8 @@ import {
 } from '../mail/mail-server.ts'
 import { knownLanguage, textsIn } from '../invitations/notice.ts'
 import { isOfOneMail } from '../mail/trouble.ts'
+import { copyWords, isCopy } from '../../db/backup/restored.ts'
+import { Refusal } from '../refusal.ts'
 
 /** Somebody is waiting for the test. Some servers pause for five seconds before they greet. */
 const patience = { greetingMs: 7000, answerMs: 28_000 }
@@ -45,6 +47,7 @@ export function mailRoutes({ sql, transaction }: ApiDeps): Api {
     const server = await readMailServer(sql)
     if (!server) throw noMailServer()
     await requirePassword(sql)
+    if (await isCopy(sql)) throw new Refusal(409, 'restoredCopy', copyWords)
     const { name, language } = await readSettings(sql)
     const t = textsIn(knownLanguage(language))
     const smtp = new (await import('../mail/smtp.ts')).Smtp(patience)

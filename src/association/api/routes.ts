@@ -18,6 +18,7 @@ import { organiserRoutes } from './organisers.ts'
 import { paperRoutes } from './papers.ts'
 import { answerRefusal } from './refusals.ts'
 import { fromOwnPage, signIn, signOut, withSession } from './session.ts'
+import { copyNotice } from '../../secretariat/copy-notice.ts'
 
 /** The organiser's page, and its API. Every route that is added to `api` is behind the guards. */
 export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: () => boolean): Hono {
@@ -52,7 +53,10 @@ export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: 
   app.post('/organise/session', (c) => signIn(c, deps))
   app.delete('/organise/session', (c) => signOut(c, deps))
   app.route('/organise/api', api)
-  app.route('/', joinRoutes(deps, served))
+  app.route(
+    '/',
+    joinRoutes(deps, async (c, next) => (await copyNotice(c, edge)) ?? (await served(c, next))),
+  )
   return app
 }
 

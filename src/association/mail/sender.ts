@@ -12,6 +12,7 @@ import { claimMail, renewClaim, settleMail, untilTurn } from './queue.ts'
 import type { Smtp } from './smtp.ts'
 import { isOfOneMail } from './trouble.ts'
 import { writeMail } from './write.ts'
+import { isCopy } from '../../db/backup/restored.ts'
 
 /** As RFC 5321, 4.5.3.2 asks. Who gives up sooner after the end of a mail sends it twice. */
 const patience = { greetingMs: 5 * 60_000, answerMs: 10 * 60_000 }
@@ -70,6 +71,7 @@ export class Sender {
   /** Sends a mail if one may go. Returns how long to pause. */
   async #turn(): Promise<number> {
     const { sql, pollMs } = this.#node
+    if (await isCopy(sql)) return pollMs
     await this.#settle()
     if (performance.now() - this.#lookedAt >= pollMs) {
       this.#lookedAt = performance.now()

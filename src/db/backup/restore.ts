@@ -36,7 +36,7 @@ export async function restoreBackup(
   sql: Sql,
   doors: readonly StoredDoor[],
   { head, entries }: Opened,
-  beforeCommit: () => Promise<void>,
+  beforeCommit: (tx: TransactionSql) => Promise<void>,
 ): Promise<number> {
   const migrations = doors.map(({ schema }) => schema.migrations)
   return await sql.begin(async (tx) => {
@@ -62,7 +62,7 @@ export async function restoreBackup(
     for (const { of, name, definition } of references)
       await tx.unsafe(`alter table ${of} add constraint ${quoteName(name)} ${definition}`)
     await applyMigrations(tx, migrations)
-    await beforeCommit()
+    await beforeCommit(tx)
     return rows
   })
 }

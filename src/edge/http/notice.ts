@@ -19,7 +19,7 @@ type Status = 403 | 404 | 421 | 426 | 429 | 500 | 503
 const textsIn = catalogue('notices', english)
 
 export const noticeOf =
-  (name: Status | 'home'): InLanguages =>
+  (name: Status | 'home' | 'copy'): InLanguages =>
   (language) => [textsIn(language)(`${name}.title`), textsIn(language)(`${name}.text`)]
 
 /** Answers a refused request: with a page in the client's language if it accepts HTML, otherwise with `text`. */

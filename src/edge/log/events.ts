@@ -110,6 +110,9 @@ export const serverEvents = {
   backupFailed: error('a backup could not be made. The earlier ones stay, and Plenum tries again', {
     reason: 'text',
   }),
+  restoredCopy: warn('the server runs as [a restored copy](../operator/backup.md#after-a-restore)', {
+    reason: 'text',
+  }),
   keyRecovered: warn('with `-data`, the signing key was missing, and has been taken from a backup', {
     reason: 'text',
   }),

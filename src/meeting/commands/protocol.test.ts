@@ -249,6 +249,7 @@ test('disconnects: each permanent reason has a close code of 4500 or above, temp
       'This meeting is already in progress. The chair can see that you are waiting, and can let you in.',
       4502,
     ],
+    restoredCopy: ['This server is a restored copy. Nobody can enter until an organiser confirms it.', 4510],
     proxyForbidden: [
       'The rules of this meeting do not allow this proxy. The member can cancel it on the site, and attend in person.',
       4509,

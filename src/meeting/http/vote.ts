@@ -79,7 +79,7 @@ function isFromOldBrowser(c: Context): boolean {
   return origin === 'null' && site === 'same-origin' && type.startsWith('application/json')
 }
 
-function refuse(c: Context, { rejection: { code, text, values }, status }: Refused): Response {
+export function refuse(c: Context, { rejection: { code, text, values }, status }: Refused): Response {
   if (status === 503) c.header('retry-after', '5')
   return c.json({ code, text, values }, status, readerHeaders)
 }

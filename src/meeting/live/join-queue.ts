@@ -12,6 +12,7 @@ import type { Meeting } from '../model/view.ts'
 import type { Joining } from './room.ts'
 import { type Credential, refusal, screenRefusal } from '../commands/attendance.ts'
 import { findVisitors } from '../store/credentials.ts'
+import { isCopy } from '../../db/backup/restored.ts'
 
 /** A request to join. `first` is the highest line id that the client already has. */
 export type JoinRequest = { client: Client; meeting: number; key: string; first: number }
@@ -74,6 +75,11 @@ export class JoinQueue {
       this.#waiting = this.#waiting.slice(requests.length)
       try {
         const { sql, retry } = this.#deps
+        if (await isCopy(sql)) {
+          for (const { client } of requests)
+            client.disconnect(disconnects.restoredCopy, this.#deps.utcOffset())
+          continue
+        }
         const credentials = await retry(() => findVisitors(sql, requests))
         this.#batchLimit.done()
         const joining = new Map<number, Joining[]>()

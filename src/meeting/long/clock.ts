@@ -29,6 +29,7 @@ import { readElection } from './secret/read.ts'
 import { Refused } from './refused.ts'
 import { inTurn } from './turns.ts'
 import { takeStep } from './steps.ts'
+import { isCopy } from '../../db/backup/restored.ts'
 
 const maxTickMs = 1000
 /** A step that has failed is tried again after this time. */
@@ -102,6 +103,8 @@ export class VoteClock {
 
   async #look(): Promise<Look> {
     const { sql } = this.#deps
+    if (await isCopy(sql))
+      return { isOwn: true, silentSince: null, isSignDue: false, isEndNear: false, due: [] }
     // A clock that has been running knows that a short silence was only a slow tick.
     const silence = silenceSeconds[this.#isAfresh ? 'atEnd' : 'usual']
     const [look] = await sql<[Look]>`

@@ -268,6 +268,7 @@ export const voteFaults = {
   barredFromQuestion: [403, 'That member has no vote on this question'],
   notOpenYet: [409, 'The vote has not opened yet'],
   voteOver: [409, 'The vote is over'],
+  restoredCopy: [409, 'This server is a restored copy, and stores nothing until an organiser confirms it'],
   voteFinal: [409, 'That vote is cast, and cannot be changed'],
   overtaken: [409, 'Another answer has been stored since the one that this was to replace'],
   votedOtherWay: [409, 'That member has voted in another way'],

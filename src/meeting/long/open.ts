@@ -74,7 +74,9 @@ export async function openVote(tx: TransactionSql, due: Vote): Promise<void> {
   const vote = await readVote(tx, meeting)
   // They may have moved the opening meanwhile, or put somebody else in charge.
   if (vote?.opens !== due.opens) return
-  const step = opening({ ...vote, phase }, await promisedPeriod(tx, vote))
+  const restores = await readIncidents(tx, meeting, 'restored')
+  const wasRestored = restores.some(({ until }) => isBefore(vote.opens, until))
+  const step = opening({ ...vote, phase }, await promisedPeriod(tx, vote), wasRestored)
   // The clock opens it when the tellers have exchanged their keys.
   if ((await readElection(tx, meeting))?.stage === 'keys') return
   const roll = await readRoll(tx, meeting, 'fixed')

@@ -28,11 +28,17 @@ export async function runningSince(sql: ISql, since: Instant): Promise<number[]>
   return rows.map(({ id }) => id)
 }
 
-/** Records the gap since that time, if it matters to this vote and no other node has recorded it. */
-export async function recordOutage(tx: ISql, meeting: number, since: Instant): Promise<void> {
+/** Records the gap from that time until now or `until`, if it matters to this vote and no other node has recorded it. */
+export async function recordOutage(
+  tx: ISql,
+  meeting: number,
+  since: Instant,
+  until?: Instant,
+): Promise<void> {
   await holdMeetingWrites(tx, meeting)
-  const vote = (await readVote(tx, meeting)) ?? (await readAdvanceVote(tx, meeting))
-  if (!vote) return
+  const stored = (await readVote(tx, meeting)) ?? (await readAdvanceVote(tx, meeting))
+  if (!stored) return
+  const vote = { ...stored, now: until ?? stored.now }
   const known = (await readIncidents(tx, meeting, 'outage')).at(-1)?.until
   const from = known !== undefined && isBefore(since, known) ? known : since
   const isPeriod = vote.kind === 'long' && vote.phase !== 'waiting'

@@ -68,10 +68,11 @@ export const isDueToOpen = ({ phase, now, opens }: State): boolean =>
   phase === 'waiting' && !isBefore(now, opens)
 
 /** `planned` is the period that members were promised. A vote that has lost a tenth of it waits for a new end. */
-export function opening(vote: State, planned: Period = vote): Step {
+export function opening(vote: State, planned: Period = vote, wasRestored = false): Step {
   requireUnopened(vote)
   const { now, until } = vote
-  if (!isBefore(now, until))
+  // The server that a restore has replaced may have run all the time.
+  if (!isBefore(now, until) && !wasRestored)
     return { phase: 'interrupted', incident: { type: 'outage', from: vote.opens, until: now } }
   const open: Step = { phase: 'open', mail: { to: 'voters', post: { kind: 'opening' } } }
   const lateMs = msBetween(planned.opens, now)

@@ -9,6 +9,7 @@ export const disconnects = {
   notYet: 'This meeting cannot be entered yet.',
   takenOver: 'You have connected from a different session. This session is disconnected.',
   kicked: 'You have been forcibly disconnected from this meeting',
+  restoredCopy: 'This server is a restored copy. Nobody can enter until an organiser confirms it.',
   deleted: 'This meeting no longer exists',
   refused: 'The meeting database refuses to let you in. Please tell the organisers.',
 } as const
@@ -49,6 +50,7 @@ const closeCodesOf: Record<DisconnectWord, number> = {
   [disconnects.refused]: 4507,
   [kickedForGood]: 4508,
   [disconnects.proxyForbidden]: 4509,
+  [disconnects.restoredCopy]: 4510,
 }
 
 export const closeCodeOf = (word: DisconnectWord): number => closeCodesOf[word]

@@ -1,4 +1,4 @@
-import { file } from '../../config/flag.ts'
+import { file, onOff } from '../../config/flag.ts'
 import { doors, mainDoor } from '../../doors.ts'
 import type { Door, DoorCommand, LocalCommand, StagedCommand } from '../../hub/door.ts'
 import { statusCommand } from '../../hub/nodes/status-command.ts'
@@ -30,6 +30,11 @@ export const stagedCommands: readonly StagedCommand[] = doors.flatMap(
   ({ stagedCommands = [] }: Door) => stagedCommands,
 )
 
+const real = {
+  ...onOff,
+  help: 'this is the real server, not a trial: running votes go on, and voters are told',
+}
+
 /** Commands whose one argument is a backup's file. */
 export const backupCommands = [
   {
@@ -44,8 +49,9 @@ export const backupCommands = [
     args: 'FILE',
     help: 'fill a new folder or an empty database from a backup',
     manual:
-      'Fills a new folder (-data) or an empty database from the backup in FILE, or on standard input for -, wholly or not at all. PostgreSQL may be of another version, and Plenum newer. Without -data the signing key is written as signing.pem into the folder of -files.',
+      'Fills a new folder (-data) or an empty database from the backup in FILE, or on standard input for -, wholly or not at all. PostgreSQL may be of another version, and Plenum newer. Without -data the signing key is written as signing.pem into the folder of -files. If a vote is not over or mail waits, the server starts as a copy that sends and counts nothing, unless -real is given.',
     flags: {
+      real,
       files: {
         ...file,
         value: 'DIR',
@@ -93,7 +99,8 @@ export const commands: readonly Command[] = [
     args: '[FILE]',
     help: "move the folder of -data to the machine's newest PostgreSQL",
     manual:
-      "Moves the folder of -data to the newest PostgreSQL of this machine, by a backup and a restore, and keeps the old files. The server must be stopped. With FILE, the folder gets that backup's data instead of its own.",
+      "Moves the folder of -data to the newest PostgreSQL of this machine, by a backup and a restore, and keeps the old files. The server must be stopped. With FILE, the folder gets that backup's data instead of its own, as by restore, whose -real it takes.",
+    flags: { real },
   },
   ...doorCommands,
   ...stagedCommands,

@@ -4,6 +4,7 @@ import { nearest } from '../../edge/text/nearest.ts'
 import { printable } from '../../edge/text/printable.ts'
 import { doors } from '../../doors.ts'
 import type { Door, DoorCommand, LocalCommand } from '../../hub/door.ts'
+import type { Known } from '../restored.ts'
 import { splitArguments } from './arguments.ts'
 import { backupCommands, type Command, commands, doorCommands, localCommands } from './commands.ts'
 import { UsageError, type Values } from '../../config/flag.ts'
@@ -55,8 +56,15 @@ export type LocalInvocation = { command: LocalCommand; input: unknown }
 export type Invocation =
   | { command: 'serve' | 'migrate' | 'check' | 'health'; config: Config; settings: Settings }
   | { command: DoorCommand; input: unknown; config: Config; settings: Settings }
-  | { command: 'backup' | 'restore'; file: string; filesTo: string; config: Config; settings: Settings }
-  | { command: 'rebuild'; file: string | null; config: Config; settings: Settings }
+  | {
+      command: 'backup' | 'restore'
+      file: string
+      filesTo: string
+      known: Known
+      config: Config
+      settings: Settings
+    }
+  | { command: 'rebuild'; file: string | null; known: Known; config: Config; settings: Settings }
   | { command: 'local'; local: LocalInvocation }
   | { command: 'staged'; staged: Staged; config: Config; settings: Settings }
   | { command: 'version' }
@@ -83,19 +91,21 @@ export function parseInvocation(args: readonly string[], env: Env, host: Host): 
   const { texts, positional, asked } = split
   const told = asked ?? name
   if (told === 'version' || told === 'help') return { command: told }
+  const ownValue = (flag: string): unknown => readOwnFlags(own ?? {}, texts, host)[flag]
+  const known = texts.has('real') && ownValue('real') ? 'real' : 'nothing'
   const backup = backupCommands.find(({ name }) => name === told)
   if (backup) {
     const [file] = positional
     if (!file || positional.length > 1)
       throw new UsageError(`${told} takes one FILE, as in "plenum ${told} club.plenum"`)
-    const filesTo = (readOwnFlags(own ?? {}, texts, host)['files'] as string | null) ?? '.'
+    const filesTo = (ownValue('files') as string | null) ?? '.'
     const settings = readSettings(texts, env, host)
-    return { command: backup.name, file, filesTo, config: toConfig(told, settings), settings }
+    return { command: backup.name, file, filesTo, known, config: toConfig(told, settings), settings }
   }
   if (told === 'rebuild') {
     if (positional.length > 1) throw new UsageError('rebuild takes at most one FILE')
     const settings = readSettings(texts, env, host)
-    return { command: told, file: positional[0] ?? null, config: toConfig(told, settings), settings }
+    return { command: told, file: positional[0] ?? null, known, config: toConfig(told, settings), settings }
   }
   const input = command?.parse
     ? command.parse(positional, readOwnFlags(command.flags ?? {}, texts, host))

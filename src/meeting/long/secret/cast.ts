@@ -37,15 +37,22 @@ export async function admitBallot(
 ): Promise<Expected | null> {
   if (vote.terms.names !== 'secret') throw refused('noElection')
   const [own] = await sql<
-    (Expected & { code: string | null; at: string | null; ballots: number; isKnown: boolean })[]
+    (Expected & {
+      code: string | null
+      at: string | null
+      ballots: number
+      isKnown: boolean
+      hasKey: boolean
+    })[]
   >`
-    select e.description, c.credential, c.code, c.ballots, ${instantOf(sql, sql`c.cast_at`)} "at",
+    select e.description, c.credential, c.code, c.ballots, ${instantOf(sql, sql`c.cast_at`)} "at", e.server_key is not null "hasKey",
       exists (select from plenum.election_event where meeting_id = c.meeting_id and code = ${code}) "isKnown"
     from plenum.election_credential c join plenum.election e using (meeting_id)
     where c.meeting_id = ${vote.meeting} and c.member_id = ${member}`
   if (own?.code === code) return null
   requireOpen(vote, waitedMs)
   if (!own || !(await findElector(sql, vote, member))) throw refused('noVote')
+  if (!own.hasKey) throw refused('keyLost')
   if (own.at !== null && isFinalVote(vote.terms, vote.questions, own.at)) throw refused('voteFinal')
   if (own.isKnown) throw refused('ballotReplayed')
   if (own.code !== null && replaces !== undefined && replaces !== own.code) throw refused('overtaken')

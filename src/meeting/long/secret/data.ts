@@ -59,6 +59,8 @@ export type ElectionHead = {
   fingerprint: string | null
   /** The hash of the archive's last event. Null until the opening. */
   lastHash: string | null
+  /** Set if a restore has lost the server's key, so that the vote cannot be counted. */
+  isKeyLost?: true
 }
 
 /** `VoteData.secret`. `election` and `credential` are set while this member can vote. */
@@ -132,6 +134,7 @@ export const electionFaults = {
   noKeyHolders: [422, 'A secret vote needs tellers, or the choice that the server alone holds the key'],
   badTellers: [422, 'It takes 2 to 9 different members with a link as tellers, of whom not all are needed'],
   keysNotReady: [409, 'The tellers have not finished making the key'],
+  keyLost: [409, 'The key of this vote was lost in a restore, so it cannot be counted'],
   noSpare: [409, 'No spare credential is left for a vote of that weight'],
   notWaitingForTellers: [409, 'The count is not waiting for tellers'],
   secretEndsEarly: [422, 'A secret vote cannot end as soon as it is decided, as nobody knows the totals'],

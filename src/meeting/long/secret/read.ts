@@ -50,11 +50,16 @@ export async function readElection(sql: ISql, meeting: number): Promise<Election
   return { ...row, tellers: row.tellers.map((one) => ({ ...one, name: withoutDirections(one.name) })) }
 }
 
+/** An organiser's backup lacks the server's key, without which nothing can be counted. */
+export const isKeyLost = ({ last, hasKey, stage }: Election): boolean =>
+  last !== null && !hasKey && stage !== 'done' && stage !== 'abandoned'
+
 export const howManyDid = ({ tellers }: Election, step: TellerStep): number =>
   tellers.filter(({ done }) => done.includes(step)).length
 
 function stepDue(election: Election): TellerStep | null {
   const { stage, size } = election
+  if (isKeyLost(election)) return null
   if (stage === 'shuffling') return 'shuffle'
   if (stage === 'decrypting') return 'decryption'
   const rounds = stage === 'keys' ? (['certificate', 'polynomial', 'key'] as const) : []
@@ -72,7 +77,14 @@ export function headOf(election: Election): ElectionHead {
     const { id, name, done } = teller
     return { id, name, done, turn: turnOf(election, teller) }
   })
-  return { stage, threshold, tellers, fingerprint, lastHash: last?.hash ?? null }
+  return {
+    stage,
+    threshold,
+    tellers,
+    fingerprint,
+    lastHash: last?.hash ?? null,
+    ...(isKeyLost(election) && { isKeyLost: true }),
+  }
 }
 
 export const keysOf = ({ size, tellers, threshold }: Election): KeyPlan =>

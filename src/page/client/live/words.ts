@@ -34,6 +34,7 @@ export function goneWords(code: number): readonly [words: string, more: string] 
     4506: [t('gone.deleted'), ''],
     4507: [t('gone.unreadable'), ''],
     4509: [t('gone.noProxy'), t('gone.noProxyMore')],
+    4510: [t('gone.copy'), t('gone.copyMore')],
   }
   return told[code] ?? null
 }

@@ -23,7 +23,11 @@ export function VotePage({ client, vault }: { client: VoteClient; vault: Vault }
         {data && !isPreview(data) && <bdi>{data.you.name}</bdi>}
       </Header>
       <main class="step vote">
-        {data ? (
+        {data?.secret?.isKeyLost ? (
+          <Standing word={t('keyLost')}>
+            <p>{t('refused.keyLost')}</p>
+          </Standing>
+        ) : data ? (
           <Voting client={client} vault={vault} data={data} />
         ) : trouble === 'dead' ? (
           <Standing word={t('dead')}>

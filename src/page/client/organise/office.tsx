@@ -61,7 +61,7 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
       )}
       <main class="stack">
         <CertificateWarning association={association} />
-        <Alarms key={section} remindsOfCopy={section === 'meetings'} />
+        <Alarms key={section} url={association.url} remindsOfCopy={section === 'meetings'} />
         {section === 'name' ? (
           <>
             <h2>{t('welcome')}</h2>

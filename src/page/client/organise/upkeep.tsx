@@ -5,9 +5,10 @@ import { call, useAction, useLoaded } from './api.ts'
 import { Fault } from './controls.tsx'
 import { t } from './texts.ts'
 import { momentOf } from './when.ts'
+import { Restored } from './restored.tsx'
 
 /** What an organiser has to know about the server. It shows nothing while all is well. */
-export function Alarms({ remindsOfCopy }: { remindsOfCopy: boolean }): JSX.Element | null {
+export function Alarms({ remindsOfCopy, url }: { remindsOfCopy: boolean; url: string }): JSX.Element | null {
   const { data, reload } = useLoaded<UpkeepData>('/upkeep')
   const { run, fault } = useAction()
   if (!data) return null
@@ -17,6 +18,7 @@ export function Alarms({ remindsOfCopy }: { remindsOfCopy: boolean }): JSX.Eleme
   }
   return (
     <>
+      {data.restored && <Restored {...data.restored} url={url} reload={reload} />}
       <Fault>
         {data.disk === 'fine' ? null : t(data.disk === 'full' ? 'refused.diskFull' : 'upkeep.diskLow')}
       </Fault>

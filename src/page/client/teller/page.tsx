@@ -24,7 +24,13 @@ export function TellerPage({ client }: { client: TellerClient }): JSX.Element {
         <p class="notice" role="status">
           {trouble === 'away' && t('away')}
         </p>
-        {data ? <Turns client={client} data={data} /> : <p>{t(obstacle ?? 'loading')}</p>}
+        {data?.isKeyLost ? (
+          <p>{t('keyLost')}</p>
+        ) : data ? (
+          <Turns client={client} data={data} />
+        ) : (
+          <p>{t(obstacle ?? 'loading')}</p>
+        )}
       </main>
     </>
   )

@@ -26,7 +26,7 @@ export function Overview(props: VoteProps): JSX.Element {
   const isAhead = phase === 'draft' || phase === 'waiting'
   const isRunning = phase === 'open' || phase === 'interrupted'
   const isForKeys = phase === 'waiting' && secret?.stage === 'keys'
-  const tellers = secret && phase !== 'over' && <Tellers {...props} secret={secret} />
+  const tellers = secret && !secret.isKeyLost && phase !== 'over' && <Tellers {...props} secret={secret} />
   const facts = [
     [t('time.nominationsUntil'), nominationsUntil && timeIn(desk, nominationsUntil)],
     [t('preset'), isLongPreset(terms.preset) && presetText(terms.preset)],
@@ -47,9 +47,23 @@ export function Overview(props: VoteProps): JSX.Element {
       {isAhead && terms.turnout && 'persons' in terms.turnout && terms.turnout.persons > voters.length && (
         <p class="caution">{t('turnout.unreachable', { n: voters.length })}</p>
       )}
-      {isRunning && <Holds desk={desk} reload={props.reload} />}
+      {secret?.isKeyLost && (
+        <section class="card stack">
+          <p class="caution">{t('keyLost')}</p>
+          <div class="row">
+            {isRunning ? (
+              <StartingOver {...props} isRunning />
+            ) : (
+              <WithReason meeting={meeting.id} how="abandon" reload={props.reload} />
+            )}
+          </div>
+        </section>
+      )}
+      {isRunning && !secret?.isKeyLost && <Holds desk={desk} reload={props.reload} />}
       {phase === 'over' && <Minutes {...props} />}
-      {phase === 'counting' && !secret?.tellers.length && <p role="status">{t('counting')}</p>}
+      {phase === 'counting' && !secret?.tellers.length && !secret?.isKeyLost && (
+        <p role="status">{t('counting')}</p>
+      )}
       {phase === 'waiting' && !desk.obstacle && (
         <p role="status">{t(isForKeys ? 'waiting.keys' : 'waiting')}</p>
       )}
@@ -90,7 +104,7 @@ export function Overview(props: VoteProps): JSX.Element {
             {t('preview')}
           </Visit>
         )}
-        <StartingOver {...props} isRunning={isRunning} />
+        {!secret?.isKeyLost && <StartingOver {...props} isRunning={isRunning} />}
         {(isAhead || phase === 'over') && <Erase {...props} />}
       </div>
     </>

@@ -1,0 +1,96 @@
+// What a restore means for the votes and meetings that were not over in its backup.
+
+import type { ISql } from 'postgres'
+import type { Unfinished } from '../../hub/door.ts'
+import type { Happening } from '../../secretariat/incident-kinds.ts'
+import { recordIncident } from '../../secretariat/incidents.ts'
+import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
+import type { Span } from '../../secretariat/outages.ts'
+import { codeOf } from '../store/states.ts'
+import type { Instant, Phase } from './data.ts'
+import { leaveSign, recordOutage, runningSince } from './outages.ts'
+import { silenceSeconds } from './phases.ts'
+import { instantOf } from './read.ts'
+import { isKeyLost, readElection } from './secret/read.ts'
+
+const words = {
+  draft: 'a vote that was a draft',
+  waiting: 'a vote that was to open',
+  open: 'a vote that was open',
+  collecting: 'a vote that waited for paper answers',
+  interrupted: 'a vote that waited for an officer',
+  counting: 'a vote that was being counted',
+  counted: 'a vote whose result was not sent yet',
+  keyless: "a secret vote that can never be counted, as its key is only in the operator's backups",
+  advance: 'a meeting with votes in advance',
+  sitting: 'a meeting that was under way, or due since',
+  coming: 'a meeting that had not begun',
+} satisfies Record<Exclude<Phase, 'over'>, string> & Record<string, string>
+
+type Found = {
+  meeting: number
+  title: string
+  state: keyof typeof words
+  hasEnded: boolean
+  isSecret: boolean
+}
+
+async function findUnfinished(sql: ISql, since: Instant): Promise<Found[]> {
+  const rows = await sql<Omit<Found, 'isSecret'>[]>`
+    select m.id meeting, m.name title, coalesce(l.until <= now(), false) "hasEnded",
+      case when m.state > ${codeOf('open')} then 'counted' when l.phase is not null then l.phase
+        when m.state = ${codeOf('open')} then 'sitting' when jsonb_typeof(y.rules -> 'advance') = 'object' then 'advance'
+        -- A meeting may open hours after its time.
+        when m.dateandtime between ${since}::text::timestamptz - interval '12 hours' and now() then 'sitting'
+        else 'coming' end state
+    from membership_meeting m left join plenum.long_vote l on l.meeting_id = m.id
+      left join plenum.assembly y on y.meeting_id = m.id
+    where coalesce(l.phase <> 'over', m.state <= ${codeOf('open')}) order by m.id`
+  const found: Found[] = []
+  for (const row of rows) {
+    const election = await readElection(sql, row.meeting)
+    found.push({
+      ...row,
+      isSecret: election !== null,
+      ...(election && isKeyLost(election) && { state: 'keyless' }),
+    })
+  }
+  return found
+}
+
+export async function describeUnfinished(sql: ISql, since: Instant): Promise<Unfinished[]> {
+  return (await findUnfinished(sql, since)).map(({ meeting, title, state }) => ({
+    text: `${JSON.stringify(title)} (${meeting}): ${words[state]}`,
+    isAtStake: state !== 'coming',
+  }))
+}
+
+function incidentOf({ state, hasEnded, isSecret }: Found, span: Span): Happening | null {
+  // The facts of a counted vote are sealed in the backup, so its minutes come out the same.
+  if (state === 'coming' || state === 'counted') return null
+  if (state === 'draft') return { type: 'restoredDraft', ...span }
+  if (state === 'sitting') return { type: 'restoredMeeting', ...span }
+  const stood = state === 'counting' || state === 'keyless' ? state : hasEnded ? 'ended' : 'running'
+  return { type: 'restored', ...span, stood, isSecret }
+}
+
+/**
+ * Gives each vote its incident, which spans the lost time and the time as a copy. Nobody knows when the old server
+ * stopped, so no part of that is called an outage. A silence before the backup is one.
+ */
+export async function resumeVotes(tx: ISql, since: Instant): Promise<void> {
+  const [{ now, silentSince }] = await tx<[{ now: Instant; silentSince: Instant | null }]>`
+    select ${instantOf(tx, tx`clock_timestamp()`)} "now", (select ${instantOf(tx, tx`seen_at`)} from plenum.long_clock
+      where seen_at < ${since}::text::timestamptz - make_interval(secs => ${silenceSeconds.usual})) "silentSince"`
+  if (silentSince !== null)
+    for (const meeting of await runningSince(tx, silentSince))
+      await recordOutage(tx, meeting, silentSince, since)
+  for (const found of await findUnfinished(tx, since)) {
+    const incident = incidentOf(found, { from: since, until: now })
+    if (!incident) continue
+    await holdMeetingWrites(tx, found.meeting)
+    await recordIncident(tx, found.meeting, incident)
+  }
+  // This sign replaces any earlier one.
+  await leaveSign(tx, new Date(0).toISOString())
+}

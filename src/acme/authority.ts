@@ -84,22 +84,22 @@ export class Authority {
     return start < end ? { start, end, askAgainAt: retryTime(answer) } : null
   }
 
+  /** Returns a function that asks in the account's name. For a key that it knows, the authority uses the existing account. */
+  async #signIn(account: KeyObject): Promise<(url: string, payload: object | null) => Promise<Answer>> {
+    const kid = locationOf(
+      await this.#post(this.#directory.newAccount, { termsOfServiceAgreed: true }, account),
+    )
+    return (url, payload) => this.#post(url, payload, account, kid)
+  }
+
   /**
-   * Orders a certificate for `key`, and returns its chain in PEM. The HTTP-01 challenges of `account` must be answered
-   * meanwhile. `replaces` names the certificate that is renewed, which exempts the order from the authority's limits.
+   * Places an order, has the name checked, and returns the order's address. The HTTP-01 challenges of `account` must be
+   * answered meanwhile. `replaces` names the certificate that is renewed, which exempts the order from the authority's limits.
    */
-  async order(wish: {
-    domain: string
-    account: KeyObject
-    key: KeyObject
-    replaces: string | null
-  }): Promise<string> {
-    const { domain, account, key, replaces } = wish
-    const { newAccount, newOrder, renewalInfo } = this.#directory
-    // For a key that it knows, the authority returns the existing account.
-    const kid = locationOf(await this.#post(newAccount, { termsOfServiceAgreed: true }, account))
-    const post = (url: string, payload: object | null): Promise<Answer> =>
-      this.#post(url, payload, account, kid)
+  async order(wish: { domain: string; account: KeyObject; replaces: string | null }): Promise<string> {
+    const { domain, account, replaces } = wish
+    const { newOrder, renewalInfo } = this.#directory
+    const post = await this.#signIn(account)
     const identifiers = [{ type: 'dns', value: domain }]
     const placed =
       replaces === null || renewalInfo === undefined
@@ -109,7 +109,7 @@ export class Authority {
             if (error instanceof Trouble && error.kind === 'refused') return post(newOrder, { identifiers })
             throw error
           })
-    const { authorizations, finalize } = read(Order, placed)
+    const { authorizations } = read(Order, placed)
     for (const url of authorizations) {
       const { status, challenges } = read(Authorization, await post(url, null))
       if (status === 'valid') continue
@@ -121,9 +121,31 @@ export class Authority {
       const problem = checked.challenges.find(({ error }) => error)?.error
       throw troubleOf(problem ?? { type: checked.status, detail: '' }, { isOfChallenge: true })
     }
-    const look = (): Promise<Answer> => post(locationOf(placed), null)
-    await settled(Order, look)
-    await post(finalize, { csr: certificateRequest(domain, key).toString('base64url') })
+    return locationOf(placed)
+  }
+
+  /** Whether an earlier order can still be collected. */
+  async isAlive(order: string, account: KeyObject): Promise<boolean> {
+    const post = await this.#signIn(account)
+    try {
+      return read(Order, await post(order, null)).status !== 'invalid'
+    } catch (error) {
+      if (error instanceof Trouble && error.kind === 'refused') return false
+      throw error
+    }
+  }
+
+  /** Has the order's certificate issued for `key`, unless that is done already, and returns its chain in PEM. */
+  async collect(
+    order: string,
+    wish: { domain: string; account: KeyObject; key: KeyObject },
+  ): Promise<string> {
+    const { domain, account, key } = wish
+    const post = await this.#signIn(account)
+    const look = (): Promise<Answer> => post(order, null)
+    const before = await settled(Order, look)
+    if (before.status === 'ready')
+      await post(before.finalize, { csr: certificateRequest(domain, key).toString('base64url') })
     const { status, certificate, error } = await settled(Order, look)
     if (certificate === undefined) throw troubleOf(error ?? { type: status, detail: '' }, {})
     return (await post(certificate, null)).text

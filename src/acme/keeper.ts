@@ -33,6 +33,11 @@ const Failure = v.object({
 })
 export type Failure = v.InferOutput<typeof Failure>
 
+/** An order whose certificate has not arrived. It is stored, because an authority issues only a few in a week. */
+const Placed = v.object({ about: v.string(), url: v.string(), key: v.string(), at: v.number() })
+/** After this time an order that cannot be collected is given up. */
+const placedMs = 2 * 86_400_000
+
 /** `text` is how it is stored. `draw` places its renewal within the authority's window. */
 type Held = Readonly<{ certificate: Certificate; text: string; draw: number }>
 
@@ -172,21 +177,34 @@ export class Keeper {
     this.#adviceAt = nextAdvice(window, Date.now())
   }
 
-  async #order(): Promise<void> {
+  /** Returns the stored order if it is still of use, and else places and stores a new one. */
+  async #place(authority: Authority, account: KeyObject): Promise<v.InferOutput<typeof Placed>> {
     const { domain, directory, store, log } = this.#deps
+    const known = tryJson((await store.read(`${domain}.order`)) ?? '')
+    const isCurrent = v.is(Placed, known) && known.about === this.#about && Date.now() - known.at < placedMs
+    if (isCurrent && (await authority.isAlive(known.url, account))) return known
+    const terms = authority.terms === null ? {} : { terms: new URL(authority.terms).href }
+    log({ level: 'info', event: 'certificateOrdered', domain, authority: new URL(directory).host, ...terms })
+    const url = await authority.order({ domain, account, replaces: this.#renewalId })
+    const placed = { about: this.#about, url, key: pemOf(newKey()), at: Date.now() }
+    await store.write(`${domain}.order`, JSON.stringify(placed))
+    return placed
+  }
+
+  async #order(): Promise<void> {
+    const { domain, store } = this.#deps
     // The account is stored first: that shows that storing works before a certificate is spent.
     const account = (await this.#readAccount()) ?? newKey()
     await store.write(accountName, pemOf(account))
     const authority = await this.#open()
-    const terms = authority.terms === null ? {} : { terms: new URL(authority.terms).href }
-    log({ level: 'info', event: 'certificateOrdered', domain, authority: new URL(directory).host, ...terms })
-    const key = newKey()
-    const chain = await authority.order({ domain, account, key, replaces: this.#renewalId })
-    const text = `${this.#heading}${pemOf(key)}${chain}`
+    const { url, key } = await this.#place(authority, account)
+    const chain = await authority.collect(url, { domain, account, key: createPrivateKey(key) })
+    const text = `${this.#heading}${key}${chain}`
     const certificate = this.#parse(text)
     this.#restsUntil = restUntil(certificate, this.#orderedAt, Date.now())
     this.#orderedAt = Date.now()
     await store.write(`${domain}.pem`, text)
+    await store.write(`${domain}.order`, '')
     this.#hold(certificate, text)
   }
 

@@ -29,6 +29,12 @@ test('failed checks stay within five in an hour, and a wait that the authority a
   assert.equal(nextAttempt({ kind: 'limit', notBefore: 900 * day }, 1, 0), 7 * day)
 })
 
+test('a year with a closed port stays below the 1,152 failed checks that pause a name', () => {
+  let failures = 0
+  for (let now = 0; now < 365 * day;) now = nextAttempt({ kind: 'closed', notBefore: 0 }, ++failures, now)
+  assert.ok(failures > 365 && failures < 1152, String(failures))
+})
+
 test('neither a wrong clock nor a confused authority causes a flood of requests', () => {
   assert.equal(restUntil(lasting(90), 0, 60 * day), 0)
   assert.equal(restUntil(lasting(90), 60 * day, 60 * day + minute), 61 * day + minute)

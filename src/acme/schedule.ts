@@ -23,6 +23,8 @@ export const isEnding = (certificate: Lifetime, now: number): boolean =>
 
 /** An order that fails counts towards a limit: at Let's Encrypt five in an hour. */
 const pausesMs = [1, 4, 10, 20, 30].map((minutes) => minutes * minuteMs)
+/** About a day of failures. Later orders are rare, because an authority pauses a name that keeps failing. */
+const hourlyUntil = 28
 
 /** When to order again after the last of `failures` in a row. */
 export function nextAttempt(
@@ -31,7 +33,8 @@ export function nextAttempt(
   now: number,
 ): number {
   const isFree = trouble.kind === 'away' || trouble.kind === 'storage'
-  const pauseMs = isFree ? Math.min(1000 * 2 ** failures, hourMs) : (pausesMs[failures - 1] ?? hourMs)
+  const longestMs = failures > hourlyUntil ? 8 * hourMs : hourMs
+  const pauseMs = isFree ? Math.min(1000 * 2 ** failures, hourMs) : (pausesMs[failures - 1] ?? longestMs)
   return Math.max(now + pauseMs, Math.min(trouble.notBefore, now + 7 * 24 * hourMs))
 }
 

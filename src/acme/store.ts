@@ -7,7 +7,7 @@ import { lockSpace, locks } from '../db/schema.ts'
 import { whyUnwritable, writeWhole } from '../edge/files/write-file.ts'
 import { Trouble } from './trouble.ts'
 
-/** Keeps the account's key, the certificate and the last failure, as texts by name. Its methods throw `Trouble`. */
+/** Keeps the account's key, the certificate, an open order and the last failure, as texts by name. Its methods throw `Trouble`. */
 export type Store = Readonly<{
   read(name: string): Promise<string | null>
   /** A crash leaves the old text or the new one. */

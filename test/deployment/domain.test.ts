@@ -62,6 +62,7 @@ suite('-domain', { skip: noPebble }, async () => {
     authority.intercept = () => undefined
     const second = await start()
     await logged(second, 'certified')
+    assert.deepEqual(all(second, 'certificateOrdered'), [])
     assert.equal(await folder.read('certificates/account.pem'), key)
     const body = JSON.stringify({ link: link.hash.slice(1) })
     const { status, headers, certificate } = await visit(second, ca, '/organise/session', {
@@ -158,6 +159,31 @@ suite('-domain', { skip: noPebble }, async () => {
     member.send({ type: 'vote', question, vote: 0 })
     for (const socket of [chair, member])
       await socket.next('message', ({ data }) => /"Yes": 2 votes/.test(data.message))
+  })
+
+  test('a paused name gets the whole link, and a failed download makes no new order', async (t) => {
+    const { db } = await openServerFixture(t)
+    const flags = ['-dburl', db.url, '-listen', `127.0.0.1:${await freePort()}`, ...authority.flags(domain)]
+    const check = () => runPlenum(['check', ...flags], { env, seconds: 60 })
+    const answer = (start, status, json) =>
+      (authority.intercept = ({ path }) => (path.startsWith(start) ? { status, json } : undefined))
+    const link = `https://portal.plenum.test/sfe/v1/unpause?jwt=${'x'.repeat(500)}`
+    const detail = `Your account is temporarily prevented from requesting certificates. Please visit: ${link}`
+    answer('/order-plz', 429, { type: 'urn:ietf:params:acme:error:rateLimited', detail })
+    const { stderr } = await check()
+    assert.ok(stderr.includes(`${link} `) && stderr.includes('open the link'), stderr)
+
+    const distinct = (start) =>
+      new Set(authority.asked.map(({ path }) => path).filter((path) => path.startsWith(start))).size
+    answer('/certZ', 502, 'down')
+    for (const _ of [1, 2]) assert.match((await check()).stderr, /status 502/)
+    assert.deepEqual([distinct('/finalize'), distinct('/certZ')], [1, 1])
+
+    // An order that the authority has forgotten is replaced.
+    const forgotten = authority.asked.find(({ path }) => path.startsWith('/my-order')).path
+    answer(forgotten, 404, { type: 'urn:ietf:params:acme:error:malformed' })
+    assert.match((await check()).stdout, /is valid until/)
+    assert.equal(distinct('/certZ'), 2)
   })
 
   test('plenum check says what keeps a certificate away', async (t) => {

@@ -52,6 +52,8 @@ COPY --from=build /usr/local/bin/node /usr/local/bin/node
 COPY --from=build /build/dist/plenum.js /plenum.js
 # A new volume takes the owner of this folder. PostgreSQL needs a user with an account: 999 is that of its image.
 RUN ["install", "-d", "-o", "999", "-g", "999", "-m", "700", "/data"]
+# The units cannot set no-new-privileges under AppArmor, so no program may raise its privileges.
+RUN ["find", "/usr", "-xdev", "-type", "f", "-perm", "/6000", "-exec", "chmod", "a-s", "{}", "+"]
 ENV PLENUM_DATA=/data/plenum
 USER 999:999
 STOPSIGNAL SIGTERM

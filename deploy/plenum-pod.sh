@@ -25,7 +25,7 @@ if [ -n "$backup" ] && podman container exists plenum-server; then
 fi
 
 run_plenum() {
-  podman run --pod plenum --read-only --cap-drop all --security-opt no-new-privileges --volume plenum-keys:/keys:U \
+  podman run --pod plenum --read-only --cap-drop all --volume plenum-keys:/keys:U \
     --env PLENUM_DBURL='postgres://postgres@127.0.0.1/plenum?sslmode=disable' --env PLENUM_ORIGIN="$origin" \
     --env PLENUM_BEHINDPROXY=true ${ENV_FILE:+--env-file "$ENV_FILE"} "$@"
 }

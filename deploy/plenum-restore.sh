@@ -11,7 +11,7 @@ backup=${1:?usage: plenum-restore.sh BACKUP}
 [ -f "$backup" ] && [ -r "$backup" ] || { echo "$backup cannot be read" >&2; exit 1; }
 
 in_volume() {
-  podman run --rm --interactive --network none --read-only --cap-drop all --security-opt no-new-privileges \
+  podman run --rm --interactive --network none --read-only --cap-drop all \
     --log-driver none --volume plenum-data:/data --entrypoint sh localhost/plenum-data -ec "$1"
 }
 

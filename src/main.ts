@@ -134,7 +134,7 @@ async function serve(
     folder.postgres.watch(fail)
     welcome(folder.link, settings)
   }
-  report = standingReporter(supervisor, running)
+  report = () => supervisor.status(running.standing())
   supervisor.ready()
   report()
   signals.handle({
@@ -175,17 +175,6 @@ function reloader(settings: Settings, running: RunningNode): () => void {
     running,
     log: running.log,
   })
-}
-
-/** Returns a function that sends the status line to the supervisor if it has changed. */
-function standingReporter(supervisor: Supervisor, { standing }: { standing: () => string }): () => void {
-  let told = ''
-  return () => {
-    const text = standing()
-    if (text === told) return
-    told = text
-    supervisor.status(text)
-  }
 }
 
 function show({ status, answer, notes = [], complaint }: Result): void {

@@ -102,6 +102,7 @@ export const secondTier = {
     'test/deployment/database-address',
     'test/deployment/domain',
     'test/deployment/haproxy',
+    'test/deployment/host-faults',
     'test/deployment/listeners',
     'test/deployment/monitoring',
     'test/deployment/nginx',

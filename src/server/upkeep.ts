@@ -1,11 +1,14 @@
+import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import type { ISql } from 'postgres'
 import { diskFullState } from '../db/failure.ts'
+import { hostFault } from '../db/local/cluster.ts'
 import type { Log, LogEntry } from '../edge/log/log.ts'
 import type { Standing, Upkeep } from '../hub/door.ts'
 import type { AutoBackups } from './auto-backups.ts'
 import { freeBytes, megabyte, spareBytes } from './disk.ts'
 import type { LostKeys } from './folder-keys.ts'
+import { postgresName } from './settings/folder-defaults.ts'
 import type { Config } from './settings/config.ts'
 import { confirmReal } from './restored.ts'
 import { copyWords, isCopy } from '../db/backup/restored.ts'
@@ -32,6 +35,7 @@ export class Caretaker implements Upkeep {
   #isCopy = false
   #refusedAt = -Infinity
   #toldDisk: Standing['disk'] = 'fine'
+  #toldFault: string | null = null
 
   constructor(config: Config, deps: CaretakerDeps) {
     this.#config = config
@@ -49,6 +53,7 @@ export class Caretaker implements Upkeep {
       while (await wait(this.#config.pollMs * pollsPerLook, true, { signal }).catch(() => false)) {
         await this.#tellDisk()
         await this.#tellCopy(sql).catch(ignore)
+        await this.#hostFault()
         await backups.look(sql, signal).catch(ignore)
       }
     })()
@@ -89,7 +94,18 @@ export class Caretaker implements Upkeep {
 
   /** Why this process is not ready; null if it is. Nodes that share a full disk elsewhere must not all be dropped. */
   async obstacle(): Promise<string | null> {
-    return this.#config.data !== null && (await this.disk()) === 'full' ? diskWords.full : null
+    return this.#config.data !== null && (await this.disk()) === 'full'
+      ? diskWords.full
+      : await this.#hostFault()
+  }
+
+  /** Logs each fault once. */
+  async #hostFault(): Promise<string | null> {
+    const { data } = this.#config
+    const reason = data === null ? null : await hostFault(join(data, postgresName))
+    if (reason !== null && reason !== this.#toldFault)
+      this.#deps.log({ level: 'warn', event: 'postgresLost', reason })
+    return (this.#toldFault = reason)
   }
 
   /** What somebody has to see to, though the server serves; null if nothing. */

@@ -369,6 +369,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
       await ask(`${dpkg} --install /mnt/newer.deb`)
       assert.match(await ask(`cat ${settings}`), /meetings\.example\.org/)
       await ask(`test -L ${enabled} && test ! -e /etc/systemd/system/plenum.service`)
+      await ask(`rm ${settings} && ${dpkg} --install /mnt/newer.deb && test ! -e ${settings}`)
       await ask(`${dpkg} --purge plenum`)
       const left = await ask("find /etc /usr /var/lib -xdev -path '*/plenum*' -not -path '/usr/src/*'")
       assert.equal(left, '')

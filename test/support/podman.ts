@@ -23,7 +23,7 @@ const runtimeBase = 'localhost/runtime-base'
 export const limits = ['--ulimit=nofile=4096:4096', '--ulimit=nproc=4096:4096']
 
 /** The restrictions on every container in this suite. */
-export const confined = ['--read-only', '--cap-drop=all', '--security-opt=no-new-privileges']
+export const confined = ['--read-only', '--cap-drop=all']
 
 /**
  * podman with its own storage, holding two base images made from this machine's files: a build image with
@@ -82,7 +82,7 @@ export class Podman {
     const accounts = join(this.#folder, 'passwd')
     await writeFile(accounts, 'root:x:0:0::/:/bin/sh\npostgres:x:999:999::/:/bin/sh\n')
     const same = (...paths: string[]) => Object.fromEntries(paths.map((path) => [path, path]))
-    const [home, tools] = [dirname(bin), ['sh', 'install', 'rm', 'mv', 'date']]
+    const [home, tools] = [dirname(bin), ['sh', 'install', 'rm', 'mv', 'date', 'find', 'chmod']]
     await this.#import('localhost/postgres-base', {
       programs: {
         ...same(`${bin}/postgres`, `${bin}/initdb`, `${home}/lib/plpgsql.so`, `${home}/lib/dict_snowball.so`),

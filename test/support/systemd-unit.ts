@@ -34,8 +34,6 @@ export function podmanArguments(key: string, value: string): string[] {
       return [`--cap-add=${value}`]
     case 'ReadOnly':
       return value === 'yes' ? ['--read-only'] : []
-    case 'NoNewPrivileges':
-      return value === 'yes' ? ['--security-opt=no-new-privileges'] : []
     case 'RunInit':
       return value === 'yes' ? ['--init'] : []
     default:

@@ -6,7 +6,7 @@ import { lchown, mkdir, readdir, readFile, realpath, rename, rm } from 'node:fs/
 import { join } from 'node:path'
 import process from 'node:process'
 import { setTimeout as wait } from 'node:timers/promises'
-import { isAlive } from '../../edge/process/processes.ts'
+import { isAlive, sendSignal } from '../../edge/process/processes.ts'
 import { syncFolder } from '../../edge/files/write-file.ts'
 import { tether } from '../../edge/process/tether.ts'
 import { SetupError } from '../schema.ts'
@@ -173,6 +173,22 @@ export async function isServer(pid: number, folder: string): Promise<boolean> {
     (text) => Number.parseInt(text, 10) !== pid,
     (error: NodeJS.ErrnoException) => error.code === 'ENOENT',
   )
+}
+
+export const signalsDenied =
+  'this system denies signals to PostgreSQL; in a container under AppArmor, take no-new-privileges out'
+
+/** Why the server on this folder cannot do its work, although it may answer; null if nothing is known against it. */
+export async function hostFault(folder: string): Promise<string | null> {
+  const pid = Number((await pidFile(folder))[0])
+  if (pid > 0 && sendSignal(pid, 0) === 'denied') return signalsDenied
+  // The file has the program's path, and then its arguments in quotes.
+  const [program] = (await readFile(join(folder, 'data', 'postmaster.opts'), 'utf8').catch(() => '')).split(
+    ' "',
+  )
+  return program && !(await exists(program))
+    ? `the PostgreSQL that is running has been removed from this machine (${program}): restart Plenum`
+    : null
 }
 
 async function pidFile(folder: string): Promise<string[]> {

@@ -11,7 +11,15 @@ import { lockSpace, SetupError } from '../schema.ts'
 import { exists, serverAccount } from './account.ts'
 import { databaseName, linkSocket, localOptions } from './address.ts'
 import type { Machine } from './binaries.ts'
-import { createData, DataHeld, findCluster, isServer, launch, runningServer } from './cluster.ts'
+import {
+  createData,
+  DataHeld,
+  findCluster,
+  isServer,
+  launch,
+  runningServer,
+  signalsDenied,
+} from './cluster.ts'
 import { repairCopy } from './repair.ts'
 
 /** Advisory locks in the database `postgres`: every user shares the first, and one at most has the second. */
@@ -120,19 +128,17 @@ export class LocalPostgres {
     })())
   }
 
-  /** Leaves PostgreSQL to its other users, or stops it if there are none. */
+  /** Leaves PostgreSQL to its other users, or stops it if there are none. Throws `SetupError` if it does not stop. */
   async close(): Promise<void> {
     const server = (await this.leave()) ? this.#server : null
     const sql = this.#session
     if (!sql) return
     for (const release of Object.values(this.#release)) release()
-    if (server) {
-      const { pid, folder } = server
-      sendSignal(pid, 'SIGINT')
-      for (const end = performance.now() + stopMs; await isServer(pid, folder); await wait(20))
-        if (performance.now() > end) sendSignal(pid, 'SIGKILL')
+    try {
+      if (server) await stopServer(server.pid, server.folder)
+    } finally {
+      await sql.end({ timeout: 1 })
     }
-    await sql.end({ timeout: 1 })
   }
 
   async #join(): Promise<void> {
@@ -217,6 +223,16 @@ export class LocalPostgres {
       `this folder is in use by another Plenum (${holder?.name ?? 'just ended'}): stop that first`,
     )
   }
+}
+
+async function stopServer(pid: number, folder: string): Promise<void> {
+  for (const signal of ['SIGINT', 'SIGKILL'] as const) {
+    if (sendSignal(pid, signal) === 'denied')
+      throw new SetupError(`PostgreSQL (process ${pid}) cannot be stopped: ${signalsDenied}`)
+    for (const end = performance.now() + stopMs; performance.now() < end; await wait(20))
+      if (!(await isServer(pid, folder))) return
+  }
+  throw new SetupError(`PostgreSQL (process ${pid}) has not ended, although it was killed: check the disk`)
 }
 
 async function createDatabase(sql: Sql): Promise<void> {

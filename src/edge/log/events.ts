@@ -91,7 +91,7 @@ export const serverEvents = {
     },
   ),
   postgresLost: warn(
-    'with `-data`, the PostgreSQL of the folder has ended, or cannot be started again. Plenum keeps trying',
+    'with `-data`, the PostgreSQL of the folder has ended, cannot be started again, or cannot work on this machine. Plenum keeps trying',
     { reason: 'text' },
   ),
   postgresOutdated: warn(

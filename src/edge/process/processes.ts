@@ -1,23 +1,23 @@
 import process from 'node:process'
 
-export function sendSignal(pid: number, signal: NodeJS.Signals): void {
+/** AppArmor and SELinux deny with EACCES. */
+const isDenial = (error: unknown): boolean =>
+  ['EPERM', 'EACCES'].includes((error as NodeJS.ErrnoException).code ?? '')
+
+/** The signal 0 only asks whether one could be sent. */
+export function sendSignal(pid: number, signal: NodeJS.Signals | 0): 'sent' | 'ended' | 'denied' {
   try {
     process.kill(pid, signal)
-  } catch {
-    // It has ended already.
+    return 'sent'
+  } catch (error) {
+    return isDenial(error) ? 'denied' : 'ended'
   }
 }
 
 /** Whether a process has this id. Without the right to ask, it may have. */
 export function isAlive(pid: number): boolean {
   // Deno would ask at the terminal.
-  if (!mayRunPrograms()) return true
-  try {
-    process.kill(pid, 0)
-    return true
-  } catch (error) {
-    return (error as NodeJS.ErrnoException).code === 'EPERM'
-  }
+  return !mayRunPrograms() || sendSignal(pid, 0) !== 'ended'
 }
 
 type Deno = { permissions: { querySync: (asked: { name: 'run' }) => { state: string } } }

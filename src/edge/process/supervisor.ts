@@ -19,6 +19,7 @@ export class Supervisor {
   #failing = false
   #silent = false
   #beating = false
+  #status = ''
   #told: Promise<void> = Promise.resolve()
 
   /** `onError` is called for the first of each run of failed notifications. */
@@ -36,10 +37,17 @@ export class Supervisor {
       this.#timer = setInterval(() => void this.#beat(), Math.max(1, watchdogMs / 3)).unref()
   }
 
-  /** Sets the text of `systemctl status`. Updates are sent in order, so the last one wins. */
+  /** Sets the text of `systemctl status`, if it is new. Updates are sent in order, and one that fails is repeated. */
   status(text: string): void {
-    if (this.#silent) return
-    this.#told = this.#told.then(() => this.#send(`--status=${text}`))
+    if (text === this.#status) return
+    this.#status = text
+    const tell = (): void => {
+      this.#told = this.#told.then(async () => {
+        if (!this.#silent && !(await this.#send(`--status=${text}`)))
+          setTimeout(() => void (text === this.#status && tell()), maxMs).unref()
+      })
+    }
+    tell()
   }
 
   /** Asks for this much time from now on, during a start or a stop. */
@@ -62,9 +70,10 @@ export class Supervisor {
     this.#beating = false
   }
 
-  async #send(...message: string[]): Promise<void> {
+  /** Resolves to false if it has failed. */
+  async #send(...message: string[]): Promise<boolean> {
     const { socket } = this.#options
-    if (socket === null) return
+    if (socket === null) return true
     try {
       const env = { NOTIFY_SOCKET: socket, PATH: '/usr/bin:/bin' }
       await run('systemd-notify', message, { env, timeout: maxMs, killSignal: 'SIGKILL' })
@@ -73,5 +82,6 @@ export class Supervisor {
       if (!this.#failing && !this.#silent) this.#onError(error)
       this.#failing = true
     }
+    return !this.#failing
   }
 }

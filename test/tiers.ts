@@ -181,6 +181,7 @@ export const secondTier = {
     'test/page/links-page',
     'test/page/long-minutes-page',
     'test/page/lost-link-page',
+    'test/page/mail-limits-page',
     'test/page/members-page',
     'test/page/minutes-page',
     'test/page/minutes-print',

@@ -875,6 +875,13 @@ CREATE TABLE plenum.list_link (
   PRIMARY KEY (hash)
 );
 
+CREATE TABLE plenum.mail_sent (
+  claim uuid NOT NULL,
+  sent_at timestamp with time zone NOT NULL DEFAULT now(),
+  PRIMARY KEY (claim)
+);
+CREATE INDEX mail_sent_time ON plenum.mail_sent (sent_at);
+
 CREATE TABLE plenum.mail_server (
   one boolean NOT NULL DEFAULT true,
   sender text NOT NULL,
@@ -888,8 +895,12 @@ CREATE TABLE plenum.mail_server (
   trouble jsonb,
   warn_at timestamp with time zone,
   lane integer NOT NULL DEFAULT 0,
+  per_day integer,
+  limited_at timestamp with time zone,
+  doubted integer[] NOT NULL DEFAULT '{}'::integer[],
   PRIMARY KEY (one),
   CHECK (one),
+  CHECK (per_day > 0),
   CHECK (per_hour > 0),
   CHECK (security = ANY (ARRAY['starttls'::text, 'tls'::text, 'none'::text]))
 );

@@ -58,6 +58,5 @@ export function explainTrouble({ kind, message }: Trouble, domain: string): stri
     away: 'the certificate authority does not answer. It may be down, or this server may not reach the internet',
     storage: 'the certificate cannot be read or saved on this server',
   }
-  // A bracket right behind a link would be taken for a part of it.
-  return `${words[kind]} (${message.replace(/https?:\S+$/, '$& ')})`
+  return `${words[kind]} (${message})`
 }

@@ -41,6 +41,7 @@ export const associationDoor = {
     return {
       stats: () => null,
       trouble: () => null,
+      worry: () => sender.worry(),
       announce: () => log({ level: 'info', event: 'organiseServing' }),
       drain: () => sender.drain(),
       close() {

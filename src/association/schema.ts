@@ -1,9 +1,17 @@
 import { pgeuSchema, siteTables } from '../secretariat/site-tables.ts'
 import type { DoorSchema } from '../hub/door.ts'
 import { withoutPassword } from './mail/mail-server.ts'
-import { conveningTables, invitationTables, postTables, silentReceipts } from './invitations/schema.ts'
+import {
+  conveningTables,
+  invitationTables,
+  postTables,
+  silentReceipts,
+  wholeNotice,
+} from './invitations/schema.ts'
 import { noteBackup } from './link-log.ts'
 import { isOwn } from './settings.ts'
+import { mailLimits } from './mail/schema.ts'
+import { votesAsUses } from '../secretariat/link-use.ts'
 
 // The site's tables are not referenced: this runs on a site's database too, where these tables stay empty.
 const tables = `
@@ -268,6 +276,7 @@ export const associationSchema: DoorSchema = {
   alter table plenum.attachment add is_late boolean not null default false;
   update plenum.attachment a set is_late = true from plenum.assembly y
     where y.meeting_id = a.meeting_id and a.added_at > y.roll_fixed_at`,
+    73: `${mailLimits}; ${wholeNotice}; ${votesAsUses}`,
   },
   belongs: isOwn,
   async finished(sql) {

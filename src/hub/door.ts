@@ -220,6 +220,8 @@ export type DoorHub<Stats = unknown> = Readonly<{
   stats(): Stats
   /** Describes what keeps the door from serving well; null if it is healthy. */
   trouble(): string | null
+  /** What somebody has to see to, although the door serves; null if nothing. */
+  worry?(): string | null
   /** Logs that the door is being served. */
   announce(): void
   /**

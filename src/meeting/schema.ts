@@ -27,7 +27,7 @@ import {
 } from './long/count-schema.ts'
 import { electionTables } from './long/secret/schema.ts'
 import { advanceTables } from './long/advance/schema.ts'
-import { correctionTables, longTables } from './long/schema.ts'
+import { correctionTables, longTables, toldTerms } from './long/schema.ts'
 import { hallTables } from './parts/hall/schema.ts'
 import { describeUnfinished, resumeVotes } from './long/restored.ts'
 
@@ -191,6 +191,7 @@ const migrations: Migrations = {
   60: `${incidentIndex}; ${inChargeColumn}`,
   64: correctionTables,
   66: partedAnswers,
+  72: toldTerms,
 }
 
 const site: ForeignTables = {

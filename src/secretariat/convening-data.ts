@@ -20,6 +20,6 @@ export type Convening = Readonly<{
   lastDay: string | null
   /** Those who were invited, but were not told the present day of the meeting by `lastDay`. */
   late: number
-  /** Those who were invited, but were not told of a later change of the title, time, place or agenda. */
+  /** Those who were invited, but were not told of a later change of what it said. */
   outdated: number
 }>

@@ -9,13 +9,13 @@ type Expression = PendingQuery<Row[]>
 
 /**
  * SQL for a table of the versions of a meeting's notice that no longer hold, with the names of what has
- * `changed`. Once business has begun, the agenda is the chair's.
+ * `changed`. Once business has begun, agenda, papers and rules are the chair's.
  */
 export const outdatedNotices = (sql: ISql, meeting: Expression): Expression => sql`(
   select n.version, array(select key from jsonb_each(n.told - settled) where value <> present -> key) changed
   from plenum.notice n,
     (select plenum.notice_of(${meeting}) present, case when exists (
-      select from plenum.item where meeting_id = ${meeting} and started_at is not null) then 'agenda' else '' end settled offset 0) p
+      select from plenum.item where meeting_id = ${meeting} and started_at is not null) then '{agenda,papers,terms}'::text[] else '{}' end settled offset 0) p
   where n.meeting_id = ${meeting} and n.told - settled <> present - settled)`
 
 /** SQL for a meeting's `Convening`. It is null on a site's database, where Plenum invites nobody. */

@@ -48,6 +48,9 @@ export const incidentKinds = {
   }),
   restoredDraft: kind<Span>({ shown: 'all', mailed: ['chairs'] }),
   restoredMeeting: kind<Span>({ shown: 'all', mailed: ['chairs'] }),
+  slowInvitations: kind<{ count: number }>({ mailed: ['chairs'] }),
+  unsent: kind<{ count: number; until: string }>({ shown: 'all', holds: true }),
+  uninvited: kind<{ count: number }>({ shown: 'all' }),
 
   // What is asked
   notice: kind<By & { text: string }>({ shown: 'all', mailed: ['all'] }),

@@ -11,7 +11,7 @@ import {
   typesWhere,
 } from './incident-kinds.ts'
 import type { Period } from './outages.ts'
-import { askForMail, type Post } from './post.ts'
+import { askForMail, type Post, readUnmailed } from './post.ts'
 
 function concernedBy(incident: Happening): readonly number[] {
   const { member, members } = incident as { member?: number | null; members?: readonly number[] }
@@ -87,4 +87,26 @@ export async function readNotices(sql: ISql, meeting: number, member: number): P
       ...one,
       ...('members' in one && { members: concernedBy(one).map((id) => (id === member ? id : 0)) }),
     }))
+}
+
+/** The members who have to be told of each incident, and whom no mail reaches. Officers see all incidents anyway. */
+export async function readUntold(
+  sql: ISql,
+  meeting: number,
+): Promise<{ incident: Incident; names: string[] }[]> {
+  const types = typesWhere(({ mailed }) => mailed !== undefined)
+  const rows = await sql<{ id: number; incident: Happening; at: Date }[]>`
+    select id, incident, happened_at "at" from plenum.long_incident where meeting_id = ${meeting} and ${isOf(sql, types)} order by id`
+  const untold = []
+  for (const { id, incident, at } of rows) {
+    const names: string[] = []
+    for (const audience of kindOf(incident.type).mailed ?? []) {
+      if (audience === 'chairs') continue
+      const whom = audience === 'concerned' ? concernedBy(incident) : audience
+      const found = await readUnmailed(sql, meeting, whom, postOf(incident, id, audience), new Date(at))
+      names.push(...found.filter((name) => !names.includes(name)))
+    }
+    if (names.length > 0) untold.push({ incident: { ...incident, at: new Date(at).toISOString() }, names })
+  }
+  return untold
 }

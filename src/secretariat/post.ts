@@ -25,7 +25,8 @@ export type Post = Readonly<
   | { kind: 'extension' }
   /** `id` is that of its row in plenum.long_incident. */
   | { kind: 'incident'; id: number; reader: 'member' | 'officer' }
-  | { kind: 'nominated' }
+  /** A mail that was stored before an upgrade has no `item`. */
+  | { kind: 'nominated'; item?: number }
   | { kind: 'calledOff'; reason: string }
   | { kind: 'result'; results: readonly ToldResult[] }
   /** It tells all answers that are stored for the member, or in a secret vote only the tracking code. */
@@ -51,6 +52,13 @@ export const hasVoted = (sql: ISql, meeting: Expression, member: Expression): Ex
   or exists (select from plenum.election_credential
     where meeting_id = ${meeting} and member_id = ${member} and code is not null))`
 
+/** SQL for whether opened vote `v` has a question that a voter may answer. It follows `mayAnswer` of the meeting door. */
+export const hasQuestion = (sql: ISql, member: Expression): Expression => sql`exists (
+  select from plenum.item q where q.meeting_id = v.meeting_id and q.state <> 'withdrawn'
+    and (q.draft -> 'barred' @> to_jsonb(${member})) is not true and (q.draft #> '{class,members}' @> to_jsonb(${member})) is not false
+    and (${member} is distinct from v.chair_id
+      or (v.terms ->> 'names' = 'shown' and q.draft ->> 'kind' = 'motion' and q.draft #>> '{majority,tie}' = 'chair')))`
+
 function recipients(sql: ISql, meeting: number, whom: Recipients): Expression {
   if (whom === 'all') return sql`true`
   if (whom === 'voters')
@@ -62,9 +70,15 @@ function recipients(sql: ISql, meeting: number, whom: Recipients): Expression {
   return sql`k.member_id = any(${whom as number[]}::int[])`
 }
 
+/** SQL for those whose invitation has yet to be written. It will have the newest end, so they need no mail about that. */
+const yetToInvite = (sql: ISql, meeting: number): Expression => sql`
+  select member_id from plenum.invitation
+  where meeting_id = ${meeting} and due_at is not null and claim is null and not is_reminder and occasion is null`
+
 /** SQL for what tells this mail from others of its kind to the same member. Null is unlike all others. */
 function occurrence(sql: ISql, meeting: number, post: Post): Expression {
   if (post.kind === 'receipt') return sql`${'tracking' in post ? post.tracking : null}::text`
+  if (post.kind === 'nominated') return sql`null::text`
   if (post.kind === 'teller') return sql`${`${post.step} ${post.turn}`}::text`
   if (post.kind === 'incident') return sql`${`${post.id} ${post.reader}`}::text`
   if (post.kind === 'extension')
@@ -93,6 +107,7 @@ export async function askForMail(tx: ISql, meeting: number, whom: Recipients, po
       and coalesce((select email from plenum.member where member_id = k.member_id),
         (select email from plenum.invited_guest where member_id = k.member_id)) is not null
       and ${post.kind === 'opening' ? wasInvitedEarly() : tx`true`}
+      and ${post.kind === 'extension' ? tx`k.member_id not in (${yetToInvite(tx, meeting)})` : tx`true`}
     order by k.member_id
     on conflict do nothing`
 }
@@ -102,4 +117,31 @@ export async function dropReceipts(tx: ISql, meeting: number, member: number): P
   await tx`
     update plenum.post set due_at = null, details = '{}'
     where meeting_id = ${meeting} and member_id = ${member} and kind = 'receipt' and due_at is not null`
+}
+
+/**
+ * The names of those whom a mail that was asked for at `since` has not reached and will not: there is no mail server,
+ * they have no address or no link, or it was refused. If the mail repeats the invitation, a later letter does as well.
+ */
+export async function readUnmailed(
+  sql: ISql,
+  meeting: number,
+  whom: Recipients,
+  post: Post,
+  since: Date,
+): Promise<string[]> {
+  const isOwn =
+    post.kind === 'incident' ? sql`occurrence = ${occurrence(sql, meeting, post)}` : sql`due_at is not null`
+  const rows = await sql<{ name: string }[]>`
+    select fullname as name from (select user_id member_id, fullname from membership_member) k
+    where (${recipients(sql, meeting, whom)}) is true
+      and (${whom !== 'all'} or k.member_id in (select member_id from membership_membermeetingkey where meeting_id = ${meeting}))
+      and k.member_id not in (
+        select member_id from plenum.post
+        where meeting_id = ${meeting} and kind = ${post.kind} and ${isOwn} and num_nonnulls(due_at, sent_at) > 0
+        union all select member_id from plenum.invitation where meeting_id = ${meeting} and ${post.kind !== 'incident'} and due_at is not null
+        union all select member_id from plenum.delivery
+        where meeting_id = ${meeting} and ${post.kind !== 'incident'} and sent_at >= ${since.toISOString()}::text::timestamptz)
+    order by fullname`
+  return rows.map(({ name }) => name)
 }

@@ -21,3 +21,6 @@ export const usualRules = {
     statutes: { ...ofDecided, need: fraction(2, 3), atLeast: true },
   },
 } as const
+
+/** The presets of long votes that follow a law. Under them the chair votes like any member, whatever the rules say. */
+export const presetsOfLaw = ['de-club', 'de-weg', 'uk-written']

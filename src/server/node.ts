@@ -340,7 +340,8 @@ export class RunningNode {
         serving.waiting() ??
         this.#uncertified() ??
         (await this.#databaseAnswers()),
-      worry: () => this.#caretaker.worry(),
+      worry: () =>
+        this.#caretaker.worry(this.#doors.map(({ door }) => serving.hub(door.name)?.worry?.() ?? null)),
       home: this.#config.home,
       report: () =>
         report({

@@ -109,7 +109,7 @@ export class Caretaker implements Upkeep {
   }
 
   /** What somebody has to see to, though the server serves; null if nothing. */
-  async worry(): Promise<string | null> {
+  async worry(ofDoors: readonly (string | null)[]): Promise<string | null> {
     const disk = await this.disk()
     const worries = [
       this.#isCopy && copyWords,
@@ -117,7 +117,7 @@ export class Caretaker implements Upkeep {
       (await this.#deps.lostKeys?.any()) && 'the signing key was lost, and a new one signs the minutes',
       this.#deps.backups.isFailing && 'backups fail',
     ]
-    return worries.filter(Boolean).join('; ') || null
+    return [...worries, ...ofDoors].filter(Boolean).join('; ') || null
   }
 
   async #tellCopy(sql: ISql): Promise<void> {

@@ -368,7 +368,7 @@ test('a downloaded backup has no password, and after its restore mails wait unti
   const { server } = await restored.ok('GET', '/mail')
   assert.deepEqual([server.hasPassword, server.trouble.kind], [false, 'restored'])
   await restored.ok('POST', `${meeting.path}/mails`, { whom: 'toInvite' })
-  assert.ok((await untilTurn(restored.db.sql))! > 365 * 86_400_000)
+  assert.ok((await untilTurn(restored.db.sql))!.ms > 365 * 86_400_000)
   for (const refused of [
     await restored.call('PUT', '/mail', { ...smtp.settings, password: null }),
     await restored.call('POST', '/mail/test', { to: account.sender }),

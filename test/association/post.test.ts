@@ -244,6 +244,7 @@ test('one reminder goes by itself, also with two nodes and a restart; after an o
   await send(vote)
   await vote.cast(ada, yes)
   await vote.cast(zoe, yes)
+  await club.call('GET', `/meetings/${vote.id}/invitations/print?form=letters&group=unmailed`)
   await arrived()
   const other = await startPlenum({
     database: club.db.url,

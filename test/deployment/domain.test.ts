@@ -171,7 +171,7 @@ suite('-domain', { skip: noPebble }, async () => {
     const detail = `Your account is temporarily prevented from requesting certificates. Please visit: ${link}`
     answer('/order-plz', 429, { type: 'urn:ietf:params:acme:error:rateLimited', detail })
     const { stderr } = await check()
-    assert.ok(stderr.includes(`${link} `) && stderr.includes('open the link'), stderr)
+    assert.ok(stderr.includes(link) && stderr.includes('open the link'), stderr)
 
     const distinct = (start) =>
       new Set(authority.asked.map(({ path }) => path).filter((path) => path.startsWith(start))).size

@@ -36,6 +36,10 @@ const loaders = {
     const restoring = connect(club.db.url)
     await restoring.unsafe(read(`${name}.sql`))
     await restoring.end()
+    // The release's own function says what its invitations held.
+    await club.db.sql`
+      insert into plenum.notice (meeting_id, version, told) select id, 0, plenum.notice_of(id) from membership_meeting
+      where id = ${JSON.parse(read(`${name}.json`)).open.id} on conflict do nothing`
     await writeFile(join(folder, 'signing.pem'), JSON.parse(read(`${name}.json`)).signingKey)
   },
   async backup(club: Association, name: string, folder: string): Promise<void> {
@@ -139,6 +143,15 @@ for (const name of releases)
           for (const access of [open, secret, chairCounted?.open, chairCounted?.secret])
             if (access) await extend(voteOf(club, access))
         })
+      test('the upgrade outdates no invitation, and links that have voted count as used', async () => {
+        const { invited } = await club.ok('GET', `/meetings/${open.id}/invitations?group=used`)
+        assert.ok(invited.some(({ id }) => id === ben) && invited.every(({ id }) => id !== dora))
+        // Moving the dump's times has changed `begins` and `until`.
+        const notices = await club.db.sql`
+          select told - 'begins' - 'until' told, plenum.notice_of(meeting_id) - 'begins' - 'until' present from plenum.notice`
+        assert.ok(source === 'backup' || notices.length > 0)
+        for (const { told, present } of notices) assert.deepEqual(told, present)
+      })
 
       test('an open long vote keeps its answers and papers, takes more answers, and is counted', async () => {
         const vote = voteOf(club, open)

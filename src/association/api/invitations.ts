@@ -26,6 +26,7 @@ import { mailTo } from '../mail/mail.ts'
 import { isMailsOnly } from '../invitations/mails-only.ts'
 import { readNotice } from '../invitations/notice.ts'
 import { occasionOf, queueMails, stopMails } from '../mail/queue.ts'
+import { minutesToSend, readPace } from '../mail/pace.ts'
 
 const path = '/meetings/:meeting{[0-9]+}/invitations'
 
@@ -68,12 +69,22 @@ export function invitationRoutes({ sql, transaction, config }: ApiDeps): Api {
     const { id, isOver, wording, proxies, vote } = await readNotice(sql, idOf(c, 'meeting'))
     const [server, counts] = [await describeMailServer(sql), await countInvited(sql, id)]
     const mailsOnly = await isMailsOnly(sql)
+    const pace = await readPace(sql)
+    const minutesFor = (more: number): number => (pace ? minutesToSend(pace, more) : 0)
     return c.json({
       isOver,
       isVote: vote !== null,
       mailsOnly,
       server,
       counts,
+      minutesToSend: {
+        waiting: minutesFor(0),
+        toInvite: minutesFor(counts.toInvite),
+        toRemind: minutesFor(counts.toRemind),
+        toUpdate: minutesFor(counts.toUpdate),
+        toReport: minutesFor(counts.toReport),
+      },
+      until: vote && !vote.isClosed ? vote.until : null,
       wording,
       allowsProxies: proxies !== null,
       convening: await readConvening(sql, id),

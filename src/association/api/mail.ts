@@ -17,6 +17,8 @@ import { knownLanguage, textsIn } from '../invitations/notice.ts'
 import { isOfOneMail } from '../mail/trouble.ts'
 import { copyWords, isCopy } from '../../db/backup/restored.ts'
 import { Refusal } from '../refusal.ts'
+import type { QueueData } from '../mail/data.ts'
+import { countMail, minutesToSend, readPace } from '../mail/pace.ts'
 
 /** Somebody is waiting for the test. Some servers pause for five seconds before they greet. */
 const patience = { greetingMs: 7000, answerMs: 28_000 }
@@ -24,6 +26,11 @@ const patience = { greetingMs: 7000, answerMs: 28_000 }
 export function mailRoutes({ sql, transaction }: ApiDeps): Api {
   const api = newApi()
   api.get('/mail', async (c) => c.json({ server: await describeMailServer(sql) }))
+  api.get('/mail/queue', async (c) => {
+    const [server, pace] = [await describeMailServer(sql), await readPace(sql)]
+    const minutes = pace ? minutesToSend(pace, pace.receipts) : 0
+    return c.json({ server, waiting: pace?.waiting ?? 0, minutes } satisfies QueueData)
+  })
   api.put('/mail', async (c) => {
     const server = await readJson(c, MailServerFields)
     await transaction((tx) => storeMailServer(tx, server, c.var.organiser.name))
@@ -59,6 +66,7 @@ export function mailRoutes({ sql, transaction }: ApiDeps): Api {
     }
     const trouble = await smtp.send(server, mail)
     smtp.close()
+    if (!trouble) await countMail(sql, crypto.randomUUID())
     await transaction((tx) => (trouble && !isOfOneMail(trouble) ? noteTrouble(tx, trouble) : noteWorking(tx)))
     return c.json({ trouble })
   })

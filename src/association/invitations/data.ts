@@ -51,6 +51,10 @@ export type InvitationList = Readonly<{
   mailsOnly: boolean
   server: MailServerData | null
   counts: Counts
+  /** How long the waiting mails take under the account's limits, and how long with each mailing added. */
+  minutesToSend: Readonly<Record<Mailing | 'waiting', number>>
+  /** The end of a vote that has not closed. */
+  until: string | null
   convening: Convening | null
   wording: Wording
   allowsProxies: boolean

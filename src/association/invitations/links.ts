@@ -157,11 +157,3 @@ export async function noteAddress(tx: ISql, keyIds: readonly number[], address: 
     on conflict (key_id) do update
       set address = coalesce(known.address, excluded.address), is_private = known.is_private or excluded.is_private`
 }
-
-export async function noteUse(sql: ISql, meeting: number, key: string): Promise<void> {
-  await sql`
-    insert into plenum.invitation as known (key_id, meeting_id, member_id, used_at)
-    select id, meeting_id, member_id, now() from membership_membermeetingkey
-    where meeting_id = ${meeting} and key = ${key} for share
-    on conflict (key_id) do update set used_at = now() where known.used_at is null`
-}

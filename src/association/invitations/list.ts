@@ -1,6 +1,6 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { outdatedNotices } from '../../secretariat/convening.ts'
-import { hasVoted } from '../../secretariat/post.ts'
+import { hasQuestion, hasVoted } from '../../secretariat/post.ts'
 import { contains } from '../search.ts'
 import { today } from '../settings.ts'
 import { type Counts, type Group, type Invited, listedAtOnce, type Mailing } from './data.ts'
@@ -44,7 +44,8 @@ export const isVoter = (sql: ISql): PendingQuery<Row[]> => sql`exists (
 
 /** SQL for whether the holder of key `k` can vote in long vote `v` now, and has not. */
 export const owesVote = (sql: ISql): PendingQuery<Row[]> =>
-  sql`(${isOpenVote(sql)} and ${isVoter(sql)} and not ${hasVoted(sql, sql`k.meeting_id`, sql`k.member_id`)})`
+  sql`(${isOpenVote(sql)} and ${isVoter(sql)} and ${hasQuestion(sql, sql`k.member_id`)}
+    and not ${hasVoted(sql, sql`k.meeting_id`, sql`k.member_id`)})`
 
 /** The kinds of `plenum.post` that go to many, or stand in for an invitation. The organiser sees them wait, and can stop them. */
 export const notices = ['opening', 'extension', 'added', 'result']

@@ -8,6 +8,7 @@ import englishPost from '../../texts/en/post.json' with { type: 'json' }
 import { type Language, languages } from '../../texts/languages.ts'
 import type { Texts } from '../../texts/texts.ts'
 import { noMeeting } from '../meetings.ts'
+import { presetsOfLaw } from '../../secretariat/usual-rules.ts'
 
 export const textsIn = catalogue('invitations', english)
 export type InvitationTexts = Texts<typeof english>
@@ -23,6 +24,9 @@ export type LongVote = Readonly<{
   text: string
   isFinal: boolean
   isSecret: boolean
+  showsNames: boolean
+  /** The member who has only a casting vote. */
+  chair: number | null
   isDraft: boolean
   isClosed: boolean
 }>
@@ -70,6 +74,12 @@ async function readAdvanceEnd(sql: ISql, id: number, days: number | null): Promi
   return row?.until ?? null
 }
 
+/** SQL for who has only a casting vote in long vote `v`. Until the opening fixes that, it is the only person in charge. */
+const castingChair = (sql: ISql): PendingQuery<Row[]> => sql`
+  case when plenum.told_terms(v.meeting_id) ? 'castingVoteOnly' and (v.terms ->> 'preset' = any(${presetsOfLaw}::text[])) is not true
+    then coalesce(v.chair_id, (
+      select min(member_id) from membership_meeting_meetingadmins where meeting_id = v.meeting_id having count(*) = 1)) end`
+
 /** `rules` is null for a long vote, which has no motions, proxies or votes in advance. */
 type NoticeRow = Omit<Notice, 'motionDays' | 'proxies' | 'advanceUntil'> & { rules: SharedRules | null }
 
@@ -87,6 +97,7 @@ export async function readNotice(sql: ISql, id: number): Promise<Notice> {
       case when v.phase is not null then json_build_object('until', v.until, 'text', v.text,
         'nominationsUntil', case when v.nominations_until > now() then v.nominations_until end,
         'isFinal', coalesce((v.terms ->> 'isFinal')::boolean, false), 'isSecret', coalesce(v.terms ->> 'names' = 'secret', false),
+        'showsNames', coalesce(v.terms ->> 'names' = 'shown', true), 'chair', ${castingChair(sql)},
         'isDraft', v.phase = 'draft', 'isClosed', ${isClosedVote(sql)}) end vote
     from membership_meeting m cross join plenum.association a left join plenum.details d on d.meeting_id = m.id
       left join plenum.wording w on w.meeting_id = m.id left join plenum.assembly r on r.meeting_id = m.id

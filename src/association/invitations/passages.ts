@@ -1,10 +1,31 @@
 // The passages that a mail and a letter have in common.
 import { formTextsIn } from '../../secretariat/advance.ts'
 import type { Holder } from './list.ts'
-import { dayText, type InvitationTexts, lastMomentText, type Notice, postTextsIn } from './notice.ts'
+import {
+  dayText,
+  type InvitationTexts,
+  lastMomentText,
+  type Notice,
+  type PostTexts,
+  postTextsIn,
+} from './notice.ts'
 
 /** Why somebody is written to. The last three are those of a long vote. */
 export type Occasion = 'invitation' | 'reminder' | 'change' | 'minutes' | 'opening' | 'extension' | 'added'
+
+/** The keys of `plenum.notice_of`, in the order in which a change names them. */
+const noticeParts = [
+  'title',
+  'nominations',
+  'begins',
+  'until',
+  'place',
+  'call',
+  'text',
+  'agenda',
+  'papers',
+  'terms',
+]
 
 /** The greeting and the first words. The convener's own are for the invitation itself. */
 export function openingOf(
@@ -14,9 +35,7 @@ export function openingOf(
   t: InvitationTexts,
 ): string[] {
   const p = postTextsIn(t.language)
-  const parts = (['title', 'begins', 'until', 'place', 'call', 'agenda'] as const).filter((part) =>
-    changed.includes(part),
-  )
+  const parts = noticeParts.filter((part) => changed.includes(part))
   const what = t.list(parts.map((part) => (vote ? p('part', { part }) : t('notice.part', { part }))))
   return [
     ...(occasion === 'invitation' && wording.opening !== ''
@@ -29,11 +48,17 @@ export function openingOf(
   ]
 }
 
+/** Tells a chair who has only a casting vote what their answer counts for. */
+export const castingVoteOf = ({ vote }: Notice, { id }: Holder, p: PostTexts): string[] =>
+  vote?.chair === id ? [p(vote.showsNames ? 'casting' : 'casting.none')] : []
+
 /** What a voter should know of a long vote before they vote. */
-export function termsOf({ vote }: Notice, { hasVote }: Holder, t: InvitationTexts): string[] {
-  if (!vote || !hasVote) return []
+export function termsOf(notice: Notice, holder: Holder, t: InvitationTexts): string[] {
+  const { vote } = notice
+  if (!vote || !holder.hasVote) return []
   const p = postTextsIn(t.language)
   return [
+    ...castingVoteOf(notice, holder, p),
     ...(vote.nominationsUntil === null ? [] : [p('stand')]),
     ...(vote.isSecret ? [p('secret')] : []),
     p(vote.isFinal ? 'final' : 'changeable'),

@@ -151,3 +151,20 @@ export const silentReceipts = `
     (select terms ->> 'names' = 'totals' from plenum.long_vote where meeting_id = p.meeting_id),
     exists (select from plenum.item
       where meeting_id = p.meeting_id and (draft ->> 'mode' = 'hidden' or draft ->> 'manner' = 'hands')))`
+
+/** The invitations that have gone out are taken to have said what holds at the upgrade. */
+export const wholeNotice = `
+  create or replace function plenum.notice_of(meeting bigint) returns jsonb language plpgsql stable as $$
+  begin
+    return (
+      select jsonb_build_object('title', m.name, 'begins', extract(epoch from m.dateandtime)::bigint,
+        'place', coalesce(d.place, ''), 'call', coalesce(d.call_url, ''), 'terms', plenum.told_terms(m.id),
+        'papers', (select coalesce(jsonb_agg(id order by id), '[]') from plenum.attachment where meeting_id = m.id),
+        'agenda', (select coalesce(jsonb_agg(jsonb_build_array(label, title, encode(sha256(convert_to(text, 'UTF8')), 'base64')) order by position), '[]')
+          from plenum.item where meeting_id = m.id and label <> '' and not proposed and state <> 'withdrawn'))
+        || coalesce((select jsonb_build_object('until', extract(epoch from until)::bigint,
+            'nominations', extract(epoch from nominations_until)::bigint, 'text', encode(sha256(convert_to(text, 'UTF8')), 'base64'))
+          from plenum.long_vote where meeting_id = m.id), '{}')
+      from membership_meeting m left join plenum.details d on d.meeting_id = m.id where m.id = meeting);
+  end $$;
+  update plenum.notice set told = coalesce(plenum.notice_of(meeting_id), '{}') || told`

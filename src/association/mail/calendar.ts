@@ -25,8 +25,8 @@ function folded(line: string): string {
   return `${text}\r\n`
 }
 
-/** A calendar replaces the event of the same `uid` by one with a higher `version`. */
-export type Edition = Readonly<{ uid: string; version: number }>
+/** A calendar replaces the event of the same `uid` and `sender` by one with a higher `version`. */
+export type Edition = Readonly<{ uid: string; version: number; sender: string }>
 
 export const newUid = ({ association, id }: Notice, base: string): string =>
   createHash('sha256').update(`${base} ${association} ${id}`).digest('hex').slice(0, 32)
@@ -35,7 +35,7 @@ export const newUid = ({ association, id }: Notice, base: string): string =>
 export function calendarFile(
   notice: Notice,
   description: string,
-  { uid, version }: Edition,
+  { uid, version, sender }: Edition,
   now: Date,
 ): string {
   const { association, title, start, place, call } = notice
@@ -47,6 +47,7 @@ export function calendarFile(
     'BEGIN:VEVENT',
     `UID:${uid}`,
     `SEQUENCE:${version}`,
+    `ORGANIZER:mailto:${encodeURIComponent(sender).replace('%40', '@')}`,
     `DTSTAMP:${stamp(now)}`,
     `DTSTART:${stamp(start)}`,
     `DURATION:${duration}`,

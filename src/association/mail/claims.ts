@@ -1,5 +1,5 @@
 // Takes a mail out of those that wait, and finds what it has to say. One that is no longer true is dropped.
-import type { ISql } from 'postgres'
+import type { ISql, PendingQuery, Row } from 'postgres'
 import type { Incident } from '../../secretariat/incident-kinds.ts'
 import { readHolds, readIncident } from '../../secretariat/incidents.ts'
 import type { Period } from '../../secretariat/outages.ts'
@@ -33,16 +33,21 @@ export type Errand = Readonly<
   | { type: 'links'; member: number; name: string; entries: readonly Entry[] }
 >
 
-/** `id` is that of its row in `table`. */
+/** `id` is that of its row in `table`. `isFirst`: it was queued ahead of the others. */
 export type Claimed = Readonly<{
   table: 'invitation' | 'post'
   id: number
   claim: string
+  isFirst: boolean
   email: string
   errand: Errand
 }>
 
-type Taken = Pick<Claimed, 'id' | 'claim' | 'email'> & { meeting: number; member: number; isWanted: boolean }
+type Taken = Pick<Claimed, 'id' | 'claim' | 'isFirst' | 'email'> & {
+  meeting: number
+  member: number
+  isWanted: boolean
+}
 
 async function errandOf(
   tx: ISql,
@@ -56,14 +61,26 @@ async function errandOf(
   return { type: 'notice', meeting, holder, occasion: about, version: await presentVersion(tx, meeting) }
 }
 
-export async function claimInvitation(tx: ISql): Promise<Claimed | null> {
+/** SQL for the votes that take no answers now, but may still be extended. Their invitations stay in the queue. */
+const haltedVotes = (sql: ISql): PendingQuery<Row[]> =>
+  sql`select meeting_id from plenum.long_vote v where phase not in ('counting', 'over') and ${isClosedVote(sql)}`
+
+export const isInvitationDue = (sql: ISql): PendingQuery<Row[]> =>
+  sql`due_at <= now() and meeting_id not in (${haltedVotes(sql)})`
+
+export const isPostDue = (sql: ISql): PendingQuery<Row[]> =>
+  sql`due_at <= now() and (kind <> 'added' or meeting_id not in (${haltedVotes(sql)}))`
+
+/** `among` is a condition on the rows. */
+export async function claimInvitation(tx: ISql, among: PendingQuery<Row[]>): Promise<Claimed | null> {
   const [mail] = await tx<(Taken & { occasion: Occasion })[]>`
-    with claimed as (
+    with next as materialized (
+      select key_id next_id, due_at = 'epoch' "isFirst" from plenum.invitation where ${isInvitationDue(tx)} and ${among}
+      order by due_at, key_id limit 1 for update skip locked),
+    claimed as (
       update plenum.invitation set claim = gen_random_uuid(), due_at = now() + make_interval(secs => ${claimSeconds})
-      where key_id = (select key_id from plenum.invitation where due_at <= now()
-        order by due_at, key_id limit 1 for update skip locked)
-      returning *)
-    select i.key_id id, k.meeting_id meeting, k.member_id member, i.claim, e.email,
+      from next where key_id = next_id returning *)
+    select i.key_id id, k.meeting_id meeting, k.member_id member, i.claim, "isFirst", e.email,
       coalesce(i.occasion, case when i.is_reminder then 'reminder' else 'invitation' end) occasion,
       coalesce(e.email is not null and case when i.occasion = 'minutes' then m.state > 1
         when m.state > 1 or ${isClosedVote(tx)} then false when not i.is_reminder then true
@@ -106,20 +123,24 @@ async function errandOfPost(tx: ISql, mail: TakenPost): Promise<Errand | null> {
 }
 
 /** A newer mail of the same kind says what holds now, so the older one does not go. Every incident is told. */
-export async function claimPost(tx: ISql, isBulk: boolean): Promise<Claimed | null> {
+export async function claimPost(tx: ISql, among: PendingQuery<Row[]>): Promise<Claimed | null> {
   const [mail] = await tx<TakenPost[]>`
-    with claimed as (
+    with next as materialized (
+      select id next_id, due_at = 'epoch' "isFirst" from plenum.post where ${isPostDue(tx)} and ${among}
+      order by due_at, id limit 1 for update skip locked),
+    claimed as (
       update plenum.post set claim = gen_random_uuid(), due_at = now() + make_interval(secs => ${claimSeconds})
-      where id = (select id from plenum.post where is_bulk = ${isBulk} and due_at <= now()
-        order by due_at, id limit 1 for update skip locked)
-      returning *)
-    select k.id, k.meeting_id meeting, k.member_id member, k.claim, e.email, p.fullname as name, k.details post,
+      from next where id = next_id returning *)
+    select k.id, k.meeting_id meeting, k.member_id member, k.claim, "isFirst", e.email, p.fullname as name, k.details post,
       coalesce(e.email is not null
         and not exists (select from plenum.ban where meeting_id = k.meeting_id and member_id = k.member_id)
         and not exists (select from plenum.post
-          where meeting_id = k.meeting_id and member_id = k.member_id and kind = k.kind and kind <> 'incident' and id > k.id)
+          where meeting_id = k.meeting_id and member_id = k.member_id and kind = k.kind and kind <> 'incident' and id > k.id
+            and details -> 'item' is not distinct from k.details -> 'item')
         and case k.kind when 'opening' then ${owesVote(tx)}
-          when 'nominated' then v.phase = 'waiting'
+          when 'nominated' then v.phase = 'waiting' and exists (select from plenum.item
+            where meeting_id = k.meeting_id and id = coalesce((k.details ->> 'item')::int, id)
+              and candidates @> jsonb_build_array(jsonb_build_object('user', k.member_id, 'stands', false)))
           when 'teller' then v.phase <> 'over' when 'extension' then not ${isClosedVote(tx)}
           when 'added' then not ${isClosedVote(tx)} else true end, false) "isWanted"
     from claimed k left join plenum.long_vote v on v.meeting_id = k.meeting_id

@@ -36,7 +36,15 @@ export type MailServerData = Readonly<{
   username: string
   hasPassword: boolean
   perHour: number
+  /** Within any 24 hours; null for no limit. */
+  perDay: number | null
   trouble: Trouble | null
 }>
 
 export const maxPerHour = 360_000
+export const maxPerDay = 100_000
+/** Below the 30 a minute that Microsoft 365 allows. */
+export const usualPerHour = 1200
+
+/** The mails of all meetings and votes that wait, and how long they will take. */
+export type QueueData = Readonly<{ server: MailServerData | null; waiting: number; minutes: number }>

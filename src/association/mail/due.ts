@@ -1,9 +1,14 @@
-// The mails that nobody has stored: the reminder of a long vote, and the answers to those who have asked for their links.
+// The mails that nobody has stored: the reminder of a long vote, the warning about its invitations, and the answers to those who have asked for their links.
 import type { ISql, PendingQuery, Row, Sql } from 'postgres'
 import { lockRoll } from '../roll.ts'
 import { isOpenVote } from '../invitations/notice.ts'
 import { answerRequests } from '../invitations/own-links.ts'
 import { storeMails } from './queue.ts'
+import { readIncidents, recordIncident } from '../../secretariat/incidents.ts'
+import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
+import { countUninvited } from '../../secretariat/uninvited.ts'
+import { describeMailServer } from './mail-server.ts'
+import { minutesToSend, readPace } from './pace.ts'
 
 /** SQL for a table of the votes whose reminder is due: two days before the end, or in the last third of a shorter vote. */
 const unreminded = (sql: ISql): PendingQuery<Row[]> => sql`
@@ -28,4 +33,35 @@ export async function queueDue(sql: Sql): Promise<void> {
     from plenum.mail_server`
   if (due?.requests) await sql.begin(answerRequests)
   if (due?.reminder) await sql.begin(remind)
+}
+
+/** A mail that goes within this time is not late, as when a member was added a moment ago. */
+const promptMinutes = 15
+
+/** How many voters have no invitation, if some of them will still have none in the middle of the period; else 0. */
+async function countLate(sql: ISql, meeting: number, minutesToMiddle: number): Promise<number> {
+  const { count, waiting } = await countUninvited(sql, meeting)
+  if (minutesToMiddle < 0 && (count > waiting || (await describeMailServer(sql))?.trouble)) return count
+  const pace = waiting > 0 ? await readPace(sql) : null
+  return pace && minutesToSend(pace) > Math.max(minutesToMiddle, promptMinutes) ? count : 0
+}
+
+/** Warns the people in charge of each open vote whose invitations are late, once. */
+export async function warnOfUninvited(sql: Sql): Promise<void> {
+  const votes = await sql<{ meeting: number; minutes: number }[]>`
+    select meeting_id::int meeting, minutes
+    from plenum.long_vote v, float8(extract(epoch from v.opened_at + (v.until - v.opened_at) / 2 - now()) / 60) minutes
+    where ${isOpenVote(sql)} and (minutes < 0 or meeting_id in (select meeting_id from plenum.invitation where due_at is not null))
+      and not exists (select from plenum.long_incident where meeting_id = v.meeting_id and incident ->> 'type' = 'slowInvitations')`
+  for (const { meeting, minutes } of votes) {
+    const count = await countLate(sql, meeting, minutes)
+    if (count === 0) continue
+    await sql.begin(async (tx) => {
+      await holdMeetingWrites(tx, meeting)
+      const [isOpen] =
+        await tx`select from plenum.long_vote v where meeting_id = ${meeting} and ${isOpenVote(tx)}`
+      if (isOpen && (await readIncidents(tx, meeting, 'slowInvitations')).length === 0)
+        await recordIncident(tx, meeting, { type: 'slowInvitations', count })
+    })
+  }
 }

@@ -5,7 +5,7 @@ import { isAddress } from '../list/cells.ts'
 import { logLinks } from '../link-log.ts'
 import { Refusal } from '../refusal.ts'
 import { lockRoll } from '../roll.ts'
-import { type MailServerData, maxPerHour, type Trouble } from './data.ts'
+import { type MailServerData, maxPerDay, maxPerHour, type Trouble } from './data.ts'
 
 export const Address = v.pipe(filledLine(254), v.check(isAddress))
 const upTo = (max: number) => v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(max))
@@ -19,6 +19,8 @@ export const MailServerFields = v.object({
   /** Null keeps the stored one. */
   password: v.nullish(v.pipe(v.string(), v.maxLength(2000), v.regex(/^\P{Cc}*$/u)), null),
   perHour: upTo(maxPerHour),
+  /** Left out, it stays as it is. */
+  perDay: v.nullish(upTo(maxPerDay)),
 })
 
 export type MailServer = Omit<MailServerData, 'hasPassword' | 'trouble'> & Readonly<{ password: string }>
@@ -45,13 +47,13 @@ export async function requirePassword(sql: ISql): Promise<void> {
 /** With the password: only for sending. */
 export async function readMailServer(sql: ISql): Promise<MailServer | null> {
   const [server] = await sql<MailServer[]>`
-    select sender, host, port, security, username, password, per_hour "perHour" from plenum.mail_server`
+    select sender, host, port, security, username, password, per_hour "perHour", per_day "perDay" from plenum.mail_server`
   return server ?? null
 }
 
 export async function describeMailServer(sql: ISql): Promise<MailServerData | null> {
   const [server] = await sql<MailServerData[]>`
-    select sender, host, port, security, username, password <> '' "hasPassword", per_hour "perHour", trouble
+    select sender, host, port, security, username, password <> '' "hasPassword", per_hour "perHour", per_day "perDay", trouble
     from plenum.mail_server`
   return server ?? null
 }
@@ -66,6 +68,7 @@ export async function storeMailServer(
   const { sender, host, port, security, username, perHour } = given
   if (given.password === null) await requirePassword(tx)
   const known = await readMailServer(tx)
+  const { perDay = known?.perDay ?? null } = given
   const kept = given.password === null ? (known?.password ?? '') : ''
   if (kept !== '' && (known?.host !== host || known.username !== username))
     throw new Refusal(400, 'passwordAgain', 'another server or user name needs the password again')
@@ -73,21 +76,23 @@ export async function storeMailServer(
   if (security === 'none' && password !== '')
     throw new Refusal(400, 'passwordInClear', 'a password is only sent encrypted')
   await tx`
-    insert into plenum.mail_server (sender, host, port, security, username, password, per_hour)
-    values (${sender}, ${host}, ${port}, ${security}, ${username}, ${password}, ${perHour})
+    insert into plenum.mail_server (sender, host, port, security, username, password, per_hour, per_day)
+    values (${sender}, ${host}, ${port}, ${security}, ${username}, ${password}, ${perHour}, ${perDay})
     on conflict (one) do update set sender = excluded.sender, host = excluded.host, port = excluded.port,
       security = excluded.security, username = excluded.username, password = excluded.password,
-      per_hour = excluded.per_hour, next_at = now(), trouble = null`
+      per_hour = excluded.per_hour, per_day = excluded.per_day, next_at = now(), trouble = null, doubted = '{}'`
   // Whoever has the account that sends the links can read them.
   if (known?.host !== host || known.port !== port || known.username !== username || known.sender !== sender)
     await logLinks(tx, { action: 'mailServer', meeting: null, member: null, organiser })
 }
 
+export const limitPauseMinutes = 30
+
 /** Providers lock an account that keeps trying these. */
 const pauseMinutes: Partial<Record<Trouble['kind'], number>> = {
   password: 15,
   relay: 15,
-  limit: 30,
+  limit: limitPauseMinutes,
   blocked: 5,
 }
 
@@ -95,13 +100,22 @@ const pauseMinutes: Partial<Record<Trouble['kind'], number>> = {
 export async function noteTrouble(sql: ISql, trouble: Trouble): Promise<void> {
   await sql`
     update plenum.mail_server set trouble = ${JSON.stringify(trouble)}::text::jsonb,
+      limited_at = case when ${trouble.kind === 'limit'} then now() else limited_at end,
       next_at = greatest(next_at, now() + make_interval(secs => ${(pauseMinutes[trouble.kind] ?? 0.5) * 60}))`
 }
 
 export async function noteWorking(sql: ISql): Promise<void> {
   await sql`
-    update plenum.mail_server set trouble = null, next_at = least(next_at, now() + interval '1 hour' / per_hour)
-    where trouble is not null`
+    update plenum.mail_server set trouble = null, doubted = '{}', next_at = least(next_at, now() + interval '1 hour' / per_hour)
+    where trouble is not null or doubted <> '{}'`
+}
+
+/** Notes that a limit was named for this address. It is the account's if it meets a third address in a row, or yet another. */
+export async function isLimitOfAccount(tx: ISql, address: string): Promise<boolean> {
+  const [added] = await tx<{ count: number }[]>`
+    update plenum.mail_server set doubted = doubted || hashtext(${address}) where hashtext(${address}) <> all(doubted)
+    returning cardinality(doubted) count`
+  return (added?.count ?? 0) >= 3
 }
 
 /** Stores whether links leave Plenum by mail alone. invitations/mails-only.ts enforces that. */

@@ -19,6 +19,7 @@ import {
   whenText,
 } from '../invitations/notice.ts'
 import { type Entry, entryTime } from '../invitations/own-links.ts'
+import { castingVoteOf } from '../invitations/passages.ts'
 
 type Paragraphs = (string | string[])[]
 
@@ -86,6 +87,9 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Parag
   if (news.kind === 'nominated')
     return [
       p('nominated', { title }),
+      notice.agenda
+        .filter(({ id }) => id === news.item)
+        .map(({ title: office }) => p('nominated.office', { office })),
       vote?.nominationsUntil ? p('nominations', { when: whenText(notice, t, vote.nominationsUntil) }) : '',
       [p('nominated.link'), `${own}/vote`],
       t('mail.personal', { name: holder.name }),
@@ -107,6 +111,7 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Parag
   const isWithheld = 'answers' in news && news.answers.some(({ marks }) => marks === null)
   return [
     ...stored,
+    castingVoteOf(notice, holder, p),
     isWithheld ? p('receipt.whyWithheld') : '',
     vote && !vote.isFinal && !vote.isClosed
       ? p('receipt.change', { when: whenText(notice, t, vote.until) })

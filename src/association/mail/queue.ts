@@ -1,15 +1,30 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { Refusal } from '../refusal.ts'
 import { lockRoll } from '../roll.ts'
-import { type Claimed, claimInvitation, claimPost, claimSeconds } from './claims.ts'
-import type { Trouble } from './data.ts'
+import {
+  type Claimed,
+  claimInvitation,
+  claimPost,
+  claimSeconds,
+  isInvitationDue,
+  isPostDue,
+} from './claims.ts'
+import { type Trouble, usualPerHour } from './data.ts'
 import { noteDelivery } from '../invitations/deliveries.ts'
 import { type Asking, logAsking, noteAddress } from '../invitations/links.ts'
 import { chosen, notices, type Whom } from '../invitations/list.ts'
-import { describeMailServer, noMailServer, noteTrouble, noteWorking } from './mail-server.ts'
+import {
+  describeMailServer,
+  isLimitOfAccount,
+  limitPauseMinutes,
+  noMailServer,
+  noteTrouble,
+  noteWorking,
+} from './mail-server.ts'
 import { readNotice } from '../invitations/notice.ts'
 import type { Occasion } from '../invitations/passages.ts'
-import { isOfOneMail } from './trouble.ts'
+import { isDoubtful, isOfOneMail } from './trouble.ts'
+import { countMail, nextTurn, uncountMail } from './pace.ts'
 
 export const occasionOf = (whom: Whom): Occasion =>
   whom === 'toRemind'
@@ -75,31 +90,49 @@ export async function stopMails(tx: ISql, meeting: number): Promise<void> {
     update plenum.post set due_at = null where meeting_id = ${meeting} and due_at is not null and kind = any(${notices}::text[])`
 }
 
-/** Milliseconds until the rate lets a mail go; null if none is due. It writes nothing. */
-export async function untilTurn(sql: ISql): Promise<number | null> {
-  const [next] = await sql<{ ms: number }[]>`
-    select extract(epoch from next_at - now())::float8 * 1000 ms from plenum.mail_server
-    where exists (select from plenum.invitation where due_at <= now()) or exists (select from plenum.post where due_at <= now())`
-  return next?.ms ?? null
+type Turn = Readonly<{ ms: number; trouble: Trouble | null }>
+
+/** How long it is until the limits let a mail go; null if none is due. It writes nothing. */
+export async function untilTurn(sql: ISql): Promise<Turn | null> {
+  const [next] = await sql<Turn[]>`
+    select extract(epoch from ${nextTurn(sql)} - now())::float8 * 1000 ms, trouble from plenum.mail_server
+    where exists (select from plenum.invitation where ${isInvitationDue(sql)}) or exists (select from plenum.post where ${isPostDue(sql)})`
+  return next ?? null
 }
 
-const lanes = [claimInvitation, (tx: ISql) => claimPost(tx, false), (tx: ISql) => claimPost(tx, true)]
+type Lane = (tx: ISql) => Promise<Claimed | null>
+
+const lanes: Lane[] = [
+  (tx) => claimInvitation(tx, tx`true`),
+  (tx) => claimPost(tx, tx`not is_bulk`),
+  (tx) => claimPost(tx, tx`is_bulk`),
+]
+
+/** Mails for which somebody has to act, and then invitations. One that was blocked lets the others show whose fault that is. */
+const urgentLanes: Lane[] = [
+  (tx) => claimPost(tx, tx`not is_bulk and kind <> 'receipt' and blocked_at is null`),
+  (tx) => claimInvitation(tx, tx`not is_reminder and occasion is null and blocked_at is null`),
+]
 
 /**
  * Takes the next turn of the rate, which all nodes share. Invitations, mails to one member and mails to all get it in
- * turn, so that none holds up another. Of each, the one that has waited longest goes.
+ * turn, so that none holds up another. Of each, the one that has waited longest goes. If the account is known to
+ * have a low limit, the urgent ones go before all that.
  */
 export async function claimMail(tx: ISql): Promise<Claimed | null> {
   // A change of the address either is seen here, or sees where the link goes.
   await lockRoll(tx)
-  const [turn] = await tx<{ lane: number }[]>`
-    select lane from plenum.mail_server where next_at <= now() for update skip locked`
+  const [turn] = await tx<{ lane: number; isScarce: boolean }[]>`
+    select lane, (per_day is not null or per_hour < ${usualPerHour} or limited_at > now() - interval '7 days') is true "isScarce"
+    from plenum.mail_server where ${nextTurn(tx)} <= now() for update skip locked`
   if (!turn) return null
-  for (const claim of [...lanes.slice(turn.lane), ...lanes.slice(0, turn.lane)]) {
+  const inTurn = [...lanes.slice(turn.lane), ...lanes.slice(0, turn.lane)]
+  for (const claim of turn.isScarce ? [...urgentLanes, ...inTurn] : inTurn) {
     const mail = await claim(tx)
     if (!mail) continue
     await tx`
       update plenum.mail_server set next_at = now() + interval '1 hour' / per_hour, lane = ${lanes.indexOf(claim) + 1}`
+    await countMail(tx, mail.claim)
     const { errand } = mail
     const keyIds = errand.type === 'links' ? errand.entries.map(({ keyId }) => keyId) : [errand.holder.keyId]
     // Even if the mail server is never heard to confirm the mail.
@@ -134,20 +167,30 @@ async function isSingledOut(tx: ISql, mail: Claimed): Promise<boolean> {
   return taken.length > 0
 }
 
-/** SQL for what a try changes in its row. A mail that is put off waits a minute, then twice as long each time, up to an hour. */
-function changeAfter(tx: ISql, trouble: Trouble | null): PendingQuery<Row[]> {
+/**
+ * SQL for what a try changes in its row. A mail that is put off waits a minute, then twice as long each time, up to
+ * `maxMinutes`. One that was first keeps its place if the account or the server is the cause.
+ */
+function changeAfter(
+  tx: ISql,
+  { isFirst }: Claimed,
+  trouble: Trouble | null,
+  maxMinutes: number,
+): PendingQuery<Row[]> {
   if (trouble === null) return tx`due_at = null, refusal = null, unconfirmed = 0, sent_at = now()`
   // A mail that was stopped meanwhile stays so.
-  const again = (condition = tx`true`, wait = tx`interval '0'`) =>
-    tx`due_at = case when due_at is not null and ${condition} then now() + ${wait} end`
+  const again = (condition = tx`true`, at = isFirst ? tx`timestamptz 'epoch'` : tx`now()`) =>
+    tx`due_at = case when due_at is not null and ${condition} then ${at} end`
   const { kind, answer } = trouble
   if (kind === 'recipient') return tx`due_at = null, refusal = ${answer}`
   if (kind === 'later')
-    return tx`${again(tx`tries + 1 < ${maxTries}`, tx`least(2 ^ least(tries, 6), 60) * interval '1 minute'`)},
+    return tx`${again(tx`tries + 1 < ${maxTries}`, tx`now() + least(2 ^ least(tries, 6), ${maxMinutes}) * interval '1 minute'`)},
       tries = tries + 1, refusal = ${answer}`
   if (kind === 'unconfirmed')
     return tx`${again(tx`unconfirmed + 1 < ${maxCopies}`)}, unconfirmed = unconfirmed + 1, refusal = null`
-  return kind === 'blocked' ? tx`${again()}, blocked_at = coalesce(blocked_at, now())` : again()
+  return kind === 'blocked'
+    ? tx`${again(tx`true`, tx`now()`)}, blocked_at = coalesce(blocked_at, now())`
+    : again()
 }
 
 /** Keeps what a member has been told by a mail that the server has taken. */
@@ -175,14 +218,23 @@ async function noteRefusal(tx: ISql, { errand, table }: Claimed, answer: string)
     where key_id = ${errand.holder.keyId} and address is not null and (${table === 'invitation'} or due_at is null)`
 }
 
+/** Decides between the address and the account, where the server's words leave that open. */
+async function blame(tx: ISql, mail: Claimed, met: Trouble): Promise<Trouble> {
+  if (met.kind === 'blocked' && (await isSingledOut(tx, mail))) return { ...met, kind: 'recipient' }
+  return isDoubtful(met) && !(await isLimitOfAccount(tx, mail.email)) ? { ...met, kind: 'later' } : met
+}
+
 /** Stores how a try has ended. */
 export async function settleMail(tx: ISql, mail: Claimed, met: Trouble | null): Promise<void> {
-  const trouble: Trouble | null =
-    met?.kind === 'blocked' && (await isSingledOut(tx, mail)) ? { ...met, kind: 'recipient' } : met
-  await (trouble && !isOfOneMail(trouble) ? noteTrouble(tx, trouble) : noteWorking(tx))
+  const trouble = met && (await blame(tx, mail, met))
+  if (trouble && !isOfOneMail(trouble)) await noteTrouble(tx, trouble)
+  else if (met?.kind !== 'limit') await noteWorking(tx)
+  if (trouble && trouble.kind !== 'unconfirmed') await uncountMail(tx, mail.claim)
   if (trouble === null) await noteTold(tx, mail)
   if (trouble?.kind === 'recipient') await noteRefusal(tx, mail, trouble.answer)
-  await tx`update ${tableOf(tx, mail)} set claim = null, ${changeAfter(tx, trouble)} where ${isRowOf(tx, mail)}`
+  // If the limit is the account's after all, the mail has to be due again when the pause ends.
+  const change = changeAfter(tx, mail, trouble, met?.kind === 'limit' ? limitPauseMinutes : 60)
+  await tx`update ${tableOf(tx, mail)} set claim = null, ${change} where ${isRowOf(tx, mail)}`
   // A receipt holds the member's answers.
   if (mail.table === 'post')
     await tx`update plenum.post set details = '{}' where id = ${mail.id} and due_at is null`

@@ -6,7 +6,7 @@ import type { AssociationConfig } from '../flags.ts'
 import { baseUrl } from '../settings.ts'
 import { type Claimed, claimSeconds } from './claims.ts'
 import type { Trouble } from './data.ts'
-import { queueDue } from './due.ts'
+import { queueDue, warnOfUninvited } from './due.ts'
 import { readMailServer } from './mail-server.ts'
 import { claimMail, renewClaim, settleMail, untilTurn } from './queue.ts'
 import type { Smtp } from './smtp.ts'
@@ -20,6 +20,8 @@ const patience = { greetingMs: 5 * 60_000, answerMs: 10 * 60_000 }
 const keepMs = 10_000
 /** How long a shutdown waits for the mail that is on its way. */
 const drainMs = 3000
+/** Finding those without an invitation reads whole voting lists, so it is not done at every look. */
+const looksPerCheck = 15
 
 /** Works through the stored mails, one at a time. Every node has one. */
 export class Sender {
@@ -32,12 +34,22 @@ export class Sender {
   /** What became of the last mail, until that is stored: while the database is away no mail is sent twice. */
   #unsettled: { mail: Claimed; trouble: Trouble | null } | null = null
   #lookedAt = -Infinity
+  #looks = 0
+  /** Why mails wait. */
+  #trouble: Trouble | null = null
 
   constructor(node: Node, config: AssociationConfig) {
     this.#node = node
     this.#log = node.log
     this.#config = config
     this.#running = this.#run()
+  }
+
+  /** Null unless mails wait for a cause that does not pass by itself. */
+  worry(): string | null {
+    const kind = this.#trouble?.kind
+    if (kind === undefined || ['limit', 'busy', 'unconfirmed'].includes(kind)) return null
+    return `mails wait, because the mail server cannot be used (${kind}); the organiser's page says more`
   }
 
   async drain(): Promise<void> {
@@ -76,8 +88,10 @@ export class Sender {
     if (performance.now() - this.#lookedAt >= pollMs) {
       this.#lookedAt = performance.now()
       await queueDue(sql)
+      if (++this.#looks % looksPerCheck === 0) await warnOfUninvited(sql)
     }
-    const ms = await untilTurn(sql)
+    const { ms = null, trouble = null } = (await untilTurn(sql)) ?? {}
+    this.#trouble = trouble
     if (ms === null || ms > keepMs) this.#smtp?.close()
     if (ms === null || ms > 0) return Math.min(ms ?? pollMs, pollMs)
     const mail = await sql.begin(claimMail)
@@ -99,7 +113,7 @@ export class Sender {
     const { sql } = this.#node
     const server = await readMailServer(sql)
     if (!server) return
-    const written = await writeMail(sql, mail, await baseUrl(sql, this.#config))
+    const written = await writeMail(sql, mail, await baseUrl(sql, this.#config), server.sender)
     this.#smtp ??= new (await import('./smtp.ts')).Smtp(patience)
     const trouble = await this.#smtp.send(server, written)
     if (trouble && this.#stop.signal.aborted) return

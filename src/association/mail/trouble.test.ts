@@ -24,6 +24,8 @@ test('only an answer about the recipient blames the recipient', () => {
     ['RCPT TO', '550 5.1.1 <bo@example.org>: User unknown in relay recipient table', 'recipient'],
     ['RCPT TO', '550 5.4.1 Recipient address rejected: Access denied', 'recipient'],
     ['RCPT TO', '552 5.2.2 Quota exceeded', 'recipient'],
+    ['RCPT TO', '550 Mailbox quota exceeded', 'recipient'],
+    ['DATA', '552 5.3.4 Message size exceeds fixed limit', 'recipient'],
     ['RCPT TO', '452 4.2.2 The account is over quota', 'later'],
     ['RCPT TO', '550 <relay@unlimited.example.org> unknown', 'recipient'],
   ] as const) {

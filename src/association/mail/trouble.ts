@@ -50,6 +50,12 @@ const wordsIn = (response: string): string => response.replace(/[^\s@]{1,64}@\S+
 const isOfLimit = (response: string): boolean =>
   statusIn(response) === '4.5' || /limit|quota|too (?:many|much)|exceed|throttl/i.test(wordsIn(response))
 
+/** Whether the answer names a limit that could be the recipient's as well as the account's. */
+export const isDoubtful = ({ kind, answer }: Trouble): boolean =>
+  kind === 'limit' &&
+  statusIn(answer) !== '4.5' &&
+  !/^421|sending|send limit|submission|throttl/i.test(wordsIn(answer))
+
 /**
  * Servers answer to the recipient, or to the finished mail, also when the account is the cause. All mails of a meeting
  * are alike, so after the mail only a status about the address blames the recipient.
@@ -59,8 +65,10 @@ function kindOfRefusal(command: 'RCPT TO' | 'DATA', responseCode: number, respon
   const ofOne = responseCode < 500 ? 'later' : 'recipient'
   if (responseCode === 421) return isOfLimit(response) ? 'limit' : 'busy'
   if (/^1\.(?:[1-6]|10)$/.test(status)) return ofOne
-  const isOfMailbox = /^2\.[1-3]$/.test(status) || /mailbox (?:is )?full|over quota/i.test(words)
+  const isOfMailbox =
+    /^2\.[1-3]$/.test(status) || /mailbox (?:is )?(?:full|quota|size)|over quota/i.test(words)
   if (command === 'RCPT TO' && (isOfMailbox || responseCode === 552)) return ofOne
+  if (status === '3.4' || /message size|too (?:big|large)/i.test(words)) return ofOne
   if (isOfLimit(response)) return 'limit'
   if (/relay|rcpthosts/i.test(words)) return 'relay'
   if (responseCode < 500) return 'later'

@@ -10,7 +10,12 @@ import { newListLink } from '../invitations/own-links.ts'
 import { readSettings } from '../settings.ts'
 
 /** Puts a claimed mail into words, with its attachments. `base` is the address with which links begin. */
-export async function writeMail(sql: ISql, { errand, email }: Claimed, base: string): Promise<Mail> {
+export async function writeMail(
+  sql: ISql,
+  { errand, email }: Claimed,
+  base: string,
+  sender: string,
+): Promise<Mail> {
   if (errand.type === 'links') {
     const list = `${base}/join?list=${await newListLink(sql, errand.member, email)}`
     return linksMail(await readSettings(sql), { name: errand.name, address: email }, errand.entries, {
@@ -34,6 +39,6 @@ export async function writeMail(sql: ISql, { errand, email }: Claimed, base: str
   if (notice.vote) return mail
   return {
     ...mail,
-    calendar: calendarOf(notice, { uid: await keepUid(sql, meeting, newUid(notice, base)), version }),
+    calendar: calendarOf(notice, { uid: await keepUid(sql, meeting, newUid(notice, base)), version, sender }),
   }
 }

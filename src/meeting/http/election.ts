@@ -28,6 +28,7 @@ import { showVote } from '../long/show.ts'
 import { address, nobody, type Reader } from '../documents/record/readers.ts'
 import type { DocumentForm } from '../documents/record/routes.ts'
 import { openRecord } from '../store/record.ts'
+import { noteUse } from '../../secretariat/link-use.ts'
 
 /** What the routes of all written votes share. */
 type Deps = Readonly<{
@@ -66,6 +67,7 @@ export function addElectionRoutes(
     const store = (): Promise<object | null> =>
       transaction(async (tx) => {
         const vote = await lockVote(tx, meeting)
+        await noteUse(tx, meeting, id)
         if (vote && expected) await storeBallot(tx, vote, ballot, waitedMs())
         return vote && (await showVote(tx, vote, reader))
       })
@@ -103,6 +105,7 @@ export function addElectionRoutes(
         async (tx) => (await lockVote(tx, meeting)) && (await readSeat(tx, meeting, id)),
       )
       if (!seat) return null
+      await transaction((tx) => noteUse(tx, meeting, id))
       const sent = await fieldsOf(
         c,
         reader,

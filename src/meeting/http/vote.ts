@@ -32,6 +32,7 @@ import {
   type Readers,
 } from '../documents/record/readers.ts'
 import { addElectionRoutes } from './election.ts'
+import { noteUse } from '../../secretariat/link-use.ts'
 
 export type VoteRouteDeps = Readonly<{
   sql: Sql
@@ -138,6 +139,7 @@ export function voteRoutes({ sql, retrier, clock, readers, publicUrl }: VoteRout
               await holdMeetingWrites(tx, reader.meeting)
               const vote = await find(tx, reader.meeting)
               if (!vote || (vote.kind === 'advance' && !beforeMeeting.includes(name))) return null
+              await noteUse(tx, reader.meeting, reader.id)
               await change({ tx, vote, by, waitedMs: waitedMs() }, sent)
               return await show(tx, (await find(tx, reader.meeting)) ?? vote, reader)
             })

@@ -16,6 +16,7 @@ import { inTurn } from '../long/turns.ts'
 import { refuse, unavailable } from '../model/rejections.ts'
 import type { Credential } from '../commands/attendance.ts'
 import { findCredentials } from '../store/credentials.ts'
+import { noteUse } from '../../secretariat/link-use.ts'
 
 type Deps = Readonly<{
   sql: Sql
@@ -115,6 +116,7 @@ export class LongSockets {
         // The link may have been suspended or replaced since the client connected.
         const [by] = await findCredentials(tx, [{ meeting, key: visitor.key }])
         if (!vote || !by || by.banned) return 'unknown'
+        await noteUse(tx, meeting, by.id)
         await carryOut(tx, vote, by, command, waitedMs())
         return 'done'
       }),

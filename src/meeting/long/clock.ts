@@ -30,6 +30,7 @@ import { Refused } from './refused.ts'
 import { inTurn } from './turns.ts'
 import { takeStep } from './steps.ts'
 import { isCopy } from '../../db/backup/restored.ts'
+import { holdForInvitations } from './invitations.ts'
 
 const maxTickMs = 1000
 /** A step that has failed is tried again after this time. */
@@ -197,6 +198,8 @@ async function closeIfDue(tx: TransactionSql, vote: Vote): Promise<void> {
   if (vote.phase === 'collecting' && !isBefore(vote.now, paperDeadline(vote)))
     return await takeStep(tx, vote, closingUnlessHeld(await readHolds(tx, vote.meeting, vote)))
   if (vote.phase !== 'open') return
+  // Its news stays, so that an early end follows the last invitation.
+  if ((await holdForInvitations(tx, vote)) && !isDueToClose(vote)) return
   const holds = await readHolds(tx, vote.meeting, vote)
   if (isDueToClose(vote))
     return await takeStep(tx, vote, (await hasBacklog(tx, vote)) ? null : closingOnTime(vote, holds))

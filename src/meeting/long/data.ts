@@ -243,6 +243,8 @@ export type DeskData = VoteHead & {
   incidents: Incident[]
   /** Those of them that hold the count. */
   holds: Incident[]
+  /** Who has to be told of an incident, and is reached by no mail. */
+  untold: { incident: Incident; names: string[] }[]
   /** What keeps the vote from opening, as a refusal would say it. */
   obstacle: { code: string; text: string; values: Readonly<Record<string, string | number>> } | null
   /** The votes for each answer so far, if the terms show them. */

@@ -8,7 +8,7 @@ import { isRanked } from '../voting/ranks.ts'
 import { verdictOf } from '../voting/verdict.ts'
 import type { StoredAnswer } from './data.ts'
 import type { Question } from './questions.ts'
-import type { Vote } from './read.ts'
+import { readVote, type Vote } from './read.ts'
 
 function marksOf({ terms: { answers, election } }: Question, choice: Choice): ToldAnswer['marks'] {
   if (typeof choice === 'number') return [{ answer: answers[choice] ?? '', mark: 'chosen' }]
@@ -69,12 +69,17 @@ export async function mailResult(tx: ISql, { meeting, questions, calledOff }: Vo
   await askForMail(tx, meeting, 'all', { kind: 'result', results })
 }
 
-/** Tells those who are nominated and have not accepted. A draft tells nobody, and nobody is told twice. */
-export async function mailNominees(tx: ISql, meeting: number): Promise<void> {
-  const [{ members }] = await tx<[{ members: MemberId[] }]>`
-    select coalesce(json_agg(c -> 'user'), '[]') members
-    from plenum.long_vote l join plenum.item i using (meeting_id), jsonb_array_elements(i.candidates) c
-    where meeting_id = ${meeting} and l.phase = 'waiting' and i.nominations_closed is false
-      and c ->> 'user' is not null and c ->> 'stands' = 'false'`
-  if (members.length > 0) await askForMail(tx, meeting, members, { kind: 'nominated' })
+/** Mails each nomination that is not accepted, and was not mailed with the vote as it stood `before`. A draft mails none. */
+export async function mailNominees(tx: ISql, before: Vote): Promise<void> {
+  const vote = await readVote(tx, before.meeting)
+  if (vote?.phase !== 'waiting') return
+  const mailed = before.phase === 'waiting' ? before.questions : []
+  for (const { item, terms, candidates } of vote.questions) {
+    const known =
+      mailed.find((one) => one.item === item && one.terms.question === terms.question)?.candidates ?? []
+    const members = candidates.flatMap(({ user, stands }) =>
+      user === null || stands || known.some((one) => one.user === user) ? [] : [user],
+    )
+    if (members.length > 0) await askForMail(tx, vote.meeting, members, { kind: 'nominated', item })
+  }
 }

@@ -116,6 +116,6 @@ export async function releaseVote(tx: TransactionSql, vote: Vote): Promise<void>
   await requireReady(tx, vote)
   await takeStep(tx, vote, step)
   await callTellers(tx, vote.meeting)
-  await mailNominees(tx, vote.meeting)
+  await mailNominees(tx, vote)
   if (!isBefore(vote.now, vote.opens)) await openVote(tx, vote)
 }

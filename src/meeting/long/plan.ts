@@ -115,5 +115,5 @@ export async function storePlan(tx: TransactionSql, vote: Vote, plan: VotePlan):
     update plenum.long_vote set text = ${plan.text}, terms = ${JSON.stringify(plan.terms)}::text::jsonb,
       nominations_until = ${nominationsUntil}::text::timestamptz, planned_at = now()
     where meeting_id = ${meeting}`
-  await mailNominees(tx, meeting)
+  await mailNominees(tx, vote)
 }

@@ -3,6 +3,7 @@
 
 import type { Majority } from '../assembly/data.ts'
 import { everybody, type DeskData, type LongTerms, usualTerms } from './data.ts'
+import { presetsOfLaw } from '../../secretariat/usual-rules.ts'
 
 export const longPresetNames = ['board', 'de-club', 'de-weg', 'uk-written'] as const
 export type LongPresetName = (typeof longPresetNames)[number]
@@ -42,8 +43,7 @@ export const isLongPreset = (name: string | null): name is LongPresetName =>
   longPresetNames.some((one) => one === name)
 
 /** A law that asks for the consent of members gives the chair of their meetings no less of a say. */
-export const followsLaw = ({ preset }: LongTerms): boolean =>
-  isLongPreset(preset) && longPresets[preset].source !== null
+export const followsLaw = ({ preset }: LongTerms): boolean => presetsOfLaw.includes(preset ?? '')
 
 /** A preset that cites a law gives every member a vote, whatever the rules say. */
 export const hasCastingRule = ({ rules, terms }: Pick<DeskData, 'rules' | 'terms'>): boolean =>

@@ -57,3 +57,15 @@ export const correctionTables = `
     changed_at timestamptz not null,
     primary key (meeting_id, member_id, item_id)
   )`
+
+/** A term that is unset or off is left out, so a release that adds one changes nothing that members were told. */
+export const toldTerms = `
+  -- The rules and terms that an invitation states: for a long vote, all its terms.
+  create function plenum.told_terms(meeting bigint) returns jsonb language sql stable as $$
+    select coalesce(jsonb_object_agg(key, jsonb_strip_nulls(value)), '{}')
+    from plenum.assembly y left join plenum.long_vote l using (meeting_id), jsonb_each(case when l.phase is null
+      then jsonb_build_object('motionDays', y.rules ->> 'motionDays', 'advance', y.rules -> 'advance',
+        'proxies', y.rules #> '{mandates,allowed}', 'perHolder', y.rules #> '{mandates,perHolder}', 'guests', y.rules #> '{mandates,guests}')
+      else (coalesce(l.terms, '{"names":"shown"}') - 'preset') || jsonb_build_object('castingVoteOnly', y.rules -> 'castingVoteOnly') end)
+    where meeting_id = meeting and value not in ('null', 'false', '0')
+  $$`

@@ -11,7 +11,7 @@ import { shownOutcome } from '../voting/withheld.ts'
 import { readAnswers } from './cast.ts'
 import type { DeskData, VoteData, VoteHead, Voter } from './data.ts'
 import { holdsAmong } from '../../secretariat/incident-kinds.ts'
-import { readIncidents, readNotices } from '../../secretariat/incidents.ts'
+import { readIncidents, readNotices, readUntold } from '../../secretariat/incidents.ts'
 import { readLedger, readRoll } from './ledger.ts'
 import { requireReady } from './open.ts'
 import { planOf } from './plan.ts'
@@ -120,6 +120,7 @@ export async function showDesk(tx: TransactionSql, vote: Vote): Promise<DeskData
     holds: vote.kind === 'long' ? holdsAmong(incidents, vote) : [],
     struck: await readStruck(tx, vote),
     departed: (await readDeparted(tx, vote)).map(named),
+    untold: await readUntold(tx, meeting),
     obstacle: await obstacleTo(tx, vote),
     totals: await totalsOf(tx, vote),
   }

@@ -4,6 +4,7 @@ import { recordIncident } from '../../secretariat/incidents.ts'
 import type { Step } from './phases.ts'
 import type { Vote } from './read.ts'
 import { dropKeys, endBallots } from './secret/tally.ts'
+import { recordUninvited } from './invitations.ts'
 
 /** Stores what phases.ts has decided. The caller holds the vote's lock. */
 export async function takeStep(tx: ISql, { meeting }: Vote, step: Step | null): Promise<void> {
@@ -13,6 +14,7 @@ export async function takeStep(tx: ISql, { meeting }: Vote, step: Step | null): 
       update plenum.long_vote set phase = ${phase}, until = coalesce(${until}::text::timestamptz, until)
       where meeting_id = ${meeting}`
   if (ending) {
+    if (ending !== 'calledOff') await recordUninvited(tx, meeting)
     await tx`
       update plenum.long_vote set ending = ${ending}, closed_at = least(now(), until), has_news = false
       where meeting_id = ${meeting}`

@@ -13,6 +13,7 @@ import { Settings } from './settings.tsx'
 import { t } from './texts.ts'
 import { Alarms } from './upkeep.tsx'
 import { VotePart } from './vote-part.tsx'
+import { MailAlarm } from './invitations/pace.tsx'
 
 /** What a new association has to do, in order. */
 function stepsOf({ name, members, firstMeeting, isPrepared, hasInvited }: Overview): Place[] {
@@ -62,6 +63,7 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
       <main class="stack">
         <CertificateWarning association={association} />
         <Alarms key={section} url={association.url} remindsOfCopy={section === 'meetings'} />
+        {section === 'meetings' && <MailAlarm />}
         {section === 'name' ? (
           <>
             <h2>{t('welcome')}</h2>

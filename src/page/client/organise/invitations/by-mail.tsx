@@ -7,6 +7,7 @@ import { warningOf } from './period.tsx'
 import { type ListProps, SendButton } from './send-button.tsx'
 import { ServerForm } from './server-form.tsx'
 import { t, troubleText } from './texts.ts'
+import { Pace } from './pace.tsx'
 
 export function ByMail(props: ListProps): JSX.Element {
   const { server, isOver, isVote } = props.list
@@ -61,17 +62,18 @@ function Mailing({ server, tested, onSetUp, ...props }: MailingProps): JSX.Eleme
   const { path, list, onChange } = props
   const { sent, reported, waiting } = list.counts
   const action = useAction(t)
-  const minutes = Math.ceil((waiting * 60) / server.perHour)
   const done = list.isOver ? reported : sent
   const news = [
     done > 0 && t(list.isOver ? 'report.sent' : 'byMail.sent', { n: done }),
-    waiting > 0 && t(server.trouble ? 'byMail.held' : 'byMail.waiting', { n: waiting, minutes }),
+    waiting > 0 && t(server.trouble ? 'byMail.held' : 'byMail.waiting', { n: waiting }),
+    waiting > 0 && !server.trouble && t('byMail.goesOn'),
     done + waiting === 0 && tested !== null && t('server.works', { to: tested }),
   ].filter(Boolean)
   return (
     <>
       {news.length > 0 && <p role="status">{news.join(' ')}</p>}
       <Fault>{action.fault ?? (server.trouble && troubleText(server.trouble, server))}</Fault>
+      {waiting > 0 && <Pace list={list} of="waiting" />}
       {list.isOver ? (
         <Reporting {...props} action={action} />
       ) : (

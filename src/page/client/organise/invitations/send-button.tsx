@@ -5,6 +5,7 @@ import { AskDialog } from '../../kit/dialog.tsx'
 import { type Action, call } from '../api.ts'
 import { Preview, type Whom } from './preview.tsx'
 import { t } from './texts.ts'
+import { Pace } from './pace.tsx'
 
 /** `url` is the address with which links begin. */
 export type ListProps = { path: string; url: string; list: InvitationList; onChange: () => Promise<void> }
@@ -23,6 +24,7 @@ type Props = ListProps & {
 export function SendButton({
   path,
   url,
+  list,
   onChange,
   whom,
   label,
@@ -62,6 +64,7 @@ export function SendButton({
           onClose={() => setAsking(false)}
         >
           {children}
+          {typeof whom === 'string' && <Pace list={list} of={whom} />}
           <Preview path={path} whom={whom} />
           {isOnlyHere(url) && (
             <label class="choice caution">

@@ -4,6 +4,7 @@ import {
   type MailServerData,
   maxPerHour,
   type Trouble,
+  usualPerHour,
   usualPorts,
 } from '../../../../association/mail/data.ts'
 import { call, useAction } from '../api.ts'
@@ -21,9 +22,6 @@ type Props = {
 type Security = MailServerData['security']
 const securities = Object.keys(usualPorts) as Security[]
 
-/** Below the 30 a minute that Microsoft 365 allows. */
-const usualPerHour = 1200
-
 export function ServerForm({ server, onSaved, onWorks, beside }: Props): JSX.Element {
   const [security, setSecurity] = useState(server?.security ?? 'starttls')
   const [typed, setTyped] = useState({
@@ -32,6 +30,7 @@ export function ServerForm({ server, onSaved, onWorks, beside }: Props): JSX.Ele
     port: String(server?.port ?? usualPorts.starttls),
     username: server?.username ?? '',
     perHour: String(server?.perHour ?? usualPerHour),
+    perDay: String(server?.perDay ?? ''),
     password: '',
     to: '',
   })
@@ -52,7 +51,10 @@ export function ServerForm({ server, onSaved, onWorks, beside }: Props): JSX.Ele
     setTyped({ ...typed, host, port })
     const password = security === 'none' ? '' : fields.password || null
     const given = { ...fields, host, security, password, port: Number(port), perHour: Number(fields.perHour) }
-    await call('PUT', '/mail', given)
+    // What is no number becomes 0, which is refused.
+    const perDay =
+      fields.perDay.trim() === '' ? null : /^\s*\d+\s*$/.test(fields.perDay) ? Number(fields.perDay) : 0
+    await call('PUT', '/mail', { ...given, perDay })
     const to = other || fields.sender
     const answer = await call<{ trouble: Trouble | null }>('POST', '/mail/test', { to })
     await onSaved()
@@ -113,6 +115,9 @@ export function ServerForm({ server, onSaved, onWorks, beside }: Props): JSX.Ele
           </Field>
           <Field label={t('server.perHour')} hint={t('server.perHourHint')}>
             <input inputMode="numeric" maxLength={String(maxPerHour).length} {...bound('perHour')} />
+          </Field>
+          <Field label={t('server.perDay')} hint={t('server.perDayHint')}>
+            <input inputMode="numeric" {...bound('perDay')} />
           </Field>
           <Field label={t('server.testTo')}>
             <input inputMode="email" {...bound('to')} />

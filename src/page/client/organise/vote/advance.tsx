@@ -4,6 +4,7 @@ import { askDesk, useDesk } from './desk.ts'
 import { PaperAnswer } from './paper-answer.tsx'
 import { t } from './texts.ts'
 import { Corrections } from './corrections.tsx'
+import { Untold } from './untold.tsx'
 
 /** How many have voted before a meeting, and the way to enter the forms that come back. */
 export function AdvanceVotes({ id }: { id: number }): JSX.Element {
@@ -17,6 +18,7 @@ export function AdvanceVotes({ id }: { id: number }): JSX.Element {
         {t('turnout', { n: voters.filter(({ answered }) => answered > 0).length, of: voters.length })}
       </h3>
       <p class="hint">{t(questions.length > 0 ? 'advance.about' : 'advance.noQuestions')}</p>
+      <Untold desk={desk} />
       {questions.length > 0 && (
         <PaperAnswer
           desk={desk}

@@ -50,3 +50,7 @@ export function useDesk(meeting: number): Loaded<DeskData> {
   }, [reload, everyMs])
   return loaded
 }
+
+/** Whether members know of the vote. One that could not open is a draft again, but was sent. */
+export const wasSent = ({ phase, incidents }: DeskData): boolean =>
+  phase !== 'draft' || incidents.some(({ type }) => type === 'unopened')

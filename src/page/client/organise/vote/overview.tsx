@@ -16,6 +16,7 @@ import { Holds, Incidents, timeIn } from './incidents.tsx'
 import { Turnout } from './turnout.tsx'
 import { Corrections } from './corrections.tsx'
 import { incidentWords } from '../../ballot/incidents.ts'
+import { Untold } from './untold.tsx'
 
 export type VoteProps = SectionProps & { meeting: MeetingData; desk: DeskData; reload: () => Promise<void> }
 
@@ -74,6 +75,7 @@ export function Overview(props: VoteProps): JSX.Element {
       )}
       {phase === 'collecting' && <Collecting {...props} />}
       {(isRunning || phase === 'collecting') && <Turnout desk={desk} />}
+      {phase !== 'over' && <Untold desk={desk} />}
       {isForKeys && tellers}
       {(isAhead || phase === 'open') && <Sending {...props} />}
       {!isForKeys && tellers}

@@ -1,22 +1,11 @@
 import type { JSX } from 'preact'
-import {
-  Asking,
-  ByMail,
-  call,
-  common,
-  Fault,
-  goTo,
-  SendButton,
-  timeOf,
-  useAction,
-  useList,
-  Visit,
-} from '../hooks.ts'
-import { askDesk } from './desk.ts'
+import { Asking, ByMail, call, common, Fault, goTo, SendButton, useAction, useList, Visit } from '../hooks.ts'
+import { askDesk, wasSent } from './desk.ts'
 import { editedOf, noticeOf } from './edited.ts'
 import type { VoteProps } from './overview.tsx'
 import { t } from './texts.ts'
 import { wallTimeOf } from './times.ts'
+import { timeIn } from './incidents.tsx'
 
 /** Releases a draft and invites its members; from then on, their mails. */
 export function Sending({ association, meeting, desk, reload, onChange }: VoteProps): JSX.Element {
@@ -31,12 +20,11 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
       <>
         <Fault>{action.fault}</Fault>
         <ByMail {...mails} />
-        {!list.mailsOnly &&
-          list.counts.unsent > (list.server ? list.counts.toInvite + list.counts.waiting : 0) && (
-            <p>
-              <a href={`#vote/${id}/invitations`}>{t('send.letters')}</a>
-            </p>
-          )}
+        {!list.mailsOnly && list.counts.unsent > (list.server ? list.counts.toInvite : 0) && (
+          <p>
+            <a href={`#vote/${id}/invitations`}>{t('send.letters')}</a>
+          </p>
+        )}
       </>
     )
   const edited = editedOf(meeting, desk)
@@ -53,17 +41,18 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
     goTo(`vote/${id}/invitations`)
   }
   const { toInvite } = list.counts
-  const canMail = list.server !== null && toInvite > 0
+  const isAgain = wasSent(desk) && list.counts.sent > 0
+  const canMail = list.server !== null && (isAgain || toInvite > 0)
   const consequence =
     edited.when === null
       ? t(desk.secret?.stage === 'keys' ? 'send.afterKeys' : 'send.opensNow')
-      : t('send.opensLater', { when: timeOf(meeting) })
+      : t('send.opensLater', { when: timeIn(desk, desk.opens) })
   return (
     <>
       <section class="card stack">
         <h3>{t('send')}</h3>
         <p>
-          {t('send.about')} {consequence}
+          {t(wasSent(desk) ? 'send.unopened' : 'send.about')} {consequence}
         </p>
         <Fault>{action.fault}</Fault>
         <div class="row">
@@ -71,8 +60,8 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
             <SendButton
               {...mails}
               onChange={sent}
-              whom="toInvite"
-              label={t('send.mail', { n: toInvite })}
+              whom={isAgain ? 'toUpdate' : 'toInvite'}
+              label={isAgain ? t('send.again') : t('send.mail', { n: toInvite })}
               isMain
               action={action}
               before={release}

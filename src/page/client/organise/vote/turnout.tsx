@@ -11,15 +11,15 @@ const atFirst = 20
 const sharesOf = (voters: readonly Voter[]): string =>
   t.number(inShares(sum(voters.map(({ weight }) => millionths(weight)))))
 
-function Missing({ voters }: { voters: readonly Voter[] }): JSX.Element | null {
+export function Names({ lead, names }: { lead: string; names: readonly string[] }): JSX.Element | null {
   const [showsAll, showAll] = useState(false)
-  const shown = showsAll ? voters : voters.slice(0, atFirst)
-  return voters.length === 0 ? null : (
+  const shown = showsAll ? names : names.slice(0, atFirst)
+  return names.length === 0 ? null : (
     <p>
-      {t('turnout.missing')} {shown.map(({ id, name }, at) => [at > 0 && ', ', <bdi key={id}>{name}</bdi>])}{' '}
-      {shown.length < voters.length && (
+      {lead} {shown.map((name, at) => [at > 0 && ', ', <bdi key={at}>{name}</bdi>])}{' '}
+      {shown.length < names.length && (
         <button type="button" class="link" onClick={() => showAll(true)}>
-          {t('turnout.more', { n: voters.length - shown.length })}
+          {t('turnout.more', { n: names.length - shown.length })}
         </button>
       )}
     </p>
@@ -42,7 +42,10 @@ export function Turnout({ desk }: { desk: DeskData }): JSX.Element {
       {isWeighed && (
         <p class="hint">{t('turnout.shares', { shares: sharesOf(voted), of: sharesOf(voters) })}</p>
       )}
-      <Missing voters={voters.filter(({ answered }) => answered === 0)} />
+      <Names
+        lead={t('turnout.missing')}
+        names={voters.filter(({ answered }) => answered === 0).map(({ name }) => name)}
+      />
       {ways.length > 0 && (
         <div class="row">
           {ways.map((way) => (

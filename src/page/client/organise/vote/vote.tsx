@@ -16,7 +16,7 @@ import {
   useLoaded,
 } from '../hooks.ts'
 import type { SectionProps } from '../section.ts'
-import { askDesk, useDesk } from './desk.ts'
+import { askDesk, useDesk, wasSent } from './desk.ts'
 import { type Edited, editedOf, newVote } from './edited.ts'
 import { Extension } from './extension.tsx'
 import { Forgotten } from './forgotten.tsx'
@@ -76,7 +76,7 @@ export function Vote({ id, tab, ...props }: SectionProps & { id: number; tab: st
   const tabs = [
     { place: here, label: common('meeting.overview') },
     { place: `${here}/papers`, label: common('papers') },
-    ...(desk.phase === 'draft' ? [] : [{ place: `${here}/invitations`, label: common('invitations') }]),
+    ...(wasSent(desk) ? [{ place: `${here}/invitations`, label: common('invitations') }] : []),
   ]
   return (
     <div class="stack long-vote">
@@ -109,7 +109,7 @@ export function Vote({ id, tab, ...props }: SectionProps & { id: number; tab: st
         <Extension desk={desk} onDone={done} />
       ) : tab === 'papers' ? (
         <Papers meeting={meeting} onChange={reload} />
-      ) : tab === 'invitations' && desk.phase !== 'draft' ? (
+      ) : tab === 'invitations' && wasSent(desk) ? (
         <Invitations {...props} meeting={id} />
       ) : (
         <Overview {...props} meeting={meeting} desk={desk} reload={reload} />

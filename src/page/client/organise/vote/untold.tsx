@@ -1,0 +1,24 @@
+import type { JSX } from 'preact'
+import type { DeskData } from '../../../../meeting/long/data.ts'
+import { incidentWords } from '../../ballot/incidents.ts'
+import { timeIn } from './incidents.tsx'
+import { t } from './texts.ts'
+import { Names } from './turnout.tsx'
+
+/** Names the members whom the organiser has to tell of an incident in another way. */
+export function Untold({ desk }: { desk: DeskData }): JSX.Element | null {
+  if (desk.untold.length === 0) return null
+  return (
+    <section class="card stack">
+      <h3>{t('untold')}</h3>
+      {desk.untold.map(({ incident, names }, n) => (
+        <div key={n}>
+          <p class="hint" dir="auto">
+            {incidentWords(incident, (time) => timeIn(desk, time))}
+          </p>
+          <Names lead={t('untold.names')} names={names} />
+        </div>
+      ))}
+    </section>
+  )
+}

@@ -8,7 +8,7 @@ import { clusterSize } from './cluster-size.ts'
 import { count } from './count.ts'
 import { importing } from './import.ts'
 import { defaultStress, document, documentRate, documentSize } from './document.ts'
-import { election } from './election.ts'
+import { election, electionCpu } from './election.ts'
 import { evenings } from './evening.ts'
 import { bigRoom, busyRoom, fanOut, slowReaders } from './fan-out.ts'
 import { firstBallot } from './first-ballot.ts'
@@ -94,6 +94,7 @@ export const onlyNamed: readonly Scenario[] = [
   unseenVotes,
   ...attacks,
   election,
+  electionCpu,
   growth,
   ...turns,
   leftovers,

@@ -1,5 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { makeBallot } from '../../src/belenios/make-ballot.ts'
+import { loadSodiumCurve } from '../../src/belenios/sodium.ts'
 import { usualTerms } from '../../src/meeting/long/data.ts'
 import { createAssociation, createMeeting } from '../../test/support/database.ts'
 import type { Plenum } from '../../test/support/server.ts'
@@ -23,8 +24,8 @@ export const election: Scenario = {
 }
 
 /** Opens a secret vote on one motion, and returns each member's address below which its routes are. */
-async function openElection(stage: Stage, plenum: Plenum): Promise<string[]> {
-  const members = await createAssociation(stage.sql, voters)
+async function openElection(stage: Stage, plenum: Plenum, count: number): Promise<string[]> {
+  const members = await createAssociation(stage.sql, count)
   const { id, keys } = await createMeeting(stage.sql, { members, admins: members.slice(0, 1) })
   await stage.sql`
     with chosen as (update membership_meeting set allmembers = false where id = ${id}),
@@ -73,15 +74,41 @@ async function cast(address: string, ballot: string, retries: Retries): Promise<
   }
 }
 
-async function play(stage: Stage): Promise<Outcome> {
-  const plenum = await stage.plenum()
-  const addresses = await openElection(stage, plenum)
-  // Ballots are made first, since that takes as much of this machine as checking them does.
+/** Ballots are made first, since that takes as much of this machine as checking them does. */
+async function ballotsFor(addresses: readonly string[]): Promise<{ address: string; ballot: string }[]> {
+  const group = await loadSodiumCurve()
   const ballots = []
   for (const address of addresses) {
     const { secret } = await ask<{ secret: { election: string; credential: string } }>(`${address}.json`)
-    ballots.push({ address, ballot: (await makeBallot({ ...secret, choices: [[1, 0, 0]] })).ballot })
+    const { ballot } = await makeBallot({ ...secret, choices: [[1, 0, 0]] }, undefined, group)
+    ballots.push({ address, ballot })
   }
+  return ballots
+}
+
+const [warming, measured] = [sized(40, 1), sized(100, 2)]
+
+export const electionCpu: Scenario = {
+  name: 'election-cpu',
+  about: `the whole server's CPU for each of ${measured} encrypted ballots, after ${warming} others; compare it with --against`,
+  async play(stage) {
+    const plenum = await stage.plenum()
+    const addresses = await openElection(stage, plenum, warming + measured)
+    let before = 0
+    for (const [n, { address, ballot }] of (await ballotsFor(addresses)).entries()) {
+      if (n === warming) before = cpuSeconds(plenum.pid)
+      await ask(`${address}.ballot`, { ballot })
+    }
+    const figures = { 'CPU ms for a ballot': ((cpuSeconds(plenum.pid) - before) * 1000) / measured }
+    const { codes } = await ask<{ codes: string[] }>(`${addresses[0]}.codes`)
+    return { figures, goals: [], lost: addresses.length - codes.length, repeated: 0 }
+  },
+}
+
+async function play(stage: Stage): Promise<Outcome> {
+  const plenum = await stage.plenum()
+  const addresses = await openElection(stage, plenum, voters)
+  const ballots = await ballotsFor(addresses)
   const meeting = await stage.meeting(people)
   const crowd = stage.crowd(targetOf(plenum))
   await crowd.connect(guestsOf(meeting))

@@ -73,7 +73,7 @@ function uncompress(number: bigint): Element | null {
   }
 }
 
-/** Its elements do not mix with those of `curve`. It fails where WebAssembly is turned off. */
+/** Its elements do not mix with those of `curve`. */
 export async function loadSodiumCurve(): Promise<Group> {
   await ready
   return curveWith({ one, generator, uncompress })

@@ -10,8 +10,7 @@ import type { Call, Reply } from './long/secret/threads.ts'
 // The program of a thread (threads.ts), which build/program.js bundles by itself.
 
 speedUpPowers(withRuntime)
-// Without WebAssembly, as under --jitless, the slower arithmetic gives the same results.
-const loaded = loadSodiumCurve().then(speedUpCurve, () => {})
+const loaded = loadSodiumCurve().then(speedUpCurve)
 
 async function replyTo({ name, args }: Call): Promise<Reply> {
   const functions: Record<Call['name'], (...args: never[]) => unknown> = { ...make }

@@ -541,6 +541,10 @@ function checkWritten({ long: { terms, ending, incidents }, chairs, rules }, pol
       (mode === 'secret') === (terms.names === 'secret'),
     `${of}the votes are not shown as the terms of the vote say`,
   )
+  need(
+    !totals || totals.voted.members >= (terms.leastBallots ?? 0),
+    `${of}fewer ballots were counted than the terms demand`,
+  )
   const inClass = census.class && new Set(census.class.members)
   need(
     census.entitled === Math.min(inClass?.size ?? Infinity, standing.roll.size) &&

@@ -85,6 +85,7 @@ export const incidentKinds = {
   // The end
   collecting: kind<{ until: string }>({ shown: 'all', mailed: ['chairs'] }),
   collected: kind<By>({}),
+  fewBallots: kind<{ ballots: number; least: number }>({ shown: 'all', holds: true }),
   held: kind<object>({ mailed: ['chairs'] }),
   countedAnyway: kind<By & { reason?: string }>({ shown: 'all', lifts: true }),
   abandoned: kind<Reasoned>({}),

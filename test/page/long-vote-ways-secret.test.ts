@@ -52,6 +52,9 @@ suite('the organiser’s pages of a secret vote without a meeting', { skip }, as
     await write(field(page, 'Names, one a line'), 'Fay\nGus')
     await tick(page, 'In charge of the vote', 'Ada Müller')
     await pick(page.getByLabel('Open or secret'), 'Secret')
+    assert.equal(await page.getByLabel('Least number of ballots').inputValue(), '5')
+    await write(page.getByLabel('Least number of ballots'), '3')
+    await picture(page, 'organise-vote-secret-least')
     await tick(page, 'The tellers', 'Dora Holm', 'Ben Okafor')
     await press(button(page, 'Continue'))
     await assertInSight(page.getByRole('alert').getByText('more than are needed for the count'))
@@ -132,8 +135,31 @@ suite('the organiser’s pages of a secret vote without a meeting', { skip }, as
     await page.getByText('With unequal shares and fewer than 30 voters').waitFor()
     await club.addMembers(Array.from({ length: 30 }, (_, n) => ({ name: `Owner ${n}` })))
     await press(button(page, 'Continue'))
+    await page.getByText('Set the least number of ballots to 30 or more').waitFor()
+    await write(page.getByLabel('Least number of ballots'), '30')
+    await picture(page, 'organise-vote-secret-least-phone')
+    await press(button(page, 'Continue'))
     await page.getByText('The totals of shares can give away how somebody voted').waitFor()
     await see(page, 'secret-weighed')
+  })
+
+  test('voters read the least number of ballots, and with fewer the organiser is offered no count', async (t) => {
+    const { vote } = await makeElection(club, {
+      chair: ada,
+      meeting: { members: [ada, ben, cem] },
+      terms: { leastBallots: 3 },
+    })
+    const page = await club.visit(t, browser, `vote/${vote.id}`, { viewport: smallPhone })
+    const voter = await page.context().newPage()
+    await voter.goto(`${club.origin}${await vote.pathOf(ben)}/vote`)
+    await voter.getByText('nothing is counted unless at least 3 members vote').waitFor()
+    await voter.close()
+    await vote.timeUp()
+    await vote.reaches('interrupted')
+    await refresh(page)
+    await page.getByText('0 of the 3 ballots').first().waitFor()
+    assert.equal(await page.getByRole('button', { name: /^Count/ }).count(), 0)
+    await see(page, 'secret-few')
   })
 
   test('a count whose tellers have lost their codes is given up, with a reason', async (t) => {

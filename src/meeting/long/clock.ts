@@ -25,6 +25,7 @@ import {
   silenceSeconds,
 } from './phases.ts'
 import { leaveSign, recordOutage, runningSince } from './outages.ts'
+import { readShortfall } from './secret/least.ts'
 import { readElection } from './secret/read.ts'
 import { Refused } from './refused.ts'
 import { inTurn } from './turns.ts'
@@ -200,9 +201,13 @@ async function closeIfDue(tx: TransactionSql, vote: Vote): Promise<void> {
   if (vote.phase !== 'open') return
   // Its news stays, so that an early end follows the last invitation.
   if ((await holdForInvitations(tx, vote)) && !isDueToClose(vote)) return
+  if (isDueToClose(vote)) {
+    if (await hasBacklog(tx, vote)) return
+    const shortfall = await readShortfall(tx, vote)
+    if (shortfall) await recordIncident(tx, vote.meeting, shortfall)
+  }
   const holds = await readHolds(tx, vote.meeting, vote)
-  if (isDueToClose(vote))
-    return await takeStep(tx, vote, (await hasBacklog(tx, vote)) ? null : closingOnTime(vote, holds))
+  if (isDueToClose(vote)) return await takeStep(tx, vote, closingOnTime(vote, holds))
   await tx`update plenum.long_vote set has_news = false where meeting_id = ${vote.meeting}`
   if (vote.terms.endsWhenDecided && holds.length === 0 && (await areAllDecided(tx, vote)))
     await takeStep(tx, vote, closing('decided'))

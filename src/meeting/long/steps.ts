@@ -3,12 +3,17 @@ import { askForMail } from '../../secretariat/post.ts'
 import { recordIncident } from '../../secretariat/incidents.ts'
 import type { Step } from './phases.ts'
 import type { Vote } from './read.ts'
+import { refused } from './refused.ts'
+import { readShortfall } from './secret/least.ts'
 import { dropKeys, endBallots } from './secret/tally.ts'
 import { recordUninvited } from './invitations.ts'
 
 /** Stores what phases.ts has decided. The caller holds the vote's lock. */
-export async function takeStep(tx: ISql, { meeting }: Vote, step: Step | null): Promise<void> {
+export async function takeStep(tx: ISql, vote: Vote, step: Step | null): Promise<void> {
+  const { meeting } = vote
   const { phase, until = null, ending, dropsKeys, incident, mail } = step ?? {}
+  // Every way to the count leads through here, and no officer's reason allows this one.
+  if (ending && !dropsKeys && (await readShortfall(tx, vote))) throw refused('tooFewBallots')
   if (phase)
     await tx`
       update plenum.long_vote set phase = ${phase}, until = coalesce(${until}::text::timestamptz, until)

@@ -27,6 +27,8 @@ export function faultOfWritten(
     (mode === 'secret') !== (terms.names === 'secret')
   )
     return 'its votes are not shown as the terms of the vote say'
+  if (totals && totals.voted.members < (terms.leastBallots ?? 0))
+    return 'it was counted with fewer ballots than the terms demand'
   const inClass = census.class && new Set(census.class.members)
   const { presiding } = census
   const hasAll =

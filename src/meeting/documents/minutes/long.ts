@@ -90,6 +90,7 @@ export function longSections(long: LongFacts, wording: Wording): Block[] {
         [t('long.end'), t(terms.endsWhenDecided ? 'long.endsEarly' : 'long.endsOnTime')],
         [t('long.paperWait'), terms.paperDays ? t('long.paperDays', { days: terms.paperDays }) : ''],
         [t('long.leastTurnout'), turnoutText(terms.turnout, t)],
+        [t('long.leastBallots'), String(terms.leastBallots ?? '')],
         [t('long.names'), t(`long.names.${terms.names}`)],
         [t('long.interim'), t(terms.showsTotals ? 'long.showsTotals' : 'long.hidesTotals')],
         [t('long.ties'), t('long.tieRule')],

@@ -8,10 +8,13 @@ export type KeyPlan = { holders: 'server' } | { holders: 'tellers'; tellers: Mem
 
 export const usualTellers = { count: 3, threshold: 2 } as const
 
+/** What the organiser's page proposes for `LongTerms.leastBallots`. */
+export const usualLeastBallots = 5
+
 export const electionLimits = {
   /** The threshold is below the number of tellers, so that one lost code costs nothing. */
   tellers: { least: 2, most: 9 },
-  /** With fewer on the voting list, a sum of unequal weights gives the votes away. */
+  /** With fewer ballots, a sum of unequal weights gives the votes away. */
   leastWeighed: 30,
   /** The sum of the weights, after each is divided by their common divisor. A sum is decoded by searching. */
   weights: 1_000_000_000,
@@ -141,6 +144,9 @@ export const electionFaults = {
   secretShowsTotals: [422, 'A secret vote has no totals before its end'],
   secretBarred: [422, 'In a secret vote all on the voting list vote on every question'],
   secretFewWeighed: [422, 'With unequal weights and fewer than 30 voters, the totals would give votes away'],
+  secretLeastWeighed: [422, 'With unequal weights the least number of ballots must be 30 or more'],
+  secretFewVoters: [422, 'Fewer members may vote than the least number of ballots'],
+  tooFewBallots: [409, 'Too few ballots were cast to keep them secret: extend the vote, or call it off'],
   secretHeadsAndShares: [422, 'A secret vote counts either heads or unequal shares, in all its questions'],
   secretWeighedRanks: [422, 'Rankings with unequal weights cannot be secret'],
   secretWeightsTooFine: [422, 'The weights have too many digits for a secret vote'],

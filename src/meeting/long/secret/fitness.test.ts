@@ -42,6 +42,8 @@ test('what would give votes away, or could not be counted, is refused', () => {
     ['secretBarred', [motion(heads, { barred: [1] })], many],
     ['secretBarred', [motion(heads, { class: { name: 'Juniors', members: [1] } })], many],
     ['secretEndsEarly', [motion(heads)], many, { endsWhenDecided: true }],
+    ['secretLeastWeighed', [motion(shares)], unequal(31), { leastBallots: 29 }],
+    ['secretFewVoters', [motion(shares)], [...unequal(30), 0n], { leastBallots: 31 }],
     ['secretShowsTotals', [motion(heads)], many, { showsTotals: true }],
   ])
     assert.equal(weigh(...given), code)

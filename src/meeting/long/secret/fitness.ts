@@ -41,6 +41,8 @@ export function weighingOf(
     ...{ item, election: terms.election, majority: majorityFor(rules, terms) ?? null },
   }))
   const matters = measured.some(isWeighed)
+  const voters = weights.filter((weight) => !matters || weight > 0n).length
+  if (voters < (vote.leastBallots ?? 0)) throw refused('secretFewVoters')
   if (!matters || new Set(weights).size < 2) return { matters, perPaper: null }
   for (const question of measured) {
     const { item, election, majority } = question
@@ -48,8 +50,8 @@ export function weighingOf(
     if (!isWeighed(question) || election?.leastCast || (majority && countsHeads(majority)))
       throw refused('secretHeadsAndShares', { item })
   }
-  if (weights.filter((weight) => weight > 0n).length < electionLimits.leastWeighed)
-    throw refused('secretFewWeighed')
+  if (voters < electionLimits.leastWeighed) throw refused('secretFewWeighed')
+  if ((vote.leastBallots ?? Infinity) < electionLimits.leastWeighed) throw refused('secretLeastWeighed')
   const perPaper = weights.reduce(divisorOf, 0n)
   if (sum(weights) / perPaper > electionLimits.weights) throw refused('secretWeightsTooFine')
   return { matters, perPaper }

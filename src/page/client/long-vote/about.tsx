@@ -113,6 +113,7 @@ export function Terms({ data }: { data: VoteData }): JSX.Element {
     t(`terms.${terms.names}`),
     ...(terms.names === 'totals' ? whatTotalsTell(data) : []),
     ...(secret ? [keySentence(secret)] : []),
+    ...(terms.leastBallots ? [t('terms.leastBallots', { n: terms.leastBallots })] : []),
     ...(terms.showsTotals ? [t('terms.running')] : []),
     ...(presiding ? [voteText('only.chair', { name: presiding.name })] : []),
     ...(terms.turnout ? [turnoutSentence(terms.turnout)] : []),

@@ -2,7 +2,7 @@
 
 import type { MeetingData } from '../../../../association/data.ts'
 import type { Rules } from '../../../../meeting/assembly/data.ts'
-import { type KeyPlan, usualTellers } from '../../../../meeting/long/secret/data.ts'
+import { type KeyPlan, usualLeastBallots, usualTellers } from '../../../../meeting/long/secret/data.ts'
 import {
   type DeskData,
   type LongTerms,
@@ -116,12 +116,16 @@ export const withPaperDays = ({ paperDays: _paperDays, ...terms }: LongTerms, pa
 
 /** Changed terms are no longer a preset's, and lose what no longer fits. */
 export function withTerms(terms: LongTerms, change: Partial<LongTerms>): LongTerms {
-  const changed = withPaperDays({ ...terms, ...change, preset: null }, terms.paperDays)
+  const { leastBallots = usualLeastBallots, ...changed } = withPaperDays(
+    { ...terms, ...change, preset: null },
+    terms.paperDays,
+  )
   const isSecret = changed.names === 'secret'
   return {
     ...changed,
     endsWhenDecided: changed.endsWhenDecided && changed.isFinal && !isSecret,
     showsTotals: changed.showsTotals && changed.names === 'shown',
+    ...(isSecret && { leastBallots }),
   }
 }
 

@@ -30,7 +30,8 @@ export function Incidents({ desk }: { desk: DeskData }): JSX.Element | null {
 export function Holds({ desk, reload }: { desk: DeskData; reload: () => Promise<void> }): JSX.Element | null {
   const { meeting, phase, holds, now, until } = desk
   if (phase !== 'interrupted' && holds.length === 0) return null
-  const when = phase === 'open' ? 'open' : now < until ? 'unopened' : 'ended'
+  const ended = holds.some(({ type }) => type === 'fewBallots') ? 'short' : 'ended'
+  const when = phase === 'open' ? 'open' : now < until ? 'unopened' : ended
   return (
     <section class="card stack">
       <h3>{t('hold', { when })}</h3>

@@ -4,6 +4,7 @@ import { everybody, longLimits, type LongTerms } from '../../../../meeting/long/
 import { followsLaw, overHalfOfAll } from '../../../../meeting/long/presets.ts'
 import { List, Tick } from '../../forms/terms/fields.tsx'
 import { namedMajorities, shareOf } from '../../forms/terms/majority-field.tsx'
+import { NumberField } from '../../forms/rules/fields.tsx'
 import { AmountField } from '../../forms/rules/rules-amount.tsx'
 import { Majorities } from '../../forms/rules/rules-majorities.tsx'
 import { CountedBy, Thresholds } from '../../forms/rules/rules-shares.tsx'
@@ -29,6 +30,7 @@ export function termsSentences({
   turnout,
   names,
   showsTotals,
+  leastBallots,
 }: LongTerms): string {
   return [
     t(isFinal ? 'said.final' : 'said.changeable'),
@@ -38,6 +40,7 @@ export function termsSentences({
         ? t('said.persons', { n: turnout.persons })
         : t('said.part', { share: partOf(turnout.need, true), by: turnout.by })),
     t(`said.${names}`),
+    leastBallots && t('said.leastBallots', { n: leastBallots }),
     showsTotals && t('said.showsTotals'),
     paperDays && voteText('paperDays', { days: paperDays }),
   ]
@@ -77,6 +80,18 @@ export function TermsFields(props: TermsProps): JSX.Element {
   const part = turnout && 'need' in turnout ? turnout : null
   return (
     <div class="terms-form">
+      {names === 'secret' && (
+        <div>
+          <NumberField
+            label={t('terms.leastBallots')}
+            value={terms.leastBallots ?? 1}
+            onChange={(leastBallots) => leastBallots !== null && change({ leastBallots })}
+          />
+          {terms.leastBallots !== undefined && (
+            <p class="hint">{t('said.leastBallots', { n: terms.leastBallots })}</p>
+          )}
+        </div>
+      )}
       <MajorityList {...props} />
       <Tick isOn={isFinal} onTick={(isOn) => change({ isFinal: isOn })}>
         {t('terms.final')}

@@ -193,6 +193,7 @@ CREATE TABLE plenum.election (
   is_ranked boolean NOT NULL DEFAULT false,
   per_paper numeric,
   result text,
+  codes text[],
   PRIMARY KEY (meeting_id),
   CHECK (stage = ANY (ARRAY['keys'::text, 'ready'::text, 'voting'::text, 'tallying'::text, 'shuffling'::text, 'decrypting'::text, 'finishing'::text, 'done'::text, 'abandoned'::text]))
 );

@@ -25,7 +25,7 @@ import {
   incidentIndex,
   partedAnswers,
 } from './long/count-schema.ts'
-import { electionTables } from './long/secret/schema.ts'
+import { countedCodes, electionTables } from './long/secret/schema.ts'
 import { advanceTables } from './long/advance/schema.ts'
 import { correctionTables, longTables, toldTerms } from './long/schema.ts'
 import { hallTables } from './parts/hall/schema.ts'
@@ -192,6 +192,7 @@ const migrations: Migrations = {
   64: correctionTables,
   66: partedAnswers,
   72: toldTerms,
+  74: countedCodes,
 }
 
 const site: ForeignTables = {

@@ -50,7 +50,7 @@ const promptReceipts = 5
 export const hasVoted = (sql: ISql, meeting: Expression, member: Expression): Expression => sql`(
   exists (select from plenum.written_vote where meeting_id = ${meeting} and member_id = ${member})
   or exists (select from plenum.election_credential
-    where meeting_id = ${meeting} and member_id = ${member} and code is not null))`
+    where meeting_id = ${meeting} and member_id = ${member} and ballots > 0))`
 
 /** SQL for whether opened vote `v` has a question that a voter may answer. It follows `mayAnswer` of the meeting door. */
 export const hasQuestion = (sql: ISql, member: Expression): Expression => sql`exists (
@@ -144,4 +144,12 @@ export async function readUnmailed(
         where meeting_id = ${meeting} and ${post.kind !== 'incident'} and sent_at >= ${since.toISOString()}::text::timestamptz)
     order by fullname`
   return rows.map(({ name }) => name)
+}
+
+/** Deletes who was mailed which tracking code, and when. A member's last receipt still goes if it is waiting, and then loses its code. */
+export async function forgetReceipts(tx: ISql, meeting: number): Promise<void> {
+  await tx`
+    delete from plenum.post p where meeting_id = ${meeting} and kind = 'receipt' and (due_at is null or exists (
+      select from plenum.post where meeting_id = p.meeting_id and member_id = p.member_id and kind = p.kind and id > p.id))`
+  await tx`update plenum.post set occurrence = null where meeting_id = ${meeting} and kind = 'receipt'`
 }

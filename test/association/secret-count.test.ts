@@ -2,15 +2,18 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { makeBallot } from '../../src/belenios/make-ballot.ts'
 import { withArchive } from '../../src/meeting/long/secret/outcome.ts'
+import { findColumns } from '../../src/secretariat/meeting-tables.ts'
 import { verifyInWorker } from '../support/archive.ts'
 import { openAssociation } from '../support/association.ts'
 import { inexactGroup } from '../support/belenios-election.ts'
 import { makeElection } from '../support/election.ts'
 import { election, makeLongVote } from '../support/long-vote.ts'
+import { openMailServer, trustingMail } from '../support/mail-server.ts'
+import { until } from '../support/until.ts'
 import { signedAgain, verifyBoth } from '../support/verifiers.ts'
 
 const [yes, no] = [0, 1]
-const club = await openAssociation({ after })
+const club = await openAssociation({ after }, [], trustingMail)
 const [ada, ben, cem] = await club.addMembers(
   ['Ada', 'Ben', 'Cem'].map((name) => ({ name, email: `${name}@example.org` })),
 )
@@ -83,4 +86,46 @@ test('a ranking that is not the embedding of its numbers is unread in the minute
   assert.deepEqual([outcome.tally, outcome.unread], [[1, 0], 1])
   const verdict = await verifyInWorker(await people.archive(), { code: null, digest: null })
   assert.equal(withArchive({ facts: (await vote.minutes()).json.facts, checks: [] }, verdict).at(-1).ok, true)
+})
+
+test('after the count no row ties a member to a ballot, and the turnout stays', async (t) => {
+  const { sql } = club.db
+  await club.ok('PUT', '/association', { name: 'Rowing Club', language: 'en', zone: 'UTC' })
+  await club.ok('PUT', '/mail', (await openMailServer(t)).settings)
+  const people = await makeElection(club, { chair: ada })
+  const { vote } = people
+  const cast = [await people.cast(cem, no), await people.cast(cem, yes), await people.cast(ada, yes)]
+  const traces = cast.flatMap(({ ballot, tracker }) => [tracker, JSON.parse(ballot).credential])
+  async function linking(): Promise<string[]> {
+    const tables = []
+    for (const { table } of await findColumns(sql, 'member_id')) {
+      const text = JSON.stringify(await sql`select t::text from ${sql(table)} t`)
+      if (traces.some((trace) => text.includes(trace))) tables.push(table)
+    }
+    return tables.sort()
+  }
+  assert.deepEqual(await linking(), ['plenum.election_credential', 'plenum.post'])
+  const { voters } = await vote.end()
+  await until(
+    'no receipt waits',
+    async () =>
+      (await sql`select from plenum.post where kind = 'receipt' and due_at is not null`).length === 0,
+  )
+  assert.deepEqual(await linking(), [])
+  assert.deepEqual(
+    voters.map(({ answered }) => answered),
+    [1, 0, 1],
+  )
+  assert.equal((await vote.minutes()).json.facts.long.voted.members, 2)
+  for (const member of [ada, ben, cem]) {
+    const { secret } = (await vote.as(member, 'json')).json
+    assert.deepEqual([secret.cast, secret.hasVoted], [null, member !== ben])
+  }
+  assert.deepEqual(
+    (await vote.as(ben, 'codes')).json.codes,
+    cast
+      .slice(1)
+      .map(({ tracker }) => tracker)
+      .sort(),
+  )
 })

@@ -104,7 +104,7 @@ export async function showDesk(tx: TransactionSql, vote: Vote): Promise<DeskData
           filter (where received_on is not null) on_paper
       from plenum.written_vote where meeting_id = ${meeting} group by member_id
       union all select member_id, ${vote.questions.length}::int, 'online', null from plenum.election_credential
-      where meeting_id = ${meeting} and code is not null) w using (member_id)
+      where meeting_id = ${meeting} and ballots > 0) w using (member_id)
     order by name, member_id`
   const unlisted = await tx<DeskData['unlisted']>`
     select member_id id, name from (${entitledWithWeights(tx, meeting)}) e

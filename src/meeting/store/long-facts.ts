@@ -16,7 +16,7 @@ export async function readLongFacts(sql: ISql, meeting: number): Promise<LongFac
       'voted', coalesce(v.secret -> 'voted', (select jsonb_build_object('members', count(distinct member_id),
           'onPaper', count(distinct member_id) filter (where received_on is not null))
         from (select member_id, received_on from plenum.written_vote where meeting_id = v.meeting_id union all
-          select member_id, null from plenum.election_credential where meeting_id = v.meeting_id and code is not null) w
+          select member_id, null from plenum.election_credential where meeting_id = v.meeting_id and ballots > 0) w
         where member_id is distinct from v.chair_id
           and member_id not in (select member_id from plenum.roll where meeting_id = v.meeting_id and struck))),
       'incidents', coalesce((select jsonb_agg(i.incident || jsonb_strip_nulls(jsonb_build_object(

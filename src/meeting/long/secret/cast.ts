@@ -43,13 +43,15 @@ export async function admitBallot(
       ballots: number
       isKnown: boolean
       hasKey: boolean
+      wasCounted: boolean | null
     })[]
   >`
     select e.description, c.credential, c.code, c.ballots, ${instantOf(sql, sql`c.cast_at`)} "at", e.server_key is not null "hasKey",
+      c.ballots > 0 and ${code} = any(e.codes) "wasCounted",
       exists (select from plenum.election_event where meeting_id = c.meeting_id and code = ${code}) "isKnown"
     from plenum.election_credential c join plenum.election e using (meeting_id)
     where c.meeting_id = ${vote.meeting} and c.member_id = ${member}`
-  if (own?.code === code) return null
+  if (own?.code === code || own?.wasCounted) return null
   requireOpen(vote, waitedMs)
   if (!own || !(await findElector(sql, vote, member))) throw refused('noVote')
   if (!own.hasKey) throw refused('keyLost')

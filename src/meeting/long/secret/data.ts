@@ -72,8 +72,10 @@ export type MemberElection = ElectionHead & {
   election: string | null
   /** Their private credential. */
   credential: string | null
-  /** Their last ballot: its tracking code, and when it was stored (ISO 8601). */
+  /** Their last ballot: its tracking code, and when it was stored (ISO 8601). The server forgets it when the election ends. */
   cast: { code: string; at: string } | null
+  /** Whether there is a ballot for them. This stays. */
+  hasVoted: boolean
 }
 
 /** `DeskData.secret`. `isWeighed`: the weights differ, so the organiser is warned that sums may give votes away. */

@@ -56,3 +56,6 @@ export const electionTables = `
     primary key (meeting_id, height),
     unique (meeting_id, code)
   )`
+
+/** Set at the end, when members are parted from their ballots: the tracking codes of the ballots that count. */
+export const countedCodes = `alter table plenum.election add codes text[]`

@@ -15,8 +15,8 @@ export async function showToMember(
   election: Election,
   member: MemberId,
 ): Promise<MemberElection> {
-  const [own] = await sql<Pick<MemberElection, 'election' | 'credential' | 'cast'>[]>`
-    select e.description election, c.secret credential,
+  const [own] = await sql<Pick<MemberElection, 'election' | 'credential' | 'cast' | 'hasVoted'>[]>`
+    select e.description election, c.secret credential, c.ballots > 0 "hasVoted",
       case when code is not null then json_build_object('code', code, 'at', ${instantOf(sql, sql`cast_at`)}) end "cast"
     from plenum.election_credential c join plenum.election e using (meeting_id)
     where c.meeting_id = ${meeting} and c.member_id = ${member}`
@@ -26,6 +26,7 @@ export async function showToMember(
     election: null,
     credential: null,
     cast: own?.cast ?? null,
+    hasVoted: own?.hasVoted ?? false,
     ...(canVote && own),
   }
 }
@@ -53,7 +54,7 @@ export async function showToOfficer(
 
 export async function readCodes(sql: ISql, meeting: number): Promise<TrackingCodes> {
   const rows = await sql<{ code: string }[]>`
-    select code from plenum.election_credential where meeting_id = ${meeting} and code is not null
-    order by code collate "C"`
+    select code collate "C" from plenum.election_credential where meeting_id = ${meeting} and code is not null
+    union all select unnest(codes) from plenum.election where meeting_id = ${meeting} order by code`
   return { codes: rows.map(({ code }) => code) }
 }

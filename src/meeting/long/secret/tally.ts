@@ -17,6 +17,7 @@ import { append, eventAfter, readArchive, storeEvent, type Written } from './arc
 import type { Stage } from './data.ts'
 import { callTellers } from './exchange.ts'
 import { type Election, readElection, setStage } from './read.ts'
+import { unlinkBallots } from './unlink.ts'
 import { waitsForTellers } from '../phases.ts'
 
 /** Closes the archive to ballots. It does nothing for a vote that is not secret. */
@@ -34,6 +35,7 @@ async function end(tx: ISql, meeting: number, result: string | null): Promise<vo
     update plenum.election set stage = ${result === null ? 'abandoned' : 'done'}, result = ${result}, server_key = null
     where meeting_id = ${meeting}`
   await tx`update plenum.election_teller set output = null where meeting_id = ${meeting}`
+  await unlinkBallots(tx, meeting)
 }
 
 /** Ends an election without a result. Nothing of it can be decrypted afterwards. */
@@ -137,7 +139,7 @@ export async function readDecrypted(sql: ISql, meeting: number): Promise<Decrypt
     [{ lists: (number | string | number[])[][] | null; voters: MemberId[] }]
   >`
     select result::json -> 'result' lists, coalesce((select json_agg(member_id order by member_id)
-      from plenum.election_credential where meeting_id = ${meeting} and code is not null), '[]') voters
+      from plenum.election_credential where meeting_id = ${meeting} and ballots > 0), '[]') voters
     from plenum.election where meeting_id = ${meeting}`
   const result = lists?.map((list) => list.map((one) => (Array.isArray(one) ? one : BigInt(one)))) ?? null
   return {

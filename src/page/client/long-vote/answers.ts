@@ -47,7 +47,7 @@ export const isPreview = ({ you }: VoteData): boolean => you.id === 0
 export const isPresiding = ({ you, presiding }: VoteData): boolean => presiding?.member === you.id
 
 export const hasVoted = ({ answers, secret }: VoteData): boolean =>
-  answers.length > 0 || Boolean(secret?.cast)
+  answers.length > 0 || secret?.hasVoted === true
 
 /** A question as the meeting's ballots take it. */
 const askedOf = ({ kind, terms }: VoteData, question: WrittenQuestion): Row['question'] => ({

@@ -46,7 +46,11 @@ export function useEncrypting({ secret, questions }: VoteData): Encrypting {
       const { ballot, tracker } = await makeBallot({ election, credential, choices }, draw)
       const fateIn: Change['fateIn'] = (now) => {
         const code = now.secret?.cast?.code
-        return code === tracker ? 'stored' : code === cast?.code ? 'missing' : 'overtaken'
+        return code === tracker
+          ? 'stored'
+          : code === undefined || code === cast?.code
+            ? 'missing'
+            : 'overtaken'
       }
       return { route: 'vote.ballot', body: { ballot, replaces: cast?.code ?? null }, fateIn }
     } catch {

@@ -1,10 +1,10 @@
-import { readArchive } from './archive.ts'
+import { type Event, readArchive } from './archive.ts'
 import { Audit } from './audit.ts'
 import { checkProofs } from './ballot.ts'
 import { type Check, runCheck } from './checks.ts'
 import { countedRanking, decrypted, type Result, sharesOf } from './decryption.ts'
 import { rankedIn, readElection } from './election.ts'
-import { demand, paired } from './fault.ts'
+import { demand, Fault, paired } from './fault.ts'
 import { trackerOf } from './hashes.ts'
 import { logarithmsOf } from './logarithms.ts'
 import { decryptionOf } from './make-decryption.ts'
@@ -88,9 +88,12 @@ export function checkContribution(archive: Uint8Array, contribution: Contributio
  *
  * @throws Fault if too few trustees have decrypted, or no sum comes out
  */
-export function makeResult(archive: Uint8Array): Readonly<{ type: 'Result'; text: string; result: Result }> {
-  const { audit } = followed(archive)
-  const { election, parts, decryptions, counted } = audit
+export const makeResult = (archive: Uint8Array): Made => resultOf(followed(archive).audit)
+
+type Made = Readonly<{ type: 'Result'; text: string; result: Result }>
+
+function resultOf(audit: Audit, decryptions = audit.decryptions): Made {
+  const { election, parts, counted } = audit
   const { group, questions } = election
   const plains = finish(decrypted(election, toDecrypt(audit), sharesOf(group, parts, decryptions)))
   const lists = paired(questions, plains, 'questions')
@@ -110,4 +113,32 @@ export function makeResult(archive: Uint8Array): Readonly<{ type: 'Result'; text
     ),
   )
   return { type: 'Result', text: writtenResult(stated), result: result as Result }
+}
+
+const subsetsOf = <One>(all: readonly One[], size: number): One[][] =>
+  size === 0
+    ? [[]]
+    : all.flatMap((one, at) => subsetsOf(all.slice(at + 1), size - 1).map((rest) => [one, ...rest]))
+
+/**
+ * Finds `threshold` of the tellers' decryptions that give sums with the server's, which is the archive's last. `before` is the event
+ * that comes before all decryptions.
+ */
+export function soundDecryptions(
+  archive: Uint8Array,
+  threshold: number,
+): { before: Event; sound: Contribution[] } | null {
+  const { audit } = followed(archive)
+  const all = [...audit.decryptions]
+  for (const some of subsetsOf(all.slice(0, -1), threshold))
+    try {
+      resultOf(audit, new Map([...some, ...all.slice(-1)]))
+      return {
+        before: audit.events.at(-1 - all.length) as Event,
+        sound: some.map(([owner, text]) => ({ type: 'PartialDecryption', owner, text })),
+      }
+    } catch (error) {
+      if (!(error instanceof Fault)) throw error
+    }
+  return null
 }

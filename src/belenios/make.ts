@@ -12,6 +12,7 @@ export {
   makeResult,
   makeShuffle,
   makeTally,
+  soundDecryptions,
 } from './make-count.ts'
 export { makeCredentials, makeSetup, makeTrusteeKey } from './make-setup.ts'
 export type { Place } from './trustees.ts'

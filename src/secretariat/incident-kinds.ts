@@ -81,6 +81,8 @@ export const incidentKinds = {
     mailed: ['concerned'],
   }),
   spare: kind<Member>({}),
+  wrongDecryption: kind<object>({ shown: 'all', mailed: ['tellers', 'chairs'] }),
+  decryptionDropped: kind<Member>({ shown: 'all', mailed: ['concerned'] }),
 
   // The end
   collecting: kind<{ until: string }>({ shown: 'all', mailed: ['chairs'] }),

@@ -355,29 +355,55 @@ test('an election that is called off is never decrypted, and its keys are gone',
   await assertMinutesHold(people)
 })
 
-test('a decryption that passes its proof and is wrong ends the vote, and the minutes say so', async () => {
+/** An election with one ballot, which either of two tellers can decrypt. */
+async function awaitingDecryption() {
   const people = await make({ keys: tellersOf([ben, cem], 1) })
-  const { vote } = people
   await people.step(ben, cem, ben, cem, ben, cem)
-  await vote.reaches('open')
+  await people.vote.reaches('open')
   await people.cast(dora, yes)
-  await vote.timeUp()
+  await people.vote.timeUp()
   await people.reaches('decrypting')
+  return people
+}
 
-  // The proof's hash does not cover the factor, so that can be worked out from the proof.
+async function decryptWrongly(people, member) {
+  const { index, turn } = (await people.asTeller(member)).json
   const { election: held } = await verified(await people.archive())
   const { generator, order } = held.group
-  const place = { group: 'Ed25519', size: 2, threshold: 1, index: 1 }
-  const share = await shareIn(place, people.codes.get(ben), (await people.asTeller(ben)).json.turn.output)
-  const sent = JSON.parse((await people.nextStep(ben)).text)
+  const place = { group: 'Ed25519', size: 2, threshold: 1, index }
+  const share = await shareIn(place, people.codes.get(member), turn.output)
+  const sent = JSON.parse((await people.nextStep(member)).text)
   const alpha = held.group.read(sent.decryption_factors[0][0]).power(invert(share, order))
   const [ofKey, ofAlpha] = [generator.power(5n), generator.power(7n)]
   const challenge = decryptionChallenge(held, String(generator.power(share)), [ofKey, ofAlpha])
   const response = mod(5n - share * challenge, order)
   sent.decryption_factors[0][0] = String(ofAlpha.over(alpha.power(response)).power(invert(challenge, order)))
   sent.decryption_proofs[0][0] = { challenge: String(challenge), response: String(response) }
-  assert.equal((await people.asTeller(ben, { step: 'decryption', text: JSON.stringify(sent) })).status, 200)
+  assert.equal(
+    (await people.asTeller(member, { step: 'decryption', text: JSON.stringify(sent) })).status,
+    200,
+  )
+}
 
+test('after a wrong decryption another teller finishes the count, and the minutes say so', async () => {
+  const people = await awaitingDecryption()
+  const { vote } = people
+  await decryptWrongly(people, ben)
+  await people.reaches('decrypting')
+  assert.deepEqual(await turnsIn(vote), [null, 'decryption'])
+  await people.step(cem)
+  await vote.reaches('over')
+  assert.deepEqual((await outcomesOf(vote))[0].tally, [1, 0, 0])
+  assert.match((await vote.minutes('minutes')).text, /The decryption by \W?Ben\W? gave no result/)
+  await assertSound(people)
+})
+
+test('wrong decryptions end the vote once no teller is left', async () => {
+  const people = await awaitingDecryption()
+  const { vote } = people
+  await decryptWrongly(people, ben)
+  await people.reaches('decrypting')
+  await decryptWrongly(people, cem)
   await vote.reaches('over')
   assert.deepEqual([(await vote.desk()).results, await secretsOf(vote)], [[], []])
   assert.match((await vote.minutes('minutes')).text, /decryption is wrong/)

@@ -34,7 +34,7 @@ export async function append(
 
 const eventsAtOnce = 50
 
-/** The archive up to the election's last event, in pieces. Events never change, so this needs no transaction. */
+/** The archive up to the election's last event, in pieces. Only spoilt.ts ever changes events, so this needs no transaction. */
 export async function* piecesOf(
   sql: ISql,
   retry: Retry,

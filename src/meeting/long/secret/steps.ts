@@ -128,7 +128,7 @@ export async function storeStep(
   if (isOfCount(step)) {
     const after = await append(tx, election, contentOf(teller, step, text))
     // As many tellers as can decrypt have to shuffle. Whoever could undo all shuffles could thus read the ballots anyway.
-    if (done === election.threshold) {
+    if (done >= election.threshold) {
       if (step === 'shuffle') await append(tx, after, { type: 'EndShuffles' })
       await setStage(tx, meeting, step === 'shuffle' ? 'decrypting' : 'finishing')
     }

@@ -16,7 +16,8 @@ import { inThread } from './threads.ts'
 import { append, eventAfter, readArchive, storeEvent, type Written } from './archive.ts'
 import type { Stage } from './data.ts'
 import { callTellers } from './exchange.ts'
-import { type Election, readElection, setStage } from './read.ts'
+import { type Election, howManyDid, readElection, setStage } from './read.ts'
+import { awaitAnotherTeller, keepDecryptions } from './spoilt.ts'
 import { unlinkBallots } from './unlink.ts'
 import { waitsForTellers } from '../phases.ts'
 
@@ -62,11 +63,12 @@ class Sequel {
   }
 
   async store({ sql, retry }: Deps, then: (tx: ISql) => Promise<void>): Promise<void> {
-    const { meeting, stage } = this.#election
+    const { meeting, stage, last } = this.#election
     await retry(() =>
       sql.begin(async (tx) => {
         await holdMeetingWrites(tx, meeting)
-        if ((await readElection(tx, meeting))?.stage !== stage) return
+        const now = await readElection(tx, meeting)
+        if (now?.stage !== stage || now.last?.hash !== last?.hash) return
         for (const event of this.#events) await storeEvent(tx, meeting, event)
         await then(tx)
       }),
@@ -87,8 +89,10 @@ async function tally(deps: Deps, election: Election): Promise<void> {
   })
 }
 
-/** The format's proof lets a teller pass a wrong decryption. No sum comes out then, and the archive cannot take it back. */
-async function endSpoilt(tx: ISql, meeting: number): Promise<void> {
+/** For decryptions that give no sums. The vote ends only if no teller is left to ask. */
+async function askOrEnd(tx: ISql, election: Election): Promise<void> {
+  const { meeting, size } = election
+  if (howManyDid(election, 'decryption') < size) return await awaitAnotherTeller(tx, meeting)
   await dropKeys(tx, meeting)
   await recordIncident(tx, meeting, {
     type: 'abandoned',
@@ -111,11 +115,18 @@ async function finish(deps: Deps, election: Election): Promise<void> {
     throw new Error("the server's key is missing: restore an operator's backup, or give the vote up")
   const sequel = new Sequel(election, await readArchive(sql, retry, election))
   await sequel.add(await inThread('makeDecryption', sequel.archive, row.key))
+  const unchanged = new Sequel(election, sequel.archive)
+  if (howManyDid(election, 'decryption') > election.threshold) {
+    const found = await inThread('soundDecryptions', sequel.archive, election.threshold)
+    return await unchanged.store(deps, (tx) =>
+      found ? keepDecryptions(tx, election, found) : askOrEnd(tx, election),
+    )
+  }
   const content = await inThread('makeResult', sequel.archive).catch((error: unknown) => {
     if (error instanceof Fault) return null
     throw error
   })
-  if (!content) return await new Sequel(election, sequel.archive).store(deps, (tx) => endSpoilt(tx, meeting))
+  if (!content) return await unchanged.store(deps, (tx) => askOrEnd(tx, election))
   await sequel.add(content)
   await sequel.store(deps, (tx) => end(tx, meeting, writtenResult(content.result)))
 }

@@ -377,7 +377,10 @@ function withPoint(amount, places) {
 }
 
 /** Counts the ranks in `choices`, as far as `lots` settle the ties. `weights` are millionths of a vote, by default one vote each. */
-export function countRanks({ answers, election, weights = [] }, choices, lots = []) {
+export function countRanks({ answers, election: asked, weights = [] }, choices, lots = []) {
+  // With a seat to spare, re-opening the nominations could keep nobody out.
+  const most = asked.reopen ? Math.max(1, answers.length - 1 - (asked.withdrawn?.length ?? 0)) : Infinity
+  const election = { ...asked, seats: Math.min(asked.seats, most) }
   const piles = new Map()
   for (const [n, ranks] of choices.entries())
     if (ranks)

@@ -77,6 +77,10 @@ export function atOnce<Result>(steps: Steps<Result>): Result {
 export const standingIn = ({ candidates, withdrawn = [] }: RankedTerms): number[] =>
   Array.from({ length: candidates }, (_, candidate) => candidate).filter((one) => !withdrawn.includes(one))
 
+/** The seats that a count fills. With a seat to spare, re-opening the nominations could keep nobody out. */
+export const contestedSeats = (terms: RankedTerms): number =>
+  terms.reopen ? Math.max(1, Math.min(terms.seats, standingIn(terms).length - 1)) : terms.seats
+
 export function hasEqualRanks(ranks: Ranks): boolean {
   const given = ranks.filter((rank) => rank > 0)
   return new Set(given).size < given.length

@@ -2,6 +2,7 @@
 // elected, which is not proportional.
 import { decimal } from './decimal.ts'
 import {
+  contestedSeats,
   papersAStep,
   type RankedMethod,
   type RankedPaper,
@@ -72,9 +73,9 @@ export const schulze: RankedMethod = {
     const isAnyValid = papers.some(
       ({ paper, weight }) => weight > 0n && standing.some((one) => paper[one]! > 0),
     )
-    while (isAnyValid && elected.length < Math.min(terms.seats, order.length)) {
+    while (isAnyValid && elected.length < Math.min(contestedSeats(terms), order.length)) {
       const left = order.filter((one) => !elected.includes(one))
-      const seatsLeft = terms.seats - elected.length
+      const seatsLeft = contestedSeats(terms) - elected.length
       // A seat is safe if too few others could come first, however the ties fell.
       const safe = left.find((one) => left.filter((other) => !beats(one, other)).length <= seatsLeft)
       const unbeaten = left.filter((one) => !left.some((other) => beats(other, one)))

@@ -1,6 +1,7 @@
 // What the single transferable votes have in common.
 import { decimal, sum } from './decimal.ts'
 import {
+  contestedSeats,
   type Preferences,
   preferencesOf,
   type RankedCount,
@@ -65,7 +66,8 @@ export const transferable = (
   count: (terms: RankedTerms, papers: readonly Preferences[], ties: Ties) => Steps<RankedCount>,
 ): RankedMethod => ({
   equalRanks: false,
-  *count(terms, papers) {
+  *count(asked, papers) {
+    const terms = { ...asked, seats: contestedSeats(asked) }
     const valid = yield* preferencesOf(terms, papers)
     return yield* countPastIdleTies((ties) => count(terms, valid, ties), terms.lots ?? [], valid.length)
   },

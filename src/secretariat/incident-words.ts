@@ -4,18 +4,23 @@ import type english from '../texts/en/incidents.json'
 import type { Texts, Values } from '../texts/texts.ts'
 import type { Happening } from './incident-kinds.ts'
 
-/** `time` and `day` write those as the reader's document does. */
+/** `time`, `end` (a closing time) and `day` write those as the reader's document does. */
 export type IncidentWording = Readonly<{
   t: Texts<typeof english>
   time: (instant: string) => string
+  end: (instant: string) => string
   day: (day: string) => string
 }>
 
+/** The times of these incidents are closing times. */
+const withDeadlines = new Set<Happening['type']>(['extended', 'collecting'])
+
 /** A message gets a list of texts as one text, and `members` as their number. `hasReason` says whether one is given. */
-function valuesOf(incident: Happening, { t, time, day }: IncidentWording): Values {
+function valuesOf(incident: Happening, { t, time, end, day }: IncidentWording): Values {
   const values: Record<string, string | number> = { hasReason: String('reason' in incident) }
   for (const [name, value] of Object.entries<unknown>(incident))
-    if (name === 'from' || name === 'until') values[name] = time(String(value))
+    if (name === 'from' || name === 'until')
+      values[name] = (withDeadlines.has(incident.type) ? end : time)(String(value))
     else if (name === 'receivedOn') values[name] = day(String(value))
     else if (Array.isArray(value))
       values[name] = name === 'members' ? value.length : t.list(value.map(String))

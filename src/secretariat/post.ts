@@ -1,4 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import type { Reason } from './reason-words.ts'
 
 // Any door asks for mail here, in the transaction that stores what the mail tells. The association door sends it.
 
@@ -16,6 +17,10 @@ export type ToldResult = Readonly<{
   verdict: string
   names: readonly string[]
   votes: readonly [number, number, number] | null
+  /** A mail that an earlier version has stored has none. */
+  reasons?: readonly Reason[]
+  /** Set for an election for which nobody stood, as it is no longer on the agenda. */
+  vacancy?: Readonly<{ label: string; title: string }>
 }>
 
 /** What a mail is about. Its words are written when it goes, and one that is no longer true by then is dropped. */

@@ -56,6 +56,14 @@ test("a form's workbook is counted as its CSV is, and a damaged one is refused b
   assert.deepEqual([cut.code, cut.stderr.replace(/.*\//, '')], [2, 'cut.xlsx" is damaged or cut off'])
 })
 
+test('with fewer names than seats the other seats stay empty', async () => {
+  for (const method of ['scottish', 'meek', 'schulze']) {
+    const { code, stdout } = await count('few.csv', 'Ada;Bo\n1;2\n1;2\n', '-method', method, '-seats', '3')
+    assert.equal(code, 0)
+    assert.match(stdout, /Elected: "Ada".*"Bo".*\nSeats that stay empty: 1$/m)
+  }
+})
+
 test('a tie is reported with status 1, and the count goes on with the lot', async () => {
   const table = Buffer.from('\ufeffAda;Bo;Cy\r\n1;2;3\r\n2;1;3\r\n', 'utf16le')
   const stopped = await count('tie.csv', table, '-method', 'schulze', '-json')
@@ -80,7 +88,6 @@ test('what cannot be counted ends with status 2 and the cause', async () => {
     [file, '-method scottish -best highest', /are for tables/],
     [file, '-method scottish -question 2', /-question takes a number from 1 to 1/],
     [file, '-method scottish -unranked last', /-unranked does not apply to scottish/],
-    [file, '-method schulze -seats 3', /3 seats cannot be filled from 2 candidates/],
     [file, '-method schulze -seats 0', /-seats takes a number from 1/],
     [file, '-method schulze -lots 1', /more lots than ties/],
     [file.replace('3 1 0', '3 7 0'), '-method schulze', /line 2: "7" is not a candidate's number/],

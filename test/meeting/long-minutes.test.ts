@@ -69,7 +69,7 @@ test('the count and the minutes of a long vote', async (t) => {
     )
     assert.match(
       text,
-      /Ann Berg decided the tie as the chair.*The lot, drawn by Plenum.*Nobody is elected\. Tied: X and Y/s,
+      /Ann Berg decided the tie as the chair.*The lot, drawn by Plenum.*Nobody is elected\. X and Y are tied/s,
     )
     assert.match(text, /Ties: Where the rules or a ranked count call for a lot/)
     const hidden = await decide({ questions, terms: { names: 'totals' } }, ...choices)
@@ -86,7 +86,7 @@ test('the count and the minutes of a long vote', async (t) => {
       [outcomes[0].carried, outcomes[0].leastShares],
       [false, { cast: '10', needed: '10.5', met: false }],
     )
-    assert.match(text, /Shares that voted: 10, at least 10.5 needed: not met/)
+    assert.match(text, /Too few shares voted: 10, and the quorum was 10.5/)
   })
 
   const files = [

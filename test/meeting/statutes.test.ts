@@ -325,8 +325,11 @@ test('a least number of votes, re-opened nominations, and dropping the last', as
   ])
 
   const { words, report } = await finish()
-  assert.match(words, /Rejected: 2 for, 1 against\. Votes cast: 3, at least 8 needed: not met\./)
-  assert.match(words, /Elected: Ada\. 1 seat is not filled\. The nominations are re-opened\./)
+  assert.match(words, /Not decided: 2 for, 1 against\. Too few voted: 3, and the quorum was 8\./)
+  assert.match(
+    words,
+    /Elected: Ada\. Too few votes to be elected: [^.]+\. One seat is empty\. The nominations are re-opened\./,
+  )
   assert.match(words, /If nobody is elected, the last drops out/)
   assert.doesNotMatch(words + report, /lected[^.:]*: "?Nobody/)
   const changed = await tamper(four({ dropsLast: true }), sql`election = election - 'dropsLast'`)

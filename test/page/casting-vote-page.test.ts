@@ -40,7 +40,7 @@ test(
     await vote.cast(cem, 1)
     await vote.end()
     await lookAgain(page)
-    await assertAtTop(page, 'casting-result', page.getByText('Ada Müller decided the tie: No.'))
+    await assertAtTop(page, 'casting-result', page.getByText('Ada Müller decided the tie as the chair.'))
 
     const { page: without } = await visit('totals')
     await assertAtTop(

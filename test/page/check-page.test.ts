@@ -60,7 +60,10 @@ test('the page "Check"', { skip }, async (t) => {
     await says(page, 'good', 'These minutes are in order')
     const decisions = await page.locator('.recounted li').allInnerTexts()
     assert.equal(decisions.length, 8)
-    assert.match(decisions[5] ?? '', /^Is the roof renewed\?\s+Rejected: 2 for, 3 against\.$/)
+    assert.match(
+      decisions[5] ?? '',
+      /^Is the roof renewed\?\s+Rejected: 2 for, 3 against\. It needed 3 of the 5 yes and no votes\.$/,
+    )
     assert.equal(await page.getByText('Whether this is the meeting that the members saw').count(), 1)
     const { text } = await verify(file)
     assert.deepEqual(

@@ -91,7 +91,7 @@ suite('an election on a member’s page', { skip }, async () => {
     await assertInSight(said(page, /Ben Adler \(Yes\).*Dan Brown \(No\)/), said(page, 'Blank ballot'))
     await press(button(page, 'Cast 2 votes'))
     await chairs({ type: 'vote', question, vote: [1, 0, 0, 0, 0] })
-    await assertFits(page, 'election-tied', said(page, /have equal votes for the last seat/))
+    await assertFits(page, 'election-tied', said(page, /are tied for the last seat/))
     await drawLot(0)
     await assertInSight(said(page, 'Elected: Ada Lovelace'), said(page, 'The lot decided for Ada Lovelace.'))
   })

@@ -24,6 +24,7 @@ import {
 import { scrollAndPress } from '../support/preparing.ts'
 import { currentRuntime } from '../support/server.ts'
 import { lookAgain, reach } from '../support/vote-page.ts'
+import { until } from '../support/until.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 
@@ -57,7 +58,7 @@ suite('votes without a meeting, from the organiser’s page to the minutes', { s
     return page
   }
 
-  test('a board’s circular resolution is sent in at most 12 clicks, and ends when it is decided', async (t) => {
+  test('a board’s circular resolution is sent in at most 12 clicks, and stays open for the last member', async (t) => {
     const page = await club.visit(t, browser, 'meetings', { viewport: laptop, timezoneId: 'UTC' })
     const clicks = await countClicks(page)
     await press(link(page, 'A vote without a meeting'))
@@ -97,6 +98,9 @@ suite('votes without a meeting, from the organiser’s page to the minutes', { s
     await confirmMails(page)
     await castOn(await follow(t, 'Ben', /Reminder.*A new eight/), 'Yes')
 
+    await until('Ben has voted', async () => (await vote.as(ben, 'json')).json.answers.length === 1)
+    await vote.cast(cem, 1)
+    await vote.timeUp()
     await vote.reaches('over')
     await refresh(page)
     await assertInSight(link(page, 'Open the minutes'), page.getByText('Carried', { exact: true }))

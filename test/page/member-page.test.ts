@@ -98,7 +98,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
       page,
       'result',
       said(page, /^Carried$/),
-      said(page, '2 were needed: more than half of 3.'),
+      said(page, 'It needed 2 of the 3 yes and no votes.'),
     )
     assert.deepEqual(await page.locator('.tallies li').allTextContents(), ['Yes  2', 'No  1', 'Abstain  1'])
     await announced(page, /Carried\. Yes 2\. No 1\. Abstain 1\./)

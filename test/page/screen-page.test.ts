@@ -59,7 +59,7 @@ suiteInEachFont('an assembly on the big screen', { skip }, async (font) => {
     await vote(question, 0, 1)
     await shows('vote', question, text, '2 of 3 have voted')
     await vote(question, 0)
-    await shows('result', /^Carried$/, /^Abstain$/, /2 were needed/)
+    await shows('result', /^Carried$/, /^Abstain$/, /It needed 2/)
     await assertAccessible(page, 'a result')
 
     await chairs({ type: 'goto', item: 2 })

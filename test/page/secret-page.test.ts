@@ -119,7 +119,7 @@ suite('a secret vote on a member’s page', { skip }, async () => {
       member,
       'secret-result',
       said(member, /^Carried$/),
-      said(member, '3 were needed: at least two thirds of 4.'),
+      said(member, 'It needed 3 of the 4 yes and no votes.'),
       said(member, 'Your ballot was counted'),
     )
     await said(robbed, 'This page has counted all 5').waitFor()

@@ -7,7 +7,7 @@ import { frenchForm } from './form-french.ts'
 import { questionsTable } from './form-questions.ts'
 import { blank, paragraphs } from './letter.ts'
 import type { Holder } from './list.ts'
-import { type InvitationTexts, lastMomentText, type Notice, whenText } from './notice.ts'
+import { earlyEndOf, type InvitationTexts, lastMomentText, type Notice, whenText } from './notice.ts'
 
 /** `advance` has the rules that a voter should know; it is null for a long vote. */
 export type Form = Readonly<{
@@ -45,6 +45,7 @@ export function votingForm(notice: Notice, form: Form, voter: Holder, t: Invitat
   const { name, number } = voter
   const hints = [
     f('due', { when: lastMomentText(notice, t, until) }),
+    ...earlyEndOf(notice, t),
     ...(advance ? [advanceTermsText(advance, t.language)] : []),
   ]
   return markup`<article><header dir="auto">${notice.association}</header><h2>${f(advance ? 'title.advance' : 'title')}</h2>

@@ -9,6 +9,7 @@ import { type Language, languages } from '../../texts/languages.ts'
 import type { Texts } from '../../texts/texts.ts'
 import { noMeeting } from '../meetings.ts'
 import { presetsOfLaw } from '../../secretariat/usual-rules.ts'
+import { lastMoment } from '../../secretariat/last-moment.ts'
 
 export const textsIn = catalogue('invitations', english)
 export type InvitationTexts = Texts<typeof english>
@@ -27,6 +28,7 @@ export type LongVote = Readonly<{
   showsNames: boolean
   /** The member who has only a casting vote. */
   chair: number | null
+  endsWhenDecided: boolean
   isDraft: boolean
   isClosed: boolean
 }>
@@ -98,6 +100,7 @@ export async function readNotice(sql: ISql, id: number): Promise<Notice> {
         'nominationsUntil', case when v.nominations_until > now() then v.nominations_until end,
         'isFinal', coalesce((v.terms ->> 'isFinal')::boolean, false), 'isSecret', coalesce(v.terms ->> 'names' = 'secret', false),
         'showsNames', coalesce(v.terms ->> 'names' = 'shown', true), 'chair', ${castingChair(sql)},
+        'endsWhenDecided', coalesce((v.terms ->> 'endsWhenDecided')::boolean, false),
         'isDraft', v.phase = 'draft', 'isClosed', ${isClosedVote(sql)}) end vote
     from membership_meeting m cross join plenum.association a left join plenum.details d on d.meeting_id = m.id
       left join plenum.wording w on w.meeting_id = m.id left join plenum.assembly r on r.meeting_id = m.id
@@ -127,9 +130,11 @@ function knownZone(zone: string): string {
 
 const localeOf = ({ language }: InvitationTexts): string => (language === 'en' ? 'en-GB' : language)
 
+type Timed = Pick<Notice, 'start' | 'zone' | 'place' | 'call'>
+
 /** The day and the time of the start, or of another moment. The zone is named unless all come to one place. */
 export function whenText(
-  { start, zone, place, call }: Pick<Notice, 'start' | 'zone' | 'place' | 'call'>,
+  { start, zone, place, call }: Timed,
   t: InvitationTexts,
   at: Date | string = start,
 ): string {
@@ -145,11 +150,8 @@ export function whenText(
 }
 
 /** A time until which something is due. Midnight is written as the last minute of the day that it ends. */
-export function lastMomentText(notice: Notice, t: InvitationTexts, until: string): string {
-  const end = new Date(until)
-  const before = new Date(end.getTime() - 1)
-  return whenText(notice, t, dayText(before, notice, t) === dayText(end, notice, t) ? end : before)
-}
+export const lastMomentText = (notice: Timed, t: InvitationTexts, until: Date | string): string =>
+  whenText(notice, t, lastMoment(until, knownZone(notice.zone)))
 
 /** The day of a time in the meeting's zone, or one so many days before it. */
 export function dayText(time: Date, { zone }: Notice, t: InvitationTexts, daysBefore = 0): string {
@@ -158,6 +160,9 @@ export function dayText(time: Date, { zone }: Notice, t: InvitationTexts, daysBe
     Date.parse(time.toLocaleDateString('sv', { timeZone: knownZone(zone) })) - daysBefore * 86_400_000
   return new Date(day).toLocaleDateString(localeOf(t), { dateStyle: 'long', timeZone: 'UTC' })
 }
+
+export const earlyEndOf = ({ vote }: Notice, t: InvitationTexts): string[] =>
+  vote?.endsWhenDecided ? [postTextsIn(t.language)('endsEarly')] : []
 
 /** When and where, or the times of a long vote, a line each. */
 export function factLines(notice: Notice, t: InvitationTexts): string[] {
@@ -171,9 +176,12 @@ export function factLines(notice: Notice, t: InvitationTexts): string[] {
   const p = postTextsIn(t.language)
   const { nominationsUntil, until } = vote
   return [
-    ...(nominationsUntil === null ? [] : [p('nominations', { when: whenText(notice, t, nominationsUntil) })]),
+    ...(nominationsUntil === null
+      ? []
+      : [p('nominations', { when: lastMomentText(notice, t, nominationsUntil) })]),
     p('opens', { when: whenText(notice, t) }),
-    p('ends', { when: whenText(notice, t, until) }),
+    p('ends', { when: lastMomentText(notice, t, until) }),
+    ...earlyEndOf(notice, t),
   ]
 }
 

@@ -6,7 +6,14 @@ import { hasVoted } from '../../secretariat/post.ts'
 import { lockSpace } from '../../db/schema.ts'
 import { newKey } from '../../secretariat/site-tables.ts'
 import { addressees, owesVote } from './list.ts'
-import { type InvitationTexts, isClosedVote, isOpenVote, postTextsIn, whenText } from './notice.ts'
+import {
+  type InvitationTexts,
+  isClosedVote,
+  isOpenVote,
+  postTextsIn,
+  lastMomentText,
+  whenText,
+} from './notice.ts'
 
 /** How often links can be asked for, on all nodes together. Addresses that are nobody's count like the others. */
 export const requestLimits = { addressHour: 3, addressDay: 6, callerHour: 30, allHour: 600 } as const
@@ -98,7 +105,7 @@ export function entryTime(entry: Entry, t: InvitationTexts): string {
   const p = postTextsIn(t.language)
   if (entry.until === null) return t('notice.when', { when: whenText(entry, t) })
   return entry.isOpen
-    ? p('ends', { when: whenText(entry, t, entry.until) })
+    ? p('ends', { when: lastMomentText(entry, t, entry.until) })
     : p('opens', { when: whenText(entry, t) })
 }
 

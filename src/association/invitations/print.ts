@@ -9,7 +9,14 @@ import { formStyle } from './form-questions.ts'
 import { lettersFor, letterStyle, proxyForm } from './letter.ts'
 import type { Card } from './links.ts'
 import type { Holder } from './list.ts'
-import { type InvitationTexts, type Notice, postTextsIn, textsIn, whenText } from './notice.ts'
+import {
+  type InvitationTexts,
+  type Notice,
+  postTextsIn,
+  textsIn,
+  lastMomentText,
+  whenText,
+} from './notice.ts'
 import { mayGiveProxy } from './passages.ts'
 
 const cardsPerPage = 8
@@ -40,7 +47,7 @@ const nameOf = ({ name, number }: Card, t: InvitationTexts): Markup =>
 
 function cardsFor(notice: Notice, base: string, t: InvitationTexts): (card: Card) => Markup {
   const when = notice.vote
-    ? postTextsIn(t.language)('ends', { when: whenText(notice, t, notice.vote.until) })
+    ? postTextsIn(t.language)('ends', { when: lastMomentText(notice, t, notice.vote.until) })
     : whenText(notice, t)
   const head = markup`<p><b>${notice.association}</b><br>${notice.title}<br>${when}</p>`
   return (card) =>

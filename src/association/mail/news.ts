@@ -2,6 +2,7 @@
 import { incidentAdvice, incidentText, type IncidentWording } from '../../secretariat/incident-words.ts'
 import { catalogue } from '../../texts/catalogue.ts'
 import incidentsInEnglish from '../../texts/en/incidents.json' with { type: 'json' }
+import reasonsInEnglish from '../../texts/en/reasons.json' with { type: 'json' }
 import type { ToldAnswer, ToldResult } from '../../secretariat/post.ts'
 import type { Settings } from '../settings.ts'
 import type { IncidentNews, News } from './claims.ts'
@@ -16,10 +17,12 @@ import {
   postTextsIn,
   type PostTexts,
   textsIn,
+  lastMomentText,
   whenText,
 } from '../invitations/notice.ts'
 import { type Entry, entryTime } from '../invitations/own-links.ts'
 import { castingVoteOf } from '../invitations/passages.ts'
+import { reasonText } from '../../secretariat/reason-words.ts'
 
 type Paragraphs = (string | string[])[]
 
@@ -39,16 +42,19 @@ function answerLines({ label, question, marks, isOnPaper }: ToldAnswer, p: PostT
   ]
 }
 
+const reasonTextsIn = catalogue('reasons', reasonsInEnglish)
+
 function resultLines(
-  { item, verdict, names, votes }: ToldResult,
+  { item, verdict, names, votes, reasons = [], vacancy }: ToldResult,
   { agenda }: Notice,
   p: PostTexts,
 ): string[] {
   const [yes = 0, no = 0, abstain = 0] = votes ?? []
   return [
-    ...agenda.filter(({ id }) => id === item).map(itemLine),
+    ...(vacancy ? [vacancy] : agenda.filter(({ id }) => id === item)).map(itemLine),
     indented(p('result.verdict', { verdict, names: p.list(names) })),
     ...(votes ? [indented(p('result.votes', { yes, no, abstain }))] : []),
+    ...reasons.map((one) => indented(reasonText(one, reasonTextsIn(p.language)))),
   ]
 }
 
@@ -60,6 +66,7 @@ function incidentParagraphs(notice: Notice, { incident, reader, holds, isWaiting
   const wording: IncidentWording = {
     t: incidentTextsIn(language),
     time: (instant) => whenText(notice, t, instant),
+    end: (instant) => lastMomentText(notice, t, instant),
     day: (day) => dayText(new Date(day), { ...notice, zone: 'UTC' }, t),
   }
   return [
@@ -90,7 +97,9 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Parag
       notice.agenda
         .filter(({ id }) => id === news.item)
         .map(({ title: office }) => p('nominated.office', { office })),
-      vote?.nominationsUntil ? p('nominations', { when: whenText(notice, t, vote.nominationsUntil) }) : '',
+      vote?.nominationsUntil
+        ? p('nominations', { when: lastMomentText(notice, t, vote.nominationsUntil) })
+        : '',
       [p('nominated.link'), `${own}/vote`],
       t('mail.personal', { name: holder.name }),
     ]
@@ -114,7 +123,7 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Parag
     castingVoteOf(notice, holder, p),
     isWithheld ? p('receipt.whyWithheld') : '',
     vote && !vote.isFinal && !vote.isClosed
-      ? p('receipt.change', { when: whenText(notice, t, vote.until) })
+      ? p('receipt.change', { when: lastMomentText(notice, t, vote.until) })
       : '',
     [p(isWithheld ? 'receipt.page' : 'receipt.link'), `${own}/vote`],
     p(isWithheld ? 'receipt.notSent' : 'receipt.notYou'),

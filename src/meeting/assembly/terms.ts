@@ -4,12 +4,12 @@
 import * as v from 'valibot'
 import { readFields } from '../../hub/json.ts'
 import type { Rejection } from '../../hub/rejection.ts'
-import { namesOn, unrankedReadings } from '../voting/marks.ts'
+import { maxNames, namesOn, unrankedReadings } from '../voting/marks.ts'
 import { allMethods } from '../voting/methods.ts'
 import { isByPairs, isRanked } from '../voting/ranks.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { foldText, idField, textField } from '../model/fields.ts'
-import { ElectionFields, PollFields } from '../voting/poll-fields.ts'
+import { ElectionFields, LongChoiceFields, PollFields } from '../voting/poll-fields.ts'
 import { MajorityChoice, OwnQuorum } from './rules.ts'
 import { fault, invalid } from '../model/rejections.ts'
 
@@ -75,7 +75,7 @@ export const decisionFields = {
   ),
 }
 
-const termsWith = ({ entries }: typeof PollFields) =>
+const termsWith = ({ entries }: typeof PollFields, mayLackNames = false) =>
   v.pipe(
     v.object({ ...entries, ...decisionFields }),
     v.check(
@@ -105,10 +105,10 @@ const termsWith = ({ entries }: typeof PollFields) =>
         ? hasOne('yes') && hasOne('no') && roles?.length === answers.length
         : roles === null
     }, badRoles),
-    v.check(
-      ({ election, answers }) => !election || election.seats <= namesOn({ answers, election }).length,
-      fault('tooFewNames'),
-    ),
+    v.check(({ election, answers }) => {
+      const names = namesOn({ answers, election }).length
+      return !election || election.seats <= (mayLackNames && names > 0 ? maxNames : names)
+    }, fault('tooFewNames')),
   )
 
 const [withAnswers, withNames] = [termsWith(PollFields), termsWith(ElectionFields)]
@@ -129,4 +129,12 @@ const usualMotion = { answers: ['Yes', 'No', 'Abstain'], roles: ['yes', 'no', 'a
 export function readTerms(json: Readonly<Record<string, unknown>>): Terms | Rejection {
   const isUsual = json['kind'] === 'motion' && json['answers'] === undefined
   return readFields(Terms, isUsual ? { ...json, ...usualMotion } : json)
+}
+
+const [longChoice, longElection] = [termsWith(LongChoiceFields), termsWith(ElectionFields, true)]
+
+/** In a long vote an election may have fewer names than seats, and a choice as many answers as an election has names. */
+export function readLongTerms(json: Readonly<Record<string, unknown>>): Terms | Rejection {
+  if (json['kind'] === 'election') return readFields(longElection, json)
+  return json['kind'] === 'choice' ? readFields(longChoice, json) : readTerms(json)
 }

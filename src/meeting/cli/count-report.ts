@@ -156,6 +156,7 @@ function linesOf({ file, question, method, seats, count, overvotes }: Counted): 
       (one) => `Tie of ${list(one.among)} on ${stakes[one.for]}: ${name(one.picked)}, ${grounds[one.by]}.`,
     ),
     `Elected${tie ? ' so far' : ''}: ${list(elected) || 'nobody'}`,
+    ...(!tie && elected.length < seats ? [`Seats that stay empty: ${seats - elected.length}`] : []),
     ...(tie
       ? [
           `The count stops at a tie of ${list(tie.among)}: a lot must decide ${stakes[tie.for]}.`,

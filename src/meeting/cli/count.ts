@@ -127,8 +127,6 @@ function chosenOf(elections: readonly BallotFile[], { question, lots }: Input): 
 function countFile(read: BallotFile, { method, unranked, lots, ...input }: Input): Omit<Counted, 'question'> {
   const { names, withdrawn, places } = read
   const seats = input.seats ?? read.seats ?? 1
-  if (seats > names.length)
-    throw new UsageError(`${seats} seats cannot be filled from ${names.length} candidates`)
   const overvotes: number[] = []
   const papers = read.papers.map((one) => {
     if (rankedMethods[method].equalRanks || !hasEqualRanks(one.paper)) return one

@@ -148,6 +148,8 @@ export type VoteHead = {
   terms: LongTerms
   questions: WrittenQuestion[]
   papers: Attachment[]
+  /** The elections of a long vote that are not among its questions, because nobody stood. */
+  vacancies: { item: number; label: string; title: string }[]
   /** Set once a long vote is over. */
   results: WrittenResult[] | null
   /** The reason, if an officer has called the vote off. */

@@ -5,10 +5,12 @@ import { askForMail, type ToldAnswer, type ToldResult } from '../../secretariat/
 import type { Choice, Outcome } from '../assembly/data.ts'
 import type { MemberId } from '../model/member.ts'
 import { isRanked } from '../voting/ranks.ts'
-import { verdictOf } from '../voting/verdict.ts'
+import { lacksTurnout, verdictOf } from '../voting/verdict.ts'
 import type { StoredAnswer } from './data.ts'
 import type { Question } from './questions.ts'
 import { readVote, type Vote } from './read.ts'
+import { reasonsFor } from '../voting/reasons.ts'
+import { shownOutcome } from '../voting/withheld.ts'
 
 function marksOf({ terms: { answers, election } }: Question, choice: Choice): ToldAnswer['marks'] {
   if (typeof choice === 'number') return [{ answer: answers[choice] ?? '', mark: 'chosen' }]
@@ -47,15 +49,14 @@ export async function mailReceipt(
 }
 
 /** Heads alone would mislead where shares decide, so the numbers are then left to the page. */
-function resultOf({ item, terms }: Question, outcome: Outcome | undefined): ToldResult {
-  if (!outcome) return { item, verdict: 'none', names: [], votes: null }
+function resultOf({ item, terms }: Question, outcome: Outcome): ToldResult {
   const verdict = verdictOf(terms, outcome)
   const votes =
     terms.kind === 'motion' && !outcome.shares ? ([outcome.yes, outcome.no, outcome.abstain] as const) : null
   const named = (answer: number): string => terms.answers[answer] ?? ''
   if (verdict.type === 'chosen') return { item, verdict: 'chosen', names: [named(verdict.answer)], votes }
   if (verdict.type !== 'elected' && verdict.type !== 'bloc')
-    return { item, verdict: verdict.type, names: [], votes }
+    return { item, verdict: lacksTurnout(outcome) ? 'none' : verdict.type, names: [], votes }
   const names = verdict.type === 'bloc' ? verdict.elected : verdict.names.map(named)
   return { item, verdict: names.length > 0 ? 'elected' : outcome.tied ? 'tied' : 'nobody', names, votes }
 }
@@ -63,9 +64,17 @@ function resultOf({ item, terms }: Question, outcome: Outcome | undefined): Told
 export async function mailResult(tx: ISql, { meeting, questions, calledOff }: Vote): Promise<void> {
   if (calledOff !== null)
     return await askForMail(tx, meeting, 'all', { kind: 'calledOff', reason: calledOff })
-  const polls = await tx<{ item: number; outcome: Outcome }[]>`
-    select item_id item, outcome from plenum.poll where meeting_id = ${meeting} and outcome is not null`
-  const results = questions.map((one) => resultOf(one, polls.find(({ item }) => item === one.item)?.outcome))
+  const items = await tx<{ item: number; label: string; title: string; outcome: Outcome | null }[]>`
+    select i.id item, i.label, i.title, o.outcome
+    from plenum.item i left join plenum.poll o on o.meeting_id = i.meeting_id and o.item_id = i.id
+    where i.meeting_id = ${meeting} and i.draft is not null order by i.position`
+  const results = items.map(({ item, outcome, ...vacancy }): ToldResult => {
+    const question = questions.find((one) => one.item === item)
+    const undecided = { item, verdict: 'none', names: [], votes: null }
+    if (!question) return { ...undecided, verdict: 'nobody', vacancy, reasons: [{ type: 'nobodyStood' }] }
+    if (!outcome) return undecided
+    return { ...resultOf(question, outcome), reasons: reasonsFor(question.terms, shownOutcome(outcome)) }
+  })
   await askForMail(tx, meeting, 'all', { kind: 'result', results })
 }
 

@@ -159,7 +159,7 @@ function withDistinctNames(candidates: readonly Standing[], taken: readonly stri
   })
 }
 
-/** Closes the nominations: those who stand are the ballot. There are no more seats than names. Null if nobody stands. */
+/** Closes the nominations: those who stand are the ballot. Null if nobody stands. */
 export function closeNominations(question: Question): Question | null {
   const { terms } = question
   if (!terms.election) return question
@@ -168,6 +168,5 @@ export function closeNominations(question: Question): Question | null {
   const candidates = drawOrder(withDistinctNames(standing, reopen))
   if (candidates.length === 0) return null
   const answers = [...candidates.map(({ name }) => name), ...reopen]
-  const election = { ...terms.election, seats: Math.min(terms.election.seats, candidates.length) }
-  return { ...question, candidates, isClosed: true, terms: { ...terms, answers, election } }
+  return { ...question, candidates, isClosed: true, terms: { ...terms, answers } }
 }

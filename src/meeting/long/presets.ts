@@ -18,7 +18,7 @@ export type LongPreset = {
 
 export const overHalfOfAll: Majority = { ...everybody, need: [1, 2], atLeast: false }
 
-/** In all of them members sign with their name, and the last signature that is needed ends the vote. */
+/** Members sign with their name, and the last signature that is needed ends the vote. */
 const signed = (preset: LongPresetName, majority: LongTerms['majority']): LongTerms => ({
   ...usualTerms,
   preset,
@@ -28,7 +28,8 @@ const signed = (preset: LongPresetName, majority: LongTerms['majority']): LongTe
 })
 
 export const longPresets: Readonly<Record<LongPresetName, LongPreset>> = {
-  board: { source: null, days: 7, terms: signed('board', overHalfOfAll) },
+  // Every member of a board is heard, even once the others have a majority.
+  board: { source: null, days: 7, terms: { ...signed('board', overHalfOfAll), endsWhenDecided: false } },
   'de-club': { source: '§ 32 Abs. 3 BGB', days: 14, terms: signed('de-club', everybody) },
   'de-weg': { source: '§ 23 Abs. 3 WEG', days: 21, terms: signed('de-weg', everybody) },
   'uk-written': {

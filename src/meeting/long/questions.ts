@@ -3,7 +3,7 @@
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import type { Candidate } from '../parts/agenda/data.ts'
 import type { Rules } from '../assembly/rules.ts'
-import { readTerms, type Terms } from '../assembly/terms.ts'
+import { readLongTerms, type Terms } from '../assembly/terms.ts'
 import type { AskedBefore } from '../model/advance.ts'
 import { refuse } from '../model/rejections.ts'
 import { majorityFor } from '../voting/needed.ts'
@@ -45,7 +45,7 @@ export function readDraft(draft: Draft, isNominating: boolean): Terms | Rejectio
   if (field) return refuse('invalid', { field })
   if (isNominating && draft['kind'] !== 'election') return refuse('invalid', { field: 'kind' })
   const { item: _item, signers: _signers, ...rest } = isNominating ? withStandIns(draft) : draft
-  return readTerms({ ...rest, mode: 'hidden', minutes: 1 })
+  return readLongTerms({ ...rest, mode: 'hidden', minutes: 1 })
 }
 
 /** A motion without a majority of its own has that of the vote. */

@@ -12,7 +12,7 @@ import { followsLaw } from './presets.ts'
 import { castingChair } from './chair.ts'
 
 /** A vote as it is stored now. `isFixed` says whether its voting list is. */
-export type Vote = Omit<VoteHead, 'questions' | 'papers' | 'results' | 'presiding'> & {
+export type Vote = Omit<VoteHead, 'questions' | 'papers' | 'vacancies' | 'results' | 'presiding'> & {
   /** Set if the rules give this member only a casting vote. */
   chair: MemberId | null
   rules: Rules

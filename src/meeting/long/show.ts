@@ -16,22 +16,47 @@ import { readLedger, readRoll } from './ledger.ts'
 import { requireReady } from './open.ts'
 import { planOf } from './plan.ts'
 import { shownQuestion } from './questions.ts'
-import { findElector, instantOf, type Vote, votersOf } from './read.ts'
+import { type Elector, findElector, instantOf, type Vote, votersOf } from './read.ts'
 import { Refused } from './refused.ts'
 import { mayAnswer } from './put.ts'
 import { isUnopened } from './phases.ts'
 import { readDeparted, readStruck } from './amend.ts'
 import { readCandidacies } from './nominations.ts'
+import { hasCastingRule } from './presets.ts'
+import { chairsOfVote } from '../store/long-facts.ts'
 
 const electionOf = async (sql: ISql, { meeting, terms }: Vote): Promise<Election | null> =>
   terms.names === 'secret' ? await readElection(sql, meeting) : null
 
+/** The voter whose answer can decide a tie of a long vote, if there is one. */
+async function findTiebreaker(sql: ISql, vote: Vote): Promise<Elector | null> {
+  if (vote.terms.names !== 'shown') return null
+  const chairs = await sql<{ id: MemberId }[]>`select member_id id from ${chairsOfVote(sql, vote.meeting)} a`
+  const chair = hasCastingRule(vote) ? vote.chair : chairs.length === 1 && chairs[0]?.id
+  return chair ? await findElector(sql, vote, chair) : null
+}
+
+/** Where the rules leave a tie to the chair and no chair can decide it, members are told that it fails. */
+async function shownQuestions(sql: ISql, vote: Vote): Promise<VoteHead['questions']> {
+  const shown = vote.questions.map((question) => shownQuestion(question, vote.terms, vote.rules))
+  if (vote.kind !== 'long' || shown.every(({ majority }) => majority?.tie !== 'chair')) return shown
+  const chair = await findTiebreaker(sql, vote)
+  const decidable = vote.questions.map((question) => chair !== null && mayAnswer(vote, question, chair.id))
+  return shown.map((one, n) =>
+    one.majority?.tie === 'chair' && !decidable[n]
+      ? { ...one, majority: { ...one.majority, tie: 'fails' } }
+      : one,
+  )
+}
+
 async function headOf(sql: ISql, vote: Vote): Promise<VoteHead> {
-  const { rules, isFixed: _isFixed, questions, chair, ...head } = vote
+  const { rules: _rules, isFixed: _isFixed, questions: _questions, chair, ...head } = vote
   const presiding = chair === null ? null : await findElector(sql, vote, chair)
-  const [{ papers, results }] = await sql<[Pick<VoteHead, 'papers' | 'results'>]>`
+  const [{ papers, vacancies, results }] = await sql<[Pick<VoteHead, 'papers' | 'vacancies' | 'results'>]>`
     select coalesce((select json_agg(json_build_object('id', id, 'item', item_id, 'name', name,
         'bytes', bytes) order by id) from plenum.attachment where meeting_id = ${vote.meeting}), '[]') papers,
+      coalesce((select json_agg(json_build_object('item', id, 'label', label, 'title', title) order by position)
+        from plenum.item where meeting_id = ${vote.meeting} and state = 'withdrawn' and ${vote.kind === 'long'}), '[]') vacancies,
       case when ${vote.kind === 'long' && vote.phase === 'over'} then coalesce((
         select json_agg(json_build_object('item', item_id, 'poll', id, 'outcome', outcome,
           'census', census #- '{class,members}') order by id)
@@ -39,8 +64,9 @@ async function headOf(sql: ISql, vote: Vote): Promise<VoteHead> {
   return {
     ...head,
     ...(presiding && { presiding: { member: presiding.id, name: presiding.name } }),
-    questions: questions.map((question) => shownQuestion(question, vote.terms, rules)),
+    questions: await shownQuestions(sql, vote),
     papers,
+    vacancies,
     results: results && results.map((result) => ({ ...result, outcome: shownOutcome(result.outcome) })),
   }
 }

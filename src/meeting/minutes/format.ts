@@ -39,6 +39,10 @@ function hasNewIncident({ incidents, until }: LongFacts): boolean {
 const sinceFourth: readonly ((facts: Content) => boolean)[] = [
   ({ papers }) => papers !== undefined,
   ({ long, polls }) => long !== undefined && polls.some(({ decision }) => decision?.census.presiding),
+  ({ polls }) =>
+    polls.some(
+      ({ answers, decision }) => decision?.election?.reopen && decision.election.seats >= answers.length,
+    ),
   ({ long }) => long !== undefined && hasNewIncident(long),
   ({ long, polls }) =>
     long?.terms.paperDays !== undefined || polls.some(({ decision }) => decision?.election?.withdrawn),

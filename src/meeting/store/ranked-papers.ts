@@ -3,11 +3,13 @@ import { writeBlt } from '../../counting/blt.ts'
 import type { Piles } from '../../counting/method.ts'
 import { papersIn } from '../../counting/ranks.ts'
 import { withoutDirections } from '../../hub/text.ts'
+import { contestedSeats } from '../../counting/ranked.ts'
 
 type Row = {
   question: string
   answers: string[]
   seats: number
+  reopen: boolean | null
   withdrawn: number[] | null
   piles: Piles | null
 }
@@ -19,11 +21,17 @@ export async function readRankedPapers(
   poll: number,
 ): Promise<{ blt: string } | null> {
   const [row] = await sql<Row[]>`
-    select question, answers, election -> 'seats' seats, election -> 'withdrawn' withdrawn, outcome -> 'election' -> 'piles' piles
+    select question, answers, election -> 'seats' seats, election -> 'withdrawn' withdrawn,
+      election -> 'reopen' reopen, outcome -> 'election' -> 'piles' piles
     from plenum.poll where id = ${poll} and meeting_id = ${meeting}`
   if (!row?.piles) return null
   const [title, names] = [withoutDirections(row.question), row.answers.map(withoutDirections)]
-  return {
-    blt: writeBlt({ title, names, seats: row.seats, withdrawn: row.withdrawn ?? [], ...papersIn(row.piles) }),
-  }
+  const withdrawn = row.withdrawn ?? []
+  const seats = contestedSeats({
+    candidates: names.length,
+    seats: row.seats,
+    reopen: row.reopen === true,
+    withdrawn,
+  })
+  return { blt: writeBlt({ title, names, seats, withdrawn, ...papersIn(row.piles) }) }
 }

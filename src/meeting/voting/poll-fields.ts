@@ -44,3 +44,4 @@ const pollFields = (minAnswers: number, maxAnswers: number) =>
 
 export const PollFields = pollFields(minAnswers, maxAnswers)
 export const ElectionFields = pollFields(1, maxNames)
+export const LongChoiceFields = pollFields(minAnswers, maxNames)

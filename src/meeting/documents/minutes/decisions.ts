@@ -3,13 +3,17 @@ import { acceptanceText, electedIn } from './acceptance.ts'
 import { type Block, type Decision, lines } from './block.ts'
 import { verdictText } from './verdict.ts'
 import { byItem, standing, type Vote } from './votes.ts'
-import type { MinutesTexts } from './wording.ts'
+import { type MinutesTexts, reasonTexts } from './wording.ts'
 
 /** The list of decisions, in the order of the agenda. An amendment is a step towards one, and stands under its item. */
-export function decisions({ items }: MinutesFacts, votes: readonly Vote[], t: MinutesTexts): Block[] {
+export function decisions({ items, long }: MinutesFacts, votes: readonly Vote[], t: MinutesTexts): Block[] {
   const decided = byItem(standing(votes).filter((vote) => !isStep(vote)))
   const rows = [...items, undefined].flatMap((item): Decision[] => {
     const own = (decided.get(item) ?? []).flatMap((vote) => rowOf(vote, t))
+    if (long && item?.state === 'withdrawn') {
+      const place = [t('long.question', { label: item.label })]
+      return [{ place, subject: item.title, wording: '', result: reasonTexts(t.language)('nobodyStood') }]
+    }
     if (item?.state !== 'postponed' || item.label === '' || item.kind === 'amendment') return own
     return [...own, { place: placeOf(item, t), subject: item.title, wording: '', result: t('postponed') }]
   })
@@ -35,7 +39,7 @@ export function adoptedText({ poll, item, repeatedIn }: Vote): string {
 
 function rowOf(vote: Vote, t: MinutesTexts): Decision[] {
   const { poll, item, number, repeatedIn, isWritten } = vote
-  const verdict = verdictText(poll, t)
+  const verdict = verdictText(poll, t, reasonTexts(t.language))
   if (verdict === null) return []
   const { question } = poll
   const title = poll.item === null ? '' : (item?.title ?? '')

@@ -31,7 +31,7 @@ export function longHead(facts: MinutesFacts, long: LongFacts, { t, times }: Wor
     [
       t('long.period'),
       [
-        t('long.span', { from: times.moment(opened), until: times.moment(until), zone: times.zone }),
+        t('long.span', { from: times.moment(opened), until: times.end(until), zone: times.zone }),
         ...(closed && ending && ending !== 'time'
           ? [t(ending === 'decided' ? 'long.decided' : 'long.wasCalledOff', { at: times.moment(closed) })]
           : []),
@@ -53,7 +53,7 @@ export function longHead(facts: MinutesFacts, long: LongFacts, { t, times }: Wor
 export function nominations({ nominations }: LongFacts, item: MinutesItem, { t, times }: Wording): Block[] {
   const nominees = nominations?.items.find((one) => one.item === item.id)?.nominees
   if (!nominations || !nominees) return []
-  const until = times.moment(nominations.until)
+  const until = times.end(nominations.until)
   return [
     ...lines([
       t('long.nominated', { until, count: nominees.length, names: t.list(nominees.map(({ name }) => name)) }),
@@ -106,7 +106,7 @@ export function longSections(long: LongFacts, wording: Wording): Block[] {
 
 /** Answers on paper have a table of their own. */
 export function incidentBlocks(incidents: readonly Incident[], { t, times }: Wording): Block[] {
-  const wording = { t: incidentTexts(t.language), time: times.moment, day: formatsOf(t).date }
+  const wording = { t: incidentTexts(t.language), time: times.moment, end: times.end, day: formatsOf(t).date }
   return factBlocks(
     incidents.flatMap((one): Fact[] =>
       one.type === 'paper' ? [] : [[times.moment(one.at), incidentText(one, wording)]],

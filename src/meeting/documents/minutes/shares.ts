@@ -1,7 +1,9 @@
 import type { MinutesPoll } from '../../minutes/facts.ts'
 import { type Block, lines, table } from './block.ts'
-import { answerText, thresholdText } from './verdict.ts'
-import type { MinutesTexts } from './wording.ts'
+import { answerText } from './verdict.ts'
+import { type MinutesTexts, reasonTexts } from './wording.ts'
+import { thresholdReason } from '../../voting/reasons.ts'
+import { reasonText } from '../../../secretariat/reason-words.ts'
 
 /** A vote in heads, or ballots, and in shares. With one mark on a ballot the rows add up to the last one. */
 export function sharesTable({ answers, decision }: MinutesPoll, t: MinutesTexts): Block[] {
@@ -45,7 +47,7 @@ export const nameThresholds = ({ answers, decision }: MinutesPoll, t: MinutesTex
         ? [
             t('labelled', {
               label: answers[n] ?? '',
-              text: its.map((one) => thresholdText(one, t)).join(' '),
+              text: its.map((one) => reasonText(thresholdReason(one), reasonTexts(t.language))).join(' '),
             }),
           ]
         : [],

@@ -2,12 +2,15 @@ import { dayOf, type Formats } from '../record/formats.ts'
 import type { Moment } from '../../store/record.ts'
 import { localIn } from '../record/zone.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
+import { lastMinute } from '../../../secretariat/last-moment.ts'
 
 /** How one set of minutes writes its times. */
 export type Times = {
   zone: string
   day: (moment: Moment) => string
   moment: (moment: Moment) => string
+  /** A closing time. */
+  end: (moment: Moment) => string
   /** The time alone if the meeting has one day, and this is it. With `since`: if it is the day of that moment. */
   short: (moment: Moment, since?: Moment) => string
   oClock: string
@@ -45,6 +48,7 @@ export function timesOf(facts: MinutesFacts, formats: Formats): Times {
   const moment = (one: Moment): string => formats.moment(local(one)) + oClock + offset(one)
   return {
     ...{ zone: formats.zone(zone, opened), moment, oClock },
+    end: (one) => formats.moment(lastMinute(local(one))) + oClock + offset(one),
     day: (one) => formats.day(local(one)),
     short: (one, since) =>
       localDay(one) === (since ? localDay(since) : day)

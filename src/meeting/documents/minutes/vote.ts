@@ -12,7 +12,7 @@ import { type Base, membersText, needsText } from './share.ts'
 import { spanText } from './times.ts'
 import { verdictText } from './verdict.ts'
 import type { Vote } from './votes.ts'
-import type { MinutesTexts, Wording } from './wording.ts'
+import { type MinutesTexts, reasonTexts, type Wording } from './wording.ts'
 import { boothTexts, hallTexts, isByHand } from './hall.ts'
 import { partsTable } from './parts.ts'
 import { nameThresholds } from './shares.ts'
@@ -95,14 +95,6 @@ function specialRules({ poll: { decision, answers }, isWritten }: Vote, t: Minut
     ...(election?.reopen ? [t('mayReopen', { answer: answers.at(-1) ?? '' })] : []),
     ...(election?.leastCast ? [t('leastCast', { members: membersText(election.leastCast, t) })] : []),
     ...(election?.dropsLast ? [t('dropsLast')] : []),
-    ...(election?.withdrawn
-      ? [
-          t('passedOver', {
-            names: t.list(election.withdrawn.map((name) => answers[name] ?? '')),
-            method: isRanked(election.method) ? 'ranked' : election.method,
-          }),
-        ]
-      : []),
     ...(census?.class
       ? [t(isWritten ? 'long.classVotes' : 'classVotes', { name: census.class.name, count: census.entitled })]
       : []),
@@ -150,15 +142,8 @@ function turnout({ poll, isWritten }: Vote, t: MinutesTexts): string[] {
 }
 
 function resultOf(poll: MinutesPoll, t: MinutesTexts): string | null {
-  const { ending, decision } = poll
+  const { ending } = poll
   if (ending === null) return t('underWay')
   if (ending === 'aborted') return t('aborted')
-  const verdict = verdictText(poll, t)
-  if (decision?.outcome?.assent || poll.annulled) return verdict
-  if (!decision?.outcome || !decision.majority || decision.election || decision.outcome.tied) return verdict
-  const { needed, minimum, thresholds } = decision.outcome
-  // After the numbers of the turnout, this one would be taken for one of them.
-  if (decision.census.turnout) return verdict
-  if (thresholds) return minimum ? `${verdict} ${t('neededHeads', { count: minimum.needed })}` : verdict
-  return `${verdict} ${t('needed', { count: Math.max(needed, minimum?.needed ?? 0) })}`
+  return verdictText(poll, t, reasonTexts(t.language))
 }

@@ -4,17 +4,21 @@ import { Elected } from './result-elected.tsx'
 import { AnswerTallies } from './result-tallies.tsx'
 import { Thresholds } from './shares.tsx'
 import { reasonsOf, turnoutOf, verdictOf } from './verdict.ts'
+import { reasonTexts } from './texts.ts'
+import type { VoteHead } from '../../../meeting/long/data.ts'
 
 /** A longer verdict is set in smaller type. */
 const shortVerdict = 14
 
+type DecidedProps = { result: Result; isFinal?: boolean; children: ComponentChildren }
+
 /** The verdict of a vote and the numbers of its method. A ranked count is left to `children`, which come last. */
-export function Decided({ result, children }: { result: Result; children: ComponentChildren }): JSX.Element {
+export function Decided({ result, isFinal, children }: DecidedProps): JSX.Element {
   // The numbers of an annulled vote are in the minutes, and would mislead here.
   const { outcome, tally } = result.annulled ? { outcome: null, tally: null } : result
   const { word, isWon } = verdictOf(result)
   const counted = outcome?.election
-  const reasons = reasonsOf(result).join(' ')
+  const reasons = reasonsOf(result, isFinal).join(' ')
   return (
     <div class="decided">
       <p class={`huge${isWon ? '' : ' no'}${word.length > shortVerdict ? ' long' : ''}`} dir="auto">
@@ -31,3 +35,16 @@ export function Decided({ result, children }: { result: Result; children: Compon
     </div>
   )
 }
+
+/** The elections of a long vote that were not held, because nobody stood. */
+export const Vacancies = ({ vote }: { vote: VoteHead }): JSX.Element => (
+  <>
+    {vote.vacancies.map(({ item, label, title }) => (
+      <p key={item} dir="auto">
+        <b>{`${label}. ${title}`}</b>
+        <br />
+        {reasonTexts('nobodyStood')}
+      </p>
+    ))}
+  </>
+)

@@ -1,5 +1,5 @@
 import type { Incident } from '../../../secretariat/incident-kinds.ts'
-import { incidentAdvice, incidentText } from '../../../secretariat/incident-words.ts'
+import { incidentAdvice, incidentText, type IncidentWording } from '../../../secretariat/incident-words.ts'
 import english from '../../../texts/en/incidents.json' with { type: 'json' }
 import { readersTag } from '../kit/language.ts'
 import { catalogue } from '../kit/texts.ts'
@@ -17,9 +17,9 @@ const day = (date: string): string =>
 /** What happened. With a `reader`, also what they should do about it. */
 export function incidentWords(
   incident: Incident,
-  time: (instant: string) => string,
+  times: Pick<IncidentWording, 'time' | 'end'>,
   reader?: 'member' | 'officer',
 ): string {
-  const wording = { t, time, day }
+  const wording = { ...times, t, day }
   return `${incidentText(incident, wording)} ${reader ? incidentAdvice(incident, reader, wording) : ''}`.trim()
 }

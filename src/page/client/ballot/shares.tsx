@@ -3,15 +3,13 @@ import { sum } from '../../../counting/decimal.ts'
 import { inShares, millionths } from '../../../counting/shares.ts'
 import { sharesCounted } from '../../../meeting/voting/needed.ts'
 import type { Census, Outcome, Vote } from '../live/assembly/protocol.ts'
-import { t } from './texts.ts'
+import { reasonTexts, t } from './texts.ts'
+import { thresholdReason } from '../../../meeting/voting/reasons.ts'
+import { reasonText } from '../../../secretariat/reason-words.ts'
 
 type Threshold = NonNullable<Outcome['thresholds']>[number]
 
-export const thresholdSentence = ({ by, yes, of, reach, limit, met }: Threshold): string =>
-  t('shares.threshold', {
-    ...{ by, reach, met: String(met) },
-    ...{ yes: t.number(yes), of: t.number(of), limit: t.number(limit) },
-  })
+export const thresholdSentence = (one: Threshold): string => reasonText(thresholdReason(one), reasonTexts)
 
 /** How a question has fared at each of its thresholds, if it has more than a count of heads. */
 export const Thresholds = ({ outcome }: { outcome: Outcome | null | undefined }): JSX.Element | null =>

@@ -132,7 +132,7 @@ export function termsLine(terms: Asked, rules?: Rules): string {
 
 /** How an election's paper is marked. */
 export function howTo({ method, seats, unranked = 'last', reopen }: Election, names: number): string {
-  const how = isRanked(method) ? t('how.ranked') : t(`how.${method}`, { seats })
+  const how = isRanked(method) ? t('how.ranked') : t(`how.${method}`, { seats: Math.min(seats, names) })
   const left = isByPairs(method) ? [t(unranked === 'last' ? 'how.last' : 'how.noOpinion')] : []
   return [t('how.size', { names: reopen ? names - 1 : names, seats }), how, ...left].join(' ')
 }

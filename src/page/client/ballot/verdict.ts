@@ -1,10 +1,12 @@
-import { verdictOf as verdictIn } from '../../../meeting/voting/verdict.ts'
+import { lacksTurnout, verdictOf as verdictIn } from '../../../meeting/voting/verdict.ts'
 import type { Outcome } from '../live/assembly/protocol.ts'
 import type { Result } from '../live/protocol.ts'
 import { sumOf } from '../live/results.ts'
 import { sharesTurnout, thresholdSentence } from './shares.tsx'
-import { answersOf, onlySentences, shareOf } from './terms.ts'
-import { t } from './texts.ts'
+import { answersOf, onlySentences } from './terms.ts'
+import { reasonTexts, t } from './texts.ts'
+import { reasonsFor } from '../../../meeting/voting/reasons.ts'
+import { reasonText } from '../../../secretariat/reason-words.ts'
 
 /** `isWon`: something was carried, chosen or elected. */
 export type Verdict = { word: string; isWon: boolean }
@@ -36,74 +38,25 @@ export function verdictOf(result: Result): Verdict {
     case 'assented':
       return { word: t('verdict.carried'), isWon: true }
     case 'rejected':
-      return lost(t('verdict.rejected'))
+      return lost(t(lacksTurnout(outcome) ? 'verdict.undecided' : 'verdict.rejected'))
     case 'tied':
       return lost(t('verdict.tied'))
     case 'none':
-      return lost(t('verdict.noWinner'))
+      return lost(t(lacksTurnout(outcome) ? 'verdict.undecided' : 'verdict.noWinner'))
   }
 }
 
-/** The arithmetic of a motion or a choice, and what became of a tie. */
-function decisionSentences(result: Result, outcome: Outcome): string[] {
-  const { carried, of, need, atLeast, needed, minimum, tiebreak } = outcome
-  if (tiebreak)
-    return [
-      t(`tie.broken.${tiebreak.by}`, {
-        name: tiebreak.name,
-        answer: answersOf(result)[tiebreak.answer] ?? '',
-      }),
-    ]
-  if (outcome.assent) return [t('result.assent')]
-  if (of === 0 && !outcome.thresholds) return [t('result.nobodyVoted')]
-  if (carried === null) return [t(result.majority?.tie === 'lot' ? 'tie.lot' : 'tie.chair')]
-  return [
-    ...(need && !outcome.thresholds
-      ? [t('result.needed', { n: needed, share: shareOf(need, atLeast), of })]
-      : []),
-    ...(minimum ? [t('result.minimum', { n: minimum.needed })] : []),
-  ]
-}
-
-/** What an election has left to decide, and what the lot has decided. */
-function electionSentences(result: Result, { election, tied }: Outcome): string[] {
-  if (!election) return []
-  const { elected, drawn, runOff, ranked, reopened } = election
-  const empty = (result.election?.seats ?? 0) - elected.length
-  const seats = [
-    ...(empty > 0 ? [t('result.empty', { n: empty })] : []),
-    ...(reopened ? [t('result.reopened')] : []),
-  ]
-  if (ranked)
-    return [
-      ...ranked.settled
-        .filter(({ by }) => by === 'lot')
-        .map((tie) =>
-          t('ranked.settled.lot', { pick: t(`ranked.${tie.for}`, { name: namesIn(result, [tie.picked]) }) }),
-        ),
-      ...(ranked.tie
-        ? [t(`ranked.tie.${ranked.tie.for}`, { names: namesIn(result, ranked.tie.among) })]
-        : seats),
-    ]
-  return [
-    ...(drawn.length > 0 ? [t('result.byLot', { names: namesIn(result, drawn) })] : []),
-    ...(runOff.length > 0
-      ? [t(tied ? 'result.equal' : 'result.runOff', { names: namesIn(result, runOff) })]
-      : []),
-    ...seats,
-  ]
-}
-
-/** The sentences that explain a verdict. */
-export function reasonsOf(result: Result): string[] {
+/** The sentences that explain a verdict, but for its thresholds. `isFinal`: nobody can decide a tie any more. */
+export function reasonsOf(result: Result, isFinal = false): string[] {
   const { outcome } = result
   if (!outcome) return [t(result.tally ? 'needs.plain' : 'result.stopped')]
   if (result.annulled) return [t('result.annulled', result.annulled)]
-  const { election, leastCast } = outcome
+  const awaited = isFinal ? undefined : (result.majority?.tie ?? 'lot')
   return [
-    ...(leastCast?.met === false
-      ? [t('result.fewCast', { n: leastCast.needed })]
-      : (election ? electionSentences : decisionSentences)(result, outcome)),
+    ...(outcome.assent ? [t('result.assent')] : []),
+    ...reasonsFor({ ...result, awaited }, outcome)
+      .filter(({ type }) => type !== 'threshold')
+      .map((one) => reasonText(one, reasonTexts)),
     ...onlySentences(result.census),
   ]
 }

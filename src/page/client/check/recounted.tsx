@@ -4,7 +4,7 @@ import { isRanked, rankingText } from '../../../meeting/voting/ranks.ts'
 import { answerText, verdictText } from '../../../meeting/documents/minutes/verdict.ts'
 import type { Findings, FoundBallot } from '../../../meeting/minutes/check-file.ts'
 import type { MinutesPoll } from '../../../meeting/minutes/facts.ts'
-import { minutesTexts as words, t } from './texts.ts'
+import { minutesTexts as words, reasonTexts, t } from './texts.ts'
 
 const labelled = (label: string, text: string | number): string =>
   words('labelled', { label, text: typeof text === 'number' ? t.number(text) : text })
@@ -15,7 +15,7 @@ const tallyText = (answers: readonly string[], tally: readonly (number | null)[]
 function pollText(poll: MinutesPoll): string {
   const { ending, answers, tally } = poll
   if (ending === null || ending === 'aborted') return words(ending === null ? 'underWay' : 'aborted')
-  return verdictText(poll, words) ?? tallyText(answers, tally ?? [])
+  return verdictText(poll, words, reasonTexts) ?? tallyText(answers, tally ?? [])
 }
 
 function listLines({ answers, tally, against, blank, unread = 0, election, onPaper }: Published): string[] {

@@ -11,7 +11,7 @@ import { linkPath } from './addresses.ts'
 import { isPreview, isPresiding } from './answers.ts'
 import type { VoteClient } from './client.ts'
 import { t } from './texts.ts'
-import { leftText, timeOf } from './times.ts'
+import { endOf, leftText, timeOf } from './times.ts'
 
 // What a member is told around the questions: the times, the organiser's text, papers and terms.
 
@@ -44,11 +44,19 @@ export function Deadline({
 /** When a vote that has not ended opens and ends. */
 export function Times({ client, data }: { client: VoteClient; data: VoteData }): JSX.Element | null {
   const { phase, kind } = data
-  const until = timeOf(data.until)
-  if (phase === 'open')
-    return <Deadline client={client} at={data.until} words={t(`until.${kind}`, { until })} />
+  const until = endOf(data.until)
   const isPlanned = phase === 'waiting' || (phase === 'draft' && isPreview(data))
-  return isPlanned ? <p class="deadline">{t('period', { opens: timeOf(data.opens), until })}</p> : null
+  if (phase !== 'open' && !isPlanned) return null
+  return (
+    <>
+      {isPlanned ? (
+        <p class="deadline">{t('period', { opens: timeOf(data.opens), until })}</p>
+      ) : (
+        <Deadline client={client} at={data.until} words={t(`until.${kind}`, { until })} />
+      )}
+      {data.terms.endsWhenDecided && <p class="warning">{t('terms.decided')}</p>}
+    </>
+  )
 }
 
 /** The text and the papers of a question, or with `item` null those of the whole vote. */
@@ -117,7 +125,6 @@ export function Terms({ data }: { data: VoteData }): JSX.Element {
     ...(terms.showsTotals ? [t('terms.running')] : []),
     ...(presiding ? [voteText('only.chair', { name: presiding.name })] : []),
     ...(terms.turnout ? [turnoutSentence(terms.turnout)] : []),
-    ...(terms.endsWhenDecided ? [t('terms.decided')] : []),
     ...(terms.paperDays ? [voteText('paperDays', { days: terms.paperDays })] : []),
     ...(hasShares ? [voteText('shares.own', { shares: t.number(you.weight) })] : []),
   ]

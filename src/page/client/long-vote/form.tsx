@@ -11,6 +11,7 @@ import { Nominations, Statements } from './nominations.tsx'
 import { headingId, Question, Stored, storedText } from './question.tsx'
 import { t } from './texts.ts'
 import type { VoteProps } from './voting.tsx'
+import { Vacancies } from '../ballot/decided.tsx'
 
 type FormProps = VoteProps & {
   rows: readonly Row[]
@@ -50,6 +51,7 @@ export function Form({ rows, onMark, onReview, onKeep, ...props }: FormProps): J
           )}
         </Question>
       ))}
+      <Vacancies vote={data} />
       <Terms data={data} />
       <div class={wrong ? 'step-foot wrong' : 'step-foot'}>
         {onKeep && <MainButton look="other" label={voteText('cast.keep')} onPress={onKeep} />}

@@ -13,7 +13,7 @@ import { isPreview } from './answers.ts'
 import type { Change, Fate } from './client.ts'
 import { Refused, useSending } from './sending.tsx'
 import { t } from './texts.ts'
-import { timeOf } from './times.ts'
+import { endOf } from './times.ts'
 import type { VoteProps } from './voting.tsx'
 import { AskDialog } from '../kit/dialog.tsx'
 import { useState } from 'preact/hooks'
@@ -54,7 +54,7 @@ export function Nominations(props: NominationsProps): JSX.Element {
   return (
     <>
       {isOpen ? (
-        <Deadline client={client} at={until} words={t('nominations.until', { until: timeOf(until) })} />
+        <Deadline client={client} at={until} words={t('nominations.until', { until: endOf(until) })} />
       ) : (
         <p class="hint">{t('nominations.over')}</p>
       )}

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import type { VoteData } from '../../../meeting/long/data.ts'
 import { incidentWords } from '../ballot/incidents.ts'
-import { timeOf } from './times.ts'
+import { endOf, timeOf } from './times.ts'
 
 /** What has happened while the vote ran, the latest first. */
 export function Notices({ data: { notices, phase } }: { data: VoteData }): JSX.Element | null {
@@ -11,7 +11,7 @@ export function Notices({ data: { notices, phase } }: { data: VoteData }): JSX.E
       {notices
         .map((one, n) => (
           <li key={n} dir="auto">
-            {incidentWords(one, timeOf, phase === 'open' ? 'member' : undefined)}
+            {incidentWords(one, { time: timeOf, end: endOf }, phase === 'open' ? 'member' : undefined)}
           </li>
         ))
         .reverse()}

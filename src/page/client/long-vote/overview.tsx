@@ -3,7 +3,7 @@ import type { VoteData, WrittenResult } from '../../../meeting/long/data.ts'
 import { Contained } from '../kit/contained.tsx'
 import { Check } from '../kit/icons.tsx'
 import type { Result } from '../live/protocol.ts'
-import { Decided } from '../ballot/decided.tsx'
+import { Decided, Vacancies } from '../ballot/decided.tsx'
 import { Ranked } from '../ballot/result-ranked.tsx'
 import { MainButton } from '../ballot/step.tsx'
 import { answersOf, needsSentence } from '../ballot/terms.ts'
@@ -71,6 +71,7 @@ export function Overview({ rows, onChange, ...props }: OverviewProps): JSX.Eleme
           </Question>
         )
       })}
+      <Vacancies vote={data} />
       {hasTick && <Reading data={data} item={null} text={data.text} />}
       {secret?.cast && results && <Tracking client={client} cast={secret.cast} />}
       {secret && results && (
@@ -155,15 +156,10 @@ type OutcomeProps = { question: Row['question']; result: WrittenResult }
 function Outcome({ question, result: { poll, outcome, census } }: OutcomeProps): JSX.Element {
   const result: Result = { ...question, id: poll, tally: outcome.tally, outcome, census, ending: 'time' }
   const ranked = outcome.election?.ranked
-  const [least, perPaper] = [outcome.leastShares, census.shares?.perPaper]
+  const perPaper = census.shares?.perPaper
   return (
     <Contained>
-      <Decided result={result}>
-        {least?.met === false && (
-          <p class="warning">
-            {t('result.fewShares', { cast: t.number(least.cast), needed: t.number(least.needed) })}
-          </p>
-        )}
+      <Decided result={result} isFinal>
         {perPaper && <p class="hint">{t('result.perPaper', { shares: t.number(perPaper) })}</p>}
         {ranked && <Ranked result={result} count={ranked} blt={`${linkPath}/ballots/${poll}.blt`} />}
       </Decided>

@@ -11,7 +11,8 @@ type QuestionProps = { data: VoteData; question: WrittenQuestion; children: Comp
 
 /** The frame of a question in every step. */
 export function Question({ data, question, children }: QuestionProps): JSX.Element {
-  const hasLabel = question.label !== '' && (data.kind === 'advance' || data.questions.length > 1)
+  const hasLabel =
+    question.label !== '' && (data.kind === 'advance' || data.questions.length + data.vacancies.length > 1)
   return (
     <section class="question">
       <h2 id={headingId(question)} tabIndex={-1} dir="auto">

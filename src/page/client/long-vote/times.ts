@@ -1,5 +1,6 @@
 import { readersTag } from '../kit/language.ts'
 import { t } from './texts.ts'
+import { lastMoment } from '../../../secretariat/last-moment.ts'
 
 const format = new Intl.DateTimeFormat(readersTag(), {
   weekday: 'short',
@@ -13,6 +14,8 @@ const format = new Intl.DateTimeFormat(readersTag(), {
 
 /** A time in the zone of this device, which is named. */
 export const timeOf = (instant: string): string => format.format(new Date(instant))
+
+export const endOf = (instant: string): string => timeOf(lastMoment(instant))
 
 /** The time that is left, rounded down so that nobody comes too late. */
 export function leftText(leftMs: number): string {

@@ -3,6 +3,7 @@ import type { MeetingSummary } from '../../../association/data.ts'
 import { addressOf, inNewTab } from './api.ts'
 import { t } from './texts.ts'
 import { timeOf } from './when.ts'
+import { lastMinute } from '../../../secretariat/last-moment.ts'
 
 /** A meeting's time and state. */
 export function Standing({ meeting }: { meeting: MeetingSummary }): JSX.Element {
@@ -14,7 +15,7 @@ export function Standing({ meeting }: { meeting: MeetingSummary }): JSX.Element 
           ? t('vote.times', {
               phase: phase ?? '',
               when: timeOf(meeting),
-              until: timeOf({ when: until, zone }),
+              until: timeOf({ when: lastMinute(until), zone }),
             })
           : timeOf(meeting)}
       </p>

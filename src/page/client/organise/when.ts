@@ -1,5 +1,5 @@
 import { t } from './texts.ts'
-import { ownZone } from './zone-field.tsx'
+import { ownZone, zoneName } from './zone-field.tsx'
 
 /** The reader's own way to write dates in the page's language. */
 const locale = t.language === 'en' && navigator.language !== 'en-US' ? 'en-GB' : t.language
@@ -11,7 +11,7 @@ export function timeOf({ when, zone }: { when: string; zone: string }): string {
     timeStyle: 'short',
     timeZone: 'UTC',
   })
-  return zone === ownZone() ? time : `${time} (${zone.replaceAll('_', ' ')})`
+  return zone === ownZone() ? time : `${time} (${zoneName(zone)})`
 }
 
 export const momentOf = (instant: string): string =>

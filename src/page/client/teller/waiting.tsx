@@ -3,6 +3,7 @@ import type { Stage, TellerData } from '../../../meeting/long/secret/data.ts'
 import { readersTag } from '../kit/language.ts'
 import type { TellerClient } from './client.ts'
 import { t } from './texts.ts'
+import { lastMoment } from '../../../secretariat/last-moment.ts'
 
 type Props = { client: TellerClient; data: TellerData; children: ComponentChildren }
 
@@ -20,7 +21,10 @@ const headings = {
 
 function nextOf({ stage, until }: TellerData, goesOn: boolean): string {
   if (stage === 'ready' || stage === 'voting') {
-    const when = new Date(until).toLocaleString(readersTag(), { dateStyle: 'long', timeStyle: 'short' })
+    const when = new Date(lastMoment(until)).toLocaleString(readersTag(), {
+      dateStyle: 'long',
+      timeStyle: 'short',
+    })
     return t('next.count', { when })
   }
   if (stage === 'keys' || stage === 'shuffling' || stage === 'tallying')

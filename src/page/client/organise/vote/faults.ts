@@ -1,7 +1,7 @@
 import { electionLimits } from '../../../../meeting/long/secret/data.ts'
 import { longLimits } from '../../../../meeting/long/data.ts'
 import { maxNames } from '../../../../meeting/voting/marks.ts'
-import { faultOf, tidy } from '../../live/prepared.ts'
+import { faultOf } from '../../live/prepared.ts'
 import { usualLimits } from '../../live/protocol.ts'
 import { type Edited, type EditedQuestion, hasNominations } from './edited.ts'
 import { t } from './texts.ts'
@@ -9,14 +9,16 @@ import { wallNow } from './times.ts'
 
 const isTooLong = (text: string): boolean => Array.from(text).length > longLimits.text
 
+export const limitsOf = ({ kind }: EditedQuestion['terms']): typeof usualLimits =>
+  kind === 'choice' ? { ...usualLimits, answers: maxNames } : usualLimits
+
 function faultIn({ terms, text, nominations }: EditedQuestion): string | null {
-  const fault = faultOf(nominations ? { ...terms, answers: ['?'] } : terms, usualLimits)
+  const fault = faultOf(nominations ? { ...terms, answers: ['?'] } : terms, limitsOf(terms))
   if (fault?.type === 'answers')
     return terms.election
       ? t('fault.names', { max: maxNames })
-      : t('fault.answers', { max: usualLimits.answers })
+      : t('fault.answers', { max: limitsOf(terms).answers })
   if (fault && fault.type !== 'minutes') return t(`fault.${fault.type}`)
-  if (!nominations && (terms.election?.seats ?? 0) > tidy(terms).answers.length) return t('fault.seats')
   return isTooLong(text) ? t('fault.text', { max: longLimits.text }) : null
 }
 

@@ -5,9 +5,12 @@ import { timeOf } from '../hooks.ts'
 import { WithReason } from './with-reason.tsx'
 import { t } from './texts.ts'
 import { wallTimeOf } from './times.ts'
+import { lastMinute } from '../../../../secretariat/last-moment.ts'
 
-export const timeIn = ({ zone }: DeskData, instant: string): string =>
-  timeOf({ when: wallTimeOf(instant, zone), zone })
+export const timesIn = ({ zone }: DeskData): Record<'time' | 'end', (instant: string) => string> => ({
+  time: (instant) => timeOf({ when: wallTimeOf(instant, zone), zone }),
+  end: (instant) => timeOf({ when: lastMinute(wallTimeOf(instant, zone)), zone }),
+})
 
 /** All that the minutes will say about the time of the vote. */
 export function Incidents({ desk }: { desk: DeskData }): JSX.Element | null {
@@ -18,7 +21,7 @@ export function Incidents({ desk }: { desk: DeskData }): JSX.Element | null {
       <ul class="rows">
         {desk.incidents.map((one, n) => (
           <li key={n} dir="auto">
-            {incidentWords(one, (time) => timeIn(desk, time))}
+            {incidentWords(one, timesIn(desk))}
           </li>
         ))}
       </ul>
@@ -36,7 +39,7 @@ export function Holds({ desk, reload }: { desk: DeskData; reload: () => Promise<
     <section class="card stack">
       <h3>{t('hold', { when })}</h3>
       <p class="caution" dir="auto">
-        {holds.map((one) => incidentWords(one, (time) => timeIn(desk, time), 'officer')).join(' ')}{' '}
+        {holds.map((one) => incidentWords(one, timesIn(desk), 'officer')).join(' ')}{' '}
         {t('hold.about', { when })}
       </p>
       <div class="row">

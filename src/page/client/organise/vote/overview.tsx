@@ -12,11 +12,12 @@ import { Tellers } from './tellers.tsx'
 import { termsSentences } from './terms-fields.tsx'
 import { t as voteText } from '../../ballot/texts.ts'
 import { presetText, t } from './texts.ts'
-import { Holds, Incidents, timeIn } from './incidents.tsx'
+import { Holds, Incidents, timesIn } from './incidents.tsx'
 import { Turnout } from './turnout.tsx'
 import { Corrections } from './corrections.tsx'
 import { incidentWords } from '../../ballot/incidents.ts'
 import { Untold } from './untold.tsx'
+import { Vacancies } from '../../ballot/decided.tsx'
 
 export type VoteProps = SectionProps & { meeting: MeetingData; desk: DeskData; reload: () => Promise<void> }
 
@@ -29,7 +30,7 @@ export function Overview(props: VoteProps): JSX.Element {
   const isForKeys = phase === 'waiting' && secret?.stage === 'keys'
   const tellers = secret && !secret.isKeyLost && phase !== 'over' && <Tellers {...props} secret={secret} />
   const facts = [
-    [t('time.nominationsUntil'), nominationsUntil && timeIn(desk, nominationsUntil)],
+    [t('time.nominationsUntil'), nominationsUntil && timesIn(desk).end(nominationsUntil)],
     [t('preset'), isLongPreset(terms.preset) && presetText(terms.preset)],
     [t('terms'), termsSentences(terms)],
     [t('who'), isAhead && meeting.members && t.list(voters.map(({ name }) => name))],
@@ -80,6 +81,7 @@ export function Overview(props: VoteProps): JSX.Element {
       {(isAhead || phase === 'open') && <Sending {...props} />}
       {!isForKeys && tellers}
       <Questions {...props} />
+      <Vacancies vote={desk} />
       <dl class="facts">
         {facts.map(
           ([name, value]) =>
@@ -118,7 +120,7 @@ function Collecting({ desk, reload }: VoteProps): JSX.Element {
   const wait = incidents.filter(({ type }) => type === 'collecting').at(-1)
   return (
     <section class="card stack">
-      <p>{wait && incidentWords(wait, (time) => timeIn(desk, time), 'officer')}</p>
+      <p>{wait && incidentWords(wait, timesIn(desk), 'officer')}</p>
       <div class="row">
         <Asking
           label={t('collected')}

@@ -4,7 +4,7 @@ import { longLimits, type WrittenQuestion } from '../../../../meeting/long/data.
 import type { Roster } from '../../live/assembly/names.ts'
 import { Text, Tick } from '../../forms/terms/fields.tsx'
 import { TermsForm } from '../../forms/terms/terms-form.tsx'
-import { usualLimits } from '../../live/protocol.ts'
+import { limitsOf } from './faults.ts'
 import { type Edited, type EditedQuestion, newQuestion } from './edited.ts'
 import { Nominees } from './nominees.tsx'
 import { majorityWords } from './terms-fields.tsx'
@@ -118,7 +118,7 @@ function Question({
       )}
       <TermsForm
         id={`question-${key}`}
-        state={{ ...roster, assembly: { rules }, limits: usualLimits, agenda }}
+        state={{ ...roster, assembly: { rules }, limits: limitsOf(terms), agenda }}
         terms={terms}
         written={{
           majority:

@@ -72,7 +72,9 @@ function Outcome({
 }): JSX.Element {
   const result: Result = { ...question, id: poll, tally: outcome.tally, ending: 'time', outcome }
   return (
-    <Decided result={result}>{outcome.election?.ranked && <p class="hint">{t('result.ranked')}</p>}</Decided>
+    <Decided result={result} isFinal>
+      {outcome.election?.ranked && <p class="hint">{t('result.ranked')}</p>}
+    </Decided>
   )
 }
 

@@ -5,7 +5,7 @@ import { editedOf, noticeOf } from './edited.ts'
 import type { VoteProps } from './overview.tsx'
 import { t } from './texts.ts'
 import { wallTimeOf } from './times.ts'
-import { timeIn } from './incidents.tsx'
+import { timesIn } from './incidents.tsx'
 
 /** Releases a draft and invites its members; from then on, their mails. */
 export function Sending({ association, meeting, desk, reload, onChange }: VoteProps): JSX.Element {
@@ -46,7 +46,7 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
   const consequence =
     edited.when === null
       ? t(desk.secret?.stage === 'keys' ? 'send.afterKeys' : 'send.opensNow')
-      : t('send.opensLater', { when: timeIn(desk, desk.opens) })
+      : t('send.opensLater', { when: timesIn(desk).time(desk.opens) })
   return (
     <>
       <section class="card stack">

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import type { DeskData } from '../../../../meeting/long/data.ts'
 import { incidentWords } from '../../ballot/incidents.ts'
-import { timeIn } from './incidents.tsx'
+import { timesIn } from './incidents.tsx'
 import { t } from './texts.ts'
 import { Names } from './turnout.tsx'
 
@@ -14,7 +14,7 @@ export function Untold({ desk }: { desk: DeskData }): JSX.Element | null {
       {desk.untold.map(({ incident, names }, n) => (
         <div key={n}>
           <p class="hint" dir="auto">
-            {incidentWords(incident, (time) => timeIn(desk, time))}
+            {incidentWords(incident, timesIn(desk))}
           </p>
           <Names lead={t('untold.names')} names={names} />
         </div>

@@ -177,6 +177,7 @@ export const secondTier = {
     'test/page/invitations-page',
     'test/page/large-meeting',
     'test/page/large-vote-page',
+    'test/page/long-ballot',
     'test/page/legible',
     'test/page/links-page',
     'test/page/long-minutes-page',

@@ -6,10 +6,11 @@ import type { Choice, Election, Marks } from '../live/assembly/protocol.ts'
 import { useTools } from '../live/hooks.ts'
 import type { Poll } from '../live/protocol.ts'
 import { dropDraft, useMarks } from './draft.ts'
-import { choiceText, noMarks, Paper } from './paper.tsx'
+import { choiceText, LeftOut, noMarks, Paper } from './paper.tsx'
 import { Link, MainButton } from './step.tsx'
 import { howTo, needsSentence } from './terms.ts'
 import { t } from './texts.ts'
+import { Footer } from './footer.tsx'
 
 /** A vote that the user can cast: their own, or one held as proxy. `stored` is what it says so far. */
 export type Voter = Readonly<{ for: number; name: string; isOwn: boolean; stored: Choice | null }>
@@ -73,17 +74,18 @@ export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProp
                 <span class="hint">{isApart ? whoseOf(one) : allOf(voters)}</span>
 
                 <b>{choiceText(poll, one.choice)}</b>
+                <LeftOut terms={poll} choice={one.choice} />
               </li>
             ))}
           </ul>
         </div>
         <p class="hint">{t(isFinal ? 'review.final' : 'review.changeable')}</p>
-        <div class="step-foot">
+        <Footer class="step-foot">
           <button type="button" class={isCompact ? 'slim' : 'big'} onClick={() => review(false)}>
             {t('back')}
           </button>
           <MainButton look={look} label={t('cast.reviewed', { n: marked.length })} onPress={cast} />
-        </div>
+        </Footer>
       </>
     )
 
@@ -158,9 +160,9 @@ export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProp
       <p class="hidden" role="status">
         {excess > 0 && label()}
       </p>
-      <div class={excess > 0 ? 'step-foot wrong' : 'step-foot'}>
+      <Footer class={excess > 0 ? 'step-foot wrong' : 'step-foot'}>
         <MainButton look={look} label={label()} onPress={choice === null || excess > 0 ? null : goOn} />
-      </div>
+      </Footer>
     </>
   )
 }

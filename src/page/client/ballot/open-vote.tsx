@@ -12,6 +12,7 @@ import { choiceText } from './paper.tsx'
 import { NoVote, SoFar } from './standing.tsx'
 import { MainButton, Standing } from './step.tsx'
 import { t } from './texts.ts'
+import { Footer } from './footer.tsx'
 
 export type VoteProps = { state: State; poll: Poll; isCompact: boolean }
 
@@ -100,13 +101,13 @@ export function OpenVote({ state, poll, isCompact }: VoteProps): JSX.Element {
 
       {!isCompact && <SoFar state={state} poll={poll} />}
       {voters.length > 0 && (
-        <div class="step-foot">
+        <Footer class="step-foot">
           <MainButton
             look={isCompact ? 'slim' : 'other'}
             label={t('voted.change', { n: voters.length })}
             onPress={() => change(true)}
           />
-        </div>
+        </Footer>
       )}
     </>
   )

@@ -70,3 +70,17 @@ export function choiceText(terms: Asked, choice: Choice): string {
     t(mark === 1 ? 'answer.yes' : mark === -1 ? 'answer.no' : 'answer.abstain')
   return answers.map((name, index) => `${name} (${said(choice[index])})`).join(', ')
 }
+
+/** The names without a mark, which the voter may not have seen. */
+export function LeftOut({ terms, choice }: { terms: Asked; choice: Choice }): JSX.Element | null {
+  if (typeof choice === 'number') return null
+  const names = terms.answers.filter((_, n) => choice[n] === 0 && !terms.election?.withdrawn?.includes(n))
+  const method = terms.election?.method
+  // With yes or no for each name, the words of a marked paper have them all.
+  if (names.length === 0 || (method === 'each' && markedIn(choice) > 0)) return null
+  return (
+    <span class="left-out" dir="auto">
+      {t(isRanked(method) ? 'review.notRanked' : 'review.notChosen', { names: t.list(names) })}
+    </span>
+  )
+}

@@ -14,6 +14,7 @@ import { NoVote, SoFar } from './standing.tsx'
 import { Alarm, Link, MainButton, Standing } from './step.tsx'
 import { useTellerNotes } from './tellers.tsx'
 import { t } from './texts.ts'
+import { Footer } from './footer.tsx'
 
 /** One of the user's votes, with what this browser has of its paper. */
 export type Held = Vote & { isOwn: boolean; paper: Paper }
@@ -132,7 +133,7 @@ function WithPapers({ state, poll, isCompact }: VoteProps): JSX.Element {
       {standing()}
       {teller.notes}
       {!isCompact && <SoFar state={state} poll={poll} />}
-      <div class="step-foot">
+      <Footer class="step-foot">
         {isAsking && (
           <MainButton
             look={isCompact ? 'slim' : 'main'}
@@ -140,7 +141,7 @@ function WithPapers({ state, poll, isCompact }: VoteProps): JSX.Element {
             onPress={() => allow(true)}
           />
         )}
-      </div>
+      </Footer>
     </>
   )
 }

@@ -12,6 +12,7 @@ import { headingId, Question, Stored, storedText } from './question.tsx'
 import { t } from './texts.ts'
 import type { VoteProps } from './voting.tsx'
 import { Vacancies } from '../ballot/decided.tsx'
+import { Footer } from '../ballot/footer.tsx'
 
 type FormProps = VoteProps & {
   rows: readonly Row[]
@@ -53,10 +54,10 @@ export function Form({ rows, onMark, onReview, onKeep, ...props }: FormProps): J
       ))}
       <Vacancies vote={data} />
       <Terms data={data} />
-      <div class={wrong ? 'step-foot wrong' : 'step-foot'}>
+      <Footer class={wrong ? 'step-foot wrong' : 'step-foot'}>
         {onKeep && <MainButton look="other" label={voteText('cast.keep')} onPress={onKeep} />}
         <MainButton label={label} onPress={showWrong ?? (isReady ? onReview : null)} />
-      </div>
+      </Footer>
     </>
   )
 }

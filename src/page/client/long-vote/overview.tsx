@@ -16,6 +16,7 @@ import { Question, Stored } from './question.tsx'
 import { t } from './texts.ts'
 import { Tracking } from './tracking.tsx'
 import type { VoteProps } from './voting.tsx'
+import { Footer } from '../ballot/footer.tsx'
 
 type OverviewProps = VoteProps & {
   rows: readonly Row[]
@@ -93,7 +94,7 @@ export function Overview({ rows, onChange, ...props }: OverviewProps): JSX.Eleme
         </p>
       )}
       {(onChange || results || kind === 'advance') && (
-        <div class="step-foot">
+        <Footer class="step-foot">
           {onChange && (
             <MainButton
               look={left > 0 ? 'main' : 'other'}
@@ -111,7 +112,7 @@ export function Overview({ rows, onChange, ...props }: OverviewProps): JSX.Eleme
               {t('meeting')}
             </a>
           )}
-        </div>
+        </Footer>
       )}
     </>
   )

@@ -2,13 +2,14 @@ import type { JSX } from 'preact'
 import type { VoteData } from '../../../meeting/long/data.ts'
 import { markedIn } from '../../../meeting/voting/marks.ts'
 import { isRanked } from '../../../meeting/voting/ranks.ts'
-import { choiceText } from '../ballot/paper.tsx'
+import { choiceText, LeftOut } from '../ballot/paper.tsx'
 import { MainButton, Title } from '../ballot/step.tsx'
 import { t as voteText } from '../ballot/texts.ts'
 import { Terms } from './about.tsx'
 import type { Row } from './answers.ts'
 import { Question, Stored } from './question.tsx'
 import { t } from './texts.ts'
+import { Footer } from '../ballot/footer.tsx'
 
 type ReviewProps = {
   data: VoteData
@@ -25,17 +26,17 @@ export function Review({ data, rows, onBack, onSend }: ReviewProps): JSX.Element
     <>
       <Title>{t('review')}</Title>
       {left > 0 && <p class="notice">{t('review.left', { n: left })}</p>}
-      <Terms data={data} />
       {rows.map((row) => (
         <Question key={row.question.item} data={data} question={row.question}>
           <Answer row={row} />
         </Question>
       ))}
-      <div class="step-foot">
+      <Terms data={data} />
+      <Footer class="step-foot">
         {data.terms.isFinal && <p class="warning">{t('review.final')}</p>}
         <MainButton look="other" label={voteText('back')} onPress={onBack} />
         <MainButton label={t('review.send')} onPress={onSend} />
-      </div>
+      </Footer>
     </>
   )
 }
@@ -54,6 +55,7 @@ function Answer({ row }: { row: Row }): JSX.Element {
           {t(isRanked(question.election?.method) ? 'review.unranked' : 'review.blank')}
         </span>
       )}
+      <LeftOut terms={question} choice={unsent} />
     </p>
   )
 }

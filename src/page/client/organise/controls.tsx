@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks'
 import { AskDialog } from '../kit/dialog.tsx'
 import { type Action, useAction } from './api.ts'
 import { t } from './texts.ts'
+import { Footer } from '../ballot/footer.tsx'
 
 type FieldProps = { label: string; hint?: string; children: ComponentChildren }
 
@@ -49,7 +50,7 @@ export function Form({ action, submit, onSubmit, isPlain, beside, children }: Fo
       }}
     >
       {children}
-      <div class={isPlain ? 'foot plain' : 'foot'}>
+      <Footer class={isPlain ? 'foot plain' : 'foot'}>
         <Fault>{action.fault}</Fault>
         <button
           type="submit"
@@ -60,7 +61,7 @@ export function Form({ action, submit, onSubmit, isPlain, beside, children }: Fo
           {submit}
         </button>
         {beside}
-      </div>
+      </Footer>
     </form>
   )
 }

@@ -14,6 +14,7 @@ import { t } from './texts.ts'
 import { Alarms } from './upkeep.tsx'
 import { VotePart } from './vote-part.tsx'
 import { MailAlarm } from './invitations/pace.tsx'
+import { Footer } from '../ballot/footer.tsx'
 
 /** What a new association has to do, in order. */
 function stepsOf({ name, members, firstMeeting, isPrepared, hasInvited }: Overview): Place[] {
@@ -73,11 +74,11 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
         ) : section === 'members' ? (
           <Members {...props}>
             {association.entitled > 0 && association.firstMeeting === null && (
-              <div class="foot">
+              <Footer class="foot">
                 <a class="button main" href="#new">
                   {t('step.toMeeting')}
                 </a>
-              </div>
+              </Footer>
             )}
           </Members>
         ) : section === 'board' ? (

@@ -22,6 +22,7 @@ import { itemNow, itemWith } from './order.ts'
 import { type Local, localNow, phaseOf } from './phase.ts'
 import { Speakers } from './speakers.tsx'
 import { t } from '../../forms/terms/texts.ts'
+import { Footer } from '../../ballot/footer.tsx'
 
 const nowhere: Local = { at: '' }
 
@@ -158,7 +159,7 @@ export function Desk({ state, settings, connection, Talk }: Common & { state: St
             )}
           </div>
         </div>
-        <div class="desk-foot">
+        <Footer class="desk-foot">
           <Refusals state={state} step={step} />
           <div class="desk-buttons" hidden={isPanelShown && !needsWayBack(panel)}>
             {isPanelShown ? (
@@ -179,7 +180,7 @@ export function Desk({ state, settings, connection, Talk }: Common & { state: St
             )}
           </div>
           {!isWide && <Tabs shown={tab} state={talk} onShow={showTab} />}
-        </div>
+        </Footer>
       </main>
       <div class="desk-side" role="complementary" aria-label={t('side')} {...pane('talk')}>
         {floor && meeting?.state === 'open' && (

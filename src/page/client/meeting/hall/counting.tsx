@@ -13,6 +13,7 @@ import { papersIn } from './entry.ts'
 import { NamesEntry, RankingsEntry, voterText, voteText } from './papers.tsx'
 import { t } from './texts.ts'
 import { Amount, noTotals, rowsOf, TotalsEntry } from './totals.tsx'
+import { Footer } from '../../ballot/footer.tsx'
 
 type CountingProps = { state: State; poll: Poll; told: PaperCountData; isAtDesk?: boolean }
 
@@ -54,12 +55,12 @@ export function Counting(props: CountingProps): JSX.Element {
             )}
           </p>
           {entered && confirmedBy === undefined && !isOwn && !isChair(state) && (
-            <div class="step-foot">
+            <Footer class="step-foot">
               <MainButton
                 label={t('count.confirm')}
                 onPress={give({ type: 'confirmcount', poll: poll.id, version: entered.version })}
               />
-            </div>
+            </Footer>
           )}
         </>
       )}
@@ -110,7 +111,7 @@ function Writing({
           />
         </div>
       )}
-      <div class="step-foot">
+      <Footer class="step-foot">
         {count && (
           <button type="button" class={isAtDesk ? 'slim' : 'big'} onClick={close}>
             {t('count.cancel')}
@@ -121,7 +122,7 @@ function Writing({
           label={t('count.send', { n: Math.max(0, papersIn(entry)), of: size })}
           onPress={send && (() => send({ type: 'papercount', poll: poll.id, ...entry }))}
         />
-      </div>
+      </Footer>
     </>
   )
 }

@@ -9,6 +9,7 @@ import { Details } from './details.tsx'
 import { ItemLine, takesAmendments } from '../../proceedings/items.tsx'
 import type { Open } from './sheets.ts'
 import { t } from '../../proceedings/texts.ts'
+import { Footer } from '../../ballot/footer.tsx'
 
 /** `instead` takes the place of the main button. */
 type AgendaProps = { state: State; open: Open; instead: ComponentChildren }
@@ -35,12 +36,12 @@ export function Agenda({ state, open, instead }: AgendaProps): JSX.Element {
           </li>
         ))}
       </ol>
-      <div class="step-foot">
+      <Footer class="step-foot">
         {instead ??
           (!isOver && (
             <MainButton look="other" label={t('propose.title')} onPress={() => open({ type: 'propose' })} />
           ))}
-      </div>
+      </Footer>
     </section>
   )
 }

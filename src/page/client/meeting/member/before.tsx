@@ -11,6 +11,7 @@ import { canGiveProxy, Proxies } from './proxies.tsx'
 import { Quorum } from '../../proceedings/quorum.tsx'
 import type { Open } from './sheets.ts'
 import { t } from '../../proceedings/texts.ts'
+import { Footer } from '../../ballot/footer.tsx'
 
 /** In the reader's own zone, as are the times in the talk. */
 const dayAndTime: Intl.DateTimeFormatOptions = {
@@ -54,11 +55,11 @@ export function Before({ state, open }: { state: State; open: Open }): JSX.Eleme
       {assembly && <Quorum assembly={assembly} />}
       {agenda.length > 0 && <h3>{t('tab.agenda')}</h3>}
       <ItemList items={agenda} />
-      <div class="step-foot">
+      <Footer class="step-foot">
         {canGiveProxy(state) && (
           <MainButton look="other" label={t('proxy.title')} onPress={() => open({ type: 'proxy' })} />
         )}
-      </div>
+      </Footer>
     </section>
   )
 }

@@ -11,6 +11,7 @@ import type { State } from '../../live/state.ts'
 import { Alarm, Link, Title } from '../../ballot/step.tsx'
 import { ItemList } from '../../proceedings/items.tsx'
 import { t } from '../../proceedings/texts.ts'
+import { Footer } from '../../ballot/footer.tsx'
 
 /** The last screen: what was decided, the check code, and the way to the minutes. */
 export function Closing({ state }: { state: State }): JSX.Element {
@@ -30,7 +31,7 @@ export function Closing({ state }: { state: State }): JSX.Element {
       <ItemList items={decided} />
       {code !== '' && <CheckCode code={code} />}
       {seal && given !== '' && <OwnCheck state={state} seal={seal} />}
-      <div class="step-foot">
+      <Footer class="step-foot">
         <p class="step-links">
           <a
             class="link"
@@ -47,7 +48,7 @@ export function Closing({ state }: { state: State }): JSX.Element {
         <a class="big" href={minutesAddress} target="_blank" rel="noopener">
           {t('end.minutes')}
         </a>
-      </div>
+      </Footer>
     </section>
   )
 }

@@ -15,6 +15,7 @@ import { PersonPicker } from './person-picker.tsx'
 import { useSend } from '../../live/send.ts'
 import type { Sheet } from './sheets.ts'
 import { t } from '../../proceedings/texts.ts'
+import { Footer } from '../../ballot/footer.tsx'
 
 type FormProps = { state: State; onClose: () => void }
 
@@ -66,10 +67,10 @@ function Frame({ state, over, title, label, command, onStored, onClose, children
       )}
       <Title>{title}</Title>
       {children}
-      <div class="step-foot">
+      <Footer class="step-foot">
         <MainButton look="other" label={t('back')} onPress={onClose} />
         <MainButton label={label} onPress={send && command && (() => send(command))} />
-      </div>
+      </Footer>
     </section>
   )
 }

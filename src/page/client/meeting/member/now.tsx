@@ -19,6 +19,7 @@ import { useGive } from '../../live/send.ts'
 import type { Open } from './sheets.ts'
 import { t } from '../../proceedings/texts.ts'
 import { TimeLeft } from '../../proceedings/time-left.tsx'
+import { Footer } from '../../ballot/footer.tsx'
 
 type NowProps = { state: State; open: Open }
 
@@ -73,9 +74,9 @@ const Turn = ({
       </p>
     </div>
     <Wording item={item} />
-    <div class="step-foot">
+    <Footer class="step-foot">
       <HandButton state={state} floor={floor} />
-    </div>
+    </Footer>
   </section>
 )
 
@@ -86,7 +87,7 @@ function Foot({ state, open, links, button }: FootProps): JSX.Element {
   const { floor } = state
   const requests = floor ? requestsIn(state, floor) : []
   return (
-    <div class="step-foot">
+    <Footer class="step-foot">
       {floor && <Speaking floor={floor} />}
       <p class="step-links">
         {requests.length > 0 && (
@@ -99,7 +100,7 @@ function Foot({ state, open, links, button }: FootProps): JSX.Element {
       </p>
       {floor && <HandButton state={state} floor={floor} isSecond={Boolean(button)} />}
       {button}
-    </div>
+    </Footer>
   )
 }
 

@@ -6,6 +6,7 @@ import { canGiveProxy, Proxies } from './proxies.tsx'
 import { Quorum } from '../../proceedings/quorum.tsx'
 import type { Open } from './sheets.ts'
 import { t } from '../../proceedings/texts.ts'
+import { Footer } from '../../ballot/footer.tsx'
 
 type PeopleProps = {
   state: State
@@ -45,7 +46,7 @@ export function People({ state, open, settings, instead, children }: PeopleProps
         </ul>
       )}
       {children}
-      {instead && <div class="step-foot">{instead}</div>}
+      {instead && <Footer class="step-foot">{instead}</Footer>}
     </section>
   )
 }

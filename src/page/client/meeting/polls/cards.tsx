@@ -16,6 +16,7 @@ import { Tallies } from '../../ballot/result-tallies.tsx'
 import { MainButton, Title } from '../../ballot/step.tsx'
 import { t as ofVote } from '../../ballot/texts.ts'
 import { t } from './texts.ts'
+import { Footer } from '../../ballot/footer.tsx'
 
 type CardProps = {
   section: Ref<HTMLElement>
@@ -111,12 +112,12 @@ export function PollCard({ state, poll }: { state: State; poll: Poll }): JSX.Ele
               onChoose={(next) => mark({ forAll: next })}
             />
           </fieldset>
-          <div class="step-foot">
+          <Footer class="step-foot">
             <MainButton
               label={label}
               onPress={canVote ? () => client.give({ type: 'vote', poll: id, question, vote: choice }) : null}
             />
-          </div>
+          </Footer>
         </>
       )}
     </Card>

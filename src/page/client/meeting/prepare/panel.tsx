@@ -4,6 +4,7 @@ import { useTools } from '../../live/hooks.ts'
 import type { Command } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { t } from '../../forms/rules/texts.ts'
+import { Footer } from '../../ballot/footer.tsx'
 
 export type Main = { label: string; onPress: () => void; disabled?: boolean }
 export type PanelProps = { state: State; onClose: () => void }
@@ -69,11 +70,11 @@ export function Panel({ title, children, tools, onClose, save, instead }: Props)
           }}
         >
           {children}
-          <div class="prepare-foot" hidden={setMain !== null}>
+          <Footer class="prepare-foot" hidden={setMain !== null}>
             <button class="main" aria-disabled={disabled}>
               {label}
             </button>
-          </div>
+          </Footer>
         </form>
       ) : (
         <div class="prepare-body">{children}</div>

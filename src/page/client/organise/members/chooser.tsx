@@ -4,6 +4,7 @@ import { checkFileSize, readSheets, sheetOfText } from '../../../../association/
 import type { Sheet } from '../../../../association/list/types.ts'
 import { Fault, Field } from '../controls.tsx'
 import { explainList, t } from './texts.ts'
+import { Footer } from '../../ballot/footer.tsx'
 
 type Props = { onRead: (sheets: readonly Sheet[]) => void; children: ComponentChildren }
 
@@ -55,7 +56,7 @@ export function Chooser({ onRead, children }: Props): JSX.Element {
           onInput={(event) => setPasted(event.currentTarget.value)}
         />
       </Field>
-      <div class="foot">
+      <Footer class="foot">
         <Fault>{fault}</Fault>
         <button
           type="button"
@@ -68,7 +69,7 @@ export function Chooser({ onRead, children }: Props): JSX.Element {
           {t(isReading ? 'reading' : pasted.trim() === '' ? 'chooseFile' : 'readPasted')}
         </button>
         {children}
-      </div>
+      </Footer>
     </section>
   )
 }

@@ -16,6 +16,7 @@ import { Changes, Doubts } from './preview.tsx'
 import { Questions, Remarks } from './remarks.tsx'
 import { Statuses, undecided } from './standing.tsx'
 import { explainList, t } from './texts.ts'
+import { Footer } from '../../ballot/footer.tsx'
 
 type Props = {
   sheets: readonly Sheet[]
@@ -170,7 +171,7 @@ function SheetImport({
           {t('keepOthers')}
         </label>
       )}
-      <div class="foot">
+      <Footer class="foot">
         <Fault>{list instanceof ListError ? explainList(list) : fault}</Fault>
         {options.map(([words, choice]) => (
           <button key={words} type="button" onClick={() => setChoices({ ...choices, ...choice })}>
@@ -193,7 +194,7 @@ function SheetImport({
         <button type="button" onClick={onCancel}>
           {t('cancel')}
         </button>
-      </div>
+      </Footer>
     </>
   )
 }

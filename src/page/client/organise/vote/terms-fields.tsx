@@ -85,6 +85,7 @@ export function TermsFields(props: TermsProps): JSX.Element {
           <NumberField
             label={t('terms.leastBallots')}
             value={terms.leastBallots ?? 1}
+            max={1_000_000}
             onChange={(leastBallots) => leastBallots !== null && change({ leastBallots })}
           />
           {terms.leastBallots !== undefined && (

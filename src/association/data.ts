@@ -21,6 +21,8 @@ export type Overview = Readonly<{
   hasInvited: boolean
   /** Whether there is a vote without a meeting. */
   hasVotes: boolean
+  /** Whether the server sends backups to another machine. */
+  hasOffsite: boolean
   /** Whether links leave by mail alone. */
   mailsOnly: boolean
   /** Set while the server's certificate is about to end. `reason` is for the operator, in English. */
@@ -34,6 +36,8 @@ export type UpkeepData = Readonly<{
   /** The backups that the server makes by itself. */
   backups: 'off' | 'on' | 'waiting' | 'failing'
   lastBackup: string | null
+  /** The encrypted backups on another machine; null if no place is set. */
+  offsite: Readonly<{ last: string | null; isFailing: boolean }> | null
   lastDownload: string | null
   /** Whether there are minutes that no organiser has downloaded a backup of. */
   isCopyDue: boolean

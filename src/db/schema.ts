@@ -131,6 +131,22 @@ export const ownMigrations: Migrations = {
     lost_since timestamptz not null,
     is_copy boolean not null
   )`,
+  69: `
+  -- Where encrypted backups are sent. region: of S3, or null for WebDAV. recipient: the public half of the key.
+  create table plenum.offsite (
+    one boolean primary key default true check (one),
+    url text not null,
+    region text,
+    login text not null,
+    password text not null,
+    recipient text not null,
+    -- When the last one that arrived was made, and what had been voted by then.
+    copied_at timestamptz,
+    activity text,
+    -- No node tries before this time.
+    next_at timestamptz not null default now(),
+    failure text
+  )`,
 }
 
 /**

@@ -38,6 +38,8 @@ export type DoorSchema<Config = unknown> = Readonly<{
   secretsAtHand?(sql: ISql): Promise<string | null>
   /** A text that changes when something is finished that deserves a backup. */
   finished?(sql: ISql): Promise<string>
+  /** A text that changes when something is stored that must not wait a day for its off-site backup. */
+  activity?(sql: ISql): Promise<string>
   /** What is unfinished in a backup that was made at `since`, and has just been restored. */
   unfinished?(tx: ISql, since: string): Promise<Unfinished[]>
   /** Called when a restored database is confirmed as the real one. Everything after `since` is lost. */
@@ -158,6 +160,8 @@ export type Standing = Readonly<{
   /** The backups that make themselves. They wait during a secret vote. */
   backups: 'off' | 'on' | 'waiting' | 'failing'
   lastBackup: string | null
+  /** The encrypted backups on another machine; null if no place is set. */
+  offsite: Readonly<{ last: string | null; isFailing: boolean }> | null
 }>
 
 export type Upkeep = Readonly<{

@@ -277,6 +277,20 @@ export const meetingSchema: DoorSchema = {
       : []
     return running.length > 0 ? 'a secret vote is under way, and its private keys are in the database' : null
   },
+  // Not the clock's signs of life, which go on while nothing happens.
+  async activity(sql) {
+    const [{ activity }] = await sql<[{ activity: string }]>`
+      with running as (select id meeting_id from membership_meeting where state < 2)
+      select md5(row(
+        (select row(count(*), sum(extract(epoch from cast_at))) from plenum.written_vote join running using (meeting_id)),
+        (select count(*) from plenum.election_event join running using (meeting_id)),
+        (select sum(hashtext(t::text)) from plenum.election_teller t join running using (meeting_id)),
+        (select sum(hashtext(candidates::text)) from plenum.item join running using (meeting_id)),
+        (select string_agg(phase, '' order by meeting_id) from plenum.long_vote),
+        (select max(id) from plenum.long_incident), (select max(id) from membership_meetingmessagelog),
+        (select count(*) from plenum.minutes))::text) activity`
+    return activity
+  },
   unfinished: describeUnfinished,
   resume: resumeVotes,
   pitfalls: checkSite,

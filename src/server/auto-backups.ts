@@ -2,6 +2,7 @@ import { createReadStream } from 'node:fs'
 import { chown, mkdir, rm, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import process from 'node:process'
+import pLimit from 'p-limit'
 import type { ISql, Sql } from 'postgres'
 import { takeBackup } from '../db/backup/backup.ts'
 import { contentsOf, readContents } from './backup-contents.ts'
@@ -18,6 +19,7 @@ import { freeBytes, spareBytes } from './disk.ts'
 import type { Config } from './settings/config.ts'
 import { isBehind } from './setup.ts'
 import { isCopy } from '../db/backup/restored.ts'
+import { unlessDied } from './backup-attempts.ts'
 
 /** How long a backup may take, and how long while people wait for a restart. */
 export const maxBackupMs = 600_000
@@ -49,6 +51,8 @@ export class AutoBackups {
   #pause = 0
   /** What had been finished at the last backup, or at the start. */
   #finished: string | null = null
+  readonly #inTurn = pLimit(1)
+  #isCancelled = false
   #maxMs = maxBackupMs
   /** Ends the backup that is being made. */
   #cancel = (): void => undefined
@@ -87,8 +91,9 @@ export class AutoBackups {
     this.#pause = isDue ? pauses[this.#state] : 0
   }
 
-  /** Ends a backup that is being made. */
+  /** Ends a backup that is being made. Only that of the stop may follow. */
   cancel(): void {
+    this.#isCancelled = true
     this.#cancel()
   }
 
@@ -105,6 +110,10 @@ export class AutoBackups {
     return this.#make('stop')
   }
 
+  forOffsite(): Promise<Made | null> {
+    return this.#make('offsite')
+  }
+
   async #own(sql: ISql): Promise<Shelved[]> {
     const all = await listShelved(this.#config.backups ?? '')
     const owner = ownerOf(await contentsOf(sql))
@@ -119,7 +128,13 @@ export class AutoBackups {
     return this.#files
   }
 
-  async #make(occasion: Occasion, isNeeded?: (sql: Sql) => Promise<boolean>): Promise<Made | null> {
+  #make(occasion: Occasion, isNeeded?: (sql: Sql) => Promise<boolean>): Promise<Made | null> {
+    return this.#inTurn(() =>
+      this.#isCancelled && occasion !== 'stop' ? null : this.#attempt(occasion, isNeeded),
+    )
+  }
+
+  async #attempt(occasion: Occasion, isNeeded?: (sql: Sql) => Promise<boolean>): Promise<Made | null> {
     const { database, backups: folder } = this.#config
     if (!database || folder === null) return null
     const sql = openPool(database, { timezone: null, max: 1, statementTimeoutMs: 0 })
@@ -164,7 +179,12 @@ export class AutoBackups {
     if ((await freeBytes(folder)) < size + spareBytes) throw new SetupError('the disk is too full for it')
     const fresh = shelve(folder, new Date(), occasion, contents)
     const check = (path: string): Promise<unknown> => readContents(createReadStream(path))
-    await writeWhole(fresh.path, bytes, { replace: true, asFolder: true, kind: fresh.owner, check })
+    const options = { replace: true, asFolder: true, kind: fresh.owner, check }
+    await unlessDied(
+      fresh,
+      () => writeWhole(fresh.path, bytes, options),
+      () => this.#isCancelled,
+    )
     for (const { path } of surplus(all, fresh)) await rm(path, { force: true })
     this.#state = 'on'
     this.#told = ''

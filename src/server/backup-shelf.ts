@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import type { Contents } from './backup-contents.ts'
 
 /** How many backups of each occasion stay. */
-const kept = { daily: 7, meeting: 3, stop: 2, upgrade: 2 } as const
+const kept = { daily: 7, meeting: 3, stop: 2, upgrade: 2, offsite: 1 } as const
 export type Occasion = keyof typeof kept
 
 export const dayMs = 86_400_000

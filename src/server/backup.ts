@@ -17,6 +17,8 @@ import { withDatabase } from './commands.ts'
 import type { Config } from './settings/config.ts'
 import { folderFiles, hasFile, settingsName } from './settings/folder-defaults.ts'
 import { type Known, settleRestore, withoutDomain } from './restored.ts'
+import { decrypted } from './offsite/age.ts'
+import { askSecret } from './offsite/ask-secret.ts'
 
 const noTimeout = { statementTimeoutMs: 0 }
 
@@ -161,15 +163,22 @@ async function naming<T>(file: string, work: () => Promise<T>): Promise<T> {
   }
 }
 
-type Restore = Readonly<{ file: string; filesTo: string; known: Known; withFiles?: boolean }>
+type Restore = Readonly<{
+  file: string
+  filesTo: string
+  known: Known
+  key: string | null
+  withFiles?: boolean
+}>
 
 /** `plenum restore FILE`. Without -data, the backup's files go into `filesTo`. */
 export async function runRestore(
   config: Config,
-  { file, filesTo, known, withFiles = true }: Restore,
+  { file, filesTo, known, key, withFiles = true }: Restore,
 ): Promise<Outcome> {
   return await naming(file, async () => {
-    const opened = await openBackup(file === '-' ? process.stdin : createReadStream(file))
+    const readKey = async (): Promise<string> => key ?? (file === '-' ? '' : await askSecret('Key'))
+    const opened = await openBackup(decrypted(file === '-' ? process.stdin : createReadStream(file), readKey))
     try {
       checkRestorable(opened.head, doors)
       return await withDatabase(

@@ -209,7 +209,7 @@ async function backUpAll(config: FolderConfig, backups: AutoBackups): Promise<Om
 /** `plenum rebuild`: from `file`, or else with everything that the folder holds. */
 export async function runRebuild(
   config: FolderConfig,
-  { file, known }: { file: string | null; known: Known },
+  { file, known, key }: { file: string | null; known: Known; key: string | null },
   deps: FolderDeps & { backups: AutoBackups },
 ): Promise<Outcome> {
   const { data: folder } = config
@@ -220,7 +220,7 @@ export async function runRebuild(
     const target = await requireTarget(folder, machine)
     if (file !== null) {
       const isCurrent = resolve(file) === (await currentBackup(cluster))
-      const plan = { machine, target, backup: file, withFiles: true }
+      const plan = { machine, target, backup: file, withFiles: true, key }
       return { ok: true, text: await rebuild(config, { ...plan, known: isCurrent ? 'current' : known }) }
     }
     // If the old version is gone, opening it is all that is needed.

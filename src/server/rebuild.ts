@@ -93,12 +93,19 @@ export async function requireTarget(folder: string, machine: Machine): Promise<B
   )
 }
 
-type Plan = Readonly<{ machine: Machine; target: Binaries; backup: string; withFiles: boolean; known: Known }>
+type Plan = Readonly<{
+  machine: Machine
+  target: Binaries
+  backup: string
+  withFiles: boolean
+  known: Known
+  key?: string | null
+}>
 
 /** Resolves to a sentence about what was done. */
 export async function rebuild(
   config: FolderConfig,
-  { machine, target, backup, withFiles, known }: Plan,
+  { machine, target, backup, withFiles, known, key = null }: Plan,
 ): Promise<string> {
   const folder = config.data
   const cluster = join(folder, postgresName)
@@ -119,7 +126,7 @@ export async function rebuild(
     try {
       restored = await runRestore(
         { ...config, database: localOptions(half) },
-        { file: backup, filesTo: folder, withFiles, known },
+        { file: backup, filesTo: folder, withFiles, known, key },
       )
     } finally {
       await postgres.close()

@@ -4,6 +4,7 @@ import type { ISql } from 'postgres'
 import { copyWords, markCopy, markReal } from '../db/backup/restored.ts'
 import { doors } from '../doors.ts'
 import type { Door, Unfinished } from '../hub/door.ts'
+import { readOffsite, restartOffsite } from './offsite/store.ts'
 
 const schemas = doors.map(({ schema }: Door) => schema)
 
@@ -14,7 +15,9 @@ export async function hasOrganisers(sql: ISql): Promise<boolean> {
 
 export async function confirmReal(tx: ISql): Promise<void> {
   const since = await markReal(tx)
-  if (since !== null) for (const schema of schemas) await schema.resume?.(tx, since)
+  if (since === null) return
+  await restartOffsite(tx)
+  for (const schema of schemas) await schema.resume?.(tx, since)
 }
 
 /** What the operator knows: that this is the `real` server, or that the backup is `current` and so nothing is lost. */
@@ -31,6 +34,8 @@ export async function settleRestore(
   const since = await markCopy(tx, made)
   const unfinished: Unfinished[] = []
   for (const schema of schemas) unfinished.push(...((await schema.unfinished?.(tx, since)) ?? []))
+  const place = await readOffsite(tx)
+  if (place) unfinished.push({ text: `backups are sent to ${place.url}`, isAtStake: true })
   const isCopy = known !== 'real' && unfinished.some(({ isAtStake }) => isAtStake)
   if (!isCopy) await confirmReal(tx)
   const notes = [

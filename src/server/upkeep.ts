@@ -12,6 +12,9 @@ import { postgresName } from './settings/folder-defaults.ts'
 import type { Config } from './settings/config.ts'
 import { confirmReal } from './restored.ts'
 import { copyWords, isCopy } from '../db/backup/restored.ts'
+import { troubleOf } from './offsite/plan.ts'
+import { sendIfDue } from './offsite/send.ts'
+import { readOffsite } from './offsite/store.ts'
 
 /** Disk and backups are looked after once in this many intervals of -poll. */
 const pollsPerLook = 5
@@ -32,6 +35,9 @@ export class Caretaker implements Upkeep {
   readonly #deps: CaretakerDeps
   readonly #stopping = new AbortController()
   #running: Promise<void> = Promise.resolve()
+  /** An upload can take long, and must not hold up the rest. */
+  #sending: Promise<void> | null = null
+  #offsiteTrouble: string | null = null
   #isCopy = false
   #refusedAt = -Infinity
   #toldDisk: Standing['disk'] = 'fine'
@@ -55,6 +61,7 @@ export class Caretaker implements Upkeep {
         await this.#tellCopy(sql).catch(ignore)
         await this.#hostFault()
         await backups.look(sql, signal).catch(ignore)
+        await this.#lookOffsite(sql).catch(ignore)
       }
     })()
   }
@@ -64,6 +71,7 @@ export class Caretaker implements Upkeep {
     this.#stopping.abort()
     this.#deps.backups.cancel()
     await this.#running
+    await this.#sending
   }
 
   /** Sees every entry of the log, where each door reports what the database has refused. */
@@ -83,7 +91,12 @@ export class Caretaker implements Upkeep {
   async standing(sql: ISql): Promise<Standing> {
     const { backups, lostKeys } = this.#deps
     const isKeyLost = (await lostKeys?.any()) ?? false
-    return { disk: await this.disk(), isKeyLost, ...(await backups.standing(sql)) }
+    const place = await readOffsite(sql)
+    const offsite = place && {
+      last: place.copiedAt?.toISOString() ?? null,
+      isFailing: !this.#isCopy && troubleOf(place) !== null,
+    }
+    return { disk: await this.disk(), isKeyLost, offsite, ...(await backups.standing(sql)) }
   }
 
   async acceptKey(): Promise<void> {
@@ -116,8 +129,18 @@ export class Caretaker implements Upkeep {
       disk !== 'fine' && diskWords[disk],
       (await this.#deps.lostKeys?.any()) && 'the signing key was lost, and a new one signs the minutes',
       this.#deps.backups.isFailing && 'backups fail',
+      this.#offsiteTrouble !== null && `off-site backups fail: ${this.#offsiteTrouble}`,
     ]
     return [...worries, ...ofDoors].filter(Boolean).join('; ') || null
+  }
+
+  async #lookOffsite(sql: ISql): Promise<void> {
+    const place = this.#isCopy ? null : await readOffsite(sql)
+    this.#offsiteTrouble = place && troubleOf(place)
+    if (!place || this.#config.backups === null) return
+    this.#sending ??= sendIfDue(place, { ...this.#deps, sql, stopping: this.#stopping.signal })
+      .catch(() => undefined)
+      .finally(() => (this.#sending = null))
   }
 
   async #tellCopy(sql: ISql): Promise<void> {

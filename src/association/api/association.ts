@@ -32,7 +32,8 @@ export function associationRoutes({ sql, transaction, config, certificateEnding 
           where meeting_id = (select min(id) from membership_meeting) and unseen = '{}') "isPrepared",
         exists (select from membership_meeting where state > 0)
           or exists (select from plenum.link_log where action in ('exported', 'printed', 'mailed')) "hasInvited",
-        exists (select from plenum.long_vote) "hasVotes"
+        exists (select from plenum.long_vote) "hasVotes",
+        exists (select from plenum.offsite where url <> '') "hasOffsite"
       from membership_member join plenum.member on member_id = user_id`
     const url = await baseUrl(sql, config)
     const certificate = certificateEnding()

@@ -37,6 +37,7 @@ const maxFetch = 5000
 
 const ownWithheld: Withheld = {
   'plenum.acme': { body: "''" },
+  'plenum.offsite': { url: "''", login: "''", password: "''" },
   'plenum.cluster': { secret: 'uuid_send(gen_random_uuid()) || uuid_send(gen_random_uuid())' },
 }
 

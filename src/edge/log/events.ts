@@ -110,6 +110,8 @@ export const serverEvents = {
   backupFailed: error('a backup could not be made. The earlier ones stay, and Plenum tries again', {
     reason: 'text',
   }),
+  offsiteSent: info('an encrypted backup has arrived off-site, and was read back', { file: 'text' }),
+  offsiteFailed: error('an off-site backup has failed. Plenum tries again in 15 minutes', { reason: 'text' }),
   restoredCopy: warn('the server runs as [a restored copy](../operator/backup.md#after-a-restore)', {
     reason: 'text',
   }),

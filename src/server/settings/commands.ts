@@ -1,7 +1,8 @@
-import { file, onOff } from '../../config/flag.ts'
+import { contents, file, type Flag, onOff, Reason } from '../../config/flag.ts'
 import { doors, mainDoor } from '../../doors.ts'
 import type { Door, DoorCommand, LocalCommand, StagedCommand } from '../../hub/door.ts'
 import { statusCommand } from '../../hub/nodes/status-command.ts'
+import { offsiteCommand } from '../offsite/command.ts'
 
 /**
  * A command's documentation. `args` follows its name in the usage ('' for none); `flags` are its own flags.
@@ -14,8 +15,9 @@ export type Command = Readonly<{
   flags?: StagedCommand['flags']
 }>
 
-/** Commands that run against the database: the nodes' status, and the doors' commands. */
+/** Commands that run against the database: off-site backups, the nodes' status, and the doors' commands. */
 export const doorCommands: readonly DoorCommand[] = [
+  offsiteCommand,
   statusCommand,
   ...doors.flatMap(({ commands = [] }: Door) => commands),
 ]
@@ -33,6 +35,16 @@ export const stagedCommands: readonly StagedCommand[] = doors.flatMap(
 const real = {
   ...onOff,
   help: 'this is the real server, not a trial: running votes go on, and voters are told',
+}
+const key: Omit<Flag<string | null>, 'meaning'> = {
+  ...contents,
+  secret: true,
+  takes: 'a file',
+  help: 'the key of an off-site backup; without it, the key is asked for',
+  parse(text, context) {
+    if (/^AGE-SECRET/i.test(text)) throw new Reason('leave it out to type the key itself')
+    return contents.parse(text, context)
+  },
 }
 
 /** Commands whose one argument is a backup's file. */
@@ -52,6 +64,7 @@ export const backupCommands = [
       'Fills a new folder (-data) or an empty database from the backup in FILE, or on standard input for -, wholly or not at all. PostgreSQL may be of another version, and Plenum newer. Without -data the signing key is written as signing.pem into the folder of -files. If a vote is not over or mail waits, the server starts as a copy that sends and counts nothing, unless -real is given.',
     flags: {
       real,
+      key,
       files: {
         ...file,
         value: 'DIR',
@@ -99,8 +112,8 @@ export const commands: readonly Command[] = [
     args: '[FILE]',
     help: "move the folder of -data to the machine's newest PostgreSQL",
     manual:
-      "Moves the folder of -data to the newest PostgreSQL of this machine, by a backup and a restore, and keeps the old files. The server must be stopped. With FILE, the folder gets that backup's data instead of its own, as by restore, whose -real it takes.",
-    flags: { real },
+      "Moves the folder of -data to the newest PostgreSQL of this machine, by a backup and a restore, and keeps the old files. The server must be stopped. With FILE, the folder gets that backup's data instead of its own, as by restore.",
+    flags: { real, key },
   },
   ...doorCommands,
   ...stagedCommands,

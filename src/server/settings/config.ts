@@ -61,10 +61,18 @@ export type Invocation =
       file: string
       filesTo: string
       known: Known
+      key: string | null
       config: Config
       settings: Settings
     }
-  | { command: 'rebuild'; file: string | null; known: Known; config: Config; settings: Settings }
+  | {
+      command: 'rebuild'
+      file: string | null
+      known: Known
+      key: string | null
+      config: Config
+      settings: Settings
+    }
   | { command: 'local'; local: LocalInvocation }
   | { command: 'staged'; staged: Staged; config: Config; settings: Settings }
   | { command: 'version' }
@@ -93,6 +101,7 @@ export function parseInvocation(args: readonly string[], env: Env, host: Host): 
   if (told === 'version' || told === 'help') return { command: told }
   const ownValue = (flag: string): unknown => readOwnFlags(own ?? {}, texts, host)[flag]
   const known = texts.has('real') && ownValue('real') ? 'real' : 'nothing'
+  const key = texts.has('key') ? (ownValue('key') as string | null) : null
   const backup = backupCommands.find(({ name }) => name === told)
   if (backup) {
     const [file] = positional
@@ -100,12 +109,19 @@ export function parseInvocation(args: readonly string[], env: Env, host: Host): 
       throw new UsageError(`${told} takes one FILE, as in "plenum ${told} club.plenum"`)
     const filesTo = (ownValue('files') as string | null) ?? '.'
     const settings = readSettings(texts, env, host)
-    return { command: backup.name, file, filesTo, known, config: toConfig(told, settings), settings }
+    return { command: backup.name, file, filesTo, known, key, config: toConfig(told, settings), settings }
   }
   if (told === 'rebuild') {
     if (positional.length > 1) throw new UsageError('rebuild takes at most one FILE')
     const settings = readSettings(texts, env, host)
-    return { command: told, file: positional[0] ?? null, known, config: toConfig(told, settings), settings }
+    return {
+      command: told,
+      file: positional[0] ?? null,
+      known,
+      key,
+      config: toConfig(told, settings),
+      settings,
+    }
   }
   const input = command?.parse
     ? command.parse(positional, readOwnFlags(command.flags ?? {}, texts, host))

@@ -23,6 +23,7 @@ export function Alarms({ remindsOfCopy, url }: { remindsOfCopy: boolean; url: st
         {data.disk === 'fine' ? null : t(data.disk === 'full' ? 'refused.diskFull' : 'upkeep.diskLow')}
       </Fault>
       <Fault>{data.backups === 'failing' ? t('backup.failing') : null}</Fault>
+      <Fault>{data.offsite?.isFailing ? t('offsite.failing') : null}</Fault>
       {data.isKeyLost && (
         <section class="card stack">
           <Fault>{t('upkeep.keyLost')}</Fault>
@@ -34,7 +35,7 @@ export function Alarms({ remindsOfCopy, url }: { remindsOfCopy: boolean; url: st
           </div>
         </section>
       )}
-      {remindsOfCopy && data.isCopyDue && (
+      {remindsOfCopy && data.isCopyDue && data.offsite?.isFailing !== false && (
         <section class="card stack">
           <p>{t('backup.due')}</p>
           <Download onMade={reload} />
@@ -56,7 +57,7 @@ export function Backup({ onMade }: { onMade: () => Promise<void> }): JSX.Element
   )
 }
 
-function standingOf({ backups, lastBackup, lastDownload }: UpkeepData): string {
+function standingOf({ backups, lastBackup, lastDownload, offsite }: UpkeepData): string {
   return [
     backups === 'off'
       ? t('backup.off')
@@ -64,7 +65,7 @@ function standingOf({ backups, lastBackup, lastDownload }: UpkeepData): string {
         ? t('backup.soon')
         : t('backup.last', { when: momentOf(lastBackup) }),
     backups === 'waiting' && t('backup.waiting'),
-    t('backup.away'),
+    offsite?.last ? t('offsite.last', { when: momentOf(offsite.last) }) : t('backup.away'),
     lastDownload !== null && t('backup.downloaded', { when: momentOf(lastDownload) }),
   ]
     .filter(Boolean)

@@ -43,6 +43,7 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
   const { toInvite } = list.counts
   const isAgain = wasSent(desk) && list.counts.sent > 0
   const canMail = list.server !== null && (isAgain || toInvite > 0)
+  const risk = !association.hasOffsite && <p class="hint">{common('offsite.none')}</p>
   const consequence =
     edited.when === null
       ? t(desk.secret?.stage === 'keys' ? 'send.afterKeys' : 'send.opensNow')
@@ -67,6 +68,7 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
               before={release}
             >
               <p>{consequence}</p>
+              {risk}
             </SendButton>
           )}
           <Visit meeting={meeting} to="vote">
@@ -84,6 +86,7 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
               onYes={byLetter}
             >
               <p>{consequence}</p>
+              {risk}
             </Asking>
           )}
         </div>

@@ -1,0 +1,43 @@
+// When an off-site backup is due, and which ones stay.
+
+import { dayMs } from '../backup-shelf.ts'
+import type { Offsite } from './store.ts'
+
+const hourMs = 3_600_000
+/** It leaves time to make and send the next one within the hour. */
+const busyMs = 45 * 60_000
+
+export function isDue({ copiedAt, activity, now }: Offsite, activityNow: string): boolean {
+  return (
+    !copiedAt || Math.abs(now.getTime() - copiedAt.getTime()) >= (activity === activityNow ? dayMs : busyMs)
+  )
+}
+
+/** Why backups do not arrive; null if they do. */
+export function troubleOf({ failure, copiedAt, nextAt, now }: Offsite): string | null {
+  const dueAt = copiedAt ? copiedAt.getTime() + dayMs : nextAt.getTime()
+  return (
+    failure ??
+    (now.getTime() > dueAt + hourMs ? 'one is overdue: a server with -backups or -data has to run' : null)
+  )
+}
+
+/** Several associations may share a place. */
+export const prefixOf = (owner: string): string => `plenum-${owner}-`
+
+export const nameOf = (owner: string, made: Date): string =>
+  `${prefixOf(owner)}${made.toISOString().replaceAll(':', '')}.age`
+
+/** The association's backups in the XML of a listing. Their names have no character that XML or a URL would escape. */
+export const namesIn = (listing: string, owner: string): string[] => [
+  ...new Set(listing.match(new RegExp(`(?<=[>/])${prefixOf(owner)}[\\d-]{10}T[\\d.]{10}Z\\.age(?=<)`, 'g'))),
+]
+
+/** Besides `fresh`, five stay, and the last of each of seven days and three months. */
+export function surplusOf(names: readonly string[], fresh: string): string[] {
+  const others = names.filter((name) => name !== fresh).toSorted()
+  const lastOfEach = (rest: RegExp, count: number): string[] =>
+    [...new Map(others.map((name) => [name.replace(rest, ''), name])).values()].slice(-count)
+  const kept = new Set([...others.slice(-5), ...lastOfEach(/T.*/, 7), ...lastOfEach(/-\d\dT.*/, 3)])
+  return others.filter((name) => !kept.has(name))
+}

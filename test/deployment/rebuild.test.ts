@@ -6,6 +6,7 @@ import { newestOwn, programFolders } from '../../src/db/local/binaries.ts'
 import { dataFolder } from '../support/data-folder.ts'
 import { builtBundle } from '../support/server.ts'
 import { until } from '../support/until.ts'
+import { listShelved } from '../../src/server/backup-shelf.ts'
 
 // The system's packages are always found. A newer version on the PATH, such as conda-forge's, can be taken away.
 const newest = async (path: string) => await newestOwn({ folders: await programFolders(path), program: '/' })
@@ -88,6 +89,16 @@ test('a folder outlives its PostgreSQL', { skip: lack }, async (t) => {
     await server.logged(({ event }) => event === 'postgresRebuilt')
     assert.deepEqual([await names(), await major()], [['Ada', 'Ben'], older!.major])
     assert.equal(await folder.read('signing.pem'), key)
+    assert.equal((await folder.query((sql) => sql`select from plenum.restore`)).length, 0)
     assert.equal(await server.stop(), 0)
+  })
+
+  await t.test('a rebuild from a named backup is a restore, unless that backup is current', async () => {
+    const [current, earlier] = await listShelved(join(folder.path, 'backups'))
+    assert.match((await folder.run(['rebuild', current.path], onlyOlder)).stdout, /all is well$/)
+    assert.match(
+      (await folder.run(['rebuild', earlier.path], onlyOlder)).stdout,
+      /everything since \S+ is lost/,
+    )
   })
 })

@@ -1,11 +1,11 @@
 import { createReadStream } from 'node:fs'
-import { readFile, stat } from 'node:fs/promises'
+import { readFile, rename, stat } from 'node:fs/promises'
 import { join } from 'node:path'
 import process from 'node:process'
 import type { Sql } from 'postgres'
 import { type Backup, BackupRefused, takeBackup } from '../db/backup/backup.ts'
 import { type Contents, contentsOf, readContents } from './backup-contents.ts'
-import { BadBackup, openBackup, type Opened } from '../db/backup/file.ts'
+import { BadBackup, DamagedBackup, openBackup, type Opened } from '../db/backup/file.ts'
 import { checkRestorable, NotEmpty, restoreBackup } from '../db/backup/restore.ts'
 import { codeOf, describeError, openPool } from '../db/pool.ts'
 import { SetupError } from '../db/schema.ts'
@@ -95,18 +95,24 @@ export async function runBackup(
     Object.entries(filesOf(config, settings)).filter(([, path]) => hasFile(path)),
   )
   const work = async (sql: Sql): Promise<Outcome<string | null>> => {
-    if (file !== '-') await refuseOtherFile(file, await contentsOf(sql))
+    const isDamaged = file !== '-' && (await judgeFormer(file, await contentsOf(sql))) === 'damaged'
+    const aside = `${file}.damaged-${new Date().toISOString().replaceAll(':', '')}`
     const unnoted = await noteBackup(sql)
     const { leftOut, warnings, bytes } = await take(sql, paths, version, 'operator')
     try {
       if (file === '-') for await (const part of bytes) await writeOut(part)
-      else await writeWhole(file, bytes, { replace: true })
+      else
+        await writeWhole(file, bytes, {
+          replace: true,
+          ...(isDamaged && { check: () => rename(file, aside) }),
+        })
     } catch (error) {
       if (!isOfFile(error)) throw error
       throw new SetupError(`${file} cannot be written: ${whyUnwritable(error)}`)
     }
     const notes = [
       ...unnoted,
+      ...(isDamaged ? [`the former file was damaged or incomplete, and is kept as ${aside}`] : []),
       ...warnings.map((warning) => `but ${warning}: make another afterwards, and delete this one`),
       ...(leftOut.length > 0 ? [`left out, because Plenum did not make them: ${leftOut.join(', ')}`] : []),
       ...folderFiles
@@ -137,18 +143,21 @@ function writeOut(part: Uint8Array): Promise<void> {
 }
 
 /** Only an earlier backup of the same association is replaced: a slip of the hand must not cost the member list. */
-async function refuseOtherFile(file: string, ours: Contents): Promise<void> {
+async function judgeFormer(file: string, ours: Contents): Promise<'replaceable' | 'damaged'> {
   const found = await stat(file).catch(() => null)
-  if (!found || (found.isFile() && found.size === 0)) return
+  if (!found || (found.isFile() && found.size === 0)) return 'replaceable'
   const refusal = (what: string): SetupError =>
     new SetupError(`${file} exists and ${what}: choose another name, or delete it`)
   if (!found.isFile()) throw refusal('is not a backup')
   const theirs = await readContents(createReadStream(file)).catch((error: unknown) => {
+    if (error instanceof DamagedBackup) return null
     if (error instanceof BadBackup) throw refusal(error.message.replace(/: [^:)]*$/, ''))
     throw refusal(`cannot be read (${whyUnreadable(file)})`)
   })
+  if (!theirs) return 'damaged'
   if (theirs.id !== ours.id) throw refusal('is the backup of another association')
   if (ours.isEmpty && !theirs.isEmpty) throw refusal('has members or meetings, while this database has none')
+  return 'replaceable'
 }
 
 /** Runs `work`, and puts the file's name before what is wrong with it. */

@@ -239,10 +239,10 @@ suite('backup and restore', () => {
     )
   })
 
-  test('a backup is not replaced by that of another association, of an empty one, or when it is cut', async (t) => {
+  test('a backup is not replaced by that of another association or an empty one, and a cut one is kept aside', async (t) => {
     const former = await readFile(file)
-    const refused = async (url: string, said: RegExp, to = file) => {
-      const { code, stderr } = await runPlenum(['backup', to, '-dburl', url])
+    const refused = async (url: string, said: RegExp) => {
+      const { code, stderr } = await runPlenum(['backup', file, '-dburl', url])
       assert.match(stderr, said)
       assert.equal(code, 1)
     }
@@ -250,7 +250,15 @@ suite('backup and restore', () => {
     assert.equal((await runPlenum(args(file))).code, 0)
     const cut = join(folder, 'cut.plenum')
     await writeFile(cut, former.subarray(0, -20))
-    await refused(url, /exists and is incomplete, its end is missing: choose another name/, cut)
+    const { code, stderr } = await runPlenum(['backup', cut, '-dburl', url])
+    assert.equal(code, 0, stderr)
+    assert.deepEqual(await readFile(/is kept as (.*)/.exec(stderr)![1]), former.subarray(0, -20))
+    assert.match(
+      gunzipSync(await readFile(cut))
+        .toString()
+        .slice(-100),
+      /"sha256"/,
+    )
     await sql`truncate membership_member, membership_meeting cascade`
     await refused(url, /has members or meetings, while this database has none/)
     await sql`update plenum.cluster set id = gen_random_uuid()`

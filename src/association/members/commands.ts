@@ -174,6 +174,10 @@ function answersOf({ same, different }: Asked, members: readonly Listed[]): Reco
   )
 }
 
+/** In an earlier release the flag kept those people out. */
+const noVoteWarning =
+  'warning: people with a status of -no-vote are invited, as members without a vote; -left keeps them out'
+
 async function run(sql: Sql, asked: Asked): Promise<Outcome> {
   const file = printable(asked.file)
   try {
@@ -194,6 +198,7 @@ async function run(sql: Sql, asked: Asked): Promise<Outcome> {
     return {
       text: [...lines, ...touchedLines(touched), ...planLines(plan), end].join('\n'),
       ok: isMade || asked.isDryRun,
+      ...(Object.values(asked.choices.statuses ?? {}).includes(false) && { aside: noVoteWarning }),
     }
   } catch (error) {
     if (error instanceof FileError)

@@ -49,6 +49,9 @@ export type Entry = { table: TableHead } | { piece: Piece } | { rows: string } |
 /** The file is not a whole backup. The message continues a sentence that begins with its name. */
 export class BadBackup extends SetupError {}
 
+/** It begins like a backup, but is cut or changed. */
+export class DamagedBackup extends BadBackup {}
+
 /** Below the longest text that the runtimes can hold. */
 const maxLineBytes = 500_000_000
 /** Far more than a line has: a table has at most 1600 columns. */
@@ -99,8 +102,8 @@ export const pack = (texts: AsyncIterable<string>): AsyncGenerator<Buffer> =>
   through(withDigest(texts), createGzip({ level: 1, chunkSize }))
 
 const notABackup = (): BadBackup => new BadBackup('is not a backup of Plenum')
-const damaged = (why: string): BadBackup => new BadBackup(`is damaged (${why}): take another copy`)
-const cutShort = (): BadBackup => new BadBackup('is incomplete, its end is missing: take another copy')
+const damaged = (why: string): BadBackup => new DamagedBackup(`is damaged (${why}): take another copy`)
+const cutShort = (): BadBackup => new DamagedBackup('is incomplete, its end is missing: take another copy')
 
 /** Gives each line with its line feed. A long row comes in several parts. */
 async function* linesOf(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<string> {

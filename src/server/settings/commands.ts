@@ -54,14 +54,14 @@ export const backupCommands = [
     args: 'FILE',
     help: 'write everything into one file, the signing key included',
     manual:
-      "Writes all of Plenum's tables as they are at one moment, the key of -signkey and, with -data, the settings into FILE, or to standard output for -. The server may run meanwhile. An earlier backup of the same association is replaced once the new one is whole, unless the association has become empty; no other file is. A site's database is refused: it needs pg_dump.",
+      "Writes all of Plenum's tables as they are at one moment, the key of -signkey and, with -data, the settings into FILE, or to standard output for -. The server may run meanwhile. An earlier backup of the same association is replaced once the new one is whole, unless the association has become empty; no other file is. A damaged backup is kept under another name. A site's database is refused: it needs pg_dump.",
   },
   {
     name: 'restore',
     args: 'FILE',
     help: 'fill a new folder or an empty database from a backup',
     manual:
-      'Fills a new folder (-data) or an empty database from the backup in FILE, or on standard input for -, wholly or not at all. PostgreSQL may be of another version, and Plenum newer. Without -data the signing key is written as signing.pem into the folder of -files. If a vote is not over or mail waits, the server starts as a copy that sends and counts nothing, unless -real is given.',
+      'Fills a new folder (-data) or an empty database from the backup in FILE, or on standard input for -, wholly or not at all. PostgreSQL may be of another version, and Plenum newer. Without -data the signing key is written as signing.pem into the folder of -files. If a vote is not over, mail waits or backups go off-site, the server starts as a copy that sends and counts nothing, unless -real is given.',
     flags: {
       real,
       key,

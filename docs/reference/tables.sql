@@ -36,6 +36,21 @@ CREATE TABLE plenum.node (
   PRIMARY KEY (number)
 );
 
+CREATE TABLE plenum.offsite (
+  one boolean NOT NULL DEFAULT true,
+  url text NOT NULL,
+  region text,
+  login text NOT NULL,
+  password text NOT NULL,
+  recipient text NOT NULL,
+  copied_at timestamp with time zone,
+  activity text,
+  next_at timestamp with time zone NOT NULL DEFAULT now(),
+  failure text,
+  PRIMARY KEY (one),
+  CHECK (one)
+);
+
 CREATE TABLE plenum.restore (
   lost_since timestamp with time zone NOT NULL,
   is_copy boolean NOT NULL

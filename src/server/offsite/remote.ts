@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto'
 import { request as http, type IncomingMessage } from 'node:http'
 import { request as https } from 'node:https'
 import { pipeline } from 'node:stream/promises'
+import { codeOf } from '../../db/pool.ts'
 import { SetupError } from '../../db/schema.ts'
 
 /** `url` ends in a slash. With a `region` it is S3's, and its path begins with the bucket. */
@@ -49,7 +50,9 @@ export class Remote {
         throw new SetupError('what has arrived is not what was sent')
     } catch (error) {
       await this.remove(name).catch(() => undefined)
-      throw error
+      // A server that refuses a large file may hang up before its answer can be read.
+      const isCut = codeOf(error) === 'ECONNRESET' || codeOf(error) === 'EPIPE'
+      throw isCut ? new SetupError('the place broke the transfer off: it may be full') : error
     }
   }
 

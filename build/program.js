@@ -1,6 +1,7 @@
 import { builtinModules } from 'node:module'
 import { build } from 'esbuild'
 import { translationsInside } from './texts.js'
+import { leanAge } from './age.js'
 
 /**
  * The file has neither static imports nor top-level await, so it runs both as an ES module and as a plain script,
@@ -37,7 +38,7 @@ export async function buildProgram({ define, oldestNode }) {
     banner: { js: opening(oldestNode) },
     footer: { js: '})()\n})()' },
     define,
-    plugins: [translationsInside],
+    plugins: [translationsInside, leanAge],
     // Deno knows Node's modules by their full names only.
     alias: Object.fromEntries(
       builtinModules.filter((name) => !name.startsWith('node:')).map((name) => [name, `node:${name}`]),

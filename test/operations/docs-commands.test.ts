@@ -33,7 +33,7 @@ test('every command that the docs print exists, and so do its flags', () => {
       ...(command.manual.match(/(?<= --?)[a-z][a-z-]*/g) ?? []),
     ]
     return words
-      .flatMap((word) => /^--?([a-z][a-z-]*)/.exec(word)?.[1] ?? [])
+      .flatMap((word) => /^--?([a-z][a-z\d-]*)/.exec(word)?.[1] ?? [])
       .filter((flag) => !flagsByName.has(flag) && !own.includes(flag))
       .map((flag) => `${page}: plenum ${first} -${flag}`)
   })

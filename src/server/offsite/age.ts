@@ -51,7 +51,7 @@ export async function* decrypted(
   if (first.done) return
   const all = webStream(parts, first.value)
   if (Buffer.from(first.value.subarray(0, 4)).toString() !== 'age-') return yield* all
-  const keys = (await readKey()).toUpperCase().match(/AGE-SECRET-KEY-[\w-]+/g)
+  const keys = (await readKey()).toUpperCase().match(/AGE-SECRET-KEY-1\w+/g)
   if (!keys) throw new BadBackup('is encrypted: give -key with a file that has its key, AGE-SECRET-KEY-…')
   const decrypter = new (await import('age-encryption')).Decrypter()
   // The library's own messages can quote the key.

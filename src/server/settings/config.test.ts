@@ -238,7 +238,7 @@ test('unknown flags and surplus arguments are refused', () => {
   assert.match(refusal(['migrate', 'now']), /^migrate takes only flags/)
   assert.match(
     refusal(['start']),
-    /a command \(serve, migrate, check, health, backup, restore, rebuild, status, meetings, kick, unban, admit, rules, mandate, agenda, init, organiser, import, members, schedule, links, erase, rehearse, verify, count, keygen, version, help\)/,
+    /a command \(serve, migrate, check, health, backup, restore, rebuild, offsite, status, meetings, kick, unban, admit, rules, mandate, agenda, init, organiser, import, members, schedule, links, erase, rehearse, verify, count, keygen, version, help\)/,
   )
   assert.match(refusal(['']), /a command/)
 })

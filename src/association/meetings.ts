@@ -154,7 +154,12 @@ export async function listMeetings(sql: ISql, only: number | null = null): Promi
       coalesce(d.place, '') place, coalesce(d.call_url, '') call,
       case m.state when ${pending} then 'pending' when ${open} then 'open' else 'over' end state,
       (select count(*)::int from membership_membermeetingkey where meeting_id = m.id)
-        - (select count(*)::int from plenum.invited_guest where meeting_id = m.id) invited,
+        - (select count(*)::int from plenum.invited_guest where meeting_id = m.id)
+        -- Those who are only in charge of a long vote are not among the members whom it is for.
+        - (select count(*)::int from membership_meeting_meetingadmins a join membership_membermeetingkey using (meeting_id, member_id)
+            join plenum.member using (member_id)
+          where meeting_id = l.meeting_id and not m.allmembers
+            and not exists (select from membership_meeting_members where meeting_id = m.id and member_id = a.member_id)) invited,
       (select coalesce(json_agg(json_build_object('id', p.user_id, 'name', p.fullname, 'number', e.number) order by a.id), '[]')
         from membership_meeting_meetingadmins a join membership_membermeetingkey using (meeting_id, member_id)
           join membership_member p on p.user_id = a.member_id left join plenum.member e on e.member_id = a.member_id

@@ -17,11 +17,7 @@ function withoutWithdrawn({ withdrawn, ...item }: Item): Omit<Item, 'withdrawn'>
   const names = answers.filter(stays).length - (election?.reopen ? 1 : 0)
   const draft =
     election && names > 0 && !item.isNominated
-      ? {
-          ...item.draft,
-          answers: answers.filter(stays),
-          election: { ...election, seats: Math.min(election.seats, names) },
-        }
+      ? { ...item.draft, answers: answers.filter(stays) }
       : item.draft
   return { ...item, draft, candidates: item.candidates.filter(stays) }
 }
@@ -45,6 +41,16 @@ export async function copyVotePlan(tx: ISql, from: number, to: number, wasHeld: 
     from plenum.item join jsonb_to_recordset(${JSON.stringify(items.map(withoutWithdrawn))}::text::jsonb)
       c(id integer, draft jsonb, candidates jsonb, "isNominated" boolean) using (id)
     where meeting_id = ${from}`
+  // The opening wrote the vote's majority into each motion. In the copy those follow the vote's terms again.
+  const [{ rules, majority }] = await tx<
+    [{ rules: { majorities: Record<string, object> }; majority: string | object | null }]
+  >`
+    select rules, terms -> 'majority' majority from plenum.long_vote join plenum.assembly using (meeting_id) where meeting_id = ${to}`
+  const usual =
+    majority === null || typeof majority === 'string' ? rules.majorities[majority ?? 'ordinary'] : majority
+  await tx`
+    update plenum.item set draft = draft - 'majority'
+    where meeting_id = ${to} and kind = 'motion' and draft -> 'majority' = ${JSON.stringify(usual ?? null)}::text::jsonb`
   await copyPapers(tx, from, to)
   await tx`
     insert into plenum.election (meeting_id, stage, tellers, threshold)

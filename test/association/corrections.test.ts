@@ -308,6 +308,20 @@ for (const names of ['shown', 'totals', 'secret'])
     await (people ? assertArchive(people) : assertNeedsIncident(vote, 'withdrew'))
   })
 
+test('the others can tie once a name is withdrawn, by heads and by shares', async () => {
+  const half = { base: 'decided', need: [1, 2], atLeast: false, tie: 'fails' }
+  const questions = ['heads', 'shares'].map((by) =>
+    election(by, ['W', 'A', 'B'], 'single', 1, { majority: { ...half, by } }),
+  )
+  const vote = await make({ questions })
+  for (const [n, member] of members.entries())
+    await vote.cast(member, ...questions.map(() => [0, 0, 0].with(n % 3, 1)))
+  for (const item of [1, 2]) await vote.desk('withdrawal', { item, answer: 0, reason })
+  for (const { outcome } of (await vote.end()).results)
+    assert.deepEqual([outcome.tied, outcome.election.runOff], [true, [1, 2]])
+  await verified(vote)
+})
+
 test('seats stay empty if too few names are left', async () => {
   const questions = ['approval', 'scottish', 'meek', 'schulze'].flatMap((one) =>
     [1, 2].map((n) => election(`${one} ${n}`, ['A', 'B'], one, 2)),
@@ -327,6 +341,7 @@ test('being in charge gives a link, and no vote', async () => {
   const vote = await make({ meeting: { members: [bo, cy, di] } })
   assert.deepEqual(idsOf((await vote.as(ada, 'desk')).json.voters), [bo, cy, di])
   assert.equal((await answer(vote, ada, yes)).code, 'noVote')
+  assert.equal((await club.ok('GET', `/meetings/${vote.id}`)).invited, 3)
 })
 
 async function copyOf(vote): Promise<LongVote> {
@@ -351,6 +366,7 @@ test('a copy is a draft with the questions, terms, members, tellers and papers',
     papers.map(({ item, name, bytes }) => [item, name, bytes]),
   ]
   assert.deepEqual(essence(await (await copyOf(vote)).desk()), essence(await vote.desk()))
+  assert.equal((await (await copyOf(await make())).desk()).plan.questions[0].draft.majority, null)
   await assert.rejects(copyOf({ id: await club.schedule(ada) }), /notLong/)
 })
 

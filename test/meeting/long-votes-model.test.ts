@@ -185,8 +185,10 @@ class Model {
             isDue,
           )
         : await this.send(node, await this.vote.pathOf(member), 'answers', { answers }, isDue)
-    if (!isTaken || changed.length === 0) return
-    for (const { n, choice } of changed) this.stored[n].set(member, { choice, way })
+    const offPaper = sent.filter(({ before }) => way === 'online' && before?.way === 'paper')
+    if (!isTaken || changed.length + offPaper.length === 0) return
+    if (offPaper.length > 0) this.incidents.push('paperReplaced')
+    for (const { n, choice } of [...changed, ...offPaper]) this.stored[n].set(member, { choice, way })
     if (changed.some(({ before }) => before)) this.seen.add('changed')
     if (way === 'paper') this.incidents.push('paper')
     else if (!this.firstSent.has(member)) this.firstSent.set(member, answers)

@@ -91,7 +91,7 @@ export async function storeWithdrawal(
     question: terms.question,
     answer,
     name,
-    isFinal: vote.terms.isFinal && vote.phase === 'open',
+    isFinal: vote.terms.isFinal,
   }
   await recordIncident(
     tx,

@@ -174,6 +174,7 @@ const ofAssembly = [
   'Question 1 has a rule: members get one ballot paper for every 2.5 of their shares',
   'Question 1 has a rule: the last answer is no person, but re-opens the nominations',
   'Question 1 has a rule: if nobody is elected, the last drops out',
+  'Question 1 has a rule: the count passes over name 2 of the ballot',
   'Question 1 has a rule: at least 8 votes must be cast',
   'Question 1 has a rule: only the class "Rowers" votes; its members: 12',
   'Question 1 has a rule: Ada is in the chair, and has only a casting vote',

@@ -10,7 +10,7 @@ import { makeElection } from '../support/election.ts'
 import { election, makeLongVote } from '../support/long-vote.ts'
 import { openMailServer, trustingMail } from '../support/mail-server.ts'
 import { until } from '../support/until.ts'
-import { signedAgain, verifyBoth } from '../support/verifiers.ts'
+import { sealedAgain, verifyBoth } from '../support/verifiers.ts'
 
 const [yes, no] = [0, 1]
 const club = await openAssociation({ after }, [], trustingMail)
@@ -41,9 +41,8 @@ test('too few ballots are never counted, and an extension can bring enough', asy
   assert.match((await vote.minutes('minutes.txt')).text, /Least number of ballots: +2[^]*1 of the 2 ballots/)
   const { json } = await vote.minutes()
   assert.deepEqual([json.format, (await verifyBoth(json)).status], ['plenum-minutes-4', 0])
-  const { status, texts } = await verifyBoth(
-    signedAgain(json, ({ facts }) => (facts.long.terms.leastBallots = 3)),
-  )
+  const forged = sealedAgain(json, (facts) => (facts.long.terms.leastBallots = 3))
+  const { status, texts } = await verifyBoth({ ...forged, signature: json.signature })
   assert.equal(status, 1)
   for (const text of texts) assert.match(text, /fewer ballots/)
 })

@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
+import { speedUpPowers } from '../../src/belenios/fields.ts'
+import { withRuntime } from '../../src/edge/process/modular-power.ts'
 import {
   exchange,
   noTool,
@@ -9,6 +11,8 @@ import {
 } from '../support/belenios-election.ts'
 
 // Debian's belenios-tool has no Ed25519, so these elections are held in the two groups that it has.
+
+speedUpPowers(withRuntime)
 
 function assertAccepted({ uuid, archive }) {
   const { status, stderr } = verifiedByTool(uuid, archive())

@@ -60,7 +60,8 @@ async function tryOut(place: Place): Promise<void> {
   const remote = new Remote(place, AbortSignal.timeout(120_000))
   const name = `plenum-trial-${randomUUID()}`
   await remote.put(name, { size: name.length, parts: [Buffer.from(name)] })
-  const listing = await remote.list(name).finally(() => remote.remove(name))
+  const listing = await remote.list('plenum-trial-')
+  await remote.remove(name)
   if (!listing.includes(name)) throw new SetupError('its files are not listed')
 }
 

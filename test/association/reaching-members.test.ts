@@ -198,7 +198,7 @@ test('a mail of the change is offered for each fact of a vote, also for a term o
     [{ nominationsUntil: `${inHours(10)}:00Z` }, 'the end of the nominations'],
     [{ text: 'Cost 5000' }, 'what it is about'],
     [{ terms: { ...plan.terms, isFinal: true } }, 'the terms of the vote'],
-  ]) {
+  ] as const) {
     await vote.desk('plan', Object.assign(plan, change))
     assert.equal(await toUpdate(), 4)
     await send(vote, 'toUpdate')

@@ -5,6 +5,7 @@ import { AwsClient } from 'aws4fetch'
 import { freePort } from '../../demo/port.ts'
 import { startBroker } from './broker.ts'
 import { makeCertificate } from './certificate.ts'
+import { currentRuntime } from './server.ts'
 
 export const [login, password] = ['club', 'correct-horse/staple']
 
@@ -39,7 +40,8 @@ export async function startWebdav() {
   return Object.assign(broker, {
     url: `https://127.0.0.1:${broker.port}/our backups`,
     files: join(broker.folder, 'root', 'our backups'),
-    env: { NODE_EXTRA_CA_CERTS: ca, DENO_CERT: ca },
+    // With Node's variable, Deno's https would ask for a further permission.
+    env: { [currentRuntime() === 'deno' ? 'DENO_CERT' : 'NODE_EXTRA_CA_CERTS']: ca },
   })
 }
 

@@ -136,9 +136,16 @@ test('erasing a meeting leaves no row of it, nor an erased member’s name, and 
   await club.ok('DELETE', `/meetings/${other}`)
   const left = await contents(club.db.sql, 'plenum', 'public')
   assert.deepEqual(Object.keys(left).sort(), [
-    ...['association', 'cluster', 'lease', 'member', 'migration', 'organiser', 'organiser_session'].map(
-      (name) => `plenum.${name}`,
-    ),
+    ...[
+      'association',
+      'cluster',
+      'lease',
+      'long_clock',
+      'member',
+      'migration',
+      'organiser',
+      'organiser_session',
+    ].map((name) => `plenum.${name}`),
     ...['auth_user', 'country', 'membership_member'].map((name) => `public.${name}`),
   ])
   assert.doesNotMatch(JSON.stringify(left), /Bo Ek/)

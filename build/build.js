@@ -47,6 +47,7 @@ if (contents) {
       ...inOneFile([metafile, thread.metafile, ...metafiles]),
       pageHash,
       checkPage,
+      tellerPage: htmlOf(pages.teller).toString(),
       pages,
       parts,
     }),

@@ -163,7 +163,7 @@ const buildTexts = (page, name, catalogues) =>
   )
 
 /** Pages that also work as a file by themselves: they hold every language. */
-const selfContained = new Set(['check'])
+const selfContained = new Set(['check', 'teller'])
 
 /** A script that adds a style to the page's own sheet, as one rule: the policy lets no other element bring one. */
 const adopting = (style) =>

@@ -41,6 +41,7 @@ const verifiers = await Promise.all(
   })),
 )
 verifiers.push({ name: 'check.html', content: Buffer.from(metafile.checkPage) })
+verifiers.push({ name: 'teller.html', content: Buffer.from(metafile.tellerPage) })
 for (const { name, content } of verifiers) await writeFile(join(folder, name), content)
 await makePackage(join(folder, deb), {
   version,
@@ -64,7 +65,7 @@ await writeSums([
 ])
 console.log(`SHA-256 of the meeting page: ${metafile.pageHash}`)
 
-type Contents = Metafile & { pageHash: string; checkPage: string }
+type Contents = Metafile & { pageHash: string; checkPage: string; tellerPage: string }
 
 /** Builds the same bundle as `npm run build`, with esbuild's list of its contents. */
 async function build(): Promise<{ bundle: Uint8Array; metafile: Contents }> {

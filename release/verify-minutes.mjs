@@ -1559,6 +1559,9 @@ function limitsOf({ format, polls, long }, covered) {
           `Not checked: whether the totals are the result of the archive whose last hash is ${long.archive.hash}`,
         ]
       : []),
+    ...(long?.archive?.proofs
+      ? [`Not checked: the signatures and proofs in the file whose SHA-256 is ${long.archive.proofs.hash}`]
+      : []),
     ...(bare.length > 0
       ? [
           `Not proven, as the record has no fingerprint: terms, roll, proxies and single votes of ${questionsOf(bare)}`,

@@ -215,6 +215,7 @@ export const secondTier = {
     'test/page/statutes-page',
     'test/page/steady-page',
     'test/page/steps-page',
+    'test/page/lying-server',
     'test/page/teller-page',
     'test/page/terms-page',
     'test/page/topics-page',

@@ -209,6 +209,21 @@ CREATE TABLE plenum.election (
   per_paper numeric,
   result text,
   codes text[],
+  lot uuid NOT NULL DEFAULT gen_random_uuid(),
+  uuid text,
+  trustee text,
+  statement text,
+  setup_code text,
+  basis text,
+  trustees text,
+  has_proofs boolean NOT NULL DEFAULT false,
+  tally_event text,
+  server_proofs text,
+  round text,
+  round_due timestamp with time zone,
+  remind_at timestamp with time zone,
+  reminders integer NOT NULL DEFAULT 0,
+  watched_at timestamp with time zone NOT NULL DEFAULT '-infinity'::timestamp with time zone,
   PRIMARY KEY (meeting_id),
   CHECK (stage = ANY (ARRAY['keys'::text, 'ready'::text, 'voting'::text, 'tallying'::text, 'shuffling'::text, 'decrypting'::text, 'finishing'::text, 'done'::text, 'abandoned'::text]))
 );
@@ -245,6 +260,11 @@ CREATE TABLE plenum.election_teller (
   output text,
   shuffle text,
   decryption text,
+  signs boolean NOT NULL DEFAULT false,
+  setup text,
+  tally text,
+  shuffle_proof text,
+  decryption_proof text,
   PRIMARY KEY (meeting_id, place)
 );
 

@@ -5,7 +5,7 @@ import { readResult, type Result, sharesOf } from './decryption.ts'
 import { type Election, rankedIn, readElection, readWeights } from './election.ts'
 import { demand, paired } from './fault.ts'
 import { product } from './group.ts'
-import { compact } from './hashes.ts'
+import { compact, hexHash } from './hashes.ts'
 import { Count, Pair, Weight } from './shapes.ts'
 import { type Ballot, type Tally, weightOf } from './tally.ts'
 import { type KeyPart, readTrustees } from './trustees.ts'
@@ -37,6 +37,7 @@ export class Audit {
   readonly events: readonly Event[]
   readonly election: Election
   readonly parts: readonly KeyPart[]
+  readonly credentialsHash: string
   /** By public credential. */
   readonly weights: ReadonlyMap<string, bigint>
   /** The credentials of all ballots, by tracking code. */
@@ -45,8 +46,8 @@ export class Audit {
   readonly counted = new Map<string, Ballot & { code: string }>()
   /** By the trustee's number. */
   readonly decryptions = new Map<number, string>()
-  /** The numbers of the trustees who are named for a shuffle. The format has no signature for that. */
-  readonly shufflers = new Set<number>()
+  /** The hashes of the shuffles, by the trustee who is named for each. The format has no signature for that. */
+  readonly shufflers = new Map<number, string>()
   tally: Tally | null = null
   shuffles = 0
   /** As the archive states it, until `verified` replaces it with the result that counts. */
@@ -67,6 +68,7 @@ export class Audit {
     this.parts = readTrustees(group, textOf(setup.trustees))
     const keys = this.parts.map((part) => part.key)
     demand(key.equals(product(group, keys)), "the election's key is not that of its trustees")
+    this.credentialsHash = setup.credentials
     this.weights = readWeights(textOf(setup.credentials))
   }
 
@@ -93,7 +95,7 @@ export class Audit {
         const shuffled = new Map(paired(rankedIn(this.election), ciphertexts, 'questions'))
         this.tally = tally.map((list, at) => shuffled.get(at) ?? list)
         this.shuffles++
-        this.shufflers.add(owner)
+        this.shufflers.set(owner, hexHash(text))
         return [{ type: 'shuffle', text, tally }]
       }
       case 'PartialDecryption': {

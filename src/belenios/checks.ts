@@ -2,6 +2,7 @@ import { checkProofs } from './ballot.ts'
 import { checkDecryption, checkResult, type Result, type Share } from './decryption.ts'
 import { checkCredentials, readElection } from './election.ts'
 import { checkShuffle } from './shuffle.ts'
+import { checkStrongProofs } from './strong-proof.ts'
 import { type Ballot, checkTally, type Tally } from './tally.ts'
 import { finish, type Work } from './work.ts'
 
@@ -12,6 +13,7 @@ export type Check = Readonly<
   | { type: 'tally'; tally: Tally; ballots: readonly Ballot[] }
   | { type: 'shuffle'; text: string; tally: Tally }
   | { type: 'decryption'; text: string; tally: Tally; key: string }
+  | { type: 'strong'; text: string; tally: Tally; key: string; proofs: string }
   | { type: 'result'; result: Result; tally: Tally; shares: readonly Share[] }
 >
 
@@ -28,6 +30,8 @@ export function workOf(electionText: string, check: Check): Work<unknown> {
       return checkShuffle(election, check.text, check.tally)
     case 'decryption':
       return checkDecryption(election, check.text, check.tally, check.key)
+    case 'strong':
+      return checkStrongProofs(election, check.text, check.tally, check.key, check.proofs)
     case 'result':
       return checkResult(election, check.result, check.tally, check.shares)
   }
@@ -48,6 +52,7 @@ export function stepsOf(check: Check): number {
     case 'shuffle':
       return Math.ceil(check.text.length / 27)
     case 'decryption':
+    case 'strong':
       return Math.ceil(check.text.length / 80)
     case 'result':
       return check.tally.flat().length * (check.shares.length + 2)

@@ -9,9 +9,11 @@ import {
   certifiedKeys,
   jointOf,
   type Place,
+  provenKey,
   shareKey,
   type Signed,
   signedPowers,
+  valueAt,
 } from './trustees.ts'
 import { written } from './written.ts'
 
@@ -111,6 +113,17 @@ export function checkOutput(
     return powersOf(all, holder, coefexps, signature)
   })
   shareKey(group, jointOf(group, powers), place.index, own.keys, readOutput(group, output).public_key)
+}
+
+/** The key of an election with the server as a single `trustee`, and with the polynomials of a teller's `input`. */
+export function keyFrom(group: Group, trustee: string, all: readonly Holder[], input: string): Element {
+  const { element, proof } = shapesOf(group)
+  const single = parsed(v.object({ pok: proof, public_key: element }), trustee, "the server's key")
+  const { coefexps, signatures } = parsed(messagesOf(group).input, input, "the tellers' messages")
+  const powers = paired(all, paired(coefexps, signatures, 'signatures'), 'polynomials').map(
+    ([holder, sent]) => powersOf(all, holder, ...sent),
+  )
+  return provenKey(group, single).times(valueAt(group, jointOf(group, powers), 0))
 }
 
 /** The tellers' entry in the election's list of trustees. */

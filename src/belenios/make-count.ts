@@ -30,7 +30,7 @@ export const checkBallot = (election: string, ballot: string): { credential: str
 })
 
 /** `checks` are those of the last event. */
-function followed(archive: Uint8Array): { audit: Audit; checks: Check[] } {
+export function followed(archive: Uint8Array): { audit: Audit; checks: Check[] } {
   const audit = new Audit(readArchive(archive))
   return { audit, checks: audit.events.map((event) => audit.take(event)).at(-1) ?? [] }
 }

@@ -1,7 +1,7 @@
 import { newCredential, secretOf } from './credentials.ts'
 import { groupNamed, type Question, rankedIn, type Setup } from './election.ts'
 import { demand } from './fault.ts'
-import { type Group, product } from './group.ts'
+import { type Element, type Group, product } from './group.ts'
 import { maxUnits, unitOf } from './logarithms.ts'
 import { provenKeyOf, randomBelow } from './prove.ts'
 import { readTrustees } from './trustees.ts'
@@ -57,7 +57,7 @@ function described(group: Group, one: Question, place: string): object {
 }
 
 /** Sorted, so that a credential's place does not say whose it is. */
-function credentialsText(plan: Plan): string {
+export function credentialsText(plan: Omit<Plan, 'threshold'>): string {
   const { credentials } = plan
   const weights = credentials.map(({ weight }) => weight)
   const isWeighted = weights.some((weight) => weight !== 1n)
@@ -79,24 +79,17 @@ function credentialsText(plan: Plan): string {
   )
 }
 
+export function electionText(plan: Omit<Plan, 'threshold'>, key: Element): string {
+  const { uuid, name, description, group } = plan
+  const questions = plan.questions.map((one, at) => described(groupNamed(group), one, `question ${at + 1}`))
+  return written({ version: 1, description, name, group, public_key: key, questions, uuid })
+}
+
 /** @throws Fault for an election that could not be held or counted */
 export function makeSetup(plan: Plan): Setup {
-  const { uuid, name, description, trustee, threshold } = plan
+  const { trustee, threshold } = plan
   const group = groupNamed(plan.group)
   const trustees = `[["Single",${trustee}]${threshold === null ? '' : `,["Pedersen",${threshold}]`}]`
   const keys = readTrustees(group, trustees).map(({ key }) => key)
-  const questions = plan.questions.map((one, at) => described(group, one, `question ${at + 1}`))
-  return {
-    election: written({
-      version: 1,
-      description,
-      name,
-      group: group.name,
-      public_key: product(group, keys),
-      questions,
-      uuid,
-    }),
-    trustees,
-    credentials: credentialsText(plan),
-  }
+  return { election: electionText(plan, product(group, keys)), trustees, credentials: credentialsText(plan) }
 }

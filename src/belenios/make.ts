@@ -15,5 +15,6 @@ export {
   soundDecryptions,
 } from './make-count.ts'
 export { makeCredentials, makeSetup, makeTrusteeKey } from './make-setup.ts'
+export { checkSecondProofs, checkSignature, makeSecondProofs, makeStatement } from './signed/make.ts'
 export type { Place } from './trustees.ts'
 export { type Content, type Contribution, writeEvent } from './write.ts'

@@ -19,9 +19,10 @@ import type { Progress } from './work.ts'
 import { written } from './written.ts'
 
 // A teller's turns. Each needs only their code and what the server has stored, and trusts nothing of that: all throw Fault.
+// The count here is that of an election without signatures. signed/teller.ts has the other.
 
 /** The specification's seed tells capitals from small letters, which people who type do not. So it is derived from the code. */
-const channelOf = ({ group }: Place, code: string): Channel =>
+export const channelOf = ({ group }: Place, code: string): Channel =>
   new Channel(groupNamed(group), inBase58(numberHash(`plenum-teller|${code}`), 22))
 
 const isOwn = ({ keys }: Channel, holder: Holder): boolean =>
@@ -36,13 +37,26 @@ export function makeCertificate(place: Place, code: string): string {
   return written(channel.sign(written({ context: contextOf(place), ...channel.keys })))
 }
 
-function among(place: Place, code: string, certs: readonly string[]): { channel: Channel; all: Holder[] } {
+export function among(
+  place: Place,
+  code: string,
+  certs: readonly string[],
+): { channel: Channel; all: Holder[] } {
   const [channel, { all, own }] = [channelOf(place, code), holdersOf(place, certs)]
-  demand(isOwn(channel, own), "the teller's certificate was not made with this code")
+  demand(isOwn(channel, own), "the teller's certificate was not made with this code", 'key')
   return { channel, all }
 }
 
-export async function makePolynomial(place: Place, code: string, certs: readonly string[]): Promise<string> {
+/**
+ * `signs` says that the election is to be signed. It is sealed with each secret, and from there with the share. So the
+ * server cannot have that share used without signatures, on whatever device.
+ */
+export async function makePolynomial(
+  place: Place,
+  code: string,
+  certs: readonly string[],
+  signs = false,
+): Promise<string> {
   const { generator, order } = groupNamed(place.group)
   const { channel, all } = among(place, code, certs)
   const polynomial = Array.from({ length: place.threshold }, () => randomBelow(order))
@@ -52,7 +66,9 @@ export async function makePolynomial(place: Place, code: string, certs: readonly
   return written({
     polynomial: await channel.send(channel.keys, written({ polynomial })),
     secrets: await Promise.all(
-      all.map((one) => channel.send(one.keys, written({ secret: secretFor(one.place) }))),
+      all.map((one) =>
+        channel.send(one.keys, written({ secret: secretFor(one.place), ...(signs && { signs }) })),
+      ),
     ),
     coefexps: channel.sign(written({ coefexps })),
     signature: channel.sign(`certs_sig|${written({ certs: all.map(({ cert }) => cert), coefexps })}`)
@@ -60,44 +76,58 @@ export async function makePolynomial(place: Place, code: string, certs: readonly
   })
 }
 
-/** Checks what each teller has sent this one, and adds it up to their share of the key, which only their code opens. */
-export async function makeOutput(
+/** Checks what each teller has sent this one, and adds it up to their share of the key. */
+export async function shareFrom(
   place: Place,
   code: string,
   certs: readonly string[],
   input: string,
-): Promise<string> {
+): Promise<{ share: bigint; signs: boolean }> {
   const group = groupNamed(place.group)
   const { channel, all } = among(place, code, certs)
   const { secrets, coefexps, signatures } = parsed(messagesOf(group).input, input, "the tellers' messages")
   const sent = paired(secrets, paired(coefexps, signatures, 'signatures'), 'polynomials')
-  const Secret = v.object({ secret: shapesOf(group).exponent })
-  let share = 0n
+  const Secret = v.object({ secret: shapesOf(group).exponent, signs: v.optional(v.boolean(), false) })
+  let [share, signs] = [0n, false]
   for (const [sender, [sealed, [signed, signature]]] of paired(all, sent, 'secrets')) {
-    const { secret } = parsed(Secret, await channel.receive(sender.keys, sealed), 'a secret')
+    const { secret, ...wish } = parsed(Secret, await channel.receive(sender.keys, sealed), 'a secret')
     const expected = valueAt(group, powersOf(all, sender, signed, signature), place.index)
     demand(
       group.generator.secretPower(secret).equals(expected),
       `the secret from teller ${sender.place.index} does not fit their polynomial`,
     )
     share = (share + secret) % group.order
+    if (sender.place.index === place.index) signs = wish.signs
   }
-  const proven = provenKeyOf(group, share)
+  return { share, signs }
+}
+
+const signingMark = 'signs|'
+
+/** The teller's share, which only their code opens, and its public key. */
+export async function makeOutput(
+  place: Place,
+  code: string,
+  certs: readonly string[],
+  input: string,
+): Promise<string> {
+  const [channel, { share, signs }] = [channelOf(place, code), await shareFrom(place, code, certs, input)]
+  const proven = provenKeyOf(groupNamed(place.group), share)
   return written({
-    private_key: await channel.send(channel.keys, written(share)),
+    private_key: await channel.send(channel.keys, (signs ? signingMark : '') + written(share)),
     public_key: { ...proven, signature: channel.sign(proven.public_key.toString()).signature },
   })
 }
 
 /** The public key of this teller's share, as the archive has it. */
-function ownKeyIn({ election, parts }: Audit, place: Place, { keys }: Channel): Element {
+export function ownKeyIn({ election, parts }: Audit, place: Place, { keys }: Channel): Element {
   const isSigner = (signer: Element | undefined): boolean => signer?.equals(keys.verification) === true
   const part =
     election.group.name === place.group
       ? parts.find(({ signers }) => isSigner(signers[place.index - 1]))
       : undefined
   const key = part?.keys[place.index - 1]
-  demand(key, "the teller's key is not in this election")
+  demand(key, "the teller's key is not in this election", 'key')
   return key
 }
 
@@ -114,9 +144,9 @@ function demandShuffled({ election, parts, shufflers }: Audit, { threshold }: Pl
 }
 
 /** The share of the progress that the check of the archive takes. */
-const checking = 0.75
+export const checking = 0.75
 
-const within =
+export const within =
   (progress: Progress | undefined, from: number, to: number): Progress =>
   (done, of) =>
     progress?.(from + ((to - from) * done) / Math.max(of, 1), 1)
@@ -134,10 +164,11 @@ export async function shuffleAsTeller(
 }
 
 /** The teller's share of the key, which their `output` holds for them alone. */
-export async function shareIn(place: Place, code: string, output: string): Promise<bigint> {
+export async function shareIn(place: Place, code: string, output: string, signs = false): Promise<bigint> {
   const [group, channel] = [groupNamed(place.group), channelOf(place, code)]
   const opened = await channel.receive(channel.keys, readOutput(group, output).private_key)
-  return parsed(shapesOf(group).exponent, opened, "the teller's share")
+  demand(signs || !opened.startsWith(signingMark), 'the share was made for a signed election', 'unsigned')
+  return parsed(shapesOf(group).exponent, opened.replace(signingMark, ''), "the teller's share")
 }
 
 /** Verifies the archive, and decrypts its tally with the share in the teller's `output`. */

@@ -7,7 +7,7 @@ import { paced, type Progress } from './work.ts'
 /** Runs checks elsewhere, `count` at a time. */
 export type Threads = Readonly<{ count: number; run: (election: string, check: Check) => Promise<unknown> }>
 
-type Job = Readonly<{ event: Event; check: Check; steps: number }>
+type Job = Readonly<{ event?: Event; check: Check; steps: number }>
 
 const placed = (error: unknown, event: Event | undefined): unknown =>
   error instanceof Fault && event
@@ -15,11 +15,16 @@ const placed = (error: unknown, event: Event | undefined): unknown =>
     : error
 
 /**
- * Follows an archive to its end, and runs every check.
+ * Follows an archive to its end, and runs every check but those of the events whose hashes are `checked`.
  *
  * @throws Fault, which names the first event that has one; Unknown
  */
-export async function verified(bytes: Uint8Array, progress?: Progress, threads?: Threads): Promise<Audit> {
+export async function verified(
+  bytes: Uint8Array,
+  progress?: Progress,
+  threads?: Threads,
+  checked?: ReadonlySet<string>,
+): Promise<Audit> {
   const archive = readArchive(bytes)
   const jobs: Job[] = []
   let audit: Audit | undefined
@@ -27,7 +32,8 @@ export async function verified(bytes: Uint8Array, progress?: Progress, threads?:
   try {
     audit = new Audit(archive)
     for (event of archive.events) {
-      for (const check of audit.take(event)) jobs.push({ event, check, steps: stepsOf(check) })
+      for (const check of audit.take(event))
+        if (!checked?.has(event.hash)) jobs.push({ event, check, steps: stepsOf(check) })
       await progress?.(0, 1)
     }
   } catch (error) {
@@ -39,7 +45,7 @@ export async function verified(bytes: Uint8Array, progress?: Progress, threads?:
   return audit
 }
 
-async function runJobs(
+export async function runJobs(
   audit: Audit,
   jobs: readonly Job[],
   progress?: Progress,

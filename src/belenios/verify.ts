@@ -1,21 +1,23 @@
 import type { Event } from './archive.ts'
 import type { Audit } from './audit.ts'
 import { isInvalid } from './decryption.ts'
+import { stepsOf } from './checks.ts'
 import type { Election } from './election.ts'
 import { Fault, Unknown } from './fault.ts'
-import { type Threads, verified } from './verified.ts'
+import { followProofFile, type Proven } from './signed/file.ts'
+import { runJobs, type Threads, verified } from './verified.ts'
 import { weightOf } from './tally.ts'
 import type { Progress } from './work.ts'
 
 /** `ok` is null for what could not be checked. */
 export type Finding = Readonly<{
-  check: 'archive' | 'setup' | 'ballots' | 'tally' | 'shuffles' | 'result' | 'code' | 'digest'
+  check: 'archive' | 'setup' | 'ballots' | 'tally' | 'shuffles' | 'result' | 'code' | 'digest' | 'proofs'
   ok: boolean | null
   text: string
 }>
 
-/** What somebody has kept: a ballot's tracking code, and the hash of an event or its beginning. */
-export type Kept = Readonly<{ code: string | null; digest: string | null }>
+/** What somebody has kept: a ballot's tracking code, the hash of an event or its beginning, and the file of proofs. */
+export type Kept = Readonly<{ code: string | null; digest: string | null; proofs?: string | undefined }>
 
 /** What a sound archive has come to. `hash` is that of its last event, and `weight` that of the ballots which count. */
 export type Counted = Readonly<
@@ -34,7 +36,8 @@ export type Counted = Readonly<
 
 /** `unknown` continues "It has", for an archive that this code cannot check. */
 export type Verdict = Readonly<
-  { name: string | null; checks: readonly Finding[]; counted?: Counted } | { unknown: string }
+  | { name: string | null; checks: readonly Finding[]; counted?: Counted; proven?: Proven }
+  | { unknown: string }
 >
 
 /** Checks a whole election in Belenios' format 1, and stops at the first fault. */
@@ -47,13 +50,18 @@ export async function verifyArchive(
   try {
     const audit = await verified(bytes, progress, threads)
     const { events } = audit
+    const { proven, checks: costly = [] } =
+      kept.proofs === undefined ? {} : followProofFile(audit, kept.proofs)
+    const jobs = costly.map((check) => ({ check, steps: stepsOf(check) }))
+    await runJobs(audit, jobs, progress, threads)
     const checks = [
       good('archive', `${events.length} events form a chain; the last has the hash ${events.at(-1)?.hash}`),
       ...findingsOf(audit),
+      ...(proven ? provenLines(audit, proven).map((line) => good('proofs', line)) : []),
       ...(kept.code === null ? [] : [codeFinding(audit, kept.code)]),
       ...(kept.digest === null ? [] : [digestFinding(events, kept.digest)]),
     ]
-    return { name: audit.election.name, checks, counted: countedIn(audit) }
+    return { name: audit.election.name, checks, counted: countedIn(audit), ...(proven && { proven }) }
   } catch (error) {
     if (error instanceof Unknown) return { unknown: error.message }
     if (!(error instanceof Fault)) throw error
@@ -116,6 +124,16 @@ function findingsOf({ election, parts, weights, cast, counted, tally, shuffles, 
     ...findings,
     good('result', 'each decryption is proven, and the result is what they give'),
     ...lines.map((line) => good('result', line)),
+  ]
+}
+
+function provenLines({ decryptions: { size } }: Audit, { setup }: Proven): string[] {
+  const second = `${size} decryptions have second proofs`
+  if (!setup) return [second]
+  const names = setup.tellers.map(({ name }) => name).join(', ')
+  return [
+    `the set-up ${setup.code}, for ${setup.voters} voters, is signed by the keys that it gives to ${names}`,
+    ...(size > 0 ? [`enough of them have signed this tally and their shuffles; ${second}`] : []),
   ]
 }
 

@@ -12,7 +12,7 @@ import { countCommand } from './cli/count.ts'
 import { keygenCommand } from './cli/keygen.ts'
 import { rehearseCommand } from './cli/rehearse.ts'
 import { electedRoutes } from './http/elected.ts'
-import { archiveForm } from './http/election.ts'
+import { archiveForm, proofsForm } from './http/election.ts'
 import { extractForms } from './http/extract.ts'
 import { minutesForms, minutesRoutes } from './http/minutes.ts'
 import { Shelf } from './http/shelf.ts'
@@ -86,6 +86,7 @@ export const meetingDoor = {
       recordRoutes(documents, [
         ...recordForms,
         archiveForm,
+        proofsForm,
         ...minutesForms(shelf),
         ...extractForms(shelf, signer, publicUrl),
       ]),

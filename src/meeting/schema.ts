@@ -25,7 +25,7 @@ import {
   incidentIndex,
   partedAnswers,
 } from './long/count-schema.ts'
-import { countedCodes, electionTables } from './long/secret/schema.ts'
+import { countedCodes, electionTables, reminderColumns, signatureColumns } from './long/secret/schema.ts'
 import { advanceTables } from './long/advance/schema.ts'
 import { correctionTables, longTables, toldTerms } from './long/schema.ts'
 import { hallTables } from './parts/hall/schema.ts'
@@ -193,6 +193,8 @@ const migrations: Migrations = {
   66: partedAnswers,
   72: toldTerms,
   74: countedCodes,
+  75: signatureColumns,
+  76: reminderColumns,
 }
 
 const site: ForeignTables = {

@@ -80,6 +80,7 @@ export const incidentKinds = {
   newTellers: kind<By & { members: number[]; former: string[]; names: string[]; threshold: number }>({
     mailed: ['concerned'],
   }),
+  newSetup: kind<{ code: string }>({ shown: 'all', mailed: ['tellers', 'chairs'] }),
   spare: kind<Member>({}),
   wrongDecryption: kind<object>({ shown: 'all', mailed: ['tellers', 'chairs'] }),
   decryptionDropped: kind<Member>({ shown: 'all', mailed: ['concerned'] }),

@@ -23,6 +23,15 @@ export type ToldResult = Readonly<{
   vacancy?: Readonly<{ label: string; title: string }>
 }>
 
+/** Which of a teller's visits is meant, and by when. A mail that an older release has stored lacks it. */
+export type TellerRound = Readonly<{
+  task: string
+  number: number
+  of: number
+  due: string
+  urgency: 'ahead' | 'now' | 'late'
+}>
+
 /** What a mail is about. Its words are written when it goes, and one that is no longer true by then is dropped. */
 export type Post = Readonly<
   | { kind: 'opening' }
@@ -33,12 +42,14 @@ export type Post = Readonly<
   /** A mail that was stored before an upgrade has no `item`. */
   | { kind: 'nominated'; item?: number }
   | { kind: 'calledOff'; reason: string }
-  | { kind: 'result'; results: readonly ToldResult[] }
+  /** In a secret vote, `isCounted` is added for each voter when the mail goes. */
+  | { kind: 'result'; results: readonly ToldResult[]; isCounted?: boolean }
   /** It tells all answers that are stored for the member, or in a secret vote only the tracking code. */
   | { kind: 'receipt'; answers: readonly ToldAnswer[] }
   | { kind: 'receipt'; tracking: string }
   /** `page` is the tellers' page below `/meeting/ID/KEY/`. Each `turn` of a step is mailed once. */
-  | { kind: 'teller'; step: 'key' | 'count'; turn: string; page: string }
+  | { kind: 'teller'; step: 'key' | 'count'; turn: string; page: string; round?: TellerRound }
+  | { kind: 'lateTellers'; step: 'key' | 'count'; turn: string; due: string; names: readonly string[] }
 >
 
 /** `all` have a link to the meeting. `voters` are on its voting list. */
@@ -84,7 +95,7 @@ const yetToInvite = (sql: ISql, meeting: number): Expression => sql`
 function occurrence(sql: ISql, meeting: number, post: Post): Expression {
   if (post.kind === 'receipt') return sql`${'tracking' in post ? post.tracking : null}::text`
   if (post.kind === 'nominated') return sql`null::text`
-  if (post.kind === 'teller') return sql`${`${post.step} ${post.turn}`}::text`
+  if (post.kind === 'teller' || post.kind === 'lateTellers') return sql`${`${post.step} ${post.turn}`}::text`
   if (post.kind === 'incident') return sql`${`${post.id} ${post.reader}`}::text`
   if (post.kind === 'extension')
     return sql`(select extract(epoch from until)::text from plenum.long_vote where meeting_id = ${meeting})`

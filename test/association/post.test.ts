@@ -36,7 +36,8 @@ async function arrived() {
   return smtp.received.splice(0)
 }
 
-const subjects = (mails) => mails.map(({ subject }) => subject.replace(': Circular resolution', ''))
+const subjects = (mails) =>
+  mails.map(({ subject }) => subject.replace(/: (\w+, step \d of \d, )?Circular resolution/, ''))
 const toAll = (subject, names = ['Ada', 'Bo', 'Cy']) => names.map((name) => `${subject} (${name})`)
 
 test('without a mail server a vote runs to its end, and nothing is kept to be sent later', async () => {

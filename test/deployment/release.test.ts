@@ -87,7 +87,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
       'plenum.licences.txt',
       deb,
     ]
-    files.push('check.html', 'verify-ballots.mjs', 'verify-minutes.mjs')
+    files.push('check.html', 'teller.html', 'verify-ballots.mjs', 'verify-minutes.mjs')
     assert.deepEqual((await readdir(dist)).sort(), files.sort())
     const { stdout } = await run('sha256sum', ['--check', '--strict', 'SHA256SUMS'], { cwd: dist })
     assert.deepEqual(
@@ -297,6 +297,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
         ['-rw-r--r--', 'root/root', './usr/share/plenum/check.html'],
         ['-rw-r--r--', 'root/root', './usr/share/plenum/nginx.conf'],
         ['-rwxr-xr-x', 'root/root', './usr/share/plenum/plenum.js'],
+        ['-rw-r--r--', 'root/root', './usr/share/plenum/teller.html'],
         ['-rw-r--r--', 'root/root', './usr/share/plenum/verify-ballots.mjs'],
         ['-rw-r--r--', 'root/root', './usr/share/plenum/verify-minutes.mjs'],
         ['lrwxrwxrwx', 'root/root', './usr/bin/plenum'],

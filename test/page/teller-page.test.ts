@@ -11,7 +11,7 @@ import { makeElection, tellersOf } from '../support/election.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { election, motion } from '../support/long-vote.ts'
 import { currentRuntime, runPlenum } from '../support/server.ts'
-import { lookAgain } from '../support/vote-page.ts'
+import { lookAgain, reach } from '../support/vote-page.ts'
 import { until } from '../support/until.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
@@ -164,6 +164,7 @@ test('three tellers make the key, one loses the code, and the other two count', 
     assert.equal(await vote.phase(), 'waiting')
     // The other two pages have stayed open, and do their steps by themselves.
     await enter(second, codes.bo, 'Do my step')
+    for (const page of [first, second, third]) await reach(button(page, 'Sign the set-up'))
     await vote.reaches('open')
     await lookAgain(first)
     await assertShown(
@@ -190,14 +191,14 @@ test('three tellers make the key, one loses the code, and the other two count', 
     body[body.indexOf('"challenge":"', body.indexOf('election_uuid')) + 20] ^= 1
     await first.route('**/election.bel', (route) => route.fulfill({ body }), { times: 1 })
     await lookAgain(first)
-    await enter(first, codes.ada, 'Check and shuffle')
+    await enter(first, codes.ada, 'Check the ballots')
     await assertShown(
       first,
       'fault',
       first.getByText('The check has found a fault'),
-      button(first, 'Check and shuffle'),
+      button(first, 'Check the ballots'),
     )
-    assert.equal((await vote.desk()).secret.tellers[0].turn, 'shuffle')
+    assert.equal((await vote.desk()).secret.tellers[0].turn, 'tally')
   })
 
   await t.test(
@@ -213,7 +214,8 @@ test('three tellers make the key, one loses the code, and the other two count', 
         (route) => Promise.all([route.fetch(), isSeen]).then(() => route.abort()),
         { times: 1 },
       )
-      await enter(first, codes.ada, 'Check and shuffle')
+      await enter(first, codes.ada, 'Check the ballots')
+      await press(button(first, 'Sign and count these ballots'))
       await assertInSight(first.getByRole('progressbar'))
       await picture(first, 'teller-working-phone')
       loseAnswer()
@@ -222,7 +224,8 @@ test('three tellers make the key, one loses the code, and the other two count', 
       await first.reload()
 
       await lookAgain(second)
-      await enter(second, codes.bo, 'Check and shuffle')
+      await enter(second, codes.bo, 'Check the ballots')
+      await press(button(second, 'Sign and count these ballots'))
       await second.getByText('You have nothing more to do').waitFor()
       await lookAgain(first)
       await assertShown(first, 'decrypt', button(first, 'Check and unlock'))

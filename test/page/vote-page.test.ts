@@ -328,7 +328,9 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     assert.ok((await phone.evaluate<number>('drawn.size')) > 10)
     const [{ ballot, ...rest }, ...more] = sent.map((body) => JSON.parse(body))
     assert.deepEqual([await code.innerText(), rest, more], [trackerOf(ballot), { replaces: null }, []])
-    assert.equal(await phone.evaluate('localStorage.length + sessionStorage.length'), 0)
+    assert.deepEqual(await phone.evaluate('Object.values({ ...localStorage, ...sessionStorage })'), [
+      JSON.stringify(trackerOf(ballot)),
+    ])
     await electorate.cast(eva, 0, [1, 0, 0], [0, 0, 1])
     await press(button(phone, 'Find it in the list'))
     await assertInSight(phone.getByText('in the list of the 2 ballots that count'))

@@ -2,10 +2,12 @@ import assert from 'node:assert/strict'
 import { groupNamed, speedUpCurve } from '../../src/belenios/election.ts'
 import { makeBallot } from '../../src/belenios/make-ballot.ts'
 import { loadSodiumCurve } from '../../src/belenios/sodium.ts'
+import { SigningTeller } from '../../src/belenios/signed/teller.ts'
 import { newTellerCode } from '../../src/belenios/teller-code.ts'
 import * as teller from '../../src/belenios/teller.ts'
-import type { Stage } from '../../src/meeting/long/secret/data.ts'
+import type { SentStep, Stage } from '../../src/meeting/long/secret/data.ts'
 import { plaintextOf } from '../../src/meeting/long/secret/questions.ts'
+import { makeStep } from '../../src/page/client/teller/steps.ts'
 import type { Association, Reply } from './association.ts'
 import { fetch } from './fetch.ts'
 import { answersOf, type LongVote, makeLongVote } from './long-vote.ts'
@@ -20,8 +22,13 @@ export class Electorate {
   readonly vote: LongVote
   /** The tellers' codes, by member. */
   readonly codes = new Map<number, string>()
+  /** Without this the tellers act as programs do that know of no signatures. */
+  signs: boolean
+  /** What the tellers' devices have kept. */
+  readonly kept = new Map()
 
-  constructor(vote: LongVote) {
+  constructor(vote: LongVote, signs = false) {
+    this.signs = signs
     this.vote = vote
   }
 
@@ -52,12 +59,26 @@ export class Electorate {
   }
 
   /** What a teller would send now. `anew`: they have lost their code, and make another. */
-  async nextStep(member: number, anew = false): Promise<{ step: string; text: string }> {
-    const { group, tellers, threshold, index, ...data } = (await this.asTeller(member)).json
+  async nextStep(member: number, anew = false): Promise<SentStep> {
+    const data = (await this.asTeller(member)).json
+    const { group, tellers, threshold, index } = data
     const turn = anew ? { step: 'certificate' } : data.turn
     assert.ok(turn, "it is not this teller's turn")
     if (turn.step === 'certificate') this.codes.set(member, newTellerCode())
     const [place, code] = [{ group, size: tellers.length, threshold, index }, this.codes.get(member)]
+    if (this.signs) {
+      const memory = {
+        read: (name) => this.kept.get(name) ?? {},
+        write: (name, value) => this.kept.set(name, value),
+      }
+      const signing = new SigningTeller(place, code, memory)
+      return await makeStep(data, turn, {
+        code,
+        signing,
+        download: (file) => this.download(file),
+        approve: async () => {},
+      })
+    }
     const makers = {
       certificate: () => teller.makeCertificate(place, code),
       polynomial: () => teller.makePolynomial(place, code, turn.certs),
@@ -77,8 +98,12 @@ export class Electorate {
     }
   }
 
-  async archive(): Promise<Uint8Array> {
-    const response = await fetch(`${this.vote.club.origin}${this.vote.officers}/election.bel`)
+  archive(): Promise<Uint8Array> {
+    return this.download('election.bel')
+  }
+
+  async download(file: string): Promise<Uint8Array> {
+    const response = await fetch(`${this.vote.club.origin}${this.vote.officers}/${file}`)
     assert.equal(response.status, 200)
     return new Uint8Array(await response.arrayBuffer())
   }
@@ -97,7 +122,7 @@ export const tellersOf = (tellers: number[], threshold = 2) => ({ holders: 'tell
 /** Makes and releases a secret vote whose time has come. With tellers it waits for their keys. */
 export async function makeElection(
   club: Association,
-  { keys = { holders: 'server' }, group = 'Ed25519', terms = {}, ...options },
+  { keys = { holders: 'server' }, group = 'Ed25519', terms = {}, signs = false, ...options },
 ): Promise<Electorate> {
   const vote = await makeLongVote(club, {
     ...options,
@@ -109,5 +134,5 @@ export async function makeElection(
     with moved as (update membership_meeting set dateandtime = now() where id = ${vote.id})
     update plenum.election set group_name = ${group} where meeting_id = ${vote.id}`
   await vote.desk('release', {})
-  return new Electorate(vote)
+  return new Electorate(vote, signs)
 }

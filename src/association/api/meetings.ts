@@ -28,7 +28,7 @@ const NewFields = v.object({
 })
 const VisitFields = v.object({
   to: v.union([
-    v.picklist(['desk', 'minutes', 'minutes.json', 'vote', 'election.bel']),
+    v.picklist(['desk', 'minutes', 'minutes.json', 'vote', 'election.bel', 'election.proofs.json']),
     v.pipe(v.string(), v.regex(/^papers\/\d{1,10}$/)),
   ]),
   chair: v.optional(v.pipe(v.string(), v.transform(Number), Id)),

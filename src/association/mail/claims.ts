@@ -117,6 +117,12 @@ async function errandOfPost(tx: ISql, mail: TakenPost): Promise<Errand | null> {
   if (post.kind === 'opening' || post.kind === 'extension' || post.kind === 'added')
     return await errandOf(tx, mail, post.kind)
   if (post.kind === 'incident') return await errandOfIncident(tx, mail, post)
+  if (post.kind === 'result') {
+    const [own] = await tx<{ isCounted: boolean }[]>`
+      select ballots > 0 "isCounted" from plenum.election_credential join plenum.election using (meeting_id)
+      where meeting_id = ${mail.meeting} and member_id = ${member} and stage = 'done'`
+    return await errandOf(tx, mail, { ...post, ...own })
+  }
   if (post.kind !== 'links') return await errandOf(tx, mail, post)
   const entries = await readEntries(tx, member)
   return entries.length === 0 ? null : { type: 'links', member, name, entries }
@@ -141,6 +147,7 @@ export async function claimPost(tx: ISql, among: PendingQuery<Row[]>): Promise<C
           when 'nominated' then v.phase = 'waiting' and exists (select from plenum.item
             where meeting_id = k.meeting_id and id = coalesce((k.details ->> 'item')::int, id)
               and candidates @> jsonb_build_array(jsonb_build_object('user', k.member_id, 'stands', false)))
+          when 'lateTellers' then v.phase in ('waiting', 'counting')
           when 'teller' then v.phase <> 'over' when 'extension' then not ${isClosedVote(tx)}
           when 'added' then not ${isClosedVote(tx)} else true end, false) "isWanted"
     from claimed k left join plenum.long_vote v on v.meeting_id = k.meeting_id

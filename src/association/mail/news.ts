@@ -90,7 +90,27 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Parag
         : [[p('incident.member'), `${own}/vote`], t('mail.personal', { name: holder.name })]),
     ]
   if (news.kind === 'teller')
-    return [p('teller', { step: news.step, title }), [p('teller.link'), `${own}/${news.page}`], personal]
+    return [
+      p('teller', { step: news.step, title }),
+      news.round
+        ? [
+            p('teller.step', news.round),
+            p('teller.due', { ...news.round, when: whenText(notice, t, news.round.due) }),
+          ]
+        : '',
+      [p('teller.link'), `${own}/${news.page}`],
+      personal,
+    ]
+  if (news.kind === 'lateTellers')
+    return [
+      p('lateTellers', {
+        title,
+        step: news.step,
+        names: p.list(news.names),
+        when: whenText(notice, t, news.due),
+      }),
+      [p('incident.officer'), `${base}/organise#vote/${notice.id}`],
+    ]
   if (news.kind === 'nominated')
     return [
       p('nominated', { title }),
@@ -108,6 +128,7 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Parag
   if (news.kind === 'result')
     return [
       p('result', { title }),
+      news.isCounted === undefined ? '' : p('result.own', { isCounted: String(news.isCounted) }),
       ...news.results.map((result) => resultLines(result, notice, p)),
       [p('result.link'), `${own}/vote`],
       [p('result.minutes'), `${own}/minutes`],
@@ -135,11 +156,20 @@ export function newsMail(notice: Notice, holder: Holder, news: News, base: strin
   const { name, email } = holder
   const { association, title, language } = notice
   const occasion = news.kind === 'incident' && news.isWaiting ? 'held' : news.kind
+  const p = postTextsIn(language)
+  const about =
+    news.kind === 'teller' && news.round
+      ? p('teller.title', { ...news.round, step: news.step, title })
+      : title
   const greeting = textsIn(language)('notice.greeting', { name })
   return {
     from: association,
     to: { name, address: email ?? '' },
-    subject: postTextsIn(language)('subject', { occasion, title, name }),
+    subject: p(news.kind === 'lateTellers' ? 'lateTellers.subject' : 'subject', {
+      occasion,
+      title: about,
+      name,
+    }),
     text: `${paragraphs(greeting, ...bodyOf(notice, holder, news, base), association)}\n`,
   }
 }

@@ -10,3 +10,13 @@ export function isFromOwnPage(c: Context, publicUrl: string | null): boolean {
     (new URL(origin).host === host || origin === (publicUrl && new URL(publicUrl).origin))
   )
 }
+
+/**
+ * Lets a page that was opened as a file read the answer, and returns whether the request may be from one. Any sandboxed frame has
+ * the same origin, so this is only for routes whose address holds the caller's key.
+ */
+export function allowSavedPage(c: Context): boolean {
+  const isSaved = c.req.header('origin') === 'null'
+  if (isSaved) c.header('access-control-allow-origin', 'null')
+  return isSaved
+}

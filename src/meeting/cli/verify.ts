@@ -7,7 +7,7 @@ import { harmless, printable } from '../../edge/text/printable.ts'
 import { FileError, mib } from '../../edge/files/text-file.ts'
 import type { Files, LocalCommand } from '../../hub/door.ts'
 import { checkFile, type Findings, type Unchecked, usualMib } from '../minutes/check-file.ts'
-import { hashOfKey } from '../minutes/hashes.ts'
+import { canonical, hashOfKey } from '../minutes/hashes.ts'
 import { ThreadPool } from '../long/secret/threads.ts'
 import { checkPage } from './verify-page.ts'
 
@@ -20,6 +20,8 @@ type Input = {
   page: boolean
   /** The archive of the secret vote whose minutes `file` has. */
   archive: string | null
+  /** The file beside the archive. */
+  proofs: string | null
   code: string | null
   digest: string | null
   key: string | null
@@ -41,7 +43,7 @@ function hashOfGiven(key: string): string {
 }
 
 function parse(args: readonly string[]): Input {
-  const usage = `verify takes FILE, or - for what comes in, or --page URL, and perhaps --archive FILE.bel, --code CODE, --digest DIGEST, --key KEY, --max MIB (up to ${maxMib}) and --json`
+  const usage = `verify takes FILE, or - for what comes in, or --page URL, and perhaps --archive FILE.bel, --proofs FILE.json, --code CODE, --digest DIGEST, --key KEY, --max MIB (up to ${maxMib}) and --json`
   try {
     const { values, positionals, tokens } = parseArgs({
       args: [...args],
@@ -49,6 +51,7 @@ function parse(args: readonly string[]): Input {
       tokens: true,
       options: {
         archive: { type: 'string' },
+        proofs: { type: 'string' },
         code: { type: 'string' },
         digest: { type: 'string' },
         key: { type: 'string' },
@@ -61,12 +64,13 @@ function parse(args: readonly string[]): Input {
     if (file === undefined || others.length > 0) throw new Error('one file')
     const given = tokens.flatMap((token) => (token.kind === 'option' ? [token.name] : []))
     if (new Set(given).size < given.length) throw new Error('an option is given twice')
-    if (values.page && given.some((name) => ['archive', 'code', 'key', 'max'].includes(name)))
+    if (values.page && given.some((name) => ['archive', 'proofs', 'code', 'key', 'max'].includes(name)))
       throw new Error('not for a page')
     return {
       file,
       page: values.page,
       archive: values.archive ?? null,
+      proofs: values.proofs ?? null,
       code: values.code ?? null,
       digest: values.digest ?? null,
       key: values.key === undefined ? null : hashOfGiven(values.key),
@@ -103,7 +107,7 @@ const noKey = "is an election's archive, which has no signing key: --key is for 
 /** Resolves to a reason if the archive cannot be checked. */
 async function verifyElection(
   bytes: Uint8Array,
-  input: Input,
+  input: Omit<Input, 'proofs'> & { proofs: string | undefined },
   { progress }: Files,
   minutes: Findings = { checks: [] },
 ): Promise<Report | string> {
@@ -152,18 +156,22 @@ export const verifyCommand: LocalCommand<Input> = {
   args: 'FILE',
   help: 'check minutes, or the ballots of a secret vote',
   manual:
-    'Checks the minutes of an assembly (minutes.json): the sealed record, signatures, numbers and results. Given an extract of minutes, it checks its signature and its code. Given the published ballots of a secret vote, it checks and recounts them. Given the archive of an election in the format of Belenios (FILE.bel), it checks every ballot, shuffle and decryption, and the result; there CODE is a tracking code, and DIGEST the hash of an event. Given the minutes of a secret vote without a meeting and --archive FILE.bel, it checks both, and holds the minutes against the result of the archive. If FILE is -, it reads standard input. It prints a line for each check. With --digest DIGEST, a digest that somebody has kept, it also reports what that digest covers; with --code CODE it reports how the ballot with that code is counted; with --key KEY, the hash of a key as it is printed or the key in Base64, it requires that key of the minutes or of the ballot papers; with --json all output is JSON. A file may have 64 MiB, or as many as --max MIB says. With --page URL instead of FILE, it fetches the meeting page from that URL, along with the scripts that the page loads, and compares them with this release, or with the release whose SHA-256 is given by --digest. It exits with 0 if everything is correct, 1 if something is not, and 2 if there is nothing that it can check. It takes no other flags, and needs neither settings nor a database.',
+    'Checks the minutes of an assembly (minutes.json): the sealed record, signatures, numbers and results. Given an extract of minutes, it checks its signature and its code. Given the published ballots of a secret vote, it checks and recounts them. Given the archive of an election in the format of Belenios (FILE.bel), it checks every ballot, shuffle and decryption, and the result; there CODE is a tracking code, and DIGEST the hash of an event. Given the minutes of a secret vote without a meeting and --archive FILE.bel, it checks both, and holds the minutes against the result of the archive. With --proofs FILE.json it also checks the signatures of the tellers and the second proofs of the decryptions; minutes of a vote whose tellers have signed fail without it. If FILE is -, it reads standard input. It prints a line for each check. With --digest DIGEST, a digest that somebody has kept, it also reports what that digest covers; with --code CODE it reports how the ballot with that code is counted; with --key KEY, the hash of a key as it is printed or the key in Base64, it requires that key of the minutes or of the ballot papers; with --json all output is JSON. A file may have 64 MiB, or as many as --max MIB says. With --page URL instead of FILE, it fetches the meeting page from that URL, along with the scripts that the page loads, and compares them with this release, or with the release whose SHA-256 is given by --digest. It exits with 0 if everything is correct, 1 if something is not, and 2 if there is nothing that it can check. It takes no other flags, and needs neither settings nor a database.',
   parse,
   async run(input, files) {
     const { archive, json, maxBytes } = input
     if (input.page) return await verifyPage(input)
     let { file } = input
     const checked = async (): Promise<Report | string> => {
-      const bytes = files.read(file, maxBytes)
+      const beside = input.proofs === null ? undefined : files.read((file = input.proofs), maxBytes)
+      const proofs = beside && canonical(decodeJson(beside, { maxBytes, isUnicode: true }).json)
+      const bytes = files.read((file = input.file), maxBytes)
       if (isArchive(bytes)) {
         if (archive !== null) return "is an election's archive: with --archive, FILE is the minutes"
-        return input.key === null ? await verifyElection(bytes, input, files) : noKey
+        return input.key === null ? await verifyElection(bytes, { ...input, proofs }, files) : noKey
       }
+      if (proofs && archive === null)
+        return "is no election's archive: --proofs needs one, as FILE or with --archive"
       // With an archive, the code is that of a ballot in it.
       const kept = archive === null ? input : { ...input, code: null }
       const found = await checkFile(decodeJson(bytes, { maxBytes, isUnicode: true }), kept)
@@ -171,7 +179,7 @@ export const verifyCommand: LocalCommand<Input> = {
       if (archive === null) return report(found.checks, json)
       const ballots = files.read((file = archive), maxBytes)
       if (!isArchive(ballots)) return "is no election's archive"
-      return await verifyElection(ballots, { ...input, digest: null }, files, found)
+      return await verifyElection(ballots, { ...input, proofs, digest: null }, files, found)
     }
     const found = await checked().catch((error: unknown) => {
       if (!(error instanceof FileError)) throw error

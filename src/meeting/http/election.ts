@@ -5,6 +5,7 @@ import type { Context, Hono, MiddlewareHandler } from 'hono'
 import type { Sql, TransactionSql } from 'postgres'
 import type * as v from 'valibot'
 import { readBodyText, sendingMs } from '../../edge/http/request-body.ts'
+import { allowSavedPage } from '../../edge/http/own-page.ts'
 import type { Retry } from '../../db/contention.ts'
 import { parseObject, readFields } from '../../hub/json.ts'
 import { piecesOf } from '../long/secret/archive.ts'
@@ -19,6 +20,7 @@ import {
 } from '../long/secret/cast.ts'
 import { electionLimits } from '../long/secret/data.ts'
 import { BallotFields, StepFields } from '../long/secret/fields.ts'
+import { readProofFile, readSigned } from '../long/secret/proofs.ts'
 import { readElection } from '../long/secret/read.ts'
 import { admitStep, checkStep, readSeat, showTeller, storeStep } from '../long/secret/steps.ts'
 import { inBacklog } from '../long/backlog.ts'
@@ -96,9 +98,18 @@ export function addElectionRoutes(
       return vote && (await showTeller(vote, await readSeat(tx, meeting, id)))
     })
 
-  app.get(`${address}/teller.json`, (c) => answer(c, tellerData))
+  app.get(`${address}/vote.signatures`, (c) =>
+    answer(c, ({ meeting }) => transaction((tx) => readSigned(tx, meeting))),
+  )
 
-  app.post(`${address}/teller.step`, fromOwnPage, (c) =>
+  app.get(`${address}/teller.json`, (c) => {
+    allowSavedPage(c)
+    return answer(c, tellerData)
+  })
+
+  const fromTellersPage: MiddlewareHandler = (c, next) => (allowSavedPage(c) ? next() : fromOwnPage(c, next))
+
+  app.post(`${address}/teller.step`, fromTellersPage, (c) =>
     answer(c, async (reader) => {
       const { meeting, id } = reader
       const seat = await transaction(
@@ -128,9 +139,28 @@ export const archiveForm: DocumentForm = {
   path: 'election.bel',
   file: 'election.bel',
   type: 'application/x-tar',
+  isForTellers: true,
   async open(sql, read, { meeting }) {
     const election = await read(() => readElection(sql, meeting))
     const record = election?.last && (await openRecord(sql, read, meeting))
     return record ? { head: record.head, write: () => piecesOf(sql, read, election) } : null
+  },
+}
+
+export const proofsForm: DocumentForm = {
+  path: 'election.proofs.json',
+  file: 'election.proofs.json',
+  type: 'application/json',
+  isForTellers: true,
+  async open(sql, read, { meeting }) {
+    const text = await read(() => readProofFile(sql, meeting))
+    const record = text && (await openRecord(sql, read, meeting))
+    if (!record) return null
+    return {
+      head: record.head,
+      async *write() {
+        yield text
+      },
+    }
   },
 }

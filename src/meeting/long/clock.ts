@@ -27,6 +27,7 @@ import {
 import { leaveSign, recordOutage, runningSince } from './outages.ts'
 import { readShortfall } from './secret/least.ts'
 import { readElection } from './secret/read.ts'
+import { unwatched, watchTellers } from './secret/watch.ts'
 import { Refused } from './refused.ts'
 import { inTurn } from './turns.ts'
 import { takeStep } from './steps.ts'
@@ -48,7 +49,8 @@ type Deps = Readonly<{
   pollMs: number
 }>
 
-type Due = { meeting: number; phase: Phase }
+/** `tellers`: its tellers are to be looked after, whatever its phase. */
+type Due = { meeting: number; phase: Phase | 'tellers' }
 
 /** `silentSince` is the last sign of life, if it may be followed by an outage. */
 type Look = {
@@ -128,7 +130,8 @@ export class VoteClock {
               and exists (select from plenum.item i where i.meeting_id = m.id)
               and (stage is distinct from 'keys' or (${openingTime(sql)} < now() - make_interval(secs => ${lateSeconds})
                 and not exists (select from plenum.long_incident where meeting_id = m.id and incident ->> 'type' = 'overdue'
-                  and incident ->> 'from' = ${instantOf(sql, openingTime(sql))}))))), '[]') due`
+                  and incident ->> 'from' = ${instantOf(sql, openingTime(sql))}))))), '[]')::jsonb
+          || coalesce((select jsonb_agg(jsonb_build_object('meeting', meeting_id, 'phase', 'tellers')) from (${unwatched(sql)}) u), '[]') due`
     return look
   }
 
@@ -146,6 +149,7 @@ export class VoteClock {
       try {
         if (this.#isClosed) return
         if (phase === 'counting') await finishVote({ ...this.#deps, retry: this.#retry }, meeting)
+        else if (phase === 'tellers') await this.#change(meeting, (tx) => watchTellers(tx, meeting))
         else await this.#change(meeting, phase === 'waiting' ? openIfDue : closeIfDue)
         this.#held.delete(meeting)
       } catch (error) {
@@ -174,7 +178,7 @@ export class VoteClock {
   }
 }
 
-/** Tells the people in charge, once, that the vote still waits for its tellers' key. */
+/** Tells the people in charge, once, that the vote still waits for its tellers' key or signatures. */
 async function reportOverdue(tx: TransactionSql, { meeting, opens, until }: Vote): Promise<void> {
   if ((await readIncidents(tx, meeting, 'overdue')).some(({ from }) => from === opens)) return
   await recordIncident(tx, meeting, { type: 'overdue', from: opens, until })

@@ -7,7 +7,7 @@ import { withoutDirections } from '../../hub/text.ts'
 import type { Outcome } from '../assembly/data.ts'
 import { inSlices } from '../parts/ballot/list.ts'
 import { formatVersion, totalsIn } from './secret/outcome.ts'
-import type { LongFacts } from '../minutes/facts.ts'
+import type { ArchiveFacts, LongFacts } from '../minutes/facts.ts'
 import type { Roll } from '../model/assembly.ts'
 import { systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
@@ -38,6 +38,7 @@ export type Decrypted = Readonly<{
   /** That of the archive's last event, in hex. */
   hash: string
   tellers: readonly string[]
+  proofs?: ArchiveFacts['proofs']
   /** 0 if the server alone held the key. */
   threshold: number
 }>
@@ -100,10 +101,16 @@ async function countOpen(counting: Counting): Promise<void> {
 
 async function countSecret(counting: Counting, secret: Decrypted): Promise<void> {
   const { tx, vote, roll } = counting
-  const { result, voters, perPaper, hash, threshold } = secret
+  const { result, voters, perPaper, hash, threshold, proofs } = secret
   const stated: Pick<LongFacts, 'voted' | 'archive'> = {
     voted: { members: voters.length, onPaper: 0 },
-    archive: { hash, version: formatVersion, threshold, tellers: [...secret.tellers] },
+    archive: {
+      hash,
+      version: formatVersion,
+      threshold,
+      tellers: [...secret.tellers],
+      ...(proofs && { proofs }),
+    },
   }
   await tx`update plenum.long_vote set secret = ${JSON.stringify(stated)}::text::jsonb where meeting_id = ${vote.meeting}`
   const questions = []

@@ -1,6 +1,6 @@
-import { randomInt } from 'node:crypto'
 import type { ISql } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
+import { sha256 } from '../minutes/hashes.ts'
 import { foldText } from '../model/fields.ts'
 import type { MemberId } from '../model/member.ts'
 import { maxAnswer } from '../voting/poll-fields.ts'
@@ -107,6 +107,7 @@ export async function rereadCandidates(
   tx: ISql,
   { meeting, questions }: Vote,
   roll: Roll,
+  as: 'forecast' | 'fixed',
 ): Promise<Question[]> {
   if (questions.every(({ isClosed }) => isClosed !== false)) return questions
   const namesakes = await readNamesakes(tx, meeting)
@@ -118,23 +119,23 @@ export async function rereadCandidates(
       const number = namesakes.find(({ id }) => id === one.user)?.number
       if (name !== undefined)
         candidates.push({ ...one, name: withSuffix(name, number ? ` (${number})` : '') })
-      else if (one.stands)
+      else if (one.stands && as === 'fixed')
         await recordIncident(tx, meeting, {
           type: 'candidateLeft',
           question: question.terms.question,
           name: one.name,
         })
     }
-    await storeCandidates(tx, meeting, question.item, candidates)
+    if (as === 'fixed') await storeCandidates(tx, meeting, question.item, candidates)
     reread.push({ ...question, candidates })
   }
   return reread
 }
 
-/** Puts them into an order that is drawn by lot. */
-export function drawOrder<One>(all: readonly One[]): One[] {
-  const left = [...all]
-  return all.flatMap(() => left.splice(randomInt(left.length), 1))
+/** Puts them into the order that a random `lot` gives their names. The same lot gives the same order again. */
+export function drawOrder<One>(all: readonly One[], lot: string, nameOf: (one: One) => string): One[] {
+  const drawn = all.map((one) => ({ one, ticket: sha256(`${lot} ${nameOf(one)}`) }))
+  return drawn.sort((a, b) => (a.ticket < b.ticket ? -1 : 1)).map(({ one }) => one)
 }
 
 /** A name is shortened so that it fits on a ballot with its suffix. */
@@ -160,12 +161,12 @@ function withDistinctNames(candidates: readonly Standing[], taken: readonly stri
 }
 
 /** Closes the nominations: those who stand are the ballot. Null if nobody stands. */
-export function closeNominations(question: Question): Question | null {
+export function closeNominations(question: Question, lot: string): Question | null {
   const { terms } = question
   if (!terms.election) return question
   const reopen = terms.answers.slice(terms.election.seats)
   const standing = question.candidates.filter(({ stands }) => stands)
-  const candidates = drawOrder(withDistinctNames(standing, reopen))
+  const candidates = drawOrder(withDistinctNames(standing, reopen), lot, ({ name }) => name)
   if (candidates.length === 0) return null
   const answers = [...candidates.map(({ name }) => name), ...reopen]
   return { ...question, candidates, isClosed: true, terms: { ...terms, answers } }

@@ -1,9 +1,11 @@
+import { randomUUID } from 'node:crypto'
 import type { TransactionSql } from 'postgres'
 import { readIncidents } from '../../secretariat/incidents.ts'
 import type { Period } from '../../secretariat/outages.ts'
-import { callTellers } from './secret/exchange.ts'
-import { readElection } from './secret/read.ts'
-import { openElection, requireElection } from './secret/setup.ts'
+import { callTellers } from './secret/calls.ts'
+import { withdrawSetup } from './secret/exchange.ts'
+import { howManyDid, readElection } from './secret/read.ts'
+import { openElection, proposeSetup, requireElection } from './secret/setup.ts'
 import type { Roll } from '../model/assembly.ts'
 import { systemLine } from '../model/lines.ts'
 import { writeAssembly } from '../store/assembly.ts'
@@ -46,13 +48,38 @@ export async function requireReady(tx: TransactionSql, vote: Vote): Promise<void
 }
 
 /** The names on the ballot, in their final order. */
-function onBallot(question: Question, { rules }: Vote): Question | null {
-  if (question.isClosed === false) return closeNominations(question)
+function onBallot(question: Question, { rules }: Vote, lot: string): Question | null {
+  if (question.isClosed === false) return closeNominations(question, lot)
   const { terms } = question
   if (!terms.election || rules.elections?.order !== 'drawn') return question
   const names = namesOn(terms)
-  const answers = [...drawOrder(names), ...terms.answers.slice(names.length)]
+  const answers = [...drawOrder(names, lot, String), ...terms.answers.slice(names.length)]
   return { ...question, terms: { ...terms, answers } }
+}
+
+/** The voting list, and the questions as members get them. A forecast stores nothing. */
+async function readBallot(
+  tx: TransactionSql,
+  vote: Vote,
+  as: 'forecast' | 'fixed',
+  lot: string,
+): Promise<{ roll: Roll; questions: Question[] }> {
+  const roll = await readRoll(tx, vote.meeting, as)
+  const questions = (await rereadCandidates(tx, vote, roll, as)).flatMap(
+    (one) => onBallot(settled(vote, one, roll), vote, `${lot} ${one.item}`) ?? [],
+  )
+  if (questions.length === 0) throw refused(vote.questions.length > 0 ? 'nobodyStands' : 'noQuestions')
+  return { roll, questions }
+}
+
+/** Sees to it that the set-up which tellers sign is that of the vote as it would open now. */
+export async function refreshSetup(tx: TransactionSql, vote: Vote): Promise<void> {
+  const { meeting, now, nominationsUntil } = vote
+  const election = await readElection(tx, meeting)
+  if (!election?.isSigned || howManyDid(election, 'polynomial') < election.tellers.length) return
+  if (nominationsUntil !== null && isBefore(now, nominationsUntil)) return await withdrawSetup(tx, meeting)
+  const { roll, questions } = await readBallot(tx, vote, 'forecast', election.lot)
+  await proposeSetup(tx, vote, questions, roll)
 }
 
 /** The period as it stood when the vote should have opened. A vote cannot be late before it has its questions. */
@@ -77,13 +104,11 @@ export async function openVote(tx: TransactionSql, due: Vote): Promise<void> {
   const restores = await readIncidents(tx, meeting, 'restored')
   const wasRestored = restores.some(({ until }) => isBefore(vote.opens, until))
   const step = opening({ ...vote, phase }, await promisedPeriod(tx, vote), wasRestored)
-  // The clock opens it when the tellers have exchanged their keys.
-  if ((await readElection(tx, meeting))?.stage === 'keys') return
-  const roll = await readRoll(tx, meeting, 'fixed')
-  const questions = (await rereadCandidates(tx, vote, roll)).flatMap(
-    (one) => onBallot(settled(vote, one, roll), vote) ?? [],
-  )
-  if (questions.length === 0) throw refused(vote.questions.length > 0 ? 'nobodyStands' : 'noQuestions')
+  await refreshSetup(tx, vote)
+  const election = await readElection(tx, meeting)
+  // The clock opens it when the tellers have exchanged their keys and signed.
+  if (election?.stage === 'keys') return await callTellers(tx, meeting)
+  const { roll, questions } = await readBallot(tx, vote, 'fixed', election?.lot ?? randomUUID())
   if (vote.terms.names === 'secret') await openElection(tx, vote, questions, roll)
   await tx`
     update plenum.item i set draft = q.terms, candidates = q.candidates, nominations_closed = q."isClosed"
@@ -115,6 +140,7 @@ export async function releaseVote(tx: TransactionSql, vote: Vote): Promise<void>
   if (!step) return
   await requireReady(tx, vote)
   await takeStep(tx, vote, step)
+  await refreshSetup(tx, vote)
   await callTellers(tx, vote.meeting)
   await mailNominees(tx, vote)
   if (!isBefore(vote.now, vote.opens)) await openVote(tx, vote)

@@ -22,7 +22,7 @@ export type Kept = Readonly<{ code: string | null; digest: string | null; key: s
 
 /** `ok` is null for what could not be checked. */
 export type Finding = Readonly<{
-  check: MinutesCheck['check'] | Check['check'] | 'code' | 'list' | 'ranks'
+  check: MinutesCheck['check'] | Check['check'] | 'code' | 'list' | 'ranks' | 'proofs'
   ok: boolean | null
   text: string
 }>

@@ -105,6 +105,8 @@ export type ArchiveFacts = {
   /** So many of the tellers were needed to decrypt, and the server. There are none if the server alone held the key. */
   threshold: number
   tellers: string[]
+  /** Set if there is an `election.proofs.json`: its SHA-256 in hex, and the code of the set-up if tellers have signed one. */
+  proofs?: { hash: string; setupCode: string | null }
 }
 
 /** What a long vote has in place of a sitting. Its times, also those of its incidents, are moments. */

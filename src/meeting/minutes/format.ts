@@ -44,6 +44,7 @@ const sinceFourth: readonly ((facts: Content) => boolean)[] = [
       ({ answers, decision }) => decision?.election?.reopen && decision.election.seats >= answers.length,
     ),
   ({ long }) => long !== undefined && hasNewIncident(long),
+  ({ long }) => long?.archive?.proofs !== undefined,
   ({ long, polls }) =>
     long?.terms.paperDays !== undefined || polls.some(({ decision }) => decision?.election?.withdrawn),
   ({ long }) => long?.terms.leastBallots !== undefined,

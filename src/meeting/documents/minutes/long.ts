@@ -142,13 +142,18 @@ export function paperAnswers(facts: MinutesFacts, { incidents }: LongFacts, { t,
 }
 
 /** What names the archive of a secret vote, and how to check it. */
-export const archiveBlocks = ({ archive }: LongFacts, t: MinutesTexts): Block[] =>
-  archive
-    ? [
-        ...lines([t('long.archive', { version: archive.version, hash: digestText(archive.hash) })]),
-        {
-          ...{ type: 'link', path: 'election.bel', label: t('long.archiveFile') },
-          command: 'plenum verify minutes.json --archive election.bel',
-        },
-      ]
-    : []
+export function archiveBlocks({ archive }: LongFacts, t: MinutesTexts): Block[] {
+  if (!archive) return []
+  const { version, hash, proofs } = archive
+  const command = 'plenum verify minutes.json --archive election.bel'
+  const named = t('long.archive', { version, hash: digestText(hash) })
+  const link = { type: 'link', path: 'election.bel', label: t('long.archiveFile') } as const
+  if (!proofs) return [...lines([named]), { ...link, command }]
+  const path = 'election.proofs.json'
+  const setup = proofs.setupCode === null ? [] : [t('long.setup', { code: proofs.setupCode })]
+  return [
+    ...lines([named, t('long.proofs', { hash: digestText(proofs.hash) }), ...setup]),
+    { ...link, command: 'plenum verify election.bel' },
+    { type: 'link', path, label: t('long.proofsFile'), command: `${command} --proofs ${path}` },
+  ]
+}

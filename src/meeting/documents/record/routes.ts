@@ -6,6 +6,7 @@ import type { Retry } from '../../../db/contention.ts'
 import type { ConnectionLimits } from '../../../edge/http/connection-limits.ts'
 import { type Brand, brandOf } from '../../../edge/branding/brand.ts'
 import { streamOf } from '../../../edge/http/body.ts'
+import { allowSavedPage } from '../../../edge/http/own-page.ts'
 import { documentHeaders } from '../../../edge/html/document.ts'
 import { baseName } from './file-name.ts'
 import { type MeetingRecord, openRecord, type RecordHead } from '../../store/record.ts'
@@ -35,6 +36,8 @@ export type DocumentForm = Readonly<{
    */
   file: string | null
   type: string
+  /** Set if the saved teller.html reads it. */
+  isForTellers?: true
   /** The Content-Security-Policy of a page. */
   policy?: (brand: Brand | null) => string
   /** Returns null if the meeting has no such document. `reader`: the requester, who may read all of it. */
@@ -81,8 +84,9 @@ export const recordForms: readonly DocumentForm[] = [
 export function recordRoutes(deps: RecordRouteDeps, forms: readonly DocumentForm[]): Hono {
   const { sql, connectionLimits, readers } = deps
   const app = new Hono()
-  for (const { path, file, type, policy = recordPolicy, open } of forms)
+  for (const { path, file, type, policy = recordPolicy, isForTellers, open } of forms)
     app.get(`${address}/${path}`, async function record(c) {
+      if (isForTellers) allowSavedPage(c)
       const words = chooseWords(c.req.header('accept-language') ?? '')
       const brand = brandOf(c)
       const refuse = (status: 404 | 500 | 503, title: string, text: string): Response =>

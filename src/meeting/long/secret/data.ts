@@ -1,6 +1,8 @@
 // A secret long vote, which is one election in Belenios' format (docs/clients/secret-long-votes.md). Pages import this
 // file, so it must import nothing server-only.
 
+import type { Signatures } from '../../../belenios/signed/statements.ts'
+import type { Proposal } from '../../../belenios/signed/teller.ts'
 import type { MemberId } from '../../model/member.ts'
 
 /** Who holds the key. The server's part is always needed; of the tellers, any `threshold`. */
@@ -33,7 +35,7 @@ export const electionLimits = {
 } as const
 
 /**
- * `keys`: the tellers exchange keys, and the vote cannot open. `ready`: it can. `tallying` and `finishing`: the server is
+ * `keys`: the tellers exchange keys and sign, and the vote cannot open. `ready`: it can. `tallying` and `finishing`: the server is
  * at work. `shuffling` and `decrypting`: it waits for tellers. `abandoned`: it was given up, and nothing was decrypted.
  */
 export type Stage =
@@ -47,8 +49,20 @@ export type Stage =
   | 'done'
   | 'abandoned'
 
-/** The first three come before the opening, and each needs all tellers. The others need any `threshold` of them. */
-export type TellerStep = 'certificate' | 'polynomial' | 'key' | 'shuffle' | 'decryption'
+/**
+ * The first four come before the opening, and each needs all tellers. The others need any `threshold` of them. `setup` and
+ * `tally` are signatures, which only a signed election has.
+ */
+export const tellerSteps = [
+  'certificate',
+  'polynomial',
+  'key',
+  'setup',
+  'tally',
+  'shuffle',
+  'decryption',
+] as const
+export type TellerStep = (typeof tellerSteps)[number]
 
 /** `turn` is what they can do now; null while they wait, or have nothing left to do. */
 export type Teller = { id: MemberId; name: string; done: TellerStep[]; turn: TellerStep | null }
@@ -58,6 +72,14 @@ export type ElectionHead = {
   stage: Stage
   threshold: number
   tellers: Teller[]
+  /** Whether there are tellers, and none has sent a certificate without `signs`. */
+  isSigned: boolean
+  /** The code of the set-up, once the tellers can sign it. A page that shows it works it out itself. */
+  setupCode: string | null
+  /** Whether there is a file `election.proofs.json`. */
+  hasProofs: boolean
+  /** When the tellers whose turn it is should have taken it (ISO 8601). */
+  due: string | null
   /** The hash of the election's description, in Base64. Null until the opening. */
   fingerprint: string | null
   /** The hash of the archive's last event. Null until the opening. */
@@ -91,11 +113,21 @@ export type SentBallot = {
 /** The answer of `GET vote.codes`: the tracking codes of the ballots that count, sorted. */
 export type TrackingCodes = { codes: string[] }
 
+/** The answer of `GET vote.signatures`. `event` is the hash of the archive's tally, once there is one. */
+export type SignedElection = {
+  election: string
+  trustees: string
+  signatures: Signatures
+  event: string | null
+}
+
 /** What a teller's page needs for a step. Texts are the JSON of the specification's `cert`, `vinput` and `voutput`. */
 export type TellerTurn =
   | { step: 'certificate' }
   | { step: 'polynomial'; certs: string[] }
   | { step: 'key'; certs: string[]; input: string }
+  | ({ step: 'setup' } & Proposal)
+  | { step: 'tally' }
   | { step: 'shuffle' }
   /** `output` is what they sent in the step `key`. It holds their share, which only their code opens. */
   | { step: 'decryption'; output: string }
@@ -113,14 +145,23 @@ export type TellerData = ElectionHead & {
   /** Their `cert`, against which a typed code can be checked at any time. */
   certificate: string | null
   turn: TellerTurn | null
+  /** Whether a backup has been restored, so that the server may have forgotten a count. */
+  isRestored: boolean
 }
 
 /**
  * The body of `POST teller.step`. `text` is the JSON of a `cert`, `polynomial`, `voutput`, `shuffle` or
- * `partial_decryption`. Until the opening a teller who has lost their code may send a new certificate: all then repeat the
+ * `partial_decryption`, or of a signature. Until the opening a teller who has lost their code may send a new certificate: all then repeat the
  * two other steps.
  */
-export type SentStep = { step: TellerStep; text: string }
+export type SentStep = {
+  step: TellerStep
+  text: string
+  /** With a certificate: this teller can take the steps of a signed election. */
+  signs?: boolean
+  /** In a signed election: the signature of a shuffle, or the second proofs of a decryption. */
+  proof?: string
+}
 
 /** The body of `POST vote.abandon`. */
 export type SentAbandon = { reason: string }

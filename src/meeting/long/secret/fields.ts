@@ -3,6 +3,7 @@
 import * as v from 'valibot'
 import { idField } from '../../model/fields.ts'
 import { invalid } from '../../model/rejections.ts'
+import { tellerSteps } from './data.ts'
 
 const badKeys = invalid('keys')
 
@@ -31,6 +32,8 @@ export const BallotFields = v.object({
 })
 
 export const StepFields = v.object({
-  step: v.picklist(['certificate', 'polynomial', 'key', 'shuffle', 'decryption'], invalid('step')),
+  step: v.picklist(tellerSteps, invalid('step')),
   text: jsonText('text'),
+  signs: v.exactOptional(v.boolean(invalid('signs'))),
+  proof: v.exactOptional(jsonText('proof')),
 })

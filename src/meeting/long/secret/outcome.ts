@@ -1,6 +1,7 @@
 // What an election's result is in the minutes. The count stores it, and the check holds minutes against an archive by it.
 
 import type { Result } from '../../../belenios/decryption.ts'
+import type { Proven } from '../../../belenios/signed/file.ts'
 import type { Counted, Verdict } from '../../../belenios/verify.ts'
 import { millionths } from '../../../counting/shares.ts'
 import { harmless, printable } from '../../../edge/text/printable.ts'
@@ -11,7 +12,7 @@ import { isWeighed } from '../../voting/needed.ts'
 import { sharesEntitled } from '../../voting/outcome.ts'
 import { pool, type Pooled } from '../../voting/pooled.ts'
 import { pilesIn } from './papers.ts'
-import { type Asked, electionQuestions } from './questions.ts'
+import { type Asked, electionQuestions, wordingOf } from './questions.ts'
 import type { QuestionTerms } from '../../assembly/data.ts'
 
 type Put = Asked & Pick<QuestionTerms, 'majority' | 'census'>
@@ -71,20 +72,67 @@ function faultsOf(facts: MinutesFacts | undefined, counted: Counted): string[] {
   )
 }
 
+/** Holds the minutes against the file of proofs, or says what its absence means. */
+function proofsFinding(
+  { long, polls }: MinutesFacts,
+  counted: Counted,
+  proven?: Proven,
+): Omit<Finding, 'check'> | null {
+  const { proofs, tellers = [] } = long?.archive ?? {}
+  if (!long || (!proofs && !proven)) return null
+  // Existing programs check a vote without tellers by its archive alone. That proves all but an invalid ranking.
+  if (!proven)
+    return tellers.length === 0 &&
+      counted.invalid === 0 &&
+      !polls.some(({ decision }) => decision?.outcome?.unread)
+      ? {
+          ok: null,
+          text: "Not checked: the second proofs of the server's decryption (--proofs election.proofs.json)",
+        }
+      : {
+          ok: false,
+          text: 'The minutes name a file of signatures and proofs, which is missing (--proofs election.proofs.json)',
+        }
+  const { hash, setup } = proven
+  if (!isSame(proofs ?? null, { hash, setupCode: setup?.code ?? null }))
+    return {
+      ok: false,
+      text: 'The file of proofs has not the hash and the set-up code that the minutes name',
+    }
+  // A poll of the minutes does not have the text that explained it.
+  const asked = polls.map(({ question, answers, decision }, item) => ({
+    item,
+    question,
+    answers,
+    election: decision?.election,
+    text: setup?.ballot.questions[item]?.text ?? '',
+  }))
+  return !setup ||
+    isSame([setup.ballot, setup.tellers.map(({ name }) => name)], [wordingOf(long, asked), tellers])
+    ? { ok: true, text: 'The minutes name this file of proofs' }
+    : {
+        ok: false,
+        text: 'The questions, terms or tellers of the minutes are not those that the tellers have signed',
+      }
+}
+
 /** Adds to the findings on minutes those on an archive, and holds the two against each other if both are sound. */
 export function withArchive(
   { facts, checks }: Findings,
-  { checks: found, counted }: Exclude<Verdict, { unknown: string }>,
+  { checks: found, counted, proven }: Exclude<Verdict, { unknown: string }>,
 ): Finding[] {
+  const isSound = checks.every(({ ok }) => ok !== false)
+  const ofProofs = isSound && facts && counted && proofsFinding(facts, counted, proven)
   const all: Finding[] = [
     ...checks.filter(({ check }) => check !== 'archive'),
+    ...(ofProofs ? [{ check: 'proofs' as const, ...ofProofs }] : []),
     ...found.map(({ check, ok, text }): Finding => ({
       check: check === 'code' ? check : 'archive',
       ok,
       text: harmless(text),
     })),
   ]
-  if (!counted || checks.some(({ ok }) => ok === false)) return all
+  if (!counted || !isSound) return all
   const wrong = faultsOf(facts, counted)
   const more = counted.credentials - (facts ? votersIn(facts) : 0)
   const text = `The minutes name this archive, and have its result; credentials beyond the voting list: ${more}`

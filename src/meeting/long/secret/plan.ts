@@ -6,10 +6,11 @@ import { forecast } from '../open.ts'
 import { readVote, type Vote } from '../read.ts'
 import { refused } from '../refused.ts'
 import type { KeyPlan } from './data.ts'
-import { callTellers, restartExchange } from './exchange.ts'
+import { restartExchange, withdrawSetup } from './exchange.ts'
 import { type Weighing, weighingOf } from './fitness.ts'
 import { type Election, howManyDid, readElection } from './read.ts'
 import { requireTellers, weightsOn } from './setup.ts'
+import { watchTellers } from './watch.ts'
 
 /** The weighing that the vote would have if it opened now. Throws why it could not be secret. */
 export async function forecastWeighing(tx: TransactionSql, vote: Vote): Promise<Weighing> {
@@ -27,6 +28,7 @@ export async function planElection(
   const [vote, before] = [await readVote(tx, meeting), await readElection(tx, meeting)]
   if (!vote) return
   await storeKeyPlan(tx, vote, before, keys)
+  await watchTellers(tx, meeting)
   // The tellers of a draft know nothing of it, unless one has made a code.
   if (!before?.size || (vote.phase === 'draft' && howManyDid(before, 'certificate') === 0)) return
   const { tellers = [], threshold = 0, attempt } = (await readElection(tx, meeting)) ?? {}
@@ -49,6 +51,7 @@ async function storeKeyPlan(
 ): Promise<void> {
   const { meeting } = vote
   if (vote.terms.names !== 'secret') {
+    await withdrawSetup(tx, meeting)
     await tx`delete from plenum.election_teller where meeting_id = ${meeting}`
     await tx`delete from plenum.election where meeting_id = ${meeting}`
     return
@@ -63,6 +66,7 @@ async function storeKeyPlan(
       ? before.tellers.flatMap(({ id, place }) => (tellers[place - 1] === id ? [place] : []))
       : null
   if (kept?.length === tellers.length) return
+  await withdrawSetup(tx, meeting)
   await tx`
     insert into plenum.election (meeting_id, stage, tellers, threshold)
     values (${meeting}, 'ready', ${tellers.length}, ${threshold})
@@ -74,5 +78,4 @@ async function storeKeyPlan(
     select ${meeting}::bigint, place, member from unnest(${tellers}::bigint[]) with ordinality t(member, place)
     on conflict do nothing`
   await restartExchange(tx, meeting)
-  await callTellers(tx, meeting)
 }

@@ -2,6 +2,7 @@
 // questions, so one that a member leaves out is a blank paper. Pages import this file.
 
 import type { Question } from '../../../belenios/election.ts'
+import type { Statement } from '../../../belenios/signed/statements.ts'
 import type { Choice, Election } from '../../assembly/data.ts'
 import { maxMarks } from '../../voting/marks.ts'
 import { isRanked } from '../../voting/ranks.ts'
@@ -32,6 +33,30 @@ export function partsOf({ question, answers, election }: Asked): Question[] {
 
 /** The election's questions, in their order. */
 export const electionQuestions = (questions: readonly Asked[]): Question[] => questions.flatMap(partsOf)
+
+type Worded = Statement['ballot']['questions'][number]
+
+/** What tellers sign of a vote. It leaves out what may change while the vote runs: its end, and who has withdrawn. */
+export const wordingOf = (
+  { text, terms }: Readonly<{ text: string; terms: { leastBallots?: number } }>,
+  questions: readonly (Asked & { text: string })[],
+): Statement['ballot'] => ({
+  text,
+  questions: questions.map(({ question, text, answers, election }) => ({
+    question,
+    text,
+    answers: [...answers],
+    ...(election && { election: { method: election.method, seats: election.seats } }),
+  })),
+  leastBallots: terms.leastBallots ?? 0,
+})
+
+/** Whether an election has exactly these questions, with their answers in this order. */
+export function isPutIn(worded: readonly Worded[], questions: readonly Question[]): boolean {
+  const fields = ['type', 'question', 'answers', 'blank', 'min', 'max']
+  const asked = worded.map((one) => ({ ...one, item: 0 }) as Asked)
+  return JSON.stringify(electionQuestions(asked), fields) === JSON.stringify(questions, fields)
+}
 
 function marksFor({ answers, election }: Asked, choice: Choice | undefined): (number[] | null)[] {
   const marks = answers.map((_, at) =>

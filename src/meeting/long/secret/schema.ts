@@ -59,3 +59,27 @@ export const electionTables = `
 
 /** Set at the end, when members are parted from their ballots: the tracking codes of the ballots that count. */
 export const countedCodes = `alter table plenum.election add codes text[]`
+
+/** A teller whose certificate is older than these columns does not sign, so their election finishes as it began. */
+export const signatureColumns = `
+  alter table plenum.election
+    -- Decides the order of names that are drawn by lot, so that the opening draws what the tellers have signed.
+    add lot uuid not null default gen_random_uuid(),
+    -- These, the server's key and the credentials are made when the tellers are asked to sign, or else at the opening.
+    add uuid text, add trustee text,
+    -- The set-up that they sign, its code, and a hash of all that it was made from.
+    add statement text, add setup_code text, add basis text,
+    -- Set at the opening: the archive's list of trustees, and whether there is a file of proofs.
+    add trustees text, add has_proofs boolean not null default false,
+    add tally_event text, add server_proofs text;
+  alter table plenum.election_teller
+    add signs boolean not null default false,
+    -- Three signatures, and the second proofs of their decryption.
+    add setup text, add tally text, add shuffle_proof text, add decryption_proof text`
+
+export const reminderColumns = `
+  alter table plenum.election
+    -- The round that the tellers were last called for, and when it is due.
+    add round text, add round_due timestamptz,
+    add remind_at timestamptz, add reminders integer not null default 0,
+    add watched_at timestamptz not null default '-infinity'`

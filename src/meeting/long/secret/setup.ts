@@ -1,12 +1,14 @@
-// The opening of an election, and its credentials.
+// The set-up of an election, its credentials, and its opening.
 
 import type { ISql } from 'postgres'
-import { inShares } from '../../../counting/shares.ts'
-import { recordIncident } from '../../../secretariat/incidents.ts'
+import type { Plan } from '../../../belenios/make-setup.ts'
+import { inShares, millionths } from '../../../counting/shares.ts'
+import { readIncidents, recordIncident } from '../../../secretariat/incidents.ts'
 import type { Question } from '../questions.ts'
 import type { Elector, Vote } from '../read.ts'
 import { isBefore } from '../phases.ts'
 import { refused } from '../refused.ts'
+import { hashOfJson } from '../../minutes/hashes.ts'
 import type { Roll } from '../../model/assembly.ts'
 import type { MemberId } from '../../model/member.ts'
 import { inThread } from './threads.ts'
@@ -14,9 +16,9 @@ import { entitledBy } from '../../voting/roll.ts'
 import { weightOf } from '../../voting/weights.ts'
 import { append } from './archive.ts'
 import { electionLimits } from './data.ts'
-import { readExchange } from './exchange.ts'
+import { readExchange, withdrawSetup } from './exchange.ts'
 import { askedIn, spareWeights, type Weighing, weighingOf } from './fitness.ts'
-import { electionQuestions } from './questions.ts'
+import { electionQuestions, wordingOf } from './questions.ts'
 import { type Election, readElection } from './read.ts'
 
 /** Those who get a credential. One ballot answers all questions, so only a chair without a vote can be left out. */
@@ -66,34 +68,131 @@ export async function requireElection(
 /** The database ends a transaction that is silent for long, so credentials are made and stored in batches. */
 const batch = 200
 
-type Holder = Readonly<{ member: MemberId | null; shares: bigint }>
+/** A vote with its questions as they stand on the ballot, and its voting list. */
+type Prospect = Readonly<{
+  vote: Vote
+  settled: readonly Question[]
+  roll: Roll
+  election: Election & { weighing: Weighing }
+}>
 
-async function storeCredentials(
+/** Makes the server's key, and credentials that are nobody's yet. */
+async function makeKeys(
   tx: ISql,
-  { meeting, group }: Election,
-  uuid: string,
-  holders: readonly Holder[],
-  { matters, perPaper }: Weighing,
-): Promise<{ credential: string; weight: bigint }[]> {
-  const listed = []
-  for (let from = 0; from < holders.length; from += batch) {
-    const some = holders.slice(from, from + batch)
+  { vote, roll, election: { meeting, group, weighing } }: Prospect,
+): Promise<void> {
+  const uuid = await inThread('newUuid')
+  const weights = [...weightsOn(vote, roll), ...spareWeights(weightsOn(vote, roll))]
+  for (let from = 0; from < weights.length; from += batch) {
+    const some = weights.slice(from, from + batch)
     const made = await inThread('makeCredentials', group, uuid, some.length)
-    const rows = made.map((one, at) => ({ ...one, ...(some[at] as Holder) }))
-    const stored = rows.map((row) => ({ ...row, shares: matters ? inShares(row.shares) : null }))
+    const rows = some.map((shares, at) => ({
+      ...made[at],
+      shares: weighing.matters ? inShares(shares) : null,
+    }))
     await tx`
-      insert into plenum.election_credential (meeting_id, credential, secret, shares, member_id)
-      select ${meeting}::bigint, credential, secret, shares, member
-      from jsonb_to_recordset(${JSON.stringify(stored)}::text::jsonb)
-        c(credential text, secret text, shares numeric, member bigint)`
-    listed.push(
-      ...rows.map(({ credential, shares }) => ({ credential, weight: perPaper ? shares / perPaper : 1n })),
-    )
+      insert into plenum.election_credential (meeting_id, credential, secret, shares)
+      select ${meeting}::bigint, credential, secret, shares
+      from jsonb_to_recordset(${JSON.stringify(rows)}::text::jsonb) c(credential text, secret text, shares numeric)`
   }
-  return listed
+  const { secret, trustee } = await inThread('makeTrusteeKey', group)
+  await tx`update plenum.election set uuid = ${uuid}, server_key = ${secret}, trustee = ${trustee} where meeting_id = ${meeting}`
 }
 
-/** Makes the server's key and all credentials, and begins the archive. */
+/** Reads what `makeKeys` has made. The credentials are in random order. */
+async function readPlan(tx: ISql, { vote, settled, election }: Prospect): Promise<Omit<Plan, 'threshold'>> {
+  const {
+    meeting,
+    group,
+    weighing: { perPaper },
+  } = election
+  const [own] = await tx<
+    [Pick<Plan, 'uuid' | 'trustee'>]
+  >`select uuid, trustee from plenum.election where meeting_id = ${meeting}`
+  const rows = await tx<{ credential: string; shares: string }[]>`
+    select credential, trim_scale(shares)::text shares from plenum.election_credential
+    where meeting_id = ${meeting} order by gen_random_uuid()`
+  return {
+    ...own,
+    group,
+    name: vote.title,
+    description: vote.association,
+    questions: electionQuestions(settled.map(askedIn)),
+    credentials: rows.map(({ credential, shares }) => ({
+      credential,
+      weight: perPaper ? millionths(shares) / perPaper : 1n,
+    })),
+  }
+}
+
+/** A credential for each voter. Null if one is missing, or if more than twice the usual number of spares would be left. */
+function deal(
+  { vote, roll, election }: Prospect,
+  { credentials }: Pick<Plan, 'credentials'>,
+): string[] | null {
+  const [weights, { perPaper }] = [weightsOn(vote, roll), election.weighing]
+  const piles = new Map<bigint, string[]>(credentials.map(({ weight }) => [weight, []]))
+  for (const { credential, weight } of credentials) piles.get(weight)?.push(credential)
+  const dealt = weights.flatMap((shares) => piles.get(perPaper ? shares / perPaper : 1n)?.pop() ?? [])
+  const left = credentials.length - dealt.length
+  return dealt.length === weights.length && left <= 2 * spareWeights(weights).length ? dealt : null
+}
+
+const ballotIn = ({ vote, settled }: Prospect): ReturnType<typeof wordingOf> =>
+  wordingOf(
+    vote,
+    settled.map((one) => ({ ...askedIn(one), text: one.text })),
+  )
+
+/** A hash of all whose change needs new signatures. After a restore the tellers may have signed a later set-up. */
+async function basisOf(tx: ISql, prospect: Prospect): Promise<string> {
+  const {
+    vote,
+    roll,
+    election: { meeting, tellers, weighing },
+  } = prospect
+  const unit = weighing.matters ? `${weighing.perPaper ?? `all ${weightsOn(vote, roll)[0]}`}` : null
+  const restores = (await readIncidents(tx, meeting, 'restored')).length
+  return hashOfJson([
+    vote.title,
+    vote.association,
+    ballotIn(prospect),
+    tellers.map(({ name }) => name),
+    unit,
+    restores,
+  ])
+}
+
+/**
+ * Gives the tellers a set-up to sign, unless theirs still fits. That is done ahead of the opening, so that the vote can open on
+ * time. Members who join meanwhile get spare credentials.
+ */
+export async function proposeSetup(
+  tx: ISql,
+  vote: Vote,
+  settled: readonly Question[],
+  roll: Roll,
+): Promise<void> {
+  const election = await requireElection(tx, vote, settled, roll)
+  const [prospect, { meeting, threshold, tellers, hasKey }] = [{ vote, settled, roll, election }, election]
+  const basis = await basisOf(tx, prospect)
+  if (hasKey && election.basis === basis && deal(prospect, await readPlan(tx, prospect))) return
+  await withdrawSetup(tx, meeting)
+  await makeKeys(tx, prospect)
+  const { certificate: certs, polynomial: polynomials } = await readExchange(tx, meeting)
+  const made = await inThread(
+    'makeStatement',
+    await readPlan(tx, prospect),
+    { threshold, names: tellers.map(({ name }) => name), certs, polynomials },
+    { voters: votersOn(vote, roll).length, ballot: ballotIn(prospect) },
+  )
+  await tx`
+    update plenum.election set description = ${made.election}, statement = ${made.statement}, setup_code = ${made.code},
+      basis = ${basis}
+    where meeting_id = ${meeting}`
+}
+
+/** Gives each voter a credential, and begins the archive. */
 export async function openElection(
   tx: ISql,
   vote: Vote,
@@ -102,19 +201,23 @@ export async function openElection(
 ): Promise<void> {
   // Tellers may have finished late. The organiser then sets a new end, as for any draft.
   if (!isBefore(vote.now, vote.until)) throw refused('endHasPassed')
-  const { weighing, ...election } = await requireElection(tx, vote, settled, roll)
-  const { meeting, group, size, threshold } = election
-  const uuid = await inThread('newUuid')
-  const holders = [
-    ...votersOn(vote, roll).map((member) => ({ member, shares: weightOf(roll, member) })),
-    ...spareWeights(weightsOn(vote, roll)).map((shares) => ({ member: null, shares })),
-  ]
-  const credentials = await storeCredentials(tx, election, uuid, holders, weighing)
-  const { secret, trustee } = await inThread('makeTrusteeKey', group)
+  const election = await requireElection(tx, vote, settled, roll)
+  const { meeting, group, size, threshold, isSigned, weighing } = election
+  const prospect = { vote, settled, roll, election }
+  if (!isSigned) await makeKeys(tx, prospect)
+  const plan = await readPlan(tx, prospect)
+  const dealt = deal(prospect, plan)
+  // The clock tries again, and then asks the tellers.
+  if (!dealt || (isSigned && election.basis !== (await basisOf(tx, prospect))))
+    throw new Error('the voting list has changed during the opening')
+  // Unlike an update with a join, this finds each row by its key whatever the statistics say.
+  await tx`
+    insert into plenum.election_credential (meeting_id, credential, member_id)
+    select ${meeting}::bigint, * from unnest(${dealt}::text[], ${votersOn(vote, roll)}::bigint[])
+    on conflict (meeting_id, credential) do update set member_id = excluded.member_id`
   const { certificate, polynomial, key } = await readExchange(tx, meeting)
-  const questions = electionQuestions(settled.map(askedIn))
   const setup = await inThread('makeSetup', {
-    ...{ group, uuid, name: vote.title, description: vote.association, questions, trustee, credentials },
+    ...plan,
     threshold:
       size > 0 ? await inThread('makeThreshold', { group, threshold }, certificate, polynomial, key) : null,
   })
@@ -123,8 +226,8 @@ export async function openElection(
   await append(tx, { ...election, seconds }, { type: 'Setup', setup })
   await tx`
     update plenum.election set stage = 'voting', description = ${setup.election}, seconds = ${seconds},
-      fingerprint = ${compact(hexHash(setup.election))}, server_key = ${secret},
-      is_ranked = ${questions.some(({ type }) => type === 'ranked')},
+      fingerprint = ${compact(hexHash(setup.election))}, trustees = ${setup.trustees}, has_proofs = ${isSigned || size === 0},
+      is_ranked = ${plan.questions.some(({ type }) => type === 'ranked')},
       per_paper = ${weighing.perPaper === null ? null : inShares(weighing.perPaper)}::text::numeric
     where meeting_id = ${meeting}`
   await tx`update plenum.election_teller set polynomial = null where meeting_id = ${meeting}`

@@ -1,16 +1,16 @@
 // A teller's steps. Each is checked outside of a transaction, and stored only if nothing has changed meanwhile.
 
-import type { ISql } from 'postgres'
+import type { ISql, TransactionSql } from 'postgres'
 import { Fault } from '../../../belenios/fault.ts'
 import type { Retry } from '../../../db/contention.ts'
-import { recordIncident } from '../../../secretariat/incidents.ts'
+import { readIncidents, recordIncident } from '../../../secretariat/incidents.ts'
 import type { Vote } from '../read.ts'
 import { refused } from '../refused.ts'
 import type { MemberId } from '../../model/member.ts'
 import { inThread } from './threads.ts'
 import { append, readArchive } from './archive.ts'
 import type { SentStep, TellerData, TellerStep, TellerTurn } from './data.ts'
-import { callTellers, type Exchange, readExchange, restartExchange } from './exchange.ts'
+import { type Exchange, readExchange, restartExchange } from './exchange.ts'
 import {
   type Election,
   headOf,
@@ -20,25 +20,41 @@ import {
   type StoredTeller,
   turnOf,
 } from './read.ts'
+import { readCodes } from './show.ts'
+import { watchTellers } from './watch.ts'
 
 /** A teller, and their election at one moment. */
-export type Seat = Readonly<{ election: Election; teller: StoredTeller; exchange: Exchange }>
+export type Seat = Readonly<{
+  election: Election
+  teller: StoredTeller
+  exchange: Exchange
+  signed: ToSign
+  isRestored: boolean
+}>
+
+/** Each is set by the time that a step needs it. */
+type ToSign = Readonly<{ statement: string; election: string; trustee: string; event: string }>
 
 export async function readSeat(sql: ISql, meeting: number, member: MemberId): Promise<Seat> {
   const election = await readElection(sql, meeting)
   const teller = election?.tellers.find(({ id }) => id === member)
   if (!election || !teller) throw refused('notTeller')
-  return { election, teller, exchange: await readExchange(sql, meeting) }
+  const [signed] = await sql<[ToSign]>`
+    select statement, description election, trustee, tally_event "event" from plenum.election where meeting_id = ${meeting}`
+  const isRestored = (await readIncidents(sql, meeting, 'restored')).length > 0
+  return { election, teller, exchange: await readExchange(sql, meeting), signed, isRestored }
 }
 
-async function turnFor({ election, teller, exchange }: Seat): Promise<TellerTurn | null> {
+async function turnFor({ election, teller, exchange, signed }: Seat): Promise<TellerTurn | null> {
   const step = turnOf(election, teller)
   const certs = exchange.certificate
   if (step === 'polynomial') return { step, certs }
   if (step === 'decryption') return { step, output: exchange.key[teller.place - 1] ?? '' }
-  if (step !== 'key') return step && { step }
+  if (step !== 'key' && step !== 'setup') return step && { step }
   const { inputFor } = await import('../../../belenios/make.ts')
-  return { step, certs, input: inputFor(teller.place, exchange.polynomial) }
+  const input = inputFor(teller.place, exchange.polynomial)
+  const { event: _event, ...proposal } = signed
+  return step === 'key' ? { step, certs, input } : { step, certs, input, ...proposal }
 }
 
 export async function showTeller(
@@ -51,11 +67,11 @@ export async function showTeller(
     ...{ meeting, title, association, opens, until, group: election.group, index: teller.place },
     certificate: exchange.certificate[teller.place - 1] || null,
     turn: await turnFor(seat),
+    isRestored: seat.isRestored,
   }
 }
 
 const events = { shuffle: 'Shuffle', decryption: 'PartialDecryption' } as const
-const columns = { certificate: 'certificate', polynomial: 'polynomial', key: 'output' } as const
 
 const isOfCount = (step: TellerStep): step is keyof typeof events => step in events
 
@@ -76,37 +92,49 @@ export async function admitStep({ election, teller, exchange }: Seat, sent: Sent
 const contentOf = ({ place }: StoredTeller, step: keyof typeof events, text: string) =>
   ({ type: events[step], owner: place + 1, text }) as const
 
-export async function checkStep(
-  sql: ISql,
-  retry: Retry,
-  seat: Seat,
-  { step, text }: SentStep,
-): Promise<void> {
+/** What the teller's signature of a step must be about. */
+async function messageOf(sql: ISql, { election, signed }: Seat, sent: SentStep): Promise<string> {
+  const { setupMessage, shuffleMessage, tallyMessage } =
+    await import('../../../belenios/signed/statements.ts')
+  if (sent.step === 'setup') return setupMessage(signed.statement)
+  if (sent.step === 'shuffle') return shuffleMessage(signed.event, await traceOf(sent))
+  return tallyMessage(signed.statement, signed.event, (await readCodes(sql, election.meeting)).codes)
+}
+
+export async function checkStep(sql: ISql, retry: Retry, seat: Seat, sent: SentStep): Promise<void> {
+  const { step, text, proof } = sent
   const { election, teller, exchange } = seat
   const { group, size, threshold } = election
   const place = { group, size, threshold, index: teller.place }
+  const checkSignature = async (signature?: string): Promise<void> => {
+    const message = await retry(() => messageOf(sql, seat, sent))
+    await inThread('checkSignature', place, exchange.certificate[teller.place - 1] ?? '', message, signature)
+  }
+  let isOutrun = false
   try {
     if (step === 'certificate') await inThread('checkCertificate', place, text)
     else if (step === 'polynomial') await inThread('checkPolynomial', place, exchange.certificate, text)
     else if (step === 'key')
       await inThread('checkOutput', place, exchange.certificate, exchange.polynomial, text)
-    else
-      await inThread(
-        'checkContribution',
-        await readArchive(sql, retry, election),
-        contentOf(teller, step, text),
-      )
+    else if (!isOfCount(step)) await checkSignature(text)
+    else {
+      if (election.isSigned && step === 'shuffle') await checkSignature(proof)
+      const [archive, content] = [await readArchive(sql, retry, election), contentOf(teller, step, text)]
+      // Two tellers may shuffle the same list at once. The slower one has done nothing wrong.
+      isOutrun = step === 'shuffle' && howManyDid(election, step) > 0
+      await inThread('checkContribution', archive, content)
+      if (election.isSigned && step === 'decryption')
+        await inThread('checkSecondProofs', archive, content, proof)
+    }
   } catch (error) {
     if (!(error instanceof Fault)) throw error
-    // Two tellers may shuffle the same list at once. The slower one has done nothing wrong.
-    const isOutrun = step === 'shuffle' && howManyDid(election, step) > 0
     throw isOutrun ? refused('notYourTurn') : refused('badStep', { reason: error.message })
   }
 }
 
 /** Stores a step that has been checked against `checked`. */
 export async function storeStep(
-  tx: ISql,
+  tx: TransactionSql,
   checked: Election,
   member: MemberId,
   sent: SentStep,
@@ -118,12 +146,16 @@ export async function storeStep(
   const { election, teller } = seat
   if (
     election.attempt !== checked.attempt ||
-    howManyDid(election, 'shuffle') !== howManyDid(checked, 'shuffle')
+    (step === 'setup' && election.setupCode !== checked.setupCode) ||
+    (isOfCount(step) && howManyDid(election, 'shuffle') !== howManyDid(checked, 'shuffle'))
   )
     throw refused('notYourTurn')
-  await tx`
-    update plenum.election_teller set ${tx(isOfCount(step) ? step : columns[step])} = ${await traceOf(sent)}
-    where meeting_id = ${meeting} and place = ${teller.place}`
+  const columns = {
+    [step === 'key' ? 'output' : step]: await traceOf(sent),
+    ...(step === 'certificate' && { signs: sent.signs ?? false }),
+    ...(isOfCount(step) && election.isSigned && { [`${step}_proof`]: sent.proof ?? null }),
+  }
+  await tx`update plenum.election_teller set ${tx(columns)} where meeting_id = ${meeting} and place = ${teller.place}`
   const done = howManyDid(election, step) + 1
   if (isOfCount(step)) {
     const after = await append(tx, election, contentOf(teller, step, text))
@@ -132,10 +164,11 @@ export async function storeStep(
       if (step === 'shuffle') await append(tx, after, { type: 'EndShuffles' })
       await setStage(tx, meeting, step === 'shuffle' ? 'decrypting' : 'finishing')
     }
-  } else if (step === 'key' && done === election.size) await setStage(tx, meeting, 'ready')
+  } else if (step === (election.isSigned ? 'setup' : 'key') && done === election.size)
+    await setStage(tx, meeting, 'ready')
   else if (step === 'certificate' && teller.done.includes(step)) {
     await restartExchange(tx, meeting)
     await recordIncident(tx, meeting, { type: 'newCode', member, name: teller.name })
   }
-  await callTellers(tx, meeting, member)
+  await watchTellers(tx, meeting, member)
 }

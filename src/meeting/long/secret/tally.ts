@@ -15,7 +15,8 @@ import type { MemberId } from '../../model/member.ts'
 import { inThread } from './threads.ts'
 import { append, eventAfter, readArchive, storeEvent, type Written } from './archive.ts'
 import type { Stage } from './data.ts'
-import { callTellers } from './exchange.ts'
+import { callTellers } from './calls.ts'
+import { readProofFacts } from './proofs.ts'
 import { type Election, howManyDid, readElection, setStage } from './read.ts'
 import { awaitAnotherTeller, keepDecryptions } from './spoilt.ts'
 import { unlinkBallots } from './unlink.ts'
@@ -55,11 +56,12 @@ class Sequel {
     this.archive = archive
   }
 
-  async add(content: Content): Promise<void> {
+  async add(content: Content): Promise<Written> {
     const { seconds, last } = this.#election
     const event = await eventAfter(seconds, this.#events.at(-1) ?? last, content)
     this.#events.push(event)
     this.archive = Buffer.concat([this.archive, event.bytes])
+    return event
   }
 
   async store({ sql, retry }: Deps, then: (tx: ISql) => Promise<void>): Promise<void> {
@@ -79,12 +81,12 @@ class Sequel {
 async function tally(deps: Deps, election: Election): Promise<void> {
   const { meeting, isRanked, size } = election
   const sequel = new Sequel(election, await readArchive(deps.sql, deps.retry, election))
-  await sequel.add(await inThread('makeTally', sequel.archive))
+  const { hash } = await sequel.add(await inThread('makeTally', sequel.archive))
   if (isRanked) await sequel.add(await inThread('makeShuffle', sequel.archive))
   if (isRanked && size === 0) await sequel.add({ type: 'EndShuffles' })
   const next: Stage = size === 0 ? 'finishing' : isRanked ? 'shuffling' : 'decrypting'
   await sequel.store(deps, async (tx) => {
-    await setStage(tx, meeting, next)
+    await tx`update plenum.election set stage = ${next}, tally_event = ${hash} where meeting_id = ${meeting}`
     await callTellers(tx, meeting)
   })
 }
@@ -114,7 +116,11 @@ async function finish(deps: Deps, election: Election): Promise<void> {
   if (!row?.key)
     throw new Error("the server's key is missing: restore an operator's backup, or give the vote up")
   const sequel = new Sequel(election, await readArchive(sql, retry, election))
-  await sequel.add(await inThread('makeDecryption', sequel.archive, row.key))
+  const own = await inThread('makeDecryption', sequel.archive, row.key)
+  const proofs = election.hasProofs
+    ? await inThread('makeSecondProofs', sequel.archive, own.text, row.key)
+    : null
+  await sequel.add(own)
   const unchanged = new Sequel(election, sequel.archive)
   if (howManyDid(election, 'decryption') > election.threshold) {
     const found = await inThread('soundDecryptions', sequel.archive, election.threshold)
@@ -128,7 +134,10 @@ async function finish(deps: Deps, election: Election): Promise<void> {
   })
   if (!content) return await unchanged.store(deps, (tx) => askOrEnd(tx, election))
   await sequel.add(content)
-  await sequel.store(deps, (tx) => end(tx, meeting, writtenResult(content.result)))
+  await sequel.store(deps, async (tx) => {
+    await tx`update plenum.election set server_proofs = ${proofs} where meeting_id = ${meeting}`
+    await end(tx, meeting, writtenResult(content.result))
+  })
 }
 
 /** Does what is the server's to do in the count. Returns whether nothing is left to wait for. */
@@ -145,7 +154,7 @@ export async function countElection(deps: Deps, meeting: number): Promise<boolea
 export async function readDecrypted(sql: ISql, meeting: number): Promise<Decrypted | undefined> {
   const election = await readElection(sql, meeting)
   if (!election?.last) return undefined
-  const { last, threshold, tellers, perPaper } = election
+  const { last, threshold, perPaper } = election
   const [{ lists, voters }] = await sql<
     [{ lists: (number | string | number[])[][] | null; voters: MemberId[] }]
   >`
@@ -155,7 +164,7 @@ export async function readDecrypted(sql: ISql, meeting: number): Promise<Decrypt
   const result = lists?.map((list) => list.map((one) => (Array.isArray(one) ? one : BigInt(one)))) ?? null
   return {
     ...{ result: result as Result | null, voters, hash: last.hash, threshold },
-    tellers: tellers.map(({ name }) => name),
+    ...(await readProofFacts(sql, election)),
     perPaper: perPaper === null ? null : millionths(perPaper),
   }
 }

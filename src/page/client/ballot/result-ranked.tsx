@@ -14,14 +14,14 @@ const settledKeys = { lot: 'lot', 'earlier-stage': 'stage', order: 'order' } as 
 type RankedProps = { result: Result; count: RankedCount; blt: string }
 
 /** How a ranked count came to its result. It has neither stages nor pairs if the rules withhold numbers. */
-export function Ranked({ result, count, blt }: RankedProps): JSX.Element {
+export function Ranked({ result, count, blt, isFolded }: RankedProps & { isFolded?: true }): JSX.Element {
   const { stages, pairs, settled } = count
   const Count = pairs ? Pairs : Stages
   return (
     <>
       <p class="hint">{needsSentence(result)}</p>
       {(pairs !== undefined || stages.length > 0) && (
-        <details open>
+        <details open={!isFolded}>
           <summary>{t(pairs ? 'ranked.pairs' : 'ranked.stages')}</summary>
           <Count answers={answersOf(result)} count={count} people={namesOn(result).length} />
           {settled.map((tie, index) => (

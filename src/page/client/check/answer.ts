@@ -50,18 +50,18 @@ const unchecked = {
 } as const
 
 export async function answerFor(
-  { name, file, archive }: Source,
+  { name, file, archive, proofs }: Source,
   kept: Kept,
   report: Report,
 ): Promise<Answer> {
-  if (file instanceof Uint8Array) return await answerForArchive(file, kept, report)
+  if (file instanceof Uint8Array) return await answerForArchive(file, { ...kept, proofs }, report)
   if (typeof file === 'string') return { tone: 'neither', sentence: t(`cannot.${file}`, { mib: usualMib }) }
   // Without TLS a page has no WebCrypto, and every ballot would look forged.
   if (!isSecureContext && /"stampKey"\s*:/.test(file.text))
     return { tone: 'neither', sentence: t('cannot.insecure') }
   const own = await checkFile(file, archive ? { ...kept, code: null } : kept)
   if (typeof own === 'string') return { tone: 'neither', sentence: t(`cannot.${unchecked[own]}`) }
-  const findings = archive ? await addArchive(own, archive, kept.code, report) : own
+  const findings = archive ? await addArchive(own, archive, { ...kept, proofs }, report) : own
   if (typeof findings === 'string') return { tone: 'neither', sentence: findings }
   const wrong = findings.checks.filter(({ ok }) => ok === false)
   // A damaged file matters more than a code that is not in it.
@@ -121,14 +121,16 @@ function goodText(findings: Findings, { digest, key }: Kept): string {
 function openPoints(findings: Findings, { digest }: Kept): string[] {
   const { facts, extract } = findings
   const key = (facts ?? extract)?.key
+  const code = facts?.long?.archive?.proofs?.setupCode
   return [
+    ...(code ? [t('open.setup', { code })] : []),
     ...(facts?.finished === null ? [t(facts.long ? 'open.longDraft' : 'open.draft')] : []),
     ...(!extract && isOpen(findings, 'digest')
       ? [t(digest !== null ? 'open.partly' : facts?.long ? 'open.longDigest' : 'open.digest')]
       : []),
     ...(key && isOpen(findings, 'key') ? [t('open.key', { key: shortHash(hashOfKey(key)) })] : []),
-    ...(['signature', 'extract', 'facts', 'reports', 'record', 'stamps', 'list'] as const).flatMap((kind) =>
-      isOpen(findings, kind) ? [t(`open.${kind}`)] : [],
+    ...(['signature', 'extract', 'facts', 'reports', 'record', 'stamps', 'list', 'proofs'] as const).flatMap(
+      (kind) => (isOpen(findings, kind) ? [t(`open.${kind}`)] : []),
     ),
   ]
 }

@@ -8,6 +8,8 @@ import { t } from './texts.ts'
 /** Is told which share of a long check is done. Returns whether its answer is still wanted. */
 export type Report = (done: number) => boolean
 
+type WithProofs = Kept & Readonly<{ proofs: string | undefined }>
+
 const drawing = (report: Report): ReturnType<typeof breathing> =>
   breathing((share) => {
     if (!report(share)) throw new Error('another check has begun')
@@ -17,23 +19,19 @@ const drawing = (report: Report): ReturnType<typeof breathing> =>
 export async function addArchive(
   found: Findings,
   bytes: Uint8Array,
-  code: string | null,
+  kept: WithProofs,
   report: Report,
 ): Promise<(Findings & Pick<Answer, 'fingerprint'>) | string> {
-  const verdict = await verifyArchive(bytes, { code, digest: null }, drawing(report))
+  const verdict = await verifyArchive(bytes, { ...kept, digest: null }, drawing(report))
   return 'unknown' in verdict
     ? t('archive.unknown')
     : { ...found, checks: withArchive(found, verdict), fingerprint: verdict.counted?.fingerprint }
 }
 
 /** The answer for the archive of an election over days. */
-export async function answerForArchive(bytes: Uint8Array, kept: Kept, report: Report): Promise<Answer> {
+export async function answerForArchive(bytes: Uint8Array, kept: WithProofs, report: Report): Promise<Answer> {
   // An archive has no signing key, so what looks like one is too short a check code.
-  const verdict = await verifyArchive(
-    bytes,
-    { code: kept.code, digest: kept.digest ?? kept.key },
-    drawing(report),
-  )
+  const verdict = await verifyArchive(bytes, { ...kept, digest: kept.digest ?? kept.key }, drawing(report))
   if ('unknown' in verdict) return { tone: 'neither', sentence: t('archive.unknown') }
   const { name, checks, counted } = verdict
   const wrong = checks.find(({ ok }) => ok === false)?.check

@@ -68,7 +68,7 @@ function Page(): JSX.Element {
   const picker = useRef<HTMLInputElement>(null)
   const field = useRef<HTMLInputElement>(null)
   const take = (list: FileList | null): void => {
-    const files = Array.from(list ?? []).slice(0, 2)
+    const files = Array.from(list ?? []).slice(0, 3)
     if (files.length === 0) return
     setSource((before) => chosen(files, before))
     setCode(field.current?.value ?? '')

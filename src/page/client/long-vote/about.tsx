@@ -98,7 +98,7 @@ function turnoutSentence(least: NonNullable<LongTerms['turnout']>): string {
   return least.by === 'shares' ? t('terms.shares', { share }) : voteText('needs.turnout', { share })
 }
 
-const keySentence = ({ threshold, tellers }: ElectionHead): string =>
+export const keySentence = ({ threshold, tellers }: ElectionHead): string =>
   threshold === 0
     ? t('terms.server')
     : t('terms.tellers', { n: threshold, names: t.list(tellers.map(({ name }) => name)) })
@@ -112,7 +112,7 @@ const whatTotalsTell = ({ terms, questions }: VoteData): string[] => [
 ]
 
 /** Whether a vote can be changed, and who learns of it. */
-export function Terms({ data }: { data: VoteData }): JSX.Element {
+export function Terms({ data, withoutKey }: { data: VoteData; withoutKey?: true }): JSX.Element {
   const { kind, terms, you, questions, secret, presiding } = data
   const hasShares = you.hasVote && !isPreview(data) && !isPresiding(data) && questions.some(isWeighed)
   const sentences = [
@@ -120,7 +120,7 @@ export function Terms({ data }: { data: VoteData }): JSX.Element {
     ...(kind === 'advance' ? [t('terms.advance'), t('terms.seenBefore')] : []),
     t(`terms.${terms.names}`),
     ...(terms.names === 'totals' ? whatTotalsTell(data) : []),
-    ...(secret ? [keySentence(secret)] : []),
+    ...(secret && !withoutKey ? [keySentence(secret)] : []),
     ...(terms.leastBallots ? [t('terms.leastBallots', { n: terms.leastBallots })] : []),
     ...(terms.showsTotals ? [t('terms.running')] : []),
     ...(presiding ? [voteText('only.chair', { name: presiding.name })] : []),

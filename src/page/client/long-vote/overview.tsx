@@ -13,19 +13,23 @@ import { hasVoted, isPreview, type Row, isPresiding } from './answers.ts'
 import { Nominations } from './nominations.tsx'
 import { Notices } from './notices.tsx'
 import { Question, Stored } from './question.tsx'
+import { SetupNote, type Signed } from './signed.tsx'
 import { t } from './texts.ts'
-import { Tracking } from './tracking.tsx'
+import { Counted, Tracking } from './tracking.tsx'
 import type { VoteProps } from './voting.tsx'
 import { Footer } from '../ballot/footer.tsx'
 
 type OverviewProps = VoteProps & {
   rows: readonly Row[]
+  signed: Signed
+  /** The tracking code of the last ballot from this device. */
+  tracker: string | null
   /** Null if nothing can be answered or changed. */
   onChange: (() => void) | null
 }
 
 /** The page while there is nothing to mark: where the vote stands, what is stored, and what came of it. */
-export function Overview({ rows, onChange, ...props }: OverviewProps): JSX.Element {
+export function Overview({ rows, signed, tracker, onChange, ...props }: OverviewProps): JSX.Element {
   const { client, data } = props
   const { phase, kind, you, results, secret } = data
   const isBefore = phase === 'draft' || phase === 'waiting'
@@ -46,6 +50,11 @@ export function Overview({ rows, onChange, ...props }: OverviewProps): JSX.Eleme
         </p>
       </div>
       {more.length > 0 && <p>{more.join(' ')}</p>}
+      {results && secret?.stage === 'done' && (isVoter || secret.hasVoted || tracker) && (
+        <Contained>
+          <Counted hasVoted={secret.hasVoted} sent={tracker} signed={signed} />
+        </Contained>
+      )}
       {left > 0 && <p class="notice">{t('review.left', { n: left })}</p>}
       <Notices data={data} />
       <Times client={client} data={data} />
@@ -60,7 +69,7 @@ export function Overview({ rows, onChange, ...props }: OverviewProps): JSX.Eleme
             {result && <Outcome question={question} result={result} />}
             {isBefore && question.nominees ? (
               <Nominations {...props} question={question} />
-            ) : isBefore || (!result && (!isVoter || secret)) ? (
+            ) : isBefore || (!result && (!isVoter || (secret && !secret.hasVoted))) ? (
               <p class="hint" dir="auto">
                 {answersOf(question).join(' · ')}
                 <br />
@@ -74,12 +83,17 @@ export function Overview({ rows, onChange, ...props }: OverviewProps): JSX.Eleme
       })}
       <Vacancies vote={data} />
       {hasTick && <Reading data={data} item={null} text={data.text} />}
-      {secret?.cast && results && <Tracking client={client} cast={secret.cast} />}
+      <SetupNote signed={signed} data={data} />
       {secret && results && (
         <p class="step-links">
           <a class="link" href={`${linkPath}/election.bel`} download="">
             {t('secret.archive')}
           </a>
+          {secret.hasProofs && (
+            <a class="link" href={`${linkPath}/election.proofs.json`} download="">
+              {t('secret.proofs')}
+            </a>
+          )}
           <a class="link" href={`${linkPath}/check`}>
             {t('secret.check')}
           </a>
@@ -162,7 +176,7 @@ function Outcome({ question, result: { poll, outcome, census } }: OutcomeProps):
     <Contained>
       <Decided result={result} isFinal>
         {perPaper && <p class="hint">{t('result.perPaper', { shares: t.number(perPaper) })}</p>}
-        {ranked && <Ranked result={result} count={ranked} blt={`${linkPath}/ballots/${poll}.blt`} />}
+        {ranked && <Ranked isFolded result={result} count={ranked} blt={`${linkPath}/ballots/${poll}.blt`} />}
       </Decided>
     </Contained>
   )

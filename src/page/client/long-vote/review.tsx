@@ -5,7 +5,7 @@ import { isRanked } from '../../../meeting/voting/ranks.ts'
 import { choiceText, LeftOut } from '../ballot/paper.tsx'
 import { MainButton, Title } from '../ballot/step.tsx'
 import { t as voteText } from '../ballot/texts.ts'
-import { Terms } from './about.tsx'
+import { keySentence, Terms } from './about.tsx'
 import type { Row } from './answers.ts'
 import { Question, Stored } from './question.tsx'
 import { t } from './texts.ts'
@@ -25,13 +25,17 @@ export function Review({ data, rows, onBack, onSend }: ReviewProps): JSX.Element
   return (
     <>
       <Title>{t('review')}</Title>
+      {/* This stands above the answers, so that a server cannot leave the tellers out unseen. */}
+      {data.secret && (
+        <p class={data.secret.threshold > 0 ? 'hint' : 'warning'}>{keySentence(data.secret)}</p>
+      )}
       {left > 0 && <p class="notice">{t('review.left', { n: left })}</p>}
       {rows.map((row) => (
         <Question key={row.question.item} data={data} question={row.question}>
           <Answer row={row} />
         </Question>
       ))}
-      <Terms data={data} />
+      <Terms data={data} withoutKey />
       <Footer class="step-foot">
         {data.terms.isFinal && <p class="warning">{t('review.final')}</p>}
         <MainButton look="other" label={voteText('back')} onPress={onBack} />

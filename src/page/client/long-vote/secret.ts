@@ -15,7 +15,7 @@ type Encrypting = {
   /** Whether the cryptography has failed to load so far. */
   isUnloaded: boolean
   /** Makes one ballot of all answers, and returns how to send it; null if this browser cannot. */
-  encrypt: (answers: SentAnswers['answers']) => Promise<Change | null>
+  encrypt: (answers: SentAnswers['answers']) => Promise<(Change & { tracker: string }) | null>
 }
 
 /** Encrypts the ballot of a secret vote. For any other vote it loads nothing. */
@@ -27,7 +27,7 @@ export function useEncrypting({ secret, questions }: VoteData): Encrypting {
   // It is loaded while the member reads, and the network is there.
   useEffect(() => void (secret?.credential && load()), [secret?.credential])
 
-  async function encrypt(answers: SentAnswers['answers']): Promise<Change | null> {
+  async function encrypt(answers: SentAnswers['answers']): ReturnType<Encrypting['encrypt']> {
     if (!secret?.election || !secret.credential) return null
     const { election, credential, cast } = secret
     let drawnAt = -Infinity
@@ -52,7 +52,7 @@ export function useEncrypting({ secret, questions }: VoteData): Encrypting {
             ? 'missing'
             : 'overtaken'
       }
-      return { route: 'vote.ballot', body: { ballot, replaces: cast?.code ?? null }, fateIn }
+      return { route: 'vote.ballot', body: { ballot, replaces: cast?.code ?? null }, fateIn, tracker }
     } catch {
       return null
     } finally {

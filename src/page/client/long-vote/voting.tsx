@@ -17,6 +17,7 @@ import { Overview } from './overview.tsx'
 import { Review } from './review.tsx'
 import { useEncrypting } from './secret.ts'
 import { Refused, useSending } from './sending.tsx'
+import { SetupNote, useSigned } from './signed.tsx'
 import { t } from './texts.ts'
 import { Withdrawal } from './nominations.tsx'
 
@@ -33,11 +34,13 @@ export function Voting(props: VoteProps): JSX.Element {
   const isSecret = data.terms.names === 'secret'
   const [draft, keep] = isSecret || isPreview(data) ? inMemory : inStorage
   const { progress, isUnloaded, encrypt } = useEncrypting(data)
+  const signed = useSigned(data, vault)
+  const [tracker, keepTracker] = useKept<string | null>(vault, 'tracker', null)
   const [wish, go] = useState<'form' | 'review' | null>(null)
   const sending = useSending(client)
   const rows = rowsOf(data, draft)
   const unsent = answersIn(rows)
-  const isOpen = rows.some(({ lock }) => lock === null)
+  const isOpen = signed !== 'wrong' && rows.some(({ lock }) => lock === null)
   const isForm = wish !== null || unsent.length > 0 || !hasVoted(data)
   const isBusy = sending.state !== 'idle' || progress !== null
   const isReview = wish === 'review' && unsent.length > 0
@@ -55,18 +58,30 @@ export function Voting(props: VoteProps): JSX.Element {
     go(null)
   }
   const send = async (): Promise<void> => {
+    if (signed === 'checking') return sending.refuse({ code: 'unchecked' })
     const sent = data.terms.names === 'totals' ? unsent.map((one) => ({ ...one, tag: randomId() })) : unsent
-    const change: Change | null = isSecret
+    const change: (Change & { tracker?: string }) | null = isSecret
       ? await encrypt(unsent)
       : { route: 'vote.answers', body: replacing(sent, data), fateIn: (now) => fateOf(sent, data, now) }
     if (!change) sending.refuse({ code: 'cannotEncrypt' })
-    else if (await sending.send(change)) keep(noDraft)
+    else if (await sending.send(change)) {
+      keep(noDraft)
+      keepTracker(change.tracker ?? null)
+    }
     go(null)
   }
   const review = (): void => {
     sending.refuse(null)
     go('review')
   }
+  // From the end on, the server no longer knows whose each ballot is.
+  const isLost =
+    tracker !== null &&
+    tracker !== secret?.cast?.code &&
+    secret?.stage !== 'done' &&
+    secret?.stage !== 'abandoned'
+  // Another tab may have sent that ballot.
+  useEffect(() => void (isLost && client.refresh()), [tracker])
   const isLeftOver = rows.some((row) => row.unsent !== null && row.lock !== null)
   return (
     <>
@@ -78,6 +93,12 @@ export function Voting(props: VoteProps): JSX.Element {
           </p>
         )}
         <Refused refusal={sending.refusal} />
+        {signed === 'wrong' && <Alarm text={t('signed.wrong')} />}
+        {typeof signed === 'object' && signed.former && (
+          <Alarm text={t('signed.changed', { code: signed.former })} />
+        )}
+        {isLost && !isBusy && step !== 'review' && <Alarm text={t('secret.lost', { code: tracker })} />}
+        {step === 'review' && <SetupNote signed={signed} data={data} />}
         {!isBusy && !sending.refusal && isLeftOver && <Alarm text={t('unsent.late')} />}
         {step === 'form' && wish === null && unsent.length > 0 && <p class="notice">{t('unsent')}</p>}
         {step === 'form' && secret?.cast && <p class="notice">{t('secret.again')}</p>}
@@ -102,7 +123,15 @@ export function Voting(props: VoteProps): JSX.Element {
           <p>{t('sending.stay')}</p>
         </Standing>
       )}
-      {step === 'overview' && <Overview {...props} rows={rows} onChange={isOpen ? () => go('form') : null} />}
+      {step === 'overview' && !(signed === 'wrong' && data.phase === 'open') && (
+        <Overview
+          {...props}
+          signed={signed}
+          tracker={tracker}
+          rows={rows}
+          onChange={isOpen ? () => go('form') : null}
+        />
+      )}
       {step === 'form' && (
         <Form
           {...props}

@@ -1,29 +1,40 @@
 import { Fault } from '../../../belenios/fault.ts'
-import * as teller from '../../../belenios/teller.ts'
-import type { Place } from '../../../belenios/trustees.ts'
+import { rememberedFor, type Review, SigningTeller } from '../../../belenios/signed/teller.ts'
+import { isCodeOf } from '../../../belenios/teller.ts'
 import type { SentStep, TellerData, TellerStep, TellerTurn } from '../../../meeting/long/secret/data.ts'
 import { breathing } from '../kit/breathe.ts'
 import { onWake } from '../kit/heartbeat.ts'
 import { documentMs, pause, read, request } from '../kit/request.ts'
+import { openVault } from '../kit/vault.ts'
 import { stayAwake } from '../kit/wake-lock.ts'
+import { makeStep, placeOf } from './steps.ts'
 
 /** `fault`: what the server has sent is not sound. `refused`: it did not take the step. `failed`: the step could not be finished. */
-export type Problem = Readonly<{ kind: 'fault' | 'refused' | 'failed'; detail: string }>
+export type Problem = Readonly<{
+  kind: 'fault' | 'refused' | 'failed' | 'declined'
+  detail: string
+  cause?: Fault['kind']
+}>
+
+/** What waits for the teller's signature. */
+export type Asked = Readonly<{ review: Review; approve: () => void; decline: () => void }>
+
+type Held = Readonly<{ code: string; signing: SigningTeller; isForCount: boolean; isSigned: boolean }>
+
+class Declined extends Error {}
+
+/** Whether this is the release's teller.html, opened as a file. */
+export const isSaved = location.protocol === 'file:'
+
+const memory = openVault('teller')
 
 const lookMs = 5000
 /** The server checks a shuffle of thousands of rankings before it answers. */
 const checkMs = 15 * 60_000
 const resendMs = 3000
 
-export const isOfCount = (step: TellerStep): step is 'shuffle' | 'decryption' =>
-  step === 'shuffle' || step === 'decryption'
-
-const placeOf = ({ group, tellers, threshold, index }: TellerData): Place => ({
-  group,
-  size: tellers.length,
-  threshold,
-  index,
-})
+export const isOfCount = (step: TellerStep): step is 'tally' | 'shuffle' | 'decryption' =>
+  step === 'tally' || step === 'shuffle' || step === 'decryption'
 
 /** A teller's side of an election: what the server said last, and the step that is under way. */
 export class TellerClient {
@@ -33,10 +44,11 @@ export class TellerClient {
   /** `share` is how much is done, or null while the page waits for the server. */
   work: Readonly<{ step: TellerStep; share: number | null }> | null = null
   problem: Problem | null = null
+  toSign: Asked | null = null
   readonly link: string
   readonly #changed: () => void
   /** The typed code, in memory alone. It serves the further steps of the key or of the count, whichever it was typed for. */
-  #held: Readonly<{ code: string; isForCount: boolean }> | null = null
+  #held: Held | null = null
   /** Requests are numbered, so that a slow answer does not replace a newer one. */
   #asked = 0
   #timer: ReturnType<typeof setTimeout> | undefined
@@ -51,6 +63,16 @@ export class TellerClient {
     return this.#held !== null
   }
 
+  /** The code of the set-up that was last signed on this device. */
+  get signedSetup(): string | null {
+    const { data } = this
+    try {
+      return (data?.certificate && rememberedFor(memory, placeOf(data), data.certificate).setup) || null
+    } catch {
+      return null
+    }
+  }
+
   start(): void {
     onWake(() => void this.#look())
     void this.#look()
@@ -58,27 +80,38 @@ export class TellerClient {
 
   isOwn(code: string): boolean {
     const { data } = this
-    return !!data?.certificate && teller.isCodeOf(placeOf(data), code, data.certificate)
+    return !!data?.certificate && isCodeOf(placeOf(data), code, data.certificate)
   }
 
   /** Does the step that is due, or with `turn` that one, and then those that follow. */
   async begin(code: string, turn = this.data?.turn): Promise<void> {
     if (!turn || !this.data || this.work) return
-    const held = (this.#held = { code, isForCount: isOfCount(turn.step) })
+    const signing =
+      (isOfCount(turn.step) && this.#held?.signing) || new SigningTeller(placeOf(this.data), code, memory)
+    const held = (this.#held = {
+      code,
+      signing,
+      isForCount: isOfCount(turn.step),
+      isSigned: this.data.isSigned,
+    })
     const letSleep = stayAwake()
     this.#asked++
     this.problem = null
     try {
-      // Each other teller can be faster once, and the key takes three steps.
-      for (let left = this.data.tellers.length + 3; turn; turn = this.#due()) {
+      // Each other teller can be faster once, and the key takes four steps.
+      for (let left = this.data.tellers.length + 4; turn; turn = this.#due()) {
         if (left-- === 0) throw new Error('the server asks for the same step again and again')
         this.#show(turn.step, null)
-        await this.#send({ step: turn.step, text: await this.#make(this.data, turn, held.code) })
+        await this.#send(await this.#make(this.data, turn, held))
         if (turn.step === 'decryption' || this.problem || this.trouble) this.#held = null
       }
     } catch (error) {
       this.#held = null
-      this.problem = { kind: error instanceof Fault ? 'fault' : 'failed', detail: (error as Error).message }
+      const detail = (error as Error).message
+      this.problem =
+        error instanceof Fault
+          ? { kind: 'fault', detail, cause: error.kind }
+          : { kind: error instanceof Declined ? 'declined' : 'failed', detail }
     }
     letSleep()
     this.work = null
@@ -91,6 +124,8 @@ export class TellerClient {
     const stages = this.#held?.isForCount ? ['shuffling', 'decrypting'] : ['keys']
     // A certificate needs a code that was typed back for it.
     if (!stages.includes(stage) || turn?.step === 'certificate') this.#held = null
+    // Nothing is done without signatures unless the teller has typed their code below the warning.
+    if (this.#held?.isSigned && !this.data?.isSigned) this.#held = null
     return this.#held && turn
   }
 
@@ -99,26 +134,22 @@ export class TellerClient {
     this.#changed()
   }
 
-  async #make(data: TellerData, turn: TellerTurn, code: string): Promise<string> {
-    const place = placeOf(data)
-    const progress = breathing((share) => this.#show(turn.step, share))
-    switch (turn.step) {
-      case 'certificate':
-        return teller.makeCertificate(place, code)
-      case 'polynomial':
-        return await teller.makePolynomial(place, code, turn.certs)
-      case 'key':
-        return await teller.makeOutput(place, code, turn.certs, turn.input)
-      case 'shuffle':
-        return await teller.shuffleAsTeller(place, code, await this.#archive(), progress)
-      case 'decryption':
-        return await teller.decryptAsTeller(place, code, await this.#archive(), turn.output, progress)
-    }
+  #make(data: TellerData, turn: TellerTurn, held: Held): Promise<SentStep> {
+    return makeStep(data, turn, {
+      ...held,
+      download: (file) => this.#download(file),
+      progress: breathing((share) => this.#show(turn.step, share)),
+      approve: (review) =>
+        new Promise<void>((resolve, reject) => {
+          this.toSign = { review, approve: () => resolve(), decline: () => reject(new Declined()) }
+          this.#changed()
+        }).finally(() => (this.toSign = null)),
+    })
   }
 
-  async #archive(): Promise<Uint8Array> {
-    const answer = await read(`${this.link}/election.bel`)
-    if (!answer.ok) throw new Error(`election.bel: ${answer.status}`)
+  async #download(file: string): Promise<Uint8Array> {
+    const answer = await read(`${this.link}/${file}`)
+    if (!answer.ok) throw new Error(`${file}: ${answer.status}`)
     return new Uint8Array(await answer.arrayBuffer())
   }
 
@@ -126,7 +157,8 @@ export class TellerClient {
   async #send(sent: SentStep): Promise<void> {
     const post = {
       method: 'POST',
-      headers: { 'content-type': 'application/json' },
+      // Plain text goes to another origin without a preflight request.
+      headers: { 'content-type': isSaved ? 'text/plain' : 'application/json' },
       body: JSON.stringify(sent),
     }
     const basis = JSON.stringify(this.data?.turn)

@@ -1,15 +1,21 @@
 import { render } from 'preact'
 import { keepFocus } from '../kit/focus.ts'
 import { pagePath } from '../live/addresses.ts'
-import { TellerClient } from './client.ts'
+import { isSaved, TellerClient } from './client.ts'
+import { LinkForm } from './link-form.tsx'
 import { TellerPage } from './page.tsx'
 import { t } from './texts.ts'
 
 const page = document.getElementById('page') as HTMLElement
-const client = new TellerClient(pagePath.replace(/\/teller$/, ''), () => draw())
-const draw = (): void => render(<TellerPage client={client} />, page)
+
+function open(link: string): void {
+  const client = new TellerClient(link, () => draw())
+  const draw = (): void => render(<TellerPage client={client} />, page)
+  draw()
+  client.start()
+}
 
 document.documentElement.lang = t.language
 keepFocus()
-draw()
-client.start()
+if (isSaved) render(<LinkForm onLink={open} />, page)
+else open(pagePath.replace(/\/teller$/, ''))

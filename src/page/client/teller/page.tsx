@@ -24,6 +24,9 @@ export function TellerPage({ client }: { client: TellerClient }): JSX.Element {
         <p class="notice" role="status">
           {trouble === 'away' && t('away')}
         </p>
+        {data && !data.isSigned && (data.turn || data.stage !== 'done') && (
+          <p class="problem">{t('unsigned')}</p>
+        )}
         {data?.isKeyLost ? (
           <p>{t('keyLost')}</p>
         ) : data ? (

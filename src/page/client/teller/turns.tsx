@@ -4,6 +4,7 @@ import type { TellerData } from '../../../meeting/long/secret/data.ts'
 import { isOfCount, type TellerClient } from './client.ts'
 import { CodeForm } from './code-form.tsx'
 import { NewCode, useNewCode } from './new-code.tsx'
+import { SetupReview, TallyReview } from './review.tsx'
 import { t } from './texts.ts'
 import { Waiting } from './waiting.tsx'
 
@@ -16,7 +17,7 @@ export function Turns({ client, data }: Props): JSX.Element {
   const [newCode, makeCode, dropCode] = useNewCode(data)
   const [aside, setAside] = useState<'lost' | 'test' | 'tested' | null>(null)
   const [isLate, setLate] = useState(false)
-  const { work, problem } = client
+  const { work, problem, toSign } = client
   const step = data.turn?.step
   const numbers = { n: data.threshold, of: data.tellers.length }
   // A new code is needed no more once the server has its certificate, or can take none.
@@ -28,6 +29,10 @@ export function Turns({ client, data }: Props): JSX.Element {
   }, [data.certificate, data.stage])
   useLayoutEffect(() => setAside(null), [step, data.stage, newCode])
 
+  if (toSign) {
+    const Review = work?.step === 'setup' ? SetupReview : TallyReview
+    return <Review asked={toSign} data={data} />
+  }
   if (work)
     return (
       <section key="work">
@@ -39,6 +44,7 @@ export function Turns({ client, data }: Props): JSX.Element {
   const told = problem && (
     <div class="problem" role="alert">
       <p>{t(`problem.${problem.kind}`)}</p>
+      {problem.cause && <p>{t(`fault.${problem.cause}`)}</p>}
       <p class="hint" lang="en">
         {problem.detail}
       </p>

@@ -1,3 +1,4 @@
-/** Encrypts the ballot of a secret vote. No other vote loads it: see secret.ts. */
+/** Encrypts the ballot of a secret vote, and checks its tellers' signatures. No other vote loads it: see secret.ts. */
 export { makeBallot } from '../../../../belenios/make-ballot.ts'
-export { plaintextOf } from '../../../../meeting/long/secret/questions.ts'
+export { checkSetup, setupCodeOf, tallySigners } from '../../../../belenios/signed/statements.ts'
+export { isPutIn, plaintextOf, wordingOf } from '../../../../meeting/long/secret/questions.ts'

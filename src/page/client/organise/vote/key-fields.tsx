@@ -56,6 +56,7 @@ export function KeyFields({ isFirst, keys, people, onChange }: Props): JSX.Eleme
               )}
             </select>
           </Field>
+          {2 * keys.threshold <= keys.tellers.length && <p class="caution">{t('keys.minority')}</p>}
         </>
       )}
     </div>

@@ -193,6 +193,11 @@ function Minutes({ meeting, desk: { secret, calledOff } }: VoteProps): JSX.Eleme
             {t('archive')}
           </Visit>
         )}
+        {secret?.hasProofs && (
+          <Visit meeting={meeting} to="election.proofs.json">
+            {t('proofs')}
+          </Visit>
+        )}
       </div>
       {secret && <p class="hint">{t('archive.about')}</p>}
     </section>

@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { DeskElection, Teller } from '../../../../meeting/long/secret/data.ts'
 import { call, Fault, Field, useAction } from '../hooks.ts'
+import { timesIn } from './incidents.tsx'
 import { WithReason } from './with-reason.tsx'
 import type { VoteProps } from './overview.tsx'
 import { t } from './texts.ts'
@@ -31,6 +32,7 @@ export function Tellers(props: Props): JSX.Element {
           <p role="status">
             {t('tellers.stage', { stage, n: threshold })} {desk.phase === 'draft' && t('tellers.draft')}
           </p>
+          <Deadline {...props} />
           <ul class="rows">
             {tellers.map((teller) => (
               <TellerRow key={teller.id} {...props} teller={teller} />
@@ -47,10 +49,35 @@ export function Tellers(props: Props): JSX.Element {
               )}
             </div>
           )}
-          {isAhead && <p class="hint">{t('tellers.replaceAbout')}</p>}
+          {isAhead && (
+            <p class="hint">
+              {t('tellers.replaceAbout')} {secret.isSigned && t('tellers.sign')}
+            </p>
+          )}
+          {!secret.isSigned && <p class="hint">{t('tellers.unsigned')}</p>}
         </>
       )}
     </section>
+  )
+}
+
+const dayMs = 86_400_000
+
+/** By when the tellers are to act, and whether the times leave them room to sign. */
+function Deadline({ desk, secret: { due, tellers, isSigned, setupCode } }: Props): JSX.Element {
+  const { now, opens, nominationsUntil } = desk
+  const isTight = nominationsUntil !== null && Date.parse(opens) - Date.parse(nominationsUntil) < dayMs
+  const isLate = due !== null && Date.parse(due) < Date.parse(now)
+  const names = t.list(tellers.flatMap(({ name, turn }) => (turn ? [name] : [])))
+  return (
+    <>
+      {due && names && (
+        <p class={isLate ? 'caution' : 'hint'}>
+          {t(isLate ? 'tellers.late' : 'tellers.due', { when: timesIn(desk).time(due), names })}
+        </p>
+      )}
+      {isSigned && !setupCode && isTight && <p class="caution">{t('tellers.gap')}</p>}
+    </>
   )
 }
 

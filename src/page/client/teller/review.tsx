@@ -1,0 +1,103 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { TellerData } from '../../../meeting/long/secret/data.ts'
+import type { Asked } from './client.ts'
+import { t } from './texts.ts'
+
+// What a teller reads before they sign. It comes from what is signed, never from the server's other data.
+
+export const SetupCode = ({ code }: { code: string }): JSX.Element => (
+  <p class="setup">
+    {t('setup.code')} <code translate={false}>{code}</code>
+  </p>
+)
+
+function Buttons({
+  asked,
+  label,
+  isReady = true,
+}: {
+  asked: Asked
+  label: string
+  isReady?: boolean
+}): JSX.Element {
+  return (
+    <>
+      <button type="button" class="main" aria-disabled={!isReady} onClick={() => isReady && asked.approve()}>
+        {label}
+      </button>
+      <button type="button" class="link" onClick={asked.decline}>
+        {t('decline')}
+      </button>
+    </>
+  )
+}
+
+export function SetupReview({ asked, data }: { asked: Asked; data: TellerData }): JSX.Element {
+  const { election, statement, code, known } = asked.review
+  const { tellers, threshold, voters, credentials, ballot } = statement
+  const names = tellers.map(({ name }, at) => (at + 1 === data.index ? t('setup.you', { name }) : name))
+  return (
+    <section>
+      <h2>{t('setup')}</h2>
+      {known !== null && known !== code && <p class="problem">{t('setup.replaces', { code: known })}</p>}
+      <div class="facts" dir="auto">
+        <b>{election.name}</b>
+        {ballot.text !== '' && <p class="hint">{ballot.text}</p>}
+        {ballot.questions.map(({ question, text, answers, election: seats }, at) => (
+          <div key={at}>
+            <b>{question}</b>
+            <p class="hint">{text}</p>
+            <p>{answers.join(' · ')}</p>
+            {seats && <p class="hint">{t('setup.seats', seats)}</p>}
+          </div>
+        ))}
+      </div>
+      <p>
+        {t('setup.tellers', { names: t.list(names), n: threshold })}{' '}
+        {t('setup.voters', { voters, spares: credentials.count - voters })}{' '}
+        {credentials.weight !== String(credentials.count) &&
+          t('setup.weight', { weight: credentials.weight })}{' '}
+        {t('setup.least', { n: Math.max(ballot.leastBallots, 1) })}
+      </p>
+      <SetupCode code={code} />
+      <Buttons asked={asked} label={t('setup.sign')} />
+    </section>
+  )
+}
+
+export function TallyReview({ asked, data }: { asked: Asked; data: TellerData }): JSX.Element {
+  const { statement, code, known, codes } = asked.review
+  const [pasted, setPasted] = useState('')
+  const [isFirst, setFirst] = useState(false)
+  const sought = pasted.split(/[\s,;]+/).filter(Boolean)
+  const missing = sought.filter((one) => !codes.includes(one))
+  const doubt = data.isRestored ? 'tally.restored' : known === null ? 'tally.unknown' : null
+  return (
+    <section>
+      <h2>{t('tally', { n: codes.length, voters: statement.voters })}</h2>
+      {doubt ? <p class="problem">{t(doubt)}</p> : <p>{t('tally.more')}</p>}
+      <SetupCode code={code} />
+      <label for="sought">{t('tally.codes')}</label>
+      <textarea
+        id="sought"
+        rows={2}
+        autocapitalize="off"
+        spellcheck={false}
+        onInput={({ currentTarget }) => setPasted(currentTarget.value)}
+      />
+      <p role="status" class={missing.length > 0 ? 'problem' : 'found'}>
+        {missing.length > 0
+          ? t('tally.missing', { codes: missing.join(', ') })
+          : sought.length > 0 && t('tally.found', { n: new Set(sought).size })}
+      </p>
+      {doubt && (
+        <label class="vow">
+          <input type="checkbox" onChange={({ currentTarget }) => setFirst(currentTarget.checked)} />
+          {t('tally.first')}
+        </label>
+      )}
+      <Buttons asked={asked} label={t('tally.sign')} isReady={missing.length === 0 && (isFirst || !doubt)} />
+    </section>
+  )
+}

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { AwsClient } from 'aws4fetch'
 import { freePort } from '../../demo/port.ts'
 import { startBroker } from './broker.ts'
-import { makeCertificate } from './certificate.ts'
 import { currentRuntime } from './server.ts'
 
 export const [login, password] = ['club', 'correct-horse/staple']
@@ -17,7 +17,11 @@ export async function startWebdav() {
     startMs: 20_000,
     async prepare({ folder, port }) {
       await mkdir(join(folder, 'root', 'our backups'), { recursive: true })
-      const { cert, key } = makeCertificate(folder, 'ec')
+      const [cert, key] = [join(folder, 'cert.pem'), join(folder, 'key.pem')]
+      // Deno does not accept an authority's certificate as that of a server.
+      const request = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=webdav
+        -addext subjectAltName=IP:127.0.0.1 -addext basicConstraints=CA:FALSE`
+      execFileSync('openssl', [...request.split(/\s+/), '-keyout', key, '-out', cert], { stdio: 'pipe' })
       ca = cert
       const settings = {
         addr: `127.0.0.1:${port}`,

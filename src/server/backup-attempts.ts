@@ -6,7 +6,7 @@ import process from 'node:process'
 import { isUnavailable } from '../db/failure.ts'
 import { SetupError } from '../db/schema.ts'
 import { writeWhole } from '../edge/files/write-file.ts'
-import { isAlive } from '../edge/process/processes.ts'
+import { isAlive, mayRunPrograms } from '../edge/process/processes.ts'
 import { dayMs, type Shelved } from './backup-shelf.ts'
 
 const firstPauseMs = 15 * 60_000
@@ -19,7 +19,8 @@ export async function unlessDied(
 ): Promise<void> {
   const mark = join(path, '..', `.${owner}.attempts`)
   const [count = 0, pid = 0] = (await readFile(mark, 'utf8').catch(() => '')).split(' ').map(Number)
-  const deaths = count > 0 && (pid === process.pid || !isAlive(pid)) ? count : 0
+  // Without the right to run programs, Deno cannot ask whether a process lives.
+  const deaths = count > 0 && (pid === process.pid || !mayRunPrograms() || !isAlive(pid)) ? count : 0
   // A stop does not repeat itself, and the only chance of a backup before an upgrade deserves a second try.
   if (occasion !== 'stop' && deaths > (occasion === 'upgrade' ? 1 : 0)) {
     const { mtimeMs } = await stat(mark)

@@ -492,15 +492,16 @@ test(
       group: 'RFC-3526-2048',
       keys: tellersOf([ben, cem], 1),
       questions: [ranking()],
+      signs: true,
     })
-    await people.step(ben, cem, ben, cem, ben, cem)
+    for (let round = 0; round < 4; round++) await people.step(ben, cem)
     await people.vote.begin()
     await people.cast(ada, [0, 1, 0])
     await people.cast(ada, [1, 2, 0])
     await people.cast(ben, [1, 0, 0])
     await people.vote.timeUp()
     await people.reaches('shuffling')
-    await people.step(cem, cem)
+    await people.step(cem, cem, cem)
     await people.reaches('done')
     assertToolAccepts(await people.archive())
   },

@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { verifyArchive } from '../../src/belenios/verify.ts'
 import { withArchive } from '../../src/meeting/long/secret/outcome.ts'
+import { wordingOf } from '../../src/meeting/long/secret/questions.ts'
 import { openAssociation } from '../support/association.ts'
 import { Electorate, makeElection, tellersOf } from '../support/election.ts'
 import { fetch } from '../support/fetch.ts'
@@ -126,6 +127,12 @@ test('a signed election with nominations', async (t) => {
       await vote.desk('elector', { member: cem, entitled: false, reason: 'Has left' })
       await vote.desk('withdrawal', { item: 1, answer: 0, stands: false, reason: 'Moved away' })
       await vote.desk('extension', { until: `${inHours(200)}:00.000Z` })
+      // A member's page compares these two.
+      const [shown, { signatures }] = [
+        (await vote.as(gus, 'json')).json,
+        (await vote.as(gus, 'signatures')).json,
+      ]
+      assert.deepEqual(wordingOf(shown, shown.questions), JSON.parse(signatures.statement).ballot)
       await people.cast(gus, [0, 1, 0, 2])
       await vote.timeUp()
       await people.reaches('shuffling')
@@ -262,6 +269,22 @@ test('with one teller whose program cannot sign, all go the older way', async ()
     [isSigned, hasProofs, (await people.vote.as(eva, 'signatures')).status],
     [false, false, 404],
   )
+})
+
+test("without tellers the file has the second proofs of the server's decryption", async () => {
+  const people = await makeElection(club, { chair: ada })
+  await people.cast(ben, 0)
+  await people.vote.end()
+  const [{ json }, { text }] = [
+    await people.vote.minutes(),
+    await people.vote.minutes('election.proofs.json'),
+  ]
+  async function doubts(proofs?: string) {
+    const verdict = await verifyArchive(await people.archive(), { code: null, digest: null, proofs })
+    return withArchive({ facts: json.facts, checks: [] }, verdict).flatMap(({ ok }) => (ok ? [] : [ok]))
+  }
+  const emptied = JSON.stringify({ ...JSON.parse(text), decryptions: [null] })
+  assert.deepEqual([await doubts(text), await doubts(), await doubts(emptied)], [[], [null], [false]])
 })
 
 // This is the last test, as it replaces the database.

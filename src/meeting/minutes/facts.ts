@@ -106,7 +106,7 @@ export type ArchiveFacts = {
   threshold: number
   tellers: string[]
   /** Set if there is an `election.proofs.json`: its SHA-256 in hex, and the code of the set-up if tellers have signed one. */
-  proofs?: { hash: string; setupCode: string | null }
+  proofs?: { hash: string; setupCode?: string }
 }
 
 /** What a long vote has in place of a sitting. Its times, also those of its incidents, are moments. */

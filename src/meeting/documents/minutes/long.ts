@@ -150,7 +150,7 @@ export function archiveBlocks({ archive }: LongFacts, t: MinutesTexts): Block[] 
   const link = { type: 'link', path: 'election.bel', label: t('long.archiveFile') } as const
   if (!proofs) return [...lines([named]), { ...link, command }]
   const path = 'election.proofs.json'
-  const setup = proofs.setupCode === null ? [] : [t('long.setup', { code: proofs.setupCode })]
+  const setup = proofs.setupCode === undefined ? [] : [t('long.setup', { code: proofs.setupCode })]
   return [
     ...lines([named, t('long.proofs', { hash: digestText(proofs.hash) }), ...setup]),
     { ...link, command: 'plenum verify election.bel' },

@@ -94,7 +94,7 @@ function proofsFinding(
           text: 'The minutes name a file of signatures and proofs, which is missing (--proofs election.proofs.json)',
         }
   const { hash, setup } = proven
-  if (!isSame(proofs ?? null, { hash, setupCode: setup?.code ?? null }))
+  if (proofs?.hash !== hash || proofs.setupCode !== setup?.code)
     return {
       ok: false,
       text: 'The file of proofs has not the hash and the set-up code that the minutes name',

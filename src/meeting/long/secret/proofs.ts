@@ -38,6 +38,6 @@ export async function readProofFacts(
   const named = signed ? (JSON.parse(signed.signatures.statement) as Statement).tellers : tellers
   return {
     tellers: named.map(({ name }) => name),
-    ...(file !== null && { proofs: { hash: sha256(file), setupCode } }),
+    ...(file !== null && { proofs: { hash: sha256(file), ...(setupCode !== null && { setupCode }) } }),
   }
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, before, beforeEach, suite, test } from 'node:test'
-import type { Sql } from 'postgres'
+import type { ISql, Sql } from 'postgres'
 import type { Write } from './model/writes.ts'
 import { pgeuSchema } from '../secretariat/site-tables.ts'
 import type { Postgres } from '../../test/support/postgres.ts'
@@ -17,6 +17,9 @@ import { Poller } from './poller.ts'
 import type { MeetingRoom } from './live/room.ts'
 import { allowJoin, deleteBan, insertOperatorsBan } from './cli/operate.ts'
 import { doors } from '../doors.ts'
+import { marks } from './model/marks.ts'
+import { openRecord } from './store/record.ts'
+import { sealRecord } from './store/seals.ts'
 import { commit } from './store/meeting-store.ts'
 import { nextGeneration, type Fence, readMeeting } from './store/load.ts'
 
@@ -50,23 +53,49 @@ async function addMeeting(lines: number): Promise<number> {
   return id
 }
 
+/** The rows that this transaction has read from the table of lines and its indexes. */
+async function rowsRead(tx: ISql): Promise<number> {
+  const [read] = await tx<{ rows: number }[]>`
+      select sum(pg_stat_get_xact_tuples_returned(c.oid))::int as rows from pg_class c
+      where c.oid = 'membership_meetingmessagelog'::regclass
+        or c.oid in (select indexrelid from pg_index where indrelid = 'membership_meetingmessagelog'::regclass)`
+  return read?.rows ?? 0
+}
+
 test('an old meeting is read without scanning the lines of later meetings', async () => {
   const old = await addMeeting(30)
   await addMeeting(20_000)
   await sql`analyze membership_meetingmessagelog`
   const { rows, lastId } = await sql.begin(async (tx) => {
     const stored = await readMeeting(tx, old)
-    // The rows that this transaction has read from the table and its indexes.
-    const [read] = await tx<{ rows: number }[]>`
-      select sum(pg_stat_get_xact_tuples_returned(c.oid))::int as rows from pg_class c
-      where c.oid = 'membership_meetingmessagelog'::regclass
-        or c.oid in (select indexrelid from pg_index where indrelid = 'membership_meetingmessagelog'::regclass)`
-    return { rows: read?.rows ?? 0, lastId: stored?.lastLine.id }
+    return { rows: await rowsRead(tx), lastId: stored?.lastLine.id }
   })
   const [last] = await sql<{ id: number }[]>`
     select max(id)::int id from membership_meetingmessagelog where meeting_id = ${old}`
   assert.equal(lastId, last?.id)
   assert.ok(rows >= 30 && rows < 200, `${rows} rows were read for a meeting of 30 lines`)
+})
+
+test('sealing and downloading read each line a few times, though the statistics do not know the meeting', async () => {
+  await sql`alter table membership_meetingmessagelog set (autovacuum_enabled = false)`
+  await addMeeting(2000)
+  await sql`analyze membership_meetingmessagelog`
+  const [meeting, count] = [await addMeeting(0), 10_000]
+  await sql`
+    insert into membership_meetingmessagelog (t, message, meeting_id)
+    select now() - interval '1 hour' + n / 300 * interval '1 s', case n when 1 then ${marks.open} else 'line' end, ${meeting}
+    from generate_series(1, ${count}::int) n`
+  await sql.begin(async (tx) => {
+    const begun = await rowsRead(tx)
+    assert.ok(await sealRecord(tx, (work) => work(), meeting, true))
+    const sealed = await rowsRead(tx)
+    const record = await openRecord(tx as unknown as Sql, (work) => work(), meeting)
+    const ids = new Set<number>()
+    for await (const lines of record?.lines() ?? []) for (const { id } of lines) ids.add(id)
+    assert.equal(ids.size, count)
+    const times = [sealed - begun, (await rowsRead(tx)) - sealed].map((rows) => rows / count)
+    assert.ok(Math.max(...times) < 8, `each line was read ${times.join(' and ')} times`)
+  })
 })
 
 test('command ids are deleted at startup and every hour, even for meetings that nobody loads', async (t) => {

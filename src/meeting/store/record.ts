@@ -13,6 +13,7 @@ import { stateOf } from './states.ts'
 import type { MessageData } from '../model/lines.ts'
 import { saidOf, storedCode } from './line-codes.ts'
 import type { Manner } from '../parts/hall/data.ts'
+import { type LineOrder, orderLines } from './line-order.ts'
 
 /** A moment in the zone of the record, in ISO 8601 with its offset: 2026-03-14T19:02:11+01:00. */
 export type Moment = string
@@ -135,12 +136,13 @@ export async function openRecord(sql: Sql, read: Retry, meeting: number): Promis
     },
     async *lines() {
       if (from === null || to === null) return
-      let after = { t: from, id: 0 }
-      for (;;) {
-        const { lines, last } = await read(() => readLines(sql, meeting, after, to))
+      const order = await read(() =>
+        orderLines(sql, meeting, sql`t between ${from}::text::timestamptz and ${to}::text::timestamptz`),
+      )
+      for (let at = 0; at < order.length;) {
+        const { lines, next } = await read(() => readLines(sql, order, at))
         if (lines.length > 0) yield lines
-        if (!last) return
-        after = last
+        at = next
       }
     },
   }
@@ -251,39 +253,31 @@ async function readAttendees(
   }
 }
 
-/** `last` is null if there are no more lines. */
+/** Reads a page from the position `at` on. The following one begins at `next`. */
 async function readLines(
   sql: Sql,
-  meeting: number,
-  after: { t: string; id: number },
-  to: string,
-): Promise<{ lines: RecordLine[]; last: { t: string; id: number } | null }> {
+  order: LineOrder,
+  at: number,
+): Promise<{ lines: RecordLine[]; next: number }> {
   const rows = await sql<
     {
       id: number
-      t: string
+      n: number
       time: string
       member: number | null
       name: string | null
       text: string
       said: string | null
-      found: number
     }[]
   >`
     with found as (
-      select *, sum(octet_length(message)) over w - octet_length(message) bytes_before, count(*) over () found
-      from (select id, t, meeting_id, sender_id, message from membership_meetingmessagelog
-        where meeting_id = ${meeting} and (t, id) > (${after.t}::text::timestamptz, ${after.id})
-          and t <= ${to}::text::timestamptz
-        order by t, id limit ${page.lines}) l
-      window w as (order by t, id))
-    select l.id, l.t::text, ${moment(sql, 'l.t')} as time, l.sender_id member, p.fullname as name, l.message as text,
-      ${storedCode(sql)} said, l.found::int
+      select *, sum(octet_length(message)) over (order by n) - octet_length(message) bytes_before
+      from ${order.page(at, page.lines)} l)
+    select l.id, l.n, ${moment(sql, 'l.t')} as time, l.sender_id member, p.fullname as name, l.message as text,
+      ${storedCode(sql)} said
     from found l left join membership_member p on p.user_id = l.sender_id
     where l.bytes_before < ${page.bytes}
-    order by l.t, l.id`
-  const last = rows.at(-1)
-  const full = rows.length === page.lines || rows.length < (last?.found ?? 0)
+    order by l.n`
   const lines = rows.map(({ id, time, member, name, text, said }) => ({
     id,
     time,
@@ -291,7 +285,7 @@ async function readLines(
     text: member === null ? withoutDirections(text) : text,
     ...(member === null && saidOf(withoutDirections(text), said)),
   }))
-  return { lines, last: full && last ? { t: last.t, id: last.id } : null }
+  return { lines, next: at + (rows.at(-1)?.n ?? page.lines) }
 }
 
 type Decision = Exclude<RecordPoll['decision'], undefined>

@@ -4,6 +4,7 @@ import { turn } from '../../edge/process/turns.ts'
 import { hexOf } from '../parts/ballot/check.ts'
 import { addLine, beginChain, type ChainLine } from '../minutes/chain.ts'
 import { marks } from '../model/marks.ts'
+import { orderLines } from './line-order.ts'
 import { recordAfter } from './opening.ts'
 import { codeOf } from './states.ts'
 
@@ -48,18 +49,6 @@ const findEnd = (sql: ISql, meeting: number, opening: Place, sealed: Place): Pen
       where meeting_id = ${meeting} and t >= ${timeOf(sql, sealed.t)} order by t desc, id desc limit 1)) ends
   order by choice limit 1`
 
-/** Reads one batch of lines after `after` and up to `upTo`. */
-export const readChain = (
-  sql: ISql,
-  meeting: number,
-  after: Place,
-  upTo: Place,
-): PendingQuery<ChainLine[]> => sql<ChainLine[]>`
-  select id, ${microseconds(sql, 't')} t, sender_id sender, message "text" from membership_meetingmessagelog l
-  where meeting_id = ${meeting} and (l.t, id) > (${timeOf(sql, after.t)}, ${after.id}::bigint)
-    and (l.t, id) <= (${timeOf(sql, upTo.t)}, ${upTo.id}::bigint)
-  order by l.t, id limit ${slice}`
-
 /** Reads the two lines with which the record ends at line `last`. */
 export const readEnd = (sql: ISql, meeting: number, last: number): PendingQuery<ChainLine[]> => sql<
   ChainLine[]
@@ -77,13 +66,21 @@ export async function* chainFrom(
   meeting: number,
   [first, last]: readonly [after: Place, upTo: Place],
 ): AsyncGenerator<ChainLine[]> {
-  let after = first
-  for (;;) {
-    const lines = await read(() => readChain(sql, meeting, after, last))
+  const order = await read(() =>
+    orderLines(
+      sql,
+      meeting,
+      sql`(t, id) > (${timeOf(sql, first.t)}, ${first.id}::bigint)
+        and (t, id) <= (${timeOf(sql, last.t)}, ${last.id}::bigint)`,
+    ),
+  )
+  for (let at = 0; at < order.length; at += slice) {
+    if (at > 0) await turn()
+    const lines = await read(
+      () => sql<ChainLine[]>`
+        select id, ${microseconds(sql, 't')} t, sender_id sender, message "text" from ${order.page(at, slice)} l order by n`,
+    )
     if (lines.length > 0) yield lines
-    if (lines.length < slice) return
-    after = lines.at(-1) ?? after
-    await turn()
   }
 }
 

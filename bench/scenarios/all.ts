@@ -24,6 +24,7 @@ import { memory } from './memory.ts'
 import { minutes } from './minutes.ts'
 import { nodes } from './nodes.ts'
 import { nodesHotRoom } from './nodes-hot-room.ts'
+import { papers } from './papers.ts'
 import { phone } from './phone.ts'
 import {
   presenceChanges,
@@ -92,6 +93,7 @@ export const onlyNamed: readonly Scenario[] = [
   minutes,
   longVote,
   unseenVotes,
+  papers,
   ...attacks,
   election,
   electionCpu,

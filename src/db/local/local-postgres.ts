@@ -28,6 +28,8 @@ const locks = { user: 0, alone: 1 } as const
 const settings = {
   listen_addresses: '',
   port: '5432',
+  // Large papers would fill the usual 128 MB. The kernel's cache serves as well, and is given back when memory is short.
+  shared_buffers: '32MB',
   // logind removes a user's shared memory when they log out.
   dynamic_shared_memory_type: 'mmap',
   // Statements and their details hold members' keys.

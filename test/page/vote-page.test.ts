@@ -238,7 +238,7 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     await assertInSight(page.getByText('This is final'))
     await press(button(page, 'Send my vote'))
     await assertInSight(page.getByText('Your vote is stored'), page.getByText('Eva Lund'))
-    assert.equal(await page.getByRole('button').count(), 0)
+    assert.deepEqual(await page.getByRole('button').allInnerTexts(), ['Withdraw'])
   })
 
   test('it says in words: a preview, a draft, a paper answer, a barred question, an interruption, a dead link', async (t) => {

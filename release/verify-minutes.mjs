@@ -111,6 +111,7 @@ function checkExtract(file, digest, { key, code }) {
       digest === undefined || isOwn || isSource,
       `neither this extract nor its source has the code ${digest}`,
     )
+    need(!isUnsigned || isOwn, 'this extract is not signed, so it proves nothing without its own code')
     const whose = key ? ', as expected' : ': is it that of your association?'
     const lines = [
       isUnsigned
@@ -684,7 +685,7 @@ function checkOnPaper({ attendance, mandates }, { hall, decision, electors }, sa
 }
 
 /** Each vote in advance that a question held counts, has lapsed or gave way. The record names those that count. */
-function checkAdvance({ rules, advanceVoters = [] }, { advance, decision, votes }, said, of) {
+function checkAdvance({ rules, advanceVoters = [], incidents = [] }, { advance, decision, votes }, said, of) {
   const wrong = `${of}the votes in advance are not those of the record and of who has voted so`
   const { voters = [], lapsed = [], replaced = [] } = advance ?? {}
   const held = [...voters, ...lapsed, ...replaced]
@@ -692,6 +693,10 @@ function checkAdvance({ rules, advanceVoters = [] }, { advance, decision, votes 
   need(held.length === (decision.census.advanceVotes?.held ?? 0), wrong)
   need(held.length === 0 || (rules.advance && isOpen), wrong)
   const unused = new Set(advanceVoters.map(({ id }) => id))
+  const told = incidents.filter(({ type, number }) => type === 'advanceLeftOut' && number === decision.number)
+  for (const id of told.flatMap(({ members }) => members)) unused.delete(id)
+  const leftOut = told.filter(({ cause }) => cause !== 'noVote').flatMap(({ members }) => members)
+  need(told.length === 0 || leftOut.length === (decision.census.advanceVotes?.leftOut ?? 0), wrong)
   const names = new Map(votes?.map(({ id, name }) => [id, name]))
   need(
     held.every((id) => unused.delete(id)),

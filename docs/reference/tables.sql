@@ -68,6 +68,14 @@ CREATE INDEX room_node ON plenum.room (node);
 -- The meeting door (src/meeting).
 --
 
+CREATE TABLE plenum.advance_form (
+  meeting_id bigint NOT NULL,
+  code text NOT NULL,
+  printed jsonb,
+  printed_at timestamp with time zone NOT NULL DEFAULT now(),
+  PRIMARY KEY (meeting_id, code)
+);
+
 CREATE TABLE plenum.advance_question (
   meeting_id bigint NOT NULL,
   version text NOT NULL,
@@ -431,6 +439,7 @@ CREATE TABLE plenum.office (
   appointed_by bigint NOT NULL,
   from_at timestamp with time zone NOT NULL DEFAULT clock_timestamp(),
   to_at timestamp with time zone,
+  replaced jsonb,
   CHECK (role = ANY (ARRAY['chair'::text, 'secretary'::text, 'teller'::text, 'checker'::text, 'usher'::text]))
 );
 CREATE UNIQUE INDEX office_held ON plenum.office (meeting_id, member_id, role) WHERE to_at IS NULL;
@@ -607,6 +616,7 @@ CREATE TABLE plenum.written_vote (
   received_on date,
   entered_by text,
   version text,
+  fate text,
   tag text,
   PRIMARY KEY (meeting_id, member_id, item_id)
 );

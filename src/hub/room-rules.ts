@@ -38,6 +38,8 @@ export type RoomRules<View, Job, Write, Committed, Fact, Answer> = {
   decide: (view: View, run: readonly Job[], now: Millis) => Soon<Decision<Write, Fact, Answer>>
   /** All facts of a durable decision, including those that depend on the commit's result. */
   facts: (view: View, decision: Decision<Write, Fact, Answer>, committed: Committed | null) => readonly Fact[]
+  /** The answers to jobs whose write the store has rolled back by a rule of the door; null for any other error. */
+  declined?: (view: View, run: readonly Job[], error: unknown) => readonly Answer[] | null
   /** Scheduled work that is due and not postponed, limited by `batchLimit`; null if there is none. */
   due: (
     view: View,

@@ -255,8 +255,14 @@ export class Room<View, Job, Write, Committed, Fact, Answer> {
     }
     const decided = rules.decide(view, run, clock())
     const decision = decided instanceof Promise ? await decided : decided
-    await this.#carryOut(view, decision)
-    hooks.answer(decision.answers)
+    try {
+      await this.#carryOut(view, decision)
+      hooks.answer(decision.answers)
+    } catch (error) {
+      const answers = rules.declined?.(view, run, error)
+      if (!answers) throw error
+      hooks.answer(answers)
+    }
     return decision.taken
   }
 

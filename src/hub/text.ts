@@ -24,3 +24,11 @@ const everyDirectionMark = new RegExp(directionMarks, 'g')
  * text. Letters keep their inherent direction.
  */
 export const withoutDirections = (text: string): string => text.replace(everyDirectionMark, '')
+
+/**
+ * Collapses and trims whitespace, because the stock page sends back the rendered text. Also removes
+ * bidirectional controls.
+ */
+export function foldText(text: string): string {
+  return withoutDirections(text).replace(/\s+/g, ' ').trim()
+}

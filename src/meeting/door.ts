@@ -27,6 +27,7 @@ import { refuse, voteRoutes } from './http/vote.ts'
 import { isCopy } from '../db/backup/restored.ts'
 import { copyNotice } from '../secretariat/copy-notice.ts'
 import { refused } from './long/refused.ts'
+import { ownFormsOnly } from '../edge/http/own-page.ts'
 
 type Hub = DoorHub<MeetingStats> & { readonly meetings: MeetingHub }
 
@@ -91,6 +92,8 @@ export const meetingDoor = {
         ...extractForms(shelf, signer, publicUrl),
       ]),
     )
+    for (const form of ['minutes', 'minutes.write', 'minutes.elected'])
+      app.post(`${address}/${form}`, ownFormsOnly(publicUrl))
     app.route('/', electedRoutes(documents, shelf))
     app.route('/', writeUpRoutes(documents, shelf, signer))
     app.route('/', minutesRoutes(documents, signer))

@@ -26,8 +26,8 @@ import {
   partedAnswers,
 } from './long/count-schema.ts'
 import { countedCodes, electionTables, reminderColumns, signatureColumns } from './long/secret/schema.ts'
-import { advanceTables } from './long/advance/schema.ts'
 import { correctionTables, longTables, toldTerms } from './long/schema.ts'
+import { advanceFates, advanceTables } from './long/advance/schema.ts'
 import { hallTables } from './parts/hall/schema.ts'
 import { describeUnfinished, resumeVotes } from './long/restored.ts'
 
@@ -189,6 +189,10 @@ const migrations: Migrations = {
     select (rules ->> 'votingAge')::int from plenum.assembly where meeting_id = meeting
   $$`,
   60: `${incidentIndex}; ${inChargeColumn}`,
+  62: advanceFates,
+  63: `
+  -- For an officer who was elected: those whom they replaced.
+  alter table plenum.office add column replaced jsonb`,
   64: correctionTables,
   66: partedAnswers,
   72: toldTerms,

@@ -3,7 +3,7 @@ import { catalogue } from '../texts/catalogue.ts'
 import english from '../texts/en/form.json' with { type: 'json' }
 import { languages } from '../texts/languages.ts'
 import type { SharedAdvanceRules } from './rules.ts'
-import { isUncontested } from './uncontested.ts'
+import { isUncontested, onEachName } from './uncontested.ts'
 
 // What members can vote on before a meeting. The meeting door takes their answers, and the association door prints the forms.
 
@@ -14,11 +14,11 @@ const textsOf = (language: string | null): ReturnType<typeof formTextsIn> =>
 
 /** What a member must know before they vote in advance: what cancels their answer, and what an amendment does to it. */
 export function advanceTermsText(
-  { replacedBy, amended }: SharedAdvanceRules,
+  { replacedBy, amended, otherNames }: SharedAdvanceRules,
   language: string | null,
 ): string {
   const f = textsOf(language)
-  return `${f('replacedBy', { replacedBy })} ${f('amended', { amended })}`
+  return `${f('replacedBy', { replacedBy })} ${f('amended', { amended })} ${f('otherNames', { otherNames })} ${f('again')}`
 }
 
 /** The fields of `newpoll`, as far as they are read here. meeting/store/shared-types.ts checks them against its `Terms`. */
@@ -31,20 +31,21 @@ export type Draft = Readonly<{
   manner?: 'hands' | 'paper' | 'assent'
   barred?: number[]
   class?: { members: number[] }
-  election?: { method: string; seats: number; reopen?: boolean }
+  majority?: string | object | null
+  election?: { method: string; seats: number; reopen?: boolean; by?: 'heads' | 'shares'; leastCast?: object }
 }>
 
-/** An item with its question. `isUsual`: nobody has worded that, so it is the item's title. */
+/** An item with its question. `papers` are the hashes of its own papers. */
 export type AskedItem = Readonly<{
   item: number
   label: string
   title: string
   text: string
   draft: Draft
-  isUsual: boolean
+  papers: string[]
 }>
 
-type StoredItem = Pick<AskedItem, 'item' | 'label' | 'title' | 'text'> & {
+type StoredItem = Pick<AskedItem, 'item' | 'label' | 'title' | 'text' | 'papers'> & {
   kind: string
   /** The desk also prepares plain polls, which no rules decide. */
   draft: Partial<Draft> | { kind: 'plain'; question: string } | null
@@ -70,9 +71,17 @@ function electionOn({ candidates }: StoredItem, draft: Draft, reopening: string)
   return {
     ...draft,
     answers: reopen ? [...names, reopening] : names,
-    election: isEach ? { method: 'each', seats } : { ...draft.election, seats },
+    election: isEach ? onEachName({ ...draft.election, seats }) : { ...draft.election, seats },
   }
 }
+
+/** SQL for the hashes of an item's papers. */
+export const papersOn = (
+  sql: ISql,
+  meeting: PendingQuery<Row[]>,
+  item: PendingQuery<Row[]>,
+): PendingQuery<Row[]> =>
+  sql`to_json(array(select distinct sha256 from plenum.attachment a where a.meeting_id = ${meeting} and a.item_id = ${item} order by 1))`
 
 /** Null for an item without a question, and for one that is to be decided in secret or without a count. */
 function draftOn(item: StoredItem, f: ReturnType<typeof formTextsIn>): Draft | null {
@@ -82,22 +91,27 @@ function draftOn(item: StoredItem, f: ReturnType<typeof formTextsIn>): Draft | n
   if (draft.mode === 'secret' || (draft.manner ?? 'hands') !== 'hands') return null
   if (draft.kind === 'election') return item.kind === 'motion' ? null : electionOn(item, draft, f('reopen'))
   if (item.kind === 'election') return null
-  if (draft.kind !== 'motion') return draft
+  if (draft.kind !== 'motion') return Array.isArray(draft.answers) ? draft : null
   const answers = Array.isArray(draft.answers) ? draft.answers : [f('yes'), f('no'), f('abstain')]
   const roles = answers.map((_, n) => (['yes', 'no'] as const)[n] ?? 'abstain')
-  return { ...draft, answers, roles: draft.roles?.length === answers.length ? draft.roles : roles }
+  return {
+    ...draft,
+    answers,
+    roles: Array.isArray(draft.roles) && draft.roles.length === answers.length ? draft.roles : roles,
+  }
 }
 
 /** The items that can be voted on in advance, in the order of the agenda. */
 export async function readAskedItems(sql: ISql, meeting: number): Promise<AskedItem[]> {
   const items = await sql<(StoredItem & { language: string | null })[]>`
-    select id item, label, kind, title, text, draft, candidates, (select language from plenum.association) "language"
-    from plenum.item
+    select id item, label, kind, title, text, draft, candidates, (select language from plenum.association) "language",
+      ${papersOn(sql, sql`i.meeting_id`, sql`i.id`)} papers
+    from plenum.item i
     where meeting_id = ${meeting} and not proposed and kind <> 'amendment' and state not in ('withdrawn', 'postponed')
     order by position`
   return items.flatMap((stored) => {
-    const { item, label, title, text } = stored
+    const { item, label, title, text, papers } = stored
     const draft = draftOn(stored, textsOf(stored.language))
-    return draft ? [{ item, label, title, text, draft, isUsual: !stored.draft?.question?.trim() }] : []
+    return draft ? [{ item, label, title, text, draft, papers }] : []
   })
 }

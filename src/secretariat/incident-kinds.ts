@@ -25,6 +25,10 @@ type Reasoned = By & { reason: string }
 type Member = { member: number; name: string }
 /** `answer` is the index of the name on the ballot. */
 type Candidate = { item: number; question: string; answer: number; name: string }
+/** So many `votes` of these members, on the items with these titles. */
+type Answers = { members: number[]; votes: number; titles: string[] }
+
+const toConcerned = { shown: 'concerned', mailed: ['concerned'] } as const
 
 /** `from` and `until` are times, and `receivedOn` is a day. No field may tell how somebody voted. */
 export const incidentKinds = {
@@ -68,6 +72,14 @@ export const incidentKinds = {
   putBack: kind<Member & Reasoned>({ shown: 'concerned', mailed: ['concerned'] }),
 
   // Votes in advance
+  advanceLapsed: kind<Answers & { cause: string }>(toConcerned),
+  advanceChanged: kind<Answers & { cause: string; rule: string }>(toConcerned),
+  advanceRestored: kind<Answers>(toConcerned),
+  advanceLeftOut: kind<{ members: number[]; title: string; number: number; question: string; cause: string }>(
+    toConcerned,
+  ),
+  advanceMoved: kind<Span & { members: number[] }>(toConcerned),
+  advancePaperRemoved: kind<{ members: number[]; name: string }>(toConcerned),
 
   // Candidates
   candidateLeft: kind<{ question: string; name: string }>({ shown: 'all', mailed: ['chairs'] }),

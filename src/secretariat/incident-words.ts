@@ -22,6 +22,8 @@ function valuesOf(incident: Happening, { t, time, end, day }: IncidentWording): 
     if (name === 'from' || name === 'until')
       values[name] = (withDeadlines.has(incident.type) ? end : time)(String(value))
     else if (name === 'receivedOn') values[name] = day(String(value))
+    else if (name === 'titles')
+      values[name] = t.list((value as string[]).map((title) => t('advanceLapsed.title', { title })))
     else if (Array.isArray(value))
       values[name] = name === 'members' ? value.length : t.list(value.map(String))
     else values[name] = typeof value === 'number' ? value : String(value)

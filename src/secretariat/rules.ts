@@ -13,6 +13,7 @@ export type SharedRules = Readonly<{
   noticeDays?: number | undefined
   motionDays?: number | undefined
   mandates: Readonly<{ allowed: boolean; perHolder: number | null; guests?: boolean | undefined }>
+  majorities: Readonly<Record<string, object>>
   advance?: SharedAdvanceRules | undefined
 }>
 
@@ -20,6 +21,8 @@ export type SharedAdvanceRules = Readonly<{
   days: number | null
   replacedBy: 'attending' | 'voting'
   amended: 'lapse' | 'yesLapses' | 'stand'
+  otherNames: 'lapse' | 'stand'
+  byHolder: boolean
   form?: 'fr-copro' | undefined
 }>
 

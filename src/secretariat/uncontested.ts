@@ -6,3 +6,17 @@ export const isUncontested = (
   { seats, reopen }: Readonly<{ seats: number; reopen?: boolean }>,
   names: readonly string[],
 ): boolean => !reopen && names.length > 0 && names.length <= seats
+
+type Kept<Least> = { seats: number; by?: 'heads' | 'shares'; leastCast?: Least }
+
+/** The election as yes or no for each name. It still counts heads or shares, and needs as many votes. */
+export const onEachName = <Least>({
+  seats,
+  by,
+  leastCast,
+}: Kept<Least>): Kept<Least> & { method: 'each' } => ({
+  method: 'each',
+  seats,
+  ...(by && { by }),
+  ...(leastCast && { leastCast }),
+})

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, before, test } from 'node:test'
 import { isDeepStrictEqual } from 'node:util'
-import { council, prepareMeeting, roof } from '../support/advance.ts'
+import { council, prepareMeeting, roof, signedMinutes } from '../support/advance.ts'
 import { ask } from '../support/assembly.ts'
 import { openAssociation } from '../support/association.ts'
 import { answersOf, makeLongVote } from '../support/long-vote.ts'
@@ -36,16 +36,9 @@ async function open({ give, desk }) {
   await desk.next('assembly', ({ data }) => !data.forecast)
 }
 
-async function finish({ id, give, vote }) {
+async function finish({ give, vote }) {
   await give({ type: 'finish' })
-  await until(
-    'the minutes',
-    async () => (await club.db.sql`select from plenum.minutes where meeting_id = ${id}`).length > 0,
-  )
-  const { json: file } = await vote.minutes()
-  const { status, texts } = await verifyBoth(file)
-  assert.equal(status, 0, texts.join('\n'))
-  return file
+  return (await signedMinutes(vote)).file
 }
 
 test('members are asked the open motions and prepared elections, as the desk would put them', async () => {
@@ -88,7 +81,7 @@ test('members are asked the open motions and prepared elections, as the desk wou
   assert.equal(codeOf(await answer(4)), '422 unknownQuestion')
   const { version } = json.questions[0]
   assert.equal((await answer(1, { version })).json.answers.length, 1)
-  await give({ type: 'item', item: 1, text: 'The roof is replaced.' })
+  await give({ type: 'item', item: 1, text: 'The roof is replaced.', advanceKnown: true })
   assert.deepEqual((await vote.as(ben, 'json')).json.answers, [])
   assert.equal(codeOf(await answer(1, { version })), '409 questionChanged')
   assert.equal((await answer(1)).json.answers.length, 1)
@@ -202,7 +195,7 @@ test('votes in advance stay closed through a restart, and are a part of the resu
   await give({ type: 'confirmcount', poll: running.id + 1, version: 1 })
   assert.deepEqual((await desk.next('pollend', ({ data }) => data.id > running.id)).data.tally, [3, 1, 3])
 
-  const file = await finish({ id, give, vote })
+  const file = await finish({ give, vote })
   const { text } = await vote.minutes('minutes')
   assert.match(text, /In advance<.*Online<.*On paper</s)
   assert.match(text, /Until 3 clear days before the meeting/)
@@ -222,7 +215,7 @@ test('the minutes name whose yes lapsed with an amendment, and what a question l
     items: [roof, { ...roof, title: 'Lift' }],
     advance: { replacedBy: 'voting', byHolder: false },
   })
-  const { id, vote, give, desk } = meeting
+  const { vote, give, desk } = meeting
   for (const [member, choice] of [
     [ada, no],
     [ben, no],
@@ -249,7 +242,7 @@ test('the minutes name whose yes lapsed with an amendment, and what a question l
   await give({ ...lift, advanceKnown: true })
   await give({ type: 'adopt', poll: poll + 1 })
   await desk.next('pollend', ({ data }) => data.id > poll)
-  const { facts } = await finish({ id, give, vote })
+  const { facts } = await finish({ give, vote })
   assert.deepEqual(facts.polls[0].advance, { voters: [ben, eva], lapsed: [dora], replaced: [ada] })
   const { text } = await vote.minutes('minutes')
   assert.match(text, /Votes in advance that lapsed: Dora/)

@@ -12,6 +12,7 @@ import { backUp, confirmReal, restore } from '../support/restore.ts'
 import { until } from '../support/until.ts'
 import { signingFlags } from '../releases/evening.ts'
 import { verifyBoth } from '../support/verifiers.ts'
+import { ask as give } from '../support/assembly.ts'
 
 const flags = ['-bus', 'postgres', ...(await signingFlags())]
 const club = await openAssociation({ after }, flags, trustingMail)
@@ -165,6 +166,15 @@ test('a backup is restored while votes run', async (t) => {
     const minutes = await minutesOf(boat)
     assert.match(minutes, /restored from a backup of/)
     assert.match(minutes, /1 for, 4 against/)
+  })
+
+  await t.test('meetings go on, and their minutes tell of the restore', async () => {
+    for (const { id, vote } of [advance, sitting]) {
+      const chair = await club.join(id, ada)
+      for (const type of [id === advance.id ? 'open' : 'abortpoll', 'finish'])
+        assert.equal(await give(chair, { type }), 'done')
+      assert.match(await minutesOf(vote), /restored from a backup of/)
+    }
   })
 
   await t.test('a count goes on, and its minutes tell of the restore', async () => {

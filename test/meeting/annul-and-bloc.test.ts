@@ -93,11 +93,12 @@ test('elections as a bloc and annulled votes', async (t) => {
       await crash()
       await chair({ type: 'accept', item: 1, name: second, accepts: true })
       assert.deepEqual((await told()).roles, [[second, 'secretary']])
+      await crash()
       await chair({ type: 'annul', item: 1, reason: 'The wrong name' })
       const undone = await told()
       assert.deepEqual(
         [undone.roles, undone.items[1].outcome, undone.items[1].candidates[0].accepts],
-        [[], { verdict: 'annulled', names: [] }, undefined],
+        [[[meeting.name(3), 'secretary']], { verdict: 'annulled', names: [] }, undefined],
       )
       await chair({ type: 'stand', item: 1, user: meeting.user(2) })
       await vote('Who takes them instead?', { ...acclaim(third), manner: undefined }, [yes, yes, yes, no])

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { codeOfExtract } from '../../src/meeting/minutes/extract.ts'
 import { minutesTexts } from '../../src/meeting/documents/minutes/document.ts'
 import { docxOf } from '../../src/meeting/documents/minutes/docx.ts'
 import { holdClubEvening } from '../support/club-evening.ts'
@@ -39,6 +40,14 @@ test('what a club hands to a court or a bank', async (t) => {
       for (const text of found.texts) assert.match(text, said)
     }
     assert.equal((await verifyBoth(extract, { key: '0'.repeat(16) })).status, 1)
+    const forged = {
+      ...extract,
+      signature: null,
+      extract: { ...extract.extract, key: null, text: 'Carried' },
+    }
+    for (const kept of [{}, { digest: file.facts.seals.at(-1).hash }])
+      assert.equal((await verifyBoth(forged, kept)).status, 1)
+    assert.equal((await verifyBoth(forged, { digest: codeOfExtract(forged.extract) })).status, 0)
     for (const leaf of leavesOf(extract).slice(1)) {
       const changed = structuredClone(extract)
       changeAt(changed, leaf)

@@ -15,9 +15,9 @@ test('the secretary writes the reports up in signed versions, until the minutes 
   await give(0, { type: 'appoint', user: meeting.user(2), role: 'secretary' })
   await vote('Adopted?', { kind: 'motion', item: 2 }, [0, 0, 1])
   const [chair, member, secretary] = [0, 1, 2]
-  const send = async (who: number, path: string, fields?: Record<string, string>) => {
+  const send = async (who: number, path: string, fields?: Record<string, string>, headers = {}) => {
     const answer = await fetch(server.plenum.url(`/meeting/${meeting.id}/${meeting.key(who)}/${path}`), {
-      ...{ redirect: 'manual', headers: { 'accept-language': 'en' } },
+      ...{ redirect: 'manual', headers: { 'accept-language': 'en', ...headers } },
       ...(fields && { method: 'POST', body: new URLSearchParams(fields) }),
     })
     return { status: answer.status, page: await answer.text() }
@@ -32,6 +32,19 @@ test('the secretary writes the reports up in signed versions, until the minutes 
   const evening = await finish()
   const digest = evening.facts.seals.at(-1).hash
   const first = await seenNow()
+  for (const path of ['minutes.write', 'minutes.elected', 'minutes'])
+    for (const headers of [
+      { origin: 'https://other.example' },
+      { origin: 'null', 'sec-fetch-site': 'cross-site' },
+    ]) {
+      const { status, page } = await send(
+        chair,
+        path,
+        { seen: first, 'item-1': 'Forged', kind: 'approval' },
+        headers,
+      )
+      assert.deepEqual([status, page], [403, 'The request comes from another site\n'], path)
+    }
   assert.equal((await write(member, first, 'I won')).status, 403)
   assert.equal((await write(secretary, first, 'good year')).status, 303)
   assert.deepEqual(await fileNow(), evening, 'nothing has changed, so there is no new version')

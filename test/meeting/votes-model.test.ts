@@ -116,7 +116,7 @@ class Assembly {
       amended: 'lapse',
       otherNames: 'lapse',
     }
-    const draft = { question: 'Which?', kind: 'choice', answers: ['A', 'B', 'C'] }
+    const draft = { question: 'Which?', kind: 'choice', answers: ['A', 'B', 'C'], majority }
     for (const command of [
       { type: 'rules', rules: { ...secretRules, quorumBase: 'members', votingAge: 16, advance } },
       { type: 'weights', weights: given },
@@ -196,12 +196,13 @@ class Assembly {
   }
 
   /** Adds the votes in advance that have to count to those that were cast, and returns their members. */
-  #addAdvance(mode: Mode): number[] {
+  #addAdvance(mode: Mode, atStart: number[]): number[] {
     const standing = inAdvance.filter(
       (one) =>
         mode !== 'secret' &&
         !this.#outside.includes(one) &&
-        !(this.#replacedBy === 'attending' ? this.#electors : this.#used).has(one),
+        !this.#used.has(one) &&
+        (this.#replacedBy === 'voting' || (!atStart.includes(one) && this.#voterOf(one) === undefined)),
     )
     for (const one of standing) {
       this.#electors.add(one)
@@ -225,7 +226,7 @@ class Assembly {
       kind: 'choice',
       answers: ['A', 'B', 'C'],
       ...(bloc && { kind: 'motion', roles: ['yes', 'no', 'abstain'], bloc }),
-      ...(!bloc && { item: items[mode], advanceKnown: mode === 'secret' }),
+      ...(!bloc && { item: items[mode], advanceKnown: mode !== 'named' }),
       mode,
       question,
       minutes: 30,
@@ -241,6 +242,7 @@ class Assembly {
     for (const one of [...voteless, ...this.#outside.slice(0, 1)])
       assert.notEqual(await ask(this.#page(one), { type: 'vote', question, vote: 0 }), 'done')
     this.#poll = { id: told.id, question, checker, isUrnOpen: false, isOver: false }
+    const atStart = inAdvance.filter((one) => this.#voterOf(one) !== undefined)
     this.#electors = new Set()
     this.#used = new Map()
     await this.#countPapers()
@@ -255,7 +257,7 @@ class Assembly {
         'every paper could be cast',
       )
     } else if (!this.#poll.isOver) await this.#chair({ type: 'endpoll', poll: told.id, to: 'count' })
-    await this.#checkResult(this.#addAdvance(mode))
+    await this.#checkResult(this.#addAdvance(mode, atStart))
   }
 
   async #countPapers(): Promise<void> {

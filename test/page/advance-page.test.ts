@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
-import { council, prepareMeeting, roof } from '../support/advance.ts'
+import { council, prepareMeeting, printedVersion, roof } from '../support/advance.ts'
 import { openAssociation } from '../support/association.ts'
 import { launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
 import { askAll, goOn, pollOf } from '../support/desk-page.ts'
@@ -114,11 +114,13 @@ suite('votes before a meeting', { skip }, async () => {
     await see(
       desk,
       'warning',
-      desk.getByText('2 votes in advance answered another wording'),
+      desk.getByText('2 votes in advance would be left out'),
       button(desk, 'Start all the same'),
     )
     await press(button(desk, 'Start all the same'))
-    await desk.getByText('2 votes in advance stay closed').waitFor()
+    await desk.locator('.desk-voting').waitFor()
+    await phone.reload()
+    await see(phone, 'left-out', phone.getByText('were left out of vote 2'))
 
     const minutes = await open(`${await vote.pathOf(ada)}/minutes`, laptop)
     await see(minutes, 'minutes', minutes.getByRole('columnheader', { name: 'In advance' }))
@@ -147,5 +149,48 @@ suite('votes before a meeting', { skip }, async () => {
     await desk.goto(club.plenum.url(`${(await vote.pathOf(ben)).replace('/meeting/', '/join/')}/form`))
     await desk.getByText('your answer counts all the same').waitFor()
     await picture(desk, 'advance-form-usual', true)
+  })
+
+  test('desk and office ask before a change, the member is told, and an old form is entered as it is', async (t) => {
+    const { id, vote, desk: first } = await prepareMeeting(club, { chair: ada, items: [roof] })
+    await first.close()
+    await club.ok('POST', `/meetings/${id}/papers?name=offer.pdf&item=1`, Buffer.from('%PDF-1.4'))
+    for (const member of [ben, cem]) await vote.cast(member, 0)
+    const version = await printedVersion(vote, eva)
+    const office = await club.visit(t, browser, `meeting/${id}/papers`, { viewport: laptop })
+    await office.getByRole('combobox', { name: /offer.pdf/ }).selectOption('')
+    await see(office, 'ask-office', office.getByText('2 votes in advance are affected.'))
+    await press(button(office, 'Go ahead'))
+    await press(link(office, 'Votes in advance'))
+    await press(office.locator('summary', { hasText: /minutes|incident|happened/i }))
+    await tick(office, 'Who has answered on paper', 'Eva Lund')
+    await office.getByLabel('Version printed on the form').selectOption(version)
+    await see(
+      office,
+      'old-form',
+      office.getByText('The papers were changed.'),
+      office.getByText('Enter it as it is.'),
+    )
+    await reach(office.getByRole('radio', { name: 'Yes' }))
+    await press(button(office, 'Enter the answer'))
+    await office.getByText('3 of 6 have voted').waitFor()
+
+    const desk = await openPage(t, browser, club.plenum, await vote.pathOf(ada), { viewport: laptop })
+    await press(desk.locator('#step-rules'))
+    await reach(desk.getByRole('radio', { name: /^German/ }).first())
+    for (const answer of ['Back', 'Go ahead']) {
+      await press(button(desk, 'Use these rules'))
+      await see(
+        desk,
+        'ask-desk',
+        desk.getByText('3 votes in advance are affected, and 3 would no longer count.'),
+      )
+      await press(button(desk.getByRole('dialog'), answer))
+    }
+    await button(desk, 'Use these rules').waitFor({ state: 'detached' })
+    const phone = await openPage(t, browser, club.plenum, `${await vote.pathOf(ben)}/vote`, {
+      viewport: smallPhone,
+    })
+    await see(phone, 'lapsed', phone.getByText('The rules no longer allow votes in advance.'))
   })
 })

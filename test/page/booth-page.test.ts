@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import type { Locator, Page } from 'playwright-core'
+import { keyOf } from '../../src/page/client/live/booth-code.ts'
+import { ask } from '../support/assembly.ts'
 import { assertAccessible, noChromium, openPage, picture, servePages } from '../support/browser.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { said, stageAssembly, tab, v1 } from '../support/member-page.ts'
@@ -161,5 +163,44 @@ suite('the booth', { skip }, async () => {
     const file = JSON.parse((await plenum.get(`/meeting/${meeting.id}/${meeting.key(0)}/minutes.json`)).body)
     const { status, texts } = await verifyBoth(file)
     assert.equal(status, 0, texts.join('\n'))
+  })
+
+  test('the desk says who waits for it, and it shows no answer that was cast on a phone', async (t) => {
+    const { meeting, chairs, enter } = await stageAssembly(t, served, 3)
+    const [code, question] = ['A'.repeat(16), 'Raise the fee?']
+    const phone = await meeting.join(2, v1)
+    await chairs(
+      { type: 'open' },
+      { type: 'setbooth', key: keyOf(code) },
+      { type: 'checkin', user: meeting.user(1), way: 'booth' },
+      { type: 'newpoll', kind: 'motion', mode: 'hidden', question, minutes: 5 },
+    )
+    assert.equal(await ask(phone, { type: 'vote', question, vote: 1 }), 'done')
+    await phone.close()
+    await until('the phone has left', async () =>
+      (await meeting.texts()).some((line) => line.includes(' left')),
+    )
+    await chairs({ type: 'checkin', user: meeting.user(2), way: 'booth' })
+    const desk = await enter(0)
+    const openFor = (index: number): Locator =>
+      button(desk.getByRole('listitem').filter({ hasText: meeting.name(index) }), 'Open the booth')
+    await assertFits(desk, 'desk', desk.getByText(`${meeting.name(1)} (waits for the booth)`), openFor(1))
+    await press(button(desk, 'End and count'))
+    await assertFits(desk, 'ending', desk.getByRole('dialog').getByText(/wait for the booth/))
+    await press(button(desk.getByRole('dialog'), 'Back'))
+    await desk.setViewportSize(laptop)
+    await press(openFor(2))
+    await assertInSight(desk.getByText('has already voted on another device'))
+    await press(button(desk, 'Open all the same'))
+    const booth = await openPage(t, browser, plenum, `/meeting/${meeting.id}/booth`, { viewport: smallPhone })
+    await booth.getByLabel('The booth’s code').fill(code)
+    await press(button(booth, 'Start the booth'))
+    await assertFits(
+      booth,
+      'has-voted',
+      booth.getByText('is not shown here'),
+      button(booth, 'Leave without voting'),
+    )
+    assert.equal(await booth.getByRole('radio', { checked: false }).count(), 3)
   })
 })

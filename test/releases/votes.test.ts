@@ -227,6 +227,15 @@ for (const name of releases)
           chair.send({ ...command, id })
           await chair.next('ack', ({ data }) => data.id === id)
         }
+        const { rules } = await vote.desk()
+        await give({
+          type: 'rules',
+          rules: { ...rules, advance: { ...rules.advance, amended: 'stand' } },
+          advanceKnown: true,
+        })
+        assert.deepEqual(await choicesOf(vote, cem), [[1, 0, 1]], 'an answer keeps the terms of its time')
+        assert.equal((await vote.desk()).forms.at(-1).code, '')
+        await give({ type: 'rules', rules })
         await give({ type: 'open' })
         await chair.next('assembly', ({ data }) => !data.forecast)
         const question = 'Roof: do you agree?'

@@ -3,6 +3,8 @@ import { presets } from '../../src/meeting/assembly/presets.ts'
 import { ask } from './assembly.ts'
 import type { Association } from './association.ts'
 import { LongVote } from './long-vote.ts'
+import { until } from './until.ts'
+import { verifyBoth } from './verifiers.ts'
 
 export const roof = { kind: 'motion', title: 'Roof', text: 'The roof is mended for 40,000.' }
 
@@ -39,4 +41,26 @@ export async function prepareMeeting(
   for (const item of items) await give({ type: 'item', ...item })
   const { path } = await club.ok('POST', `/meetings/${id}/pass`)
   return { id, desk, give, vote: new LongVote(club, id, path) }
+}
+
+/** Prints a member's form, and returns the version that it names. */
+export async function printedVersion(vote: LongVote, member: number): Promise<string> {
+  const { text } = await vote.club.request(
+    'GET',
+    `${(await vote.pathOf(member)).replace('/meeting/', '/join/')}/form`,
+    {},
+  )
+  return /Version [^:]+: (?:<b>)?([0-9A-F]{6})/.exec(text)?.[1] ?? assert.fail('the form names no version')
+}
+
+/** Waits for the minutes of a finished meeting, which both verifiers have to accept. */
+export async function signedMinutes(vote: LongVote) {
+  await until(
+    'the minutes',
+    async () => (await vote.club.db.sql`select from plenum.minutes where meeting_id = ${vote.id}`).length > 0,
+  )
+  const { json: file } = await vote.minutes()
+  const { status, texts } = await verifyBoth(file)
+  assert.equal(status, 0, texts.join('\n'))
+  return { file, text: (await vote.minutes('minutes.txt')).text.replace(/\s+/g, ' ') }
 }

@@ -84,7 +84,8 @@ export async function openMailServer(
     stallsAt: 0,
     logins: 0,
   }
-  const note = (about, _mark, line): void => void (about?.tnx === 'command' && behaviour.commands.push(line))
+  const note = (about: { tnx?: string } | undefined, _mark: unknown, line: string): void =>
+    void (about?.tnx === 'command' && behaviour.commands.push(line))
   const server = new SMTPServer({
     logger: Object.fromEntries(
       ['trace', 'debug', 'info', 'warn', 'error', 'fatal'].map((level) => [level, note]),

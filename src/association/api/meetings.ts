@@ -18,6 +18,7 @@ import { isMemberOn } from '../roll.ts'
 import { baseUrl, today } from '../settings.ts'
 import { type Api, type ApiDeps, check, idOf, newApi, readJson } from './api.ts'
 import { copyVote } from '../copy-vote.ts'
+import { guarded } from './advance.ts'
 
 export const meetingPath = '/meetings/:meeting{[0-9]+}'
 
@@ -51,7 +52,7 @@ export function meetingRoutes({ sql, transaction, config }: ApiDeps): Api {
   api.get(meetingPath, async (c) => c.json(await readMeeting(sql, idOf(c, 'meeting'))))
   api.put(meetingPath, async (c) => {
     const plan = await readJson(c, PlanFields)
-    await transaction((tx) => changeMeeting(tx, idOf(c, 'meeting'), plan, c.var.organiser.name))
+    await transaction(guarded(c, (tx) => changeMeeting(tx, idOf(c, 'meeting'), plan, c.var.organiser.name)))
     return c.json({})
   })
   api.get(`${meetingPath}/rules`, async (c) => {

@@ -1,5 +1,7 @@
+import type { Context } from 'hono'
 import type { ISql } from 'postgres'
 import * as v from 'valibot'
+import { hasAdvanceVotes } from '../../secretariat/advance-guard.ts'
 import { recordIncident } from '../../secretariat/incidents.ts'
 import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
 import { listPapers, storePaper } from '../../secretariat/papers.ts'
@@ -9,6 +11,7 @@ import { lockMeeting, open } from '../meetings.ts'
 import { Refusal } from '../refusal.ts'
 import { type Api, type ApiDeps, check, idOf, newApi, readBytes, readJson } from './api.ts'
 import { meetingPath } from './meetings.ts'
+import { guarded } from './advance.ts'
 
 const maxPapers = 50
 const paperPath = `${meetingPath}/papers/:paper{[0-9]+}`
@@ -52,6 +55,8 @@ const plainName = (name: string): string =>
 /** A meeting's papers. The meeting door serves them to its members. */
 export function paperRoutes({ transaction }: ApiDeps): Api {
   const api = newApi()
+  const change = <Result>(c: Context, work: (tx: ISql) => Promise<Result>): Promise<Result> =>
+    transaction(guarded(c, work))
   api.post(`${meetingPath}/papers`, async (c) => {
     const meeting = idOf(c, 'meeting')
     const { name, item = null } = check(NewFields, c.req.query())
@@ -59,9 +64,15 @@ export function paperRoutes({ transaction }: ApiDeps): Api {
     // Readers take a header anywhere in the first kilobyte.
     if (!body.subarray(0, 1024).includes('%PDF-'))
       throw new Refusal(400, 'notPdf', 'this is not a PDF file', { name })
-    const { id } = await transaction(async (tx) => {
+    const { id } = await change(c, async (tx) => {
       const { isOpen, isVote } = await holdPapers(tx, meeting)
       await requireItem(tx, meeting, item)
+      if (isOpen && (await hasAdvanceVotes(tx, meeting, item)))
+        throw new Refusal(
+          409,
+          'advancePapers',
+          'from the opening on, an item with votes in advance takes no paper',
+        )
       const others = await listPapers(tx, meeting)
       if (isOpen && others.some((other) => plainName(other.name) === plainName(name)))
         throw new Refusal(409, 'paperName', 'a paper has this name, and can no longer be replaced', { name })
@@ -80,7 +91,7 @@ export function paperRoutes({ transaction }: ApiDeps): Api {
   api.put(paperPath, async (c) => {
     const meeting = idOf(c, 'meeting')
     const { item } = await readJson(c, v.object({ item: v.nullable(Id) }))
-    const { count } = await transaction(async (tx) => {
+    const { count } = await change(c, async (tx) => {
       await requireUnopened(tx, meeting)
       await requireItem(tx, meeting, item)
       return await tx`
@@ -91,7 +102,7 @@ export function paperRoutes({ transaction }: ApiDeps): Api {
   })
   api.delete(paperPath, async (c) => {
     const [meeting, id] = [idOf(c, 'meeting'), idOf(c, 'paper')]
-    await transaction(async (tx) => {
+    await change(c, async (tx) => {
       if (!(await listPapers(tx, meeting)).some((one) => one.id === id)) return
       await requireUnopened(tx, meeting)
       await tx`delete from plenum.attachment where id = ${id}`

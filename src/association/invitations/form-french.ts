@@ -23,7 +23,7 @@ const mention = (label: string, value: string): Markup =>
 
 export function frenchForm(
   notice: Notice,
-  { until, items, returnTo, building }: Form,
+  { until, items, returnTo, building, version }: Form,
   voter: Holder,
 ): Markup {
   const t = textsIn('fr')
@@ -34,7 +34,7 @@ export function frenchForm(
 <div>${mention('Objet', `Assemblée générale des copropriétaires (${notice.title})`)}${mention('Adresse de l’immeuble', building)}
 ${mention('Lieu de la réunion', place)}${mention('Date et heure de la réunion', when)}
 ${mention('Formulaire à renvoyer à l’adresse postale ou électronique', returnTo)}
-${mention('Date limite de réception', dayText(new Date(Date.parse(until) - 1), notice, t))}</div>
+${mention('Date limite de réception', dayText(new Date(Date.parse(until) - 1), notice, t))}${mention('Version du formulaire', version)}</div>
 <div>${mention('Je soussigné(e), copropriétaire, associé(e) ou mandataire', voter.name)}${mention('demeurant', home)}
 ${blank('titulaire du ou des lots (numéros) au sein de l’immeuble mentionné en objet')}</div>
 <p>après avoir pris connaissance de l’ordre du jour et des documents annexés à la convocation, souhaite émettre sur chacune des questions inscrites à l’ordre du jour de l’assemblée générale des copropriétaires convoquée le ${when} le vote exprimé dans le tableau ci-dessous.</p>

@@ -8,6 +8,7 @@ import { questionsTable } from './form-questions.ts'
 import { blank, paragraphs } from './letter.ts'
 import type { Holder } from './list.ts'
 import { earlyEndOf, type InvitationTexts, lastMomentText, type Notice, whenText } from './notice.ts'
+import { keepForm } from '../../secretariat/advance-forms.ts'
 
 /** `advance` has the rules that a voter should know; it is null for a long vote. */
 export type Form = Readonly<{
@@ -16,12 +17,14 @@ export type Form = Readonly<{
   returnTo: string
   building: string
   advance: SharedAdvanceRules | null
+  /** Empty for a long vote, whose questions cannot change. */
+  version: string
 }>
 
 /** The names of a ballot are not known while its nominations run. */
 async function readQuestions(sql: ISql, meeting: number): Promise<AskedItem[]> {
   const items = await sql<(AskedItem & { isNominating: boolean })[]>`
-    select id item, label, title, text, draft, false "isUsual", nominations_closed is false "isNominating"
+    select id item, label, title, text, draft, '[]'::json papers, nominations_closed is false "isNominating"
     from plenum.item where meeting_id = ${meeting} and draft is not null and state <> 'withdrawn' order by position`
   return items.some(({ isNominating }) => isNominating) ? [] : items
 }
@@ -33,13 +36,14 @@ export async function readForm(sql: ISql, { id, vote, advanceUntil }: Notice): P
   const items = await (vote ? readQuestions(sql, id) : readAskedItems(sql, id))
   const rules = await readRules(sql, id)
   if (!rules || items.length === 0) return null
-  const { formsTo = '', building = '', advance = null } = rules
-  return { until, items, returnTo: formsTo, building, advance: vote ? null : advance }
+  const { formsTo = '', building = '', advance = null, majorities } = rules
+  const version = advance && !vote ? await keepForm(sql, id, { items, rules: { advance, majorities } }) : ''
+  return { version, until, items, returnTo: formsTo, building, advance: vote ? null : advance }
 }
 
 /** It holds no link, because it is sent back. */
 export function votingForm(notice: Notice, form: Form, voter: Holder, t: InvitationTexts): Markup {
-  const { until, items, returnTo, advance } = form
+  const { until, items, returnTo, advance, version } = form
   if (advance?.form === 'fr-copro') return frenchForm(notice, form, voter)
   const f = formTextsIn(t.language)
   const { name, number } = voter
@@ -49,7 +53,7 @@ export function votingForm(notice: Notice, form: Form, voter: Holder, t: Invitat
     ...(advance ? [advanceTermsText(advance, t.language)] : []),
   ]
   return markup`<article><header dir="auto">${notice.association}</header><h2>${f(advance ? 'title.advance' : 'title')}</h2>
-<div>${paragraphs(advance ? [notice.title, whenText(notice, t), notice.place] : [notice.title])}</div>
+<div>${paragraphs(advance ? [notice.title, whenText(notice, t), notice.place, f('version', { version })] : [notice.title])}</div>
 <p dir="auto"><b>${number === null ? name : `${name}, ${t('print.number', { number })}`}</b></p>
 ${paragraphs([hints.join(' '), returnTo && f('returnTo', { address: returnTo })])}${questionsTable(items, voter, f)}
 <div class="signed">${blank(t('proxy.dated'))}${blank(t('proxy.signature'))}</div></article>\n`

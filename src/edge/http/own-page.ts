@@ -1,4 +1,4 @@
-import type { Context } from 'hono'
+import type { Context, MiddlewareHandler } from 'hono'
 
 /** False for a request that another site's page has made. Programs send neither header, and pass. */
 export function isFromOwnPage(c: Context, publicUrl: string | null): boolean {
@@ -20,3 +20,12 @@ export function allowSavedPage(c: Context): boolean {
   if (isSaved) c.header('access-control-allow-origin', 'null')
   return isSaved
 }
+
+/** Refuses a form that another site's page has sent. Our pages send no referrer, so their forms have the origin `null`. */
+export const ownFormsOnly =
+  (publicUrl: string | null): MiddlewareHandler =>
+  async (c, next) => {
+    const { origin, 'sec-fetch-site': site = 'same-origin' } = c.req.header()
+    const isOwn = isFromOwnPage(c, publicUrl) || (origin === 'null' && site === 'same-origin')
+    return isOwn ? await next() : c.text('The request comes from another site\n', 403)
+  }

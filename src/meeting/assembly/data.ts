@@ -281,7 +281,7 @@ export type MissingData = {
   count: number
   lost: number
   /** `connection` is that of the `holder`, if somebody else casts the member's vote. */
-  people: { id: MemberId; name: string; connection: 'here' | 'lost' | 'left'; holder?: string }[]
+  people: { id: MemberId; name: string; connection: 'here' | 'lost' | 'left' | 'booth'; holder?: string }[]
 }
 
 /** The data of the parts' events, by event name. */

@@ -17,8 +17,9 @@ export function missingIn(meeting: Meeting): MissingData | null {
   const poll = questionOf(meeting.poll)
   if (!poll || !assembly) return null
   const nameOf = (member: MemberId): string => nameIn(meeting, member) ?? ''
-  const connectionOf = (member: MemberId): 'here' | 'lost' | 'left' => {
+  const connectionOf = (member: MemberId): 'here' | 'lost' | 'left' | 'booth' => {
     const presence = attendees.get(member)?.presence.type
+    if (presence !== 'here' && assembly.parts.hall.get(member) === 'booth') return 'booth'
     if (presence) return presence === 'here' ? 'here' : 'lost'
     return isLost(meeting, member) ? 'lost' : 'left'
   }

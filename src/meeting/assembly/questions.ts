@@ -24,7 +24,7 @@ import { minVoters } from '../voting/secrecy.ts'
 import { newLedger } from '../voting/ledger.ts'
 import { holdAdvance } from '../voting/advance.ts'
 import { electorsOf } from '../voting/right.ts'
-import { classIn, type Counted } from '../voting/franchise.ts'
+import { classIn, type Counted, withoutAdvance } from '../voting/franchise.ts'
 import { namesOn } from '../voting/marks.ts'
 import { type Basis, type Held, putQuestion } from '../voting/question.ts'
 
@@ -93,7 +93,7 @@ function withAttendance(
   draft: Draft,
   basis: Basis,
 ): (Put & Held) | Rejection {
-  const { rules, roll, census, questions } = assembly
+  const { rules, roll, questions } = assembly
   const { majority, barred } = basis.terms
   const { question: wording, answers, minutes, repeats, anyway, manner, bloc, office } = draft
   const mode = manner ? 'hidden' : draft.mode
@@ -107,14 +107,27 @@ function withAttendance(
   const repeated = repeats === null ? null : questions.get(repeats)
   if (repeated === undefined) return refuse('invalid', { field: 'repeats' })
   const barredGuests = barred.filter((member) => !isEntitled(roll, member)).length
-  const shares = sharesAsked(roll, assembly, { ...draft, ...basis.terms, barred: basis.leftOut })
+  const number = questions.size + 1
+  const common = { ...basis.terms, mode, repeats, ...(manner && { manner }) }
+  const putting = {
+    ...common,
+    question: wording,
+    answers,
+    census: { ...assembly.census, ...basis.franchise },
+  }
+  const advance = holdAdvance(meeting, itemOf(assembly.parts.agenda, item), {
+    ...putting,
+    number,
+    chosen: draft,
+  })
+  const unknown = !draft.advanceKnown && advance?.notice
+  const counted = withoutAdvance(assembly, advance?.leftOut ?? [])
+  const { census } = counted
+  const shares = sharesAsked(roll, counted, { ...draft, ...basis.terms, barred: basis.leftOut })
   if (isRejection(shares)) return shares
   const there = { ...census, ...shares, ...basis.franchise }
   const asked = { ...there, ...quorumFor(majority, there, countedIn(census)) }
-  if (!asked.quorate && !anyway) return quorumRefusal(asked)
-  const common = { ...basis.terms, mode, repeats, ...(manner && { manner }) }
-  const putting = { ...common, question: wording, answers, census: asked }
-  const advance = holdAdvance(meeting, itemOf(assembly.parts.agenda, item), putting)
+  if (!asked.quorate && !anyway) return unknown || quorumRefusal(asked)
   const held = advance?.held ?? []
   const electors = electorsOf(meeting, basis.entitled, { ...putting, ledger: newLedger(held) })
   if (electors.length + held.length === 0) return refuse('noElectors')
@@ -122,7 +135,6 @@ function withAttendance(
   const ofSecret = putSecretly(meeting, draft, { people: personsAmong(meeting.attendees, people), minutes })
   if (isRejection(ofSecret)) return ofSecret
   if (ofSecret.signers && asked.shares?.perPaper) return refuse('papersNotCountersigned')
-  const number = questions.size + 1
   const terms = {
     ...common,
     number,
@@ -130,7 +142,7 @@ function withAttendance(
     census: {
       ...asked,
       ...(barredGuests > 0 && { barredGuests }),
-      ...(advance && { advanceVotes: advance.terms }),
+      ...(advance?.terms && { advanceVotes: advance.terms }),
     },
     ...(item !== null && { item }),
     ...ofSecret,
@@ -149,12 +161,13 @@ function withAttendance(
   if (notSecret) return notSecret
   const agreed = fewOnPaper({ ...meeting, assembly }, terms, people)
   if (agreed.length > 0 && !draft.fewAgree) return refuse('fewOnPaper', { min: minVoters })
-  if (advance?.notice && !draft.advanceKnown) return advance.notice
+  if (unknown) return unknown
   return {
     terms,
     electors,
     ...(agreed.length > 0 && !manner && { hall: { voters: {}, agreed } }),
     ...(held.length > 0 && { held }),
+    ...(advance && { incidents: advance.incidents }),
     lines: [
       ...(mode === 'secret' ? signingLines(terms) : []),
       ...mannerLines(terms),

@@ -18,13 +18,16 @@ import { pairUp } from '../parts/agenda/invitation/replace.ts'
 import { difference, itemOf, maxItems } from '../parts/agenda/items.ts'
 import { ProposalFields } from '../parts/agenda/protocol.ts'
 import { agendaStore } from '../parts/agenda/store.ts'
-import { guess, majorityOn } from '../parts/agenda/invitation/kinds.ts'
+import { guess, majorityOn } from '../../secretariat/item-kinds.ts'
 import type { Agenda, Item } from '../parts/agenda/types.ts'
 import type { Rules } from '../assembly/rules.ts'
 import { findMeeting } from './operate.ts'
 import { readAssembly } from '../store/assembly.ts'
+import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
+import { guardAdvance } from '../../secretariat/advance-guard.ts'
+import { advanceFlag, askFirst } from './advance.ts'
 
-type Asked = { meeting: number; file: string; replace: boolean; preview: boolean }
+type Asked = { meeting: number; file: string; replace: boolean; preview: boolean; isKnown: boolean }
 type Read = { invitation: Invitation; items: Imported[]; encoding: string }
 
 const failed = (text: string): Outcome => ({ text, ok: false })
@@ -126,12 +129,12 @@ function describe(
   ].join('\n')
 }
 
-async function run(sql: Sql, { meeting, file, replace, preview }: Asked): Promise<Outcome> {
+async function run(sql: Sql, { meeting, file, replace, preview, isKnown }: Asked): Promise<Outcome> {
   const read = readItems(file)
   if (typeof read === 'string') return failed(`nothing is imported: ${printable(file)} ${read}`)
   return await sql.begin(async (tx): Promise<Outcome> => {
     // The lock makes the meeting's server write after this transaction, so that it sees the new items.
-    await tx`select from plenum.assembly where meeting_id = ${meeting} for update`
+    await holdMeetingWrites(tx, meeting)
     const found = await findMeeting(tx, meeting)
     if (!found) return failed(`there is no meeting ${meeting} on the web: "plenum meetings" lists them`)
     if (found.isLong) return failed(`${meeting} is a vote without a meeting: it has questions, and no agenda`)
@@ -144,7 +147,7 @@ async function run(sql: Sql, { meeting, file, replace, preview }: Asked): Promis
     if (isRejection(after)) return failed(`nothing is imported: ${after.text}`)
     const aside = describe(read, before, after, replace, assembly.rules)
     if (preview) return { text: `${aside}\nthis is a preview: nothing is changed`, ok: true }
-    await agendaStore.write(tx, meeting, difference(before, after))
+    await guardAdvance(tx, meeting, isKnown, () => agendaStore.write(tx, meeting, difference(before, after)))
     return { text: `items on the agenda of meeting ${meeting}: ${after.length}`, ok: true, aside }
   })
 }
@@ -159,6 +162,7 @@ export const agendaCommand: DoorCommand<Asked> = {
   flags: {
     replace: { ...onOff, help: 'make the file the whole agenda' },
     preview: { ...onOff, help: 'print the items, and change nothing' },
+    ...advanceFlag,
   },
   parse([meeting = '', file, ...rest], flags) {
     if (!isMeetingId(meeting) || !file || rest.length > 0)
@@ -170,7 +174,8 @@ export const agendaCommand: DoorCommand<Asked> = {
       file,
       replace: flags['replace'] === true,
       preview: flags['preview'] === true,
+      isKnown: flags['advanceknown'] === true,
     }
   },
-  run,
+  run: (sql, asked) => run(sql, asked).catch(askFirst),
 }

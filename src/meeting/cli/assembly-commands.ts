@@ -14,12 +14,14 @@ import { presets } from '../assembly/presets.ts'
 import { isEntitled, rollOf } from '../voting/roll.ts'
 import type { Rules } from '../assembly/rules.ts'
 import { rollState } from '../model/assembly.ts'
+import { guardAdvance } from '../../secretariat/advance-guard.ts'
+import { advanceFlag, askFirst } from './advance.ts'
 
 const operator = 0
 const presetNames = Object.keys(presets).join(', ')
 const failed = (text: string): Outcome => ({ text, ok: false })
 
-type Asked = { meeting: number; from: string | null }
+type Asked = { meeting: number; from: string | null; isKnown: boolean }
 
 /** Loads rules from a preset or a file. Returns an error message on failure. */
 function rulesFrom(from: string): Rules | string {
@@ -34,7 +36,7 @@ function rulesFrom(from: string): Rules | string {
   }
 }
 
-async function runRules(sql: Sql, { meeting, from }: Asked): Promise<Outcome> {
+async function runRules(sql: Sql, { meeting, from, isKnown }: Asked): Promise<Outcome> {
   const found = await findMeeting(sql, meeting)
   if (!found) return failed(`there is no meeting ${meeting} on the web: "plenum meetings" lists them`)
   if (from === null) {
@@ -51,11 +53,11 @@ async function runRules(sql: Sql, { meeting, from }: Asked): Promise<Outcome> {
     isStored = await sql.begin(async (tx) => {
       // Check now that the roll can be computed, rather than fail when the meeting opens.
       await tx`select from plenum.entitled(${meeting}::bigint)`
-      return await storeRules(tx, meeting, rules, operator)
+      return (await guardAdvance(tx, meeting, isKnown, () => storeRules(tx, meeting, rules, operator))).result
     })
   } catch (error) {
     if (error instanceof Error && codeOf(error) === rollState) return failed(printable(error.message))
-    throw error
+    return askFirst(error)
   }
   if (!isStored) return failed(`the roll of meeting ${meeting} is fixed: its rules cannot be changed`)
   return { text: `meeting ${meeting} decides by these rules: ${rules.preset ?? printable(from)}`, ok: true }
@@ -124,11 +126,12 @@ const rulesCommand: DoorCommand<Asked> = {
   args: 'MEETING [FILE|PRESET]',
   help: "print or set a meeting's decision rules",
   manual: `Prints a meeting's decision rules as JSON, or sets them before the meeting is opened, from a file or from one of the presets ${presetNames}. A running server picks them up within seconds.`,
-  parse([meeting, from = null, ...rest]) {
+  flags: advanceFlag,
+  parse([meeting, from = null, ...rest], flags) {
     const id = idOf(meeting)
     if (id === 0 || rest.length > 0)
       throw new UsageError(`rules takes MEETING (its id) and a file, or one of ${presetNames}`)
-    return { meeting: id, from }
+    return { meeting: id, from, isKnown: flags['advanceknown'] === true }
   },
   run: runRules,
 }

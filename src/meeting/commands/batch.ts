@@ -11,7 +11,7 @@ import { disconnects } from '../model/disconnects.ts'
 import { waitInLobby } from '../parts/lobby/lobby.ts'
 import type { PublishedKeys } from '../model/secret.ts'
 import { type Attendee, attendeeBy, type Meeting } from '../model/view.ts'
-import type { Write } from '../model/writes.ts'
+import { mayTouchAdvance, type Write } from '../model/writes.ts'
 import {
   type Credential,
   type Ended,
@@ -31,10 +31,11 @@ import { isDone } from './view.ts'
 import type { StoredAdvance } from '../model/advance.ts'
 import type { PackedRoll } from '../voting/roll.ts'
 import { newSecret } from '../parts/ballot/state.ts'
-import { meetingClosed, notPermitted, unavailable } from '../model/rejections.ts'
+import { meetingClosed, notPermitted, refuse, unavailable } from '../model/rejections.ts'
 import type { CommandJob, JoinJob, ScreenJob, Job, Answer } from './jobs.ts'
 import { saidIn } from '../model/uncoded.ts'
 import { checkOut } from '../parts/hall/door.ts'
+import { isAtDesk } from '../parts/agenda/agenda.ts'
 
 export type MeetingDecision = Decision<Write, Fact, Answer>
 
@@ -311,9 +312,23 @@ function carryOut(
       const decided =
         authorise(first.attendee, command, meeting) ?? decide(meeting, first.attendee, command, now)
       if (isRejection(decided)) return { outcomes: [decided], made: none }
+      if (command.advanceKnown && mayTouchAdvance(decided.write) && isAtDesk(meeting, first.attendee))
+        decided.write.advanceKnown = true
       return { outcomes: [null], made: remember(decided, keysOf([first])) }
     }
   }
+}
+
+/** The answer to a command that was rolled back for the sake of votes in advance. Such a command is never batched. */
+export function declineForAdvance(
+  meeting: Meeting,
+  [job]: readonly Job[],
+  values: { votes: number; lapsing: number },
+): Answer[] | null {
+  if (job?.type !== 'command') return null
+  const by = meeting.attendees.get(job.member)
+  const rejection = by && isAtDesk(meeting, by) ? refuse('advanceAffected', values) : refuse('advanceByChair')
+  return [{ type: 'rejected', job, rejection }]
 }
 
 /** The idempotency keys of the commands that may be sent again, by their clients or by other nodes. */
@@ -349,7 +364,7 @@ type Committed = {
   poll: { id: number; endsInMs: number } | null
   /** The voting roll, if the write asked for it. */
   roll?: PackedRoll
-  /** The votes in advance, if the write has fixed the roll and the rules allow them. */
+  /** The votes in advance, if the write has fixed the roll or changed their fate, and the rules allow them. */
   advance?: StoredAdvance
   /** The keys of the secret vote that the commit opened. */
   keys?: PublishedKeys
@@ -402,9 +417,9 @@ export function factsOf(
     if (!committed?.roll) throw new Error('the roll was not read')
     const fact = { type: 'rollRead', people: committed.roll, isFixed: readRoll === 'fixed' } as const
     known.push({ type: 'assembly', fact })
-    if (committed.advance)
-      known.push({ type: 'assembly', fact: { type: 'advanceRead', advance: committed.advance } })
   }
+  if (committed?.advance)
+    known.push({ type: 'assembly', fact: { type: 'advanceRead', advance: committed.advance } })
   const last = committed?.lines.at(-1)
   if (write && committed && last)
     known.push({

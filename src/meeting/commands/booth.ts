@@ -29,13 +29,16 @@ export function mayBooth(meeting: Meeting, { booth, member, command }: CommandJo
 function visitIn(meeting: InAssembly): VisitData {
   const question = questionOf(meeting.poll)
   if (!question) return { poll: null, member: null, votes: [], toDraw: [] }
-  const { at } = meeting.assembly.parts.booth
+  const { at, cast = [] } = meeting.assembly.parts.booth
   const votesOf = votesIn(meeting, question)
   const drawing = question.secret?.phase === 'papers' ? boothVoters(meeting) : []
   return {
     poll: question.id,
     member: at === null ? null : { id: at, name: nameIn(meeting, at) ?? '' },
-    votes: at === null ? [] : votesOf(at).votes,
+    votes:
+      at === null
+        ? []
+        : votesOf(at).votes.map((vote) => (cast.includes(vote.for) ? vote : { ...vote, answer: null })),
     toDraw: drawing
       .filter((person) => drawsAtBooth(meeting, person))
       .flatMap((person) =>

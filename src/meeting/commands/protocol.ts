@@ -127,7 +127,9 @@ export function parseRequest(text: string, isV1: boolean, isBooth = false, impli
   if (!isV1) return { id: null, command: parseCommand(json, false) }
   const parsed = readFields(CommandId, json)
   if (isRejection(parsed)) return { id: null, command: parsed }
-  const request = { id: parsed.id, command: parseCommand(json, true) }
+  const command = parseCommand(json, true)
+  const isKnown = command !== null && json['advanceKnown'] === true
+  const request = { id: parsed.id, command: isKnown ? { ...command, advanceKnown: true } : command }
   if (!isBooth || request.command === null || json['type'] === 'sleep') return request
   const acting = readFields(ActingFields, json)
   return { ...request, ...(isRejection(acting) ? { command: acting } : acting) }

@@ -18,10 +18,19 @@ import type { Audience } from '../model/telling.ts'
 import { type Meeting, subscriberOf } from '../model/view.ts'
 import type { Write } from '../model/writes.ts'
 import type { Answer, Job } from '../commands/jobs.ts'
-import { batch, decideRun, decisionOf, prioritize, type Timing, factsOf } from '../commands/batch.ts'
+import {
+  batch,
+  decideRun,
+  decisionOf,
+  declineForAdvance,
+  prioritize,
+  type Timing,
+  factsOf,
+} from '../commands/batch.ts'
 import { due, nextDue } from '../commands/due.ts'
 import type { Fact } from '../model/facts.ts'
 import type { Committed, MeetingStore } from '../store/meeting-store.ts'
+import { AdvanceAffected } from '../../secretariat/advance-guard.ts'
 
 type MeetingReplica = Replica<Meeting, Fact, Audience, DisconnectWord, Client>
 
@@ -106,6 +115,8 @@ function ownerRules(
     prioritize,
     decide: (meeting, run, now) => inSteps(() => decideRun(meeting, run, now, timing), nextTurn),
     facts: factsOf,
+    declined: (meeting, run, error) =>
+      error instanceof AdvanceAffected ? declineForAdvance(meeting, run, error.values) : null,
     due(meeting, now, postponed, batchLimit) {
       const held = heldUntil(meeting)
       return inSteps(() => {

@@ -11,6 +11,9 @@ import { newAnswers } from './answers.ts'
 import { requireOpen, requireUncounted } from './phases.ts'
 import { dropReceipts } from '../../secretariat/post.ts'
 import { refuse } from '../model/rejections.ts'
+import { guardAdvance } from '../../secretariat/advance-guard.ts'
+import { type Asked, isCurrent } from '../../secretariat/asked.ts'
+import { asPrinted } from './advance/forms.ts'
 
 /** An answer to an earlier wording of its question is only named in `outdated`, so that the member is asked again. */
 export async function readAnswers(
@@ -19,15 +22,16 @@ export async function readAnswers(
   member: MemberId,
 ): Promise<Pick<VoteData, 'answers' | 'outdated'>> {
   // A choice that is not read here reaches no link or receipt, and cannot be found by sending it again.
-  const rows = await sql<(StoredAnswer & { version: string | null })[]>`
-    select item_id item, case when ${terms.names === 'shown'} then choice end choice, tag, version, ${instantOf(sql, sql`cast_at`)} "at",
+  const rows = await sql<(StoredAnswer & { asked: Asked | null })[]>`
+    select item_id item, case when ${terms.names === 'shown'} then choice end choice, tag, asked, ${instantOf(sql, sql`cast_at`)} "at",
       case when received_on is null then 'online' else 'paper' end way
-    from plenum.written_vote where meeting_id = ${meeting} and member_id = ${member} order by item_id`
+    from plenum.written_vote left join plenum.advance_question using (meeting_id, version)
+    where meeting_id = ${meeting} and member_id = ${member} order by item_id`
   const answers: StoredAnswer[] = []
   const outdated: number[] = []
-  for (const { version, tag, ...answer } of rows) {
+  for (const { asked, tag, ...answer } of rows) {
     const question = questions.find(({ item }) => item === answer.item)
-    if (version === null || version === question?.wording?.version)
+    if (asked === null || (question?.wording && isCurrent(asked, question.wording.asked)))
       answers.push({ ...answer, ...(tag && { tag }) })
     else if (question) outdated.push(answer.item)
   }
@@ -80,7 +84,7 @@ async function storeAnswers(
     select ${meeting}::bigint, ${member}::bigint, item, choice, tag, version, ${paper?.receivedOn ?? null}::text::date, ${paper?.by ?? null}
     from a
     on conflict (meeting_id, member_id, item_id) do update set choice = excluded.choice, tag = excluded.tag, cast_at = excluded.cast_at,
-      version = excluded.version, received_on = excluded.received_on, entered_by = excluded.entered_by`
+      version = excluded.version, received_on = excluded.received_on, entered_by = excluded.entered_by, fate = null`
   await noteNews(tx, vote)
   const questions = vote.questions.flatMap(({ item, label }) =>
     changed.some((one) => one.item === item) && stored.some((one) => one.item === item && one.way === 'paper')
@@ -104,6 +108,19 @@ export async function castAnswers(
   await storeAnswers(tx, vote, member, sent)
 }
 
+/** A form never replaces an answer that was sent online, to whichever version. The guard tells its member if it is outdated. */
+async function enterForm(tx: ISql, vote: Vote, sent: SentPaper, by: string): Promise<void> {
+  const { member, receivedOn, answers, form } = sent
+  const [online] = await tx<{ item: number }[]>`
+    select item_id item from plenum.written_vote where meeting_id = ${vote.meeting} and member_id = ${member}
+      and received_on is null and item_id = any(${answers.map(({ item }) => item)}::int[]) order by 1`
+  if (online) throw refused('votedOtherWay', online)
+  const printed = await asPrinted(tx, vote, form)
+  await guardAdvance(tx, vote.meeting, true, () =>
+    storeAnswers(tx, printed, member, sent, { receivedOn, by }),
+  )
+}
+
 /** A paper may have arrived before the opening, in answer to the invitation. It can be entered until the count, or until its meeting is opened. */
 export async function enterPaper(tx: ISql, vote: Vote, sent: SentPaper, by: string): Promise<void> {
   if (vote.kind === 'long' || vote.isFixed) requireUncounted(vote)
@@ -113,8 +130,9 @@ export async function enterPaper(tx: ISql, vote: Vote, sent: SentPaper, by: stri
     select ${receivedOn}::text::date between (${vote.opens}::text::timestamptz - interval '1 year')::date
       and (least(now(), ${vote.until}::text::timestamptz - interval '1 ms') at time zone ${vote.zone})::date "isInTime"`
   if (!isInTime) throw refused('notReceivedInTime')
+  if (vote.kind === 'advance') return await enterForm(tx, vote, sent, by)
   const elector = await storeAnswers(tx, vote, member, sent, { receivedOn, by })
-  if (elector && vote.kind === 'long')
+  if (elector)
     await recordIncident(tx, vote.meeting, { type: 'paper', member, name: elector.name, receivedOn, by })
 }
 

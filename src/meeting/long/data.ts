@@ -242,6 +242,8 @@ export type DeskData = VoteHead & {
   struck: { id: MemberId; name: string }[]
   /** The voters and candidates of a running vote who are no longer members. */
   departed: { id: MemberId; name: string }[]
+  /** Set before a meeting: the versions of its form, the present one first. A paper's `form` names a `code`. */
+  forms?: { code: string; questions: WrittenQuestion[] }[]
   incidents: Incident[]
   /** Those of them that hold the count. */
   holds: Incident[]
@@ -261,6 +263,7 @@ export type SentPaper = SentAnswers & {
   receivedOn: string
   /** Needed if `answers` is empty, which takes the paper back. */
   reason?: string | undefined
+  form?: string | undefined
 }
 
 /** Why a request is refused: its status, and its English. The answer is JSON with `code`, `text` and `values`. */
@@ -284,6 +287,7 @@ export const voteFaults = {
   lastVoter: [409, 'Nobody else may vote on one of the questions'],
   noSuchCandidate: [422, 'That is no candidate in this election'],
   questionChanged: [409, 'That question has changed since it was read'],
+  whichForm: [409, 'The form has several versions: say which one this paper names'],
   notInterrupted: [409, 'The vote was not interrupted'],
   needsNewEnd: [409, 'The vote opened too late, and needs a new end'],
   needsReason: [422, 'Counting in spite of this incident needs a reason'],

@@ -4,7 +4,7 @@ import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import type { Candidate } from '../parts/agenda/data.ts'
 import type { Rules } from '../assembly/rules.ts'
 import { readLongTerms, type Terms } from '../assembly/terms.ts'
-import type { AskedBefore } from '../model/advance.ts'
+import type { Wording } from '../../secretariat/asked.ts'
 import { refuse } from '../model/rejections.ts'
 import { majorityFor } from '../voting/needed.ts'
 import type { Instant, LongTerms, WrittenQuestion } from './data.ts'
@@ -25,7 +25,7 @@ export type Question = {
   candidates: Standing[]
   isClosed: boolean | null
   /** Set before a meeting, whose agenda can still change. An answer is stored with the `version` that it was given to. */
-  wording?: { version: string; asked: AskedBefore }
+  wording?: Wording
 }
 
 /** These need people in a room, or a vote before this one. */

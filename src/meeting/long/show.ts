@@ -24,6 +24,7 @@ import { readDeparted, readStruck } from './amend.ts'
 import { readCandidacies } from './nominations.ts'
 import { hasCastingRule } from './presets.ts'
 import { chairsOfVote } from '../store/long-facts.ts'
+import { readForms } from './advance/forms.ts'
 
 const electionOf = async (sql: ISql, { meeting, terms }: Vote): Promise<Election | null> =>
   terms.names === 'secret' ? await readElection(sql, meeting) : null
@@ -125,7 +126,8 @@ export async function showDesk(tx: TransactionSql, vote: Vote): Promise<DeskData
     select member_id id, name, trim_scale(weight)::text weight, coalesce(answered, 0) answered, way,
       coalesce(on_paper, '[]') "onPaper"
     from ${votersOf(tx, vote)} v left join (
-      select member_id, count(*)::int answered, case when bool_or(received_on is null) then 'online' else 'paper' end way,
+      select member_id, (count(*) filter (where fate is distinct from 'lapsed'))::int answered,
+        case when bool_or(received_on is null) then 'online' else 'paper' end way,
         json_agg(json_build_object('item', item_id, 'at', ${instantOf(tx, tx`cast_at`)}) order by item_id)
           filter (where received_on is not null) on_paper
       from plenum.written_vote where meeting_id = ${meeting} group by member_id
@@ -136,6 +138,10 @@ export async function showDesk(tx: TransactionSql, vote: Vote): Promise<DeskData
     select member_id id, name from (${entitledWithWeights(tx, meeting)}) e
     where not is_voteless and member_id not in (select member_id from ${votersOf(tx, vote)} v) order by name, member_id`
   const election = await electionOf(tx, vote)
+  const forms = (await readForms(tx, vote)).map(({ code, questions }) => ({
+    code,
+    questions: questions.map((question) => shownQuestion(question, vote.terms, rules)),
+  }))
   const incidents = await readIncidents(tx, meeting)
   const plan = { ...planOf(vote), ...(election && { keys: keysOf(election) }) }
   return {
@@ -143,6 +149,7 @@ export async function showDesk(tx: TransactionSql, vote: Vote): Promise<DeskData
     ...(election && { secret: await showToOfficer(tx, vote, election) }),
     ...{ rules, plan, voters: voters.map(named), unlisted: unlisted.map(named) },
     incidents,
+    ...(forms.length > 0 && { forms }),
     holds: vote.kind === 'long' ? holdsAmong(incidents, vote) : [],
     struck: await readStruck(tx, vote),
     departed: (await readDeparted(tx, vote)).map(named),

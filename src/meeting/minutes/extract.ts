@@ -32,6 +32,12 @@ export type Extract = ExtractFile['extract']
 
 export const codeOfExtract = (extract: Extract): string => sha256(canonical(extract))
 
+const provesNothing: MinutesCheck = {
+  check: 'extract',
+  ok: false,
+  text: 'This extract is not signed, so it proves nothing without its own code',
+}
+
 /** Verifies an extract, optionally against a code and the beginning of a key's hash. Null if `input` is none. */
 export function checkExtract(
   input: unknown,
@@ -43,16 +49,21 @@ export function checkExtract(
     return { checks: [{ check: 'form', ok: false, text: 'The extract is damaged' }] }
   const { extract, signature } = input
   const source = `the minutes with the code ${digestText(extract.minutes)} and the digest ${digestText(extract.digest)}`
+  const [signed, code] = [
+    checkSignature(extract, signature),
+    digest === null ? null : findCode(extract, digest),
+  ]
   return {
     extract,
     checks: [
-      checkSignature(extract, signature),
+      signed,
       ...checkKey(extract, key),
       {
         ...{ check: 'extract', ok: null },
         text: `An extract of ${printable(extract.meeting.name)} has no votes to count again. For that, check ${source}`,
       },
-      ...(digest === null ? [] : [findCode(extract, digest)]),
+      ...(code ? [code] : []),
+      ...(signed.ok === null && !code?.ok ? [provesNothing] : []),
     ],
   }
 }

@@ -163,6 +163,8 @@ export type MinutesFacts = {
   long?: LongFacts
   /** Absent if nobody has voted in advance. */
   advanceVoters?: AdvanceVoter[]
+  /** Those of a meeting; absent if it had none. A long vote has them in `long`. */
+  incidents?: Incident[]
   opened: Moment
   finished: Moment | null
   /** Who held the office; else the admins who put questions; else those who were there. */

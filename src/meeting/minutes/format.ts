@@ -48,6 +48,7 @@ const sinceFourth: readonly ((facts: Content) => boolean)[] = [
   ({ long, polls }) =>
     long?.terms.paperDays !== undefined || polls.some(({ decision }) => decision?.election?.withdrawn),
   ({ long }) => long?.terms.leastBallots !== undefined,
+  ({ incidents }) => incidents !== undefined,
 ]
 
 /** Gives facts the oldest format that can hold them, so that older verifiers check all that they understand. */

@@ -2,12 +2,20 @@ import type { MinutesFacts, MinutesPoll } from './facts.ts'
 
 /** Whether each vote in advance that a counted question held is accounted for once, and is of somebody who cast one. */
 export function isAdvanceRight(
-  { rules, advanceVoters = [] }: MinutesFacts,
+  { rules, advanceVoters = [], incidents = [] }: MinutesFacts,
   { advance, decision, votes }: MinutesPoll,
 ): boolean {
   const { voters = [], lapsed = [], replaced = [] } = advance ?? {}
   const all = [...voters, ...lapsed, ...replaced]
   if (all.length !== (decision?.census.advanceVotes?.held ?? 0)) return false
+  const told = incidents.flatMap((one) =>
+    one.type === 'advanceLeftOut' && one.number === decision?.number ? [one] : [],
+  )
+  const leftOut = new Set(told.flatMap(({ members }) => members))
+  const withVote = told.flatMap(({ members, cause }) => (cause === 'noVote' ? [] : members))
+  // Earlier releases left votes out without an incident.
+  if (told.length > 0 && withVote.length !== (decision?.census.advanceVotes?.leftOut ?? 0)) return false
+  if (all.some((id) => leftOut.has(id))) return false
   if (all.length === 0) return true
   const [known, voted] = [new Set(advanceVoters.map(({ id }) => id)), new Set(votes?.map(({ id }) => id))]
   return (

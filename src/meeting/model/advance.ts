@@ -1,21 +1,17 @@
-import type { Choice, Election, Kind, Role } from '../assembly/data.ts'
+import type { Asked } from '../../secretariat/asked.ts'
+import type { Choice } from '../assembly/data.ts'
 import type { MemberId } from './member.ts'
 
-/** A question as members were asked it before the meeting. `question` is null if the item had none prepared. */
-export type AskedBefore = {
-  title: string
-  text: string
-  question: string | null
-  kind: Kind
-  answers: string[]
-  roles: Role[] | null
-  election?: Election
+/** The answers to one version of an item's question. `papers` are those that the item has now. */
+export type Given = {
+  item: number
+  asked: Asked
+  votes: [MemberId, Choice][]
+  papers?: string[]
+  isLapsed?: boolean
 }
 
-/** The answers to one wording of an item's question. */
-export type Given = { item: number; asked: AskedBefore; votes: [MemberId, Choice][] }
-
-/** Who has voted before the meeting. How they have is read when the roll is fixed, after which nobody can. */
+/** Who has a vote in advance that has not lapsed. How they voted is read when the roll is fixed, after which nobody can. */
 export type StoredAdvance = { voters: MemberId[]; given: Given[] }
 
 /** The votes in advance of a running question, in the terms of its answers. Null is one that has lapsed. */

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { cleanText, isAtMost, withoutDirections } from '../../hub/text.ts'
+import { cleanText, isAtMost } from '../../hub/text.ts'
 import { fault } from './rejections.ts'
 
 // Field validators shared by many commands. `invalid` is the rejection text for an invalid value.
@@ -14,13 +14,7 @@ export const textField = (invalid: string) => v.pipe(v.string(invalid), v.transf
 export const atMost = (limit: number, message = fault('tooLong', { max: limit })) =>
   v.check<string, string>((text) => isAtMost(text, limit), message)
 
-/**
- * Collapses and trims whitespace, because the stock page sends back the rendered text. Also removes
- * bidirectional controls.
- */
-export function foldText(text: string): string {
-  return withoutDirections(text).replace(/\s+/g, ' ').trim()
-}
+export { foldText } from '../../hub/text.ts'
 
 /** Whether this is a day that the calendar has, as YYYY-MM-DD. */
 export function isDay(text: string): boolean {

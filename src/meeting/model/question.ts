@@ -4,6 +4,7 @@ import type { HeldVotes } from './advance.ts'
 import type { MemberId } from './member.ts'
 import type { PackedSecret } from './secret.ts'
 import type { HallVote } from '../voting/data.ts'
+import type { Happening } from '../../secretariat/incident-kinds.ts'
 
 /**
  * The terms beyond those of a plain poll. `anyway`: whether to put the question even without a quorum. `fewAgree`: those
@@ -34,4 +35,10 @@ export type PackedQuestion = QuestionTerms & {
 export type Elector = { member: MemberId; holder: MemberId | null; barred: boolean }
 
 /** A question as it is put. */
-export type Put = { terms: QuestionTerms; electors: Elector[]; hall?: HallVote; held?: HeldVotes }
+export type Put = {
+  terms: QuestionTerms
+  electors: Elector[]
+  hall?: HallVote
+  held?: HeldVotes
+  incidents?: Happening[]
+}

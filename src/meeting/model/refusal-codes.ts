@@ -352,11 +352,27 @@ export const refusalCodes = {
   ),
   advanceOther: forPeople(
     'Votes in advance were cast on another question, and there are {votes:n}: put it as it was asked, or confirm that they are left out',
-    '`newpoll` without `advanceKnown`, whose answers or method differ, or with whose change the rules let all of them lapse',
+    '`newpoll` without `advanceKnown`, whose words, answers, method or majority differ, or with whose change the rules let all of them lapse',
   ),
   advanceChanged: forPeople(
     'The wording or the names have changed since votes in advance were cast, and there are {votes:n}: confirm that the rules decide what becomes of them',
     '`newpoll` without `advanceKnown`',
+  ),
+  advanceBarred: forPeople(
+    'Votes in advance are of members who have no vote on this question, and there are {votes:n}: confirm that they are left out',
+    '`newpoll` without `advanceKnown`',
+  ),
+  advanceAffected: forPeople(
+    'This concerns {votes:n} votes in advance, of which {lapsing:n} would lapse: confirm it, and their members are told',
+    'a change of the agenda or the rules, or `finish`, without `advanceKnown`',
+  ),
+  advanceByChair: forPeople(
+    'Members have voted on this in advance, so only the chair or the secretary can change it: ask them',
+    '`nominate` or `stand` by another member',
+  ),
+  boothHasVoted: forPeople(
+    '{name} has already voted on another device, and a vote at the booth would replace that',
+    '`openbooth` without `anyway`',
   ),
   fewOnPaperNow: forPeople(
     'Fewer than {min:n} people would be on paper in this secret vote, so the result may show how they vote: give them a device, wait for its end, or have the chair record that they were told and agree',

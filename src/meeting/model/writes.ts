@@ -77,6 +77,12 @@ export type Write = {
   assembly?: AssemblyWrite
   ballot?: BallotWrite
   parts?: PartWrites
+  /** Set if its sender has confirmed what it does to votes in advance. */
+  advanceKnown?: true
   /** The idempotency keys of the commands in this write. */
   done?: IdempotencyKey[]
 }
+
+/** Whether a write can change what was asked in advance, or whether that is voted on. */
+export const mayTouchAdvance = ({ parts, assembly, state }: Write): boolean =>
+  (parts?.agenda ?? assembly?.rules ?? assembly?.planned ?? assembly?.annul ?? state) !== undefined

@@ -6,13 +6,15 @@ import type { MeetingState } from '../model/view.ts'
 import type { PackedRoll } from '../voting/roll.ts'
 import type { BallotKeys } from '../parts/ballot/sign.ts'
 import type { Settled, StoredAdvance } from '../model/advance.ts'
-import type { Write } from '../model/writes.ts'
+import { mayTouchAdvance, type Write } from '../model/writes.ts'
 import { closeUrn, insertBallotKeys, writeBallot } from './ballot.ts'
 import { readAdvance } from './advance.ts'
 import { insertElectors, writeAssembly, writeQuestion, writeStays } from './assembly.ts'
 import { setAllowRejoin } from './credentials.ts'
 import { writeParts } from './parts.ts'
 import { codeOf } from './states.ts'
+import { guardAdvance } from '../../secretariat/advance-guard.ts'
+import { recordIncident } from '../../secretariat/incidents.ts'
 
 /** Writes all of `write` but its lines and idempotency keys, in a transaction that has begun with the fence. */
 export async function writeChanges(
@@ -21,20 +23,30 @@ export async function writeChanges(
   write: Write,
   { clock, keys, isAssembly }: { clock: () => Millis; keys: BallotKeys | null; isAssembly: boolean },
 ): Promise<{ poll: { id: number; endsAt: Millis } | null; roll?: PackedRoll; advance?: StoredAdvance }> {
-  const [poll, roll] = await allSettled([
-    write.openPoll ? insertPoll(tx, meeting, write.openPoll, clock, keys) : null,
-    write.assembly && writeAssembly(tx, meeting, write.assembly),
-    write.ballot && writeBallot(tx, write.ballot),
-    write.parts && writeParts(tx, meeting, write.parts),
-    isAssembly && writeStays(tx, meeting, write),
-    write.state && updateState(tx, meeting, write.state),
-    write.attend && write.attend.length > 0 && insertAttendance(tx, meeting, write.attend),
-    write.depart && write.depart.length > 0 && updateAttendance(tx, meeting, write.depart),
-    write.ban && insertBan(tx, meeting, write.ban),
-    write.votes && upsertVotes(tx, write.votes),
-    write.endPoll && updatePoll(tx, meeting, write.endPoll),
-  ])
-  const advance = write.assembly?.readRoll === 'fixed' && (await readAdvance(tx, meeting))
+  const act = () =>
+    allSettled([
+      write.openPoll ? insertPoll(tx, meeting, write.openPoll, clock, keys) : null,
+      write.assembly && writeAssembly(tx, meeting, write.assembly),
+      write.ballot && writeBallot(tx, write.ballot),
+      write.parts && writeParts(tx, meeting, write.parts),
+      isAssembly && writeStays(tx, meeting, write),
+      write.state && updateState(tx, meeting, write.state),
+      write.attend && write.attend.length > 0 && insertAttendance(tx, meeting, write.attend),
+      write.depart && write.depart.length > 0 && updateAttendance(tx, meeting, write.depart),
+      write.ban && insertBan(tx, meeting, write.ban),
+      write.votes && upsertVotes(tx, write.votes),
+      write.endPoll && updatePoll(tx, meeting, write.endPoll),
+    ])
+  const {
+    result: [poll, roll],
+    hasNews,
+  } =
+    isAssembly && mayTouchAdvance(write)
+      ? await guardAdvance(tx, meeting, write.advanceKnown ?? write.assembly?.planned !== undefined, act)
+      : { result: await act(), hasNews: false }
+  for (const incident of write.openPoll?.assembly?.incidents ?? [])
+    await recordIncident(tx, meeting, incident)
+  const advance = (hasNews || write.assembly?.readRoll === 'fixed') && (await readAdvance(tx, meeting))
   return { poll, ...(roll && { roll }), ...(advance && { advance }) }
 }
 

@@ -8,6 +8,14 @@ export const chairsOfVote = (sql: ISql, meeting: number): PendingQuery<Row[]> =>
     array(select member_id::bigint from membership_meeting_meetingadmins where meeting_id = ${meeting}))) member_id
   from plenum.long_vote where meeting_id = ${meeting})`
 
+/** SQL for the incidents as the minutes have them. */
+export const incidentsOf = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
+  coalesce((select jsonb_agg(i.incident || jsonb_strip_nulls(jsonb_build_object(
+    'at', ${moment(sql, 'i.happened_at')}, 'from', ${moment(sql, 'span.since')}, 'until', ${moment(sql, 'span.until')})) order by i.id)
+  from plenum.long_incident i,
+    lateral (select (i.incident ->> 'from')::timestamptz since, (i.incident ->> 'until')::timestamptz until) span
+  where i.meeting_id = ${meeting}), '[]')`
+
 /** Reads what the minutes say of a long vote as a whole; null for a meeting. It has no choice, and no total of one. */
 export async function readLongFacts(sql: ISql, meeting: number): Promise<LongFacts | null> {
   const [row] = await sql<{ long: LongFacts }[]>`
@@ -19,11 +27,7 @@ export async function readLongFacts(sql: ISql, meeting: number): Promise<LongFac
           select member_id, null from plenum.election_credential where meeting_id = v.meeting_id and ballots > 0) w
         where member_id is distinct from v.chair_id
           and member_id not in (select member_id from plenum.roll where meeting_id = v.meeting_id and struck))),
-      'incidents', coalesce((select jsonb_agg(i.incident || jsonb_strip_nulls(jsonb_build_object(
-          'at', ${moment(sql, 'i.happened_at')}, 'from', ${moment(sql, 'span.since')}, 'until', ${moment(sql, 'span.until')})) order by i.id)
-        from plenum.long_incident i,
-          lateral (select (i.incident ->> 'from')::timestamptz since, (i.incident ->> 'until')::timestamptz until) span
-        where i.meeting_id = v.meeting_id), '[]'))
+      'incidents', ${incidentsOf(sql, meeting)})
       || jsonb_strip_nulls(jsonb_build_object('archive', v.secret -> 'archive',
         'nominations', (select jsonb_build_object('until', ${moment(sql, 'v.nominations_until')},
             'items', jsonb_agg(jsonb_build_object('item', i.id, 'nominees', coalesce((

@@ -11,7 +11,7 @@ import { withFormat } from '../minutes/format.ts'
 import { type RollHistory, type RollMark, rollMarks } from '../minutes/roll.ts'
 import { moment, readPolls, type RecordHead, type RecordPoll } from './record.ts'
 import { readLinkLog } from './link-log.ts'
-import { chairsOfVote, readLongFacts } from './long-facts.ts'
+import { chairsOfVote, incidentsOf, readLongFacts } from './long-facts.ts'
 import { readSeals } from './seals.ts'
 import type { HallFacts } from '../parts/hall/data.ts'
 import type { HallVote } from '../voting/data.ts'
@@ -325,8 +325,12 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     for (const poll of page) polls.push(await read(() => completePoll(sql, basis, poll)))
   }
   const { rules, opening, roll } = basis
-  const advanceVoters = rules.advance ? await read(() => readAdvanceVoters(sql, id)) : []
+  const advanceVoters = await read(() => readAdvanceVoters(sql, id))
   const long = bare(await read(() => readLongFacts(sql, id)))
+  const [row] = long
+    ? []
+    : await read(() => sql<Pick<MinutesFacts, 'incidents'>[]>`select ${incidentsOf(sql, id)} incidents`)
+  const incidents = bare(row?.incidents ?? [])
   const named = new Set(long?.incidents.flatMap((one) => ('member' in one ? [one.member] : [])))
   for (const all of [people.attendance, advanceVoters, ...polls.map(({ electors = [] }) => electors)])
     for (const one of all) named.add(one.id)
@@ -342,6 +346,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     ...(await read(() => readPapers(sql, id, opened))),
     ...(await read(() => readGuests(sql, id))),
     ...(long && { long }),
+    ...(incidents.length > 0 && { incidents }),
     ...(advanceVoters.length > 0 && {
       advanceVoters: usesShares(rules) ? advanceVoters.map(basis.weighed) : advanceVoters,
     }),

@@ -3,6 +3,9 @@ import { test } from 'node:test'
 import { houseRules } from '../../../test/support/assembly.ts'
 import { PureMeeting } from '../../../test/support/pure-meeting.ts'
 import { attendeeOf } from '../../../test/support/view.ts'
+import { onEachName } from '../../secretariat/uncontested.ts'
+import { translation } from '../../texts/files.ts'
+import { languages } from '../../texts/languages.ts'
 import { presets } from '../assembly/presets.ts'
 
 const french = presets['fr-copro'].advance
@@ -166,7 +169,9 @@ test('who comes during the vote replaces theirs only if latecomers vote, and who
 test('the barred, the struck and those of another class have no vote in advance', () => {
   const meeting = opened([5, 6, 7, 8].map((member) => [member, 0]))
   meeting.ask(1, { type: 'roll', user: 6, entitled: false, reason: 'sold' })
-  put(meeting, { barred: [5], class: { name: 'Stairs A', members: [1, 5, 6, 8] } })
+  const terms = { barred: [5], class: { name: 'Stairs A', members: [1, 5, 6, 8] } }
+  assert.equal(put(meeting, terms), 'advanceBarred')
+  put(meeting, { ...terms, advanceKnown: true })
   assert.equal(end(meeting).outcome.advance.cast, 1)
 })
 
@@ -196,13 +201,15 @@ test('a question that cannot take them is put only once the chair knows, and the
   }
 })
 
-test('a second vote on the motion has them again, and a further question on its item does not', () => {
+test('each further vote on the motion has them again, and a further question on its item does not', () => {
   const meeting = opened([[5, 0]])
   put(meeting)
   end(meeting)
   assert.equal(put(meeting, { question: 'Roof: shall we ask for another offer?' }), 'advanceOther')
-  assert.equal(put(meeting, { repeats: 1 }), 'done')
-  assert.deepEqual(end(meeting).tally, [1, 0, 0])
+  for (const repeats of [1, 2]) {
+    assert.equal(put(meeting, { repeats }), 'done')
+    assert.deepEqual(end(meeting).tally, [1, 0, 0])
+  }
 })
 
 test('marks follow their names into another order, and into a run-off if the rules say so', () => {
@@ -227,4 +234,60 @@ test('marks follow their names into another order, and into a run-off if the rul
   const ranked = opened([[5, [1, 3, 2]]], { asked: { ...council, election } })
   put(ranked, asking(['B', 'C'], { election, advanceKnown: true }))
   assert.deepEqual(end(ranked).tally, [0, 1])
+})
+
+test('the usual words of each desk ask the same, and no other words do, whatever the rule for amendments', () => {
+  for (const language of languages) {
+    const desk = translation(language, 'desk')
+    const question = desk['usual.motion'].replace('{title}', 'Roof')
+    const answers = roles.map((role) => desk[`answer.${role}`])
+    assert.equal(put(opened([[5, 0]]), { question, answers, roles }), 'done', language)
+  }
+  for (const amended of ['lapse', 'yesLapses', 'stand'])
+    assert.equal(
+      put(opened([[5, 0]], { advance: { amended } }), { question: 'Postpone Roof?' }),
+      'advanceOther',
+    )
+})
+
+test('another majority leaves them out, but for a repeated vote', () => {
+  const asked = { ...roof, needs: { majority: houseRules.majorities.ordinary, by: null } }
+  const majority = { base: 'cast', need: [9, 10], atLeast: true, tie: 'fails' }
+  const meeting = opened([[5, 0]], { asked })
+  assert.equal(put(meeting, { majority }), 'advanceOther')
+  assert.equal(put(meeting), 'done')
+  end(meeting)
+  assert.equal(put(meeting, { majority, repeats: 1 }), 'done')
+})
+
+test('it stands again once a check-in is undone, or a short visit has ended', () => {
+  const meeting = opened(
+    [5, 6, 7].map((member) => [member, 0]),
+    { rules: { latecomersVote: true } },
+  )
+  put(meeting)
+  for (const way of ['device', null]) assert.equal(meeting.ask(1, { type: 'checkin', user: 5, way }), 'done')
+  for (const [member, how] of [
+    [6, 'left'],
+    [7, 'lost'],
+  ] as const) {
+    meeting.come(member)
+    meeting.go(member, how)
+  }
+  assert.deepEqual(end(meeting).tally, [3, 0, 0])
+})
+
+test('an unopposed election counts heads or shares as it was prepared, whatever motions count', () => {
+  for (const [by, majorities, elected] of [
+    ['heads', presets['fr-copro'].majorities, [0]],
+    ['shares', { ...houseRules.majorities, weighed: presets['fr-copro'].majorities.ordinary }, []],
+  ] as const) {
+    const meeting = opened([], { here: [1, 2, 9], rules: { majorities } })
+    assert.equal(
+      put(meeting, { kind: 'election', answers: ['A'], election: onEachName({ seats: 1, by }) }),
+      'done',
+    )
+    for (const member of [1, 2, 9]) assert.equal(vote(meeting, member, [member === 9 ? -1 : 1]), 'done')
+    assert.deepEqual(end(meeting).outcome.election.elected, elected)
+  }
 })

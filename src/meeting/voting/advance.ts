@@ -3,8 +3,7 @@
 
 import type { Rejection } from '../../hub/rejection.ts'
 import type { Choice } from '../assembly/data.ts'
-import type { AdvanceRules } from '../assembly/rules.ts'
-import type { AskedBefore, HeldVotes, Settled } from '../model/advance.ts'
+import type { Given, HeldVotes, Settled } from '../model/advance.ts'
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Question } from '../model/poll.ts'
@@ -18,90 +17,96 @@ import { isChoice } from './method.ts'
 import { isRanked, withoutGaps } from './ranks.ts'
 import { type Attendance, electorsOf, rightTo } from './right.ts'
 import { weightOf } from './weights.ts'
+import type { Draft } from '../../secretariat/advance.ts'
+import {
+  type Cause,
+  type Change,
+  changeOf,
+  isSameQuestion,
+  placesOf,
+  type RulesInAdvance,
+  wordingOf,
+} from '../../secretariat/asked.ts'
+import type { Happening } from '../../secretariat/incident-kinds.ts'
 
-/** What is asked now. */
-export type Asking = Pick<
+/** `chosen` are the terms as the chair gave them, before the rules filled in what was left out. */
+type Putting = Pick<
   Question,
-  'question' | 'answers' | 'kind' | 'roles' | 'election' | 'bloc' | 'repeats'
->
+  | 'number'
+  | 'question'
+  | 'answers'
+  | 'kind'
+  | 'roles'
+  | 'election'
+  | 'bloc'
+  | 'repeats'
+  | 'mode'
+  | 'manner'
+  | 'barred'
+  | 'census'
+> & { chosen: Draft }
+
+type OnItem = { id: number; title: string; text: string; draft: { question?: string } | null }
 
 /** How earlier answers are read in a question. `read` gives null for one that lapses. */
-export type Fit = { isChanged: boolean; read: (choice: Choice) => Choice | null }
+type Fit = { change: Change | null; read: (choice: Choice) => Choice | null }
 
-type OnItem = Readonly<{
-  title: string
-  text: string
-  counts?: readonly { poll: number; isAnnulled: boolean }[]
-}>
+type Unfit = Cause | 'question' | 'secret' | 'uncounted' | 'lapsed' | 'noVote'
 
-/** Null if the question is another than that which was answered, or the rules let all answers lapse with its change. */
-export function fitOf(asked: AskedBefore, now: Asking, item: OnItem, rules: AdvanceRules): Fit | null {
-  if (asked.title !== item.title || asked.kind !== now.kind || now.bloc) return null
-  const [first] = (item.counts ?? []).filter(({ isAnnulled }) => !isAnnulled)
-  const isMain = !first || now.repeats === first.poll
-  if (asked.election) return isMain || now.repeats !== null ? fitOfNames(asked, now, rules) : null
-  // Each desk words the usual question in its own language, around the title.
-  const isSame =
-    asked.question === null ? isMain && now.question.includes(asked.title) : asked.question === now.question
-  if (!isSame && !isMain) return null
-  const places = asked.answers.map((_, answer) => placeOf(asked, now, answer))
-  if (places.includes(-1) || (!now.roles && now.answers.length !== places.length)) return null
-  const isChanged = !isSame || asked.text !== item.text
-  const fate = isChanged ? rules.amended : 'stand'
-  // A choice has no yes, and each of its answers is for something.
-  if (fate === 'lapse' || (fate === 'yesLapses' && !asked.roles)) return null
-  const lapses = (answer: number): boolean => fate === 'yesLapses' && asked.roles?.[answer] === 'yes'
-  return {
-    isChanged,
-    read: (choice) => (typeof choice !== 'number' || lapses(choice) ? null : (places[choice] ?? null)),
-  }
-}
-
-/** Where an answer stands now, or -1. Those of a motion are known by their roles, whatever their language. */
-function placeOf(asked: AskedBefore, { answers, roles }: Asking, answer: number): number {
-  const role = asked.roles?.[answer]
-  const same = answers.indexOf(asked.answers[answer] ?? '')
-  return role && roles?.[same] !== role ? (roles?.indexOf(role) ?? -1) : same
-}
-
-function fitOfNames(asked: AskedBefore, now: Asking, rules: AdvanceRules): Fit | null {
-  const [before, { election, answers }] = [asked.election, now]
-  if (!before || before.method !== election?.method) return null
-  const places = answers.map((name, n) =>
-    election.reopen && n === answers.length - 1
-      ? before.reopen
-        ? asked.answers.length - 1
-        : -1
-      : asked.answers.indexOf(name),
+/** Returns why these answers cannot count in the question, or else how they are read. */
+function fitOf(
+  { asked, papers = [], isLapsed }: Given,
+  putting: Putting,
+  item: OnItem,
+  rules: RulesInAdvance,
+): Fit | Unfit {
+  const { mode, manner, repeats, election, question, chosen } = putting
+  // Votes with names would show in a secret result, and an adoption has no count that could hold them.
+  if (mode === 'secret' || manner === 'paper') return 'secret'
+  if (manner === 'assent') return 'uncounted'
+  const now = wordingOf({ ...item, papers, draft: chosen }, rules).asked
+  // The terms allow a second vote by another majority. An election that named no measure leaves that to the chair.
+  if (asked.needs)
+    now.needs = repeats === null ? { ...now.needs, by: asked.needs.by && now.needs.by } : asked.needs
+  const change = changeOf(asked, now)
+  // Only the item can be amended. Other words at the desk may ask anything, such as whether to postpone it.
+  const isOwn = [asked.question, item.draft?.question?.trim() || null].some((own) =>
+    isSameQuestion(item.title, own, question),
   )
-  const isChanged =
-    places.includes(-1) || places.length !== asked.answers.length || before.seats !== election.seats
-  if (places.every((place) => place === -1) || (isChanged && rules.otherNames === 'lapse')) return null
+  const isRunOff = election !== undefined && repeats !== null && change?.cause === 'answers'
+  if (putting.bloc || !(isOwn || isRunOff)) return 'question'
+  if (change?.rule === 'lapse') return change.cause
+  if (isLapsed) return 'lapsed'
+  const places = placesOf(asked, now)
   const read = (choice: Choice): Choice | null => {
-    if (typeof choice === 'number') return null
-    const left = places.map((place) => choice[place] ?? 0)
-    const marks = isRanked(election.method) ? [...withoutGaps(left)] : left
+    if (typeof choice === 'number')
+      return change?.rule === 'yesLapses' && asked.roles?.[choice] === 'yes' ? null : (places[choice] ?? null)
+    const left = now.answers.map((_, n) => choice[places.indexOf(n)] ?? 0)
+    const marks = isRanked(election?.method) ? [...withoutGaps(left)] : left
     // A paper must not turn blank because its names have gone.
-    return isChoice(now, marks) && (markedIn(marks) > 0 || markedIn(choice) === 0) ? marks : null
+    return isChoice(putting, marks) && (markedIn(marks) > 0 || markedIn(choice) === 0) ? marks : null
   }
-  return { isChanged, read }
+  return { change, read }
 }
 
-type Putting = Asking & Pick<Question, 'mode' | 'manner' | 'barred' | 'census'>
-
-/** The votes in advance on a question's item: `terms` is what everybody is told, `notice` what the chair must know first. */
-export type Holding = { held: HeldVotes; terms: AdvanceTerms; notice: Rejection | null }
+/**
+ * The votes in advance on a question's item: `terms` is what everybody is told, `notice` what the chair must know first,
+ * and `incidents` what their members are told. Those who are `leftOut` make no quorum for it.
+ */
+export type Holding = {
+  held: HeldVotes
+  leftOut: MemberId[]
+  terms: AdvanceTerms | null
+  notice: Rejection | null
+  incidents: Happening[]
+}
 
 /** Takes the votes of those who would have a vote in this question if they were there. Null if there are none. */
-export function holdAdvance(
-  view: Attendance,
-  item: (OnItem & { id: number }) | undefined,
-  putting: Putting,
-): Holding | null {
+export function holdAdvance(view: Attendance, item: OnItem | undefined, putting: Putting): Holding | null {
   const { assembly } = view
-  const rules = assembly?.rules.advance
+  const { advance, majorities = {} } = assembly?.rules ?? {}
   const given = assembly?.advance.given.filter((one) => one.item === item?.id) ?? []
-  if (!assembly || !rules || !item || given.length === 0) return null
+  if (!assembly?.roll || !advance || !item || given.length === 0) return null
   const voters = given.flatMap(({ votes }) => votes.map(([member]) => member))
   const ifThere = {
     ...peopleIn(view, putting),
@@ -110,32 +115,58 @@ export function holdAdvance(
   const trial = { ...putting, ledger: newLedger(voters.map((member) => [member, null])) }
   const mayVote = new Set(voters.filter((member) => rightTo(view, trial, member, ifThere).state === 'due'))
   for (const { member } of electorsOf(view, voters, trial)) enter(trial, member, 0n)
-  const unfit = unfitFor(putting)
-  const held: HeldVotes = []
-  let [changed, leftOut] = [0, 0]
-  for (const { asked, votes } of given) {
-    const fit = unfit ? null : fitOf(asked, putting, item, rules)
-    for (const [member, choice] of votes) {
-      if (!mayVote.has(member) || !rightTo(view, trial, member).isInAdvance) continue
-      if (fit) held.push([member, fit.read(choice)])
-      else leftOut++
-      if (fit?.isChanged) changed++
-    }
+  const { number, question } = putting
+  const incidents: Happening[] = []
+  const leaveOut = (members: MemberId[], title: string, cause: Unfit): void => {
+    if (members.length > 0)
+      incidents.push({ type: 'advanceLeftOut', members, title, number, question, cause })
   }
-  if (held.length + leftOut === 0) return null
+  const held: HeldVotes = []
+  const leftOut: MemberId[] = []
+  let changed = 0
+  let code: 'advanceSecret' | 'advanceUncounted' | 'advanceOther' = 'advanceOther'
+  for (const group of given) {
+    const { title, election } = group.asked
+    const votes = group.votes.filter(
+      ([member]) => mayVote.has(member) && rightTo(view, trial, member).isInAdvance,
+    )
+    const members = votes.map(([member]) => member)
+    const fit = fitOf(group, putting, item, { advance, majorities })
+    if (typeof fit === 'string') {
+      if (fit === 'secret') code = 'advanceSecret'
+      if (fit === 'uncounted') code = 'advanceUncounted'
+      leftOut.push(...members)
+      leaveOut(members, title, fit)
+      continue
+    }
+    for (const [member, choice] of votes) held.push([member, fit.read(choice)])
+    if (!fit.change || votes.length === 0) continue
+    changed += votes.length
+    const { cause, rule } = fit.change
+    incidents.push({
+      type: 'advanceChanged',
+      members,
+      votes: votes.length,
+      titles: [title],
+      cause,
+      rule: election ? 'names' : rule,
+    })
+  }
+  const voteless = voters.filter((member) => !mayVote.has(member))
+  leaveOut(voteless, item.title, 'noVote')
+  const { roll } = assembly
+  const barred = voteless.filter(
+    (member) => roll.has(member) && member !== putting.census.presiding?.member,
+  ).length
   const notice =
-    leftOut > 0
-      ? refuse(unfit ?? 'advanceOther', { votes: leftOut })
+    leftOut.length + barred > 0
+      ? refuse(leftOut.length > 0 ? code : 'advanceBarred', { votes: leftOut.length + barred })
       : changed > 0
         ? refuse('advanceChanged', { votes: changed })
         : null
-  return { held, terms: { held: held.length, changed, leftOut }, notice }
-}
-
-/** Votes with names would show in a secret result, and an adoption has no count that could hold them. */
-function unfitFor({ mode, manner }: Putting): 'advanceSecret' | 'advanceUncounted' | null {
-  if (mode === 'secret' || manner === 'paper') return 'advanceSecret'
-  return manner === 'assent' ? 'advanceUncounted' : null
+  const terms =
+    held.length + leftOut.length > 0 ? { held: held.length, changed, leftOut: leftOut.length } : null
+  return { held, leftOut, terms, notice, incidents }
 }
 
 /** The question as it is counted, with the votes in advance that stand, and what has become of all that it held. */

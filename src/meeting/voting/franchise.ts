@@ -45,6 +45,25 @@ export function classIn(assembly: Counted, roll: Roll): Counted {
   return { ...narrowed, census: censusOf(rules, sums, false) }
 }
 
+/** The assembly in which these members do not count for the quorum by their votes in advance. */
+export function withoutAdvance(assembly: Counted, members: readonly MemberId[]): Counted {
+  const { rules, roll, standings, recorded } = assembly
+  const advance = new Set(standings.advance)
+  for (const member of members) advance.delete(member)
+  if (advance.size === standings.advance.size) return assembly
+  const narrowed = { ...assembly, standings: { ...standings, advance } }
+  const { entitled, present, represented, members: all, shares } = assembly.census
+  const sums = {
+    entitled,
+    present,
+    represented,
+    ...(all !== undefined && { members: all }),
+    ...(advance.size > 0 && { advance: advance.size }),
+    ...(shares && { shares: sharesIn(roll, narrowed) }),
+  }
+  return { ...narrowed, census: censusOf(rules, sums, rules.quorum?.at === 'opening' && recorded === true) }
+}
+
 type Franchise = Readonly<{
   barred: readonly MemberId[]
   census?: Readonly<{ class?: Census['class'] | undefined; presiding?: { member: MemberId } }>

@@ -54,7 +54,22 @@ class AnyAssembly extends SeededAssembly {
     const votes = meeting.advance.voters.map((member) => [member, this.choice()] as [number, never])
     this.poll = null
     const roles = kind === 'motion' ? ['yes', 'no', 'abstain'] : null
-    const asked = { title: 'Q', text: '', question: null, kind, answers, roles, election }
+    terms.question = `On item ${agenda.length}?`
+    const asked = {
+      title: 'Q',
+      text: '',
+      question: terms.question,
+      kind,
+      answers,
+      roles,
+      ...(election && {
+        election: {
+          method: election.method,
+          seats: election.seats,
+          ...(election.reopen && { reopen: true }),
+        },
+      }),
+    }
     meeting.view.assembly.advance.given.push({ item: agenda.length, asked, votes })
     Object.assign(terms, { item: agenda.length, advanceKnown: true })
     Object.assign(this.#before, { votes: new Map(votes), isAmended })
@@ -66,18 +81,32 @@ class AnyAssembly extends SeededAssembly {
     const { replacedBy, amended } = this.#advanceRules ?? {}
     if (mode === 'secret' || (manner ?? 'hands') !== 'hands') return []
     const writes = this.meeting.log.slice(from) as Write[]
+    const { attendees, assembly } = this.meeting.view
     const there = writes.flatMap(
       (one) => one?.openPoll?.assembly?.electors ?? one?.assembly?.electors?.people ?? [],
     )
     return Array.from(votes, ([member, answer]) => ({ member, answer: answer as never })).filter(
       ({ member, answer }) => {
         const wasThere = there.some((one) => one.member === member)
+        const wasAtStart = writes.some(
+          (one) =>
+            one?.openPoll?.assembly?.electors.some((elector) => elector.member === member) &&
+            !one.openPoll.assembly.held?.some(([held]) => held === member),
+        )
+        const holder =
+          this.#advanceRules.byHolder && !attendees.has(member) && assembly.valid.get(member)?.holder
+        const hasStayed = [member, holder].some(
+          (one) =>
+            one &&
+            !barred.includes(one) &&
+            (assembly.parts.hall.has(one) || attendees.get(one)?.presence.type === 'here'),
+        )
         const fate =
           barred.includes(member) || this.#isLeftOut(member)
             ? 'has no vote'
             : voted.includes(member)
               ? 'voted again'
-              : wasThere && (replacedBy === 'attending' || manner)
+              : wasThere && ((replacedBy === 'attending' && (wasAtStart || hasStayed)) || manner)
                 ? 'attended'
                 : isAmended && (amended === 'lapse' || (amended === 'yesLapses' && answer === 0))
                   ? 'lapsed'
@@ -150,7 +179,7 @@ class AnyAssembly extends SeededAssembly {
     const before = this.#visit?.member
     if (before && random.chance(0.7)) meeting.ask(1, { type: 'closebooth', user: before.id })
     const [isWaiting, way] = [this.#waiting.includes(one) && !this.#visit?.member, this.ways.get(one)]
-    const answer = meeting.ask(1, { type: 'openbooth', user: one })
+    const answer = meeting.ask(1, { type: 'openbooth', user: one, anyway: true })
     seen.add(`booth: ${answer}`)
     if (isWaiting && !this.#isLate) assert.equal(answer, 'done', `${one} is said to wait for the booth`)
     if (answer === 'done') {

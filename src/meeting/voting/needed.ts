@@ -19,7 +19,11 @@ export function majorityFor(
     if (election?.method === 'single')
       return election.by === 'shares' ? { ...moreThanHalf, by: 'shares' } : moreThanHalf
     // A vote on each name is treated like a motion.
-    return kind === 'motion' || election?.method === 'each' ? majorities['ordinary'] : null
+    if (kind !== 'motion' && election?.method !== 'each') return null
+    const { ordinary } = majorities
+    if (!ordinary || !election?.by || (election.by === 'shares') === countsShares(ordinary)) return ordinary
+    const { and: _, ...first } = ordinary
+    return { ...first, by: election.by }
   }
   // The name could be an inherited property, such as `constructor`.
   return typeof majority === 'string'

@@ -58,7 +58,9 @@ export function rightTo(
   const voter = voterFor(view, poll, people, member)
   // Nobody knows whose hand is among those that were counted, so in the hall attending is voting.
   const stands =
-    advance && (!entry || (advance.replacedBy === 'voting' && !poll.manner && entry.state === 'open'))
+    advance &&
+    (!entry ||
+      (!poll.manner && entry.state === 'open' && (advance.replacedBy === 'voting' || !attends(view, voter))))
   const is = (state: Right['state']): Right => ({ state, voter, by, ...(stands && { isInAdvance: true }) })
   if (!entry) {
     const roll = view.assembly?.roll
@@ -75,6 +77,11 @@ export function rightTo(
     isLost(view, member) || (holder !== undefined && !poll.barred.includes(holder) && isLost(view, holder))
   return is(isCutOff ? 'cutOff' : 'absent')
 }
+
+/** A check-in that was undone, or a connection that has ended, cancels no vote in advance. */
+const attends = ({ attendees, assembly }: Attendance, voter: MemberId | null): boolean =>
+  voter !== null &&
+  (assembly?.parts.hall.has(voter) === true || attendees.get(voter)?.presence.type === 'here')
 
 /** The rules may keep the vote of somebody who has voted in advance from their holder. */
 function voterFor(

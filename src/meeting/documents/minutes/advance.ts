@@ -36,19 +36,41 @@ export function advanceTexts({ advance, decision }: MinutesPoll, t: MinutesTexts
   )
 }
 
-/** Who has voted in advance, and when that was received. */
+/** For each member, what the incidents say of their votes, in order. */
+function remarksIn({ incidents = [] }: MinutesFacts, { t, times }: Wording): Map<number, string[]> {
+  const remarks = new Map<number, string[]>()
+  for (const one of incidents) {
+    if (!('titles' in one) && one.type !== 'advanceLeftOut') continue
+    const remark = t('advance.remark', {
+      type: one.type,
+      time: times.moment(one.at),
+      number: 'number' in one ? one.number : 0,
+    })
+    for (const member of one.members) remarks.set(member, [...(remarks.get(member) ?? []), remark])
+  }
+  return remarks
+}
+
+/** Who has voted in advance, when that was received, and which incidents concern it. */
 export function advanceVoters(facts: MinutesFacts, { t, times }: Wording): Block[] {
   const voters = sortedByLastName(facts.advanceVoters ?? [], t.language)
   const named = namingIn(facts)
   const isWeighed = voters.some(({ weight }) => weight !== undefined)
+  const remarks = remarksIn(facts, { t, times })
   return table(
-    [t('name'), ...(isWeighed ? [t('shares')] : []), t('advance.received')],
+    [
+      t('name'),
+      ...(isWeighed ? [t('shares')] : []),
+      t('advance.received'),
+      ...(remarks.size > 0 ? [t('incidents')] : []),
+    ],
     voters.map(({ id, name, weight = '0', at, receivedOn, enteredBy = '' }) => [
       named(name, id),
       ...(isWeighed ? [t.number(weight)] : []),
       receivedOn
         ? t('advance.onForm', { day: formatsOf(t).date(receivedOn), by: enteredBy })
         : t('advance.online', { time: times.moment(at) }),
+      ...(remarks.size > 0 ? [remarks.get(id)?.join('; ') ?? ''] : []),
     ]),
   )
 }

@@ -4,13 +4,18 @@ import { presets } from '../../assembly/presets.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import { advanceRulesText } from './advance.ts'
 import { type Block, type Fact, facts, section } from './block.ts'
-import { longSections } from './long.ts'
+import { incidentBlocks, longSections } from './long.ts'
 import { membersText, needsText, shareText } from './share.ts'
 import type { MinutesTexts, Wording } from './wording.ts'
 
-/** The rules of a meeting, or the terms of a long vote. */
-export const rulesSections = ({ rules, long }: MinutesFacts, wording: Wording): Block[] =>
-  long ? longSections(long, wording) : section('rules', wording.t('rules'), rulesInForce(rules, wording.t))
+/** The rules of a meeting, or the terms of a long vote, and the incidents. */
+export const rulesSections = ({ rules, long, incidents = [] }: MinutesFacts, wording: Wording): Block[] =>
+  long
+    ? longSections(long, wording)
+    : [
+        ...section('rules', wording.t('rules'), rulesInForce(rules, wording.t)),
+        ...section('incidents', wording.t('incidents'), incidentBlocks(incidents, wording)),
+      ]
 
 /** The source in rules that were stored before the French owners' preset had postal votes. */
 const withoutPostalVotes =

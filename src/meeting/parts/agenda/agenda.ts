@@ -4,7 +4,7 @@ import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { Wording } from '../../../hub/wording.ts'
 import { both, type Change } from '../../model/change.ts'
 import { changeIn, type Part, type PartTelling } from '../../model/part.ts'
-import type { Attendee, InAssembly } from '../../model/view.ts'
+import type { Attendee, InAssembly, Meeting } from '../../model/view.ts'
 import { hasOffice } from '../office/data.ts'
 import type { AgendaData } from './data.ts'
 import type { Floor } from '../floor/types.ts'
@@ -176,8 +176,8 @@ function propose({ assembly, state }: InAssembly, by: Attendee, patch: Patch): C
   return become(before, proposeItem(before, { ...patch, mover: by.name }, by.id, state !== 'pending'))
 }
 
-const isAtDesk = ({ assembly }: InAssembly, { id, admin }: Attendee): boolean =>
-  admin || hasOffice(assembly.parts.office, id, 'secretary')
+export const isAtDesk = ({ assembly }: Meeting, { id, admin }: Attendee): boolean =>
+  admin || hasOffice(assembly?.parts.office ?? [], id, 'secretary')
 
 /** A member's amendment waits for the chair. One that the desk enters is on the agenda at once. */
 function amend(meeting: InAssembly, by: Attendee, moved: Amending): Change | Rejection {

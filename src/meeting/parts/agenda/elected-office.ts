@@ -29,7 +29,7 @@ const officersOf = (meeting: InAssembly, item: Item | undefined): Officer[] =>
 
 /**
  * The officers once the agenda has become `after`. Whoever accepts takes the role over from those who were not elected
- * with them, and loses it if they decline after all or the vote is annulled.
+ * with them, and loses it if they decline after all or the vote is annulled. Then those whom they replaced return.
  */
 export function officersAfter(meeting: InAssembly, after: Agenda): OfficesData {
   const { agenda, office } = meeting.assembly.parts
@@ -37,8 +37,16 @@ export function officersAfter(meeting: InAssembly, after: Agenda): OfficesData {
   const earlier = changed.flatMap(({ id }) => officersOf(meeting, itemOf(agenda, id)))
   const elected = changed.flatMap((item) => officersOf(meeting, item))
   const added = elected.filter(({ user, role }) => !hasOffice(earlier, user, role))
-  const stays = ({ user, role }: Officer): boolean =>
+  const stays = ({ user, role, replaced }: Officer): boolean =>
     hasOffice(elected, user, role) ||
-    !(hasOffice(earlier, user, role) || added.some((one) => one.role === role))
-  return [...office.filter(stays), ...added.filter(({ user, role }) => !hasOffice(office, user, role))]
+    !((replaced && hasOffice(earlier, user, role)) || added.some((one) => one.role === role))
+  const replacedIn = (role: Officer['role']): Officer[] =>
+    office.flatMap((one) => (one.role !== role ? [] : stays(one) ? (one.replaced ?? []) : [one]))
+  const officers = office.filter(stays)
+  for (const one of added)
+    if (!hasOffice(office, one.user, one.role)) officers.push({ ...one, replaced: replacedIn(one.role) })
+  for (const { role, replaced = [] } of office)
+    if (!officers.some((one) => one.role === role))
+      for (const one of replaced) if (!hasOffice(officers, one.user, role)) officers.push(one)
+  return officers
 }

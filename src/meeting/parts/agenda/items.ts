@@ -1,4 +1,4 @@
-import { seatsIn } from './invitation/kinds.ts'
+import { seatsIn } from '../../../secretariat/item-kinds.ts'
 import { isDeepStrictEqual } from 'node:util'
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { MemberId } from '../../model/member.ts'

@@ -16,9 +16,10 @@ import { nameIn } from '../../voting/names.ts'
 import type { BoothData } from './data.ts'
 import { BoothFor, SetBooth } from './protocol.ts'
 import { boothVoters, hasBoothVote } from './voters.ts'
+import { boundTo } from '../../voting/ledger.ts'
 
 /** Checks a member in for the booth, and lets it cast their votes in the running question. */
-function open(meeting: InAssembly, by: Attendee, member: MemberId): Change | Rejection {
+function open(meeting: InAssembly, by: Attendee, member: MemberId, anyway = false): Change | Rejection {
   const { at, visited } = meeting.assembly.parts.booth
   if (at === member) return changeIn('booth', [])
   if (at !== null) return refuse('boothTaken', { name: nameIn(meeting, at) ?? '' })
@@ -26,9 +27,16 @@ function open(meeting: InAssembly, by: Attendee, member: MemberId): Change | Rej
   if (isRejection(checkedIn)) return checkedIn
   const [question, name = ''] = [questionOf(meeting.poll), nameIn(meeting, member)]
   if (!question || !hasBoothVote(meeting, member)) return refuse('noBoothVote', { name })
+  const hasVoted = boundTo(question.ledger, member).some(
+    (of) => question.ledger.entries.get(of)?.state === 'cast',
+  )
+  if (hasVoted && !anyway && !visited.includes(member)) return refuse('boothHasVoted', { name })
   const line = systemLine('boothOpened', { number: question.number, by: by.name, name })
   const write = { poll: question.id, member, by: by.id }
-  return both(checkedIn, changeIn('booth', [line], write, { at: member, visited: [...visited, member] }))
+  return both(
+    checkedIn,
+    changeIn('booth', [line], write, { at: member, visited: [...visited, member], cast: [] }),
+  )
 }
 
 /** Does nothing unless the booth is open for this member: a late command must not turn the next one away. */
@@ -57,14 +65,26 @@ export const booth: Part<'booth'> = {
   decide(meeting, by, command) {
     if (command.type === 'leavebooth') return close(meeting, by.id)
     if (command.type !== 'setbooth')
-      return command.type === 'openbooth' ? open(meeting, by, command.user) : close(meeting, command.user)
+      return command.type === 'openbooth'
+        ? open(meeting, by, command.user, command.anyway)
+        : close(meeting, command.user)
     if (meeting.state === 'finished') return refuse('alreadyFinished')
     const key = hashOf(command.key)
     return changeIn('booth', [systemLine('boothSetUp', { by: by.name })], { key }, { key })
   },
   build: (stored = { key: null, at: null, visited: [] }) => stored,
   pack: (state) => state,
-  apply({ assembly: { parts } }, fact) {
+  apply({ assembly: { parts }, attendees }, fact) {
+    const { at, cast = [] } = parts.booth
+    if (fact.type === 'voted' && at !== null) {
+      const own = fact.votes.flatMap(({ member, by = member }) => (by === at ? [member] : []))
+      // While their own device is connected, the vote may have come from there.
+      const isConnected = attendees.get(at)?.presence.type === 'here'
+      parts.booth = {
+        ...parts.booth,
+        cast: [...cast.filter((one) => !own.includes(one)), ...(isConnected ? [] : own)],
+      }
+    }
     if (fact.type === 'pollEnded') parts.booth = { ...parts.booth, at: null, visited: [] }
     if (fact.type === 'part' && fact.part === 'booth') parts.booth = { ...parts.booth, ...fact.fact }
   },

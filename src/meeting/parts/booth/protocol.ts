@@ -10,6 +10,7 @@ export const SetBooth = v.object({
 export const BoothFor = v.object({
   type: v.picklist(['openbooth', 'closebooth']),
   user: idField(missing('user')),
+  anyway: v.exactOptional(v.boolean(invalid('anyway'))),
 })
 
 /** Each command of a booth names the member for whom it acts, so that a late one never counts for the next. */

@@ -11,7 +11,8 @@ export type Role = 'chair' | 'secretary' | 'teller' | 'checker' | 'usher'
 /** The offices that an election can give. */
 export type ElectedOffice = 'chair' | 'secretary'
 
-export type Officer = { user: MemberId; name: string; role: Role }
+/** `replaced` is set for somebody who was elected: those who return if that is undone. Clients are not sent it. */
+export type Officer = { user: MemberId; name: string; role: Role; replaced?: Officer[] }
 
 export const hasOffice = (officers: readonly Officer[], member: MemberId, role: Role): boolean =>
   officers.some((officer) => officer.user === member && officer.role === role)

@@ -47,7 +47,8 @@ export function changeOffices(before: OfficesData, after: OfficesData, by: Membe
   return changeIn('office', lines, changes, { type: 'officesChanged', officers: after })
 }
 
-const eventOf = (officers: OfficesData) => ({ type: 'offices', data: officers }) as const
+const eventOf = (officers: OfficesData) =>
+  ({ type: 'offices', data: officers.map(({ user, name, role }) => ({ user, name, role })) }) as const
 
 export const office: Part<'office'> = {
   commands: { appoint: { for: 'chair', read: (json) => readFields(Appoint, json) } },

@@ -41,8 +41,10 @@ export function Visit({ poll, member, votes, ballots, onDone, ...props }: VisitP
     paper: ballots?.paper(vote.for) ?? { state: 'asked' },
   }))
   const isSending = isUnderWay(state, 'vote') || held.some(({ paper }) => paper.state === 'sealed')
-  const isToVote = held.some(({ state, paper }) =>
-    isSecret ? state !== 'taken' && (paper.state === 'ready' || poll.phase === 'papers') : state === 'open',
+  const isToVote = held.some(({ state, paper, answer }) =>
+    isSecret
+      ? state !== 'taken' && (paper.state === 'ready' || poll.phase === 'papers')
+      : state !== 'taken' && answer === null,
   )
   const done = isSending ? null : onDone
   useIdle(isSending || poll.phase === 'papers' ? null : isToVote ? idleMs : doneMs, onDone)
@@ -57,6 +59,9 @@ export function Visit({ poll, member, votes, ballots, onDone, ...props }: VisitP
         <Question state={state} poll={poll} />
         {shares !== '' && <b>{shares}</b>}
         <OnPaper state={state} />
+        {!isSecret && votes.some((vote) => vote.state === 'cast' && vote.answer === null) && (
+          <Alarm text={t('hasVoted')} />
+        )}
         {state.refusals.map(
           (refusal) =>
             refusal.command?.type === 'vote' && <Alarm key={refusal.key} text={refusalText(refusal)} />,

@@ -63,7 +63,8 @@ export async function answerFor(
   if (typeof own === 'string') return { tone: 'neither', sentence: t(`cannot.${unchecked[own]}`) }
   const findings = archive ? await addArchive(own, archive, { ...kept, proofs }, report) : own
   if (typeof findings === 'string') return { tone: 'neither', sentence: findings }
-  const wrong = findings.checks.filter(({ ok }) => ok === false)
+  // An extract that proves nothing need not be false, and has its own answer below.
+  const wrong = findings.checks.filter(({ ok, check }) => ok === false && check !== 'extract')
   // A damaged file matters more than a code that is not in it.
   const fault = wrong.find(({ check }) => !typedChecks.has(check)) ?? wrong[0]
   if (fault) {

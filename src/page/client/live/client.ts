@@ -129,6 +129,21 @@ export class MeetingClient {
     this.#update({ ...this.state, queue: commandQueue.answered(this.state.queue, id) })
   }
 
+  /** Gives a command again in spite of votes in advance. It keeps its id, for which its form waits. */
+  confirm({ key, command }: Refusal): void {
+    const known = command && { ...command, advanceKnown: true }
+    if (known) this.#update(states.command(this.state, key, known, steadyNow()))
+    this.dismissRefusal(key)
+    this.#sendDue()
+  }
+
+  decline({ key }: Refusal): void {
+    const refusals = this.state.refusals.map((one): Refusal =>
+      one.key === key ? { ...one, isDeclined: true } : one,
+    )
+    this.#update({ ...this.state, refusals })
+  }
+
   dismissRefusal(key: string): void {
     const refusals = this.state.refusals.filter((refusal) => refusal.key !== key)
     this.#update({ ...this.state, refusals })

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks'
 import { useTools } from './hooks.ts'
 import type { Command } from './protocol.ts'
-import { isUnderWay, type State } from './state.ts'
+import { isUnderWay, pendingIn, type State } from './state.ts'
 
 /** Returns what a button does to give a command: null without a connection, or while one of its kind is under way. */
 export function useGive(state: State): (command: Command) => (() => void) | null {
@@ -15,11 +15,11 @@ export function useSend(state: State, onStored: () => void): ((command: Command)
   const { client } = useTools()
   const [sent, setSent] = useState<string | null>(null)
   useEffect(() => {
-    const { queue, refusals } = client.state
-    if (sent === null || queue.some(({ id }) => id === sent)) return
+    const { refusals } = client.state
+    if (sent === null || pendingIn(client.state).includes(sent)) return
     setSent(null)
     if (!refusals.some(({ key }) => key === sent)) onStored()
-  }, [sent, state.queue])
+  }, [sent, state.queue, state.refusals])
   if (sent !== null || state.phase.type !== 'in') return null
   return (command) => {
     for (const one of state.refusals) if (one.command?.type === command.type) client.dismissRefusal(one.key)

@@ -48,7 +48,24 @@ export type Phase =
   | { type: 'left' }
 
 /** A final refusal to show to the user. `command` is null if it was not about one of their commands. */
-export type Refusal = { key: string; text: string; code?: string; values?: Values; command: Command | null }
+export type Refusal = {
+  key: string
+  text: string
+  code?: string
+  values?: Values
+  command: Command | null
+  isDeclined?: true
+}
+
+/** Whether the user has yet to say if the command is to be given in spite of votes in advance. */
+export const isUnconfirmed = ({ code, isDeclined }: Refusal): boolean =>
+  code === 'advanceAffected' && !isDeclined
+
+/** The ids of the commands whose outcome is still open. */
+export const pendingIn = ({ queue, refusals }: State): string[] => [
+  ...queue.map(({ id }) => id),
+  ...refusals.filter(isUnconfirmed).map(({ key }) => key),
+]
 
 /** The members whom a chair can name, present or not. `isPart`: there are more, which the server finds by name. */
 export type Members = Readonly<{ people: ReadonlyMap<number, Absent['people'][number]>; isPart: boolean }>

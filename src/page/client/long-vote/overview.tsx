@@ -157,7 +157,9 @@ function standingOf(data: VoteData, rows: readonly Row[]): string[] {
         ...own,
       ]
     case 'over':
-      return kind === 'advance' ? [t('over.advance'), t('over.advanceMore')] : [t('over')]
+      return kind === 'advance'
+        ? [t('over.advance'), ...(data.questions.length > 0 ? [t('over.advanceMore')] : [])]
+        : [t('over')]
     case 'open':
       if (answers.length > 0 && answers.every(({ way }) => way === 'paper'))
         return [t('stored.onPaper'), t('stored.onPaperMore')]

@@ -2,6 +2,7 @@ import { useCallback, useEffect, useRef, useState } from 'preact/hooks'
 import { read, request } from '../kit/request.ts'
 import { useAwaiting } from './awaiting.ts'
 import { t } from './texts.ts'
+import { askAboutAdvance } from './ask-advance.tsx'
 
 type Values = Readonly<Record<string, string | number>>
 
@@ -54,6 +55,8 @@ export async function send<Answer>(method: string, address: string, body?: unkno
   }
   if (response.ok && answer !== null) return answer as Answer
   const { code, text, error = code, message = text, values } = (answer ?? {}) as RefusalData
+  if (error === 'advanceAffected' && (await askAboutAdvance(values ?? {})))
+    return await send(method, `${address}${address.includes('?') ? '&' : '?'}advanceKnown=true`, body)
   if (error === 'signedOut') dispatchEvent(new Event(signedOut))
   throw new Refused(error ?? (response.status === 500 ? 'failed' : 'unreachable'), values, message)
 }

@@ -1,9 +1,4 @@
-import {
-  guess,
-  isBoardsDischarge,
-  majorityOn,
-  seatsIn,
-} from '../../../../meeting/parts/agenda/invitation/kinds.ts'
+import { guess, isBoardsDischarge, majorityOn, seatsIn } from '../../../../secretariat/item-kinds.ts'
 import { maxNames } from '../../../../meeting/voting/marks.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Item } from '../../live/assembly/items.ts'

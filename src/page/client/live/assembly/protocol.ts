@@ -133,7 +133,7 @@ export type AssemblyCommand =
   | { type: 'confirmcount'; poll: number; version: number }
   | { type: 'adopt' | 'object'; poll: number }
   | { type: 'setbooth'; key: string }
-  | { type: 'openbooth' | 'closebooth'; user: number }
+  | { type: 'openbooth' | 'closebooth'; user: number; anyway?: true }
   | { type: 'leavebooth' }
   | FloorCommand
 

@@ -23,7 +23,7 @@ export type Action = {
   /** Whether the user may let that vote stand instead: some laws give a rejected motion a second vote. */
   mayStand?: boolean
   /** A question that the user has to answer first. */
-  ask?: { title: Key; more: Key; yes: Key }
+  ask?: { title: Key; more: Key; yes: Key; also?: string }
 }
 
 /** The main button, the one beside it, and the rarer actions, which are links. */
@@ -201,10 +201,13 @@ function atVote(
     return { main: { says: 'wait.ballots' }, beside: extend(1), links: [extend(5), abort] }
   const more = phase === 'urn' ? 'ask.countSecret' : isAsked(state) ? 'ask.countYours' : 'ask.countMore'
   const n = (papers ?? online) - (cast - (hall?.cast ?? 0))
+  const { at, waiting = [] } = state.hall.booth ?? {}
+  const names = [...(at ? [at] : []), ...waiting].map(({ name }) => name)
+  const booth = names.length > 0 && { also: t('ask.countBooth', { n: names.length, names: t.list(names) }) }
   return {
     main: {
       ...{ says: 'do.count', values: { n }, give: [{ type: 'endpoll', poll, to: 'count' }] },
-      ...(n > 0 && { ask: { title: 'ask.count', more, yes: 'do.count' } }),
+      ...(n > 0 && { ask: { title: 'ask.count', more, yes: 'do.count', ...booth } }),
     },
     beside: extend(1),
     links: [extend(5), abort],

@@ -90,6 +90,7 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
           onClose={() => setAsking(false)}
         >
           {!stands && <p>{t(ask.more, values)}</p>}
+          {ask.also && <p dir="auto">{ask.also}</p>}
           {annuls && (
             <Text
               id="annul-reason"

@@ -12,7 +12,7 @@ import { Recounts } from '../question/index.ts'
 import { actionsOf, undoOpening } from './actions.ts'
 import { AgendaColumn } from './agenda-column.tsx'
 import { ActionButton, type Change } from './buttons.tsx'
-import { MainButtons, Refusals, type Tab, Tabs } from './foot.tsx'
+import { AskAboutAdvance, MainButtons, Refusals, type Tab, Tabs } from './foot.tsx'
 import { Asleep, isCalling } from './asleep.tsx'
 import { Head } from './head.tsx'
 import { Middle } from './middle.tsx'
@@ -182,6 +182,7 @@ export function Desk({ state, settings, connection, Talk }: Common & { state: St
           {!isWide && <Tabs shown={tab} state={talk} onShow={showTab} />}
         </Footer>
       </main>
+      <AskAboutAdvance state={state} />
       <div class="desk-side" role="complementary" aria-label={t('side')} {...pane('talk')}>
         {floor && meeting?.state === 'open' && (
           <Contained>

@@ -5,10 +5,11 @@ import { useTools } from '../../live/hooks.ts'
 import type { Command } from '../../live/protocol.ts'
 import { named } from '../../live/refusals.ts'
 import { deskRefusalText } from '../../forms/terms/refusals.ts'
-import type { State } from '../../live/state.ts'
+import { isUnconfirmed, type State } from '../../live/state.ts'
 import type { Actions } from './actions.ts'
 import { ActionButton, type Change } from './buttons.tsx'
 import { t } from '../../forms/terms/texts.ts'
+import { AskDialog } from '../../kit/dialog.tsx'
 
 /** A vote can end by itself just before the chair presses "End and count", and the press must not skip its result. */
 const holdMs = 600
@@ -42,7 +43,9 @@ const ofTheStep: ReadonlySet<Command['type'] | undefined> = new Set([
 /** Why the server has refused something, above the main button. `step` changes whenever the desk goes on. */
 export function Refusals({ state: { refusals }, step }: { state: State; step: string }): JSX.Element {
   const { client } = useTools()
-  const shown = refusals.filter(({ command }) => command?.type !== 'message')
+  const shown = refusals.filter(
+    ({ command, code }) => command?.type !== 'message' && code !== 'advanceAffected',
+  )
   const earlier = useRef(shown)
   useLayoutEffect(() => {
     for (const { key, command } of earlier.current)
@@ -71,6 +74,25 @@ export function Refusals({ state: { refusals }, step }: { state: State; step: st
         </>
       )}
     </div>
+  )
+}
+
+/** Asks before any command that concerns votes in advance. */
+export function AskAboutAdvance({ state }: { state: State }): JSX.Element | null {
+  const { client } = useTools()
+  const asked = state.refusals.find(isUnconfirmed)
+  if (!asked) return null
+  return (
+    <AskDialog
+      key={asked.key}
+      title={t('ask.advance')}
+      yes={t('do.goAhead')}
+      no={t('do.back')}
+      onYes={() => client.confirm(asked)}
+      onClose={() => client.decline(asked)}
+    >
+      <p>{deskRefusalText(asked)}</p>
+    </AskDialog>
   )
 }
 

@@ -12,6 +12,11 @@ export function CheckIn({ state }: { state: State }): JSX.Element | null {
   return part && <part.Door state={state} />
 }
 
+export function AtBooth({ state }: { state: State }): JSX.Element | null {
+  const { part } = usePart('hall', state.hall.booth !== undefined)
+  return part && <part.BoothQueue state={state} />
+}
+
 type FewProps = { people: number | undefined; areAgreed: boolean; onAgree: (areAgreed: boolean) => void }
 
 /** A secret vote with few on paper starts only if the chair ticks that they know what that means. */

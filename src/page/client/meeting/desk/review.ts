@@ -1,4 +1,4 @@
-import { isUncontested } from '../../../../secretariat/uncontested.ts'
+import { isUncontested, onEachName } from '../../../../secretariat/uncontested.ts'
 import { majorityFor, quorumFor } from '../../../../meeting/voting/needed.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import { byLastName } from '../../../../meeting/model/last-name.ts'
@@ -41,16 +41,15 @@ export const candidatesLeft = ({ candidates, outcome }: Item): Item['candidates'
 export const namesIn = (item: Item): string[] =>
   candidatesLeft(item).flatMap(({ name, stands }) => (stands ? [name] : []))
 
-function shortOf({ assembly, refusals }: State, terms: Draft): Reviewed['short'] {
+function shortOf(state: State, terms: Draft): Reviewed['short'] {
+  const { assembly, refusals } = state
   const { kind = 'plain', majority: chosen = null } = terms
   if (!assembly || kind === 'plain') return null
-  if (terms.class) {
-    // The desk does not know who of a class is there, so it goes by the server's refusal.
-    const refused = refusals.findLast(({ code }) => code?.startsWith('noQuorum'))
-    return refused
-      ? { here: Number(refused.values?.['here'] ?? 0), needed: Number(refused.values?.['needed'] ?? 0) }
-      : null
-  }
+  // The desk does not know who of a class is there, or whose votes in advance are left out. It goes by the server's refusal.
+  const refused = refusals.findLast(({ code }) => code?.startsWith('noQuorum'))
+  if (refused && (terms.class || isAdvanceTold(state, terms)))
+    return { here: Number(refused.values?.['here'] ?? 0), needed: Number(refused.values?.['needed'] ?? 0) }
+  if (terms.class) return null
   const majority = majorityFor(assembly.rules, { ...terms, kind, majority: chosen })
   const here = assembly.present + (assembly.presentAlone ? 0 : assembly.represented) + (assembly.advance ?? 0)
   const { needed, quorate } = quorumFor(majority ?? null, assembly, here)
@@ -79,8 +78,8 @@ export const isSecretAgain = ({ result }: State, { repeats, answers }: Draft): b
 
 /** Whether the server has told the chair what this very question would do to the votes in advance. */
 export function isAdvanceTold({ refusals }: State, terms: Draft): boolean {
-  const gist = ({ item, question, answers, mode, manner, election, bloc }: Draft): string =>
-    JSON.stringify([item, question, answers.toSorted(), mode, manner, election, bloc])
+  const gist = ({ item, question, answers, mode, manner, election, bloc, majority, barred }: Draft): string =>
+    JSON.stringify([item, question, answers.toSorted(), mode, manner, election, bloc, majority, barred])
   return refusals.some(
     ({ code, command }) =>
       code?.startsWith('advance') && command?.type === 'newpoll' && gist(command) === gist(terms),
@@ -106,8 +105,12 @@ export function reviewOf({ bloc, ...terms }: Draft): Review {
 }
 
 /** An election as one motion on all its names. */
-function asBloc(listing: Draft, together: Together): Draft {
-  const { election: _, answers, ...terms } = listing
+function asBloc(listing: Draft, together: Together, { assembly }: State): Draft {
+  const { election, answers, ...terms } = listing
+  if (election?.by && assembly)
+    terms.majority ??=
+      majorityFor(assembly.rules, { kind: 'election', majority: null, election: onEachName(election) }) ??
+      null
   const motion = { ...terms, kind: 'motion', answers: blankTerms().answers, bloc: answers } as const
   return together === 'bloc' ? motion : { ...withMode(motion, 'named'), manner: 'assent' }
 }
@@ -131,13 +134,10 @@ export function reviewed(state: State, { terms: given, asksEach, fewAgree, ...re
     ...tidied,
     answers: election?.reopen && answers.length > 0 ? [...answers, t('usual.reopen')] : answers,
     ...(election && {
-      election:
-        isUnopposed && asksEach
-          ? { method: 'each', seats, ...(election.leastCast && { leastCast: election.leastCast }) }
-          : { ...election, seats },
+      election: isUnopposed && asksEach ? onEachName({ ...election, seats }) : { ...election, seats },
     }),
   }
-  const asked = together ? asBloc(listing, together) : listing
+  const asked = together ? asBloc(listing, together, state) : listing
   if (asked.class?.name.trim() === '') asked.class = { ...asked.class, name: t('usual.class') }
   const short = shortOf(state, asked)
   const few = fewOf(state, asked)

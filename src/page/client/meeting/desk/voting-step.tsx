@@ -11,7 +11,7 @@ import { Heading, Wording } from './heading.tsx'
 import { missingNow } from './missing.ts'
 import { itemWith } from './order.ts'
 import { t } from '../../forms/terms/texts.ts'
-import { HallCount } from './hall.tsx'
+import { AtBooth, HallCount } from './hall.tsx'
 
 type VoteProps = { state: State; poll: Poll }
 
@@ -82,6 +82,7 @@ function Count({ state, poll }: VoteProps): JSX.Element {
       {isChair(state) && poll.kind && (phase ?? 'papers') === 'papers' && (
         <WhoIsMissing state={state} poll={poll} left={left} />
       )}
+      <AtBooth state={state} />
     </section>
   )
 }

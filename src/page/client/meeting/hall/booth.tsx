@@ -7,6 +7,7 @@ import type { State } from '../../live/state.ts'
 import { Link, MainButton } from '../../ballot/step.tsx'
 import { labelOf } from './label.ts'
 import { t } from './texts.ts'
+import { useTools } from '../../live/hooks.ts'
 
 /** Whether the running vote is one that is cast at the booth. */
 export const isForBooth = ({ poll, hall }: State): boolean =>
@@ -16,7 +17,10 @@ export const isForBooth = ({ poll, hall }: State): boolean =>
 export function BoothQueue({ state }: { state: State }): JSX.Element | null {
   const give = useGive(state)
   const { at = null, waiting = [] } = state.hall.booth ?? {}
-  if (!isForBooth(state) || (!at && waiting.length === 0)) return null
+  const { client } = useTools()
+  const warned = state.refusals.findLast(({ code }) => code === 'boothHasVoted')
+  const insist = warned?.command?.type === 'openbooth' && give({ ...warned.command, anyway: true })
+  if (!isForBooth(state) || (!at && !insist && waiting.length === 0)) return null
   return (
     <ul class="hall-rows hall-booth" aria-label={t('booth.title')}>
       {at && (
@@ -26,6 +30,19 @@ export function BoothQueue({ state }: { state: State }): JSX.Element | null {
             look="quiet"
             label={t('booth.close')}
             onPress={give({ type: 'closebooth', user: at.id })}
+          />
+        </li>
+      )}
+      {insist && !at && (
+        <li class="spread">
+          <bdi>{warned.values?.['name']}</bdi>
+          <MainButton
+            look="slim"
+            label={t('booth.openAnyway')}
+            onPress={() => {
+              client.dismissRefusal(warned.key)
+              insist()
+            }}
           />
         </li>
       )}

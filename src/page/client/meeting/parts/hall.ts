@@ -2,3 +2,4 @@
 import '../hall/hall.css'
 export { Counting } from '../hall/counting.tsx'
 export { Door } from '../hall/door.tsx'
+export { BoothQueue } from '../hall/booth.tsx'

@@ -2,7 +2,7 @@ import { type ComponentChildren, createContext, type JSX } from 'preact'
 import { useContext, useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { useTools } from '../../live/hooks.ts'
 import type { Command } from '../../live/protocol.ts'
-import type { State } from '../../live/state.ts'
+import { pendingIn, type State } from '../../live/state.ts'
 import { t } from '../../forms/rules/texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
 
@@ -91,7 +91,7 @@ export function useSend(
   const { client } = useTools()
   const [sent, setSent] = useState<readonly string[] | null>(null)
   useEffect(() => {
-    if (!sent || client.state.queue.some(({ id }) => sent.includes(id))) return
+    if (!sent || pendingIn(client.state).some((id) => sent.includes(id))) return
     setSent(null)
     if (!client.state.refusals.some(({ key }) => sent.includes(key))) onDone()
   }, [sent, queue, refusals])

@@ -5,6 +5,7 @@ import { PaperAnswer } from './paper-answer.tsx'
 import { t } from './texts.ts'
 import { Corrections } from './corrections.tsx'
 import { Untold } from './untold.tsx'
+import { Incidents } from './incidents.tsx'
 
 /** How many have voted before a meeting, and the way to enter the forms that come back. */
 export function AdvanceVotes({ id }: { id: number }): JSX.Element {
@@ -19,6 +20,7 @@ export function AdvanceVotes({ id }: { id: number }): JSX.Element {
       </h3>
       <p class="hint">{t(questions.length > 0 ? 'advance.about' : 'advance.noQuestions')}</p>
       <Untold desk={desk} />
+      <Incidents desk={desk} />
       {questions.length > 0 && (
         <PaperAnswer
           desk={desk}

@@ -20,7 +20,10 @@ type Props = {
 
 /** Enters answers that came on paper, one member after another. */
 export function PaperAnswer({ desk, back, onSend, reload }: Props): JSX.Element {
-  const { voters, questions, zone, now } = desk
+  const { voters, forms = [], zone, now } = desk
+  const [form, setForm] = useState<string | undefined>()
+  const questions =
+    forms.length > 1 ? (forms.find(({ code }) => code === form)?.questions ?? []) : desk.questions
   const today = wallTimeOf(now, zone).slice(0, 10)
   const action = useAction(t)
   const [member, choose] = useState<number | null>(null)
@@ -38,9 +41,10 @@ export function PaperAnswer({ desk, back, onSend, reload }: Props): JSX.Element 
     })
     setEntered(null)
     if (!voter) throw new Refused('nobodyChosen')
+    if (forms.length > 1 && form === undefined) throw new Refused('whichForm')
     if (answers.length === 0) throw new Refused('nothingMarked')
     try {
-      await onSend({ member: voter.id, receivedOn, answers })
+      await onSend({ member: voter.id, receivedOn, answers, form })
     } finally {
       // After a refusal too, the next attempt has to know what is stored.
       await reload()
@@ -48,6 +52,7 @@ export function PaperAnswer({ desk, back, onSend, reload }: Props): JSX.Element 
     setEntered(voter.name)
     choose(null)
     setChoices({})
+    setForm(undefined)
   }
   const beside = (
     <>
@@ -71,6 +76,27 @@ export function PaperAnswer({ desk, back, onSend, reload }: Props): JSX.Element 
           onInput={({ currentTarget }) => setDay(currentTarget.value)}
         />
       </Field>
+      {forms.length > 1 && (
+        <Field label={t('paper.form')}>
+          <select
+            value={form ?? '-'}
+            onChange={({ currentTarget }) => {
+              setForm(currentTarget.value)
+              setChoices({})
+            }}
+          >
+            <option value="-" hidden>
+              …
+            </option>
+            {forms.map(({ code }) => (
+              <option key={code} value={code}>
+                {code || t('paper.noVersion')}
+              </option>
+            ))}
+          </select>
+        </Field>
+      )}
+      {form !== undefined && form !== forms[0]?.code && <p class="caution">{t('paper.oldForm')}</p>}
       {questions.map((question) => {
         const { item, label, answers, election } = question
         const choice = choices[item] ?? null

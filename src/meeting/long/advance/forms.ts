@@ -1,0 +1,35 @@
+// An answer on paper is entered for the version of the form on which it was given.
+
+import type { ISql } from 'postgres'
+import { formCode, type Printed, readPresentForm } from '../../../secretariat/advance-forms.ts'
+import type { Question } from '../questions.ts'
+import type { Vote } from '../read.ts'
+import { refused } from '../refused.ts'
+import { questionsOn } from './read.ts'
+
+/** The present version, and then the others that were printed, the newest first. */
+export async function readForms(
+  sql: ISql,
+  { meeting, kind }: Vote,
+): Promise<{ code: string; questions: Question[] }[]> {
+  const present = kind === 'advance' && (await readPresentForm(sql, meeting))
+  if (!present) return []
+  const code = formCode(present)
+  const printed = await sql<{ code: string; printed: Printed }[]>`
+    select code, printed from plenum.advance_form where meeting_id = ${meeting} and printed <> 'null' order by printed_at desc`
+  return [{ code, printed: present }, ...printed.filter((one) => formCode(one.printed) !== code)].map(
+    (one) => ({
+      code: one.code,
+      questions: questionsOn(one.printed),
+    }),
+  )
+}
+
+/** The vote as that form asked it. The version may be left out as long as there is only one. */
+export async function asPrinted(sql: ISql, vote: Vote, code: string | undefined): Promise<Vote> {
+  const forms = await readForms(sql, vote)
+  if (code === undefined && forms.length < 2) return vote
+  const form = forms.find((one) => one.code === code)
+  if (!form) throw refused('whichForm')
+  return { ...vote, questions: form.questions }
+}

@@ -80,8 +80,9 @@ export type MeetingData = MeetingSummary &
     agenda: readonly Readonly<{ id: number; label: string; title: string }>[]
     papers: readonly Paper[]
     guests: readonly Guest[]
-    /** Whether its rules allow votes in advance or it has incidents of them, and it is not open yet. */
+    /** Whether its rules allow votes in advance, and it is not open yet. */
     takesAdvance: boolean
+    hasAdvanceIncidents: boolean
   }>
 
 export type OrganiserData = Readonly<{ id: number; name: string; sessions: number }>

@@ -175,10 +175,7 @@ export async function listMeetings(sql: ISql, only: number | null = null): Promi
     order by m.dateandtime desc, m.id desc`
 }
 
-type MoreRow = Omit<MeetingData, keyof MeetingSummary | 'takesAdvance'> & {
-  rules: SharedRules | null
-  hasIncidents: boolean
-}
+type MoreRow = Omit<MeetingData, keyof MeetingSummary | 'takesAdvance'> & { rules: SharedRules | null }
 
 export async function readMeeting(sql: ISql, id: number): Promise<MeetingData> {
   const [summary] = await listMeetings(sql, id)
@@ -193,14 +190,10 @@ export async function readMeeting(sql: ISql, id: number): Promise<MeetingData> {
       (select coalesce(json_agg(json_build_object('id', user_id, 'name', fullname, 'email', email) order by user_id), '[]')
         from plenum.invited_guest join membership_member on user_id = member_id where meeting_id = m.id) guests,
       (select rules from plenum.assembly where meeting_id = m.id) rules,
-      exists (select from plenum.long_incident where meeting_id = m.id) "hasIncidents"
+      exists (select from plenum.long_incident where meeting_id = m.id)
+        and exists (select from plenum.advance_question where meeting_id = m.id) "hasAdvanceIncidents"
     from membership_meeting m where m.id = ${id}`
   if (!summary || !more) throw noMeeting(id)
-  const { rules, hasIncidents, ...lists } = more
-  return {
-    ...summary,
-    ...lists,
-    takesAdvance:
-      summary.state === 'pending' && ((hasIncidents && !summary.until) || rules?.advance !== undefined),
-  }
+  const { rules, ...lists } = more
+  return { ...summary, ...lists, takesAdvance: summary.state === 'pending' && rules?.advance !== undefined }
 }

@@ -155,7 +155,8 @@ export async function guardAdvance<Result>(
   )
   const notices = noticesOf(before ?? after, after, [...new Set(standing)])
   const lapsing = votesIn(news, 'advanceLapsed')
-  const votes = lapsing + (notices.length > 0 ? standing.length : votesIn(news, 'advanceChanged'))
+  const losesPaper = notices.some(({ type }) => type === 'advancePaperRemoved')
+  const votes = lapsing + (losesPaper ? standing.length : votesIn(news, 'advanceChanged'))
   if (votes > 0 && !isKnown) throw new AdvanceAffected(votes, lapsing)
   for (const incident of [...earlier, ...news, ...notices]) await recordIncident(tx, meeting, incident)
   return { result, hasNews: earlier.length + news.length > 0 }

@@ -99,7 +99,7 @@ test('pasting the agenda with a full stop asks first, and the votes that lapse m
   await mailed('Eva', said)
 })
 
-test('each way to the agenda, the rules, the date and the papers asks first, and harmless acts do not', async () => {
+test('each way to the agenda, the rules and the papers asks first, and harmless acts do not', async () => {
   const { id, desk, give, vote } = await prepare([ben], 'lapse', [roof, council])
   await vote.cast(ben, null, [1, 0, 0])
   const { rules } = await vote.desk()
@@ -138,7 +138,6 @@ test('each way to the agenda, the rules, the date and the papers asks first, and
   const paper = await club.ok('POST', `/meetings/${id}/papers?name=offer.pdf`, pdf)
   const moved = { ...somePlan, chairs: [ada], when: '2099-04-01T19:00' }
   for (const [method, path, body] of [
-    ['PUT', '', moved],
     ['PUT', `/papers/${paper.id}`, { item: 1 }],
     ['DELETE', `/papers/${paper.id}`],
   ] as const)
@@ -154,7 +153,7 @@ test('each way to the agenda, the rules, the date and the papers asks first, and
     rules: { ...rules, quorum: null, majorities: { ...rules.majorities, strict } },
   })
   assert.deepEqual([(await vote.as(ben, 'json')).json.answers.length, await noticesOf(vote, ben)], [2, []])
-  await club.ok('PUT', `/meetings/${id}?advanceKnown=true`, moved)
+  await club.ok('PUT', `/meetings/${id}`, moved)
   assert.equal((await club.run('rules', `${id}`, withoutAdvance, '-advanceknown')).code, 0)
   assert.deepEqual(await noticesOf(vote, ben), ['advanceMoved', 'advanceLapsed rules'])
   await give({ type: 'rules', rules })
@@ -163,8 +162,8 @@ test('each way to the agenda, the rules, the date and the papers asks first, and
     (await club.call('POST', `/meetings/${id}/papers?name=new.pdf&item=1`, pdf)).json.error,
     'advancePapers',
   )
-  assert.match(await ask(desk, { type: 'finish' }), /2 would lapse/)
-  await give({ type: 'finish', advanceKnown: true })
+  assert.match(await ask(desk, { type: 'finish', advanceKnown: false }), /2 would lapse/)
+  await give({ type: 'finish' })
   assert.deepEqual((await noticesOf(vote, ben)).slice(2), ['advanceRestored', 'advanceLapsed unput'])
   await signedMinutes(vote)
 })

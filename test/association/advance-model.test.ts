@@ -177,6 +177,8 @@ async function play(
     desk = await far.join(id, chair)
   }
   async function loseAnswer(now: Shown, member: number): Promise<void> {
+    // A mail that is being sent during the backup would wait until its claim runs out.
+    await mailIsOut()
     const [file, kept] = [await backUp(club), structuredClone(model)]
     await online(now, member)
     await restore(club, file, { flags, args: ['-real'], others: nodes.slice(1) })

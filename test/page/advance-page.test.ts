@@ -121,6 +121,9 @@ suite('votes before a meeting', { skip }, async () => {
     await desk.locator('.desk-voting').waitFor()
     await phone.reload()
     await see(phone, 'left-out', phone.getByText('were left out of vote 2'))
+    await office.reload()
+    await see(office, 'left-out-office', office.getByText('were left out of vote 2').first())
+    assert.equal(await button(office, 'Enter the answer').count(), 0)
 
     const minutes = await open(`${await vote.pathOf(ada)}/minutes`, laptop)
     await see(minutes, 'minutes', minutes.getByRole('columnheader', { name: 'In advance' }))
@@ -168,7 +171,7 @@ suite('votes before a meeting', { skip }, async () => {
     await see(
       office,
       'old-form',
-      office.getByText('The papers were changed.'),
+      office.getByRole('listitem').getByText('The papers were changed.'),
       office.getByText('Enter it as it is.'),
     )
     await reach(office.getByRole('radio', { name: 'Yes' }))

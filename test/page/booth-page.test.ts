@@ -166,7 +166,7 @@ suite('the booth', { skip }, async () => {
   })
 
   test('the desk says who waits for it, and it shows no answer that was cast on a phone', async (t) => {
-    const { meeting, chairs, enter } = await stageAssembly(t, served, 3)
+    const { meeting, chairs } = await stageAssembly(t, served, 3)
     const [code, question] = ['A'.repeat(16), 'Raise the fee?']
     const phone = await meeting.join(2, v1)
     await chairs(
@@ -181,7 +181,7 @@ suite('the booth', { skip }, async () => {
       (await meeting.texts()).some((line) => line.includes(' left')),
     )
     await chairs({ type: 'checkin', user: meeting.user(2), way: 'booth' })
-    const desk = await enter(0)
+    const desk = await openPage(t, browser, plenum, `/meeting/${meeting.id}/${meeting.key(0)}`)
     const openFor = (index: number): Locator =>
       button(desk.getByRole('listitem').filter({ hasText: meeting.name(index) }), 'Open the booth')
     await assertFits(desk, 'desk', desk.getByText(`${meeting.name(1)} (waits for the booth)`), openFor(1))

@@ -49,7 +49,8 @@ const lookAt = `(control) => {
 const isBusyAtNextFrame = `new Promise((resolve) => {
   const observer = new IntersectionObserver(() => {
     observer.disconnect()
-    resolve(document.querySelector('[aria-busy=true]') !== null)
+    // What is behind a dialog cannot move it, and may be waiting for its answer.
+    resolve((document.querySelector('dialog:modal') ?? document).querySelector('[aria-busy=true]') !== null)
   })
   observer.observe(document.documentElement)
 })`

@@ -312,8 +312,12 @@ function carryOut(
       const decided =
         authorise(first.attendee, command, meeting) ?? decide(meeting, first.attendee, command, now)
       if (isRejection(decided)) return { outcomes: [decided], made: none }
-      if (command.advanceKnown && mayTouchAdvance(decided.write) && isAtDesk(meeting, first.attendee))
-        decided.write.advanceKnown = true
+      if (
+        command.advanceKnown !== undefined &&
+        mayTouchAdvance(decided.write) &&
+        isAtDesk(meeting, first.attendee)
+      )
+        decided.write.advanceKnown = command.advanceKnown
       return { outcomes: [null], made: remember(decided, keysOf([first])) }
     }
   }

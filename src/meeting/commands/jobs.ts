@@ -14,7 +14,7 @@ export type CommandJob = {
   type: 'command'
   subscriber: number
   member: MemberId
-  command: (Command | V1Command) & { advanceKnown?: true }
+  command: (Command | V1Command) & { advanceKnown?: boolean }
   id: string | null
   /** Set if the booth sent it for `member`: the hash of the booth's key. */
   booth?: string

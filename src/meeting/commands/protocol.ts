@@ -128,8 +128,9 @@ export function parseRequest(text: string, isV1: boolean, isBooth = false, impli
   const parsed = readFields(CommandId, json)
   if (isRejection(parsed)) return { id: null, command: parsed }
   const command = parseCommand(json, true)
-  const isKnown = command !== null && json['advanceKnown'] === true
-  const request = { id: parsed.id, command: isKnown ? { ...command, advanceKnown: true } : command }
+  const { advanceKnown } = json
+  const isStated = command !== null && typeof advanceKnown === 'boolean'
+  const request = { id: parsed.id, command: isStated ? { ...command, advanceKnown } : command }
   if (!isBooth || request.command === null || json['type'] === 'sleep') return request
   const acting = readFields(ActingFields, json)
   return { ...request, ...(isRejection(acting) ? { command: acting } : acting) }

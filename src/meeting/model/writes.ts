@@ -77,8 +77,8 @@ export type Write = {
   assembly?: AssemblyWrite
   ballot?: BallotWrite
   parts?: PartWrites
-  /** Set if its sender has confirmed what it does to votes in advance. */
-  advanceKnown?: true
+  /** Whether its sender has confirmed what it does to votes in advance. */
+  advanceKnown?: boolean
   /** The idempotency keys of the commands in this write. */
   done?: IdempotencyKey[]
 }

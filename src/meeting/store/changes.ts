@@ -37,12 +37,14 @@ export async function writeChanges(
       write.votes && upsertVotes(tx, write.votes),
       write.endPoll && updatePoll(tx, meeting, write.endPoll),
     ])
+  // Every client must be able to finish a meeting, so that asks first only if the client wants it.
+  const isKnown = write.advanceKnown ?? (write.state ?? write.assembly?.planned) !== undefined
   const {
     result: [poll, roll],
     hasNews,
   } =
     isAssembly && mayTouchAdvance(write)
-      ? await guardAdvance(tx, meeting, write.advanceKnown ?? write.assembly?.planned !== undefined, act)
+      ? await guardAdvance(tx, meeting, isKnown, act)
       : { result: await act(), hasNews: false }
   for (const incident of write.openPoll?.assembly?.incidents ?? [])
     await recordIncident(tx, meeting, incident)

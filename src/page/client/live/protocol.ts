@@ -124,7 +124,7 @@ export type Command =
   /** `for` is the principal, if the vote is cast by proxy. */
   | { type: 'vote'; poll: number; question: string; vote: Choice; for?: number }
   | { type: 'open' }
-  | { type: 'finish' }
+  | { type: 'finish'; advanceKnown?: boolean }
   | ({ type: 'newpoll' } & Draft)
   | { type: 'abortpoll'; poll?: number }
   | { type: 'kick'; user: number; canrejoin: boolean }

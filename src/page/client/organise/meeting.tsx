@@ -35,7 +35,9 @@ export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab:
     { place: here, label: t('meeting.overview') },
     { place: `${here}/papers`, label: t('papers') },
     { place: `${here}/invitations`, label: t('invitations') },
-    ...(meeting.takesAdvance ? [{ place: `${here}/advance`, label: t('advance') }] : []),
+    ...(meeting.takesAdvance || meeting.hasAdvanceIncidents
+      ? [{ place: `${here}/advance`, label: t('advance') }]
+      : []),
   ]
   const saved = async (): Promise<void> => {
     await reload()
@@ -55,7 +57,7 @@ export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab:
         <MeetingForm association={props.association} meeting={meeting} onSaved={saved} />
       ) : tab === 'papers' ? (
         <Papers meeting={meeting} onChange={reload} />
-      ) : tab === 'advance' && meeting.takesAdvance ? (
+      ) : tab === 'advance' && (meeting.takesAdvance || meeting.hasAdvanceIncidents) ? (
         <VotePart {...props} id={String(id)} tab={tab} />
       ) : tab === 'guests' ? (
         <Guests meeting={meeting} onChange={reload} />

@@ -348,7 +348,7 @@ function forChair(state: State, phase: Phase): Actions {
       return atResult(state, phase.result)
     case 'end':
       return {
-        main: { says: 'do.finish', give: [{ type: 'finish' }] },
+        main: { says: 'do.finish', give: [{ type: 'finish', advanceKnown: false }] },
         beside:
           now || itemAfter(state.agenda, now) || state.agenda.length === 0
             ? { says: 'do.back', set: { isEnding: false } }

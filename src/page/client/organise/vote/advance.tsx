@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
-import { Fault } from '../hooks.ts'
+import type { MeetingData } from '../../../../association/data.ts'
+import { Fault, useLoaded } from '../hooks.ts'
 import { askDesk, useDesk } from './desk.ts'
 import { PaperAnswer } from './paper-answer.tsx'
 import { t } from './texts.ts'
@@ -10,6 +11,7 @@ import { Incidents } from './incidents.tsx'
 /** How many have voted before a meeting, and the way to enter the forms that come back. */
 export function AdvanceVotes({ id }: { id: number }): JSX.Element {
   const { data: desk, fault, reload } = useDesk(id)
+  const takesForms = useLoaded<MeetingData>(`/meetings/${id}`).data?.takesAdvance
   if (!desk) return <Fault>{fault}</Fault>
   const { voters, questions } = desk
   return (
@@ -18,10 +20,10 @@ export function AdvanceVotes({ id }: { id: number }): JSX.Element {
       <h3 aria-live="polite">
         {t('turnout', { n: voters.filter(({ answered }) => answered > 0).length, of: voters.length })}
       </h3>
-      <p class="hint">{t(questions.length > 0 ? 'advance.about' : 'advance.noQuestions')}</p>
+      {takesForms && <p class="hint">{t(questions.length > 0 ? 'advance.about' : 'advance.noQuestions')}</p>}
       <Untold desk={desk} />
       <Incidents desk={desk} />
-      {questions.length > 0 && (
+      {takesForms && questions.length > 0 && (
         <PaperAnswer
           desk={desk}
           back={`meeting/${id}`}
@@ -29,7 +31,7 @@ export function AdvanceVotes({ id }: { id: number }): JSX.Element {
           reload={reload}
         />
       )}
-      <Corrections desk={desk} reload={reload} />
+      {takesForms && <Corrections desk={desk} reload={reload} />}
     </div>
   )
 }

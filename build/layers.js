@@ -123,7 +123,7 @@ export const boundaries = [
       'meeting/{assembly,long}/{data,presets}.ts',
       'meeting/documents/{minutes/verdict,record/line-words}.ts',
       'meeting/long/secret/{data,outcome,questions}.ts',
-      'meeting/minutes/{check-file,facts,hashes,words}.ts',
+      'meeting/minutes/{canonical,check-file,facts,hashes,words}.ts',
       'meeting/model/{last-name,line-codes,refusal-codes,search-text,secret}.ts',
       'meeting/parts/{agenda,details,floor,hall,office}/data.ts',
       'meeting/parts/agenda/invitation/*',

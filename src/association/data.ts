@@ -55,6 +55,8 @@ export type MeetingSummary = Readonly<{
   /** Both are null except for a vote without a meeting. `until` is its end, written like `when`. */
   until: string | null
   phase: 'draft' | 'waiting' | 'open' | 'collecting' | 'interrupted' | 'counting' | 'over' | null
+  /** Whether the opening or the count waits for tellers whose time is up. */
+  hasLateTellers: boolean
   zone: string
   place: string
   call: string

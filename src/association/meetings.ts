@@ -151,6 +151,8 @@ export async function listMeetings(sql: ISql, only: number | null = null): Promi
     select m.id, m.name title, to_char(m.dateandtime at time zone coalesce(known, current_setting('timezone')), 'YYYY-MM-DD"T"HH24:MI') "when",
       case when known is null then current_setting('timezone') else d.timezone end zone,
       to_char(l.until at time zone coalesce(known, current_setting('timezone')), 'YYYY-MM-DD"T"HH24:MI') "until", l.phase,
+      exists (select from plenum.election e where e.meeting_id = m.id and l.phase in ('waiting', 'counting')
+        and e.stage in ('keys', 'shuffling', 'decrypting') and e.round_due <= now()) "hasLateTellers",
       coalesce(d.place, '') place, coalesce(d.call_url, '') call,
       case m.state when ${pending} then 'pending' when ${open} then 'open' else 'over' end state,
       (select count(*)::int from membership_membermeetingkey where meeting_id = m.id)

@@ -26,7 +26,12 @@ export type Election = Readonly<{
   group: Group
   key: Element
   questions: readonly Question[]
+  /** Whether its description ends with `signedNote`. */
+  isSigned: boolean
 }>
+
+/** Every ballot covers the election's description, so nobody can deny afterwards that there were signatures. */
+export const signedNote = '\n\nSigned by its tellers: check it with election.proofs.json.'
 
 /** The texts that the first event names. */
 export type Setup = Readonly<{ election: string; trustees: string; credentials: string }>
@@ -51,6 +56,7 @@ const Typed = v.object({ type: v.string(), value: v.unknown() })
 
 const Described = v.object({
   name: v.string(),
+  description: v.fallback(v.string(), ''),
   uuid: v.string(),
   group: v.string(),
   public_key: v.string(),
@@ -103,7 +109,8 @@ export function readElection(text: string): Election {
   const key = group.read(described.public_key, true)
   demand(key, "the election's key is outside the group")
   demand(!key.equals(group.one), "the election's key hides nothing")
-  return (last = { text, name, uuid, fingerprint: compact(hexHash(text)), group, key, questions })
+  const isSigned = described.description.endsWith(signedNote)
+  return (last = { text, name, uuid, fingerprint: compact(hexHash(text)), group, key, questions, isSigned })
 }
 
 /** The places of the ranked questions. */

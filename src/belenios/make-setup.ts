@@ -1,5 +1,5 @@
 import { newCredential, secretOf } from './credentials.ts'
-import { groupNamed, type Question, rankedIn, type Setup } from './election.ts'
+import { groupNamed, type Question, rankedIn, type Setup, signedNote } from './election.ts'
 import { demand } from './fault.ts'
 import { type Element, type Group, product } from './group.ts'
 import { maxUnits, unitOf } from './logarithms.ts'
@@ -32,6 +32,7 @@ export type Plan = Readonly<{
   uuid: string
   name: string
   description: string
+  isSigned?: boolean
   questions: readonly Question[]
   /** Of `makeTrusteeKey`. */
   trustee: string
@@ -80,7 +81,8 @@ export function credentialsText(plan: Omit<Plan, 'threshold'>): string {
 }
 
 export function electionText(plan: Omit<Plan, 'threshold'>, key: Element): string {
-  const { uuid, name, description, group } = plan
+  const { uuid, name, group } = plan
+  const description = plan.description + (plan.isSigned ? signedNote : '')
   const questions = plan.questions.map((one, at) => described(groupNamed(group), one, `question ${at + 1}`))
   return written({ version: 1, description, name, group, public_key: key, questions, uuid })
 }

@@ -21,7 +21,7 @@ export type Kept = Readonly<{ code: string | null; digest: string | null; proofs
 
 /** What a sound archive has come to. `hash` is that of its last event, and `weight` that of the ballots which count. */
 export type Counted = Readonly<
-  Pick<Election, 'questions' | 'fingerprint'> &
+  Pick<Election, 'questions' | 'fingerprint' | 'isSigned'> &
     Pick<Audit, 'result'> & {
       hash: string
       /** For each part of the key: how many trustees it takes, and of how many. */
@@ -58,6 +58,7 @@ export async function verifyArchive(
       good('archive', `${events.length} events form a chain; the last has the hash ${events.at(-1)?.hash}`),
       ...findingsOf(audit),
       ...(proven ? provenLines(audit, proven).map((line) => good('proofs', line)) : []),
+      ...(audit.election.isSigned && !proven ? [open('proofs', unproven)] : []),
       ...(kept.code === null ? [] : [codeFinding(audit, kept.code)]),
       ...(kept.digest === null ? [] : [digestFinding(events, kept.digest)]),
     ]
@@ -69,6 +70,8 @@ export async function verifyArchive(
   }
 }
 
+const unproven = "not checked: its tellers' signatures and the second proofs (--proofs election.proofs.json)"
+
 const good = (check: Finding['check'], text: string): Finding => ({ check, ok: true, text })
 const open = (check: Finding['check'], text: string): Finding => ({ check, ok: null, text })
 
@@ -78,6 +81,7 @@ const countedIn = ({ election, events, parts, weights, counted, result }: Audit)
   ...{ result, hash: events.at(-1)?.hash ?? '', questions: election.questions, credentials: weights.size },
   thresholds: parts.map(({ threshold, keys }) => [threshold, keys.length]),
   fingerprint: election.fingerprint,
+  isSigned: election.isSigned,
   invalid: invalidIn(result),
   ballots: counted.size,
   weight: weightOf([...counted.values()]),

@@ -257,6 +257,64 @@ test('a changed question has to be signed again, a late teller is chased, and th
   assert.deepEqual(await typesOf(vote), ['newSetup', 'overdue', 'late'])
 })
 
+test('the signatures cover what decides a question, the papers, and that proofs are due', async (t) => {
+  const majority = { base: 'present', need: [1, 2], atLeast: false, tie: 'chair' }
+  const people = await makeSigned({
+    questions: [motion('Sell the boat?', { majority }), election('Chair', ['Ann', 'Bo'], 'single')],
+    terms: { names: 'secret', turnout: { persons: 2 } },
+  })
+  const { vote } = people
+  const addPaper = (name) => club.ok('POST', `/meetings/${vote.id}/papers?name=${name}`, Buffer.from('%PDF-'))
+  const isAwaited = async () => (await club.ok('GET', `/meetings/${vote.id}`)).hasLateTellers
+  await visit(people, ...tellers, ...tellers, ben)
+  await addPaper('offer.pdf')
+  await t.test('a new paper has to be signed, and the list says who is awaited', async () => {
+    assert.equal(await isAwaited(), false)
+    await vote.begin('waiting')
+    await until('the tellers are late', isAwaited)
+    await visit(people, ...tellers)
+  })
+  await vote.begin()
+  await addPaper('late.pdf')
+  const [shown, { signatures }] = [(await vote.as(eva, 'json')).json, (await vote.as(eva, 'signatures')).json]
+  assert.deepEqual(wordingOf(shown, shown.questions), JSON.parse(signatures.statement).ballot)
+  await people.cast(ada, 0, [1, 0])
+  await people.cast(eva, 1, [1, 0])
+  await vote.timeUp()
+  await people.reaches('decrypting')
+  await visit(people, ben, cem, ben)
+  await vote.reaches('over')
+
+  const [{ json }, { text }] = [await vote.minutes(), await vote.minutes('election.proofs.json')]
+  const verify = async (proofs?: string) =>
+    await verifyArchive(await people.archive(), { code: null, digest: null, proofs })
+  const [whole, alone] = [await verify(text), await verify()]
+  function wrongIn(change, verdict = whole) {
+    const facts = structuredClone(json.facts)
+    change(facts)
+    return withArchive({ facts, checks: [] }, verdict).flatMap(({ ok, check }) => (ok === false ? check : []))
+  }
+  assert.deepEqual(
+    wrongIn(() => {}),
+    [],
+  )
+  for (const [name, change] of Object.entries({
+    'another majority': ({ polls }) => (polls[0].decision.majority.atLeast = true),
+    'other roles': ({ polls }) => polls[0].decision.roles.reverse(),
+    'a candidate who is no person': ({ polls }) => (polls[1].decision.election.reopen = true),
+    'no least turnout': ({ long }) => (long.terms.turnout = null),
+    'another paper': ({ papers }) => (papers[0].sha256 = '0'.repeat(64)),
+  }))
+    await t.test(`minutes with ${name} fail`, () => assert.deepEqual(wrongIn(change), ['proofs']))
+  await t.test('minutes that name no proofs fail, and the archive alone says what is unchecked', () => {
+    assert.deepEqual(
+      wrongIn(({ long }) => delete long.archive.proofs, alone),
+      ['proofs'],
+    )
+    assert.equal(alone.checks.find(({ check }) => check === 'proofs').ok, null)
+  })
+})
+
 test('with one teller whose program cannot sign, all go the older way', async () => {
   const people = await makeSigned()
   for (const member of [...tellers, ...tellers, ...tellers]) {

@@ -58,7 +58,11 @@ suite('the organiser’s pages of a secret vote without a meeting', { skip }, as
     await tick(page, 'The tellers', 'Dora Holm', 'Ben Okafor')
     await press(button(page, 'Continue'))
     await assertInSight(page.getByRole('alert').getByText('more than are needed for the count'))
-    await tick(page, 'The tellers', 'Cem Yılmaz')
+    await tick(page, 'The tellers', 'Cem Yılmaz', 'Eve Lind')
+    await press(button(page, 'Continue'))
+    await assertInSight(page.getByRole('alert').getByText('Choose more than half'))
+    await picture(page, 'organise-vote-secret-minority')
+    await tick(page, 'The tellers', 'Eve Lind')
     await press(button(page, 'Continue'))
     const people = new Electorate(await voteOn(club, page))
     const { vote } = people

@@ -60,6 +60,7 @@ test(
     }
     const people = await makeElection(club, plan)
     const { vote } = people
+    await club.ok('POST', `/meetings/${vote.id}/papers?name=offer.pdf`, Buffer.from('%PDF-'))
     const mock = await new LyingServer().start(t, club.origin)
     const folder = mkdtempSync(join(tmpdir(), 'plenum-test-'))
     t.after(() => rmSync(folder, { recursive: true }))
@@ -141,6 +142,7 @@ test(
       await enter(served, 'Do my step')
       await assertAtTop(served, 'teller-setup', served.getByText('Ann · Ed'))
       await says(served, /Ben Ek \(you\).* has 5 members.*Fewer than 2 ballots/)
+      for (const words of ['Counted by Scottish STV', 'offer.pdf']) await says(served, words)
       await assertAccessible(served, 'the set-up')
       setupCode = await served.locator('.setup code').innerText()
       await reach(button(served, 'Something is wrong'))
@@ -148,6 +150,7 @@ test(
       for (const [change, words] of [
         [withOwnKey, 'not the one that the tellers made'],
         [(text) => text.replace('"Ann","Ed"', '"Ed","Ann"'), 'does not match the tellers’ set-up'],
+        [(text) => text.replace('election.proofs.json', 'nothing'), 'does not match the tellers’ set-up'],
       ] as const) {
         function lie({ turn }) {
           if (turn?.step !== 'setup') return
@@ -200,6 +203,7 @@ test(
           { 'vote.json': ({ secret }) => (secret.election = withOwnKey(secret.election)) },
           { 'vote.json': ({ questions }) => questions[1].answers.reverse() },
           { 'vote.json': ({ terms }) => (terms.leastBallots = 5) },
+          { 'vote.json': ({ questions }) => (questions[0].majority.need = [2, 3]) },
           { 'vote.json': ({ secret }) => unsigned(secret) },
           { 'vote.signatures': ({ signatures: { setup } }) => (setup[1] = setup[0]) },
         ])
@@ -216,6 +220,18 @@ test(
         })
       },
     )
+
+    await t.test('a teller is warned if half of the tellers are enough to count', async () => {
+      const few = await makeElection(club, { ...plan, keys: tellersOf([ben, cem], 1) })
+      await few.step(ben, cem, ben, cem)
+      const page = await openPage(t, browser, mock, `${await few.vote.pathOf(ben)}/teller`, {
+        viewport: smallPhone,
+      })
+      codes.set(page, few.codes.get(ben))
+      await enter(page, 'Do my step')
+      await assertAtTop(page, 'teller-minority', page.getByText('two groups of tellers'))
+      await page.close()
+    })
 
     await t.test('a server that poses as all tellers has another code', async () => {
       const posed = await makeElection(club, plan)

@@ -20,7 +20,7 @@ type Tellers = Readonly<{ threshold: number; names: string[]; certs: string[]; p
 export function makeStatement(
   plan: Omit<Plan, 'threshold'>,
   { threshold, names, certs, polynomials }: Tellers,
-  { voters, ballot }: Pick<Statement, 'voters' | 'ballot'>,
+  { voters, ballot, papers }: Pick<Statement, 'voters' | 'ballot' | 'papers'>,
 ): { election: string; statement: string; code: string } {
   const { all } = holdersOf({ group: plan.group, size: certs.length, threshold, index: 1 }, certs)
   const election = electionText(
@@ -38,6 +38,7 @@ export function makeStatement(
     threshold,
     tellers: all.map(({ keys }, at) => ({ name: names[at] ?? '', key: keys.verification.toString() })),
     ballot,
+    papers,
   } satisfies Statement)
   return { election, statement, code: setupCodeOf(statement) }
 }

@@ -17,7 +17,10 @@ const Worded = v.strictObject({
   question: v.string(),
   text: v.string(),
   answers: v.array(v.string()),
-  election: v.exactOptional(v.strictObject({ method: v.string(), seats: Count })),
+  kind: v.string(),
+  roles: v.nullable(v.array(v.picklist(['yes', 'no', 'abstain']))),
+  majority: v.nullable(v.looseObject({})),
+  election: v.exactOptional(v.looseObject({ method: v.string(), seats: Count })),
 })
 
 const Statement = v.strictObject({
@@ -30,7 +33,9 @@ const Statement = v.strictObject({
     text: v.string(),
     questions: v.array(Worded),
     leastBallots: Count,
+    turnout: v.nullable(v.looseObject({})),
   }),
+  papers: v.array(v.strictObject({ name: v.string(), sha256: Hash })),
 })
 
 /** The set-up of an election. `voters` were on the voting list when it was made, and `ballot` is what they are shown. */
@@ -74,6 +79,7 @@ export type Agreed = Readonly<{ election: Election; signers: readonly Element[];
 export function demandStated({ election, signers, statement }: Agreed, threshold: number): void {
   const keys = signers.map((key) => key.toString())
   demand(statement.fingerprint === election.fingerprint, 'the set-up names another election', 'setup')
+  demand(election.isSigned, 'the election does not say that its tellers sign', 'setup')
   demand(
     statement.threshold === threshold &&
       new Set(keys).size === keys.length &&

@@ -10,6 +10,9 @@ export type KeyPlan = { holders: 'server' } | { holders: 'tellers'; tellers: Mem
 
 export const usualTellers = { count: 3, threshold: 2 } as const
 
+/** Any two majorities of the tellers share one, who signs only one tally. A lower threshold lacks that guard. */
+export const majorityAmong = (tellers: number): number => Math.floor(tellers / 2) + 1
+
 /** What the organiser's page proposes for `LongTerms.leastBallots`. */
 export const usualLeastBallots = 5
 

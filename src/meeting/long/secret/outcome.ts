@@ -12,7 +12,7 @@ import { isWeighed } from '../../voting/needed.ts'
 import { sharesEntitled } from '../../voting/outcome.ts'
 import { pool, type Pooled } from '../../voting/pooled.ts'
 import { pilesIn } from './papers.ts'
-import { type Asked, electionQuestions, wordingOf } from './questions.ts'
+import { type Asked, electionQuestions, signedPapers, wordingOf } from './questions.ts'
 import type { QuestionTerms } from '../../assembly/data.ts'
 
 type Put = Asked & Pick<QuestionTerms, 'majority' | 'census'>
@@ -74,11 +74,16 @@ function faultsOf(facts: MinutesFacts | undefined, counted: Counted): string[] {
 
 /** Holds the minutes against the file of proofs, or says what its absence means. */
 function proofsFinding(
-  { long, polls }: MinutesFacts,
+  { long, polls, papers = [] }: MinutesFacts,
   counted: Counted,
   proven?: Proven,
 ): Omit<Finding, 'check'> | null {
   const { proofs, tellers = [] } = long?.archive ?? {}
+  if (counted.isSigned && !proofs)
+    return {
+      ok: false,
+      text: 'The election says that its tellers have signed, but the minutes name no file of proofs',
+    }
   if (!long || (!proofs && !proven)) return null
   // Existing programs check a vote without tellers by its archive alone. That proves all but an invalid ranking.
   if (!proven)
@@ -100,19 +105,15 @@ function proofsFinding(
       text: 'The file of proofs has not the hash and the set-up code that the minutes name',
     }
   // A poll of the minutes does not have the text that explained it.
-  const asked = polls.map(({ question, answers, decision }, item) => ({
-    item,
-    question,
-    answers,
-    election: decision?.election,
-    text: setup?.ballot.questions[item]?.text ?? '',
-  }))
-  return !setup ||
-    isSame([setup.ballot, setup.tellers.map(({ name }) => name)], [wordingOf(long, asked), tellers])
+  const asked = polls.flatMap(({ question, answers, decision }, at) =>
+    decision ? { ...decision, question, answers, text: setup?.ballot.questions[at]?.text ?? '' } : [],
+  )
+  const stated = [wordingOf(long, asked), signedPapers(papers), tellers]
+  return !setup || isSame([setup.ballot, setup.papers, setup.tellers.map(({ name }) => name)], stated)
     ? { ok: true, text: 'The minutes name this file of proofs' }
     : {
         ok: false,
-        text: 'The questions, terms or tellers of the minutes are not those that the tellers have signed',
+        text: 'The questions, terms, papers or tellers of the minutes are not those that the tellers have signed',
       }
 }
 

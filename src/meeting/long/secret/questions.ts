@@ -3,8 +3,10 @@
 
 import type { Question } from '../../../belenios/election.ts'
 import type { Statement } from '../../../belenios/signed/statements.ts'
-import type { Choice, Election } from '../../assembly/data.ts'
+import type { Choice, Election, Majority, QuestionTerms } from '../../assembly/data.ts'
 import { maxMarks } from '../../voting/marks.ts'
+import { ofAll } from '../../voting/needed.ts'
+import type { LongTerms } from '../data.ts'
 import { isRanked } from '../../voting/ranks.ts'
 
 export type Asked = Readonly<{
@@ -36,20 +38,38 @@ export const electionQuestions = (questions: readonly Asked[]): Question[] => qu
 
 type Worded = Statement['ballot']['questions'][number]
 
+export type Decided = Omit<Asked, 'item'> &
+  Pick<QuestionTerms, 'kind' | 'roles' | 'majority'> & { text: string }
+
+/** In a secret vote nobody is present, and no chair decides a tie. */
+const inEffect = (majority: Majority | null): Majority | null =>
+  ofAll(majority?.tie === 'chair' ? { ...majority, tie: 'fails' } : majority)
+
+const asOpened = ({ withdrawn: _withdrawn, ...election }: Election): Election => election
+
 /** What tellers sign of a vote. It leaves out what may change while the vote runs: its end, and who has withdrawn. */
 export const wordingOf = (
-  { text, terms }: Readonly<{ text: string; terms: { leastBallots?: number } }>,
-  questions: readonly (Asked & { text: string })[],
+  { text, terms }: Readonly<{ text: string; terms: LongTerms }>,
+  questions: readonly Decided[],
 ): Statement['ballot'] => ({
   text,
-  questions: questions.map(({ question, text, answers, election }) => ({
+  questions: questions.map(({ question, text, answers, kind, roles, majority, election }) => ({
     question,
     text,
     answers: [...answers],
-    ...(election && { election: { method: election.method, seats: election.seats } }),
+    kind,
+    roles,
+    majority: inEffect(majority),
+    ...(election && { election: asOpened(election) }),
   })),
   leastBallots: terms.leastBallots ?? 0,
+  turnout: terms.turnout,
 })
+
+/** What tellers sign of the papers. One that is `added` after the opening is an incident instead. */
+export const signedPapers = (
+  papers: readonly { name: string; sha256: string; added?: unknown }[],
+): Statement['papers'] => papers.flatMap(({ name, sha256, added }) => (added ? [] : { name, sha256 }))
 
 /** Whether an election has exactly these questions, with their answers in this order. */
 export function isPutIn(worded: readonly Worded[], questions: readonly Question[]): boolean {

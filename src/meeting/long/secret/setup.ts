@@ -4,7 +4,8 @@ import type { ISql } from 'postgres'
 import type { Plan } from '../../../belenios/make-setup.ts'
 import { inShares, millionths } from '../../../counting/shares.ts'
 import { readIncidents, recordIncident } from '../../../secretariat/incidents.ts'
-import type { Question } from '../questions.ts'
+import { listPapers } from '../../../secretariat/papers.ts'
+import { type Question, shownQuestion } from '../questions.ts'
 import type { Elector, Vote } from '../read.ts'
 import { isBefore } from '../phases.ts'
 import { refused } from '../refused.ts'
@@ -18,7 +19,7 @@ import { append } from './archive.ts'
 import { electionLimits } from './data.ts'
 import { readExchange, withdrawSetup } from './exchange.ts'
 import { askedIn, spareWeights, type Weighing, weighingOf } from './fitness.ts'
-import { electionQuestions, wordingOf } from './questions.ts'
+import { electionQuestions, signedPapers, wordingOf } from './questions.ts'
 import { type Election, readElection } from './read.ts'
 
 /** Those who get a credential. One ballot answers all questions, so only a chair without a vote can be left out. */
@@ -117,6 +118,7 @@ async function readPlan(tx: ISql, { vote, settled, election }: Prospect): Promis
     group,
     name: vote.title,
     description: vote.association,
+    isSigned: election.isSigned,
     questions: electionQuestions(settled.map(askedIn)),
     credentials: rows.map(({ credential, shares }) => ({
       credential,
@@ -141,7 +143,7 @@ function deal(
 const ballotIn = ({ vote, settled }: Prospect): ReturnType<typeof wordingOf> =>
   wordingOf(
     vote,
-    settled.map((one) => ({ ...askedIn(one), text: one.text })),
+    settled.map((one) => shownQuestion(one, vote.terms, vote.rules)),
   )
 
 /** A hash of all whose change needs new signatures. After a restore the tellers may have signed a later set-up. */
@@ -157,6 +159,7 @@ async function basisOf(tx: ISql, prospect: Prospect): Promise<string> {
     vote.title,
     vote.association,
     ballotIn(prospect),
+    signedPapers(await listPapers(tx, meeting)),
     tellers.map(({ name }) => name),
     unit,
     restores,
@@ -184,7 +187,11 @@ export async function proposeSetup(
     'makeStatement',
     await readPlan(tx, prospect),
     { threshold, names: tellers.map(({ name }) => name), certs, polynomials },
-    { voters: votersOn(vote, roll).length, ballot: ballotIn(prospect) },
+    {
+      voters: votersOn(vote, roll).length,
+      ballot: ballotIn(prospect),
+      papers: signedPapers(await listPapers(tx, meeting)),
+    },
   )
   await tx`
     update plenum.election set description = ${made.election}, statement = ${made.statement}, setup_code = ${made.code},

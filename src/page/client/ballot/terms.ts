@@ -1,3 +1,4 @@
+import type { LongTerms } from '../../../meeting/long/data.ts'
 import { majorityFor } from '../../../meeting/voting/needed.ts'
 import { isByPairs, isRanked } from '../../../meeting/voting/ranks.ts'
 import type { Census, Election, Fraction, Majority, Mode, Role, Rules } from '../live/assembly/protocol.ts'
@@ -92,6 +93,12 @@ export function needsSentence(terms: Asked, rules?: Rules): string {
       : []),
     ...(canTie && tie !== 'fails' ? [t(`needs.tie.${tie}`)] : []),
   ].join(' ')
+}
+
+export function turnoutSentence(least: NonNullable<LongTerms['turnout']>): string {
+  if ('persons' in least) return t('needs.voters', { n: least.persons })
+  const share = shareOf(least.need, true)
+  return least.by === 'shares' ? t('needs.turnoutShares', { share }) : t('needs.turnout', { share })
 }
 
 /** Who has no vote on a question, although they are on the voting list. */

@@ -1,11 +1,11 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import type { ElectionHead } from '../../../meeting/long/secret/data.ts'
-import type { LongTerms, VoteData } from '../../../meeting/long/data.ts'
+import type { VoteData } from '../../../meeting/long/data.ts'
 import { isWeighed } from '../../../meeting/voting/needed.ts'
 import { isRanked } from '../../../meeting/voting/ranks.ts'
 import { ClippedText, wordingOf } from '../ballot/step.tsx'
-import { shareOf } from '../ballot/terms.ts'
+import { turnoutSentence } from '../ballot/terms.ts'
 import { t as voteText } from '../ballot/texts.ts'
 import { linkPath } from './addresses.ts'
 import { isPreview, isPresiding } from './answers.ts'
@@ -90,12 +90,6 @@ export function Reading({
       )}
     </>
   )
-}
-
-function turnoutSentence(least: NonNullable<LongTerms['turnout']>): string {
-  if ('persons' in least) return voteText('needs.voters', { n: least.persons })
-  const share = shareOf(least.need, true)
-  return least.by === 'shares' ? t('terms.shares', { share }) : voteText('needs.turnout', { share })
 }
 
 export const keySentence = ({ threshold, tellers }: ElectionHead): string =>

@@ -34,7 +34,7 @@ function setupIn(
       code: checks.setupCodeOf(signatures.statement),
       fits: (data) =>
         (data.secret?.election ?? election) === election &&
-        JSON.stringify(checks.wordingOf(data, data.questions)) === JSON.stringify(ballot),
+        checks.canonical(checks.wordingOf(data, data.questions)) === checks.canonical(ballot),
       isTally: (codes) => checks.tallySigners(agreed, signatures, event ?? '', codes).length >= threshold,
     }
   } catch {

@@ -21,7 +21,9 @@ export function Standing({ meeting }: { meeting: MeetingSummary }): JSX.Element 
       </p>
       <p class="row hint">
         <span class={state === 'open' ? 'pill on' : 'pill'}>
-          {phase ? t('vote.phase', { phase }) : t('meeting.state', { state })}
+          {phase
+            ? t('vote.phase', { phase: meeting.hasLateTellers ? 'tellers' : phase })
+            : t('meeting.state', { state })}
         </span>
         {t(until ? 'vote.invited' : 'meeting.invited', { n: invited })}
       </p>

@@ -1,6 +1,10 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { TellerData } from '../../../meeting/long/secret/data.ts'
+import type { LongTerms } from '../../../meeting/long/data.ts'
+import { majorityAmong, type TellerData } from '../../../meeting/long/secret/data.ts'
+import type { Decided } from '../../../meeting/long/secret/questions.ts'
+import { answersOf, howTo, needsSentence, turnoutSentence } from '../ballot/terms.ts'
+import { t as voteText } from '../ballot/texts.ts'
 import type { Asked } from './client.ts'
 import { t } from './texts.ts'
 
@@ -33,24 +37,42 @@ function Buttons({
   )
 }
 
+/** Each answer says what it counts as, unless that is its own word. */
+const answersWithRoles = (question: Decided): string[] =>
+  answersOf(question).map((answer, at) => {
+    const role = question.roles?.[at]
+    const word = role ? voteText(`answer.${role}`) : answer
+    return word === answer ? answer : `${answer} (${word})`
+  })
+
 export function SetupReview({ asked, data }: { asked: Asked; data: TellerData }): JSX.Element {
   const { election, statement, code, known } = asked.review
-  const { tellers, threshold, voters, credentials, ballot } = statement
+  const { tellers, threshold, voters, credentials, ballot, papers } = statement
+  const turnout = ballot.turnout as LongTerms['turnout']
   const names = tellers.map(({ name }, at) => (at + 1 === data.index ? t('setup.you', { name }) : name))
   return (
     <section>
       <h2>{t('setup')}</h2>
       {known !== null && known !== code && <p class="problem">{t('setup.replaces', { code: known })}</p>}
+      {threshold < majorityAmong(tellers.length) && <p class="problem">{t('setup.minority')}</p>}
       <div class="facts" dir="auto">
         <b>{election.name}</b>
         {ballot.text !== '' && <p class="hint">{ballot.text}</p>}
-        {ballot.questions.map(({ question, text, answers, election: seats }, at) => (
+        {(ballot.questions as Decided[]).map((one, at) => (
           <div key={at}>
-            <b>{question}</b>
-            <p class="hint">{text}</p>
-            <p>{answers.join(' · ')}</p>
-            {seats && <p class="hint">{t('setup.seats', seats)}</p>}
+            <b>{one.question}</b>
+            <p class="hint">{one.text}</p>
+            <p>{answersWithRoles(one).join(' · ')}</p>
+            <p class="hint">
+              {one.election && <q>{howTo(one.election, one.answers.length)}</q>} {needsSentence(one)}
+            </p>
           </div>
+        ))}
+        {turnout && <p>{turnoutSentence(turnout)}</p>}
+        {papers.map(({ name, sha256 }, at) => (
+          <p key={at} class="hint">
+            {t('setup.paper', { name, sha256 })}
+          </p>
         ))}
       </div>
       <p>

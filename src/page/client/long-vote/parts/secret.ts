@@ -2,3 +2,4 @@
 export { makeBallot } from '../../../../belenios/make-ballot.ts'
 export { checkSetup, setupCodeOf, tallySigners } from '../../../../belenios/signed/statements.ts'
 export { isPutIn, plaintextOf, wordingOf } from '../../../../meeting/long/secret/questions.ts'
+export { canonical } from '../../../../meeting/minutes/canonical.ts'

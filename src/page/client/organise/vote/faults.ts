@@ -1,4 +1,4 @@
-import { electionLimits } from '../../../../meeting/long/secret/data.ts'
+import { electionLimits, majorityAmong } from '../../../../meeting/long/secret/data.ts'
 import { longLimits } from '../../../../meeting/long/data.ts'
 import { maxNames } from '../../../../meeting/voting/marks.ts'
 import { faultOf } from '../../live/prepared.ts'
@@ -34,8 +34,8 @@ export function firstFault(edited: Edited): string | null {
   if (chairs.length === 0) return t('fault.chairs')
   if (until <= (when ?? now) || until <= now) return t('fault.until')
   if (hasNominations(edited) && nominationsUntil > (when ?? now)) return t('fault.nominations')
-  const isShort =
-    keys.holders === 'tellers' &&
-    (keys.tellers.length <= keys.threshold || keys.tellers.length > electionLimits.tellers.most)
-  return terms.names === 'secret' && isShort ? t('refused.badTellers') : null
+  if (terms.names !== 'secret' || keys.holders !== 'tellers') return null
+  const { length } = keys.tellers
+  if (length <= keys.threshold || length > electionLimits.tellers.most) return t('refused.badTellers')
+  return keys.threshold < majorityAmong(length) ? t('keys.minority') : null
 }

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useRef } from 'preact/hooks'
 import type { Person } from '../../../../association/data.ts'
-import { type KeyPlan, usualTellers } from '../../../../meeting/long/secret/data.ts'
+import { type KeyPlan, majorityAmong, usualTellers } from '../../../../meeting/long/secret/data.ts'
 import { Field, PeopleField } from '../hooks.ts'
 import { usualKeys } from './edited.ts'
 import { t } from './texts.ts'
@@ -49,14 +49,18 @@ export function KeyFields({ isFirst, keys, people, onChange }: Props): JSX.Eleme
               {Array.from(
                 { length: Math.max(keys.tellers.length - 1, keys.threshold, usualTellers.threshold) },
                 (_, at) => (
-                  <option key={at} value={at + 1}>
+                  <option
+                    key={at}
+                    value={at + 1}
+                    disabled={at + 1 < majorityAmong(Math.max(keys.tellers.length, usualTellers.count))}
+                  >
                     {t('keys.any', { n: at + 1 })}
                   </option>
                 ),
               )}
             </select>
           </Field>
-          {2 * keys.threshold <= keys.tellers.length && <p class="caution">{t('keys.minority')}</p>}
+          {keys.threshold < majorityAmong(keys.tellers.length) && <p class="caution">{t('keys.minority')}</p>}
         </>
       )}
     </div>

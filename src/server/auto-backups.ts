@@ -82,10 +82,12 @@ export class AutoBackups {
   async look(sql: ISql, stopping: AbortSignal): Promise<void> {
     if (this.#config.backups === null || this.#pause-- > 0 || (await isCopy(sql))) return
     const finished = await finishedIn(sql)
-    const daily = (await this.#own(sql)).find(({ occasion }) => occasion === 'daily')
+    // One from the future is of a clock that was wrong, and must not hide today's.
+    const hasDaily = (await this.#own(sql)).some(
+      ({ occasion, made }) => occasion === 'daily' && Math.abs(Date.now() - made.getTime()) <= dayMs,
+    )
     const hasEnded = finished !== (this.#finished ?? finished)
-    // One from the future is of a clock that was wrong.
-    const isDue = hasEnded || !daily || Math.abs(Date.now() - daily.made.getTime()) > dayMs
+    const isDue = hasEnded || !hasDaily
     if (stopping.aborted) return
     if (!isDue || (await this.#make(hasEnded ? 'meeting' : 'daily'))) this.#finished = finished
     this.#pause = isDue ? pauses[this.#state] : 0

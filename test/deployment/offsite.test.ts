@@ -133,6 +133,15 @@ test('backups go to WebDAV', { skip: lacking('rclone', 'age') }, async (t) => {
     await next('offsiteSent', () => vote.cast(ben, 0))
   })
 
+  await t.test('they go on after the clock was set back', async () => {
+    await next(
+      'offsiteSent',
+      () =>
+        club.db
+          .sql`update plenum.offsite set copied_at = now() + interval '5 days', next_at = now() + interval '5 days'`,
+    )
+  })
+
   await t.test('a place that is down is reported, stops nothing, and is tried again', async () => {
     await dav.restart(async () => {
       await vote.cast(ben, 1)

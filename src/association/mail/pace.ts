@@ -4,10 +4,17 @@ import { isInvitationDue, isPostDue } from './claims.ts'
 
 const dayMinutes = 24 * 60
 
-/** SQL for when the row of plenum.mail_server lets the next mail go. */
+/** SQL for the mails that count towards the day's limit. Those of the future are of a clock that was set back since. */
+const counted = (sql: ISql): PendingQuery<Row[]> => sql`plenum.mail_sent where sent_at <= clock_timestamp()`
+
+/**
+ * SQL for when the row of plenum.mail_server lets the next mail go. Only the pause for a missing password lasts more
+ * than an hour; any other that does means that the clock was set back.
+ */
 export const nextTurn = (sql: ISql): PendingQuery<Row[]> => sql`
-  greatest(next_at, case when per_day is not null then
-    (select sent_at + interval '24 hours' from plenum.mail_sent order by sent_at desc offset per_day - 1 limit 1) end)`
+  greatest(case when next_at between clock_timestamp() + interval '61 minutes' and '9000-01-01' then now() else next_at end,
+    case when per_day is not null then
+      (select sent_at + interval '24 hours' from ${counted(sql)} order by sent_at desc offset per_day - 1 limit 1) end)`
 
 /** Counts a mail towards the day's limit. That is done before it goes, so that other nodes see it. */
 export async function countMail(sql: ISql, claim: string): Promise<void> {
@@ -33,7 +40,7 @@ export type Pace = Readonly<{
 export async function readPace(sql: ISql): Promise<Pace | null> {
   const [pace] = await sql<Pace[]>`
     select per_hour "perHour", per_day "perDay", receipts,
-      to_json(array(select extract(epoch from sent_at - now()) / 60 from plenum.mail_sent where per_day is not null order by 1)) sent,
+      to_json(array(select extract(epoch from sent_at - now()) / 60 from ${counted(sql)} and per_day is not null order by 1)) sent,
       posts + (select count(*)::int from plenum.invitation where ${isInvitationDue(sql)}) waiting
     from plenum.mail_server, (
       select count(*)::int posts, count(*) filter (where kind = 'receipt')::int receipts from plenum.post where ${isPostDue(sql)}) post`

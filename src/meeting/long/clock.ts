@@ -118,7 +118,7 @@ export class VoteClock {
       select exists (select from plenum.association) "isOwn",
         (select ${instantOf(sql, sql`seen_at`)} from plenum.long_clock
           where seen_at < now() - make_interval(secs => ${silence})) "silentSince",
-        not exists (select from plenum.long_clock where seen_at >= now() - make_interval(secs => ${signSeconds})) "isSignDue",
+        not exists (select from plenum.long_clock where abs(extract(epoch from now() - seen_at)) <= ${signSeconds}) "isSignDue",
         exists (select from running where phase = 'open' and until < now() + interval '1 minute') "isEndNear",
         coalesce((select json_agg(json_build_object('meeting', meeting_id, 'phase', phase) order by until)
           from running l join membership_meeting m on m.id = l.meeting_id

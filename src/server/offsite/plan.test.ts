@@ -35,6 +35,11 @@ test('a year of hourly backups leaves at most 14, which reach back over a month'
   assert.match(names[0], /2027-10-31T23/)
 })
 
+test('backups of a clock that ran ahead do not push out those of the last hours', () => {
+  const names = [0, 1, 2, 900, 901, 902, 903, 904].map((hour) => nameOf('5f0c1a9e', at(hour)))
+  assert.deepEqual(surplusOf(names, nameOf('5f0c1a9e', at(3))), [])
+})
+
 test("only the association's own names are taken from a listing", () => {
   const [own, other] = ['5f0c1a9e', '00000000'].map((owner) => nameOf(owner, at(0)))
   const renamed = nameOf('5f0c1a9e', at(1))

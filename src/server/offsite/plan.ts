@@ -33,11 +33,17 @@ export const namesIn = (listing: string, owner: string): string[] => [
   ...new Set(listing.match(new RegExp(`(?<=[>/])${prefixOf(owner)}[\\d-]{10}T[\\d.]{10}Z\\.age(?=<)`, 'g'))),
 ]
 
-/** Besides `fresh`, five stay, and the last of each of seven days and three months. */
-export function surplusOf(names: readonly string[], fresh: string): string[] {
-  const others = names.filter((name) => name !== fresh).toSorted()
+/**
+ * Besides `fresh`, five stay, and the last of each of seven days and three months. Later ones than `fresh` show that a
+ * clock was or is wrong. They are counted apart, so that neither group pushes out the other.
+ */
+export const surplusOf = (names: readonly string[], fresh: string): string[] =>
+  [names.filter((name) => name < fresh), names.filter((name) => name > fresh)].flatMap(surplusAmong)
+
+function surplusAmong(names: readonly string[]): string[] {
+  const sorted = names.toSorted()
   const lastOfEach = (rest: RegExp, count: number): string[] =>
-    [...new Map(others.map((name) => [name.replace(rest, ''), name])).values()].slice(-count)
-  const kept = new Set([...others.slice(-5), ...lastOfEach(/T.*/, 7), ...lastOfEach(/-\d\dT.*/, 3)])
-  return others.filter((name) => !kept.has(name))
+    [...new Map(sorted.map((name) => [name.replace(rest, ''), name])).values()].slice(-count)
+  const kept = new Set([...sorted.slice(-5), ...lastOfEach(/T.*/, 7), ...lastOfEach(/-\d\dT.*/, 3)])
+  return sorted.filter((name) => !kept.has(name))
 }

@@ -11,7 +11,7 @@ import { ownerOf } from '../backup-shelf.ts'
 import { withEncrypted } from './age.ts'
 import { isDue, nameOf, namesIn, prefixOf, surplusOf } from './plan.ts'
 import { Remote } from './remote.ts'
-import type { Offsite } from './store.ts'
+import { nextAttempt, type Offsite } from './store.ts'
 
 type Deps = Readonly<{ sql: ISql; backups: AutoBackups; log: Log; stopping: AbortSignal }>
 
@@ -26,7 +26,7 @@ export async function sendIfDue(place: Offsite, deps: Deps): Promise<void> {
   // Of several nodes one gets the row. If it dies, nobody repeats its attempt at once.
   const [claim] = await sql<{ until: string }[]>`
     update plenum.offsite set next_at = now() + interval '40 minutes'
-    where next_at <= now() and url = ${place.url} and recipient = ${place.recipient} returning next_at::text "until"`
+    where ${nextAttempt(sql)} <= now() and url = ${place.url} and recipient = ${place.recipient} returning next_at::text "until"`
   if (!claim) return
   const settle = async (minutes: number, outcome: Record<string, string | Date | null>): Promise<void> => {
     await sql`

@@ -1,4 +1,4 @@
-import type { ISql } from 'postgres'
+import type { ISql, PendingQuery, Row } from 'postgres'
 import type { Place } from './remote.ts'
 
 export type Offsite = Place &
@@ -11,10 +11,14 @@ export type Offsite = Place &
     now: Date
   }>
 
+/** SQL for the time of the next attempt. No pause lasts 45 minutes, so a longer one means that the clock was set back. */
+export const nextAttempt = (sql: ISql): PendingQuery<Row[]> =>
+  sql`case when next_at > now() + interval '45 minutes' then now() else next_at end`
+
 /** Null if no place is set. An organiser's backup has the row without its address. */
 export async function readOffsite(sql: ISql): Promise<Offsite | null> {
   const [row] = await sql<Offsite[]>`
-    select url, region, login, password, recipient, copied_at "copiedAt", activity, next_at "nextAt", failure, now()
+    select url, region, login, password, recipient, copied_at "copiedAt", activity, ${nextAttempt(sql)} "nextAt", failure, now()
     from plenum.offsite where url <> ''`
   return row ?? null
 }

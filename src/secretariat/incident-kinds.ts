@@ -51,7 +51,7 @@ export const incidentKinds = {
     holds: (all) => all.some(({ stood }) => stood !== 'counting'),
   }),
   restoredDraft: kind<Span>({ shown: 'all', mailed: ['chairs'] }),
-  restoredMeeting: kind<Span>({ shown: 'all', mailed: ['chairs'] }),
+  restoredMeeting: kind<Span>({ shown: 'all', mailed: ['all', 'chairs'] }),
   slowInvitations: kind<{ count: number }>({ mailed: ['chairs'] }),
   unsent: kind<{ count: number; until: string }>({ shown: 'all', holds: true }),
   uninvited: kind<{ count: number }>({ shown: 'all' }),

@@ -35,7 +35,11 @@ export async function settleRestore(
   const unfinished: Unfinished[] = []
   for (const schema of schemas) unfinished.push(...((await schema.unfinished?.(tx, since)) ?? []))
   const place = await readOffsite(tx)
-  if (place) unfinished.push({ text: `backups are sent to ${place.url}`, isAtStake: true })
+  if (place)
+    unfinished.push({
+      text: `backups are sent to ${place.url}, for the key of that time: if place or key has changed since, run offsite with -newkey`,
+      isAtStake: true,
+    })
   const isCopy = known !== 'real' && unfinished.some(({ isAtStake }) => isAtStake)
   if (!isCopy) await confirmReal(tx)
   const notes = [

@@ -177,6 +177,23 @@ test('a backup is restored while votes run', async (t) => {
     }
   })
 
+  await t.test(
+    'officers are told to repeat their corrections, and a meeting is told what it has lost',
+    async () => {
+      const told = (title: string, words: RegExp) =>
+        smtp.received.filter(({ subject, text }) => subject.includes(title) && words.test(text))
+      const members = () => told('Sitting', /the meeting “Sitting”.*not recorded.*ask the chair/s)
+      await until(
+        'all are told',
+        () =>
+          members().length === 5 &&
+          ['Boat', 'Ended', 'Advance'].every((title) => told(title, /repeat the corrections/i).length === 1),
+        20_000,
+      )
+      assert.equal((await club.request('GET', new URL(members()[0].link).pathname, {})).status, 200)
+    },
+  )
+
   await t.test('a count goes on, and its minutes tell of the restore', async () => {
     await counted.step(ben, cem)
     await counted.vote.reaches('over')

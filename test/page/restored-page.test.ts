@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { prepareMeeting } from '../support/advance.ts'
 import { openAssociation } from '../support/association.ts'
 import { launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
 import { makeElection } from '../support/election.ts'
@@ -62,5 +63,10 @@ test(
     await page.goto(`${club.origin}/organise#vote/${draft.id}`)
     await press(button(page, 'Send by letter'))
     await shows(page, /sends no backups elsewhere/, 'risk')
+
+    const { id } = await prepareMeeting(club, { chair })
+    await page.goto(`${club.origin}/organise#meeting/${id}/invitations`)
+    await page.getByRole('heading', { name: 'Annual meeting' }).waitFor()
+    await shows(page, /sends no backups elsewhere/, 'risk-advance')
   },
 )

@@ -70,7 +70,7 @@ function incidentParagraphs(notice: Notice, { incident, reader, holds, isWaiting
     day: (day) => dayText(new Date(day), { ...notice, zone: 'UTC' }, t),
   }
   return [
-    p('incident', { title }),
+    p(incident.type === 'restoredMeeting' ? 'incident.meeting' : 'incident', { title }),
     ...new Set([...holds, incident].map((one) => incidentText(one, wording))),
     incidentAdvice(incident, reader, wording),
     holds.length > 0 ? p(isWaiting ? 'incident.waits' : 'incident.holds') : '',
@@ -87,7 +87,12 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Parag
       ...incidentParagraphs(notice, news),
       ...(news.reader === 'officer'
         ? [[p('incident.officer'), `${base}/organise#${vote ? 'vote' : 'meeting'}/${notice.id}`]]
-        : [[p('incident.member'), `${own}/vote`], t('mail.personal', { name: holder.name })]),
+        : [
+            news.incident.type === 'restoredMeeting'
+              ? linkOf(base, notice.id, holder.key)
+              : [p('incident.member'), `${own}/vote`],
+            t('mail.personal', { name: holder.name }),
+          ]),
     ]
   if (news.kind === 'teller')
     return [

@@ -71,6 +71,7 @@ export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab:
               </a>
             </p>
           )}
+          {meeting.takesAdvance && !props.association.hasOffsite && <p class="hint">{t('offsite.none')}</p>}
           <Invitations {...props} meeting={id} />
         </>
       ) : (

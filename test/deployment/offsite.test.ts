@@ -8,6 +8,7 @@ import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { gunzipSync } from 'node:zlib'
+import { makeKey } from '../../src/server/offsite/age.ts'
 import { nameOf } from '../../src/server/offsite/plan.ts'
 import { openAssociation } from '../support/association.ts'
 import { hasProgram } from '../support/broker.ts'
@@ -90,6 +91,27 @@ test('a place that is full, changes the file or leads elsewhere is refused, as i
   assert.equal((await club.ok('GET', '/association')).hasOffsite, false)
 })
 
+test('an upload that never ends leaves nothing under the name of a backup', async (t) => {
+  const stored: string[] = []
+  const server = createServer((request, response) => {
+    if (request.method === 'PUT') stored.push(request.url)
+    else response.end()
+  }).listen(0, '127.0.0.1')
+  await once(server, 'listening')
+  t.after(() => server.close().closeAllConnections())
+  const { sql } = club.db
+  const place = {
+    url: `http://127.0.0.1:${server.address().port}/`,
+    login,
+    password,
+    recipient: (await makeKey()).recipient,
+  }
+  await sql`insert into plenum.offsite ${sql(place)}`
+  await until('the upload has begun', () => stored.length > 0, 20_000)
+  await sql`delete from plenum.offsite`
+  assert.deepEqual(stored, [`/plenum-${owner}-unfinished`])
+})
+
 test('backups go to S3, where old ones are removed', { skip: lacking('weed', 'age') }, async (t) => {
   const s3 = await startS3()
   t.after(() => s3.stop())
@@ -113,7 +135,8 @@ test('backups go to WebDAV', { skip: lacking('rclone', 'age') }, async (t) => {
   let newest = ''
 
   await t.test('age opens them, old ones go, and no secret is kept where it should not be', async () => {
-    for (const name of [...oldNames, 'notes.txt']) await writeFile(join(dav.files, name), 'old')
+    for (const name of [...oldNames, 'notes.txt', `plenum-${owner}-unfinished`])
+      await writeFile(join(dav.files, name), 'old')
     const { file } = await setUp(dav.url)
     assert.deepEqual((await readdir(dav.files)).toSorted(), ['notes.txt', ...oldNames.slice(3), file])
     const text = openedByAge(await readFile(join(dav.files, file)))

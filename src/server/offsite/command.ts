@@ -59,7 +59,7 @@ async function show(sql: Sql): Promise<Outcome> {
 async function tryOut(place: Place): Promise<void> {
   const remote = new Remote(place, AbortSignal.timeout(120_000))
   const name = `plenum-trial-${randomUUID()}`
-  await remote.put(name, { size: name.length, parts: [Buffer.from(name)] })
+  await remote.put(name, `${name}-unfinished`, { size: name.length, parts: [Buffer.from(name)] })
   const listing = await remote.list('plenum-trial-')
   await remote.remove(name)
   if (!listing.includes(name)) throw new SetupError('its files are not listed')

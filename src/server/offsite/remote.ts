@@ -34,8 +34,12 @@ export class Remote {
     this.#signal = signal
   }
 
-  /** Stores a file, and reads it back. One that has not arrived whole is removed. */
-  async put(name: string, { size, parts }: Upload): Promise<void> {
+  /**
+   * Stores a file, and reads it back. One that has not arrived whole is removed. Unlike S3, WebDAV may keep the part that
+   * a dying server has sent, so there the file is called `interim` until all of it is there.
+   */
+  async put(name: string, interim: string, { size, parts }: Upload): Promise<void> {
+    const first = this.#place.region === null ? interim : name
     const [sent, stored] = [createHash('sha256'), createHash('sha256')]
     async function* hashed(): AsyncGenerator<Uint8Array> {
       for await (const part of parts) {
@@ -44,12 +48,13 @@ export class Remote {
       }
     }
     try {
-      ;(await this.#ask('PUT', name, { size, parts: hashed() })).resume()
+      ;(await this.#ask('PUT', first, { upload: { size, parts: hashed() } })).resume()
+      if (first !== name) (await this.#ask('MOVE', first, { to: name })).resume()
       for await (const part of upTo(size, await this.#ask('GET', name))) stored.update(part)
       if (!sent.digest().equals(stored.digest()))
         throw new SetupError('what has arrived is not what was sent')
     } catch (error) {
-      await this.remove(name).catch(() => undefined)
+      for (const one of new Set([first, name])) await this.remove(one).catch(() => undefined)
       // A server that refuses a large file may hang up before its answer can be read.
       const isCut = codeOf(error) === 'ECONNRESET' || codeOf(error) === 'EPIPE'
       throw isCut ? new SetupError('the place broke the transfer off: it may be full') : error
@@ -85,9 +90,17 @@ export class Remote {
   }
 
   /** It follows no redirect, which would take the password elsewhere. */
-  async #ask(method: string, path: string, upload?: Upload): Promise<IncomingMessage> {
+  async #ask(
+    method: string,
+    path: string,
+    { upload, to }: { upload?: Upload; to?: string } = {},
+  ): Promise<IncomingMessage> {
     const url = new URL(path, this.#place.url)
-    const headers = { ...(await this.#headers(method, url)), 'content-length': String(upload?.size ?? 0) }
+    const headers = {
+      ...(await this.#headers(method, url)),
+      ...(to && { destination: new URL(to, url).href }),
+      'content-length': String(upload?.size ?? 0),
+    }
     const options = { method, headers, agent: false, timeout: silenceMs, signal: this.#signal }
     const request = (url.protocol === 'https:' ? https : http)(url, options)
     request.on('timeout', () => request.destroy(new SetupError('the place does not answer')))

@@ -56,7 +56,9 @@ async function send(place: Offsite, { sql, backups, stopping }: Deps): Promise<s
   if (!made && backups.isFailing) throw new SetupError('no backup could be made to send')
   if (!made) return null
   const name = nameOf(owner, place.now)
-  await withEncrypted(made.path, place.recipient, (upload) => remote.put(name, upload))
+  await withEncrypted(made.path, place.recipient, (upload) =>
+    remote.put(name, `${prefixOf(owner)}unfinished`, upload),
+  )
   for (const old of surplusOf(earlier, name)) await remote.remove(old)
   return name
 }

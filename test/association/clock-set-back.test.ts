@@ -20,8 +20,11 @@ test('the daily backup is not repeated until it has pushed out all earlier ones'
   await club.plenum.logged(({ event }) => event === 'backupMade')
   const daily = (await readdir(shelf)).find((name) => name.endsWith('.plenum'))
   await writeFile(join(shelf, daily.replace(/^\d{4}-\d\d/, '2999-01')), '')
-  await wait(4000)
-  assert.equal(club.plenum.logs.filter(({ event }) => event === 'backupMade').length, 1)
+  await wait(3000)
+  // Backups are made in turn, so one that has begun by now comes before that of this vote.
+  await (await makeLongVote(club, { chair: ada })).end()
+  await club.plenum.logged(({ occasion }) => occasion === 'meeting')
+  assert.equal(club.plenum.logs.filter(({ occasion }) => occasion === 'daily').length, 1)
 })
 
 test('mail goes on', async (t) => {

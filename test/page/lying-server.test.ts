@@ -203,6 +203,7 @@ test(
           { 'vote.json': ({ secret }) => (secret.election = withOwnKey(secret.election)) },
           { 'vote.json': ({ questions }) => questions[1].answers.reverse() },
           { 'vote.json': ({ terms }) => (terms.leastBallots = 5) },
+          { 'vote.json': ({ secret }) => (secret.threshold = 3) },
           { 'vote.json': ({ questions }) => (questions[0].majority.need = [2, 3]) },
           { 'vote.json': ({ secret }) => unsigned(secret) },
           { 'vote.signatures': ({ signatures: { setup } }) => (setup[1] = setup[0]) },

@@ -34,6 +34,7 @@ function setupIn(
       code: checks.setupCodeOf(signatures.statement),
       fits: (data) =>
         (data.secret?.election ?? election) === election &&
+        data.secret?.threshold === threshold &&
         checks.canonical(checks.wordingOf(data, data.questions)) === checks.canonical(ballot),
       isTally: (codes) => checks.tallySigners(agreed, signatures, event ?? '', codes).length >= threshold,
     }

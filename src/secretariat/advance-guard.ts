@@ -18,21 +18,29 @@ export class AdvanceAffected extends Error {
   }
 }
 
-/** The answers to one version of an item that share a `fate` (see the column). `isPut`: a vote on the item runs or stands. */
+/**
+ * The answers to one version of an item that share a `fate` (see the column), and whose members all have a vote or all have
+ * none. `isPut`: a vote on the item runs or stands.
+ */
 type Group = {
   item: number
   version: string
   asked: Asked
   fate: string | null
   members: number[]
+  hasVote: boolean
   isPut: boolean
 }
 
 const readGroups = (tx: ISql, meeting: number): Promise<Group[]> => tx<Group[]>`
   select w.*, asked, exists (select from plenum.poll where meeting_id = ${meeting} and item_id = w.item
     and ending is distinct from 'aborted' and annulled is null) "isPut"
-  from (select item_id item, version, fate, json_agg(member_id order by member_id) members from plenum.written_vote
-      where meeting_id = ${meeting} group by 1, 2, 3) w
+  from (select item_id item, version, fate,
+        case when roll_fixed_at is null
+          then member_id in (select member_id from plenum.invited(${meeting}::bigint) where not is_voteless)
+          else member_id in (select member_id from plenum.roll where meeting_id = ${meeting} and not struck) end "hasVote",
+        json_agg(member_id order by member_id) members
+      from plenum.written_vote join plenum.assembly using (meeting_id) where meeting_id = ${meeting} group by 1, 2, 3, 4) w
     join plenum.advance_question q on q.meeting_id = ${meeting} and q.version = w.version
   order by abs(item), w.version`
 
@@ -83,6 +91,7 @@ function judge(
   if (typeof now === 'string') return ['lapsed', { type: 'advanceLapsed', cause: now, ...about }]
   if (isOver) return ['lapsed', { type: 'advanceLapsed', cause: 'unput', ...about }]
   if (isOpened && group.fate !== 'lapsed') return null
+  if (!group.hasVote) return ['lapsed', { type: 'advanceLapsed', cause: 'voter', ...about }]
   const change = changeOf(asked, now.asked)
   if (!change) return [null, { type: 'advanceRestored', ...about }]
   if (change.rule === 'lapse') return ['lapsed', { type: 'advanceLapsed', cause: change.cause, ...about }]
@@ -104,7 +113,7 @@ async function review(tx: ISql, meeting: number, setting: Setting): Promise<News
     if (!news || fate === group.fate) continue
     await tx`
       update plenum.written_vote set fate = ${fate}
-      where meeting_id = ${meeting} and item_id = ${group.item} and version = ${group.version}`
+      where meeting_id = ${meeting} and item_id = ${group.item} and member_id = any(${group.members}::int[])`
     const key = JSON.stringify(news, ['type', 'cause', 'rule'])
     const { members = [], titles = [], votes = 0 } = merged.get(key) ?? {}
     merged.set(key, {
@@ -140,7 +149,7 @@ export async function guardAdvance<Result>(
   meeting: number,
   isKnown: boolean,
   act: () => Promise<Result>,
-): Promise<{ result: Result; hasNews: boolean }> {
+): Promise<{ result: Result; hasNews: boolean; affected?: AdvanceAffected['values'] }> {
   await holdMeetingWrites(tx, meeting)
   const before = await readSetting(tx, meeting)
   if (before) await completeEarlier(tx, meeting)
@@ -159,7 +168,29 @@ export async function guardAdvance<Result>(
   const votes = lapsing + (losesPaper ? standing.length : votesIn(news, 'advanceChanged'))
   if (votes > 0 && !isKnown) throw new AdvanceAffected(votes, lapsing)
   for (const incident of [...earlier, ...news, ...notices]) await recordIncident(tx, meeting, incident)
-  return { result, hasNews: earlier.length + news.length > 0 }
+  return { result, hasNews: earlier.length + news.length > 0, affected: { votes, lapsing } }
+}
+
+/** Guards all coming meetings at once, for an act on the list of members. */
+export async function guardAllAdvance<Result>(
+  tx: ISql,
+  isKnown: boolean,
+  act: () => Promise<Result>,
+): Promise<Result> {
+  const coming = await tx<{ id: number }[]>`
+    select meeting_id::int id from plenum.assembly where roll_fixed_at is null and rules -> 'advance' is not null order by 1`
+  let [votes, lapsing] = [0, 0]
+  const guardFrom = async (n: number): Promise<Result> => {
+    const meeting = coming[n]
+    if (!meeting) return await act()
+    const { result, affected } = await guardAdvance(tx, meeting.id, true, () => guardFrom(n + 1))
+    votes += affected?.votes ?? 0
+    lapsing += affected?.lapsing ?? 0
+    return result
+  }
+  const result = await guardFrom(0)
+  if (votes > 0 && !isKnown) throw new AdvanceAffected(votes, lapsing)
+  return result
 }
 
 export async function hasAdvanceVotes(tx: ISql, meeting: number, item: number | null): Promise<boolean> {

@@ -23,8 +23,14 @@ const kind = <Fields>(entry: Kind<Fields>): Kind<Fields> => entry
 type By = { by: string }
 type Reasoned = By & { reason: string }
 type Member = { member: number; name: string }
-/** `answer` is the index of the name on the ballot. */
-type Candidate = { item: number; question: string; answer: number; name: string }
+/** `answer` is the index of the name on the ballot. `revote` says whether those who had voted could still respond. */
+type Candidate = {
+  item: number
+  question: string
+  answer: number
+  name: string
+  revote: 'freely' | 'once' | 'ended'
+}
 /** So many `votes` of these members, on the items with these titles. */
 type Answers = { members: number[]; votes: number; titles: string[] }
 
@@ -83,8 +89,8 @@ export const incidentKinds = {
 
   // Candidates
   candidateLeft: kind<{ question: string; name: string }>({ shown: 'all', mailed: ['chairs'] }),
-  withdrew: kind<Candidate & Partial<Reasoned> & { isFinal: boolean }>({ shown: 'all', mailed: ['all'] }),
-  standsAgain: kind<Candidate & Reasoned & { isFinal: boolean }>({ shown: 'all', mailed: ['all'] }),
+  withdrew: kind<Candidate & Partial<Reasoned>>({ shown: 'all', mailed: ['all'] }),
+  standsAgain: kind<Candidate & Reasoned>({ shown: 'all', mailed: ['all'] }),
 
   // Tellers and keys
   newCode: kind<Member>({ mailed: ['tellers'] }),
@@ -103,7 +109,7 @@ export const incidentKinds = {
   fewBallots: kind<{ ballots: number; least: number }>({ shown: 'all', holds: true }),
   held: kind<object>({ mailed: ['chairs'] }),
   countedAnyway: kind<By & { reason?: string }>({ shown: 'all', lifts: true }),
-  abandoned: kind<Reasoned>({}),
+  abandoned: kind<Reasoned>({ shown: 'all' }),
   calledOff: kind<Reasoned>({ lifts: true }),
 }
 

@@ -1,4 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import type { Incident } from './incident-kinds.ts'
 import type { Reason } from './reason-words.ts'
 
 // Any door asks for mail here, in the transaction that stores what the mail tells. The association door sends it.
@@ -43,7 +44,7 @@ export type Post = Readonly<
   | { kind: 'nominated'; item?: number }
   | { kind: 'calledOff'; reason: string }
   /** In a secret vote, `isCounted` is added for each voter when the mail goes. */
-  | { kind: 'result'; results: readonly ToldResult[]; isCounted?: boolean }
+  | { kind: 'result'; results: readonly ToldResult[]; isCounted?: boolean; abandoned?: Incident | undefined }
   /** It tells all answers that are stored for the member, or in a secret vote only the tracking code. */
   | { kind: 'receipt'; answers: readonly ToldAnswer[] }
   | { kind: 'receipt'; tracking: string }
@@ -105,6 +106,7 @@ function occurrence(sql: ISql, meeting: number, post: Post): Expression {
 /**
  * Stores a mail for each of these who has a link and an address. Asking again for the same mail adds none. Without a mail
  * server nothing is stored. A mail for which somebody has to act goes before receipts. It takes no lock but those of its own rows.
+ * An incident also reaches a member whom it concerns and whose link is suspended.
  */
 export async function askForMail(tx: ISql, meeting: number, whom: Recipients, post: Post): Promise<void> {
   const isBulk = whom === 'all' || whom === 'voters'
@@ -118,7 +120,8 @@ export async function askForMail(tx: ISql, meeting: number, whom: Recipients, po
     insert into plenum.post (meeting_id, member_id, kind, occurrence, details, is_bulk, due_at)
     select k.meeting_id, k.member_id, ${post.kind}, ${occurrence(tx, meeting, post)}, ${JSON.stringify(post)}::text::jsonb,
       ${isBulk}, ${post.kind === 'receipt' ? tx`now() + ${wait()}` : isBulk ? tx`now()` : tx`'epoch'`}
-    from membership_membermeetingkey k
+    from (select meeting_id, member_id from membership_membermeetingkey
+      union all select meeting_id, member_id from plenum.suspended_key where ${post.kind === 'incident' && typeof whom !== 'string'}) k
     where k.meeting_id = ${meeting} and ${recipients(tx, meeting, whom)} and exists (select from plenum.mail_server)
       and coalesce((select email from plenum.member where member_id = k.member_id),
         (select email from plenum.invited_guest where member_id = k.member_id)) is not null

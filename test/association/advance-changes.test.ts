@@ -52,6 +52,47 @@ async function decide({ desk, give }, terms) {
   return (await desk.next('pollend', ({ data }) => data.question === terms.question)).data.tally
 }
 
+// This comes first, because nobody can be erased while a meeting is open.
+test('each way to drop a voter asks first and tells them, and their vote comes back with them', async () => {
+  const fay = { name: 'Fay', number: null, email: 'fay@example.org', entitled: true, left: null, weight: '1' }
+  const [leaver, late] = await club.addMembers([fay, { name: 'Gus' }])
+  const meeting = await prepare([ben, cem, leaver, late])
+  const { id, give, vote } = meeting
+  await prepare([leaver])
+  const list = join(await presenceFolder(), 'members.csv')
+  const names = ['Ada', 'Ben', 'Cem', 'Dora', 'Eva', 'Gus']
+  await writeFile(list, ['Name', ...names].join('\n'))
+  const request = {
+    members: names.map((name, row) => ({ name, row, entitled: true })),
+    answers: {},
+    keepsOthers: false,
+  }
+  const { stamp } = await club.ok('POST', '/members/import', request)
+  for (const [method, path, body, votes] of [
+    ['PUT', `/meetings/${id}`, { ...somePlan, chairs: [ada], members: [ben, cem, late] }, 1],
+    ['PUT', `/members/${leaver}`, { ...fay, left: '2098-01-01' }, 2],
+    ['PUT', `/members/${leaver}`, { ...fay, entitled: false, isVoteless: true }, 2],
+    ['POST', '/members/import', { ...request, stamp }, 2],
+  ] as const)
+    assert.deepEqual((await club.call(method, path, body)).json.values, { votes, lapsing: votes }, path)
+  assert.match((await club.run('import', list)).stderr, /2 would lapse.*-advanceknown/)
+  assert.equal((await club.run('import', list, '-advanceknown')).code, 0)
+  const said = 'One vote in advance on “New roof” lapsed. Those concerned are no longer invited'
+  await mailed('Fay', said)
+  await club.ok('PUT', `/members/${leaver}`, fay)
+  assert.deepEqual(await noticesOf(vote, leaver), ['advanceLapsed voter', 'advanceRestored'])
+
+  await club.ok('PUT', `/members/${leaver}?advanceKnown=true`, { ...fay, entitled: false })
+  await club.ok('DELETE', `/members/${leaver}`)
+  const gus = { ...fay, name: 'Gus', email: null, entitled: false, isVoteless: true }
+  await club.ok('PUT', `/members/${late}?advanceKnown=true`, gus)
+  await give({ type: 'open' })
+  await give({ type: 'roll', user: late, entitled: true, reason: 'He has paid' })
+  assert.deepEqual(await decide(meeting, onRoof), [3, 1, 0])
+  await give({ type: 'finish' })
+  assert.ok((await signedMinutes(vote)).text.includes(said))
+})
+
 test('a question with the title in its words gets neither the votes nor their quorum, and the motion does', async () => {
   const meeting = await prepare([ben, cem, dora], 'stand')
   const { desk, give, vote } = meeting
@@ -191,4 +232,16 @@ test('a form counts for the version that it names, and never replaces an answer 
   assert.deepEqual(await noticesOf(vote, cem), ['advanceChanged wording'])
   await give({ type: 'open' })
   assert.deepEqual(await decide(meeting, { ...onRoof, advanceKnown: true }), [1, 1, 0])
+})
+
+test('minutes verify with one check-in undone during the vote, and one that stays', async () => {
+  const { desk, give, vote } = await prepare([ben, cem])
+  await give({ type: 'open' })
+  for (const user of [ben, cem]) await give({ type: 'checkin', user, way: 'device' })
+  await give(onRoof)
+  await give({ type: 'checkin', user: ben, way: null })
+  await give({ type: 'endpoll' })
+  assert.deepEqual((await desk.next('pollend')).data.tally, [1, 0, 0])
+  await give({ type: 'finish' })
+  await signedMinutes(vote)
 })

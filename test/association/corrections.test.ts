@@ -97,6 +97,41 @@ test('a notice reaches page, mail and minutes once, also before a meeting', asyn
   assert.deepEqual([answers, typesOf(notices)], [[], ['notice', 'paperTakenBack']])
 })
 
+test('a paper entry that the network has held up does not undo its take-back', async () => {
+  const vote = await make()
+  const entry = { ...paper(cy, yes), takenBack: 0 }
+  await vote.desk('paper', entry)
+  await vote.desk('paper', { ...paper(cy, null), reason })
+  assert.equal(await refusal(vote, 'paper', entry), 'overtaken')
+  await vote.desk('paper', { ...entry, member: di })
+  await vote.desk('paper', { ...entry, takenBack: 1 })
+})
+
+test('the minutes do not say that voters could respond to a withdrawal after the end', async () => {
+  const vote = await make({ terms: { isFinal: true }, questions: [election('Chair', ['A', 'B'])] })
+  await vote.wasDown({ left: -1, down: 2 })
+  await vote.desk('withdrawal', { item: 1, answer: 0, reason })
+  await vote.desk('count', { reason })
+  await vote.reaches('over')
+  const text = await verified(vote)
+  assert.doesNotMatch(text, /once more/)
+  assert.match(text, /Voting had ended/)
+})
+
+test('the result mail says why a count was given up', async () => {
+  const people = await makeSecret({ keys: tellersOf([ada, cy, di]) })
+  for (const _ of [1, 2, 3]) await people.step(ada, cy, di)
+  await people.vote.reaches('open')
+  await people.cast(bo, yes)
+  await people.vote.timeUp()
+  await until(
+    'the count is given up',
+    async () => !(await refusal(people.vote, 'abandon', { reason })),
+    30_000,
+  )
+  await mailed(/is over.*gave the count up, for this reason: “A <slip>”/s)
+})
+
 test('corrections need an officer, a running vote and words within the limits', async () => {
   const vote = await make({
     meeting: { members: [ada, cy] },

@@ -111,7 +111,7 @@ test('seats without a candidate stay empty, and an office for which nobody stood
   const nominees = ['Kai', 'Liv', 'Max'].map((name) => ({ member: null, name }))
   const questions = [
     { ...election('Board', undefined, 'limited', 5), nominees },
-    { ...election('Treasurer'), nominees: [] },
+    { ...election('Treasurer', undefined, 'limited', 2), nominees: [] },
     ...['each', 'scottish', 'meek', 'schulze'].map((method) => election(method, ['Pia', 'Rae'], method, 3)),
     election('Unwanted', ['Pia', 'Re-open'], 'scottish', 3, {
       election: { method: 'scottish', seats: 3, reopen: true },
@@ -125,9 +125,14 @@ test('seats without a candidate stay empty, and an office for which nobody stood
     ...Array.from({ length: 4 }, () => /^Only 2 stood for the 3 seats\. One seat is empty\.$/),
     /3 seats are empty\. The nominations are re-opened\.$/,
   ])
-  assert.match(mail, /2\. Treasurer Nobody is elected Nobody stood for election.* 3\. each/)
-  assert.match(minutes, /Treasurer Nobody stood for election/)
-  assert.deepEqual((await vote.as(bo, 'json')).json.vacancies, [{ item: 2, label: '2', title: 'Treasurer' }])
+  assert.match(
+    mail,
+    /2\. Treasurer Nobody is elected Nobody stood for election[^.]*\. 2 seats are empty\. 3\. each/,
+  )
+  assert.match(minutes, /Treasurer Nobody stood for election[^.]*\. 2 seats are empty/)
+  assert.deepEqual((await vote.as(bo, 'json')).json.vacancies, [
+    { item: 2, label: '2', title: 'Treasurer', seats: 2 },
+  ])
 })
 
 test('a candidate who has withdrawn is named as such, and not as short of votes', async () => {

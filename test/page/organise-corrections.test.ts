@@ -8,6 +8,7 @@ import { answersOf, election, inHours, makeLongVote } from '../support/long-vote
 import { field, link, pick, see, voteOn, write } from '../support/organise-vote.ts'
 import { scrollAndPress } from '../support/preparing.ts'
 import { currentRuntime } from '../support/server.ts'
+import { assertAtTop } from '../support/vote-page.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 
@@ -36,6 +37,21 @@ suite('corrections on the pages of a vote', { skip }, async () => {
   const browser = await launchChromium()
   after(() => browser.close())
   const visit = (t, { id }) => club.visit(t, browser, `vote/${id}`, { viewport: smallPhone })
+
+  test('many notices do not bury the question', async (t) => {
+    const vote = await makeLongVote(club, { chair: ada })
+    for (let n = 1; n <= 6; n++)
+      await vote.desk('notice', { text: `Typo ${n}. ${'Read boat for goat. '.repeat(5)}` })
+    const page = await openPage(t, browser, club.plenum, `${await vote.pathOf(ben)}/vote`)
+    await assertAtTop(
+      page,
+      'notices',
+      page.getByText('Typo 6'),
+      page.getByRole('heading', { name: 'Buy a boat?' }),
+    )
+    await press(page.getByText('Read 5 earlier notices'))
+    await assertInSight(page.getByText('Typo 5'))
+  })
 
   test('an officer corrects slips, a candidate withdraws, and the copy of the vote waits for paper', async (t) => {
     const vote = await makeLongVote(club, {

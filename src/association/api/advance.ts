@@ -1,17 +1,18 @@
 import type { Context } from 'hono'
 import type { TransactionSql } from 'postgres'
-import { AdvanceAffected, guardAdvance } from '../../secretariat/advance-guard.ts'
+import { AdvanceAffected, guardAdvance, guardAllAdvance } from '../../secretariat/advance-guard.ts'
 import { Refusal } from '../refusal.ts'
 import { idOf } from './api.ts'
 
 type Work<Result> = (tx: TransactionSql) => Promise<Result>
 
-/** Guards the votes in advance of the request's meeting. `?advanceKnown=true` confirms what the work does to them. */
+/** Guards the votes in advance of the request's meeting, or else of all. `?advanceKnown=true` confirms what the work does to them. */
 export const guarded =
   <Result>(c: Context, work: Work<Result>): Work<Result> =>
   async (tx) => {
     const isKnown = c.req.query('advanceKnown') === 'true'
     try {
+      if (c.req.param('meeting') === undefined) return await guardAllAdvance(tx, isKnown, () => work(tx))
       return (await guardAdvance(tx, idOf(c, 'meeting'), isKnown, () => work(tx))).result
     } catch (error) {
       throw error instanceof AdvanceAffected

@@ -21,6 +21,7 @@ import type { Known, Plan } from '../members/match.ts'
 import { remarkLine } from '../members/report.ts'
 import { findMembers, importList, planOf, readMember, readMembers, updateMembers } from '../members/store.ts'
 import { memberTable } from '../members/table.ts'
+import { guarded } from './advance.ts'
 
 const Day = v.pipe(
   v.string(),
@@ -139,16 +140,18 @@ export function memberRoutes({ sql, transaction }: ApiDeps): Api {
   })
   api.put('/members/:member{[0-9]+}', async (c) => {
     const [given, id] = [await readJson(c, MemberFields), idOf(c, 'member')]
-    const touched = await transaction(async (tx) => {
-      await refuseTakenNumber(tx, given.number, id)
-      const known = await readMember(tx, id)
-      if (!known) throw new Refusal(404, 'noMember', 'there is no such member')
-      const member = { ...known, ...given, ...(given.isVoteless && { isUnlisted: false }) } as Known
-      const foreseen = await touchedBy(tx, [member])
-      await updateMembers(tx, [member], c.var.organiser.name)
-      await giveKeys(tx, c.var.organiser.name)
-      return foreseen
-    })
+    const touched = await transaction(
+      guarded(c, async (tx) => {
+        await refuseTakenNumber(tx, given.number, id)
+        const known = await readMember(tx, id)
+        if (!known) throw new Refusal(404, 'noMember', 'there is no such member')
+        const member = { ...known, ...given, ...(given.isVoteless && { isUnlisted: false }) } as Known
+        const foreseen = await touchedBy(tx, [member])
+        await updateMembers(tx, [member], c.var.organiser.name)
+        await giveKeys(tx, c.var.organiser.name)
+        return foreseen
+      }),
+    )
     return c.json({ touched })
   })
   api.get('/board', async (c) => c.json(await readBoard(sql)))
@@ -164,8 +167,8 @@ export function memberRoutes({ sql, transaction }: ApiDeps): Api {
         const { plan, stamp, touched } = await planOf(sql, request)
         return c.json(previewOf(plan, stamp, touched))
       }
-      const { plan, isMade, touched } = await transaction((tx) =>
-        importList(tx, request, c.var.organiser.name),
+      const { plan, isMade, touched } = await transaction(
+        guarded(c, (tx) => importList(tx, request, c.var.organiser.name)),
       )
       if (!isMade) throw new ListError('answerDoubts')
       return c.json(previewOf(plan, request.stamp, touched))

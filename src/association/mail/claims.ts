@@ -30,6 +30,7 @@ export type Errand = Readonly<
   | (ToHolder & { type: 'notice'; occasion: Exclude<Occasion, 'minutes'>; version: number })
   | (ToHolder & { type: 'minutes' })
   | (ToHolder & { type: 'news'; news: News })
+  | { type: 'unlinked'; meeting: number; name: string; news: IncidentNews }
   | { type: 'links'; member: number; name: string; entries: readonly Entry[] }
 >
 
@@ -99,7 +100,7 @@ type TakenPost = Taken & { name: string; post: Post | { kind: 'links' } }
 
 async function errandOfIncident(
   tx: ISql,
-  mail: Taken,
+  mail: TakenPost,
   post: Extract<Post, { kind: 'incident' }>,
 ): Promise<Errand | null> {
   const incident = await readIncident(tx, mail.meeting, post.id)
@@ -107,9 +108,12 @@ async function errandOfIncident(
     select to_json(opened_at) opens, to_json(until) "until", phase = 'interrupted' "isWaiting" from plenum.long_vote
     where meeting_id = ${mail.meeting} and phase in ('open', 'interrupted') and ${post.reader === 'officer'}`
   const holds = running ? await readHolds(tx, mail.meeting, running) : []
-  return incident
-    ? await errandOf(tx, mail, { ...post, incident, holds, isWaiting: running?.isWaiting === true })
-    : null
+  if (!incident) return null
+  const news = { ...post, incident, holds, isWaiting: running?.isWaiting === true }
+  const errand = await errandOf(tx, mail, news)
+  // A member who is no longer invited still learns what has become of their vote.
+  if (errand || !('members' in incident)) return errand
+  return { type: 'unlinked', meeting: mail.meeting, name: mail.name, news }
 }
 
 async function errandOfPost(tx: ISql, mail: TakenPost): Promise<Errand | null> {

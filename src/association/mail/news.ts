@@ -60,17 +60,20 @@ function resultLines(
 
 const incidentTextsIn = catalogue('incidents', incidentsInEnglish)
 
-function incidentParagraphs(notice: Notice, { incident, reader, holds, isWaiting }: IncidentNews): string[] {
-  const { language, title } = notice
-  const [t, p] = [textsIn(language), postTextsIn(language)]
-  const wording: IncidentWording = {
-    t: incidentTextsIn(language),
+function wordingFor(notice: Notice): IncidentWording {
+  const t = textsIn(notice.language)
+  return {
+    t: incidentTextsIn(notice.language),
     time: (instant) => whenText(notice, t, instant),
     end: (instant) => lastMomentText(notice, t, instant),
     day: (day) => dayText(new Date(day), { ...notice, zone: 'UTC' }, t),
   }
+}
+
+function incidentParagraphs(notice: Notice, { incident, reader, holds, isWaiting }: IncidentNews): string[] {
+  const [p, wording] = [postTextsIn(notice.language), wordingFor(notice)]
   return [
-    p(incident.type === 'restoredMeeting' ? 'incident.meeting' : 'incident', { title }),
+    p(incident.type === 'restoredMeeting' ? 'incident.meeting' : 'incident', { title: notice.title }),
     ...new Set([...holds, incident].map((one) => incidentText(one, wording))),
     incidentAdvice(incident, reader, wording),
     holds.length > 0 ? p(isWaiting ? 'incident.waits' : 'incident.holds') : '',
@@ -133,6 +136,7 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Parag
   if (news.kind === 'result')
     return [
       p('result', { title }),
+      news.abandoned ? incidentText(news.abandoned, wordingFor(notice)) : '',
       news.isCounted === undefined ? '' : p('result.own', { isCounted: String(news.isCounted) }),
       ...news.results.map((result) => resultLines(result, notice, p)),
       [p('result.link'), `${own}/vote`],
@@ -177,6 +181,18 @@ export function newsMail(notice: Notice, holder: Holder, news: News, base: strin
     }),
     text: `${paragraphs(greeting, ...bodyOf(notice, holder, news, base), association)}\n`,
   }
+}
+
+/** Tells an incident to a member who has no link any more. */
+export function unlinkedMail(notice: Notice, to: Mail['to'], news: IncidentNews): Mail {
+  const { association, title, language } = notice
+  const text = paragraphs(
+    textsIn(language)('notice.greeting', to),
+    ...incidentParagraphs(notice, news),
+    association,
+  )
+  const subject = postTextsIn(language)('subject', { occasion: news.kind, title, name: to.name })
+  return { from: association, to, subject, text: `${text}\n` }
 }
 
 /** `list` is the link to the member's own list. */

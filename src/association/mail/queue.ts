@@ -134,6 +134,7 @@ export async function claimMail(tx: ISql): Promise<Claimed | null> {
       update plenum.mail_server set next_at = now() + interval '1 hour' / per_hour, lane = ${lanes.indexOf(claim) + 1}`
     await countMail(tx, mail.claim)
     const { errand } = mail
+    if (errand.type === 'unlinked') return mail
     const keyIds = errand.type === 'links' ? errand.entries.map(({ keyId }) => keyId) : [errand.holder.keyId]
     // Even if the mail server is never heard to confirm the mail.
     await noteAddress(tx, keyIds, mail.email)
@@ -195,7 +196,7 @@ function changeAfter(
 
 /** Keeps what a member has been told by a mail that the server has taken. */
 async function noteTold(tx: ISql, { errand, email }: Claimed): Promise<void> {
-  if (errand.type === 'links') return
+  if (!('holder' in errand)) return
   const { meeting, holder } = errand
   if (errand.type === 'notice') {
     await noteDelivery(tx, { meeting, version: errand.version, way: 'mail', address: email }, [holder.id])
@@ -209,7 +210,7 @@ async function noteTold(tx: ISql, { errand, email }: Claimed): Promise<void> {
 
 /** Shows the organiser that an address was refused. A link that has never arrived there need not be replaced. */
 async function noteRefusal(tx: ISql, { errand, table }: Claimed, answer: string): Promise<void> {
-  if (errand.type === 'links') return
+  if (!('holder' in errand)) return
   await tx`
     update plenum.invitation i set refusal = ${answer},
       address = case when num_nonnulls(sent_at, exported_at) + unconfirmed > 0 or exists (

@@ -4,7 +4,7 @@ import { newUid } from './calendar.ts'
 import type { Claimed } from './claims.ts'
 import { keepUid } from '../invitations/deliveries.ts'
 import { attachesPapers, calendarOf, type Mail, mailTo } from './mail.ts'
-import { linksMail, newsMail } from './news.ts'
+import { linksMail, newsMail, unlinkedMail } from './news.ts'
 import { readNotice } from '../invitations/notice.ts'
 import { newListLink } from '../invitations/own-links.ts'
 import { readSettings } from '../settings.ts'
@@ -23,6 +23,12 @@ export async function writeMail(
       list,
     })
   }
+  if (errand.type === 'unlinked')
+    return unlinkedMail(
+      await readNotice(sql, errand.meeting),
+      { name: errand.name, address: email },
+      errand.news,
+    )
   const { meeting, holder } = errand
   const notice = await readNotice(sql, meeting)
   if (errand.type === 'news') return newsMail(notice, holder, errand.news, base)

@@ -4,6 +4,8 @@ import { printable } from '../../edge/text/printable.ts'
 import { readBytes } from '../../edge/files/read-file.ts'
 import { FileError, mib } from '../../edge/files/text-file.ts'
 import type { Outcome, OwnFlag } from '../../hub/door.ts'
+import { advanceFlag, askFirst } from '../../secretariat/advance-flag.ts'
+import { guardAllAdvance } from '../../secretariat/advance-guard.ts'
 import { onOwnDatabase } from '../own-command.ts'
 import { readSettings } from '../settings.ts'
 import { touchedLines } from './touched.ts'
@@ -19,6 +21,7 @@ import { memberTable } from './table.ts'
 type Asked = Readonly<{
   file: string
   isDryRun: boolean
+  isAdvanceKnown: boolean
   keepsOthers: boolean
   sheet: string
   columns: readonly (Role | null)[]
@@ -109,6 +112,7 @@ const flags = {
   ),
   same: rowsFlag('doubtful rows that are the member whom they resemble'),
   different: rowsFlag('doubtful rows that are somebody else'),
+  ...advanceFlag,
 }
 
 function parse([file, ...rest]: readonly string[], given: Readonly<Record<string, unknown>>): Asked {
@@ -119,6 +123,7 @@ function parse([file, ...rest]: readonly string[], given: Readonly<Record<string
   return {
     file,
     isDryRun: given['dry-run'] === true,
+    isAdvanceKnown: given['advanceknown'] === true,
     keepsOthers: given['add'] === true,
     sheet: given['sheet'] as string,
     columns: listOf('columns').map((word) => roles.find((role) => role === word) ?? null),
@@ -185,7 +190,7 @@ async function run(sql: Sql, asked: Asked): Promise<Outcome> {
     const request = { members, answers: answersOf(asked, members), keepsOthers: asked.keepsOthers }
     const { plan, isMade, touched } = asked.isDryRun
       ? { ...(await planOf(sql, request)), isMade: false }
-      : await sql.begin((tx) => importList(tx, request))
+      : await sql.begin((tx) => guardAllAdvance(tx, asked.isAdvanceKnown, () => importList(tx, request)))
     // A script that imports such a list must go on working, so a question does not stop the import.
     const imported = isOpen
       ? 'the list is imported, but WITHOUT the columns in question: if they count, import it again with -columns'
@@ -205,7 +210,7 @@ async function run(sql: Sql, asked: Asked): Promise<Outcome> {
       return { text: `nothing is imported: ${file} ${error.message}`, ok: false }
     if (error instanceof ListError)
       return { text: `nothing is imported from ${file}: ${remarkLine(error.remark)}`, ok: false }
-    throw error
+    return askFirst(error)
   }
 }
 

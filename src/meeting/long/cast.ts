@@ -3,7 +3,7 @@
 import type { ISql } from 'postgres'
 import type { MemberId } from '../model/member.ts'
 import type { SentAnswers, SentPaper, StoredAnswer, VoteData } from './data.ts'
-import { recordIncident } from '../../secretariat/incidents.ts'
+import { readIncidents, recordIncident } from '../../secretariat/incidents.ts'
 import { mailReceipt } from './mails.ts'
 import { type Elector, findElector, instantOf, type Vote } from './read.ts'
 import { refused, Refused } from './refused.ts'
@@ -124,8 +124,13 @@ async function enterForm(tx: ISql, vote: Vote, sent: SentPaper, by: string): Pro
 /** A paper may have arrived before the opening, in answer to the invitation. It can be entered until the count, or until its meeting is opened. */
 export async function enterPaper(tx: ISql, vote: Vote, sent: SentPaper, by: string): Promise<void> {
   if (vote.kind === 'long' || vote.isFixed) requireUncounted(vote)
-  if (sent.answers.length === 0) return await takePaperBack(tx, vote, sent, by)
-  const { member, receivedOn } = sent
+  const [first] = sent.answers
+  if (!first) return await takePaperBack(tx, vote, sent, by)
+  const { member, receivedOn, takenBack = Infinity } = sent
+  // A take-back leaves no answer with which `replaces` could be compared.
+  const takeBacks = await readIncidents(tx, vote.meeting, 'paperTakenBack')
+  if (takeBacks.filter((one) => one.member === member).length > takenBack)
+    throw refused('overtaken', { item: first.item })
   const [{ isInTime }] = await tx<[{ isInTime: boolean }]>`
     select ${receivedOn}::text::date between (${vote.opens}::text::timestamptz - interval '1 year')::date
       and (least(now(), ${vote.until}::text::timestamptz - interval '1 ms') at time zone ${vote.zone})::date "isInTime"`

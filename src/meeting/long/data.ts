@@ -149,7 +149,7 @@ export type VoteHead = {
   questions: WrittenQuestion[]
   papers: Attachment[]
   /** The elections of a long vote that are not among its questions, because nobody stood. */
-  vacancies: { item: number; label: string; title: string }[]
+  vacancies: { item: number; label: string; title: string; seats: number }[]
   /** Set once a long vote is over. */
   results: WrittenResult[] | null
   /** The reason, if an officer has called the vote off. */
@@ -264,6 +264,8 @@ export type SentPaper = SentAnswers & {
   /** Needed if `answers` is empty, which takes the paper back. */
   reason?: string | undefined
   form?: string | undefined
+  /** How often this member's paper had been taken back, as far as the sender knew. */
+  takenBack?: number | undefined
 }
 
 /** Why a request is refused: its status, and its English. The answer is JSON with `code`, `text` and `values`. */

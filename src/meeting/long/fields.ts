@@ -48,6 +48,7 @@ export const AnswersFields = v.object({ answers: v.pipe(answers, v.minLength(1, 
 export const PaperFields = v.object({
   answers,
   member,
+  takenBack: v.optional(v.number(invalid('takenBack'))),
   form: v.optional(v.string(invalid('form'))),
   receivedOn: v.pipe(v.string(invalid('receivedOn')), v.check(isDay, invalid('receivedOn'))),
   reason: v.optional(reason),

@@ -1,6 +1,7 @@
 // What the mails of a written vote tell. The association door words and sends them.
 
 import type { ISql } from 'postgres'
+import { readIncidents } from '../../secretariat/incidents.ts'
 import { askForMail, type ToldAnswer, type ToldResult } from '../../secretariat/post.ts'
 import type { Choice, Outcome } from '../assembly/data.ts'
 import type { MemberId } from '../model/member.ts'
@@ -64,18 +65,27 @@ function resultOf({ item, terms }: Question, outcome: Outcome): ToldResult {
 export async function mailResult(tx: ISql, { meeting, questions, calledOff }: Vote): Promise<void> {
   if (calledOff !== null)
     return await askForMail(tx, meeting, 'all', { kind: 'calledOff', reason: calledOff })
-  const items = await tx<{ item: number; label: string; title: string; outcome: Outcome | null }[]>`
-    select i.id item, i.label, i.title, o.outcome
+  const items = await tx<
+    { item: number; label: string; title: string; seats: number; outcome: Outcome | null }[]
+  >`
+    select i.id item, i.label, i.title, i.draft #> '{election,seats}' seats, o.outcome
     from plenum.item i left join plenum.poll o on o.meeting_id = i.meeting_id and o.item_id = i.id
     where i.meeting_id = ${meeting} and i.draft is not null order by i.position`
-  const results = items.map(({ item, outcome, ...vacancy }): ToldResult => {
+  const results = items.map(({ item, outcome, seats, ...vacancy }): ToldResult => {
     const question = questions.find((one) => one.item === item)
     const undecided = { item, verdict: 'none', names: [], votes: null }
-    if (!question) return { ...undecided, verdict: 'nobody', vacancy, reasons: [{ type: 'nobodyStood' }] }
+    if (!question)
+      return {
+        ...undecided,
+        verdict: 'nobody',
+        vacancy,
+        reasons: [{ type: 'nobodyStood', values: { seats } }],
+      }
     if (!outcome) return undecided
     return { ...resultOf(question, outcome), reasons: reasonsFor(question.terms, shownOutcome(outcome)) }
   })
-  await askForMail(tx, meeting, 'all', { kind: 'result', results })
+  const [abandoned] = await readIncidents(tx, meeting, 'abandoned')
+  await askForMail(tx, meeting, 'all', { kind: 'result', results, abandoned })
 }
 
 /** Mails each nomination that is not accepted, and was not mailed with the vote as it stood `before`. A draft mails none. */

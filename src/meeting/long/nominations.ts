@@ -91,8 +91,8 @@ export async function storeWithdrawal(
     question: terms.question,
     answer,
     name,
-    isFinal: vote.terms.isFinal,
-  }
+    revote: isBefore(now, vote.until) ? (vote.terms.isFinal ? 'once' : 'freely') : 'ended',
+  } as const
   await recordIncident(
     tx,
     meeting,

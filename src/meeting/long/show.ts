@@ -56,7 +56,8 @@ async function headOf(sql: ISql, vote: Vote): Promise<VoteHead> {
   const [{ papers, vacancies, results }] = await sql<[Pick<VoteHead, 'papers' | 'vacancies' | 'results'>]>`
     select coalesce((select json_agg(json_build_object('id', id, 'item', item_id, 'name', name,
         'bytes', bytes) order by id) from plenum.attachment where meeting_id = ${vote.meeting}), '[]') papers,
-      coalesce((select json_agg(json_build_object('item', id, 'label', label, 'title', title) order by position)
+      coalesce((select json_agg(json_build_object('item', id, 'label', label, 'title', title,
+          'seats', draft #> '{election,seats}') order by position)
         from plenum.item where meeting_id = ${vote.meeting} and state = 'withdrawn' and ${vote.kind === 'long'}), '[]') vacancies,
       case when ${vote.kind === 'long' && vote.phase === 'over'} then coalesce((
         select json_agg(json_build_object('item', item_id, 'poll', id, 'outcome', outcome,

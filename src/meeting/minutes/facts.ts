@@ -122,7 +122,15 @@ export type LongFacts = {
   voted: { members: number; onPaper: number }
   incidents: Incident[]
   /** Absent if no election took nominations. The nominees are in the order of the ballot, which was drawn by lot. */
-  nominations?: { until: Moment; items: { item: number; nominees: { name: string; statement: string }[] }[] }
+  nominations?: {
+    until: Moment
+    items: {
+      item: number
+      /** Set if nobody stood. */
+      emptySeats?: number
+      nominees: { name: string; statement: string }[]
+    }[]
+  }
   archive?: ArchiveFacts
 }
 

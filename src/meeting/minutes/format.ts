@@ -48,6 +48,7 @@ const sinceFourth: readonly ((facts: Content) => boolean)[] = [
   ({ long, polls }) =>
     long?.terms.paperDays !== undefined || polls.some(({ decision }) => decision?.election?.withdrawn),
   ({ long }) => long?.terms.leastBallots !== undefined,
+  ({ long }) => long?.nominations?.items.some(({ emptySeats }) => emptySeats) === true,
   ({ incidents }) => incidents !== undefined,
 ]
 

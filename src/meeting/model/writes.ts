@@ -85,4 +85,5 @@ export type Write = {
 
 /** Whether a write can change what was asked in advance, or whether that is voted on. */
 export const mayTouchAdvance = ({ parts, assembly, state }: Write): boolean =>
-  (parts?.agenda ?? assembly?.rules ?? assembly?.planned ?? assembly?.annul ?? state) !== undefined
+  (parts?.agenda ?? assembly?.rules ?? assembly?.planned ?? assembly?.annul ?? assembly?.roll ?? state) !==
+  undefined

@@ -30,7 +30,8 @@ export async function readLongFacts(sql: ISql, meeting: number): Promise<LongFac
       'incidents', ${incidentsOf(sql, meeting)})
       || jsonb_strip_nulls(jsonb_build_object('archive', v.secret -> 'archive',
         'nominations', (select jsonb_build_object('until', ${moment(sql, 'v.nominations_until')},
-            'items', jsonb_agg(jsonb_build_object('item', i.id, 'nominees', coalesce((
+            'items', jsonb_agg(jsonb_build_object('item', i.id,
+              'emptySeats', case when i.state = 'withdrawn' then i.draft #> '{election,seats}' end, 'nominees', coalesce((
               select jsonb_agg(jsonb_build_object('name', c -> 'name', 'statement', coalesce(c ->> 'statement', '')) order by n)
               from jsonb_array_elements(i.candidates) with ordinality listed(c, n) where c ->> 'stands' = 'true'), '[]')) order by i.position))
           from plenum.item i where i.meeting_id = v.meeting_id and i.nominations_closed having count(*) > 0))) long

@@ -277,6 +277,18 @@ test('it stands again once a check-in is undone, or a short visit has ended', ()
   assert.deepEqual(end(meeting).tally, [3, 0, 0])
 })
 
+test('it stands again if the check-in came before the vote, and not while the check-in stays', () => {
+  const meeting = opened([5, 6, 7, 8].map((member) => [member, 0]))
+  const ask = (command) => assert.equal(meeting.ask(1, command), 'done')
+  for (const user of [5, 6, 7, 8]) ask({ type: 'checkin', user, way: user < 7 ? 'device' : 'paper' })
+  put(meeting)
+  for (const user of [5, 7]) ask({ type: 'checkin', user, way: null })
+  meeting.reload()
+  ask({ type: 'papercount', poll: 1, votes: [{ member: 8, answer: 1 }] })
+  ask({ type: 'confirmcount', poll: 1, version: 1 })
+  assert.deepEqual(end(meeting).tally, [2, 1, 0])
+})
+
 test('an unopposed election counts heads or shares as it was prepared, whatever motions count', () => {
   for (const [by, majorities, elected] of [
     ['heads', presets['fr-copro'].majorities, [0]],

@@ -115,6 +115,14 @@ export function holdAdvance(view: Attendance, item: OnItem | undefined, putting:
   const trial = { ...putting, ledger: newLedger(voters.map((member) => [member, null])) }
   const mayVote = new Set(voters.filter((member) => rightTo(view, trial, member, ifThere).state === 'due'))
   for (const { member } of electorsOf(view, voters, trial)) enter(trial, member, 0n)
+  // A check-in may be a slip that is undone before the count, so the vote that it cancels is held too.
+  const mayCount = (member: MemberId): boolean => {
+    const { voter, isInAdvance } = rightTo(view, trial, member)
+    return (
+      mayVote.has(member) &&
+      (isInAdvance ?? (!putting.manner && voter !== null && assembly.parts.hall.has(voter)))
+    )
+  }
   const { number, question } = putting
   const incidents: Happening[] = []
   const leaveOut = (members: MemberId[], title: string, cause: Unfit): void => {
@@ -139,7 +147,7 @@ export function holdAdvance(view: Attendance, item: OnItem | undefined, putting:
       leaveOut(members, title, fit)
       continue
     }
-    for (const [member, choice] of votes) held.push([member, fit.read(choice)])
+    for (const [member, choice] of group.votes) if (mayCount(member)) held.push([member, fit.read(choice)])
     if (!fit.change || votes.length === 0) continue
     changed += votes.length
     const { cause, rule } = fit.change

@@ -12,7 +12,15 @@ export function decisions({ items, long }: MinutesFacts, votes: readonly Vote[],
     const own = (decided.get(item) ?? []).flatMap((vote) => rowOf(vote, t))
     if (long && item?.state === 'withdrawn') {
       const place = [t('long.question', { label: item.label })]
-      return [{ place, subject: item.title, wording: '', result: reasonTexts(t.language)('nobodyStood') }]
+      const seats = long.nominations?.items.find((one) => one.item === item.id)?.emptySeats ?? 0
+      return [
+        {
+          place,
+          subject: item.title,
+          wording: '',
+          result: reasonTexts(t.language)('nobodyStood', { seats }),
+        },
+      ]
     }
     if (item?.state !== 'postponed' || item.label === '' || item.kind === 'amendment') return own
     return [...own, { place: placeOf(item, t), subject: item.title, wording: '', result: t('postponed') }]

@@ -39,11 +39,11 @@ export function Decided({ result, isFinal, children }: DecidedProps): JSX.Elemen
 /** The elections of a long vote that were not held, because nobody stood. */
 export const Vacancies = ({ vote }: { vote: VoteHead }): JSX.Element => (
   <>
-    {vote.vacancies.map(({ item, label, title }) => (
+    {vote.vacancies.map(({ item, label, title, seats }) => (
       <p key={item} dir="auto">
         <b>{`${label}. ${title}`}</b>
         <br />
-        {reasonTexts('nobodyStood')}
+        {reasonTexts('nobodyStood', { seats })}
       </p>
     ))}
   </>

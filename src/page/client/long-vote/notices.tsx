@@ -1,20 +1,33 @@
 import type { JSX } from 'preact'
 import type { VoteData } from '../../../meeting/long/data.ts'
 import { incidentWords } from '../ballot/incidents.ts'
+import { t } from './texts.ts'
 import { endOf, timeOf } from './times.ts'
 
-/** What has happened while the vote ran, the latest first. */
-export function Notices({ data: { notices, phase } }: { data: VoteData }): JSX.Element | null {
+type Props = { data: VoteData; isOnBallot?: true }
+
+/** What has happened while the vote ran, the latest first. On a ballot a long list is folded, to keep the question in sight. */
+export function Notices({ data: { notices, phase }, isOnBallot }: Props): JSX.Element | null {
   if (notices.length === 0) return null
+  const items = notices
+    .map((one, n) => (
+      <li key={n} dir="auto">
+        {incidentWords(one, { time: timeOf, end: endOf }, phase === 'open' ? 'member' : undefined)}
+      </li>
+    ))
+    .reverse()
+  const folded = isOnBallot && items.length > 2 ? items.splice(1) : []
   return (
     <ul class="notice incidents">
-      {notices
-        .map((one, n) => (
-          <li key={n} dir="auto">
-            {incidentWords(one, { time: timeOf, end: endOf }, phase === 'open' ? 'member' : undefined)}
-          </li>
-        ))
-        .reverse()}
+      {items}
+      {folded.length > 0 && (
+        <li>
+          <details>
+            <summary>{t('notices.earlier', { n: folded.length })}</summary>
+            <ul class="incidents">{folded}</ul>
+          </details>
+        </li>
+      )}
     </ul>
   )
 }

@@ -43,8 +43,11 @@ export function PaperAnswer({ desk, back, onSend, reload }: Props): JSX.Element 
     if (!voter) throw new Refused('nobodyChosen')
     if (forms.length > 1 && form === undefined) throw new Refused('whichForm')
     if (answers.length === 0) throw new Refused('nothingMarked')
+    const takenBack = desk.incidents.filter(
+      (one) => one.type === 'paperTakenBack' && one.member === member,
+    ).length
     try {
-      await onSend({ member: voter.id, receivedOn, answers, form })
+      await onSend({ member: voter.id, receivedOn, answers, form, takenBack })
     } finally {
       // After a refusal too, the next attempt has to know what is stored.
       await reload()

@@ -136,7 +136,7 @@ export function paperAnswers(facts: MinutesFacts, { incidents }: LongFacts, { t,
   for (const member of struck) for (const row of standing.get(member) ?? []) row.fate = 'struck'
   const hasFates = rows.some(({ fate }) => fate !== '')
   return table(
-    [t('member'), t('long.received'), t('long.entered'), ...(hasFates ? [t('long.paperFate')] : [])],
+    [t('member'), t('long.received'), t('long.entered'), ...(hasFates ? [t('long.paperFateColumn')] : [])],
     rows.map(({ cells, fate }) => (hasFates ? [...cells, t('long.paperFate', { fate })] : cells)),
   )
 }

@@ -10,7 +10,7 @@ const isHeld = (...incidents) => holdsAmong(incidents, period).length > 0
 
 test('each kind of incident has its sentence, and each sentence its kind', () => {
   const worded = new Set(Object.keys(english).map((key) => key.split('.')[0]))
-  assert.deepEqual([...worded].sort(), Object.keys(incidentKinds).sort())
+  assert.deepEqual(worded, new Set(Object.keys(incidentKinds)))
 })
 
 test('outages hold the count from a tenth of the period, from an hour of the last day, and at the end', () => {

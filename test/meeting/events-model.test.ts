@@ -50,7 +50,7 @@ class Model {
     isHeld: false,
   }
   /** Members whose confirmed answer is not counted, each with the excuse. */
-  readonly owed = []
+  readonly owed: (number | string)[][] = []
   readonly random: Random
   readonly title: string
   readonly names: string

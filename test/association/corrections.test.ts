@@ -233,18 +233,21 @@ test('a voter who is struck off is told, and leaves count and base until they ar
   await assertNeedsIncident(vote, 'putBack')
 })
 
-test('a voter who has left is pointed out, and striking them off can decide the vote', async () => {
+test('a voter who has left is pointed out, and striking them off does not end the vote early', async () => {
   const [liv] = await club.addMembers([{ name: 'Liv' }])
   const vote = await make({
     meeting: { members: [ada, cy, liv] },
     terms: { majority: everybody, isFinal: true, endsWhenDecided: true, names: 'totals' },
   })
-  for (const member of [ada, cy]) await vote.cast(member, yes)
+  await vote.cast(ada, yes)
   await change(liv, { name: 'Liv', left: day(90) })
   assert.deepEqual(idsOf((await vote.desk()).departed), [liv])
   assert.deepEqual((await strike(vote, liv)).departed, [])
-  await vote.reaches('over')
-  assert.equal((await vote.desk()).results[0].outcome.carried, true)
+  await vote.cast(cy, yes)
+  const news = () => club.db.sql`select from plenum.long_vote where meeting_id = ${vote.id} and has_news`
+  await until('the clock has seen the answer', async () => (await news()).length === 0)
+  assert.equal(await vote.phase(), 'open')
+  assert.equal((await vote.end()).results[0].outcome.carried, true)
   await verified(vote)
 })
 

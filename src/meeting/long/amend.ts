@@ -10,7 +10,6 @@ import { findElector, type Vote } from './read.ts'
 import { takeStep } from './steps.ts'
 import { readHolds, readIncidents, recordIncident } from '../../secretariat/incidents.ts'
 import { dropReceipts, hasVoted } from '../../secretariat/post.ts'
-import { noteNews } from './cast.ts'
 import { type DeskData, longLimits } from './data.ts'
 import { readRoll } from './ledger.ts'
 import { putInWriting } from './put.ts'
@@ -85,7 +84,6 @@ export async function changeElector(
   const deserted = vote.questions.find((one) => putInWriting(vote, one, roll).basis.entitled.length === 0)
   if (deserted) throw refused('lastVoter', { item: deserted.item })
   if (!entitled && !stays) await dropReceipts(tx, meeting, member)
-  await noteNews(tx, vote)
   const told = { member, name, reason, by: by.name }
   await recordIncident(
     tx,

@@ -39,7 +39,7 @@ export async function readAnswers(
 }
 
 /** Has the clock look whether the vote is decided. */
-export async function noteNews(tx: ISql, { meeting, terms }: Vote): Promise<void> {
+async function noteNews(tx: ISql, { meeting, terms }: Vote): Promise<void> {
   if (terms.endsWhenDecided)
     await tx`update plenum.long_vote set has_news = true where meeting_id = ${meeting} and not has_news`
 }

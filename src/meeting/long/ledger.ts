@@ -1,6 +1,7 @@
 // Reads the voting list of a long vote, and the answers to its questions.
 
 import type { ISql } from 'postgres'
+import { readIncidents } from '../../secretariat/incidents.ts'
 import type { Choice } from '../assembly/data.ts'
 import type { Roll } from '../model/assembly.ts'
 import type { MemberId } from '../model/member.ts'
@@ -30,6 +31,8 @@ export async function readLedger(
 export async function areAllDecided(sql: ISql, vote: Vote): Promise<boolean> {
   // After a withdrawal voters may change even a final vote, so they get the whole period.
   if (vote.questions.some(({ changedAt }) => changedAt)) return false
+  // Striking a voter off may be a slip. An end that followed from it could not be undone, and could show their vote.
+  if ((await readIncidents(sql, vote.meeting, 'struck')).length > 0) return false
   const roll = await readRoll(sql, vote.meeting)
   for (const question of vote.questions)
     if (!isDecided(await readLedger(sql, vote, question, roll))) return false

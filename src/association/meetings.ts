@@ -1,4 +1,6 @@
 import type { ISql } from 'postgres'
+import { hasAdvanceIncidents } from '../secretariat/advance.ts'
+import { hasLateTellers } from '../secretariat/secret-votes.ts'
 import * as v from 'valibot'
 import { makeLong } from '../secretariat/long-votes.ts'
 import { copyRules, giveUsualRules, type SharedRules } from '../secretariat/rules.ts'
@@ -151,8 +153,7 @@ export async function listMeetings(sql: ISql, only: number | null = null): Promi
     select m.id, m.name title, to_char(m.dateandtime at time zone coalesce(known, current_setting('timezone')), 'YYYY-MM-DD"T"HH24:MI') "when",
       case when known is null then current_setting('timezone') else d.timezone end zone,
       to_char(l.until at time zone coalesce(known, current_setting('timezone')), 'YYYY-MM-DD"T"HH24:MI') "until", l.phase,
-      exists (select from plenum.election e where e.meeting_id = m.id and l.phase in ('waiting', 'counting')
-        and e.stage in ('keys', 'shuffling', 'decrypting') and e.round_due <= now()) "hasLateTellers",
+      ${hasLateTellers(sql)} "hasLateTellers",
       coalesce(d.place, '') place, coalesce(d.call_url, '') call,
       case m.state when ${pending} then 'pending' when ${open} then 'open' else 'over' end state,
       (select count(*)::int from membership_membermeetingkey where meeting_id = m.id)
@@ -192,8 +193,7 @@ export async function readMeeting(sql: ISql, id: number): Promise<MeetingData> {
       (select coalesce(json_agg(json_build_object('id', user_id, 'name', fullname, 'email', email) order by user_id), '[]')
         from plenum.invited_guest join membership_member on user_id = member_id where meeting_id = m.id) guests,
       (select rules from plenum.assembly where meeting_id = m.id) rules,
-      exists (select from plenum.long_incident where meeting_id = m.id)
-        and exists (select from plenum.advance_question where meeting_id = m.id) "hasAdvanceIncidents"
+      ${hasAdvanceIncidents(sql)} "hasAdvanceIncidents"
     from membership_meeting m where m.id = ${id}`
   if (!summary || !more) throw noMeeting(id)
   const { rules, ...lists } = more

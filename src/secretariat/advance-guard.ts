@@ -7,6 +7,7 @@ import { type Asked, changeOf, type Wording, wordingOf } from './asked.ts'
 import type { Happening } from './incident-kinds.ts'
 import { recordIncident } from './incidents.ts'
 import { holdMeetingWrites } from './meeting-tables.ts'
+import type { SharedRules } from './rules.ts'
 
 /** The act is rolled back. It concerns `votes` answers, of which `lapsing` would count for nothing. */
 export class AdvanceAffected extends Error {
@@ -177,8 +178,9 @@ export async function guardAllAdvance<Result>(
   isKnown: boolean,
   act: () => Promise<Result>,
 ): Promise<Result> {
-  const coming = await tx<{ id: number }[]>`
-    select meeting_id::int id from plenum.assembly where roll_fixed_at is null and rules -> 'advance' is not null order by 1`
+  const unopened = await tx<{ id: number; rules: SharedRules }[]>`
+    select meeting_id::int id, rules from plenum.assembly where roll_fixed_at is null order by 1`
+  const coming = unopened.filter(({ rules }) => rules.advance)
   let [votes, lapsing] = [0, 0]
   const guardFrom = async (n: number): Promise<Result> => {
     const meeting = coming[n]

@@ -115,3 +115,8 @@ export async function readAskedItems(sql: ISql, meeting: number): Promise<AskedI
     return draft ? [{ item, label, title, text, draft, papers }] : []
   })
 }
+
+/** SQL for whether meeting `m` has had votes in advance, and an incident. */
+export const hasAdvanceIncidents = (sql: ISql): PendingQuery<Row[]> => sql`(
+  exists (select from plenum.long_incident where meeting_id = m.id)
+  and exists (select from plenum.advance_question where meeting_id = m.id))`

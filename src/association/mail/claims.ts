@@ -4,6 +4,7 @@ import type { Incident } from '../../secretariat/incident-kinds.ts'
 import { readHolds, readIncident } from '../../secretariat/incidents.ts'
 import type { Period } from '../../secretariat/outages.ts'
 import type { Post } from '../../secretariat/post.ts'
+import { readOwnBallot } from '../../secretariat/secret-votes.ts'
 import { presentVersion } from '../invitations/deliveries.ts'
 import { addressees, firstUse, type Holder, owesVote, readHolders } from '../invitations/list.ts'
 import { isClosedVote } from '../invitations/notice.ts'
@@ -121,12 +122,8 @@ async function errandOfPost(tx: ISql, mail: TakenPost): Promise<Errand | null> {
   if (post.kind === 'opening' || post.kind === 'extension' || post.kind === 'added')
     return await errandOf(tx, mail, post.kind)
   if (post.kind === 'incident') return await errandOfIncident(tx, mail, post)
-  if (post.kind === 'result') {
-    const [own] = await tx<{ isCounted: boolean }[]>`
-      select ballots > 0 "isCounted" from plenum.election_credential join plenum.election using (meeting_id)
-      where meeting_id = ${mail.meeting} and member_id = ${member} and stage = 'done'`
-    return await errandOf(tx, mail, { ...post, ...own })
-  }
+  if (post.kind === 'result')
+    return await errandOf(tx, mail, { ...post, ...(await readOwnBallot(tx, mail.meeting, member)) })
   if (post.kind !== 'links') return await errandOf(tx, mail, post)
   const entries = await readEntries(tx, member)
   return entries.length === 0 ? null : { type: 'links', member, name, entries }

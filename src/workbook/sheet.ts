@@ -65,9 +65,9 @@ export function readSheet(book: Book, path: string): { rows: Rows; marks: Marks 
   }
 
   function endCell({ t: type = 'n', s }: Attributes): void {
-    const { text: value, isStruck } = collector.take()
+    const { text: value, isStruck, isText } = collector.take()
     const style = styles[Number(s ?? 0)] ?? plainStyle
-    const isShared = type === 's' && value !== ''
+    const isShared = type === 's' && value !== '' && !isText
     const text = isShared
       ? strings.texts[Number(value)]
       : shown({ type, value, hasFormula, style }, book.is1904)

@@ -4,33 +4,36 @@ import { type Listener, readXml } from './xml.ts'
 
 /** Collects the text of one string or cell, which may come in runs of several fonts. */
 export type TextCollector = Required<Listener> &
-  Readonly<{ take: () => Readonly<{ text: string; isStruck: boolean }> }>
+  Readonly<{ take: () => Readonly<{ text: string; isStruck: boolean; isText: boolean }> }>
 
 /** Excel's limit for a cell. */
 const maxLength = 32_767
 
 export function collectText(): TextCollector {
-  let [text, isStruck, isInText, isPhonetic] = ['', false, false, false]
+  let [isStruck, isPhonetic] = [false, false]
+  let inside: 't' | 'v' | null = null
+  const found = { t: '', v: '' }
   return {
     open(name, attributes) {
-      if (name === 't' || name === 'v') isInText = !isPhonetic
+      if (name === 't' || name === 'v') inside = isPhonetic ? null : name
       else if (name === 'rPh') isPhonetic = true
       else if (name === 'strike') isStruck ||= isSet(attributes())
     },
     close(name) {
-      isInText = false
+      inside = null
       if (name === 'rPh') isPhonetic = false
     },
     text(more) {
-      if (isInText && text.length < maxLength) text += more
+      if (inside && found[inside].length < maxLength) found[inside] += more
     },
     take() {
-      const unescaped = text.replace(/_x([\da-f]{4})_/gi, (_, code: string) =>
+      // Some programs write a value beside a cell's text.
+      const unescaped = (found.t || found.v).replace(/_x([\da-f]{4})_/gi, (_, code: string) =>
         String.fromCharCode(Number.parseInt(code, 16)),
       )
       // A copy: a slice of the XML would keep all of that in memory.
-      const taken = { text: ` ${unescaped}`.slice(1), isStruck }
-      ;[text, isStruck] = ['', false]
+      const taken = { text: ` ${unescaped}`.slice(1), isStruck, isText: found.t !== '' }
+      ;[found.t, found.v, isStruck] = ['', '', false]
       return taken
     },
   }

@@ -47,6 +47,18 @@ export const isWeightHeading = (heading: string): boolean =>
     heading,
   )
 
+/** Whether a heading is that of a note about the paper, whose numbers are no ranks. */
+export const isNoteHeading = (heading: string): boolean =>
+  /^(?:precinct|district|(?:wahl|stimm)bezirk|overvote.?rank|has.?duplicate.?rank|(?:ballot|voter|precinct)[ _]?(?:id|number|style))$/i.test(
+    heading,
+  )
+
+/** Whether a paper counts 1, 2, 3, with no rank twice and none left out. */
+export function countsFromOne(paper: readonly number[]): boolean {
+  const ranks = paper.filter(Boolean)
+  return new Set(ranks).size === ranks.length && Math.max(0, ...ranks) === ranks.length
+}
+
 /** The names of a ranking that a form has written into one cell, as "Ada;Bo;Cy;". */
 export const namesIn = (cell: string): string[] =>
   cell

@@ -1,6 +1,16 @@
 // Tells the columns of a table apart by what stands in them, and groups them into questions.
 import { BrokenFile, shown } from './ballot-file.ts'
-import { isNumber, isSurelyRank, isTime, isUnranked, namesIn, rankIn, wordsInAll } from './table-cells.ts'
+import {
+  countsFromOne,
+  isNoteHeading,
+  isNumber,
+  isSurelyRank,
+  isTime,
+  isUnranked,
+  namesIn,
+  rankIn,
+  wordsInAll,
+} from './table-cells.ts'
 
 /** `values` are its different cells that say something. A form writes headings as "question [label]". */
 export type Column = Readonly<{
@@ -24,6 +34,9 @@ export type Question = Readonly<{
 export function columnOf(heading: string, cells: readonly string[]): Column {
   const open = heading.endsWith(']') ? heading.lastIndexOf('[') : -1
   const values = Array.from(new Set(cells)).filter((cell) => !isUnranked(cell))
+  // BetterVoting writes "question!!label".
+  const [, question, label] = /^(.+?)!!([^!].*)$/.exec(heading) ?? []
+  if (question && label) return { heading, question, label, cells, values }
   return open < 0
     ? { heading, question: null, label: heading, cells, values }
     : {
@@ -84,21 +97,58 @@ const overlap = (run: readonly Column[], { values }: Column): boolean => {
   return values.some((value) => known.has(value))
 }
 
+const wordsOf = ({ label }: Column): string[] => label.toLowerCase().match(/\p{L}+|\d+\p{L}*/gu) ?? []
+
+/** Sorts columns by the ranks in the words that tell their headings apart, if each has one. */
+function byRank(run: readonly Column[]): Column[] {
+  const words = run.map(wordsOf)
+  const shared = new Set(words[0]?.filter((word) => words.every((others) => others.includes(word))))
+  const ranked = run.map((one) => ({
+    one,
+    rank: rankIn(one.label) ?? 0,
+    own: rankIn(
+      wordsOf(one)
+        .filter((word) => !shared.has(word))
+        .join(' '),
+    ),
+  }))
+  if (ranked.every(({ own, rank }) => own ?? rank))
+    ranked.sort((a, b) => (a.own ?? a.rank) - (b.own ?? b.rank))
+  return ranked.map(({ one }) => one)
+}
+
+/** Brings the columns whose headings differ only in their rank together, the best first. */
+function gathered(columns: readonly Column[]): Column[] {
+  const groups: { stem: string | null; run: Column[] }[] = []
+  for (const column of columns) {
+    const rank = rankIn(column.label)
+    const stem =
+      rank === null
+        ? null
+        : [column.question, ...wordsOf(column).filter((word) => rankIn(word) === null)].join()
+    const run = groups.findLast((group) => stem !== null && group.stem === stem)?.run
+    if (run?.every(({ label }) => rankIn(label) !== rank)) run.push(column)
+    else groups.push({ stem, run: [column] })
+  }
+  return groups.flatMap(({ run }) => byRank(run))
+}
+
 /** The runs of columns that hold names, under headings such as "First choice" or "Rang 2". */
 function choicesIn(columns: readonly Column[]): Column[][] {
   const hasNames = ({ values }: Column): boolean =>
     !values.some((value) => isNumber(value) || isSurelyRank(value) || isTime(value))
-  const numbered = runsOf(
-    columns,
-    (run, next) => rankIn(next.label) === run.length + 1 && rankIn(run[0]?.label ?? '') === 1,
-  )
+  const numberedIn = (order: readonly Column[]): Column[][] =>
+    runsOf(order, (run, next) => rankIn(next.label) === run.length + 1 && rankIn(run[0]?.label ?? '') === 1)
+  // Headings that are worded unevenly may be in order as they stand.
+  const [standing, sorted] = [numberedIn(columns), numberedIn(gathered(columns))]
+  const numbered = sorted.length < standing.length ? sorted : standing
   // In a language whose ordinals are not known, the headings share a word, and the columns share their names.
   const worded = runsOf(columns, (run, next) => {
     const isAlike =
       next.question === run[0]?.question && wordsInAll([...run, next].map(({ label }) => label)).length > 0
     return isAlike && (overlap(run, next) || (run.length > 1 && next.values.length === 0))
   })
-  const [sure, likely] = [numbered, worded].map((runs) =>
+  const [sure, likely] = [numbered, worded.map(byRank)].map((runs) =>
     runs.filter((run) => run.length > 1 && run.every(hasNames) && (run[0]?.values.length ?? 0) > 0),
   )
   const taken = new Set(sure?.flat())
@@ -110,10 +160,7 @@ function isNumberedAlone(columns: readonly Column[]): boolean {
   const rows = columns[0]?.cells ?? []
   return (
     columns.some(({ values }) => values.length > 0) &&
-    rows.every((_, row) => {
-      const ranks = columns.map(({ cells }) => rankIn(cells[row] ?? '') ?? 0).filter(Boolean)
-      return new Set(ranks).size === ranks.length && Math.max(0, ...ranks) === ranks.length
-    })
+    rows.every((_, row) => countsFromOne(columns.map(({ cells }) => rankIn(cells[row] ?? '') ?? 0)))
   )
 }
 
@@ -126,6 +173,8 @@ function byNumbering(columns: readonly Column[], least: number): (readonly Colum
   const hasTwoFirsts = (row: number): boolean =>
     columns.filter(({ cells }) => rankIn(cells[row] ?? '') === 1).length > 1
   const restarting = rows.filter((_, row) => hasTwoFirsts(row)).length
+  const headed = runsOf(columns, (run, next) => sharedStart([...run.slice(0, 1), next]) !== null)
+  if (restarting > 0 && headed.every((run) => run.length > 1 && isNumberedAlone(run))) return headed
   if (restarting < least || restarting * 2 <= rows.length) return [columns]
   const cut = columns.findLastIndex(
     (_, end) => end > 1 && end < columns.length - 1 && isNumberedAlone(columns.slice(0, end)),
@@ -157,15 +206,23 @@ function refuseUnread(columns: readonly Column[], line: number): void {
 /** The questions of a table, in the order of their columns. `line` is that of the headings. */
 export function questionsIn(all: readonly Column[], line: number): Question[] {
   const [first] = all
-  const columns = all.filter((one) => !hasTimes(one) && !(one === first && isSerial(one, all)))
+  const columns = all.filter(
+    (one) => !hasTimes(one) && !isNoteHeading(one.heading) && !(one === first && isSerial(one, all)),
+  )
   const lists = columns.filter(hasLists)
   const choices = choicesIn(columns.filter((one) => !lists.includes(one)))
   const others = columns.filter((one) => !lists.includes(one) && !choices.some((run) => run.includes(one)))
   const grids = runsOf(
     others,
     (run, next) => next.question !== null && next.question === run[0]?.question,
-  ).filter((run) => run.length > 1 && run.some(hasRanks))
+  ).filter((run) => (run.length > 1 || run[0]?.heading.includes(`!!${run[0].label}`)) && run.some(hasRanks))
   const loose = others.filter((one) => !grids.some((run) => run.includes(one)))
+  const lost = loose.find((one) => isSurelyRank(one.label) && choices.some((run) => overlap(run, one)))
+  if (lost)
+    throw new BrokenFile(
+      line,
+      `${shown(lost.heading)} does not follow the other ranks. Head the columns 1, 2, 3, or leave it out with -ignore`,
+    )
   const isForm = all.some(hasTimes)
   const hasWords = loose.some(({ values }) => values.some((value) => !isNumber(value) && isSurelyRank(value)))
   const isCandidate = (one: Column): boolean => {

@@ -29,6 +29,11 @@ function separatorOf(text: string): string {
 /** @throws BrokenFile */
 export function rowsOf(saved: string): Row[] {
   const text = saved.replace(/\r\n?/g, '\n')
+  if (/^\s*(?:\[\s*(?:[[{]|\d+\s*,)|\{\s*")/.test(text))
+    throw new BrokenFile(
+      1,
+      "this is JSON. Write the candidates' names in one row of a table, and each paper's ranks in a row below",
+    )
   const rows: Row[] = []
   let line = 1
   Papa.parse<string[]>(text, {

@@ -169,3 +169,48 @@ test('what is ambiguous is refused, with its cell', () => {
   ] as const)
     assert.throws(() => read(text, reading), { message }, text)
 })
+
+test('what a voting tool notes about a paper is no candidate, and its races are apart', () => {
+  const notes = 'overvote_rank,has_duplicate_rank'
+  assert.deepEqual(orders(`ballot_id,precinct,Ada,Bo,${notes}\nb-1,1,1,2,,FALSE\nb-2,2,2,1,,FALSE`), [
+    ': Ada>Bo Bo>Ada',
+  ])
+  for (const head of ['A!!Ada,A!!Bo,B!!Cy,B!!Di', 'A: Ada,A: Bo,B: Cy,B: Di'])
+    assert.deepEqual(orders(rows(head, '1,2,2,1', '2,1,,')), ['A: Ada>Bo Bo>Ada', 'B: Di>Cy '])
+})
+
+test('the ranks in headings count before the order of the columns', () => {
+  for (const head of [
+    'Third choice,First choice,Second choice',
+    'Rang 3,Rang 1,Rang 2',
+    'Your third choice for 2027,Your first choice for 2027,Your second choice for 2027',
+  ])
+    assert.deepEqual(orders(rows(head, ',Ada,Bo', 'Cy,Bo,Ada', 'Bo,Ada,Cy')), [
+      ': Ada>Bo Bo>Ada>Cy Ada>Cy>Bo',
+    ])
+  assert.deepEqual(orders('A [2nd],B [1st],A [1st],B [2nd]\nBo,Cy,Ada,Di'), ['B: Cy>Di', 'A: Ada>Bo'])
+})
+
+test('names that differ in case or spaces are one, and similar ones get a warning', () => {
+  const text = 'Rank 1,Rank 2\nada  berg,Bo\nAda Berg,Bo\nAda\u00a0Berg,BO\nBo,Ada Berg'
+  assert.deepEqual(orders(text), [': Ada Berg>Bo Ada Berg>Bo Ada Berg>Bo Bo>Ada Berg'])
+  assert.match(read(text).notes.join(), /"BO" is read as "Bo"/)
+  for (const slip of ['Ada', 'Ada Breg', 'Ada Bergh'])
+    assert.match(read(`${text}\n${slip},Bo`).warnings.join(), /may be one person/)
+})
+
+test('a table that could elect the wrong person is refused with the cause', () => {
+  const stray = 'Ward,Ada,Bo\n1,1,2\n2,2,1\n1,1,2\n2,1,2'
+  for (const [text, message] of [
+    [stray, /without "Ward"/],
+    ['Ada,Bo,Cy,Di\n1,2,1,2\n2,1,,\n1,2,2,1', /from 1 again at "Cy"/],
+    ['ballot_id,precinct,Ada,Bo,Cy\nx,,3,0,1\ny,,3,2,0', /may be points/],
+    ['Ada,Bo,Cy,overvote_rank\n1,2,3,\n,,2,1', /^line 3: .*overvote/],
+    ['Rank 1,Rank 2\nRené Ek,Bo\n"Ek, Rene",Bo', /"Ek, Rene" and "René Ek"/],
+    ['[[1,2,0],[2,1,3]]', /JSON/],
+    ['[\n [1,2,0],\n [2,1,3]\n]', /JSON/],
+    ['Ada,Bo', /no papers/],
+  ] as const)
+    assert.throws(() => read(text), { message }, text)
+  assert.deepEqual(read(stray, { best: 'lowest' }).elections[0]?.names, ['Ward', 'Ada', 'Bo'])
+})

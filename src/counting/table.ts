@@ -13,6 +13,8 @@ import type { Ranks } from './ranked.ts'
 import { isNumber, isUnranked, isWeightHeading, namesIn, rankIn } from './table-cells.ts'
 import { type Column, columnOf, type Question, questionsIn } from './table-columns.ts'
 import type { Row } from './table-csv.ts'
+import { refuseDoubtful } from './table-doubts.ts'
+import { folded, similarNames, spellingsOf } from './table-names.ts'
 
 /** What a table does not say itself. Columns are named by their headings. */
 export type Reading = Readonly<{ best?: 'lowest' | 'highest'; weights?: string; ignore?: readonly string[] }>
@@ -101,32 +103,37 @@ function seemTicked(ranks: readonly Ranks[], orders: readonly (readonly string[]
   )
 }
 
-function readNames({ layout, columns }: Question, lines: readonly number[]): Papers {
-  const orders = lines.map((_, row) => {
+function readNames({ layout, columns }: Question, lines: readonly number[], all: readonly Column[]): Papers {
+  const typed = lines.map((_, row) => {
     const cells = columns.map((column) => column.cells[row] ?? '')
-    // A name that is chosen again keeps its better rank.
-    return Array.from(new Set(layout === 'list' ? cells.flatMap(namesIn) : cells)).filter(
-      (name) => !isUnranked(name),
-    )
+    return (layout === 'list' ? cells.flatMap(namesIn) : cells).filter((name) => !isUnranked(name))
   })
+  const spellings = spellingsOf(typed.flat())
+  // A name that is chosen again keeps its better rank.
+  const orders = typed.map((order) => Array.from(new Set(order.map((name) => spellings.get(name) ?? name))))
   // The numbers of the names must not depend on which paper came first.
   const names = Array.from(new Set(orders.flat())).sort(new Intl.Collator('en').compare)
   refuseTooMany(lines.at(-1) ?? 1, names.length, lines.length)
   const ranks = orders.map((order) => names.map((name) => order.indexOf(name) + 1))
   const [first] = columns
+  const isInOrder = all.filter((one) => columns.includes(one)).every((one, at) => one === columns[at])
   return {
     ...{ names, ranks },
     notes: [
       layout === 'list'
         ? `In ${shown(first?.heading ?? '')} the first name of each cell is read as the best.`
-        : `The name under ${shown(first?.heading ?? '')} is read as the best, and the next ones stand to its right.`,
+        : `The name under ${shown(first?.heading ?? '')} is read as the best, and the next ones ${isInOrder ? 'stand to its right' : 'follow by their headings'}.`,
+      ...Array.from(spellings).flatMap(([name, usual]) =>
+        name === usual ? [] : `${shown(name)} is read as ${shown(usual)}.`,
+      ),
     ],
-    warnings:
+    warnings: similarNames(names, orders, lines).concat(
       layout === 'list' && seemTicked(ranks, orders)
         ? [
             `No two papers have the same names in another order, so ${shown(first?.heading ?? '')} may hold ticked boxes, and no rankings.`,
           ]
         : [],
+    ),
   }
 }
 
@@ -144,7 +151,12 @@ function split(rows: readonly Row[]): { head: Row; body: readonly Row[] } {
     (body.length === 0 || Array.from(below).every((cell) => isUnranked(cell) || isNumber(cell)))
   )
     throw new BrokenFile(head.line, "expected the candidates' names above the ranks")
-  if (headings.some(isNumber) || headings.filter((name) => below.has(name)).length * 2 <= headings.length)
+  if (body.length === 0) throw new BrokenFile(head.line, 'no papers are below this row')
+  const again = new Set(Array.from(below, folded))
+  if (
+    headings.some(isNumber) ||
+    headings.filter((name) => again.has(folded(name))).length * 2 <= headings.length
+  )
     return { head, body }
   // The names of the first row come again below it, so it is a paper too.
   const width = [head, ...body].reduce(
@@ -232,7 +244,9 @@ export function readTable(rows: readonly Row[], reading: Reading = {}): Election
     refuseShortRows(head, body, question)
     refuseTooMany(head.line, question.columns.length, 0)
     const papers =
-      question.layout === 'ranks' ? readRanks(question, lines, reading) : readNames(question, lines)
+      question.layout === 'ranks' ? readRanks(question, lines, reading) : readNames(question, lines, all)
+    if (question.layout === 'ranks' && !reading.best)
+      refuseDoubtful(question.columns, all, papers.ranks, lines)
     const weighted = lines.map((line, row) => ({
       ...{ line, paper: papers.ranks[row] ?? [] },
       ...(weights ? weightOf(weights, row, line) : { units: '1', fraction: '' }),

@@ -57,17 +57,19 @@ export function addressIn(cell: string): string | null {
   return isSound(first) && /^$|^[^\s;,@]+@|^[^@;]*<[^<>]*@/.test(after) ? first : null
 }
 
-/** Takes "Åsa Lindström <asa@example.org>" apart, as mail programs copy it. */
+/** Takes "Åsa Berg <asa@example.org>" or "asa@example.org (Åsa Berg)" apart. Without a name, the address is one. */
 export function nameAndAddress(cell: string): { name: string; email: string } | null {
-  const at = cell.lastIndexOf('<')
-  const email = at > 0 ? cell.slice(at + 1).replace(/>[,;]?$/, '') : ''
-  return isSound(email)
-    ? {
-        name: cell
-          .slice(0, at)
-          .trim()
-          .replace(/^"(.*)"$/, '$1'),
-        email,
-      }
-    : null
+  const { name = '', email = '' } =
+    (
+      /^(?<name>.*)< ?(?:mailto:)?(?<email>[^<> ]*) ?(?:>[,;]?)?$/.exec(cell) ??
+      /^(?<name>[^@(]+)\((?<email>[^ ()]+)\)$/.exec(cell) ??
+      /^(?<email>[^ (]+) ?\((?<name>.*)\)$/.exec(cell)
+    )?.groups ?? {}
+  if (!isSound(email)) return null
+  const bare = name
+    .trim()
+    .replace(/^"(.*)"$/, '$1')
+    .replace(/^'(.*)'$/, '$1')
+    .replace(/\\(["\\()])/g, '$1')
+  return { name: bare.trim() || email, email }
 }

@@ -1,5 +1,6 @@
 import { unguarded } from '../../edge/files/csv.ts'
 import { cleaned } from './cells.ts'
+import { hasName } from './layout.ts'
 import { limits, ListError, type Note } from './remark.ts'
 import { type Entry, type Layout, placeOf, type Role, roles, type Sheet } from './types.ts'
 import { nameRoles, roleOf } from './words.ts'
@@ -62,6 +63,9 @@ export function entriesOf(sheet: Sheet, layout: Layout, note: Note): Entry[] {
   const textOf = isOwn ? (cell = ''): string => unguarded(cell).replace(/\s+/g, ' ').trim() : cleaned
   const personal = [...nameRoles, 'weight' as const].flatMap((role) => places[role])
   const isCut = cutsOf(sheet, layout, places.email)
+  const needsName = header !== null && hasName(layout.columns)
+  // Belenios ends a line early if its weight is 1.
+  const missing = header === null && places.email[0] === 0 && places.weight[0] === 2 ? ['', '', '1'] : []
   const entries: Entry[] = []
   let isAfterGap = false
   for (const [at, whole] of rows.entries()) {
@@ -74,14 +78,17 @@ export function entriesOf(sheet: Sheet, layout: Layout, note: Note): Entry[] {
     // A list of nothing but names needs no quotes around "Berg, Anna".
     const line = delimiter === ',' && headings?.length === 1 ? [whole.join(',')] : whole
     const cells = (role: Role): string[] =>
-      places[role].map((column) => textOf(role === 'street' ? inOneLine(line[column]) : line[column]))
-    const name = nameOf(cells)
+      places[role].map((column) =>
+        textOf(role === 'street' ? inOneLine(line[column]) : (line[column] ?? missing[column])),
+      )
+    const name = nameOf(cells) || (needsName ? '' : (cells('email').find((cell) => cell.includes('@')) ?? ''))
     const hasAddress = line.some((cell) => cell.includes('@'))
     const isMerged = (column: number): boolean => look?.merged.has(placeOf(at, column)) ?? false
     const isHeader = headings && line.every((cell, column) => cleaned(cell) === cleaned(headings[column]))
     // A member's second line, as for a long postal address, has nothing of its own that tells who it is.
     const isSecondLine = personal.some(isMerged) && personal.every((one) => isMerged(one) || !line[one])
-    if (at < start || isHeader || isSecondLine) note('skipped', row)
+    const isCommentedOut = header === null && /^#(?!\d).*@/.test(line[0] ?? '')
+    if (at < start || isCommentedOut || isHeader || isSecondLine) note('skipped', row)
     else if (name === '' && hasAddress) throw new ListError('noName', { row })
     else if (places.weight.some(isMerged)) throw new ListError('mergedWeight', { row })
     else {

@@ -1,7 +1,7 @@
 import { cleaned, nameAndAddress } from './cells.ts'
 import { isParticular } from './particulars.ts'
 import type { Layout, Role, Rows, Sheet } from './types.ts'
-import { isNo, isStreet, isYes, type Named, nameRoles, roleOf } from './words.ts'
+import { isLabelHeading, isNo, isStreet, isYes, type Named, nameRoles, roleOf } from './words.ts'
 
 /** How many filled rows are searched for the header, and looked at to guess from what cells hold. */
 const sampleRows = 50
@@ -92,10 +92,31 @@ function byHeadings(sheet: Sheet, header: readonly string[], below: readonly Row
 const isAddressLike = (cell: string): boolean => /\S@\S/.test(cell)
 
 const isNameLike = (cell: string): boolean =>
-  nameAndAddress(cell) !== null || (/\p{L}/u.test(cell) && !/[@\d]/.test(cell))
+  (/^[^<].*</.test(cell) && nameAndAddress(cell) !== null) || (/\p{L}/u.test(cell) && !/[@\d]/.test(cell))
+
+/** The columns of the voter lists of Helios and Belenios, which have no headings. */
+function ofVotingTool(rows: readonly Row[]): Columns | null {
+  const width = Math.max(0, ...rows.map(({ cells }) => cells.findLastIndex(Boolean) + 1))
+  const all = (column: number, form: RegExp): boolean =>
+    rows.every(({ cells }) => form.test(cells[column] ?? ''))
+  const most = (column: number, form: RegExp): boolean =>
+    rows.filter(({ cells }) => form.test(cells[column] ?? '')).length * 2 >= rows.length
+  if (width < 2 || width > 4) return null
+  // Helios has "type,login,address,name". Of somebody who signs in elsewhere, it knows only the login.
+  if (all(0, /^(?:password|google|github|gitlab|facebook|twitter|linkedin|yahoo|live|cas|ldap)$/i))
+    return ([null, all(2, /@/) ? null : 'organisation', 'email', 'name'] as const).slice(0, width)
+  if (width !== 3) return null
+  // Its older form is "login,address,name".
+  if (all(0, /^[a-z\d._-]+$/) && all(1, /@/) && most(2, /^\D+ \D+$/)) return [null, 'email', 'name']
+  // Belenios has "address,login,weight".
+  const hasLogins = all(1, /^\S*$/) && most(1, /^[a-z._-]*$|[\d@]/)
+  const hasWeights = !all(2, /^\D*$/) && most(2, /^(?:0|[1-9]\d{0,6})?$/)
+  if (!most(0, /^\S+@\S+$/) || !hasLogins || !hasWeights) return null
+  return ['email', all(1, /^[^@\d]+$/) ? 'name' : null, 'weight']
+}
 
 /** Adds the name and the address by what the cells hold, where no heading has told. */
-function byContent(known: Columns, rows: readonly Row[]): Columns {
+function byContent(known: Columns, rows: readonly Row[], headings: readonly string[] = []): Columns {
   const width = Math.max(known.length, ...rows.map(({ cells }) => cells.length))
   const columns: Columns = Array.from({ length: width }, (_, column) => known[column] ?? null)
   const cellsOf = (column: number): string[] => rows.flatMap(({ cells }) => cells[column] || [])
@@ -103,9 +124,20 @@ function byContent(known: Columns, rows: readonly Row[]): Columns {
     columns[column] === null && cellsOf(column).filter(test).length >= Math.max(1, cellsOf(column).length / 2)
   const find = (test: (cell: string) => boolean): number =>
     columns.findIndex((_, column) => mostly(column, test))
+  const isWord = (cell: string): boolean => isNameLike(cell) && !cell.includes(' ')
+  const hasAddresses = rows.some(({ cells }) => cells.some(isAddressLike))
+  // A word that comes again and again is a group's, unless it is a family's name before the first names.
+  const isLabel = (column: number): boolean =>
+    isLabelHeading(headings[column] ?? '') ||
+    (cellsOf(column).every(isWord) &&
+      new Set(cellsOf(column)).size * 2 < cellsOf(column).length &&
+      !mostly(column + 1, isWord))
   const name = hasName(columns)
     ? -1
-    : columns.findIndex((_, column) => mostly(column, isNameLike) && !mostly(column, isSalutation))
+    : columns.findIndex(
+        (_, column) =>
+          mostly(column, isNameLike) && !mostly(column, isSalutation) && !(hasAddresses && isLabel(column)),
+      )
   if (name !== -1) {
     const isSplit =
       mostly(name + 1, isNameLike) &&
@@ -156,21 +188,19 @@ export function guessLayout(sheet: Sheet): Layout {
   const index = headerIn(sample)
   const [header, below] = [sample[index], sample.slice(index + 1)]
   if (header) {
-    const columns = byContent(byHeadings(sheet, header.cells, below), below).slice(0, header.cells.length)
+    const columns = byContent(byHeadings(sheet, header.cells, below), below, header.cells).slice(
+      0,
+      header.cells.length,
+    )
     return { header: header.at, start: header.at + 1, columns }
   }
   // Single cells at the top, with an empty row below them, are a title.
   const wide = sample.findIndex((row) => filledOf(row) > 1)
   const start =
     sample.slice(0, wide + 1).findLast(({ at }, place) => at > (sample[place - 1]?.at ?? at) + 1)?.at ?? 0
-  return {
-    header: null,
-    start,
-    columns: byContent(
-      [],
-      sample.filter(({ at }) => at >= start),
-    ),
-  }
+  const rows = sample.filter(({ at }) => at >= start)
+  const voters = rows.filter((row) => filledOf(row) > 1)
+  return { header: null, start, columns: ofVotingTool(voters) ?? byContent([], rows) }
 }
 
 /** The sheet that the workbook opens with, if that is a list. Else the visible one that looks most like one. */

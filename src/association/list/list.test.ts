@@ -122,7 +122,7 @@ test('a list that cannot be read rightly is refused with its row', () => {
   refused('name,email\nBo,\n,asa@example.org', 'noName', { row: 3 })
   refused('number;name\n1,23457E+11;Bo', 'numberRounded')
   refused('name,May vote\nBo,perhaps', 'notYesOrNo')
-  refused('email\nbo@example.org', 'noNames')
+  refused('number;shares\n7;12', 'noNames')
   for (const empty of ['', '\n;;\n', 'name,email\n']) refused(empty, 'emptyList')
   for (const other of [
     '%PDF-1.7',

@@ -4,6 +4,7 @@ import { addressIn, cleaned, isAddress, isError, isNotAvailable, isNothing, name
 import { entriesOf } from './entries.ts'
 import { hasName } from './layout.ts'
 import { hasDamagedLetters } from './letters.ts'
+import { hasSeveralPeople } from './mailboxes.ts'
 import { isParticular, particularsOf } from './particulars.ts'
 import { limits, ListError, type Note, type Remark, shortened, someRows } from './remark.ts'
 import { sharesOf } from './shares.ts'
@@ -38,7 +39,7 @@ export type List = Readonly<{
  */
 export function readList(sheet: Sheet, layout: Layout, choices: Choices, today: string): List {
   const { columns } = layout
-  if (!hasName(columns))
+  if (!hasName(columns) && !columns.includes('email'))
     throw new ListError(sheet.rows.some((row) => row.some(cleaned)) ? 'noNames' : 'emptyList')
   const noted = new Map<Remark['code'], number[]>()
   const note: Note = (code, row) => void (noted.get(code)?.push(row) ?? noted.set(code, [row]))
@@ -69,6 +70,7 @@ export function readList(sheet: Sheet, layout: Layout, choices: Choices, today: 
       ...particularsAt(entry),
     }
   })
+  if (!hasName(columns) && !listed.some(({ email }) => email)) throw new ListError('noNames')
   const members = onePerNumber(listed, note)
   noteNamesakes(members, note)
   const unknown = [...statuses.values()].filter(({ isKnown }) => !isKnown).slice(0, 20)
@@ -124,6 +126,7 @@ function memberRows(sheet: Sheet, layout: Layout, choices: Choices, note: Note):
       continue
     }
     if (entry.isCut) throw new ListError('tooManyCells', { row, delimiter: delimiter ?? '' })
+    if (!sheet.isOwn && hasSeveralPeople(entry, layout)) throw new ListError('severalPeople', { row })
     if (isHidden) note('hiddenRow', row)
     if (isStruck) note('struckOut', row)
     if (aside === 'unsure' && chosen === undefined) note('perhapsNoMember', row)
@@ -151,7 +154,12 @@ function checkCells({ row, line }: Entry, sheet: Sheet, layout: Layout, note: No
 function personOf(entry: Entry, sheet: Sheet, note: Note): Pick<Listed, 'name' | 'number' | 'email'> {
   const { row, cells } = entry
   const [[number], addresses] = [cells('number'), cells('email')]
-  const { name, email: beside } = (!sheet.isOwn && nameAndAddress(entry.name)) || { name: entry.name }
+  // An empty cell for the address beside a name is meant to be empty.
+  const isBare = isAddress(entry.name) && (addresses.length === 0 || cells('organisation')[0] === entry.name)
+  const { name, email: beside } = (!sheet.isOwn && nameAndAddress(entry.name)) || {
+    name: entry.name,
+    email: isBare ? entry.name : undefined,
+  }
   if (Array.from(name).length > limits.name) throw new ListError('nameTooLong', { row, most: limits.name })
   if (Array.from(number ?? '').length > limits.number)
     throw new ListError('numberTooLong', { row, most: limits.number })
@@ -161,7 +169,12 @@ function personOf(entry: Entry, sheet: Sheet, note: Note): Pick<Listed, 'name' |
   const typed = addresses.find((cell) => !isNothing(cell))
   const email =
     typed === undefined ? beside : sheet.isOwn && isAddress(typed) ? typed : (addressIn(typed) ?? beside)
-  if (email === undefined && (typed !== undefined || /<.*@/.test(name))) note('badAddress', row)
+  if (
+    email === undefined &&
+    (typed !== undefined || (addresses.length > 0 ? /<.*@/ : /<.*@|^\S+@/).test(name))
+  )
+    note('badAddress', row)
+  if (name === email && !sheet.isOwn) note('addressAsName', row)
   return {
     name,
     number: number !== undefined && (sheet.isOwn ? number === '' : isNothing(number)) ? null : number,

@@ -3,6 +3,7 @@ import { decodeText, FileError, mib } from '../../edge/files/text-file.ts'
 import { isArchive, unpackedMegabytes, WorkbookError } from '../../workbook/types.ts'
 import { readWorkbook } from '../../workbook/workbook.ts'
 import { withoutColours } from './cells.ts'
+import { mailboxesOf } from './mailboxes.ts'
 import { limits, ListError } from './remark.ts'
 import type { Rows, Sheet } from './types.ts'
 
@@ -55,6 +56,9 @@ export function sheetOfText(whole: string): Sheet {
   const [hint = '', named] = /^"?sep=(.)"?(?=\r?\n)/.exec(whole) ?? []
   // Colours go first, since they have semicolons.
   const text = withoutColours(whole.slice(hint.length)).replace(/\r\n?/g, '\n')
+  if (isYaml(text)) throw new ListError('notAList')
+  const people = named === undefined && mailboxesOf(text)
+  if (people) return { name: '', rows: people, delimiter: '\t' }
   // A spreadsheet that has saved the file again has dropped the quotes.
   const isOwn =
     /^number,name,email,(?:entitled,left(?:,weight)?(?:,born,street,postcode,town,country)?(?:,former)?|link)\n"/.test(
@@ -85,6 +89,9 @@ export function sheetOfText(whole: string): Sheet {
   })
   return { name: '', rows, delimiter, isOwn }
 }
+
+const isYaml = (text: string): boolean =>
+  /^\s*(?:---\s+)?[a-z_]+:\s+- /.test(text.slice(0, 100_000).replace(/#.*/g, ''))
 
 const emptyRow: string[] = []
 

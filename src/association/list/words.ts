@@ -151,6 +151,12 @@ export function roleOf(heading: string): Named | null {
   return null
 }
 
+/** Whether a heading says that the words below it are no names of people. */
+export const isLabelHeading = (heading: string): boolean =>
+  /\b(?:id|precinct|district|ward|region|branch|section|department|group|role|type|language|mode|password)$/.test(
+    plain(heading),
+  )
+
 export const isStreet = (heading: string): boolean =>
   /\b(?:street|road|rue|voie|calle|via|adresse?|address)\b|(?:stra(?:ss|ß)e|str|straat|gata|gade|vej)\b/.test(
     plain(heading),

@@ -161,7 +161,10 @@ suite('tellers', () => {
   test("the server refuses what is another teller's, or of an earlier exchange", async () => {
     assert.throws(() => make.checkCertificate(places[0], certs[1]), /made for another place/)
     assert.throws(() => make.checkPolynomial(places[0], certs, polynomials[1]), /not signed their polynomial/)
-    assert.throws(() => make.checkOutput(places[0], certs, polynomials, outputs[1]), /not signed their key/)
+    assert.throws(
+      () => make.checkOutput(places[0], certs, polynomials, outputs[1]),
+      /does not follow from the polynomials/,
+    )
     const renewed = certs.with(2, teller.makeCertificate(places[2], newTellerCode()))
     assert.throws(
       () => make.checkPolynomial(places[0], renewed, polynomials[0]),

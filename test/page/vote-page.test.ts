@@ -281,7 +281,7 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
 
     // So it is with an answer that was stored, on any device.
     await vote.cast(bo, 0)
-    await give({ type: 'item', item: 1, text: 'The roof is thatched.' })
+    await give({ type: 'item', item: 1, text: 'The roof is thatched.', advanceKnown: true })
     const other = await open(t, `${await vote.pathOf(bo)}/vote`)
     await assertAtTop(other, 'advance-outdated', other.getByText('changed since you marked it'))
     assert.equal(await other.locator('input:checked').count(), 0)

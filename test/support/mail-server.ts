@@ -109,7 +109,7 @@ export async function openMailServer(
         if (behaviour.answer !== null) return done(answering(behaviour.answer))
         if (received.push({ ...parse(raw), to, isEncrypted: secure, at: Date.now() }) !== behaviour.stallsAt)
           done()
-      })
+      }, done)
     },
     ...options,
   })

@@ -234,7 +234,8 @@ for (const name of releases)
           advanceKnown: true,
         })
         assert.deepEqual(await choicesOf(vote, cem), [[1, 0, 1]], 'an answer keeps the terms of its time')
-        assert.equal((await vote.desk()).forms.at(-1).code, '')
+        // The forms that schema 55 printed have no code.
+        assert.match((await vote.desk()).forms.at(-1).code, name === 'votes-55' ? /^$/ : /^[\dA-F]{6}$/)
         await give({ type: 'rules', rules })
         await give({ type: 'open' })
         await chair.next('assembly', ({ data }) => !data.forecast)

@@ -2,13 +2,13 @@
 # Runs Plenum and PostgreSQL's own image in a Podman pod, for an association without pgeu-system.
 #
 #     plenum-pod.sh https://meetings.example.org            the first time, and again after an upgrade of an image
-#     plenum-pod.sh https://meetings.example.org BACKUP     on a new machine
+#     plenum-pod.sh https://meetings.example.org BACKUP     on a new machine; -real after it lets running votes go on
 #
 # Everything that lasts is in the volumes plenum-database and plenum-keys. More settings go into the file that
 # ENV_FILE names.
 set -eu
 
-origin=${1:?usage: plenum-pod.sh ORIGIN [BACKUP]}
+origin=${1:?usage: plenum-pod.sh ORIGIN [BACKUP [-real]]}
 backup=${2:-}
 plenum=${PLENUM_IMAGE:-localhost/plenum}
 # The volume keeps to one major version: change it by a backup and a restore.
@@ -49,7 +49,7 @@ until podman exec plenum-postgres pg_isready --quiet --host 127.0.0.1; do
 done
 
 if [ -n "$backup" ]; then
-  run_plenum --rm --interactive "$plenum" restore - -files /keys <"$backup"
+  run_plenum --rm --interactive "$plenum" restore - ${3:+"$3"} -files /keys <"$backup"
 fi
 # Plenum's image has no shell to write a file with.
 key=$(run_plenum --rm --log-driver none "$plenum" keygen)

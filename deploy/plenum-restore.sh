@@ -1,13 +1,15 @@
 #!/bin/sh
 # Restores a backup under plenum-data.container:
 #
-#     plenum-restore.sh BACKUP
+#     plenum-restore.sh BACKUP [-real]
 #
 # The backup is restored beside the running server, which is stopped only once that has worked. The former folder stays
 # in the volume. The certificate is kept, because its authority gives out only a few a week.
 set -eu
 
-backup=${1:?usage: plenum-restore.sh BACKUP}
+backup=${1:?usage: plenum-restore.sh BACKUP [-real]}
+real=${2:-}
+[ "${real:--real}" = -real ] || { echo "unknown argument $real: only -real can follow the backup" >&2; exit 2; }
 [ -f "$backup" ] && [ -r "$backup" ] || { echo "$backup cannot be read" >&2; exit 1; }
 
 in_volume() {
@@ -15,7 +17,7 @@ in_volume() {
     --log-driver none --volume plenum-data:/data --entrypoint sh localhost/plenum-data -ec "$1"
 }
 
-in_volume 'rm -rf /data/restored; node /plenum.js restore - -data /data/restored || { rm -rf /data/restored; exit 1; }' <"$backup" ||
+in_volume "rm -rf /data/restored; node /plenum.js restore - $real -data /data/restored || { rm -rf /data/restored; exit 1; }" <"$backup" ||
   { echo "the server has not been touched" >&2; exit 1; }
 
 systemctl stop plenum

@@ -6,6 +6,7 @@ import { holdsAmong, incidentKinds } from './incident-kinds.ts'
 const hour = (n) => new Date(Date.UTC(2030, 0, 1) + n * 3_600_000).toISOString()
 const period = { opens: hour(0), until: hour(300) }
 const down = (from, until) => ({ type: 'outage', from: hour(from), until: hour(until) })
+const extended = (at, until) => ({ type: 'extended', at: hour(at), from: hour(300), until: hour(until) })
 const isHeld = (...incidents) => holdsAmong(incidents, period).length > 0
 
 test('each kind of incident has its sentence, and each sentence its kind', () => {
@@ -21,6 +22,17 @@ test('outages hold the count from a tenth of the period, from an hour of the las
 })
 
 test('an extension answers the outages before it, but they still add up with later ones', () => {
-  assert.equal(isHeld(down(10, 60), { type: 'extended' }), false)
-  assert.equal(isHeld(down(10, 30), { type: 'extended' }, down(40, 50)), true)
+  assert.equal(isHeld(down(10, 60), extended(100, 301)), false)
+  assert.equal(isHeld(down(10, 30), extended(100, 301), down(40, 50)), true)
+})
+
+test('an extension has to leave a day, or as much time as was lost', () => {
+  assert.deepEqual(
+    [322, 323].map((until) => isHeld(down(10, 299), extended(299, until))),
+    [true, false],
+  )
+  assert.deepEqual(
+    [300.5, 301].map((until) => isHeld(down(297, 299), extended(299, until))),
+    [true, false],
+  )
 })

@@ -1,7 +1,7 @@
 // Whatever the losing side of a vote could object to is an incident. This table has every kind, and says who learns of it.
 // Its sentence is in texts/*/incidents.json, under its type. Pages import this file, so it imports nothing server-only.
 
-import { outagesHold, type Period, type Span } from './outages.ts'
+import { makesUpFor, outagesHold, type Period, type Span } from './outages.ts'
 
 /** `concerned` are the incident's `member` or `members`. `chairs` are the people in charge. */
 export type Audience = 'all' | 'voters' | 'concerned' | 'chairs' | 'tellers'
@@ -129,9 +129,17 @@ export const kindOf = (type: IncidentType): Kind<Happening> => incidentKinds[typ
 export const typesWhere = (test: (one: Kind<Happening>) => boolean): IncidentType[] =>
   (Object.keys(incidentKinds) as IncidentType[]).filter((type) => test(kindOf(type)))
 
+const lifts = (answer: Incident, held: Incident): boolean =>
+  answer.type !== 'extended' ||
+  !('from' in held && 'until' in held) ||
+  makesUpFor({ from: answer.at, until: answer.until }, held)
+
 /** The incidents that keep a vote from being counted until an officer extends it, counts anyway, or calls it off. */
 export function holdsAmong(incidents: readonly Incident[], period: Period): Incident[] {
-  const unanswered = incidents.slice(incidents.map(({ type }) => kindOf(type).lifts).lastIndexOf(true) + 1)
+  const answers = incidents.flatMap((one, place) => (kindOf(one.type).lifts ? [{ one, place }] : []))
+  const unanswered = incidents.filter(
+    (held, n) => !answers.some(({ one, place }) => place > n && lifts(one, held)),
+  )
   return unanswered.filter(({ type }) => {
     const { holds } = kindOf(type)
     return (

@@ -10,6 +10,10 @@ export const msBetween = (from: string, until: string): number => Date.parse(unt
 /** A vote that has lost this much time is not counted by itself. */
 export const tenthOf = ({ opens, until }: Period): number => msBetween(opens, until) / 10
 
+/** An extension has to leave voters as much time as they lost, or a day. */
+export const makesUpFor = (left: Span, lost: Span): boolean =>
+  msBetween(left.from, left.until) >= Math.min(msBetween(lost.from, lost.until), 24 * hourMs)
+
 /** Whether these gaps come to a tenth of the period or to an hour of its last day, or one covers its end. */
 export function outagesHold(gaps: readonly Span[], period: Period): boolean {
   const [start, end] = [Date.parse(period.opens), Date.parse(period.until)]

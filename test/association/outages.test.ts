@@ -77,6 +77,43 @@ test('a held vote does not end early, and an extension lifts the hold', async ()
   await vote.reaches('over')
 })
 
+test('an extension by a few minutes does not make up for lost days', async () => {
+  const vote = await make('Token')
+  await vote.wasDown({ left: 0.2, down: 300 })
+  assert.deepEqual(typesOf((await vote.desk('extension', { until: `${inHours(0.3)}:00Z` })).holds), [
+    'outage',
+  ])
+  assert.deepEqual((await vote.desk('extension', { until: `${inHours(25)}:00Z` })).holds, [])
+})
+
+test('a vote that is counted in spite of a hold still waits for its paper', async () => {
+  const vote = await make('Post', { terms: { paperDays: 3 } })
+  await vote.wasDown({ left: -1, down: 2 })
+  await vote.reaches('interrupted')
+  for (const attempt of ['first', 'repeated'])
+    assert.equal((await vote.desk('count', { reason: 'All have voted' })).phase, 'collecting', attempt)
+  await vote.desk('count', {})
+  await vote.reaches('over')
+  assert.deepEqual(typesOf((await vote.desk()).incidents), [
+    'outage',
+    'countedAnyway',
+    'collecting',
+    'collected',
+  ])
+})
+
+test('a vote whose question cannot be read gets its outage, and keeps no other vote from closing', async () => {
+  const [broken, sound] = [await make('Broken'), await make('Sound')]
+  const setKind = (kind) =>
+    club.db
+      .sql`update plenum.item set draft = draft || jsonb_build_object('kind', ${kind}::text) where meeting_id = ${broken.id}`
+  await setKind('riddle')
+  await broken.wasDown({ left: 100, down: 1 })
+  await sound.end()
+  await setKind('motion')
+  assert.deepEqual(typesOf((await broken.desk()).incidents), ['outage'])
+})
+
 test('a late opening is an incident, and after a tenth of the period the vote waits for a new end', async () => {
   const [little, much] = [
     await make('Little', { phase: 'waiting' }),

@@ -4,7 +4,16 @@ import { giveSpare } from './secret/setup.ts'
 import { systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
 import { entitledWithWeights } from '../parts/shares/store.ts'
-import { addition, closingUnlessHeld, countingAnyway, requireRunning, requireUncounted } from './phases.ts'
+import {
+  addition,
+  closingUnlessHeld,
+  countingAnyway,
+  isBefore,
+  paperDeadline,
+  requireRunning,
+  requireUncounted,
+  waitingForPaper,
+} from './phases.ts'
 import { writeChange } from './lines.ts'
 import { findElector, type Vote } from './read.ts'
 import { takeStep } from './steps.ts'
@@ -129,10 +138,25 @@ export async function addNotice(tx: ISql, vote: Vote, text: string, by: string):
   await recordIncident(tx, vote.meeting, { type: 'notice', text, by })
 }
 
-/** An officer says that all paper is entered, or overrides a hold. The first does not imply the second. */
+/** An officer says that all paper is entered, or overrides a hold. Neither implies the other. */
 export async function countNow(tx: ISql, vote: Vote, by: string, reason?: string): Promise<void> {
   const holds = await readHolds(tx, vote.meeting, vote)
-  if (vote.phase !== 'collecting') return await takeStep(tx, vote, countingAnyway(vote, by, holds, reason))
-  await recordIncident(tx, vote.meeting, { type: 'collected', by })
-  await takeStep(tx, vote, closingUnlessHeld(holds))
+  if (vote.phase === 'collecting') {
+    // The request that lifted the hold has been sent again.
+    if (
+      reason !== undefined &&
+      (await readIncidents(tx, vote.meeting, 'countedAnyway')).at(-1)?.reason === reason
+    )
+      return
+    await recordIncident(tx, vote.meeting, { type: 'collected', by })
+    return await takeStep(tx, vote, closingUnlessHeld(holds))
+  }
+  const step = countingAnyway(vote, by, holds, reason)
+  const deadline = paperDeadline(vote)
+  const hasWaited = (await readIncidents(tx, vote.meeting, 'collecting')).some(
+    ({ until }) => until === deadline,
+  )
+  if (hasWaited || !isBefore(vote.now, deadline)) return await takeStep(tx, vote, step)
+  if (step.incident) await recordIncident(tx, vote.meeting, step.incident)
+  await takeStep(tx, vote, waitingForPaper(vote))
 }

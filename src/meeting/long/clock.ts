@@ -65,7 +65,7 @@ type Look = {
 export class VoteClock {
   readonly #deps: Deps
   readonly #retry: Retry
-  /** The votes that are being worked on, and those that wait after a failure, each with the time to go on. */
+  /** The votes that are being worked on, and those that wait after a failure or for invitations, each with the time to go on. */
   readonly #held = new Map<number, number>()
   /** Counts take seconds, and must not hold up the ticks. They run one after another. */
   #counting: Promise<void> = Promise.resolve()
@@ -142,16 +142,18 @@ export class VoteClock {
   }
 
   #begin({ meeting, phase }: Due): void {
-    const { clock } = this.#deps
+    const { clock, pollMs } = this.#deps
     if (this.#isClosed || (this.#held.get(meeting) ?? -Infinity) > clock()) return
     this.#held.set(meeting, Infinity)
+    const pause = (): void => void this.#held.set(meeting, clock() + Math.min(10 * pollMs, againMs))
     const step = async (): Promise<void> => {
       try {
         if (this.#isClosed) return
         if (phase === 'counting') await finishVote({ ...this.#deps, retry: this.#retry }, meeting)
         else if (phase === 'tellers') await this.#change(meeting, (tx) => watchTellers(tx, meeting))
-        else await this.#change(meeting, phase === 'waiting' ? openIfDue : closeIfDue)
-        this.#held.delete(meeting)
+        else if (phase === 'waiting') await this.#change(meeting, openIfDue)
+        else await this.#change(meeting, (tx, vote) => closeIfDue(tx, vote, pause))
+        if (this.#held.get(meeting) === Infinity) this.#held.delete(meeting)
       } catch (error) {
         this.#held.set(meeting, clock() + againMs)
         if (!this.#isClosed) this.#failed(meeting, error)
@@ -199,12 +201,12 @@ async function openIfDue(tx: TransactionSql, vote: Vote): Promise<void> {
   }
 }
 
-async function closeIfDue(tx: TransactionSql, vote: Vote): Promise<void> {
+async function closeIfDue(tx: TransactionSql, vote: Vote, pause: () => void): Promise<void> {
   if (vote.phase === 'collecting' && !isBefore(vote.now, paperDeadline(vote)))
     return await takeStep(tx, vote, closingUnlessHeld(await readHolds(tx, vote.meeting, vote)))
   if (vote.phase !== 'open') return
   // Its news stays, so that an early end follows the last invitation.
-  if ((await holdForInvitations(tx, vote)) && !isDueToClose(vote)) return
+  if ((await holdForInvitations(tx, vote)) && !isDueToClose(vote)) return pause()
   if (isDueToClose(vote)) {
     if (await hasBacklog(tx, vote)) return
     const shortfall = await readShortfall(tx, vote)

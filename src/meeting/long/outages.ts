@@ -1,14 +1,14 @@
 // The clock leaves signs of life in the database. A gap between two of them is a time in which no server ran.
 
 import type { ISql } from 'postgres'
-import { readIncidents } from '../../secretariat/incidents.ts'
+import { readIncidents, recordIncident } from '../../secretariat/incidents.ts'
 import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
 import { codeOf } from '../store/states.ts'
 import { readAdvanceVote } from './advance/read.ts'
 import type { Instant } from './data.ts'
-import { isBefore, longOutage, outage, silenceSeconds } from './phases.ts'
-import { readVote } from './read.ts'
-import { takeStep } from './steps.ts'
+import { isBefore, longOutage, outage, silenceSeconds, type State } from './phases.ts'
+import { instantOf, openingTime } from './read.ts'
+import { enterPhase } from './steps.ts'
 
 /** Replaces only the sign that the clock has looked at, so that a gap which began since then is not covered up. */
 export async function leaveSign(sql: ISql, silentSince: Instant | null): Promise<void> {
@@ -17,15 +17,27 @@ export async function leaveSign(sql: ISql, silentSince: Instant | null): Promise
     where long_clock.seen_at >= coalesce(${silentSince}::text::timestamptz, now() - make_interval(secs => ${silenceSeconds.usual}))`
 }
 
-/** The votes that were open or took nominations at that time, and the meetings that may have taken votes in advance. */
-export async function runningSince(sql: ISql, since: Instant): Promise<number[]> {
-  const rows = await sql<{ id: number }[]>`
-    select m.id from membership_meeting m join plenum.assembly y on y.meeting_id = m.id
-      left join plenum.long_vote l on l.meeting_id = m.id
-    where l.phase in ('open', 'collecting') or (l.phase = 'waiting' and l.nominations_until > ${since}::text::timestamptz)
-      or (l.phase is null and m.state = ${codeOf('pending')} and y.rules ? 'advance')
-    order by m.id`
-  return rows.map(({ id }) => id)
+/** Leaves the questions out, so that one which cannot be read does not stop the clock for all votes. */
+const readPeriods = (
+  sql: ISql,
+  since: Instant,
+  meeting?: number,
+): Promise<(State & { meeting: number })[]> => sql`
+  select m.id meeting, l.phase, l.terms, null "calledOff", ${instantOf(sql, sql`clock_timestamp()`)} "now",
+    ${instantOf(sql, sql`coalesce(l.opened_at, ${openingTime(sql)})`)} opens, ${instantOf(sql, sql`l.until`)} "until"
+  from plenum.long_vote l join membership_meeting m on m.id = l.meeting_id
+  where (l.phase in ('open', 'collecting') or (l.phase = 'waiting' and l.nominations_until > ${since}::text::timestamptz))
+    ${meeting === undefined ? sql`` : sql`and m.id = ${meeting}`}`
+
+/** The votes to which the gap since that time matters, and the meetings that may have taken votes in advance. */
+export async function runningSince(sql: ISql, since: Instant, until?: Instant): Promise<number[]> {
+  const votes = (await readPeriods(sql, since)).filter((one) =>
+    outage({ ...one, now: until ?? one.now }, since),
+  )
+  const meetings = await sql<{ meeting: number }[]>`
+    select m.id meeting from membership_meeting m join plenum.assembly y on y.meeting_id = m.id
+    where m.state = ${codeOf('pending')} and y.rules ? 'advance' and m.id not in (select meeting_id from plenum.long_vote)`
+  return [...votes, ...meetings].map(({ meeting }) => meeting).toSorted((one, other) => one - other)
 }
 
 /** Records the gap from that time until now or `until`, if it matters to this vote and no other node has recorded it. */
@@ -36,11 +48,13 @@ export async function recordOutage(
   until?: Instant,
 ): Promise<void> {
   await holdMeetingWrites(tx, meeting)
-  const stored = (await readVote(tx, meeting)) ?? (await readAdvanceVote(tx, meeting))
+  const [period] = await readPeriods(tx, since, meeting)
+  const stored = period ?? (await readAdvanceVote(tx, meeting))
   if (!stored) return
   const vote = { ...stored, now: until ?? stored.now }
   const known = (await readIncidents(tx, meeting, 'outage')).at(-1)?.until
   const from = known !== undefined && isBefore(since, known) ? known : since
-  const isPeriod = vote.kind === 'long' && vote.phase !== 'waiting'
-  await takeStep(tx, vote, isPeriod ? outage(vote, from) : longOutage(vote, from))
+  const step = period ? outage(vote, from) : longOutage(vote, from)
+  if (step?.phase) await enterPhase(tx, meeting, step.phase)
+  if (step?.incident) await recordIncident(tx, meeting, step.incident)
 }

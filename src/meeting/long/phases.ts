@@ -9,7 +9,7 @@ import type { Happening, Incident } from '../../secretariat/incident-kinds.ts'
 import { refused } from './refused.ts'
 import type { Stage } from './secret/data.ts'
 
-type State = Pick<VoteHead, 'phase' | 'now' | 'opens' | 'until' | 'calledOff'> & {
+export type State = Pick<VoteHead, 'phase' | 'now' | 'opens' | 'until' | 'calledOff'> & {
   terms?: Pick<VoteHead['terms'], 'paperDays'>
 }
 
@@ -91,6 +91,7 @@ export const longOutage = ({ now, until }: State, from: Instant): Step | null =>
 /** In an open vote a shorter gap matters too if it comes near the end, or takes a tenth of the period. */
 export function outage(vote: State, since: Instant): Step | null {
   const { phase, now, opens, until } = vote
+  if (phase === 'waiting') return longOutage(vote, since)
   if (phase === 'collecting') return longOutage({ ...vote, until: paperDeadline(vote) }, since)
   const from = isBefore(since, opens) ? opens : since
   const gapMs = msBetween(from, now)
@@ -111,15 +112,18 @@ export const isDueToClose = ({ phase, now, until }: State): boolean =>
 export const paperDeadline = ({ until, terms }: State): Instant =>
   new Date(Date.parse(until) + (terms?.paperDays ?? 0) * dayMs).toISOString()
 
+export const waitingForPaper = (vote: State): Step => ({
+  phase: 'collecting',
+  incident: { type: 'collecting', until: paperDeadline(vote) },
+})
+
 export const closingUnlessHeld = (holds: readonly Incident[]): Step =>
   holds.length > 0 ? { phase: 'interrupted', incident: { type: 'held' } } : closing('time')
 
 /** Closes a vote whose time is up, unless incidents hold it or it waits for paper. */
 export function closingOnTime(vote: State, holds: readonly Incident[] = []): Step | null {
   if (!isDueToClose(vote)) return null
-  return vote.terms?.paperDays && holds.length === 0
-    ? { phase: 'collecting', incident: { type: 'collecting', until: paperDeadline(vote) } }
-    : closingUnlessHeld(holds)
+  return vote.terms?.paperDays && holds.length === 0 ? waitingForPaper(vote) : closingUnlessHeld(holds)
 }
 
 /** Ends a vote that is counted. */

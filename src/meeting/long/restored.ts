@@ -83,7 +83,7 @@ export async function resumeVotes(tx: ISql, since: Instant): Promise<void> {
     select ${instantOf(tx, tx`clock_timestamp()`)} "now", (select ${instantOf(tx, tx`seen_at`)} from plenum.long_clock
       where seen_at < ${since}::text::timestamptz - make_interval(secs => ${silenceSeconds.usual})) "silentSince"`
   if (silentSince !== null)
-    for (const meeting of await runningSince(tx, silentSince))
+    for (const meeting of await runningSince(tx, silentSince, since))
       await recordOutage(tx, meeting, silentSince, since)
   for (const found of await findUnfinished(tx, since)) {
     const incident = incidentOf(found, { from: since, until: now })

@@ -43,6 +43,8 @@ export type LongTerms = {
   sharesMayTell?: boolean
   /** A secret vote with fewer ballots is not decrypted, as its result would show how members voted. */
   leastBallots?: number
+  /** Only officers see the result until one of them announces it, or until so many days after the count. */
+  holdDays?: number
 }
 
 export const usualTerms: LongTerms = {
@@ -67,6 +69,7 @@ export const longLimits = {
   notice: 1000,
   notices: 10,
   paperDays: 30,
+  holdDays: 60,
   days: maxVoteDays,
 } as const
 

@@ -84,6 +84,11 @@ export const CountFields = v.partial(ReasonFields)
 
 export const ExtensionFields = v.object({ until: instant('until') })
 
+const days = (field: 'paperDays' | 'holdDays') =>
+  v.exactOptional(
+    v.message(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(longLimits[field])), invalid(field)),
+  )
+
 const TermsFields = v.pipe(
   v.object({
     preset: v.nullable(v.pipe(v.string(), v.regex(/^[\w-]{1,50}$/))),
@@ -98,18 +103,16 @@ const TermsFields = v.pipe(
     ),
     names: v.picklist(['shown', 'totals', 'secret']),
     showsTotals: v.boolean(),
-    paperDays: v.exactOptional(
-      v.message(
-        v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(longLimits.paperDays)),
-        invalid('paperDays'),
-      ),
-    ),
+    paperDays: days('paperDays'),
+    holdDays: days('holdDays'),
     sharesMayTell: v.exactOptional(v.boolean()),
     leastBallots: v.exactOptional(persons),
   }),
   v.check(({ leastBallots, names }) => !leastBallots || names === 'secret', invalid('leastBallots')),
   v.check(({ endsWhenDecided, isFinal }) => isFinal || !endsWhenDecided, invalid('endsWhenDecided')),
   v.check(({ paperDays, names }) => paperDays === undefined || names !== 'secret', invalid('paperDays')),
+  // An early end would give the result away.
+  v.check(({ holdDays, endsWhenDecided }) => !holdDays || !endsWhenDecided, invalid('holdDays')),
   // Running totals beside the list of who has voted would show each answer. Existing programs may still ask for them.
   v.transform((terms) => (terms.names === 'totals' ? { ...terms, showsTotals: false } : terms)),
 )

@@ -37,6 +37,14 @@ export type LongTerms = {
   names: 'shown' | 'totals' | 'secret'
   /** Whether officers see the totals while it runs. It is only for a vote whose names are shown. */
   showsTotals: boolean
+  /** How many members have to second a nomination, besides the nominee and whoever nominated them. */
+  seconders?: number
+  /** For how many days after the end of the nominations a nominee can still accept. */
+  acceptDays?: number
+  /** Whether members see the candidates' statements only from the opening on. */
+  hidesStatements?: boolean
+  /** Whether the vote has a thread of comments. */
+  hasComments?: boolean
   /** After its end the count waits at most so many days, until an officer says that all paper is entered. */
   paperDays?: number
   /** Set if a vote that gives only totals may count unequal shares, although their sums can show who voted how. */
@@ -65,6 +73,8 @@ export const longLimits = {
   questions: 50,
   text: 10_000,
   statement: 2000,
+  seconders: 50,
+  acceptDays: 30,
   reason: 500,
   notice: 1000,
   notices: 10,

@@ -89,6 +89,9 @@ const days = (field: 'paperDays' | 'holdDays') =>
     v.message(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(longLimits[field])), invalid(field)),
   )
 
+const upTo = (field: 'seconders' | 'acceptDays') =>
+  v.message(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(longLimits[field])), invalid(field))
+
 const TermsFields = v.pipe(
   v.object({
     preset: v.nullable(v.pipe(v.string(), v.regex(/^[\w-]{1,50}$/))),
@@ -102,6 +105,10 @@ const TermsFields = v.pipe(
       ]),
     ),
     names: v.picklist(['shown', 'totals', 'secret']),
+    seconders: v.exactOptional(upTo('seconders')),
+    acceptDays: v.exactOptional(upTo('acceptDays')),
+    hidesStatements: v.exactOptional(v.boolean(invalid('hidesStatements'))),
+    hasComments: v.exactOptional(v.boolean(invalid('hasComments'))),
     showsTotals: v.boolean(),
     paperDays: days('paperDays'),
     holdDays: days('holdDays'),

@@ -27,7 +27,7 @@ export const layers = {
     ['access-commands.ts', 'meetings.ts'],
     ['members', 'init.ts', 'long-votes.ts'],
     ['roll.ts'],
-    ['link-log.ts', 'own-command.ts'],
+    ['decisions.ts', 'link-log.ts', 'own-command.ts'],
     ['fields.ts', 'organisers.ts', 'settings.ts'],
     ['list', 'keys.ts', 'roll-lock.ts', 'search.ts'],
     ['data.ts', 'events.ts', 'flags.ts', 'refusal.ts'],
@@ -55,7 +55,7 @@ export const layers = {
     ['voting'],
     ['model'],
   ],
-  'meeting/documents/': [['guide', 'minutes'], ['record']],
+  'meeting/documents/': [['decision-list.ts'], ['guide', 'minutes'], ['record']],
   'meeting/parts/': [
     ['booth', 'floor', 'link-log'],
     ['agenda', 'hall'],

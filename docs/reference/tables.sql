@@ -179,6 +179,24 @@ CREATE TABLE plenum.command (
   PRIMARY KEY (meeting_id, member_id, id)
 );
 
+CREATE TABLE plenum.decision (
+  meeting_id bigint NOT NULL,
+  version integer NOT NULL,
+  place integer NOT NULL,
+  decided_at timestamp with time zone NOT NULL,
+  day date NOT NULL,
+  subject text NOT NULL,
+  wording text NOT NULL,
+  verdict text NOT NULL,
+  score text NOT NULL,
+  result jsonb NOT NULL,
+  words tsvector NOT NULL,
+  PRIMARY KEY (meeting_id, place),
+  FOREIGN KEY (meeting_id, version) REFERENCES plenum.minutes(meeting_id, version) ON DELETE CASCADE
+);
+CREATE INDEX decision_order ON plenum.decision (decided_at DESC, meeting_id DESC, place);
+CREATE INDEX decision_words ON plenum.decision USING gin (words) WITH (fastupdate=off);
+
 CREATE TABLE plenum.details (
   meeting_id bigint NOT NULL,
   association text NOT NULL DEFAULT ''::text,
@@ -412,8 +430,10 @@ CREATE TABLE plenum.minutes (
   key text,
   signature text,
   made_at timestamp with time zone NOT NULL DEFAULT now(),
+  is_listed boolean NOT NULL DEFAULT false,
   PRIMARY KEY (meeting_id, version)
 );
+CREATE INDEX minutes_unlisted ON plenum.minutes (meeting_id) WHERE NOT is_listed;
 
 CREATE TABLE plenum.minutes_note (
   id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
@@ -970,6 +990,14 @@ CREATE TABLE plenum.member (
   CHECK (weight >= 0::numeric)
 );
 
+CREATE TABLE plenum.minutes_pass (
+  hash text NOT NULL,
+  meeting_id bigint NOT NULL,
+  expires_at timestamp with time zone NOT NULL,
+  PRIMARY KEY (hash),
+  FOREIGN KEY (meeting_id) REFERENCES plenum.shared_minutes(meeting_id) ON DELETE CASCADE
+);
+
 CREATE TABLE plenum.notice (
   meeting_id bigint NOT NULL,
   version integer NOT NULL,
@@ -1027,6 +1055,11 @@ CREATE TABLE plenum.reading_pass (
 );
 
 CREATE TABLE plenum.reminded (
+  meeting_id bigint NOT NULL,
+  PRIMARY KEY (meeting_id)
+);
+
+CREATE TABLE plenum.shared_minutes (
   meeting_id bigint NOT NULL,
   PRIMARY KEY (meeting_id)
 );

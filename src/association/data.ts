@@ -104,6 +104,30 @@ export type LogEntry = Readonly<{
 /** What a change of members does to one meeting: to links that have gone out, and to its chairs. */
 export type Touched = Readonly<{ meeting: string; suspended: number; replaced: number; chairs: string[] }>
 
+/** A row of the list of decisions. `body`, `outcome` and `result` are in the reader's language. */
+export type Decision = Readonly<{
+  meeting: number
+  title: string
+  body: string
+  /** As YYYY-MM-DD. */
+  day: string
+  /** Whether every member may read the meeting's minutes, and not only those who were invited. */
+  isShared: boolean
+  place: number
+  subject: string
+  /** The text of a motion as it was voted on, with its amendments. */
+  wording: string
+  /** A code such as `carried`. `outcome` has it in a few words, and `result` in the minutes' sentences, with the reason. */
+  verdict: string
+  outcome: string
+  result: string
+}>
+
+export type DecisionPage = Readonly<{ decisions: readonly Decision[]; hasMore: boolean }>
+
+/** In characters: the longest search, and the longest wording that is shown without a click. */
+export const [maxSearch, unfoldedWording] = [100, 300]
+
 export const maxPaperMegabytes = 20
 
 export const maxBoard = 100

@@ -277,6 +277,15 @@ export const associationSchema: DoorSchema = {
   update plenum.attachment a set is_late = true from plenum.assembly y
     where y.meeting_id = a.meeting_id and a.added_at > y.roll_fixed_at`,
     73: `${mailLimits}; ${wholeNotice}; ${votesAsUses}`,
+    85: `
+  -- The meetings whose minutes every member may read.
+  create table plenum.shared_minutes (meeting_id bigint primary key);
+  -- Stands in for a key in the address of such minutes, for a member who was not invited.
+  create table plenum.minutes_pass (
+    hash text primary key,
+    meeting_id bigint not null references plenum.shared_minutes on delete cascade,
+    expires_at timestamptz not null
+  )`,
   },
   belongs: isOwn,
   async finished(sql) {

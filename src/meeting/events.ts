@@ -51,7 +51,7 @@ export const meetingEvents = {
     { meeting: 'number', error: 'text' },
   ),
   longVoteDelayed: warn(
-    'a vote without a meeting could not be opened, closed or counted. It is tried again until it is done; `meeting` is 0 if looking for such votes failed',
+    'a vote without a meeting could not be opened, closed or counted, or the decisions of some minutes could not be listed. It is tried again until it is done; `meeting` is 0 if looking for such votes failed',
     { meeting: 'number', error: 'text' },
   ),
   viewDistrusted: warn(

@@ -5,6 +5,7 @@ import type { Metrics } from '../edge/metrics/metrics.ts'
 import type { Nodes } from '../hub/nodes/nodes.ts'
 import { PageCache } from '../hub/page-cache.ts'
 import { Registry } from '../hub/registry.ts'
+import { listDecisions } from './documents/decision-list.ts'
 import type { Log } from './events.ts'
 import { JoinQueue, type JoinRequest } from './live/join-queue.ts'
 import type { MeetingState } from './model/view.ts'
@@ -87,7 +88,7 @@ export class MeetingHub {
     this.#pages = new PageCache(deps.clock)
     this.#together = writeTogether(deps.sql)
     this.#retryReading = deps.retrier()
-    this.#voteClock = new VoteClock(deps)
+    this.#voteClock = new VoteClock({ ...deps, listDecisions })
     this.#longSockets = new LongSockets({
       ...deps,
       retry: deps.retrier(),

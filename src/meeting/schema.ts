@@ -11,7 +11,13 @@ import { itemCandidates, itemNominations, itemOriginal, itemTables } from './par
 import { countersignedPapers, lastCalls, sealedUrns } from './parts/ballot/schema.ts'
 import { assemblyTables, unsaidMandates } from './assembly/schema.ts'
 import { floorTables } from './parts/floor/schema.ts'
-import { electedTable, minutesHistory, minutesTables, minutesWriteUps } from './minutes/schema.ts'
+import {
+  decisionTable,
+  electedTable,
+  minutesHistory,
+  minutesTables,
+  minutesWriteUps,
+} from './minutes/schema.ts'
 import { officeTables } from './parts/office/schema.ts'
 import { conveningColumns, detailsTable } from './parts/details/schema.ts'
 import { zoneFunctions } from './parts/details/zones.ts'
@@ -199,6 +205,7 @@ const migrations: Migrations = {
   74: countedCodes,
   75: signatureColumns,
   76: reminderColumns,
+  84: decisionTable,
 }
 
 const site: ForeignTables = {

@@ -91,6 +91,7 @@ test("a door reads only these of another door's tables in schema plenum", () => 
     association: [
       'assembly',
       'ban',
+      'decision',
       'details',
       'item',
       'long_incident',

@@ -11,6 +11,7 @@ import { memberRoutes } from './members.ts'
 import { type ApiDeps, newApi } from './api.ts'
 import { associationRoutes } from './association.ts'
 import { backupRoutes } from './backup.ts'
+import { decisionRoutes } from './decisions.ts'
 import { erasingRoutes } from './erasing.ts'
 import { guestRoutes } from './guests.ts'
 import { meetingRoutes } from './meetings.ts'
@@ -36,6 +37,7 @@ export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: 
   api.route('/', meetingRoutes(deps))
   api.route('/', guestRoutes(deps))
   api.route('/', paperRoutes(deps))
+  api.route('/', decisionRoutes(deps))
   api.route('/', erasingRoutes(deps))
   api.route('/', backupRoutes(deps))
 

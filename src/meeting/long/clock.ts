@@ -47,10 +47,11 @@ type Deps = Readonly<{
   log: Log
   signer: Signer | null
   pollMs: number
+  listDecisions: (tx: TransactionSql, meeting: number) => Promise<void>
 }>
 
-/** `tellers`: its tellers are to be looked after, whatever its phase. */
-type Due = { meeting: number; phase: Phase | 'tellers' }
+/** `tellers`: its tellers are to be looked after, whatever its phase. `minutes`: a vote's or a meeting's decisions are to be listed. */
+type Due = { meeting: number; phase: Phase | 'tellers' | 'minutes' }
 
 /** `silentSince` is the last sign of life, if it may be followed by an outage. */
 type Look = {
@@ -69,6 +70,8 @@ export class VoteClock {
   readonly #held = new Map<number, number>()
   /** Counts take seconds, and must not hold up the ticks. They run one after another. */
   #counting: Promise<void> = Promise.resolve()
+  /** After an upgrade all minutes are listed, which must not hold up a count. */
+  #listing: Promise<void> = Promise.resolve()
   #timer: NodeJS.Timeout | null = null
   #isAfresh = true
   #isClosed = false
@@ -131,6 +134,8 @@ export class VoteClock {
               and (stage is distinct from 'keys' or (${openingTime(sql)} < now() - make_interval(secs => ${lateSeconds})
                 and not exists (select from plenum.long_incident where meeting_id = m.id and incident ->> 'type' = 'overdue'
                   and incident ->> 'from' = ${instantOf(sql, openingTime(sql))}))))), '[]')::jsonb
+          || coalesce((select jsonb_agg(jsonb_build_object('meeting', meeting_id, 'phase', 'minutes')) from plenum.minutes n
+            where not is_listed and not exists (select from plenum.long_vote where meeting_id = n.meeting_id and phase <> 'over')), '[]')
           || coalesce((select jsonb_agg(jsonb_build_object('meeting', meeting_id, 'phase', 'tellers')) from (${unwatched(sql)}) u), '[]') due`
     return look
   }
@@ -142,7 +147,7 @@ export class VoteClock {
   }
 
   #begin({ meeting, phase }: Due): void {
-    const { clock, pollMs } = this.#deps
+    const { clock, pollMs, sql, listDecisions } = this.#deps
     if (this.#isClosed || (this.#held.get(meeting) ?? -Infinity) > clock()) return
     this.#held.set(meeting, Infinity)
     const pause = (): void => void this.#held.set(meeting, clock() + Math.min(10 * pollMs, againMs))
@@ -150,6 +155,7 @@ export class VoteClock {
       try {
         if (this.#isClosed) return
         if (phase === 'counting') await finishVote({ ...this.#deps, retry: this.#retry }, meeting)
+        else if (phase === 'minutes') await this.#retry(() => sql.begin((tx) => listDecisions(tx, meeting)))
         else if (phase === 'tellers') await this.#change(meeting, (tx) => watchTellers(tx, meeting))
         else if (phase === 'waiting') await this.#change(meeting, openIfDue)
         else await this.#change(meeting, (tx, vote) => closeIfDue(tx, vote, pause))
@@ -160,6 +166,7 @@ export class VoteClock {
       }
     }
     if (phase === 'counting') this.#counting = this.#counting.then(step)
+    else if (phase === 'minutes') this.#listing = this.#listing.then(step)
     else void step()
   }
 

@@ -84,3 +84,26 @@ export const electedTable = `
     residence text not null,
     primary key (meeting_id, item_id, name)
   )`
+
+export const decisionTable = `
+  -- False until plenum.decision has what these minutes and their notes say. A migration can reset it to derive the rows again.
+  alter table plenum.minutes add is_listed boolean not null default false;
+  create index minutes_unlisted on plenum.minutes (meeting_id) where not is_listed;
+  -- day: at the meeting's place. result: the minutes' sentences, by language.
+  create table plenum.decision (
+    meeting_id bigint not null,
+    version integer not null,
+    place integer not null,
+    decided_at timestamptz not null,
+    day date not null,
+    subject text not null,
+    wording text not null,
+    verdict text not null,
+    score text not null,
+    result jsonb not null,
+    words tsvector not null,
+    primary key (meeting_id, place),
+    foreign key (meeting_id, version) references plenum.minutes on delete cascade
+  );
+  create index decision_order on plenum.decision (decided_at desc, meeting_id desc, place);
+  create index decision_words on plenum.decision using gin (words) with (fastupdate = off)`

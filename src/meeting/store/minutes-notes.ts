@@ -87,6 +87,7 @@ async function appendNote(
     insert into plenum.minutes_note (meeting_id, version, kind, member_id, name, text, key, signature, added, written)
     values (${meeting}, ${version}, ${kind}, ${by.id}, ${by.name}, ${text}, ${key}, ${signature}, ${added},
       ${written ? JSON.stringify(written) : null}::text::jsonb)`
+  await tx`update plenum.minutes set is_listed = false where meeting_id = ${meeting} and version = ${version}`
   return 'added'
 }
 

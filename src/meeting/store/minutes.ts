@@ -135,6 +135,14 @@ function minutesFrom(meeting: number, source: Source): Minutes {
   return minutes
 }
 
+/** The newest stored minutes, whatever has become of their meeting since. */
+export async function readStoredMinutes(sql: ISql, meeting: number): Promise<Minutes | null> {
+  const [stored] = await readNewest(sql, meeting)
+  if (!stored) return null
+  const notes = await readNotes(sql, meeting, stored.version)
+  return minutesFrom(meeting, { stored, notes, end: [...(await readEnd(sql, meeting, stored.line))] })
+}
+
 const isSameTime = (one: string | null, other: string | null): boolean =>
   one === other || (one !== null && other !== null && Date.parse(one) === Date.parse(other))
 

@@ -5,11 +5,22 @@ import { verdictText } from './verdict.ts'
 import { byItem, standing, type Vote } from './votes.ts'
 import { type MinutesTexts, reasonTexts } from './wording.ts'
 
+export function decisions(facts: MinutesFacts, votes: readonly Vote[], t: MinutesTexts): Block[] {
+  const rows = decisionRows(facts, votes, t)
+  return rows.length === 0
+    ? lines([t('noDecisions')])
+    : [{ type: 'decisions', head: [t('numberColumn'), t('subject'), t('result')], rows }]
+}
+
 /** The list of decisions, in the order of the agenda. An amendment is a step towards one, and stands under its item. */
-export function decisions({ items, long }: MinutesFacts, votes: readonly Vote[], t: MinutesTexts): Block[] {
+export function decisionRows(
+  { items, long }: MinutesFacts,
+  votes: readonly Vote[],
+  t: MinutesTexts,
+): (Decision & { vote?: Vote })[] {
   const decided = byItem(standing(votes).filter((vote) => !isStep(vote)))
-  const rows = [...items, undefined].flatMap((item): Decision[] => {
-    const own = (decided.get(item) ?? []).flatMap((vote) => rowOf(vote, t))
+  return [...items, undefined].flatMap((item): Decision[] => {
+    const own = (decided.get(item) ?? []).flatMap((vote) => rowOf(vote, t).map((row) => ({ ...row, vote })))
     if (long && item?.state === 'withdrawn') {
       const place = [t('long.question', { label: item.label })]
       const seats = long.nominations?.items.find((one) => one.item === item.id)?.emptySeats ?? 0
@@ -25,9 +36,6 @@ export function decisions({ items, long }: MinutesFacts, votes: readonly Vote[],
     if (item?.state !== 'postponed' || item.label === '' || item.kind === 'amendment') return own
     return [...own, { place: placeOf(item, t), subject: item.title, wording: '', result: t('postponed') }]
   })
-  return rows.length === 0
-    ? lines([t('noDecisions')])
-    : [{ type: 'decisions', head: [t('numberColumn'), t('subject'), t('result')], rows }]
 }
 
 /** A round of an election that elected nobody, and was followed by another, is a step too. */

@@ -1,0 +1,51 @@
+// Reads the list of decisions, and says which member may read which minutes.
+import type { ISql, PendingQuery, Row } from 'postgres'
+import * as v from 'valibot'
+import { decisionTextsIn, hasWords } from '../secretariat/decisions.ts'
+import type { Language } from '../texts/languages.ts'
+import { type Decision, type DecisionPage, maxSearch } from './data.ts'
+import { readSettings } from './settings.ts'
+
+export const Count = v.pipe(v.string(), v.regex(/^\d{1,7}$/), v.transform(Number))
+
+/** The query of a page that lists decisions. */
+export const SearchFields = v.object({
+  search: v.optional(v.pipe(v.string(), v.trim(), v.maxLength(maxSearch)), ''),
+  from: v.optional(Count, '0'),
+})
+
+/** With `member`, only what they may read is listed. A `limit` of null is none. */
+type Wanted = Readonly<{
+  language: Language
+  limit: number | null
+  search?: string
+  from?: number
+  member?: number
+}>
+
+/** SQL for a table of a member's keys, without those of meetings that have banned them. */
+export const keysOf = (sql: ISql, member: number): PendingQuery<Row[]> => sql`(
+  select * from membership_membermeetingkey k where member_id = ${member}
+    and not exists (select from plenum.ban where meeting_id = k.meeting_id and member_id = k.member_id))`
+
+/** The newest meeting comes first, with its decisions in the order of its agenda. One that was opened again is left out. */
+export async function readDecisions(
+  sql: ISql,
+  { language, limit, search = '', from = 0, member }: Wanted,
+): Promise<DecisionPage> {
+  const t = decisionTextsIn(language)
+  const isShared = () => sql`d.meeting_id in (select meeting_id from plenum.shared_minutes)`
+  const rows = await sql<(Omit<Decision, 'outcome' | 'body'> & { score: string; isOfAll: boolean })[]>`
+    select m.id meeting, m.name title, m.allmembers "isOfAll", ${isShared()} "isShared", d.place, to_json(d.day) as day,
+      d.subject, d.wording, d.verdict, d.score, coalesce(d.result ->> ${language}::text, d.result ->> 'en') result
+    from plenum.decision d join membership_meeting m on m.id = d.meeting_id
+    where m.state > 1 and ${hasWords(sql, search, (await readSettings(sql)).language)}
+      and ${member === undefined ? sql`true` : sql`(${isShared()} or d.meeting_id in (select meeting_id from ${keysOf(sql, member)} k))`}
+    order by d.decided_at desc, d.meeting_id desc, d.place offset ${from} limit ${limit === null ? null : limit + 1}`
+  const decisions = rows.slice(0, limit ?? rows.length).map(({ score, isOfAll, ...row }) => ({
+    ...row,
+    outcome: `${t('verdict', { verdict: row.verdict })} ${score}`.trim(),
+    body: t(isOfAll ? 'body.all' : 'body.some'),
+  }))
+  return { decisions, hasMore: rows.length > decisions.length }
+}

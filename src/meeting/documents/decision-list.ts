@@ -1,0 +1,91 @@
+// Derives the rows of the association's list of decisions from stored minutes.
+import type { ISql } from 'postgres'
+import { decisionTextsIn, indexWords, stemmerOf } from '../../secretariat/decisions.ts'
+import { type Language, languages } from '../../texts/languages.ts'
+import type { Minutes, MinutesPoll } from '../minutes/facts.ts'
+import { readStoredMinutes } from '../store/minutes.ts'
+import { lacksTurnout, verdictOf } from '../voting/verdict.ts'
+import { electedIn } from './minutes/acceptance.ts'
+import { decisionRows } from './minutes/decisions.ts'
+import { minutesTexts } from './minutes/document.ts'
+import { votesOf } from './minutes/votes.ts'
+import { localIn } from './record/zone.ts'
+
+/** `names` are the candidates or answers, by which a row is found too. */
+type Listed = {
+  subject: string
+  wording: string
+  result: string
+  verdict: string
+  score?: string
+  names?: readonly string[]
+}
+
+function outcomeOf(poll: MinutesPoll): Pick<Listed, 'verdict' | 'score' | 'names'> {
+  const { decision, answers } = poll
+  if (!decision?.outcome || lacksTurnout(decision.outcome)) return { verdict: 'none' }
+  const { yes, no, shares } = decision.outcome
+  const { type } = verdictOf(decision, decision.outcome)
+  if (type === 'elected' || type === 'bloc')
+    return { verdict: electedIn(poll).length > 0 ? 'elected' : 'nobody', names: decision.bloc ?? answers }
+  if (type === 'assented') return { verdict: 'carried' }
+  if (decision.kind !== 'motion') return { verdict: type, names: answers }
+  // Heads alone would mislead where shares decide.
+  return { verdict: type, score: shares ? '' : `${yes}–${no}` }
+}
+
+/** Minutes without a decision get one row all the same, so that the list leads to all minutes. */
+function rowsOf({ facts, notes, wrong }: Minutes, language: Language): Listed[] {
+  const t = minutesTexts(language)
+  const whole = { subject: facts.meeting.name, wording: '' }
+  if (wrong.length > 0) return [{ ...whole, verdict: 'invalid', result: t('invalid') }]
+  const remark = notes.some(({ kind }) => kind === 'correction')
+    ? ` ${decisionTextsIn(language)('corrected')}`
+    : ''
+  const rows = decisionRows(facts, votesOf(facts), t).map(({ subject, result, vote }): Listed => {
+    const told = { subject, result: result + remark }
+    if (!vote) return { ...told, wording: '', verdict: facts.long ? 'nobody' : 'postponed' }
+    const { poll, item, repeatedIn } = vote
+    const outcome = outcomeOf(poll)
+    const isOnText = poll.item !== null && item?.kind === 'motion' && poll.decision?.kind === 'motion'
+    // A further round of an election fills the other seats, and unseats nobody.
+    const isReplaced = repeatedIn !== undefined && outcome.verdict !== 'elected'
+    return {
+      ...told,
+      wording: isOnText ? (poll.standing?.text ?? item.text) : '',
+      ...(isReplaced ? { verdict: 'repeated' } : outcome),
+    }
+  })
+  const verdict = facts.long?.ending === 'calledOff' ? 'calledOff' : 'none'
+  return rows.length > 0 ? rows : [{ ...whole, verdict, result: t('noDecisions') + remark }]
+}
+
+/** Replaces a meeting's rows, unless another node has done so. The lock on the minutes makes a new note wait. */
+export async function listDecisions(tx: ISql, meeting: number): Promise<void> {
+  const { count } =
+    await tx`update plenum.minutes set is_listed = true where meeting_id = ${meeting} and not is_listed`
+  const minutes = count > 0 ? await readStoredMinutes(tx, meeting) : null
+  if (!minutes) return
+  const { facts } = minutes
+  const [{ language }] = await tx<[{ language: string }]>`select language from plenum.association`
+  const translated = languages.map((one) => [one, rowsOf(minutes, one)] as const)
+  const rows = rowsOf(minutes, 'en').map(({ names = [], ...row }, place) => ({
+    ...row,
+    place,
+    result: Object.fromEntries(translated.map(([one, all]) => [one, all[place]?.result])),
+    words: indexWords(
+      [row.subject, row.wording, ...names, facts.meeting.name, facts.long?.text].join('\n'),
+      language,
+    ),
+  }))
+  const at = facts.long?.closed ?? facts.opened
+  const day = (localIn(facts.details?.timezone)?.(at) ?? at).slice(0, 10)
+  await tx`delete from plenum.decision where meeting_id = ${meeting}`
+  await tx`
+    insert into plenum.decision (meeting_id, version, place, decided_at, day, subject, wording, verdict, score, result, words)
+    select ${meeting}, (select max(version) from plenum.minutes where meeting_id = ${meeting}), place,
+      ${at}::text::timestamptz, ${day}::text::date, subject, wording, verdict, coalesce(score, ''), result,
+      strip(to_tsvector('simple', words) || to_tsvector(${stemmerOf(tx, language)}, words))
+    from json_to_recordset(${JSON.stringify(rows)}::text::json)
+      as r (place int, subject text, wording text, verdict text, score text, result jsonb, words text)`
+}

@@ -1,0 +1,132 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { type Decision, type DecisionPage, maxSearch, unfoldedWording } from '../../../association/data.ts'
+import { addressOf, call, inNewTab, useLoaded } from './api.ts'
+import { Asking, Fault, Field } from './controls.tsx'
+import { t } from './texts.ts'
+import { dayOf } from './when.ts'
+
+const pageSize = 50
+
+function Source({ of: { body, day, meeting } }: { of: Decision }): JSX.Element {
+  return (
+    <p class="hint">
+      <bdi>{body}</bdi> · {dayOf(day)} ·{' '}
+      <a href={addressOf(`/meetings/${meeting}/visit?to=minutes`)} {...inNewTab}>
+        {t('minutes')}
+      </a>
+    </p>
+  )
+}
+
+/** With `isWhole` the rows stand under their meeting, and have their full wording. */
+export function DecisionList({
+  decisions,
+  isWhole,
+}: {
+  decisions: readonly Decision[]
+  isWhole?: boolean
+}): JSX.Element {
+  return (
+    <ul class="decision-list">
+      {decisions.map((one) => (
+        <li key={`${one.meeting} ${one.place}`}>
+          <p dir="auto">{one.subject}</p>
+          <b data-verdict={one.verdict}>{one.outcome}</b>
+          {!isWhole ? (
+            <Source of={one} />
+          ) : one.wording.length > unfoldedWording ? (
+            <details>
+              <summary>{t('decisions.wording')}</summary>
+              <blockquote dir="auto">{one.wording}</blockquote>
+            </details>
+          ) : (
+            one.wording && <blockquote dir="auto">{one.wording}</blockquote>
+          )}
+          {(isWhole || one.verdict !== 'carried') && <p class="hint">{one.result}</p>}
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+function Sharing({
+  of: { meeting, title, isShared },
+  onChange,
+}: {
+  of: Decision
+  onChange: () => Promise<void>
+}): JSX.Element {
+  const way = isShared ? 'decisions.unshare' : 'decisions.share'
+  const change = (): Promise<void> =>
+    call('PUT', `/meetings/${meeting}/shared`, { isShared: !isShared }).then(onChange)
+  return (
+    <div class="row">
+      {isShared && <span class="pill on">{t('decisions.shared')}</span>}
+      <Asking label={t(way)} title={title} yes={t(way)} isHarmless onYes={change}>
+        <p>{t(`${way}About`)}</p>
+      </Asking>
+    </div>
+  )
+}
+
+/** All that was ever decided, with a search. */
+export function Decisions(): JSX.Element {
+  const [{ search, from }, ask] = useState({ search: '', from: 0 })
+  const query = new URLSearchParams({ language: t.language, search }).toString()
+  const { data, fault, isLoading, reload } = useLoaded<DecisionPage>(
+    `/decisions?${query}&from=${from}&limit=${pageSize}`,
+  )
+  const all = data?.decisions ?? []
+  const turn = (by: number): void => {
+    ask({ search, from: from + by })
+    scrollTo(0, 0)
+  }
+  return (
+    <>
+      <div class="spread">
+        <h2>{t('decisions')}</h2>
+        <a class="button" href={addressOf(`/decisions.csv?${query}`)} download>
+          {t('decisions.export')}
+        </a>
+      </div>
+      <Field label={t('decisions.search')}>
+        <input
+          type="search"
+          value={search}
+          maxLength={maxSearch}
+          aria-busy={isLoading}
+          onInput={(event) => ask({ search: event.currentTarget.value, from: 0 })}
+        />
+      </Field>
+      <Fault>{fault}</Fault>
+      {data && all.length === 0 && <p role="status">{t(search ? 'decisions.notFound' : 'decisions.none')}</p>}
+      {all
+        .filter(({ meeting }, n) => meeting !== all[n - 1]?.meeting)
+        .map((first) => (
+          <section key={first.meeting} class="stack">
+            <div class="spread">
+              <div>
+                <h3 dir="auto">{first.title}</h3>
+                <Source of={first} />
+              </div>
+              <Sharing of={first} onChange={reload} />
+            </div>
+            <DecisionList decisions={all.filter(({ meeting }) => meeting === first.meeting)} isWhole />
+          </section>
+        ))}
+      <div class="row">
+        {from > 0 && (
+          <button type="button" onClick={() => turn(-pageSize)}>
+            {t('decisions.newer')}
+          </button>
+        )}
+        {data?.hasMore && (
+          <button type="button" onClick={() => turn(pageSize)}>
+            {t('decisions.older')}
+          </button>
+        )}
+      </div>
+    </>
+  )
+}

@@ -409,7 +409,7 @@ export function countRanks({ answers, election: asked, weights = [] }, choices, 
     return found
   }
   const stopped = count([])
-  if (!stopped.tie || election.method === 'schulze') return stopped
+  if (!stopped.tie || stopped.tie.for === 'seat') return stopped
   // No lot is needed if each way in which the lots could fall elects the same people.
   let trials = Math.min(500, Math.max(8, Math.floor(200_000 / papers.length)))
   const endsOf = (supposed, { among }) =>
@@ -568,12 +568,29 @@ function schulze(count) {
   }
 }
 
-const rankedCounts = { scottish, meek, schulze }
+function borda(count) {
+  const { names, standing, seats, papers, found } = count
+  const scoreOf = (n, order) => BigInt(order.includes(n) ? order.length - order.indexOf(n) : 0)
+  const points = names.map((n) => total(papers.map(({ order, times }) => scoreOf(n, order) * times)))
+  found.points = points.map((sum) => withPoint(sum, count.decimals))
+  found.order = [...standing].sort((a, b) => Number(points[b] - points[a]))
+  for (let open = Math.min(seats, standing.length); open > 0 && papers.length > 0; open--) {
+    const left = standing.filter((n) => !found.elected.includes(n))
+    const best = having(most, left, points)
+    const next = best.length > open ? pick(count, 'seat', best) : best[0]
+    if (next === null) return
+    found.elected.push(next)
+    if (count.reopen && next === names.at(-1)) return
+  }
+}
+
+const rankedCounts = { scottish, meek, schulze, borda }
 export const isRanked = (election) => Object.keys(rankedCounts).includes(election?.method)
 
-/** Ranks count from 1 without a gap, and 0 is none. Only Schulze's method allows equal ones. */
+/** Ranks count from 1 without a gap, and 0 is none. Only Schulze's method allows equal ones, and Borda's needs all or none. */
 function areRanks(method, ranks) {
   const given = ranks.filter((rank) => rank !== 0)
+  if (method === 'borda' && given.length > 0 && given.length < ranks.length) return false
   const different = new Set(given).size
   const isInRange = (rank) => isCount(rank) && rank <= different
   return given.every(isInRange) && (method === 'schulze' || different === given.length)

@@ -586,7 +586,11 @@ function checkWritten({ long: { terms, ending, incidents }, chairs, rules }, pol
     same(census.turnout ?? {}, { ...(members > 0 && { members }), ...(shares && { shares }) }),
     `${of}the least turnout is not that of the terms`,
   )
-  const { tiebreak } = outcome
+  const { tiebreak, election } = outcome
+  need(
+    !decision.election?.openTie || (election.ranked ? lotsOf(election) : election.drawn).length === 0,
+    `${of}a lot was drawn, though the terms leave a tie open`,
+  )
   const isOwn = ({ name, answer }) => name === tiebreak.name && answer === tiebreak.answer
   need(
     tiebreak?.by !== 'chair' ||
@@ -613,6 +617,7 @@ function rulesOf(decision) {
     perPaper && `members get one ballot paper for every ${perPaper} of their shares`,
     election?.reopen && 'the last answer is no person, but re-opens the nominations',
     election?.dropsLast && 'if nobody is elected, the last drops out',
+    election?.openTie && 'a tie stays open, and no lot is drawn',
     ...(election?.withdrawn ?? []).map((n) => `the count passes over name ${n + 1} of the ballot`),
     asksForVotes(decision) && `at least ${leastCastOf(decision)} votes must be cast`,
     census.turnout?.shares && `at least ${census.turnout.shares} shares must vote`,
@@ -748,6 +753,7 @@ function wordsOf({ answers, tally, decision, superseded = [], hall }) {
   )
   for (const one of thresholds ?? [])
     told.push(begins(`Question ${decision.number} by ${one.by}: ${one.yes} of ${one.of}, `))
+  told.push(...(election?.ranked?.points ?? []).map((sum, n) => `Points for "${answers[n]}": ${sum}`))
   if (election?.ranked)
     [...superseded, decision.outcome].forEach(({ election: { elected } }, n) => {
       if (n > 0) told.push(tie('lot', lotsOf(election)[n - 1]))

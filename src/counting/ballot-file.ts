@@ -1,4 +1,5 @@
 import type { RankedPaper, Ranks } from './ranked.ts'
+import type { Similar } from './split-votes.ts'
 
 /** An election as a file has it. */
 export type BallotFile = Readonly<{
@@ -10,6 +11,8 @@ export type BallotFile = Readonly<{
   /** The decimal places of the weights. */
   places: number
   papers: readonly (RankedPaper & { line: number })[]
+  /** Typed names that may be two spellings of one. */
+  similar?: readonly Similar[]
 }>
 
 /** The elections of a file. `notes` say how it was read, and `warnings` what speaks against that reading. */

@@ -27,8 +27,8 @@ export type Terms = Layout &
     ties?: Ties
   }>
 
-/** Why a paper cannot be cast: it has too `many` marks, `equal` ranks, a `gap` in them, or another `form`. */
-export type Fault = 'form' | 'many' | 'equal' | 'gap'
+/** Why a paper cannot be cast: it has too `many` marks, `equal` ranks, a `gap` in them, too `few`, or another `form`. */
+export type Fault = 'form' | 'many' | 'equal' | 'gap' | 'few'
 
 /** The votes for and against each answer, and the votes of all papers and of the blank ones. */
 export type Sums = { yes: bigint[]; no: bigint[]; papers: bigint; blank: bigint }

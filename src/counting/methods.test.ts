@@ -22,6 +22,7 @@ const possible = {
   each: 27,
   scottish: 16,
   schulze: 26,
+  borda: 7,
   meek: 16,
 }
 

@@ -5,11 +5,14 @@ import { atOnce, type RankedMethod, type RankedPaper, type RankedTerms } from '.
 import { rankedMethods } from './ranked-methods.ts'
 
 const all = [0, 1, 2, 3, 4]
-const paper = fc.record({
-  paper: fc.shuffledSubarray(all, { minLength: 1 }).map((order) => all.map((one) => order.indexOf(one) + 1)),
-  weight: fc.bigInt(1n, 6n),
-})
-const papers = fc.array(paper, { minLength: 1, maxLength: 10 })
+const papersWith = (minLength: number) =>
+  fc.array(
+    fc.record({
+      paper: fc.shuffledSubarray(all, { minLength }).map((order) => all.map((one) => order.indexOf(one) + 1)),
+      weight: fc.bigInt(1n, 6n),
+    }),
+    { minLength: 1, maxLength: 10 },
+  )
 const seats = fc.integer({ min: 1, max: 4 })
 const sorted = (some: readonly number[]) => some.toSorted((a, b) => a - b)
 
@@ -23,6 +26,7 @@ function everyResult(method: RankedMethod, terms: RankedTerms, cast: RankedPaper
 }
 
 for (const [name, method] of Object.entries(rankedMethods)) {
+  const papers = papersWith(method.ranksAll ? all.length : 1)
   const count = (seats: number, cast: RankedPaper[], more = {}) =>
     atOnce(method.count({ candidates: 5, seats, ...more }, cast))
 
@@ -61,15 +65,17 @@ for (const [name, method] of Object.entries(rankedMethods)) {
     )
   })
 
-  test(`${name}: the first choice of a majority is elected, unless they have withdrawn`, () => {
-    fc.assert(
-      fc.property(seats, papers, (seats, cast) => {
-        const majority = { paper: [0, 0, 1, 0, 0], weight: cast.reduce((all, one) => all + one.weight, 1n) }
-        assert.ok(count(seats, [...cast, majority]).elected.includes(2))
-        assert.ok(!count(seats, [...cast, majority], { withdrawn: [2] }).elected.includes(2))
-      }),
-    )
-  })
+  // By points, the favourite of a majority can lose to everybody's second choice.
+  if (name !== 'borda')
+    test(`${name}: the first choice of a majority is elected, unless they have withdrawn`, () => {
+      fc.assert(
+        fc.property(seats, papers, (seats, cast) => {
+          const majority = { paper: [0, 0, 1, 0, 0], weight: cast.reduce((all, one) => all + one.weight, 1n) }
+          assert.ok(count(seats, [...cast, majority]).elected.includes(2))
+          assert.ok(!count(seats, [...cast, majority], { withdrawn: [2] }).elected.includes(2))
+        }),
+      )
+    })
 
   test(`${name}: blank papers elect nobody`, () => {
     for (const seats of [1, 5]) {

@@ -1,3 +1,4 @@
+import { borda } from './borda.ts'
 import { meek } from './meek.ts'
 import type { RankedMethod } from './ranked.ts'
 import type { RankedMethodName } from './ranked-names.ts'
@@ -10,4 +11,5 @@ export const rankedMethods = {
   scottish: scottishStv,
   schulze,
   meek,
+  borda,
 } as const satisfies Record<RankedMethodName, RankedMethod>

@@ -44,11 +44,13 @@ export type Stage = Readonly<{
 export type RankedCount = Readonly<{
   /** In the order of their election. */
   elected: readonly number[]
-  /** Empty for a count by pairs. */
+  /** Empty for a count by pairs or points. */
   stages: readonly Stage[]
   /** For a count by pairs: the votes that prefer the row's candidate to the column's. */
   pairs?: readonly (readonly string[])[]
-  /** For a count by pairs: all candidates, best first. */
+  /** For a count by points: those of each candidate. */
+  points?: readonly string[]
+  /** For a count by pairs or points: all candidates, best first. */
   order?: readonly number[]
   settled: readonly SettledTie[]
   /** The tie at which the count has stopped. Count again with the lot's pick added to `lots`. */
@@ -61,6 +63,8 @@ export type Steps<Result> = Generator<void, Result, void>
 export type RankedMethod = Readonly<{
   /** Whether a paper may give several candidates one rank. */
   equalRanks: boolean
+  /** Set if a paper that is not blank must rank every candidate. */
+  ranksAll?: true
   count(terms: RankedTerms, papers: readonly RankedPaper[]): Steps<RankedCount>
 }>
 
@@ -85,6 +89,10 @@ export function hasEqualRanks(ranks: Ranks): boolean {
   const given = ranks.filter((rank) => rank > 0)
   return new Set(given).size < given.length
 }
+
+/** Whether each of these candidates has a rank of their own. */
+export const ranksEach = (ranks: Ranks, standing: readonly number[]): boolean =>
+  new Set(standing.map((one) => ranks[one]).filter(Boolean)).size === standing.length
 
 /** A paper without its first rank that several names share, and without all after it. */
 export function upToOvervote(ranks: Ranks): Ranks {

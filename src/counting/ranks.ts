@@ -80,6 +80,8 @@ export const byRanks = (method: RankedMethod): Method<Ranks, Sums & { cast: read
   read(layout, input) {
     if (!isForEachName(layout, input) || input.some((rank) => rank < 0)) return { fault: 'form' }
     if (!method.equalRanks && hasEqualRanks(input)) return { fault: 'equal' }
+    // Withdrawn names need a rank too, because they may stand again before the count.
+    if (method.ranksAll && input.includes(0) && input.some(Boolean)) return { fault: 'few' }
     return withoutGaps(input).every((rank, name) => rank === input[name])
       ? { paper: input }
       : { fault: 'gap' }

@@ -1,5 +1,6 @@
 // Names as voters type them: a second spelling must not split a candidate's votes.
 import { BrokenFile, shown } from './ballot-file.ts'
+import type { Similar } from './split-votes.ts'
 
 export const folded = (name: string): string =>
   name
@@ -27,11 +28,11 @@ function formsOf(name: string): { name: string; words: string[]; slips: string[]
     bare.slice(0, 40).matchAll(/(?<=\p{L})\p{L}/gu),
     ({ index }) => bare.slice(0, index) + bare.slice(index + 1),
   )
-  return { name, words: words.sort(), slips: bare.length > 4 ? [bare, ...slips] : [] }
+  return { name, words: words.sort(), slips: bare.length > 3 ? [bare, ...slips] : [bare] }
 }
 
 /**
- * Warns of similar names that no paper has together.
+ * Finds similar names that no paper has together.
  *
  * @throws BrokenFile if they differ only in accents, punctuation or the order of their words
  */
@@ -39,16 +40,16 @@ export function similarNames(
   names: readonly string[],
   orders: readonly string[][],
   lines: readonly number[],
-): string[] {
+): Similar[] {
   const forms = names.map(formsOf)
   return forms.flatMap((a, at) =>
-    forms.slice(at + 1).flatMap((b) => {
+    forms.slice(at + 1).flatMap((b, after): Similar[] => {
       const isPart =
         a.words.every((one) => b.words.includes(one)) || b.words.every((one) => a.words.includes(one))
       if (!isPart && !a.slips.some((one) => b.slips.includes(one))) return []
       if (orders.some((order) => order.includes(a.name) && order.includes(b.name))) return []
+      if (a.words.join() !== b.words.join()) return [[at, at + 1 + after]]
       const doubt = `${shown(a.name)} and ${shown(b.name)} may be one person`
-      if (a.words.join() !== b.words.join()) return `${doubt}. If so, spell them alike, and count again.`
       const line = lines[orders.findIndex((order) => order.includes(a.name))] ?? 1
       throw new BrokenFile(line, `${doubt}. Spell them alike, or add a word that tells them apart`)
     }),

@@ -191,12 +191,12 @@ test('the ranks in headings count before the order of the columns', () => {
   assert.deepEqual(orders('A [2nd],B [1st],A [1st],B [2nd]\nBo,Cy,Ada,Di'), ['B: Cy>Di', 'A: Ada>Bo'])
 })
 
-test('names that differ in case or spaces are one, and similar ones get a warning', () => {
+test('names that differ in case or spaces are one, and similar ones are noted', () => {
   const text = 'Rank 1,Rank 2\nada  berg,Bo\nAda Berg,Bo\nAda\u00a0Berg,BO\nBo,Ada Berg'
   assert.deepEqual(orders(text), [': Ada Berg>Bo Ada Berg>Bo Ada Berg>Bo Bo>Ada Berg'])
   assert.match(read(text).notes.join(), /"BO" is read as "Bo"/)
   for (const slip of ['Ada', 'Ada Breg', 'Ada Bergh'])
-    assert.match(read(`${text}\n${slip},Bo`).warnings.join(), /may be one person/)
+    assert.equal(read(`${text}\n${slip},Bo`).elections[0]?.similar?.length, 1)
 })
 
 test('a table that could elect the wrong person is refused with the cause', () => {

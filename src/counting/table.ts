@@ -19,7 +19,8 @@ import { folded, similarNames, spellingsOf } from './table-names.ts'
 /** What a table does not say itself. Columns are named by their headings. */
 export type Reading = Readonly<{ best?: 'lowest' | 'highest'; weights?: string; ignore?: readonly string[] }>
 
-type Papers = Readonly<{ names: string[]; ranks: Ranks[]; notes: string[]; warnings: string[] }>
+type Papers = Pick<BallotFile, 'similar'> &
+  Readonly<{ names: string[]; ranks: Ranks[]; notes: string[]; warnings: string[] }>
 
 /** Points may be more than there are names. */
 const maxPoints = 1000
@@ -127,13 +128,13 @@ function readNames({ layout, columns }: Question, lines: readonly number[], all:
         name === usual ? [] : `${shown(name)} is read as ${shown(usual)}.`,
       ),
     ],
-    warnings: similarNames(names, orders, lines).concat(
+    similar: similarNames(names, orders, lines),
+    warnings:
       layout === 'list' && seemTicked(ranks, orders)
         ? [
             `No two papers have the same names in another order, so ${shown(first?.heading ?? '')} may hold ticked boxes, and no rankings.`,
           ]
         : [],
-    ),
   }
 }
 
@@ -256,6 +257,7 @@ export function readTable(rows: readonly Row[], reading: Reading = {}): Election
       names: papers.names,
       seats: null,
       withdrawn: [],
+      similar: papers.similar ?? [],
       ...weighed(weighted),
     }
     return { file, ...papers }

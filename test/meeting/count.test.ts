@@ -56,6 +56,39 @@ test("a form's workbook is counted as its CSV is, and a damaged one is refused b
   assert.deepEqual([cut.code, cut.stderr.replace(/.*\//, '')], [2, 'cut.xlsx" is damaged or cut off'])
 })
 
+test('borda adds points, leaves out a paper that lacks a rank, and refuses a file of such papers', async () => {
+  const flags = ['-method', 'borda']
+  const blt = '4 1\n-4\n3 1 4 2 3 0\n2.5 2 3 1 0\n2 1 0\n1 1 2=3 0\n0\nAda\nBo\nCy\nDi\nChair'
+  const { elected, points, void: lines } = JSON.parse((await count('b.blt', blt, ...flags, '-json')).stdout)
+  assert.deepEqual([elected, points, lines], [[2], ['11.5', '13.5', '8.0', '0.0'], [5, 6]])
+  assert.match((await count('b.blt', blt, ...flags)).stdout, /^Void: 2 \(lines 5, 6\).*^ +13.5 +"Bo"/ms)
+  // The site gives the favourite the highest number.
+  const scores = await count('site.csv', 'Ada,Bo,Cy\n3,2,1\n3,1,2', ...flags, '-best', 'highest')
+  assert.match(scores.stdout, /^ +6 +"Ada"/m)
+  const partial = await count('few.csv', 'Ada,Bo,Cy\n1,,\n1,2,\n3,2,1', ...flags)
+  assert.equal(partial.code, 2)
+  assert.match(partial.stderr, /line 2: most papers would be void.* none for "Bo"/)
+})
+
+test('a typo that changes who is elected stops the count, unless the names are declared distinct', async () => {
+  const table = (...firsts: string[]) =>
+    ['Rank 1,Rank 2', ...firsts.map((name) => `${name},Cy`), ...Array(3).fill('Bo,Cy')].join('\n')
+  const split = table('Alice', 'Alice', 'Alcie', 'Alcie')
+  // None of these slips changes the result by itself.
+  const twice = table('Alice', 'Alcie', 'Alice B', 'Alic')
+  for (const method of ['scottish', 'meek', 'schulze', 'borda'])
+    for (const text of [split, twice]) {
+      const { code, stderr } = await count('typo.csv', text, '-method', method)
+      assert.equal(code, 2, method)
+      assert.match(stderr, method === 'borda' ? /would be void/ : /may be one person.*-distinct \d,\d/)
+    }
+  const apart = await count('typo.csv', split, '-method', 'schulze', '-distinct', '2,1')
+  assert.deepEqual([apart.code, apart.stdout.includes('Warning')], [0, false])
+  const harmless = await count('typo.csv', table('Alice', 'Alcie'), '-method', 'scottish')
+  assert.match(harmless.stdout, /^Elected: "Bo".*^Warning: "Alcie" and "Alice" may be one person/ms)
+  assert.equal(harmless.code, 0)
+})
+
 test('with fewer names than seats the other seats stay empty', async () => {
   for (const method of ['scottish', 'meek', 'schulze']) {
     const { code, stdout } = await count('few.csv', 'Ada;Bo\n1;2\n1;2\n', '-method', method, '-seats', '3')
@@ -84,7 +117,7 @@ test('what cannot be counted ends with status 2 and the cause', async () => {
   const file = '2 1\n3 1 0\n1 2=1 0\n0\nAda\nBo\n'
   for (const [content, flags, message] of [
     [file, '', /count takes FILE -method/],
-    [file, '-method borda', /count takes FILE -method/],
+    [file, '-method coombs', /count takes FILE -method/],
     [file, '-method scottish -best highest', /are for tables/],
     [file, '-method scottish -question 2', /-question takes a number from 1 to 1/],
     [file, '-method scottish -unranked last', /-unranked does not apply to scottish/],

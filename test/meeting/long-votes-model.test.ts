@@ -30,7 +30,7 @@ const majorities = [
 ]
 const turnouts = [null, null, { persons: 6 }, { need: [3, 4], by: 'heads' }, { need: [3, 5], by: 'shares' }]
 const names = ['Ann', 'Bo', 'Cy', 'Di']
-const rankedMethods = ['scottish', 'meek', 'schulze']
+const rankedMethods = ['scottish', 'meek', 'schulze', 'borda']
 
 const kinds = ['motion', 'marks', 'motion', 'choice', 'ranked']
 
@@ -66,7 +66,11 @@ function drawChoice(random: Random, { kind, election }) {
   const marks = names.map(() => 0)
   const left = [...names.keys()]
   const most = method === 'single' || method === 'limited' ? seats : names.length
-  for (let n = 1, count = random.chance(0.1) ? 0 : 1 + random.below(most); n <= count; n++)
+  for (
+    let n = 1, count = random.chance(0.1) ? 0 : method === 'borda' ? most : 1 + random.below(most);
+    n <= count;
+    n++
+  )
     marks[left.splice(random.below(left.length), 1)[0]] = rankedMethods.includes(method) ? n : 1
   return marks
 }

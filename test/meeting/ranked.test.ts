@@ -176,6 +176,52 @@ test('ranked elections are named, hidden, secret or sealed, and their minutes pr
   )
 })
 
+test('a Borda count takes only whole rankings, and three can tie for its last seat', async (t) => {
+  const { meeting, chair, give, vote, ballot, read, finish } = await openAssembly(await startSigning(t))
+  const newpoll = { type: 'newpoll', question: 'Aborted', minutes: 5 }
+  assert.equal(await ask(chair, { ...newpoll, ...terms('borda', 1, { openTie: true }) }), 'Invalid election')
+  await give(0, { ...newpoll, ...terms('borda') })
+  assert.equal(
+    await ask(chair, { type: 'vote', question: 'Aborted', vote: [1, 2, 3, 0] }),
+    'In this election every name needs a rank',
+  )
+  await give(0, { type: 'abortpoll' }, { type: 'appoint', user: meeting.user(1), role: 'teller' })
+  await vote('Chair', terms('borda'), votes('3 ABCD, 2 BCDA, 1 '))
+  // The server cannot see that four of these are partial.
+  await ballot('Auditor', { ...terms('borda'), seal: 'tellers' }, votes('2 DCBA, 4 C'))
+  const poll = await vote('Board', terms('borda', 2), votes('1 ABCD, 1 ACDB, 1 ADBC'))
+  await give(0, { type: 'tiebreak', poll, answer: 2, by: 'lot' })
+  const file = await finish()
+  const polls = file.facts.polls.slice(1)
+  assert.deepEqual(
+    polls.map(({ decision: { outcome } }) => [
+      outcome.election.ranked.points.join(),
+      outcome.election.elected,
+      outcome.unread,
+    ]),
+    [
+      ['14,17,12,7', [1], undefined],
+      ['2,4,6,8', [3], 4],
+      ['12,6,6,6', [0, 2], undefined],
+    ],
+  )
+  assert.deepEqual(polls[2].superseded[0].election.runOff, [1, 2, 3])
+  assert.match(await read('minutes.txt'), /Points\n[^A-Z]*Ben +17\n +Ann +14/)
+  assert.deepEqual([file.facts.format, (await verifyBoth(file)).status], ['plenum-minutes-4', 0])
+  const cut = (answer: number[]) =>
+    signedAgain(file, (copy) => {
+      copy.facts.seals.length = 1
+      copy.lines.length = copy.lines.findIndex(({ id }) => id === copy.facts.seals[0].line) + 1
+      copy.facts.polls[1].votes[0].answer = answer
+    })
+  for (const [answer, status] of [
+    [[1, 2, 3, 4], 0],
+    [[1, 2, 4, 3], 1],
+    [[1, 2, 3, 0], 1],
+  ])
+    assert.equal((await verifyBoth(cut(answer))).status, status)
+})
+
 test('a count waits for its lots across restarts, and withholds its stages if the rules withhold votes', async (t) => {
   const fixture = await openServerFixture(t, { grace: 3600, flags: ['-rate', '0'] })
   let plenum = await fixture.start()

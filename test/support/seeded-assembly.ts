@@ -6,7 +6,7 @@ import { attendeeOf } from './view.ts'
 const chair = 1
 const guest = 20
 const shares = ['1', '1', '2', '3', '0.5', '12.25', '0', '0.000001']
-const elections = ['single', 'limited', 'approval', 'each', 'scottish', 'schulze', 'meek']
+const elections = ['single', 'limited', 'approval', 'each', 'scottish', 'schulze', 'meek', 'borda']
 const bases = ['decided', 'decided', 'cast', 'present', 'entitled']
 
 /**
@@ -239,7 +239,7 @@ export class SeededAssembly {
     if (method === 'each') return [0, 1, 2].map(() => random.pick([1, 1, -1, 0]))
     const first = random.below(3)
     const most = { single: 1, limited: seats }[method] ?? 3
-    const marked = random.chance(0.1) ? 0 : 1 + random.below(most)
+    const marked = random.chance(0.1) ? 0 : method === 'borda' ? most : 1 + random.below(most)
     const ranks = [0, 1, 2].map((name) => ((name + first) % 3) + 1).map((rank) => (rank <= marked ? rank : 0))
     return elections.indexOf(method) < 4 ? ranks.map((rank) => Math.sign(rank)) : ranks
   }

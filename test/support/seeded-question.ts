@@ -11,7 +11,7 @@ export const chair = 1
 export const packedRoll = members.map((one) => [one, attendeeOf(one).name, false, weights[one - 1]])
 
 const names = ['Ann', 'Bo', 'Cy', 'Di']
-const ranked = ['scottish', 'meek', 'schulze']
+const ranked = ['scottish', 'meek', 'schulze', 'borda']
 const methods = ['single', 'limited', 'approval', 'each', ...ranked]
 const half = { need: [1, 2], atLeast: false }
 const twoThirds = { need: [2, 3], atLeast: true }
@@ -86,7 +86,10 @@ function drawChoice(random: Random, { election }) {
   if (method === 'each') return names.map(() => random.pick([1, 1, 0, -1]))
   const marks = names.map(() => 0)
   const left = [...names.keys()]
-  const count = 1 + random.below(method === 'single' || method === 'limited' ? seats : names.length)
+  const count =
+    method === 'borda'
+      ? names.length
+      : 1 + random.below(method === 'single' || method === 'limited' ? seats : names.length)
   for (let n = 1; n <= count; n++)
     marks[left.splice(random.below(left.length), 1)[0]] = ranked.includes(method) ? n : 1
   return marks

@@ -136,6 +136,8 @@ export type Election = {
   reopen?: boolean
   /** Whether a run-off is between all but the last. Only for `single`. */
   dropsLast?: boolean
+  /** Whether a tie is left to a run-off, and no lot is drawn. Only in a long vote: in a meeting the chair chooses. */
+  openTie?: boolean
   /** The indexes of the names that the count passes over. No command sets it. */
   withdrawn?: number[]
   /** So many must vote. It replaces the majority's number, and serves where there is no majority. */

@@ -68,6 +68,7 @@ export const decisionFields = {
         by: v.exactOptional(v.picklist(['heads', 'shares'], badElection)),
         reopen: v.exactOptional(v.boolean(badElection)),
         dropsLast: v.exactOptional(v.boolean(badElection)),
+        openTie: v.exactOptional(v.boolean(badElection)),
         leastCast: v.exactOptional(v.message(OwnQuorum, badElection)),
       },
       badElection,
@@ -75,13 +76,14 @@ export const decisionFields = {
   ),
 }
 
-const termsWith = ({ entries }: typeof PollFields, mayLackNames = false) =>
+const termsWith = ({ entries }: typeof PollFields, isLong = false) =>
   v.pipe(
     v.object({ ...entries, ...decisionFields }),
     v.check(
       ({ kind, election }) =>
         (kind === 'election') === (election !== undefined) &&
         (election?.method === 'single' ? election.seats === 1 : !election?.dropsLast) &&
+        (isLong || election?.openTie === undefined) &&
         (election?.method !== 'each' || !election.reopen),
       badElection,
     ),
@@ -107,7 +109,7 @@ const termsWith = ({ entries }: typeof PollFields, mayLackNames = false) =>
     }, badRoles),
     v.check(({ election, answers }) => {
       const names = namesOn({ answers, election }).length
-      return !election || election.seats <= (mayLackNames && names > 0 ? maxNames : names)
+      return !election || election.seats <= (isLong && names > 0 ? maxNames : names)
     }, fault('tooFewNames')),
   )
 

@@ -13,6 +13,8 @@ export type Counted = Readonly<{
   count: RankedCount
   /** The lines whose papers have equal ranks, and count only up to these. */
   overvotes: readonly number[]
+  /** The lines whose papers do not rank every name, where the method needs that. */
+  voided: readonly number[]
 }>
 
 /** `questions` is the number of those in the file. */
@@ -37,8 +39,8 @@ export function asJson({ counts, notes, warnings }: Report): string {
   })
 }
 
-function fieldsOf({ file, method, seats, count, overvotes }: Counted): object {
-  const { stages, pairs, order, tie } = count
+function fieldsOf({ file, method, seats, count, overvotes, voided }: Counted): object {
+  const { stages, pairs, points, order, tie } = count
   const { papers, blank } = totalsOf(file)
   return {
     method,
@@ -60,6 +62,7 @@ function fieldsOf({ file, method, seats, count, overvotes }: Counted): object {
       elected: numbers(elected),
     })),
     ...(pairs && { pairs }),
+    ...(points && { points, void: voided }),
     ...(order && { order: numbers(order) }),
     overvotes,
   }
@@ -98,13 +101,13 @@ export function asText({ counts, questions, notes, warnings }: Report): string {
 
 const maxNamed = 20
 
-function overvoteLine(lines: readonly number[]): string {
+function remarkOn(what: string, lines: readonly number[], effect: string): string[] {
   const more = lines.length > maxNamed ? ` and ${lines.length - maxNamed} more` : ''
   const where = `${lines.length === 1 ? 'line' : 'lines'} ${lines.slice(0, maxNamed).join(', ')}${more}`
-  return `Overvotes: ${lines.length} (${where}). Such a paper counts up to its first equal ranks, and is blank if it begins with them.`
+  return lines.length > 0 ? [`${what}: ${lines.length} (${where}). Such a paper ${effect}.`] : []
 }
 
-function linesOf({ file, question, method, seats, count, overvotes }: Counted): string[] {
+function linesOf({ file, question, method, seats, count, overvotes, voided }: Counted): string[] {
   const name = (one: number): string => `${printable(file.names[one] ?? '')} (${one + 1})`
   const list = (some: readonly number[]): string => some.map(name).join(', ')
   const standing = file.names.map((_, one) => one).filter((one) => !file.withdrawn.includes(one))
@@ -130,7 +133,7 @@ function linesOf({ file, question, method, seats, count, overvotes }: Counted): 
     ]
   }
 
-  const { pairs, order = [], settled, tie, elected } = count
+  const { pairs, points, order = [], settled, tie, elected } = count
   const pairLines = pairs && [
     '',
     'Votes that prefer the candidate of the row to that of the column, best first:',
@@ -148,9 +151,15 @@ function linesOf({ file, question, method, seats, count, overvotes }: Counted): 
     ...(title === '' ? [] : [title]),
     `Method: ${method}. Seats: ${seats}. Papers: ${papers}, of which blank: ${blank}.`,
     ...(file.withdrawn.length > 0 ? [`Withdrawn: ${list(file.withdrawn)}`] : []),
-    ...(overvotes.length > 0 ? [overvoteLine(overvotes)] : []),
+    ...remarkOn(
+      'Overvotes',
+      overvotes,
+      'counts up to its first equal ranks, and is blank if it begins with them',
+    ),
+    ...remarkOn('Void', voided, 'does not give every name a rank of its own'),
     ...count.stages.flatMap(stageLines),
     ...(pairLines ?? []),
+    ...(points ? ['', 'Points:', ...table(order.map((one) => [points[one] ?? '', name(one)]))] : []),
     '',
     ...settled.map(
       (one) => `Tie of ${list(one.among)} on ${stakes[one.for]}: ${name(one.picked)}, ${grounds[one.by]}.`,
@@ -159,7 +168,7 @@ function linesOf({ file, question, method, seats, count, overvotes }: Counted): 
     ...(!tie && elected.length < seats ? [`Seats that stay empty: ${seats - elected.length}`] : []),
     ...(tie
       ? [
-          `The count stops at a tie of ${list(tie.among)}: a lot must decide ${stakes[tie.for]}.`,
+          `The count stops at a tie of ${list(tie.among)}: ${points ? 'a run-off or ' : ''}a lot must decide ${stakes[tie.for]}.`,
           `Draw it, and count again with ${question ? `-question ${question} ` : ''}-lots ${[...lots, 'NUMBER'].join(',')}`,
         ]
       : []),

@@ -1,11 +1,20 @@
 import { parseArgs } from 'node:util'
 import { UsageError } from '../../config/flag.ts'
-import { type BallotFile, BrokenFile, type Elections } from '../../counting/ballot-file.ts'
+import { type BallotFile, BrokenFile, type Elections, shown } from '../../counting/ballot-file.ts'
 import { isBlt, readBlt } from '../../counting/blt.ts'
+import { sum } from '../../counting/decimal.ts'
 import { isPrefLib, readPrefLib } from '../../counting/preflib.ts'
-import { atOnce, hasEqualRanks, type RankedTerms, upToOvervote } from '../../counting/ranked.ts'
+import {
+  atOnce,
+  hasEqualRanks,
+  type RankedTerms,
+  ranksEach,
+  standingIn,
+  upToOvervote,
+} from '../../counting/ranked.ts'
 import { type RankedMethodName, rankedMethods } from '../../counting/ranked-methods.ts'
 import { countedBy } from '../../counting/ranked-names.ts'
+import { decisivePairs, type Similar } from '../../counting/split-votes.ts'
 import type { Reading } from '../../counting/table.ts'
 import { WrongLot } from '../../counting/ties.ts'
 import { printable } from '../../edge/text/printable.ts'
@@ -20,6 +29,8 @@ type Input = Readonly<{
   seats: number | null
   unranked: NonNullable<RankedTerms['unranked']>
   lots: number[]
+  /** Groups of similar names that are different people. */
+  distinct: number[][]
   /** Which of a file's questions, from 1. Null means all. */
   question: number | null
   reading: Reading
@@ -28,13 +39,14 @@ type Input = Readonly<{
 
 const maxBytes = 16 * mib
 const methodNames = Object.keys(rankedMethods) as RankedMethodName[]
-const usage = `count takes FILE -method ${methodNames.join('|')}, and perhaps -seats N, -unranked last|no-opinion, -lots N,N, -question N, -best lowest|highest, -weights HEADING, -ignore HEADING and -json`
+const usage = `count takes FILE -method ${methodNames.join('|')}, and perhaps -seats N, -unranked last|no-opinion, -lots N,N, -distinct N,N, -question N, -best lowest|highest, -weights HEADING, -ignore HEADING and -json`
 const text = { type: 'string' } as const
 const options = {
   method: text,
   seats: text,
   unranked: text,
   lots: text,
+  distinct: { ...text, multiple: true },
   question: text,
   best: text,
   weights: text,
@@ -59,7 +71,17 @@ function split(
 
 function parse(args: readonly string[]): Input {
   const { values, positionals } = split(args)
-  const { seats, lots, question, best, weights, ignore, unranked = 'last', json = false } = values
+  const {
+    seats,
+    lots,
+    distinct = [],
+    question,
+    best,
+    weights,
+    ignore,
+    unranked = 'last',
+    json = false,
+  } = values
   const [path, ...others] = positionals
   const method = methodNames.find((name) => name === values.method)
   if (path === undefined || others.length > 0 || !method) throw new UsageError(usage)
@@ -68,9 +90,13 @@ function parse(args: readonly string[]): Input {
   if (unranked !== 'last' && unranked !== 'no-opinion')
     throw new UsageError('-unranked takes last or no-opinion')
   if (values.unranked !== undefined && countedBy[method] !== 'pairs')
-    throw new UsageError(`-unranked does not apply to ${method}: a paper ends with its last rank`)
+    throw new UsageError(
+      `-unranked does not apply to ${method}: a paper ${rankedMethods[method].ranksAll ? 'ranks all names' : 'ends with its last rank'}`,
+    )
   if (lots !== undefined && !/^\d+(?:,\d+)*$/.test(lots))
     throw new UsageError("-lots takes candidates' numbers with commas between them, one for each lot")
+  if (distinct.some((numbers) => !/^\d+(?:,\d+)+$/.test(numbers)))
+    throw new UsageError("-distinct takes two or more candidates' numbers with commas between them")
   if (question !== undefined && !/^[1-9]\d{0,2}$/.test(question))
     throw new UsageError('-question takes a number from 1')
   if (best !== undefined && best !== 'lowest' && best !== 'highest')
@@ -80,13 +106,14 @@ function parse(args: readonly string[]): Input {
     ...(weights !== undefined && { weights }),
     ...(ignore && { ignore }),
   }
-  const drawn = lots?.split(',').map((number) => Number(number) - 1) ?? []
+  const listed = (numbers?: string): number[] => numbers?.split(',').map((one) => Number(one) - 1) ?? []
   return {
     path,
     method,
     seats: seats === undefined ? null : Number(seats),
     unranked,
-    lots: drawn,
+    lots: listed(lots),
+    distinct: distinct.map(listed),
     question: question === undefined ? null : Number(question),
     reading,
     json,
@@ -113,10 +140,15 @@ async function readElections(bytes: Uint8Array, { path, reading }: Input): Promi
 }
 
 /** The elections that are to be counted: all, or the one that was asked for. */
-function chosenOf(elections: readonly BallotFile[], { question, lots }: Input): readonly BallotFile[] {
+function chosenOf(
+  elections: readonly BallotFile[],
+  { question, lots, distinct }: Input,
+): readonly BallotFile[] {
   if (question === null) {
-    if (elections.length > 1 && lots.length > 0)
-      throw new UsageError('-lots needs -question, since the file has several')
+    if (elections.length > 1 && lots.length + distinct.length > 0)
+      throw new UsageError(
+        `${lots.length > 0 ? '-lots' : '-distinct'} needs -question, since the file has several`,
+      )
     return elections
   }
   const chosen = elections[question - 1]
@@ -124,20 +156,47 @@ function chosenOf(elections: readonly BallotFile[], { question, lots }: Input): 
   return [chosen]
 }
 
+const doubtOf = ({ names }: BallotFile, pair: Similar): string =>
+  `${pair.map((one) => shown(names[one] ?? '')).join(' and ')} may be one person`
+
+/** The papers that are not blank, and lack a rank. If most are so, the names or the method must be wrong. */
+function voidIn({ papers, names }: BallotFile, standing: readonly number[]): BallotFile['papers'] {
+  const marked = papers.filter(({ paper }) => standing.some((one) => paper[one]))
+  const lacking = marked.filter(({ paper }) => !ranksEach(paper, standing))
+  const votes = (some: typeof papers): bigint => sum(some.map(({ weight }) => weight))
+  const [first] = lacking
+  if (!first || votes(lacking) * 2n <= votes(marked)) return lacking
+  const name = names[standing.find((one) => !first.paper[one]) ?? -1]
+  throw new BrokenFile(
+    first.line,
+    `most papers would be void, since this method needs a rank of its own for every name. This one has ${name ? `none for ${shown(name)}` : 'equal ranks'}`,
+  )
+}
+
 function countFile(read: BallotFile, { method, unranked, lots, ...input }: Input): Omit<Counted, 'question'> {
   const { names, withdrawn, places } = read
   const seats = input.seats ?? read.seats ?? 1
+  const { equalRanks, ranksAll } = rankedMethods[method]
   const overvotes: number[] = []
   const papers = read.papers.map((one) => {
-    if (rankedMethods[method].equalRanks || !hasEqualRanks(one.paper)) return one
+    if (equalRanks || ranksAll || !hasEqualRanks(one.paper)) return one
     // A name that is level only with one who has withdrawn is a clear choice.
     const paper = one.paper.map((rank, name) => (withdrawn.includes(name) ? 0 : rank))
     if (hasEqualRanks(paper)) overvotes.push(one.line)
     return { ...one, paper: upToOvervote(paper) }
   })
   const terms = { candidates: names.length, seats, withdrawn, places, unranked, lots }
+  const similar = (read.similar ?? []).filter(
+    ([a, b]) => !input.distinct.some((group) => group.includes(a) && group.includes(b)),
+  )
+  const decisive = decisivePairs(similar, rankedMethods[method], terms, papers)
+  if (decisive)
+    throw new UsageError(
+      `${decisive.map((pair) => doubtOf(read, pair)).join('; ')}, and the result depends on that. If so, spell them alike. If not, give ${decisive.map(([a, b]) => `-distinct ${a + 1},${b + 1}`).join(' ')}`,
+    )
+  const voided = ranksAll ? voidIn(read, standingIn(terms)).map(({ line }) => line) : []
   const count = atOnce(rankedMethods[method].count(terms, papers))
-  return { file: { ...read, papers }, method, seats, count, overvotes }
+  return { file: { ...read, papers, similar }, method, seats, count, overvotes, voided }
 }
 
 /** `plenum count`: counts ranked papers from a file. */
@@ -145,7 +204,7 @@ export const countCommand: LocalCommand<Input> = {
   name: 'count',
   args: 'FILE',
   help: 'count ranked ballots in BLT, PrefLib, CSV or xlsx (-method)',
-  manual: `Counts the ranked ballots in a BLT or PrefLib file, or in a CSV or xlsx file with a row for each paper, such as a form exports. It says how it has read a table: -best highest makes the highest number the best, -weights HEADING names a column of weights, and -ignore HEADING leaves a column out. Each question of a table is counted by itself, or only that of -question N. If FILE is -, it reads standard input. -method is required, and is one of ${methodNames.join(', ')}. -seats N overrides the file's number of seats; for a table the default is one. For schulze, -unranked last (the default) or no-opinion says how to read a candidate without a rank. With -json the output is one JSON object. A tie that needs a lot stops the count: draw it, and give the numbers of those drawn as -lots N,N. It exits with 0 if the count is complete, 1 if it has stopped at a tie, and 2 if the file cannot be counted. It needs neither settings nor a database.`,
+  manual: `Counts the ranked ballots in a BLT or PrefLib file, or in a CSV or xlsx file with a row for each paper, such as a form exports. It says how it has read a table: -best highest makes the highest number the best, -weights HEADING names a column of weights, and -ignore HEADING leaves a column out. Each question of a table is counted by itself, or only that of -question N. If FILE is -, it reads standard input. -method is required, and is one of ${methodNames.join(', ')}. -seats N overrides the file's number of seats; for a table the default is one. For schulze, -unranked last (the default) or no-opinion says how to read a candidate without a rank. For borda, a paper that does not rank every name is void. Similar names stop the count if the result depends on whether they are one person; -distinct N,N says that they are not. With -json the output is one JSON object. A tie that needs a lot stops the count: draw it, and give the numbers of those drawn as -lots N,N. It exits with 0 if the count is complete, 1 if it has stopped at a tie, and 2 if the file cannot be counted. It needs neither settings nor a database.`,
   parse,
   async run(input, { read }) {
     try {
@@ -154,7 +213,11 @@ export const countCommand: LocalCommand<Input> = {
         ...countFile(file, input),
         question: elections.length > 1 ? elections.indexOf(file) + 1 : null,
       }))
-      const report = { ...remarks, questions: elections.length, counts }
+      const doubts = counts.flatMap(({ file }) => file.similar?.map((pair) => doubtOf(file, pair)) ?? [])
+      const warnings = [...new Set(doubts)]
+        .map((doubt) => `${doubt}. If so, spell them alike, and count again.`)
+        .concat(remarks.warnings)
+      const report = { ...remarks, warnings, questions: elections.length, counts }
       return {
         text: input.json ? asJson(report) : asText(report),
         status: counts.some(({ count }) => count.tie) ? 1 : 0,

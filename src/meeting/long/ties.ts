@@ -41,7 +41,7 @@ export async function* settleTie(
   chairs: readonly Chair[],
 ): AsyncGenerator<{ outcome: Outcome; lines: SystemLine[] }> {
   const { answers, election, roles, majority } = question
-  if (!counted.tied) return
+  if (!counted.tied || election?.openTie) return
   if (!election) {
     const sides = answers.flatMap((_, answer) => (roles?.[answer] === 'abstain' ? [] : [answer]))
     const tiebreak = majority?.tie === 'lot' ? byLot(sides) : byChair(question, chairs)

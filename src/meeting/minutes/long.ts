@@ -5,6 +5,7 @@ import { millionths } from '../../counting/shares.ts'
 import { entitledIn, isWeighed } from '../voting/needed.ts'
 import type { Ballot, Electorate } from '../voting/outcome.ts'
 import { ballotsFor, pooledElectorate } from '../voting/pooled.ts'
+import { lotsIn } from '../voting/ranks.ts'
 import { leastTurnout } from '../voting/turnout.ts'
 import type { LongFacts, MinutesFacts, MinutesPoll } from './facts.ts'
 import { canonical } from './hashes.ts'
@@ -41,6 +42,9 @@ export function faultOfWritten(
   if (!hasAll) return 'those who could vote are not those of the voting list'
   if (canonical(leastTurnout(terms.turnout, decision)) !== canonical({ turnout: census.turnout }))
     return 'its least turnout is not that of the terms'
+  const { ranked, drawn = [] } = outcome?.election ?? {}
+  if (decision.election?.openTie && (ranked ? lotsIn(ranked) : drawn).length > 0)
+    return 'a lot was drawn, though its terms leave a tie open'
   const { by, name = '', answer } = outcome?.tiebreak ?? {}
   const isOwn = presiding
     ? isNamed && name === presiding.name

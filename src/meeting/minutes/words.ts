@@ -63,6 +63,7 @@ export function wordsOf(poll: Told): Test[] {
     const lots = lotsIn(election.ranked)
     const electedAt = [...(poll.superseded ?? []), decision.outcome].map((one) => one.election?.elected ?? [])
     return told.concat(
+      (election.ranked.points ?? []).map((sum, n) => is(`Points for "${answers[n]}": ${sum}`)),
       electedAt.flatMap((elected, n) => [
         ...(n > 0 ? [decidedBy('by lot', lots[n - 1] ?? -1)] : []),
         ...elected

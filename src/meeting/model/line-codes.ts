@@ -76,11 +76,13 @@ export const phrases = {
     scottish: 'the single transferable vote, Scottish rules of 2007',
     meek: "the single transferable vote, Meek's method",
     schulze: 'the Schulze method, with winning votes',
+    borda: 'the Borda count, with one point for the last name and one more for each rank above it',
   },
   unranked: {
     last: 'is below all ranked names',
     noOpinion: 'is not compared with other names',
     passedOver: 'gets no part of that vote',
+    voids: 'makes the paper void',
   },
   fate: { exclusion: 'is excluded', surplus: 'passes on their surplus first', seat: 'is elected' },
   settled: {
@@ -182,6 +184,7 @@ export const lineCodes = {
   weighs: poll(`${special}each vote counts with its shares`),
   severalPapers: poll(`${special}members get one ballot paper for every {shares:decimal} of their shares`),
   mayReopen: poll(`${special}the last answer is no person, but re-opens the nominations`),
+  openTie: poll(`${special}a tie stays open, and no lot is drawn`),
   dropsLast: poll(`${special}if nobody is elected, the last drops out`),
   passedOver: poll(`${special}the count passes over name {place:n} of the ballot`),
   leastCast: poll(`${special}at least {needed:n} votes must be cast`),
@@ -310,7 +313,9 @@ export const lineCodes = {
   runOff: result('The best, for a run-off: {people:list}'),
   seatsEmpty: result('Seats that nobody has: {seats:n}'),
   firstPreferences: poll('Question {number:n}: the votes for each name are its first preferences'),
+  points: poll('Points for "{answer}": {shares:decimal}'),
   countWithheld: poll('Question {number:n}: the numbers of the count are not shown'),
+  tieOpen: result('The count stops at a tie: {people:list}'),
   lotAwaited: result('The count waits for a lot; whoever is drawn {fate:phrase}: {people:list}'),
   tieSettled: poll('A tie is settled {settled:phrase}: {name} {fate:phrase}'),
 

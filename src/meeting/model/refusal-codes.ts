@@ -247,6 +247,7 @@ export const refusalCodes = {
     '`vote` in a ranked election that is not counted by pairs',
   ),
   rankGap: forPeople('The ranks must count from 1, without a gap', '`vote` in a ranked election'),
+  rankAll: forPeople('In this election every name needs a rank', '`vote` with the method `borda`'),
   rankedMajority: forClients('A ranked election is decided by its count, and takes no majority', '`newpoll`'),
   noUnranked: forClients(
     'This method has no choice of what an unranked name means',

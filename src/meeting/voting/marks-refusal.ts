@@ -20,6 +20,8 @@ export function marksRefusal(election: Election, names: number, choice: Choice |
       return refuse('equalRanks')
     case 'gap':
       return refuse('rankGap')
+    case 'few':
+      return refuse('rankAll')
     case null:
       return null
   }

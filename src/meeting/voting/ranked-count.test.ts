@@ -19,7 +19,8 @@ for (const method of rankedMethodNames) {
       const answers = Array.from({ length: 1 + below(7) }, String)
       const unranked = below(2) ? ('last' as const) : ('no-opinion' as const)
       const election = { method, seats: 1 + below(answers.length), unranked }
-      const rankOf = () => (below(3) ? 1 + below(rankedMethods[method].equalRanks ? 4 : 1e9) : 0)
+      const rankOf = () =>
+        rankedMethods[method].ranksAll || below(3) ? 1 + below(rankedMethods[method].equalRanks ? 4 : 1e9) : 0
       const papers = Array.from({ length: below(round % 4 ? 12 : 80) }, () =>
         withoutGaps(answers.map(rankOf)),
       )
@@ -31,7 +32,7 @@ for (const method of rankedMethodNames) {
         lots.push(runOff[below(runOff.length)] ?? 0)
       }
     }
-    const ways = isByPairs(method) ? ['lot'] : ['earlier-stage', 'lot', 'order']
+    const ways = isByPairs(method) || method === 'borda' ? ['lot'] : ['earlier-stage', 'lot', 'order']
     assert.deepEqual([...settled].sort(), ways)
   })
 
@@ -39,7 +40,7 @@ for (const method of rankedMethodNames) {
     const vote = { answers: ['A', 'B', 'C'], election: { method, seats: 1 } }
     for (const [ranks, isRight] of [
       [[2, 3, 1], true],
-      [[0, 1, 0], true],
+      [[0, 1, 0], method !== 'borda'],
       [[0, 0, 0], true],
       [[1, 1, 2], rankedMethods[method].equalRanks],
       ...[[1, 1, 3], [0, 2, 0], [1, -1, 0], [1, 1.5, 0], [1, 2], [1, 2, 3, 4], 1, null].map((one) => [

@@ -2,7 +2,7 @@ import type { RankedCount, SettledTie } from '../../counting/ranked.ts'
 import type { RankedMethodName } from '../../counting/ranked-methods.ts'
 import type { Election } from '../assembly/data.ts'
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
-import { isByPairs } from './ranks.ts'
+import { isByPairs, isByPoints } from './ranks.ts'
 import { namesOn } from './marks.ts'
 
 /** The lines that name the variant and what an unranked name means: both can change who wins. */
@@ -14,7 +14,13 @@ export const countingLines = (
   systemLine('countedBy', { number, method, electors }),
   systemLine('unranked', {
     number,
-    unranked: isByPairs(method) ? (unranked === 'last' ? 'last' : 'noOpinion') : 'passedOver',
+    unranked: isByPairs(method)
+      ? unranked === 'last'
+        ? 'last'
+        : 'noOpinion'
+      : isByPoints(method)
+        ? 'voids'
+        : 'passedOver',
   }),
 ]
 
@@ -47,7 +53,11 @@ export function rankedLines(
   if (tie)
     return [
       ...decided,
-      ...listLines(tie.among.map(nameOf), (people) => systemLine('lotAwaited', { fate: tie.for, people })),
+      ...listLines(tie.among.map(nameOf), (people) =>
+        election.openTie || isByPoints(election.method)
+          ? systemLine('tieOpen', { people })
+          : systemLine('lotAwaited', { fate: tie.for, people }),
+      ),
     ]
   const empty = seats - elected.filter(isPerson).length
   return [

@@ -13,6 +13,10 @@ export const isRanked = (method: string | undefined): method is RankedMethodName
 /** Whether the method compares names in pairs, so that the terms may say what an unranked name means. */
 export const isByPairs = (method: string): boolean => isRanked(method) && countedBy[method] === 'pairs'
 
+/** Whether the method adds points, so that a paper has to rank all names. */
+export const isByPoints = (method: string | undefined): boolean =>
+  isRanked(method) && countedBy[method] === 'points'
+
 /** The ranked names, best first, each after its rank. */
 export const rankingText = (names: readonly string[], ranks: Ranks): string =>
   ranks

@@ -5,7 +5,7 @@ import type { Election, Majority, Outcome } from '../assembly/data.ts'
 import type { ThresholdResult } from './data.ts'
 import { namesOn } from './marks.ts'
 import { lacksTurnout } from './verdict.ts'
-import { isRanked } from './ranks.ts'
+import { isByPoints, isRanked } from './ranks.ts'
 
 type Asked = Readonly<{
   kind?: string | undefined
@@ -79,9 +79,10 @@ function electionReasons(asked: Asked, { election, tied, base, of, blank }: Outc
         values: { pick: tie.for },
         names: namesAt(asked, [tie.picked]),
       }))
-    return ranked.tie
-      ? [...lots, { type: `ranked.tie.${ranked.tie.for}`, names: namesAt(asked, ranked.tie.among) }]
-      : lots
+    if (!ranked.tie) return lots
+    const { method, openTie } = asked.election ?? {}
+    const type = isByPoints(method) ? 'equal' : (`ranked.tie.${openTie ? 'open' : ranked.tie.for}` as const)
+    return [...lots, { type, names: namesAt(asked, ranked.tie.among) }]
   }
   const losers = [...namesOn(asked).keys()].filter(
     (n) => !elected.includes(n) && !asked.election?.withdrawn?.includes(n),
@@ -104,7 +105,7 @@ function seatReasons(asked: Asked, { election }: Outcome): Reason[] {
     ...when(standing < seats, { type: 'fewNames', values: { n: standing, seats } }),
     ...when(withdrawn.length > 0, {
       type: 'passedOver',
-      values: { method: isRanked(method) ? 'ranked' : method },
+      values: { method: isRanked(method) && !isByPoints(method) ? 'ranked' : method },
       names: namesAt(asked, withdrawn),
     }),
     ...when(empty > 0, { type: 'empty', values: { n: empty } }),

@@ -98,6 +98,9 @@ function decisionLines(question: Decided, answers: readonly string[], outcome: O
     return [
       ...sums,
       systemLine(withheld ? 'countWithheld' : 'firstPreferences', { number }),
+      ...(withheld ? [] : (ranked.points ?? [])).map((shares, n) =>
+        systemLine('points', { answer: answers[n] ?? '', shares }),
+      ),
       ...rankedLines(election, answers, ranked),
     ]
   const nameOf = (index: number): string => answers[index] ?? ''

@@ -18,6 +18,7 @@ export function specialLines(
     ...(perPaper ? [systemLine('severalPapers', { number, shares: perPaper })] : []),
     ...(election?.reopen ? [systemLine('mayReopen', { number })] : []),
     ...(election?.dropsLast ? [systemLine('dropsLast', { number })] : []),
+    ...(election?.openTie ? [systemLine('openTie', { number })] : []),
     ...(election?.withdrawn ?? []).map((name) => systemLine('passedOver', { number, place: name + 1 })),
     ...(needed === null ? [] : [systemLine('leastCast', { number, needed })]),
     ...(shares === undefined ? [] : [systemLine('leastShares', { number, shares })]),

@@ -12,7 +12,8 @@ type Column = readonly [head: string, cell: (answer: number) => number | null | 
 export function counts(poll: MinutesPoll, t: MinutesTexts): Block[] {
   const { answers, tally, decision } = poll
   const { election, majority, roles, outcome } = decision ?? {}
-  if (outcome?.assent) return []
+  // Beside points, first preferences would look like a second result.
+  if (outcome?.assent || outcome?.election?.ranked?.points) return []
   if (outcome?.shares) return sharesTable(poll, t)
   if (roles && majority && outcome && answers.every(isUsualAnswer)) return []
   if (tally === null) return lines(election ? [t.list(answers)] : [])

@@ -1,7 +1,7 @@
 import type { RankedCount, Stage } from '../../../counting/ranked.ts'
 import type { Election } from '../../assembly/data.ts'
 import { lotsIn } from '../../voting/ranks.ts'
-import { type Block, lines } from './block.ts'
+import { type Block, lines, table } from './block.ts'
 import type { MinutesPoll } from '../../minutes/facts.ts'
 import type { MinutesTexts } from './wording.ts'
 import { namesOn } from '../../voting/marks.ts'
@@ -67,15 +67,18 @@ function commandFor(poll: number, { method, unranked }: Election, ranked: Ranked
   ].join(' ')
 }
 
-/** A ranked count's stages or its table of pairs, and where its papers are. Other polls have no such blocks. */
+/** A ranked count's stages, pairs or points, and where its papers are. Other polls have no such blocks. */
 export function rankedBlocks({ id, answers, decision }: MinutesPoll, t: MinutesTexts): Block[] {
   const ranked = decision?.outcome?.election?.ranked
   if (!ranked || !decision.election) return []
+  const { points, order = [] } = ranked
+  const sums = points ? order.map((n) => [answers[n] ?? '', t.number(points[n] ?? 0)]) : []
   return [
     ...(ranked.stages.length > 0
       ? stageBlocks(answers, namesOn({ answers, election: decision.election }), ranked.stages, t)
       : []),
     ...(ranked.pairs ? pairBlocks(answers, ranked, t) : []),
+    ...table([t('name'), t('points')], sums, 'counts'),
     ...lines(
       ranked.settled.map((tie) =>
         t('settled', { by: tie.by, pick: tie.for, name: answers[tie.picked] ?? '' }),

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Election, Majority } from '../../assembly/data.ts'
-import { isByPairs, isRanked } from '../../voting/ranks.ts'
+import { isByPairs, isByPoints, isRanked } from '../../voting/ranks.ts'
 import type { MinutesPoll } from '../../minutes/facts.ts'
 import { acceptanceText } from './acceptance.ts'
 import { advanceTexts } from './advance.ts'
@@ -76,7 +76,12 @@ function rule({ decision }: MinutesPoll, t: MinutesTexts): string[] {
   if (decision.bloc) paper.push(t('blocOf', { names: t.list(decision.bloc) }))
   if (election && isRanked(election.method)) {
     const byPairs = election.unranked === 'no-opinion' ? 'apart' : 'last'
-    return [...paper, t('unranked', { reading: isByPairs(election.method) ? byPairs : 'passedOver' })]
+    return [
+      ...paper,
+      t('unranked', {
+        reading: isByPairs(election.method) ? byPairs : isByPoints(election.method) ? 'voids' : 'passedOver',
+      }),
+    ]
   }
   return [
     ...paper,
@@ -95,6 +100,7 @@ function specialRules({ poll: { decision, answers }, isWritten }: Vote, t: Minut
     ...(election?.reopen ? [t('mayReopen', { answer: answers.at(-1) ?? '' })] : []),
     ...(election?.leastCast ? [t('leastCast', { members: membersText(election.leastCast, t) })] : []),
     ...(election?.dropsLast ? [t('dropsLast')] : []),
+    ...(election?.openTie ? [t('openTie')] : []),
     ...(census?.class
       ? [t(isWritten ? 'long.classVotes' : 'classVotes', { name: census.class.name, count: census.entitled })]
       : []),

@@ -1,6 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact'
 import type { Result } from '../live/protocol.ts'
 import { Elected } from './result-elected.tsx'
+import { Points } from './result-points.tsx'
 import { AnswerTallies } from './result-tallies.tsx'
 import { Thresholds } from './shares.tsx'
 import { reasonsOf, turnoutOf, verdictOf } from './verdict.ts'
@@ -12,7 +13,7 @@ const shortVerdict = 14
 
 type DecidedProps = { result: Result; isFinal?: boolean; children: ComponentChildren }
 
-/** The verdict of a vote and the numbers of its method. A ranked count is left to `children`, which come last. */
+/** The verdict of a vote and the numbers of its method. Stages and pairs are left to `children`, which come last. */
 export function Decided({ result, isFinal, children }: DecidedProps): JSX.Element {
   // The numbers of an annulled vote are in the minutes, and would mislead here.
   const { outcome, tally } = result.annulled ? { outcome: null, tally: null } : result
@@ -30,6 +31,7 @@ export function Decided({ result, isFinal, children }: DecidedProps): JSX.Elemen
       )}
       {reasons !== '' && <p dir="auto">{reasons}</p>}
       {counted && !counted.ranked && <Elected result={result} counted={counted} />}
+      {counted && <Points result={result} />}
       {outcome && !outcome.assent && <p class="hint">{turnoutOf(outcome, result)}</p>}
       {children}
     </div>

@@ -8,7 +8,7 @@ import type { Poll } from '../live/protocol.ts'
 import { dropDraft, useMarks } from './draft.ts'
 import { choiceText, LeftOut, noMarks, Paper } from './paper.tsx'
 import { Link, MainButton } from './step.tsx'
-import { howTo, needsSentence } from './terms.ts'
+import { howTo, needsSentence, toCorrect } from './terms.ts'
 import { t } from './texts.ts'
 import { Footer } from './footer.tsx'
 
@@ -95,10 +95,10 @@ export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProp
     else if (election || isApart) review(true)
     else cast()
   }
-  const excess = election && Array.isArray(choice) ? markedIn(choice) - maxMarks(election, answers.length) : 0
+  const fault = toCorrect(poll, choice)
   const label = (): string => {
     if (choice === null) return t(election ? 'cast.markFirst' : 'cast.chooseFirst')
-    if (excess > 0) return t('cast.tooMany', { n: excess })
+    if (fault) return fault
     if (hasNext) return t('cast.next', { name: voters[at + 1]?.name ?? '' })
     if (election && Array.isArray(choice)) return reviewLabel(election, choice)
     if (isApart) return t('cast.review')
@@ -158,10 +158,10 @@ export function Marking({ poll, voters, isCompact, onCast, onKeep }: MarkingProp
         {onKeep && <Link onPress={onKeep}>{t('cast.keep')}</Link>}
       </div>
       <p class="hidden" role="status">
-        {excess > 0 && label()}
+        {fault}
       </p>
-      <Footer class={excess > 0 ? 'step-foot wrong' : 'step-foot'}>
-        <MainButton look={look} label={label()} onPress={choice === null || excess > 0 ? null : goOn} />
+      <Footer class={fault ? 'step-foot wrong' : 'step-foot'}>
+        <MainButton look={look} label={label()} onPress={choice === null || fault ? null : goOn} />
       </Footer>
     </>
   )

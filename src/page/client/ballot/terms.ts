@@ -1,7 +1,17 @@
 import type { LongTerms } from '../../../meeting/long/data.ts'
+import { markedIn, maxMarks } from '../../../meeting/voting/marks.ts'
 import { majorityFor } from '../../../meeting/voting/needed.ts'
-import { isByPairs, isRanked } from '../../../meeting/voting/ranks.ts'
-import type { Census, Election, Fraction, Majority, Mode, Role, Rules } from '../live/assembly/protocol.ts'
+import { isByPairs, isByPoints, isRanked } from '../../../meeting/voting/ranks.ts'
+import type {
+  Census,
+  Choice,
+  Election,
+  Fraction,
+  Majority,
+  Mode,
+  Role,
+  Rules,
+} from '../live/assembly/protocol.ts'
 import { t } from './texts.ts'
 import type { Manner } from '../../../meeting/parts/hall/data.ts'
 
@@ -138,8 +148,19 @@ export function termsLine(terms: Asked, rules?: Rules): string {
 }
 
 /** How an election's paper is marked. */
-export function howTo({ method, seats, unranked = 'last', reopen }: Election, names: number): string {
+export function howTo(election: Election, names: number): string {
+  const { method, seats, unranked = 'last', reopen, withdrawn = [], openTie } = election
   const how = isRanked(method) ? t('how.ranked') : t(`how.${method}`, { seats: Math.min(seats, names) })
   const left = isByPairs(method) ? [t(unranked === 'last' ? 'how.last' : 'how.noOpinion')] : []
+  if (isByPoints(method)) left.push(t('how.all', { withdrawn: String(withdrawn.length > 0) }))
+  if (openTie) left.push(t('how.openTie'))
   return [t('how.size', { names: reopen ? names - 1 : names, seats }), how, ...left].join(' ')
+}
+
+/** What the voter has to change before a paper can be cast, or null. */
+export function toCorrect({ election }: Asked, choice: Choice | null): string | null {
+  if (!election || !Array.isArray(choice) || markedIn(choice) === 0) return null
+  const excess = markedIn(choice) - maxMarks(election, choice.length)
+  if (excess > 0) return t('cast.tooMany', { n: excess })
+  return excess < 0 && isByPoints(election.method) ? t('cast.rankMore', { n: -excess }) : null
 }

@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { usualTerms, type VoteData } from '../../../meeting/long/data.ts'
-import { answersIn, excessIn, fateOf, rowsOf } from './answers.ts'
+import { toCorrect } from '../ballot/terms.ts'
+import { t } from '../ballot/texts.ts'
+import { answersIn, fateOf, rowsOf } from './answers.ts'
 import { nextLookMs } from './pace.ts'
 
 const asked = { label: '', text: '', roles: null, majority: null }
@@ -24,7 +26,10 @@ test('only marks that differ from what is stored are sent', () => {
   assert.deepEqual(answersIn(rowsOf(data, marking(data, 0, 0))), [])
   assert.deepEqual(answersIn(rowsOf(data, marking(data, 0, 1))), [{ item: 1, choice: 1 }])
   assert.deepEqual(answersIn(rowsOf(data, marking(data, 1, [0, 0]))), [{ item: 2, choice: [0, 0] }])
-  assert.deepEqual(rowsOf(data, marking(data, 1, [1, 1])).map(excessIn), [0, 1])
+  assert.deepEqual(
+    rowsOf(data, marking(data, 1, [1, 1])).map((row) => toCorrect(row.question, row.unsent)),
+    [null, t('cast.tooMany', { n: 1 })],
+  )
 })
 
 test('marks give way to an answer from another device, and do not move to a changed ballot', () => {

@@ -6,7 +6,7 @@ import {
   type VoteData,
   type WrittenQuestion,
 } from '../../../meeting/long/data.ts'
-import { markedIn, maxMarks } from '../../../meeting/voting/marks.ts'
+
 import { ofAll } from '../../../meeting/voting/needed.ts'
 import type { Fate } from './client.ts'
 
@@ -87,10 +87,6 @@ export const rowsOf = (data: VoteData, draft: Draft): Row[] =>
       isChanged: isChanged || (marked === null && data.outdated.includes(question.item)),
     }
   })
-
-/** How many names too many are marked. */
-export const excessIn = ({ question: { election, answers }, unsent }: Row): number =>
-  election && Array.isArray(unsent) ? Math.max(0, markedIn(unsent) - maxMarks(election, answers.length)) : 0
 
 export const answersIn = (rows: readonly Row[]): SentAnswers['answers'] =>
   rows.flatMap(({ question: { item, version }, lock, unsent }) =>

@@ -3,10 +3,10 @@ import type { Choice } from '../../../meeting/assembly/data.ts'
 import { markedIn } from '../../../meeting/voting/marks.ts'
 import { noMarks, Paper } from '../ballot/paper.tsx'
 import { Link, MainButton } from '../ballot/step.tsx'
-import { howTo, needsSentence } from '../ballot/terms.ts'
+import { howTo, needsSentence, toCorrect } from '../ballot/terms.ts'
 import { t as voteText } from '../ballot/texts.ts'
 import { Reading, Terms, Times } from './about.tsx'
-import { answersIn, excessIn, type Row, isPresiding } from './answers.ts'
+import { answersIn, type Row, isPresiding } from './answers.ts'
 import { Nominations, Statements } from './nominations.tsx'
 import { headingId, Question, Stored, storedText } from './question.tsx'
 import { t } from './texts.ts'
@@ -27,13 +27,11 @@ export function Form({ rows, onMark, onReview, onKeep, ...props }: FormProps): J
   const { client, data } = props
   const own = rows.filter(({ lock }) => lock !== 'barred')
   const answered = own.filter(({ unsent, stored }) => unsent !== null || stored).length
-  const wrong = rows.find((row) => excessIn(row) > 0)
+  const wrong = rows.find((row) => toCorrect(row.question, row.unsent))
   const isReady = answersIn(rows).length > 0
-  const label = wrong
-    ? voteText('cast.tooMany', { n: excessIn(wrong) })
-    : isReady
-      ? t('form.review', { n: answered, of: own.length })
-      : voteText('cast.chooseFirst')
+  const label =
+    (wrong && toCorrect(wrong.question, wrong.unsent)) ??
+    (isReady ? t('form.review', { n: answered, of: own.length }) : voteText('cast.chooseFirst'))
   const showWrong = wrong && (() => document.getElementById(headingId(wrong.question))?.focus())
   return (
     <>
@@ -68,7 +66,7 @@ function Ballot({ row, onMark }: BallotProps): JSX.Element {
   const { question, marked, stored, unsent } = row
   const { election, answers, item } = question
   const isBlank = Array.isArray(marked) && markedIn(marked) === 0
-  const excess = excessIn(row)
+  const fault = toCorrect(question, unsent)
   return (
     <>
       {row.isChanged && <p class="warning">{t('form.changed')}</p>}
@@ -83,8 +81,8 @@ function Ballot({ row, onMark }: BallotProps): JSX.Element {
         </fieldset>
       </form>
       <p class="step-links">
-        <span class={excess > 0 ? 'fault' : 'hint'} role="status">
-          {excess > 0 ? voteText('cast.tooMany', { n: excess }) : isBlank && voteText('answer.blank')}
+        <span class={fault ? 'fault' : 'hint'} role="status">
+          {fault ?? (isBlank && voteText('answer.blank'))}
         </span>
         {election && marked === null && (
           <Link onPress={() => onMark(noMarks(question))}>{voteText('paper.blank')}</Link>

@@ -8,6 +8,7 @@ import { t as ofMembers } from '../proceedings/texts.ts'
 import type { Poll, Result } from '../live/protocol.ts'
 import type { State } from '../live/state.ts'
 import { Elected } from '../ballot/result-elected.tsx'
+import { Points } from '../ballot/result-points.tsx'
 import { Stages } from '../ballot/result-stages.tsx'
 import { AnswerTallies } from '../ballot/result-tallies.tsx'
 import { sharesHere, Thresholds } from '../ballot/shares.tsx'
@@ -99,6 +100,7 @@ export function Decided({ result }: { result: Result }): JSX.Element {
         <AnswerTallies terms={result} tally={tally} outcome={outcome} />
       )}
       {counted && !ranked && <Elected result={result} counted={counted} />}
+      {ranked && <Points result={result} />}
       {ranked && <Stages answers={answers} count={ranked} people={namesOn(result).length} />}
       <p class="ending" dir="auto">
         {[...(outcome && !outcome.assent ? [turnoutOf(outcome, result)] : []), ...reasonsOf(result)].join(

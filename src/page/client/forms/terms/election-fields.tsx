@@ -8,7 +8,7 @@ import { List, Text, Tick } from './fields.tsx'
 import { measureOf, withMethod, withSeats } from './terms.ts'
 import { t } from './texts.ts'
 
-const methods = ['single', 'limited', 'approval', 'each', 'scottish', 'meek', 'schulze'] as const
+const methods = ['single', 'limited', 'approval', 'each', 'scottish', 'meek', 'schulze', 'borda'] as const
 
 type FieldsProps = {
   id: string
@@ -110,6 +110,14 @@ export function RareElectionFields({
           onTick={(reopen) => onChange({ ...terms, election: { ...election, reopen } })}
         >
           {t('form.reopen')}
+        </Tick>
+      )}
+      {!hasRunOff && (
+        <Tick
+          isOn={election.openTie === true}
+          onTick={(openTie) => onChange({ ...terms, election: { ...election, openTie } })}
+        >
+          {t('form.openTie')}
         </Tick>
       )}
       {method === 'single' && hasRunOff && (

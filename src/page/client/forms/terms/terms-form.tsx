@@ -220,7 +220,9 @@ function RareTerms(props: FormProps): JSX.Element {
   const { id, terms, onChange } = props
   const { election } = terms
   const [isSet] = useState(
-    Boolean(terms.class ?? election?.leastCast ?? (election?.reopen || election?.dropsLast)),
+    Boolean(
+      terms.class ?? election?.leastCast ?? (election?.reopen || election?.dropsLast || election?.openTie),
+    ),
   )
   return (
     <details open={isSet || undefined}>

@@ -120,11 +120,12 @@ export function measureOf({ election, majority }: Draft, rules: Rules | undefine
 /** An election as it is put: with only those terms that the form shows for its method, and that differ from the usual. */
 export function electionOf(terms: Draft, rules: Rules | undefined): Election | undefined {
   if (!terms.election) return undefined
-  const { by: chosen, reopen, dropsLast, ...plain } = terms.election
+  const { by: chosen, reopen, dropsLast, openTie, ...plain } = terms.election
   const election = {
     ...plain,
     ...(reopen && plain.method !== 'each' && { reopen }),
     ...(dropsLast && plain.method === 'single' && { dropsLast }),
+    ...(openTie && { openTie }),
   }
   const by = measureOf(terms, rules)
   return by && (chosen || by === 'shares') ? { ...election, by } : election

@@ -6,7 +6,7 @@ import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Choice } from '../../live/assembly/protocol.ts'
 import type { Poll } from '../../live/protocol.ts'
 import { choiceText, noMarks, Paper } from '../../ballot/paper.tsx'
-import { answersOf } from '../../ballot/terms.ts'
+import { answersOf, toCorrect } from '../../ballot/terms.ts'
 import type { EntryProps } from './entry.ts'
 import { t } from './texts.ts'
 
@@ -20,6 +20,7 @@ export const voteText = (poll: Poll, choice: Choice): string =>
 /** The paper of an election, to copy one that was handed in. */
 function Copy({ poll, onTake }: { poll: Poll; onTake: (marks: number[]) => void }): JSX.Element {
   const [choice, choose] = useState<Choice | null>(null)
+  const fault = toCorrect(poll, choice)
   const take = (): void => {
     onTake(Array.isArray(choice) ? choice : noMarks(poll))
     choose(null)
@@ -28,8 +29,8 @@ function Copy({ poll, onTake }: { poll: Poll; onTake: (marks: number[]) => void 
     <fieldset class="hall-paper">
       <legend class="hidden">{poll.question}</legend>
       <Paper name="copy" terms={poll} choice={choice} onChoose={choose} />
-      <button type="button" onClick={({ detail }) => detail < 2 && take()}>
-        {t(choice === null ? 'papers.addBlank' : 'papers.add')}
+      <button type="button" disabled={fault !== null} onClick={({ detail }) => detail < 2 && take()}>
+        {fault ?? t(choice === null ? 'papers.addBlank' : 'papers.add')}
       </button>
     </fieldset>
   )

@@ -8,7 +8,7 @@ import { withCastingVote } from '../../forms/rules/rules.ts'
 import { Section } from './section.tsx'
 import { Untimely } from './untimely.tsx'
 
-const methods = ['single', 'limited', 'approval', 'each', 'scottish', 'meek', 'schulze'] as const
+const methods = ['single', 'limited', 'approval', 'each', 'scottish', 'meek', 'schulze', 'borda'] as const
 const signers = ['chair', 'secretary', 'checker', 'teller'] as const
 
 function QuorumCount({ rules, onChange }: RulesProps): JSX.Element | null {

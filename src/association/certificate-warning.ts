@@ -38,7 +38,8 @@ async function mailWarning({ sql, certificateEnding }: Node): Promise<void> {
     from: name,
     to: { name, address: server.sender },
     subject: t('certificate.subject', { day }),
-    text: [t('certificate.text', { day }), ...(ending.reason === null ? [] : [ending.reason])].join('\n\n'),
+    language: known,
+    body: [t('certificate.text', { day }), ending.reason ?? ''],
   })
   smtp.close()
   if (!trouble) await sql`update plenum.mail_server set warn_at = now() + interval '3 days'`

@@ -13,7 +13,7 @@ import {
 import type { Period } from './outages.ts'
 import { askForMail, type Post, readUnmailed } from './post.ts'
 
-function concernedBy(incident: Happening): readonly number[] {
+export function concernedBy(incident: Happening): readonly number[] {
   const { member, members } = incident as { member?: number | null; members?: readonly number[] }
   return members ?? (typeof member === 'number' ? [member] : [])
 }

@@ -37,7 +37,9 @@ async function arrived() {
 }
 
 const subjects = (mails) =>
-  mails.map(({ subject }) => subject.replace(/: (\w+, step \d of \d, )?Circular resolution/, ''))
+  mails.map(({ subject }) =>
+    subject.replace(/^Vote by \d+ \w+/, 'Vote').replace(/: (\w+, step \d of \d, )?Circular resolution/, ''),
+  )
 const toAll = (subject, names = ['Ada', 'Bo', 'Cy']) => names.map((name) => `${subject} (${name})`)
 
 test('without a mail server a vote runs to its end, and nothing is kept to be sent later', async () => {
@@ -58,11 +60,11 @@ test('members are invited, told what is stored, and sent the result; their link 
   const vote = await make({ questions, plan: { text: 'Please read the offer.' } })
   assert.equal(await send(vote), 3)
   const invitations = await arrived()
-  assert.deepEqual(subjects(invitations), toAll('Invitation to vote'))
+  assert.deepEqual(subjects(invitations), toAll('Vote'))
   const { text, link, calendar } = invitations[1]
   assert.match(
     text,
-    /Voting opens: .*\nVoting ends: .*Please read the offer\..*Questions\n1\. Buy a boat\?\n2\. Chair/s,
+    /Ada asks you to vote.*Please read the offer\.\n\n1\. Buy a boat\?.*2\. Chair.*Read and vote.*Voting ends: /s,
   )
   assert.doesNotMatch(text, /Agenda|proxy/)
   assert.equal(calendar, '')
@@ -183,8 +185,8 @@ test('receipts and invitations take turns, and what is no longer true does not g
   const mails = await arrived()
   assert.deepEqual(subjects(mails), [
     ...['Your turn as a teller (Cy)', 'Reminder to vote (Cy)'],
-    ...['Your vote is stored (Ada)', 'Invitation to vote (Ada)'],
-    ...['Your vote is stored (Bo)', 'Invitation to vote (Bo)', 'Invitation to vote (Cy)'],
+    ...['Your vote is stored (Ada)', 'Vote (Ada)'],
+    ...['Your vote is stored (Bo)', 'Vote (Bo)', 'Vote (Cy)'],
   ])
   assert.ok(mails[0].text.includes(`${await vote.pathOf(cy)}/teller\n`))
   assert.match(mails[2].text, /boat\?\n {4}No\n/)
@@ -229,7 +231,7 @@ test('a forgotten member is invited, and an extension goes once to all voters', 
   const [eva] = await club.addMembers([{ name: 'Eva', email: 'eva@example.org' }])
   await vote.desk('elector', { member: eva, reason: 'Forgotten' })
   const [added] = await arrived()
-  assert.match(added.text, /added to the voting list.*Vote with your personal link/s)
+  assert.match(added.text, /added to the voting list.*Read and vote/s)
   for (const _ of [1, 2])
     await vote.desk('extension', { until: `${inHours(30 * 24).slice(0, 10)}T12:00:00Z` })
   const mails = await arrived()

@@ -28,8 +28,9 @@ const hold = () => sql`update plenum.mail_server set next_at = now() + interval 
 const endPause = () => sql`update plenum.mail_server set next_at = now()`
 const troubleIs = (kind) =>
   until(`the trouble is ${kind}`, async () => (await club.ok('GET', '/mail')).server.trouble?.kind === kind)
-const subjects = (mails) => mails.map(({ subject }) => subject.replace(': Circular resolution', ''))
-const invitations = (...names) => names.map((name) => `Invitation to vote (${name})`)
+const subjects = (mails) =>
+  mails.map(({ subject }) => subject.replace(/^Vote by \d+ \w+/, 'Vote').replace(': Circular resolution', ''))
+const invitations = (...names) => names.map((name) => `Vote (${name})`)
 const counted = ({ incidents }) => incidents.map(({ type, count = '' }) => `${type} ${count}`.trim())
 
 /** Waits until no mail is due or on its way, and takes those that have come. */
@@ -98,7 +99,7 @@ test("a full mailbox holds up nobody else, but the same words for three addresse
 })
 
 for (const [answer, kind, next] of [
-  ['550 5.4.5 Daily limit', 'limit', 'Invitation to vote (Dan)'],
+  ['550 5.4.5 Daily limit', 'limit', 'Vote (Dan)'],
   ['421 Closing', 'busy', 'Your vote is stored (Bo)'],
 ])
   test(`a lost link keeps its place after "${answer}"`, async () => {
@@ -135,7 +136,7 @@ test('invitations in the queue hold the count, an extension lets them go, and th
   assert.deepEqual(counted(await anyway.desk()), ['unsent 3', 'held', 'uninvited 4', 'countedAnyway'])
   await extended.desk('extension', { until: `${inHours(48)}:00Z` })
   assert.deepEqual(
-    subjects(await arrived()).filter((one) => /^Invitation|extended/.test(one)),
+    subjects(await arrived()).filter((one) => /^Vote |extended/.test(one)),
     invitations('Ada', 'Bo', 'Cy', 'Dan'),
   )
   assert.deepEqual(counted(await extended.end()), ['unsent 3', 'held', 'extended', 'uninvited 1'])

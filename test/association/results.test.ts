@@ -39,7 +39,7 @@ async function nextMail(subject: string): Promise<string> {
 
 async function invite({ id }: LongVote): Promise<string> {
   await club.ok('POST', `/meetings/${id}/invitations/mails`, { whom: 'toInvite' })
-  return await nextMail('Invitation')
+  return await nextMail('Vote by')
 }
 
 /** Ends the vote, and fails unless the page, the mail and the minutes give these reasons for its questions. */

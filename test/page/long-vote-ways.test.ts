@@ -139,7 +139,7 @@ suite('votes without a meeting, from the organiser’s page to the minutes', { s
     await page.getByText('Beginnt später').waitFor()
 
     const [bens, doras] = [
-      await follow(t, 'Ben', /Invitation.*Council 2027/),
+      await follow(t, 'Ben', /Call for nominations.*Council 2027/),
       await follow(t, 'Dora', /Council 2027/),
     ]
     await write(bens.getByLabel('Your statement to the voters'), 'I have kept the <b>books</b> for years.')

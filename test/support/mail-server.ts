@@ -24,6 +24,7 @@ export type Received = {
   headers: string[]
   subject: string
   text: string
+  html: string
   calendar: string
   /** The first attached PDF file. */
   paper: string
@@ -56,6 +57,7 @@ function parse(raw: string): Omit<Received, 'to' | 'isEncrypted' | 'at'> {
   const text = partOf(raw, 'text/plain').replaceAll('\r\n', '\n')
   return {
     ...{ subject, text, calendar: partOf(raw, 'text/calendar'), paper: partOf(raw, 'application/pdf') },
+    html: partOf(raw, 'text/html'),
     headers: lines.map((line) => line.slice(0, line.indexOf(':')).toLowerCase()),
     link: /^http\S+\/join\/\S+$/m.exec(text)?.[0] ?? '',
   }

@@ -22,6 +22,7 @@ import {
 } from '../invitations/links.ts'
 import { countInvited, findInvited, type Whom } from '../invitations/list.ts'
 import { describeMailServer } from '../mail/mail-server.ts'
+import { paragraphsOf, textOf } from '../mail/body.ts'
 import { mailTo } from '../mail/mail.ts'
 import { isMailsOnly } from '../invitations/mails-only.ts'
 import { readNotice } from '../invitations/notice.ts'
@@ -103,8 +104,8 @@ export function invitationRoutes({ sql, transaction, config }: ApiDeps): Api {
     const { whom, member } = check(Query, c.req.query())
     const notice = await readNotice(sql, idOf(c, 'meeting'))
     const card = await sampleCard(sql, notice.id, member === undefined ? whom : { member })
-    const { subject, text } = mailTo(notice, card, occasionOf(whom), await baseUrl(sql, config))
-    return c.json({ subject, text } satisfies MailPreview)
+    const { subject, body } = await mailTo(sql, notice, card, occasionOf(whom), await baseUrl(sql, config))
+    return c.json({ subject, text: textOf(body), paragraphs: paragraphsOf(body) } satisfies MailPreview)
   })
   api.get(`${path}/preview/letter`, async (c) => {
     const query = check(Query, c.req.query())

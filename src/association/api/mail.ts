@@ -62,7 +62,8 @@ export function mailRoutes({ sql, transaction }: ApiDeps): Api {
       from: name,
       to: { name: '', address: to },
       subject: t('test.subject'),
-      text: t('test.text'),
+      language: t.language,
+      body: [t('test.text')],
     }
     const trouble = await smtp.send(server, mail)
     smtp.close()

@@ -1,7 +1,7 @@
 // What the API sends. The page imports this file.
 import type { Convening, Way } from '../../secretariat/convening-data.ts'
 import type { Wording } from '../../hub/wording.ts'
-import type { MailServerData } from '../mail/data.ts'
+import type { MailLine, MailServerData } from '../mail/data.ts'
 
 export type { Convening }
 
@@ -62,7 +62,7 @@ export type InvitationList = Readonly<{
   invited: readonly Invited[]
 }>
 
-export type MailPreview = Readonly<{ subject: string; text: string }>
+export type MailPreview = Readonly<{ subject: string; text: string; paragraphs: readonly MailLine[][] }>
 
 /** Whether links that begin with this address work only on the server's own computer. */
 export const isOnlyHere = (url: string): boolean =>

@@ -79,7 +79,11 @@ export function lettersFor(
     papers.length === 0 ? '' : t('print.papers', { names: t.list(papers.map(({ name }) => name)) })
   const proxy = `${proxyLimits(notice, t)} ${t(hasForm ? 'print.proxyForm' : 'print.proxy')}`
   const [facts, today] = [factsOf(notice, t), dayText(new Date(), notice, t)]
-  const subject = (notice.vote ? postTextsIn(t.language) : t)('print.subject', { title: notice.title })
+  const subject = notice.vote
+    ? postTextsIn(t.language)(notice.vote.nominationsUntil ? 'print.nominations' : 'print.subject', {
+        title: notice.title,
+      })
+    : t('print.subject', { title: notice.title })
   return (card) => {
     const dated = card.number === null ? today : `${t('print.number', { number: card.number })} · ${today}`
     // The code may be on a second sheet, which must not get into another envelope.

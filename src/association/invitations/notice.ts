@@ -28,6 +28,8 @@ export type LongVote = Readonly<{
   showsNames: boolean
   /** The member who has only a casting vote. */
   chair: number | null
+  /** The names of those in charge. */
+  askers: readonly string[]
   endsWhenDecided: boolean
   isDraft: boolean
   isClosed: boolean
@@ -101,6 +103,8 @@ export async function readNotice(sql: ISql, id: number): Promise<Notice> {
         'isFinal', coalesce((v.terms ->> 'isFinal')::boolean, false), 'isSecret', coalesce(v.terms ->> 'names' = 'secret', false),
         'showsNames', coalesce(v.terms ->> 'names' = 'shown', true), 'chair', ${castingChair(sql)},
         'endsWhenDecided', coalesce((v.terms ->> 'endsWhenDecided')::boolean, false),
+        'askers', array(select fullname from membership_meeting_meetingadmins join membership_member on user_id = member_id
+          where meeting_id = m.id order by 1),
         'isDraft', v.phase = 'draft', 'isClosed', ${isClosedVote(sql)}) end vote
     from membership_meeting m cross join plenum.association a left join plenum.details d on d.meeting_id = m.id
       left join plenum.wording w on w.meeting_id = m.id left join plenum.assembly r on r.meeting_id = m.id
@@ -153,6 +157,16 @@ export function whenText(
 export const lastMomentText = (notice: Timed, t: InvitationTexts, until: Date | string): string =>
   whenText(notice, t, lastMoment(until, knownZone(notice.zone)))
 
+/** The day and month on which something is due. */
+export function lastDayText({ zone }: Timed, t: InvitationTexts, until: string): string {
+  const timeZone = knownZone(zone)
+  return new Date(lastMoment(until, timeZone)).toLocaleDateString(localeOf(t), {
+    day: 'numeric',
+    month: 'long',
+    timeZone,
+  })
+}
+
 /** The day of a time in the meeting's zone, or one so many days before it. */
 export function dayText(time: Date, { zone }: Notice, t: InvitationTexts, daysBefore = 0): string {
   // Sweden writes days as ISO 8601 does. Counting in UTC keeps summer time out of it.
@@ -165,7 +179,7 @@ export const earlyEndOf = ({ vote }: Notice, t: InvitationTexts): string[] =>
   vote?.endsWhenDecided ? [postTextsIn(t.language)('endsEarly')] : []
 
 /** When and where, or the times of a long vote, a line each. */
-export function factLines(notice: Notice, t: InvitationTexts): string[] {
+export function factLines(notice: Notice, t: InvitationTexts, withOpening = true): string[] {
   const { vote, place, call } = notice
   if (!vote)
     return [
@@ -179,7 +193,7 @@ export function factLines(notice: Notice, t: InvitationTexts): string[] {
     ...(nominationsUntil === null
       ? []
       : [p('nominations', { when: lastMomentText(notice, t, nominationsUntil) })]),
-    p('opens', { when: whenText(notice, t) }),
+    ...(withOpening ? [p('opens', { when: whenText(notice, t) })] : []),
     p('ends', { when: lastMomentText(notice, t, until) }),
     ...earlyEndOf(notice, t),
   ]

@@ -30,20 +30,23 @@ const noticeParts = [
 /** The greeting and the first words. The convener's own are for the invitation itself. */
 export function openingOf(
   { wording, vote }: Notice,
-  { name, changed }: Holder,
+  { name, changed, hasVote }: Holder,
   occasion: Exclude<Occasion, 'minutes'>,
   t: InvitationTexts,
 ): string[] {
   const p = postTextsIn(t.language)
   const parts = noticeParts.filter((part) => changed.includes(part))
   const what = t.list(parts.map((part) => (vote ? p('part', { part }) : t('notice.part', { part }))))
+  const { askers = [], nominationsUntil = null } = vote ?? {}
+  const asks = p(nominationsUntil ? 'asks.nominations' : hasVote ? 'asks' : 'asks.others', {
+    names: t.list(askers),
+    n: askers.length,
+  })
+  const begins = vote ? p('begins', { occasion }) : t('notice.begins', { occasion })
   return [
     ...(occasion === 'invitation' && wording.opening !== ''
       ? [wording.opening]
-      : [
-          t('notice.greeting', { name }),
-          vote ? p('begins', { occasion }) : t('notice.begins', { occasion }),
-        ]),
+      : [t('notice.greeting', { name }), occasion === 'invitation' && askers.length > 0 ? asks : begins]),
     ...(parts.length > 0 ? [t('notice.changed', { what })] : []),
   ]
 }

@@ -1,7 +1,7 @@
 // Takes a mail out of those that wait, and finds what it has to say. One that is no longer true is dropped.
 import type { ISql, PendingQuery, Row } from 'postgres'
 import type { Incident } from '../../secretariat/incident-kinds.ts'
-import { readHolds, readIncident } from '../../secretariat/incidents.ts'
+import { concernedBy, readHolds, readIncident } from '../../secretariat/incidents.ts'
 import type { Period } from '../../secretariat/outages.ts'
 import type { Post } from '../../secretariat/post.ts'
 import { readOwnBallot } from '../../secretariat/secret-votes.ts'
@@ -97,7 +97,7 @@ export async function claimInvitation(tx: ISql, among: PendingQuery<Row[]>): Pro
   return null
 }
 
-type TakenPost = Taken & { name: string; post: Post | { kind: 'links' } }
+type TakenPost = Taken & { name: string; isBanned: boolean; post: Post | { kind: 'links' } }
 
 async function errandOfIncident(
   tx: ISql,
@@ -111,9 +111,9 @@ async function errandOfIncident(
   const holds = running ? await readHolds(tx, mail.meeting, running) : []
   if (!incident) return null
   const news = { ...post, incident, holds, isWaiting: running?.isWaiting === true }
-  const errand = await errandOf(tx, mail, news)
-  // A member who is no longer invited still learns what has become of their vote.
-  if (errand || !('members' in incident)) return errand
+  const errand = mail.isBanned ? null : await errandOf(tx, mail, news)
+  // A member who is banned or no longer invited still learns what has become of their vote.
+  if (errand || !concernedBy(incident).includes(mail.member)) return errand
   return { type: 'unlinked', meeting: mail.meeting, name: mail.name, news }
 }
 
@@ -139,8 +139,8 @@ export async function claimPost(tx: ISql, among: PendingQuery<Row[]>): Promise<C
       update plenum.post set claim = gen_random_uuid(), due_at = now() + make_interval(secs => ${claimSeconds})
       from next where id = next_id returning *)
     select k.id, k.meeting_id meeting, k.member_id member, k.claim, "isFirst", e.email, p.fullname as name, k.details post,
+      exists (select from plenum.ban where meeting_id = k.meeting_id and member_id = k.member_id) "isBanned",
       coalesce(e.email is not null
-        and not exists (select from plenum.ban where meeting_id = k.meeting_id and member_id = k.member_id)
         and not exists (select from plenum.post
           where meeting_id = k.meeting_id and member_id = k.member_id and kind = k.kind and kind <> 'incident' and id > k.id
             and details -> 'item' is not distinct from k.details -> 'item')
@@ -154,7 +154,8 @@ export async function claimPost(tx: ISql, among: PendingQuery<Row[]>): Promise<C
     from claimed k left join plenum.long_vote v on v.meeting_id = k.meeting_id
       left join ${addressees(tx)} e on e.member_id = k.member_id left join membership_member p on p.user_id = k.member_id`
   if (!mail) return null
-  const errand = mail.isWanted ? await errandOfPost(tx, mail) : null
+  const errand =
+    mail.isWanted && (!mail.isBanned || mail.post.kind === 'incident') ? await errandOfPost(tx, mail) : null
   if (errand) return { ...mail, table: 'post', errand }
   await tx`update plenum.post set due_at = null, claim = null, details = '{}' where id = ${mail.id}`
   return null

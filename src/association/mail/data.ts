@@ -48,3 +48,20 @@ export const usualPerHour = 1200
 
 /** The mails of all meetings and votes that wait, and how long they will take. */
 export type QueueData = Readonly<{ server: MailServerData | null; waiting: number; minutes: number }>
+
+/** The styles of a mail and of its preview. They are inline, because many mail programs drop style sheets. */
+export const looks = {
+  mail: 'max-width:560px;margin:0 auto;padding:8px;font:16px/1.45 system-ui,Arial,sans-serif;word-break:break-word',
+  paragraph: 'margin:0 0 14px',
+  plain: '',
+  heading: 'margin:0 0 4px;font-size:22px;font-weight:700;line-height:1.25',
+  strong: 'font-weight:700',
+  indented: 'margin-left:20px',
+  small: 'font-size:14px;opacity:.75',
+  link: 'display:inline-block;padding:3px 0;color:inherit;text-decoration:underline',
+  button:
+    'display:block;border:12px solid #1b6b58;border-radius:8px;background:#1b6b58;color:#fff;font-weight:700;text-align:center;text-decoration:none',
+}
+
+export type Look = keyof typeof looks
+export type MailLine = Readonly<{ look: Look; text: string; url?: string }>

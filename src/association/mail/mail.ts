@@ -1,14 +1,20 @@
+import type { ISql } from 'postgres'
+import type { Language } from '../../texts/languages.ts'
+import { type Body, button, heading, indented, link, small, strong, textOf } from './body.ts'
+import type { MailLine } from './data.ts'
+import { readNeeds } from './needs.ts'
 import { formTextsIn } from '../../secretariat/advance.ts'
 import { calendarFile, type Edition } from './calendar.ts'
 import { linkOf } from '../invitations/links.ts'
 import type { Holder } from '../invitations/list.ts'
 import {
-  agendaHeading,
   agendaLines,
   dayText,
   factLines,
   type InvitationTexts,
   itemLine,
+  lastDayText,
+  lastMomentText,
   type Notice,
   postTextsIn,
   textsIn,
@@ -16,7 +22,7 @@ import {
 import {
   advanceOffer,
   deadlineOf,
-  guideOf,
+  guidePath,
   mayGiveProxy,
   type Occasion,
   openingOf,
@@ -31,7 +37,8 @@ export type Mail = Readonly<{
   from: string
   to: Readonly<{ name: string; address: string }>
   subject: string
-  text: string
+  language: Language
+  body: Body
   calendar?: string
   papers?: readonly Readonly<{ name: string; body: Buffer }>[]
 }>
@@ -44,95 +51,158 @@ export const attachesPapers = ({ papers }: Notice, occasion: Occasion): boolean 
   papers.length > 0 &&
   papers.reduce((sum, { bytes }) => sum + bytes, 0) <= maxAttachedBytes
 
-/** What is empty is left out. */
-export const paragraphs = (...all: (string | string[])[]): string =>
-  all
-    .map((lines) => [lines].flat().join('\n'))
-    .filter((text) => text !== '')
-    .join('\n\n')
+const headed = <Line>(title: Line, lines: Line[]): Line[] => (lines.length > 0 ? [title, ...lines] : [])
 
-const headed = (heading: string, lines: string[]): string[] => (lines.length > 0 ? [heading, ...lines] : [])
+/** Puts a heading, the greeting and the association's name around a body. The heading is the subject without the reader's name. */
+export const addressed = (
+  { association, language }: Pick<Notice, 'association' | 'language'>,
+  to: Mail['to'],
+  subject: string,
+  body: Body,
+): Mail => ({
+  from: association,
+  to,
+  subject,
+  language,
+  body: [
+    heading(subject.replace(` (${to.name})`, '')),
+    textsIn(language)('notice.greeting', to),
+    ...body,
+    association,
+  ],
+})
 
 export const documentsOf = (base: string, { id }: Notice, { key }: Holder): string =>
   `${base}/meeting/${id}/${key}`
 
-/** The member's link, and what it is for. */
-function accessLines({ vote }: Notice, holder: Holder, link: string, t: InvitationTexts): string[][] {
-  const { name, hasVote, isGuest } = holder
-  const p = postTextsIn(t.language)
-  const lead = vote ? p(hasVote ? 'link' : 'linkNoVote') : t(hasVote ? 'mail.link' : 'mail.linkNoVote')
-  const noVote = vote ? t('mail.personalMinutes', { name }) : t('mail.personalNoVote', { name })
-  return [[lead, link], [isGuest ? t('notice.guest') : hasVote ? t('mail.personal', { name }) : noVote]]
+/** Says whose link it is, and what somebody else could do with it. */
+function warningOf({ vote }: Notice, { name, hasVote, isGuest }: Holder, t: InvitationTexts): string {
+  if (isGuest) return t('notice.guest')
+  return t(hasVote ? 'mail.personal' : vote ? 'mail.personalMinutes' : 'mail.personalNoVote', { name })
 }
 
-function invitingText(
+const papersOf = (notice: Notice, own: string, occasion: Occasion, t: InvitationTexts): Body[number] =>
+  headed(
+    strong(t(attachesPapers(notice, occasion) ? 'mail.attached' : 'notice.papers')),
+    notice.papers.map(({ id, name }) => link(name, `${own}/papers/${id}`)),
+  )
+
+function meetingBody(notice: Notice, holder: Holder, occasion: Occasion, base: string): Body {
+  const [t, f] = [textsIn(notice.language), formTextsIn(notice.language)]
+  const [join, own] = [linkOf(base, notice.id, holder.key), documentsOf(base, notice, holder)]
+  const { title, call, agenda } = notice
+  const offer = advanceOffer(notice, holder, t)
+  return [
+    [
+      heading(title),
+      ...factLines(notice, t).map((line) =>
+        line === t('notice.call', { call }) ? link(line, call) : strong(line),
+      ),
+    ],
+    button(t('join.enter'), join),
+    headed<MailLine | string>(
+      strong(t('notice.agenda')),
+      agenda.flatMap((item) => [itemLine(item), indented(item.text)]),
+    ),
+    papersOf(notice, own, occasion, t),
+    deadlineOf(notice, holder, t),
+    offer && [offer, link(f('join.vote'), `${own}/vote`), link(f('join.form'), `${join}/form`)],
+    mayGiveProxy(notice, holder)
+      ? [`${proxyLimits(notice, t)} ${t('mail.proxy')}`, link(t('proxy.print'), `${join}/proxy`)]
+      : [],
+    [
+      ...withoutPhone(notice, holder, t),
+      holder.hasVote ? link(t('notice.guide'), base + guidePath(notice)) : '',
+    ],
+  ]
+}
+
+async function voteBody(
+  sql: ISql,
   notice: Notice,
   holder: Holder,
-  occasion: Exclude<Occasion, 'minutes'>,
+  occasion: Occasion,
   base: string,
-  t: InvitationTexts,
-): string {
-  const link = linkOf(base, notice.id, holder.key)
-  const offer = advanceOffer(notice, holder, t)
-  const items = notice.agenda.flatMap((item) => [
-    itemLine(item),
-    ...(item.text === '' ? [] : [item.text.replace(/^(?=.)/gm, '    ')]),
-  ])
-  const papers = notice.papers.flatMap((paper) => [
-    paper.name,
-    `${documentsOf(base, notice, holder)}/papers/${paper.id}`,
-  ])
-  return paragraphs(
-    ...openingOf(notice, holder, occasion, t),
-    [notice.title, ...factLines(notice, t)],
-    notice.vote?.text ?? '',
-    ...accessLines(notice, holder, link, t),
-    termsOf(notice, holder, t).join(' '),
-    [...withoutPhone(notice, holder, t), ...guideOf(notice, holder, base, t)],
-    headed(agendaHeading(notice, t), items),
-    headed(t(attachesPapers(notice, occasion) ? 'mail.attached' : 'notice.papers'), papers),
-    deadlineOf(notice, holder, t),
-    offer && [
-      offer,
-      `${documentsOf(base, notice, holder)}/vote`,
-      formTextsIn(t.language)('mail.form'),
-      `${link}/form`,
+): Promise<Body> {
+  const [t, p] = [textsIn(notice.language), postTextsIn(notice.language)]
+  const { title, agenda, vote } = notice
+  const join = linkOf(base, notice.id, holder.key)
+  const needs = await readNeeds(sql, notice)
+  const only = agenda.length === 1 ? agenda[0] : undefined
+  const due = vote ? lastMomentText(notice, t, vote.nominationsUntil ?? vote.until) : ''
+  const isAhead = notice.start > new Date()
+  return [
+    heading(title),
+    vote?.text ?? '',
+    ...agenda.map((item) =>
+      only
+        ? [item.title === title ? '' : strong(item.title), item.text]
+        : [strong(itemLine(item)), indented(item.text), indented(needs.get(item.id) ?? '')],
+    ),
+    button(
+      p(vote?.nominationsUntil ? 'link.nominations' : holder.hasVote && !isAhead ? 'link' : 'join.enter'),
+      join,
+    ),
+    factLines(notice, t, isAhead).map((line) => (line.includes(due) ? strong(line) : line)),
+    [
+      (only && needs.get(only.id)) ?? '',
+      holder.hasVote ? termsOf(notice, holder, t).join(' ') : p('linkNoVote'),
     ],
-    mayGiveProxy(notice, holder) ? [`${proxyLimits(notice, t)} ${t('mail.proxy')}`, `${link}/proxy`] : [],
-    notice.vote && !holder.isGuest ? [postTextsIn(t.language)('others'), `${link}/list`] : [],
-    notice.wording.closing,
-    signatureOf(notice),
-  )
+    papersOf(notice, documentsOf(base, notice, holder), occasion, t),
+    holder.isGuest ? '' : link(p('others'), `${join}/list`),
+  ]
 }
 
 /** The link leads to the newest version, and shows each reader only what they may see. */
-const minutesText = (notice: Notice, holder: Holder, base: string, t: InvitationTexts): string =>
-  paragraphs(
-    t('notice.greeting', { name: holder.name }),
-    t('mail.minutes', { title: notice.title, day: dayText(notice.start, notice, t) }),
-    `${documentsOf(base, notice, holder)}/minutes`,
-    t('mail.personalMinutes', { name: holder.name }),
-    notice.association,
-  )
+const minutesBody = (notice: Notice, holder: Holder, base: string, t: InvitationTexts): Body => [
+  heading(notice.title),
+  t('notice.greeting', { name: holder.name }),
+  t('mail.minutes', { title: notice.title, day: dayText(notice.start, notice, t) }),
+  button(postTextsIn(t.language)('result.minutes'), `${documentsOf(base, notice, holder)}/minutes`),
+  small(t('mail.personalMinutes', { name: holder.name })),
+  notice.association,
+]
 
-/** It is plain text, in which no name can become markup. Families share an address, so the subject names the member. */
-export function mailTo(notice: Notice, holder: Holder, occasion: Occasion, base: string): Mail {
-  const t = textsIn(notice.language)
-  const { name, email } = holder
-  const text =
+/** Families share an address, so the subject names the member. */
+function subjectOf(
+  notice: Notice,
+  { name, hasVote }: Holder,
+  occasion: Occasion,
+  t: InvitationTexts,
+): string {
+  const { vote, title } = notice
+  const [about, p] = [{ occasion, title, name }, postTextsIn(t.language)]
+  if (!vote || occasion === 'minutes') return t('mail.subject', about)
+  if (occasion !== 'invitation' && occasion !== 'added') return p('subject', about)
+  if (vote.nominationsUntil) return p('subject.nominations', about)
+  return hasVote
+    ? p('subject.vote', { ...about, day: lastDayText(notice, t, vote.until) })
+    : p('subject', { ...about, occasion: 'incident' })
+}
+
+export async function mailTo(
+  sql: ISql,
+  notice: Notice,
+  holder: Holder,
+  occasion: Occasion,
+  base: string,
+): Promise<Mail> {
+  const { association, language, vote, wording } = notice
+  const t = textsIn(language)
+  const body =
     occasion === 'minutes'
-      ? minutesText(notice, holder, base, t)
-      : invitingText(notice, holder, occasion, base, t)
-  const about = { occasion, title: notice.title, name }
-  return {
-    from: notice.association,
-    to: { name, address: email ?? '' },
-    subject:
-      notice.vote && occasion !== 'minutes'
-        ? postTextsIn(t.language)('subject', about)
-        : t('mail.subject', about),
-    text: `${text}\n`,
-  }
+      ? minutesBody(notice, holder, base, t)
+      : [
+          ...openingOf(notice, holder, occasion, t),
+          ...(vote
+            ? await voteBody(sql, notice, holder, occasion, base)
+            : meetingBody(notice, holder, occasion, base)),
+          small(warningOf(notice, holder, t)),
+          wording.closing,
+          signatureOf(notice),
+        ]
+  const to = { name: holder.name, address: holder.email ?? '' }
+  return { from: association, to, subject: subjectOf(notice, holder, occasion, t), language, body }
 }
 
 export function calendarOf(notice: Notice, edition: Edition): string {
@@ -140,7 +210,7 @@ export function calendarOf(notice: Notice, edition: Edition): string {
   const agenda = headed(t('notice.agenda'), agendaLines(notice))
   return calendarFile(
     notice,
-    paragraphs(factLines(notice, t), t('mail.calendar'), agenda),
+    textOf([factLines(notice, t), t('mail.calendar'), agenda]).trimEnd(),
     edition,
     new Date(),
   )

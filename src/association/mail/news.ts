@@ -8,7 +8,8 @@ import type { Settings } from '../settings.ts'
 import type { IncidentNews, News } from './claims.ts'
 import { linkOf } from '../invitations/links.ts'
 import type { Holder } from '../invitations/list.ts'
-import { documentsOf, type Mail, paragraphs } from './mail.ts'
+import { type Body, button, indented, link, small, strong } from './body.ts'
+import { addressed, documentsOf, type Mail } from './mail.ts'
 import {
   dayText,
   itemLine,
@@ -24,11 +25,7 @@ import { type Entry, entryTime } from '../invitations/own-links.ts'
 import { castingVoteOf } from '../invitations/passages.ts'
 import { reasonText } from '../../secretariat/reason-words.ts'
 
-type Paragraphs = (string | string[])[]
-
-const indented = (line: string): string => `    ${line}`
-
-function answerLines({ label, question, marks, isOnPaper }: ToldAnswer, p: PostTexts): string[] {
+function answerLines({ label, question, marks, isOnPaper }: ToldAnswer, p: PostTexts): Body[number] {
   const lines = marks?.map(({ answer, mark }) => {
     // The three usual answers are stored in English.
     const usual = `answer.${answer}`
@@ -36,7 +33,7 @@ function answerLines({ label, question, marks, isOnPaper }: ToldAnswer, p: PostT
     return p('receipt.mark', { answer: p.has(usual) ? p(usual) : answer, mark })
   }) ?? [p('receipt.withheld')]
   return [
-    itemLine({ label, title: question }),
+    strong(itemLine({ label, title: question })),
     ...(lines.length > 0 ? lines : [p('receipt.blank')]).map(indented),
     ...(isOnPaper ? [indented(p('receipt.paper'))] : []),
   ]
@@ -48,10 +45,10 @@ function resultLines(
   { item, verdict, names, votes, reasons = [], vacancy }: ToldResult,
   { agenda }: Notice,
   p: PostTexts,
-): string[] {
+): Body[number] {
   const [yes = 0, no = 0, abstain = 0] = votes ?? []
   return [
-    ...(vacancy ? [vacancy] : agenda.filter(({ id }) => id === item)).map(itemLine),
+    ...(vacancy ? [vacancy] : agenda.filter(({ id }) => id === item)).map((one) => strong(itemLine(one))),
     indented(p('result.verdict', { verdict, names: p.list(names) })),
     ...(votes ? [indented(p('result.votes', { yes, no, abstain }))] : []),
     ...reasons.map((one) => indented(reasonText(one, reasonTextsIn(p.language)))),
@@ -80,21 +77,24 @@ function incidentParagraphs(notice: Notice, { incident, reader, holds, isWaiting
   ]
 }
 
-function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Paragraphs {
+function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Body {
   const [t, p] = [textsIn(notice.language), postTextsIn(notice.language)]
   const { title, vote } = notice
   const own = documentsOf(base, notice, holder)
-  const personal = t('mail.personalMinutes', { name: holder.name })
+  const personal = small(t('mail.personalMinutes', { name: holder.name }))
   if (news.kind === 'incident')
     return [
       ...incidentParagraphs(notice, news),
       ...(news.reader === 'officer'
-        ? [[p('incident.officer'), `${base}/organise#${vote ? 'vote' : 'meeting'}/${notice.id}`]]
+        ? [
+            p('incident.officer'),
+            button(p('organise'), `${base}/organise#${vote ? 'vote' : 'meeting'}/${notice.id}`),
+          ]
         : [
             news.incident.type === 'restoredMeeting'
-              ? linkOf(base, notice.id, holder.key)
-              : [p('incident.member'), `${own}/vote`],
-            t('mail.personal', { name: holder.name }),
+              ? button(t('join.enter'), linkOf(base, notice.id, holder.key))
+              : button(p('join.enter'), `${own}/vote`),
+            small(t('mail.personal', { name: holder.name })),
           ]),
     ]
   if (news.kind === 'teller')
@@ -103,10 +103,10 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Parag
       news.round
         ? [
             p('teller.step', news.round),
-            p('teller.due', { ...news.round, when: whenText(notice, t, news.round.due) }),
+            strong(p('teller.due', { ...news.round, when: whenText(notice, t, news.round.due) })),
           ]
         : '',
-      [p('teller.link'), `${own}/${news.page}`],
+      button(p('teller.link'), `${own}/${news.page}`),
       personal,
     ]
   if (news.kind === 'lateTellers')
@@ -117,7 +117,8 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Parag
         names: p.list(news.names),
         when: whenText(notice, t, news.due),
       }),
-      [p('incident.officer'), `${base}/organise#vote/${notice.id}`],
+      p('incident.officer'),
+      button(p('organise'), `${base}/organise#vote/${notice.id}`),
     ]
   if (news.kind === 'nominated')
     return [
@@ -126,21 +127,25 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Parag
         .filter(({ id }) => id === news.item)
         .map(({ title: office }) => p('nominated.office', { office })),
       vote?.nominationsUntil
-        ? p('nominations', { when: lastMomentText(notice, t, vote.nominationsUntil) })
+        ? strong(p('nominations', { when: lastMomentText(notice, t, vote.nominationsUntil) }))
         : '',
-      [p('nominated.link'), `${own}/vote`],
-      t('mail.personal', { name: holder.name }),
+      button(p('nominated.link'), `${own}/vote`),
+      small(t('mail.personal', { name: holder.name })),
     ]
   if (news.kind === 'calledOff')
-    return [p('calledOff', { title, reason: news.reason }), [p('result.minutes'), `${own}/minutes`], personal]
+    return [
+      p('calledOff', { title, reason: news.reason }),
+      button(p('result.minutes'), `${own}/minutes`),
+      personal,
+    ]
   if (news.kind === 'result')
     return [
       p('result', { title }),
       news.abandoned ? incidentText(news.abandoned, wordingFor(notice)) : '',
       news.isCounted === undefined ? '' : p('result.own', { isCounted: String(news.isCounted) }),
       ...news.results.map((result) => resultLines(result, notice, p)),
-      [p('result.link'), `${own}/vote`],
-      [p('result.minutes'), `${own}/minutes`],
+      button(p('result.link'), `${own}/vote`),
+      link(p('result.minutes'), `${own}/minutes`),
       personal,
     ]
   const stored =
@@ -155,44 +160,35 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Parag
     vote && !vote.isFinal && !vote.isClosed
       ? p('receipt.change', { when: lastMomentText(notice, t, vote.until) })
       : '',
-    [p(isWithheld ? 'receipt.page' : 'receipt.link'), `${own}/vote`],
+    button(p(isWithheld ? 'join.enter' : 'receipt.link'), `${own}/vote`),
     p(isWithheld ? 'receipt.notSent' : 'receipt.notYou'),
-    t('mail.personal', { name: holder.name }),
+    small(t('mail.personal', { name: holder.name })),
   ]
 }
 
 export function newsMail(notice: Notice, holder: Holder, news: News, base: string): Mail {
   const { name, email } = holder
-  const { association, title, language } = notice
+  const { title, language } = notice
   const occasion = news.kind === 'incident' && news.isWaiting ? 'held' : news.kind
   const p = postTextsIn(language)
   const about =
     news.kind === 'teller' && news.round
       ? p('teller.title', { ...news.round, step: news.step, title })
       : title
-  const greeting = textsIn(language)('notice.greeting', { name })
-  return {
-    from: association,
-    to: { name, address: email ?? '' },
-    subject: p(news.kind === 'lateTellers' ? 'lateTellers.subject' : 'subject', {
-      occasion,
-      title: about,
-      name,
-    }),
-    text: `${paragraphs(greeting, ...bodyOf(notice, holder, news, base), association)}\n`,
-  }
+  const subject = p(news.kind === 'lateTellers' ? 'lateTellers.subject' : 'subject', {
+    occasion,
+    title: about,
+    name,
+  })
+  return addressed(notice, { name, address: email ?? '' }, subject, bodyOf(notice, holder, news, base))
 }
 
-/** Tells an incident to a member who has no link any more. */
+/** Tells an incident to a member whose link does not work. */
 export function unlinkedMail(notice: Notice, to: Mail['to'], news: IncidentNews): Mail {
-  const { association, title, language } = notice
-  const text = paragraphs(
-    textsIn(language)('notice.greeting', to),
-    ...incidentParagraphs(notice, news),
-    association,
-  )
-  const subject = postTextsIn(language)('subject', { occasion: news.kind, title, name: to.name })
-  return { from: association, to, subject, text: `${text}\n` }
+  const { title, language } = notice
+  const p = postTextsIn(language)
+  const subject = p('subject', { occasion: news.kind, title, name: to.name })
+  return addressed(notice, to, subject, [...incidentParagraphs(notice, news), p('incident.unlinked')])
 }
 
 /** `list` is the link to the member's own list. */
@@ -204,13 +200,14 @@ export function linksMail(
 ): Mail {
   const language = knownLanguage(settings.language)
   const [t, p] = [textsIn(language), postTextsIn(language)]
-  const text = paragraphs(
-    t('notice.greeting', to),
+  return addressed({ association: settings.name, language }, to, p('links.subject', to), [
     p('links'),
-    ...entries.map((entry) => [entry.title, entryTime(entry, t), linkOf(base, entry.meeting, entry.key)]),
-    [p('links.list'), list],
-    p('links.personal', to),
-    settings.name,
-  )
-  return { from: settings.name, to, subject: p('links.subject', to), text: `${text}\n` }
+    ...entries.map((entry) => [
+      link(entry.title, linkOf(base, entry.meeting, entry.key)),
+      entryTime(entry, t),
+    ]),
+    p('links.list'),
+    button(p('list.title'), list),
+    small(p('links.personal', to)),
+  ])
 }

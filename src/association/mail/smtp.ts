@@ -3,6 +3,7 @@ import { setTimeout as wait } from 'node:timers/promises'
 import { domainToASCII } from 'node:url'
 import MailComposer from 'nodemailer/lib/mail-composer'
 import SMTPConnection from 'nodemailer/lib/smtp-connection'
+import { htmlOf, textOf } from './body.ts'
 import type { Trouble } from './data.ts'
 import type { MailServer } from './mail-server.ts'
 import type { Mail } from './mail.ts'
@@ -30,17 +31,23 @@ const inEnvelope = (address: string): string =>
 
 const calendarType = 'text/calendar; charset=utf-8; method=PUBLISH'
 
-const compose = ({ from, to, subject, text, calendar, papers = [] }: Mail, sender: string): Promise<Buffer> =>
+const compose = (
+  { from, to, subject, language, body, calendar, papers = [] }: Mail,
+  sender: string,
+): Promise<Buffer> =>
   new MailComposer({
     from: { name: from, address: sender },
-    ...{ to, subject, text },
+    to,
+    subject,
+    text: textOf(body),
+    html: htmlOf(body, subject, language),
     // Keeps notes of absence from coming back, which would quote the link.
     headers: { 'Auto-Submitted': 'auto-generated', 'X-Auto-Response-Suppress': 'OOF, AutoReply' },
     attachments: [
       ...(calendar ? [{ filename: 'meeting.ics', content: calendar, contentType: calendarType }] : []),
-      ...papers.map(({ name, body }) => ({
+      ...papers.map(({ name, body: content }) => ({
         filename: `${name.replace(/\.pdf$/i, '').replace(/[/\\]/g, '-')}.pdf`,
-        content: body,
+        content,
         contentType: 'application/pdf',
       })),
     ],

@@ -32,7 +32,7 @@ export async function writeMail(
   const { meeting, holder } = errand
   const notice = await readNotice(sql, meeting)
   if (errand.type === 'news') return newsMail(notice, holder, errand.news, base)
-  if (errand.type === 'minutes') return mailTo(notice, holder, 'minutes', base)
+  if (errand.type === 'minutes') return await mailTo(sql, notice, holder, 'minutes', base)
   const { occasion, version } = errand
   const papers = []
   if (attachesPapers(notice, occasion))
@@ -41,7 +41,7 @@ export async function writeMail(
       for await (const piece of readPaper(sql, paper)) pieces.push(piece)
       papers.push({ name: paper.name, body: Buffer.concat(pieces) })
     }
-  const mail = { ...mailTo(notice, holder, occasion, base), papers }
+  const mail = { ...(await mailTo(sql, notice, holder, occasion, base)), papers }
   if (notice.vote) return mail
   return {
     ...mail,

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import type { Mailing, MailPreview } from '../../../../association/invitations/data.ts'
+import { looks } from '../../../../association/mail/data.ts'
 import { useAnswer } from '../api.ts'
 import { Fault } from '../controls.tsx'
 import { t } from './texts.ts'
@@ -15,7 +16,19 @@ export function Preview({ path, whom }: { path: string; whom: Whom }): JSX.Eleme
     <div class="mail" role="region" aria-label={t('preview')} aria-busy={isLoading} tabIndex={0}>
       <Fault>{fault}</Fault>
       <b dir="auto">{data?.subject}</b>
-      <p dir="auto">{data?.text}</p>
+      <div style={looks.mail}>
+        {data?.paragraphs.map((lines, n) => (
+          <div key={n} style={looks.paragraph}>
+            {lines.map(({ look, text }, m) => (
+              <div key={m}>
+                <div dir="auto" style={looks[look]}>
+                  {text}
+                </div>
+              </div>
+            ))}
+          </div>
+        ))}
+      </div>
     </div>
   )
 }

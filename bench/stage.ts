@@ -31,6 +31,8 @@ const floors = {
   topicFloor: 'bench/topic/floor.ts',
   relayFloor: 'bench/relay-floor.ts',
   socketIo: 'bench/presence/socketio.ts',
+  plainSocketIo: 'bench/presence/plain-socketio.ts',
+  writeFloor: 'bench/topic/write-floor.ts',
 }
 const peerLog = 'peer.log'
 const collects = './bench/collect.js'

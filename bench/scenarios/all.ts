@@ -18,7 +18,7 @@ import { history } from './history.ts'
 import { hotRoom } from './hot-room.ts'
 import { idle } from './idle.ts'
 import { joinStorm } from './join-storm.ts'
-import { longVote, unseenVotes } from './long-vote.ts'
+import { answers, longVote, unseenVotes } from './long-vote.ts'
 import { manyRooms } from './many-rooms.ts'
 import { memory } from './memory.ts'
 import { minutes } from './minutes.ts'
@@ -40,6 +40,7 @@ import { restart } from './restart.ts'
 import { secretVote } from './secret-vote.ts'
 import { start } from './start.ts'
 import { takeover } from './takeover.ts'
+import { presenceSend, topicPublish } from './posts.ts'
 import { topics } from './topic.ts'
 import { turns } from './turns.ts'
 import { vote } from './vote.ts'
@@ -70,6 +71,8 @@ export const usualScenarios = (stress = defaultStress): Scenario[] => [
   documentRate,
   documentSize,
   ...topics,
+  topicPublish,
+  presenceSend,
   presenceCrowd,
   presenceEvents,
   presenceLoss,
@@ -92,6 +95,7 @@ export const onlyNamed: readonly Scenario[] = [
   ...evenings,
   minutes,
   longVote,
+  answers,
   unseenVotes,
   papers,
   ...attacks,

@@ -8,7 +8,7 @@ import { answersOf, election, type LongVote, makeLongVote, motion } from '../../
 import { runPlenum } from '../../test/support/server.ts'
 import { until } from '../../test/support/until.ts'
 import { Meter } from '../assembly/meter.ts'
-import { heldBytes, peakBytes } from '../process.ts'
+import { cpuSeconds, heldBytes, peakBytes } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
 import { shortened, sized } from '../size.ts'
 import type { Stage } from '../stage.ts'
@@ -154,6 +154,38 @@ export const longVote: Scenario = {
         { name: 'last minute: not confirmed', value: rush.refused, atMost: 0 },
       ],
       lost: rush.lost + small.lost + large.lost,
+      repeated: 0,
+    }
+  },
+}
+
+export const answers: Scenario = {
+  name: 'answers',
+  about: '2,000 members send their answers to 10 questions; the first half is not measured',
+  async play(stage) {
+    const club = await openClub(stage)
+    const { vote, members } = await openVote(club, [], 2 * sizes.small)
+    const cast = (some: number[]): Promise<unknown> =>
+      pLimit(20).map(some, (member, n) => vote.cast(member, ...choicesOf(n)))
+    await cast(members.slice(0, sizes.small))
+    const meter = await Meter.open(stage.sql, [club.plenum.pid])
+    let serverSeconds = 0
+    for (let from = sizes.small; from < members.length; from += 100) {
+      await stage.passTurn()
+      const before = cpuSeconds(club.plenum.pid)
+      await meter.measure('votes', () => cast(members.slice(from, from + 100)))
+      serverSeconds += cpuSeconds(club.plenum.pid) - before
+    }
+    const [{ stored }] = await club.db.sql<
+      [{ stored: number }]
+    >`select count(*)::int stored from plenum.written_vote`
+    return {
+      figures: {
+        'cpu ms a member, with PostgreSQL': ((meter.costs.get('votes')?.cpu ?? NaN) * 1000) / sizes.small,
+        'cpu ms a member, the server alone': (serverSeconds * 1000) / sizes.small,
+      },
+      goals: [],
+      lost: members.length * questions.length - stored,
       repeated: 0,
     }
   },

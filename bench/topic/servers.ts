@@ -159,10 +159,14 @@ async function startPushpin(): Promise<TopicServer> {
 }
 
 /** Posts to a server on this machine, in order. */
-function poster(port: number, path: string): (body: string) => void {
+export function poster(
+  port: number,
+  path: string,
+  headers: Record<string, string> = {},
+): (body: string) => void {
   const agent = new Agent({ keepAlive: true, maxSockets: 1 })
   return (body) => {
-    request({ agent, port, path, method: 'POST' }, (response) => response.resume()).end(body)
+    request({ agent, port, path, headers, method: 'POST' }, (response) => response.resume()).end(body)
   }
 }
 

@@ -28,10 +28,10 @@ export const endpointOf = (port: number, pattern: string): Endpoint => ({
 let lastNumber = 0
 
 /** Creates `count` messages, rotating through the topics. */
-export const say = (count: number, topics = 1): Publication[] =>
+export const say = (count: number, topics = 1, length = bodyLength): Publication[] =>
   Array.from({ length: count }, () => [
     `org.example.${lastNumber % topics}.end`,
-    stampedBody(++lastNumber, bodyLength),
+    stampedBody(++lastNumber, length),
   ])
 
 export type Served = TopicServer & Readonly<{ plenum: Plenum; bus: Bus }>
@@ -89,9 +89,9 @@ export type Round = Count & { lost: number; cpu: number; perDelivery: number }
 export async function talk(
   server: TopicServer,
   readers: Readers,
-  given: { perSecond: number; count: number; topics?: number; except?: number },
+  given: { perSecond: number; count: number; topics?: number; except?: number; length?: number },
 ): Promise<Round> {
-  const { perSecond, count, topics = 1, except = 0 } = given
+  const { perSecond, count, topics = 1, except = 0, length } = given
   await readers.measure()
   const used = (): number => server.pids.reduce((sum, pid) => sum + cpuSeconds(pid), 0)
   const before = used()
@@ -102,7 +102,7 @@ export async function talk(
       perSecond * seconds,
       Math.floor(((performance.now() - begun) / 1000) * perSecond) + 1,
     )
-    for (; said < due; said++) for (const [topic, body] of say(1, topics)) server.publish(topic, body)
+    for (; said < due; said++) for (const [topic, body] of say(1, topics, length)) server.publish(topic, body)
     await wait(1)
   }
   await wait(shortened(300))

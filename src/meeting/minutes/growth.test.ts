@@ -11,6 +11,7 @@ import { openRecord, readHead } from '../store/record.ts'
 import { doors } from '../../doors.ts'
 import { writeStays } from '../store/assembly.ts'
 import { readFacts } from '../store/minutes-facts.ts'
+import { readPage } from '../store/page.ts'
 import { sealRecord } from '../store/seals.ts'
 
 const once = (work) => work()
@@ -114,6 +115,37 @@ test('the minutes and the record read each row a few times, however large the me
     await sql`rollback`
   }
   assert.deepEqual(tooMany, [])
+})
+
+test('pages of the history and of the attendees do not each read all the rest', async (t) => {
+  const sql = await openTables(t)
+  const [members, lines] = [10_000, 20_001]
+  // Autovacuum sees nothing of an open transaction.
+  await sql`begin`
+  await prepare(sql, members)
+  await hold(sql, members, 2)
+  const [{ newest }] = await sql`select max(id) newest from membership_meetingmessagelog`
+  for (const from of ['oldest', 'aligned']) {
+    const [before, ids] = [await rowsRead(sql), []]
+    for (let [after, upTo, full] = [0, newest, true]; full;) {
+      const page = await readPage(sql, 1, { after, upTo, from, reading: 'all', hasCodes: false })
+      const found = JSON.parse(`[${page.json}]`).map(({ id }) => id)
+      ids.push(...found)
+      full = page.full
+      if (from === 'oldest') after = page.last
+      else upTo = found[0] - 1
+    }
+    assert.deepEqual([ids.length, new Set(ids).size], [lines, lines])
+    const each = ((await rowsRead(sql)) - before) / lines
+    assert.ok(each < 12, `${from}: ${each} rows for each line`)
+  }
+  const record = await openRecord(sql, once, 1)
+  const [before, attendees] = [await rowsRead(sql), []]
+  for await (const page of record.attendees()) attendees.push(...page)
+  assert.equal(attendees.length, members)
+  const each = ((await rowsRead(sql)) - before) / members
+  assert.ok(each < 12, `${each} rows for each attendee`)
+  await sql`rollback`
 })
 
 test('the stays of arriving members are stored without reading all others for each', async (t) => {

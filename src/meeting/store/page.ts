@@ -6,6 +6,7 @@ import { isLeftOut, saidOf, storedCode } from './line-codes.ts'
 
 /** How many lines, and about how many bytes of them, are read at once. */
 const page = { lines: 500, bytes: 64 * 1024 }
+const nearIds = 8 * page.lines
 
 /** The lines with ids above `after` and up to `upTo`. */
 export type PageQuery = Readonly<{
@@ -29,6 +30,31 @@ const alignment = (sql: ISql): PendingQuery<Row[]> => sql`
       select count(*) lines, max(id)::bigint high, floor(log(2, greatest(1, min(id) # max(id))))::int bits
       from found where bytes_before < ${page.bytes}) fitting)`
 
+const orderOf = (sql: ISql, { from }: PageQuery): PendingQuery<Row[]> =>
+  from === 'oldest' ? sql`id` : sql`id desc`
+
+/**
+ * Until its statistics know of a meeting, PostgreSQL would sort all its lines for each page. So the nearest ids are read by
+ * the primary key, and the planner gets a choice only if they do not fill the page.
+ */
+function nextLines(sql: ISql, meeting: number, query: PageQuery): PendingQuery<Row[]> {
+  const { after, upTo, reading, from } = query
+  const wanted = (): PendingQuery<Row[]> => sql`meeting_id = ${meeting}
+    ${reading === 'all' ? sql`` : sql`and (sender_id is not null or not ${isLeftOut(sql, reading)})`}
+    order by ${orderOf(sql, query)} limit ${page.lines}`
+  const [low, high] =
+    from === 'oldest' ? [after, Math.min(upTo, after + nearIds)] : [Math.max(after, upTo - nearIds), upTo]
+  const near = sql`
+    select * from (select * from membership_meetingmessagelog where id > ${low} and id <= ${high}
+      order by ${orderOf(sql, query)} offset 0) l where ${wanted()}`
+  if (upTo - after <= nearIds) return near
+  return sql`
+    with near as materialized (${near})
+    select * from near where (select count(*) from near) = ${page.lines}
+    union all (select * from membership_meetingmessagelog l
+      where (select count(*) from near) < ${page.lines} and id > ${after} and id <= ${upTo} and ${wanted()})`
+}
+
 /**
  * Reads a page of a meeting's record, in id order. `json` is the lines' comma-separated `message` data, `last` the
  * highest id covered, and `full` says that there may be more.
@@ -36,16 +62,14 @@ const alignment = (sql: ISql): PendingQuery<Row[]> => sql`
 export async function readPage(
   sql: ISql,
   meeting: number,
-  { after, upTo, reading, hasCodes, from }: PageQuery,
+  query: PageQuery,
 ): Promise<{ json: string; last: number; full: boolean }> {
-  const order = from === 'oldest' ? sql`id` : sql`id desc`
+  const { upTo, hasCodes, from } = query
   const [row] = await sql<{ json: string | null; last: number | null; lines: number; found: number }[]>`
     with found as (
       select *, row_number() over w n, sum(octet_length(message)) over w - octet_length(message) bytes_before
-      from (select * from membership_meetingmessagelog l
-        where meeting_id = ${meeting} and id > ${after} and id <= ${upTo}
-          ${reading === 'all' ? sql`` : sql`and (sender_id is not null or not ${isLeftOut(sql, reading)})`} order by ${order} limit ${page.lines}) l
-      window w as (order by ${order}))
+      from (${nextLines(sql, meeting, query)}) l
+      window w as (order by ${orderOf(sql, query)}))
     select string_agg(row_to_json(line)::text, ',' order by line.id) json, max(line.id) last, count(*)::int lines,
       (select count(*)::int from found) found
     from (
@@ -55,8 +79,11 @@ export async function readPage(
         case when l.sender_id is null then regexp_replace(l.message, ${directionMarks}, '', 'g') else l.message end message
         ${hasCodes ? sql`, ${storedCode(sql)} said` : sql``}
       from found l
-        left join membership_member p on p.user_id = l.sender_id
-        left join membership_membermeetingkey k on k.meeting_id = ${meeting} and k.member_id = l.sender_id
+        left join lateral (select fullname from membership_member where user_id = l.sender_id offset 0) p on true
+        -- With an equal sign the planner may read all of the meeting's keys for each line.
+        left join lateral (select id from membership_membermeetingkey
+          where (member_id, meeting_id) between (l.sender_id, ${meeting}) and (l.sender_id, ${meeting})
+            and member_id = l.sender_id offset 0) k on true
       where l.bytes_before < ${page.bytes} ${from === 'aligned' ? alignment(sql) : sql``}) line`
   const { json = null, last = null, lines = 0, found = 0 } = row ?? {}
   const full = lines === page.lines || lines < found

@@ -116,13 +116,9 @@ export async function openRecord(sql: Sql, read: Retry, meeting: number): Promis
     head,
     async *attendees() {
       if (from === null) return
-      let after = { name: '', id: 0 }
-      for (;;) {
-        const { attendees, last } = await read(() => readAttendees(sql, meeting, { from, finished }, after))
-        if (attendees.length > 0) yield attendees
-        if (!last) return
-        after = last
-      }
+      const ids = await read(() => orderAttendees(sql, meeting, from, finished))
+      for (let at = 0; at < ids.length; at += page.attendees)
+        yield await read(() => readAttendees(sql, meeting, ids.slice(at, at + page.attendees)))
     },
     async *polls() {
       if (from === null) return
@@ -228,29 +224,29 @@ const attended = (sql: ISql, from: PendingQuery<Row[]>, to: PendingQuery<Row[]>)
   a.attended_at is not null
   or (a.entered_at <= coalesce(${to}, 'infinity') and coalesce(a.left_at, 'infinity') >= ${from}))`
 
-/** `last` is null if there are no more attendees. */
-async function readAttendees(
+/** No index has the order of the names, so they are sorted once for all pages. */
+async function orderAttendees(
   sql: Sql,
   meeting: number,
-  { from, finished }: { from: string; finished: string | null },
-  after: { name: string; id: number },
-): Promise<{ attendees: RecordAttendee[]; last: { name: string; id: number } | null }> {
+  from: string,
+  finished: string | null,
+): Promise<number[]> {
+  const [{ ids }] = await sql<[{ ids: number[] | null }]>`
+    select json_agg(a.member_id order by coalesce(p.fullname, ''), a.member_id) ids
+    from plenum.attendance a left join membership_member p on p.user_id = a.member_id
+    where a.meeting_id = ${meeting} and ${attended(sql, sql`${from}::text::timestamptz`, sql`${finished}::text::timestamptz`)}`
+  return ids ?? []
+}
+
+async function readAttendees(sql: Sql, meeting: number, ids: number[]): Promise<RecordAttendee[]> {
   const rows = await sql<RecordAttendee[]>`
-    select a.member_id id, p.fullname as name, ${proxyOf(sql)} proxy
-    from plenum.attendance a
-      left join membership_member p on p.user_id = a.member_id
-    where a.meeting_id = ${meeting} and (coalesce(p.fullname, ''), a.member_id) > (${after.name}::text, ${after.id}::bigint)
-      and ${attended(sql, sql`${from}::text::timestamptz`, sql`${finished}::text::timestamptz`)}
-    order by coalesce(p.fullname, ''), a.member_id limit ${page.attendees}`
-  const last = rows.length === page.attendees ? rows.at(-1) : undefined
-  return {
-    attendees: rows.map(({ id, name, proxy }) => ({
-      id,
-      name: name && withoutDirections(name),
-      proxy: proxy && withoutDirections(proxy),
-    })),
-    last: last ? { name: last.name ?? '', id: last.id } : null,
-  }
+    select a.member_id id, (select fullname from membership_member where user_id = a.member_id) as name, ${proxyOf(sql)} proxy
+    from (select ${meeting}::bigint meeting_id, * from unnest(${ids}::bigint[]) with ordinality i(member_id, n)) a order by n`
+  return rows.map(({ id, name, proxy }) => ({
+    id,
+    name: name && withoutDirections(name),
+    proxy: proxy && withoutDirections(proxy),
+  }))
 }
 
 /** Reads a page from the position `at` on. The following one begins at `next`. */

@@ -35,6 +35,7 @@ export function elementTexts(json: string): string[] {
 
 /** Drops white space and needless escapes, as JSON.stringify would, and leaves the numbers as they were written. */
 export function compact(json: string): string {
+  if (!/[\s\\]/.test(json)) return json
   return json.replaceAll(/"[^"\\]*(?:\\.[^"\\]*)*"|\s+/g, (found) => {
     if (!found.startsWith('"')) return ''
     return found.includes('\\') ? JSON.stringify(JSON.parse(found)) : found

@@ -80,7 +80,7 @@ export class Reach {
    * to another node after a lookup would miss it, and be told that it had missed nothing.
    */
   async send(event: Omit<Sending, 'id'>): Promise<Sent & { silent: number }> {
-    const sending = { ...event, id: `${this.#network.number}.${++this.sent}` }
+    const sending = { id: `${this.#network.number}.${++this.sent}`, ...event }
     const [own, { answers, silent }] = await Promise.all([
       this.#send(sending),
       this.#network.ask(

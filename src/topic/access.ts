@@ -1,4 +1,5 @@
-import { importKey, type JwtKey, verifyJwt } from '../edge/tokens/jwt.ts'
+import { importKey, type JwtKey, type Refused, type Verified, verifyJwt } from '../edge/tokens/jwt.ts'
+import { hashOf } from '../edge/tokens/secret.ts'
 import { isRejection } from '../hub/rejection.ts'
 import { matches, parseGrant, type Pattern } from './pattern.ts'
 
@@ -31,6 +32,7 @@ export class Access {
   readonly #options: AccessOptions
   readonly #key: JwtKey | null
   readonly #onRefused: (reason: string) => void
+  #last: { hash: string; claims: Verified['claims'] } | null = null
 
   private constructor(options: AccessOptions, key: JwtKey | null, onRefused: (reason: string) => void) {
     this.#onRefused = onRefused
@@ -56,7 +58,7 @@ export class Access {
     const { open, publishable } = this.#options
     if (!this.#key) return { read: null, publish: publishable, leftMs: null }
     if (token === null) return { read: open, publish: [], leftMs: null }
-    const verified = await verifyJwt(token, this.#key)
+    const verified = await this.#verify(token, this.#key)
     if ('refused' in verified) return this.#refuse(verified.refused)
     const { topics, publish } = verified.claims
     const read = readGrants(topics)
@@ -66,6 +68,17 @@ export class Access {
         `the ${read ? 'publish' : 'topics'} of the token is not a list of at most ${maxGrants} patterns`,
       )
     return { read: [...open, ...read], publish: written, leftMs: verified.leftMs }
+  }
+
+  /** An application sends the same token with each message, and checking it again would cost more than the request. */
+  async #verify(token: string, key: JwtKey): Promise<Verified | Refused> {
+    const hash = hashOf(token)
+    const { claims } = this.#last?.hash === hash ? this.#last : {}
+    const leftMs = Number(claims?.['exp']) * 1000 - Date.now()
+    if (claims && leftMs > 0) return { claims, leftMs }
+    const verified = await verifyJwt(token, key)
+    if ('claims' in verified) this.#last = { hash, claims: verified.claims }
+    return verified
   }
 
   #refuse(reason: string): null {

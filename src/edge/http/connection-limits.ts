@@ -105,12 +105,10 @@ export class ConnectionLimits {
     const pending = this.#pending.get(socket)
     if (!pending) return
     this.#pending.delete(socket)
-    this.#pending.set(socket, {
-      ...pending,
-      since: this.#clock(),
-      asking,
-      progress: progress ?? pending.progress,
-    })
+    this.#pending.set(socket, pending)
+    pending.since = this.#clock()
+    pending.asking = asking
+    pending.progress = progress ?? pending.progress
   }
 
   /** Why another websocket from `address` must be refused; null if it is allowed. */

@@ -38,8 +38,9 @@ export const isNavigation = (c: Context): boolean =>
 
 /** Puts a notice in place of a refusal in JSON, if a person has come to an address for programs. */
 export function spareFromJson(c: Context): void {
-  const { status, headers } = c.res
-  if (status < 400 || !headers.get('content-type')?.startsWith('application/json')) return
+  const { status } = c.res
+  // Reading the headers makes the adapter build them, so the status comes first.
+  if (status < 400 || !c.res.headers.get('content-type')?.startsWith('application/json')) return
   // Some libraries accept HTML unless they are told otherwise. A browser sends no token by itself.
   if (!isNavigation(c) || /^bearer /i.test(c.req.header('authorization') ?? '')) return
   const name = status === 429 || status === 503 ? status : status >= 500 ? 500 : 426

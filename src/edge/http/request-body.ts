@@ -76,9 +76,15 @@ export async function readBody(c: Context, maxBytes: number, sender: Sender): Pr
   const limit = sender === 'stranger' ? Math.min(maxBytes, freeBytes) : maxBytes
   const bytes = Number(request.headers['content-length'] ?? limit)
   if (bytes > limit) return null
+  // A body that came in one packet with its head is parsed only after the route has begun.
+  if (request.readableLength < bytes) await Promise.resolve()
   // What has arrived whole is taken even if its sender has given up waiting.
-  if ('content-length' in request.headers && bytes <= freeBytes && request.readableLength === bytes)
-    return (request.read(bytes) as Buffer | null) ?? Buffer.alloc(0)
+  if ('content-length' in request.headers && bytes <= freeBytes && request.readableLength === bytes) {
+    const whole = (request.read(bytes) as Buffer | null) ?? Buffer.alloc(0)
+    // The adapter sets timers for a request that has not ended by its response.
+    request.resume()
+    return whole
+  }
   setSending(c, true)
   const body = await collect(c, bytes, sender).catch(() => null)
   setSending(c, false)

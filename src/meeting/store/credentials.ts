@@ -110,6 +110,20 @@ export async function findCredentials(
   })
 }
 
+type KeyHolder = Pick<Credential, 'meeting' | 'id' | 'name' | 'admin' | 'banned'>
+
+/** The part of a credential that a request over HTTP needs. Planning the query for the whole costs more than most requests. */
+export async function findKeyHolder(sql: ISql, meeting: number, key: string): Promise<KeyHolder | null> {
+  const [row] = await sql<KeyHolder[]>`
+    select k.meeting_id meeting, k.member_id id, p.fullname as name,
+      exists (select from membership_meeting_meetingadmins a where a.meeting_id = k.meeting_id and a.member_id = k.member_id) as admin,
+      exists (select from plenum.ban b where b.meeting_id = k.meeting_id and b.member_id = k.member_id) banned
+    from (select * from membership_membermeetingkey where meeting_id = ${meeting}::bigint and key = ${key} limit 1) k
+      join membership_meeting m on m.id = k.meeting_id and m.meetingtype = 1
+      join membership_member p on p.user_id = k.member_id`
+  return row ? { ...row, name: withoutDirections(row.name) } : null
+}
+
 /** The member of a booth's credential: nobody. */
 const nobody = -1
 

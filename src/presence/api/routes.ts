@@ -82,7 +82,7 @@ export function apiRoutes(deps: ApiDeps): Hono {
       throw new HttpError(400, `Event too long, at most ${maxEvent} bytes`)
     const targets = to ?? (user === undefined ? null : [{ user, client }])
     if (!targets) throw new HttpError(400, 'Invalid or no user')
-    const { service, domainOf } = c.var
+    const [service, domainOf] = [c.get('service'), c.get('domainOf')]
     return c.json(
       await service.reach.send({ domain: domainOf(domain), targets, event, except, confirmMs: confirm }),
     )

@@ -11,7 +11,7 @@ import type { Caller } from '../../../edge/http/remote.ts'
 import { findPass } from '../../../secretariat/passes.ts'
 import type { Log } from '../../events.ts'
 import type { Credential } from '../../commands/attendance.ts'
-import { findCredentials } from '../../store/credentials.ts'
+import { findKeyHolder } from '../../store/credentials.ts'
 
 export type ReadersDeps = {
   sql: Sql
@@ -87,7 +87,7 @@ export class Readers {
   async #find(meeting: number, key: string): Promise<Reader | null> {
     const { sql } = this.#deps
     const lookUp = <T>(query: () => Promise<T>): Promise<T> => this.#keys(() => this.#retry(query))
-    const [credential] = await lookUp(() => findCredentials(sql, [{ meeting, key }]))
+    const credential = await lookUp(() => findKeyHolder(sql, meeting, key))
     if (credential) return credential.banned ? null : credential
     const pass = await lookUp(() => findPass(sql, meeting, key))
     if (!pass) return null

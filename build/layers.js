@@ -118,7 +118,7 @@ export const boundaries = [
       'association/members/{match,words}.ts',
       'belenios/{fault,is-archive,make-ballot,teller,teller-code,trustees,verify}.ts',
       'belenios/signed/{statements,teller}.ts',
-      'counting/{decimal,shares}.ts',
+      'counting/{decimal,majority,shares}.ts',
       'edge/{files/json-file,files/text-file,tokens/typed-code}.ts',
       'meeting/{assembly,long}/{data,presets}.ts',
       'meeting/documents/{minutes/verdict,record/line-words}.ts',

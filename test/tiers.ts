@@ -189,6 +189,7 @@ export const secondTier = {
     'test/page/minutes-print',
     'test/page/moksha-pages',
     'test/page/new-chair',
+    'test/page/new-vote',
     'test/page/old-phone',
     'test/page/organise-page',
     'test/page/organise-vote',

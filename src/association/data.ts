@@ -45,7 +45,7 @@ export type UpkeepData = Readonly<{
   restored: Readonly<{ since: string; isCopy: boolean }> | null
 }>
 
-export type Person = Readonly<{ id: number; name: string; number: string | null }>
+export type Person = Readonly<{ id: number; name: string; number: string | null; hasVote?: boolean }>
 
 export type MeetingSummary = Readonly<{
   id: number
@@ -70,6 +70,12 @@ export type MeetingSummary = Readonly<{
   unseen: readonly ('rules' | 'agenda')[]
   hasMinutes: boolean
 }>
+
+export const voteKinds = ['board', 'members', 'election'] as const
+export type VoteKind = (typeof voteKinds)[number]
+
+/** What a new vote begins with: the last vote of its kind that was sent, and the last meeting whose rules were checked. */
+export type Precedents = Readonly<Record<'vote' | 'meeting', number | null>>
 
 export type Paper = Readonly<{ id: number; item: number | null; name: string; bytes: number }>
 

@@ -206,6 +206,9 @@ const migrations: Migrations = {
   75: signatureColumns,
   76: reminderColumns,
   84: decisionTable,
+  88: `
+  -- What the organiser made it as. The next vote of that kind begins with its terms.
+  alter table plenum.long_vote add column made_as text check (made_as in ('board', 'members', 'election'))`,
 }
 
 const site: ForeignTables = {

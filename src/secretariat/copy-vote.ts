@@ -28,7 +28,7 @@ function withoutWithdrawn({ withdrawn, ...item }: Item): Omit<Item, 'withdrawn'>
  */
 export async function copyVotePlan(tx: ISql, from: number, to: number, wasHeld: boolean): Promise<void> {
   await tx`
-    update plenum.long_vote l set text = source.text, terms = source.terms,
+    update plenum.long_vote l set text = source.text, terms = source.terms, made_as = source.made_as,
       nominations_until = case when source.nominations_until is not null then m.dateandtime end
     from plenum.long_vote source, membership_meeting m where source.meeting_id = ${from} and l.meeting_id = ${to} and m.id = ${to}`
   const items = await tx<Item[]>`

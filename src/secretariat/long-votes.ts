@@ -9,6 +9,10 @@ export async function makeLong(tx: ISql, id: number): Promise<void> {
   await tx`update plenum.details set unseen = '{}' where meeting_id = ${id}`
 }
 
+export async function storeKind(tx: ISql, id: number, kind: string): Promise<void> {
+  await tx`update plenum.long_vote set made_as = ${kind} where meeting_id = ${id}`
+}
+
 /** `exists`: the clocks do not skip that time. `fits`: it is in the future, after opening and nominations, and within the limit. */
 type EndChecks = Readonly<{ exists: boolean; fits: boolean }>
 

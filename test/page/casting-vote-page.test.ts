@@ -5,7 +5,7 @@ import { openAssociation } from '../support/association.ts'
 import { launchChromium, noChromium, openPage } from '../support/browser.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { makeLongVote } from '../support/long-vote.ts'
-import { field, link, see, tick, voteOn, write } from '../support/organise-vote.ts'
+import { field, link, see, tick, voteOn, write, unfold } from '../support/organise-vote.ts'
 import { scrollAndPress } from '../support/preparing.ts'
 import { assertAtTop, lookAgain, reach } from '../support/vote-page.ts'
 
@@ -67,14 +67,15 @@ test(
     const browser = await launchChromium()
     t.after(() => browser.close())
     const page = await club.visit(t, browser, 'meetings', { viewport: laptop })
-    await press(link(page, 'A vote without a meeting'))
-    await write(field(page, 'Title'), 'A boat')
-    await write(field(page, 'Question'), 'Buy a boat?')
+    await press(link(page, 'New…'))
+    await press(link(page, 'A members’ vote'))
+    await unfold(page, 'terms')
+    await write(field(page, 'What is proposed?'), 'Buy a boat?')
     await tick(page, 'In charge of the vote', 'Ada Müller')
     await scrollAndPress(page.getByText('The majorities of your statutes'))
     await scrollAndPress(page.getByText('The chair has no vote of their own'))
     await see(page, 'casting-rule')
-    await press(button(page, 'Continue'))
+    await press(button(page, 'Preview the invitation'))
     await assertInSight(page.getByText('Ada Müller is in the chair, and by the rules has no vote'))
     await see(page, 'casting-check')
     const { questions } = await (await voteOn(club, page)).desk()

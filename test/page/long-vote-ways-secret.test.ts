@@ -10,7 +10,6 @@ import { openMailServer, trustingMail } from '../support/mail-server.ts'
 import {
   addressOf,
   assertMinutes,
-  confirmMails,
   field,
   link,
   mailTo,
@@ -18,6 +17,8 @@ import {
   refresh,
   see,
   tick,
+  sendDraft,
+  unfold,
   voteOn,
   write,
 } from '../support/organise-vote.ts'
@@ -45,10 +46,10 @@ suite('the organiser’s pages of a secret vote without a meeting', { skip }, as
   after(() => browser.close())
 
   test('a secret election has three tellers, of whom one is replaced and two count, and its archive verifies', async (t) => {
-    const page = await club.visit(t, browser, 'vote/new', { viewport: laptop, timezoneId: 'UTC' })
+    const page = await club.visit(t, browser, 'vote/new/election', { viewport: laptop, timezoneId: 'UTC' })
+    await unfold(page, 'question', 'terms')
     await write(field(page, 'Title'), 'Captain 2027')
-    await write(field(page, 'Question'), 'Election of the captain')
-    await pick(field(page, 'Kind of question'), 'An election of persons')
+    await write(field(page, 'What is the election for?'), 'Election of the captain')
     await write(field(page, 'Names, one a line'), 'Fay\nGus')
     await tick(page, 'In charge of the vote', 'Ada Müller')
     await pick(page.getByLabel('Open or secret'), 'Secret')
@@ -56,18 +57,17 @@ suite('the organiser’s pages of a secret vote without a meeting', { skip }, as
     await write(page.getByLabel('Least number of ballots'), '3')
     await picture(page, 'organise-vote-secret-least')
     await tick(page, 'The tellers', 'Dora Holm', 'Ben Okafor')
-    await press(button(page, 'Continue'))
+    await press(button(page, 'Preview the invitation'))
     await assertInSight(page.getByRole('alert').getByText('more than are needed for the count'))
     await tick(page, 'The tellers', 'Cem Yılmaz', 'Eve Lind')
-    await press(button(page, 'Continue'))
+    await press(button(page, 'Preview the invitation'))
     await assertInSight(page.getByRole('alert').getByText('Choose more than half'))
     await picture(page, 'organise-vote-secret-minority')
     await tick(page, 'The tellers', 'Eve Lind')
-    await press(button(page, 'Continue'))
+    await press(button(page, 'Preview the invitation'))
     const people = new Electorate(await voteOn(club, page))
     const { vote } = people
-    await press(button(page, 'Send to 5 members'))
-    await confirmMails(page)
+    await sendDraft(page, 'Send to 5 members')
     await page.getByText('It cannot open until the tellers have made the key.').waitFor()
     await mailTo(smtp, 'Dora', /teller.*Captain 2027/)
     await people.step(ben, cem)
@@ -127,22 +127,22 @@ suite('the organiser’s pages of a secret vote without a meeting', { skip }, as
 
   test('a secret vote by unequal shares is refused among few, and warned of among many', async (t) => {
     const page = await club.visit(t, browser, 'vote/new', { viewport: smallPhone })
-    await write(field(page, 'Title'), 'Dividend')
+    await unfold(page, 'terms')
     await pick(page.getByLabel('Preset'), 'A UK company’s written resolution')
     await page.getByText('After Companies Act 2006').waitFor()
-    await write(field(page, 'Question'), 'Pay a dividend?')
+    await write(field(page, 'What is proposed?'), 'Pay a dividend?')
     await tick(page, 'In charge of the vote', 'Ada Müller')
     await pick(page.getByLabel('Open or secret'), 'Secret')
     await pick(page.getByLabel('Who holds the key'), 'The server alone holds the key')
     await page.getByText('could decrypt every ballot').waitFor()
-    await press(button(page, 'Continue'))
+    await press(button(page, 'Preview the invitation'))
     await page.getByText('With unequal shares and fewer than 30 voters').waitFor()
     await club.addMembers(Array.from({ length: 30 }, (_, n) => ({ name: `Owner ${n}` })))
-    await press(button(page, 'Continue'))
+    await press(button(page, 'Preview the invitation'))
     await page.getByText('Set the least number of ballots to 30 or more').waitFor()
     await write(page.getByLabel('Least number of ballots'), '30')
     await picture(page, 'organise-vote-secret-least-phone')
-    await press(button(page, 'Continue'))
+    await press(button(page, 'Preview the invitation'))
     await page.getByText('The totals of shares can give away how somebody voted').waitFor()
     await see(page, 'secret-weighed')
   })

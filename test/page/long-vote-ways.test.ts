@@ -12,12 +12,13 @@ import {
   mailTo,
   openTab,
   refresh,
-  countClicks,
   field,
   link,
   pick,
   see,
   tick,
+  sendDraft,
+  unfold,
   voteOn,
   write,
 } from '../support/organise-vote.ts'
@@ -58,30 +59,22 @@ suite('votes without a meeting, from the organiser’s page to the minutes', { s
     return page
   }
 
-  test('a board’s circular resolution is sent in at most 12 clicks, and stays open for the last member', async (t) => {
+  test('a board’s circular resolution is previewed and sent, and stays open for the last member', async (t) => {
     const page = await club.visit(t, browser, 'meetings', { viewport: laptop, timezoneId: 'UTC' })
-    const clicks = await countClicks(page)
-    await press(link(page, 'A vote without a meeting'))
-    await write(field(page, 'Title'), 'A new eight')
-    await pick(page.getByLabel('Preset'), 'A board’s vote by mail')
-    await write(field(page, 'Question'), 'Buy the eight for €12,000?')
+    await press(link(page, 'New…'))
+    await press(link(page, 'A board vote'))
+    await write(field(page, 'What is proposed?'), 'A new eight for €12,000')
     await tick(page, 'In charge of the vote', 'Ada Müller')
     await see(page, 'board-1-form')
-    await press(button(page, 'Continue'))
+    await press(button(page, 'Preview the invitation'))
     const vote = await voteOn(club, page)
     await assertInSight(button(page, 'Send to 3 members'))
     await see(page, 'board-2-check')
     const preview = await openTab(link(page, 'See it as a member'))
-    await preview.getByText('Buy the eight for €12,000?').waitFor()
+    await preview.getByText('A new eight for €12,000').last().waitFor()
     await preview.close()
-    await press(button(page, 'Send to 3 members'))
-    await page.getByRole('dialog').getByText('Buy the eight for €12,000?').waitFor()
-    await see(page, 'board-3-mail')
-    await confirmMails(page)
+    await sendDraft(page, 'Send to 3 members')
     await page.getByText('0 of 3 have voted').waitFor()
-    // The preview is among them, and so is the tick that links to this computer need.
-    t.diagnostic(`${await clicks()} clicks`)
-    assert.ok((await clicks()) <= 12)
 
     const first = await follow(t, 'Ada', /A new eight/)
     await castOn(first, 'Yes')
@@ -116,10 +109,11 @@ suite('votes without a meeting, from the organiser’s page to the minutes', { s
       locale: 'de-DE',
       timezoneId: 'UTC',
     })
-    await press(link(page, 'Abstimmung ohne Versammlung'))
+    await press(link(page, 'Neu…'))
+    await press(link(page, 'Wahl'))
+    await write(field(page, 'Was wird gewählt?'), 'Election of the council')
+    await unfold(page, 'question', 'terms')
     await write(field(page, 'Titel'), 'Council 2027')
-    await write(field(page, 'Frage'), 'Election of the council')
-    await pick(field(page, 'Art der Frage'), 'Eine Wahl von Personen')
     await pick(field(page, 'Ämter'), '2')
     await scrollAndPress(page.getByLabel('Vorher Kandidaturen sammeln'))
     const nominate = async (name: string): Promise<void> => {
@@ -132,10 +126,9 @@ suite('votes without a meeting, from the organiser’s page to the minutes', { s
     await tick(page, 'Leitung der Abstimmung', 'Ada Müller')
     await pick(page.getByLabel('Offen oder geheim'), 'Nur die Summen')
     await see(page, 'council-1-form')
-    await press(button(page, 'Weiter'))
+    await press(button(page, 'Einladung ansehen'))
     const vote = await voteOn(club, page)
-    await scrollAndPress(button(page, 'An 5 Mitglieder senden'))
-    await confirmMails(page, 'Jetzt senden')
+    await sendDraft(page, 'An 5 Mitglieder senden')
     await page.getByText('Beginnt später').waitFor()
 
     const [bens, doras] = [

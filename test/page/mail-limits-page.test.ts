@@ -56,11 +56,10 @@ suite('what the organiser sees of mails that do not reach members', { skip: noCh
     }
     await see(page, 'mail-form')
     await page.goto(`${club.origin}/organise#vote/${vote.id}`)
-    await scrollAndPress(button(page, 'Send to 4 members'))
+    await scrollAndPress(page.getByRole('checkbox'))
     await assertInSight(page.getByText(/Sending takes about 4 days\.\s+Voting ends on .* Not all mails/))
     await see(page, 'mail-asking')
-    await scrollAndPress(page.getByRole('dialog').getByRole('checkbox'))
-    await press(button(page, 'Send now'))
+    await press(button(page, 'Send to 4 members'))
     await button(page, 'Stop sending').waitFor()
     await vote.begin()
     await vote.desk('extension', { until: `${inHours(100)}:00Z` })

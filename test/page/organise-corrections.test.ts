@@ -5,7 +5,7 @@ import { launchChromium, noChromium, openPage } from '../support/browser.ts'
 import { makeElection } from '../support/election.ts'
 import { assertInSight, button, press, smallPhone } from '../support/in-sight.ts'
 import { answersOf, election, inHours, makeLongVote } from '../support/long-vote.ts'
-import { field, link, pick, see, voteOn, write } from '../support/organise-vote.ts'
+import { field, link, pick, see, voteOn, write, unfold } from '../support/organise-vote.ts'
 import { scrollAndPress } from '../support/preparing.ts'
 import { currentRuntime } from '../support/server.ts'
 import { assertAtTop } from '../support/vote-page.ts'
@@ -93,7 +93,8 @@ suite('corrections on the pages of a vote', { skip }, async () => {
     await write(page.getByRole('dialog').getByRole('textbox'), 'Wrong office')
     await see(page, 'correct-copy')
     await press(button(page.getByRole('dialog'), 'Call off and copy'))
-    await write(field(page, 'Question'), 'Secretary')
+    await write(field(page, 'What is the election for?'), 'Secretary')
+    await unfold(page, 'terms')
     await pick(field(page, 'Time to enter paper after the end'), '3 days')
     await press(button(page, 'Save'))
     const copy = await voteOn(club, page)

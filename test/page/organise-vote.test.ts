@@ -5,7 +5,7 @@ import { launchChromium, noChromium } from '../support/browser.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { election, inHours, makeLongVote, motion } from '../support/long-vote.ts'
 import { moveTime } from '../support/move-time.ts'
-import { field, link, pick, refresh, see, tick, voteOn, write } from '../support/organise-vote.ts'
+import { field, link, pick, refresh, see, tick, voteOn, write, unfold } from '../support/organise-vote.ts'
 import { radio, scrollAndPress } from '../support/preparing.ts'
 import { currentRuntime } from '../support/server.ts'
 
@@ -30,9 +30,11 @@ suite('the organiser’s pages of a vote without a meeting', { skip }, async () 
 
   test('each kind of question is stored as typed, and no refusal or reload loses anything', async (t) => {
     const page = await club.visit(t, browser, '', { viewport: smallPhone, timezoneId: 'America/Chicago' })
-    await scrollAndPress(link(page, 'A vote without a meeting'))
+    await press(link(page, 'New…'))
+    await press(link(page, 'A members’ vote'))
+    await unfold(page, 'question', 'voters', 'terms')
     const question = (n) => page.getByRole('region', { name: `Question ${n}` })
-    const next = button(page, 'Continue')
+    const next = button(page, 'Preview the invitation')
     const refusal = async (text): Promise<void> => {
       await press(next)
       await assertInSight(page.getByRole('alert').getByText(text))
@@ -40,7 +42,7 @@ suite('the organiser’s pages of a vote without a meeting', { skip }, async () 
     await write(field(page, 'Title'), 'Roof and caretaker')
     assert.equal(await page.getByRole('navigation', { name: 'First steps' }).count(), 0)
     await refusal('Question 1: Write the question.')
-    await write(field(question(1), 'Question'), 'Mend the roof?')
+    await write(field(question(1), 'What is proposed?'), 'Mend the roof?')
     await write(field(question(1), 'Who may not vote on this'), 'cem')
     await scrollAndPress(button(question(1), 'Cem Yılmaz'))
     await scrollAndPress(page.getByText('The majorities of your statutes'))
@@ -57,12 +59,14 @@ suite('the organiser’s pages of a vote without a meeting', { skip }, async () 
     await field(question(1), 'Majority').selectOption('statutes')
 
     await scrollAndPress(button(page, 'Add a question'))
-    await write(field(question(2), 'Question'), 'Mend the roof?')
+    await write(field(question(2), 'What is proposed?'), 'Mend the roof?')
+    await unfold(question(2), 'question')
     await pick(field(question(2), 'Kind of question'), 'A choice between answers')
     await write(field(question(2), 'Answers, one a line'), 'Slate\n\nTiles')
     await field(question(2), 'Majority').selectOption('statutes')
     await scrollAndPress(button(page, 'Add a question'))
-    await write(field(question(3), 'Question'), 'Caretaker')
+    await write(field(question(3), 'What is proposed?'), 'Caretaker')
+    await unfold(question(3), 'question')
     await pick(field(question(3), 'Kind of question'), 'An election of persons')
     await pick(field(question(3), 'How a ballot is marked'), 'Ranked: Schulze')
     await write(field(question(3), 'Names, one a line'), 'Eve\nFay')
@@ -83,7 +87,7 @@ suite('the organiser’s pages of a vote without a meeting', { skip }, async () 
     await page.reload()
     await page.getByText('This is what you typed last time').waitFor()
     await see(page, 'form-full')
-    await write(field(question(3), 'Question'), 'With what?')
+    await write(field(question(3), 'What is the question?'), 'With what?')
     await press(button(page, 'Save'))
     const vote = await voteOn(club, page)
     await button(page, 'Send by letter').waitFor()

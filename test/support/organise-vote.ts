@@ -47,6 +47,23 @@ export async function confirmMails(page: Page, yes = 'Send now'): Promise<void> 
   await button(page, /^(Stop sending|Versand stoppen)$/).waitFor({ state: 'detached' })
 }
 
+/** Sends a draft from its preview. The links of these tests lead to this computer, which takes a tick. */
+export async function sendDraft(page: Page, label: string): Promise<void> {
+  await scrollAndPress(page.locator('.caution [type=checkbox]'))
+  await press(button(page, label))
+  await page.locator('.caution [type=checkbox]').waitFor({ state: 'detached' })
+  await settled(page.getByRole('main'))
+  await button(page, /^(Stop sending|Versand stoppen)$/).waitFor({ state: 'detached' })
+}
+
+/** Presses "Change" at these sentences of a vote's form. */
+export async function unfold(
+  within: Page | Locator,
+  ...terms: ('question' | 'voters' | 'terms' | 'chairs')[]
+): Promise<void> {
+  for (const term of terms) await scrollAndPress(within.locator(`[data-term=${term}] > summary > u`))
+}
+
 /** Checks a view at both sizes, and takes pictures of its top and of all of it. */
 export async function see(page: Page, name: string): Promise<void> {
   const before = page.viewportSize()

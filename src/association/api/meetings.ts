@@ -1,6 +1,7 @@
 import * as v from 'valibot'
+import { storeKind } from '../../secretariat/long-votes.ts'
 import { readRules } from '../../secretariat/rules.ts'
-import type { Person } from '../data.ts'
+import { type Person, type Precedents, voteKinds } from '../data.ts'
 import { Id } from '../fields.ts'
 import { showChairsKey } from '../invitations/links.ts'
 import {
@@ -26,6 +27,7 @@ const NewFields = v.object({
   ...PlanFields.entries,
   copyOf: v.nullish(Id, null),
   rulesOf: v.nullish(Id, null),
+  madeAs: v.nullish(v.picklist(voteKinds)),
 })
 const VisitFields = v.object({
   to: v.union([
@@ -40,14 +42,29 @@ export function meetingRoutes({ sql, transaction, config }: ApiDeps): Api {
   api.get('/people', async (c) =>
     c.json(
       await sql<Person[]>`
-        select user_id id, fullname as name, number from membership_member join plenum.member on member_id = user_id
+        select user_id id, fullname as name, number, paiduntil >= ${today(sql)} "hasVote"
+        from membership_member join plenum.member on member_id = user_id
         where ${isMemberOn(sql, today(sql))} order by fullname, user_id`,
     ),
   )
   api.get('/meetings', async (c) => c.json(await listMeetings(sql)))
   api.post('/meetings', async (c) => {
-    const { copyOf, rulesOf, ...plan } = await readJson(c, NewFields)
-    return c.json({ id: await transaction((tx) => createMeeting(tx, plan, copyOf, rulesOf ?? copyOf)) })
+    const { copyOf, rulesOf, madeAs, ...plan } = await readJson(c, NewFields)
+    const made = await transaction(async (tx) => {
+      const id = await createMeeting(tx, plan, copyOf, rulesOf ?? copyOf)
+      if (madeAs) await storeKind(tx, id, madeAs)
+      return { id }
+    })
+    return c.json(made)
+  })
+  api.get('/precedents', async (c) => {
+    const { kind } = check(v.object({ kind: v.picklist(voteKinds) }), c.req.query())
+    const [found] = await sql<[Precedents]>`
+      select (select max(meeting_id)::int from plenum.long_vote where made_as = ${kind} and phase <> 'draft') vote,
+        (select m.id from membership_meeting m left join plenum.details d on d.meeting_id = m.id
+          where (m.state = 0 and 'rules' = any(d.unseen)) is not true and not exists (select from plenum.long_vote where meeting_id = m.id)
+          order by m.dateandtime desc, m.id desc limit 1) meeting`
+    return c.json(found)
   })
   api.get(meetingPath, async (c) => c.json(await readMeeting(sql, idOf(c, 'meeting'))))
   api.put(meetingPath, async (c) => {

@@ -57,6 +57,8 @@ export function Form({ action, submit, onSubmit, isPlain, beside, children }: Fo
           class={isPlain ? '' : 'main'}
           aria-disabled={action.isBusy}
           aria-busy={action.isBusy}
+          // The next form's button may be in the same place by the second click of a double click.
+          onClick={(event) => event.detail > 1 && event.preventDefault()}
         >
           {submit}
         </button>

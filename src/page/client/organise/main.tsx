@@ -45,9 +45,16 @@ function SignedIn({ place }: { place: string }): JSX.Element {
     dispatchEvent(new Event(signedOut))
   }
   const tools = data && (
-    <button type="button" class="quiet" onClick={() => leaving.run(leave)}>
-      {t('signOut')}
-    </button>
+    <>
+      {data.entitled > 0 && (
+        <a class="button main" href="#kinds">
+          {t('new')}
+        </a>
+      )}
+      <button type="button" class="quiet" onClick={() => leaving.run(leave)}>
+        {t('signOut')}
+      </button>
+    </>
   )
   return (
     <>

@@ -11,31 +11,36 @@ import { ownZone, ZoneField } from './zone-field.tsx'
 type Props = Pick<SectionProps, 'association'> & {
   /** Null for a new one. */
   meeting: MeetingData | null
+  /** The meeting that a new one is a copy of. */
+  source?: MeetingData | null
   /** The meetings from which a new one can be copied. */
   earlier?: readonly MeetingSummary[]
   onSaved: (id: number) => Promise<void>
 }
 
-export function MeetingForm({ association, meeting, earlier = [], onSaved }: Props): JSX.Element {
+export function MeetingForm({ association, meeting, source, earlier = [], onSaved }: Props): JSX.Element {
   const { data: people, fault } = useLoaded<Person[]>('/people')
   const action = useAction()
-  const { title = '', when = '', place = '', zone = association.zone ?? ownZone() } = meeting ?? {}
+  const known = meeting ?? source
+  const { title = '', place = '', zone = association.zone ?? ownZone() } = known ?? {}
   const last = earlier.find(({ unseen }) => !unseen.includes('rules'))
   const [plan, setPlan] = useState({
-    ...{ title, when, zone, place, call: meeting?.call ?? '', copyOf: null as number | null },
-    rulesOf: last?.id ?? null,
-    chairs: meeting?.chairs.map(({ id }) => id) ?? [],
-    members: meeting?.members ?? null,
+    ...{ title, when: meeting?.when ?? '', zone, place, call: known?.call ?? '', copyOf: source?.id ?? null },
+    rulesOf: (source ?? last)?.id ?? null,
+    chairs: known?.chairs.map(({ id }) => id) ?? [],
+    members: known?.members ?? null,
   })
   if (!people) return <Fault>{fault}</Fault>
-  const change = (some: Partial<typeof plan>): void => setPlan((known) => ({ ...known, ...some }))
+  const change = (some: Partial<typeof plan>): void => setPlan((before) => ({ ...before, ...some }))
   const typed = (name: 'title' | 'when' | 'place' | 'call') => ({
     value: plan[name],
     onInput: ({ currentTarget }: { currentTarget: HTMLInputElement }) =>
       change({ [name]: currentTarget.value }),
   })
   const save = async (): Promise<void> => {
-    if (!meeting) return await onSaved((await call<{ id: number }>('POST', '/meetings', plan)).id)
+    // The chairs of a copied meeting may have left since, or have been its guests.
+    const made = { ...plan, chairs: plan.chairs.filter((id) => people.some((one) => one.id === id)) }
+    if (!meeting) return await onSaved((await call<{ id: number }>('POST', '/meetings', made)).id)
     await call('PUT', `/meetings/${meeting.id}`, plan)
     await onSaved(meeting.id)
   }

@@ -173,6 +173,9 @@ function Overview({
             {t('board')}
           </a>
         )}
+        <a class="button" href={`#new/${id}`}>
+          {t('meeting.copyThis')}
+        </a>
         {state !== 'open' && (
           <Asking
             label={t('erase.meeting')}

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
-import type { MeetingSummary } from '../../../association/data.ts'
-import { useLoaded } from './api.ts'
+import { type MeetingData, type MeetingSummary, voteKinds } from '../../../association/data.ts'
+import { call, useLoaded } from './api.ts'
 import { Fault } from './controls.tsx'
 import { MeetingForm } from './meeting-form.tsx'
 import { Standing, Visit } from './meeting-parts.tsx'
@@ -11,17 +11,7 @@ export function Meetings(): JSX.Element {
   const { data: meetings, fault } = useLoaded<MeetingSummary[]>('/meetings')
   return (
     <>
-      <div class="spread">
-        <h2>{t('meetings')}</h2>
-        <div class="row">
-          <a class="button main" href="#new">
-            {t('meeting.new')}
-          </a>
-          <a class="button" href="#vote/new">
-            {t('vote.new')}
-          </a>
-        </div>
-      </div>
+      <h2>{t('meetings')}</h2>
       <Fault>{fault}</Fault>
       <ul class="stack">
         {meetings?.map((meeting) => (
@@ -46,8 +36,36 @@ export function Meetings(): JSX.Element {
   )
 }
 
-export function NewMeeting({ association, onChange }: SectionProps): JSX.Element {
-  const { data: earlier, fault } = useLoaded<MeetingSummary[]>('/meetings')
+export function Kinds(): JSX.Element {
+  return (
+    <>
+      <h2>{t('new.which')}</h2>
+      <ul class="entries">
+        {[...voteKinds, 'meeting' as const].map((kind) => (
+          <li key={kind}>
+            <div>
+              <a class="whole" href={kind === 'meeting' ? '#new' : `#vote/new/${kind}`}>
+                {t(`new.${kind}`)}
+              </a>
+              <p class="hint">{t(`new.${kind}.about`)}</p>
+            </div>
+          </li>
+        ))}
+      </ul>
+    </>
+  )
+}
+
+/** `copyOf` is 0 for a meeting that is no copy. */
+export function NewMeeting({
+  association,
+  onChange,
+  copyOf,
+}: SectionProps & { copyOf: number }): JSX.Element {
+  const { data, fault } = useLoaded('earlier', async () => ({
+    earlier: await call<MeetingSummary[]>('GET', '/meetings'),
+    source: copyOf ? await call<MeetingData>('GET', `/meetings/${copyOf}`) : null,
+  }))
   const open = async (id: number): Promise<void> => {
     await onChange()
     goTo(`meeting/${id}`)
@@ -56,11 +74,12 @@ export function NewMeeting({ association, onChange }: SectionProps): JSX.Element
     <>
       <h2>{t('meeting.new')}</h2>
       {association.entitled > 0 ? (
-        earlier ? (
+        data ? (
           <MeetingForm
             association={association}
             meeting={null}
-            earlier={earlier.filter(({ until }) => !until)}
+            source={data.source}
+            earlier={data.earlier.filter(({ until }) => !until)}
             onSaved={open}
           />
         ) : (

@@ -5,7 +5,7 @@ import { AssociationForm } from './association-form.tsx'
 import { CertificateWarning } from './certificate.tsx'
 import { type Place, Places } from './controls.tsx'
 import { Meeting } from './meeting.tsx'
-import { Meetings, NewMeeting } from './meetings.tsx'
+import { Kinds, Meetings, NewMeeting } from './meetings.tsx'
 import { Board } from './board.tsx'
 import { Members } from './members/index.tsx'
 import { goTo, type SectionProps } from './section.ts'
@@ -84,7 +84,9 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
         ) : section === 'board' ? (
           <Board onDone={() => goTo(id ? `meeting/${id}` : 'members')} />
         ) : section === 'new' ? (
-          <NewMeeting {...props} />
+          <NewMeeting key={id} {...props} copyOf={Number(id) || 0} />
+        ) : section === 'kinds' ? (
+          <Kinds />
         ) : section === 'meeting' ? (
           <Meeting key={id} {...props} id={Number(id) || 0} tab={tab} />
         ) : section === 'vote' ? (
@@ -97,7 +99,6 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
         {steps && (
           <p class="row others">
             {association.firstMeeting !== null && <a href="#meetings">{t('meetings')}</a>}
-            {association.entitled > 0 && section !== 'meetings' && <a href="#vote/new">{t('vote.new')}</a>}
             <a href="#settings">{t('settings')}</a>
           </p>
         )}

@@ -8,6 +8,32 @@ import { t } from './texts.ts'
 
 const megabyte = 1024 * 1024
 
+export async function addPaper(meeting: number, file: File, item = ''): Promise<{ id: number }> {
+  if (file.size > maxPaperMegabytes * megabyte)
+    throw new Refused('tooLarge', { megabytes: maxPaperMegabytes })
+  const query = new URLSearchParams({ name: file.name.slice(-200), ...(item && { item }) })
+  return await call('POST', `/meetings/${meeting}/papers?${query}`, file)
+}
+
+type ChooserProps = { look: string; label: string; isBusy?: boolean; onChoose: (files: File[]) => void }
+
+export function PaperChooser({ look, label, isBusy = false, onChoose }: ChooserProps): JSX.Element {
+  const chooser = useRef<HTMLInputElement>(null)
+  const take = ({ currentTarget }: { currentTarget: HTMLInputElement }): void => {
+    if (currentTarget.files?.length) onChoose([...currentTarget.files])
+    currentTarget.value = ''
+  }
+  const open = (): void => void (isBusy || chooser.current?.click())
+  return (
+    <>
+      <button type="button" class={look} aria-disabled={isBusy} aria-busy={isBusy} onClick={open}>
+        {isBusy ? t('busy') : label}
+      </button>
+      <input ref={chooser} hidden multiple type="file" accept=".pdf,application/pdf" onChange={take} />
+    </>
+  )
+}
+
 export function Papers({
   meeting,
   onChange,
@@ -33,17 +59,10 @@ export function Papers({
       </option>
     ))
   const action = useAction()
-  const chooser = useRef<HTMLInputElement>(null)
   const path = `/meetings/${meeting.id}/papers`
   const add = async (files: readonly File[], item = ''): Promise<void> => {
     for (const file of files) {
-      if (file.size > maxPaperMegabytes * megabyte)
-        throw new Refused('tooLarge', { megabytes: maxPaperMegabytes })
-      await call(
-        'POST',
-        `${path}?${new URLSearchParams({ name: file.name.slice(-200), ...(item && { item }) })}`,
-        file,
-      )
+      await addPaper(meeting.id, file, item)
       await onChange()
     }
   }
@@ -56,31 +75,15 @@ export function Papers({
       {isFixed && <p>{t(hasEnded ? 'refused.papersClosed' : 'refused.papersFixed')}</p>}
       <div class="row">
         {!hasEnded && (
-          <button
-            type="button"
-            class="main"
-            aria-disabled={action.isBusy}
-            aria-busy={action.isBusy}
-            onClick={() => action.isBusy || chooser.current?.click()}
-          >
-            {t(action.isBusy ? 'busy' : 'papers.add')}
-          </button>
+          <PaperChooser
+            look="main"
+            label={t('papers.add')}
+            isBusy={action.isBusy}
+            onChoose={(files) => (isFixed ? setLate({ files, item: '' }) : action.run(() => add(files)))}
+          />
         )}
         <Fault>{action.fault}</Fault>
       </div>
-      <input
-        ref={chooser}
-        hidden
-        multiple
-        type="file"
-        accept=".pdf,application/pdf"
-        onChange={({ currentTarget }) => {
-          const files = [...(currentTarget.files ?? [])]
-          currentTarget.value = ''
-          if (isFixed && files.length > 0) setLate({ files, item: '' })
-          else action.run(() => add(files))
-        }}
-      />
       {late && (
         <AskDialog
           title={t('papers.late', { names: lateNames })}

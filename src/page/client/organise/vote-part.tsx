@@ -17,7 +17,7 @@ export function VotePart({ id, tab, ...props }: SectionProps & { id: string; tab
   if (!part) return <Fault>{failures > 0 ? t('partMissing') : null}</Fault>
   if (tab === 'advance') return <part.AdvanceVotes id={Number(id) || 0} />
   return id === 'new' ? (
-    <part.NewVote {...props} />
+    <part.NewVote key={tab} {...props} tab={tab} />
   ) : (
     <part.Vote key={id} {...props} id={Number(id) || 0} tab={tab} />
   )

@@ -30,9 +30,9 @@ type FormProps = {
   isEach?: boolean
   /**
    * Set in a vote without a meeting, whose time and secrecy are the same for all its questions. `majority`: the words for
-   * the one that it gives its motions. `names` stands before an election's list of names, which `isNominated` takes away.
+   * the one that it gives its motions. Its own form asks for the wording, and for names or choices.
    */
-  written?: { majority: string | undefined; names: JSX.Element | undefined; isNominated: boolean }
+  written?: { majority: string | undefined }
   onChange: (terms: Draft, isMethodChosen?: boolean) => void
 }
 
@@ -52,7 +52,6 @@ export function TermsForm(props: FormProps): JSX.Element | null {
   const times = Array.from(new Set([...usualMinutes, minutes]))
     .filter((one) => one === minutes || (one >= least && one <= limits.minutes))
     .sort((a, b) => a - b)
-  const over = excess(terms.question, limits.question)
   const hasAnswers = written
     ? kind === 'motion'
     : item?.kind !== 'election' || Boolean(terms.repeats) || item.candidates.length === 0
@@ -67,16 +66,7 @@ export function TermsForm(props: FormProps): JSX.Element | null {
   )
   return (
     <div class="terms-form">
-      <Text
-        id={`${id}-question`}
-        label={t('form.question')}
-        value={terms.question}
-        fault={over > 0 ? t('fault.long', { max: limits.question }) : null}
-        onWrite={(question) => onChange({ ...terms, question })}
-      />
-      {written && <KindField {...props} />}
-      {written?.names}
-      {written && !written.isNominated && kind !== 'motion' && <AnswerLines {...props} />}
+      {written ? <KindField {...props} /> : <Wording {...props} label={t('form.question')} />}
       {isCounted && isInHall(props) && <MannerField {...props} />}
       {isCounted && !terms.manner && !written && <Modes {...props} hasSecret={rules.secretVotes === true} />}
       {election && (
@@ -123,6 +113,24 @@ export function TermsForm(props: FormProps): JSX.Element | null {
       {isCounted && mode === 'secret' && <Tellers terms={terms} onChange={onChange} />}
       {isDecided && kind !== 'motion' && <RareTerms {...props} />}
     </div>
+  )
+}
+
+export function Wording({
+  id,
+  state: { limits },
+  terms,
+  label,
+  onChange,
+}: FormProps & { label: string }): JSX.Element {
+  return (
+    <Text
+      id={`${id}-question`}
+      label={label}
+      value={terms.question}
+      fault={excess(terms.question, limits.question) > 0 ? t('fault.long', { max: limits.question }) : null}
+      onWrite={(question) => onChange({ ...terms, question })}
+    />
   )
 }
 
@@ -176,7 +184,7 @@ function KindField({ id, state, item, terms, written, onChange }: FormProps): JS
   )
 }
 
-function AnswerLines({ id, state, terms, onChange }: FormProps): JSX.Element {
+export function AnswerLines({ id, state, terms, onChange }: FormProps): JSX.Element {
   const { kind, answers } = terms
   return (
     <Text

@@ -1,8 +1,9 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { type InvitationList, isOnlyHere } from '../../../../association/invitations/data.ts'
+import { type InvitationList, isOnlyHere, type Mailing } from '../../../../association/invitations/data.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
 import { type Action, call } from '../api.ts'
+import { Form } from '../controls.tsx'
 import { Preview, type Whom } from './preview.tsx'
 import { t } from './texts.ts'
 import { Pace } from './pace.tsx'
@@ -15,8 +16,6 @@ type Props = ListProps & {
   label: string
   isMain?: boolean
   action: Action
-  /** What has to be done before the mails can go. */
-  before?: () => Promise<void>
   children?: ComponentChildren
 }
 
@@ -30,14 +29,12 @@ export function SendButton({
   label,
   isMain,
   action,
-  before,
   children,
 }: Props): JSX.Element {
   const [isAsking, setAsking] = useState(false)
   const [insists, insist] = useState(false)
   const send = (): void =>
     action.run(async () => {
-      await before?.()
       await call('POST', `${path}/mails`, { whom, insists })
       await onChange()
     })
@@ -59,7 +56,6 @@ export function SendButton({
           yes={t('send.yes')}
           no={t('cancel')}
           isHarmless
-          isIncomplete={before !== undefined && isOnlyHere(url) && !insists}
           onYes={send}
           onClose={() => setAsking(false)}
         >
@@ -79,5 +75,31 @@ export function SendButton({
         </AskDialog>
       )}
     </>
+  )
+}
+
+/** `before` has to be done before the mails can go. */
+type FormProps = Props & { whom: Mailing; before: () => Promise<void>; beside: ComponentChildren }
+
+/** Shows the mail on the page itself, so its button asks nothing more. */
+export function SendForm(props: FormProps): JSX.Element {
+  const { path, url, list, onChange, whom, label, action, before, beside, children } = props
+  const send = async (): Promise<void> => {
+    await before()
+    await call('POST', `${path}/mails`, { whom, insists: isOnlyHere(url) })
+    await onChange()
+  }
+  return (
+    <Form action={action} submit={label} onSubmit={send} beside={beside}>
+      {isOnlyHere(url) && (
+        <label class="choice caution">
+          <input type="checkbox" required />
+          {t('send.insist')}
+        </label>
+      )}
+      <Pace list={list} of={whom} />
+      <Preview path={path} whom={whom} />
+      {children}
+    </Form>
   )
 }

@@ -43,7 +43,7 @@ export function Contents({ layout, ...props }: ListProps & { layout: string }): 
   )
 }
 
-function WordingForm({
+export function WordingForm({
   path,
   list,
   onChange,

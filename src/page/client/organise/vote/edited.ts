@@ -1,6 +1,6 @@
 // A vote as its form holds it, and the way from there to what the server takes. Pure functions.
 
-import type { MeetingData } from '../../../../association/data.ts'
+import type { MeetingData, VoteKind } from '../../../../association/data.ts'
 import type { Rules } from '../../../../meeting/assembly/data.ts'
 import { type KeyPlan, usualLeastBallots, usualTellers } from '../../../../meeting/long/secret/data.ts'
 import {
@@ -33,6 +33,8 @@ export type EditedQuestion = {
 export type Edited = {
   /** Null until the server has made the vote. */
   id: number | null
+  madeAs?: VoteKind
+  /** Empty if the first question gives it. */
   title: string
   text: string
   zone: string
@@ -78,10 +80,18 @@ function questionOf({ item, text, draft, nominees }: PlannedQuestion): EditedQue
   }
 }
 
+export const maxTitle = 100
+
+export function titleFrom([first]: readonly EditedQuestion[]): string {
+  const letters = Array.from(first?.terms.question.trim() ?? '')
+  return letters.length > maxTitle ? `${letters.slice(0, maxTitle - 1).join('')}…` : letters.join('')
+}
+
 export function editedOf(meeting: MeetingData, { plan, rules, opens, until, now, phase }: DeskData): Edited {
   const { id, title, zone, when, chairs, members } = meeting
   return {
-    ...{ id, title, zone, members, rules, rulesOf: null, chairs: chairs.map((one) => one.id) },
+    title: title === titleFrom(plan.questions.map(questionOf)) ? '' : title,
+    ...{ id, zone, members, rules, rulesOf: null, chairs: chairs.map((one) => one.id) },
     ...{ text: plan.text, terms: plan.terms, keys: plan.keys ?? usualKeys },
     formerTellers: plan.keys?.holders === 'tellers' ? plan.keys.tellers : [],
     when: phase === 'draft' && Date.parse(opens) <= Date.parse(now) ? null : when,
@@ -170,7 +180,8 @@ export function planOf(edited: Edited): VotePlan {
 type Notice = Pick<Edited, 'title' | 'until' | 'zone' | 'chairs' | 'members'> &
   Record<'when' | 'place' | 'call', string>
 
-export const noticeOf = ({ title, when, until, zone, chairs, members }: Edited): Notice => ({
-  ...{ title, until, zone, chairs, members, place: '', call: '' },
+export const noticeOf = ({ title, when, until, zone, chairs, members, questions }: Edited): Notice => ({
+  title: title.trim() || titleFrom(questions),
+  ...{ until, zone, chairs, members, place: '', call: '' },
   when: when ?? wallNow(zone),
 })

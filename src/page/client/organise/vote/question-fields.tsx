@@ -1,20 +1,26 @@
-import type { JSX } from 'preact'
+import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import type { Person } from '../../../../association/data.ts'
 import { longLimits, type WrittenQuestion } from '../../../../meeting/long/data.ts'
 import type { Roster } from '../../live/assembly/names.ts'
 import { Text, Tick } from '../../forms/terms/fields.tsx'
-import { TermsForm } from '../../forms/terms/terms-form.tsx'
+import { AnswerLines, TermsForm, Wording } from '../../forms/terms/terms-form.tsx'
 import { limitsOf } from './faults.ts'
 import { type Edited, type EditedQuestion, newQuestion } from './edited.ts'
 import { Nominees } from './nominees.tsx'
+import { questionSentences } from './sentences.ts'
+import { Term } from './term.tsx'
 import { majorityWords } from './terms-fields.tsx'
 import { t } from './texts.ts'
 
 type Props = {
   edited: Edited
   roster: Roster
+  voters: readonly Person[]
   /** The questions as they are stored. */
   stored: readonly WrittenQuestion[]
+  /** The fields of the whole vote. They stand above several questions, and within a single one. */
+  whole: Record<'title' | 'text' | 'files', JSX.Element>
   onChange: (questions: EditedQuestion[]) => void
 }
 
@@ -30,20 +36,15 @@ export function QuestionFields(props: Props): JSX.Element {
     setRemoved(null)
     props.onChange([...questions.slice(0, at), question, ...questions.slice(at)])
   }
-  return (
-    <>
-      {questions.map((question, at) => (
-        <Question
-          key={question.key}
-          {...props}
-          question={question}
-          at={at}
-          onRemove={() => remove(question, at)}
-        />
-      ))}
+  const { title, text, files } = props.whole
+  const [hadTitle] = useState(props.edited.title !== '')
+  const isSingle = questions.length === 1
+  const links = (
+    <div class="row others">
+      {files}
       {questions.length < longLimits.questions && (
-        <div class="row">
-          <button type="button" onClick={() => props.onChange([...questions, newQuestion()])}>
+        <>
+          <button type="button" class="link" onClick={() => props.onChange([...questions, newQuestion()])}>
             {t('question.add')}
           </button>
           {removed && (
@@ -51,21 +52,41 @@ export function QuestionFields(props: Props): JSX.Element {
               {t('question.restore')}
             </button>
           )}
-        </div>
+        </>
       )}
+    </div>
+  )
+  return (
+    <>
+      {(hadTitle || !isSingle) && title}
+      {!isSingle && text}
+      {questions.map((question, at) => (
+        <Question
+          key={question.key}
+          {...props}
+          question={question}
+          at={at}
+          folded={isSingle && !hadTitle && title}
+          onRemove={() => remove(question, at)}
+        >
+          {isSingle && text}
+          {isSingle && links}
+        </Question>
+      ))}
+      {!isSingle && links}
     </>
   )
 }
 
-function Question({
-  edited,
-  roster,
-  stored,
-  question,
-  at,
-  onChange,
-  onRemove,
-}: Props & { question: EditedQuestion; at: number; onRemove: () => void }): JSX.Element {
+type QuestionProps = Props &
+  Record<'folded' | 'children', ComponentChildren> & {
+    question: EditedQuestion
+    at: number
+    onRemove: () => void
+  }
+
+function Question(props: QuestionProps): JSX.Element {
+  const { edited, roster, voters, stored, question, at, folded, children, onChange, onRemove } = props
   const { questions, rules } = edited
   const { key, terms, text, nominations } = question
   const [hadText] = useState(text !== '')
@@ -95,8 +116,20 @@ function Question({
       )}
     </>
   )
+  const form = {
+    id: `question-${key}`,
+    state: { ...roster, assembly: { rules }, limits: limitsOf(terms), agenda },
+    terms,
+    onChange: (changed: typeof terms) =>
+      change({ terms: changed, ...(!changed.election && { nominations: null }) }),
+  }
+  const inherited =
+    majority === null ? undefined : t('question.inherited', { majority: majorityWords(majority, rules) })
   return (
-    <section class="card stack terms-form" aria-label={t('question', { n: at + 1 })}>
+    <section
+      class={questions.length > 1 ? 'card terms-form' : 'terms-form'}
+      aria-label={t('question', { n: at + 1 })}
+    >
       {questions.length > 1 && (
         <div class="spread">
           <h3>{t('question', { n: at + 1 })}</h3>
@@ -116,30 +149,24 @@ function Question({
           </div>
         </div>
       )}
-      <TermsForm
-        id={`question-${key}`}
-        state={{ ...roster, assembly: { rules }, limits: limitsOf(terms), agenda }}
-        terms={terms}
-        written={{
-          majority:
-            majority === null
-              ? undefined
-              : t('question.inherited', { majority: majorityWords(majority, rules) }),
-          names,
-          isNominated: nominations !== null,
-        }}
-        onChange={(changed) => change({ terms: changed, ...(!changed.election && { nominations: null }) })}
-      />
-      <details open={hadText || undefined}>
-        <summary>{t('question.addText')}</summary>
-        <Text
-          id={`text-${key}`}
-          label={t('question.text')}
-          rows={4}
-          value={text}
-          onWrite={(typed) => change({ text: typed })}
-        />
-      </details>
+      <Wording {...form} label={t('question.wording', { kind: terms.kind ?? '' })} />
+      {names}
+      {!nominations && terms.kind !== 'motion' && <AnswerLines {...form} />}
+      {children}
+      <Term name="question" says={questionSentences(edited, terms, voters)} isOpen={hadText}>
+        <TermsForm {...form} written={{ majority: inherited }} />
+        {folded}
+        <details open={hadText || undefined}>
+          <summary>{t('question.addText')}</summary>
+          <Text
+            id={`text-${key}`}
+            label={t('question.text')}
+            rows={4}
+            value={text}
+            onWrite={(typed) => change({ text: typed })}
+          />
+        </details>
+      </Term>
     </section>
   )
 }

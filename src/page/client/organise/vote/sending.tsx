@@ -1,5 +1,18 @@
 import type { JSX } from 'preact'
-import { Asking, ByMail, call, common, Fault, goTo, SendButton, useAction, useList, Visit } from '../hooks.ts'
+import { useState } from 'preact/hooks'
+import {
+  Asking,
+  ByMail,
+  call,
+  common,
+  Fault,
+  goTo,
+  SendForm,
+  useAction,
+  useList,
+  Visit,
+  WordingForm,
+} from '../hooks.ts'
 import { askDesk, wasSent } from './desk.ts'
 import { editedOf, noticeOf } from './edited.ts'
 import type { VoteProps } from './overview.tsx'
@@ -13,6 +26,7 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
   const path = `/meetings/${id}/invitations`
   const { data: list, fault, reload: reloadList } = useList(path)
   const action = useAction()
+  const [isWriting, setWriting] = useState(false)
   if (!list) return <Fault>{fault}</Fault>
   const mails = { path, url: association.url, list, onChange: reloadList }
   if (desk.phase !== 'draft')
@@ -48,6 +62,34 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
     edited.when === null
       ? t(desk.secret?.stage === 'keys' ? 'send.afterKeys' : 'send.opensNow')
       : t('send.opensLater', { when: timesIn(desk).time(desk.opens) })
+  const change = (
+    <a class="button" href={`#vote/${id}/change`}>
+      {common('meeting.change')}
+    </a>
+  )
+  const others = (
+    <div class="row">
+      <Visit meeting={meeting} to="vote">
+        {t('preview')}
+      </Visit>
+      {!canMail && change}
+      <button type="button" onClick={() => setWriting(true)}>
+        {t('send.wording')}
+      </button>
+      {!list.mailsOnly && (
+        <Asking
+          label={t('send.byLetter')}
+          title={t('send.byLetter')}
+          yes={t('send.release')}
+          isHarmless
+          onYes={byLetter}
+        >
+          <p>{consequence}</p>
+          {risk}
+        </Asking>
+      )}
+    </div>
+  )
   return (
     <>
       <section class="card stack">
@@ -55,41 +97,24 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
         <p>
           {t(wasSent(desk) ? 'send.unopened' : 'send.about')} {consequence}
         </p>
-        <Fault>{action.fault}</Fault>
-        <div class="row">
-          {canMail && (
-            <SendButton
-              {...mails}
-              onChange={sent}
-              whom={isAgain ? 'toUpdate' : 'toInvite'}
-              label={isAgain ? t('send.again') : t('send.mail', { n: toInvite })}
-              isMain
-              action={action}
-              before={release}
-            >
-              <p>{consequence}</p>
-              {risk}
-            </SendButton>
-          )}
-          <Visit meeting={meeting} to="vote">
-            {t('preview')}
-          </Visit>
-          <a class="button" href={`#vote/${id}/change`}>
-            {common('meeting.change')}
-          </a>
-          {!list.mailsOnly && (
-            <Asking
-              label={t('send.byLetter')}
-              title={t('send.byLetter')}
-              yes={t('send.release')}
-              isHarmless
-              onYes={byLetter}
-            >
-              <p>{consequence}</p>
-              {risk}
-            </Asking>
-          )}
-        </div>
+        {isWriting ? (
+          <WordingForm {...mails} onDone={() => setWriting(false)} />
+        ) : canMail ? (
+          <SendForm
+            {...mails}
+            onChange={sent}
+            whom={isAgain ? 'toUpdate' : 'toInvite'}
+            label={isAgain ? t('send.again') : t('send.mail', { n: toInvite })}
+            action={action}
+            before={release}
+            beside={change}
+          >
+            {risk}
+            {others}
+          </SendForm>
+        ) : (
+          others
+        )}
       </section>
       {list.server === null && <ByMail {...mails} />}
     </>

@@ -6,17 +6,19 @@ import { firstFault } from './faults.ts'
 
 const later = (one: string, other: string): string => (one > other ? one : other)
 
-/** Stores a vote at the association and at the meeting door, and returns its id. `onMade` is told of a new one at once. */
-export async function storeVote(edited: Edited, onMade: (id: number) => void): Promise<number> {
+/** Stores a vote at both doors, and returns its id. `onKnown` runs as soon as it has one, and before it can open. */
+export async function storeVote(edited: Edited, onKnown: (id: number) => Promise<void>): Promise<number> {
   const fault = firstFault(edited)
   if (fault !== null) throw new Refused('worded', {}, fault)
   const notice = noticeOf(edited)
   if (edited.id === null) {
-    const { id } = await call<{ id: number }>('POST', '/meetings', { ...notice, rulesOf: edited.rulesOf })
-    onMade(id)
+    const { rulesOf, madeAs } = edited
+    const { id } = await call<{ id: number }>('POST', '/meetings', { ...notice, rulesOf, madeAs })
+    await onKnown(id)
     await askDesk(id, 'plan', planOf(edited))
     return id
   }
+  await onKnown(edited.id)
   // Earlier times are stored last: the clock would open the old questions, and the old nominations might outlast the vote.
   const path = `/meetings/${edited.id}`
   const known = await call<MeetingData>('GET', path)

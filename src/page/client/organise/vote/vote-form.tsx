@@ -1,16 +1,32 @@
 import type { JSX } from 'preact'
-import { useMemo, useState } from 'preact/hooks'
-import type { Person } from '../../../../association/data.ts'
+import { useEffect, useMemo, useState } from 'preact/hooks'
+import type { Paper, Person } from '../../../../association/data.ts'
 import type { LongTerms, WrittenQuestion } from '../../../../meeting/long/data.ts'
-import { isLongPreset, longPresetNames, longPresets } from '../../../../meeting/long/presets.ts'
+import {
+  hasCastingRule,
+  isLongPreset,
+  longPresetNames,
+  longPresets,
+} from '../../../../meeting/long/presets.ts'
 import { openVault } from '../../kit/vault.ts'
 import { common, Fault, Field, Form, goTo, PeopleField, useAction, useLoaded, ZoneField } from '../hooks.ts'
-import { type Edited, hasNominations, withPreset, withQuestions, withTerms } from './edited.ts'
+import { useAttachments } from './attachments.tsx'
+import {
+  type Edited,
+  hasNominations,
+  maxTitle,
+  titleFrom,
+  withPreset,
+  withQuestions,
+  withTerms,
+} from './edited.ts'
 import { KeyFields } from './key-fields.tsx'
 import { rosterOf } from './nominees.tsx'
 import { QuestionFields } from './question-fields.tsx'
+import { keySentence, namesOf, periodSentences } from './sentences.ts'
 import { storeVote } from './store.ts'
-import { RulesFields, TermsFields } from './terms-fields.tsx'
+import { Term, unfold } from './term.tsx'
+import { RulesFields, TermsFields, termsSentences } from './terms-fields.tsx'
 import { presetText, t } from './texts.ts'
 import { eveningAfter, wallNow } from './times.ts'
 
@@ -18,19 +34,22 @@ type Props = {
   organiser: number
   first: Edited
   stored?: readonly WrittenQuestion[]
+  papers?: readonly Paper[]
   isForTellers?: boolean
   onSaved: (id: number) => Promise<void>
 }
 
 type FieldsProps = { edited: Edited; onChange: (edited: Edited) => void }
 
-const nameOf = (id: number | null): string => `vote ${id ?? 'new'}`
+const isBoard = ({ members }: Edited, board: readonly number[]): boolean =>
+  board.length > 0 && members?.length === board.length && board.every((id) => members.includes(id))
 
 /** The one form of a vote without a meeting. The browser keeps what is typed until it is saved or cancelled. */
 export function VoteForm({
   organiser,
   first,
   stored = [],
+  papers = [],
   isForTellers = false,
   onSaved,
 }: Props): JSX.Element {
@@ -38,6 +57,8 @@ export function VoteForm({
   const board = useLoaded<Person[]>('/board').data?.map(({ id }) => id) ?? []
   const action = useAction(t)
   const vault = useMemo(() => openVault(`organiser ${organiser}`), [organiser])
+  const nameOf = (id: number | null): string => `vote ${id ?? first.madeAs}`
+  const attachments = useAttachments(papers)
   const [kept] = useState(() => vault.read<Edited | null>(nameOf(first.id), null))
   const [edited, set] = useState(kept ?? first)
   const { members, terms, rules } = edited
@@ -46,6 +67,9 @@ export function VoteForm({
     return (people ?? []).filter(({ id }) => chosen?.has(id) ?? true)
   }, [people, members])
   const roster = useMemo(() => rosterOf(voters), [voters])
+  useEffect(() => {
+    if (first.id === null) document.querySelector<HTMLElement>('[id$=-question]')?.focus()
+  }, [people === null])
   if (!people) return <Fault>{fault}</Fault>
   const onChange = (changed: Edited): void => {
     set(changed)
@@ -59,13 +83,16 @@ export function VoteForm({
     history.replaceState(history.state, '', `#vote/${id}/change`)
   }
   const save = async (): Promise<void> => {
-    const id = await storeVote(edited, remember)
+    const id = await storeVote(edited, (known) => {
+      if (edited.id === null) remember(known)
+      return attachments.store(known)
+    })
     vault.write(nameOf(id), null)
     await onSaved(id)
   }
   const cancel = (): void => {
     vault.write(nameOf(edited.id), null)
-    goTo(edited.id === null ? 'meetings' : `vote/${edited.id}`)
+    goTo(edited.id === null ? '' : `vote/${edited.id}`)
   }
   const beside = (
     <button type="button" onClick={cancel}>
@@ -73,6 +100,29 @@ export function VoteForm({
     </button>
   )
   const fields = { edited, onChange }
+  const typed = (name: 'title' | 'text') => ({
+    value: edited[name],
+    onInput: (event: { currentTarget: { value: string } }) => change({ [name]: event.currentTarget.value }),
+  })
+  const title = (
+    <Field label={common('meeting.title')}>
+      <input maxLength={maxTitle} dir="auto" placeholder={titleFrom(edited.questions)} {...typed('title')} />
+    </Field>
+  )
+  const text = (
+    <Field label={t('text')}>
+      <textarea rows={2} dir="auto" {...typed('text')} />
+    </Field>
+  )
+  const n = voters.length
+  const who = members
+    ? t(isBoard(edited, board) ? 'who.board' : 'who.chosen', { n })
+    : common('meeting.all', { n })
+  const hasChairs = edited.chairs.length > 0
+  const inCharge = hasChairs
+    ? t('said.chairs', { names: namesOf(edited.chairs, people), n: edited.chairs.length })
+    : t('fault.chairs')
+  const law = isLongPreset(terms.preset) && longPresets[terms.preset].source && `${presetText(terms.preset)}.`
   return (
     <Form
       action={action}
@@ -81,55 +131,31 @@ export function VoteForm({
       beside={beside}
     >
       {kept && <p class="caution">{t('kept')}</p>}
-      <div class="pair">
-        <Field label={common('meeting.title')}>
-          <input
-            required
-            maxLength={100}
-            dir="auto"
-            value={edited.title}
-            onInput={({ currentTarget }) => change({ title: currentTarget.value })}
-          />
-        </Field>
-        <PresetField {...fields} board={board} />
-      </div>
-      {isLongPreset(terms.preset) && (
-        <p class="hint">
-          {longPresets[terms.preset].source &&
-            t('preset.source', { source: longPresets[terms.preset].source ?? '' })}{' '}
-          {presetText(`${terms.preset}.leavesOut`)} {t('preset.noAdvice')}
-        </p>
-      )}
-      <Field label={t('text')}>
-        <textarea
-          rows={3}
-          dir="auto"
-          value={edited.text}
-          onInput={({ currentTarget }) => change({ text: currentTarget.value })}
-        />
-      </Field>
       <QuestionFields
         edited={edited}
         roster={roster}
+        voters={voters}
         stored={stored}
+        whole={{ title, text, files: attachments.list }}
         onChange={(questions) => onChange(withQuestions(edited, questions))}
       />
-      <section class="card stack">
-        <h3>{t('whoAndWhen')}</h3>
+      <Term name="voters" says={periodSentences(edited, who)} isOpen={voters.length === 0}>
         <WhoFields {...fields} people={people} board={board} />
-        <PeopleField
-          label={t('chairs')}
-          people={people}
-          chosen={edited.chairs}
-          onChange={(chairs) => change({ chairs })}
-        />
-        {members && edited.chairs.some((id) => !members.includes(id)) && (
-          <p class="hint">{t('chairs.noVote')}</p>
-        )}
         <TimeFields {...fields} />
-      </section>
-      <section class="card stack">
-        <h3>{t('terms')}</h3>
+      </Term>
+      <Term
+        name="terms"
+        says={[law, termsSentences(terms), keySentence(edited, people)]}
+        isOpen={isForTellers}
+      >
+        <PresetField {...fields} board={board} />
+        {isLongPreset(terms.preset) && (
+          <p class="hint">
+            {longPresets[terms.preset].source &&
+              t('preset.source', { source: longPresets[terms.preset].source ?? '' })}{' '}
+            {presetText(`${terms.preset}.leavesOut`)} {t('preset.noAdvice')}
+          </p>
+        )}
         <Field label={t('names')} hint={t(`names.${terms.names}.about`)}>
           <select
             value={terms.names}
@@ -153,8 +179,7 @@ export function VoteForm({
           />
         )}
         <TermsFields terms={terms} rules={rules} onChange={(changed) => change({ terms: changed })} />
-        {/* A browser cannot point at a faulty field that is folded away. */}
-        <details onInvalidCapture={({ currentTarget }) => currentTarget.setAttribute('open', '')}>
+        <details onInvalidCapture={unfold}>
           <summary>{t('rules')}</summary>
           <RulesFields
             rules={rules}
@@ -162,7 +187,18 @@ export function VoteForm({
             onChange={(changed) => change({ rules: changed })}
           />
         </details>
-      </section>
+      </Term>
+      <Term name="chairs" says={[inCharge, hasCastingRule(edited) && t('said.casting')]} isOpen={!hasChairs}>
+        <PeopleField
+          label={t('chairs')}
+          people={people}
+          chosen={edited.chairs}
+          onChange={(chairs) => change({ chairs })}
+        />
+        {members && edited.chairs.some((id) => !members.includes(id)) && (
+          <p class="hint">{t('chairs.noVote')}</p>
+        )}
+      </Term>
     </Form>
   )
 }
@@ -199,9 +235,7 @@ function WhoFields({
 }: FieldsProps & { people: readonly Person[]; board: readonly number[] }): JSX.Element {
   const { members } = edited
   const [wantsList, askForList] = useState(false)
-  const isBoard =
-    board.length > 0 && members?.length === board.length && board.every((id) => members.includes(id))
-  const who = members === null ? 'all' : isBoard && !wantsList ? 'board' : 'some'
+  const who = members === null ? 'all' : isBoard(edited, board) && !wantsList ? 'board' : 'some'
   return (
     <>
       <Field label={t('who')}>

@@ -1,49 +1,32 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
-import type { MeetingData, MeetingSummary } from '../../../../association/data.ts'
-import { usualRules } from '../../../../secretariat/usual-rules.ts'
-import type { Rules } from '../../../../meeting/assembly/data.ts'
-import {
-  call,
-  common,
-  Fault,
-  goTo,
-  Invitations,
-  ownZone,
-  Papers,
-  Places,
-  Standing,
-  useLoaded,
-} from '../hooks.ts'
+import { type MeetingData, voteKinds } from '../../../../association/data.ts'
+import { common, Fault, goTo, Invitations, Papers, Places, Standing, useLoaded } from '../hooks.ts'
 import type { SectionProps } from '../section.ts'
 import { askDesk, useDesk, wasSent } from './desk.ts'
-import { type Edited, editedOf, newVote } from './edited.ts'
+import { editedOf } from './edited.ts'
 import { Extension } from './extension.tsx'
 import { Forgotten } from './forgotten.tsx'
 import { Overview } from './overview.tsx'
 import { PaperAnswer } from './paper-answer.tsx'
+import { startOf } from './start.ts'
 import { t } from './texts.ts'
 import { VoteForm } from './vote-form.tsx'
 
-/** A new vote begins with the rules of the last meeting at which somebody has looked at them, and with its chairs. */
-async function startOf(zone: string): Promise<Edited> {
-  const earlier = await call<MeetingSummary[]>('GET', '/meetings')
-  const last = earlier.find(({ unseen, until }) => !until && !unseen.includes('rules'))
-  const rules = last ? await call<Rules>('GET', `/meetings/${last.id}/rules`) : usualRules
-  const members = last ? await call<{ id: number }[]>('GET', '/people') : []
-  const chairs = (last?.chairs ?? []).map(({ id }) => id).filter((id) => members.some((one) => one.id === id))
-  return newVote({ zone, rules, chairs, rulesOf: last?.id ?? null })
-}
-
-export function NewVote({ association, onChange }: SectionProps): JSX.Element {
-  const { data: first, fault } = useLoaded('new', () => startOf(association.zone ?? ownZone()))
+/** `tab` names its kind. */
+export function NewVote({ association, onChange, tab }: SectionProps & { tab: string }): JSX.Element {
+  const kind = voteKinds.find((one) => one === tab) ?? 'members'
+  const { data: first, fault } = useLoaded(kind, () => startOf(kind, association))
   const open = async (id: number): Promise<void> => {
     await onChange()
     goTo(`vote/${id}`)
   }
   return (
     <div class="stack long-vote">
-      <h2>{common('vote.new')}</h2>
+      <div class="spread">
+        <h2>{common(`new.${kind}`)}</h2>
+        <p class="hint">{t('step.first')}</p>
+      </div>
       {association.entitled === 0 ? (
         <p>
           <a href="#members">{t('needsMembers')}</a>
@@ -93,6 +76,7 @@ export function Vote({ id, tab, ...props }: SectionProps & { id: number; tab: st
           organiser={props.association.organiser.id}
           first={editedOf(meeting, desk)}
           stored={desk.questions}
+          papers={meeting.papers}
           isForTellers={tab === 'tellers'}
           onSaved={done}
         />

@@ -1,0 +1,67 @@
+// What the form of a vote says in place of its folded fields.
+
+import type { Person } from '../../../../association/data.ts'
+import { neededOf } from '../../../../counting/majority.ts'
+import { hasCastingRule } from '../../../../meeting/long/presets.ts'
+import { hasThresholds, majorityFor, ofAll } from '../../../../meeting/voting/needed.ts'
+import { lastMinute } from '../../../../secretariat/last-moment.ts'
+import { answersOf, needsSentence, onlySentences } from '../../ballot/terms.ts'
+import { t as voteText } from '../../ballot/texts.ts'
+import { electionOf } from '../../forms/terms/terms.ts'
+import { t as deskText } from '../../forms/terms/texts.ts'
+import type { Draft } from '../../live/protocol.ts'
+import { timeOf } from '../hooks.ts'
+import { type Edited, hasNominations } from './edited.ts'
+import { bold } from './term.tsx'
+import { t } from './texts.ts'
+
+export const namesOf = (ids: readonly number[], people: readonly Person[]): string =>
+  bold(t.list(people.filter(({ id }) => ids.includes(id)).map(({ name }) => name)))
+
+export function questionSentences(edited: Edited, draft: Draft, voters: readonly Person[]): string[] {
+  const { rules, terms } = edited
+  const { kind, barred = [], class: only } = draft
+  const election = electionOf(draft, rules)
+  const named = draft.majority ?? (kind === 'motion' ? terms.majority : null)
+  const majority = kind === 'motion' ? ofAll(majorityFor(rules, { kind, majority: named })) : null
+  const of = voters.filter(({ id, hasVote }) => hasVote && !barred.includes(id)).length
+  // A number is given only where nothing else bears on it.
+  const hasMore = [
+    hasThresholds(majority),
+    majority?.minimum,
+    majority?.leastCast,
+    only,
+    rules.votingAge,
+    hasCastingRule(edited),
+  ].some(Boolean)
+  return [
+    election
+      ? `${bold(voteText('short.seats', { n: election.seats }))}. ${deskText(`method.${election.method}`)}.`
+      : '',
+    kind === 'motion' ? `${answersOf(draft).filter(Boolean).join(' / ')}.` : '',
+    majority?.base === 'entitled' && of > 0 && !hasMore
+      ? t('said.needs', { votes: bold(t('said.votes', { n: neededOf(of, majority), of })) })
+      : needsSentence({ ...draft, election, majority: majority ?? named }, rules),
+    ...onlySentences(only && { class: only }),
+    barred.length > 0 ? t('barred', { names: namesOf(barred, voters) }) : '',
+  ]
+}
+
+export function periodSentences(edited: Edited, who: string): string[] {
+  const { when, until, nominationsUntil, zone } = edited
+  const time = (wall: string): string => bold(wall ? timeOf({ when: wall, zone }) : '…')
+  const end = (wall: string): string => time(Date.parse(wall) ? lastMinute(wall) : '')
+  return [
+    hasNominations(edited) ? t('said.nominations', { until: end(nominationsUntil) }) : '',
+    when === null ? '' : t('said.opens', { when: time(when) }),
+    t('said.period', { who: bold(who), until: end(until) }),
+  ]
+}
+
+export function keySentence({ terms, keys }: Edited, people: readonly Person[]): string {
+  if (terms.names !== 'secret') return ''
+  if (keys.holders === 'server') return `${t('keys.server')}.`
+  return keys.tellers.length > 0
+    ? t('said.tellers', { names: namesOf(keys.tellers, people), n: keys.threshold })
+    : ''
+}

@@ -930,6 +930,7 @@ CREATE TABLE plenum.link_request (
   caller text NOT NULL,
   asked_at timestamp with time zone NOT NULL DEFAULT now(),
   is_answered boolean NOT NULL DEFAULT false,
+  is_organisers boolean NOT NULL DEFAULT false,
   PRIMARY KEY (id)
 );
 
@@ -1011,9 +1012,19 @@ CREATE TABLE plenum.organiser (
   name text NOT NULL,
   link_hash text NOT NULL,
   linked_at timestamp with time zone NOT NULL DEFAULT now(),
+  email text,
   PRIMARY KEY (id),
   UNIQUE (link_hash),
   UNIQUE (name)
+);
+
+CREATE TABLE plenum.organiser_link (
+  hash text NOT NULL,
+  organiser_id integer NOT NULL,
+  address text NOT NULL,
+  expires_at timestamp with time zone NOT NULL,
+  PRIMARY KEY (hash),
+  FOREIGN KEY (organiser_id) REFERENCES plenum.organiser(id) ON DELETE CASCADE
 );
 
 CREATE TABLE plenum.organiser_session (
@@ -1028,7 +1039,7 @@ CREATE TABLE plenum.organiser_session (
 CREATE TABLE plenum.post (
   id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
   meeting_id bigint,
-  member_id integer NOT NULL,
+  member_id integer,
   kind text NOT NULL,
   occurrence text,
   details jsonb NOT NULL,
@@ -1040,10 +1051,13 @@ CREATE TABLE plenum.post (
   blocked_at timestamp with time zone,
   refusal text,
   sent_at timestamp with time zone,
+  organiser_id integer,
   PRIMARY KEY (id),
-  UNIQUE (meeting_id, member_id, kind, occurrence)
+  UNIQUE (meeting_id, member_id, kind, occurrence),
+  FOREIGN KEY (organiser_id) REFERENCES plenum.organiser(id) ON DELETE CASCADE
 );
 CREATE INDEX post_due ON plenum.post (is_bulk, due_at, id) WHERE due_at IS NOT NULL;
+CREATE UNIQUE INDEX post_organiser ON plenum.post (organiser_id, occurrence) WHERE organiser_id IS NOT NULL;
 
 CREATE TABLE plenum.reading_pass (
   hash text NOT NULL,

@@ -8,7 +8,9 @@ export type Overview = Readonly<{
   /** The address with which links begin. */
   url: string
   /** The name is empty until the first organiser has given theirs. */
-  organiser: Readonly<{ id: number; name: string }>
+  organiser: Readonly<{ id: number; name: string; email: string | null }>
+  /** The address from which mails go; null without a mail server. */
+  sender: string | null
   members: number
   /** How many of them have not left, and so are invited. */
   invited: number
@@ -93,7 +95,7 @@ export type MeetingData = MeetingSummary &
     hasAdvanceIncidents: boolean
   }>
 
-export type OrganiserData = Readonly<{ id: number; name: string; sessions: number }>
+export type OrganiserData = Readonly<{ id: number; name: string; email: string | null; sessions: number }>
 
 /** Null stands for all meetings, all members and the command line. */
 export type LogEntry = Readonly<{

@@ -6,7 +6,7 @@ import type { OrganiserData } from './data.ts'
 import { Refusal } from './refusal.ts'
 
 /** `session` is the hash of the session's secret. */
-export type Organiser = Readonly<{ id: number; name: string; session: string }>
+export type Organiser = Readonly<{ id: number; name: string; email: string | null; session: string }>
 
 /** The name of the organiser that `init` makes, until they give their own. */
 export const firstOrganiser = 'Organiser'
@@ -27,9 +27,24 @@ export async function linkOrganiser(sql: ISql, name: string): Promise<string> {
     with linked as (
       insert into plenum.organiser (name, link_hash) values (${name}, ${hashOf(secret)})
       on conflict (name) do update set link_hash = excluded.link_hash, linked_at = now()
-      returning id)
+      returning id),
+    mailed as (delete from plenum.organiser_link where organiser_id in (select id from linked))
     delete from plenum.organiser_session where organiser_id in (select id from linked)`
   return secret
+}
+
+/** Returns the secret of a further link, which lasts a day. Anybody can ask for one, so it ends no other. */
+export async function newMailedLink(sql: ISql, id: number, address: string): Promise<string> {
+  const secret = newSecret()
+  await sql`
+    with expired as (delete from plenum.organiser_link where expires_at < now())
+    insert into plenum.organiser_link (hash, organiser_id, address, expires_at)
+    values (${hashOf(secret)}, ${id}, ${address}, now() + interval '1 day')`
+  return secret
+}
+
+export async function storeAddress(tx: ISql, name: string, email: string | null): Promise<void> {
+  await tx`update plenum.organiser set email = ${email} where name = ${name}`
 }
 
 /** Exchanges a link's secret for that of a new session; null if there is no such link. */
@@ -39,13 +54,15 @@ export async function openSession(sql: ISql, link: string): Promise<string | nul
     with expired as (delete from plenum.organiser_session where expires_at < now())
     insert into plenum.organiser_session (hash, organiser_id, expires_at)
     select ${hashOf(secret)}, id, now() + make_interval(days => ${sessionDays})
-    from plenum.organiser where link_hash = ${hashOf(link)} for share`
+    from plenum.organiser where link_hash = ${hashOf(link)} or (id, email) in (
+      select organiser_id, address from plenum.organiser_link where hash = ${hashOf(link)} and expires_at > now() for share)
+    for share`
   return count > 0 ? secret : null
 }
 
 export async function findSession(sql: ISql, secret: string): Promise<Organiser | null> {
   const [organiser = null] = await sql<Organiser[]>`
-    select o.id, o.name, s.hash session from plenum.organiser_session s join plenum.organiser o on o.id = s.organiser_id
+    select o.id, o.name, o.email, s.hash session from plenum.organiser_session s join plenum.organiser o on o.id = s.organiser_id
     where s.hash = ${hashOf(secret)} and s.expires_at > now()`
   return organiser
 }
@@ -71,7 +88,7 @@ export async function givePass(
 /** The oldest comes first. */
 export async function listOrganisers(sql: ISql): Promise<OrganiserData[]> {
   return await sql<OrganiserData[]>`
-    select o.id, o.name,
+    select o.id, o.name, o.email,
       (select count(*)::int from plenum.organiser_session s
         where s.organiser_id = o.id and s.expires_at > now()) sessions
     from plenum.organiser o order by o.id`

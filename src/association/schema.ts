@@ -10,7 +10,7 @@ import {
 } from './invitations/schema.ts'
 import { noteBackup } from './link-log.ts'
 import { isOwn } from './settings.ts'
-import { mailLimits } from './mail/schema.ts'
+import { mailLimits, organisersMail } from './mail/schema.ts'
 import { votesAsUses } from '../secretariat/link-use.ts'
 
 // The site's tables are not referenced: this runs on a site's database too, where these tables stay empty.
@@ -286,6 +286,7 @@ export const associationSchema: DoorSchema = {
     meeting_id bigint not null references plenum.shared_minutes on delete cascade,
     expires_at timestamptz not null
   )`,
+    86: organisersMail,
   },
   belongs: isOwn,
   async finished(sql) {

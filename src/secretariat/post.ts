@@ -1,5 +1,6 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import type { Incident } from './incident-kinds.ts'
+import type { Memo } from './memos.ts'
 import type { Reason } from './reason-words.ts'
 
 // Any door asks for mail here, in the transaction that stores what the mail tells. The association door sends it.
@@ -38,6 +39,8 @@ export type Post = Readonly<
   | { kind: 'opening' }
   | { kind: 'added' }
   | { kind: 'extension' }
+  /** It takes the place of one about the same `item` that still waits. */
+  | ({ kind: 'memo'; item: string } & Memo)
   /** `id` is that of its row in plenum.long_incident. */
   | { kind: 'incident'; id: number; reader: 'member' | 'officer' }
   /** A mail that was stored before an upgrade has no `item`. */
@@ -60,7 +63,7 @@ type Expression = PendingQuery<Row[]>
 
 /** Who was invited within this time before the opening is not told of it again. */
 const freshHours = 1
-/** Further receipts within an hour wait, so that one member cannot use up the mail account's limit. */
+/** Further receipts or memos within an hour wait, so that one member cannot use up the mail account's limit. */
 const promptReceipts = 5
 
 /** SQL for whether a member has answered any question of a long vote. */
@@ -97,6 +100,7 @@ function occurrence(sql: ISql, meeting: number, post: Post): Expression {
   if (post.kind === 'receipt') return sql`${'tracking' in post ? post.tracking : null}::text`
   if (post.kind === 'nominated') return sql`null::text`
   if (post.kind === 'teller' || post.kind === 'lateTellers') return sql`${`${post.step} ${post.turn}`}::text`
+  if (post.kind === 'memo') return sql`null::text`
   if (post.kind === 'incident') return sql`${`${post.id} ${post.reader}`}::text`
   if (post.kind === 'extension')
     return sql`(select extract(epoch from until)::text from plenum.long_vote where meeting_id = ${meeting})`
@@ -115,11 +119,11 @@ export async function askForMail(tx: ISql, meeting: number, whom: Recipients, po
     < now() - make_interval(hours => ${freshHours})`
   const wait = () => tx`(
     select case when count(*) < ${promptReceipts} then interval '0' else interval '15 minutes' end from plenum.post
-    where meeting_id = k.meeting_id and member_id = k.member_id and kind = 'receipt' and sent_at > now() - interval '1 hour')`
+    where meeting_id = k.meeting_id and member_id = k.member_id and kind = ${post.kind} and sent_at > now() - interval '1 hour')`
   await tx`
     insert into plenum.post (meeting_id, member_id, kind, occurrence, details, is_bulk, due_at)
     select k.meeting_id, k.member_id, ${post.kind}, ${occurrence(tx, meeting, post)}, ${JSON.stringify(post)}::text::jsonb,
-      ${isBulk}, ${post.kind === 'receipt' ? tx`now() + ${wait()}` : isBulk ? tx`now()` : tx`'epoch'`}
+      ${isBulk}, ${post.kind === 'receipt' || post.kind === 'memo' ? tx`now() + ${wait()}` : isBulk ? tx`now()` : tx`'epoch'`}
     from (select meeting_id, member_id from membership_membermeetingkey
       union all select meeting_id, member_id from plenum.suspended_key where ${post.kind === 'incident' && typeof whom !== 'string'}) k
     where k.meeting_id = ${meeting} and ${recipients(tx, meeting, whom)} and exists (select from plenum.mail_server)

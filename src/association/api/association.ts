@@ -3,7 +3,8 @@ import { languages } from '../../texts/languages.ts'
 import type { Overview } from '../data.ts'
 import { filledLine, Zone } from '../fields.ts'
 import { isMailsOnly } from '../invitations/mails-only.ts'
-import { firstOrganiser, nameFirstOrganiser } from '../organisers.ts'
+import { Address, describeMailServer } from '../mail/mail-server.ts'
+import { firstOrganiser, nameFirstOrganiser, storeAddress } from '../organisers.ts'
 import { isMemberOn } from '../roll.ts'
 import { baseUrl, readSettings, storeSettings, today } from '../settings.ts'
 import { type Api, type ApiDeps, newApi, readJson } from './api.ts'
@@ -13,6 +14,7 @@ const SettingsFields = v.object({
   language: v.picklist(languages),
   zone: Zone,
   organiser: v.optional(filledLine(100)),
+  email: v.nullish(Address),
 })
 
 /** The association as a whole. */
@@ -37,21 +39,23 @@ export function associationRoutes({ sql, transaction, config, certificateEnding 
       from membership_member join plenum.member on member_id = user_id`
     const url = await baseUrl(sql, config)
     const certificate = certificateEnding()
-    const { id, name } = c.var.organiser
-    const organiser = { id, name: name === firstOrganiser ? '' : name }
+    const { id, name, email } = c.var.organiser
+    const organiser = { id, name: name === firstOrganiser ? '' : name, email }
     return c.json({
       ...(await readSettings(sql)),
       ...counts,
       url,
       organiser,
+      sender: (await describeMailServer(sql))?.sender ?? null,
       mailsOnly: await isMailsOnly(sql),
       ...(certificate && { certificate }),
     })
   })
   api.put('/association', async (c) => {
-    const { organiser, ...settings } = await readJson(c, SettingsFields)
+    const { organiser, email, ...settings } = await readJson(c, SettingsFields)
     await transaction(async (tx) => {
       await storeSettings(tx, settings)
+      if (email !== undefined) await storeAddress(tx, c.var.organiser.name, email)
       if (organiser !== undefined) await nameFirstOrganiser(tx, c.var.organiser.id, organiser)
     })
     return c.json({})

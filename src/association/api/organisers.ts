@@ -1,7 +1,8 @@
 import * as v from 'valibot'
 import type { LogEntry } from '../data.ts'
 import { filledLine } from '../fields.ts'
-import { linkOrganiser, listOrganisers, organiserLink, refuseTakenName } from '../organisers.ts'
+import { Address } from '../mail/mail-server.ts'
+import { linkOrganiser, listOrganisers, organiserLink, refuseTakenName, storeAddress } from '../organisers.ts'
 import { Refusal } from '../refusal.ts'
 import { baseUrl } from '../settings.ts'
 import { type Api, type ApiDeps, idOf, newApi, readJson } from './api.ts'
@@ -14,10 +15,15 @@ export function organiserRoutes({ sql, transaction, config }: ApiDeps): Api {
   const linkOf = async (secret: string) => ({ link: organiserLink(await baseUrl(sql, config), secret) })
   api.get('/organisers', async (c) => c.json(await listOrganisers(sql)))
   api.post('/organisers', async (c) => {
-    const { name } = await readJson(c, v.object({ name: filledLine(100) }))
+    const { name, email } = await readJson(
+      c,
+      v.object({ name: filledLine(100), email: v.nullish(Address, null) }),
+    )
     const secret = await transaction(async (tx) => {
       await refuseTakenName(tx, name)
-      return await linkOrganiser(tx, name)
+      const made = await linkOrganiser(tx, name)
+      await storeAddress(tx, name, email)
+      return made
     })
     return c.json(await linkOf(secret))
   })

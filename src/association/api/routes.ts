@@ -18,7 +18,7 @@ import { meetingRoutes } from './meetings.ts'
 import { organiserRoutes } from './organisers.ts'
 import { paperRoutes } from './papers.ts'
 import { answerRefusal } from './refusals.ts'
-import { fromOwnPage, signIn, signOut, withSession } from './session.ts'
+import { fromOwnPage, mailLink, signIn, signOut, withSession } from './session.ts'
 import { copyNotice } from '../../secretariat/copy-notice.ts'
 
 /** The organiser's page, and its API. Every route that is added to `api` is behind the guards. */
@@ -50,10 +50,11 @@ export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: 
   const app = new Hono()
   app.onError((error, c) => answerRefusal(error, c, edge))
   app.get('/organise', served, edge.page('organise'))
-  for (const path of ['/organise/session', '/organise/api/*'])
+  for (const path of ['/organise/session', '/organise/link', '/organise/api/*'])
     app.use(path, served, keepPrivate, fromOwnPage(deps))
   app.post('/organise/session', (c) => signIn(c, deps))
   app.delete('/organise/session', (c) => signOut(c, deps))
+  app.post('/organise/link', (c) => mailLink(c, deps))
   app.route('/organise/api', api)
   app.route(
     '/',

@@ -2,7 +2,10 @@ import type { Context, MiddlewareHandler } from 'hono'
 import { deleteCookie, getCookie, setCookie } from 'hono/cookie'
 import * as v from 'valibot'
 import { isFromOwnPage } from '../../edge/http/own-page.ts'
+import { clientNetwork } from '../../edge/http/remote.ts'
 import type { Log } from '../events.ts'
+import { type LinkRequest, requestLinks } from '../invitations/own-links.ts'
+import { Address, describeMailServer, noMailServer } from '../mail/mail-server.ts'
 import { endSession, findSession, openSession, sessionDays } from '../organisers.ts'
 import { Refusal } from '../refusal.ts'
 import { type ApiDeps, readJson, type SignedIn } from './api.ts'
@@ -48,6 +51,29 @@ export async function signIn(c: Context, deps: ApiDeps): Promise<Response> {
   log({ level: 'info', event: 'organiserSignedIn', ...deps.callerOf(c) })
   setCookie(c, cookie, secret, { ...cookieOptions(c), maxAge: sessionDays * 86_400 })
   return c.json({})
+}
+
+/** Stores a member's or an organiser's request. Returns false if there were too many. */
+export async function askForLinks(
+  c: Context,
+  deps: ApiDeps,
+  request: Omit<LinkRequest, 'caller'>,
+): Promise<boolean> {
+  const { address } = deps.callerOf(c)
+  if (deps.authThrottle.lockedMs('links', address) !== null) return false
+  const caller = clientNetwork(address) ?? address
+  const isTaken = await deps.transaction((tx) => requestLinks(tx, { ...request, caller }))
+  // Who goes on asking no longer costs the database a count.
+  if (!isTaken) deps.authThrottle.failed('links', address)
+  return isTaken
+}
+
+/** The answer is the same for every address. */
+export async function mailLink(c: Context, deps: ApiDeps): Promise<Response> {
+  const { email } = await readJson(c, v.object({ email: Address }), 1024)
+  if (!(await describeMailServer(deps.sql))) throw noMailServer()
+  if (await askForLinks(c, deps, { address: email, isOrganisers: true })) return c.json({})
+  throw new Refusal(429, 'askedTooOften', 'links were asked for too often: try again later')
 }
 
 export async function signOut(c: Context, { transaction }: ApiDeps): Promise<Response> {

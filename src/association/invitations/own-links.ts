@@ -26,19 +26,27 @@ const addressHash = (sql: ISql, address: PendingQuery<Row[]>): PendingQuery<Row[
   sql`encode(sha256(convert_to(lower(normalize(${address})), 'UTF8')), 'hex')`
 
 /** `member` is set if the caller has shown one of their links. Then nobody else at the address is written to. */
-export type LinkRequest = Readonly<{ address: string; caller: string; member?: number }>
+export type LinkRequest = Readonly<{
+  address: string
+  caller: string
+  member?: number
+  isOrganisers?: boolean
+}>
 
 /**
  * Stores a request, unless there were too many. It does not look whose address that is, so neither its answer nor its
  * time can tell.
  */
-export async function requestLinks(tx: ISql, { address, caller, member }: LinkRequest): Promise<boolean> {
+export async function requestLinks(
+  tx: ISql,
+  { address, caller, member, isOrganisers = false }: LinkRequest,
+): Promise<boolean> {
   const { addressHour, addressDay, callerHour, allHour } = requestLimits
   await tx`select pg_advisory_xact_lock(${lockSpace}, ${requestLock})`
   await tx`delete from plenum.link_request where asked_at < now() - interval '1 day'`
   const { count } = await tx`
-    insert into plenum.link_request (address, caller, is_answered)
-    select own.address, own.caller, ${member !== undefined}
+    insert into plenum.link_request (address, caller, is_answered, is_organisers)
+    select own.address, own.caller, ${member !== undefined}, ${isOrganisers}
     from (select ${addressHash(tx, tx`${address}::text`)} address, ${hashOf(caller)}::text caller) own
     where (
       select count(*) filter (where r.address = own.address) < ${addressDay}
@@ -60,10 +68,15 @@ async function queueLinks(sql: ISql, members: PendingQuery<Row[]>): Promise<void
     order by member`
 }
 
-/** Stores a mail for each member at an address for which links were asked. */
+/** Stores a mail for each member or organiser at an address for which links were asked. */
 export async function answerRequests(tx: ISql): Promise<void> {
   const asked = await tx<{ address: string }[]>`
-    update plenum.link_request set is_answered = true where not is_answered returning address`
+    with asked as (update plenum.link_request set is_answered = true where not is_answered returning address, is_organisers),
+    organisers as (
+      insert into plenum.post (organiser_id, kind, details, due_at)
+      select id, 'memo', '{"kind":"memo","text":"signIn"}', 'epoch' from plenum.organiser
+      where ${addressHash(tx, tx`email`)} in (select address from asked where is_organisers))
+    select address from asked where not is_organisers`
   await queueLinks(
     tx,
     tx`select member_id from ${addressees(tx)} e

@@ -2,6 +2,7 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import type { Incident } from '../../secretariat/incident-kinds.ts'
 import { concernedBy, readHolds, readIncident } from '../../secretariat/incidents.ts'
+import type { Memo } from '../../secretariat/memos.ts'
 import type { Period } from '../../secretariat/outages.ts'
 import type { Post } from '../../secretariat/post.ts'
 import { readOwnBallot } from '../../secretariat/secret-votes.ts'
@@ -22,7 +23,9 @@ export type IncidentNews = Extract<Post, { kind: 'incident' }> & {
 }
 
 /** The mails of a vote that do not repeat its invitation. */
-export type News = Exclude<Post, { kind: 'opening' | 'extension' | 'added' | 'incident' }> | IncidentNews
+export type News =
+  | Exclude<Post, { kind: 'opening' | 'extension' | 'added' | 'memo' | 'incident' }>
+  | IncidentNews
 
 type ToHolder = { meeting: number; holder: Holder }
 
@@ -32,6 +35,14 @@ export type Errand = Readonly<
   | (ToHolder & { type: 'minutes' })
   | (ToHolder & { type: 'news'; news: News })
   | { type: 'unlinked'; meeting: number; name: string; news: IncidentNews }
+  | {
+      type: 'memo'
+      meeting: number | null
+      name: string
+      memo: Memo
+      organiser: number | null
+      reader: Holder | undefined
+    }
   | { type: 'links'; member: number; name: string; entries: readonly Entry[] }
 >
 
@@ -97,7 +108,12 @@ export async function claimInvitation(tx: ISql, among: PendingQuery<Row[]>): Pro
   return null
 }
 
-type TakenPost = Taken & { name: string; isBanned: boolean; post: Post | { kind: 'links' } }
+type TakenPost = Taken & {
+  name: string
+  organiser: number | null
+  isBanned: boolean
+  post: Post | { kind: 'links' }
+}
 
 async function errandOfIncident(
   tx: ISql,
@@ -121,6 +137,11 @@ async function errandOfPost(tx: ISql, mail: TakenPost): Promise<Errand | null> {
   const { post, member, name } = mail
   if (post.kind === 'opening' || post.kind === 'extension' || post.kind === 'added')
     return await errandOf(tx, mail, post.kind)
+  if (post.kind === 'memo') {
+    const { meeting, organiser } = mail
+    const [reader] = meeting && member ? await readHolders(tx, meeting, { member }) : []
+    return { type: 'memo', meeting, name, memo: post, organiser, reader }
+  }
   if (post.kind === 'incident') return await errandOfIncident(tx, mail, post)
   if (post.kind === 'result')
     return await errandOf(tx, mail, { ...post, ...(await readOwnBallot(tx, mail.meeting, member)) })
@@ -138,9 +159,10 @@ export async function claimPost(tx: ISql, among: PendingQuery<Row[]>): Promise<C
     claimed as (
       update plenum.post set claim = gen_random_uuid(), due_at = now() + make_interval(secs => ${claimSeconds})
       from next where id = next_id returning *)
-    select k.id, k.meeting_id meeting, k.member_id member, k.claim, "isFirst", e.email, p.fullname as name, k.details post,
+    select k.id, k.meeting_id meeting, k.member_id member, k.claim, "isFirst", k.details post,
+      o.id organiser, coalesce(e.email, o.email) email, coalesce(p.fullname, o.name) as name,
       exists (select from plenum.ban where meeting_id = k.meeting_id and member_id = k.member_id) "isBanned",
-      coalesce(e.email is not null
+      coalesce(coalesce(e.email, o.email) is not null
         and not exists (select from plenum.post
           where meeting_id = k.meeting_id and member_id = k.member_id and kind = k.kind and kind <> 'incident' and id > k.id
             and details -> 'item' is not distinct from k.details -> 'item')
@@ -151,7 +173,7 @@ export async function claimPost(tx: ISql, among: PendingQuery<Row[]>): Promise<C
           when 'lateTellers' then v.phase in ('waiting', 'counting')
           when 'teller' then v.phase <> 'over' when 'extension' then not ${isClosedVote(tx)}
           when 'added' then not ${isClosedVote(tx)} else true end, false) "isWanted"
-    from claimed k left join plenum.long_vote v on v.meeting_id = k.meeting_id
+    from claimed k left join plenum.long_vote v on v.meeting_id = k.meeting_id left join plenum.organiser o on o.id = k.organiser_id
       left join ${addressees(tx)} e on e.member_id = k.member_id left join membership_member p on p.user_id = k.member_id`
   if (!mail) return null
   const errand =

@@ -135,7 +135,9 @@ export async function claimMail(tx: ISql): Promise<Claimed | null> {
     await countMail(tx, mail.claim)
     const { errand } = mail
     if (errand.type === 'unlinked') return mail
-    const keyIds = errand.type === 'links' ? errand.entries.map(({ keyId }) => keyId) : [errand.holder.keyId]
+    const linked =
+      errand.type === 'links' ? errand.entries : [errand.type === 'memo' ? errand.reader : errand.holder]
+    const keyIds = linked.flatMap((one) => one?.keyId ?? [])
     // Even if the mail server is never heard to confirm the mail.
     await noteAddress(tx, keyIds, mail.email)
     return mail

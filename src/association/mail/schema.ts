@@ -9,3 +9,17 @@ export const mailLimits = `
     sent_at timestamptz not null default now()
   );
   create index mail_sent_time on plenum.mail_sent (sent_at)`
+
+export const organisersMail = `
+  alter table plenum.organiser add email text;
+  -- A mail goes to a member or to an organiser.
+  alter table plenum.post alter member_id drop not null, add organiser_id integer references plenum.organiser on delete cascade;
+  create unique index post_organiser on plenum.post (organiser_id, occurrence) where organiser_id is not null;
+  alter table plenum.link_request add is_organisers boolean not null default false;
+  -- Signs an organiser in beside their own link, for as long as the address to which it went is theirs.
+  create table plenum.organiser_link (
+    hash text primary key,
+    organiser_id integer not null references plenum.organiser on delete cascade,
+    address text not null,
+    expires_at timestamptz not null
+  )`

@@ -5,6 +5,7 @@ import type { Claimed } from './claims.ts'
 import { keepUid } from '../invitations/deliveries.ts'
 import { attachesPapers, calendarOf, type Mail, mailTo } from './mail.ts'
 import { linksMail, newsMail, unlinkedMail } from './news.ts'
+import { memoMail } from './memo.ts'
 import { readNotice } from '../invitations/notice.ts'
 import { newListLink } from '../invitations/own-links.ts'
 import { readSettings } from '../settings.ts'
@@ -16,6 +17,7 @@ export async function writeMail(
   base: string,
   sender: string,
 ): Promise<Mail> {
+  if (errand.type === 'memo') return await memoMail(sql, errand, email, base)
   if (errand.type === 'links') {
     const list = `${base}/join?list=${await newListLink(sql, errand.member, email)}`
     return linksMail(await readSettings(sql), { name: errand.name, address: email }, errand.entries, {

@@ -1,8 +1,8 @@
 import { type Context, Hono, type MiddlewareHandler } from 'hono'
 import * as v from 'valibot'
 import { refuseRequest } from '../../../edge/http/notice.ts'
-import { clientNetwork } from '../../../edge/http/remote.ts'
 import { type ApiDeps, idOf } from '../api.ts'
+import { askForLinks } from '../session.ts'
 import { lockRoll } from '../../roll.ts'
 import { readSettings } from '../../settings.ts'
 import { enter, linkPath, readField, textsFor, turnAway } from './join-steps.ts'
@@ -11,7 +11,7 @@ import { noteAddress, ownerOf } from '../../invitations/links.ts'
 import { readHolders } from '../../invitations/list.ts'
 import { Address, describeMailServer } from '../../mail/mail-server.ts'
 import { postTextsIn } from '../../invitations/notice.ts'
-import { type LinkRequest, listOwner, readEntries, requestLinks } from '../../invitations/own-links.ts'
+import { listOwner, readEntries } from '../../invitations/own-links.ts'
 import { answerPage, askListPage, endedListPage, listPage, lostPage } from './own-pages.ts'
 
 /** Another site could otherwise have its visitors ask for mails, each within their own limit. */
@@ -30,15 +30,6 @@ export function ownRoutes(deps: ApiDeps, served: MiddlewareHandler): Hono {
     const t = textsFor(c, language)
     return { association: name, t, p: postTextsIn(t.language) }
   }
-  const ask = async (c: Context, request: Omit<LinkRequest, 'caller'>): Promise<boolean> => {
-    const { address } = callerOf(c)
-    if (authThrottle.lockedMs('links', address) !== null) return false
-    const caller = clientNetwork(address) ?? address
-    const isTaken = await transaction((tx) => requestLinks(tx, { ...request, caller }))
-    // Who goes on asking no longer costs the database a count.
-    if (!isTaken) authThrottle.failed('links', address)
-    return isTaken
-  }
   const app = new Hono()
   app.on(['GET', 'POST'], '/join', served, async (c, next) => {
     if (c.req.query('lost') === undefined) return await next()
@@ -49,7 +40,7 @@ export function ownRoutes(deps: ApiDeps, served: MiddlewareHandler): Hono {
     const typed = await readField(c, 'address')
     const address = v.safeParse(Address, typed)
     if (!address.success) return showPage(c, t, 400, lostPage(association, typed, p('lost.malformed'), p))
-    const isTaken = await ask(c, { address: address.output })
+    const isTaken = await askForLinks(c, deps, { address: address.output })
     return showPage(c, t, isTaken ? 200 : 429, answerPage(isTaken ? 'asked' : 'tooMany', p))
   })
   app.on(['GET', 'POST'], `${linkPath}/list`, served, async (c) => {
@@ -62,7 +53,7 @@ export function ownRoutes(deps: ApiDeps, served: MiddlewareHandler): Hono {
     if (!(await describeMailServer(sql))) return showPage(c, t, 200, answerPage('noMail', p))
     if (holder.email === null) return showPage(c, t, 200, answerPage('noAddress', p))
     if (c.req.method !== 'POST') return showPage(c, t, 200, askListPage(association, holder.name, p))
-    const isTaken = await ask(c, { address: holder.email, member: holder.id })
+    const isTaken = await askForLinks(c, deps, { address: holder.email, member: holder.id })
     return showPage(c, t, isTaken ? 200 : 429, answerPage(isTaken ? 'mailed' : 'tooMany', p))
   })
   app.on(['GET', 'POST'], '/join', served, async (c, next) => {

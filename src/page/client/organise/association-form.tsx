@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { languageNames, languages } from '../../../texts/languages.ts'
 import { call, useAction } from './api.ts'
-import { Field, Form } from './controls.tsx'
+import { AddressField, Field, Form } from './controls.tsx'
 import type { SectionProps } from './section.ts'
 import { t } from './texts.ts'
 import { ownZone, ZoneField } from './zone-field.tsx'
@@ -14,8 +14,15 @@ export function AssociationForm(props: SectionProps & { submit: string; onSaved:
   const [zone, setZone] = useState(association.zone ?? ownZone())
   const isUnnamed = association.organiser.name === ''
   const [organiser, setOrganiser] = useState('')
+  const [email, setEmail] = useState(association.organiser.email ?? '')
   const save = async (): Promise<void> => {
-    await call('PUT', '/association', { name, language, zone, ...(isUnnamed && { organiser }) })
+    await call('PUT', '/association', {
+      name,
+      language,
+      zone,
+      email: email || null,
+      ...(isUnnamed && { organiser }),
+    })
     await onChange()
     onSaved()
   }
@@ -40,6 +47,12 @@ export function AssociationForm(props: SectionProps & { submit: string; onSaved:
           />
         </Field>
       )}
+      <AddressField
+        label={t('organisers.own')}
+        hint={t('organisers.ownAbout')}
+        value={email}
+        onInput={setEmail}
+      />
       <div class="pair">
         <Field label={t('association.language')}>
           <select value={language} onChange={(event) => setLanguage(event.currentTarget.value)}>

@@ -19,6 +19,20 @@ export function Field({ label, hint, children }: FieldProps): JSX.Element {
   )
 }
 
+type AddressProps = Omit<FieldProps, 'children'> & { value: string; onInput: (value: string) => void }
+
+/** The server checks the address: a browser would refuse letters outside ASCII. */
+export const AddressField = ({ value, onInput, ...field }: AddressProps): JSX.Element => (
+  <Field {...field}>
+    <input
+      inputMode="email"
+      maxLength={254}
+      value={value}
+      onInput={(event) => onInput(event.currentTarget.value.trim())}
+    />
+  </Field>
+)
+
 export function Fault({ children }: { children: string | null }): JSX.Element | null {
   return children === null ? null : (
     <p class="fault" role="alert">

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { OrganiserData } from '../../../association/data.ts'
 import { call, send, useAction, useLoaded } from './api.ts'
-import { Asking, Fault, Field, Form } from './controls.tsx'
+import { AddressField, Asking, Fault, Field, Form } from './controls.tsx'
 import type { SectionProps } from './section.ts'
 import { sessionAddress } from './sign-in.tsx'
 import { t } from './texts.ts'
@@ -12,11 +12,16 @@ type Made = { name: string; link: string }
 export function Organisers({ association }: SectionProps): JSX.Element {
   const { data: organisers, fault, reload } = useLoaded<OrganiserData[]>('/organisers')
   const [name, setName] = useState('')
+  const [email, setEmail] = useState('')
   const [made, setMade] = useState<Made | null>(null)
   const own = association.organiser.id
   const add = async (): Promise<void> => {
-    setMade({ name, ...(await call<Pick<Made, 'link'>>('POST', '/organisers', { name })) })
+    setMade({
+      name,
+      ...(await call<Pick<Made, 'link'>>('POST', '/organisers', { name, email: email || null })),
+    })
     setName('')
+    setEmail('')
     await reload()
   }
   const replace = async ({ id, name }: OrganiserData): Promise<void> => {
@@ -36,7 +41,11 @@ export function Organisers({ association }: SectionProps): JSX.Element {
         {organisers?.map((one) => (
           <li key={one.id} class="spread">
             <p>
-              <bdi>{one.name}</bdi> <span class="hint">{t('organisers.sessions', { n: one.sessions })}</span>
+              <bdi>{one.name}</bdi>{' '}
+              <span class="hint">
+                {(one.id === own ? association.organiser : one).email ?? t('organisers.noAddress')} ·{' '}
+                {t('organisers.sessions', { n: one.sessions })}
+              </span>
             </p>
             <div class="row">
               <Asking
@@ -55,6 +64,7 @@ export function Organisers({ association }: SectionProps): JSX.Element {
                   onYes={() => remove(one.id)}
                 >
                   <p>{t('organisers.ending')}</p>
+                  {association.sender && <p>{t('organisers.mailbox', { sender: association.sender })}</p>}
                 </Asking>
               )}
             </div>
@@ -80,6 +90,7 @@ export function Organisers({ association }: SectionProps): JSX.Element {
             onInput={(event) => setName(event.currentTarget.value)}
           />
         </Field>
+        <AddressField label={t('organisers.address')} value={email} onInput={setEmail} />
       </Form>
     </section>
   )

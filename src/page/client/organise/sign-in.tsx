@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
 import { send, useAction } from './api.ts'
-import { Form } from './controls.tsx'
+import { AddressField, Form } from './controls.tsx'
 import { t } from './texts.ts'
 
 export const sessionAddress = `${location.pathname}/session`
@@ -16,16 +17,31 @@ export function SignIn({ link, onDone }: { link: string | null; onDone: () => vo
     <main class="narrow stack">
       <h2>{t('signIn.title')}</h2>
       {link === null ? (
-        <>
-          <p>{t('signIn.needsLink')}</p>
-          <p>{t('signIn.lost')}</p>
-          <code>plenum organiser</code>
-        </>
+        <p>{t('signIn.needsLink')}</p>
       ) : (
         <Form action={action} submit={t('signIn.button')} onSubmit={signIn}>
           <p>{t('signIn.about')}</p>
         </Form>
       )}
+      {(link === null || action.fault !== null) && <Lost />}
     </main>
+  )
+}
+
+function Lost(): JSX.Element {
+  const [email, setEmail] = useState('')
+  const [asked, setAsked] = useState<string | null>(null)
+  const ask = (): Promise<void> =>
+    send('POST', `${location.pathname}/link`, { email }).then(() => setAsked(email))
+  return (
+    <>
+      <Form action={useAction()} submit={t('signIn.ask')} onSubmit={ask} isPlain>
+        <AddressField label={t('organisers.own')} value={email} onInput={setEmail} />
+      </Form>
+      <p role="status">{asked === email && t('signIn.asked')}</p>
+      <p class="hint">
+        {t('signIn.lost')} <code>plenum organiser</code>
+      </p>
+    </>
   )
 }

@@ -1,0 +1,32 @@
+import type { ISql } from 'postgres'
+import { linkOf } from '../invitations/links.ts'
+import { knownLanguage, postTextsIn, readNotice, textsIn } from '../invitations/notice.ts'
+import { newMailedLink, organiserLink } from '../organisers.ts'
+import { readSettings } from '../settings.ts'
+import { button, indented, small } from './body.ts'
+import type { Errand } from './claims.ts'
+import { addressed, type Mail } from './mail.ts'
+
+/** A member who has no link to the meeting gets no button. */
+export async function memoMail(
+  sql: ISql,
+  errand: Errand & { type: 'memo' },
+  address: string,
+  base: string,
+): Promise<Mail> {
+  const { meeting, name, memo, organiser, reader } = errand
+  const settings = await readSettings(sql)
+  const language = knownLanguage(settings.language)
+  const [t, p] = [textsIn(language), postTextsIn(language)]
+  const values = { title: meeting ? (await readNotice(sql, meeting)).title : '', ...memo.values }
+  const place =
+    organiser && memo.text === 'signIn' ? await newMailedLink(sql, organiser, address) : memo.place
+  const subject = `${p(`memo.${memo.text}.subject`, values)} (${name})`
+  return addressed({ association: settings.name, language }, { name, address }, subject, [
+    p(`memo.${memo.text}`, values),
+    indented(memo.quote ?? ''),
+    organiser ? button(p('organise'), organiserLink(base, place ?? '')) : '',
+    meeting && reader ? button(t('join.enter'), linkOf(base, meeting, reader.key)) : '',
+    reader ? small(t(reader.hasVote ? 'mail.personal' : 'mail.personalNoVote', { name })) : '',
+  ])
+}

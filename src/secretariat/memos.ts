@@ -1,0 +1,33 @@
+// Short mails that need no code of their own: a subject, a sentence and a button.
+import type { ISql } from 'postgres'
+import type english from '../texts/en/post.json'
+
+type NameIn<Key> = Key extends `memo.${infer Name}.subject` ? Name : never
+
+/**
+ * Its words are `memo.TEXT` and `memo.TEXT.subject` in the catalogue `post`. Besides `values` they get the `title` of the
+ * meeting, if there is one. `quote` is shown below them as it is. An organiser's button leads to `/organise#PLACE`.
+ */
+export type Memo = Readonly<{
+  text: NameIn<keyof typeof english>
+  values?: Readonly<Record<string, string | number>>
+  quote?: string
+  place?: string
+}>
+
+/**
+ * Stores a mail for each organiser who has an address, unless they have had one with this text about this meeting and
+ * `occurrence`. Without a mail server nothing is stored.
+ */
+export async function mailOrganisers(
+  tx: ISql,
+  meeting: number | null,
+  occurrence: string,
+  memo: Memo,
+): Promise<void> {
+  await tx`
+    insert into plenum.post (meeting_id, organiser_id, kind, occurrence, details, due_at)
+    select ${meeting}::bigint, id, 'memo', ${`${memo.text} ${meeting} ${occurrence}`}, ${JSON.stringify({ kind: 'memo', ...memo })}::text::jsonb, 'epoch'
+    from plenum.organiser where email is not null and exists (select from plenum.mail_server) order by id
+    on conflict do nothing`
+}

@@ -129,7 +129,7 @@ test('the result mail says why a count was given up', async () => {
     async () => !(await refusal(people.vote, 'abandon', { reason })),
     30_000,
   )
-  await mailed(/is over.*gave the count up, for this reason: “A <slip>”/s)
+  await mailed(/is over.*abandoned the count, for this reason: “A <slip>”/s)
 })
 
 test('corrections need an officer, a running vote and words within the limits', async () => {

@@ -185,7 +185,7 @@ test('what organisers and commands do is in the record at once and in the minute
     ],
   )
   assert.equal(file.lines.filter((line) => line.text.startsWith("Organisers' log")).length, 8)
-  assert.match(text, /Members taken off those invited: 1[^]*Cy Dahl was made a chair/)
+  assert.match(text, /Members taken off the invitation list: 1[^]*Cy Dahl was made a chair/)
   assert.equal((await verifyBoth(file)).status, 0)
   await club.ok('PUT', `/members/${cy}`, { ...dee, name: 'Cy Dahl' })
 })

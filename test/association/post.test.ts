@@ -128,7 +128,7 @@ test('a nominee is told once, and all are told why a vote is called off', async 
   await vote.desk('calloff', { reason: 'Cy was {ill}' })
   await vote.reaches('over')
   const told = await arrived()
-  assert.deepEqual(subjects(told), toAll('The vote is called off'))
+  assert.deepEqual(subjects(told), toAll('The vote has been called off'))
   assert.match(told[0].text, /nothing is decided\. The reason: Cy was \{ill\}/)
 })
 
@@ -235,7 +235,7 @@ test('a forgotten member is invited, and an extension goes once to all voters', 
   for (const _ of [1, 2])
     await vote.desk('extension', { until: `${inHours(30 * 24).slice(0, 10)}T12:00:00Z` })
   const mails = await arrived()
-  assert.deepEqual(subjects(mails), toAll('The vote is extended', ['Ada', 'Bo', 'Cy', 'Eva']))
+  assert.deepEqual(subjects(mails), toAll('The vote has been extended', ['Ada', 'Bo', 'Cy', 'Eva']))
   assert.match(mails[0].text, /Voting ends: .* 12:00 \(UTC\)/)
   const { toInvite, outdated } = (await listOf(vote)).counts
   assert.deepEqual([toInvite, outdated], [0, 0])
@@ -274,10 +274,7 @@ test('one reminder goes by itself, also with two nodes and a restart; after an o
   await club.start()
   await missed.reaches('interrupted')
   await letGo()
-  assert.deepEqual(subjects(await arrived()), [
-    'The vote waits for a decision (Ada)',
-    'Your vote is stored (Bo)',
-  ])
+  assert.deepEqual(subjects(await arrived()), ['The vote needs a decision (Ada)', 'Your vote is stored (Bo)'])
   assert.equal(
     (await club.call('POST', `/meetings/${missed.id}/invitations/mails`, { whom: 'toInvite' })).status,
     409,

@@ -67,7 +67,7 @@ test('the page, the mail and the minutes say what was needed, and name a missed 
       /3 of the 4 yes and no votes\. A tie does not carry/,
     ],
     [motion('Silent chair?', tieTo('chair')), [yes, yes, no, no], /^No casting vote or lot decided the tie/],
-    [motion('Lot?', tieTo('lot')), [yes, yes, no, no], /^The lot, drawn by Plenum, decided the tie\.$/],
+    [motion('Lot?', tieTo('lot')), [yes, yes, no, no], /^Plenum drew lots to break the tie\.$/],
     [choice('When?', ['May', 'June', 'July']), [0, 0, 2, 2], /^May and July are tied/],
     [
       election('Two', ['Pia', 'Quin', 'Rae'], 'limited', 2),
@@ -188,10 +188,10 @@ test('an end at midnight names the day before in mails, on paper, in an incident
   await vote.cast(ada, yes)
   for (const text of [...texts, await nextMail('Your vote')]) assert.match(text, new RegExp(lastOf(4)))
   await vote.desk('extension', { until: `${day(8)}T12:00:00Z` })
-  assert.match(await nextMail('The vote is extended'), new RegExp(lastOf(7)))
+  assert.match(await nextMail('The vote has been extended'), new RegExp(lastOf(7)))
   assert.match(
     await minutesOf(vote),
-    new RegExp(`until ${lastOf(7)}.*the end from ${lastOf(4)} to ${lastOf(7)}`),
+    new RegExp(`until ${lastOf(7)}.*the deadline from ${lastOf(4)} to ${lastOf(7)}`),
   )
   assert.equal(lastMoment('2027-01-16T00:00:00.000Z', 'Europe/Berlin'), '2027-01-16T00:00:00.000Z')
   assert.equal(lastMinute('2027-01-01T00:00'), '2026-12-31T23:59')

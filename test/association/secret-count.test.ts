@@ -38,7 +38,10 @@ test('too few ballots are never counted, and an extension can bring enough', asy
   await vote.desk('extension', { until: new Date(Date.now() + 86_400_000).toISOString() })
   await people.cast(cem, yes)
   assert.deepEqual((await vote.end()).results[0].outcome.tally, [1, 1, 0])
-  assert.match((await vote.minutes('minutes.txt')).text, /Least number of ballots: +2[^]*1 of the 2 ballots/)
+  assert.match(
+    (await vote.minutes('minutes.txt')).text,
+    /Minimum number of ballots: +2[^]*1 of the 2 ballots/,
+  )
   const { json } = await vote.minutes()
   assert.deepEqual([json.format, (await verifyBoth(json)).status], ['plenum-minutes-4', 0])
   const forged = sealedAgain(json, (facts) => (facts.long.terms.leastBallots = 3))

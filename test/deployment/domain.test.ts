@@ -248,7 +248,7 @@ test(
     assert.match(String((await logged(plenum, 'certificateFailed')).reason), /authority does not answer/)
     const [{ to, subject, text }] = await mail.has(1)
     assert.deepEqual(to, [account.sender])
-    assert.match(subject, /^The certificate of your meeting server ends on \d/)
+    assert.match(subject, /^The certificate of your meeting server expires on \d/)
     assert.match(text, /authority does not answer/)
 
     const overview = async () => {

@@ -125,7 +125,7 @@ test('elections as a bloc and annulled votes', async (t) => {
       for (const text of texts) assert.match(text, /"Both after all\?": .*; elected: "Ann", "Ben"/)
       for (const text of texts) assert.doesNotMatch(text, /"Both\?": .*elected/)
       const text = (await get('minutes.txt')).replace(/\s+/g, ' ')
-      assert.ok(text.includes(`which does not hold, was: Elected by acclamation: ${second}.`), text)
+      assert.ok(text.includes(`which does not stand, was: Elected by acclamation: ${second}.`), text)
       assert.match(text, /Not elected en bloc: Ann and Ben, with 1 for, 3 against/)
       assert.match(text, /Elected en bloc: Ann and Ben, with 2 for, 2 against.*Accepted/i)
     },

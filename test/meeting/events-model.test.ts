@@ -36,7 +36,7 @@ const excuses = {
   struck: /off the voting list.*not counted/s,
   paperTakenBack: /took back the paper/,
   withdrew: /withdrew from/,
-  calledOff: /is called off/,
+  calledOff: /has been called off/,
 }
 
 class Model {

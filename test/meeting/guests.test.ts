@@ -167,7 +167,7 @@ test('a holder who is no member casts only the votes that they hold, unless barr
   const { file, text } = await minutes()
   const person = (index: number) => ({ id: meeting.user(index), name: meeting.name(index) })
   assert.deepEqual(file.facts.guestHolders, [{ ...person(4), principals: [person(1), person(2)] }])
-  assert.ok(text.includes(`${meeting.name(4)} (no member, with 2 proxies)`), text)
+  assert.ok(text.includes(`${meeting.name(4)} (not a member, with 2 proxies)`), text)
   const { status, texts } = await verifyBoth(file)
   assert.equal(status, 0, texts.join('\n'))
   for (const report of texts) assert.match(report, /is no member, and had only the votes of/)

@@ -69,7 +69,7 @@ test('the count and the minutes of a long vote', async (t) => {
     )
     assert.match(
       text,
-      /Ann Berg decided the tie as the chair.*The lot, drawn by Plenum.*Nobody is elected\. X and Y are tied/s,
+      /Ann Berg decided the tie as the chair.*Plenum drew lots.*Nobody is elected\. X and Y are tied/s,
     )
     assert.match(text, /Ties: Where the rules or a ranked count call for a lot/)
     const hidden = await decide({ questions, terms: { names: 'totals' } }, ...choices)
@@ -133,9 +133,9 @@ test('the count and the minutes of a long vote', async (t) => {
         /Voting list: 6 at the opening, 7 at the end\nTurnout: 5 of 7 voted, 1 of them on paper\./,
         /in the order that was drawn by lot: (Bo Lind and Cy Moss|Cy Moss and Bo Lind)/,
         /Statement of Bo Lind: I row <b>daily<\/b>\./,
-        /Preset: A board’s vote by mail/,
-        /Least turnout: Who must vote, abstentions included: at least half of all members/,
-        /added Gus Quinn to the voting list, for this reason: “Paid on time”.*moved the end from/s,
+        /Preset: A board vote by e-mail/,
+        /Quorum: Who must vote, abstentions included: at least half of all members/,
+        /added Gus Quinn to the voting list, for this reason: “Paid on time”.*moved the deadline from/s,
         /The server was down from .* until .*had the votes counted without extending/s,
         /Annex 1: Answers on paper.*Di Nash +\d+ \w+ 20\d\d/s,
         /Annex 2: Votes by name.*Yes: Ann Berg, Bo Lind, Di Nash/s,

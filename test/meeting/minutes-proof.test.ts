@@ -185,7 +185,7 @@ test('minutes prove what they print', async (t) => {
     assert.match(text, new RegExp(`${name(4)} +yes → no from `))
     assert.match(text, /^Proposal: A party\n-+\nMoved by: .+\nIt was not put on the agenda/m)
     assert.match(text, /^Proxies: At most 2 for one holder\.$/m)
-    assert.match(text, /Also needed: the yes of at least 1\/5 of all members on the voting list\./)
+    assert.match(text, /Also needed: yes votes from at least 1\/5 of all members on the voting list\./)
     assert.match(
       text,
       /^Vote 6: Auditor\n.+\nSecret ballot\. The ballot box was sealed by .* 1 ballot was blank\.$/m,

@@ -102,7 +102,7 @@ test('ranked elections are named, hidden, secret or sealed, and their minutes pr
     assert.match(text, /^Stage 2: the surplus of Ann is transferred\.$/m)
     assert.match(text, /^ {2}Cy +1\.00000 +2\.00000 /m)
     assert.match(text, /^ {2}\(1\) Dan +– +3 +3 +4$/m)
-    assert.match(text, /^Vote 3: .*\n.+\n.* A name without a rank is below all ranked names\./m)
+    assert.match(text, /^Vote 3: .*\n.+\n.* An unranked name is below all ranked names\./m)
     for (const language of ['de', 'fr', 'sv']) {
       const headers = { 'accept-language': language }
       const translated = await (await fetch(server.plenum.url(`${path}/minutes.txt`), { headers })).text()

@@ -111,7 +111,7 @@ test('weights from the list and the desk are fixed with the roll, decide, and ou
   await askAll(chair, { type: 'finish' })
   const { minutes, text, report } = await verifiedMinutes(plenum, meeting)
   assert.match(report, /"Roof\?": carried: 50 of 90\.5 shares \(met\)/)
-  assert.match(text, /There is no quorum: it takes more than 45\.75 of the shares/)
+  assert.match(text, /There is no quorum: it requires more than 45\.75 of the shares/)
 
   const [poll] = minutes.facts.polls
   poll.electors[0].weight = '12.500001'

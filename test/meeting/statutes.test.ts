@@ -110,7 +110,7 @@ test('every open method elects by shares, and with a double majority', async (t)
 
   const { minutes, words } = await finish()
   assert.equal(minutes.format, 'plenum-minutes-3')
-  assert.match(words, /The most votes decide\. Each vote counts with its shares\./)
+  assert.match(words, /The most votes decide\. Votes are weighted by shares\./)
   assert.match(words, /Ada\W+2\W+55\W+Bo\W+8\W+45/)
   assert.match(
     words,
@@ -330,7 +330,7 @@ test('a least number of votes, re-opened nominations, and dropping the last', as
     words,
     /Elected: Ada\. Too few votes to be elected: [^.]+\. One seat is empty\. The nominations are re-opened\./,
   )
-  assert.match(words, /If nobody is elected, the last drops out/)
+  assert.match(words, /If nobody is elected, the last-placed candidate drops out/)
   assert.doesNotMatch(words + report, /lected[^.:]*: "?Nobody/)
   const changed = await tamper(four({ dropsLast: true }), sql`election = election - 'dropsLast'`)
   for (const text of changed) assert.match(text, /not those that the record has announced/)
@@ -396,7 +396,7 @@ test('a quorum of shares for one majority, a casting vote only, and the vote of 
   const { words } = await finish()
   assert.match(words, /Only the class “Small clubs” votes, with 7 members/)
   assert.match(words, /is in the chair, and has only a casting vote\./)
-  assert.match(words, /There is no quorum: it takes at least 75 of the shares and 5 members\./)
+  assert.match(words, /There is no quorum: it requires at least 75 of the shares and 5 members\./)
   assert.match(
     words,
     /Its own quorum: at least half of all members on the voting list and at least three quarters of all shares\./,

@@ -115,9 +115,9 @@ suite('votes before a meeting', { skip }, async () => {
       desk,
       'warning',
       desk.getByText('2 votes in advance would be left out'),
-      button(desk, 'Start all the same'),
+      button(desk, 'Start anyway'),
     )
-    await press(button(desk, 'Start all the same'))
+    await press(button(desk, 'Start anyway'))
     await desk.locator('.desk-voting').waitFor()
     await phone.reload()
     await see(phone, 'left-out', phone.getByText('were left out of vote 2'))
@@ -150,7 +150,7 @@ suite('votes before a meeting', { skip }, async () => {
     await reach(desk.getByRole('radio', { name: /^German/ }).first())
     await desk.getByText('One member has voted in advance. Under these rules').waitFor()
     await desk.goto(club.plenum.url(`${(await vote.pathOf(ben)).replace('/meeting/', '/join/')}/form`))
-    await desk.getByText('your answer counts all the same').waitFor()
+    await desk.getByText('your answer still counts').waitFor()
     await picture(desk, 'advance-form-usual', true)
   })
 

@@ -42,7 +42,7 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     await chair.getByText('It is not clear where the agenda begins: “1. Fees”, “1. Party”.').waitFor()
     assert.ok(await chair.getByRole('button', { name: 'Add to the agenda' }).isDisabled())
 
-    const field = chair.getByLabel('One item a line')
+    const field = chair.getByLabel('One item per line')
     await field.fill(
       'Dear all,\n\nAgenda\n1. Welcome\n2. Reports\n   a. Board\n   b. Auditors\n3. Fees\n4. Election of the board\n\nYours, Ann',
     )
@@ -61,7 +61,7 @@ suite('preparing the agenda in the browser', { skip }, async () => {
 
     await press(button(chair, 'Add items'))
     await chair.keyboard.insertText('TOP 1 Welcome\nTOP 2 Fees\nTOP 4 Trip')
-    await press(chair.getByLabel('Replace the present agenda'))
+    await press(chair.getByLabel('Replace the current agenda'))
     await chair.getByText('(4 in the invitation)').waitFor()
     await press(button(chair, 'Replace the agenda'))
     const dialog = chair.getByRole('dialog', { name: 'Replace the agenda?' })
@@ -85,7 +85,7 @@ suite('preparing the agenda in the browser', { skip }, async () => {
     await chair.keyboard.insertText(
       '1. Änderung von § 5 der Satzung\n2. Amendment to Rule 4\n3. To elect the committee',
     )
-    const unsure = chair.getByText(/^Does this change the statutes/)
+    const unsure = chair.getByText(/^Does this change the bylaws/)
     await unsure.waitFor()
     assert.equal(await chair.getByLabel('Majority for “Änderung').inputValue(), 'statutes')
     await lookAt(chair, 'agenda-paste-majorities')

@@ -146,10 +146,10 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
     await typist.use('button', `Vote ${answer}`)
   }
 
-  await button(desk, 'Prepare an assembly').waitFor()
+  await button(desk, 'Prepare a general meeting').waitFor()
   await see('00-plain', { desk, holder })
   chair.begins('own rules')
-  await chair.presses(button(desk, 'Prepare an assembly'), radio(desk, 'Percent'))
+  await chair.presses(button(desk, 'Prepare a general meeting'), radio(desk, 'Percent'))
   await chair.types(desk.getByLabel('% of members'), '60')
   await chair.presses(desk.getByRole('group', { name: 'Proxies' }).getByLabel('Allowed'))
   await chair.types(desk.getByLabel('One member may hold'), '2')
@@ -158,7 +158,7 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
 
   chair.begins('paste the agenda')
   await chair.goesOn('Write the agenda')
-  await chair.types(desk.getByLabel('One item a line'), invitation)
+  await chair.types(desk.getByLabel('One item per line'), invitation)
   await chair.goesOn('Add 10 items')
   for (const [item, text] of Object.entries(texts)) {
     chair.begins('make an item a motion')
@@ -203,7 +203,7 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
   chair.begins('open')
   await chair.presses(button(desk, 'Skip the rest'))
   await chair.goesOn('Next: the opening')
-  await assertInSight(stage.getByText('There is a quorum: it takes 6, and you have 7.'))
+  await assertInSight(stage.getByText('There is a quorum: it requires 6, and you have 7.'))
   await chair.goesOn('Open the meeting')
   await next('1 Welcome')
 
@@ -277,7 +277,7 @@ test('a new chair holds a general meeting from the rules to the printed minutes'
   }
   await see('06-review', { desk })
   await chair.goesOn('Start the vote')
-  await assertInSight(said(holder, 'The question concerns you. Nor can you cast your 2 proxies.'))
+  await assertInSight(said(holder, 'You have an interest in this question. Nor can you cast your 2 proxies.'))
   await vote(german, 'Ja', 'Stimme abgeben: Ja')
   await vote(late, 'Yes')
   await assertInSight(stage.getByText('2 of 3 have voted'), stage.getByText(`Missing: ${ivan}.`))

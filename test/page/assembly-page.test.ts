@@ -58,7 +58,7 @@ suite('the desk of an assembly', { skip }, async () => {
       await goOn(chair, 'Next: the opening')
       await chair.getByText('7 of 8 here').waitFor()
       await assertInSight(
-        stage.getByText('There is a quorum: it takes 4, and you have 7.'),
+        stage.getByText('There is a quorum: it requires 4, and you have 7.'),
         stage.getByText(/^The rules .* are fixed/),
       )
       await see('01-arrival')

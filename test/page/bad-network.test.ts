@@ -102,7 +102,7 @@ suite('a member’s page on a bad network', { skip }, async () => {
     await until('it connects anew', () => attempts() > before)
     await page.clock.resume()
 
-    const notice = page.locator('.notice', { hasText: 'Your vote on “Raise the fee?” was not taken.' })
+    const notice = page.locator('.notice', { hasText: 'Your vote on “Raise the fee?” was not accepted.' })
     await assertFits(page, 'lost-vote', notice, page.getByRole('radio', { name: 'Abstain' }))
   })
 
@@ -118,7 +118,7 @@ suite('a member’s page on a bad network', { skip }, async () => {
     await assertInSight(
       said(
         page,
-        'Your vote on “Raise the fee?” was not taken. The vote was over before yours could be sent.',
+        'Your vote on “Raise the fee?” was not accepted. The vote was over before yours could be sent.',
       ),
       page.getByRole('radio', { name: 'Abstain' }),
     )

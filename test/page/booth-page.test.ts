@@ -184,14 +184,18 @@ suite('the booth', { skip }, async () => {
     const desk = await openPage(t, browser, plenum, `/meeting/${meeting.id}/${meeting.key(0)}`)
     const openFor = (index: number): Locator =>
       button(desk.getByRole('listitem').filter({ hasText: meeting.name(index) }), 'Open the booth')
-    await assertFits(desk, 'desk', desk.getByText(`${meeting.name(1)} (waits for the booth)`), openFor(1))
+    await assertFits(desk, 'desk', desk.getByText(`${meeting.name(1)} (waiting for the booth)`), openFor(1))
     await press(button(desk, 'End and count'))
-    await assertFits(desk, 'ending', desk.getByRole('dialog').getByText(/wait for the booth/))
+    await assertFits(
+      desk,
+      'ending',
+      desk.getByRole('dialog').getByText(/are in the booth, or waiting for it/),
+    )
     await press(button(desk.getByRole('dialog'), 'Back'))
     await desk.setViewportSize(laptop)
     await press(openFor(2))
     await assertInSight(desk.getByText('has already voted on another device'))
-    await press(button(desk, 'Open all the same'))
+    await press(button(desk, 'Open anyway'))
     const booth = await openPage(t, browser, plenum, `/meeting/${meeting.id}/booth`, { viewport: smallPhone })
     await booth.getByLabel('The booth’s code').fill(code)
     await press(button(booth, 'Start the booth'))

@@ -55,7 +55,7 @@ suite('the chat page', { skip }, async () => {
     const bob = await visit(t, `?session_key=${await invite(sql, 'Bob', room)}`)
     await shows(alice, 'earlier')
     assert.equal(new URL(alice.url()).search, '')
-    assert.match((await alice.textContent('.self')) ?? '', /You speak as Alice/)
+    assert.match((await alice.textContent('.self')) ?? '', /You are writing as Alice/)
     await alice.getByLabel('Your message').fill('hello Bob')
     await alice.keyboard.press('Enter')
     await shows(bob, 'earlier', 'hello Bob')
@@ -140,9 +140,9 @@ suite('the chat page', { skip }, async () => {
     const room = ++lastRoom
     const key = await invite(sql, 'Gone', room)
     const page = await visit(t, `?session_key=${key}`)
-    await page.getByText('You speak as Gone').waitFor()
+    await page.getByText('You are writing as Gone').waitFor()
     await sql`delete from chat.sessions where key = ${key}`
-    await page.getByText('You may not take part in this chat').waitFor()
+    await page.getByText('You do not have access to this chat').waitFor()
     assert.equal(await page.getByLabel('Your message').count(), 0)
   })
 
@@ -170,7 +170,7 @@ suite('the chat page', { skip }, async () => {
     ['fr-CA', 'Vous parlez sous le nom de Zoë'],
     ['sv-SE', 'Du talar som Zoë'],
     ['es-MX', 'Usted habla como Zoë'],
-    ['ja-JP', 'You speak as Zoë'],
+    ['ja-JP', 'You are writing as Zoë'],
   ] as const)
     test(`the page is translated into ${locale}`, async (t) => {
       const page = await visit(t, `?session_key=${await invite(sql, 'Zoë', ++lastRoom)}`, { locale })

@@ -76,7 +76,7 @@ suite('the statement that a meeting was duly convened', { skip }, async () => {
     for (const line of [
       'Register: Ulm, VR 1234',
       'Held: In a hall and online',
-      'Invitation: 20 February 2099: by letter to 2 members. Period of notice: 14 days. For 1 member no invitation is recorded.',
+      'Invitation: 20 February 2099: by letter to 2 members. Notice period: 14 days. For 1 member no invitation is recorded.',
       'Convening: Ada Müller stated as the chair that the meeting was duly convened.',
     ])
       assert.ok(text.includes(`\n${line}\n`), `${line}\n${text}`)
@@ -93,7 +93,7 @@ suite('the statement that a meeting was duly convened', { skip }, async () => {
     )
     await press(button(desk, offer))
     await desk.getByText('Plenum has sent no invitations').waitFor()
-    await desk.getByLabel('Day of the invitation').fill('2026-02-01')
+    await desk.getByLabel('Date of the invitation').fill('2026-02-01')
     await typeIn(desk.getByLabel('How, such as'), 'in the <club> paper')
     await press(radio(desk, 'Online'))
     await lookAt(desk, 'convened-by-hand')

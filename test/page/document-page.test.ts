@@ -297,7 +297,7 @@ suite('the sketch page', { skip }, async () => {
       // Wait, or the next stroke would be announced together with this one.
       await alice.getByText('1 new stroke by others').waitFor({ state: 'attached' })
       assert.equal(await bob.getByLabel('Your name').count(), 0)
-      for (const page of [alice, bob]) await page.getByLabel('Show names at strokes').check()
+      for (const page of [alice, bob]) await page.getByLabel('Show who drew each stroke').check()
       await alice.getByText('Without a name: 2 strokes').waitFor()
       assert.equal(await written(alice), false)
       const field = bob.getByLabel('Your name')
@@ -313,7 +313,7 @@ suite('the sketch page', { skip }, async () => {
       await alice.getByText('1 new stroke by Zoë <b>').waitFor({ state: 'attached' })
       await alice.reload()
       await alice.getByText('Zoë <b>: 2 strokes').waitFor()
-      await alice.getByLabel('Show names at strokes').uncheck()
+      await alice.getByLabel('Show who drew each stroke').uncheck()
       await until('nobody is named', async () => !(await written(alice)))
       assert.equal(await alice.getByText('Zoë').count(), 0)
       await field.fill('')
@@ -502,7 +502,7 @@ suite('the sketch page', { skip }, async () => {
       test(`axe-core finds no problems, and nothing overflows the screen: ${name}`, async (t) => {
         const page = await visit(t, newSketch(), { viewport })
         await draw(page, [0.2, 0.2], [0.3, 0.3])
-        await page.getByLabel('Show names at strokes').check()
+        await page.getByLabel('Show who drew each stroke').check()
         await page.getByLabel('Your name').waitFor()
         if (name === 'phone') {
           await page.context().setOffline(true)

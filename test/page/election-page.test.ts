@@ -93,7 +93,7 @@ suite('an election on a member’s page', { skip }, async () => {
     await chairs({ type: 'vote', question, vote: [1, 0, 0, 0, 0] })
     await assertFits(page, 'election-tied', said(page, /are tied for the last seat/))
     await drawLot(0)
-    await assertInSight(said(page, 'Elected: Ada Lovelace'), said(page, 'The lot decided for Ada Lovelace.'))
+    await assertInSight(said(page, 'Elected: Ada Lovelace'), said(page, 'Decided by lot: Ada Lovelace.'))
   })
 
   test('a long paper says how many names it has, and the page scrolls under its button', async (t) => {
@@ -152,11 +152,11 @@ suite('an election on a member’s page', { skip }, async () => {
       button(page, 'Raise hand'),
     )
     await press(button(page, 'Stand for election'))
-    await said(page, 'you stand').waitFor()
+    await said(page, 'you are standing').waitFor()
     await press(button(page, 'Nominate somebody'))
     await press(page.getByRole('radio', { name: 'José Núñez' }))
     await press(button(page, 'Nominate José Núñez'))
-    await assertInSight(said(page, 'has not answered'))
+    await assertInSight(said(page, 'awaiting reply'))
     await assertFits(
       nominee,
       'nominated',
@@ -165,7 +165,7 @@ suite('an election on a member’s page', { skip }, async () => {
     )
     await assertAccessible(nominee, 'a nomination')
     await press(button(nominee, 'Accept'))
-    await said(page, 'has not answered').waitFor({ state: 'detached' })
+    await said(page, 'awaiting reply').waitFor({ state: 'detached' })
     await press(button(page, 'Withdraw'))
     await button(page, 'Stand for election').waitFor()
     assert.deepEqual(await page.getByRole('list', { name: 'Candidates' }).locator('bdi').allTextContents(), [

@@ -81,7 +81,7 @@ suite('the big screen', { skip }, async () => {
     chair.send({ ...tea, question: 'Once more?' })
     await page.getByRole('heading', { name: 'Once more?' }).waitFor()
     chair.send({ type: 'abortpoll' })
-    await page.getByText('The poll was aborted: it has no result.', { exact: true }).waitFor()
+    await page.getByText('The poll was cancelled: it has no result.', { exact: true }).waitFor()
     await page.getByText('3 have voted').waitFor({ state: 'detached' })
     chair.send({ type: 'finish' })
     await page.getByText('The meeting is finished').waitFor()

@@ -90,12 +90,12 @@ suite('the invitations of a meeting', { skip }, async () => {
       await page.getByLabel('Greeting, and text before').fill('Dear <i>rowers</i>,')
       await page.getByLabel('Signature').fill('x'.repeat(501))
       await press(button(page, 'Save the text'))
-      await assertInSight(page.getByRole('alert').getByText('The signature may have 500 characters.'))
+      await assertInSight(page.getByRole('alert').getByText('The signature can have up to 500 characters.'))
       await see('1-text')
       await page.getByLabel('Signature').fill('Ada Müller, chair')
       await press(button(page, 'Save the text'))
       await page
-        .getByRole('region', { name: 'Preview of the mail' })
+        .getByRole('region', { name: 'Preview of the e-mail' })
         .getByText('Dear <i>rowers</i>,')
         .waitFor()
       await scrollAndPress(button(page, 'Set up e-mail'))
@@ -104,14 +104,14 @@ suite('the invitations of a meeting', { skip }, async () => {
       await page.getByLabel('Its password').fill('wrong')
       await page.getByLabel('Outgoing server').fill(`127.0.0.1:${smtp.settings.port}`)
       await scrollAndPress(page.getByText('More settings'))
-      await page.getByLabel('Mails an hour').fill('360000')
+      await page.getByLabel('Maximum e-mails per hour').fill('360000')
       await press(button(page, 'Save and send a test to me'))
       await assertInSight(page.getByRole('alert').getByText(/refuses the user name or the password/))
       await see('3-password')
       await page.getByLabel('Its password').fill(account.password)
       await press(button(page, 'Save and send a test to me'))
       await assertInSight(
-        page.getByText(`The test is sent to ${account.sender}.`),
+        page.getByText(`The test was sent to ${account.sender}.`),
         button(page, 'Send 8 invitations'),
       )
       await see('4-tested')
@@ -122,10 +122,10 @@ suite('the invitations of a meeting', { skip }, async () => {
       await assertInSight(page.getByRole('alert').getByText(/^Nothing was sent/))
       await press(button(page, 'Send 8 invitations'))
       await confirmMails(page)
-      await page.getByText('7 invitations are sent.', { exact: true }).waitFor()
+      await page.getByText('7 invitations have been sent.', { exact: true }).waitFor()
       await see('5-sent')
       const first = page.locator('.invited li').first()
-      assert.match(await first.innerText(), /<b>Bo<\/b>.*Mail refused.*550 No such <b>user<\/b>/s)
+      assert.match(await first.innerText(), /<b>Bo<\/b>.*E-mail refused.*550 No such <b>user<\/b>/s)
 
       const { link } = smtp.received[1]
       await fetch(link, { method: 'POST', redirect: 'manual' })
@@ -137,7 +137,7 @@ suite('the invitations of a meeting', { skip }, async () => {
       await scrollAndPress(button(page, /^Ada Müller.*Link used$/))
       await scrollAndPress(button(page, 'Replace the link'))
       await press(button(page.getByRole('dialog'), 'Replace the link'))
-      await assertInSight(page.getByText('The old link has ended.'))
+      await assertInSight(page.getByText('The old link no longer works.'))
       await see('6-replaced')
       await press(button(page, 'Send the link'))
       await confirmMails(page)
@@ -155,7 +155,7 @@ suite('the invitations of a meeting', { skip }, async () => {
       await scrollAndPress(page.getByRole('link', { name: 'Tell them of the change' }))
       await page.getByText(/9 members were not invited by then/).waitFor()
       await picture(page, `invitations-8-changed-${viewport.width}`, true)
-      await scrollAndPress(button(page, 'Mail the change to 7 people'))
+      await scrollAndPress(button(page, 'E-mail the change to 7 people'))
       await see('9-change')
       await confirmMails(page)
       assert.match((await smtp.has(22))[21].subject, /^Change for /)

@@ -34,10 +34,10 @@ suite("what the organiser's pages say of links", { skip }, async () => {
       await shot('preview')
 
       await page.goto(`${club.origin}/organise#settings`)
-      await scrollAndPress(button(page, 'Only mail the links'))
+      await scrollAndPress(button(page, 'Send links only by e-mail'))
       await shot('asking')
       await press(
-        page.getByRole('dialog').getByRole('button', { name: 'Only mail the links', disabled: false }),
+        page.getByRole('dialog').getByRole('button', { name: 'Send links only by e-mail', disabled: false }),
       )
       await button(page, 'Let organisers see links').waitFor()
       await shot('settings')

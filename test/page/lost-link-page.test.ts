@@ -8,7 +8,7 @@ import { openMailServer, trustingMail } from '../support/mail-server.ts'
 import { lookAt, scrollAndPress } from '../support/preparing.ts'
 
 test(
-  'a member who has lost the mail gets to their vote, by way of their list',
+  'a member who has lost the e-mail gets to their vote, by way of their list',
   { skip: noChromium },
   async (t) => {
     const club = await openAssociation({ after }, [], trustingMail)
@@ -33,7 +33,7 @@ test(
     await page.getByLabel('The e-mail address').fill('ada@example.org')
     await see('2-address')
     await press(button(page, 'Send me my links'))
-    await assertInSight(page.getByRole('heading', { name: 'Look in your mailbox' }))
+    await assertInSight(page.getByRole('heading', { name: 'Check your inbox' }))
     const [{ text, link }] = await smtp.has(1)
     await page.goto(link)
     await assertInSight(button(page, 'Go to the vote'))
@@ -47,7 +47,7 @@ test(
     await vote.cast(ada, 0)
     await page.reload()
     await scrollAndPress(page.getByRole('link', { name: 'All your open votes' }))
-    await assertInSight(button(page, 'Mail me the list'))
+    await assertInSight(button(page, 'E-mail me the list'))
     await see('5-ask')
   },
 )

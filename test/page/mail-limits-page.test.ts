@@ -47,26 +47,26 @@ suite('what the organiser sees of mails that do not reach members', { skip: noCh
     const page = await club.visit(t, browser, 'settings', { viewport: smallPhone })
     await scrollAndPress(page.getByText('More settings'))
     for (const [typed, answer] of [
-      ['1.000', 'Give a whole number of mails a day'],
-      ['1', 'The test is sent'],
+      ['1.000', 'Give a whole number of e-mails a day'],
+      ['1', 'The test was sent'],
     ]) {
-      await write(page.getByLabel('Mails a day, at most'), typed)
+      await write(page.getByLabel('Maximum e-mails per day'), typed)
       await scrollAndPress(button(page, 'Save and send a test to me'))
       await page.getByText(answer).waitFor()
     }
     await see(page, 'mail-form')
     await page.goto(`${club.origin}/organise#vote/${vote.id}`)
     await scrollAndPress(page.getByRole('checkbox'))
-    await assertInSight(page.getByText(/Sending takes about 4 days\.\s+Voting ends on .* Not all mails/))
+    await assertInSight(page.getByText(/Sending takes about 4 days\.\s+Voting ends on .* Not all e-mails/))
     await see(page, 'mail-asking')
     await press(button(page, 'Send to 4 members'))
     await button(page, 'Stop sending').waitFor()
     await vote.begin()
     await vote.desk('extension', { until: `${inHours(100)}:00Z` })
-    await page.getByText('No e-mail has told them: Zoë <b>Roth</b>').waitFor()
+    await page.getByText('They could not be e-mailed: Zoë <b>Roth</b>').waitFor()
     await see(page, 'mail-waiting')
     await page.goto(`${club.origin}/organise#meetings`)
-    await assertInSight(page.getByText(/mails are waiting\. Sending takes about \d+ days\. Change/))
+    await assertInSight(page.getByText(/e-mails are waiting\. Sending takes about \d+ days\. Change/))
     await see(page, 'mail-home')
   })
 })

@@ -244,7 +244,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await assertFits(
       page,
       'barred',
-      said(page, 'The question concerns you. Nor can you cast your 2 proxies.'),
+      said(page, 'You have an interest in this question. Nor can you cast your 2 proxies.'),
     )
     assert.equal(await page.getByRole('radio').count(), 0)
     await chairs({ type: 'abortpoll' }, { ...motion, barred: [meeting.user(3)] })
@@ -257,7 +257,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await chairs(proxy(3, 0), proxy(4, 0))
     await meeting.join(2, v1)
     const page = await enter(1)
-    await press(button(page, 'Give my vote to somebody'))
+    await press(button(page, 'Appoint a proxy'))
     await press(page.getByRole('radio', { name: 'Marit Holm' }))
     await press(button(page, 'Give it to Marit Holm'))
     await assertFits(
@@ -272,7 +272,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await assertInSight(said(page, 'José Núñez votes for you when you are not here.'))
     assert.equal(await said(page, 'That was not done.').count(), 0)
     await press(button(page, 'Take it back'))
-    await assertInSight(button(page, 'Give my vote to somebody'))
+    await assertInSight(button(page, 'Appoint a proxy'))
   })
 
   test('a latecomer waits at the door, and the page enters by itself', async (t) => {

@@ -46,7 +46,7 @@ test(
       'Association Riverside Rowing Club Kind of meeting Annual general meeting Date',
       'Place The clubhouse, 4 Mill Lane',
       `Chair ${meeting.name(0)} Secretary ${meeting.name(2)}`,
-      'Attendance at the opening 6 present, of 9 Quorum There is a quorum: it takes 5.',
+      'Attendance at the opening 6 present, of 9 Quorum There is a quorum: it requires 5.',
       'Vote 5 Item 6 Annual fee: Is the motion adopted? From 1 January the annual fee is 110 euros',
       '7 Boathouse: Is the roof renewed? Rejected: 2 for, 3 against.',
       'Elected: Ann Berg, Bob Costa, and Cy Dahl.',

@@ -24,7 +24,7 @@ suite('what a new chair meets', { skip: noChromium }, async () => {
 
   test('the five steps end once letters are printed, though the chair has used their link before', async (t) => {
     const page = await club.visit(t, browser, '', { viewport: laptop })
-    await page.getByText(/^Five steps/).waitFor()
+    await page.getByText(/in five steps/).waitFor()
     assert.equal(await page.locator('.steps li').count(), 5)
     await page.goto(`${club.origin}/organise#meeting/${id}/invitations`)
     await page.getByText('no e-mail address').first().waitFor()

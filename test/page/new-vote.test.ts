@@ -103,7 +103,7 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
     const page = await club.visit(t, browser, 'vote/new/election', options)
     await assertInSight(page.getByText('2 seats', { exact: true }))
     assert.equal(await field(page, 'How a ballot is marked').inputValue(), 'approval')
-    assert.equal(await field(page, 'Names, one a line').inputValue(), '')
+    assert.equal(await field(page, 'Names, one per line').inputValue(), '')
     await see(page, 'new-election')
   })
 

@@ -52,7 +52,7 @@ suite('votes between links, paper and the door', { skip }, async () => {
       await assertInSight(desk.getByText(text))
       assert.equal(await mainButton(desk, 'Confirm the count in the hall').count(), 0)
     }
-    await see('two-counters', /^The rules want somebody else/)
+    await see('two-counters', /^The rules require somebody else/)
     assert.equal(await ask(usher, onPaper(3)), 'done')
     await see('count-again', /^More people vote in the hall now/)
 

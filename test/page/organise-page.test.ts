@@ -143,7 +143,7 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       await settled(button('Erase the meeting'))
       // The page asks for this every few seconds. In the moment of the erasure, the browser would log a 404.
       await page.route('**/invitations', () => undefined)
-      await confirm(button('Erase the meeting'), 'Erase for good')
+      await confirm(button('Erase the meeting'), 'Erase permanently')
       await page.waitForURL(/#new$/)
       assert.deepEqual(await club.ok('GET', '/meetings'), [])
       await press(button('Sign out'))

@@ -55,7 +55,7 @@ suite('in an unusual browser', { skip }, async () => {
   /** Each page, and what it shows once it has started. */
   const pages = {
     meeting: [`/meeting/${meeting.id}/${meeting.key(0)}`, 'Connected'],
-    chat: [`/chat?session_key=${key}`, 'You speak as Alice'],
+    chat: [`/chat?session_key=${key}`, 'You are writing as Alice'],
     sketch: ['/document/demo#odd%', 'Connected, nobody else is here'],
     status: ['/status', 'Serving the meetings'],
   } as const
@@ -184,7 +184,7 @@ suite('in an unusual browser', { skip }, async () => {
     await until('nothing waits', async () => (await page.locator('.waiting').count()) === 0)
     await page.getByLabel('Your message').fill('\u0007')
     await page.keyboard.press('Enter')
-    await page.getByText('This was not said').waitFor()
+    await page.getByText('This was not sent').waitFor()
     await page.getByText('The message is empty').waitFor()
     await picture(page, 'chat-refused')
     await page.getByRole('button', { name: 'Close' }).click()

@@ -182,7 +182,7 @@ suite('people and their devices', { skip }, async () => {
     await say('a forbidden word')
     await say('hello')
     await page.locator('.chunk').getByText('hello').waitFor()
-    const refusal = page.getByRole('alert').filter({ hasText: 'This was not said' })
+    const refusal = page.getByRole('alert').filter({ hasText: 'This was not sent' })
     await refusal.getByText('a forbidden word').waitFor()
     await page.keyboard.type('still typing')
     assert.equal(await field(page).inputValue(), 'still typing', 'nothing takes the focus')
@@ -198,12 +198,12 @@ suite('people and their devices', { skip }, async () => {
     await page.locator('.chunk').getByText('an allowed word').waitFor()
     await page.reload()
     await connected(page)
-    assert.equal(await page.getByRole('alert').filter({ hasText: 'This was not said' }).count(), 0)
+    assert.equal(await page.getByRole('alert').filter({ hasText: 'This was not sent' }).count(), 0)
 
     // The chair's question and its answers are restored to the form.
     await page.getByRole('tab', { name: 'Chair’s desk' }).click()
     chair.send({ type: 'abortpoll' })
-    await page.getByText('The poll was aborted').first().waitFor()
+    await page.getByText('The poll was cancelled').first().waitFor()
     const question = page.getByRole('textbox', { name: 'Question' })
     await question.fill('A forbidden question?')
     await page.getByLabel('Answer 1').fill('Maybe')
@@ -236,10 +236,10 @@ suite('people and their devices', { skip }, async () => {
     }
     await shows(page, 'hello')
     await page.keyboard.type('still typing')
-    await page.getByText('This was not said').waitFor()
+    await page.getByText('This was not sent').waitFor()
     await page.getByRole('button', { name: 'Edit it again' }).click()
     assert.equal(await field(page).inputValue(), 'still typing\na forbidden word')
-    assert.equal(await page.getByText('This was not said').count(), 0)
+    assert.equal(await page.getByText('This was not sent').count(), 0)
     await field(page).fill('an allowed word')
     await field(page).press('Enter')
     await shows(page, 'hello', 'an allowed word')
@@ -364,7 +364,7 @@ suite('people and their devices', { skip }, async () => {
       [answer, 200],
     ] as const) {
       await paste(into, '😀'.repeat(limit + 2))
-      await page.getByText(`2 characters too many: at most ${limit} are possible.`).waitFor()
+      await page.getByText(`2 characters too many: the limit is ${limit}.`).waitFor()
       await page.getByLabel('Minutes').focus()
       await keep.click()
       assert.equal(await page.locator('.prepared li').count(), 0)

@@ -158,7 +158,7 @@ suite('polls and conversation on one screen', { skip }, async () => {
     await chair.getByRole('button', { name: 'Abort the poll …' }).click()
     const dialog = chair.getByRole('dialog')
     await dialog.getByRole('button', { name: 'Abort the poll', disabled: false }).click()
-    await chair.getByText('The poll was aborted: it has no result.').first().waitFor()
+    await chair.getByText('The poll was cancelled: it has no result.').first().waitFor()
     assert.equal(await chair.getByText('was held').count(), 0)
     await chair.getByLabel('Question').fill('Where?')
     await chair.getByRole('button', { name: 'Keep for later' }).click()

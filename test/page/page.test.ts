@@ -202,7 +202,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     await chair.getByRole('button', { name: 'Start the poll “Who writes the minutes?”' }).click()
     await cleo.getByRole('heading', { name: 'Who writes the minutes?' }).waitFor()
     await clickAndConfirm(chair, 'Abort the poll …', 'Abort the poll')
-    await cleo.getByText('The poll was aborted: it has no result.').first().waitFor()
+    await cleo.getByText('The poll was cancelled: it has no result.').first().waitFor()
 
     // One member is removed with permission to rejoin, and another permanently.
     await chair.getByRole('tab', { name: 'Present' }).click()
@@ -222,7 +222,7 @@ suite('the meeting page', { skip: noChromium }, () => {
       .getByRole('button', { name: /^Remove/, disabled: false })
       .click()
     await cleo.getByRole('heading', { name: 'You have been removed from this meeting' }).waitFor()
-    await cleo.getByText('For good: only the operator can let you in again.').waitFor()
+    await cleo.getByText('This is permanent: only the operator can let you in again.').waitFor()
     assert.equal(await cleo.locator('.gone button').count(), 0)
     assert.equal(await cleo.locator('.person').getByText(meeting.name(2)).count(), 0)
     await cleo.reload()
@@ -303,7 +303,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     await guest.getByRole('button', { name: 'Vote “<b>Yes</b>”' }).click()
     await picture(guest, 'hostile-desktop')
     await clickAndConfirm(chair, 'Abort the poll …', 'Abort the poll')
-    await guest.getByText('The poll was aborted').first().waitFor()
+    await guest.getByText('The poll was cancelled').first().waitFor()
     for (const page of [chair, guest]) {
       assert.equal(await page.evaluate('window.hit'), undefined)
       assert.equal(await page.locator('#page img, #page script, #page iframe, #page b').count(), 0)
@@ -354,7 +354,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     await ben.getByText('2 of 2 present voted.').waitFor()
     await assertAccessible(ben, 'result, on a phone')
     await say(ben, 'This meeting is now open')
-    await ben.getByText('This was not said').waitFor()
+    await ben.getByText('This was not sent').waitFor()
     await ben.context().setOffline(true)
     await say(ben, 'kept')
     await ben.getByText('No network').waitFor()
@@ -444,7 +444,7 @@ suite('the meeting page', { skip: noChromium }, () => {
     await tabTo(chair, 'Abort the poll')
     await chair.getByRole('dialog').getByRole('button', { name: 'Abort the poll', disabled: false }).waitFor()
     await keyboard.press('Space')
-    await ben.getByText('The poll was aborted').first().waitFor()
+    await ben.getByText('The poll was cancelled').first().waitFor()
     await until('the focus is on the result', async () => (await focused(ben)) === 'By keyboard?')
     await until('the focus is at the desk', async () => (await focused(chair)) === 'Prepared polls')
 

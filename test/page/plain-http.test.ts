@@ -89,6 +89,6 @@ suite('where members have no https', { skip }, async () => {
       beforehand: async (next) =>
         void (await next.addInitScript(`crypto.subtle.digest = async () => new ArrayBuffer(32)`)),
     })
-    await said(misled, /^This page was given another key/).waitFor()
+    await said(misled, /^This page was given a different key/).waitFor()
   })
 })

@@ -50,7 +50,7 @@ suite('ranked elections on a member’s page', { skip }, async () => {
     await chairs({ type: 'vote', question, vote: [1, 0, 0] })
     assert.equal(await ask(other, { type: 'vote', question, vote: [0, 1, 0] }), 'done')
 
-    await assertInSight(said(page, `${ada} and ${ben} are level: the lot decides who is excluded.`))
+    await assertInSight(said(page, `${ada} and ${ben} are tied: lots are drawn to decide who is excluded.`))
     await drawLot(1)
     await said(page, `Elected: ${ada}`).waitFor()
     await page.reload()
@@ -58,7 +58,7 @@ suite('ranked elections on a member’s page', { skip }, async () => {
     const first = page.locator('.stage-list > li').first()
     await first.waitFor()
     assert.deepEqual(await first.locator('.tallies b').allTextContents(), ['2', '2', '1'])
-    await first.getByText('Quota (the mark): 3. With nobody: 0.').waitFor()
+    await first.getByText('Votes needed to be elected (the line): 3. Non-transferable: 0.').waitFor()
     await picture(page, 'member-stages-whole', true)
     await assertAccessible(page, 'the stages of a count')
     const address = await page.getByRole('link', { name: 'Save the ballots (BLT)' }).getAttribute('href')

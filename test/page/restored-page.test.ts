@@ -40,9 +40,9 @@ test(
     const dialog = page.getByRole('dialog').or(page.getByRole('alertdialog'))
 
     await shows(member, /restored copy/, 'member-copy')
-    await shows(page, /sends no mail/, 'copy')
+    await shows(page, /sends no e-mail/, 'copy')
     await press(button(page, 'This is the real server'))
-    await shows(page, /stopped for good/, 'question')
+    await shows(page, /stopped permanently/, 'question')
     await press(button(dialog, 'This is the real server'))
     await shows(page, /Links that were replaced/, 'reminder')
     await press(button(page, 'I have checked this'))

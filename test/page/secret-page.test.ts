@@ -159,7 +159,7 @@ suite('a secret vote on a member’s page', { skip }, async () => {
       { type: 'appoint', user: meeting.user(1), role: 'teller' },
       { ...secretMotion, question, seal: 'tellers', signers: true },
     )
-    const isKept = said(teller, 'You are a teller: this browser keeps a key of the ballot box.')
+    const isKept = said(teller, 'You are a teller: this browser keeps a key to the ballot box.')
     await isKept.waitFor()
     const told = await secretPollOf(chair, question, ({ tellers }) => tellers?.length === 1)
     const checker = await checkerOf(meeting.id, told)

@@ -118,7 +118,7 @@ test('three tellers make the key, one loses the code, and the other two count', 
     await assertShown(
       first,
       'waiting',
-      first.getByText('does your next step by itself'),
+      first.getByText('does your next step automatically'),
       first.getByText('Cem Aydın'),
     )
     await assertAccessible(first, 'waiting')

@@ -64,10 +64,10 @@ suite('the terms of a question at the desk', { skip }, async () => {
     await chair.getByLabel('Question', { exact: true }).fill('Which room?')
     await press(chair.getByText('Other answers, or another kind of question'))
     await chair.getByLabel('Kind of question').selectOption('choice')
-    await chair.getByLabel('Answers, one a line').fill('Hall\nHall')
+    await chair.getByLabel('Answers, one per line').fill('Hall\nHall')
     await chair.getByRole('button', { name: 'Check the question and its answers', disabled: true }).waitFor()
     await picture(chair, 'terms-choice')
-    await chair.getByLabel('Answers, one a line').fill('Hall\nBar\n')
+    await chair.getByLabel('Answers, one per line').fill('Hall\nBar\n')
     await goOn(chair, 'Start the vote')
     const { item, answers, kind } = await pollOf(member, /^Which room/)
     assert.deepEqual([item, answers, kind], [undefined, ['Hall', 'Bar'], 'choice'])
@@ -113,12 +113,12 @@ suite('the terms of a question at the desk', { skip }, async () => {
       ],
       { viewport: smallPhone },
     )
-    await assertInSight(chair.getByText('has not answered'))
+    await assertInSight(chair.getByText('awaiting reply'))
     await goOn(chair, 'Close nominations')
     await assertInSight(button(chair, 'Ben Adler accepts'), mainButton(chair, 'Start without this nominee'))
     await chair.getByLabel('Majority').selectOption('strict')
     await chair.evaluate('scrollTo(0, 0)')
-    await assertInSight(chair.getByText(/^No quorum: this takes 7, and you have 6/))
+    await assertInSight(chair.getByText(/^No quorum: this requires 7, and you have 6/))
     await picture(chair, 'terms-review-phone')
     await assertAccessible(chair, 'the review on a phone')
     await goOn(chair, 'Start without a quorum')
@@ -161,7 +161,7 @@ suite('the terms of a question at the desk', { skip }, async () => {
     const { member, chair } = await atDesk(t, served, [{ type: 'rules', rules: secretRules }])
     await press(button(chair, 'Add items').first())
     await chair
-      .getByLabel(/^One item a line/)
+      .getByLabel(/^One item per line/)
       .fill('1. Begrüßung\n2. Neuwahlen\n  a) Vorsitz\n  b) Kasse\n3. Verschiedenes')
     await lookAt(chair, 'agenda-offices')
     await press(chair.getByLabel('One election for each office'))
@@ -202,7 +202,7 @@ suite('the terms of a question at the desk', { skip }, async () => {
     const [shown, list] = [chair.locator('.wrapped > span'), await majority.boundingBox()]
     assert.equal(
       await shown.innerText(),
-      'Over 2/3 of yes and no + At least 1/2 of all shares (Building change at the cost of all)',
+      'Over 2/3 of yes and no votes + At least 1/2 of all shares (Building work at all owners’ expense)',
     )
     const box = await shown.boundingBox()
     assert.ok(

@@ -270,7 +270,7 @@ for (const name of releases)
 
       if (chairCounted)
         suite('where the release counted a chair who has only a casting vote', () => {
-          test('signed minutes still verify, and gain only the reason for their result', async () => {
+          test('signed minutes still verify, and gain only the reason for their result and plainer labels', async () => {
             const saved = chairCounted.finished.minutes
             const served = await readMinutes(voteOf(club, chairCounted.finished), ada)
             for (const { json } of [saved, served]) {
@@ -281,7 +281,11 @@ for (const name of releases)
               assert.deepEqual(JSON.parse(served.json)[part], then, part)
             assert.match(served.text, /Tied, and not decided: 3 for, 3 against/)
             const reason = 'No casting vote or lot decided the tie, so the motion is not carried.'
-            assert.equal(served.text, saved.text.replaceAll('3 for, 3 against.', `$& ${reason}`))
+            const reworded = saved.text
+              .replace('A cast vote:', 'A vote once cast:')
+              .replace('Least turnout:', 'Quorum:')
+              .replace('All of it (JSON)', 'Full data (JSON)')
+            assert.equal(served.text, reworded.replaceAll('3 for, 3 against.', `$& ${reason}`))
           })
 
           test("an open vote ends as it began, with the chair's answer counted", async () => {

@@ -6,7 +6,7 @@ export type Fact = readonly [term: string, value: string]
 /** An agenda item, or what belongs to one: an amendment or a vote. `title` is user-supplied text. */
 export type Heading = { type: 'item' | 'part'; number: string; title: string }
 
-/** `place` names its vote and its item. `wording` is the text that was adopted; it is empty if there is none. */
+/** `place` names its vote and its item. `wording` says what was resolved; it is empty if no text was adopted. */
 export type Decision = Readonly<{ place: string[]; subject: string; wording: string; result: string }>
 
 /** A document block, from which both the page and the plain text are rendered. */

@@ -2,7 +2,7 @@ import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { acceptanceText, electedIn } from './acceptance.ts'
 import { type Block, type Decision, lines } from './block.ts'
 import { verdictText } from './verdict.ts'
-import { byItem, standing, type Vote } from './votes.ts'
+import { byItem, standing, subjectOf, type Vote } from './votes.ts'
 import { type MinutesTexts, reasonTexts } from './wording.ts'
 
 export function decisions(facts: MinutesFacts, votes: readonly Vote[], t: MinutesTexts): Block[] {
@@ -47,18 +47,20 @@ const placeOf = (item: MinutesItem | undefined, t: MinutesTexts): string[] =>
   item?.label ? [t('item', { label: item.label })] : []
 
 /** The text of a motion as it stood when it was carried. A vote that was taken again, or annulled, has not settled it. */
-export function adoptedText({ poll, item, repeatedIn }: Vote): string {
+export function adoptedText({ poll, item, repeatedIn }: Vote, ifEmpty = ''): string {
   const isCarried = poll.decision?.kind === 'motion' && poll.decision.outcome?.carried === true
   const isOnText = poll.item !== null && item?.kind === 'motion' && repeatedIn === undefined && !poll.annulled
-  return isCarried && isOnText ? (poll.standing?.text ?? item.text) : ''
+  return isCarried && isOnText ? (poll.standing?.text ?? item.text) || ifEmpty : ''
 }
 
 function rowOf(vote: Vote, t: MinutesTexts): Decision[] {
   const { poll, item, number, repeatedIn, isWritten } = vote
   const verdict = verdictText(poll, t, reasonTexts(t.language))
   if (verdict === null) return []
-  const { question } = poll
+  const question = subjectOf(vote)
   const title = poll.item === null ? '' : (item?.title ?? '')
+  // The title of a motion that has no text is all that was resolved.
+  const adopted = adoptedText(vote, question === poll.question ? '' : question)
   const isNamed = question.toLowerCase().includes(title.toLowerCase())
   return [
     {
@@ -66,7 +68,7 @@ function rowOf(vote: Vote, t: MinutesTexts): Decision[] {
         ? [t('long.question', { label: item?.label ?? number })]
         : [t('vote', { number }), ...placeOf(item, t)],
       subject: isNamed ? question : t('labelled', { label: title, text: question }),
-      wording: adoptedText(vote),
+      wording: adopted && t('labelled', { label: t('resolved'), text: adopted }),
       result: [
         verdict,
         ...acceptanceText(vote, t),

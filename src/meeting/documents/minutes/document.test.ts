@@ -57,7 +57,7 @@ test('an election says who of the elected accepts', async () => {
   const polls = [{ ...released.polls.find(({ question }) => question === 'Treasurer'), item: 1 }]
   const said = (accepts: boolean) =>
     print({ polls, items: [{ ...facts.items[0], acceptances: [{ name: 'Bob', accepts }] }] })
-  assert.match(said(true), /Elected: Bob\. The lot decided for Bob\. The election was accepted by Bob\.$/m)
+  assert.match(said(true), /Elected: Bob\. Decided by lot: Bob\. The election was accepted by Bob\.$/m)
   assert.match(said(false), /^The election was declined by Bob\.$/m)
 })
 

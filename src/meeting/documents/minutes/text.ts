@@ -34,7 +34,7 @@ function blockText(block: Block, t: MinutesTexts): string {
     case 'decisions':
       return block.rows
         .map(({ place, subject, wording, result }) => {
-          const said = [...(wording === '' ? [] : labelled(t('resolved'), wording).split('\n')), result]
+          const said = [...(wording === '' ? [] : wording.split('\n')), result]
           return `${labelled(place.join(', '), oneLine(subject))}\n${said.map((line) => `  ${line}\n`).join('')}`
         })
         .join('')

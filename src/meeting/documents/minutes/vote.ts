@@ -11,7 +11,7 @@ import { rankedBlocks } from './ranked.ts'
 import { type Base, membersText, needsText } from './share.ts'
 import { spanText } from './times.ts'
 import { verdictText } from './verdict.ts'
-import type { Vote } from './votes.ts'
+import { subjectOf, type Vote } from './votes.ts'
 import { type MinutesTexts, reasonTexts, type Wording } from './wording.ts'
 import { boothTexts, hallTexts, isByHand } from './hall.ts'
 import { partsTable } from './parts.ts'
@@ -20,7 +20,9 @@ import { nameThresholds } from './shares.ts'
 export const voteHeading = ({ poll, number, item, isWritten }: Vote, t: MinutesTexts): Block => ({
   type: 'part',
   number: isWritten ? t('long.question', { label: item?.label ?? number }) : t('vote', { number }),
-  title: poll.annulled ? t('annulledTitle', { question: poll.question }) : poll.question,
+  title: poll.annulled
+    ? t('annulledTitle', { question: subjectOf({ poll, item }) })
+    : subjectOf({ poll, item }),
 })
 
 /** One vote: how it was held, who could take part, its numbers, and its result. */

@@ -1,3 +1,4 @@
+import { isSameQuestion } from '../../../secretariat/asked.ts'
 import type { Census } from '../../assembly/data.ts'
 import type { MinutesFacts, MinutesItem, MinutesPoll } from '../../minutes/facts.ts'
 
@@ -53,3 +54,7 @@ export function byItem(votes: readonly Vote[]): ReadonlyMap<MinutesItem | undefi
 
 /** The votes that are not annulled. */
 export const standing = (votes: readonly Vote[]): Vote[] => votes.filter(({ poll }) => !poll.annulled)
+
+/** What was voted on. The desk's usual question adds only "do you agree?" to the item's title, which minutes leave out. */
+export const subjectOf = ({ poll, item }: Pick<Vote, 'poll' | 'item'>): string =>
+  item && isSameQuestion(item.title, poll.question, null) ? item.title : poll.question

@@ -26,16 +26,13 @@ test('the usual answers are translated, and no others', () => {
 test('a ballot names the share that is needed, and what it is counted of', () => {
   const needs = (majority: Partial<Majority>, terms: Partial<Asked> = {}): string =>
     needsSentence({ ...motion, ...terms, majority: { ...half, ...majority } })
-  assert.match(needs({}), /more yes than no.*Lots/)
+  assert.match(needs({}), /more yes than no.*by lot/)
   assert.match(needs({ base: 'cast' }), /more than half .* abstentions included/)
   assert.match(needs({ need: [2, 3], atLeast: true }), /^[^.]*at least two thirds of the yes and no votes\.$/)
   assert.match(needs({ base: 'entitled', need: [4, 5], atLeast: true }), /at least 4\/5 of the members/)
   assert.match(needs({ minimum: { need: [1, 3], atLeast: true } }), /also needs at least a third/)
   assert.match(needs({}, { kind: 'choice' }), /more than half of the votes\.$/)
-  assert.match(
-    needs({}, { kind: 'election', election: { method: 'single', seats: 1 } }),
-    /ballots with a name/,
-  )
+  assert.match(needs({}, { kind: 'election', election: { method: 'single', seats: 1 } }), /non-blank ballots/)
 })
 
 test('the line of terms takes a named majority from the rules', () => {

@@ -9,7 +9,7 @@ test('the server’s refusal of a pattern is put into the page’s words, whatev
   assert.match(explain(parsePatternFor('mqtt', 'home/#').text), /^home\/#: the wildcards/)
   assert.equal(
     explain('Too many patterns, at most 1000: "b.3" is not read'),
-    'These are too many patterns, at most 1,000: b.3 is left out.',
+    'There are too many patterns, at most 1,000: b.3 is left out.',
   )
   assert.equal(explain('What is new about "$&.7"'), 'The server says: What is new about "$&.7"')
 })

@@ -130,7 +130,7 @@ export const boundaries = [
       'meeting/parts/ballot/{blind,check,published,root,sealed,texts}.ts',
       'meeting/voting/{data,marks,needed,parts,ranked-count,ranks,reasons,repeat,verdict}.ts',
       'secretariat/{incident-kinds,incident-words}.ts',
-      'secretariat/{item-kinds,last-moment,reason-words,uncontested,usual-rules}.ts',
+      'secretariat/{group-data,item-kinds,last-moment,reason-words,uncontested,usual-rules}.ts',
     ],
     reason: "Browser code imports only those of the server's files that build/layers.js lists.",
   },
@@ -138,7 +138,7 @@ export const boundaries = [
     files: 'meeting/model/*',
     allowed: [
       'meeting/model/*',
-      'secretariat/{asked,incident-kinds}.ts',
+      'secretariat/{asked,group-data,incident-kinds}.ts',
       'meeting/**/{data,types}.ts',
       'meeting/assembly/{rules,terms}.ts',
       'hub/{json,rejection,telling,text}.ts',

@@ -4,6 +4,7 @@ import { maxVoteDays } from '../secretariat/limits.ts'
 import { createMeeting, type Plan, readMeeting } from './meetings.ts'
 import { Refusal } from './refusal.ts'
 import { isMemberOn, lockRoll } from './roll.ts'
+import { followGroups } from '../secretariat/groups.ts'
 
 /** The time for new nominations, where an election is copied after its count. */
 const nominationDays = 7
@@ -14,7 +15,7 @@ const nominationDays = 7
  */
 export async function copyVote(tx: ISql, id: number): Promise<number> {
   await lockRoll(tx)
-  const { title, zone, members } = await readMeeting(tx, id)
+  const { title, zone, members, group } = await readMeeting(tx, id)
   const [source] = await tx<
     (Required<Pick<Plan, 'when' | 'until' | 'chairs'>> & { wasHeld: boolean; struck: number[] })[]
   >`
@@ -34,13 +35,16 @@ export async function copyVote(tx: ISql, id: number): Promise<number> {
   if (!source) throw new Refusal(409, 'notLong', 'this is no vote without a meeting')
   const { wasHeld, struck, ...plan } = source
   const chosen = members && members.filter((member) => !struck.includes(member))
+  const stillIn =
+    await tx`select from plenum.group_member where group_id = ${group} and member_id = any(${struck}::int[])`
   const copy = await createMeeting(
     tx,
-    { ...plan, title, zone, members: chosen, place: '', call: '' },
+    { ...plan, title, zone, members: chosen, group: stillIn.count > 0 ? null : group, place: '', call: '' },
     null,
     id,
   )
   await copyVotePlan(tx, id, copy, wasHeld)
+  await followGroups(tx, copy)
   await tx`
     update plenum.wording w set opening = source.opening, closing = source.closing
     from plenum.wording source where source.meeting_id = ${id} and w.meeting_id = ${copy}`

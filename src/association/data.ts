@@ -1,4 +1,5 @@
 // What the API sends. The page imports this file.
+import type { Group } from '../secretariat/group-data.ts'
 
 export type Overview = Readonly<{
   /** Empty until an organiser has given it. */
@@ -49,6 +50,9 @@ export type UpkeepData = Readonly<{
 
 export type Person = Readonly<{ id: number; name: string; number: string | null; hasVote?: boolean }>
 
+/** `usedBy` has the titles of the unopened meetings and votes that name it. `listedAs` is set if an import has made it. */
+export type GroupData = Group & Readonly<{ usedBy: readonly string[]; listedAs: string | null }>
+
 export type MeetingSummary = Readonly<{
   id: number
   title: string
@@ -63,6 +67,8 @@ export type MeetingSummary = Readonly<{
   place: string
   call: string
   state: 'pending' | 'open' | 'over'
+  /** The name of the group that it is for, as it was at the opening. */
+  body: string | null
   /** How many members have a link. */
   invited: number
   /** Only those who have a link. */
@@ -87,6 +93,8 @@ export type MeetingData = MeetingSummary &
   Readonly<{
     /** Null if the meeting is for all members. */
     members: readonly number[] | null
+    /** The group that `members` follow until the opening. */
+    group: number | null
     agenda: readonly Readonly<{ id: number; label: string; title: string }>[]
     papers: readonly Paper[]
     guests: readonly Guest[]
@@ -137,5 +145,3 @@ export type DecisionPage = Readonly<{ decisions: readonly Decision[]; hasMore: b
 export const [maxSearch, unfoldedWording] = [100, 300]
 
 export const maxPaperMegabytes = 20
-
-export const maxBoard = 100

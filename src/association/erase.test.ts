@@ -8,5 +8,6 @@ test('every table in which this door names a member is erased with the member, b
   const naming = Array.from(text.matchAll(/create table (plenum\.\w+) \(([^;]*)/g))
     .filter(([, , columns]) => /^\s*(member|principal|holder)_id /m.test(columns))
     .map(([, table]) => table)
+    .filter((table) => !text.includes(`drop table ${table};`))
   assert.deepEqual(new Set(naming), new Set([...personalTables, 'plenum.link_log']))
 })

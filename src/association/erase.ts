@@ -14,7 +14,7 @@ import { isOwn, today } from './settings.ts'
 /** What these say about a member is no part of a meeting's record, so it goes even if the meeting was held. */
 export const personalTables = [
   'plenum.member',
-  'plenum.board',
+  'plenum.group_member',
   'plenum.invitation',
   'plenum.delivery',
   'plenum.invited_guest',

@@ -9,9 +9,10 @@ import type { MeetingData, MeetingSummary } from './data.ts'
 import { filledLine, Id, line, Zone } from './fields.ts'
 import { type Actor, beginLog, logLinks } from './link-log.ts'
 import { storeEnd } from './long-votes.ts'
-import { Refusal } from './refusal.ts'
+import { noGroup, Refusal } from './refusal.ts'
 import { giveKeys, lockRoll } from './roll.ts'
 import { requireZone } from './settings.ts'
+import { bodyOf } from '../secretariat/groups.ts'
 
 /** Whether this is a day of the calendar, and a time of the clock. */
 export const isWallTime = (text: string): boolean =>
@@ -33,6 +34,8 @@ export const PlanFields = v.object({
   chairs: v.pipe(v.array(Id), v.minLength(1), v.maxLength(100)),
   /** Null for all members. A meeting's chairs are always among them; those in charge of a long vote need not be. */
   members: v.nullable(v.pipe(v.array(Id), v.maxLength(100_000))),
+  /** A group takes the place of `members`. A chair who is not in it has no vote. */
+  group: v.nullish(Id),
 })
 
 /** What an organiser decides about a meeting. */
@@ -94,28 +97,35 @@ export async function changeMeeting(tx: ISql, id: number, plan: Plan, organiser:
   await storeChairs(tx, id, plan.chairs, organiser)
 }
 
-const isSameNotice = (known: MeetingData, { title, when, until, members }: Plan): boolean =>
+const isSameNotice = (known: MeetingData, { title, when, until, members, group }: Plan): boolean =>
   known.title === title &&
   (until ?? known.until) === known.until &&
   known.when === when &&
-  String(known.members) === String(members?.toSorted((a, b) => a - b) ?? null)
+  (group
+    ? group === known.group
+    : String(known.members) === String(members?.toSorted((a, b) => a - b) ?? null))
 
 /** Stores what the members are told beforehand, and who they are. */
 async function storeNotice(
   tx: ISql,
   id: number,
-  { title, when, until, zone, chairs, members }: Plan,
+  { title, when, until, zone, chairs, members, group }: Plan,
 ): Promise<void> {
   const known = await requireZone(tx, zone)
   const [{ exists }] = await tx<[{ exists: boolean }]>`
     update membership_meeting
-    set name = ${title}, dateandtime = ${when}::text::timestamp at time zone ${known}, allmembers = ${members === null}
+    set name = ${title}, dateandtime = ${when}::text::timestamp at time zone ${known}, allmembers = ${members === null && !group}
     where id = ${id} returning dateandtime at time zone ${known} = ${when}::text::timestamp as exists`
   if (!exists) throw new Refusal(400, 'noSuchTime', `the clocks skip ${when} in ${zone}`)
   const isLong = await storeEnd(tx, id, until ?? null, known)
   await storeZone(tx, id, zone)
   await tx`delete from membership_meeting_members where meeting_id = ${id}`
-  if (members !== null)
+  await tx`delete from plenum.meeting_group where meeting_id = ${id}`
+  if (group) {
+    const { count } =
+      await tx`insert into plenum.meeting_group select ${id}, id, name from plenum.member_group where id = ${group}`
+    if (count === 0) throw noGroup()
+  } else if (members !== null)
     await tx`
       insert into membership_meeting_members (meeting_id, member_id)
       select ${id}, member_id from plenum.member where member_id in (select unnest(${isLong ? members : [...members, ...chairs]}::int[]))`
@@ -153,15 +163,15 @@ export async function listMeetings(sql: ISql, only: number | null = null): Promi
     select m.id, m.name title, to_char(m.dateandtime at time zone coalesce(known, current_setting('timezone')), 'YYYY-MM-DD"T"HH24:MI') "when",
       case when known is null then current_setting('timezone') else d.timezone end zone,
       to_char(l.until at time zone coalesce(known, current_setting('timezone')), 'YYYY-MM-DD"T"HH24:MI') "until", l.phase,
-      ${hasLateTellers(sql)} "hasLateTellers",
+      ${hasLateTellers(sql)} "hasLateTellers", ${bodyOf(sql, sql`m.id`)} body,
       coalesce(d.place, '') place, coalesce(d.call_url, '') call,
       case m.state when ${pending} then 'pending' when ${open} then 'open' else 'over' end state,
       (select count(*)::int from membership_membermeetingkey where meeting_id = m.id)
         - (select count(*)::int from plenum.invited_guest where meeting_id = m.id)
-        -- Those who are only in charge of a long vote are not among the members whom it is for.
+        -- Those who are only in charge are not among the members whom it is for.
         - (select count(*)::int from membership_meeting_meetingadmins a join membership_membermeetingkey using (meeting_id, member_id)
             join plenum.member using (member_id)
-          where meeting_id = l.meeting_id and not m.allmembers
+          where meeting_id = m.id and not m.allmembers
             and not exists (select from membership_meeting_members where meeting_id = m.id and member_id = a.member_id)) invited,
       (select coalesce(json_agg(json_build_object('id', p.user_id, 'name', p.fullname, 'number', e.number) order by a.id), '[]')
         from membership_meeting_meetingadmins a join membership_membermeetingkey using (meeting_id, member_id)
@@ -186,6 +196,7 @@ export async function readMeeting(sql: ISql, id: number): Promise<MeetingData> {
     select
       case when not m.allmembers then (select coalesce(json_agg(member_id order by member_id), '[]')
         from membership_meeting_members where meeting_id = m.id) end members,
+      (select group_id from plenum.meeting_group where meeting_id = m.id) "group",
       (select coalesce(json_agg(json_build_object('id', id, 'label', label, 'title', title) order by position), '[]')
         from plenum.item where meeting_id = m.id and label <> '') agenda,
       (select coalesce(json_agg(json_build_object('id', id, 'item', item_id, 'name', name, 'bytes', bytes) order by id), '[]')

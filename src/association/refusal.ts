@@ -16,3 +16,5 @@ export class Refusal extends Error {
     this.values = values
   }
 }
+
+export const noGroup = (): Refusal => new Refusal(404, 'noGroup', 'there is no such group')

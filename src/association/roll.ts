@@ -3,6 +3,8 @@ import { settleKeys } from './keys.ts'
 import { type Actor, logMembers } from './link-log.ts'
 import type { SomeParticulars } from './list/types.ts'
 import { lockRoll } from './roll-lock.ts'
+import { followGroups, groupUses } from '../secretariat/groups.ts'
+import { Refusal } from './refusal.ts'
 
 export { lockRoll }
 
@@ -29,16 +31,16 @@ export async function addMembers(tx: ISql, members: readonly NewMember[]): Promi
     with given as materialized (
       select nextval(pg_get_serial_sequence('auth_user', 'id'))::int id, name, number, email,
         coalesce(entitled, true) entitled, "leftOn" left_on, coalesce(weight, 1) weight,
-        born, street, postcode, town, country, coalesce("isVoteless" and not entitled, false) is_voteless
+        joined, born, street, postcode, town, country, coalesce("isVoteless" and not entitled, false) is_voteless
       from json_to_recordset(${JSON.stringify(members)}::text::json)
         as m (name text, number text, email text, entitled boolean, "leftOn" date, weight numeric,
-          born date, street text, postcode text, town text, country text, "isVoteless" boolean)),
+          joined date, born date, street text, postcode text, town text, country text, "isVoteless" boolean)),
     users as (insert into auth_user (id, username) select id, id::text from given),
     people as (
       insert into membership_member (user_id, fullname, country_id, paiduntil)
       select id, name, ${noCountry}, ${paidUntil(tx)} from given)
-    insert into plenum.member (member_id, number, email, entitled, left_on, weight, born_on, street, postcode, town, country, is_voteless)
-    select id, number, email, entitled, left_on, weight, born, street, postcode, town, country, is_voteless from given
+    insert into plenum.member (member_id, number, email, entitled, left_on, weight, joined_on, born_on, street, postcode, town, country, is_voteless)
+    select id, number, email, entitled, left_on, weight, joined, born, street, postcode, town, country, is_voteless from given
     returning member_id id`
   return added.map(({ id }) => id).sort((one, other) => one - other)
 }
@@ -50,6 +52,18 @@ export const isMemberOn = (sql: ISql, day: PendingQuery<Row[]>): PendingQuery<Ro
 /** The meeting door counts a member who is paid up on the day of the meeting. */
 const paidUntil = (sql: ISql) => sql`case when entitled then coalesce(left_on, date '9999-12-31') end`
 
+/** Gives a meeting that is for a group the group's present name and members. */
+async function followBody(tx: ISql, meeting: number): Promise<void> {
+  const [group] = await tx<{ id: number }[]>`
+    update plenum.meeting_group set name = g.name from plenum.member_group g where meeting_id = ${meeting} and g.id = group_id returning g.id`
+  if (!group) return
+  await tx`
+    with wanted as (select member_id from plenum.group_member where group_id = ${group.id}),
+      chosen as (select member_id from membership_meeting_members where meeting_id = ${meeting}),
+      gone as (delete from membership_meeting_members where meeting_id = ${meeting} and member_id = any(array(table chosen except table wanted)))
+    insert into membership_meeting_members (meeting_id, member_id) select ${meeting}, member_id from (table wanted except table chosen) come`
+}
+
 /**
  * Brings the site's tables in line with `plenum.member`: who is entitled, and who has a key to each meeting that is not
  * finished (`settleKeys`). Call it in every transaction that changes members or meetings.
@@ -59,10 +73,21 @@ export async function giveKeys(tx: ISql, organiser: Actor = null): Promise<void>
   await tx`
     update membership_member p set paiduntil = ${paidUntil(tx)} from plenum.member m
     where m.member_id = p.user_id and p.paiduntil is distinct from ${paidUntil(tx)}`
+  // The lock keeps those that follow a group from opening meanwhile.
+  const following = await tx<{ id: number }[]>`
+    select id from membership_meeting m where state = 0
+      and exists (select from ${groupUses(tx)} u where meeting_id = m.id and group_id is not null) order by id for no key update`
   const meetings = await tx<{ id: number; state: number }[]>`
     select id, state from membership_meeting where state < 2 order by id`
   for (const { id: meeting, state } of meetings) {
+    const follows = following.some(({ id }) => id === meeting)
+    if (follows) await followBody(tx, meeting)
     const changes = await settleKeys(tx, meeting, state > 0)
+    const title = follows ? await followGroups(tx, meeting) : null
+    if (title !== null)
+      throw new Refusal(409, 'groupTooLarge', `a group would be too large for the question "${title}"`, {
+        title,
+      })
     for (const action of ['suspended', 'replaced', 'added'] as const)
       await logMembers(tx, { action, meeting, organiser }, changes[action])
   }

@@ -12,6 +12,7 @@ import { noteBackup } from './link-log.ts'
 import { isOwn } from './settings.ts'
 import { mailLimits, organisersMail } from './mail/schema.ts'
 import { votesAsUses } from '../secretariat/link-use.ts'
+import { groupTables } from './members/schema.ts'
 
 // The site's tables are not referenced: this runs on a site's database too, where these tables stay empty.
 const tables = `
@@ -277,6 +278,7 @@ export const associationSchema: DoorSchema = {
   update plenum.attachment a set is_late = true from plenum.assembly y
     where y.meeting_id = a.meeting_id and a.added_at > y.roll_fixed_at`,
     73: `${mailLimits}; ${wholeNotice}; ${votesAsUses}`,
+    78: groupTables,
     85: `
   -- The meetings whose minutes every member may read.
   create table plenum.shared_minutes (meeting_id bigint primary key);

@@ -2,6 +2,10 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 import { renameInComingMeetings } from '../secretariat/scheduling.ts'
 import type { AssociationConfig } from './flags.ts'
 import { Refusal } from './refusal.ts'
+import { boardGroup } from '../secretariat/group-data.ts'
+
+/** The board's name follows the association's language, until somebody gives it another. */
+const boardNames = { en: 'Board', de: 'Vorstand', fr: 'Conseil', es: 'Junta directiva', sv: 'Styrelse' }
 
 /** `name` is empty, and `zone` null, until an organiser has given them. */
 export type Settings = Readonly<{ name: string; language: string; zone: string | null }>
@@ -22,6 +26,10 @@ export async function storeSettings(sql: ISql, { name, language, zone }: Setting
   if (zone !== null) await requireZone(sql, zone)
   await renameInComingMeetings(sql, name)
   await sql`update plenum.association set name = ${name}, language = ${language}, zone = ${zone}`
+  const board = new Map(Object.entries(boardNames)).get(language) ?? boardNames.en
+  await sql`
+    update plenum.member_group set name = ${board} where id = ${boardGroup} and name = any(${Object.values(boardNames)}::text[])
+      and not exists (select from plenum.member_group where lower(${board}) in (lower(name), lower(listed_as)))`
 }
 
 /** Returns the database's name for a zone. What is stored is the browser's, which may be another. */

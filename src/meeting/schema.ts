@@ -205,6 +205,11 @@ const migrations: Migrations = {
   74: countedCodes,
   75: signatureColumns,
   76: reminderColumns,
+  77: `
+  create function plenum.member_days(meeting bigint) returns integer language sql stable as $$
+    select (case when l.meeting_id is null then y.rules else l.terms end ->> 'memberDays')::int
+    from plenum.assembly y left join plenum.long_vote l on l.meeting_id = y.meeting_id where y.meeting_id = meeting
+  $$`,
   84: decisionTable,
   88: `
   -- What the organiser made it as. The next vote of that kind begins with its terms.

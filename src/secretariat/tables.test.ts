@@ -101,7 +101,16 @@ test("a door reads only these of another door's tables in schema plenum", () => 
       'seal',
       'stay',
     ],
-    meeting: ['association', 'attachment', 'board', 'invitation', 'link_log', 'link_log_said', 'member'],
+    meeting: [
+      'association',
+      'attachment',
+      'group_member',
+      'invitation',
+      'link_log',
+      'link_log_said',
+      'member',
+      'member_group',
+    ],
   })
 })
 

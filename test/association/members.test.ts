@@ -34,7 +34,7 @@ suite('the list of members', async () => {
     const dry = await club.run('import', sample('club.xlsx'), '-dry-run')
     assert.match(
       dry.stdout,
-      /^columns: number = "Member no.", first = "First name", last = "Last name", email = "Email"$/m,
+      /^columns: number = "Member no.", first = "First name", last = "Last name", email = "Email", joined = "Member since"$/m,
     )
     assert.match(dry.stdout, /^new: Åsa Lindström \(00417, asa@example.org\)$/m)
     assert.deepEqual(await names(), [])
@@ -231,6 +231,8 @@ suite('the list of members', async () => {
     await club.ok('PUT', `/members/${id}`, { ...anna, name: '100% Bo', number: '2', weight: '2.5' })
     const { members, found, hasWeights } = await club.ok('GET', '/members?search=%25')
     const unknown = {
+      joined: null,
+      groups: null,
       born: null,
       street: null,
       postcode: null,

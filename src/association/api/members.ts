@@ -3,13 +3,12 @@ import * as v from 'valibot'
 import { byteOrderMark } from '../../edge/files/csv.ts'
 import { mib } from '../../edge/files/text-file.ts'
 import { type Api, type ApiDeps, check, idOf, newApi, readJson } from './api.ts'
-import { maxBoard, type Touched } from '../data.ts'
-import { filledLine, Id, line } from '../fields.ts'
+import type { Touched } from '../data.ts'
+import { filledLine, line } from '../fields.ts'
 import { Refusal } from '../refusal.ts'
 import { addMembers, giveKeys, lockRoll } from '../roll.ts'
 import { readSettings } from '../settings.ts'
 import { touchedBy } from '../members/touched.ts'
-import { readBoard, storeBoard } from '../members/board.ts'
 import type { Preview, Some } from '../members/data.ts'
 import { todayIn } from '../list/dates.ts'
 import { isAddress } from '../list/cells.ts'
@@ -22,6 +21,8 @@ import { remarkLine } from '../members/report.ts'
 import { findMembers, importList, planOf, readMember, readMembers, updateMembers } from '../members/store.ts'
 import { memberTable } from '../members/table.ts'
 import { guarded } from './advance.ts'
+import { groupsIn } from '../list/groups.ts'
+import { groupLimits } from '../../secretariat/group-data.ts'
 
 const Day = v.pipe(
   v.string(),
@@ -47,6 +48,7 @@ const MemberFields = v.object({
       v.check((day) => Date.parse(day) <= Date.now() + 86_400_000),
     ),
   ),
+  joined: v.nullish(Day),
   street: v.nullish(filledLine(limits.street)),
   postcode: v.nullish(filledLine(limits.postcode)),
   town: v.nullish(filledLine(limits.town)),
@@ -55,6 +57,12 @@ const MemberFields = v.object({
 
 const ListedFields = v.object({
   ...v.partial(MemberFields, ['number', 'email', 'weight', 'left']).entries,
+  groups: v.nullish(
+    v.pipe(
+      line(groupLimits.groups * groupLimits.name),
+      v.check((text) => groupsIn(text).every(({ length }) => length <= groupLimits.name)),
+    ),
+  ),
   isPresumed: v.optional(v.boolean()),
   row: v.pipe(v.number(), v.safeInteger()),
 })
@@ -73,8 +81,6 @@ const ImportFields = v.object({
   keepsOthers: v.boolean(),
   stamp: v.optional(v.string()),
 })
-
-const BoardFields = v.object({ members: v.pipe(v.array(Id), v.maxLength(maxBoard)) })
 
 const Search = v.object({
   search: v.optional(line(200), ''),
@@ -153,12 +159,6 @@ export function memberRoutes({ sql, transaction }: ApiDeps): Api {
       }),
     )
     return c.json({ touched })
-  })
-  api.get('/board', async (c) => c.json(await readBoard(sql)))
-  api.put('/board', async (c) => {
-    const { members } = await readJson(c, BoardFields)
-    await transaction((tx) => storeBoard(tx, members))
-    return c.json({})
   })
   api.post('/members/import', async (c) => {
     const request = await readJson(c, ImportFields, maxImportBytes)

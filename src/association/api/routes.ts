@@ -20,6 +20,7 @@ import { paperRoutes } from './papers.ts'
 import { answerRefusal } from './refusals.ts'
 import { fromOwnPage, mailLink, signIn, signOut, withSession } from './session.ts'
 import { copyNotice } from '../../secretariat/copy-notice.ts'
+import { groupRoutes } from './groups.ts'
 
 /** The organiser's page, and its API. Every route that is added to `api` is behind the guards. */
 export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: () => boolean): Hono {
@@ -31,6 +32,7 @@ export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: 
   api.use(withSession(deps))
   api.route('/', associationRoutes(deps))
   api.route('/', memberRoutes(deps))
+  api.route('/', groupRoutes(deps))
   api.route('/', invitationRoutes(deps))
   api.route('/', mailRoutes(deps))
   api.route('/', organiserRoutes(deps))

@@ -79,7 +79,11 @@ export function entriesOf(sheet: Sheet, layout: Layout, note: Note): Entry[] {
     const line = delimiter === ',' && headings?.length === 1 ? [whole.join(',')] : whole
     const cells = (role: Role): string[] =>
       places[role].map((column) =>
-        textOf(role === 'street' ? inOneLine(line[column]) : (line[column] ?? missing[column])),
+        textOf(
+          role === 'street' || role === 'groups'
+            ? inOneLine(line[column])
+            : (line[column] ?? missing[column]),
+        ),
       )
     const name = nameOf(cells) || (needsName ? '' : (cells('email').find((cell) => cell.includes('@')) ?? ''))
     const hasAddress = line.some((cell) => cell.includes('@'))

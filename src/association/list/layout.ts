@@ -16,7 +16,7 @@ export const hasName = (columns: readonly (Role | null)[]): boolean =>
   columns.some((role) => nameRoles.some((one) => one === role))
 
 /** Of these, several columns can count together. Of any other role, the surest column is taken. */
-const several = new Set<Role>(['last', 'end', 'status', 'entitled', 'former'])
+const several = new Set<Role>(['last', 'end', 'status', 'entitled', 'former', 'groups'])
 
 function sampleOf(rows: Rows): Row[] {
   const sample: Row[] = []

@@ -19,6 +19,7 @@ import {
   type Sheet,
 } from './types.ts'
 import { type Question, questionsOf } from './unused.ts'
+import { groupsIn, groupsText } from './groups.ts'
 
 /** A row that may be a member or not, and how it was taken. `Choices.rows` corrects that. */
 export type Borderline = Readonly<{ row: number; name: string; isMember: boolean }>
@@ -182,6 +183,12 @@ function personOf(entry: Entry, sheet: Sheet, note: Note): Pick<Listed, 'name' |
   }
 }
 
+/** Two running memberships give the groups of both, and the earlier day of joining. */
+const ofBoth = ({ groups, joined }: Listed, later: Listed): Partial<Listed> => ({
+  ...(groups && { groups: groupsText([groups, later.groups].flatMap(groupsIn)) }),
+  ...(joined && joined <= (later.joined ?? joined) && { joined }),
+})
+
 /** Some programs export a row for each membership. Those of one number and one name are one member. */
 function onePerNumber(listed: readonly Listed[], note: Note): Listed[] {
   const members: Listed[] = []
@@ -198,7 +205,7 @@ function onePerNumber(listed: readonly Listed[], note: Note): Listed[] {
     else {
       note('joined', row)
       if (member.entitled || (member.isVoteless && !earlier.entitled))
-        members[place] = { ...member, row: earlier.row }
+        members[place] = { ...member, ...(earlier.entitled && ofBoth(earlier, member)), row: earlier.row }
     }
   }
   return members

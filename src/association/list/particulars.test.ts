@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { read } from '../../../test/support/lists.ts'
-import { particulars } from './types.ts'
+import { addressParts } from './types.ts'
 
 const found = (text: string, choices = {}) =>
-  read(text, choices).members.map((one) => particulars.map((field) => one[field] ?? '').join('|'))
+  read(text, choices).members.map((one) =>
+    (['born', ...addressParts] as const).map((field) => one[field] ?? '').join('|'),
+  )
 const codes = (text: string) => read(text).remarks.map(({ code }) => code)
 
 test('birth dates and addresses are read as lists name and split them', () => {

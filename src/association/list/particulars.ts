@@ -1,6 +1,6 @@
-// A member's date of birth and postal address. No list is refused for them: what cannot be read is named and left out.
+// A member's date of birth, postal address, day of joining and groups. No list is refused for them: what cannot be read is named and left out.
 import { isError, isNothing } from './cells.ts'
-import { isZeroDate, orderOf, readDate } from './dates.ts'
+import { isZeroDate, orderOf, readDate, readMonth } from './dates.ts'
 import { limits, type Note } from './remark.ts'
 import {
   addressParts,
@@ -13,6 +13,7 @@ import {
   type Sheet,
   type SomeParticulars,
 } from './types.ts'
+import { groupsOf } from './groups.ts'
 
 export const isParticular = (role: Role | null): boolean =>
   role === 'house' || particulars.some((one) => one === role)
@@ -77,7 +78,9 @@ export function particularsOf(
   { today, note, sheet, layout }: Readonly<{ today: string; note: Note; sheet: Sheet; layout: Layout }>,
 ): (entry: Entry) => Partial<Particulars> {
   if (!layout.columns.some(isParticular)) return () => ({})
-  const order = choices.dates ?? orderOf(entries, 'born') ?? orderOf(entries, 'end')
+  const order =
+    choices.dates ?? orderOf(entries, 'born') ?? orderOf(entries, 'end') ?? orderOf(entries, 'joined')
+  const groupsAt = groupsOf(entries, sheet, layout, note)
   const hasFiveDigits =
     entries.filter(({ cells }) => /^\d{5}$/.test(cells('postcode')[0] ?? '')).length >= entries.length / 2
 
@@ -94,12 +97,30 @@ export function particularsOf(
     return day ?? undefined
   }
 
+  /** A year or a month stands for its last day. A membership can begin up to the end of next year. */
+  function joinedOf({ row, cells }: Entry): string | null | undefined {
+    const [cell] = cells('joined')
+    if (cell === undefined) return undefined
+    if (isNothing(cell) || isZeroDate(cell)) return null
+    const { dmy, mdy } = readDate(cell, sheet.look?.is1904)
+    const isOpen = !order && dmy !== mdy
+    const read = isOpen ? null : ((order === 'mdy' ? mdy : dmy) ?? readMonth(cell))
+    const day = inThePast(read, cell, `${Number.parseInt(today) + 1}-12-31`)
+    if (day === null) note(isOpen ? 'joiningOrder' : 'badJoining', row)
+    return day ?? undefined
+  }
+
   return (entry) => {
     const address = addressOf(entry, layout, sheet.isOwn === true)
     const isTooLong = addressParts.some((part) => Array.from(address[part] ?? '').length > limits[part])
     if (isTooLong) note('longAddress', entry.row)
     else if (hasFiveDigits && !address.country && /^\d{4}$/.test(address.postcode ?? ''))
       note('shortPostcode', entry.row)
-    return particularsIn({ born: bornOf(entry), ...(isTooLong ? {} : address) })
+    return particularsIn({
+      born: bornOf(entry),
+      joined: joinedOf(entry),
+      groups: groupsAt(entry),
+      ...(isTooLong ? {} : address),
+    })
   }
 }

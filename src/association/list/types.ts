@@ -3,9 +3,9 @@ import type { Look, Rows } from '../../workbook/types.ts'
 export { type Look, placeOf, type Rows } from '../../workbook/types.ts'
 
 export const addressParts = ['street', 'postcode', 'town', 'country'] as const
-export const particulars = ['born', ...addressParts] as const
+export const particulars = ['born', ...addressParts, 'joined', 'groups'] as const
 
-/** `born` is YYYY-MM-DD. `street` has the house number, and `town` is the place of residence. */
+/** `born` and `joined` are YYYY-MM-DD. `street` has the house number, and `town` is the place of residence. */
 export type Particulars = Readonly<Record<(typeof particulars)[number], string | null>>
 
 /** What is absent stays as it is stored. */
@@ -46,6 +46,8 @@ export const roles = [
   'postcode',
   'town',
   'country',
+  'joined',
+  'groups',
 ] as const
 export type Role = (typeof roles)[number]
 

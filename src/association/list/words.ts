@@ -133,6 +133,15 @@ const headings: Readonly<Record<Role, readonly RegExp[]>> = {
     anyOf('postadress'),
   ],
   country: [postal('country(?:region)?|land(?:region)?|staat|pays|pais')],
+  joined: [
+    anyOf(`join(?:ed|ing)?(?:on|date)?|(?:date|day)join(?:ed|ing)|(?:member)?since|(?:date)?admission(?:date)?|admitted(?:on)?
+      (?:ein|bei)tritt(?:sdatum|am)?|(?:ein|bei)getreten(?:am)?|aufnahmedatum|seit|date(?:adhesion|entree)|depuis(?:le)?
+      intrade(?:sdatum)?|sedan|fecha(?:alta|ingreso)|desde|sinds`),
+  ],
+  groups: [
+    anyOf(`groups?|committees?|member(?:ship)?(?:class|type|level|category)|gruppen?|gremi(?:um|en)|mitglieds(?:chafts)?art|abteilung(?:en)?
+      groupes?|grupp(?:er)?|medlems(?:typ|kategori)|grupos?|groep(?:en)?`),
+  ],
 }
 
 /** A lower `doubt` is a surer sign. */

@@ -1,5 +1,6 @@
 import { particularsIn } from '../list/particulars.ts'
 import type { Listed, Particulars } from '../list/types.ts'
+import { type KnownGroup, regrouping } from '../list/groups.ts'
 
 /** A member as the association has them. */
 export type Member = Readonly<{
@@ -73,7 +74,12 @@ const isRenumbered = (listed: Listed, member: Member): boolean =>
 export function planImport(
   members: readonly Known[],
   list: readonly Listed[],
-  { answers, keepsOthers, today }: Readonly<{ answers: Answers; keepsOthers: boolean; today: string }>,
+  {
+    answers,
+    keepsOthers,
+    today,
+    groups = [],
+  }: Readonly<{ answers: Answers; keepsOthers: boolean; today: string; groups?: KnownGroup[] }>,
 ): Plan {
   const [rows, others] = [new Set(list), new Set(members)]
   const pairs: [Listed, Member][] = []
@@ -128,14 +134,15 @@ export function planImport(
   const numbers = new Set(list.map(numberOf))
   const free = (member: Member): Member =>
     member.number !== null && numbers.has(member.number) ? { ...member, number: null } : member
+  const regrouped = regrouping(groups, list)
   const changes = pairs.map(([listed, before]) => ({
     before,
-    after: updated(free(before), listed, before, today),
+    after: updated(free(before), regrouped(listed, before.groups), before, today),
   }))
   const changed = changes.filter(({ before, after }) => JSON.stringify(before) !== JSON.stringify(after))
   const isGone = (member: Known): boolean => isInvited(member) && !keepsOthers
   return {
-    added: [...rows, ...strangers].sort((a, b) => a.row - b.row),
+    added: [...rows, ...strangers].map((one) => regrouped(one)).sort((a, b) => a.row - b.row),
     changed,
     gone: [...others]
       .filter(isGone)

@@ -19,6 +19,7 @@ const remedies: Partial<Record<Remark['code'], string>> = {
   noHeader: '-columns corrects them.',
   whichDateOrder: 'Give -dates dmy or -dates mdy.',
   birthOrder: 'Give -dates dmy or -dates mdy.',
+  joiningOrder: 'Give -dates dmy or -dates mdy.',
   whichDecimalMark: 'Give -decimal comma or -decimal point.',
   hiddenRow: '-no-member hidden leaves hidden rows out.',
   struckOut: '-no-member ROWS leaves rows out.',

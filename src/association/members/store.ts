@@ -8,14 +8,16 @@ import { readSettings } from '../settings.ts'
 import { todayIn } from '../list/dates.ts'
 import { logChanges, touchedBy } from './touched.ts'
 import type { Found, ImportRequest } from './data.ts'
-import { particularsIn } from '../list/particulars.ts'
 import { limits, ListError } from '../list/remark.ts'
 import { isInvited, type Known, type Plan, planImport } from './match.ts'
+import { readGroupNames, type Regrouped, storeListedGroups } from './groups.ts'
 
 const members = (sql: ISql): PendingQuery<Row[]> => sql`
   select m.member_id id, m.number, p.fullname as name, m.email, m.entitled, m.left_on::text "left",
     trim_scale(m.weight)::text weight, m.born_on::text born, m.street, m.postcode, m.town, m.country,
-    m.is_voteless "isVoteless", m.is_unlisted "isUnlisted"
+    m.is_voteless "isVoteless", m.is_unlisted "isUnlisted", m.joined_on::text joined,
+    (select string_agg(name, '; ' order by name) from plenum.group_member join plenum.member_group on id = group_id
+      where member_id = m.member_id) "groups"
   from plenum.member m join membership_member p on p.user_id = m.member_id`
 
 /** All members, in the order in which they were added. */
@@ -27,10 +29,10 @@ export const readMember = async (sql: ISql, id: number): Promise<Known | undefin
 
 const pageSize = 50
 
-/** Searches names, numbers and addresses. */
+/** Searches names, numbers, addresses and groups. */
 export async function findMembers(sql: ISql, search: string, skipped: number): Promise<Found> {
   const matching = (): PendingQuery<Row[]> => sql`
-    (${members(sql)}) m where ${contains(sql, sql`concat_ws(' ', name, number, email)`, search)}`
+    (${members(sql)}) m where ${contains(sql, sql`concat_ws(' ', name, number, email, "groups")`, search)}`
   const page = await sql<
     Known[]
   >`select * from ${matching()} order by not entitled, lower(normalize(name, nfd)), id limit ${pageSize} offset ${skipped}`
@@ -46,12 +48,12 @@ export async function updateMembers(tx: ISql, changed: readonly Known[], organis
     with given as materialized (
       select * from json_to_recordset(${JSON.stringify(changed)}::text::json)
         as g (id int, number text, name text, email text, entitled boolean, "left" date, weight numeric,
-          "isUnlisted" boolean, "isVoteless" boolean, born date, street text, postcode text, town text, country text)),
+          "isUnlisted" boolean, "isVoteless" boolean, joined date, born date, street text, postcode text, town text, country text)),
     named as (
       update membership_member p set fullname = g.name from given g where p.user_id = g.id and p.fullname <> g.name)
     update plenum.member m
     set number = g.number, email = g.email, entitled = g.entitled, left_on = g."left", weight = g.weight,
-      born_on = g.born, street = g.street, postcode = g.postcode, town = g.town, country = g.country,
+      joined_on = g.joined, born_on = g.born, street = g.street, postcode = g.postcode, town = g.town, country = g.country,
       is_voteless = not g.entitled and coalesce(g."isVoteless", false),
       is_unlisted = not g.entitled and coalesce(g."isUnlisted", m.is_unlisted)
     from given g where m.member_id = g.id`
@@ -64,7 +66,7 @@ export async function planOf(
 ): Promise<{ plan: Plan; stamp: string; touched: Touched[] }> {
   const before = await readMembers(sql)
   const today = todayIn((await readSettings(sql)).zone)
-  const plan = planImport(before, request.members, { ...request, today })
+  const plan = planImport(before, request.members, { ...request, today, groups: await readGroupNames(sql) })
   const staying = before.filter(isInvited).length - plan.gone.length
   if (staying + plan.added.length > limits.members) throw new ListError('tooMany', { most: limits.members })
   const hash = createHash('sha256')
@@ -97,22 +99,24 @@ export async function importList(
   for (let at = 0; at < changed.length; at += batch)
     await updateMembers(tx, changed.slice(at, at + batch), organiser)
   await tx`update plenum.member set is_unlisted = false where member_id = any(${plan.relisted}::int[])`
-  for (let at = 0; at < plan.added.length; at += batch)
-    await addMembers(
+  const regrouped: Regrouped[] = plan.changed.flatMap(({ before, after }) =>
+    before.groups === after.groups ? [] : after,
+  )
+  for (let at = 0; at < plan.added.length; at += batch) {
+    const added = plan.added.slice(at, at + batch)
+    const ids = await addMembers(
       tx,
-      plan.added
-        .slice(at, at + batch)
-        .map(({ name, number = null, email = null, entitled, left = null, weight = '1', ...rest }) => ({
-          ...particularsIn(rest),
-          isVoteless: rest.isVoteless,
-          name,
-          number,
-          email,
-          entitled,
-          leftOn: left,
-          weight,
-        })),
+      added.map(({ number = null, email = null, left = null, weight = '1', ...rest }) => ({
+        ...rest,
+        number,
+        email,
+        leftOn: left,
+        weight,
+      })),
     )
+    regrouped.push(...ids.map((id, n) => ({ id, groups: added[n]?.groups })).filter(({ groups }) => groups))
+  }
+  await storeListedGroups(tx, regrouped)
   await giveKeys(tx, organiser)
   return { plan, isMade: true, touched }
 }

@@ -73,6 +73,8 @@ function membersOf(random: Random, textOf: () => string): Member[] {
     return {
       id,
       number: isTaken ? null : number,
+      joined: hasParticulars && id % 2 === 0 ? '2019-04-03' : null,
+      groups: hasParticulars && id % 3 === 0 ? 'Board; Youth' : null,
       name: textOf(),
       email: random.pick([
         null,

@@ -3,6 +3,7 @@ import type { Rejection } from '../../hub/rejection.ts'
 import { allMethods } from '../voting/methods.ts'
 import { FloorRules } from '../parts/floor/rules.ts'
 import { fault, refuse } from '../model/rejections.ts'
+import { groupLimits } from '../../secretariat/group-data.ts'
 
 /** An exact fraction: numerator and denominator. */
 export const Fraction = v.pipe(
@@ -107,6 +108,8 @@ const AdvanceRules = v.strictObject({
   form: v.optional(v.literal('fr-copro')),
 })
 
+export const MemberDays = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(groupLimits.days))
+
 export const RulesFields = v.strictObject({
   version: v.literal(1),
   preset: v.optional(v.nullable(name), null),
@@ -124,6 +127,8 @@ export const RulesFields = v.strictObject({
   quorumBase: v.optional(v.literal('members')),
   /** A member who is younger on the day of the meeting has no vote. Without a date of birth they have one. */
   votingAge: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(99))),
+  /** The same for somebody who has been a member for fewer days. A long vote has this in its terms instead. */
+  memberDays: v.optional(MemberDays),
   /** A second call needs no quorum; `firstCall` is the meeting that lacked one. */
   call: v.optional(v.picklist([1, 2]), 1),
   firstCall: v.optional(v.nullable(v.pipe(v.number(), v.safeInteger(), v.minValue(1))), null),

@@ -29,12 +29,25 @@ export type SiteAssembly = {
   advanceVoters?: MemberId[] | null
 }
 
+/** What changes in an item when the organiser changes a group. */
+const groupsOn = ({ draft }: Agenda[number]): unknown[] => [
+  draft?.['class'] ?? null,
+  draft?.['barredGroup'] ?? null,
+]
+
 /** All that the operator can change, in a form that is equal wherever they have changed nothing. */
 export const planOf = ({ rules, mandates, agenda }: SiteAssembly): string =>
   canonical({
     rules,
     mandates: mandates.map(({ principal, holder }) => `${principal} ${holder}`).toSorted(),
-    agenda: (agenda ?? []).map(({ id, title, text, label, state }) => [id, title, text, label, state]),
+    agenda: (agenda ?? []).map((item) => [
+      item.id,
+      item.title,
+      item.text,
+      item.label,
+      item.state,
+      groupsOn(item),
+    ]),
   })
 
 /** The operator adds, removes and moves items, and changes no more of one than an import says. */
@@ -44,7 +57,7 @@ function followAgenda(planned: Agenda, stored: Agenda): Change | null {
     const isSame = (['title', 'text', 'label', 'state'] as const).every(
       (field) => known?.[field] === item[field],
     )
-    return known && isSame ? known : item
+    return known && isSame && isDeepStrictEqual(groupsOn(known), groupsOn(item)) ? known : item
   })
   const changed = difference(planned, after)
   if (changed.items.length === 0 && !changed.isMoved) return null

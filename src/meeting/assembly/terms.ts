@@ -12,12 +12,29 @@ import { foldText, idField, textField } from '../model/fields.ts'
 import { ElectionFields, LongChoiceFields, PollFields } from '../voting/poll-fields.ts'
 import { MajorityChoice, OwnQuorum } from './rules.ts'
 import { fault, invalid } from '../model/rejections.ts'
+import { groupLimits } from '../../secretariat/group-data.ts'
 
-const maxBarred = 100
-const maxInClass = 5000
-const badClass = invalid('class')
 const badRoles = fault('noYesAndNo')
 const badElection = invalid('election')
+
+/** With `group`, the name and the members follow that group until the opening, and a long vote takes any number of them. */
+const someMembers = (bad: string) =>
+  v.pipe(
+    v.object(
+      {
+        name: v.pipe(
+          textField(bad),
+          v.transform((name) => foldText(withoutDirections(name))),
+          v.nonEmpty(bad),
+          v.maxLength(groupLimits.name, bad),
+        ),
+        members: v.array(idField(bad), bad),
+        group: v.exactOptional(idField(bad)),
+      },
+      bad,
+    ),
+    v.check(({ members, group }) => group !== undefined || members.length <= groupLimits.classInMeeting, bad),
+  )
 
 /** What a question has beyond a plain poll. */
 export const decisionFields = {
@@ -28,24 +45,16 @@ export const decisionFields = {
   /** Null leaves it to the kind of question: see `majorityFor`. */
   majority: v.optional(v.nullable(MajorityChoice), null),
   barred: v.optional(
-    v.pipe(v.array(idField(invalid('barred')), invalid('barred')), v.maxLength(maxBarred, invalid('barred'))),
+    v.pipe(
+      v.array(idField(invalid('barred')), invalid('barred')),
+      v.maxLength(groupLimits.barred, invalid('barred')),
+    ),
     [],
   ),
   /** Set if only one class of members votes. */
-  class: v.exactOptional(
-    v.object(
-      {
-        name: v.pipe(
-          textField(badClass),
-          v.transform((name) => foldText(withoutDirections(name))),
-          v.nonEmpty(badClass),
-          v.maxLength(100, badClass),
-        ),
-        members: v.pipe(v.array(idField(badClass), badClass), v.maxLength(maxInClass, badClass)),
-      },
-      badClass,
-    ),
-  ),
+  class: v.exactOptional(someMembers(invalid('class'))),
+  /** The group whose members are among the barred (secretariat/group-data.ts). */
+  barredGroup: v.exactOptional(someMembers(invalid('barred'))),
   /** The poll that this vote repeats. */
   repeats: v.optional(v.nullable(idField(invalid('repeats'))), null),
   /** The agenda item. Null means none; if it is left out, `defaultItem` decides. */

@@ -23,6 +23,7 @@ import { busy, notPermitted, refusedAs, unavailable } from '../model/rejections.
 import type { Namesake } from '../parts/hall/data.ts'
 import { atDoor } from '../parts/hall/door.ts'
 import type { MemberId } from '../model/member.ts'
+import { type Group, groupLimits } from '../../secretariat/group-data.ts'
 
 /** Database queries for a meeting's earlier lines, and for its present and absent members. */
 type Queries = {
@@ -30,6 +31,7 @@ type Queries = {
   absent: () => Promise<Absent>
   present: (search: string, skip: number) => Promise<Present>
   owners: (key: string) => Promise<MemberId[]>
+  groups: () => Promise<Group[]>
   namesakes: () => Promise<Namesake[]>
   /** The meeting's connections at this node. */
   clients: () => Iterable<Client>
@@ -120,10 +122,15 @@ export class Questions {
       const { assembly, attendees, departed } = meeting
       if (!assembly) return noRules
       const others = [...invitedTo(assembly), ...departed, ...attendees]
-      return eventFrame(
-        'members',
-        findMembers(assembly.roll, others, question.search, usesShares(assembly.rules)),
+      const found = findMembers(assembly.roll, others, question.search, usesShares(assembly.rules))
+      if (this.#searches.pendingCount >= maxSearches) return busy
+      const all = await this.#searches(async () =>
+        question.search === '' ? await this.#queries.groups() : [],
       )
+      const groups = all.filter(
+        ({ members: { length } }) => length > 0 && length <= groupLimits.classInMeeting,
+      )
+      return eventFrame('members', { ...found, ...(groups.length > 0 && { groups }) })
     }
     this.#absent ??= this.#queries.absent().finally(() => {
       this.#absent = null

@@ -25,6 +25,11 @@ export type Instant = string
 export type LongTerms = {
   /** The preset that they were taken from, if they are unchanged. */
   preset: string | null
+  /** For how many days somebody must have been a member on the day of the opening: to vote, and to stand. */
+  memberDays?: number | undefined
+  standingDays?: number | undefined
+  /** Set if only the members of one group may stand. The server fills in its name. */
+  standingGroup?: { group: number; name: string } | undefined
   /** Whether a vote that is cast can no longer be changed. */
   isFinal: boolean
   /** What carries a motion that names no majority of its own: the name of one in the rules, or one in full. */
@@ -318,6 +323,12 @@ export const voteFaults = {
   endHasPassed: [409, 'The end of the vote has passed, or is not after its opening'],
   nobodyStands: [409, 'Nobody stands for election'],
   notInvited: [409, 'That member is not invited to this vote, or not with a vote'],
+  mayNotStand: [
+    409,
+    'That person is not in the group that may stand, or has not been a member for long enough',
+  ],
+  noGroup: [409, 'The vote names a group that does not exist'],
+  groupTooLarge: [409, 'A group has too many members to be barred from a question'],
   onlyEncrypted: [409, 'A secret vote takes only encrypted ballots, from its own page'],
   tellingShares: [
     409,

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot'
 import { withoutDirections } from '../../hub/text.ts'
-import { Fraction, MajorityChoice, persons, RulesFields } from '../assembly/rules.ts'
+import { Fraction, MajorityChoice, MemberDays, persons, RulesFields } from '../assembly/rules.ts'
 import { KeysField } from './secret/fields.ts'
 import { atMost, foldText, idField, isDay, textField } from '../model/fields.ts'
 import { maxAnswer } from '../voting/poll-fields.ts'
@@ -10,6 +10,7 @@ import { fault, invalid } from '../model/rejections.ts'
 import { MarksField } from '../voting/marks-field.ts'
 import { maxNames } from '../voting/marks.ts'
 import { longLimits } from './data.ts'
+import { groupLimits } from '../../secretariat/group-data.ts'
 
 const text = (field: string, max: number) =>
   v.pipe(textField(invalid(field)), v.transform(withoutDirections), v.trim(), atMost(max))
@@ -95,6 +96,14 @@ const upTo = (field: 'seconders' | 'acceptDays') =>
 const TermsFields = v.pipe(
   v.object({
     preset: v.nullable(v.pipe(v.string(), v.regex(/^[\w-]{1,50}$/))),
+    memberDays: v.optional(v.message(MemberDays, invalid('memberDays'))),
+    standingDays: v.optional(v.message(MemberDays, invalid('standingDays'))),
+    standingGroup: v.optional(
+      v.object({
+        group: idField(invalid('standingGroup')),
+        name: v.optional(text('standingGroup', groupLimits.name), ''),
+      }),
+    ),
     isFinal: v.boolean(),
     majority: v.nullable(MajorityChoice),
     endsWhenDecided: v.boolean(),

@@ -23,6 +23,7 @@ import { refused } from './refused.ts'
 import { fixChair } from './chair.ts'
 import { censusIn, hasTellingShares, settled } from './put.ts'
 import { takeStep } from './steps.ts'
+import { resolveGroups } from './eligibility.ts'
 
 const readRoll = async (tx: TransactionSql, meeting: number, as: 'forecast' | 'fixed'): Promise<Roll> =>
   rollOf((await writeAssembly(tx, meeting, { readRoll: as })) ?? [])
@@ -98,6 +99,7 @@ export async function openVote(tx: TransactionSql, due: Vote): Promise<void> {
   const { meeting, phase } = due
   // An organiser who is changing who is invited holds this row.
   await tx`select from membership_meeting where id = ${meeting} for no key update`
+  await resolveGroups(tx, meeting)
   const vote = await readVote(tx, meeting)
   // They may have moved the opening meanwhile, or put somebody else in charge.
   if (vote?.opens !== due.opens) return
@@ -138,6 +140,7 @@ export async function openVote(tx: TransactionSql, due: Vote): Promise<void> {
 export async function releaseVote(tx: TransactionSql, vote: Vote): Promise<void> {
   const step = release(vote)
   if (!step) return
+  await resolveGroups(tx, vote.meeting)
   await requireReady(tx, vote)
   await takeStep(tx, vote, step)
   await refreshSetup(tx, vote)

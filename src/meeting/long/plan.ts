@@ -13,6 +13,7 @@ import { type Question, readDraft, type Standing, withMajority } from './questio
 import type { Vote } from './read.ts'
 import { isBefore, requireUnopened } from './phases.ts'
 import { accepted, refused } from './refused.ts'
+import { resolveGroups } from './eligibility.ts'
 
 /** The plan that leaves a vote as it is. */
 export const planOf = ({ text, terms, nominationsUntil, questions }: Vote): VotePlan => ({
@@ -115,5 +116,6 @@ export async function storePlan(tx: TransactionSql, vote: Vote, plan: VotePlan):
     update plenum.long_vote set text = ${plan.text}, terms = ${JSON.stringify(plan.terms)}::text::jsonb,
       nominations_until = ${nominationsUntil}::text::timestamptz, planned_at = now()
     where meeting_id = ${meeting}`
+  await resolveGroups(tx, meeting)
   await mailNominees(tx, vote)
 }

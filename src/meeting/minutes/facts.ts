@@ -155,6 +155,8 @@ export type MinutesFacts = {
   meeting: { id: number; name: string; scheduled: Moment; timezone: string }
   /** Absent unless one of them was given. `timezone` is that of the place, while moments are written in the server's. */
   details?: { association: string; kind: string; place: string; timezone: string; register?: string }
+  /** The name of the group that it was for. */
+  body?: string
   /** Absent unless the chair has stated that the meeting was duly convened. */
   convened?: Convened
   /** What organisers did to links, chairs and those invited; absent if nothing. Null is many members, and the command line. */

@@ -38,6 +38,9 @@ function hasNewIncident({ incidents, until }: LongFacts): boolean {
 /** The same for a verifier of the third format. */
 const sinceFourth: readonly ((facts: Content) => boolean)[] = [
   ({ papers }) => papers !== undefined,
+  ({ body, rules }) => (body ?? rules.memberDays) !== undefined,
+  ({ long }) =>
+    (long?.terms.memberDays ?? long?.terms.standingDays ?? long?.terms.standingGroup) !== undefined,
   ({ polls }) =>
     polls.some(({ decision }) => decision?.election?.method === 'borda' || decision?.election?.openTie),
   ({ long, polls }) => long !== undefined && polls.some(({ decision }) => decision?.census.presiding),

@@ -17,6 +17,7 @@ import type { HallFacts } from '../parts/hall/data.ts'
 import type { HallVote } from '../voting/data.ts'
 import { readNamesakes } from '../parts/hall/store.ts'
 import { togetherWith } from '../parts/hall/together.ts'
+import { bodyOf } from '../../secretariat/groups.ts'
 
 type GuestFacts = Pick<MinutesFacts, 'guestSpeakers' | 'guestHolders'>
 type PeopleRow = Pick<
@@ -106,13 +107,23 @@ async function readPeople(
 }
 
 /** The link to the video call is left out: it may hold a password, and minutes are given away. */
-async function readDetails(sql: ISql, meeting: number): Promise<Pick<MinutesFacts, 'details' | 'convened'>> {
-  const [row] = await sql<(Required<Required<MinutesFacts>['details']> & Pick<MinutesFacts, 'convened'>)[]>`
-    select association, kind, place, timezone, register, convened from plenum.details where meeting_id = ${meeting}`
+async function readDetails(
+  sql: ISql,
+  meeting: number,
+): Promise<Pick<MinutesFacts, 'details' | 'convened' | 'body'>> {
+  const [row] = await sql<
+    (Required<Required<MinutesFacts>['details']> & Pick<MinutesFacts, 'convened' | 'body'>)[]
+  >`
+    select association, kind, place, timezone, register, convened, ${bodyOf(sql, sql`d.meeting_id`)} body
+    from plenum.details d where meeting_id = ${meeting}`
   if (!row) return {}
-  const { register, convened, ...usual } = bare(row)
+  const { register, convened, body, ...usual } = bare(row)
   const details = { ...usual, ...(register && { register }) }
-  return { ...(Object.values(details).some(Boolean) && { details }), ...(convened && { convened }) }
+  return {
+    ...(Object.values(details).some(Boolean) && { details }),
+    ...(convened && { convened }),
+    ...(body && { body }),
+  }
 }
 
 /** An opening may have been taken back, and the minutes leave out items that are only proposed. */

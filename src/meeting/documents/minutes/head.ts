@@ -20,6 +20,7 @@ export function head(facts: MinutesFacts, wording: Wording, more: readonly Fact[
   const whose: Fact[] = [
     [t('association'), details?.association || (rules.association ?? '')],
     [t('register'), details?.register ?? ''],
+    [t('body'), facts.body ?? ''],
   ]
   if (facts.long) return factBlocks([...whose, ...longHead(facts, facts.long, wording), ...more])
   return factBlocks([

@@ -86,6 +86,9 @@ export function longSections(long: LongFacts, wording: Wording): Block[] {
       t('long.terms'),
       factBlocks([
         [t('long.preset'), presetText(terms.preset, t)],
+        [t('memberDays'), terms.memberDays ? t('rule.memberDays', { days: terms.memberDays }) : ''],
+        [t('standingDays'), terms.standingDays ? t('rule.memberDays', { days: terms.standingDays }) : ''],
+        [t('standingGroup'), terms.standingGroup?.name ?? ''],
         [t('long.castVote'), t(terms.isFinal ? 'long.final' : 'long.changeable')],
         [t('long.end'), t(terms.endsWhenDecided ? 'long.endsEarly' : 'long.endsOnTime')],
         [t('long.paperWait'), terms.paperDays ? t('long.paperDays', { days: terms.paperDays }) : ''],

@@ -31,6 +31,7 @@ export function rulesInForce(rules: Rules, t: MinutesTexts): Block[] {
     [t('source'), sourceOf(rules, t)],
     [t('quorum'), quorumOf(rules, t)],
     [t('votingAge'), rules.votingAge ? t('rule.votingAge', { age: rules.votingAge }) : ''],
+    [t('memberDays'), rules.memberDays ? t('rule.memberDays', { days: rules.memberDays }) : ''],
     [
       t('proxies'),
       mandates.allowed

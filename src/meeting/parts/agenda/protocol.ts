@@ -36,7 +36,11 @@ const Draft = v.pipe(
   v.looseObject({ question: v.string(invalid('draft')) }, invalid('draft')),
   v.check((draft) => !isDeeper(draft, deepest), invalid('draft')),
   v.transform((draft) => JSON.stringify(draft, cleaned)),
-  v.check((json) => json.length <= maxDraft, invalid('draft')),
+  // The members of a class do not count, as a group can have thousands.
+  v.check(
+    (json) => json.replace(/("class":\{[^{}]{0,300})"members":\[[\d,]{1,35000}\]/, '$1').length <= maxDraft,
+    invalid('draft'),
+  ),
   v.transform((json) => JSON.parse(json) as Readonly<Record<string, unknown>>),
 )
 

@@ -1,6 +1,7 @@
 import { storeWording } from '../../../secretariat/convening.ts'
 import { Conflict } from '../../../hub/room-rules.ts'
 import type { PartStore } from '../../store/part-store.ts'
+import { followGroups } from '../../../secretariat/groups.ts'
 
 export const agendaStore: PartStore<'agenda'> = {
   stored: (sql) => sql`coalesce((
@@ -55,5 +56,7 @@ export const agendaStore: PartStore<'agenda'> = {
       update plenum.item set position = array_position(${order as number[]}::int[], id),
         whole_at = case when id = any(${whole}::int[]) then now() else whole_at end
       where meeting_id = ${meeting}`
+    // The desk may have read a group before it changed.
+    if (items.some(({ draft }) => draft?.['class'] ?? draft?.['barredGroup'])) await followGroups(tx, meeting)
   },
 }

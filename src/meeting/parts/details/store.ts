@@ -2,6 +2,7 @@ import type { ISql } from 'postgres'
 import { readConvening } from '../../../secretariat/convening.ts'
 import type { PartStore } from '../../store/part-store.ts'
 import type { Convened } from './data.ts'
+import { boardGroup } from '../../../secretariat/group-data.ts'
 
 /** Keeps the facts of the invitation as they are now, without names. They change when a member is erased. */
 async function writeStatement(tx: ISql, meeting: number, statement: Convened): Promise<void> {
@@ -27,8 +28,8 @@ export const detailsStore: PartStore<'details'> = {
       || jsonb_strip_nulls(jsonb_build_object('register', nullif(d.register, ''), 'convened', d.convened - 'name' - 'sent'))
       || coalesce((select jsonb_build_object('papers', jsonb_agg(jsonb_build_object('id', f.id, 'item', f.item_id, 'name', f.name)
         order by f.id)) from plenum.attachment f where f.meeting_id = m.id having count(*) > 0), '{}')
-      || coalesce((select jsonb_build_object('board', jsonb_agg(b.member_id order by b.member_id)) from plenum.board b
-        join membership_membermeetingkey k using (member_id) where k.meeting_id = m.id having count(*) > 0), '{}')
+      || coalesce((select jsonb_build_object('board', jsonb_agg(b.member_id order by b.member_id)) from plenum.group_member b
+        join membership_membermeetingkey k using (member_id) where k.meeting_id = m.id and b.group_id = ${boardGroup} having count(*) > 0), '{}')
       || case when d.unseen = '{}' then '{}' else jsonb_build_object('unseen', d.unseen) end
     from plenum.details d where d.meeting_id = m.id)`,
 

@@ -38,6 +38,7 @@ import type {
   Welcome,
 } from './protocol.ts'
 import type { Values } from '../../../texts/texts.ts'
+import type { Group } from '../../../secretariat/group-data.ts'
 
 /** The connection's state. */
 export type Phase =
@@ -68,7 +69,11 @@ export const pendingIn = ({ queue, refusals }: State): string[] => [
 ]
 
 /** The members whom a chair can name, present or not. `isPart`: there are more, which the server finds by name. */
-export type Members = Readonly<{ people: ReadonlyMap<number, Absent['people'][number]>; isPart: boolean }>
+export type Members = Readonly<{
+  people: ReadonlyMap<number, Absent['people'][number]>
+  isPart: boolean
+  groups?: readonly Group[] | undefined
+}>
 
 type Joining = {
   poll: Poll | null

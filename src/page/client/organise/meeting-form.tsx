@@ -1,12 +1,13 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { MeetingData, MeetingSummary, Person } from '../../../association/data.ts'
+import type { GroupData, MeetingData, MeetingSummary, Person } from '../../../association/data.ts'
 import { call, useAction, useLoaded } from './api.ts'
 import { Fault, Field, Form } from './controls.tsx'
 import { PeopleField } from './people-field.tsx'
 import type { SectionProps } from './section.ts'
 import { t } from './texts.ts'
 import { ownZone, ZoneField } from './zone-field.tsx'
+import { WhoField } from './who-field.tsx'
 
 type Props = Pick<SectionProps, 'association'> & {
   /** Null for a new one. */
@@ -20,6 +21,7 @@ type Props = Pick<SectionProps, 'association'> & {
 
 export function MeetingForm({ association, meeting, source, earlier = [], onSaved }: Props): JSX.Element {
   const { data: people, fault } = useLoaded<Person[]>('/people')
+  const groups = useLoaded<GroupData[]>('/groups').data ?? []
   const action = useAction()
   const known = meeting ?? source
   const { title = '', place = '', zone = association.zone ?? ownZone() } = known ?? {}
@@ -29,6 +31,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
     rulesOf: (source ?? last)?.id ?? null,
     chairs: known?.chairs.map(({ id }) => id) ?? [],
     members: known?.members ?? null,
+    group: known?.group ?? null,
   })
   if (!people) return <Fault>{fault}</Fault>
   const change = (some: Partial<typeof plan>): void => setPlan((before) => ({ ...before, ...some }))
@@ -93,26 +96,17 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
         </Field>
       </div>
       {!isOpen && (
-        <div class="pair">
+        <>
           <ZoneField zone={plan.zone} onChange={(zone) => change({ zone })} />
-          <Field label={t('meeting.who')}>
-            <select
-              value={plan.members ? 'some' : 'all'}
-              onChange={(event) => change({ members: event.currentTarget.value === 'all' ? null : [] })}
-            >
-              <option value="all">{t('meeting.all', { n: people.length })}</option>
-              <option value="some">{t('meeting.some')}</option>
-            </select>
-          </Field>
-        </div>
-      )}
-      {!isOpen && plan.members && (
-        <PeopleField
-          label={t('meeting.members')}
-          people={people}
-          chosen={plan.members}
-          onChange={(members) => change({ members })}
-        />
+          <WhoField
+            label={t('meeting.who')}
+            listLabel={t('meeting.members')}
+            people={people}
+            groups={groups}
+            who={plan}
+            onChange={change}
+          />
+        </>
       )}
     </Form>
   )

@@ -6,7 +6,7 @@ import { CertificateWarning } from './certificate.tsx'
 import { type Place, Places } from './controls.tsx'
 import { Meeting } from './meeting.tsx'
 import { Kinds, Meetings, NewMeeting } from './meetings.tsx'
-import { Board } from './board.tsx'
+import { GroupForm } from './members/groups.tsx'
 import { Members } from './members/index.tsx'
 import { goTo, type SectionProps } from './section.ts'
 import { Settings } from './settings.tsx'
@@ -15,6 +15,7 @@ import { Alarms } from './upkeep.tsx'
 import { VotePart } from './vote-part.tsx'
 import { MailAlarm } from './invitations/pace.tsx'
 import { Footer } from '../ballot/footer.tsx'
+import { boardGroup } from '../../../secretariat/group-data.ts'
 
 /** What a new association has to do, in order. */
 function stepsOf({ name, members, firstMeeting, isPrepared, hasInvited }: Overview): Place[] {
@@ -82,7 +83,9 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
             )}
           </Members>
         ) : section === 'board' ? (
-          <Board onDone={() => goTo(id ? `meeting/${id}` : 'members')} />
+          <GroupForm id={boardGroup} onDone={() => goTo(id ? `meeting/${id}` : 'members')} />
+        ) : section === 'group' ? (
+          <GroupForm key={id} id={Number(id)} onDone={() => goTo('members')} />
         ) : section === 'new' ? (
           <NewMeeting key={id} {...props} copyOf={Number(id) || 0} />
         ) : section === 'kinds' ? (

@@ -17,8 +17,14 @@ const maxShown = 100
 const maxNamed = 5
 
 /** Chooses some of any number of members. */
-export function PeopleField({ label, people, chosen, isSingle, onChange }: Props): JSX.Element {
+export function PeopleField({ label, people: given, chosen, isSingle, onChange }: Props): JSX.Element {
   const [query, setQuery] = useState('')
+  // Those who were chosen before come first, so that they can be seen. A tick does not move a name.
+  const [first] = useState(() => new Set(chosen))
+  const people = useMemo(
+    () => [...given].sort((a, b) => Number(first.has(b.id)) - Number(first.has(a.id))),
+    [given],
+  )
   const names = useMemo(() => people.map(({ name, number }) => plain(`${name} ${number ?? ''}`)), [people])
   const words = plain(query).split(' ')
   const found = people.filter((_, at) => words.every((word) => names[at]?.includes(word)))

@@ -26,6 +26,7 @@ export function fromPreset(name: PresetName, rules: Rules): Rules {
   return {
     ...preset,
     votingAge: rules.votingAge,
+    memberDays: rules.memberDays,
     ...{ secretVotes, call, firstCall, firstCallDate, association, participation },
     ...{ noticeDays: rules.noticeDays, motionDays: rules.motionDays },
     ...{ formsTo: rules.formsTo, building: rules.building },

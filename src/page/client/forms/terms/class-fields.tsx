@@ -6,6 +6,8 @@ import { Chosen } from './chosen.tsx'
 import { Text, Tick } from './fields.tsx'
 import type { FormState } from './terms.ts'
 import { t } from './texts.ts'
+import { barredByName, groupLimits, withGroups } from '../../../../secretariat/group-data.ts'
+import { GroupField } from './group-field.tsx'
 
 type Class = NonNullable<Draft['class']>
 type FieldsProps = { id: string; state: FormState; terms: Draft; onChange: (terms: Draft) => void }
@@ -14,17 +16,30 @@ type FieldsProps = { id: string; state: FormState; terms: Draft; onChange: (term
 function classesIn({ agenda, result }: FormState): Class[] {
   const all = [...agenda.map(({ draft }) => (draft as Partial<Draft> | null)?.class), result?.census?.class]
   const named = all.flatMap((one) =>
-    one?.name && one.members?.length ? [{ name: one.name, members: one.members }] : [],
+    one?.name && one.members?.length ? [{ ...one, members: one.members }] : [],
   )
   return named.filter((one, n) => named.findIndex((other) => isAlike(one, other)) === n)
 }
 
-/** The one class of members that votes on a question, if not all do. */
+/** The one class of members that votes on a question, if not all do, and a group that is barred from it. */
 export function ClassFields({ id, state, terms, onChange }: FieldsProps): JSX.Element {
   const { class: only, ...forAll } = terms
-  const change = (changed: Class): void => onChange({ ...forAll, class: changed })
+  const { groups = [] } = state.members
+  const change = (changed: Class): void => onChange(withGroups({ ...forAll, class: changed }, groups))
+  const { barredGroup, ...unbarred } = { ...terms, barred: barredByName(terms) }
   return (
     <>
+      <GroupField
+        id={`${id}-barred-group`}
+        label={t('form.barredGroup')}
+        groups={groups.filter(({ members }) => members.length <= groupLimits.barred)}
+        chosen={barredGroup}
+        onChoose={(group) =>
+          onChange(
+            group ? withGroups({ ...unbarred, barredGroup: { ...group, members: [] } }, groups) : unbarred,
+          )
+        }
+      />
       <Tick
         isOn={only !== undefined}
         onTick={(on) => (on ? change({ name: '', members: [] }) : onChange(forAll))}
@@ -38,6 +53,15 @@ export function ClassFields({ id, state, terms, onChange }: FieldsProps): JSX.El
           </button>
         ))}
       {only && (
+        <GroupField
+          id={`${id}-group`}
+          label={t('form.classGroup')}
+          groups={groups}
+          chosen={only}
+          onChoose={(group) => change({ name: '', members: [], ...group })}
+        />
+      )}
+      {only && !only.group && (
         <>
           <Text
             id={`${id}-class`}

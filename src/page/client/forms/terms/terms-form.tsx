@@ -11,7 +11,15 @@ import { ClassFields } from './class-fields.tsx'
 import { ElectionFields, OfficeField, RareElectionFields } from './election-fields.tsx'
 import { List, Text, Tick } from './fields.tsx'
 import { MajorityField } from './majority-field.tsx'
-import { type FormState, type Kind, secretMinutes, withKind, withMethod, withMode } from './terms.ts'
+import {
+  type FormState,
+  type Kind,
+  secretMinutes,
+  withBarred,
+  withKind,
+  withMethod,
+  withMode,
+} from './terms.ts'
 import './terms-form.css'
 import { t } from './texts.ts'
 import { MannerField } from './manner-field.tsx'
@@ -105,7 +113,7 @@ export function TermsForm(props: FormProps): JSX.Element | null {
           state={state}
           members={barred}
           labelOf={(name) => t('form.unbar', { name })}
-          onChange={(left) => onChange({ ...terms, barred: left })}
+          onChange={(left) => onChange(withBarred(terms, left))}
         />
       )}
       {hasAnswers && <Answers {...props} />}
@@ -202,7 +210,7 @@ export function AnswerLines({ id, state, terms, onChange }: FormProps): JSX.Elem
 /** The kind of question and its answers. They are folded away for a motion, which nearly always has the usual three. */
 function Answers(props: FormProps): JSX.Element {
   const { id, state, item, terms, written, onChange } = props
-  const [hadClass] = useState(Boolean(terms.class))
+  const [hadClass] = useState(Boolean(terms.class ?? terms.barredGroup))
   const { kind = 'plain', answers } = terms
   const fault = faultInAnswers(terms, state.limits)
   // An election item takes its names from its candidates, so a second place for them is not on show.
@@ -229,7 +237,10 @@ function RareTerms(props: FormProps): JSX.Element {
   const { election } = terms
   const [isSet] = useState(
     Boolean(
-      terms.class ?? election?.leastCast ?? (election?.reopen || election?.dropsLast || election?.openTie),
+      terms.class ??
+      terms.barredGroup ??
+      election?.leastCast ??
+      (election?.reopen || election?.dropsLast || election?.openTie),
     ),
   )
   return (

@@ -63,7 +63,11 @@ export function receiveOfAssembly(state: State, frame: AssemblyFrame, now: numbe
   }
 }
 
-const withFound = ({ people, isPart }: Members, { count, people: found }: Found): Members => ({
+const withFound = (
+  { people, isPart, groups: known }: Members,
+  { count, people: found, groups = known }: Found & Pick<Members, 'groups'>,
+): Members => ({
+  ...(groups && { groups }),
   people: new Map([...people, ...found.map((one) => [one.id, one] as const)]),
   isPart: isPart || count > found.length,
 })

@@ -16,6 +16,7 @@ import { Periods } from './rules-notice.tsx'
 import { asOwn, fromPreset, presetNames, presetOf, voidUnder } from '../../forms/rules/rules.ts'
 import { Section } from './section.tsx'
 import { usualRules } from '../../../../secretariat/usual-rules.ts'
+import { groupLimits } from '../../../../secretariat/group-data.ts'
 
 const maxNamed = 10
 
@@ -86,6 +87,14 @@ function VotingAge({ rules, onChange }: RulesProps): JSX.Element {
         onChange={(age) => onChange({ ...rules, votingAge: age ?? undefined })}
       />
       {rules.votingAge && <p class="hint">{t('age.more')}</p>}
+      <NumberField
+        label={t('memberDays')}
+        value={rules.memberDays ?? null}
+        max={groupLimits.days}
+        empty={t('noLimit')}
+        onChange={(days) => onChange({ ...rules, memberDays: days ?? undefined })}
+      />
+      {rules.memberDays && <p class="hint">{t('memberDays.more')}</p>}
     </Section>
   )
 }

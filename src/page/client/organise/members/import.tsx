@@ -137,7 +137,7 @@ function SheetImport({
   const code =
     list instanceof ListError
       ? list.remark.code
-      : list.remarks.some((one) => one.code === 'birthOrder')
+      : list.remarks.some((one) => one.code === 'birthOrder' || one.code === 'joiningOrder')
         ? 'whichDateOrder'
         : null
   const options = code === 'whichDateOrder' || code === 'whichDecimalMark' ? questions[code] : []

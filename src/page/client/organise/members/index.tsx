@@ -8,6 +8,7 @@ import { Import } from './import.tsx'
 import { MemberForm } from './member-form.tsx'
 import { MemberList } from './member-list.tsx'
 import { t } from './texts.ts'
+import { GroupLinks } from './groups.tsx'
 
 type Step =
   | { type: 'list'; news?: string }
@@ -53,13 +54,11 @@ export function Members({
         {association.members > association.invited &&
           t('others', { count: association.members - association.invited })}
       </p>
+      <GroupLinks />
       <MemberList onEdit={(member, hasWeights) => go({ type: 'edit', member, hasWeights })}>
         <button type="button" onClick={() => go({ type: 'choose' })}>
           {t('importList')}
         </button>
-        <a class="button" href="#board">
-          {t('board')}
-        </a>
       </MemberList>
       {children}
     </section>

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks'
 import { isAddress } from '../../../../association/list/cells.ts'
 import { earliestBirth } from '../../../../association/list/particulars.ts'
 import { todayIn } from '../../../../association/list/dates.ts'
-import { addressParts, type Meaning, particulars } from '../../../../association/list/types.ts'
+import { addressParts, type Meaning } from '../../../../association/list/types.ts'
 import { limits } from '../../../../association/list/remark.ts'
 import { readWeight } from '../../../../association/list/weights.ts'
 import type { Preview } from '../../../../association/members/data.ts'
@@ -41,6 +41,7 @@ export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX
     number: member?.number ?? '',
     left: member?.left ?? '',
     weight: member?.weight ?? '1',
+    joined: member?.joined ?? '',
     born: member?.born ?? '',
     street: member?.street ?? '',
     postcode: member?.postcode ?? '',
@@ -68,7 +69,9 @@ export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX
       entitled: standing === 'votes',
       // Whom a list has only lacked stays as they were.
       ...((standing !== 'left' || !member?.isUnlisted) && { isVoteless: standing === 'voteless' }),
-      ...Object.fromEntries(particulars.map((field) => [field, typed[field].trim() || null])),
+      ...Object.fromEntries(
+        (['joined', 'born', ...addressParts] as const).map((field) => [field, typed[field].trim() || null]),
+      ),
     }
     const { touched, id } = await call<Partial<Pick<Preview, 'touched'> & { id: number }>>(
       member ? 'PUT' : 'POST',
@@ -100,6 +103,9 @@ export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX
         </Field>
         <Field label={t('role.number')}>
           <input maxLength={limits.number} {...bound('number')} />
+        </Field>
+        <Field label={t('role.joined')}>
+          <input type="date" min={earliestBirth} max="9999-12-31" {...bound('joined')} />
         </Field>
         {member && (
           <Field label={t('role.end')}>

@@ -52,6 +52,7 @@ export function MemberList({ onEdit, children }: Props): JSX.Element {
               {[
                 member.number,
                 member.email ?? t('noAddress'),
+                member.groups,
                 hasWeights && t('votes', { weight: Number(member.weight) }),
               ]
                 .filter(Boolean)

@@ -55,6 +55,7 @@ export function Changes({ preview }: { preview: Preview }): JSX.Element {
   const addedLine = (one: (typeof added.first)[number]): string =>
     [
       personLine(one),
+      one.groups,
       one.weight && t('votes', { weight: Number(one.weight) }),
       !one.entitled && t(one.isVoteless ? 'noVote' : 'notInvited'),
     ]

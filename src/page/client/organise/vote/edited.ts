@@ -17,6 +17,7 @@ import { t as deskText } from '../../forms/terms/texts.ts'
 import { tidy } from '../../live/prepared.ts'
 import type { Draft } from '../../live/protocol.ts'
 import { eveningAfter, instantOf, wallNow, wallTimeOf } from './times.ts'
+import { boardGroup } from '../../../../secretariat/group-data.ts'
 
 export type Nominations = Required<Pick<PlannedQuestion, 'nominees' | 'struck'>>
 
@@ -44,6 +45,7 @@ export type Edited = {
   nominationsUntil: string
   chairs: readonly number[]
   members: readonly number[] | null
+  group: number | null
   questions: EditedQuestion[]
   terms: LongTerms
   keys: KeyPlan
@@ -64,7 +66,7 @@ export const newQuestion = (): EditedQuestion => ({
 
 export const newVote = (start: Pick<Edited, 'zone' | 'chairs' | 'rules' | 'rulesOf'>): Edited => ({
   ...start,
-  ...{ id: null, title: '', text: '', members: null, terms: usualTerms, keys: usualKeys },
+  ...{ id: null, title: '', text: '', members: null, group: null, terms: usualTerms, keys: usualKeys },
   ...{ when: null, until: eveningAfter(wallNow(start.zone), usualDays), nominationsUntil: '' },
   formerTellers: [],
   questions: [newQuestion()],
@@ -88,10 +90,10 @@ export function titleFrom([first]: readonly EditedQuestion[]): string {
 }
 
 export function editedOf(meeting: MeetingData, { plan, rules, opens, until, now, phase }: DeskData): Edited {
-  const { id, title, zone, when, chairs, members } = meeting
+  const { id, title, zone, when, chairs, members, group } = meeting
   return {
     title: title === titleFrom(plan.questions.map(questionOf)) ? '' : title,
-    ...{ id, zone, members, rules, rulesOf: null, chairs: chairs.map((one) => one.id) },
+    ...{ id, zone, members, group, rules, rulesOf: null, chairs: chairs.map((one) => one.id) },
     ...{ text: plan.text, terms: plan.terms, keys: plan.keys ?? usualKeys },
     formerTellers: plan.keys?.holders === 'tellers' ? plan.keys.tellers : [],
     when: phase === 'draft' && Date.parse(opens) <= Date.parse(now) ? null : when,
@@ -117,7 +119,7 @@ export function withPreset(edited: Edited, name: LongPresetName, board: readonly
   const { terms, days } = longPresets[name]
   const until = eveningAfter(edited.when || wallNow(edited.zone), days)
   const changed = { ...edited, terms, ...(edited.id === null && { until }) }
-  return name === 'board' && board.length > 0 ? { ...changed, members: board } : changed
+  return name === 'board' && board.length > 0 ? { ...changed, members: board, group: boardGroup } : changed
 }
 
 /** Waiting for paper changes nothing that a preset asks for. With 0 days the count does not wait. */
@@ -150,6 +152,8 @@ function plannedOf({ item, text, terms, nominations }: EditedQuestion, rules: Ru
       answers: election?.reopen ? [...names, deskText('usual.reopen')] : names,
       roles: rolesOf({ ...terms, answers }),
       ...(election && { election }),
+      // The server fills in the members of a group, who can be too many for a request.
+      ...(draft.class?.group && { class: { ...draft.class, members: [] } }),
       ...(draft.class?.name.trim() === '' && { class: { ...draft.class, name: deskText('usual.class') } }),
     },
   }
@@ -177,11 +181,20 @@ export function planOf(edited: Edited): VotePlan {
 }
 
 /** What the association stores of it, as of any meeting. */
-type Notice = Pick<Edited, 'title' | 'until' | 'zone' | 'chairs' | 'members'> &
+type Notice = Pick<Edited, 'title' | 'until' | 'zone' | 'chairs' | 'members' | 'group'> &
   Record<'when' | 'place' | 'call', string>
 
-export const noticeOf = ({ title, when, until, zone, chairs, members, questions }: Edited): Notice => ({
+export const noticeOf = ({
+  title,
+  when,
+  until,
+  zone,
+  chairs,
+  members,
+  group,
+  questions,
+}: Edited): Notice => ({
   title: title.trim() || titleFrom(questions),
-  ...{ until, zone, chairs, members, place: '', call: '' },
+  ...{ until, zone, chairs, members, group, place: '', call: '' },
   when: when ?? wallNow(zone),
 })

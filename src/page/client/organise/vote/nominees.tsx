@@ -8,12 +8,16 @@ import { MemberPicker } from '../../forms/member-picker.tsx'
 import { common } from '../hooks.ts'
 import type { Nominations } from './edited.ts'
 import { t } from './texts.ts'
+import type { Group } from '../../../../secretariat/group-data.ts'
 
 type Named = Pick<Nominee, 'member' | 'name'>
 
-export const rosterOf = (people: readonly { id: number; name: string }[]): Roster => ({
+export const rosterOf = (
+  people: readonly { id: number; name: string }[],
+  groups: readonly Group[] = [],
+): Roster => ({
   people: new Map(),
-  members: { people: new Map(people.map((one) => [one.id, one])), isPart: false },
+  members: { people: new Map(people.map((one) => [one.id, one])), isPart: false, groups },
 })
 
 const isSame = (one: Named, other: Named): boolean =>

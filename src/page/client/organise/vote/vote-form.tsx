@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect, useMemo, useState } from 'preact/hooks'
-import type { Paper, Person } from '../../../../association/data.ts'
+import type { GroupData, Paper, Person } from '../../../../association/data.ts'
 import type { LongTerms, WrittenQuestion } from '../../../../meeting/long/data.ts'
 import {
   hasCastingRule,
@@ -9,7 +9,18 @@ import {
   longPresets,
 } from '../../../../meeting/long/presets.ts'
 import { openVault } from '../../kit/vault.ts'
-import { common, Fault, Field, Form, goTo, PeopleField, useAction, useLoaded, ZoneField } from '../hooks.ts'
+import {
+  common,
+  Fault,
+  Field,
+  Form,
+  goTo,
+  PeopleField,
+  useAction,
+  useLoaded,
+  WhoField,
+  ZoneField,
+} from '../hooks.ts'
 import { useAttachments } from './attachments.tsx'
 import {
   type Edited,
@@ -29,6 +40,8 @@ import { Term, unfold } from './term.tsx'
 import { RulesFields, TermsFields, termsSentences } from './terms-fields.tsx'
 import { presetText, t } from './texts.ts'
 import { eveningAfter, wallNow } from './times.ts'
+import { boardGroup } from '../../../../secretariat/group-data.ts'
+import { EligibilityFields } from './eligibility-fields.tsx'
 
 type Props = {
   organiser: number
@@ -41,9 +54,6 @@ type Props = {
 
 type FieldsProps = { edited: Edited; onChange: (edited: Edited) => void }
 
-const isBoard = ({ members }: Edited, board: readonly number[]): boolean =>
-  board.length > 0 && members?.length === board.length && board.every((id) => members.includes(id))
-
 /** The one form of a vote without a meeting. The browser keeps what is typed until it is saved or cancelled. */
 export function VoteForm({
   organiser,
@@ -54,19 +64,22 @@ export function VoteForm({
   onSaved,
 }: Props): JSX.Element {
   const { data: people, fault } = useLoaded<Person[]>('/people')
-  const board = useLoaded<Person[]>('/board').data?.map(({ id }) => id) ?? []
+  const groups = useLoaded<GroupData[]>('/groups').data ?? []
+  const board = groups.find(({ id }) => id === boardGroup)?.members ?? []
   const action = useAction(t)
   const vault = useMemo(() => openVault(`organiser ${organiser}`), [organiser])
   const nameOf = (id: number | null): string => `vote ${id ?? first.madeAs}`
   const attachments = useAttachments(papers)
   const [kept] = useState(() => vault.read<Edited | null>(nameOf(first.id), null))
   const [edited, set] = useState(kept ?? first)
-  const { members, terms, rules } = edited
+  const { terms, rules } = edited
+  const body = groups.find(({ id }) => id === edited.group)
+  const { members } = body ?? edited
   const voters = useMemo(() => {
     const chosen = members && new Set(members)
     return (people ?? []).filter(({ id }) => chosen?.has(id) ?? true)
   }, [people, members])
-  const roster = useMemo(() => rosterOf(voters), [voters])
+  const roster = useMemo(() => rosterOf(voters, groups), [voters, groups])
   useEffect(() => {
     if (first.id === null) document.querySelector<HTMLElement>('[id$=-question]')?.focus()
   }, [people === null])
@@ -115,9 +128,11 @@ export function VoteForm({
     </Field>
   )
   const n = voters.length
-  const who = members
-    ? t(isBoard(edited, board) ? 'who.board' : 'who.chosen', { n })
-    : common('meeting.all', { n })
+  const who = body
+    ? `${body.name} (${t.number(n)})`
+    : members
+      ? t('who.chosen', { n })
+      : common('meeting.all', { n })
   const hasChairs = edited.chairs.length > 0
   const inCharge = hasChairs
     ? t('said.chairs', { names: namesOf(edited.chairs, people), n: edited.chairs.length })
@@ -140,7 +155,15 @@ export function VoteForm({
         onChange={(questions) => onChange(withQuestions(edited, questions))}
       />
       <Term name="voters" says={periodSentences(edited, who)} isOpen={voters.length === 0}>
-        <WhoFields {...fields} people={people} board={board} />
+        <WhoField
+          label={t('who')}
+          listLabel={t('who.some')}
+          people={people}
+          groups={groups}
+          who={edited}
+          onChange={change}
+        />
+        <EligibilityFields {...fields} groups={groups} />
         <TimeFields {...fields} />
       </Term>
       <Term
@@ -224,45 +247,6 @@ function PresetField({ edited, board, onChange }: FieldsProps & { board: readonl
         ))}
       </select>
     </Field>
-  )
-}
-
-function WhoFields({
-  edited,
-  people,
-  board,
-  onChange,
-}: FieldsProps & { people: readonly Person[]; board: readonly number[] }): JSX.Element {
-  const { members } = edited
-  const [wantsList, askForList] = useState(false)
-  const who = members === null ? 'all' : isBoard(edited, board) && !wantsList ? 'board' : 'some'
-  return (
-    <>
-      <Field label={t('who')}>
-        <select
-          value={who}
-          onChange={({ currentTarget: { value } }) => {
-            askForList(value === 'some')
-            onChange({
-              ...edited,
-              members: value === 'all' ? null : value === 'board' ? board : (members ?? []),
-            })
-          }}
-        >
-          <option value="all">{common('meeting.all', { n: people.length })}</option>
-          {board.length > 0 && <option value="board">{t('who.board', { n: board.length })}</option>}
-          <option value="some">{common('meeting.some')}</option>
-        </select>
-      </Field>
-      {members && who === 'some' && (
-        <PeopleField
-          label={t('who.some')}
-          people={people}
-          chosen={members}
-          onChange={(chosen) => onChange({ ...edited, members: chosen })}
-        />
-      )}
-    </>
   )
 }
 

@@ -1,0 +1,92 @@
+import type { ISql } from 'postgres'
+import { boardGroup, groupLimits } from '../../secretariat/group-data.ts'
+import { groupUses } from '../../secretariat/groups.ts'
+import type { GroupData, Person } from '../data.ts'
+import type { Actor } from '../link-log.ts'
+import { findGroup, groupsIn, type KnownGroup } from '../list/groups.ts'
+import { noGroup, Refusal } from '../refusal.ts'
+import { giveKeys, isMemberOn, lockRoll } from '../roll.ts'
+import { today } from '../settings.ts'
+
+/** The board comes first. Somebody who has left stays in their groups unseen, so that a wrong import can be undone. */
+export const listGroups = (sql: ISql): Promise<GroupData[]> => sql<GroupData[]>`
+  with present as materialized (select member_id from plenum.member where ${isMemberOn(sql, today(sql))}),
+    uses as materialized (select distinct group_id, id, name from ${groupUses(sql)} u join membership_meeting on id = meeting_id where state = 0)
+  select id, name, listed_as "listedAs", to_json(array(select member_id from plenum.group_member where group_id = g.id
+      intersect select member_id from present order by 1)) members,
+    to_json(array(select name from uses where group_id = g.id::text order by id)) "usedBy"
+  from plenum.member_group g order by id <> ${boardGroup}, lower(name)`
+
+export const readGroupNames = (sql: ISql): Promise<KnownGroup[]> =>
+  sql<KnownGroup[]>`select id, name, listed_as "listedAs" from plenum.member_group`
+
+export const readBoard = async (sql: ISql): Promise<Person[]> =>
+  await sql<Person[]>`
+    select user_id id, fullname as name, number
+    from plenum.group_member join plenum.member using (member_id) join membership_member on user_id = member_id
+    where group_id = ${boardGroup} order by fullname, user_id`
+
+async function requireLimits(tx: ISql): Promise<void> {
+  const { groups, board } = groupLimits
+  if ((await readGroupNames(tx)).length > groups)
+    throw new Refusal(409, 'tooManyGroups', `an association has at most ${groups} groups`, { most: groups })
+  if ((await readBoard(tx)).length > board)
+    throw new Refusal(409, 'board', `a board has at most ${board} members`)
+}
+
+export type GroupChange = Readonly<{ name?: string; members?: number[] }>
+
+/** Changes a group, or makes one if `group` is null, and returns its id. */
+export async function storeGroup(
+  tx: ISql,
+  group: number | null,
+  { name, members }: GroupChange,
+  organiser: Actor,
+): Promise<number> {
+  await lockRoll(tx)
+  const others = (await readGroupNames(tx)).filter(({ id }) => id !== group)
+  if (name && findGroup(others, name)) throw new Refusal(409, 'groupNameTaken', 'another group has this name')
+  const [stored] = await tx<{ id: number }[]>`
+    ${group === null ? tx`insert into plenum.member_group (name) values (${name ?? null})` : tx`update plenum.member_group set name = coalesce(${name ?? null}, name) where id = ${group}`}
+    returning id`
+  if (!stored) throw noGroup()
+  if (members) {
+    await tx`delete from plenum.group_member where group_id = ${stored.id}`
+    await tx`
+      insert into plenum.group_member (group_id, member_id)
+      select ${stored.id}, id from (select member_id id from plenum.member intersect select unnest(${members}::int[])) known`
+  }
+  await requireLimits(tx)
+  await giveKeys(tx, organiser)
+  return stored.id
+}
+
+export async function deleteGroup(tx: ISql, group: number): Promise<void> {
+  await lockRoll(tx)
+  const known = (await listGroups(tx)).find(({ id }) => id === group)
+  if (!known) throw noGroup()
+  if (group === boardGroup) throw new Refusal(409, 'boardStays', 'the board can be emptied, but not deleted')
+  const titles = known.usedBy.join(', ')
+  if (titles !== '')
+    throw new Refusal(409, 'groupInUse', `these have not opened, and name the group: ${titles}`, { titles })
+  await tx`delete from plenum.member_group where id = ${group}`
+}
+
+export type Regrouped = Readonly<{ id: number; groups?: string | null | undefined }>
+
+/** Puts imported members into exactly these groups. A group that a list has made goes with its last member, unless it is in use. */
+export async function storeListedGroups(tx: ISql, members: readonly Regrouped[]): Promise<void> {
+  if (members.length === 0) return
+  const pairs = members.flatMap(({ id, groups }) => groupsIn(groups).map((name) => ({ member_id: id, name })))
+  await tx`
+    insert into plenum.member_group (name, listed_as) select name, name
+    from (select unnest(${[...new Set(pairs.map(({ name }) => name))]}::text[]) as name except select name from plenum.member_group) new`
+  await tx`delete from plenum.group_member where member_id = any(${members.map(({ id }) => id)}::int[])`
+  await tx`
+    insert into plenum.group_member (group_id, member_id) select id, member_id
+    from json_to_recordset(${JSON.stringify(pairs)}::text::json) p (member_id int, name text) join plenum.member_group using (name)`
+  await tx`
+    delete from plenum.member_group g where listed_as is not null and not exists (select from plenum.group_member where group_id = g.id)
+      and not exists (select from ${groupUses(tx)} u where group_id = g.id::text)`
+  await requireLimits(tx)
+}

@@ -1,0 +1,53 @@
+export const groupTables = `
+  alter table plenum.member add joined_on date;
+  -- The first is the board. listed_as: its name in the imported list that made it.
+  create table plenum.member_group (
+    id integer generated always as identity primary key,
+    name text not null unique,
+    listed_as text
+  );
+  insert into plenum.member_group (name) select case (select language from plenum.association)
+    when 'de' then 'Vorstand' when 'fr' then 'Conseil' when 'es' then 'Junta directiva' when 'sv' then 'Styrelse' else 'Board' end;
+  create table plenum.group_member (
+    group_id integer not null references plenum.member_group on delete cascade,
+    member_id integer not null,
+    primary key (member_id, group_id)
+  );
+  create index group_member_group on plenum.group_member (group_id);
+  insert into plenum.group_member select 1, member_id from plenum.board;
+  drop table plenum.board;
+  -- The group that a meeting or vote is for. Its name and membership_meeting_members follow the group until the opening.
+  create table plenum.meeting_group (
+    meeting_id bigint primary key,
+    group_id integer references plenum.member_group on delete set null,
+    name text not null
+  );
+  create or replace function plenum.invited(meeting bigint) returns table (member_id bigint, name text, is_voteless boolean)
+  language plpgsql stable as $$
+  declare
+    day date := plenum.meeting_day(meeting);
+    latest_birth date := day - make_interval(years => plenum.voting_age(meeting));
+    latest_joining date := day - plenum.member_days(meeting);
+    chosen integer[];
+  begin
+    if latest_birth is null and latest_joining is null then
+      return query select e.member_id, e.name, false from plenum.entitled(meeting) e;
+    else
+      return query select e.member_id, e.name, coalesce(l.born_on > latest_birth or l.joined_on > latest_joining, false)
+        from plenum.entitled(meeting) e left join plenum.member l on l.member_id = e.member_id;
+    end if;
+    if not (select m.allmembers from membership_meeting m where m.id = meeting) then
+      chosen := array(select c.member_id from membership_meeting_members c where c.meeting_id = meeting);
+    end if;
+    return query select p.user_id::bigint, p.fullname::text, true
+      from plenum.member l join membership_member p on p.user_id = l.member_id
+      where l.is_voteless and not l.entitled and not l.is_unlisted and coalesce(l.left_on >= day, true)
+        and (chosen is null or l.member_id in (select unnest(chosen)));
+    if chosen is not null and meeting in (select v.meeting_id from plenum.long_vote v union all select g.meeting_id from plenum.meeting_group g) then
+      return query select p.user_id::bigint, p.fullname::text, true
+        from membership_meeting_meetingadmins a join plenum.member l on l.member_id = a.member_id
+          join membership_member p on p.user_id = l.member_id
+        where a.meeting_id = meeting and a.member_id <> all(chosen)
+          and (l.entitled or (l.is_voteless and not l.is_unlisted)) and coalesce(l.left_on >= day, true);
+    end if;
+  end $$`

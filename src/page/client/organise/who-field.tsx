@@ -1,0 +1,59 @@
+import type { JSX } from 'preact'
+import type { Person } from '../../../association/data.ts'
+import type { Group } from '../../../secretariat/group-data.ts'
+import { Field } from './controls.tsx'
+import { PeopleField } from './people-field.tsx'
+import { t } from './texts.ts'
+
+/** Both are null for all members. With a `group`, the server does not read `members`. */
+export type Who = { group: number | null; members: readonly number[] | null }
+
+type Props = {
+  label: string
+  /** The label of the list in which single members are ticked. */
+  listLabel: string
+  people: readonly Person[]
+  groups: readonly Group[]
+  who: Who
+  onChange: (who: Who) => void
+}
+
+/** Chooses whom a meeting or vote is for: all members, a group, or some by name. */
+export function WhoField({ label, listLabel, people, groups, who, onChange }: Props): JSX.Element {
+  const chosen = groups.find(({ id }) => id === who.group)
+  const choose = (value: string): void => {
+    const group = groups.find(({ id }) => String(id) === value)
+    onChange({
+      group: group?.id ?? null,
+      members: value === 'all' ? null : ((group ?? chosen ?? who).members ?? []),
+    })
+  }
+  return (
+    <>
+      <Field label={label} hint={chosen ? t('group.follows') : ''}>
+        <select
+          value={who.group ?? (who.members ? 'some' : 'all')}
+          onChange={(event) => choose(event.currentTarget.value)}
+        >
+          <option value="all">{t('meeting.all', { n: people.length })}</option>
+          {groups.map(({ id, name, members }) => (
+            <option
+              key={id}
+              value={id}
+              disabled={members.length === 0}
+            >{`${name} (${t.number(members.length)})`}</option>
+          ))}
+          <option value="some">{t('meeting.some')}</option>
+        </select>
+      </Field>
+      {who.members && !who.group && (
+        <PeopleField
+          label={listLabel}
+          people={people}
+          chosen={who.members}
+          onChange={(members) => onChange({ group: null, members })}
+        />
+      )}
+    </>
+  )
+}

@@ -1,0 +1,49 @@
+// Until its opening, a meeting or vote stores the present members of each group that it names. So nothing that counts
+// votes has to know about groups, and the opening fixes them with everything else.
+
+import { isDeepStrictEqual } from 'node:util'
+import type { ISql, PendingQuery, Row } from 'postgres'
+import * as v from 'valibot'
+import { type Group, groupLimits, type GroupTerms, withGroups } from './group-data.ts'
+
+/** All groups, each with those of its members who have a link to this meeting. */
+export const readGroupsIn = (sql: ISql, meeting: number): Promise<Group[]> => sql<Group[]>`
+  select id, name, to_json(array(select member_id from plenum.group_member where group_id = g.id
+    intersect select member_id from membership_membermeetingkey where meeting_id = ${meeting} order by 1)) members
+  from plenum.member_group g order by id`
+
+/** SQL for the name of the group that a meeting or vote is for, as it was at the opening; null if it is for no group. */
+export const bodyOf = (sql: ISql, meeting: PendingQuery<Row[]>): PendingQuery<Row[]> =>
+  sql`(select name from plenum.meeting_group where meeting_id = ${meeting})`
+
+/** SQL for a table of which meeting names which group. `group_id` is text, as a meeting's drafts are not checked. */
+export const groupUses = (sql: ISql): PendingQuery<Row[]> => sql`(
+  select meeting_id, group_id::text from plenum.meeting_group
+  union all select meeting_id, terms #>> '{standingGroup,group}' from plenum.long_vote
+  union all select meeting_id, unnest(array[draft #>> '{class,group}', draft #>> '{barredGroup,group}']) from plenum.item)`
+
+const Ids = v.array(v.number())
+const Readable = v.object({ barred: v.optional(Ids), barredGroup: v.optional(v.object({ members: Ids })) })
+
+/**
+ * Brings the questions and terms of an unopened meeting or vote in line with their groups. It stops at a question that
+ * cannot hold so many members, and returns its title.
+ */
+export async function followGroups(tx: ISql, meeting: number): Promise<string | null> {
+  await tx`
+    update plenum.long_vote set terms = jsonb_set(terms, '{standingGroup,name}', to_jsonb(g.name)) from plenum.member_group g
+    where meeting_id = ${meeting} and terms #>> '{standingGroup,group}' = g.id::text and terms #>> '{standingGroup,name}' <> g.name`
+  const items = await tx<{ id: number; title: string; draft: GroupTerms; isLong: boolean }[]>`
+    select id, title, draft, exists (select from plenum.long_vote where meeting_id = ${meeting}) "isLong" from plenum.item
+    where meeting_id = ${meeting} and (draft ? 'barredGroup' or draft -> 'class' ? 'group')
+      and exists (select from membership_meeting where id = ${meeting} and state = 0) for update`
+  const groups = items.length > 0 ? await readGroupsIn(tx, meeting) : []
+  for (const { id, title, draft, isLong } of items) {
+    const present: GroupTerms = v.is(Readable, draft) ? withGroups(draft, groups) : draft
+    if (isDeepStrictEqual(present, draft)) continue
+    const [barred = 0, inClass = 0] = [present.barred?.length, present.class?.members?.length]
+    if (barred > groupLimits.barred || (!isLong && inClass > groupLimits.classInMeeting)) return title
+    await tx`update plenum.item set draft = ${JSON.stringify(present)}::text::jsonb where meeting_id = ${meeting} and id = ${id}`
+  }
+  return null
+}

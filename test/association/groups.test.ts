@@ -1,0 +1,185 @@
+import assert from 'node:assert/strict'
+import { writeFile } from 'node:fs/promises'
+import { after, test } from 'node:test'
+import type { GroupData } from '../../src/association/data.ts'
+import { openAssociation, somePlan } from '../support/association.ts'
+import { inHours, type LongVote, makeLongVote, motion } from '../support/long-vote.ts'
+import { presenceFolder } from '../support/presence-client.ts'
+import { ask, toldOf } from '../support/assembly.ts'
+import { verifyBoth } from '../support/verifiers.ts'
+
+// The votes of this file are planned for tomorrow.
+const opening = inHours(24).slice(0, 10)
+const daysBefore = (days: number): string =>
+  new Date(Date.parse(opening) - days * 86_400_000).toISOString().slice(0, 10)
+
+const club = await openAssociation({ after })
+const [ada, ben, cem, dia] = await club.addMembers([
+  { name: 'Ada' },
+  { name: 'Ben', joined: daysBefore(400) },
+  { name: 'Cem', joined: daysBefore(28) },
+  { name: 'Dia', joined: daysBefore(27) },
+])
+
+const makeGroup = async (name: string, members: number[]): Promise<number> =>
+  (await club.ok('POST', '/groups', { name, members })).id
+const votersOf = async (vote: LongVote): Promise<number[]> => (await vote.desk()).voters.map(({ id }) => id)
+const refusalOf = async (method: string, path: string, body?: object): Promise<string> =>
+  (await club.call(method, path, body)).json.error
+
+test('a vote follows its group until the opening, and whoever is in charge from outside has no vote', async () => {
+  const group = await makeGroup('Auditors', [ben, cem])
+  const vote = await makeLongVote(club, { chair: ada, meeting: { group }, phase: 'waiting' })
+  assert.deepEqual(await votersOf(vote), [ben, cem])
+  await club.ok('PUT', `/groups/${group}`, { members: [] })
+  assert.equal((await vote.desk()).obstacle?.code, 'noElectors')
+  assert.equal(await refusalOf('DELETE', `/groups/${group}`), 'groupInUse')
+  await club.ok('PUT', `/groups/${group}`, { name: 'Audit <b>', members: [cem, dia] })
+  assert.deepEqual([...(await club.keys(vote.id)).keys()], [ada, cem, dia])
+
+  await vote.begin()
+  await club.ok('PUT', `/groups/${group}`, { name: 'Later', members: [ada, ben] })
+  const copy = await club.ok('POST', `/meetings/${vote.id}/copy`)
+  assert.deepEqual((await club.ok('GET', `/meetings/${copy.id}`)).members, [ada, ben])
+  await club.ok('DELETE', `/meetings/${copy.id}`)
+  await club.ok('DELETE', `/groups/${group}`)
+  assert.deepEqual(await votersOf(vote), [cem, dia])
+  await vote.cast(cem, 0)
+  assert.equal((await vote.as(ada, 'answers', { answers: [{ item: 1, choice: 0 }] })).json.code, 'noVote')
+  await vote.end()
+  const { body, invited } = await club.ok('GET', `/meetings/${vote.id}`)
+  assert.deepEqual([body, invited], ['Audit <b>', 2])
+  assert.match((await vote.minutes('minutes')).text, /Audit &#60;b&#62;/)
+  const { json: minutes } = await vote.minutes()
+  assert.equal(minutes.format, 'plenum-minutes-4')
+  assert.equal((await verifyBoth(minutes)).status, 0)
+  assert.equal((await verifyBoth({ ...minutes, facts: { ...minutes.facts, body: 'Board' } })).status, 1)
+})
+
+test('the old route sets the board, which can hold a secret vote', async () => {
+  await club.ok('PUT', '/board', { members: [ada, ben] })
+  const secret = { terms: { names: 'secret' }, plan: { keys: { holders: 'server' } } } as const
+  const vote = await makeLongVote(club, { chair: ada, meeting: { group: 1 }, phase: 'waiting', ...secret })
+  await club.ok('PUT', '/board', { members: [ben, cem, dia] })
+  await vote.begin()
+  const held = await club.db.sql`
+    select member_id::int id from plenum.election_credential where meeting_id = ${vote.id} and member_id is not null order by 1`
+  assert.deepEqual(
+    held.map(({ id }) => id),
+    [ben, cem, dia],
+  )
+})
+
+test('a class and a barred group follow their groups, and somebody who is also barred by name stays so', async () => {
+  const group = await makeGroup('Staff', [ben, cem])
+  const named = { group, name: '?', members: [] }
+  const questions = [
+    motion('Canteen?', { class: named }),
+    motion('Pay rise?', { barred: [ben], barredGroup: named }),
+  ]
+  const vote = await makeLongVote(club, { chair: ada, questions, phase: 'waiting' })
+  const barred = (): Promise<number[][]> =>
+    Promise.all([ada, ben, cem, dia].map(async (one) => (await vote.as(one, 'json')).json.you.barred))
+  assert.deepEqual(await barred(), [[1], [2], [2], [1]])
+  assert.equal(await refusalOf('DELETE', `/groups/${group}`), 'groupInUse')
+  await club.ok('PUT', `/groups/${group}`, { name: 'Employees', members: [dia] })
+  await vote.begin()
+  await club.ok('PUT', `/groups/${group}`, { members: [ada] })
+  assert.deepEqual(await barred(), [[1], [1, 2], [1], [2]])
+  const [{ census }] = (await vote.end()).results ?? []
+  assert.deepEqual([census.class?.name, census.entitled], ['Employees', 1])
+
+  await club.ok('DELETE', `/groups/${group}`)
+  const copy = await club.ok('POST', `/meetings/${vote.id}/copy`)
+  const { path } = await club.ok('POST', `/meetings/${copy.id}/pass`)
+  assert.equal((await vote.at(path, 'release', {})).json.code, 'noGroup')
+})
+
+test('a member of 27 days is invited without a vote where 28 are needed', async () => {
+  const vote = await makeLongVote(club, {
+    chair: ada,
+    terms: { memberDays: 28 },
+    meeting: { when: `${opening}T23:59` },
+    phase: 'waiting',
+  })
+  assert.deepEqual(await votersOf(vote), [ada, ben, cem])
+  assert.equal((await vote.as(dia, 'json')).json.you.hasVote, false)
+})
+
+test('a meeting of a group gives no vote to its chair from outside, nor to a new member, and its questions follow groups', async () => {
+  const [group, seniors] = [await makeGroup('Rowers', [ben, cem, dia]), await makeGroup('Seniors', [ben])]
+  const id = await club.schedule(ada, { group, zone: 'UTC', when: `${opening}T23:59` })
+  const chair = await club.join(id, ada)
+  const give = async (command: object): Promise<void> => assert.equal(await ask(chair, command), 'done')
+  await give({ type: 'rules', rules: { ...(await club.ok('GET', `/meetings/${id}/rules`)), memberDays: 28 } })
+  chair.send({ type: 'members', search: '' })
+  assert.deepEqual((await toldOf(chair, 'members')).groups.at(-1), {
+    id: seniors,
+    name: 'Seniors',
+    members: [ben],
+  })
+  const draft = { question: 'Oars?', class: { group: seniors, name: 'Seniors', members: [ben] } }
+  await give({ type: 'item', title: 'Oars', kind: 'motion', draft })
+  await club.ok('PUT', `/groups/${seniors}`, { members: [cem] })
+  await toldOf(chair, 'agenda', (agenda) => JSON.stringify(agenda).includes(`"members":[${cem}]`))
+  await give({ type: 'open' })
+  const { entitled, voteless } = await toldOf(chair, 'assembly', ({ forecast }) => !forecast)
+  assert.deepEqual([entitled, voteless], [2, 2])
+})
+
+test('bad input is refused with its cause, and changes nothing', async () => {
+  const crowd = await club.addMembers(Array.from({ length: 101 }, (_, n) => ({ name: `Member ${n}` })))
+  const group = await makeGroup('Concerned', [ben])
+  const questions = [motion('Pardon?', { barredGroup: { group, name: '?', members: [] } })]
+  await makeLongVote(club, { chair: ada, questions, phase: 'draft' })
+  const known = await club.ok('GET', '/groups')
+  for (const name of ['', ' ', 'a;b', 'x'.repeat(101), undefined])
+    assert.equal(await refusalOf('POST', '/groups', { name }), 'invalid')
+  assert.equal(await refusalOf('POST', '/groups', { name: 'board' }), 'groupNameTaken')
+  assert.equal(await refusalOf('PUT', '/groups/99999999999', { members: [] }), 'noGroup')
+  assert.equal(await refusalOf('PUT', '/groups/1', { members: crowd }), 'board')
+  assert.equal(await refusalOf('PUT', `/groups/${group}`, { members: crowd }), 'groupTooLarge')
+  assert.equal(await refusalOf('DELETE', '/groups/1'), 'boardStays')
+  assert.equal(await refusalOf('POST', '/meetings', { ...somePlan, chairs: [ada], group: 999 }), 'noGroup')
+  assert.deepEqual(await club.ok('GET', '/groups'), known)
+})
+
+test('an import sets groups and days of joining; the right list undoes a wrong one; export and erasing have both', async (t) => {
+  const own = await openAssociation(t)
+  const file = `${await presenceFolder()}/members.csv`
+  const imported = async (text: string): Promise<string> => {
+    await writeFile(file, text)
+    const { code, stdout, stderr } = await own.run('import', file)
+    assert.equal(code, 0, stderr)
+    return stdout
+  }
+  const groups = async (): Promise<object> =>
+    Object.fromEntries(
+      (await own.ok('GET', '/groups')).map(({ name, members }: GroupData) => [name, members]),
+    )
+  const right =
+    'Name,Member since,Groups\nAda Berg,3.4.2019,"Youth, Full"\nBen Cole,2020-01-31,full\nCem Dal,,\n'
+  await imported(right)
+  await own.ok('PUT', '/board', { members: [2, 3] })
+  const full = (await own.ok('GET', '/groups'))[1].id
+  await own.ok('PUT', `/groups/${full}`, { name: 'Full members' })
+  const expected = { Board: [2, 3], 'Full members': [1, 2], Youth: [1] }
+  assert.deepEqual(await groups(), expected)
+  const table = (await own.run('members')).stdout
+  assert.match(table, /,joined,groups\n.*"2019-04-03","Full members; Youth"\n/)
+  for (const same of [right, table, 'Name\nAda Berg\nBen Cole\nCem Dal\n'])
+    assert.match(await imported(same), /3 unchanged/)
+
+  assert.match(
+    await imported('Name,Joined,Group\nAda Berg,2001-01-01,Wrong\n'),
+    /Groups: Full members; Youth → Wrong/,
+  )
+  assert.deepEqual(await groups(), { Board: [], 'Full members': [], Wrong: [1] })
+  await imported(right)
+  assert.deepEqual(await groups(), expected)
+  assert.equal((await own.run('members')).stdout, table)
+
+  await imported('Name\nAda Berg\nCem Dal\n')
+  await own.ok('DELETE', '/members/2')
+  assert.equal((await own.db.sql`select from plenum.group_member where member_id = 2`).count, 0)
+})

@@ -399,8 +399,10 @@ CREATE TABLE plenum.long_vote (
   secret jsonb,
   chair_id bigint,
   in_charge bigint[],
+  made_as text,
   PRIMARY KEY (meeting_id),
   CHECK (ending = ANY (ARRAY['time'::text, 'decided'::text, 'calledOff'::text])),
+  CHECK (made_as = ANY (ARRAY['board'::text, 'members'::text, 'election'::text])),
   CHECK (phase = ANY (ARRAY['draft'::text, 'waiting'::text, 'open'::text, 'collecting'::text, 'interrupted'::text, 'counting'::text, 'over'::text]))
 );
 CREATE INDEX long_vote_running ON plenum.long_vote (until) WHERE phase <> 'over'::text;

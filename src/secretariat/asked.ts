@@ -1,5 +1,6 @@
 // An answer in advance belongs to what was asked. These pure functions say what that is, and what a change does to the answer.
 
+import { defaultMajority } from './usual-rules.ts'
 import { isDeepStrictEqual } from 'node:util'
 import { hashOf } from '../edge/tokens/secret.ts'
 import { cleanText, foldText } from '../hub/text.ts'
@@ -48,7 +49,7 @@ export function wordingOf(item: Omit<AskedItem, 'item' | 'label'>, rules: RulesI
   const { title, text, papers } = item
   const { question, kind, answers = [], roles = null, election, majority } = withUsualMajority(item, rules)
   const { replacedBy, byHolder, amended, otherNames } = rules.advance
-  const chosen = majority ?? (kind === 'motion' || election?.method === 'each' ? 'ordinary' : null)
+  const chosen = majority ?? defaultMajority(rules.majorities, item.draft)
   const asked = {
     title,
     text,

@@ -24,3 +24,27 @@ export const usualRules = {
 
 /** The presets of long votes that follow a law. Under them the chair votes like any member, whatever the rules say. */
 export const presetsOfLaw = ['de-club', 'de-weg', 'uk-written']
+
+/** Whether an election's names are marked, and not ranked. */
+export const isMarked = (method: string): boolean =>
+  ['single', 'limited', 'approval', 'each'].includes(method)
+
+type Asking = Readonly<{
+  kind?: string | undefined
+  election?: { method: string } | undefined
+  bloc?: unknown
+  office?: unknown
+}>
+
+/**
+ * Which of the rules' majorities decides a question that names none. Rules with `toBeElected` elect nobody by a mere
+ * plurality of marks, and give the meeting's own offices the ordinary majority.
+ */
+export function defaultMajority(
+  majorities: object,
+  { kind, election, bloc, office }: Asking,
+): 'ordinary' | 'toBeElected' | null {
+  if (election && !isMarked(election.method)) return null
+  if ((election ?? bloc) && 'toBeElected' in majorities) return office ? 'ordinary' : 'toBeElected'
+  return kind === 'motion' || election?.method === 'each' ? 'ordinary' : null
+}

@@ -142,6 +142,13 @@ test('a candidate who has withdrawn is named as such, and not as short of votes'
   await assertReasons(vote, [/^Withdrawn, and passed over in the count: Pia\..* One seat is empty\.$/])
 })
 
+test('under a preset that asks for the consent of all, the most votes elect and choose nothing', async () => {
+  const questions = [election('Manager', ['Pia', 'Rae']), choice('When?', ['May', 'June'])]
+  const vote = await make({ terms: longPresets['de-weg'].terms, questions })
+  await vote.cast(bo, [1, 0], 0)
+  await assertReasons(vote, [/^Too few votes to be elected \(7 needed\)/, /^It needed 7 of the 7/])
+})
+
 test('a choice takes 30 answers, and an election 30 seats', async () => {
   const days = Array.from({ length: 30 }, (_, n) => `Day ${n + 1}`)
   const vote = await make({ questions: [choice('When?', days)], phase: 'waiting' })

@@ -302,10 +302,21 @@ test('the signatures cover what decides a question, the papers, and that proofs 
     'another majority': ({ polls }) => (polls[0].decision.majority.atLeast = true),
     'other roles': ({ polls }) => polls[0].decision.roles.reverse(),
     'a candidate who is no person': ({ polls }) => (polls[1].decision.election.reopen = true),
+    'a smaller base for one question': ({ polls }) => polls[0].decision.census.entitled--,
+    'a voter fewer at the opening': ({ roll }) => roll.size--,
     'no least turnout': ({ long }) => (long.terms.turnout = null),
     'another paper': ({ papers }) => (papers[0].sha256 = '0'.repeat(64)),
   }))
     await t.test(`minutes with ${name} fail`, () => assert.deepEqual(wrongIn(change), ['proofs']))
+  await t.test('minutes fail if the tellers signed for many more voters', () => {
+    const larger = structuredClone(whole)
+    larger.proven.setup.voters += 6
+    larger.proven.setup.credentials.count += 6
+    assert.deepEqual(
+      wrongIn(() => {}, larger),
+      ['proofs'],
+    )
+  })
   await t.test('minutes that name no proofs fail, and the archive alone says what is unchecked', () => {
     assert.deepEqual(
       wrongIn(({ long }) => delete long.archive.proofs, alone),

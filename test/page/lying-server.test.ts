@@ -213,6 +213,13 @@ test(
             await assertAtTop(voter, 'signed-wrong', voter.getByText('not the vote that the tellers signed'))
             assert.equal(await voter.getByRole('radio').count(), 0)
           })
+        await lying({ 'vote.json': ({ secret }) => (secret.tellers[0].name = 'The notary') }, async () => {
+          await voter.reload()
+          await review(voter)
+          await says(voter, setupCode)
+          await says(voter, 'Ben Ek, Cem Aydın')
+          assert.equal(await voter.getByText('The notary').count(), 0)
+        })
         await lying({ 'vote.json': ({ secret }) => unsigned(secret) }, async () => {
           const fresh = await open(ada, 'vote')
           await review(fresh)

@@ -33,7 +33,7 @@ export function frenchForm(
   return markup`<article lang="fr"><header dir="auto">${notice.association}</header><h2>Formulaire de vote par correspondance</h2>
 <div>${mention('Objet', `Assemblée générale des copropriétaires (${notice.title})`)}${mention('Adresse de l’immeuble', building)}
 ${mention('Lieu de la réunion', place)}${mention('Date et heure de la réunion', when)}
-${mention('Formulaire à renvoyer à l’adresse postale ou électronique', returnTo)}
+${mention('Formulaire à renvoyer à l’adresse postale ou électronique', returnTo)}${blank('Nom de la personne qui le reçoit')}
 ${mention('Date limite de réception', dayText(new Date(Date.parse(until) - 1), notice, t))}${mention('Version du formulaire', version)}</div>
 <div>${mention('Je soussigné(e), copropriétaire, associé(e) ou mandataire', voter.name)}${mention('demeurant', home)}
 ${blank('titulaire du ou des lots (numéros) au sein de l’immeuble mentionné en objet')}</div>

@@ -1,4 +1,5 @@
 import type { AskedItem, formTextsIn } from '../../secretariat/advance.ts'
+import { isMarked } from '../../secretariat/usual-rules.ts'
 import { type Markup, markup } from '../../edge/html/markup.ts'
 import type { Holder } from './list.ts'
 import { itemLine } from './notice.ts'
@@ -33,11 +34,10 @@ function choicesOf({ draft }: AskedItem, f: FormTexts, byRoles: boolean): Markup
       byRoles && roles ? roles.map((role) => usual[['yes', 'no'].indexOf(role)] ?? f('abstain')) : answers,
     )
   const { method, seats } = election
-  const isRanked = !['single', 'limited', 'approval', 'each'].includes(method)
   const names = answers.map((name) =>
     method === 'each' ? markup`<div><bdi>${name}</bdi>${boxes(usual)}</div>` : boxes([name]),
   )
-  return markup`<div class="names ${isRanked ? 'ranks' : ''}"><small>${f('howTo', { method, seats })}</small>${names}</div>`
+  return markup`<div class="names ${isMarked(method) ? '' : 'ranks'}"><small>${f('howTo', { method, seats })}</small>${names}</div>`
 }
 
 /** Each question with its text, and boxes for its answers unless this member has no vote on it. */

@@ -8,7 +8,7 @@ import { parseRules } from './rules.ts'
 import { refusalOf } from '../../../test/support/view.ts'
 
 test('each preset parses unchanged and cites its source', () => {
-  assert.deepEqual(Object.keys(presets), ['pgeu', 'de', 'fr', 'sv', 'de-weg', 'fr-copro'])
+  assert.deepEqual(Object.keys(presets), ['pgeu', 'de', 'fr', 'sv', 'de-weg', 'fr-copro', 'uk', 'us'])
   for (const [name, rules] of Object.entries(presets)) {
     assert.deepEqual(parseRules(structuredClone(rules)), rules)
     assert.equal(rules.preset, name)

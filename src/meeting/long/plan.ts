@@ -12,6 +12,9 @@ import { mailNominees } from './mails.ts'
 import { type Question, readDraft, type Standing, withMajority } from './questions.ts'
 import type { Vote } from './read.ts'
 import { isBefore, requireUnopened } from './phases.ts'
+import { followsLaw } from './presets.ts'
+import { withoutMeasure } from '../voting/question.ts'
+import { isRanked } from '../voting/ranks.ts'
 import { accepted, refused } from './refused.ts'
 import { resolveGroups } from './eligibility.ts'
 
@@ -69,6 +72,13 @@ const withCastingVote = (rules: Rules, { castingVoteOnly }: VotePlan): Rules =>
     ? rules
     : { ...rules, castingVoteOnly }
 
+/** The law that a preset cites asks the same majority of a choice or an election as of a motion. */
+function underPreset(draft: Question['terms'], terms: VotePlan['terms']): Question['terms'] {
+  const { kind, majority, election } = draft
+  if (!followsLaw(terms) || kind === 'motion' || majority || isRanked(election?.method)) return draft
+  return { ...draft, majority: terms.majority, ...(election && { election: withoutMeasure(election) }) }
+}
+
 /** Replaces what is planned. A refusal about a question has its `place`, counted from 0. */
 export async function storePlan(tx: TransactionSql, vote: Vote, plan: VotePlan): Promise<void> {
   requireUnopened(vote)
@@ -86,7 +96,10 @@ export async function storePlan(tx: TransactionSql, vote: Vote, plan: VotePlan):
   const asked = new Set<string>()
   const items = []
   for (const [place, planned] of plan.questions.entries()) {
-    const draft = accepted(readDraft(planned.draft, planned.nominees !== undefined), { place })
+    const draft = underPreset(
+      accepted(readDraft(planned.draft, planned.nominees !== undefined), { place }),
+      plan.terms,
+    )
     accepted(withMajority(draft, plan.terms, rules), { place })
     if (planned.nominees && nominationsUntil === null)
       accepted(refuse('missing', { field: 'nominationsUntil' }), { place })

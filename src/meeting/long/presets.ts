@@ -34,7 +34,8 @@ export const longPresets: Readonly<Record<LongPresetName, LongPreset>> = {
   'de-weg': { source: '§ 23 Abs. 3 WEG', days: 21, terms: signed('de-weg', everybody) },
   'uk-written': {
     source: 'Companies Act 2006, ss. 288–297',
-    days: 28,
+    // Its 28 days begin with the day on which it is sent.
+    days: 27,
     terms: signed('uk-written', { ...overHalfOfAll, by: 'shares' }),
   },
 }

@@ -291,7 +291,7 @@ test('it stands again if the check-in came before the vote, and not while the ch
 
 test('an unopposed election counts heads or shares as it was prepared, whatever motions count', () => {
   for (const [by, majorities, elected] of [
-    ['heads', presets['fr-copro'].majorities, [0]],
+    ['heads', { ordinary: presets['fr-copro'].majorities.ordinary }, [0]],
     ['shares', { ...houseRules.majorities, weighed: presets['fr-copro'].majorities.ordinary }, []],
   ] as const) {
     const meeting = opened([], { here: [1, 2, 9], rules: { majorities } })

@@ -1,6 +1,7 @@
 // What a question needs: its majority and its quorum. The desk imports this file to judge as the server does, so it
 // must import nothing server-only.
 
+import { defaultMajority } from '../../secretariat/usual-rules.ts'
 import { neededOf } from '../../counting/majority.ts'
 import { boundOf, millionths, reaches } from '../../counting/shares.ts'
 import type { Census, QuestionTerms } from '../assembly/data.ts'
@@ -13,16 +14,15 @@ export const moreThanHalf: Majority = { base: 'decided', need: [1, 2], atLeast: 
 /** The majority that decides a question; null for a plurality, undefined if the rules have no majority of that name. */
 export function majorityFor(
   { majorities }: Rules,
-  { kind, majority, election }: Pick<Terms, 'kind' | 'majority' | 'election'>,
+  terms: Pick<Terms, 'kind' | 'majority' | 'election' | 'office'> & { bloc?: unknown },
 ): Majority | null | undefined {
+  const { majority, election } = terms
   if (majority === null) {
-    if (election?.method === 'single')
-      return election.by === 'shares' ? { ...moreThanHalf, by: 'shares' } : moreThanHalf
-    // A vote on each name is treated like a motion.
-    if (kind !== 'motion' && election?.method !== 'each') return null
-    const { ordinary } = majorities
-    if (!ordinary || !election?.by || (election.by === 'shares') === countsShares(ordinary)) return ordinary
-    const { and: _, ...first } = ordinary
+    const name = defaultMajority(majorities, terms)
+    if (!name && election?.method !== 'single') return null
+    const usual = name ? majorities[name] : moreThanHalf
+    if (!usual || !election?.by || (election.by === 'shares') === countsShares(usual)) return usual
+    const { and: _, ...first } = usual
     return { ...first, by: election.by }
   }
   // The name could be an inherited property, such as `constructor`.

@@ -45,7 +45,7 @@ export type Basis = Readonly<{
 export type Held = Readonly<{ terms: QuestionTerms; electors: Elector[]; lines: SystemLine[] }>
 
 /** A majority says itself what it counts. */
-const withoutMeasure = ({ by: _by, ...election }: Election): Election => election
+export const withoutMeasure = ({ by: _by, ...election }: Election): Election => election
 
 function basisOf({ rules, roll: all, draft: given, chair, holders, isFixed }: Asking): Basis | Rejection {
   const roll = given.class ? rollOfClass(all, given.class.members) : all

@@ -1,5 +1,6 @@
 // The weights of the roll: their sums, and which questions they allow.
 
+import { defaultMajority } from '../../secretariat/usual-rules.ts'
 import { sum } from '../../counting/decimal.ts'
 import { boundOf, inShares, oneShare } from '../../counting/shares.ts'
 import type { Rejection } from '../../hub/rejection.ts'
@@ -52,7 +53,11 @@ export function withMeasure<Draft extends Omit<QuestionDraft, 'anyway'>>(
 ): Draft | Rejection {
   const { kind, majority, election, barred } = draft
   if (kind === 'motion' || majority !== null || election?.by) return draft
-  if (!countsShares(majorities['ordinary']) || !differ(weightsBut(roll, barred))) return draft
+  if (
+    !countsShares(majorities[defaultMajority(majorities, draft) ?? 'ordinary']) ||
+    !differ(weightsBut(roll, barred))
+  )
+    return draft
   return election ? { ...draft, election: { ...election, by: 'shares' } } : refuse('mostVotesByShares')
 }
 

@@ -18,3 +18,9 @@ test('each table gets all its own rows, in order, and their cells stay text', as
     ['&#60;w:tr&#62; &#38; $&#38; \ufffd', 'next'],
   ])
 })
+
+test('a paragraph stands between two tables', async () => {
+  const table = { type: 'table' as const, head: ['Name'], rows: [['Ada']] }
+  const files = unzipSync(await docxOf('Meeting', [table, table], minutesTexts('en')))
+  assert.match(strFromU8(files['word/document.xml']), /Ada.*<\/w:tbl><w:p>.*<w:tbl>.*Ada/)
+})

@@ -148,6 +148,10 @@ function contentOf(block: Block, isKept: boolean, t: MinutesTexts): (Paragraph |
   }
 }
 
+/** Word joins two tables that touch. */
+const keptApart = (part: Paragraph | Table, n: number, all: readonly unknown[]): (Paragraph | Table)[] =>
+  part instanceof Table && all[n - 1] instanceof Table ? [new Paragraph({ keepNext: true }), part] : [part]
+
 /** Renders minutes for a word processor, headed by their `title` and the meeting's `name`. */
 export async function docxOf(
   name: string,
@@ -181,7 +185,9 @@ export async function docxOf(
         children: [
           paragraph(title, {}, { size: 24, color: grey }),
           paragraph(name, { heading: 'Title' }),
-          ...blocks.flatMap((block, n) => contentOf(block, blocks[n + 1]?.type === 'signatures', t)),
+          ...blocks
+            .flatMap((block, n) => contentOf(block, blocks[n + 1]?.type === 'signatures', t))
+            .flatMap(keptApart),
         ],
       },
     ],

@@ -32,3 +32,9 @@ test("a preset is stated with all its majorities in the reader's language, and n
   assert.match(german, /^Mehrheit für den Zweck: Nötig: alle Stimmberechtigten\./m)
   assert.doesNotMatch(stated({ ...presets.de, quorum: houseRules.quorum }), /Germany/)
 })
+
+test("owners' rules that were stored without a majority for elections keep their source", () => {
+  const { toBeElected: _, ...majorities } = presets['fr-copro'].majorities
+  assert.match(stated({ ...presets['fr-copro'], majorities }), /France, co-owners/)
+  assert.match(stated(presets['fr-copro']), /^To be elected: .*more than half of/m)
+})

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Majority, Rules } from '../../assembly/data.ts'
 import { presets } from '../../assembly/presets.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
+import { moreThanHalf } from '../../voting/needed.ts'
 import { advanceRulesText } from './advance.ts'
 import { type Block, type Fact, facts, section } from './block.ts'
 import { incidentBlocks, longSections } from './long.ts'
@@ -20,6 +21,17 @@ export const rulesSections = ({ rules, long, incidents = [] }: MinutesFacts, wor
 /** The source in rules that were stored before the French owners' preset had postal votes. */
 const withoutPostalVotes =
   'France, loi du 10 juillet 1965: article 22 (votes are shares; three proxies), 24 (majority of the votes cast), 25 (majority of all shares), 26 (most owners and two thirds of all shares). Left out: the second votes of articles 25-1 and 26-1, which the chair puts; cutting an owner of more than half down to the others’ sum; more than three proxies within 10 % of the votes; postal votes; charges of a part of the building.'
+
+/** PostgreSQL Europe's preset, as it was stored before it had the majority of article 15. */
+const earlierPgeu: Rules = {
+  ...presets.pgeu,
+  source:
+    'PostgreSQL Europe, statutes, article 7: quorum of 15 %, a second call 7 to 30 days later without one, majority of the members participating, the President decides a tie, 50 % to dissolve.',
+  majorities: {
+    ...presets.pgeu.majorities,
+    dissolution: { ...moreThanHalf, base: 'cast', quorum: [50, 100] },
+  },
+}
 
 /** States the rules that applied, from their values. */
 export function rulesInForce(rules: Rules, t: MinutesTexts): Block[] {
@@ -57,12 +69,15 @@ function sourceOf(rules: Rules, t: MinutesTexts): string {
   const [name, preset] =
     Object.entries({
       ...presets,
+      'pgeu.earlier': earlierPgeu,
       'fr-copro.earlier': { ...presets['fr-copro'], advance: undefined, source: withoutPostalVotes },
     }).find(([, { source }]) => source === rules.source) ?? []
   if (!preset) return rules.source
-  // Meetings from before the owners' presets allowed holders who are no members keep their source.
-  const { guests } = preset.mandates
-  const asPreset = guests ? { ...rules, mandates: { guests, ...rules.mandates } } : rules
+  // Meetings from before the owners' presets had these two rules keep their source.
+  const [{ guests }, { toBeElected }] = [preset.mandates, preset.majorities]
+  const asPreset = toBeElected
+    ? { ...rules, mandates: { guests, ...rules.mandates }, majorities: { toBeElected, ...rules.majorities } }
+    : rules
   const fields = ['quorum', 'mandates', 'majorities'] as const
   if (!fields.every((field) => isDeepStrictEqual(preset[field], asPreset[field]))) return ''
   if (preset.advance && !isDeepStrictEqual(preset.advance, rules.advance)) return ''

@@ -16,6 +16,12 @@ export const majorityAmong = (tellers: number): number => Math.floor(tellers / 2
 /** What the organiser's page proposes for `LongTerms.leastBallots`. */
 export const usualLeastBallots = 5
 
+export const sparesFor = (voters: number): number => Math.max(5, Math.ceil(voters / 20))
+
+/** Whether signed credentials still serve a voting list that has changed. Twice the usual spares may be left. */
+export const serves = (credentials: number, voters: number): boolean =>
+  voters <= credentials && credentials - voters <= 2 * sparesFor(voters)
+
 export const electionLimits = {
   /** The threshold is below the number of tellers, so that one lost code costs nothing. */
   tellers: { least: 2, most: 9 },

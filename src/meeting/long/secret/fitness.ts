@@ -9,7 +9,7 @@ import { isRanked } from '../../voting/ranks.ts'
 import { divisorOf } from '../../voting/several-papers.ts'
 import { countsHeads } from '../../voting/weights.ts'
 import type { Rules } from '../../assembly/rules.ts'
-import { electionLimits } from './data.ts'
+import { electionLimits, sparesFor } from './data.ts'
 import { type Asked, electionQuestions } from './questions.ts'
 
 /** In millionths of a share. `matters`: a question counts shares. `perPaper` is set if it does, and the weights differ. */
@@ -57,8 +57,6 @@ export function weighingOf(
   return { matters, perPaper }
 }
 
-const spares = { least: 5, part: 20 }
-
 /**
  * The weights of the spare credentials: one for every twenty voters, the commonest weights first. No weight has more
  * spares than voters while others are left, as whoever has the spares could vote with them.
@@ -75,6 +73,6 @@ export function spareWeights(weights: readonly bigint[]): bigint[] {
     (one, other) =>
       one.round - other.round || voters(other) - voters(one) || Number(one.weight - other.weight),
   )
-  const length = Math.max(spares.least, Math.ceil(weights.length / spares.part))
+  const length = sparesFor(weights.length)
   return Array.from({ length }, (_, at) => numbered[at % numbered.length]?.weight ?? 0n)
 }

@@ -11,6 +11,7 @@ import { canonical } from '../../minutes/hashes.ts'
 import { isWeighed } from '../../voting/needed.ts'
 import { sharesEntitled } from '../../voting/outcome.ts'
 import { pool, type Pooled } from '../../voting/pooled.ts'
+import { serves } from './data.ts'
 import { pilesIn } from './papers.ts'
 import { type Asked, electionQuestions, signedPapers, wordingOf } from './questions.ts'
 import type { QuestionTerms } from '../../assembly/data.ts'
@@ -74,10 +75,11 @@ function faultsOf(facts: MinutesFacts | undefined, counted: Counted): string[] {
 
 /** Holds the minutes against the file of proofs, or says what its absence means. */
 function proofsFinding(
-  { long, polls, papers = [] }: MinutesFacts,
+  facts: MinutesFacts,
   counted: Counted,
   proven?: Proven,
 ): Omit<Finding, 'check'> | null {
+  const { long, polls, papers = [] } = facts
   const { proofs, tellers = [] } = long?.archive ?? {}
   if (counted.isSigned && !proofs)
     return {
@@ -104,13 +106,22 @@ function proofsFinding(
       ok: false,
       text: 'The file of proofs has not the hash and the set-up code that the minutes name',
     }
+  const changes = facts.rollChanges.reduce((sum, { isEntitled }) => sum + (isEntitled ? 1 : -1), 0)
+  const first = votersIn(facts) - changes
+  const sizes = setup ? `; voters when the tellers signed: ${setup.voters}, at the opening: ${first}` : ''
+  const isOneList = polls.every(({ decision }) => !decision || decision.census.entitled === facts.entitled)
+  if (
+    setup &&
+    !(isOneList && facts.roll?.size === facts.entitled - changes && serves(setup.credentials.count, first))
+  )
+    return { ok: false, text: `The minutes' numbers of voters do not fit the signed set-up${sizes}` }
   // A poll of the minutes does not have the text that explained it.
   const asked = polls.flatMap(({ question, answers, decision }, at) =>
     decision ? { ...decision, question, answers, text: setup?.ballot.questions[at]?.text ?? '' } : [],
   )
   const stated = [wordingOf(long, asked), signedPapers(papers), tellers]
   return !setup || isSame([setup.ballot, setup.papers, setup.tellers.map(({ name }) => name)], stated)
-    ? { ok: true, text: 'The minutes name this file of proofs' }
+    ? { ok: true, text: `The minutes name this file of proofs${sizes}` }
     : {
         ok: false,
         text: 'The questions, terms, papers or tellers of the minutes are not those that the tellers have signed',

@@ -18,6 +18,7 @@ import { weightOf } from '../../voting/weights.ts'
 import { append } from './archive.ts'
 import { electionLimits } from './data.ts'
 import { readExchange, withdrawSetup } from './exchange.ts'
+import { serves } from './data.ts'
 import { askedIn, spareWeights, type Weighing, weighingOf } from './fitness.ts'
 import { electionQuestions, signedPapers, wordingOf } from './questions.ts'
 import { type Election, readElection } from './read.ts'
@@ -136,8 +137,7 @@ function deal(
   const piles = new Map<bigint, string[]>(credentials.map(({ weight }) => [weight, []]))
   for (const { credential, weight } of credentials) piles.get(weight)?.push(credential)
   const dealt = weights.flatMap((shares) => piles.get(perPaper ? shares / perPaper : 1n)?.pop() ?? [])
-  const left = credentials.length - dealt.length
-  return dealt.length === weights.length && left <= 2 * spareWeights(weights).length ? dealt : null
+  return dealt.length === weights.length && serves(credentials.length, dealt.length) ? dealt : null
 }
 
 const ballotIn = ({ vote, settled }: Prospect): ReturnType<typeof wordingOf> =>

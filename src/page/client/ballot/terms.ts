@@ -47,9 +47,9 @@ export function answersOf({ answers, roles, election }: Asked): readonly string[
 }
 
 /** The majority of a question; null if the most votes decide. Without rules the terms must spell it out. */
-function majorityOf({ kind, majority = null, election }: Asked, rules?: Rules): Majority | null {
+function majorityOf({ kind, majority = null, election, ...terms }: Asked, rules?: Rules): Majority | null {
   if (!kind || kind === 'plain') return null
-  if (rules) return majorityFor(rules, { kind, majority, ...(election && { election }) }) ?? null
+  if (rules) return majorityFor(rules, { ...terms, kind, majority, ...(election && { election }) }) ?? null
   return typeof majority === 'string' ? null : majority
 }
 

@@ -15,6 +15,7 @@ const againMs = 3000
 /** A set-up that all tellers have signed. `isTally` says whether they have also signed the ballots with these tracking codes. */
 type Setup = Readonly<{
   code: string
+  tellers: readonly string[]
   fits: (data: VoteData) => boolean
   isTally: (codes: string[]) => boolean
 }>
@@ -28,13 +29,15 @@ function setupIn(
 ): Setup | 'wrong' {
   try {
     const agreed = checks.checkSetup(election, trustees, signatures)
-    const { ballot, threshold } = agreed.statement
+    const { ballot, threshold, tellers } = agreed.statement
     if (!checks.isPutIn(ballot.questions, agreed.election.questions)) return 'wrong'
     return {
       code: checks.setupCodeOf(signatures.statement),
+      tellers: tellers.map(({ name }) => name),
       fits: (data) =>
         (data.secret?.election ?? election) === election &&
         data.secret?.threshold === threshold &&
+        data.secret.tellers.length === tellers.length &&
         checks.canonical(checks.wordingOf(data, data.questions)) === checks.canonical(ballot),
       isTally: (codes) => checks.tallySigners(agreed, signatures, event ?? '', codes).length >= threshold,
     }
@@ -79,6 +82,13 @@ export function useSigned(data: VoteData, vault: Vault): Signed {
   return terms.names === 'secret' && setup.fits(data)
     ? { ...setup, former: seen === setup.code ? null : seen }
     : 'wrong'
+}
+
+/** Gives the tellers the names under which they signed. Another name is no alarm, since a member can be renamed. */
+export function withSignedNames(data: VoteData, signed: Signed): VoteData {
+  if (typeof signed === 'string' || !data.secret) return data
+  const tellers = data.secret.tellers.map((one, n) => ({ ...one, name: signed.tellers[n] ?? '' }))
+  return { ...data, secret: { ...data.secret, tellers } }
 }
 
 /** The code to compare with the tellers' own word, or that there is none. */

@@ -17,7 +17,7 @@ import { Overview } from './overview.tsx'
 import { Review } from './review.tsx'
 import { useEncrypting } from './secret.ts'
 import { Refused, useSending } from './sending.tsx'
-import { SetupNote, useSigned } from './signed.tsx'
+import { SetupNote, useSigned, withSignedNames } from './signed.tsx'
 import { t } from './texts.ts'
 import { Withdrawal } from './nominations.tsx'
 
@@ -26,7 +26,9 @@ export type VoteProps = { client: VoteClient; vault: Vault; data: VoteData }
 const noDraft: Draft = {}
 
 /** Takes a member from the questions through the review to what is stored. */
-export function Voting(props: VoteProps): JSX.Element {
+export function Voting(given: VoteProps): JSX.Element {
+  const signed = useSigned(given.data, given.vault)
+  const props = { ...given, data: withSignedNames(given.data, signed) }
   const { client, vault, data } = props
   const { secret, you } = data
   // The marks of a secret vote are never stored.
@@ -34,7 +36,6 @@ export function Voting(props: VoteProps): JSX.Element {
   const isSecret = data.terms.names === 'secret'
   const [draft, keep] = isSecret || isPreview(data) ? inMemory : inStorage
   const { progress, isUnloaded, encrypt } = useEncrypting(data)
-  const signed = useSigned(data, vault)
   const [tracker, keepTracker] = useKept<string | null>(vault, 'tracker', null)
   const [wish, go] = useState<'form' | 'review' | null>(null)
   const sending = useSending(client)

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { presets } from '../../../../meeting/assembly/presets.ts'
 import type { Rules } from '../../live/assembly/protocol.ts'
-import { untimelyDays } from './rules.ts'
+import { fromPreset, presetOf, untimelyDays } from './rules.ts'
 
 test('a reconvened meeting is untimely before the first day that the rules allow, and after the last', () => {
   const rules: Rules = { ...presets.pgeu, call: 2, firstCallDate: '2026-03-01' }
@@ -11,4 +11,15 @@ test('a reconvened meeting is untimely before the first day that the rules allow
   )
   assert.deepEqual(days, [6, null, null, 31])
   assert.equal(untimelyDays({ ...rules, call: 1 }, '2026-03-02'), null)
+})
+
+test("a preset's notice replaces a shorter one, and rules with a shorter one are not that preset", () => {
+  for (const name of ['de-weg', 'fr-copro'] as const) {
+    const chosen = [undefined, 11, 28].map((noticeDays) => fromPreset(name, { ...presets.de, noticeDays }))
+    assert.deepEqual(
+      chosen.map(({ noticeDays }) => noticeDays),
+      [21, 21, 28],
+    )
+    assert.deepEqual([presetOf(chosen[2]), presetOf({ ...chosen[2], noticeDays: 11 })], [name, undefined])
+  }
 })

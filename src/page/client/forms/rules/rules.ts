@@ -1,4 +1,4 @@
-import { presets } from '../../../../meeting/assembly/presets.ts'
+import { type PresetName, presetNames, presets } from '../../../../meeting/assembly/presets.ts'
 import type { Mandate, Rules } from '../../live/assembly/protocol.ts'
 
 const inOrder = (_: string, value: unknown): unknown =>
@@ -12,23 +12,24 @@ export const isAlike = (one: unknown, other: unknown): boolean =>
 
 /** These rules as an association's own, which cite no preset's source. */
 export function asOwn(rules: Rules): Rules {
-  const isBorrowed = Object.values(presets).some(({ source }) => source === rules.source)
+  const isBorrowed = Object.values(presets).some(
+    ({ preset, source }) => source === rules.source || preset === rules.preset,
+  )
   return { ...rules, preset: null, source: isBorrowed ? '' : rules.source }
 }
-
-export const presetNames = ['de', 'fr', 'sv', 'pgeu', 'de-weg', 'fr-copro'] as const
-export type PresetName = (typeof presetNames)[number]
 
 /** A preset, with what `rules` say about this meeting alone. Choosing one must not publish withheld counts either. */
 export function fromPreset(name: PresetName, rules: Rules): Rules {
   const { secretVotes, call, firstCall, firstCallDate, association, participation, elections } = rules
   const preset = presets[name]
+  const { noticeDays = 0 } = rules
   return {
     ...preset,
     votingAge: rules.votingAge,
     memberDays: rules.memberDays,
     ...{ secretVotes, call, firstCall, firstCallDate, association, participation },
-    ...{ noticeDays: rules.noticeDays, motionDays: rules.motionDays },
+    noticeDays: noticeDays < (preset.noticeDays ?? 0) ? preset.noticeDays : rules.noticeDays,
+    motionDays: rules.motionDays ?? preset.motionDays,
     ...{ formsTo: rules.formsTo, building: rules.building },
     ...(elections?.showAll !== undefined && { elections: { ...elections, ...preset.elections } }),
   }

@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { defaultMajority } from '../../../../secretariat/usual-rules.ts'
 import { moreThanHalf } from '../../../../meeting/voting/needed.ts'
 import { isAlike } from '../rules/rules.ts'
 import type { Majority, Rules } from '../../live/assembly/protocol.ts'
@@ -10,7 +11,7 @@ type FieldProps = {
   id: string
   rules: Rules
   terms: Draft
-  /** The words for what carries a motion that names no majority, if that is not the rules' usual one. */
+  /** The words for what carries a question that names no majority, if that is not the rules' usual one. */
   inherited?: string | undefined
   onChange: (terms: Draft) => void
 }
@@ -41,14 +42,14 @@ export const namedMajorities = ({ majorities }: Rules): (readonly [string, strin
 
 /** The choice of a question's majority. That of a repeated question is spelled out, and may have no name. */
 export function MajorityField({ id, rules, terms, inherited, onChange }: FieldProps): JSX.Element {
-  const { kind, election, majority = null } = terms
+  const { election, majority = null } = terms
   const named = Object.entries(rules.majorities)
-  const isLikeMotion = kind === 'motion' || election?.method === 'each'
+  const ofRules = defaultMajority(rules.majorities, terms)
   const spelled = typeof majority === 'object' ? majority : null
-  const byDefault = isLikeMotion && !inherited ? 'ordinary' : ''
-  const hasHalf = election?.method === 'limited' || election?.method === 'approval'
+  const byDefault = ofRules && !inherited ? ofRules : ''
+  const hasHalf = !ofRules && (election?.method === 'limited' || election?.method === 'approval')
   const chosen =
-    spelled && election && !isLikeMotion && isAlike(spelled, moreThanHalf)
+    spelled && election && !ofRules && isAlike(spelled, moreThanHalf)
       ? hasHalf
         ? half
         : ''

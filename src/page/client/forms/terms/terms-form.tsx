@@ -93,7 +93,7 @@ export function TermsForm(props: FormProps): JSX.Element | null {
           id={`${id}-majority`}
           rules={rules}
           terms={shown}
-          inherited={kind === 'motion' ? written?.majority : undefined}
+          inherited={written?.majority}
           onChange={({ majority = null }) => onChange({ ...terms, majority })}
         />
       )}

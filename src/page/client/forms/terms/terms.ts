@@ -1,4 +1,5 @@
 import { guess, isBoardsDischarge, majorityOn, seatsIn } from '../../../../secretariat/item-kinds.ts'
+import { defaultMajority } from '../../../../secretariat/usual-rules.ts'
 import { maxNames } from '../../../../meeting/voting/marks.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Item } from '../../live/assembly/items.ts'
@@ -104,7 +105,8 @@ export function withMethod(terms: Draft, method: Election['method'], seats: numb
   return {
     ...terms,
     election: { ...withoutUnranked(terms.election), method, seats },
-    ...(keepsHalf && { majority: terms.majority ?? half }),
+    ...(keepsHalf &&
+      !defaultMajority(rules?.majorities ?? {}, terms) && { majority: terms.majority ?? half }),
     ...(isRanked(method) && { majority: null }),
   }
 }
@@ -120,7 +122,14 @@ export function withSeats(terms: Draft, seats: number, rules: Rules | undefined)
 
 /** What an election counts where no majority says so; undefined if one does, or the meeting has no shares. */
 export function measureOf({ election, majority }: Draft, rules: Rules | undefined): Election['by'] {
-  if (!election || !rules || majority || election.method === 'each' || !usesShares(rules)) return undefined
+  if (
+    !election ||
+    !rules ||
+    majority ||
+    defaultMajority(rules.majorities, { election }) ||
+    !usesShares(rules)
+  )
+    return undefined
   return election.by ?? (countsShares(rules.majorities['ordinary']) ? 'shares' : 'heads')
 }
 

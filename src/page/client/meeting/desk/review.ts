@@ -109,8 +109,12 @@ function asBloc(listing: Draft, together: Together, { assembly }: State): Draft 
   const { election, answers, ...terms } = listing
   if (election?.by && assembly)
     terms.majority ??=
-      majorityFor(assembly.rules, { kind: 'election', majority: null, election: onEachName(election) }) ??
-      null
+      majorityFor(assembly.rules, {
+        ...terms,
+        kind: 'election',
+        majority: null,
+        election: onEachName(election),
+      }) ?? null
   const motion = { ...terms, kind: 'motion', answers: blankTerms().answers, bloc: answers } as const
   return together === 'bloc' ? motion : { ...withMode(motion, 'named'), manner: 'assent' }
 }

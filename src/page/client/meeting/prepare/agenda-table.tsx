@@ -25,10 +25,13 @@ type RowProps = {
   onMove: (item: number, by: -1 | 1) => void
 }
 
-function needsOf({ kind = 'plain', majority = null, election }: Draft, { rules }: Assembly): string {
+function needsOf(
+  { kind = 'plain', majority = null, election, ...draft }: Draft,
+  { rules }: Assembly,
+): string {
   if (kind === 'plain') return ''
   if (isRanked(election?.method)) return t('table.ranked')
-  const found = majorityFor(rules, { kind, majority, ...(election && { election }) })
+  const found = majorityFor(rules, { ...draft, kind, majority, ...(election && { election }) })
   return found ? shareName(found) : found === null ? t('table.most') : t('table.unknown')
 }
 

@@ -13,7 +13,8 @@ import { type Amount, AmountField } from '../../forms/rules/rules-amount.tsx'
 import { Majorities, type RulesProps } from '../../forms/rules/rules-majorities.tsx'
 import { MoreRules } from './rules-more.tsx'
 import { Periods } from './rules-notice.tsx'
-import { asOwn, fromPreset, presetNames, presetOf, voidUnder } from '../../forms/rules/rules.ts'
+import { presetNames, presets } from '../../../../meeting/assembly/presets.ts'
+import { asOwn, fromPreset, presetOf, voidUnder } from '../../forms/rules/rules.ts'
 import { Section } from './section.tsx'
 import { usualRules } from '../../../../secretariat/usual-rules.ts'
 import { groupLimits } from '../../../../secretariat/group-data.ts'
@@ -157,19 +158,25 @@ export function RulesPanel({
               value={choice}
               options={(['own', ...presetNames] as const).map((name) => [name, t(`preset.${name}`)])}
               onChange={(name) => {
-                const { secretVotes, call, firstCallDate, noticeDays, motionDays } = rules
+                const { secretVotes, call, firstCallDate } = rules
+                // A period that came with the last preset goes with it.
+                const [noticeDays, motionDays] = (['noticeDays', 'motionDays'] as const).map((period) =>
+                  choice !== 'own' && rules[period] === presets[choice][period]
+                    ? own?.[period]
+                    : rules[period],
+                )
                 choose(name)
                 edit(
                   name === 'own'
-                    ? { ...(own ?? asOwn(rules)), secretVotes, call, firstCallDate, noticeDays, motionDays }
-                    : fromPreset(name, rules),
+                    ? own
+                      ? { ...own, secretVotes, call, firstCallDate, noticeDays, motionDays }
+                      : asOwn(rules)
+                    : fromPreset(name, { ...rules, noticeDays, motionDays }),
                 )
               }}
             />
             <p class="hint">{choice === 'own' ? t('rules.ownMore') : t('rules.presetMore')}</p>
-            {(choice === 'de-weg' || choice === 'fr-copro') && (
-              <p class="hint">{t(`preset.${choice}.more`)}</p>
-            )}
+            {choice !== 'own' && <p class="hint">{t(`preset.${choice}.more`)}</p>}
           </Section>
         )}
         {advanceVoters && !rules.advance && <p class="fault">{t('advance.lost', { n: advanceVoters })}</p>}

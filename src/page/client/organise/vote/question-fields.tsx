@@ -2,6 +2,7 @@ import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Person } from '../../../../association/data.ts'
 import { longLimits, type WrittenQuestion } from '../../../../meeting/long/data.ts'
+import { followsLaw } from '../../../../meeting/long/presets.ts'
 import type { Roster } from '../../live/assembly/names.ts'
 import { Text, Tick } from '../../forms/terms/fields.tsx'
 import { AnswerLines, TermsForm, Wording } from '../../forms/terms/terms-form.tsx'
@@ -124,7 +125,9 @@ function Question(props: QuestionProps): JSX.Element {
       change({ terms: changed, ...(!changed.election && { nominations: null }) }),
   }
   const inherited =
-    majority === null ? undefined : t('question.inherited', { majority: majorityWords(majority, rules) })
+    majority === null || (terms.kind !== 'motion' && !followsLaw(edited.terms))
+      ? undefined
+      : t('question.inherited', { majority: majorityWords(majority, rules) })
   return (
     <section
       class={questions.length > 1 ? 'card terms-form' : 'terms-form'}

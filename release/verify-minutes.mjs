@@ -529,7 +529,7 @@ function checkQuestion(facts, poll, said, end) {
 }
 
 /** Holds a question of a long vote against the vote's terms. */
-function checkWritten({ long: { terms, ending, incidents }, chairs, rules }, poll, said) {
+function checkWritten({ long: { terms, ending, incidents, nominations }, chairs, rules }, poll, said) {
   const { question, decision, electors, votes, totals, standing, present } = poll
   const { number, census, majority, barred, mode, outcome } = decision
   const of = `in ${quoted(question)} `
@@ -555,6 +555,21 @@ function checkWritten({ long: { terms, ending, incidents }, chairs, rules }, pol
       (electors ?? []).every(({ id }) => id !== census.presiding?.member && (!inClass || inClass.has(id))) &&
       barred.every((name) => said.includes(`${name} may not vote on question ${number}`)),
     `${of}those who could vote are not those of the voting list`,
+  )
+  const nominated = nominations?.items
+    .find(({ item }) => item === poll.item)
+    ?.nominees.filter(({ proposer, seconders = [] }) => {
+      const backers = new Set([proposer?.member, ...seconders.map(({ member }) => member)])
+      return backers.size > terms.seconders
+    })
+  need(
+    !nominated ||
+      !terms.seconders ||
+      same(
+        nominated.map(({ name }) => name),
+        decision.election?.reopen ? poll.answers.slice(0, -1) : poll.answers,
+      ),
+    `${of}the names on the ballot are not those that were nominated and seconded`,
   )
   const [struck, withdrawn] = [new Set(), new Set()]
   for (const { type, member, item, answer } of incidents) {

@@ -190,6 +190,7 @@ export const secondTier = {
     'test/page/moksha-pages',
     'test/page/new-chair',
     'test/page/new-vote',
+    'test/page/nominations-page',
     'test/page/old-phone',
     'test/page/organise-page',
     'test/page/organise-vote',

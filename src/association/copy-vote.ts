@@ -1,5 +1,6 @@
 import type { ISql } from 'postgres'
 import { copyVotePlan } from '../secretariat/copy-vote.ts'
+import { acceptanceEnd } from '../secretariat/long-votes.ts'
 import { maxVoteDays } from '../secretariat/limits.ts'
 import { createMeeting, type Plan, readMeeting } from './meetings.ts'
 import { Refusal } from './refusal.ts'
@@ -27,9 +28,9 @@ export async function copyVote(tx: ISql, id: number): Promise<number> {
         where meeting_id = m.id and (struck_too_late or (struck and reason is not null)))) struck
     from membership_meeting m join plenum.long_vote l on l.meeting_id = m.id, plenum.known_zone(${zone}) zone,
       coalesce(l.ending <> 'calledOff', false) was_held,
-      coalesce(l.opened_at, greatest(m.dateandtime, l.nominations_until)) opened,
+      coalesce(l.opened_at, greatest(m.dateandtime, ${acceptanceEnd(tx)})) opened,
       greatest(opened, now() + make_interval(days => case when was_held and l.nominations_until is not null
-        then ${nominationDays}::int else 0 end)) opens,
+        then ${nominationDays}::int + coalesce((l.terms ->> 'acceptDays')::int, 0) else 0 end)) opens,
       least(greatest(1, round(extract(epoch from l.until - opened) / 86400)::int), ${maxVoteDays - 1}) days
     where m.id = ${id}`
   if (!source) throw new Refusal(409, 'notLong', 'this is no vote without a meeting')

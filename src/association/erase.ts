@@ -1,4 +1,6 @@
 import type { ISql } from 'postgres'
+import { eraseComments } from '../secretariat/comments.ts'
+import { eraseFromNominations } from '../secretariat/long-votes.ts'
 import {
   deleteFromComing,
   deleteMeetingRows,
@@ -78,6 +80,8 @@ export async function eraseMember(tx: ISql, id: number): Promise<void> {
 /** Erases somebody from everything but the meetings that have been opened. */
 export async function eraseFromComing(tx: ISql, id: number): Promise<void> {
   await forgetInLog(tx, id)
+  await eraseComments(tx, id)
+  await eraseFromNominations(tx, id)
   for (const { table, column, isOfMeeting } of await findColumns(tx, ...memberColumns)) {
     if (table === 'plenum.link_log') continue
     if (personalTables.includes(table)) await tx`delete from ${tx(table)} where ${tx(column)} = ${id}`

@@ -32,7 +32,7 @@ import {
   partedAnswers,
 } from './long/count-schema.ts'
 import { countedCodes, electionTables, reminderColumns, signatureColumns } from './long/secret/schema.ts'
-import { correctionTables, longTables, toldTerms } from './long/schema.ts'
+import { commentTable, correctionTables, longTables, toldTerms } from './long/schema.ts'
 import { advanceFates, advanceTables } from './long/advance/schema.ts'
 import { hallTables } from './parts/hall/schema.ts'
 import { describeUnfinished, resumeVotes } from './long/restored.ts'
@@ -210,6 +210,7 @@ const migrations: Migrations = {
     select (case when l.meeting_id is null then y.rules else l.terms end ->> 'memberDays')::int
     from plenum.assembly y left join plenum.long_vote l on l.meeting_id = y.meeting_id where y.meeting_id = meeting
   $$`,
+  79: commentTable,
   84: decisionTable,
   88: `
   -- What the organiser made it as. The next vote of that kind begins with its terms.
@@ -307,6 +308,7 @@ export const meetingSchema: DoorSchema = {
         (select count(*) from plenum.election_event join running using (meeting_id)),
         (select sum(hashtext(t::text)) from plenum.election_teller t join running using (meeting_id)),
         (select sum(hashtext(candidates::text)) from plenum.item join running using (meeting_id)),
+        (select row(count(*), count(hidden)) from plenum.comment),
         (select string_agg(phase, '' order by meeting_id) from plenum.long_vote),
         (select max(id) from plenum.long_incident), (select max(id) from membership_meetingmessagelog),
         (select count(*) from plenum.minutes))::text) activity`

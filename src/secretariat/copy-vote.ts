@@ -23,13 +23,14 @@ function withoutWithdrawn({ withdrawn, ...item }: Item): Omit<Item, 'withdrawn'>
 }
 
 /**
- * Gives a new long vote the text, terms, questions, papers and tellers of another. Its nominations end when it opens.
+ * Gives a new long vote the text, terms, questions, papers and tellers of another. The time to accept a nomination ends when it opens.
  * Those who stood in an election that `wasHeld` have not agreed to stand in the next.
  */
 export async function copyVotePlan(tx: ISql, from: number, to: number, wasHeld: boolean): Promise<void> {
   await tx`
     update plenum.long_vote l set text = source.text, terms = source.terms, made_as = source.made_as,
-      nominations_until = case when source.nominations_until is not null then m.dateandtime end
+      nominations_until = case when source.nominations_until is not null
+        then m.dateandtime - coalesce((source.terms ->> 'acceptDays')::int, 0) * interval '24 hours' end
     from plenum.long_vote source, membership_meeting m where source.meeting_id = ${from} and l.meeting_id = ${to} and m.id = ${to}`
   const items = await tx<Item[]>`
     select id, draft, case when ${wasHeld} then '[]' else candidates end candidates,

@@ -34,6 +34,11 @@ type Candidate = {
 /** So many `votes` of these members, on the items with these titles. */
 type Answers = { members: number[]; votes: number; titles: string[] }
 
+type Nomination = { question: string; name: string }
+export type LeftOffCause = 'unaccepted' | 'unseconded' | 'ineligible' | 'declined' | 'removed'
+/** `nominee` and `proposer` are members' ids. `seconders` is their number. */
+type LeftOff = { item: number; nominee: number | null; proposer: number | null; seconders: number }
+
 const toConcerned = { shown: 'concerned', mailed: ['concerned'] } as const
 
 /** `from` and `until` are times, and `receivedOn` is a day. No field may tell how somebody voted. */
@@ -65,6 +70,7 @@ export const incidentKinds = {
   // What is asked
   notice: kind<By & { text: string }>({ shown: 'all', mailed: ['all'] }),
   paperAdded: kind<By & { file: string; sha256: string }>({ shown: 'all', mailed: ['voters'] }),
+  commentHidden: kind<Reasoned & { member: number | null; name: string }>({ mailed: ['concerned'] }),
 
   // Voters and their answers
   added: kind<Member & Reasoned>({ mailed: ['concerned'] }),
@@ -88,7 +94,16 @@ export const incidentKinds = {
   advancePaperRemoved: kind<{ members: number[]; name: string }>(toConcerned),
 
   // Candidates
-  candidateLeft: kind<{ question: string; name: string }>({ shown: 'all', mailed: ['chairs'] }),
+  outsiderNominated: kind<Nomination & { backer: string }>({ mailed: ['chairs'] }),
+  nominationEntered: kind<
+    Nomination & By & { act: string; backer: string; members: number[]; receivedOn?: string; reason?: string }
+  >(toConcerned),
+  secondTakenBack: kind<Nomination & { backer: string; members: number[] }>(toConcerned),
+  electionReworded: kind<By & { former: string; question: string; members: number[] }>(toConcerned),
+  leftOff: kind<Nomination & LeftOff & Partial<Reasoned> & { cause: LeftOffCause; members: number[] }>(
+    toConcerned,
+  ),
+  candidateLeft: kind<Nomination & { members?: number[] }>({ shown: 'all', mailed: ['chairs', 'concerned'] }),
   withdrew: kind<Candidate & Partial<Reasoned>>({ shown: 'all', mailed: ['all'] }),
   standsAgain: kind<Candidate & Reasoned>({ shown: 'all', mailed: ['all'] }),
 

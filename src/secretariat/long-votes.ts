@@ -1,7 +1,11 @@
-import type { ISql } from 'postgres'
+import type { ISql, PendingQuery, Row } from 'postgres'
 import { maxVoteDays } from './limits.ts'
 
 // What an organiser's planning writes into a long vote. The meeting door runs the vote.
+
+/** SQL for the time until which the nominees of a row of plenum.long_vote can accept. It does not open before that. */
+export const acceptanceEnd = (sql: ISql): PendingQuery<Row[]> =>
+  sql`(nominations_until + coalesce((terms ->> 'acceptDays')::int, 0) * interval '24 hours')`
 
 /** Makes a new meeting a vote without a meeting. It is a draft, and `setEnd` has to follow. */
 export async function makeLong(tx: ISql, id: number): Promise<void> {
@@ -30,7 +34,7 @@ export async function setEnd(
     update plenum.long_vote l set until = coalesce(${until}::text::timestamp at time zone ${zone}, l.until)
     from membership_meeting m where m.id = l.meeting_id and m.id = ${id}
     returning coalesce(l.until at time zone ${zone} = ${until}::text::timestamp, true) as exists,
-      l.until > greatest(now(), m.dateandtime, l.nominations_until)
+      l.until > greatest(now(), m.dateandtime, ${acceptanceEnd(tx)})
         and l.until <= greatest(now(), m.dateandtime) + make_interval(days => ${maxVoteDays}) fits`
   return stored ?? null
 }
@@ -38,4 +42,21 @@ export async function setEnd(
 /** Lets the clock open a vote, as soon as it has a question and its time has come. */
 export async function handToClock(tx: ISql, id: number): Promise<void> {
   await tx`update plenum.long_vote set phase = 'waiting' where meeting_id = ${id} and phase = 'draft'`
+}
+
+type Backer = { member: number; name: string }
+type Nominee = { user: number | null; proposer?: Backer; seconders?: Backer[] }
+
+/** Erases a member from the nominations of unopened votes. Those whom they backed keep that backing, without the name. */
+export async function eraseFromNominations(tx: ISql, member: number): Promise<void> {
+  const unnamed = (one?: Backer): Backer | undefined => (one?.member === member ? { member, name: '–' } : one)
+  const items = await tx<{ meeting: number; id: number; candidates: Nominee[] }[]>`
+    select meeting_id meeting, id, candidates from plenum.item i join plenum.long_vote using (meeting_id)
+    where nominations_closed is false for update of i`
+  for (const { meeting, id, candidates } of items) {
+    const kept = candidates
+      .filter(({ user }) => user !== member)
+      .map((one) => ({ ...one, proposer: unnamed(one.proposer), seconders: one.seconders?.map(unnamed) }))
+    await tx`update plenum.item set candidates = ${JSON.stringify(kept)}::text::jsonb where meeting_id = ${meeting} and id = ${id}`
+  }
 }

@@ -1,4 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import type { ToldComment } from './comments.ts'
 import type { Incident } from './incident-kinds.ts'
 import type { Memo } from './memos.ts'
 import type { Reason } from './reason-words.ts'
@@ -44,7 +45,9 @@ export type Post = Readonly<
   /** `id` is that of its row in plenum.long_incident. */
   | { kind: 'incident'; id: number; reader: 'member' | 'officer' }
   /** A mail that was stored before an upgrade has no `item`. */
-  | { kind: 'nominated'; item?: number }
+  | { kind: 'nominated'; item?: number; proposer?: string | undefined }
+  /** It waits until `due`. The `comments` are added when it goes, so none of them is hidden or erased. */
+  | { kind: 'comments'; due: string; comments?: readonly ToldComment[] }
   | { kind: 'calledOff'; reason: string }
   /** In a secret vote, `isCounted` is added for each voter when the mail goes. */
   | { kind: 'result'; results: readonly ToldResult[]; isCounted?: boolean; abandoned?: Incident | undefined }
@@ -99,6 +102,7 @@ const yetToInvite = (sql: ISql, meeting: number): Expression => sql`
 function occurrence(sql: ISql, meeting: number, post: Post): Expression {
   if (post.kind === 'receipt') return sql`${'tracking' in post ? post.tracking : null}::text`
   if (post.kind === 'nominated') return sql`null::text`
+  if (post.kind === 'comments') return sql`${post.due}::text`
   if (post.kind === 'teller' || post.kind === 'lateTellers') return sql`${`${post.step} ${post.turn}`}::text`
   if (post.kind === 'memo') return sql`null::text`
   if (post.kind === 'incident') return sql`${`${post.id} ${post.reader}`}::text`
@@ -120,10 +124,11 @@ export async function askForMail(tx: ISql, meeting: number, whom: Recipients, po
   const wait = () => tx`(
     select case when count(*) < ${promptReceipts} then interval '0' else interval '15 minutes' end from plenum.post
     where meeting_id = k.meeting_id and member_id = k.member_id and kind = ${post.kind} and sent_at > now() - interval '1 hour')`
+  const due = post.kind === 'comments' ? tx`${post.due}::text::timestamptz` : isBulk ? tx`now()` : tx`'epoch'`
   await tx`
     insert into plenum.post (meeting_id, member_id, kind, occurrence, details, is_bulk, due_at)
     select k.meeting_id, k.member_id, ${post.kind}, ${occurrence(tx, meeting, post)}, ${JSON.stringify(post)}::text::jsonb,
-      ${isBulk}, ${post.kind === 'receipt' || post.kind === 'memo' ? tx`now() + ${wait()}` : isBulk ? tx`now()` : tx`'epoch'`}
+      ${isBulk}, ${post.kind === 'receipt' || post.kind === 'memo' ? tx`now() + ${wait()}` : due}
     from (select meeting_id, member_id from membership_membermeetingkey
       union all select meeting_id, member_id from plenum.suspended_key where ${post.kind === 'incident' && typeof whom !== 'string'}) k
     where k.meeting_id = ${meeting} and ${recipients(tx, meeting, whom)} and exists (select from plenum.mail_server)

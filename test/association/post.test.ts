@@ -115,16 +115,14 @@ test('a nominee is told once, and all are told why a vote is called off', async 
   const released = await vote.desk('release', {})
   const [{ subject, text }, ...more] = await arrived()
   assert.deepEqual([subject, more], ['You are nominated: Circular resolution (Bo)', []])
-  assert.match(
-    text,
-    new RegExp(`only if you accept.*Nominations until: .*${await vote.pathOf(bo)}/vote`, 's'),
-  )
+  assert.match(text, new RegExp(`only if you accept.*can accept until .*${await vote.pathOf(bo)}/vote`, 's'))
   released.plan.questions[0].nominees.push({ member: cy, name: 'Cy' })
   await vote.desk('plan', released.plan)
   assert.deepEqual(subjects(await arrived()), ['You are nominated (Cy)'])
 
   await vote.as(bo, 'candidacy', { item: 1, stands: true })
   await vote.begin()
+  assert.deepEqual(subjects(await arrived()), ['Notice about the vote (Cy)'])
   await vote.desk('calloff', { reason: 'Cy was {ill}' })
   await vote.reaches('over')
   const told = await arrived()

@@ -78,7 +78,8 @@ export class LongVote {
     await moveTime(this.club.db.sql, this.id)`
       with moved as (update membership_meeting set dateandtime = now() where id = ${this.id})
       update plenum.long_vote set planned_at = planned_at - interval '1 minute',
-        nominations_until = case when nominations_until is not null then now() end
+        nominations_until = case when nominations_until is not null
+          then now() - coalesce((terms ->> 'acceptDays')::int, 0) * interval '24 hours' end
       where meeting_id = ${this.id}`
     await this.reaches(phase)
   }

@@ -1,9 +1,12 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import type { SharedRules } from '../../secretariat/rules.ts'
+import type { NominationTerms } from '../../secretariat/nomination-words.ts'
+import { acceptanceEnd } from '../../secretariat/long-votes.ts'
 import { advanceUntil } from '../../secretariat/advance.ts'
 import type { Wording } from '../../hub/wording.ts'
 import { catalogue } from '../../texts/catalogue.ts'
 import english from '../../texts/en/invitations.json' with { type: 'json' }
+import englishParticipation from '../../texts/en/participation.json' with { type: 'json' }
 import englishPost from '../../texts/en/post.json' with { type: 'json' }
 import { type Language, languages } from '../../texts/languages.ts'
 import type { Texts } from '../../texts/texts.ts'
@@ -17,11 +20,14 @@ export type InvitationTexts = Texts<typeof english>
 /** The words about long votes and lost links, which the organiser's page does not load. */
 export const postTextsIn = catalogue('post', englishPost)
 export type PostTexts = Texts<typeof englishPost>
+export const participationTextsIn = catalogue('participation', englishParticipation)
 
 /** The times are in ISO 8601. `isClosed`: it takes no more votes. */
 export type LongVote = Readonly<{
   until: string
   nominationsUntil: string | null
+  acceptUntil: string | null
+  terms: NominationTerms & { hasComments?: boolean }
   text: string
   isFinal: boolean
   isSecret: boolean
@@ -89,7 +95,7 @@ type NoticeRow = Omit<Notice, 'motionDays' | 'proxies' | 'advanceUntil'> & { rul
 
 export async function readNotice(sql: ISql, id: number): Promise<Notice> {
   const [row] = await sql<NoticeRow[]>`
-    select m.id, coalesce(nullif(d.association, ''), a.name) association, a.language, m.name title, greatest(m.dateandtime, v.nominations_until) "start",
+    select m.id, coalesce(nullif(d.association, ''), a.name) association, a.language, m.name title, greatest(m.dateandtime, ${acceptanceEnd(sql)}) "start",
       coalesce(nullif(d.timezone, ''), a.zone, current_setting('timezone')) zone,
       coalesce(d.place, '') place, coalesce(d.call_url, '') call, m.state > 1 "isOver",
       (select coalesce(json_agg(json_build_object('id', id, 'label', label, 'title', title, 'text', text) order by position), '[]')
@@ -100,6 +106,7 @@ export async function readNotice(sql: ISql, id: number): Promise<Notice> {
       case when v.phase is null then r.rules end rules,
       case when v.phase is not null then json_build_object('until', v.until, 'text', v.text,
         'nominationsUntil', case when v.nominations_until > now() then v.nominations_until end,
+        'acceptUntil', ${acceptanceEnd(sql)}, 'terms', coalesce(v.terms, '{}'),
         'isFinal', coalesce((v.terms ->> 'isFinal')::boolean, false), 'isSecret', coalesce(v.terms ->> 'names' = 'secret', false),
         'showsNames', coalesce(v.terms ->> 'names' = 'shown', true), 'chair', ${castingChair(sql)},
         'endsWhenDecided', coalesce((v.terms ->> 'endsWhenDecided')::boolean, false),

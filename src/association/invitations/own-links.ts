@@ -3,6 +3,7 @@
 import { createHash } from 'node:crypto'
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { hasVoted } from '../../secretariat/post.ts'
+import { acceptanceEnd } from '../../secretariat/long-votes.ts'
 import { lockSpace } from '../../db/schema.ts'
 import { newKey } from '../../secretariat/site-tables.ts'
 import { addressees, owesVote } from './list.ts'
@@ -101,7 +102,7 @@ export type Entry = Readonly<{
 
 /** Open votes first, and then the nearest. Drafts, and meetings to which nobody has been invited yet, are the organisers' own. */
 export const readEntries = (sql: ISql, member: number): Promise<Entry[]> => sql<Entry[]>`
-  select m.id meeting, k.id "keyId", k.key, m.name title, greatest(m.dateandtime, v.nominations_until) "start", v.until,
+  select m.id meeting, k.id "keyId", k.key, m.name title, greatest(m.dateandtime, ${acceptanceEnd(sql)}) "start", v.until,
     coalesce(nullif(d.timezone, ''), a.zone, current_setting('timezone')) zone, coalesce(d.place, '') place,
     coalesce(d.call_url, '') call, coalesce(${isOpenVote(sql)}, false) "isOpen",
     case when ${owesVote(sql)} then 'owed'

@@ -1,5 +1,6 @@
 // The passages that a mail and a letter have in common.
 import { formTextsIn } from '../../secretariat/advance.ts'
+import { nominationRules } from '../../secretariat/nomination-words.ts'
 import type { Holder } from './list.ts'
 import {
   dayText,
@@ -7,6 +8,7 @@ import {
   lastMomentText,
   type Notice,
   type PostTexts,
+  participationTextsIn,
   postTextsIn,
 } from './notice.ts'
 
@@ -62,9 +64,12 @@ export function termsOf(notice: Notice, holder: Holder, t: InvitationTexts): str
   const p = postTextsIn(t.language)
   return [
     ...castingVoteOf(notice, holder, p),
-    ...(vote.nominationsUntil === null ? [] : [p('stand')]),
+    ...(vote.nominationsUntil === null
+      ? []
+      : [p('stand'), ...nominationRules(vote.terms, participationTextsIn(t.language))]),
     ...(vote.isSecret ? [p('secret')] : []),
     p(vote.isFinal ? 'final' : 'changeable'),
+    ...(vote.terms.hasComments && vote.nominationsUntil === null ? [p('comments.ask')] : []),
   ]
 }
 

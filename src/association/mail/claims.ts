@@ -1,6 +1,7 @@
 // Takes a mail out of those that wait, and finds what it has to say. One that is no longer true is dropped.
 import type { ISql, PendingQuery, Row } from 'postgres'
 import type { Incident } from '../../secretariat/incident-kinds.ts'
+import { readUnmailedComments } from '../../secretariat/comments.ts'
 import { concernedBy, readHolds, readIncident } from '../../secretariat/incidents.ts'
 import type { Memo } from '../../secretariat/memos.ts'
 import type { Period } from '../../secretariat/outages.ts'
@@ -143,6 +144,10 @@ async function errandOfPost(tx: ISql, mail: TakenPost): Promise<Errand | null> {
     return { type: 'memo', meeting, name, memo: post, organiser, reader }
   }
   if (post.kind === 'incident') return await errandOfIncident(tx, mail, post)
+  if (post.kind === 'comments') {
+    const comments = await readUnmailedComments(tx, mail.meeting, member, post.due)
+    return comments.length === 0 ? null : await errandOf(tx, mail, { ...post, comments })
+  }
   if (post.kind === 'result')
     return await errandOf(tx, mail, { ...post, ...(await readOwnBallot(tx, mail.meeting, member)) })
   if (post.kind !== 'links') return await errandOf(tx, mail, post)
@@ -170,6 +175,7 @@ export async function claimPost(tx: ISql, among: PendingQuery<Row[]>): Promise<C
           when 'nominated' then v.phase = 'waiting' and exists (select from plenum.item
             where meeting_id = k.meeting_id and id = coalesce((k.details ->> 'item')::int, id)
               and candidates @> jsonb_build_array(jsonb_build_object('user', k.member_id, 'stands', false)))
+          when 'comments' then v.phase in ('open', 'interrupted')
           when 'lateTellers' then v.phase in ('waiting', 'counting')
           when 'teller' then v.phase <> 'over' when 'extension' then not ${isClosedVote(tx)}
           when 'added' then not ${isClosedVote(tx)} else true end, false) "isWanted"

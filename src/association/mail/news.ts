@@ -1,5 +1,6 @@
 // The words of the mails that are no invitation: receipts, results, calls to tellers, nominees and chairs, and lost links.
 import { incidentAdvice, incidentText, type IncidentWording } from '../../secretariat/incident-words.ts'
+import { nominationRules } from '../../secretariat/nomination-words.ts'
 import { catalogue } from '../../texts/catalogue.ts'
 import incidentsInEnglish from '../../texts/en/incidents.json' with { type: 'json' }
 import reasonsInEnglish from '../../texts/en/reasons.json' with { type: 'json' }
@@ -15,6 +16,7 @@ import {
   itemLine,
   knownLanguage,
   type Notice,
+  participationTextsIn,
   postTextsIn,
   type PostTexts,
   textsIn,
@@ -120,14 +122,24 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Body 
       p('incident.officer'),
       button(p('organise'), `${base}/organise#vote/${notice.id}`),
     ]
+  if (news.kind === 'comments')
+    return [
+      p('comments.new', { title, n: news.comments?.length ?? 0 }),
+      ...(news.comments ?? []).map(({ name, text }) => [strong(name), indented(text)]),
+      button(p('comments.link'), `${own}/vote`),
+      small(t('mail.personal', { name: holder.name })),
+    ]
+  const words = participationTextsIn(notice.language)
   if (news.kind === 'nominated')
     return [
       p('nominated', { title }),
       notice.agenda
         .filter(({ id }) => id === news.item)
         .map(({ title: office }) => p('nominated.office', { office })),
-      vote?.nominationsUntil
-        ? strong(p('nominations', { when: lastMomentText(notice, t, vote.nominationsUntil) }))
+      news.proposer ? words('proposer', { name: news.proposer }) : '',
+      nominationRules(vote?.terms ?? {}, words).join(' '),
+      vote?.acceptUntil
+        ? strong(words('acceptUntil', { until: lastMomentText(notice, t, vote.acceptUntil) }))
         : '',
       button(p('nominated.link'), `${own}/vote`),
       small(t('mail.personal', { name: holder.name })),
@@ -175,11 +187,14 @@ export function newsMail(notice: Notice, holder: Holder, news: News, base: strin
     news.kind === 'teller' && news.round
       ? p('teller.title', { ...news.round, step: news.step, title })
       : title
-  const subject = p(news.kind === 'lateTellers' ? 'lateTellers.subject' : 'subject', {
-    occasion,
-    title: about,
-    name,
-  })
+  const subject = p(
+    news.kind === 'lateTellers' || news.kind === 'comments' ? `${news.kind}.subject` : 'subject',
+    {
+      occasion,
+      title: about,
+      name,
+    },
+  )
   return addressed(notice, { name, address: email ?? '' }, subject, bodyOf(notice, holder, news, base))
 }
 

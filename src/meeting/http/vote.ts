@@ -18,6 +18,9 @@ import { castAnswers, enterPaper } from '../long/cast.ts'
 import * as fields from '../long/fields.ts'
 import { storeCandidacy, storeWithdrawal } from '../long/nominations.ts'
 import { releaseVote } from '../long/open.ts'
+import { addComment, hideComment } from '../long/participation/comments.ts'
+import { enterNomination, findNominees, storeNomination } from '../long/participation/nominating.ts'
+import { watchTellers } from '../long/secret/watch.ts'
 import { storePlan } from '../long/plan.ts'
 import { isClosed, readVote, type Vote } from '../long/read.ts'
 import { accepted, Refused, refused } from '../long/refused.ts'
@@ -68,7 +71,7 @@ type Asked<By> = Readonly<{ tx: TransactionSql; vote: Vote; by: By; waitedMs: nu
 /** Who may use a route, and what they are answered. */
 type Side<By> = Readonly<{
   admit: (reader: Reader) => By
-  show: (tx: TransactionSql, vote: Vote, reader: Reader) => Promise<object>
+  show: (tx: TransactionSql, vote: Vote, reader: Reader, search?: string) => Promise<object>
 }>
 
 const members: Side<Reader> = { admit: memberOf, show: showVote }
@@ -110,7 +113,7 @@ export function voteRoutes({ sql, retrier, clock, readers, publicUrl }: VoteRout
         admit(reader)
         return transaction(async (tx) => {
           const vote = await find(tx, reader.meeting)
-          return vote && (await show(tx, vote, reader))
+          return vote && (await show(tx, vote, reader, c.req.query('search')))
         })
       }),
     )
@@ -156,9 +159,29 @@ export function voteRoutes({ sql, retrier, clock, readers, publicUrl }: VoteRout
   post('candidacy', members, fields.CandidacyFields, ({ tx, vote, by }, sent) =>
     storeCandidacy(tx, vote, by.id, sent),
   )
+  get('members', {
+    admit: memberOf,
+    show: (tx, vote, { id }, search = '') => findNominees(tx, vote, id, search),
+  })
+  post('nomination', members, fields.NominationFields, ({ tx, vote, by }, sent) =>
+    storeNomination(tx, vote, by.id, sent),
+  )
+  post('comment', members, fields.CommentFields, ({ tx, vote, by }, sent) =>
+    addComment(tx, vote, { ...by, isOfficer: by.admin }, sent),
+  )
   get('desk', officers)
+  post('entry', officers, fields.EntryFields, async ({ tx, vote, by }, sent) => {
+    await enterNomination(tx, vote, sent, by.name)
+    await watchTellers(tx, vote.meeting)
+  })
+  post('reply', officers, fields.CommentFields, ({ tx, vote, by }, sent) =>
+    addComment(tx, vote, { ...by, isOfficer: true }, sent),
+  )
+  post('hide', officers, fields.HidingFields, ({ tx, vote, by }, { comment, reason }) =>
+    hideComment(tx, vote, comment, { by: by.name, reason }),
+  )
   post('plan', officers, fields.PlanFields, async ({ tx, vote, by }, plan) => {
-    await storePlan(tx, vote, plan)
+    await storePlan(tx, vote, plan, by.name)
     await planElection(tx, vote.meeting, plan.keys, by.name)
   })
   post('release', officers, nothing, ({ tx, vote }) => releaseVote(tx, vote))

@@ -131,10 +131,7 @@ export async function enterPaper(tx: ISql, vote: Vote, sent: SentPaper, by: stri
   const takeBacks = await readIncidents(tx, vote.meeting, 'paperTakenBack')
   if (takeBacks.filter((one) => one.member === member).length > takenBack)
     throw refused('overtaken', { item: first.item })
-  const [{ isInTime }] = await tx<[{ isInTime: boolean }]>`
-    select ${receivedOn}::text::date between (${vote.opens}::text::timestamptz - interval '1 year')::date
-      and (least(now(), ${vote.until}::text::timestamptz - interval '1 ms') at time zone ${vote.zone})::date "isInTime"`
-  if (!isInTime) throw refused('notReceivedInTime')
+  await requireReceipt(tx, vote, receivedOn)
   if (vote.kind === 'advance') return await enterForm(tx, vote, sent, by)
   const elector = await storeAnswers(tx, vote, member, sent, { receivedOn, by })
   if (elector)
@@ -154,4 +151,12 @@ async function takePaperBack(tx: ISql, vote: Vote, { member, reason }: SentPaper
     await dropReceipts(tx, meeting, member)
     await recordIncident(tx, meeting, { type: 'paperTakenBack', member, name: elector.name, reason, by })
   } else if ((await readAnswers(tx, vote, member)).answers.length > 0) throw refused('votedOtherWay')
+}
+
+/** Throws unless that day has come, and is no later than the day of `vote.until`. */
+export async function requireReceipt(tx: ISql, vote: Vote, receivedOn: string): Promise<void> {
+  const [{ isInTime }] = await tx<[{ isInTime: boolean }]>`
+    select ${receivedOn}::text::date between (${vote.opens}::text::timestamptz - interval '1 year')::date
+      and (least(now(), ${vote.until}::text::timestamptz - interval '1 ms') at time zone ${vote.zone})::date "isInTime"`
+  if (!isInTime) throw refused('notReceivedInTime')
 }

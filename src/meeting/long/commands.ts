@@ -17,7 +17,12 @@ import type { Vote } from './read.ts'
 import { accepted, Refused, refused } from './refused.ts'
 
 /** A plain poll becomes a choice. The same question again is no error, as a client may send a command twice. */
-async function addQuestion(tx: TransactionSql, vote: Vote, { assembly, ...asked }: PollDraft): Promise<void> {
+async function addQuestion(
+  tx: TransactionSql,
+  vote: Vote,
+  { assembly, ...asked }: PollDraft,
+  by: string,
+): Promise<void> {
   requireUnopened(vote)
   if (assembly?.mode === 'secret' && vote.terms.names !== 'secret') throw refused('notSecret')
   const plan = planOf(vote)
@@ -25,7 +30,7 @@ async function addQuestion(tx: TransactionSql, vote: Vote, { assembly, ...asked 
   const isKnown = vote.questions.some(
     ({ terms }) => terms.question === asked.question && String(terms.answers) === String(asked.answers),
   )
-  if (!isKnown) await storePlan(tx, vote, { ...plan, questions: [...plan.questions, added] })
+  if (!isKnown) await storePlan(tx, vote, { ...plan, questions: [...plan.questions, added] }, by)
 }
 
 /** Throws `Refused`. */
@@ -49,7 +54,7 @@ export async function carryOut(
   if (!by.admin) throw new Refused(notPermitted)
   if (command.type === 'newPoll') {
     if (isRejection(command.draft)) throw new Refused(command.draft)
-    return await addQuestion(tx, vote, command.draft)
+    return await addQuestion(tx, vote, command.draft, by.name)
   }
   if (vote.isFixed) throw new Refused(refuse('alreadyOpen'))
   await requireReady(tx, vote)

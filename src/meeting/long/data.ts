@@ -16,6 +16,7 @@ import type {
 } from '../assembly/data.ts'
 import type { DeskElection, KeyPlan, MemberElection } from './secret/data.ts'
 import type { MemberId } from '../model/member.ts'
+import { plain } from '../model/search-text.ts'
 import type { Decimal } from '../voting/data.ts'
 
 /** A time in ISO 8601, in UTC. */
@@ -80,6 +81,11 @@ export const longLimits = {
   statement: 2000,
   seconders: 50,
   acceptDays: 30,
+  /** Nominees of one election who are no members and have not accepted. */
+  outsiders: 100,
+  comment: 1000,
+  comments: 200,
+  commentsEach: 20,
   reason: 500,
   notice: 1000,
   notices: 10,
@@ -99,8 +105,48 @@ export type Phase = 'draft' | 'waiting' | 'open' | 'collecting' | 'interrupted' 
 /** How a long vote has ended: at its time, once it was decided, or by an officer and without a count. */
 export type Ending = 'time' | 'decided' | 'calledOff'
 
-/** `stands` is false for somebody who is nominated and has not accepted. Those are not on the ballot. */
-export type Nominee = { member: MemberId | null; name: string; stands: boolean; statement: string }
+/** A voter who has nominated or seconded somebody. */
+export type Backer = { member: MemberId; name: string }
+
+/** `isRevised`: the statement that seconders could read has changed since. */
+export type Backing = { proposer?: Backer; seconders?: Backer[]; isRevised?: true }
+
+export type Named = { member: MemberId | null; name: string }
+
+/** `stands` is false for somebody who is nominated and has not accepted. A hidden `statement` is empty. */
+export type Nominee = Named & Backing & { stands: boolean; statement: string }
+
+export const isSamePerson = (one: Named, other: Named): boolean =>
+  one.member === other.member && (one.member !== null || plain(one.name) === plain(other.name))
+
+export const missingSeconders = ({ seconders = 0 }: LongTerms, one: Backing): number =>
+  Math.max(0, seconders - (one.seconders?.length ?? 0))
+
+/** Only those who have accepted and are seconded take a place on the ballot. */
+export const isValidlyNominated = (terms: LongTerms, one: Backing & { stands: boolean }): boolean =>
+  one.stands && missingSeconders(terms, one) === 0
+
+/** How many people one member can nominate in an election. Some may decline. */
+export const nominationsEach = ({ election }: { election?: Election }): number => (election?.seats ?? 1) + 2
+
+/** Until then a nominee can accept, and change their statement. */
+export const acceptUntil = ({
+  nominationsUntil,
+  terms,
+}: Pick<VoteHead, 'nominationsUntil' | 'terms'>): Instant | null =>
+  nominationsUntil &&
+  new Date(Date.parse(nominationsUntil) + (terms.acceptDays ?? 0) * 86_400_000).toISOString()
+
+/** The `text` of a hidden one is empty. `tag` lets its sender recognise it. */
+export type Comment = {
+  id: number
+  name: string
+  isOfficer: boolean
+  at: Instant
+  text: string
+  tag: string | null
+  hidden: { by: string; reason: string } | null
+}
 
 /** A question as members see it. It is known by its item of the agenda. */
 export type WrittenQuestion = {
@@ -166,6 +212,8 @@ export type VoteHead = {
   terms: LongTerms
   questions: WrittenQuestion[]
   papers: Attachment[]
+  /** Set from the opening on, if the terms have a thread. */
+  comments?: Comment[]
   /** The elections of a long vote that are not among its questions, because nobody stood. */
   vacancies: { item: number; label: string; title: string; seats: number }[]
   /** Set once a long vote is over. */
@@ -179,7 +227,7 @@ export type VoteHead = {
 /** The answer of `GET vote.json`, and of each change that a member makes. */
 export type VoteData = VoteHead & {
   /** `barred`: the items on which they may not vote. */
-  you: { id: MemberId; name: string; hasVote: boolean; weight: Decimal; barred: number[] }
+  you: { id: MemberId; name: string; hasVote: boolean; weight: Decimal; barred: number[]; isInCharge?: true }
   answers: StoredAnswer[]
   /** The items that they have answered in an earlier wording. `answers` leaves those out. */
   outdated: number[]
@@ -212,6 +260,17 @@ export type SentCandidacy = {
   replaces?: Instant | null | undefined
 }
 
+/** The acts of `POST vote.entry`. One that `isReceived` names its day; the others are corrections, and give a reason. */
+export const entryActs = {
+  nominate: { isReceived: true, hasBacker: true },
+  second: { isReceived: true, hasBacker: true },
+  accept: { isReceived: true, hasBacker: false },
+  unsecond: { isReceived: false, hasBacker: true },
+  unaccept: { isReceived: false, hasBacker: false },
+  remove: { isReceived: false, hasBacker: false },
+}
+export type EntryAct = keyof typeof entryActs
+
 /** A question as an officer writes it. `draft` has the fields of `newpoll`, without `minutes` and `mode`. */
 export type PlannedQuestion = {
   /** Null for a new one. */
@@ -220,7 +279,7 @@ export type PlannedQuestion = {
   draft: Readonly<Record<string, unknown>>
   /** Set for an election that takes nominations. Its draft then needs no `answers`. */
   nominees?: { member: MemberId | null; name: string }[]
-  /** Members who stand stay on the list, unless they are named here. */
+  /** Members who stand, and all whom a member has nominated, stay on the list, unless they are named here. */
   struck?: MemberId[]
 }
 
@@ -303,6 +362,17 @@ export const voteFaults = {
   noQuestions: [409, 'The vote has no questions'],
   noNominations: [409, 'Nominations are not open'],
   tooManyNominees: [409, 'The ballot has no room for another name'],
+  alreadyNominated: [409, 'That person is nominated already'],
+  ownNomination: [409, 'The nominee, whoever nominates them and each seconder must be different people'],
+  nominationEnded: [409, 'That person has declined, or was taken off the list'],
+  tooManyNominations: [409, 'A member can nominate two people more than there are seats'],
+  tooManyOutsiders: [409, `${longLimits.outsiders} nominees who are no members have yet to accept`],
+  enoughSeconders: [409, 'That nomination takes no more seconders'],
+  secondFinal: [409, 'A second can be taken back only if the statement has changed'],
+  noComments: [409, 'This vote takes no comments'],
+  threadFull: [409, `A vote takes at most ${longLimits.comments} comments`],
+  tooManyComments: [409, `A member can write at most ${longLimits.commentsEach} comments on a vote`],
+  noSuchComment: [422, 'There is no such comment'],
   tooManyNotices: [409, `A vote has at most ${longLimits.notices} notices`],
   lastVoter: [409, 'Nobody else may vote on one of the questions'],
   noSuchCandidate: [422, 'That is no candidate in this election'],

@@ -6,11 +6,10 @@ import { Fraction, MajorityChoice, MemberDays, persons, RulesFields } from '../a
 import { KeysField } from './secret/fields.ts'
 import { atMost, foldText, idField, isDay, textField } from '../model/fields.ts'
 import { maxAnswer } from '../voting/poll-fields.ts'
-import { fault, invalid } from '../model/rejections.ts'
+import { fault, invalid, missing } from '../model/rejections.ts'
 import { MarksField } from '../voting/marks-field.ts'
-import { maxNames } from '../voting/marks.ts'
-import { longLimits } from './data.ts'
 import { groupLimits } from '../../secretariat/group-data.ts'
+import { type EntryAct, entryActs, longLimits } from './data.ts'
 
 const text = (field: string, max: number) =>
   v.pipe(textField(invalid(field)), v.transform(withoutDirections), v.trim(), atMost(max))
@@ -25,6 +24,8 @@ const instant = (field: string) =>
 
 const item = v.pipe(idField(invalid('item')), v.minValue(1, invalid('item')), v.maxValue(2 ** 31 - 1))
 const member = idField(invalid('member'))
+const tag = v.optional(v.pipe(v.string(invalid('tag')), v.regex(/^[\w-]{1,64}$/, invalid('tag'))))
+const receivedOn = v.pipe(v.string(invalid('receivedOn')), v.check(isDay, invalid('receivedOn')))
 
 const answers = v.pipe(
   v.array(v.unknown(), invalid('answers')),
@@ -36,7 +37,7 @@ const answers = v.pipe(
       choice: v.union([v.pipe(v.number(), v.safeInteger()), MarksField], invalid('vote')),
       version: v.optional(v.string(invalid('version'))),
       replaces: v.optional(v.nullable(instant('replaces'))),
-      tag: v.optional(v.pipe(v.string(invalid('tag')), v.regex(/^[\w-]{1,64}$/, invalid('tag')))),
+      tag,
     }),
   ),
   v.check((all) => new Set(all.map((one) => one.item)).size === all.length, invalid('answers')),
@@ -51,7 +52,7 @@ export const PaperFields = v.object({
   member,
   takenBack: v.optional(v.number(invalid('takenBack'))),
   form: v.optional(v.string(invalid('form'))),
-  receivedOn: v.pipe(v.string(invalid('receivedOn')), v.check(isDay, invalid('receivedOn'))),
+  receivedOn,
   reason: v.optional(reason),
 })
 
@@ -138,14 +139,52 @@ const nominee = v.object({
   name: v.pipe(text('name', maxAnswer), v.transform(foldText), v.nonEmpty(invalid('name'))),
 })
 
+export const NominationFields = v.object({
+  item,
+  act: v.picklist(['nominate', 'second', 'unsecond'], invalid('act')),
+  // A member is known by their id, and may have a longer name than a ballot takes.
+  nominee: v.variant(
+    'member',
+    [
+      v.object({ member, name: v.optional(v.string(), '') }),
+      v.object({ ...nominee.entries, member: v.null() }),
+    ],
+    invalid('nominee'),
+  ),
+  statement: v.optional(text('statement', longLimits.statement)),
+})
+
+export const EntryFields = v.pipe(
+  v.object({
+    ...NominationFields.entries,
+    act: v.picklist(Object.keys(entryActs) as EntryAct[], invalid('act')),
+    backer: v.optional(member),
+    receivedOn: v.optional(receivedOn),
+    reason: v.optional(reason),
+  }),
+  v.check(({ act, backer }) => entryActs[act].hasBacker === (backer !== undefined), invalid('backer')),
+  v.check(({ act, receivedOn }) => !entryActs[act].isReceived || !!receivedOn, missing('receivedOn')),
+  v.check(({ act, reason }) => entryActs[act].isReceived || !!reason, fault('noReason')),
+)
+
+export const CommentFields = v.object({
+  text: v.pipe(text('text', longLimits.comment), v.nonEmpty(invalid('text'))),
+  tag,
+})
+
+export const HidingFields = v.object({ comment: idField(invalid('comment')), reason })
+
+/** More can be nominated than the ballot has names. */
+const maxNominees = 1000
+
 const QuestionFields = v.object({
   item: v.nullable(item),
   text: text('text', longLimits.text),
   draft: v.record(v.string(), v.unknown()),
   nominees: v.exactOptional(
-    v.pipe(v.array(nominee), v.maxLength(maxNames, fault('tooManyAnswers', { max: maxNames }))),
+    v.pipe(v.array(nominee), v.maxLength(maxNominees, fault('tooManyAnswers', { max: maxNominees }))),
   ),
-  struck: v.exactOptional(v.pipe(v.array(member), v.maxLength(maxNames))),
+  struck: v.exactOptional(v.pipe(v.array(member), v.maxLength(maxNominees))),
 })
 
 export const PlanFields = v.object({

@@ -96,9 +96,8 @@ export async function mailNominees(tx: ISql, before: Vote): Promise<void> {
   for (const { item, terms, candidates } of vote.questions) {
     const known =
       mailed.find((one) => one.item === item && one.terms.question === terms.question)?.candidates ?? []
-    const members = candidates.flatMap(({ user, stands }) =>
-      user === null || stands || known.some((one) => one.user === user) ? [] : [user],
-    )
-    if (members.length > 0) await askForMail(tx, vote.meeting, members, { kind: 'nominated', item })
+    for (const { user, stands, proposer } of candidates)
+      if (user !== null && !stands && !known.some((one) => one.user === user))
+        await askForMail(tx, vote.meeting, [user], { kind: 'nominated', item, proposer: proposer?.name })
   }
 }

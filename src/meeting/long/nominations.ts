@@ -1,19 +1,28 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { ISql } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
+import { mayStand, requireMayStand } from './eligibility.ts'
 import { sha256 } from '../minutes/hashes.ts'
 import { foldText } from '../model/fields.ts'
 import type { MemberId } from '../model/member.ts'
 import { maxAnswer } from '../voting/poll-fields.ts'
-import type { SentCandidacy, VoteData } from './data.ts'
-import { roomFor } from './plan.ts'
+import {
+  acceptUntil,
+  isValidlyNominated,
+  type LongTerms,
+  type Named,
+  type SentCandidacy,
+  type VoteData,
+} from './data.ts'
 import type { Question, Standing } from './questions.ts'
 import { instantOf, type Vote } from './read.ts'
 import { isBefore, requireRunning } from './phases.ts'
 import { refused } from './refused.ts'
-import { recordIncident } from '../../secretariat/incidents.ts'
+import { readIncidents, recordIncident } from '../../secretariat/incidents.ts'
+import type { Happening, LeftOffCause } from '../../secretariat/incident-kinds.ts'
 import type { Roll } from '../model/assembly.ts'
 import { readNamesakes } from '../parts/hall/store.ts'
-import { namesOn } from '../voting/marks.ts'
+import { maxNames, namesOn } from '../voting/marks.ts'
 
 export async function readCandidacies(
   sql: ISql,
@@ -36,28 +45,123 @@ export async function storeCandidacy(
   member: MemberId,
   { item, stands, statement, replaces }: SentCandidacy,
 ): Promise<void> {
-  const { meeting, phase, now, nominationsUntil, questions } = vote
+  const { phase, now, nominationsUntil, questions } = vote
   const question = questions.find((one) => one.item === item)
   if (!question) throw refused('unknownQuestion', { item })
   const answer = question.candidates.findIndex(({ user }) => user === member)
   const before = question.candidates[answer]
-  const isInTime = phase === 'waiting' && nominationsUntil !== null && isBefore(now, nominationsUntil)
+  const isInTime =
+    phase === 'waiting' && isBefore(now, (before ? acceptUntil(vote) : nominationsUntil) ?? now)
   if (!(isInTime && question.isClosed === false) && (stands || !before)) throw refused('noNominations')
   const isGone = !before || question.terms.election?.withdrawn?.includes(answer)
   if (stands ? before?.stands && before.statement === statement : isGone) return
   const last = (await readCandidacies(tx, vote, member)).find((one) => one.item === item)
   if (last && replaces !== undefined && replaces !== last.at) throw refused('overtaken', { item })
+  await noteCandidacy(tx, vote, item, member)
+  if (question.isClosed) return await storeWithdrawal(tx, vote, { item, answer, stands })
+  if (before && !stands) {
+    await replaceCandidate(tx, vote, question, before, undefined)
+    // Somebody who came forward alone and thought better of it has nobody to tell.
+    if (!before.stands || concernedWith(before).length > 1)
+      await recordLeftOff(tx, vote, question, before, 'declined')
+    return
+  }
+  const own = { ...before, ...(await admitted(tx, vote, { member, name: '' })), stands }
+  await replaceCandidate(tx, vote, question, before, withStatement(vote, own, statement))
+}
+
+export async function noteCandidacy(
+  tx: ISql,
+  { meeting }: Vote,
+  item: number,
+  member: MemberId,
+): Promise<void> {
   await tx`
     insert into plenum.candidacy (meeting_id, member_id, item_id, changed_at) values (${meeting}, ${member}, ${item}, clock_timestamp())
     on conflict (meeting_id, member_id, item_id) do update set changed_at = excluded.changed_at`
-  if (question.isClosed) return await storeWithdrawal(tx, vote, { item, answer, stands })
-  const [invited] = await tx<{ name: string }[]>`
-    select name from plenum.invited(${meeting}::bigint) where member_id = ${member}`
-  if (!invited) throw refused('notInvited')
-  const others = question.candidates.filter(({ user }) => user !== member)
-  if (stands && others.length >= roomFor(question)) throw refused('tooManyNominees')
-  const own = { user: member, name: withoutDirections(invited.name), stands, statement }
-  await storeCandidates(tx, meeting, item, stands ? [...others, own] : others)
+}
+
+/** Throws unless this person may stand. A member is listed under their own name, whatever was sent. */
+export async function admitted(
+  sql: ISql,
+  vote: Vote,
+  nominee: Named,
+): Promise<Pick<Standing, 'user' | 'name'>> {
+  const { member: user } = nominee
+  const [known] =
+    user === null
+      ? [nominee]
+      : await sql<{ name: string }[]>`
+    select name from plenum.invited(${vote.meeting}::bigint) where member_id = ${user}`
+  if (!known) throw refused('notInvited')
+  const name = withoutDirections(known.name)
+  await requireMayStand(sql, vote, user, name)
+  return { user, name }
+}
+
+/** Returns the same object if there is no new statement. */
+export function withStatement({ terms }: Vote, one: Standing, statement: string | undefined): Standing {
+  if (statement === undefined || statement === one.statement) return one
+  const isRevised = !!one.statement && !one.isHidden && !!one.seconders?.length
+  return { ...one, statement, isHidden: terms.hidesStatements === true, ...(isRevised && { isRevised }) }
+}
+
+export const fitOnBallot = (
+  candidates: readonly Standing[],
+  { election }: Question['terms'],
+  terms: LongTerms,
+): boolean =>
+  candidates.filter((one) => isValidlyNominated(terms, one)).length <= maxNames - (election?.reopen ? 1 : 0)
+
+/** Adds, changes or removes one nominee. */
+export async function replaceCandidate(
+  tx: ISql,
+  vote: Vote,
+  { item, terms, candidates }: Question,
+  before: Standing | undefined,
+  after: Standing | undefined,
+): Promise<void> {
+  const all = candidates.toSpliced(
+    before ? candidates.indexOf(before) : Infinity,
+    1,
+    ...(after ? [after] : []),
+  )
+  if (!fitOnBallot(all, terms, vote.terms)) throw refused('tooManyNominees')
+  await storeCandidates(tx, vote.meeting, item, all)
+}
+
+export const concernedWith = ({ user, proposer, seconders = [] }: Standing): MemberId[] =>
+  [user ?? [], proposer?.member ?? [], seconders.map(({ member }) => member)].flat()
+
+/** Records why a nominee is not on the ballot, and tells them and their backers. */
+export async function recordLeftOff(
+  tx: ISql,
+  { meeting }: Vote,
+  { item, terms }: Question,
+  one: Standing,
+  cause: LeftOffCause,
+  officer?: { by: string; reason?: string },
+): Promise<void> {
+  const incident = {
+    type: 'leftOff' as const,
+    item,
+    question: terms.question,
+    nominee: one.user,
+    name: one.name,
+    proposer: one.proposer?.member ?? null,
+    seconders: one.seconders?.length ?? 0,
+    members: concernedWith(one).filter((member) => cause !== 'declined' || member !== one.user),
+    cause,
+    ...officer,
+  }
+  await (cause === 'declined' ? recordOnce : recordIncident)(tx, meeting, incident)
+}
+
+/** For what a member can do and undo at will, which must not fill the minutes and other members' mailboxes. */
+export async function recordOnce(tx: ISql, meeting: number, incident: Happening): Promise<void> {
+  const earlier = await readIncidents(tx, meeting, incident.type)
+  if (!earlier.some(({ at: _at, ...told }) => isDeepStrictEqual(told, incident)))
+    await recordIncident(tx, meeting, incident)
 }
 
 async function storeCandidates(tx: ISql, meeting: number, item: number, all: Standing[]): Promise<void> {
@@ -102,13 +206,19 @@ export async function storeWithdrawal(
   )
 }
 
-/** The questions with their candidates as the roll has them at the opening. Namesakes get their member numbers. */
+async function whyLeftOff(sql: ISql, vote: Vote, one: Standing): Promise<LeftOffCause | null> {
+  if (!isValidlyNominated(vote.terms, one)) return one.stands ? 'unseconded' : 'unaccepted'
+  return (await mayStand(sql, vote, one.user)) ? null : 'ineligible'
+}
+
+/** The questions with those who are validly nominated, as the roll has them at the opening. Namesakes get their member numbers. */
 export async function rereadCandidates(
   tx: ISql,
-  { meeting, questions }: Vote,
+  vote: Vote,
   roll: Roll,
   as: 'forecast' | 'fixed',
 ): Promise<Question[]> {
+  const { meeting, questions } = vote
   if (questions.every(({ isClosed }) => isClosed !== false)) return questions
   const namesakes = await readNamesakes(tx, meeting)
   const reread = []
@@ -117,13 +227,17 @@ export async function rereadCandidates(
     for (const one of question.candidates) {
       const name = one.user === null ? one.name : roll.get(one.user)?.name
       const number = namesakes.find(({ id }) => id === one.user)?.number
-      if (name !== undefined)
+      const cause = await whyLeftOff(tx, vote, one)
+      if (cause) {
+        if (as === 'fixed') await recordLeftOff(tx, vote, question, one, cause)
+      } else if (name !== undefined)
         candidates.push({ ...one, name: withSuffix(name, number ? ` (${number})` : '') })
-      else if (one.stands && as === 'fixed')
+      else if (as === 'fixed')
         await recordIncident(tx, meeting, {
           type: 'candidateLeft',
           question: question.terms.question,
           name: one.name,
+          members: concernedWith(one),
         })
     }
     if (as === 'fixed') await storeCandidates(tx, meeting, question.item, candidates)
@@ -160,13 +274,12 @@ function withDistinctNames(candidates: readonly Standing[], taken: readonly stri
   })
 }
 
-/** Closes the nominations: those who stand are the ballot. Null if nobody stands. */
+/** Closes the nominations: those whom `rereadCandidates` has kept are the ballot. Null if there are none. */
 export function closeNominations(question: Question, lot: string): Question | null {
   const { terms } = question
   if (!terms.election) return question
   const reopen = terms.answers.slice(terms.election.seats)
-  const standing = question.candidates.filter(({ stands }) => stands)
-  const candidates = drawOrder(withDistinctNames(standing, reopen), lot, ({ name }) => name)
+  const candidates = drawOrder(withDistinctNames(question.candidates, reopen), lot, ({ name }) => name)
   if (candidates.length === 0) return null
   const answers = [...candidates.map(({ name }) => name), ...reopen]
   return { ...question, candidates, isClosed: true, terms: { ...terms, answers } }

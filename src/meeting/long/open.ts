@@ -13,6 +13,7 @@ import { sealRecord } from '../store/seals.ts'
 import { namesOn } from '../voting/marks.ts'
 import { usesShares } from '../voting/needed.ts'
 import { rollOf } from '../voting/roll.ts'
+import { acceptUntil } from './data.ts'
 import { writeChange, writeLinkLog } from './lines.ts'
 import { mailNominees } from './mails.ts'
 import { closeNominations, drawOrder, rereadCandidates } from './nominations.ts'
@@ -75,10 +76,10 @@ async function readBallot(
 
 /** Sees to it that the set-up which tellers sign is that of the vote as it would open now. */
 export async function refreshSetup(tx: TransactionSql, vote: Vote): Promise<void> {
-  const { meeting, now, nominationsUntil } = vote
+  const { meeting, now } = vote
   const election = await readElection(tx, meeting)
   if (!election?.isSigned || howManyDid(election, 'polynomial') < election.tellers.length) return
-  if (nominationsUntil !== null && isBefore(now, nominationsUntil)) return await withdrawSetup(tx, meeting)
+  if (isBefore(now, acceptUntil(vote) ?? now)) return await withdrawSetup(tx, meeting)
   const { roll, questions } = await readBallot(tx, vote, 'forecast', election.lot)
   await proposeSetup(tx, vote, questions, roll)
 }

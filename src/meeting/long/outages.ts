@@ -1,6 +1,7 @@
 // The clock leaves signs of life in the database. A gap between two of them is a time in which no server ran.
 
 import type { ISql } from 'postgres'
+import { acceptanceEnd } from '../../secretariat/long-votes.ts'
 import { readIncidents, recordIncident } from '../../secretariat/incidents.ts'
 import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
 import { codeOf } from '../store/states.ts'
@@ -26,7 +27,7 @@ const readPeriods = (
   select m.id meeting, l.phase, l.terms, null "calledOff", ${instantOf(sql, sql`clock_timestamp()`)} "now",
     ${instantOf(sql, sql`coalesce(l.opened_at, ${openingTime(sql)})`)} opens, ${instantOf(sql, sql`l.until`)} "until"
   from plenum.long_vote l join membership_meeting m on m.id = l.meeting_id
-  where (l.phase in ('open', 'collecting') or (l.phase = 'waiting' and l.nominations_until > ${since}::text::timestamptz))
+  where (l.phase in ('open', 'collecting') or (l.phase = 'waiting' and ${acceptanceEnd(sql)} > ${since}::text::timestamptz))
     ${meeting === undefined ? sql`` : sql`and m.id = ${meeting}`}`
 
 /** The votes to which the gap since that time matters, and the meetings that may have taken votes in advance. */

@@ -6,9 +6,10 @@ import { withoutDirections } from '../../hub/text.ts'
 import type { Rules } from '../assembly/rules.ts'
 import { refuse } from '../model/rejections.ts'
 import { storeRules } from '../store/assembly.ts'
-import { maxNames } from '../voting/marks.ts'
-import { longLimits, type PlannedQuestion, type VotePlan } from './data.ts'
+import { readIncidents, recordIncident } from '../../secretariat/incidents.ts'
+import { acceptUntil, longLimits, type PlannedQuestion, type VotePlan } from './data.ts'
 import { mailNominees } from './mails.ts'
+import { concernedWith, fitOnBallot, recordLeftOff } from './nominations.ts'
 import { type Question, readDraft, type Standing, withMajority } from './questions.ts'
 import type { Vote } from './read.ts'
 import { isBefore, requireUnopened } from './phases.ts'
@@ -16,50 +17,89 @@ import { followsLaw } from './presets.ts'
 import { withoutMeasure } from '../voting/question.ts'
 import { isRanked } from '../voting/ranks.ts'
 import { accepted, refused } from './refused.ts'
-import { resolveGroups } from './eligibility.ts'
+import { requireMayStand, resolveGroups } from './eligibility.ts'
 
-/** The plan that leaves a vote as it is. */
+/** The plan that leaves a vote as it is. It omits members' nominations, so that an old copy cannot bring one back. */
 export const planOf = ({ text, terms, nominationsUntil, questions }: Vote): VotePlan => ({
   ...{ text, terms, nominationsUntil },
   questions: questions.map(({ item, text, terms, candidates, isClosed }) => {
     const { minutes: _minutes, mode: _mode, ...draft } = terms
-    const nominees = candidates.map(({ user, name }) => ({ member: user, name }))
+    const nominees = candidates.flatMap(({ user, name, proposer }) =>
+      proposer ? [] : { member: user, name },
+    )
     const answers = isClosed === false ? terms.answers.slice(terms.election?.seats) : terms.answers
     return { item, text, draft: { ...draft, answers }, ...(isClosed !== null && { nominees }) }
   }),
 })
 
+const keyOf = ({ user, name }: Pick<Standing, 'user' | 'name'>): number | string => user ?? name
+
 /**
- * A member may have come forward since the officer's page was loaded, so those who stand stay unless they are struck.
- * Somebody who is no member has no page to accept on, and stands at once.
+ * Members may have come forward or nominated somebody since the officer's page was loaded, so those stay unless they are
+ * struck. A non-member whom the officer names has no page to accept on, and stands at once.
  */
 function candidatesFor({ nominees, struck = [] }: PlannedQuestion, before: readonly Standing[]): Standing[] {
   if (!nominees) return []
-  const members = new Map<number, Standing>()
-  for (const { member, name } of nominees)
-    if (member !== null) members.set(member, { user: member, name, stands: false })
-  for (const one of before) if (one.user !== null && one.stands) members.set(one.user, one)
-  for (const member of struck) members.delete(member)
-  const others = nominees.flatMap(({ member, name }) => (member === null ? [name] : []))
-  return [...members.values(), ...Array.from(new Set(others), (name) => ({ user: null, name, stands: true }))]
+  const named = nominees.map(({ member, name }): Standing => ({
+    user: member,
+    name,
+    stands: member === null,
+  }))
+  const all = new Map(named.map((one) => [keyOf(one), one]))
+  for (const one of before)
+    if (all.has(keyOf(one)) || one.proposer || (one.user !== null && one.stands)) all.set(keyOf(one), one)
+  for (const member of struck) all.delete(member)
+  return [...all.values()]
+}
+
+/** Tells nominees and their backers that a plan has dropped them, or reworded their election. Nobody knows a new draft. */
+async function tellNominees(
+  tx: TransactionSql,
+  vote: Vote,
+  items: readonly { id: number; title: string; candidates: Standing[] }[],
+  by: string,
+): Promise<void> {
+  if (vote.phase === 'draft' && (await readIncidents(tx, vote.meeting, 'unopened')).length === 0) return
+  for (const question of vote.questions) {
+    const { title = '', candidates = [] } = items.find(({ id }) => id === question.item) ?? {}
+    const kept = new Set(candidates.map(keyOf))
+    for (const one of question.candidates)
+      if (!kept.has(keyOf(one))) await recordLeftOff(tx, vote, question, one, 'removed', { by })
+    const members = [
+      ...new Set(
+        candidates.filter((one) => one.stands || one.proposer || one.seconders).flatMap(concernedWith),
+      ),
+    ]
+    const former = question.terms.question
+    if (title !== former && members.length > 0)
+      await recordIncident(tx, vote.meeting, {
+        type: 'electionReworded',
+        former,
+        question: title,
+        members,
+        by,
+      })
+  }
 }
 
 /** A member is nominated under their own name, whatever was sent. */
-async function withOwnNames(tx: TransactionSql, meeting: number, all: Standing[]): Promise<Standing[]> {
-  if (all.every(({ user, stands }) => user === null || stands)) return all
+async function withOwnNames(
+  tx: TransactionSql,
+  meeting: number,
+  all: Standing[],
+  before: readonly Standing[],
+): Promise<Standing[]> {
+  if (all.every((one) => one.user === null || before.includes(one))) return all
   const rows = await tx<{ id: number; name: string }[]>`
     select member_id id, name from plenum.invited(${meeting}::bigint)
     where member_id = any(${all.flatMap(({ user }) => user ?? [])}::bigint[])`
   return all.map((one) => {
-    if (one.user === null || one.stands) return one
+    if (one.user === null || before.includes(one)) return one
     const known = rows.find(({ id }) => id === one.user)
     if (!known) throw refused('notInvited')
     return { ...one, name: withoutDirections(known.name) }
   })
 }
-
-export const roomFor = ({ terms }: Pick<Question, 'terms'>): number =>
-  maxNames - (terms.election?.reopen ? 1 : 0)
 
 /** Rules with other majorities are no longer a preset's, and do not cite its source. */
 const withMajorities = (rules: Rules, { majorities = rules.majorities }: VotePlan): Rules =>
@@ -80,7 +120,7 @@ function underPreset(draft: Question['terms'], terms: VotePlan['terms']): Questi
 }
 
 /** Replaces what is planned. A refusal about a question has its `place`, counted from 0. */
-export async function storePlan(tx: TransactionSql, vote: Vote, plan: VotePlan): Promise<void> {
+export async function storePlan(tx: TransactionSql, vote: Vote, plan: VotePlan, by: string): Promise<void> {
   requireUnopened(vote)
   const { meeting } = vote
   const rules = withCastingVote(withMajorities(vote.rules, plan), plan)
@@ -88,8 +128,8 @@ export async function storePlan(tx: TransactionSql, vote: Vote, plan: VotePlan):
   if (plan.questions.length > longLimits.questions) throw refused('tooManyQuestions')
   if (vote.phase === 'waiting' && plan.questions.length === 0) throw refused('noQuestions')
   const nominationsUntil = plan.questions.some(({ nominees }) => nominees) ? plan.nominationsUntil : null
-  if (nominationsUntil !== null && !isBefore(nominationsUntil, vote.until))
-    throw refused('nominationsTooLate')
+  const lastAcceptance = acceptUntil({ ...plan, nominationsUntil })
+  if (lastAcceptance !== null && !isBefore(lastAcceptance, vote.until)) throw refused('nominationsTooLate')
   const [{ last }] = await tx<[{ last: number }]>`
     select coalesce(max(id), 0) as last from plenum.item where meeting_id = ${meeting}`
   const unclaimed = new Map(vote.questions.map((question) => [question.item, question]))
@@ -108,8 +148,11 @@ export async function storePlan(tx: TransactionSql, vote: Vote, plan: VotePlan):
     asked.add(draft.question)
     const known = planned.item === null ? undefined : unclaimed.get(planned.item)
     if (known) unclaimed.delete(known.item)
-    const candidates = await withOwnNames(tx, meeting, candidatesFor(planned, known?.candidates ?? []))
-    if (candidates.length > roomFor({ terms: draft })) throw refused('tooManyNominees', { place })
+    const before = known?.candidates ?? []
+    const candidates = await withOwnNames(tx, meeting, candidatesFor(planned, before), before)
+    for (const one of candidates)
+      if (!before.includes(one)) await requireMayStand(tx, { meeting, terms: plan.terms }, one.user, one.name)
+    if (!fitOnBallot(candidates, draft, plan.terms)) throw refused('tooManyNominees', { place })
     items.push({
       ...{ id: known?.item ?? last + place + 1, position: place + 1, title: draft.question },
       ...{ kind: draft.kind === 'choice' ? 'other' : draft.kind, text: planned.text, draft, candidates },
@@ -130,5 +173,6 @@ export async function storePlan(tx: TransactionSql, vote: Vote, plan: VotePlan):
       nominations_until = ${nominationsUntil}::text::timestamptz, planned_at = now()
     where meeting_id = ${meeting}`
   await resolveGroups(tx, meeting)
+  await tellNominees(tx, vote, items, by)
   await mailNominees(tx, vote)
 }

@@ -29,7 +29,11 @@ const signed = (preset: LongPresetName, majority: LongTerms['majority']): LongTe
 
 export const longPresets: Readonly<Record<LongPresetName, LongPreset>> = {
   // Every member of a board is heard, even once the others have a majority.
-  board: { source: null, days: 7, terms: { ...signed('board', overHalfOfAll), endsWhenDecided: false } },
+  board: {
+    source: null,
+    days: 7,
+    terms: { ...signed('board', overHalfOfAll), endsWhenDecided: false, hasComments: true },
+  },
   'de-club': { source: '§ 32 Abs. 3 BGB', days: 14, terms: signed('de-club', everybody) },
   'de-weg': { source: '§ 23 Abs. 3 WEG', days: 21, terms: signed('de-weg', everybody) },
   'uk-written': {

@@ -7,12 +7,14 @@ import { readLongTerms, type Terms } from '../assembly/terms.ts'
 import type { Wording } from '../../secretariat/asked.ts'
 import { refuse } from '../model/rejections.ts'
 import { majorityFor } from '../voting/needed.ts'
-import type { Instant, LongTerms, WrittenQuestion } from './data.ts'
+import type { Backing, Instant, LongTerms, WrittenQuestion } from './data.ts'
 import type { Election } from '../assembly/data.ts'
 
 export type Draft = Readonly<Record<string, unknown>>
 
-export type Standing = Pick<Candidate, 'user' | 'name' | 'stands'> & { statement?: string }
+/** `isHidden`: the statement was written under terms that hid it, and stays hidden if those change. */
+export type Standing = Pick<Candidate, 'user' | 'name' | 'stands'> &
+  Backing & { statement?: string; isHidden?: boolean }
 
 /** `isClosed` is null for a question without nominations. */
 export type Question = {
@@ -60,12 +62,26 @@ export function withMajority(terms: Terms, vote: LongTerms, rules: Rules): Terms
   return majority === undefined ? refuse('invalidMajority') : { ...terms, majority }
 }
 
-export function shownQuestion(question: Question, vote: LongTerms, rules: Rules): WrittenQuestion {
+/** A member's id, or the officers. */
+export type Viewer = number | 'officer'
+
+/** A hidden statement is shown only to those who write it: the member, or for a non-member the proposer and the officers. */
+const isAuthor = ({ user, proposer }: Standing, viewer?: Viewer): boolean =>
+  viewer !== undefined && (viewer === 'officer' ? user === null : viewer === (user ?? proposer?.member))
+
+export function shownQuestion(
+  question: Question,
+  vote: LongTerms,
+  rules: Rules,
+  viewer?: Viewer,
+): WrittenQuestion {
   const { item, label, text, terms, candidates, isClosed } = question
   const full = withMajority(terms, vote, rules)
-  const nominees = candidates.map(({ user, name, stands, statement = '' }) => ({
-    ...{ member: user, name, stands, statement },
-  }))
+  const nominees = candidates.map((one) => {
+    const { user: member, statement = '', isHidden, ...rest } = one
+    const isShown = isClosed || !(isHidden || vote.hidesStatements) || isAuthor(one, viewer)
+    return { ...rest, member, statement: isShown ? statement : '' }
+  })
   return {
     ...{ item, label, text, question: terms.question, kind: terms.kind, roles: terms.roles },
     answers: isClosed === false ? [] : terms.answers,

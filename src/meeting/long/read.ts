@@ -1,4 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { acceptanceEnd } from '../../secretariat/long-votes.ts'
 import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
 import { isRejection } from '../../hub/rejection.ts'
 import { withoutDirections } from '../../hub/text.ts'
@@ -26,7 +27,7 @@ export const instantOf = (sql: ISql, time: PendingQuery<Row[]>): PendingQuery<Ro
 
 /** SQL for when long vote `l` of meeting `m` is to open: not before its nominations have ended. */
 export const openingTime = (sql: ISql): PendingQuery<Row[]> =>
-  sql`greatest(m.dateandtime, l.nominations_until)`
+  sql`greatest(m.dateandtime, ${acceptanceEnd(sql)})`
 
 type StoredItem = Omit<Question, 'terms'> & {
   draft: Draft

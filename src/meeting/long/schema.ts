@@ -69,3 +69,21 @@ export const toldTerms = `
       else (coalesce(l.terms, '{"names":"shown"}') - 'preset') || jsonb_build_object('castingVoteOnly', y.rules -> 'castingVoteOnly') end)
     where meeting_id = meeting and value not in ('null', 'false', '0')
   $$`
+
+export const commentTable = `
+  create table plenum.comment (
+    id bigint generated always as identity primary key,
+    meeting_id bigint not null,
+    -- Null for an organiser.
+    member_id bigint,
+    name text not null,
+    is_officer boolean not null,
+    text text not null,
+    tag text,
+    -- Who has hidden it, and why. Its text is then empty.
+    hidden jsonb,
+    written_at timestamptz not null default now(),
+    -- When the mail is due that bundles it with others.
+    mail_at timestamptz not null
+  );
+  create index comment_meeting on plenum.comment (meeting_id)`

@@ -14,8 +14,9 @@ import { holdsAmong } from '../../secretariat/incident-kinds.ts'
 import { readIncidents, readNotices, readUntold } from '../../secretariat/incidents.ts'
 import { readLedger, readRoll } from './ledger.ts'
 import { requireReady } from './open.ts'
+import { readComments } from './participation/comments.ts'
 import { planOf } from './plan.ts'
-import { shownQuestion } from './questions.ts'
+import { shownQuestion, type Viewer } from './questions.ts'
 import { type Elector, findElector, instantOf, type Vote, votersOf } from './read.ts'
 import { Refused } from './refused.ts'
 import { mayAnswer } from './put.ts'
@@ -38,8 +39,8 @@ async function findTiebreaker(sql: ISql, vote: Vote): Promise<Elector | null> {
 }
 
 /** Where the rules leave a tie to the chair and no chair can decide it, members are told that it fails. */
-async function shownQuestions(sql: ISql, vote: Vote): Promise<VoteHead['questions']> {
-  const shown = vote.questions.map((question) => shownQuestion(question, vote.terms, vote.rules))
+async function shownQuestions(sql: ISql, vote: Vote, viewer: Viewer): Promise<VoteHead['questions']> {
+  const shown = vote.questions.map((question) => shownQuestion(question, vote.terms, vote.rules, viewer))
   if (vote.kind !== 'long' || shown.every(({ majority }) => majority?.tie !== 'chair')) return shown
   const chair = await findTiebreaker(sql, vote)
   const decidable = vote.questions.map((question) => chair !== null && mayAnswer(vote, question, chair.id))
@@ -50,7 +51,7 @@ async function shownQuestions(sql: ISql, vote: Vote): Promise<VoteHead['question
   )
 }
 
-async function headOf(sql: ISql, vote: Vote): Promise<VoteHead> {
+async function headOf(sql: ISql, vote: Vote, viewer: Viewer): Promise<VoteHead> {
   const { rules: _rules, isFixed: _isFixed, questions: _questions, chair, ...head } = vote
   const presiding = chair === null ? null : await findElector(sql, vote, chair)
   const [{ papers, vacancies, results }] = await sql<[Pick<VoteHead, 'papers' | 'vacancies' | 'results'>]>`
@@ -66,7 +67,8 @@ async function headOf(sql: ISql, vote: Vote): Promise<VoteHead> {
   return {
     ...head,
     ...(presiding && { presiding: { member: presiding.id, name: presiding.name } }),
-    questions: await shownQuestions(sql, vote),
+    questions: await shownQuestions(sql, vote, viewer),
+    ...(vote.terms.hasComments && vote.isFixed && { comments: await readComments(sql, vote.meeting) }),
     papers,
     vacancies,
     results: results && results.map((result) => ({ ...result, outcome: shownOutcome(result.outcome) })),
@@ -86,12 +88,19 @@ export async function showVote(
     : vote.questions.flatMap((one) => (mayAnswer(vote, one, id) ? [] : [one.item]))
   const election = await electionOf(sql, vote)
   return {
-    ...(await headOf(sql, vote)),
+    ...(await headOf(sql, vote, id)),
     ...(election && { secret: await showToMember(sql, vote, election, id) }),
     ...(vote.phase === 'draft' && !isPreview && !admin && { text: '', questions: [], papers: [] }),
     notices: await readNotices(sql, vote.meeting, id),
     candidacies: await readCandidacies(sql, vote, id),
-    you: { id, name, hasVote: isPreview || elector !== null, weight: elector?.weight ?? '1', barred },
+    you: {
+      id,
+      name,
+      hasVote: isPreview || elector !== null,
+      weight: elector?.weight ?? '1',
+      barred,
+      ...(admin && { isInCharge: admin }),
+    },
     ...(isPreview || (vote.kind === 'long' && !elector)
       ? { answers: [], outdated: [] }
       : await readAnswers(sql, vote, id)),
@@ -146,7 +155,7 @@ export async function showDesk(tx: TransactionSql, vote: Vote): Promise<DeskData
   const incidents = await readIncidents(tx, meeting)
   const plan = { ...planOf(vote), ...(election && { keys: keysOf(election) }) }
   return {
-    ...(await headOf(tx, vote)),
+    ...(await headOf(tx, vote, 'officer')),
     ...(election && { secret: await showToOfficer(tx, vote, election) }),
     ...{ rules, plan, voters: voters.map(named), unlisted: unlisted.map(named) },
     incidents,

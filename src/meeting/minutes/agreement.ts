@@ -6,7 +6,7 @@ import type { ChainLine } from './chain.ts'
 import type { MinutesFacts, MinutesPoll } from './facts.ts'
 import { closingLine, isClosingLine, isFingerprint, openingLine, pollLines } from './fingerprints.ts'
 import { hashOfKey, sha256 } from './hashes.ts'
-import { faultOfIncidents, faultOfWritten } from './long.ts'
+import { faultOfIncidents, faultOfNominations, faultOfWritten } from './long.ts'
 import { isOpeningRight, isQuorumRight, startOf } from './quorum.ts'
 import { faultOfVoters } from './voters.ts'
 import { begins, postedLine, type Test, wordsOf } from './words.ts'
@@ -115,6 +115,7 @@ function faultOfQuestion(
     return (
       faultOfRules(poll, texts) ??
       faultOfWritten(facts.long, facts, poll, texts) ??
+      faultOfNominations(facts.long, poll) ??
       faultOfIncidents(facts.long, poll)
     )
   if (poll.totals || poll.decision?.census.turnout) return 'it has what only a long vote can have'

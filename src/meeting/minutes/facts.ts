@@ -6,7 +6,7 @@ import type { SealData } from './data.ts'
 import type { RollMark } from './roll.ts'
 import type { Officer } from '../parts/office/data.ts'
 import type { Moment, RecordPoll } from '../store/record.ts'
-import type { Ending, LongTerms } from '../long/data.ts'
+import type { Backing, Ending, LongTerms } from '../long/data.ts'
 import type { Incident } from '../../secretariat/incident-kinds.ts'
 import type { Pooled } from '../voting/pooled.ts'
 import type { HallFacts, Namesake, Way } from '../parts/hall/data.ts'
@@ -128,7 +128,7 @@ export type LongFacts = {
       item: number
       /** Set if nobody stood. */
       emptySeats?: number
-      nominees: { name: string; statement: string }[]
+      nominees: (Backing & { name: string; statement: string })[]
     }[]
   }
   archive?: ArchiveFacts

@@ -52,6 +52,10 @@ const sinceFourth: readonly ((facts: Content) => boolean)[] = [
   ({ long }) => long?.archive?.proofs !== undefined,
   ({ long, polls }) =>
     long?.terms.paperDays !== undefined || polls.some(({ decision }) => decision?.election?.withdrawn),
+  ({ long }) => Boolean(long?.terms.seconders || long?.terms.acceptDays || long?.terms.hidesStatements),
+  ({ long }) =>
+    long?.nominations?.items.some(({ nominees }) => nominees.some((one) => one.proposer ?? one.seconders)) ===
+    true,
   ({ long }) => long?.terms.leastBallots !== undefined,
   ({ long }) => long?.nominations?.items.some(({ emptySeats }) => emptySeats) === true,
   ({ incidents }) => incidents !== undefined,

@@ -79,6 +79,24 @@ export function fromTotals({
   return isRight ? { ballots, electorate } : null
 }
 
+/** Each name on a ballot that came from nominations needs its seconders. The proposer is not one of them. */
+export function faultOfNominations(
+  { terms, nominations }: LongFacts,
+  { item, answers, decision }: MinutesPoll,
+): string | null {
+  const nominees = nominations?.items.find((one) => one.item === item)?.nominees
+  if (!nominees || !terms.seconders) return null
+  const valid = nominees.filter(
+    ({ proposer, seconders = [] }) =>
+      new Set(seconders.map(({ member }) => member).filter((id) => id !== proposer?.member)).size >=
+      (terms.seconders ?? 0),
+  )
+  return canonical(valid.map(({ name }) => name)) ===
+    canonical(decision?.election?.reopen ? answers.slice(0, -1) : answers)
+    ? null
+    : 'the names on the ballot are not those that were nominated and seconded'
+}
+
 /** Holds a question against the voters who were struck off and the names that were withdrawn. */
 export function faultOfIncidents(
   { incidents }: LongFacts,

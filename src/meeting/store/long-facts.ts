@@ -19,7 +19,7 @@ export const incidentsOf = (sql: ISql, meeting: number): PendingQuery<Row[]> => 
 /** Reads what the minutes say of a long vote as a whole; null for a meeting. It has no choice, and no total of one. */
 export async function readLongFacts(sql: ISql, meeting: number): Promise<LongFacts | null> {
   const [row] = await sql<{ long: LongFacts }[]>`
-    select jsonb_build_object('text', v.text, 'terms', v.terms - 'sharesMayTell', 'ending', v.ending,
+    select jsonb_build_object('text', v.text, 'terms', v.terms - 'sharesMayTell' - 'hasComments', 'ending', v.ending,
       'until', ${moment(sql, 'v.until')}, 'closed', ${moment(sql, 'v.closed_at')},
       'voted', coalesce(v.secret -> 'voted', (select jsonb_build_object('members', count(distinct member_id),
           'onPaper', count(distinct member_id) filter (where received_on is not null))
@@ -32,7 +32,8 @@ export async function readLongFacts(sql: ISql, meeting: number): Promise<LongFac
         'nominations', (select jsonb_build_object('until', ${moment(sql, 'v.nominations_until')},
             'items', jsonb_agg(jsonb_build_object('item', i.id,
               'emptySeats', case when i.state = 'withdrawn' then i.draft #> '{election,seats}' end, 'nominees', coalesce((
-              select jsonb_agg(jsonb_build_object('name', c -> 'name', 'statement', coalesce(c ->> 'statement', '')) order by n)
+              select jsonb_agg(jsonb_build_object('name', c -> 'name', 'statement', coalesce(c ->> 'statement', ''),
+                'proposer', c -> 'proposer', 'seconders', c -> 'seconders', 'isRevised', c -> 'isRevised') order by n)
               from jsonb_array_elements(i.candidates) with ordinality listed(c, n) where c ->> 'stands' = 'true'), '[]')) order by i.position))
           from plenum.item i where i.meeting_id = v.meeting_id and i.nominations_closed having count(*) > 0))) long
     from plenum.long_vote v where v.meeting_id = ${meeting}`

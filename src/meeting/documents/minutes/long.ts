@@ -1,8 +1,10 @@
 // What the minutes of a long vote have in place of a sitting: its period, its terms, and what happened while it ran.
 
 import { incidentText } from '../../../secretariat/incident-words.ts'
+import { backingText, nominationRules } from '../../../secretariat/nomination-words.ts'
 import incidentsInEnglish from '../../../texts/en/incidents.json' with { type: 'json' }
 import { catalogue } from '../../../texts/catalogue.ts'
+import participationInEnglish from '../../../texts/en/participation.json' with { type: 'json' }
 import presetsInEnglish from '../../../texts/en/presets.json' with { type: 'json' }
 import { digestText } from '../../parts/ballot/texts.ts'
 import type { LongTerms } from '../../long/data.ts'
@@ -16,6 +18,7 @@ import { membersText, shareText } from './share.ts'
 import type { MinutesTexts, Wording } from './wording.ts'
 
 const incidentTexts = catalogue('incidents', incidentsInEnglish)
+const participationTexts = catalogue('participation', participationInEnglish)
 const presetTexts = catalogue('presets', presetsInEnglish)
 
 export const draftText = ({ long }: MinutesFacts, t: MinutesTexts): string => t(long ? 'long.draft' : 'draft')
@@ -50,14 +53,20 @@ export function longHead(facts: MinutesFacts, long: LongFacts, { t, times }: Wor
 }
 
 /** Who stood for an election that took nominations, in the order of the ballot. */
-export function nominations({ nominations }: LongFacts, item: MinutesItem, { t, times }: Wording): Block[] {
+export function nominations(
+  { nominations, terms }: LongFacts,
+  item: MinutesItem,
+  { t, times }: Wording,
+): Block[] {
   const nominees = nominations?.items.find((one) => one.item === item.id)?.nominees
   if (!nominations || !nominees) return []
-  const until = times.end(nominations.until)
+  const [until, words] = [times.end(nominations.until), participationTexts(t.language)]
   return [
     ...lines([
       t('long.nominated', { until, count: nominees.length, names: t.list(nominees.map(({ name }) => name)) }),
+      ...nominationRules(terms, words),
     ]),
+    ...factBlocks(nominees.map((one) => [one.name, backingText(one, words)])),
     ...nominees.flatMap(({ name, statement }) => written(t('long.statement', { name }), statement)),
   ]
 }

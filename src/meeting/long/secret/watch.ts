@@ -1,6 +1,7 @@
 // Looks after an election that needs its tellers: after each change that concerns them, and now and then by the clock.
 
 import type { ISql, PendingQuery, Row, TransactionSql } from 'postgres'
+import { acceptanceEnd } from '../../../secretariat/long-votes.ts'
 import type { MemberId } from '../../model/member.ts'
 import { refreshSetup } from '../open.ts'
 import { isDueToOpen } from '../phases.ts'
@@ -14,7 +15,7 @@ export const unwatched = (sql: ISql): PendingQuery<Row[]> => sql`
   select meeting_id from plenum.election e join plenum.long_vote l using (meeting_id) join membership_meeting m on m.id = meeting_id
   where e.tellers > 0 and (l.phase = 'waiting' or e.stage in ('shuffling', 'decrypting'))
     and (e.remind_at <= now() or e.watched_at < now() - interval '5 minutes'
-      or l.nominations_until between e.watched_at and now() or ${openingTime(sql)} between e.watched_at and now())`
+      or ${acceptanceEnd(sql)} between e.watched_at and now() or ${openingTime(sql)} between e.watched_at and now())`
 
 /** The caller holds the vote's lock. `present` is a teller who is looking at their page. */
 export async function watchTellers(tx: TransactionSql, meeting: number, present?: MemberId): Promise<void> {

@@ -7,6 +7,7 @@ import { howTo, needsSentence, toCorrect } from '../ballot/terms.ts'
 import { t as voteText } from '../ballot/texts.ts'
 import { Reading, Terms, Times } from './about.tsx'
 import { answersIn, type Row, isPresiding } from './answers.ts'
+import { Comments, ToComments } from './comments.tsx'
 import { Nominations, Statements } from './nominations.tsx'
 import { headingId, Question, Stored, storedText } from './question.tsx'
 import { t } from './texts.ts'
@@ -38,6 +39,7 @@ export function Form({ rows, onMark, onReview, onKeep, ...props }: FormProps): J
       <Times client={client} data={data} />
       {isPresiding(data) && <p class="warning">{t('casting')}</p>}
       <Reading data={data} item={null} text={data.text} />
+      <ToComments data={data} />
       {rows.map((row) => (
         <Question key={row.question.item} data={data} question={row.question}>
           <Reading data={data} item={row.question.item} text={row.question.text} />
@@ -52,6 +54,7 @@ export function Form({ rows, onMark, onReview, onKeep, ...props }: FormProps): J
       ))}
       <Vacancies vote={data} />
       <Terms data={data} />
+      <Comments {...props} />
       <Footer class={wrong ? 'step-foot wrong' : 'step-foot'}>
         {onKeep && <MainButton look="other" label={voteText('cast.keep')} onPress={onKeep} />}
         <MainButton label={label} onPress={showWrong ?? (isReady ? onReview : null)} />

@@ -1,6 +1,8 @@
-import type { JSX } from 'preact'
+import type { ComponentChildren, JSX } from 'preact'
 import {
+  acceptUntil,
   longLimits,
+  missingSeconders,
   type Nominee,
   type SentCandidacy,
   type VoteData,
@@ -14,16 +16,21 @@ import type { Change, Fate } from './client.ts'
 import { Refused, useSending } from './sending.tsx'
 import { t } from './texts.ts'
 import { endOf } from './times.ts'
-import type { VoteProps } from './voting.tsx'
+import { Nominate, type NominationsProps, Seconding } from './nominating.tsx'
+import { Backers, fits, LimitedText, words } from '../ballot/participation.tsx'
+import { nominationRules } from '../../../secretariat/nomination-words.ts'
 import { AskDialog } from '../kit/dialog.tsx'
 import { useState } from 'preact/hooks'
 
-const NomineeList = ({ nominees }: { nominees: readonly Nominee[] }): JSX.Element => (
+type ListProps = { nominees: readonly Nominee[]; below?: (nominee: Nominee) => ComponentChildren }
+
+const NomineeList = ({ nominees, below }: ListProps): JSX.Element => (
   <ul class="nominees">
-    {nominees.map(({ name, stands, statement }, index) => (
-      <li key={index}>
-        <b dir="auto">{name}</b> {!stands && <span class="badge plain">{t('nominee.asked')}</span>}
-        {stands && statement !== '' && <ClippedText lines={4}>{wordingOf({ text: statement })}</ClippedText>}
+    {nominees.map((one) => (
+      <li key={one.member ?? one.name}>
+        <b dir="auto">{one.name}</b> {!one.stands && <span class="badge plain">{t('nominee.asked')}</span>}
+        {one.statement !== '' && <ClippedText lines={4}>{wordingOf({ text: one.statement })}</ClippedText>}
+        {below?.(one)}
       </li>
     ))}
   </ul>
@@ -43,23 +50,41 @@ export function Statements({ question }: { question: WrittenQuestion }): JSX.Ele
   )
 }
 
-type NominationsProps = VoteProps & { question: WrittenQuestion }
-
 /** Who stands in an election that has not opened, and the member's own candidacy while that can change. */
 export function Nominations(props: NominationsProps): JSX.Element {
   const { client, data, question } = props
   const until = data.nominationsUntil ?? data.opens
   const isOpen = question.answers.length === 0 && Date.parse(data.now) < Date.parse(until)
-  const nominees = (question.nominees ?? []).filter(({ stands }) => stands || isOpen)
+  const last = acceptUntil(data) ?? until
+  const mayAccept = question.answers.length === 0 && Date.parse(data.now) < Date.parse(last)
+  const mayBack = isOpen && data.phase === 'waiting' && data.you.hasVote && !isPreview(data)
+  const { nominees = [] } = question
+  const rules = nominationRules(data.terms, words).join(' ')
+  const backing = (nominee: Nominee): JSX.Element => (
+    <>
+      <Backers nominee={nominee} terms={data.terms} />
+      {mayBack && <Seconding {...props} nominee={nominee} />}
+    </>
+  )
   return (
     <>
       {isOpen ? (
         <Deadline client={client} at={until} words={t('nominations.until', { until: endOf(until) })} />
+      ) : mayAccept ? (
+        <Deadline client={client} at={last} words={words('acceptUntil', { until: endOf(last) })} />
       ) : (
         <p class="hint">{t('nominations.over')}</p>
       )}
-      {nominees.length > 0 ? <NomineeList nominees={nominees} /> : <p>{t('nominations.none')}</p>}
-      {isOpen && (data.phase === 'waiting' || isPreview(data)) && <Candidacy {...props} />}
+      {rules !== '' && <p class="hint">{rules}</p>}
+      {nominees.length > 0 ? (
+        <NomineeList nominees={nominees} below={backing} />
+      ) : (
+        <p>{t('nominations.none')}</p>
+      )}
+      {(ownIn(data, question.item) ? mayAccept : isOpen) && (data.phase === 'waiting' || isPreview(data)) && (
+        <Candidacy {...props} />
+      )}
+      {mayBack && <Nominate {...props} />}
     </>
   )
 }
@@ -88,9 +113,9 @@ export function Withdrawal({
 }: NominationsProps): JSX.Element | null {
   const [isAsking, setAsking] = useState(false)
   const { state, refusal, send } = useSending(client)
-  const { phase, now, nominationsUntil, opens } = data
+  const { phase, now, opens } = data
   const isPossible =
-    phase === 'waiting' ? now >= (nominationsUntil ?? opens) : phase === 'open' || phase === 'interrupted'
+    phase === 'waiting' ? now >= (acceptUntil(data) ?? opens) : phase === 'open' || phase === 'interrupted'
   if (!isPossible || !standsIn(data, item)) return null
   const withdraw = (): void =>
     void send(
@@ -131,11 +156,11 @@ const lettersOf = (text: string): string => text.replace(/(?!\n)[\p{C}\ufffd]/gu
 
 function Candidacy({ client, vault, data, question: { item } }: NominationsProps): JSX.Element {
   const own = ownIn(data, item)
+  const [isAsking, setAsking] = useState(false)
   const [typed, type] = useKept<string | null>(vault, `statement.${item}`, null)
   const { state, refusal, send } = useSending(client)
   const statement = typed ?? own?.statement ?? ''
-  const length = Array.from(statement).length
-  const isTooLong = length > longLimits.statement
+  const isTooLong = !fits(statement, longLimits.statement)
   const isIdle = state === 'idle' && !isPreview(data)
   const stands = own?.stands === true
 
@@ -161,7 +186,9 @@ function Candidacy({ client, vault, data, question: { item } }: NominationsProps
                 stands
                   ? isChanged
                     ? 'candidacy.unsaved'
-                    : 'candidacy.stands'
+                    : missingSeconders(data.terms, own) > 0
+                      ? 'candidacy.unseconded'
+                      : 'candidacy.stands'
                   : own
                     ? 'candidacy.asked'
                     : 'candidacy.none',
@@ -169,20 +196,13 @@ function Candidacy({ client, vault, data, question: { item } }: NominationsProps
             : t(state === 'stuck' ? 'candidacy.stuck' : 'candidacy.sending')}
         </b>
       </p>
-      <label for={`statement-${item}`}>{t('candidacy.statement')}</label>
-      <textarea
-        id={`statement-${item}`}
-        rows={3}
-        dir="auto"
-        value={statement}
-        readOnly={state !== 'idle'}
-        aria-invalid={isTooLong}
-        aria-describedby={`length-${item}`}
-        onInput={({ currentTarget }) => type(currentTarget.value)}
+      <LimitedText
+        label={t('candidacy.statement')}
+        text={statement}
+        max={longLimits.statement}
+        isBusy={state !== 'idle'}
+        onType={type}
       />
-      <p id={`length-${item}`} class={isTooLong ? 'fault' : 'hint'}>
-        {t(isTooLong ? 'candidacy.tooLong' : 'candidacy.length', { n: length, max: longLimits.statement })}
-      </p>
       <Refused refusal={refusal} />
       <div class="row">
         <MainButton
@@ -193,10 +213,21 @@ function Candidacy({ client, vault, data, question: { item } }: NominationsProps
           <MainButton
             look="other"
             label={t(stands ? 'candidacy.withdraw' : 'candidacy.decline')}
-            onPress={isIdle ? withdraw : null}
+            onPress={!isIdle ? null : own.proposer || own.seconders ? () => setAsking(true) : withdraw}
           />
         )}
       </div>
+      {isAsking && (
+        <AskDialog
+          title={t(stands ? 'candidacy.withdraw' : 'candidacy.decline')}
+          yes={t('backing.yes')}
+          no={t('backing.no')}
+          onYes={withdraw}
+          onClose={() => setAsking(false)}
+        >
+          <p>{t('candidacy.ends')}</p>
+        </AskDialog>
+      )}
     </div>
   )
 }

@@ -10,6 +10,7 @@ import { answersOf, needsSentence } from '../ballot/terms.ts'
 import { Reading, Terms, Times } from './about.tsx'
 import { linkPath, listAddress } from './addresses.ts'
 import { hasVoted, isPreview, type Row, isPresiding } from './answers.ts'
+import { Comments } from './comments.tsx'
 import { Nominations } from './nominations.tsx'
 import { Notices } from './notices.tsx'
 import { Question, Stored } from './question.tsx'
@@ -100,6 +101,7 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
         </p>
       )}
       {(phase === 'open' || phase === 'waiting') && <Terms data={data} />}
+      <Comments {...props} />
       {kind === 'long' && !isPreview(data) && (
         <p class="step-links">
           <a class="link" href={listAddress}>

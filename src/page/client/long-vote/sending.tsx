@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import { longLimits } from '../../../meeting/long/data.ts'
 import { refusalText } from '../live/refusals.ts'
 import { Alarm } from '../ballot/step.tsx'
 import type { Change, Refusal, VoteClient } from './client.ts'
@@ -35,5 +36,14 @@ export function useSending(client: VoteClient): Sending {
 export function Refused({ refusal }: { refusal: Refusal | null }): JSX.Element | null {
   if (!refusal) return null
   const key = `refused.${refusal.code}`
-  return <Alarm text={t.has(key) ? t(key) : `${t('refused')} ${refusalText(refusal)}`} />
+  return (
+    <Alarm
+      text={
+        t.has(key) ? t(key, { ...longLimits, ...refusal.values }) : `${t('refused')} ${refusalText(refusal)}`
+      }
+    />
+  )
 }
+
+export const Progress = ({ state, refusal }: Sending): JSX.Element =>
+  state === 'idle' ? <Refused refusal={refusal} /> : <p role="status">{t(`candidacy.${state}`)}</p>

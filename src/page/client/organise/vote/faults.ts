@@ -34,6 +34,8 @@ export function firstFault(edited: Edited): string | null {
   if (chairs.length === 0) return t('fault.chairs')
   if (until <= (when ?? now) || until <= now) return t('fault.until')
   if (hasNominations(edited) && nominationsUntil > (when ?? now)) return t('fault.nominations')
+  const daysLeft = (Date.parse(`${when ?? now}Z`) - Date.parse(`${nominationsUntil}Z`)) / 86_400_000
+  if (hasNominations(edited) && daysLeft < (terms.acceptDays ?? 0)) return t('fault.acceptDays')
   if (terms.names !== 'secret' || keys.holders !== 'tellers') return null
   const { length } = keys.tellers
   if (length <= keys.threshold || length > electionLimits.tellers.most) return t('refused.badTellers')

@@ -1,6 +1,13 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { Nominee } from '../../../../meeting/long/data.ts'
+import {
+  isSamePerson,
+  type LongTerms,
+  missingSeconders,
+  type Named,
+  type Nominee,
+} from '../../../../meeting/long/data.ts'
+import { Backers } from '../../ballot/participation.tsx'
 import { AskDialog } from '../../kit/dialog.tsx'
 import { Cross } from '../../kit/icons.tsx'
 import type { Roster } from '../../live/assembly/names.ts'
@@ -10,8 +17,6 @@ import type { Nominations } from './edited.ts'
 import { t } from './texts.ts'
 import type { Group } from '../../../../secretariat/group-data.ts'
 
-type Named = Pick<Nominee, 'member' | 'name'>
-
 export const rosterOf = (
   people: readonly { id: number; name: string }[],
   groups: readonly Group[] = [],
@@ -20,11 +25,9 @@ export const rosterOf = (
   members: { people: new Map(people.map((one) => [one.id, one])), isPart: false, groups },
 })
 
-const isSame = (one: Named, other: Named): boolean =>
-  one.member === other.member && (one.member !== null || one.name === other.name)
-
 type Props = {
   roster: Roster
+  terms: LongTerms
   nominations: Nominations
   /** What the server knows of them: who has accepted, and with which statement. */
   known?: readonly Nominee[] | undefined
@@ -34,42 +37,51 @@ type Props = {
 /** Those who are nominated for an election, and the field that nominates one more. */
 export function Nominees({
   roster,
+  terms,
   nominations: { nominees, struck },
   known = [],
   onChange,
 }: Props): JSX.Element {
   const [leaving, askAbout] = useState<Named | null>(null)
+  // A plan does not hold the nominations that members have made. Taking one off needs a reason.
+  const all = [...nominees, ...known.filter(({ proposer }) => proposer)]
   const add = (one: Named): void => {
-    if (nominees.some((other) => isSame(one, other))) return
+    if (all.some((other) => isSamePerson(one, other))) return
     onChange({ nominees: [...nominees, one], struck: struck.filter((id) => id !== one.member) })
   }
   const remove = (one: Named): void =>
     onChange({
-      nominees: nominees.filter((other) => !isSame(one, other)),
+      nominees: nominees.filter((other) => !isSamePerson(one, other)),
       struck: one.member === null ? struck : [...struck, one.member],
     })
   return (
     <>
       <ul class="rows nominees">
-        {nominees.map((one) => {
-          const { stands = one.member === null, statement = '' } =
-            known.find((other) => isSame(one, other)) ?? {}
+        {all.map((one) => {
+          const nominee = known.find((other) => isSamePerson(one, other)) ?? {
+            ...one,
+            stands: one.member === null,
+            statement: '',
+          }
+          const { stands, statement, proposer, seconders } = nominee
+          const state = !stands ? 'silent' : missingSeconders(terms, nominee) > 0 ? 'accepted' : 'stands'
           return (
             <li key={one.member ?? one.name}>
               <p>
                 <bdi>{one.name}</bdi>{' '}
-                <span class={stands ? 'pill on' : 'pill'}>
-                  {t(stands ? 'nominee.stands' : 'nominee.silent')}
-                </span>
+                <span class={state === 'stands' ? 'pill on' : 'pill'}>{t(`nominee.${state}`)}</span>
               </p>
-              <button
-                type="button"
-                class="bare"
-                aria-label={t('nominee.remove', { name: one.name })}
-                onClick={() => (stands && one.member !== null ? askAbout(one) : remove(one))}
-              >
-                <Cross />
-              </button>
+              {!proposer && !seconders && (
+                <button
+                  type="button"
+                  class="bare"
+                  aria-label={t('nominee.remove', { name: one.name })}
+                  onClick={() => (stands && one.member !== null ? askAbout(one) : remove(one))}
+                >
+                  <Cross />
+                </button>
+              )}
+              <Backers nominee={nominee} terms={terms} />
               {statement !== '' && (
                 <p class="hint prose" dir="auto">
                   {statement}
@@ -93,7 +105,7 @@ export function Nominees({
       <MemberPicker
         state={roster}
         label={t('nominee.add')}
-        but={nominees.map(({ member }) => member)}
+        but={all.map(({ member }) => member)}
         onPick={({ id, name }) => add({ member: id, name })}
         onName={(name) => add({ member: null, name })}
       />

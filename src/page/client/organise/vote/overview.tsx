@@ -14,6 +14,7 @@ import { t as voteText } from '../../ballot/texts.ts'
 import { presetText, t } from './texts.ts'
 import { Holds, Incidents, timesIn } from './incidents.tsx'
 import { Turnout } from './turnout.tsx'
+import { Comments } from './comments.tsx'
 import { Corrections } from './corrections.tsx'
 import { incidentWords } from '../../ballot/incidents.ts'
 import { Untold } from './untold.tsx'
@@ -82,6 +83,7 @@ export function Overview(props: VoteProps): JSX.Element {
       {!isForKeys && tellers}
       <Questions {...props} />
       <Vacancies vote={desk} />
+      <Comments desk={desk} reload={props.reload} />
       <dl class="facts">
         {facts.map(
           ([name, value]) =>

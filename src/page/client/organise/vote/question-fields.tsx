@@ -109,6 +109,7 @@ function Question(props: QuestionProps): JSX.Element {
           <p class="hint">{t('nominations.about')}</p>
           <Nominees
             roster={roster}
+            terms={edited.terms}
             nominations={nominations}
             known={stored.find(({ item }) => item === question.item)?.nominees}
             onChange={(changed) => change({ nominations: changed })}

@@ -1,14 +1,22 @@
 import type { JSX } from 'preact'
 import { useMemo } from 'preact/hooks'
 import type { Person } from '../../../../association/data.ts'
-import type { DeskData, WrittenQuestion, WrittenResult } from '../../../../meeting/long/data.ts'
+import {
+  type DeskData,
+  isValidlyNominated,
+  type WrittenQuestion,
+  type WrittenResult,
+} from '../../../../meeting/long/data.ts'
 import type { Draft, Result } from '../../live/protocol.ts'
 import { Decided } from '../../ballot/decided.tsx'
 import { AnswerTallies } from '../../ballot/result-tallies.tsx'
 import { answersOf, howTo, needsSentence, onlySentences } from '../../ballot/terms.ts'
+import { words } from '../../ballot/participation.tsx'
+import { nominationRules } from '../../../../secretariat/nomination-words.ts'
 import { Fault, useAction, useLoaded } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import type { Nominations } from './edited.ts'
+import { NominationEntry } from './nomination-entry.tsx'
 import { Nominees, rosterOf } from './nominees.tsx'
 import type { VoteProps } from './overview.tsx'
 import { t } from './texts.ts'
@@ -99,17 +107,25 @@ function Nominated({
     <>
       <p>
         {t('nominee.count', {
-          n: nominees.filter(({ stands }) => stands).length,
+          n: nominees.filter((one) => isValidlyNominated(desk.terms, one)).length,
           seats: question.election?.seats ?? 1,
-        })}
+        })}{' '}
+        {nominationRules(desk.terms, words).join(' ')}
       </p>
       <Nominees
         roster={roster}
-        nominations={{ nominees: nominees.map(({ member, name }) => ({ member, name })), struck: [] }}
+        terms={desk.terms}
+        nominations={{
+          nominees: desk.plan.questions.find((one) => one.item === item)?.nominees ?? [],
+          struck: [],
+        }}
         known={nominees}
         onChange={(changed) => action.run(() => store(changed))}
       />
       <Fault>{action.fault}</Fault>
+      <div class="row">
+        <NominationEntry desk={desk} question={question} roster={roster} reload={reload} />
+      </div>
     </>
   )
 }

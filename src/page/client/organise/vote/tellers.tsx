@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { acceptUntil } from '../../../../meeting/long/data.ts'
 import { useState } from 'preact/hooks'
 import type { DeskElection, Teller } from '../../../../meeting/long/secret/data.ts'
 import { call, Fault, Field, useAction } from '../hooks.ts'
@@ -65,8 +66,8 @@ const dayMs = 86_400_000
 
 /** By when the tellers are to act, and whether the times leave them room to sign. */
 function Deadline({ desk, secret: { due, tellers, isSigned, setupCode } }: Props): JSX.Element {
-  const { now, opens, nominationsUntil } = desk
-  const isTight = nominationsUntil !== null && Date.parse(opens) - Date.parse(nominationsUntil) < dayMs
+  const [{ now, opens }, last] = [desk, acceptUntil(desk)]
+  const isTight = last !== null && Date.parse(opens) - Date.parse(last) < dayMs
   const isLate = due !== null && Date.parse(due) < Date.parse(now)
   const names = t.list(tellers.flatMap(({ name, turn }) => (turn ? [name] : [])))
   return (

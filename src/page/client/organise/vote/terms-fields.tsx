@@ -30,6 +30,7 @@ export function termsSentences({
   turnout,
   names,
   showsTotals,
+  hasComments,
   leastBallots,
 }: LongTerms): string {
   return [
@@ -41,6 +42,7 @@ export function termsSentences({
         : t('said.part', { share: partOf(turnout.need, true), by: turnout.by })),
     t(`said.${names}`),
     leastBallots && t('said.leastBallots', { n: leastBallots }),
+    hasComments && t('said.hasComments'),
     showsTotals && t('said.showsTotals'),
     paperDays && voteText('paperDays', { days: paperDays }),
   ]
@@ -102,6 +104,9 @@ export function TermsFields(props: TermsProps): JSX.Element {
           {t('terms.endsWhenDecided')}
         </Tick>
       )}
+      <Tick isOn={terms.hasComments === true} onTick={(hasComments) => onChange({ ...terms, hasComments })}>
+        {t('terms.hasComments')}
+      </Tick>
       {names === 'totals' && (
         <Tick isOn={terms.sharesMayTell === true} onTick={(sharesMayTell) => change({ sharesMayTell })}>
           {t('terms.sharesMayTell')}

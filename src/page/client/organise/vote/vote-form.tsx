@@ -32,6 +32,7 @@ import {
   withTerms,
 } from './edited.ts'
 import { KeyFields } from './key-fields.tsx'
+import { NominationTerms } from './nomination-terms.tsx'
 import { rosterOf } from './nominees.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { keySentence, namesOf, periodSentences } from './sentences.ts'
@@ -211,6 +212,9 @@ export function VoteForm({
           />
         </details>
       </Term>
+      {hasNominations(edited) && (
+        <NominationTerms terms={terms} onChange={(changed) => change({ terms: changed })} />
+      )}
       <Term name="chairs" says={[inCharge, hasCastingRule(edited) && t('said.casting')]} isOpen={!hasChairs}>
         <PeopleField
           label={t('chairs')}

@@ -8,15 +8,17 @@ import { t } from './texts.ts'
 /** `calloff` ends a vote that runs, and `abandon` a count that waits for tellers. `count` overrides a hold. */
 type Props = {
   meeting: number
-  how: 'calloff' | 'abandon' | 'count'
+  how: 'calloff' | 'abandon' | 'count' | 'hide'
+  /** Further fields of the request. */
+  about?: object
   reload: () => Promise<void>
   /** Replaces the usual words of its buttons. */
   label?: string
   children?: ComponentChildren
 }
 
-/** Ends a vote, after asking for the reason. */
-export function WithReason({ meeting, how, reload, label = t(how), children }: Props): JSX.Element {
+/** Ends a vote or hides a comment, after asking for the reason. */
+export function WithReason({ meeting, how, about, reload, label = t(how), children }: Props): JSX.Element {
   const [reason, setReason] = useState('')
   return (
     <Asking
@@ -24,7 +26,7 @@ export function WithReason({ meeting, how, reload, label = t(how), children }: P
       title={t(`${how}.title`)}
       yes={label}
       isIncomplete={reason.trim() === ''}
-      onYes={() => askDesk(meeting, how, { reason }).then(reload)}
+      onYes={() => askDesk(meeting, how, { ...about, reason }).then(reload)}
     >
       <p>{t(`${how}.about`)}</p>
       {children}

@@ -1,0 +1,33 @@
+import type { JSX } from 'preact'
+import { longLimits, type LongTerms } from '../../../../meeting/long/data.ts'
+import { nominationRules } from '../../../../secretariat/nomination-words.ts'
+import { words } from '../../ballot/participation.tsx'
+import { NumberField, Tick } from '../../forms/rules/fields.tsx'
+import { withTerms } from './edited.ts'
+import { Term } from './term.tsx'
+import { t } from './texts.ts'
+
+type Props = { terms: LongTerms; onChange: (terms: LongTerms) => void }
+
+export const NominationTerms = ({ terms, onChange }: Props): JSX.Element => (
+  <Term
+    name="nominations"
+    says={[!terms.seconders && t('said.noSeconders'), ...nominationRules(terms, words)]}
+  >
+    {(['seconders', 'acceptDays'] as const).map((name) => (
+      <NumberField
+        key={name}
+        label={t(`terms.${name}`)}
+        value={terms[name] ?? 0}
+        min={0}
+        max={longLimits[name]}
+        onChange={(n) => onChange(withTerms(terms, { [name]: n ?? 0 }))}
+      />
+    ))}
+    <Tick
+      label={t('terms.hidesStatements')}
+      value={terms.hidesStatements === true}
+      onChange={(hidesStatements) => onChange(withTerms(terms, { hidesStatements }))}
+    />
+  </Term>
+)

@@ -184,6 +184,7 @@ export const secondTier = {
     'test/page/long-minutes-page',
     'test/page/lost-link-page',
     'test/page/mail-limits-page',
+    'test/page/mail-look',
     'test/page/members-page',
     'test/page/minutes-page',
     'test/page/minutes-print',

@@ -161,7 +161,7 @@ suite('a meeting in a hall', { skip }, async () => {
     await write(field(chair, 'Yes'), '28')
     await write(field(chair, 'No'), '4')
     await press(button(chair, 'Enter 32 of 30 votes'))
-    await assertInSight(chair.getByText('These are 32 votes, but the hall has only 30.'))
+    await assertInSight(chair.getByText('That makes 32 votes, but the hall has only 30.'))
     await picture(chair, 'hall-desk-hands')
     await write(field(chair, 'Yes'), '26')
     await press(button(chair, 'Enter 30 of 30 votes'))

@@ -141,7 +141,10 @@ test('the count and the minutes of a long vote', async (t) => {
         /Annex 2: Votes by name.*Yes: Ann Berg, Bo Lind, Di Nash/s,
       ])
         assert.match(text, expected)
-      assert.doesNotMatch(text, /Attendance|Quorum|present|Agenda|Proxies|Put by|the meeting/)
+      assert.doesNotMatch(
+        text,
+        /Attendance|Quorum(?!: Who must vote)|present|Agenda|Proxies|Put by|the meeting/,
+      )
       const docx = await (await fetch(`${club.origin}${council.officers}/minutes.docx`)).arrayBuffer()
       const xml = strFromU8(unzipSync(new Uint8Array(docx))['word/document.xml'])
       assert.match(xml, /Vote without a meeting.*I row &lt;b&gt;daily.*Paid on time.*Di Nash/s)

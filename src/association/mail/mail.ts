@@ -53,7 +53,7 @@ export const attachesPapers = ({ papers }: Notice, occasion: Occasion): boolean 
 
 const headed = <Line>(title: Line, lines: Line[]): Line[] => (lines.length > 0 ? [title, ...lines] : [])
 
-/** Puts a heading, the greeting and the association's name around a body. The heading is the subject without the reader's name. */
+/** Puts a heading, the greeting and the association's name around a body. The heading is the subject up to its colon. */
 export const addressed = (
   { association, language }: Pick<Notice, 'association' | 'language'>,
   to: Mail['to'],
@@ -65,7 +65,7 @@ export const addressed = (
   subject,
   language,
   body: [
-    heading(subject.replace(` (${to.name})`, '')),
+    heading(subject.replace(` (${to.name})`, '').replace(/\s?: .*/s, '')),
     textsIn(language)('notice.greeting', to),
     ...body,
     association,

@@ -82,3 +82,13 @@ test('German times have their word, and a page that is open in the hall is no se
     'bis 19:20 Uhr, 19:40–20:00 Uhr (im Saal)',
   )
 })
+
+test('a carried motion without a text is resolved by its title, and the desk’s usual question is left out', () => {
+  const carried = facts.polls.find(({ decision }) => decision?.kind === 'motion' && decision.outcome?.carried)
+  const item = { ...facts.items[0], kind: 'motion', title: 'Raise the fee', text: '' }
+  const printed = (question: string) =>
+    print({ items: [item], polls: [{ ...carried, item: item.id, standing: undefined, question }] })
+  assert.match(printed('Raise the fee: do you agree?'), /^ {2}Resolved: Raise the fee$/m)
+  assert.doesNotMatch(printed('Raise the fee: do you agree?'), /do you agree/)
+  assert.doesNotMatch(printed('Refer it to the board?'), /Resolved/)
+})

@@ -377,10 +377,10 @@ function withPoint(amount, places) {
 }
 
 /** Counts the ranks in `choices`, as far as `lots` settle the ties. `weights` are millionths of a vote, by default one vote each. */
-export function countRanks({ answers, election: asked, weights = [] }, choices, lots = []) {
+export function countRanks({ answers, election: asked, weights = [] }, choices, lots = [], seated = []) {
   // With a seat to spare, re-opening the nominations could keep nobody out.
   const most = asked.reopen ? Math.max(1, answers.length - 1 - (asked.withdrawn?.length ?? 0)) : Infinity
-  const election = { ...asked, seats: Math.min(asked.seats, most) }
+  const election = { ...asked, seated, seats: Math.min(asked.seats, most) }
   const piles = new Map()
   for (const [n, ranks] of choices.entries())
     if (ranks)
@@ -457,6 +457,10 @@ function endStage({ found, seats, papers, decimals }, hopeful, { votes, quota, p
   return hopeful.filter((n) => !elected.includes(n))
 }
 
+/** A recount excludes nobody who keeps their seat, as long as any other is left. */
+const excludable = ({ seated }, hopeful) =>
+  hopeful.every((n) => seated.includes(n)) ? hopeful : hopeful.filter((n) => !seated.includes(n))
+
 function scottish(count) {
   const { names, seats, found } = count
   const whole = 100_000n
@@ -476,7 +480,7 @@ function scottish(count) {
     const giver =
       step === 'surplus'
         ? pick(count, step, having(most, over, votes), history)
-        : pickLast(count, having(least, hopeful, votes), hopeful, history)
+        : pickLast(count, having(least, excludable(count, hopeful), votes), hopeful, history)
     if (giver === null) return
     const left = hopeful.filter((n) => n !== giver)
     if (step === 'surplus') kept[giver] = quota
@@ -528,8 +532,8 @@ function meek(count) {
       continue
     }
     // Whoever is within the remaining surplus of the last is level with them.
-    const fewest = least(hopeful.map((n) => votes[n]))
-    const last = hopeful.filter((n) => votes[n] <= fewest + surplus)
+    const fewest = least(excludable(count, hopeful).map((n) => votes[n]))
+    const last = excludable(count, hopeful).filter((n) => votes[n] <= fewest + surplus)
     history.push(votes.map((amount, n) => (last.includes(n) && fewest > 0n ? fewest : amount)))
     const candidate = pickLast(count, last, hopeful, history)
     if (candidate === null) return
@@ -557,7 +561,12 @@ function schulze(count) {
   const wins = (a) => names.filter((b) => beats(a, b)).length
   found.pairs = pairs.map((row) => row.map((votes) => withPoint(votes, count.decimals)))
   found.order = [...standing].sort((a, b) => wins(b) - wins(a))
-  for (let open = Math.min(seats, standing.length); open > 0 && papers.length > 0; open--) {
+  found.elected.push(...count.seated)
+  for (
+    let open = Math.min(seats, standing.length) - found.elected.length;
+    open > 0 && papers.length > 0;
+    open--
+  ) {
     const left = found.order.filter((n) => !found.elected.includes(n))
     const safe = left.find((a) => left.filter((b) => !beats(a, b)).length <= open)
     const unbeaten = names.filter((a) => left.includes(a) && !left.some((b) => beats(b, a)))

@@ -38,8 +38,13 @@ export function checkMinutes(text, digest, { key, code } = {}) {
   try {
     const { facts, lines } = minutes
     checkForm(minutes)
+    const supplements = minutes.notes.flatMap(({ incident }) => incident ?? [])
     const due =
-      minutes.notes.some(isWriteUp) && facts.format !== 'plenum-minutes-4' ? 'plenum-minutes-3' : facts.format
+      supplements.length > 0
+        ? 'plenum-minutes-4'
+        : minutes.notes.some(isWriteUp) && facts.format !== 'plenum-minutes-4'
+          ? 'plenum-minutes-3'
+          : facts.format
     need(
       due === minutes.format && /^plenum-minutes-[1-4]$/.test(facts.format),
       'the facts are of another format',
@@ -64,6 +69,7 @@ export function checkMinutes(text, digest, { key, code } = {}) {
         ...counted.map(
           ({ verdict }, n) => `${quoted(facts.polls[n].question)}: ${withEffects(facts.polls[n], verdict)}`,
         ),
+        ...checkSeats(facts, counted, [...(facts.long?.incidents ?? []), ...supplements]),
         ...(facts.guestHolders ?? []).map((holder) => checkGuestHolder(holder, facts)),
         ...checkPapers(facts),
         ...limitsOf(facts, covered),
@@ -170,7 +176,8 @@ function checkForm({ facts: { version, previous, seals }, signature, notes }) {
     ...{ ...note, kind: (kind) => kind === 'writeup', replaces: isText },
     reports: (all) => Array.isArray(all) && all.every(isReport),
   }
-  const isNote = (one) => hasFields(one, note) || hasFields(one, writeUp)
+  const supplement = { ...note, kind: (kind) => kind === 'supplement', incident: isSeatChange }
+  const isNote = (one) => [note, writeUp, supplement].some((fields) => hasFields(one, fields))
   need(Array.isArray(notes) && notes.every(isNote), 'a note is damaged')
 }
 
@@ -1533,6 +1540,88 @@ function electByRanks({ election, outcome, mode, manner }, { answers, read, comm
       },
     }
   })
+}
+
+const isSeatChange = (incident) => ['passedOver', 'reinstated'].includes(incident?.type)
+
+/** Checks the successors of each winner who was passed over, and says who holds the seats in the end. */
+function checkSeats({ polls }, counted, incidents) {
+  const changes = incidents.filter(isSeatChange)
+  return [...new Set(changes.map(({ item }) => item))].map((item) => {
+    const at = polls.findIndex((poll) => poll.item === item && poll.decision?.outcome?.election)
+    need(at >= 0, 'somebody is passed over who is in no election')
+    const { question, answers, decision } = polls[at]
+    const { election, tied } = decision.outcome
+    const wrong = `in ${quoted(question)} a seat was not passed on by the rule`
+    const placed = (names) => names.map((name) => answers.indexOf(name))
+    const states = [{ seated: election.elected, gone: [], tied: tied ? election.runOff : [] }]
+    for (const change of changes.filter((one) => one.item === item)) {
+      const [before, name] = [states.at(-1), answers.indexOf(change.name)]
+      if (change.type === 'reinstated') {
+        need(states.pop().gone.at(-1) === name, wrong)
+        continue
+      }
+      need([...before.seated, ...before.tied].includes(name), wrong)
+      const [seated, gone] = [before.seated.filter((n) => n !== name), [...before.gone, name]]
+      const found = refill(polls[at], counted[at].choices, { seated, gone, picks: placed(change.lots) })
+      need(
+        Object.entries(found).every(([field, names]) => same(names, placed(change[field]))),
+        wrong,
+      )
+      states.push({ seated: [...seated, ...found.successors], gone, tied: found.tied })
+    }
+    const names = states.at(-1).seated.map((n) => quoted(answers[n]))
+    return `${quoted(question)}: after passing over, the seats are held by ${names.join(', ') || 'nobody'}`
+  })
+}
+
+/** Fills the free seats with the next in line. `picks` are the lots that the minutes state. */
+function refill(poll, choices, { seated, gone, picks }) {
+  const { answers, decision } = poll
+  const { election, outcome, mode } = decision
+  const found = { successors: [], tied: [], lots: [] }
+  if (outcome.election.reopened) return found
+  const withdrawn = [...(election.withdrawn ?? []), ...gone]
+  const isWaiting = (n) => ![...seated, ...withdrawn, ...found.successors].includes(n)
+  const draws = (among) =>
+    !election.openTie && among.includes(picks[found.lots.length]) && found.lots.push(picks[found.lots.length])
+  const free = election.seats - seated.length
+  let [line, levelOf, open] = [[], null, []]
+  const read = choices.filter(Boolean)
+  const weights = isWeighed(decision) && mode !== 'secret' ? weightsOf(poll, read).each : []
+  if (election.method === 'borda') {
+    const { order, points } = countRanks({ answers, election, weights }, read)
+    line = order
+    levelOf = (n) => points[n]
+  } else if (isRanked(election)) {
+    do {
+      const { elected, stages, tie } = countRanks(
+        { answers, election: { ...election, withdrawn }, weights },
+        read,
+        found.lots,
+        seated,
+      )
+      const stageOf = (n) => stages.findIndex((stage) => stage.elected.includes(n))
+      line = elected
+      levelOf = (n) => (stages.length > 0 ? `${stageOf(n)} ${stages[stageOf(n)].votes[n]}` : n)
+      open = tie && line.filter(isWaiting).length < free ? tie.among : []
+    } while (draws(open))
+  } else {
+    // With a seat for each, the count elects all who have enough votes, in their order.
+    const roomy = { ...decision, election: { ...election, seats: answers.length } }
+    const [all] = decideAll({ ...poll, decision: roomy }, choices, {}, false)
+    line = all.election.elected
+    levelOf = (n) => all.election.thresholds?.[n][0].yes ?? all.shares?.tally[n] ?? all.tally[n]
+  }
+  while (found.successors.length < free) {
+    const next = line.filter(isWaiting).filter((n, _, [first]) => levelOf(n) === levelOf(first))
+    if (next.length === 0) return { ...found, tied: open }
+    if (election.reopen && next.includes(answers.length - 1)) break
+    if (found.successors.length + next.length <= free) found.successors.push(...next)
+    else if (draws(next)) found.successors.push(found.lots.at(-1))
+    else return { ...found, tied: next }
+  }
+  return found
 }
 
 function verdictOf(answers, { election, winner, carried, tiebreak, thresholds, yes, of, assent }) {

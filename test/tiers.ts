@@ -195,6 +195,7 @@ export const secondTier = {
     'test/page/old-phone',
     'test/page/organise-page',
     'test/page/organise-vote',
+    'test/page/announcing-page',
     'test/page/organise-corrections',
     'test/page/page',
     'test/page/page-browsers',

@@ -347,6 +347,7 @@ CREATE TABLE plenum.item (
   original_text text,
   nominations_closed boolean,
   withdrawals jsonb,
+  vote_id bigint,
   PRIMARY KEY (meeting_id, id),
   CHECK (kind = ANY (ARRAY['report'::text, 'motion'::text, 'amendment'::text, 'election'::text, 'other'::text])),
   CHECK (state = ANY (ARRAY['planned'::text, 'now'::text, 'done'::text, 'withdrawn'::text, 'postponed'::text]))
@@ -399,11 +400,13 @@ CREATE TABLE plenum.long_vote (
   secret jsonb,
   chair_id bigint,
   in_charge bigint[],
+  held_until timestamp with time zone,
+  seat_lot uuid NOT NULL DEFAULT gen_random_uuid(),
   made_as text,
   PRIMARY KEY (meeting_id),
   CHECK (ending = ANY (ARRAY['time'::text, 'decided'::text, 'calledOff'::text])),
   CHECK (made_as = ANY (ARRAY['board'::text, 'members'::text, 'election'::text])),
-  CHECK (phase = ANY (ARRAY['draft'::text, 'waiting'::text, 'open'::text, 'collecting'::text, 'interrupted'::text, 'counting'::text, 'over'::text]))
+  CHECK (phase = ANY (ARRAY['draft'::text, 'waiting'::text, 'open'::text, 'collecting'::text, 'interrupted'::text, 'counting'::text, 'counted'::text, 'over'::text]))
 );
 CREATE INDEX long_vote_running ON plenum.long_vote (until) WHERE phase <> 'over'::text;
 
@@ -450,7 +453,7 @@ CREATE TABLE plenum.minutes_note (
   added text NOT NULL,
   written jsonb,
   PRIMARY KEY (id),
-  CHECK (kind = ANY (ARRAY['correction'::text, 'approval'::text, 'writeup'::text]))
+  CHECK (kind = ANY (ARRAY['correction'::text, 'approval'::text, 'writeup'::text, 'supplement'::text]))
 );
 
 CREATE TABLE plenum.office (

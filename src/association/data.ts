@@ -60,7 +60,7 @@ export type MeetingSummary = Readonly<{
   when: string
   /** Both are null except for a vote without a meeting. `until` is its end, written like `when`. */
   until: string | null
-  phase: 'draft' | 'waiting' | 'open' | 'collecting' | 'interrupted' | 'counting' | 'over' | null
+  phase: 'draft' | 'waiting' | 'open' | 'collecting' | 'interrupted' | 'counting' | 'counted' | 'over' | null
   /** Whether the opening or the count waits for tellers whose time is up. */
   hasLateTellers: boolean
   zone: string

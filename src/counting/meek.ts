@@ -110,8 +110,8 @@ function* count(terms: RankedTerms, papers: readonly Preferences[], ties: Ties):
     if (reached.length > 0) step = { step: 'balance', candidate: null }
     else {
       // What is left of the surplus could still reverse the order of those who are this close to the last.
-      const fewest = votes[atEnd('fewest', [...hopeful], votes)[0]!]!
-      const last = [...hopeful].filter((one) => votes[one]! <= fewest + surplus)
+      const fewest = votes[atEnd('fewest', progress.excludable, votes)[0]!]!
+      const last = progress.excludable.filter((one) => votes[one]! <= fewest + surplus)
       const level = votes.map((amount, one) => (last.includes(one) && fewest > 0n ? fewest : amount))
       history[history.length - 1] = level
       const loser = ties.exclude(last, history, progress.spare)

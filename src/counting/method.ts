@@ -14,7 +14,7 @@ export type Layout = Readonly<{ answers: number; seats: number }>
 
 /** What decides a question. */
 export type Terms = Layout &
-  Pick<RankedTerms, 'unranked' | 'lots' | 'reopen' | 'withdrawn'> &
+  Pick<RankedTerms, 'unranked' | 'lots' | 'reopen' | 'withdrawn' | 'seated'> &
   Readonly<{
     /** Null if the most votes are enough. */
     majority: Majority | null

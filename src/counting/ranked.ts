@@ -11,6 +11,8 @@ export type RankedTerms = Readonly<{
   seats: number
   /** Papers pass over these candidates. */
   withdrawn?: readonly number[]
+  /** In a recount: those who keep their seats. */
+  seated?: readonly number[]
   /** For a count by pairs: whether an unranked candidate is below all ranked ones, or is not compared. */
   unranked?: 'last' | 'no-opinion'
   /** Whether the last on the paper is no person, but stands for re-opening the nominations. */

@@ -55,12 +55,13 @@ export function countPiles(
     lots = [],
     reopen = false,
     withdrawn = [],
+    seated = [],
   }: Omit<Terms, 'majority'>,
   piles: Piles,
 ): Omit<Elected, 'counts'> & { tied: boolean } {
   const { places, papers } = papersIn(piles)
   const ranked = resultOf(
-    method.count({ candidates, seats, unranked, lots, places, reopen, withdrawn }, papers),
+    method.count({ candidates, seats, unranked, lots, places, reopen, withdrawn, seated }, papers),
   )
   const { elected, settled, tie } = ranked
   const people = elected.filter((name) => !reopen || name < candidates - 1)

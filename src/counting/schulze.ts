@@ -69,7 +69,7 @@ export const schulze: RankedMethod = {
     const order = standing.toSorted((a, b) => wins(b) - wins(a))
 
     const ties = new Ties(terms.lots ?? [])
-    const elected: number[] = []
+    const elected = [...(terms.seated ?? [])]
     const isAnyValid = papers.some(
       ({ paper, weight }) => weight > 0n && standing.some((one) => paper[one]! > 0),
     )

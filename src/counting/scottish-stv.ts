@@ -57,7 +57,7 @@ function* count(terms: RankedTerms, papers: readonly Preferences[], ties: Ties):
       yield* handOn(piles[giver]!, (value) => ((total - quota) * value) / total)
       progress.endStage({ step: 'surplus', candidate: giver }, votes, quota)
     } else {
-      const loser = ties.exclude(atEnd('fewest', [...continuing], votes), history, progress.spare)
+      const loser = ties.exclude(atEnd('fewest', progress.excludable, votes), history, progress.spare)
       if (loser === null) break
       continuing.delete(loser)
       votes[loser] = 0n

@@ -36,6 +36,12 @@ export class Progress {
     return this.hopeful.size - (this.#terms.seats - this.elected.length)
   }
 
+  /** A recount excludes nobody who keeps their seat, as long as any other is left. */
+  get excludable(): number[] {
+    const others = [...this.hopeful].filter((one) => !this.#terms.seated?.includes(one))
+    return others.length > 0 ? others : [...this.hopeful]
+  }
+
   get isOver(): boolean {
     return this.#valid === 0n || this.elected.length >= this.#terms.seats || this.hopeful.size === 0
   }

@@ -98,7 +98,7 @@ export const meetingDoor = {
     app.route('/', writeUpRoutes(documents, shelf, signer))
     app.route('/', minutesRoutes(documents, signer))
     app.route('/', paperRoutes(documents))
-    app.route('/', voteRoutes({ ...documents, publicUrl }))
+    app.route('/', voteRoutes({ ...documents, publicUrl, signer, shelf }))
     app.route('/', conveningRoutes(documents))
     const cast = () => {
       const meetings = hub()?.meetings

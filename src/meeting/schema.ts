@@ -36,6 +36,7 @@ import { commentTable, correctionTables, longTables, toldTerms } from './long/sc
 import { advanceFates, advanceTables } from './long/advance/schema.ts'
 import { hallTables } from './parts/hall/schema.ts'
 import { describeUnfinished, resumeVotes } from './long/restored.ts'
+import { resultColumns } from './long/result/schema.ts'
 
 // The pgeu tables are not referenced: a foreign key would put triggers on tables that belong to the site, and stop it
 // from deleting a meeting.
@@ -211,6 +212,7 @@ const migrations: Migrations = {
     from plenum.assembly y left join plenum.long_vote l on l.meeting_id = y.meeting_id where y.meeting_id = meeting
   $$`,
   79: commentTable,
+  81: resultColumns,
   84: decisionTable,
   88: `
   -- What the organiser made it as. The next vote of that kind begins with its terms.

@@ -39,6 +39,10 @@ export type LeftOffCause = 'unaccepted' | 'unseconded' | 'ineligible' | 'decline
 /** `nominee` and `proposer` are members' ids. `seconders` is their number. */
 type LeftOff = { item: number; nominee: number | null; proposer: number | null; seconders: number }
 
+/** Who takes the free seats, who is still tied for one, and whom each lot on the way has picked. */
+export type Succession = { successors: string[]; tied: string[]; lots: string[] }
+/** `isHeld`: it would give a held result away, so members learn of it only with that result. */
+type Seat = Reasoned & { item: number; question: string; name: string; isHeld?: true }
 const toConcerned = { shown: 'concerned', mailed: ['concerned'] } as const
 
 /** `from` and `until` are times, and `receivedOn` is a day. No field may tell how somebody voted. */
@@ -126,6 +130,19 @@ export const incidentKinds = {
   countedAnyway: kind<By & { reason?: string }>({ shown: 'all', lifts: true }),
   abandoned: kind<Reasoned>({ shown: 'all' }),
   calledOff: kind<Reasoned>({ lifts: true }),
+
+  // The result
+  counted: kind<{ until: string }>({ mailed: ['chairs'] }),
+  announced: kind<By>({}),
+  announcedByClock: kind<object>({}),
+  restoredResult: kind<Span>({ shown: 'all', mailed: ['chairs'] }),
+  passedOver: kind<Seat & Succession & { cause: 'declined' | 'ineligible' }>({
+    shown: 'all',
+    mailed: ['all'],
+  }),
+  reinstated: kind<Seat & Pick<Succession, 'successors'>>({ shown: 'all', mailed: ['all'] }),
+  // A meeting has this one. `code` is the check code of the long vote.
+  reported: kind<By & { label: string; title: string; code: string }>({}),
 }
 
 export type IncidentType = keyof typeof incidentKinds

@@ -15,7 +15,7 @@ export type IncidentWording = Readonly<{
 /** The times of these incidents are closing times. */
 const withDeadlines = new Set<Happening['type']>(['extended', 'collecting'])
 
-/** A message gets a list of texts as one text, and `members` as their number. `hasReason` says whether one is given. */
+/** A message gets a list of texts as one text with its `…Count`, and `members` as their number. `hasReason` says whether one is given. */
 function valuesOf(incident: Happening, { t, time, end, day }: IncidentWording): Values {
   const values: Record<string, string | number> = { hasReason: String('reason' in incident) }
   for (const [name, value] of Object.entries<unknown>(incident))
@@ -27,6 +27,8 @@ function valuesOf(incident: Happening, { t, time, end, day }: IncidentWording): 
     else if (Array.isArray(value))
       values[name] = name === 'members' ? value.length : t.list(value.map(String))
     else values[name] = typeof value === 'number' ? value : String(value)
+  for (const [name, value] of Object.entries(incident))
+    if (Array.isArray(value)) values[`${name}Count`] = value.length
   return values
 }
 

@@ -12,11 +12,15 @@ import {
 } from './incident-kinds.ts'
 import type { Period } from './outages.ts'
 import { askForMail, type Post, readUnmailed } from './post.ts'
+import type { SeatChange } from './seats.ts'
 
 export function concernedBy(incident: Happening): readonly number[] {
   const { member, members } = incident as { member?: number | null; members?: readonly number[] }
   return members ?? (typeof member === 'number' ? [member] : [])
 }
+
+const audiencesOf = (incident: Happening): readonly Audience[] =>
+  'isHeld' in incident ? [] : (kindOf(incident.type).mailed ?? [])
 
 /** Two kinds are told by repeating the invitation, which has the link and the period. */
 function postOf({ type }: Happening, id: number, audience: Audience): Post {
@@ -33,7 +37,7 @@ export async function recordIncident(tx: ISql, meeting: number, incident: Happen
   const [{ id }] = await tx<[{ id: number }]>`
     insert into plenum.long_incident (meeting_id, incident) values (${meeting}, ${JSON.stringify(incident)}::text::jsonb)
     returning id`
-  for (const audience of kindOf(incident.type).mailed ?? [])
+  for (const audience of audiencesOf(incident))
     await askForMail(
       tx,
       meeting,
@@ -62,6 +66,9 @@ export async function readIncidents<Type extends IncidentType>(
     { type: Type }
   >[]
 }
+
+export const readSeatChanges = async (sql: ISql, meeting: number): Promise<SeatChange[]> =>
+  (await readWhere(sql, meeting, isOf(sql, ['passedOver', 'reinstated']))) as SeatChange[]
 
 export const readIncident = async (sql: ISql, meeting: number, id: number): Promise<Incident | undefined> =>
   (await readWhere(sql, meeting, sql`id = ${id}`))[0]
@@ -100,7 +107,7 @@ export async function readUntold(
   const untold = []
   for (const { id, incident, at } of rows) {
     const names: string[] = []
-    for (const audience of kindOf(incident.type).mailed ?? []) {
+    for (const audience of audiencesOf(incident)) {
       if (audience === 'chairs') continue
       const whom = audience === 'concerned' ? concernedBy(incident) : audience
       const found = await readUnmailed(sql, meeting, whom, postOf(incident, id, audience), new Date(at))

@@ -9,6 +9,7 @@ import { answersOf, inHours, type LongVote, makeLongVote } from '../support/long
 import { Random, seed } from '../support/random.ts'
 import { until } from '../support/until.ts'
 import { verifyBoth } from '../support/verifiers.ts'
+import { holdersOf } from '../../src/secretariat/seats.ts'
 
 // The model knows nothing of the server's code. It follows who is on the list and which answers were confirmed, and
 // counts them itself. Shares are in hundredths.
@@ -107,6 +108,7 @@ class Model {
     this.terms = {
       ...{ isFinal, endsWhenDecided, turnout: random.pick(turnouts), majority: random.pick(majorities) },
       names: place % 3 === 0 ? 'totals' : 'shown',
+      ...(place % 2 === 0 && { holdDays: 3 }),
     }
     const asked = endsWhenDecided ? [random.pick(kinds)] : kinds
     this.questions = asked.map((kind, n) => drawQuestion(random, n + 1, kind, members))
@@ -353,6 +355,42 @@ class Model {
     this.seen.add('ended when decided')
   }
 
+  /** Passes over winners, and takes some of that back. Nobody else may lose a seat. Both verifiers check the successors. */
+  async changeSeats(node: Association): Promise<void> {
+    const { random, vote } = this
+    const { results, phase } = await vote.desk()
+    for (const { item, outcome, passings = [] } of results!) {
+      const before = holdersOf(names, outcome, passings)
+      if (before.length === 0) continue
+      const sent = { item, name: random.pick(before), cause: 'declined', reason: 'no time' }
+      const change = async (route: string, type: string): Promise<string[]> => {
+        await this.send(node, vote.officers, route, sent)
+        if (phase === 'counted') this.incidents.push(type)
+        return holdersOf(names, outcome, (await vote.desk()).results![item - 1].passings)
+      }
+      const after = await change('passover', 'passedOver')
+      assert.deepEqual(
+        before.filter((name) => !after.includes(name)),
+        [sent.name],
+      )
+      assert.ok(after.length <= this.questions[item - 1].election.seats)
+      if (random.chance(0.3)) assert.deepEqual(await change('reinstate', 'reinstated'), before)
+    }
+  }
+
+  async finish(node: Association): Promise<void> {
+    if (this.terms.holdDays && !this.isCalledOff) {
+      await this.vote.reaches('counted')
+      this.incidents.push('counted')
+      await this.changeSeats(node)
+      assert.equal((await this.vote.as([...this.roll.keys()][1], 'json')).json.results, null)
+      await this.send(node, this.vote.officers, 'announce', {})
+      this.incidents.push('announced')
+    }
+    await this.vote.reaches('over')
+    await this.changeSeats(node)
+  }
+
   async check(): Promise<void> {
     const { json: minutes } = await this.vote.minutes()
     const { status, texts } = await verifyBoth(minutes)
@@ -439,12 +477,12 @@ async function play(t, nodeCount: number): Promise<void> {
   const news = () => club.db.sql`select from plenum.long_vote where has_news`
   await until('the clock has seen all answers', async () => (await news()).length === 0)
   await each((model: Model) => model.vote.timeUp())
-  for (const model of models) await model.vote.reaches('over')
+  for (const model of models) await model.finish(model.random.pick(nodes))
   await each((model: Model) => model.check())
   t.diagnostic([...seen].sort().join('; '))
   const expected = [
     ...['added', 'changed', 'extended', 'paper', 'voteFinal', 'votedOtherWay', 'barredFromQuestion', 'tie'],
-    ...['calledOff', 'overtaken'],
+    ...['calledOff', 'overtaken', 'announced', 'passedOver'],
     ...['shown', 'totals'].flatMap((names) =>
       ['motion', 'choice', 'election', 'ranked'].map((kind) => `${names}: ${kind}`),
     ),

@@ -77,7 +77,7 @@ async function errandOf(
 
 /** SQL for the votes that take no answers now, but may still be extended. Their invitations stay in the queue. */
 const haltedVotes = (sql: ISql): PendingQuery<Row[]> =>
-  sql`select meeting_id from plenum.long_vote v where phase not in ('counting', 'over') and ${isClosedVote(sql)}`
+  sql`select meeting_id from plenum.long_vote v where phase not in ('counting', 'counted', 'over') and ${isClosedVote(sql)}`
 
 export const isInvitationDue = (sql: ISql): PendingQuery<Row[]> =>
   sql`due_at <= now() and meeting_id not in (${haltedVotes(sql)})`
@@ -177,7 +177,7 @@ export async function claimPost(tx: ISql, among: PendingQuery<Row[]>): Promise<C
               and candidates @> jsonb_build_array(jsonb_build_object('user', k.member_id, 'stands', false)))
           when 'comments' then v.phase in ('open', 'interrupted')
           when 'lateTellers' then v.phase in ('waiting', 'counting')
-          when 'teller' then v.phase <> 'over' when 'extension' then not ${isClosedVote(tx)}
+          when 'teller' then v.phase not in ('counted', 'over') when 'extension' then not ${isClosedVote(tx)}
           when 'added' then not ${isClosedVote(tx)} else true end, false) "isWanted"
     from claimed k left join plenum.long_vote v on v.meeting_id = k.meeting_id left join plenum.organiser o on o.id = k.organiser_id
       left join ${addressees(tx)} e on e.member_id = k.member_id left join membership_member p on p.user_id = k.member_id`

@@ -2,14 +2,16 @@
 import type { ISql } from 'postgres'
 import { decisionTextsIn, indexWords, stemmerOf } from '../../secretariat/decisions.ts'
 import { type Language, languages } from '../../texts/languages.ts'
-import type { Minutes, MinutesPoll } from '../minutes/facts.ts'
+import type { Minutes } from '../minutes/facts.ts'
 import { readStoredMinutes } from '../store/minutes.ts'
 import { lacksTurnout, verdictOf } from '../voting/verdict.ts'
 import { electedIn } from './minutes/acceptance.ts'
 import { decisionRows } from './minutes/decisions.ts'
 import { minutesTexts } from './minutes/document.ts'
-import { votesOf } from './minutes/votes.ts'
+import { votesOf, type Vote } from './minutes/votes.ts'
 import { localIn } from './record/zone.ts'
+import { seatHolders } from '../../secretariat/seats.ts'
+import { withReports } from '../minutes/versions.ts'
 
 /** `names` are the candidates or answers, by which a row is found too. */
 type Listed = {
@@ -21,13 +23,16 @@ type Listed = {
   names?: readonly string[]
 }
 
-function outcomeOf(poll: MinutesPoll): Pick<Listed, 'verdict' | 'score' | 'names'> {
+function outcomeOf({ poll, passings }: Vote): Pick<Listed, 'verdict' | 'score' | 'names'> {
   const { decision, answers } = poll
   if (!decision?.outcome || lacksTurnout(decision.outcome)) return { verdict: 'none' }
   const { yes, no, shares } = decision.outcome
   const { type } = verdictOf(decision, decision.outcome)
   if (type === 'elected' || type === 'bloc')
-    return { verdict: electedIn(poll).length > 0 ? 'elected' : 'nobody', names: decision.bloc ?? answers }
+    return {
+      verdict: seatHolders(electedIn(poll), passings).length > 0 ? 'elected' : 'nobody',
+      names: decision.bloc ?? answers,
+    }
   if (type === 'assented') return { verdict: 'carried' }
   if (decision.kind !== 'motion') return { verdict: type, names: answers }
   // Heads alone would mislead where shares decide.
@@ -35,7 +40,8 @@ function outcomeOf(poll: MinutesPoll): Pick<Listed, 'verdict' | 'score' | 'names
 }
 
 /** Minutes without a decision get one row all the same, so that the list leads to all minutes. */
-function rowsOf({ facts, notes, wrong }: Minutes, language: Language): Listed[] {
+function rowsOf({ facts: signed, notes, wrong }: Minutes, language: Language): Listed[] {
+  const facts = withReports(signed, notes)
   const t = minutesTexts(language)
   const whole = { subject: facts.meeting.name, wording: '' }
   if (wrong.length > 0) return [{ ...whole, verdict: 'invalid', result: t('invalid') }]
@@ -46,7 +52,7 @@ function rowsOf({ facts, notes, wrong }: Minutes, language: Language): Listed[] 
     const told = { subject, result: result + remark }
     if (!vote) return { ...told, wording: '', verdict: facts.long ? 'nobody' : 'postponed' }
     const { poll, item, repeatedIn } = vote
-    const outcome = outcomeOf(poll)
+    const outcome = outcomeOf(vote)
     const isOnText = poll.item !== null && item?.kind === 'motion' && poll.decision?.kind === 'motion'
     // A further round of an election fills the other seats, and unseats nobody.
     const isReplaced = repeatedIn !== undefined && outcome.verdict !== 'elected'

@@ -29,7 +29,7 @@ export async function personsFor(
   { sql, read, reader, minutes }: Readonly<{ sql: Sql; read: Retry; reader: Reader; minutes: Minutes }>,
 ): Promise<Particulars[] | Refused> {
   if (query.get('persons') !== 'yes') return []
-  return (await readParticulars(sql, read, reader, electedOf(minutes.facts))) ?? notAllowed
+  return (await readParticulars(sql, read, reader, electedOf(minutes))) ?? notAllowed
 }
 
 const isBirthday = (text: string, opened: string): boolean => isDay(text) && text >= '1900' && text < opened
@@ -41,9 +41,9 @@ export function electedRoutes({ sql, readers }: RecordRouteDeps, shelf: Shelf): 
     const answer = await readers.open(c, async (reader) => {
       if (!(await mayAddNotes(sql, readers.read, reader)))
         return c.text(`${t('elected.refused')}\n`, 403, headers)
-      const { facts } = (await shelf.open(sql, readers.read, reader.meeting))?.minutes ?? {}
-      if (!facts) return null
-      const elected = electedOf(facts)
+      const { minutes } = (await shelf.open(sql, readers.read, reader.meeting)) ?? {}
+      if (!minutes) return null
+      const elected = electedOf(minutes)
       const body = await readBody(c, maxBytes, reader)
       if (!body) return c.text(`at most ${maxBytes} bytes\n`, 413, headers)
       const form = await readForm(c.req.header('content-type'), body, 2 * elected.length + 100).catch(
@@ -60,7 +60,7 @@ export function electedRoutes({ sql, readers }: RecordRouteDeps, shelf: Shelf): 
       })
       const bad = typed.find(
         ({ born, residence }) =>
-          (born !== '' && !isBirthday(born, facts.opened)) || !isAtMost(residence, maxResidence),
+          (born !== '' && !isBirthday(born, minutes.facts.opened)) || !isAtMost(residence, maxResidence),
       )
       if (bad) return c.text(`${t('elected.bad', { name: bad.name, max: maxResidence })}\n`, 422, headers)
       await readers.read(() => sql.begin((tx) => writeParticulars(tx, reader.meeting, typed)))

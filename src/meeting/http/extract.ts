@@ -43,7 +43,7 @@ async function choosePage(
   isSaved: boolean,
 ): Promise<ReturnType<typeof document>> {
   const { sql, read, reader, head, minutes } = asked
-  const persons = await readParticulars(sql, read, reader, electedOf(minutes.facts))
+  const persons = await readParticulars(sql, read, reader, electedOf(minutes))
   return document(asked, ({ t, brand }) => {
     const forms = chooseForms(minutes, { persons, isSaved, fault: fault && t(`choose.${fault}`) }, t)
     return formPage(head, t('choose'), forms, { t, brand })

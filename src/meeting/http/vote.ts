@@ -36,6 +36,13 @@ import {
 } from '../documents/record/readers.ts'
 import { addElectionRoutes } from './election.ts'
 import { noteUse } from '../../secretariat/link-use.ts'
+import { announce } from '../long/result/announce.ts'
+import { findSuccessor, passOver, reinstate } from '../long/result/seats.ts'
+import { planReport } from '../long/result/report.ts'
+import { reportVote } from './report.ts'
+import type { Shelf } from './shelf.ts'
+import type { Signer } from '../minutes/sign.ts'
+import type { Log } from '../events.ts'
 
 export type VoteRouteDeps = Readonly<{
   sql: Sql
@@ -43,6 +50,9 @@ export type VoteRouteDeps = Readonly<{
   clock: () => number
   readers: Readers
   publicUrl: string | null
+  signer: Signer | null
+  shelf: Shelf
+  log: Log
 }>
 
 /** What nginx lets through by default. */
@@ -89,7 +99,16 @@ export function refuse(c: Context, { rejection: { code, text, values }, status }
 }
 
 /** The routes of votes in writing (docs/clients/long-votes.md). Each change answers with what is stored after it. */
-export function voteRoutes({ sql, retrier, clock, readers, publicUrl }: VoteRouteDeps): Hono {
+export function voteRoutes({
+  sql,
+  retrier,
+  clock,
+  readers,
+  publicUrl,
+  signer,
+  shelf,
+  log,
+}: VoteRouteDeps): Hono {
   const app = new Hono()
   const transaction = <T>(work: (tx: TransactionSql) => Promise<T>): Promise<T> =>
     inTurn(() => retrier()(() => sql.begin(work) as Promise<T>))
@@ -126,7 +145,7 @@ export function voteRoutes({ sql, retrier, clock, readers, publicUrl }: VoteRout
     name: string,
     { admit, show }: Side<By>,
     schema: Schema,
-    change: (asked: Asked<By>, sent: v.InferOutput<Schema>) => Promise<void>,
+    change: (asked: Asked<By>, sent: v.InferOutput<Schema>) => Promise<object | void>,
   ): void {
     app.post(`${address}/vote.${name}`, fromOwnPage, async (c) => {
       return await inBacklog(
@@ -143,8 +162,8 @@ export function voteRoutes({ sql, retrier, clock, readers, publicUrl }: VoteRout
               const vote = await find(tx, reader.meeting)
               if (!vote || (vote.kind === 'advance' && !beforeMeeting.includes(name))) return null
               await noteUse(tx, reader.meeting, reader.id)
-              await change({ tx, vote, by, waitedMs: waitedMs() }, sent)
-              return await show(tx, (await find(tx, reader.meeting)) ?? vote, reader)
+              const more = await change({ tx, vote, by, waitedMs: waitedMs() }, sent)
+              return { ...(await show(tx, (await find(tx, reader.meeting)) ?? vote, reader)), ...more }
             })
           }),
       )
@@ -206,6 +225,18 @@ export function voteRoutes({ sql, retrier, clock, readers, publicUrl }: VoteRout
   )
   post('abandon', officers, fields.ReasonFields, async ({ tx, vote, by }, { reason }) =>
     takeStep(tx, vote, givingUp(await readElection(tx, vote.meeting), reason, by.name)),
+  )
+  post('announce', officers, nothing, ({ tx, vote, by }) => announce(tx, vote, by.name))
+  post('successor', officers, fields.SuccessorFields, ({ tx, vote }, sent) => findSuccessor(tx, vote, sent))
+  post('passover', officers, fields.PassOverFields, (asked, sent) => passOver({ ...asked, signer }, sent))
+  post('reinstate', officers, fields.ReinstateFields, (asked, sent) => reinstate({ ...asked, signer }, sent))
+  post('report', officers, fields.ReportFields, ({ tx, vote, by }, sent) => {
+    // Being in charge of a vote gives no say over a meeting's agenda.
+    if (by.id !== nobody) throw refused('notOrganiser')
+    return planReport(tx, vote.meeting, sent)
+  })
+  app.post(`${address}/item.report`, fromOwnPage, (c) =>
+    answer(c, (reader) => reportVote({ sql, retry: retrier(), signer, shelf, log }, c, reader)),
   )
   get('codes', { admit: (reader) => reader, show: (tx, vote) => readCodes(tx, vote.meeting) })
   addElectionRoutes(app, { sql, read: readers.read, clock, fromOwnPage, answer, transaction })

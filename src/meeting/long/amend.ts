@@ -115,7 +115,7 @@ export async function readDeparted(
   sql: ISql,
   { meeting, phase, zone, questions }: Vote,
 ): Promise<DeskData['departed']> {
-  if (phase === 'counting' || phase === 'over') return []
+  if (phase === 'counting' || phase === 'counted' || phase === 'over') return []
   const standing = questions.flatMap(({ candidates, terms }) =>
     candidates.flatMap(({ user }, n) =>
       user === null || terms.election?.withdrawn?.includes(n) ? [] : [user],

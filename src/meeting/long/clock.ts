@@ -33,6 +33,7 @@ import { inTurn } from './turns.ts'
 import { takeStep } from './steps.ts'
 import { isCopy } from '../../db/backup/restored.ts'
 import { holdForInvitations } from './invitations.ts'
+import { announce } from './result/announce.ts'
 
 const maxTickMs = 1000
 /** A step that has failed is tried again after this time. */
@@ -117,7 +118,7 @@ export class VoteClock {
     const [look] = await sql<[Look]>`
       with running as (
         select l.*, e.stage from plenum.long_vote l left join plenum.election e using (meeting_id)
-        where l.phase in ('waiting', 'open', 'collecting', 'counting') and coalesce(e.stage not in ('shuffling', 'decrypting'), true))
+        where l.phase in ('waiting', 'open', 'collecting', 'counting', 'counted') and coalesce(e.stage not in ('shuffling', 'decrypting'), true))
       select exists (select from plenum.association) "isOwn",
         (select ${instantOf(sql, sql`seen_at`)} from plenum.long_clock
           where seen_at < now() - make_interval(secs => ${silence})) "silentSince",
@@ -125,7 +126,7 @@ export class VoteClock {
         exists (select from running where phase = 'open' and until < now() + interval '1 minute') "isEndNear",
         coalesce((select json_agg(json_build_object('meeting', meeting_id, 'phase', phase) order by until)
           from running l join membership_meeting m on m.id = l.meeting_id
-          where phase = 'counting'
+          where phase = 'counting' or (phase = 'counted' and held_until <= now())
             or (phase = 'collecting' and until + (terms ->> 'paperDays')::int * interval '24 hours' <= now())
             or (phase = 'open' and (has_news or until <= now() - make_interval(secs => ${graceSeconds})))
             or (phase = 'waiting' and ${openingTime(sql)} <= now()
@@ -156,6 +157,7 @@ export class VoteClock {
         if (this.#isClosed) return
         if (phase === 'counting') await finishVote({ ...this.#deps, retry: this.#retry }, meeting)
         else if (phase === 'minutes') await this.#retry(() => sql.begin((tx) => listDecisions(tx, meeting)))
+        else if (phase === 'counted') await this.#change(meeting, announce)
         else if (phase === 'tellers') await this.#change(meeting, (tx) => watchTellers(tx, meeting))
         else if (phase === 'waiting') await this.#change(meeting, openIfDue)
         else await this.#change(meeting, (tx, vote) => closeIfDue(tx, vote, pause))

@@ -13,25 +13,29 @@ import { countLongVote } from './count.ts'
 import { writeLinkLog } from './lines.ts'
 import { mailResult } from './mails.ts'
 import { lockVote } from './read.ts'
-import { completion } from './phases.ts'
+import { completion, holding } from './phases.ts'
 import { takeStep } from './steps.ts'
+import { endRecord } from './result/announce.ts'
 
 export type FinishDeps = Readonly<{ sql: Sql; retry: Retry; signer: Signer | null; log: Log }>
 
-/** Counts a closed vote and signs its minutes. After a crash it goes on where it was. */
+/** Counts a closed vote and signs its minutes, unless its result is held. After a crash it goes on where it was. */
 export async function finishVote({ sql, retry, signer, log }: FinishDeps, meeting: number): Promise<void> {
   if (!(await countElection({ sql, retry }, meeting))) return
   const isClosed = await retry(() =>
     sql.begin(async (tx) => {
-      if ((await lockVote(tx, meeting))?.phase !== 'counting') return false
+      const vote = await lockVote(tx, meeting)
+      if (vote?.phase !== 'counting') return false
       const open =
         await tx`select from membership_meeting where id = ${meeting} and state = ${codeOf('open')}`
       if (open.count === 0) return true
       await writeLinkLog(tx, meeting)
-      await countLongVote(tx, meeting, await readDecrypted(tx, meeting))
-      // A meeting that is only finished would be given a room.
-      await tx`update membership_meeting set state = ${codeOf('closed')} where id = ${meeting}`
-      return true
+      const decrypted = await readDecrypted(tx, meeting)
+      await countLongVote(tx, meeting, decrypted)
+      // A count that was given up has no result to hold.
+      const hold = decrypted?.result === null ? null : holding(vote)
+      await (hold ? takeStep(tx, vote, hold) : endRecord(tx, meeting))
+      return !hold
     }),
   )
   if (!isClosed) return

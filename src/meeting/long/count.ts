@@ -45,7 +45,7 @@ export type Decrypted = Readonly<{
 
 type Counting = Readonly<{ tx: TransactionSql; vote: Vote; roll: Roll; chairs: readonly Chair[] }>
 
-/** Stores each question of a closed vote as a poll with its outcome, and finishes the meeting. */
+/** Stores each question of a closed vote as a poll with its outcome. */
 export async function countLongVote(tx: TransactionSql, meeting: number, secret?: Decrypted): Promise<void> {
   const vote = await readVote(tx, meeting)
   if (!vote) return
@@ -68,7 +68,6 @@ export async function countLongVote(tx: TransactionSql, meeting: number, secret?
     update plenum.poll o set opened_at = l.opened_at, closes_at = l.until, ended_at = l.closed_at
     from plenum.long_vote l where l.meeting_id = ${meeting} and o.meeting_id = ${meeting}`
   await tx`update plenum.item set state = 'done' where meeting_id = ${meeting} and state = 'planned'`
-  await writeChange(tx, meeting, { lines: [systemLine('finished')], state: { from: 'open', to: 'finished' } })
 }
 
 /** The turnout in shares is kept only if it is asked for: it could show who has voted. */

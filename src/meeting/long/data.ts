@@ -1,7 +1,7 @@
 // Votes in writing: those of a long vote, which has no sitting, and those cast before a meeting
 // (docs/clients/long-votes.md). Pages import this file, so it must import nothing server-only.
 
-import type { Incident } from '../../secretariat/incident-kinds.ts'
+import type { Incident, Succession } from '../../secretariat/incident-kinds.ts'
 import { maxVoteDays } from '../../secretariat/limits.ts'
 import type {
   Census,
@@ -18,6 +18,7 @@ import type { DeskElection, KeyPlan, MemberElection } from './secret/data.ts'
 import type { MemberId } from '../model/member.ts'
 import { plain } from '../model/search-text.ts'
 import type { Decimal } from '../voting/data.ts'
+import type { Passing } from '../../secretariat/seats.ts'
 
 /** A time in ISO 8601, in UTC. */
 export type Instant = string
@@ -98,9 +99,18 @@ export const longLimits = {
  * `draft`: the clock does not open it, and members see no questions. `waiting`: it opens at its time. `interrupted`: an
  * incident holds it, and an officer has to choose between counting and extending. `counting`: it is closed,
  * and its minutes are not signed yet. A secret vote waits for its tellers in this phase. `collecting`: its time is up, and
- * officers still enter the paper that came in time.
+ * officers still enter the paper that came in time. `counted`: the terms hold its result. The announcement takes it back to
+ * `counting` until its minutes are signed.
  */
-export type Phase = 'draft' | 'waiting' | 'open' | 'collecting' | 'interrupted' | 'counting' | 'over'
+export type Phase =
+  | 'draft'
+  | 'waiting'
+  | 'open'
+  | 'collecting'
+  | 'interrupted'
+  | 'counting'
+  | 'counted'
+  | 'over'
 
 /** How a long vote has ended: at its time, once it was decided, or by an officer and without a count. */
 export type Ending = 'time' | 'decided' | 'calledOff'
@@ -187,8 +197,17 @@ export type StoredAnswer = {
   tag?: string
 }
 
-/** What a question has come to. `poll` is its id in the minutes. */
-export type WrittenResult = { item: number; poll: number; outcome: Outcome; census: Census }
+/** What a question has come to. `poll` is its id in the minutes. `passings` is set if winners were passed over since. */
+export type WrittenResult = {
+  item: number
+  poll: number
+  outcome: Outcome
+  census: Census
+  passings?: Passing[]
+}
+
+/** What passing over a name would do. `byLot`: a lot will settle the tie. `seen` goes into the request. */
+export type Successor = Succession & { byLot: boolean; seen: number }
 
 export type Attachment = { id: number; item: number | null; name: string; bytes: number }
 
@@ -216,7 +235,9 @@ export type VoteHead = {
   comments?: Comment[]
   /** The elections of a long vote that are not among its questions, because nobody stood. */
   vacancies: { item: number; label: string; title: string; seats: number }[]
-  /** Set once a long vote is over. */
+  /** Set from the count on, if the terms hold the result: when it is announced at the latest. */
+  heldUntil?: Instant
+  /** Set once a long vote is over, and for officers once it is counted. */
   results: WrittenResult[] | null
   /** The reason, if an officer has called the vote off. */
   calledOff: string | null
@@ -321,6 +342,10 @@ export type DeskData = VoteHead & {
   departed: { id: MemberId; name: string }[]
   /** Set before a meeting: the versions of its form, the present one first. A paper's `form` names a `code`. */
   forms?: { code: string; questions: WrittenQuestion[] }[]
+  /** The meetings with an item that reports this vote. */
+  reports: { meeting: number; title: string; label: string }[]
+  /** Set in the answer of `vote.successor`. */
+  successor?: Successor
   incidents: Incident[]
   /** Those of them that hold the count. */
   holds: Incident[]
@@ -378,6 +403,16 @@ export const voteFaults = {
   noSuchCandidate: [422, 'That is no candidate in this election'],
   questionChanged: [409, 'That question has changed since it was read'],
   whichForm: [409, 'The form has several versions: say which one this paper names'],
+  notCounted: [409, 'The count is not finished'],
+  noSeat: [409, 'That name holds no seat in this election, and is not tied for one'],
+  seatsChanged: [409, 'The seats have changed since they were read, or another name was passed over last'],
+  noSupplement: [
+    409,
+    'The minutes take no supplement: the server lacks their key, or they are missing or full',
+  ],
+  notOrganiser: [403, 'Only organisers may do this'],
+  noComingMeeting: [409, 'That is no meeting, or it has begun'],
+  nothingToReport: [409, 'The item under way names no vote with valid minutes'],
   notInterrupted: [409, 'The vote was not interrupted'],
   needsNewEnd: [409, 'The vote opened too late, and needs a new end'],
   needsReason: [422, 'Counting in spite of this incident needs a reason'],

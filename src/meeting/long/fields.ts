@@ -10,6 +10,7 @@ import { fault, invalid, missing } from '../model/rejections.ts'
 import { MarksField } from '../voting/marks-field.ts'
 import { groupLimits } from '../../secretariat/group-data.ts'
 import { type EntryAct, entryActs, longLimits } from './data.ts'
+import { ProposalFields } from '../parts/agenda/protocol.ts'
 
 const text = (field: string, max: number) =>
   v.pipe(textField(invalid(field)), v.transform(withoutDirections), v.trim(), atMost(max))
@@ -68,6 +69,24 @@ export const WithdrawalFields = v.object({
   answer: v.number(),
   stands: v.optional(v.boolean(), false),
   reason,
+})
+
+export const SuccessorFields = v.object({
+  item,
+  name: v.pipe(v.string(invalid('name')), v.transform(withoutDirections)),
+})
+export const ReinstateFields = v.object({
+  ...SuccessorFields.entries,
+  reason,
+  seen: v.optional(v.number(invalid('seen'))),
+})
+export const PassOverFields = v.object({
+  ...ReinstateFields.entries,
+  cause: v.picklist(['declined', 'ineligible'], invalid('cause')),
+})
+export const ReportFields = v.object({
+  meeting: idField(invalid('meeting')),
+  title: ProposalFields.entries.title,
 })
 
 export const ElectorFields = v.object({

@@ -18,7 +18,7 @@ export type Server = Omit<Parameters<typeof welcomeFrame>[2], 'now'>
 
 const states: Readonly<Record<Phase, MeetingState>> = {
   ...{ draft: 'pending', waiting: 'pending', open: 'open' },
-  ...{ collecting: 'open', interrupted: 'open', counting: 'open', over: 'finished' },
+  ...{ collecting: 'open', interrupted: 'open', counting: 'open', counted: 'open', over: 'finished' },
 }
 
 function pollFrames({ phase, questions, results, now, until, terms }: VoteData, format: Format): Buffer[] {

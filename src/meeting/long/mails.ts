@@ -1,7 +1,7 @@
 // What the mails of a written vote tell. The association door words and sends them.
 
 import type { ISql } from 'postgres'
-import { readIncidents } from '../../secretariat/incidents.ts'
+import { readIncidents, readSeatChanges } from '../../secretariat/incidents.ts'
 import { askForMail, type ToldAnswer, type ToldResult } from '../../secretariat/post.ts'
 import type { Choice, Outcome } from '../assembly/data.ts'
 import type { MemberId } from '../model/member.ts'
@@ -12,6 +12,7 @@ import type { Question } from './questions.ts'
 import { readVote, type Vote } from './read.ts'
 import { reasonsFor } from '../voting/reasons.ts'
 import { shownOutcome } from '../voting/withheld.ts'
+import { holdersOf, type Passing, passingsOn } from '../../secretariat/seats.ts'
 
 function marksOf({ terms: { answers, election } }: Question, choice: Choice): ToldAnswer['marks'] {
   if (typeof choice === 'number') return [{ answer: answers[choice] ?? '', mark: 'chosen' }]
@@ -50,7 +51,7 @@ export async function mailReceipt(
 }
 
 /** Heads alone would mislead where shares decide, so the numbers are then left to the page. */
-function resultOf({ item, terms }: Question, outcome: Outcome): ToldResult {
+function resultOf({ item, terms }: Question, outcome: Outcome, passings: Passing[]): ToldResult {
   const verdict = verdictOf(terms, outcome)
   const votes =
     terms.kind === 'motion' && !outcome.shares ? ([outcome.yes, outcome.no, outcome.abstain] as const) : null
@@ -58,7 +59,7 @@ function resultOf({ item, terms }: Question, outcome: Outcome): ToldResult {
   if (verdict.type === 'chosen') return { item, verdict: 'chosen', names: [named(verdict.answer)], votes }
   if (verdict.type !== 'elected' && verdict.type !== 'bloc')
     return { item, verdict: lacksTurnout(outcome) ? 'none' : verdict.type, names: [], votes }
-  const names = verdict.type === 'bloc' ? verdict.elected : verdict.names.map(named)
+  const names = verdict.type === 'bloc' ? verdict.elected : holdersOf(terms.answers, outcome, passings)
   return { item, verdict: names.length > 0 ? 'elected' : outcome.tied ? 'tied' : 'nobody', names, votes }
 }
 
@@ -71,6 +72,7 @@ export async function mailResult(tx: ISql, { meeting, questions, calledOff }: Vo
     select i.id item, i.label, i.title, i.draft #> '{election,seats}' seats, o.outcome
     from plenum.item i left join plenum.poll o on o.meeting_id = i.meeting_id and o.item_id = i.id
     where i.meeting_id = ${meeting} and i.draft is not null order by i.position`
+  const changes = await readSeatChanges(tx, meeting)
   const results = items.map(({ item, outcome, seats, ...vacancy }): ToldResult => {
     const question = questions.find((one) => one.item === item)
     const undecided = { item, verdict: 'none', names: [], votes: null }
@@ -82,7 +84,11 @@ export async function mailResult(tx: ISql, { meeting, questions, calledOff }: Vo
         reasons: [{ type: 'nobodyStood', values: { seats } }],
       }
     if (!outcome) return undecided
-    return { ...resultOf(question, outcome), reasons: reasonsFor(question.terms, shownOutcome(outcome)) }
+    const passings = passingsOn(item, changes)
+    return {
+      ...resultOf(question, outcome, passings),
+      reasons: reasonsFor({ ...question.terms, passings }, shownOutcome(outcome)),
+    }
   })
   const [abandoned] = await readIncidents(tx, meeting, 'abandoned')
   await askForMail(tx, meeting, 'all', { kind: 'result', results, abandoned })

@@ -9,14 +9,15 @@ import type { Happening, Incident } from '../../secretariat/incident-kinds.ts'
 import { refused } from './refused.ts'
 import type { Stage } from './secret/data.ts'
 
-export type State = Pick<VoteHead, 'phase' | 'now' | 'opens' | 'until' | 'calledOff'> & {
-  terms?: Pick<VoteHead['terms'], 'paperDays'>
+export type State = Pick<VoteHead, 'phase' | 'now' | 'opens' | 'until' | 'calledOff' | 'heldUntil'> & {
+  terms?: Pick<VoteHead['terms'], 'paperDays' | 'holdDays'>
 }
 
 /** What changes, what the minutes say of it, and who is told. `ending` closes the vote. */
 export type Step = Readonly<{
   phase?: Phase
   until?: Instant
+  heldUntil?: Instant
   ending?: Ending
   /** Set if nothing of a secret vote may be decrypted any more. */
   dropsKeys?: true
@@ -124,6 +125,23 @@ export const closingUnlessHeld = (holds: readonly Incident[]): Step =>
 export function closingOnTime(vote: State, holds: readonly Incident[] = []): Step | null {
   if (!isDueToClose(vote)) return null
   return vote.terms?.paperDays && holds.length === 0 ? waitingForPaper(vote) : closingUnlessHeld(holds)
+}
+
+/** Holds the result that has just been counted, if the terms say so. */
+export function holding({ terms, now, calledOff }: State): Step | null {
+  if (!terms?.holdDays || calledOff !== null) return null
+  const heldUntil = new Date(Date.parse(now) + terms.holdDays * dayMs).toISOString()
+  return { phase: 'counted', heldUntil, incident: { type: 'counted', until: heldUntil } }
+}
+
+export function announcement({ phase, heldUntil }: State, by?: string): Step | null {
+  if (phase === 'counted')
+    return {
+      phase: 'counting',
+      incident: by === undefined ? { type: 'announcedByClock' } : { type: 'announced', by },
+    }
+  if (phase !== 'over' && !heldUntil) throw refused('notCounted')
+  return null
 }
 
 /** Ends a vote that is counted. */

@@ -56,7 +56,7 @@ export async function readVote(sql: ISql, meeting: number): Promise<Vote | null>
       coalesce(plenum.known_zone(d.timezone), current_setting('timezone')) "zone",
       y.roll_fixed_at is not null "isFixed", ${instantOf(sql, sql`clock_timestamp()`)} "now",
       ${instantOf(sql, sql`coalesce(l.opened_at, ${openingTime(sql)})`)} opens, ${instantOf(sql, sql`l.until`)} "until",
-      ${instantOf(sql, sql`l.nominations_until`)} "nominationsUntil",
+      ${instantOf(sql, sql`l.nominations_until`)} "nominationsUntil", ${instantOf(sql, sql`l.held_until`)} "heldUntil",
       case when l.ending = 'calledOff' then (select incident ->> 'reason' from plenum.long_incident
         where meeting_id = m.id and incident ->> 'type' = 'calledOff') end "calledOff",
       coalesce((select json_agg(json_build_object('item', i.id, 'label', i.label, 'text', i.text, 'draft', i.draft,
@@ -66,9 +66,10 @@ export async function readVote(sql: ISql, meeting: number): Promise<Vote | null>
       join plenum.assembly y using (meeting_id) join plenum.details d using (meeting_id)
     where l.meeting_id = ${meeting}`
   if (!row) return null
-  const { items, terms, title, ...vote } = row
+  const { items, terms, title, heldUntil, ...vote } = row
   return {
     ...vote,
+    ...(heldUntil && { heldUntil }),
     title: withoutDirections(title),
     chair: terms && followsLaw(terms) ? null : vote.chair,
     terms: terms ?? usualTerms,
@@ -85,7 +86,7 @@ export async function lockVote(tx: ISql, meeting: number): Promise<Vote | null> 
 /** Looks without waiting for the lock, which a count holds for seconds. */
 export async function isClosed(sql: ISql, meeting: number): Promise<boolean> {
   const closed =
-    await sql`select from plenum.long_vote where meeting_id = ${meeting} and phase in ('counting', 'over')`
+    await sql`select from plenum.long_vote where meeting_id = ${meeting} and phase in ('counting', 'counted', 'over')`
   return closed.count > 0
 }
 

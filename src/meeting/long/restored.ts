@@ -20,7 +20,8 @@ const words = {
   collecting: 'a vote that waited for paper answers',
   interrupted: 'a vote that waited for an officer',
   counting: 'a vote that was being counted',
-  counted: 'a vote whose result was not sent yet',
+  counted: 'a vote whose result was held',
+  unsent: 'a vote whose result was not sent yet',
   keyless: "a secret vote that can never be counted, as its key is only in the operator's backups",
   advance: 'a meeting with votes in advance',
   sitting: 'a meeting that was under way, or due since',
@@ -38,7 +39,7 @@ type Found = {
 async function findUnfinished(sql: ISql, since: Instant): Promise<Found[]> {
   const rows = await sql<Omit<Found, 'isSecret'>[]>`
     select m.id meeting, m.name title, coalesce(l.until <= now(), false) "hasEnded",
-      case when m.state > ${codeOf('open')} then 'counted' when l.phase is not null then l.phase
+      case when m.state > ${codeOf('open')} then 'unsent' when l.phase is not null then l.phase
         when m.state = ${codeOf('open')} then 'sitting' when jsonb_typeof(y.rules -> 'advance') = 'object' then 'advance'
         -- A meeting may open hours after its time.
         when m.dateandtime between ${since}::text::timestamptz - interval '12 hours' and now() then 'sitting'
@@ -67,7 +68,8 @@ export async function describeUnfinished(sql: ISql, since: Instant): Promise<Unf
 
 function incidentOf({ state, hasEnded, isSecret }: Found, span: Span): Happening | null {
   // The facts of a counted vote are sealed in the backup, so its minutes come out the same.
-  if (state === 'coming' || state === 'counted') return null
+  if (state === 'coming' || state === 'unsent') return null
+  if (state === 'counted') return { type: 'restoredResult', ...span }
   if (state === 'draft') return { type: 'restoredDraft', ...span }
   if (state === 'sitting') return { type: 'restoredMeeting', ...span }
   const stood = state === 'counting' || state === 'keyless' ? state : hasEnded ? 'ended' : 'running'

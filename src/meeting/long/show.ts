@@ -11,7 +11,7 @@ import { shownOutcome } from '../voting/withheld.ts'
 import { readAnswers } from './cast.ts'
 import type { DeskData, VoteData, VoteHead, Voter } from './data.ts'
 import { holdsAmong } from '../../secretariat/incident-kinds.ts'
-import { readIncidents, readNotices, readUntold } from '../../secretariat/incidents.ts'
+import { readIncidents, readNotices, readUntold, readSeatChanges } from '../../secretariat/incidents.ts'
 import { readLedger, readRoll } from './ledger.ts'
 import { requireReady } from './open.ts'
 import { readComments } from './participation/comments.ts'
@@ -26,6 +26,8 @@ import { readCandidacies } from './nominations.ts'
 import { hasCastingRule } from './presets.ts'
 import { chairsOfVote } from '../store/long-facts.ts'
 import { readForms } from './advance/forms.ts'
+import { passingsOn } from '../../secretariat/seats.ts'
+import { readReports } from './result/report.ts'
 
 const electionOf = async (sql: ISql, { meeting, terms }: Vote): Promise<Election | null> =>
   terms.names === 'secret' ? await readElection(sql, meeting) : null
@@ -52,6 +54,7 @@ async function shownQuestions(sql: ISql, vote: Vote, viewer: Viewer): Promise<Vo
 }
 
 async function headOf(sql: ISql, vote: Vote, viewer: Viewer): Promise<VoteHead> {
+  const withResults = vote.phase === 'over' || (viewer === 'officer' && vote.heldUntil !== undefined)
   const { rules: _rules, isFixed: _isFixed, questions: _questions, chair, ...head } = vote
   const presiding = chair === null ? null : await findElector(sql, vote, chair)
   const [{ papers, vacancies, results }] = await sql<[Pick<VoteHead, 'papers' | 'vacancies' | 'results'>]>`
@@ -60,10 +63,11 @@ async function headOf(sql: ISql, vote: Vote, viewer: Viewer): Promise<VoteHead> 
       coalesce((select json_agg(json_build_object('item', id, 'label', label, 'title', title,
           'seats', draft #> '{election,seats}') order by position)
         from plenum.item where meeting_id = ${vote.meeting} and state = 'withdrawn' and ${vote.kind === 'long'}), '[]') vacancies,
-      case when ${vote.kind === 'long' && vote.phase === 'over'} then coalesce((
+      case when ${vote.kind === 'long' && withResults} then coalesce((
         select json_agg(json_build_object('item', item_id, 'poll', id, 'outcome', outcome,
           'census', census #- '{class,members}') order by id)
         from plenum.poll where meeting_id = ${vote.meeting} and outcome is not null), '[]') end results`
+  const changes = results ? await readSeatChanges(sql, vote.meeting) : []
   return {
     ...head,
     ...(presiding && { presiding: { member: presiding.id, name: presiding.name } }),
@@ -71,7 +75,12 @@ async function headOf(sql: ISql, vote: Vote, viewer: Viewer): Promise<VoteHead> 
     ...(vote.terms.hasComments && vote.isFixed && { comments: await readComments(sql, vote.meeting) }),
     papers,
     vacancies,
-    results: results && results.map((result) => ({ ...result, outcome: shownOutcome(result.outcome) })),
+    results:
+      results &&
+      results.map((result) => {
+        const passings = passingsOn(result.item, changes)
+        return { ...result, outcome: shownOutcome(result.outcome), ...(passings.length > 0 && { passings }) }
+      }),
   }
 }
 
@@ -91,7 +100,9 @@ export async function showVote(
     ...(await headOf(sql, vote, id)),
     ...(election && { secret: await showToMember(sql, vote, election, id) }),
     ...(vote.phase === 'draft' && !isPreview && !admin && { text: '', questions: [], papers: [] }),
-    notices: await readNotices(sql, vote.meeting, id),
+    notices: (await readNotices(sql, vote.meeting, id)).filter(
+      (one) => vote.phase === 'over' || !('isHeld' in one),
+    ),
     candidacies: await readCandidacies(sql, vote, id),
     you: {
       id,
@@ -159,6 +170,7 @@ export async function showDesk(tx: TransactionSql, vote: Vote): Promise<DeskData
     ...(election && { secret: await showToOfficer(tx, vote, election) }),
     ...{ rules, plan, voters: voters.map(named), unlisted: unlisted.map(named) },
     incidents,
+    reports: await readReports(tx, meeting),
     ...(forms.length > 0 && { forms }),
     holds: vote.kind === 'long' ? holdsAmong(incidents, vote) : [],
     struck: await readStruck(tx, vote),

@@ -18,10 +18,12 @@ export async function enterPhase(tx: ISql, meeting: number, phase: Phase, until?
 /** Stores what phases.ts has decided. The caller holds the vote's lock. */
 export async function takeStep(tx: ISql, vote: Vote, step: Step | null): Promise<void> {
   const { meeting } = vote
-  const { phase, until, ending, dropsKeys, incident, mail } = step ?? {}
+  const { phase, until, heldUntil, ending, dropsKeys, incident, mail } = step ?? {}
   // Every way to the count leads through here, and no officer's reason allows this one.
   if (ending && !dropsKeys && (await readShortfall(tx, vote))) throw refused('tooFewBallots')
   if (phase) await enterPhase(tx, meeting, phase, until)
+  if (heldUntil)
+    await tx`update plenum.long_vote set held_until = ${heldUntil}::text::timestamptz where meeting_id = ${meeting}`
   if (ending) {
     if (ending !== 'calledOff') await recordUninvited(tx, meeting)
     await tx`

@@ -29,7 +29,11 @@ function byChair({ ledger, roles, census, casting }: Answered, chairs: readonly 
 }
 
 /** A ranked count cannot go on without a lot. In other elections one is drawn only where the rules know it. */
-const drawsLots = ({ majority }: Question, { method }: Election, { majorities }: Rules): boolean =>
+export const drawsLots = (
+  { majority }: Pick<Question, 'majority'>,
+  { method }: Election,
+  { majorities }: Rules,
+): boolean =>
   isRanked(method) ||
   [majority, majorities['persons'] ?? majorities['ordinary']].some((one) => one?.tie === 'lot')
 

@@ -13,9 +13,10 @@ import { electByRanks, pilesOf } from '../voting/ranked-count.ts'
 import { isRanked } from '../voting/ranks.ts'
 import type { Read } from '../model/secret.ts'
 import { checkExtract, type Extract } from './extract.ts'
-import type { MinutesCheck, MinutesFacts } from './facts.ts'
+import type { MinutesCheck, MinutesFacts, Minutes } from './facts.ts'
 import { hashOfKey } from './hashes.ts'
 import { checkMinutes, isNewer } from './verify.ts'
+import { withReports } from './versions.ts'
 
 /** What somebody has kept: a ballot's code, a digest, and the beginning of a key's hash. */
 export type Kept = Readonly<{ code: string | null; digest: string | null; key: string | null }>
@@ -57,7 +58,8 @@ async function check({ text, json }: JsonFile, { code, digest, key }: Kept): Pro
   const minutes = await checkMinutes(json, digest, key)
   if (minutes) {
     if (minutes.some(({ check }) => check === 'form')) return { checks: minutes }
-    const { facts } = json as { facts: MinutesFacts }
+    const file = json as Pick<Minutes, 'facts' | 'notes'>
+    const facts = holds({ checks: minutes }) ? withReports(file.facts, file.notes) : file.facts
     if (code === null) return { checks: minutes, facts }
     const lists = await Promise.all(
       facts.polls.map(({ ballots }) => checkBallots(JSON.stringify(ballots ?? null))),

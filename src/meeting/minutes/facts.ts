@@ -10,6 +10,7 @@ import type { Backing, Ending, LongTerms } from '../long/data.ts'
 import type { Incident } from '../../secretariat/incident-kinds.ts'
 import type { Pooled } from '../voting/pooled.ts'
 import type { HallFacts, Namesake, Way } from '../parts/hall/data.ts'
+import type { SeatChange } from '../../secretariat/seats.ts'
 
 /** Somebody who attended. `isEntitled` means that they are on the roll. */
 export type Attendee = {
@@ -206,7 +207,9 @@ export type Report = { item: number; text: string }
 
 /** A note that was added to the minutes afterwards. */
 export type Note = {
-  kind: 'correction' | 'approval' | 'writeup'
+  kind: 'correction' | 'approval' | 'writeup' | 'supplement'
+  /** Only a supplement has this: a change to the seats of a long vote. */
+  incident?: SeatChange
   /** Only a write-up has these: the reports that it changes, and the code of the version that it replaces. */
   reports?: Report[]
   replaces?: string

@@ -56,6 +56,7 @@ const sinceFourth: readonly ((facts: Content) => boolean)[] = [
   ({ long }) =>
     long?.nominations?.items.some(({ nominees }) => nominees.some((one) => one.proposer ?? one.seconders)) ===
     true,
+  ({ long }) => long?.terms.holdDays !== undefined,
   ({ long }) => long?.terms.leastBallots !== undefined,
   ({ long }) => long?.nominations?.items.some(({ emptySeats }) => emptySeats) === true,
   ({ incidents }) => incidents !== undefined,
@@ -76,4 +77,8 @@ export const fileFormat = (
   { format }: Pick<MinutesFacts, 'format'>,
   notes: readonly Pick<Note, 'kind'>[],
 ): MinutesFacts['format'] =>
-  notes.some(isWriteUp) && format !== 'plenum-minutes-4' ? 'plenum-minutes-3' : format
+  notes.some(({ kind }) => kind === 'supplement')
+    ? 'plenum-minutes-4'
+    : notes.some(isWriteUp) && format !== 'plenum-minutes-4'
+      ? 'plenum-minutes-3'
+      : format

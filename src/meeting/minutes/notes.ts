@@ -10,9 +10,20 @@ export const noteText = (
   before: string | null,
   note: Omit<Note, 'key' | 'signature'>,
 ): string => {
-  const { kind, name, text, added, reports, replaces } = note
+  const { kind, name, text, added, reports, replaces, incident } = note
   const previous = before === null ? null : sha256(before)
-  return canonical({ format: 'plenum-note-1', minutes, previous, kind, name, text, added, reports, replaces })
+  return canonical({
+    format: 'plenum-note-1',
+    minutes,
+    previous,
+    kind,
+    name,
+    text,
+    added,
+    reports,
+    replaces,
+    incident,
+  })
 }
 
 /** The `noteText` of each note, chained to the one before it. */

@@ -28,6 +28,7 @@ import { typedWeight, millionths } from '../../counting/shares.ts'
 import { sum } from '../../counting/decimal.ts'
 import { lacksTurnout, verdictOf } from '../voting/verdict.ts'
 import { isNameless } from '../voting/secrecy.ts'
+import { checkSeats } from './seats.ts'
 
 type Decision = Exclude<MinutesPoll['decision'], undefined>
 
@@ -52,7 +53,8 @@ export async function recount(poll: MinutesPoll, facts: MinutesFacts): Promise<M
     return [found(false, 'the votes in advance are not those of who has voted so')]
   const by = async (ties: Ties): Promise<Outcome[]> =>
     await inSteps(() => outcomesOf(poll, decision, outcome, { ...weighed, ties, facts }), pause)
-  const outcomes = await by(poll.standing ? 'deciding' : 'level')
+  const stored = await by(poll.standing ? 'deciding' : 'level')
+  const outcomes = stored.map(shownOutcome)
   const isRight = poll.standing
     ? isSame(outcomes, [...(poll.superseded ?? []), outcome])
     : isSame(outcomes.at(-1), outcome)
@@ -60,6 +62,8 @@ export async function recount(poll: MinutesPoll, facts: MinutesFacts): Promise<M
   const { annulled } = poll
   const elects = outcome.carried && decision.bloc?.map((name) => printable(name)).join(', ')
   const verdict = verdictText(answers, decision, outcome) + (elects ? `; elected: ${elects}` : '')
+  const counted = { ...decision, answers, outcome: stored.at(-1) ?? outcome }
+  const seats = await inSteps(() => checkSeats(counted, poll.item, facts.long?.incidents ?? []), pause)
   const isOldTie = !poll.standing && outcomes[0]?.tied !== (await by('deciding'))[0]?.tied
   return [
     found(
@@ -68,6 +72,7 @@ export async function recount(poll: MinutesPoll, facts: MinutesFacts): Promise<M
         ? `annulled by ${printable(annulled.by)} (${printable(annulled.reason)}); it was counted, and had been ${verdict}`
         : `counted, and ${verdict}`,
     ),
+    ...(seats ? [found(...seats)] : []),
     ...(isOldTie
       ? [found(null, 'held under the rule of plenum-minutes-1 on ties: equal votes are one')]
       : []),
@@ -198,14 +203,14 @@ function outcomesOf(
     const isAllowed =
       tiebreak?.by === majority?.tie && ['yes', 'no'].includes(roles?.[tiebreak?.answer ?? -1] ?? '')
     const broken = tiebreak && first.tied && isAllowed ? [breakTie(first, decision, tiebreak)] : []
-    return [first, ...broken].map(shownOutcome)
+    return [first, ...broken]
   }
   let last = first
   const outcomes = [last]
   for (const name of elected?.ranked ? lotsIn(elected.ranked) : (elected?.drawn ?? []))
     if (last.tied && last.election?.runOff.includes(name))
       outcomes.push((last = drawFor(last, election, name)))
-  return outcomes.map(shownOutcome)
+  return outcomes
 }
 
 /** What the count alone has come to. */

@@ -11,8 +11,9 @@ import { forgedNote } from './notes.ts'
 import { checkPapers } from './papers.ts'
 import { checkSecret, recount } from './recount.ts'
 import { checkSeals } from './seals.ts'
-import { faultOfVersions, isWriteUp, newestCode, versionCodes } from './versions.ts'
+import { faultOfVersions, isWriteUp, newestCode, versionCodes, withReports } from './versions.ts'
 import { canonical, hashOfKey, isSignedBy, sha256 } from './hashes.ts'
+import { isSeatChange, type SeatChange } from '../../secretariat/seats.ts'
 
 const format = v.picklist(formats)
 const text = v.nullable(v.string())
@@ -36,6 +37,11 @@ const MinutesFields = v.strictObject({
   notes: v.array(
     v.variant('kind', [
       v.strictObject({ ...noteFields, kind: v.picklist(['correction', 'approval']) }),
+      v.strictObject({
+        ...noteFields,
+        kind: v.literal('supplement'),
+        incident: v.custom<SeatChange>((one) => Boolean(one) && isSeatChange(one as SeatChange)),
+      }),
       v.strictObject({
         ...{ ...noteFields, kind: v.literal('writeup'), replaces: v.string() },
         reports: v.array(v.strictObject({ item: id, text: v.string() })),
@@ -82,7 +88,14 @@ export async function checkMinutes(
   try {
     const agreement = compare(facts, minutes.lines)
     checks.push(...checkVersions(facts, minutes), ...checkFacts(facts, minutes, agreement))
-    for (const poll of facts.polls) checks.push(...(await recount(poll, facts)))
+    const whole = withReports(facts, minutes.notes)
+    for (const poll of facts.polls) checks.push(...(await recount(poll, whole)))
+    for (const one of whole.long?.incidents ?? [])
+      if (
+        isSeatChange(one) &&
+        !facts.polls.some(({ item, decision }) => item === one.item && decision?.outcome)
+      )
+        checks.push({ check: 'votes', ok: false, text: 'Somebody is passed over who is in no election' })
     const said = minutes.lines.flatMap(({ sender, text }) => (sender === null ? [text] : []))
     for (const poll of facts.polls) if (poll.ballots) checks.push(await checkSecret(poll, facts, said))
     checks.push(...checkGuestHolders(facts), ...checkPapers(facts))

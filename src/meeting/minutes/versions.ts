@@ -22,11 +22,13 @@ export const newestCode = (minutes: string, notes: readonly Note[]): string =>
 export const writtenUp = (notes: readonly Note[]): Map<number, string> =>
   new Map(notes.flatMap(({ reports = [] }) => reports.map(({ item, text }) => [item, text] as const)))
 
-/** The facts with the reports as they were written up. These are for reading: no signature covers them. */
+/** The facts with the reports as they were written up, and with the supplements. These are for reading: no signature covers them. */
 export function withReports(facts: MinutesFacts, notes: readonly Note[]): MinutesFacts {
   const texts = writtenUp(notes)
+  const later = notes.flatMap(({ incident, added }) => (incident ? [{ ...incident, at: added }] : []))
   return {
     ...facts,
+    ...(facts.long && { long: { ...facts.long, incidents: [...facts.long.incidents, ...later] } }),
     items: facts.items.map((item) => ({ ...item, notes: texts.get(item.id) ?? item.notes })),
   }
 }

@@ -9,7 +9,7 @@ import type { Credential } from '../commands/attendance.ts'
 import { moment } from './record.ts'
 
 export async function readNotes(sql: ISql, meeting: number, version: number): Promise<Note[]> {
-  const rows = await sql<(Note & { written: Pick<Note, 'reports' | 'replaces'> | null })[]>`
+  const rows = await sql<(Note & { written: Pick<Note, 'reports' | 'replaces' | 'incident'> | null })[]>`
     select kind, name, text, added, key, signature, written from plenum.minutes_note
     where meeting_id = ${meeting} and version = ${version} order by id`
   return rows.map(({ written, ...note }) => ({ ...note, ...written }))
@@ -24,7 +24,7 @@ export async function hasApproved(
 ): Promise<boolean> {
   const [last] = await sql<Pick<Note, 'kind'>[]>`
     select kind from plenum.minutes_note
-    where meeting_id = ${meeting} and version = ${version} and (kind = 'correction' or member_id = ${member})
+    where meeting_id = ${meeting} and version = ${version} and (kind in ('correction', 'supplement') or member_id = ${member})
     order by id desc limit 1`
   return last?.kind === 'approval'
 }
@@ -35,6 +35,7 @@ type Added = Readonly<{
   text: string
   by: Pick<Credential, 'id' | 'name'>
   reports?: Report[]
+  incident?: Note['incident']
   /** The code of the version that the writer had before them, if it is known. */
   seen: string | undefined
 }>
@@ -58,9 +59,9 @@ export const addNote = (
   signer: Signer | null,
 ): Promise<'added' | Unadded> => retry(() => sql.begin((tx) => appendNote(tx, added, signer)))
 
-async function appendNote(
+export async function appendNote(
   tx: ISql,
-  { meeting, kind, text, by, reports, seen }: Added,
+  { meeting, kind, text, by, reports, incident, seen }: Added,
   signer: Signer | null,
 ): Promise<'added' | Unadded> {
   // The row lock serializes notes, because each refers to the previous one.
@@ -79,7 +80,7 @@ async function appendNote(
   if (seen !== undefined && seen !== replaces) return 'stale'
   if (reports && !hasRoom(notes, reports)) return 'full'
   const before = noteTexts(minutes, notes).at(-1) ?? null
-  const written = reports && { reports, replaces }
+  const written = reports ? { reports, replaces } : incident && { incident }
   const note = { kind, name: by.name, text, added, ...written }
   const own = newest.key === null ? null : signer
   const { key = null, signature = null } = own?.sign(noteText(minutes, before, note)) ?? {}

@@ -9,7 +9,7 @@ export const pilesOf = (choices: readonly (Choice | null)[]): Piles =>
 
 /** Counts a ranked election from its papers alone, as far as `lots` settle its ties. */
 export const electByRanks = (
-  election: Election & { method: RankedMethodName },
+  election: Election & { method: RankedMethodName; seated?: readonly number[] },
   names: number,
   piles: Piles,
   lots: readonly number[] = [],

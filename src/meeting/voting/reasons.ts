@@ -6,11 +6,14 @@ import type { ThresholdResult } from './data.ts'
 import { namesOn } from './marks.ts'
 import { lacksTurnout } from './verdict.ts'
 import { isByPoints, isRanked } from './ranks.ts'
+import { type Passing, passingReasons } from '../../secretariat/seats.ts'
 
 type Asked = Readonly<{
   kind?: string | undefined
   answers: readonly string[]
   election?: Election | undefined
+  /** The winners who were passed over after the count. */
+  passings?: readonly Passing[] | undefined
   /** Who is still to decide a tie. It is left out once nobody can. */
   awaited?: Majority['tie'] | undefined
 }>
@@ -29,6 +32,13 @@ export const thresholdReason = ({ by, yes, of, reach, limit, met }: ThresholdRes
 export function reasonsFor(asked: Asked, outcome: Outcome): Reason[] {
   if (outcome.assent) return []
   const explain = outcome.election ? electionReasons : majorityReasons
+  const elected = namesAt(asked, outcome.election?.elected ?? [])
+  if (asked.passings?.length)
+    return [
+      { type: 'firstCount', values: { n: elected.length }, names: elected },
+      ...reasonsFor({ ...asked, passings: [] }, outcome).filter(({ type }) => type !== 'empty'),
+      ...asked.passings.flatMap(passingReasons),
+    ]
   return [
     ...(lacksTurnout(outcome) ? quorumReasons(outcome) : explain(asked, outcome)),
     ...seatReasons(asked, outcome),

@@ -37,7 +37,7 @@ export function chooseForms(
     const { number, title } = headingOf(facts, item, t)
     return tick('item', item.id, markup`<span class="number">${number}</span> <bdi lang="">${title}</bdi>`)
   })
-  const elected = persons ? electedOf(facts) : []
+  const elected = persons ? electedOf(minutes) : []
   const withPersons =
     elected.length > 0 ? markup`<div class="apart">${tick('persons', 'yes', t('elected.with'))}</div>` : null
   const extract = markup`<form class="sheet" action="minutes.extract"><fieldset><legend>${t('choose.items')}</legend>

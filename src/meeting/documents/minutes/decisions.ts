@@ -55,7 +55,7 @@ export function adoptedText({ poll, item, repeatedIn }: Vote, ifEmpty = ''): str
 
 function rowOf(vote: Vote, t: MinutesTexts): Decision[] {
   const { poll, item, number, repeatedIn, isWritten } = vote
-  const verdict = verdictText(poll, t, reasonTexts(t.language))
+  const verdict = verdictText(poll, t, reasonTexts(t.language), vote.passings)
   if (verdict === null) return []
   const question = subjectOf(vote)
   const title = poll.item === null ? '' : (item?.title ?? '')

@@ -1,25 +1,28 @@
-import type { MinutesFacts, Particulars } from '../../minutes/facts.ts'
+import type { Minutes, Particulars } from '../../minutes/facts.ts'
 import { formatsOf } from '../record/formats.ts'
 import { electedIn } from './acceptance.ts'
 import { type Block, lines, table } from './block.ts'
 import { type Vote, votesOf } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
+import { seatHolders } from '../../../secretariat/seats.ts'
+import { withReports } from '../../minutes/versions.ts'
 
 /** Somebody who was elected on an item, which is 0 outside the agenda. */
 export type Elected = Readonly<{ item: number; name: string; office: string }>
 
 /** Those who were elected and have not declined, each once for an office. */
 function electedBy(votes: readonly Vote[]): Elected[] {
-  const all = votes.flatMap(({ poll, item }) => {
+  const all = votes.flatMap(({ poll, item, passings }) => {
     const own = poll.item === null ? undefined : item
-    return electedIn(poll)
+    return seatHolders(electedIn(poll), passings)
       .filter((name) => !own?.acceptances?.some((one) => one.name === name && !one.accepts))
       .map((name) => ({ item: own?.id ?? 0, name, office: own?.title ?? poll.question }))
   })
   return [...new Map(all.map((one) => [JSON.stringify(one), one])).values()]
 }
 
-export const electedOf = (facts: MinutesFacts): Elected[] => electedBy(votesOf(facts))
+export const electedOf = ({ facts, notes }: Minutes): Elected[] =>
+  electedBy(votesOf(withReports(facts, notes)))
 
 export const particularsOf = (known: readonly Particulars[], { item, name }: Elected): Particulars =>
   known.find((one) => one.item === item && one.name === name) ?? { item, name, born: '', residence: '' }

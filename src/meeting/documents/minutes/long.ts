@@ -89,6 +89,8 @@ export function longSections(long: LongFacts, wording: Wording): Block[] {
   const { t } = wording
   const { terms, archive, incidents } = long
   const { tellers = [], threshold = 0 } = archive ?? {}
+  const first = incidents.findIndex(({ type }) => type === 'counted' || type === 'passedOver')
+  const counted = first < 0 ? incidents.length : first
   return [
     ...section(
       'rules',
@@ -105,6 +107,7 @@ export function longSections(long: LongFacts, wording: Wording): Block[] {
         [t('long.leastBallots'), String(terms.leastBallots ?? '')],
         [t('long.names'), t(`long.names.${terms.names}`)],
         [t('long.interim'), t(terms.showsTotals ? 'long.showsTotals' : 'long.hidesTotals')],
+        [t('long.announcement'), terms.holdDays ? t('long.holdDays', { days: terms.holdDays }) : ''],
         [t('long.ties'), t('long.tieRule')],
         [
           t('long.key'),
@@ -112,7 +115,8 @@ export function longSections(long: LongFacts, wording: Wording): Block[] {
         ],
       ]),
     ),
-    ...section('incidents', t('long.incidents'), incidentBlocks(incidents, wording)),
+    ...section('incidents', t('long.incidents'), incidentBlocks(incidents.slice(0, counted), wording)),
+    ...section('after-count', t('long.afterCount'), incidentBlocks(incidents.slice(counted), wording)),
   ]
 }
 

@@ -15,6 +15,9 @@ export function laterChanges({ facts, notes }: Minutes, { t, times }: Wording): 
       ? [t('writtenUp', { number: writeUps.length + 1, name: last.name, at: times.moment(last.added) })]
       : []),
     ...(count > 0 ? [t('corrected', { count })] : []),
+    ...notes.flatMap(({ incident, name, added }) =>
+      incident ? [t('long.supplement', { name, at: times.moment(added) })] : [],
+    ),
   ]
   return [[t(facts.long ? 'long.afterwards' : 'afterwards'), changes.join(' ')]]
 }
@@ -22,7 +25,7 @@ export function laterChanges({ facts, notes }: Minutes, { t, times }: Wording): 
 /** What was added to the minutes after the meeting. */
 export const corrections = ({ notes }: Minutes, { t, times }: Wording): Block[] =>
   notes
-    .filter((note) => !isWriteUp(note))
+    .filter((note) => !isWriteUp(note) && !note.incident)
     .flatMap(({ kind, name, text, added }) =>
       kind === 'approval'
         ? lines([t('approved', { name, at: times.moment(added) })])

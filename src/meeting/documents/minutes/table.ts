@@ -1,6 +1,9 @@
 import { byteOrderMark, row } from '../../../edge/files/csv.ts'
 import { plainTime } from '../record/table.ts'
 import type { Minutes, MinutesFacts } from '../../minutes/facts.ts'
+import { seatHolders } from '../../../secretariat/seats.ts'
+import { withReports } from '../../minutes/versions.ts'
+import { votesOf } from './votes.ts'
 
 /** The attendance as CSV (docs/clients/record.md), with a row for each stay. */
 export const attendanceTable = ({ attendance }: MinutesFacts): string =>
@@ -23,7 +26,7 @@ const yesOrNo = (isSo: boolean | null = null): string => (isSo === null ? '' : i
  * candidate; in a ranked one `votes` are first preferences. `warning` is empty unless the minutes are not valid.
  * `shares` follows it only if a question was counted by shares.
  */
-export const questionTable = ({ facts, wrong }: Minutes): string =>
+export const questionTable = ({ facts, notes, wrong }: Minutes): string =>
   [
     byteOrderMark +
       row(
@@ -42,12 +45,16 @@ export const questionTable = ({ facts, wrong }: Minutes): string =>
         ...['elected', 'against', 'blank', 'void', 'not_voted', 'warning'],
         ...(hasShares(facts) ? ['shares'] : []),
       ),
-    ...facts.polls.flatMap(({ question, answers, tally, ended, decision, present, annulled }) => {
+    ...votesOf(withReports(facts, notes)).flatMap(({ poll, passings }) => {
+      const { question, answers, tally, ended, decision, present, annulled } = poll
       const { number = '', kind = 'plain', mode = 'named', outcome } = decision ?? {}
       const { election, blank = '', notVoted = '' } = outcome ?? {}
       return answers.map((answer, n) => {
         const count = election?.counts[n]
         const isElected = election?.elected.includes(n)
+        const later = passings.some(({ name }) => name === answer)
+          ? 'passed over'
+          : seatHolders([], passings).includes(answer) && 'successor'
         return row(
           ...[
             number,
@@ -66,7 +73,7 @@ export const questionTable = ({ facts, wrong }: Minutes): string =>
             outcome?.assent ? '' : (tally?.[n] ?? ''),
           ],
           ...[
-            annulled ? '' : election?.drawn.includes(n) ? 'by lot' : yesOrNo(isElected),
+            annulled ? '' : later || (election?.drawn.includes(n) ? 'by lot' : yesOrNo(isElected)),
             count?.no ?? '',
             blank,
           ],

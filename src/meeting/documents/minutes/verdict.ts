@@ -7,6 +7,7 @@ import type { Texts } from '../../../texts/texts.ts'
 import { lacksTurnout, verdictOf } from '../../voting/verdict.ts'
 import { reasonsFor } from '../../voting/reasons.ts'
 import { reasonText, type ReasonTexts } from '../../../secretariat/reason-words.ts'
+import { holdersOf, type Passing } from '../../../secretariat/seats.ts'
 
 type MinutesTexts = Texts<typeof english>
 type Asked = Pick<MinutesPoll, 'answers' | 'decision' | 'annulled'>
@@ -20,14 +21,19 @@ export const answerText = (answer: string, t: MinutesTexts): string =>
   isUsualAnswer(answer) ? t(usual[answer]) : answer
 
 /** What a vote has decided, and why; null if it has no outcome. */
-export function verdictText(poll: Asked, t: MinutesTexts, r: ReasonTexts): string | null {
+export function verdictText(
+  poll: Asked,
+  t: MinutesTexts,
+  r: ReasonTexts,
+  passings: readonly Passing[] = [],
+): string | null {
   const { answers, decision, annulled } = poll
   if (!decision?.outcome) return null
   const { outcome, census } = decision
   const { leastCast: heads, leastShares: shares } = outcome
   const result = [
-    decidedText(answers, decision, outcome, t),
-    ...reasonsFor({ ...decision, answers }, outcome).map((one) => reasonText(one, r)),
+    decidedText(answers, decision, outcome, t, passings),
+    ...reasonsFor({ ...decision, answers, passings }, outcome).map((one) => reasonText(one, r)),
     ...(heads?.met ? [t('votesCast', { cast: heads.cast, needed: heads.needed })] : []),
     ...(shares?.met
       ? [t('sharesCast', { cast: t.number(shares.cast), needed: t.number(shares.needed) })]
@@ -42,6 +48,7 @@ function decidedText(
   decision: NonNullable<Asked['decision']>,
   outcome: Outcome,
   t: MinutesTexts,
+  passings: readonly Passing[],
 ): string {
   const { yes, no, abstain } = outcome
   const verdict = verdictOf(decision, outcome)
@@ -49,10 +56,9 @@ function decidedText(
   if (verdict.type === 'none') return t('noneChosen')
   if (verdict.type === 'chosen')
     return t('chosen', { answer: answerText(answers[verdict.answer] ?? '', t), count: yes })
+  const names = holdersOf(answers, outcome, passings)
   if (verdict.type === 'elected')
-    return verdict.names.length > 0
-      ? t('elected', { names: t.list(verdict.names.map((n) => answers[n] ?? '')) })
-      : t('noneElected')
+    return names.length > 0 ? t('elected', { names: t.list(names) }) : t('noneElected')
   if (verdict.type === 'bloc' && outcome.assent) return t('acclaimed', { names: t.list(verdict.elected) })
   if (verdict.type === 'bloc')
     return t('bloc', {

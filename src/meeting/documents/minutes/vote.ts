@@ -41,7 +41,7 @@ export function voteBlocks(vote: Vote, wording: Wording): Block[] {
     ...hallTexts(poll, t),
     ...boothTexts(poll, t),
   ]
-  const result = resultOf(poll, t)
+  const result = resultOf(vote, t)
   return [
     ...(isWritten ? [] : [voteHeading(vote, t)]),
     ...(hadOtherText ? written(t('asPut'), standing.text) : []),
@@ -149,9 +149,9 @@ function turnout({ poll, isWritten }: Vote, t: MinutesTexts): string[] {
   ]
 }
 
-function resultOf(poll: MinutesPoll, t: MinutesTexts): string | null {
+function resultOf({ poll, passings }: Vote, t: MinutesTexts): string | null {
   const { ending } = poll
   if (ending === null) return t('underWay')
   if (ending === 'aborted') return t('aborted')
-  return verdictText(poll, t, reasonTexts(t.language))
+  return verdictText(poll, t, reasonTexts(t.language), passings)
 }

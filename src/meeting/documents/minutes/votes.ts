@@ -1,6 +1,7 @@
 import { isSameQuestion } from '../../../secretariat/asked.ts'
 import type { Census } from '../../assembly/data.ts'
 import type { MinutesFacts, MinutesItem, MinutesPoll } from '../../minutes/facts.ts'
+import { type Passing, passingsOn } from '../../../secretariat/seats.ts'
 
 /** A poll with its place in the minutes. */
 export type Vote = Readonly<{
@@ -16,6 +17,8 @@ export type Vote = Readonly<{
   repeatedIn: number | undefined
   /** Whether it is a question of a long vote, which is its item's only vote and has no attendance. */
   isWritten: boolean
+  /** Its winners who were passed over. */
+  passings: readonly Passing[]
 }>
 
 export function votesOf({ polls, items, opening, long }: MinutesFacts): Vote[] {
@@ -41,6 +44,7 @@ export function votesOf({ polls, items, opening, long }: MinutesFacts): Vote[] {
       repeats: numbers.get(decision?.repeats ?? -1),
       repeatedIn: repeats.get(poll.id),
       isWritten: long !== undefined,
+      passings: passingsOn(item, long?.incidents ?? []),
     }
   })
 }

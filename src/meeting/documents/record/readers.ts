@@ -38,9 +38,18 @@ const readings = 1
 
 /**
  * Why a request is denied. `unknown`: the key is invalid or the document does not exist; `throttled`: too
- * many wrong keys from this address; `unreadable`: the database refuses it permanently.
+ * many wrong keys from this address; `unreadable`: the database refuses it permanently; `held`: it
+ * could show a result that is not announced.
  */
-export type Denial = 'unavailable' | 'unreadable' | 'unknown' | 'throttled'
+export type Denial = 'unavailable' | 'unreadable' | 'unknown' | 'throttled' | 'held'
+
+/**
+ * All that a member's key opens of a vote whose terms hold its result, until that is announced. The routes of the vote
+ * itself answer with `showVote`. Any other is closed from the start, so that no slow download can outlast the count.
+ */
+const openWhileHeld = /\/(vote\.\w+|teller\.\w+|papers\/\d+)$/
+/** Tellers need these for the count. They show nothing until the server has added its own decryption, which is the last. */
+const openUntilDecrypted = /\/election\.(bel|proofs\.json)$/
 
 /** Parses an id, clamped so that it fits SQL's bigint. No meeting or line has a larger one. */
 export const toId = (digits: string): number => Math.min(Number(digits), Number.MAX_SAFE_INTEGER)
@@ -71,7 +80,12 @@ export class Readers {
     const meeting = toId(digits)
     try {
       const reader = await this.#find(meeting, key)
-      if (reader) return (await open(reader)) ?? 'unknown'
+      if (reader) {
+        const isArchive = openUntilDecrypted.test(c.req.path)
+        if (!isArchive && !openWhileHeld.test(c.req.path) && (await this.#heldFrom(reader))) return 'held'
+        const found = await open(reader)
+        return isArchive && (await this.#heldFrom(reader))?.isDecrypted ? 'held' : (found ?? 'unknown')
+      }
     } catch (error) {
       if (!isUnavailable(error) && !isRefused(error)) throw error
       this.failed(meeting, error)
@@ -82,6 +96,19 @@ export class Readers {
 
   failed(meeting: number, error: unknown): void {
     this.#deps.log({ level: 'warn', event: 'recordFailed', meeting, error: describeError(error) })
+  }
+
+  /** Undefined unless this reader has to wait for an announcement. */
+  async #heldFrom({ meeting, id, admin }: Reader): Promise<{ isDecrypted: boolean | null } | undefined> {
+    if (admin || id === nobody) return undefined
+    const [held] = await this.#keys(() =>
+      this.#retry(
+        () => this.#deps.sql<{ isDecrypted: boolean | null }[]>`
+      select stage = 'done' "isDecrypted" from plenum.long_vote left join plenum.election using (meeting_id)
+      where meeting_id = ${meeting} and terms ? 'holdDays' and phase <> 'over'`,
+      ),
+    )
+    return held
   }
 
   async #find(meeting: number, key: string): Promise<Reader | null> {
@@ -108,6 +135,8 @@ export function denyReader(c: Context, denial: Denial, unknown: string): Respons
       return c.text('The database refuses this: please tell who runs this server\n', 500, readerHeaders)
     case 'unknown':
       return c.text(`${unknown}\n`, 404, readerHeaders)
+    case 'held':
+      return c.text('The result has not been announced yet\n', 403, readerHeaders)
     case 'throttled':
       return refuseThrottled(c, readerHeaders)
   }

@@ -89,7 +89,7 @@ export function recordRoutes(deps: RecordRouteDeps, forms: readonly DocumentForm
       if (isForTellers) allowSavedPage(c)
       const words = chooseWords(c.req.header('accept-language') ?? '')
       const brand = brandOf(c)
-      const refuse = (status: 404 | 500 | 503, title: string, text: string): Response =>
+      const refuse = (status: 403 | 404 | 500 | 503, title: string, text: string): Response =>
         file === null
           ? c.body(notice(words, [title, text], brand), status, pageHeaders(words, policy(brand)))
           : c.text(`${text}\n`, status, fileHeaders)
@@ -99,6 +99,7 @@ export function recordRoutes(deps: RecordRouteDeps, forms: readonly DocumentForm
       })
       if (found === 'throttled') return refuseThrottled(c, fileHeaders)
       if (found === 'unknown') return refuse(404, words('refusedTitle'), words('refused'))
+      if (found === 'held') return refuse(403, words('unannouncedTitle'), words('unannounced'))
       if (found === 'unreadable') return refuse(500, words('unreadableTitle'), words('unreadable'))
       if (found === 'unavailable') {
         c.header('retry-after', '5')

@@ -6,8 +6,22 @@ import type { Candidate } from './data.ts'
 import { itemOf, noItem, underVote } from './items.ts'
 import type { Acceptance, Agenda } from './types.ts'
 import { namesOn } from '../../voting/marks.ts'
+import { type Passed, seatHolders } from '../../../secretariat/seats.ts'
+import { successionOf } from '../../voting/succession.ts'
 
 const notElected = refuse('notElected')
+
+/** Who would take the seats that were declined in the last count. A tie is left to the meeting. */
+function nextInLine(result: InAssembly['result'], candidates: readonly Candidate[]): string[] {
+  const { outcome, census, majority = null, barred = [] } = result ?? {}
+  if (!result || !outcome || !census) return []
+  const passed: Passed[] = []
+  for (const { name } of candidates.filter(({ accepts }) => accepts === false)) {
+    const found = successionOf({ ...result, outcome, census, majority, barred }, passed, name)
+    if (found) passed.push({ ...found, name })
+  }
+  return seatHolders([], passed)
+}
 
 /** Records whether somebody who was elected accepts. An answer can be corrected. */
 export function recordAcceptance(
@@ -26,9 +40,14 @@ export function recordAcceptance(
   const added = Array.from(new Set([...paper, name]))
     .filter((one) => !item.candidates.some((known) => known.name === one))
     .map((one): Candidate => ({ user: null, name: one, stands: true }))
-  const candidates = [...item.candidates, ...added].map((one) =>
+  const answered = [...item.candidates, ...added].map((one) =>
     one.name === name ? { ...one, accepts } : one,
   )
+  const next = result?.item === id ? nextInLine(result, answered) : []
+  const candidates = answered.map((known): Candidate => {
+    const { isNext: _, ...one } = known
+    return next.includes(one.name) ? { ...one, isNext: true } : one
+  })
   return {
     agenda: agenda.map((one) => (one === item ? { ...one, candidates } : one)),
     lines: [systemLine(accepts ? 'acceptsElection' : 'declinesElection', { name, item: item.label })],

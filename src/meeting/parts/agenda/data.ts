@@ -15,6 +15,8 @@ export type Candidate = {
   stands: boolean
   /** Whether they accept their election; absent until that is recorded. */
   accepts?: boolean
+  /** Set if they are next in line for a seat that somebody has declined. The meeting still has to elect them. */
+  isNext?: true
 }
 
 /** What the votes on an item have come to. `names` are those who are elected, or the answer that was chosen. */
@@ -56,6 +58,8 @@ export type ItemData = {
   candidates: readonly Candidate[]
   /** Whether nominations are closed; absent until that is said. */
   closed?: boolean
+  /** The long vote whose result it reports. */
+  vote?: number
 }
 
 /** The fields that only chairs and secretaries see. */

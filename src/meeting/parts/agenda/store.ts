@@ -5,7 +5,7 @@ import { followGroups } from '../../../secretariat/groups.ts'
 
 export const agendaStore: PartStore<'agenda'> = {
   stored: (sql) => sql`coalesce((
-    select json_agg(jsonb_strip_nulls(jsonb_build_object('original', i.original_text, 'closed', i.nominations_closed)) || jsonb_build_object('id', i.id, 'label', i.label, 'kind', i.kind, 'parent', i.parent_id, 'title', i.title,
+    select json_agg(jsonb_strip_nulls(jsonb_build_object('original', i.original_text, 'closed', i.nominations_closed, 'vote', i.vote_id)) || jsonb_build_object('id', i.id, 'label', i.label, 'kind', i.kind, 'parent', i.parent_id, 'title', i.title,
       'text', i.text, 'mover', i.mover, 'by', i.proposed_by, 'proposed', i.proposed, 'draft', i.draft, 'state', i.state, 'notes', i.notes,
       'candidates', i.candidates,
       'voted', exists (select from plenum.poll q

@@ -5,6 +5,7 @@ import { answerText, verdictText } from '../../../meeting/documents/minutes/verd
 import type { Findings, FoundBallot } from '../../../meeting/minutes/check-file.ts'
 import type { MinutesPoll } from '../../../meeting/minutes/facts.ts'
 import { minutesTexts as words, reasonTexts, t } from './texts.ts'
+import { type Passing, passingsOn } from '../../../secretariat/seats.ts'
 
 const labelled = (label: string, text: string | number): string =>
   words('labelled', { label, text: typeof text === 'number' ? t.number(text) : text })
@@ -12,10 +13,10 @@ const labelled = (label: string, text: string | number): string =>
 const tallyText = (answers: readonly string[], tally: readonly (number | null)[]): string =>
   answers.map((answer, n) => labelled(answerText(answer, words), tally[n] ?? '–')).join(' · ')
 
-function pollText(poll: MinutesPoll): string {
+function pollText(poll: MinutesPoll, passings: Passing[]): string {
   const { ending, answers, tally } = poll
   if (ending === null || ending === 'aborted') return words(ending === null ? 'underWay' : 'aborted')
-  return verdictText(poll, words, reasonTexts) ?? tallyText(answers, tally ?? [])
+  return verdictText(poll, words, reasonTexts, passings) ?? tallyText(answers, tally ?? [])
 }
 
 function listLines({ answers, tally, against, blank, unread = 0, election, onPaper }: Published): string[] {
@@ -35,7 +36,10 @@ function listLines({ answers, tally, against, blank, unread = 0, election, onPap
 export function Recounted({ findings: { facts, list } }: { findings: Findings }): JSX.Element | null {
   const votes = list
     ? [{ question: list.question, lines: listLines(list) }]
-    : (facts?.polls ?? []).map((poll) => ({ question: poll.question, lines: [pollText(poll)] }))
+    : (facts?.polls ?? []).map((poll) => ({
+        question: poll.question,
+        lines: [pollText(poll, passingsOn(poll.item, facts?.long?.incidents ?? []))],
+      }))
   if (votes.length === 0) return null
   return (
     <section>

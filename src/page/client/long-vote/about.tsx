@@ -120,6 +120,7 @@ export function Terms({ data, withoutKey }: { data: VoteData; withoutKey?: true 
     ...(presiding ? [voteText('only.chair', { name: presiding.name })] : []),
     ...(terms.turnout ? [turnoutSentence(terms.turnout)] : []),
     ...(terms.paperDays ? [voteText('paperDays', { days: terms.paperDays })] : []),
+    ...(terms.holdDays ? [voteText('holdDays', { days: terms.holdDays })] : []),
     ...(hasShares ? [voteText('shares.own', { shares: t.number(you.weight) })] : []),
   ]
   return (

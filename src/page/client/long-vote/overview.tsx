@@ -19,6 +19,8 @@ import { t } from './texts.ts'
 import { Counted, Tracking } from './tracking.tsx'
 import type { VoteProps } from './voting.tsx'
 import { Footer } from '../ballot/footer.tsx'
+import { Seats } from '../ballot/seats.tsx'
+import { timeOf } from './times.ts'
 
 type OverviewProps = VoteProps & {
   rows: readonly Row[]
@@ -57,7 +59,7 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
         </Contained>
       )}
       {left > 0 && <p class="notice">{t('review.left', { n: left })}</p>}
-      <Notices data={data} />
+      {!results && <Notices data={data} />}
       <Times client={client} data={data} />
       {secret?.cast && !results && <Tracking key={secret.cast.code} client={client} cast={secret.cast} />}
       {!hasTick && <Reading data={data} item={null} text={data.text} />}
@@ -67,7 +69,11 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
         return (
           <Question key={question.item} data={data} question={question}>
             <Reading data={data} item={question.item} text={question.text} />
-            {result && <Outcome question={question} result={result} />}
+            {result && (
+              <Seats answers={question.answers} result={result}>
+                <Outcome question={question} result={result} />
+              </Seats>
+            )}
             {isBefore && question.nominees ? (
               <Nominations {...props} question={question} />
             ) : isBefore || (!result && (!isVoter || (secret && !secret.hasVoted))) ? (
@@ -83,6 +89,7 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
         )
       })}
       <Vacancies vote={data} />
+      {results && <Notices data={data} />}
       {hasTick && <Reading data={data} item={null} text={data.text} />}
       <SetupNote signed={signed} data={data} />
       {secret && results && (
@@ -152,6 +159,8 @@ function standingOf(data: VoteData, rows: readonly Row[]): string[] {
       return [t('interrupted'), t('interrupted.more'), ...own]
     case 'collecting':
       return [t('over'), ...own]
+    case 'counted':
+      return [t('over'), t('unannounced', { until: timeOf(data.heldUntil ?? data.now) }), ...own]
     case 'counting':
       return [
         t('over'),

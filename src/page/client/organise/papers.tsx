@@ -42,7 +42,8 @@ export function Papers({
   onChange: () => Promise<void>
 }): JSX.Element {
   const { agenda, papers, state, phase } = meeting
-  const hasEnded = state === 'over' || ['collecting', 'interrupted', 'counting', 'over'].includes(phase ?? '')
+  const hasEnded =
+    state === 'over' || ['collecting', 'interrupted', 'counting', 'counted', 'over'].includes(phase ?? '')
   const isFixed = hasEnded || state === 'open'
   /** Files that are added after the opening wait for a yes. Their item cannot be chosen afterwards. */
   const [late, setLate] = useState<{ files: File[]; item: string } | null>(null)

@@ -11,13 +11,15 @@ import { blankTerms, termsOf } from '../../forms/terms/terms.ts'
 import { type Key, t } from '../../forms/terms/texts.ts'
 import { countIn, mayConfirm } from '../hall/duties.ts'
 
-/** What a button says and does. With none of `give`, `set`, `opens` and `annuls` it says what is awaited, and cannot be pressed. */
+/** What a button says and does. With none of `give`, `set`, `opens`, `reports` and `annuls` it says what is awaited, and cannot be pressed. */
 export type Action = {
   says: Key
   values?: Record<string, string | number>
   give?: readonly Command[]
   set?: Partial<Local>
   opens?: 'minutes'
+  /** The item whose long vote it announces. */
+  reports?: Item
   /** The vote that is annulled first, for a reason that `ask` asks for. An item stands for its last vote. */
   annuls?: { poll: number } | { item: number }
   /** Whether the user may let that vote stand instead: some laws give a rejected motion a second vote. */
@@ -85,6 +87,9 @@ function atItem(state: State, item: Item): Actions {
   const { kind, voted, id, text } = item
   const [next, drop] = [goOn(state, item), dropping(state, item)]
   if (voted) return { main: next, links: [anotherQuestion(id), ...annullingOn(item)] }
+  // The report puts the vote's check code into the text.
+  if (item.vote && !/([0-9a-f]{4}-){7}/.test(text))
+    return { main: { says: 'do.report', reports: item }, links: [next, ...drop] }
   const vote: Action = { says: kind === 'amendment' ? 'do.putAmendment' : 'do.put', set: put(state, item) }
   if (kind === 'report' || kind === 'other')
     return item.draft ? { main: vote, links: [next, ...drop] } : { main: next, beside: vote, links: drop }
@@ -215,7 +220,7 @@ function atVote(
 }
 
 function atResult(state: State, result: Result): Actions {
-  const { tie, runOff, repeat, elected, emptySeats, hasDecided } = aftermathOf(state, result)
+  const { tie, runOff, runnersUp, repeat, elected, emptySeats, hasDecided } = aftermathOf(state, result)
   const annul = result.outcome && !result.annulled ? [annulling({ poll: result.id }, result.question)] : []
   const awaited: Action = { says: tie?.by === 'lot' ? 'wait.lot' : 'wait.tie' }
   if (isTieOpen(state)) return { main: awaited, links: annul }
@@ -256,6 +261,15 @@ function atResult(state: State, result: Result): Actions {
             says: 'do.accept',
             values: { n: accept.length, name: unasked[0]?.name ?? '' },
             give: accept,
+          } as const,
+        ]
+      : []),
+    ...(runnersUp
+      ? [
+          {
+            says: 'do.runnerUp',
+            values: { names: t.list(runnersUp.bloc) },
+            set: toReview(runnersUp),
           } as const,
         ]
       : []),

@@ -13,6 +13,8 @@ export type Aftermath = {
   tie: { by: 'chair' | 'lot'; among: number[] } | null
   runOff: Draft | null
   repeat: Draft | null
+  /** The motion that elects the next in line to the seats that were declined. */
+  runnersUp?: Draft & { bloc: string[] }
   /** `accepts` is undefined until the person has been asked. */
   elected: { name: string; accepts: boolean | undefined }[]
   /** The seats that nobody has won, or that somebody has declined. */
@@ -57,7 +59,17 @@ export function aftermathOf(state: State, result: Result): Aftermath {
   }))
   const seats = election?.seats ?? bloc?.length
   const seated = elected.filter(({ accepts }) => accepts !== false).length
+  const next = item?.candidates.flatMap(({ name, isNext }) => (isNext ? [name] : [])) ?? []
   return {
+    ...(seated < elected.length &&
+      next.length > 0 && {
+        runnersUp: {
+          ...repeatOf(terms, id),
+          question: t('usual.refill', { question, n: next.length }),
+          bloc: next,
+          manner: 'assent',
+        },
+      }),
     tie: outcome && tieOf(state, result),
     runOff: runOff && { ...forForm(runOff), question: t('usual.runOff', { question }) },
     repeat: forForm(repeatOf(terms, id)),

@@ -13,6 +13,7 @@ import { namesOn } from '../../../../meeting/voting/marks.ts'
 import { Text, Tick } from '../../forms/terms/fields.tsx'
 import { excess } from '../../live/prepared.ts'
 import { maxReason } from '../../../../meeting/parts/agenda/data.ts'
+import { ReportButton } from './report.tsx'
 
 export type Change = (changes: Partial<Local>) => void
 
@@ -47,6 +48,7 @@ export function ActionButton({ action, state, onChange, look, isHeld = false }: 
     setReason('')
     letStand(false)
   }, [says, JSON.stringify([give, action.annuls])])
+  if (action.reports) return <ReportButton item={action.reports} look={look} />
   if (opens)
     return (
       <a class={look} href={minutesAddress} target="_blank" rel="noopener">

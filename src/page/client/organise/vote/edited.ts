@@ -135,7 +135,7 @@ export function withTerms(terms: LongTerms, change: Partial<LongTerms>): LongTer
   const isSecret = changed.names === 'secret'
   return {
     ...changed,
-    endsWhenDecided: changed.endsWhenDecided && changed.isFinal && !isSecret,
+    endsWhenDecided: changed.endsWhenDecided && changed.isFinal && !isSecret && !changed.holdDays,
     showsTotals: changed.showsTotals && changed.names === 'shown',
     ...(isSecret && { leastBallots }),
   }

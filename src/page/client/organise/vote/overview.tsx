@@ -19,6 +19,7 @@ import { Corrections } from './corrections.tsx'
 import { incidentWords } from '../../ballot/incidents.ts'
 import { Untold } from './untold.tsx'
 import { Vacancies } from '../../ballot/decided.tsx'
+import { Held, Report } from './announcing.tsx'
 
 export type VoteProps = SectionProps & { meeting: MeetingData; desk: DeskData; reload: () => Promise<void> }
 
@@ -29,7 +30,7 @@ export function Overview(props: VoteProps): JSX.Element {
   const isAhead = phase === 'draft' || phase === 'waiting'
   const isRunning = phase === 'open' || phase === 'interrupted'
   const isForKeys = phase === 'waiting' && secret?.stage === 'keys'
-  const tellers = secret && !secret.isKeyLost && phase !== 'over' && <Tellers {...props} secret={secret} />
+  const tellers = secret && !secret.isKeyLost && !desk.results && <Tellers {...props} secret={secret} />
   const facts = [
     [t('time.nominationsUntil'), nominationsUntil && timesIn(desk).end(nominationsUntil)],
     [t('preset'), isLongPreset(terms.preset) && presetText(terms.preset)],
@@ -63,6 +64,7 @@ export function Overview(props: VoteProps): JSX.Element {
         </section>
       )}
       {isRunning && !secret?.isKeyLost && <Holds desk={desk} reload={props.reload} />}
+      {phase === 'counted' && <Held {...props} />}
       {phase === 'over' && <Minutes {...props} />}
       {phase === 'counting' && !secret?.tellers.length && !secret?.isKeyLost && (
         <p role="status">{t('counting')}</p>
@@ -77,7 +79,7 @@ export function Overview(props: VoteProps): JSX.Element {
       )}
       {phase === 'collecting' && <Collecting {...props} />}
       {(isRunning || phase === 'collecting') && <Turnout desk={desk} />}
-      {phase !== 'over' && <Untold desk={desk} />}
+      <Untold desk={desk} />
       {isForKeys && tellers}
       {(isAhead || phase === 'open') && <Sending {...props} />}
       {!isForKeys && tellers}
@@ -110,6 +112,7 @@ export function Overview(props: VoteProps): JSX.Element {
             {t('preview')}
           </Visit>
         )}
+        {phase !== 'draft' && phase !== 'counted' && <Report {...props} />}
         {!secret?.isKeyLost && <StartingOver {...props} isRunning={isRunning} />}
         {(isAhead || phase === 'over') && <Erase {...props} />}
       </div>

@@ -20,6 +20,8 @@ import { NominationEntry } from './nomination-entry.tsx'
 import { Nominees, rosterOf } from './nominees.tsx'
 import type { VoteProps } from './overview.tsx'
 import { t } from './texts.ts'
+import { Seats } from '../../ballot/seats.tsx'
+import { PassingOver } from './passing.tsx'
 
 /** Each question with what there is to know by now: its nominees, its totals or its result. */
 export function Questions(props: VoteProps): JSX.Element {
@@ -35,7 +37,12 @@ export function Questions(props: VoteProps): JSX.Element {
           <li key={item} class="card stack">
             <h3 dir="auto">{`${label}. ${question.question}`}</h3>
             {result ? (
-              <Outcome question={question} result={result} />
+              <>
+                <Seats answers={answers} result={result}>
+                  <Outcome question={question} result={result} />
+                </Seats>
+                {election && <PassingOver {...props} answers={answers} result={result} />}
+              </>
             ) : (
               <>
                 {isNominating ? (

@@ -15,6 +15,7 @@ import { shareOf as partOf } from '../../ballot/terms.ts'
 import { withPaperDays, withTerms } from './edited.ts'
 import { t } from './texts.ts'
 import { t as voteText } from '../../ballot/texts.ts'
+import { HoldField } from './announcing.tsx'
 
 export function majorityWords(majority: string | Majority, rules: Rules): string {
   if (typeof majority === 'string')
@@ -25,6 +26,7 @@ export function majorityWords(majority: string | Majority, rules: Rules): string
 /** The terms in sentences, without the majority, which stands at each question. */
 export function termsSentences({
   paperDays,
+  holdDays,
   isFinal,
   endsWhenDecided,
   turnout,
@@ -45,6 +47,7 @@ export function termsSentences({
     hasComments && t('said.hasComments'),
     showsTotals && t('said.showsTotals'),
     paperDays && voteText('paperDays', { days: paperDays }),
+    holdDays && voteText('holdDays', { days: holdDays }),
   ]
     .filter(Boolean)
     .join(' ')
@@ -99,7 +102,7 @@ export function TermsFields(props: TermsProps): JSX.Element {
       <Tick isOn={isFinal} onTick={(isOn) => change({ isFinal: isOn })}>
         {t('terms.final')}
       </Tick>
-      {isFinal && names !== 'secret' && (
+      {isFinal && !terms.holdDays && names !== 'secret' && (
         <Tick isOn={terms.endsWhenDecided} onTick={(endsWhenDecided) => change({ endsWhenDecided })}>
           {t('terms.endsWhenDecided')}
         </Tick>
@@ -129,6 +132,7 @@ export function TermsFields(props: TermsProps): JSX.Element {
           onChoose={(days) => onChange(withPaperDays(terms, Number(days)))}
         />
       )}
+      <HoldField terms={terms} onChange={onChange} />
       <AmountField
         label={t('terms.turnout')}
         value={turnout && 'persons' in turnout ? turnout : part?.need}

@@ -4,14 +4,16 @@ import { incidentWords } from '../../ballot/incidents.ts'
 import { timesIn } from './incidents.tsx'
 import { t } from './texts.ts'
 import { Names } from './turnout.tsx'
+import { isSeatChange } from '../../../../secretariat/seats.ts'
 
 /** Names the members whom the organiser has to tell of an incident in another way. */
 export function Untold({ desk }: { desk: DeskData }): JSX.Element | null {
-  if (desk.untold.length === 0) return null
+  const untold = desk.untold.filter(({ incident }) => !desk.results || isSeatChange(incident))
+  if (untold.length === 0) return null
   return (
     <section class="card stack">
       <h3>{t('untold')}</h3>
-      {desk.untold.map(({ incident, names }, n) => (
+      {untold.map(({ incident, names }, n) => (
         <div key={n}>
           <p class="hint" dir="auto">
             {incidentWords(incident, timesIn(desk))}

@@ -1,0 +1,110 @@
+// An officer passes over a winner, or takes that back. The count itself never changes.
+
+import type { ISql } from 'postgres'
+import { inSteps } from '../../../counting/in-steps.ts'
+import { withoutDirections } from '../../../hub/text.ts'
+import type { Succession } from '../../../secretariat/incident-kinds.ts'
+import { readSeatChanges, recordIncident } from '../../../secretariat/incidents.ts'
+import { type Passing, passingsOn, type SeatChange } from '../../../secretariat/seats.ts'
+import type { Signer } from '../../minutes/sign.ts'
+import { inSlices } from '../../parts/ballot/list.ts'
+import { appendNote } from '../../store/minutes-notes.ts'
+import { type Counted, successionOf } from '../../voting/succession.ts'
+import type { Officer } from '../amend.ts'
+import type { Successor } from '../data.ts'
+import { drawOrder } from '../nominations.ts'
+import type { Vote } from '../read.ts'
+import { refused } from '../refused.ts'
+import { drawsLots } from '../ties.ts'
+
+type Acting = Readonly<{ tx: ISql; vote: Vote; by: Officer; signer: Signer | null }>
+/** `seen` is the number of changes to this item's seats that the sender knows. */
+type Sent = Readonly<{ item: number; name: string; reason: string; seen?: number | undefined }>
+type Seats = Counted & {
+  question: string
+  lot: string
+  byLot: boolean
+  passings: Passing[]
+  changes: SeatChange[]
+}
+
+async function readSeats(tx: ISql, { meeting, phase, rules }: Vote, item: number): Promise<Seats> {
+  if (phase !== 'counted' && phase !== 'over') throw refused('notCounted')
+  const [poll] = await tx<(Counted & Pick<Seats, 'question' | 'lot'>)[]>`
+    select question, answers, election, majority, census, outcome, seat_lot lot,
+      array(select 1 from plenum.elector where poll_id = o.id and barred) barred
+    from plenum.poll o join plenum.long_vote using (meeting_id)
+    where meeting_id = ${meeting} and item_id = ${item} and outcome is not null`
+  if (!poll?.election) throw refused('noSeat', { item })
+  const changes = (await readSeatChanges(tx, meeting)).filter((one) => one.item === item)
+  return {
+    ...poll,
+    answers: poll.answers.map(withoutDirections),
+    byLot: !poll.election.openTie && drawsLots(poll, poll.election, rules),
+    passings: passingsOn(item, changes),
+    changes,
+  }
+}
+
+async function succeed(
+  seats: Seats,
+  name: string,
+  lot?: (among: string[]) => string | undefined,
+): Promise<Succession> {
+  const found = await inSteps(() => successionOf(seats, seats.passings, name, lot), inSlices())
+  if (!found) throw refused('noSeat')
+  return found
+}
+
+/** Draws no lot, so that nobody decides with its result in mind. */
+export async function findSuccessor(
+  tx: ISql,
+  vote: Vote,
+  { item, name }: Omit<Sent, 'reason'>,
+): Promise<{ successor: Successor }> {
+  const seats = await readSeats(tx, vote, item)
+  return { successor: { ...(await succeed(seats, name)), byLot: seats.byLot, seen: seats.changes.length } }
+}
+
+/** Signed minutes stay as they are, and get a supplement that is signed with their key. */
+async function record(
+  { tx, vote: { meeting, phase }, by, signer }: Acting,
+  incident: SeatChange,
+): Promise<void> {
+  if (phase === 'counted') return await recordIncident(tx, meeting, { ...incident, isHeld: true })
+  const note = { meeting, kind: 'supplement', text: '', by, incident, seen: undefined } as const
+  if ((await appendNote(tx, note, signer)) !== 'added') throw refused('noSupplement')
+  await recordIncident(tx, meeting, incident)
+}
+
+export async function passOver(
+  acting: Acting,
+  { seen, ...sent }: Sent & Pick<Passing, 'cause'>,
+): Promise<void> {
+  const seats = await readSeats(acting.tx, acting.vote, sent.item)
+  const { question, passings, changes, lot, byLot } = seats
+  // The same request again.
+  if (passings.some(({ name }) => name === sent.name)) return
+  if (seen !== undefined && seen !== changes.length) throw refused('seatsChanged')
+  const found = await succeed(seats, sent.name, (among) =>
+    byLot ? drawOrder(among, `${lot} ${sent.item}`, String)[0] : undefined,
+  )
+  await record(acting, { type: 'passedOver', ...sent, ...found, question, by: acting.by.name })
+}
+
+/** Only the last one who was passed over can return, because later successors depend on earlier ones. */
+export async function reinstate(acting: Acting, { seen, ...sent }: Sent): Promise<void> {
+  const { question, passings, changes } = await readSeats(acting.tx, acting.vote, sent.item)
+  const [last, change] = [passings.at(-1), changes.at(-1)]
+  // The same request again.
+  if (change?.type === 'reinstated' && change.name === sent.name) return
+  if (last?.name !== sent.name || (seen !== undefined && seen !== changes.length))
+    throw refused('seatsChanged')
+  await record(acting, {
+    type: 'reinstated',
+    ...sent,
+    successors: last.successors,
+    question,
+    by: acting.by.name,
+  })
+}

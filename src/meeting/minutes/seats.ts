@@ -1,0 +1,32 @@
+// Checks who has taken the seats of winners who were passed over.
+
+import { printable } from '../../edge/text/printable.ts'
+import type { Happening } from '../../secretariat/incident-kinds.ts'
+import { holdersOf, isSeatChange, passingsOn } from '../../secretariat/seats.ts'
+import { type Counted, successionOf } from '../voting/succession.ts'
+import { canonical } from './canonical.ts'
+
+/** Whether each change on an item follows from its count, and who holds its seats. Null if it has had no change. */
+export function checkSeats(
+  counted: Counted,
+  item: number | null,
+  incidents: readonly Happening[],
+): [ok: boolean, text: string] | null {
+  const changes = incidents.filter(isSeatChange).filter((one) => one.item === item)
+  if (changes.length === 0) return null
+  const isRight = changes.every((one, n) => {
+    const earlier = passingsOn(item, changes.slice(0, n))
+    if (one.type === 'reinstated') return earlier.at(-1)?.name === one.name
+    const { name, successors, tied, lots } = one
+    return (
+      canonical(successionOf(counted, earlier, name, (_, k) => lots[k])) ===
+      canonical({ successors, tied, lots })
+    )
+  })
+  if (!isRight) return [false, 'a seat was not passed on by the rule']
+  const names = holdersOf(counted.answers, counted.outcome, passingsOn(item, changes))
+  return [
+    true,
+    `after passing over, the seats are held by ${names.map((name) => printable(name)).join(', ') || 'nobody'}`,
+  ]
+}

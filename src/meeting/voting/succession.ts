@@ -1,0 +1,100 @@
+// Who takes a seat that a winner does not take (docs/reference/counting.md). Long votes, meetings and the verifier call this.
+
+import { neededOf } from '../../counting/majority.ts'
+import { isRanked } from './ranks.ts'
+import { millionths } from '../../counting/shares.ts'
+import type { Succession } from '../../secretariat/incident-kinds.ts'
+import { type Passed, seatHolders, passable } from '../../secretariat/seats.ts'
+import type { Outcome } from '../assembly/data.ts'
+import { entitledIn } from './needed.ts'
+import type { Deciding } from './outcome.ts'
+import { electByRanks } from './ranked-count.ts'
+
+/** A counted election. Its outcome is the stored one, with the ranked ballots and any numbers that are withheld. */
+export type Counted = Pick<Deciding, 'election' | 'majority' | 'census' | 'barred'> & {
+  answers: readonly string[]
+  outcome: Outcome
+}
+
+/** Those with the same `level` are tied. */
+type InLine = { name: number; level: unknown }
+
+/** The names that have the needed majority, by their votes. The answer that keeps a seat vacant needs no majority. */
+function byVotes(counted: Counted, vacant: number): InLine[] {
+  const { majority, outcome } = counted
+  const { counts = [], thresholds } = outcome.election ?? {}
+  const least = majority?.minimum ? neededOf(entitledIn(counted), majority.minimum) : 0
+  return counts
+    .flatMap((count, name) => {
+      const [{ yes = 0, needed = 0 }, fared] = [count ?? {}, thresholds?.[name]]
+      const level = millionths(fared?.[0]?.yes ?? outcome.shares?.tally[name] ?? String(yes))
+      const isEnough = level > 0n && yes >= least && (fared?.every(({ met }) => met) ?? yes >= needed)
+      return isEnough || name === vacant ? [{ name, level }] : []
+    })
+    .sort((one, other) => Number(other.level - one.level))
+}
+
+/**
+ * Fills the seats that are free once `name` is passed over too. Returns null unless that name holds a seat or is tied
+ * for one. `lot` picks one of a tie, or nobody if the tie stays open; `n` counts the lots.
+ */
+export function successionOf(
+  counted: Counted,
+  earlier: readonly Passed[],
+  name: string,
+  lot?: (among: string[], n: number) => string | undefined,
+): Succession | null {
+  const { answers, election, outcome } = counted
+  if (!election || !outcome.election || !passable(answers, outcome, earlier).includes(name)) return null
+  const { method, seats, withdrawn = [] } = election
+  const { elected, piles = [], reopened, ranked: first } = outcome.election
+  const named = (some: readonly number[]): string[] => some.map((n) => answers[n] ?? '')
+  const placed = (some: readonly string[]): number[] => some.map((one) => answers.indexOf(one))
+  const seated = placed(seatHolders(named(elected), earlier).filter((one) => one !== name))
+  const gone = [...withdrawn, ...placed([...earlier.map((one) => one.name), name])]
+  const [vacant, free] = [election.reopen ? answers.length - 1 : -1, seats - seated.length]
+  const [successors, lots]: [number[], number[]] = [[], []]
+  const isWaiting = (one: InLine): boolean => ![...seated, ...gone, ...successors].includes(one.name)
+  const draw = (among: readonly number[]): number[] => {
+    const drawn = !election.openTie && lot?.(named(among), lots.length)
+    const picked = among.filter((n) => answers[n] === drawn)
+    lots.push(...picked)
+    return picked
+  }
+  const result = (tied: readonly number[] = []): Succession => ({
+    successors: named(successors),
+    tied: named(tied),
+    lots: named(lots),
+  })
+  if (reopened) return result()
+
+  let line = byVotes(counted, vacant)
+  let open: readonly number[] = []
+  // Counting points again without a name would change those of the others.
+  if (first?.points) line = (first.order ?? []).map((one) => ({ name: one, level: first.points?.[one] }))
+  else if (isRanked(method))
+    do {
+      const { ranked, runOff } = electByRanks(
+        { ...election, method, withdrawn: gone, seated },
+        answers.length,
+        piles,
+        lots,
+      )
+      line = (ranked?.elected ?? []).map((one) => {
+        const stage = ranked?.stages.find((its) => its.elected.includes(one))
+        return { name: one, level: stage ? `${stage.elected.join()} ${stage.votes[one]}` : one }
+      })
+      open = line.filter(isWaiting).length < free ? runOff : []
+    } while (open.length > 0 && draw(open).length > 0)
+
+  while (successors.length < free) {
+    const waiting = line.filter(isWaiting)
+    const next = waiting.flatMap((one) => (one.level === waiting[0]?.level ? [one.name] : []))
+    if (next.length === 0) return result(open)
+    if (next.includes(vacant)) break
+    const taken = successors.length + next.length <= free ? next : draw(next)
+    if (taken.length === 0) return result(next)
+    successors.push(...taken)
+  }
+  return result()
+}

@@ -1,0 +1,99 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { MeetingSummary } from '../../../../association/data.ts'
+import { type DeskData, longLimits, type LongTerms } from '../../../../meeting/long/data.ts'
+import { List } from '../../forms/terms/fields.tsx'
+import { Asking, timeOf, useLoaded } from '../hooks.ts'
+import { askDesk } from './desk.ts'
+import { withTerms } from './edited.ts'
+import { timesIn } from './incidents.tsx'
+import { t } from './texts.ts'
+
+type Props = { desk: DeskData; reload: () => Promise<void> }
+
+export function HoldField({
+  terms: { holdDays = 0, ...others },
+  onChange,
+}: {
+  terms: LongTerms
+  onChange: (terms: LongTerms) => void
+}): JSX.Element {
+  return (
+    <List
+      id="terms-hold"
+      label={t('announce.term')}
+      isWrapped
+      chosen={String(holdDays)}
+      options={Array.from({ length: longLimits.holdDays + 1 }, (_, days) => [
+        String(days),
+        t('announce.days', { days }),
+      ])}
+      onChoose={(days) => onChange(withTerms(others, days === '0' ? {} : { holdDays: Number(days) }))}
+    />
+  )
+}
+
+/** Puts the vote on the agenda of a coming meeting, and says where it is already. */
+export function Report({ desk, reload }: Props): JSX.Element {
+  const { meeting, reports, title, terms, phase } = desk
+  const [chosen, choose] = useState('')
+  const coming = (useLoaded<MeetingSummary[]>('/meetings').data ?? []).filter(
+    ({ id, state, until }) => state === 'pending' && !until && reports.every((one) => one.meeting !== id),
+  )
+  const at = coming.find(({ id }) => String(id) === chosen) ?? coming.at(-1)
+  return (
+    <>
+      <Asking
+        label={t('report')}
+        title={t('report')}
+        yes={t('report.yes')}
+        isHarmless
+        isIncomplete={!at}
+        onYes={() =>
+          askDesk(meeting, 'report', { meeting: at?.id, title: t('report.item', { title }) }).then(reload)
+        }
+      >
+        {at && (
+          <List
+            id="report-at"
+            label={t('report.at')}
+            chosen={String(at.id)}
+            options={coming.map((one) => [String(one.id), `${one.title}, ${timeOf(one)}`])}
+            onChoose={choose}
+          />
+        )}
+        <p>
+          {t(at ? 'report.about' : 'report.none')}{' '}
+          {at && terms.holdDays && phase !== 'over' && t('report.lastDay', { days: terms.holdDays })}
+        </p>
+      </Asking>
+      {reports.map((one) => (
+        <a key={one.meeting} href={`#meeting/${one.meeting}`} dir="auto">
+          {t('report.planned', one)}
+        </a>
+      ))}
+    </>
+  )
+}
+
+/** A result that members cannot see yet. */
+export function Held({ desk, reload }: Props): JSX.Element {
+  return (
+    <section class="card stack">
+      <h3>{t('announce.held')}</h3>
+      <p>{t('announce.until', { until: timesIn(desk).time(desk.heldUntil ?? desk.now) })}</p>
+      <div class="row">
+        <Asking
+          label={t('announce')}
+          title={t('announce')}
+          yes={t('announce')}
+          isHarmless
+          onYes={() => askDesk(desk.meeting, 'announce', {}).then(reload)}
+        >
+          <p>{t('announce.about')}</p>
+        </Asking>
+        <Report desk={desk} reload={reload} />
+      </div>
+    </section>
+  )
+}

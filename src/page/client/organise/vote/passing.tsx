@@ -1,0 +1,117 @@
+import type { JSX } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import {
+  type DeskData,
+  longLimits,
+  type Successor,
+  type WrittenResult,
+} from '../../../../meeting/long/data.ts'
+import { reasonText } from '../../../../secretariat/reason-words.ts'
+import { passable, successionReasons } from '../../../../secretariat/seats.ts'
+import { reasonTexts } from '../../ballot/texts.ts'
+import { List } from '../../forms/terms/fields.tsx'
+import { Asking, explain, Field } from '../hooks.ts'
+import { askDesk } from './desk.ts'
+import { t } from './texts.ts'
+
+type Props = {
+  desk: DeskData
+  answers: readonly string[]
+  result: WrittenResult
+  reload: () => Promise<void>
+}
+
+const successorWords = (found: Successor): string =>
+  [
+    ...successionReasons(found)
+      .filter(({ type }) => !found.byLot || type !== 'equal')
+      .map((one) => reasonText(one, reasonTexts)),
+    ...(found.byLot && found.tied.length > 0 ? [t('passOver.lot', { names: t.list(found.tied) })] : []),
+  ].join(' ')
+
+/** Passes over a winner after naming their successor, or takes the last such step back. */
+export function PassingOver({
+  desk,
+  answers,
+  result: { item, outcome, passings },
+  reload,
+}: Props): JSX.Element {
+  const [name, choose] = useState('')
+  const [cause, setCause] = useState('declined')
+  const [reason, setReason] = useState('')
+  const [found, setFound] = useState<Successor | string>('')
+  useEffect(() => {
+    let isCurrent = true
+    if (name !== '')
+      void askDesk(desk.meeting, 'successor', { item, name })
+        .then(({ successor }) => successor ?? '', explain)
+        .then((answer) => isCurrent && setFound(answer))
+    return () => void (isCurrent = false)
+  }, [name, desk.incidents.length])
+  const pick = (chosen: string): void => {
+    setFound('')
+    choose(chosen)
+  }
+  const send = (route: string, sent: object): Promise<void> =>
+    askDesk(desk.meeting, route, { item, reason, ...sent })
+      .then(() => [pick, setReason].forEach((set) => set('')))
+      .finally(() => void reload())
+  const [names, last] = [passable(answers, outcome, passings), passings?.at(-1)]
+  const seen = typeof found === 'string' ? undefined : found.seen
+  const why = (
+    <Field label={t('passOver.reason')} hint={t('passOver.told', { phase: desk.phase })}>
+      <input
+        dir="auto"
+        maxLength={longLimits.reason}
+        value={reason}
+        onInput={({ currentTarget }) => setReason(currentTarget.value)}
+      />
+    </Field>
+  )
+  return (
+    <div class="row">
+      {names.length > 0 && (
+        <Asking
+          label={t('passOver')}
+          title={t('passOver')}
+          yes={t('correct.yes')}
+          isIncomplete={seen === undefined || reason.trim() === ''}
+          onYes={() => send('passover', { name, cause, seen })}
+        >
+          <List
+            id="pass-who"
+            label={t('correct.who')}
+            chosen={name}
+            options={['', ...names].map((one) => [one, one || '–'])}
+            onChoose={pick}
+          />
+          <p role="status" dir="auto">
+            <b>{typeof found === 'string' ? found || '…' : successorWords(found)}</b>
+          </p>
+          <List
+            id="pass-cause"
+            label={t('passOver.why')}
+            chosen={cause}
+            options={['declined', 'ineligible'].map((one) => [one, t('passOver.cause', { cause: one })])}
+            onChoose={setCause}
+          />
+          {why}
+        </Asking>
+      )}
+      {last && (
+        <Asking
+          label={t('reinstate', { name: last.name })}
+          title={t('reinstate', { name: last.name })}
+          yes={t('correct.yes')}
+          isIncomplete={reason.trim() === ''}
+          onYes={() => send('reinstate', { name: last.name })}
+        >
+          <p dir="auto">
+            {t('reinstate.about', { n: last.successors.length, names: t.list(last.successors) })}
+          </p>
+          {why}
+        </Asking>
+      )}
+    </div>
+  )
+}

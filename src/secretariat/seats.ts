@@ -1,0 +1,65 @@
+// Who holds the seats of a long vote's election, once winners have been passed over. Pages import this file.
+import type { Happening, Succession } from './incident-kinds.ts'
+import type { Reason } from './reason-words.ts'
+
+export type Passing = Extract<Happening, { type: 'passedOver' }>
+export type SeatChange = Extract<Happening, { type: 'passedOver' | 'reinstated' }>
+
+export const isSeatChange = (one: Happening): one is SeatChange =>
+  one.type === 'passedOver' || one.type === 'reinstated'
+
+/** Who has been passed over on an item, in that order, without what was taken back. */
+export function passingsOn(item: number | null, incidents: readonly Happening[]): Passing[] {
+  const passings: Passing[] = []
+  for (const one of incidents.filter(isSeatChange).filter((change) => change.item === item))
+    if (one.type === 'passedOver') passings.push(one)
+    else passings.pop()
+  return passings
+}
+
+export type Passed = Pick<Passing, 'name' | 'successors' | 'tied'>
+type Outcome = { tied: boolean; election?: { elected: readonly number[]; runOff: readonly number[] } }
+
+/** The final winners. `elected` are those of the count. */
+export const seatHolders = (elected: readonly string[], passings: readonly Passed[] = []): string[] =>
+  [...elected, ...passings.flatMap(({ successors }) => successors)].filter((name) =>
+    passings.every((one) => one.name !== name),
+  )
+
+const named = (answers: readonly string[], some: readonly number[] = []): string[] =>
+  some.map((n) => answers[n] ?? '')
+
+export const holdersOf = (
+  answers: readonly string[],
+  { election }: Outcome,
+  passings?: readonly Passed[],
+): string[] => seatHolders(named(answers, election?.elected), passings)
+
+/** Those who hold a seat, or are tied for one. */
+export const passable = (
+  answers: readonly string[],
+  outcome: Outcome,
+  passings: readonly Passed[] = [],
+): string[] => [
+  ...holdersOf(answers, outcome, passings),
+  ...(passings.at(-1)?.tied ?? (outcome.tied ? named(answers, outcome.election?.runOff) : [])),
+]
+
+/** What has become of a seat, in sentences. */
+export const successionReasons = ({ successors, tied, lots }: Succession): Reason[] => [
+  ...(tied.length > 0 && successors.length === 0
+    ? []
+    : [
+        {
+          type: 'successors',
+          values: { n: successors.length, lots: lots.length },
+          names: successors,
+        } as const,
+      ]),
+  ...(tied.length > 0 ? [{ type: 'equal', names: tied } as const] : []),
+]
+
+export const passingReasons = (passing: Passing): Reason[] => [
+  { type: 'seatFreed', values: { name: passing.name, cause: passing.cause } },
+  ...successionReasons(passing),
+]

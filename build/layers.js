@@ -138,7 +138,7 @@ export const boundaries = [
     files: 'meeting/model/*',
     allowed: [
       'meeting/model/*',
-      'secretariat/{asked,group-data,incident-kinds}.ts',
+      'secretariat/{asked,incident-kinds}.ts',
       'meeting/**/{data,types}.ts',
       'meeting/assembly/{rules,terms}.ts',
       'hub/{json,rejection,telling,text}.ts',

@@ -185,6 +185,7 @@ export const secondTier = {
     'test/page/lost-link-page',
     'test/page/mail-limits-page',
     'test/page/mail-look',
+    'test/page/groups-page',
     'test/page/members-page',
     'test/page/minutes-page',
     'test/page/minutes-print',

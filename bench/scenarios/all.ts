@@ -44,6 +44,7 @@ import { presenceSend, topicPublish } from './posts.ts'
 import { topics } from './topic.ts'
 import { turns } from './turns.ts'
 import { vote } from './vote.ts'
+import { groups } from './groups.ts'
 
 /** The scenarios that run when none is named. */
 export const usualScenarios = (stress = defaultStress): Scenario[] => [
@@ -85,6 +86,7 @@ export const usualScenarios = (stress = defaultStress): Scenario[] => [
   secretVote,
   count,
   importing,
+  groups,
   takeover,
   ...nodes,
   nodesHotRoom,

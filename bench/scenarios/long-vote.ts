@@ -34,7 +34,7 @@ async function start(stage: Stage, club: Association, env: Record<string, string
 }
 
 /** An association with a database and a server of its own. */
-async function openClub(stage: Stage): Promise<Association> {
+export async function openClub(stage: Stage): Promise<Association> {
   const port = await freePort()
   const [name, origin, url] = [`club_${port}`, `http://127.0.0.1:${port}`, new URL(stage.database)]
   url.pathname = `/${name}`

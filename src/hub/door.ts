@@ -127,7 +127,10 @@ export type Stage = Readonly<{
 }>
 
 /** A flag of a single command; it has no environment variable. */
-export type OwnFlag<T = unknown> = Pick<Flag<T>, 'value' | 'default' | 'help' | 'takes' | 'parse'>
+export type OwnFlag<T = unknown> = Pick<
+  Flag<T>,
+  'value' | 'default' | 'help' | 'takes' | 'parse' | 'secret' | 'filled'
+>
 
 /** A command that starts its own servers, configured by the settings and by its own flags. */
 export type StagedCommand<Input = unknown> = Readonly<

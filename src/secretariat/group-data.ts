@@ -2,6 +2,9 @@
 
 export type Group = Readonly<{ id: number; name: string; members: readonly number[] }>
 
+/** Somebody who was elected, and holds the seat. `member` is null unless they are known to be one member. */
+export type Winner = Readonly<{ name: string; office: string; member: number | null }>
+
 /** Every association has this group. */
 export const boardGroup = 1
 

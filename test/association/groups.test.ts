@@ -2,11 +2,12 @@ import assert from 'node:assert/strict'
 import { writeFile } from 'node:fs/promises'
 import { after, test } from 'node:test'
 import type { GroupData } from '../../src/association/data.ts'
-import { openAssociation, somePlan } from '../support/association.ts'
-import { inHours, type LongVote, makeLongVote, motion } from '../support/long-vote.ts'
+import { openAssociation, type Reply, somePlan } from '../support/association.ts'
+import { election, inHours, type LongVote, makeLongVote, motion } from '../support/long-vote.ts'
 import { presenceFolder } from '../support/presence-client.ts'
 import { ask, toldOf } from '../support/assembly.ts'
 import { verifyBoth } from '../support/verifiers.ts'
+import { until } from '../support/until.ts'
 
 // The votes of this file are planned for tomorrow.
 const opening = inHours(24).slice(0, 10)
@@ -182,4 +183,62 @@ test('an import sets groups and days of joining; the right list undoes a wrong o
   await imported('Name\nAda Berg\nCem Dal\n')
   await own.ok('DELETE', '/members/2')
   assert.equal((await own.db.sql`select from plenum.group_member where member_id = 2`).count, 0)
+})
+
+test("a meeting's winners are told to organisers alone once it is over, without those who decline", async () => {
+  const id = await club.schedule(ada, { members: [ada] })
+  const chair = await club.join(id, ada)
+  const give = async (command: object): Promise<void> => assert.equal(await ask(chair, command), 'done')
+  const { path } = await club.ok('POST', `/meetings/${id}/pass`)
+  const read = (at: string): Promise<Reply> => club.request('GET', `${at}/minutes.winners`, {})
+  await give({ type: 'item', title: 'Council', kind: 'election' })
+  await give({ type: 'open' })
+  await give({ type: 'goto', item: 1 })
+  await give({
+    type: 'newpoll',
+    ...election('Council', ['Ben', 'Cem', 'Otto', 'Dia'], 'limited', 3).draft,
+    minutes: 5,
+  })
+  await give({ type: 'vote', question: 'Council', vote: [1, 1, 1, 0] })
+  await chair.next('pollend')
+  await give({ type: 'accept', item: 1, name: 'Cem', accepts: false })
+  assert.deepEqual((await read(path)).json, [])
+  await give({ type: 'finish' })
+  await until('the minutes are signed', async () => (await read(path)).json.length > 0)
+  assert.deepEqual((await read(path)).json, [
+    { name: 'Ben', office: 'Council', member: ben },
+    { name: 'Otto', office: 'Council', member: null },
+  ])
+  assert.equal((await read(`/meeting/${id}/${(await club.keys(id)).get(ada)}`)).status, 403)
+  assert.equal((await read(`/meeting/${id}/${'x'.repeat(54)}`)).status, 404)
+})
+
+test('only a group may stand, as it is at the opening, and the winner is the member who holds the seat in the end', async () => {
+  const [namesake] = await club.addMembers([{ name: 'Ben' }])
+  const group = await makeGroup('Fellows', [ben, cem, dia, namesake])
+  const vote = await makeLongVote(club, {
+    chair: ada,
+    phase: 'waiting',
+    terms: { standingGroup: { group, name: '' } },
+    questions: [{ ...election('Chair'), nominees: [] }],
+    plan: { nominationsUntil: `${inHours(12)}:00Z` },
+  })
+  const stand = (member: number): Promise<Reply> => vote.as(member, 'candidacy', { item: 1, stands: true })
+  assert.equal((await stand(ada)).json.code, 'mayNotStand')
+  for (const member of [cem, dia, namesake]) assert.equal((await stand(member)).status, 200)
+  await club.ok('PUT', `/groups/${group}`, { name: 'Life fellows', members: [cem, namesake] })
+  await vote.begin()
+  const { terms, questions } = await vote.desk()
+  assert.deepEqual([terms.standingGroup?.name, questions[0].answers.length], ['Life fellows', 2])
+  for (const voter of [ada, ben, cem])
+    await vote.cast(
+      voter,
+      questions[0].answers.map((name) => Number((name === 'Cem') !== (voter === ada))),
+    )
+  await vote.end()
+  const winners = async (): Promise<number[]> =>
+    (await vote.minutes('minutes.winners')).json.map(({ member }) => member)
+  assert.deepEqual(await winners(), [cem])
+  await vote.desk('passover', { item: 1, name: 'Cem', reason: 'No time', cause: 'declined' })
+  assert.deepEqual(await winners(), [namesake])
 })

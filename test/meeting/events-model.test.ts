@@ -58,6 +58,7 @@ class Model {
   readonly members: number[]
   vote!: LongVote
   serial = 0
+  group = 0
 
   constructor(place: number, nodes: Association[], members: number[]) {
     this.random = new Random(seed * 1000 + nodes.length * 100 + place)
@@ -68,9 +69,10 @@ class Model {
   }
 
   async open(): Promise<void> {
+    this.group = (await this.nodes[0].ok('POST', '/groups', { name: this.title, members: this.members })).id
     const options = {
       chair: this.members[0],
-      meeting: { title: this.title },
+      meeting: { title: this.title, group: this.group },
       terms: { names: this.names },
       questions: [motion('Buy a boat?'), election('Treasurer', candidates)],
     }
@@ -147,6 +149,12 @@ class Model {
     await this.act('elector', { member, entitled, reason }, entitled ? 'putBack' : 'struck')
   }
 
+  /** The vote has opened, so a change of its group must change nothing. */
+  async regroup(): Promise<void> {
+    const members = this.members.slice((seed + this.serial) % 6)
+    await this.nodes[0].ok('PUT', `/groups/${this.group}`, { name: `${this.title}.${this.serial}`, members })
+  }
+
   async withdrawal(): Promise<void> {
     const answer = this.random.below(2)
     const stands = this.state.withdrawn.delete(answer)
@@ -175,6 +183,7 @@ class Model {
   }
 
   async round(): Promise<void> {
+    await this.regroup()
     await this.answer()
     for (let step = 0; step < 4; step++) await this[this.random.pick(acts)]()
   }
@@ -238,6 +247,7 @@ class Model {
     const { status, texts } = await verifyBoth(minutes)
     assert.equal(status, 0, texts.join('\n'))
     const { polls, long, papers = [] } = minutes.facts
+    assert.equal(minutes.facts.body, this.title)
     assert.deepEqual(
       [long.incidents.map(({ type }) => type), papers.map(({ sha256 }) => sha256)],
       [incidents, files],

@@ -31,7 +31,7 @@ suite("the organiser's list of members", { skip }, async () => {
 
   for (const viewport of [smallPhone, laptop])
     test(`a file is imported without its bank accounts, and a doubt is asked, at ${viewport.width} pixels`, async (t) => {
-      await club.db.sql`truncate auth_user, plenum.member cascade`
+      await club.db.sql`truncate auth_user, plenum.member, plenum.group_member cascade`
       const page = await club.visit(t, browser, 'members', { viewport })
       const shot = (name: string) => picture(page, `members-${name}-${viewport.width}`)
       const sent: string[] = []
@@ -79,7 +79,7 @@ suite("the organiser's list of members", { skip }, async () => {
 
   for (const viewport of [smallPhone, laptop])
     test(`an unused column, a hidden row and a sum are asked about, at ${viewport.width} pixels`, async (t) => {
-      await club.db.sql`truncate auth_user, plenum.member cascade`
+      await club.db.sql`truncate auth_user, plenum.member, plenum.group_member cascade`
       const page = await club.visit(t, browser, 'members', { viewport })
       const rows = rowsOf(
         ['Name', 'E-mail', 'Udziały'],
@@ -107,7 +107,7 @@ suite("the organiser's list of members", { skip }, async () => {
 
   for (const viewport of [smallPhone, laptop])
     test(`an unknown status is decided in sight, and the board is named, at ${viewport.width} pixels`, async (t) => {
-      await club.db.sql`truncate auth_user, plenum.member, plenum.board cascade`
+      await club.db.sql`truncate auth_user, plenum.member, plenum.group_member cascade`
       const page = await club.visit(t, browser, 'members', { viewport })
       const list =
         'Name;Status;Geburtsdatum;Ort\nAnna Berg;aktiv;3.2.1980;Ulm\nBo Berg;Jugend;1.5.2015;Ulm\nCy Dahl;ausgetreten;;'
@@ -134,7 +134,7 @@ suite("the organiser's list of members", { skip }, async () => {
     })
 
   test('a workbook is read in the browser, where the guess of a column can be corrected', async (t) => {
-    await club.db.sql`truncate auth_user, plenum.member cascade`
+    await club.db.sql`truncate auth_user, plenum.member, plenum.group_member cascade`
     const page = await club.visit(t, browser, 'members', { viewport: laptop })
     await choose(page, 'club.xlsx')
     await press(page.getByText('Columns used:'))

@@ -3,7 +3,7 @@ import { groupLimits } from '../../secretariat/group-data.ts'
 import { cleaned, isError, isNothing } from './cells.ts'
 import type { Note } from './remark.ts'
 import type { Entry, Layout, Listed, Sheet } from './types.ts'
-import { isNo, isYes, roleOf } from './words.ts'
+import { isNo, isYes } from './words.ts'
 
 /** `listedAs` is set for a group that an import has made. It is the name in that list, which outlasts a renaming. */
 export type KnownGroup = Readonly<{ id: number; name: string; listedAs: string | null }>
@@ -28,7 +28,7 @@ export function groupsOf(
   if (headings.length === 0) return () => undefined
   const isTick = (cell = ''): boolean => isYes(cell) || isNo(cell) || isNothing(cell)
   const areTicks = headings.map(
-    (one, at) => roleOf(one)?.role !== 'groups' && entries.every(({ cells }) => isTick(cells('groups')[at])),
+    (_, at) => !isOwn && entries.every(({ cells }) => isTick(cells('groups')[at])),
   )
   const namesOf = ({ cells }: Entry): string[] =>
     cells('groups').flatMap((cell, at) =>

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { read } from '../../../test/support/lists.ts'
 import { addressParts } from './types.ts'
+import { readList } from './list.ts'
 
 const found = (text: string, choices = {}) =>
   read(text, choices).members.map((one) =>
@@ -75,4 +76,40 @@ test('the order of day and month is not guessed', () => {
   assert.deepEqual([found(text), codes(text)], [['||||'], ['birthOrder']])
   assert.deepEqual(found(text, { dates: 'mdy' }), ['1980-03-02||||'])
   assert.equal(found(`${text}\nBo Lind;23/02/1980`)[0], '1980-02-03||||')
+})
+
+test('days of joining and groups are read as lists have them, and stop no import', () => {
+  const both = (text: string) => read(text).members.map(({ joined, groups }) => [joined, groups])
+  assert.deepEqual(
+    both('Name;Eintrittsdatum;Abteilung;Mitgliedsart\nBo Ek;3.2.65;"Rudern\nKanu";Voll\nCy Dal;2015;-;'),
+    [
+      ['1965-02-03', 'Kanu; Rudern; Voll'],
+      ['2015-12-31', null],
+    ],
+  )
+  assert.deepEqual(both('Member no.,Name,Joined,Group\n1,Bo Ek,2001-01-01,A\n1,Bo Ek,2020-01-01,B'), [
+    ['2001-01-01', 'A; B'],
+  ])
+  assert.deepEqual(codes('Name,Joined,Groups\nBo Ek,03/04/2020,#REF!\nCy Dal,soon,'), [
+    'joiningOrder',
+    'badGroups',
+    'badJoining',
+  ])
+})
+
+test('a column of ticks is the group in its heading', () => {
+  const sheet = {
+    name: '',
+    delimiter: ',',
+    rows: [
+      ['Name', 'Committee'],
+      ['Bo Ek', 'x'],
+      ['Cy Dal', 'no'],
+    ],
+  }
+  const { members } = readList(sheet, { header: 0, start: 1, columns: ['name', 'groups'] }, {}, '2026-01-01')
+  assert.deepEqual(
+    members.map(({ groups }) => groups),
+    ['Committee', null],
+  )
 })

@@ -1,5 +1,5 @@
 import type { Sql } from 'postgres'
-import { onOff, UsageError } from '../../config/flag.ts'
+import { type FlagContext, onOff, UsageError, withReason } from '../../config/flag.ts'
 import { printable } from '../../edge/text/printable.ts'
 import { readBytes } from '../../edge/files/read-file.ts'
 import { FileError, mib } from '../../edge/files/text-file.ts'
@@ -17,9 +17,13 @@ import { type Choices, type Listed, type Role, roles } from '../list/types.ts'
 import { planLines, questionLines, readingLines, remarkLine } from './report.ts'
 import { importList, planOf, readMembers } from './store.ts'
 import { memberTable } from './table.ts'
+import { type DatabaseOptions, parseDatabaseUrl } from '../../db/conninfo.ts'
+import { gapLines, readSite, requireFewGone } from './site.ts'
 
 type Asked = Readonly<{
   file: string
+  site: DatabaseOptions | null
+  isGoneKnown: boolean
   isDryRun: boolean
   isAdvanceKnown: boolean
   keepsOthers: boolean
@@ -61,6 +65,17 @@ const rowsFlag = (help: string): OwnFlag<string[]> =>
 const flags = {
   'dry-run': { ...onOff, help: 'print what would change, and change nothing' },
   add: { ...onOff, help: 'those who are not in the file keep their vote' },
+  site: {
+    value: 'DBURL',
+    default: '',
+    secret: true,
+    filled: true,
+    takes: 'a PostgreSQL URL or keywords, as -dburl does',
+    help: 'read the members from the database of pgeu-system, instead of FILE',
+    parse: (text: string, { env, host }: FlagContext) =>
+      text === '' ? null : withReason(() => parseDatabaseUrl(text, env, host)),
+  } as const,
+  goneknown: { ...onOff, help: 'with -site: import although many members are gone early' },
   sheet: {
     value: 'name',
     default: '',
@@ -115,13 +130,26 @@ const flags = {
   ...advanceFlag,
 }
 
-function parse([file, ...rest]: readonly string[], given: Readonly<Record<string, unknown>>): Asked {
-  if (!file || rest.length > 0)
+const ofFiles = ['sheet', 'columns', 'dates', 'decimal', 'no-vote', 'left', 'member', 'no-member']
+
+function parse([file = '', ...rest]: readonly string[], given: Readonly<Record<string, unknown>>): Asked {
+  const site = given['site'] as Asked['site']
+  // A FILE is named in messages, so it must not be a URL with a password.
+  if (
+    /^postgres(?:ql)?:\/\/|\bpassword=/.test(file) ||
+    (site && (file || ofFiles.some((name) => String(given[name]))))
+  )
+    throw new UsageError(
+      'import reads a database with -site DBURL, and then takes no FILE, nor a flag for reading one',
+    )
+  if ((!file && !site) || rest.length > 0)
     throw new UsageError('import takes one FILE with the list of members, and perhaps -dry-run')
   const listOf = (name: keyof typeof flags): string[] => given[name] as string[]
   const [[dates], [decimal]] = [listOf('dates'), listOf('decimal')]
   return {
     file,
+    site,
+    isGoneKnown: given['goneknown'] === true,
     isDryRun: given['dry-run'] === true,
     isAdvanceKnown: given['advanceknown'] === true,
     keepsOthers: given['add'] === true,
@@ -184,13 +212,22 @@ const noVoteWarning =
   'warning: people with a status of -no-vote are invited, as members without a vote; -left keeps them out'
 
 async function run(sql: Sql, asked: Asked): Promise<Outcome> {
-  const file = printable(asked.file)
+  const { site } = asked
+  const file = site ? 'the site' : printable(asked.file)
   try {
-    const { members, lines, isOpen } = await readFile(asked, todayIn((await readSettings(sql)).zone))
+    const today = todayIn((await readSettings(sql)).zone)
+    const { members, lines, isOpen } = site
+      ? { members: await readSite(site, today), lines: [], isOpen: false }
+      : await readFile(asked, today)
     const request = { members, answers: answersOf(asked, members), keepsOthers: asked.keepsOthers }
     const { plan, isMade, touched } = asked.isDryRun
       ? { ...(await planOf(sql, request)), isMade: false }
-      : await sql.begin((tx) => guardAllAdvance(tx, asked.isAdvanceKnown, () => importList(tx, request)))
+      : await sql.begin(async (tx) => {
+          const done = await guardAllAdvance(tx, asked.isAdvanceKnown, () => importList(tx, request))
+          if (site && !asked.isGoneKnown) requireFewGone(done.plan, today)
+          return done
+        })
+    const gaps = site && isMade ? gapLines(await readMembers(sql)) : []
     // A script that imports such a list must go on working, so a question does not stop the import.
     const imported = isOpen
       ? 'the list is imported, but WITHOUT the columns in question: if they count, import it again with -columns'
@@ -201,8 +238,8 @@ async function run(sql: Sql, asked: Asked): Promise<Outcome> {
         ? 'this is a dry run: nothing is changed'
         : 'nothing is imported: say who the doubtful are, with -same ROWS and -different ROWS (numbers with commas, or all)'
     return {
-      text: [...lines, ...touchedLines(touched), ...planLines(plan), end].join('\n'),
-      ok: isMade || asked.isDryRun,
+      text: [...lines, ...touchedLines(touched), ...planLines(plan), end, ...gaps].join('\n'),
+      ok: (isMade && gaps.length === 0) || asked.isDryRun,
       ...(Object.values(asked.choices.statuses ?? {}).includes(false) && { aside: noVoteWarning }),
     }
   } catch (error) {
@@ -218,7 +255,7 @@ export const importCommand = onOwnDatabase<Asked>({
   name: 'import',
   args: 'FILE',
   help: 'import a list of members (-dry-run)',
-  manual: `Reads a list of members from an xlsx or CSV file, or from standard input if FILE is -, and prints the columns that it used and who is new, changed, gone or doubtful. Those who are gone are no longer invited, unless -add is given. The import is whole or not at all; with -dry-run nothing is changed. While a row is doubtful nothing is imported: -same ROWS and -different ROWS say whether those rows are the members whom they resemble. An unused column that looks like shares, last days or the right to vote is left out with a question, which -columns answers. What it has guessed can be corrected: -sheet NAME; -columns with a word for each column (skip, ${roles.join(', ')}); -dates dmy or mdy; -decimal comma or point; -no-vote with the statuses that give no vote, and -left with those of people who have left; -member ROWS and -no-member ROWS for rows that are members or not, and -no-member hidden for all that a workbook hides.`,
+  manual: `Reads a list of members from an xlsx or CSV file, or from standard input if FILE is -, and prints the columns that it used and who is new, changed, gone or doubtful. Those who are gone are no longer invited, unless -add is given. The import is whole or not at all; with -dry-run nothing is changed. While a row is doubtful nothing is imported: -same ROWS and -different ROWS say whether those rows are the members whom they resemble. An unused column that looks like shares, last days or the right to vote is left out with a question, which -columns answers. What it has guessed can be corrected: -sheet NAME; -columns with a word for each column (skip, ${roles.join(', ')}); -dates dmy or mdy; -decimal comma or point; -no-vote with the statuses that give no vote, and -left with those of people who have left; -member ROWS and -no-member ROWS for rows that are members or not, and -no-member hidden for all that a workbook hides. With -site DBURL in place of FILE it reads the paid-up members of a pgeu-system database, whose user ids are their numbers and rows. It then imports nothing if there are none, or if more than a tenth are gone before their last day, unless -goneknown is given; and it exits with 1 after the import while a voter lacks an address or a day of joining.`,
   flags,
   parse,
   run,

@@ -12,7 +12,7 @@ import type { Minutes, Particulars } from '../minutes/facts.ts'
 import { address, denyReader, type Reader, readerHeaders as headers } from '../documents/record/readers.ts'
 import type { RecordRouteDeps, Refused } from '../documents/record/routes.ts'
 import { chooseWords } from '../documents/record/words.ts'
-import { readParticulars, writeParticulars } from '../store/elected.ts'
+import { readParticulars, readWinners, writeParticulars } from '../store/elected.ts'
 import { mayAddNotes } from '../store/minutes-notes.ts'
 import type { Shelf } from './shelf.ts'
 
@@ -34,9 +34,18 @@ export async function personsFor(
 
 const isBirthday = (text: string, opened: string): boolean => isDay(text) && text >= '1900' && text < opened
 
-/** The route by which a chair or the secretary gives the birth date and residence of those elected. */
+/** An organiser reads who was elected. A chair or the secretary gives their birth dates and residences. */
 export function electedRoutes({ sql, readers }: RecordRouteDeps, shelf: Shelf): Hono {
-  return new Hono().post(`${address}/minutes.elected`, async (c) => {
+  const app = new Hono().get(`${address}/minutes.winners`, async (c) => {
+    const answer = await readers.open(c, async ({ meeting, organiser }) => {
+      if (organiser === undefined) return c.text('Only organisers may read this\n', 403, headers)
+      const { minutes } = (await shelf.open(sql, readers.read, meeting)) ?? {}
+      const elected = minutes?.text && minutes.wrong.length === 0 ? electedOf(minutes) : []
+      return c.json(await readers.read(() => readWinners(sql, meeting, elected)), 200, headers)
+    })
+    return typeof answer === 'string' ? denyReader(c, answer, 'There are no minutes here') : answer
+  })
+  return app.post(`${address}/minutes.elected`, async (c) => {
     const t = minutesTexts(chooseWords(c.req.header('accept-language') ?? '').language)
     const answer = await readers.open(c, async (reader) => {
       if (!(await mayAddNotes(sql, readers.read, reader)))

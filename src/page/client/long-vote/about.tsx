@@ -12,6 +12,7 @@ import { isPreview, isPresiding } from './answers.ts'
 import type { VoteClient } from './client.ts'
 import { t } from './texts.ts'
 import { endOf, leftText, timeOf } from './times.ts'
+import { eligibilitySentences } from '../ballot/eligibility.ts'
 
 // What a member is told around the questions: the times, the organiser's text, papers and terms.
 
@@ -118,6 +119,7 @@ export function Terms({ data, withoutKey }: { data: VoteData; withoutKey?: true 
     ...(terms.leastBallots ? [t('terms.leastBallots', { n: terms.leastBallots })] : []),
     ...(terms.showsTotals ? [t('terms.running')] : []),
     ...(presiding ? [voteText('only.chair', { name: presiding.name })] : []),
+    ...eligibilitySentences(terms),
     ...(terms.turnout ? [turnoutSentence(terms.turnout)] : []),
     ...(terms.paperDays ? [voteText('paperDays', { days: terms.paperDays })] : []),
     ...(terms.holdDays ? [voteText('holdDays', { days: terms.holdDays })] : []),

@@ -19,6 +19,7 @@ import { t } from './texts.ts'
 import { Counted, Tracking } from './tracking.tsx'
 import type { VoteProps } from './voting.tsx'
 import { Footer } from '../ballot/footer.tsx'
+import { eligibilitySentences } from '../ballot/eligibility.ts'
 import { Seats } from '../ballot/seats.tsx'
 import { timeOf } from './times.ts'
 
@@ -145,7 +146,7 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
 function standingOf(data: VoteData, rows: readonly Row[]): string[] {
   const { phase, kind, you, answers, secret, calledOff } = data
   const stage = secret?.stage
-  const noVote = you.hasVote || isPreview(data) ? [] : [t('noVote.more')]
+  const noVote = you.hasVote || isPreview(data) ? [] : [t('noVote.more'), ...eligibilitySentences(data.terms)]
   const own = hasVoted(data) ? [t('stored.stays')] : secret && you.hasVote ? [t('secret.none')] : []
   const isOverdue = stage === 'keys' && Date.parse(data.now) >= Date.parse(data.opens)
   if (calledOff !== null) return [t('calledOff'), t('calledOff.more', { reason: calledOff })]

@@ -12,6 +12,7 @@ import { Papers } from './papers.tsx'
 import { goTo, type SectionProps } from './section.ts'
 import { t } from './texts.ts'
 import { VotePart } from './vote-part.tsx'
+import { NewBoard } from './new-board.tsx'
 
 /** What a chair still has to do before the invitations go out, in sentences. */
 const toPrepare = ({ state, items, unseen }: MeetingData): string[] => [
@@ -139,10 +140,12 @@ function Overview({
           </p>
         )}
       </section>
+      {state === 'over' && hasMinutes && <NewBoard meeting={id} />}
       <MailsDue meeting={id} url={url} hasMinutes={hasMinutes} />
       <dl class="facts">
         {[
           [t('meeting.chairs'), t.list(chairs.map(({ name }) => name))],
+          [t('meeting.who'), meeting.body],
           [t('board'), state === 'over' ? '' : t.list((board ?? []).map(({ name }) => name))],
           [t('guests'), t.list(meeting.guests.map(({ name }) => name))],
           [t('fact.place'), place],

@@ -11,19 +11,12 @@ import { ClassFields } from './class-fields.tsx'
 import { ElectionFields, OfficeField, RareElectionFields } from './election-fields.tsx'
 import { List, Text, Tick } from './fields.tsx'
 import { MajorityField } from './majority-field.tsx'
-import {
-  type FormState,
-  type Kind,
-  secretMinutes,
-  withBarred,
-  withKind,
-  withMethod,
-  withMode,
-} from './terms.ts'
+import { type FormState, type Kind, secretMinutes, withKind, withMethod, withMode } from './terms.ts'
 import './terms-form.css'
 import { t } from './texts.ts'
 import { MannerField } from './manner-field.tsx'
 import type { Together } from './terms.ts'
+import { barredByName, withGroups } from '../../../../secretariat/group-data.ts'
 
 type FormProps = {
   /** The prefix of the fields' ids. */
@@ -111,9 +104,16 @@ export function TermsForm(props: FormProps): JSX.Element | null {
       {isDecided && (
         <Chosen
           state={state}
-          members={barred}
+          members={barredByName(terms)}
           labelOf={(name) => t('form.unbar', { name })}
-          onChange={(left) => onChange(withBarred(terms, left))}
+          onChange={(left) =>
+            onChange(
+              withGroups(
+                { ...terms, barred: [...left, ...(terms.barredGroup?.members ?? [])] },
+                state.members.groups ?? [],
+              ),
+            )
+          }
         />
       )}
       {hasAnswers && <Answers {...props} />}

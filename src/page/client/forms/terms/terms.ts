@@ -72,13 +72,6 @@ export function termsOf(item: Item, { assembly, details }: Pick<State, 'assembly
   return office ? { office, ...fitted } : fitted
 }
 
-/** Once one of a barred group may vote after all, the others are barred by name. */
-export const withBarred = ({ barredGroup, ...terms }: Draft, barred: number[]): Draft => ({
-  ...terms,
-  barred,
-  ...(barredGroup?.members.every((one) => barred.includes(one)) && { barredGroup }),
-})
-
 /** Names do not carry over as answers, nor the reverse. */
 export function withKind(terms: Draft, kind: Kind, rules: Rules | undefined): Draft {
   const { election: _, office: __, ...rest } = terms

@@ -17,13 +17,11 @@ import type { Nominations } from './edited.ts'
 import { t } from './texts.ts'
 import type { Group } from '../../../../secretariat/group-data.ts'
 
-export const rosterOf = (
-  people: readonly { id: number; name: string }[],
-  groups: readonly Group[] = [],
-): Roster => ({
-  people: new Map(),
-  members: { people: new Map(people.map((one) => [one.id, one])), isPart: false, groups },
-})
+export function rosterOf(all: readonly { id: number; name: string }[], known: readonly Group[] = []): Roster {
+  const people = new Map(all.map((one) => [one.id, one]))
+  const groups = known.map((one) => ({ ...one, members: one.members.filter((id) => people.has(id)) }))
+  return { people: new Map(), members: { people, isPart: false, groups } }
+}
 
 type Props = {
   roster: Roster

@@ -2,7 +2,7 @@ import type { JSX } from 'preact'
 import type { MeetingData } from '../../../../association/data.ts'
 import type { DeskData } from '../../../../meeting/long/data.ts'
 import { hasCastingRule, isLongPreset } from '../../../../meeting/long/presets.ts'
-import { Asking, call, common, goTo, Visit } from '../hooks.ts'
+import { Asking, call, common, goTo, Visit, NewBoard } from '../hooks.ts'
 import type { SectionProps } from '../section.ts'
 import { askDesk, refusalWords } from './desk.ts'
 import { WithReason } from './with-reason.tsx'
@@ -19,6 +19,8 @@ import { Corrections } from './corrections.tsx'
 import { incidentWords } from '../../ballot/incidents.ts'
 import { Untold } from './untold.tsx'
 import { Vacancies } from '../../ballot/decided.tsx'
+import { groupLimits } from '../../../../secretariat/group-data.ts'
+import { eligibilitySentences } from '../../ballot/eligibility.ts'
 import { Held, Report } from './announcing.tsx'
 
 export type VoteProps = SectionProps & { meeting: MeetingData; desk: DeskData; reload: () => Promise<void> }
@@ -34,8 +36,19 @@ export function Overview(props: VoteProps): JSX.Element {
   const facts = [
     [t('time.nominationsUntil'), nominationsUntil && timesIn(desk).end(nominationsUntil)],
     [t('preset'), isLongPreset(terms.preset) && presetText(terms.preset)],
-    [t('terms'), termsSentences(terms)],
-    [t('who'), isAhead && meeting.members && t.list(voters.map(({ name }) => name))],
+    [t('terms'), [termsSentences(terms), ...eligibilitySentences(terms)].join(' ')],
+    [
+      t('who'),
+      [
+        meeting.body,
+        isAhead &&
+          meeting.members &&
+          (!meeting.body || voters.length <= groupLimits.board) &&
+          t.list(voters.map(({ name }) => name)),
+      ]
+        .filter(Boolean)
+        .join(': '),
+    ],
     [t('chairs'), t.list(meeting.chairs.map(({ name }) => name))],
     [t('fact.text'), desk.text],
   ] as const
@@ -84,6 +97,9 @@ export function Overview(props: VoteProps): JSX.Element {
       {(isAhead || phase === 'open') && <Sending {...props} />}
       {!isForKeys && tellers}
       <Questions {...props} />
+      {phase === 'over' && desk.questions.some(({ election }) => election) && (
+        <NewBoard key={desk.incidents.length} meeting={meeting.id} />
+      )}
       <Vacancies vote={desk} />
       <Comments desk={desk} reload={props.reload} />
       <dl class="facts">

@@ -14,6 +14,7 @@ import { timeOf } from '../hooks.ts'
 import { type Edited, hasNominations } from './edited.ts'
 import { bold } from './term.tsx'
 import { t } from './texts.ts'
+import { eligibilitySentences } from '../../ballot/eligibility.ts'
 
 export const namesOf = (ids: readonly number[], people: readonly Person[]): string =>
   bold(t.list(people.filter(({ id }) => ids.includes(id)).map(({ name }) => name)))
@@ -55,6 +56,7 @@ export function periodSentences(edited: Edited, who: string): string[] {
     hasNominations(edited) ? t('said.nominations', { until: end(nominationsUntil) }) : '',
     when === null ? '' : t('said.opens', { when: time(when) }),
     t('said.period', { who: bold(who), until: end(until) }),
+    ...eligibilitySentences(edited.terms),
   ]
 }
 

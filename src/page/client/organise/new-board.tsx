@@ -1,0 +1,89 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { Person } from '../../../association/data.ts'
+import type { Winner } from '../../../secretariat/group-data.ts'
+import { AskDialog } from '../kit/dialog.tsx'
+import { call, send, useAction, useLoaded } from './api.ts'
+import { Fault } from './controls.tsx'
+import { t } from './members/texts.ts'
+import { PeopleField } from './people-field.tsx'
+
+/** `people` are the winners and the present board, each with their office in place of a number. */
+type Proposal = { people: Person[]; outside: string[]; chosen: readonly number[] }
+
+async function readWinners(meeting: number): Promise<Winner[]> {
+  const { path } = await call<{ path: string }>('POST', `/meetings/${meeting}/pass`, {})
+  return await send('GET', `.${path}/minutes.winners`)
+}
+
+async function propose(meeting: number): Promise<Proposal> {
+  const [winners, members, board] = await Promise.all([
+    readWinners(meeting),
+    call<Person[]>('GET', '/people'),
+    call<Person[]>('GET', '/board'),
+  ])
+  const listed = (member: number | null, number: string): Person[] =>
+    members.flatMap((one) => (one.id === member ? { ...one, number } : []))
+  const elected = winners.flatMap(({ member, office }) => listed(member, office))
+  const all = [...elected, ...board.flatMap(({ id }) => listed(id, t('newBoard.present')))]
+  return {
+    people: all.filter(({ id }, at) => all.findIndex((one) => one.id === id) === at),
+    outside: winners.flatMap(({ member, name }) => (elected.some(({ id }) => id === member) ? [] : name)),
+    // Of several elections, some may be for other offices, such as the auditors'.
+    chosen: new Set(winners.map(({ office }) => office)).size === 1 ? elected.map(({ id }) => id) : [],
+  }
+}
+
+/** Offers to make the winners of a finished meeting or vote the board. They are read again on a press, as one may have declined. */
+export function NewBoard({ meeting }: { meeting: number }): JSX.Element | null {
+  const { data: winners } = useLoaded(`winners ${meeting}`, () => readWinners(meeting))
+  const [proposal, setProposal] = useState<Proposal | null>(null)
+  const [news, tell] = useState('')
+  const action = useAction(t)
+  if (!winners?.length) return null
+  const store = async ({ people, chosen }: Proposal): Promise<void> => {
+    await call('PUT', '/board', { members: chosen })
+    tell(
+      t('newBoard.done', {
+        names: t.list(people.flatMap(({ id, name }) => (chosen.includes(id) ? name : []))),
+      }),
+    )
+  }
+  return (
+    <div class="row">
+      <button
+        type="button"
+        aria-busy={action.isBusy}
+        onClick={() => action.run(() => propose(meeting).then(setProposal))}
+      >
+        {t('newBoard')}
+      </button>
+      <p role="status" dir="auto">
+        {news || t('newBoard.elected', { names: t.list([...new Set(winners.map(({ name }) => name))]) })}
+      </p>
+      <Fault>{action.fault}</Fault>
+      {proposal && (
+        <AskDialog
+          title={t('newBoard')}
+          yes={t('newBoard.yes')}
+          no={t('cancel')}
+          isHarmless
+          isIncomplete={proposal.chosen.length === 0}
+          onYes={() => action.run(() => store(proposal))}
+          onClose={() => setProposal(null)}
+        >
+          <p>{t('newBoard.about')}</p>
+          {proposal.outside.length > 0 && (
+            <p class="caution">{t('newBoard.outside', { names: t.list(proposal.outside) })}</p>
+          )}
+          <PeopleField
+            label={t('group.members')}
+            people={proposal.people}
+            chosen={proposal.chosen}
+            onChange={(chosen) => setProposal({ ...proposal, chosen })}
+          />
+        </AskDialog>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,87 @@
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { openAssociation } from '../support/association.ts'
+import { createRole } from '../support/database.ts'
+import { inHours, makeLongVote } from '../support/long-vote.ts'
+import { runPlenum } from '../support/server.ts'
+import { createSite } from '../support/site.ts'
+
+const club = await openAssociation({ after })
+const site = await createSite({ after }, [
+  { name: 'Ada Berg' },
+  { name: 'Ben Cole' },
+  { name: 'Nia New', since: inHours(-5 * 24).slice(0, 10) },
+  { name: 'Lars Lapsed', paidUntil: '2021-01-01' },
+  { name: 'Una Unpaid', since: null, paidUntil: null },
+])
+const [ada, ben, nia, , una] = site.ids
+const names = async (): Promise<string[]> => (await club.ok('GET', '/people')).map(({ name }) => name)
+
+async function assertImport(status: number, says: RegExp, ...flags: string[]): Promise<void> {
+  const { code, stdout, stderr } = await club.run('import', '-site', site.readOnlyUrl, ...flags)
+  assert.match(stdout + stderr, says)
+  assert.equal(code, status)
+}
+
+test('the paid-up members are imported with their dates, and a second run changes nothing', async () => {
+  await assertImport(0, /3 new/)
+  await assertImport(0, /0 new, 0 changed, 0 gone, 0 doubtful, 3 unchanged/)
+  assert.equal(
+    (await club.run('members')).stdout.split('\n')[1],
+    `"${ada}","Ada Berg","member0@example.org","true","2199-12-31","2020-01-01"`,
+  )
+  const vote = await makeLongVote(club, { chair: 1, terms: { memberDays: 28 } })
+  assert.deepEqual(
+    (await vote.desk()).voters.map(({ name }) => name),
+    ['Ada Berg', 'Ben Cole'],
+  )
+})
+
+test('an account with a new name and a new address waits for an answer', async () => {
+  await site.sql`update membership_member set fullname = 'Bo Ek' where user_id = ${ben}`
+  await site.sql`update auth_user set email = 'bo@example.org' where id = ${ben}`
+  await assertImport(1, /doubtful: .*Bo Ek.*nothing is imported/s)
+  await assertImport(0, /1 changed/, '-same', String(ben))
+})
+
+test('a voter without an address or a day of joining is imported, and reported until an organiser has added them', async () => {
+  await site.sql`update membership_member set paiduntil = 'infinity' where user_id = ${una}`
+  await site.sql`update auth_user set email = '' where id = ${una}`
+  await assertImport(1, /the list is imported\nincomplete: "Una.*address.*\nincomplete: "Una.*joining/)
+  const [member] = (await club.ok('GET', '/members?search=Una')).members
+  await club.ok('PUT', `/members/${member.id}`, { ...member, email: 'una@example.org', joined: '2022-02-02' })
+  await assertImport(0, /4 unchanged/)
+})
+
+test('a membership runs out by itself, but many who vanish need a word, and the list is never emptied', async () => {
+  await club.db.sql`update plenum.member set left_on = '2021-01-01' where number = ${String(una)}`
+  await site.sql`update membership_member set paiduntil = null where user_id = ${una}`
+  await assertImport(0, /gone: Una/)
+  await site.sql`update membership_member set paiduntil = null where user_id = ${nia}`
+  await assertImport(1, /nothing is imported: the site lacks 1 of the members/)
+  assert.deepEqual(await names(), ['Ada Berg', 'Bo Ek', 'Nia New'])
+  await assertImport(0, /gone: Nia/, '-goneknown')
+  await site.sql`update membership_member set paiduntil = null`
+  await assertImport(1, /no member who is paid up/, '-goneknown')
+  assert.deepEqual(await names(), ['Ada Berg', 'Bo Ek'])
+  await site.sql`update membership_member set paiduntil = '2200-01-01' where user_id in (${ada}, ${ben}, ${una})`
+  await assertImport(0, /0 new/)
+  assert.deepEqual(await names(), ['Ada Berg', 'Bo Ek', 'Una Unpaid'])
+})
+
+test('a failure names its cause, and never the password', async () => {
+  const stranger = await createRole(site)
+  await site.sql.unsafe(`alter role ${stranger.role} password 'hush123'`)
+  const url = stranger.url.replace(':x@', ':hush123@')
+  for (const [status, says, ...args] of [
+    [1, /role needs SELECT/, '-site', url],
+    [1, /does not exist/, '-site', url.replace(site.name, 'nowhere')],
+    [2, /-site takes/, '-site', url.replace('postgres', 'mysql')],
+    [2, /with -site DBURL/, url],
+  ] as const) {
+    const { code, stdout, stderr } = await runPlenum(['import', ...args, '-dburl', club.db.url])
+    assert.match(stderr, says)
+    assert.doesNotMatch(stdout + stderr, /hush123/)
+    assert.equal(code, status)
+  }
+})

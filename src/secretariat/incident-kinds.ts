@@ -103,6 +103,7 @@ export const incidentKinds = {
     Nomination & By & { act: string; backer: string; members: number[]; receivedOn?: string; reason?: string }
   >(toConcerned),
   secondTakenBack: kind<Nomination & { backer: string; members: number[] }>(toConcerned),
+  secondersChanged: kind<By & { before: number; seconders: number }>({ shown: 'all', mailed: ['all'] }),
   electionReworded: kind<By & { former: string; question: string; members: number[] }>(toConcerned),
   leftOff: kind<Nomination & LeftOff & Partial<Reasoned> & { cause: LeftOffCause; members: number[] }>(
     toConcerned,

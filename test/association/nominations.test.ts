@@ -169,7 +169,7 @@ test('the rule of who may stand holds for each way onto the list, and again at t
   assert.equal(readersOf(await arrived(), /Cy did not meet the conditions/), 'cy')
 })
 
-test('a second is final until the statement changes', async () => {
+test('a second is final until the statement changes, and all are told if more are needed', async () => {
   const vote = await make({ seconders: 1 })
   await stand(vote, cy, { statement: 'Lower fees' })
   await back(vote, bo, 'second', cy)
@@ -178,6 +178,9 @@ test('a second is final until the statement changes', async () => {
   for (const act of ['unsecond', 'second', 'unsecond']) assert.equal(await back(vote, bo, act, cy), 'ok')
   assert.deepEqual((await vote.desk()).questions[0].nominees[0].seconders, [])
   assert.equal(readersOf(await arrived(), /Bo stopped seconding/), 'cy')
+  const { plan } = await vote.desk()
+  await vote.desk('plan', { ...plan, terms: { ...plan.terms, seconders: 3 } })
+  assert.equal(readersOf(await arrived(), /seconders needed from 1 to 3/), 'ada bo cy di')
 })
 
 test('a hidden statement is shown only to its author until the opening, even if the term is dropped', async () => {
@@ -192,6 +195,9 @@ test('a hidden statement is shown only to its author until the opening, even if 
   for (const path of [vote.officers, await vote.pathOf(ada), await vote.pathOf(bo)])
     for (const file of files)
       assert.doesNotMatch((await club.request('GET', `${path}/${file}`, {})).text, /Manifesto/, file)
+  const { frames } = await club.join(vote.id, ada)
+  await until('the vote is sent', () => frames.some(({ type }) => type === 'longvote'))
+  assert.doesNotMatch(JSON.stringify(frames), /Manifesto|Reasons/)
   await until('all are invited', () => readersOf(smtp.received, /stay hidden/) === 'ada bo cy di')
   assert.doesNotMatch(
     JSON.stringify([await arrived(), await club.ok('GET', `/meetings/${vote.id}`)]),

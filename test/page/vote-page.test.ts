@@ -211,7 +211,7 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     await assertAtTop(
       page,
       'nominations',
-      page.getByText('has not opened yet'),
+      page.getByText('Call for nominations'),
       page.getByText('5 hours left'),
     )
     const statement = page.getByLabel('Your statement')

@@ -52,14 +52,18 @@ function candidatesFor({ nominees, struck = [] }: PlannedQuestion, before: reado
   return [...all.values()]
 }
 
-/** Tells nominees and their backers that a plan has dropped them, or reworded their election. Nobody knows a new draft. */
+/** Tells nominees and their backers that a plan has dropped them, or changed their election. Nobody knows a new draft. */
 async function tellNominees(
   tx: TransactionSql,
   vote: Vote,
   items: readonly { id: number; title: string; candidates: Standing[] }[],
+  { seconders = 0 }: VotePlan['terms'],
   by: string,
 ): Promise<void> {
   if (vote.phase === 'draft' && (await readIncidents(tx, vote.meeting, 'unopened')).length === 0) return
+  const before = vote.terms.seconders ?? 0
+  if (seconders !== before && vote.questions.some(({ candidates }) => candidates.length > 0))
+    await recordIncident(tx, vote.meeting, { type: 'secondersChanged', before, seconders, by })
   for (const question of vote.questions) {
     const { title = '', candidates = [] } = items.find(({ id }) => id === question.item) ?? {}
     const kept = new Set(candidates.map(keyOf))
@@ -173,6 +177,6 @@ export async function storePlan(tx: TransactionSql, vote: Vote, plan: VotePlan, 
       nominations_until = ${nominationsUntil}::text::timestamptz, planned_at = now()
     where meeting_id = ${meeting}`
   await resolveGroups(tx, meeting)
-  await tellNominees(tx, vote, items, by)
+  await tellNominees(tx, vote, items, plan.terms, by)
   await mailNominees(tx, vote)
 }

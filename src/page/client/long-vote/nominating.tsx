@@ -94,7 +94,7 @@ export function Seconding(props: NominationsProps & { nominee: Nominee }): Compo
 
 const searchAfterMs = 300
 
-/** A name is offered as a non-member's only once the search has answered, so that no member is entered as one by a slip. */
+/** A name is offered as a non-member's only if the search finds nobody, so that no member is entered as one by a slip. */
 export function Nominate(props: NominationsProps): JSX.Element {
   const { data, question } = props
   const id = useId()
@@ -116,14 +116,9 @@ export function Nominate(props: NominationsProps): JSX.Element {
       clearTimeout(timer)
     }
   }, [name])
-  const outsider = { member: null, name }
-  const members = Array.isArray(found) ? found : null
   const isForMembers = (data.terms.standingGroup ?? data.terms.standingDays) !== undefined
-  const isUnknown =
-    !isForMembers && members?.every((one) => !isSamePerson({ ...one, member: null }, outsider))
-  const offered = [...(members ?? []), ...(isUnknown ? [outsider] : [])].filter(
-    ({ member }) => member !== data.you.id,
-  )
+  const members = Array.isArray(found) ? found.filter(({ member }) => member !== data.you.id) : []
+  const offered = found?.length === 0 && !isForMembers ? [{ member: null, name }] : members
   return (
     <div class="candidacy">
       <label for={id}>

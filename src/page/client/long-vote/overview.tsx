@@ -148,6 +148,7 @@ function standingOf(data: VoteData, rows: readonly Row[]): string[] {
   const stage = secret?.stage
   const noVote = you.hasVote || isPreview(data) ? [] : [t('noVote.more'), ...eligibilitySentences(data.terms)]
   const own = hasVoted(data) ? [t('stored.stays')] : secret && you.hasVote ? [t('secret.none')] : []
+  const isNominating = data.now < (data.nominationsUntil ?? data.now)
   const isOverdue = stage === 'keys' && Date.parse(data.now) >= Date.parse(data.opens)
   if (calledOff !== null) return [t('calledOff'), t('calledOff.more', { reason: calledOff })]
   if (stage === 'abandoned') return [t('over'), t('secret.abandoned')]
@@ -155,7 +156,11 @@ function standingOf(data: VoteData, rows: readonly Row[]): string[] {
     case 'draft':
       return [t('waiting'), t('draft.more')]
     case 'waiting':
-      return [t('waiting'), ...(isOverdue ? [t('secret.keys')] : []), ...noVote]
+      return [
+        t(isNominating ? 'nominations.call' : 'waiting'),
+        ...(isOverdue ? [t('secret.keys')] : []),
+        ...noVote,
+      ]
     case 'interrupted':
       return [t('interrupted'), t('interrupted.more'), ...own]
     case 'collecting':

@@ -21,7 +21,8 @@ export const layers = {
   ],
   'association/': [
     ['door.ts'],
-    ['api', 'certificate-warning.ts', 'schema.ts'],
+    ['api', 'schema.ts'],
+    ['home'],
     ['mail', 'guests.ts', 'meeting-commands.ts'],
     ['invitations', 'copy-vote.ts', 'erase.ts'],
     ['access-commands.ts', 'meetings.ts'],

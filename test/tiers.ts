@@ -194,6 +194,7 @@ export const secondTier = {
     'test/page/new-vote',
     'test/page/nominations-page',
     'test/page/old-phone',
+    'test/page/organise-home',
     'test/page/organise-page',
     'test/page/organise-vote',
     'test/page/announcing-page',

@@ -179,6 +179,21 @@ CREATE TABLE plenum.command (
   PRIMARY KEY (meeting_id, member_id, id)
 );
 
+CREATE TABLE plenum.comment (
+  id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  meeting_id bigint NOT NULL,
+  member_id bigint,
+  name text NOT NULL,
+  is_officer boolean NOT NULL,
+  text text NOT NULL,
+  tag text,
+  hidden jsonb,
+  written_at timestamp with time zone NOT NULL DEFAULT now(),
+  mail_at timestamp with time zone NOT NULL,
+  PRIMARY KEY (id)
+);
+CREATE INDEX comment_meeting ON plenum.comment (meeting_id);
+
 CREATE TABLE plenum.decision (
   meeting_id bigint NOT NULL,
   version integer NOT NULL,
@@ -438,6 +453,7 @@ CREATE TABLE plenum.minutes (
   is_listed boolean NOT NULL DEFAULT false,
   PRIMARY KEY (meeting_id, version)
 );
+CREATE INDEX minutes_made ON plenum.minutes (made_at);
 CREATE INDEX minutes_unlisted ON plenum.minutes (meeting_id) WHERE NOT is_listed;
 
 CREATE TABLE plenum.minutes_note (
@@ -851,11 +867,6 @@ CREATE TABLE plenum.attachment_piece (
   FOREIGN KEY (attachment_id) REFERENCES plenum.attachment(id) ON DELETE CASCADE
 );
 
-CREATE TABLE plenum.board (
-  member_id integer NOT NULL,
-  PRIMARY KEY (member_id)
-);
-
 CREATE TABLE plenum.code_tries (
   one boolean NOT NULL DEFAULT true,
   minute timestamp with time zone NOT NULL,
@@ -874,6 +885,14 @@ CREATE TABLE plenum.delivery (
   PRIMARY KEY (meeting_id, member_id, version, way, address),
   CHECK (way = ANY (ARRAY['mail'::text, 'letter'::text, 'link'::text]))
 );
+
+CREATE TABLE plenum.group_member (
+  group_id integer NOT NULL,
+  member_id integer NOT NULL,
+  PRIMARY KEY (member_id, group_id),
+  FOREIGN KEY (group_id) REFERENCES plenum.member_group(id) ON DELETE CASCADE
+);
+CREATE INDEX group_member_group ON plenum.group_member (group_id);
 
 CREATE TABLE plenum.invitation (
   key_id integer NOT NULL,
@@ -921,6 +940,7 @@ CREATE TABLE plenum.link_log (
   members integer,
   PRIMARY KEY (id)
 );
+CREATE INDEX link_log_backup ON plenum.link_log (done_at) WHERE action = 'backup'::text;
 CREATE INDEX link_log_meeting ON plenum.link_log (meeting_id);
 
 CREATE TABLE plenum.link_log_said (
@@ -977,6 +997,14 @@ CREATE TABLE plenum.mail_server (
   CHECK (security = ANY (ARRAY['starttls'::text, 'tls'::text, 'none'::text]))
 );
 
+CREATE TABLE plenum.meeting_group (
+  meeting_id bigint NOT NULL,
+  group_id integer,
+  name text NOT NULL,
+  PRIMARY KEY (meeting_id),
+  FOREIGN KEY (group_id) REFERENCES plenum.member_group(id) ON DELETE SET NULL
+);
+
 CREATE TABLE plenum.member (
   member_id integer NOT NULL,
   number text,
@@ -991,9 +1019,18 @@ CREATE TABLE plenum.member (
   town text,
   country text,
   is_voteless boolean NOT NULL DEFAULT false,
+  joined_on date,
   PRIMARY KEY (member_id),
   UNIQUE (number) DEFERRABLE INITIALLY DEFERRED,
   CHECK (weight >= 0::numeric)
+);
+
+CREATE TABLE plenum.member_group (
+  id integer NOT NULL GENERATED ALWAYS AS IDENTITY,
+  name text NOT NULL,
+  listed_as text,
+  PRIMARY KEY (id),
+  UNIQUE (name)
 );
 
 CREATE TABLE plenum.minutes_pass (

@@ -44,6 +44,8 @@ export type UpkeepData = Readonly<{
   lastDownload: string | null
   /** Whether there are minutes that no organiser has downloaded a backup of. */
   isCopyDue: boolean
+  /** Whether a running vote has opened since the last download. */
+  isVoteAtRisk: boolean
   /** Set after a restore, until an organiser has looked at what was lost `since`. */
   restored: Readonly<{ since: string; isCopy: boolean }> | null
 }>

@@ -1,9 +1,9 @@
 import type { Door, DoorHub } from '../hub/door.ts'
 import { initCommand, organiserCommand } from './access-commands.ts'
 import { organiseRoutes } from './api/routes.ts'
-import { watchCertificate } from './certificate-warning.ts'
 import { associationEvents, associationMetrics, type Log } from './events.ts'
 import { type AssociationConfig, associationFlags } from './flags.ts'
+import { watchNeeds } from './home/watch.ts'
 import { linksCommand } from './invitations/command.ts'
 import { Sender } from './mail/sender.ts'
 import { importCommand, membersCommand } from './members/commands.ts'
@@ -37,7 +37,7 @@ export const associationDoor = {
     const log: Log = node.log
     await rememberUrl(node.sql, config)
     const sender = new Sender(node, config)
-    const unwatch = watchCertificate(node)
+    const unwatch = watchNeeds(node)
     return {
       stats: () => null,
       trouble: () => null,

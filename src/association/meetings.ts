@@ -157,8 +157,8 @@ async function storeChairs(tx: ISql, id: number, chairs: number[], organiser: Ac
   for (const { member } of come) await logLinks(tx, { action: 'chair', meeting: id, member, organiser })
 }
 
-/** All meetings, the latest first, or only one. */
-export async function listMeetings(sql: ISql, only: number | null = null): Promise<MeetingSummary[]> {
+/** All meetings, the latest first, or only these. */
+export async function listMeetings(sql: ISql, only: number[] | null = null): Promise<MeetingSummary[]> {
   return await sql<MeetingSummary[]>`
     select m.id, m.name title, to_char(m.dateandtime at time zone coalesce(known, current_setting('timezone')), 'YYYY-MM-DD"T"HH24:MI') "when",
       case when known is null then current_setting('timezone') else d.timezone end zone,
@@ -184,14 +184,14 @@ export async function listMeetings(sql: ISql, only: number | null = null): Promi
       left join plenum.long_vote l on l.meeting_id = m.id
       -- The desk takes any zone that browsers know.
       cross join plenum.known_zone(d.timezone) known
-    where ${only}::int is null or m.id = ${only}
+    where ${only ? sql`m.id = any(${only}::int[])` : sql`true`}
     order by m.dateandtime desc, m.id desc`
 }
 
 type MoreRow = Omit<MeetingData, keyof MeetingSummary | 'takesAdvance'> & { rules: SharedRules | null }
 
 export async function readMeeting(sql: ISql, id: number): Promise<MeetingData> {
-  const [summary] = await listMeetings(sql, id)
+  const [summary] = await listMeetings(sql, [id])
   const [more] = await sql<MoreRow[]>`
     select
       case when not m.allmembers then (select coalesce(json_agg(member_id order by member_id), '[]')

@@ -289,6 +289,10 @@ export const associationSchema: DoorSchema = {
     expires_at timestamptz not null
   )`,
     86: organisersMail,
+    89: `
+  -- The organiser's first page compares the last of each.
+  create index minutes_made on plenum.minutes (made_at);
+  create index link_log_backup on plenum.link_log (done_at) where action = 'backup'`,
   },
   belongs: isOwn,
   async finished(sql) {

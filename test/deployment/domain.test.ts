@@ -251,16 +251,17 @@ test(
     assert.match(subject, /^The certificate of your meeting server expires on \d/)
     assert.match(text, /authority does not answer/)
 
-    const overview = async () => {
+    const read = async (route: string) => {
       const headers = { cookie: club.cookie }
-      const { status, body } = await visit(plenum, undefined, '/organise/api/association', {
+      const { status, body } = await visit(plenum, undefined, `/organise/api/${route}`, {
         headers,
         rejectUnauthorized: false,
       })
       assert.equal(status, 200, body)
       return JSON.parse(body)
     }
-    assert.equal((await overview()).certificate.at, at)
+    assert.equal((await read('association')).certificate.at, at)
+    assert.equal((await read('needs')).find(({ kind }) => kind === 'certificate').values.when, at)
     assert.equal(mail.received.length, 1)
     authority.intercept = () => undefined
     await until('it is renewed', () => all(plenum, 'certified').length > 1, 60_000)

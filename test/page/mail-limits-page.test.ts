@@ -65,8 +65,12 @@ suite('what the organiser sees of mails that do not reach members', { skip: noCh
     await vote.desk('extension', { until: `${inHours(100)}:00Z` })
     await page.getByText('They could not be e-mailed: Zoë <b>Roth</b>').waitFor()
     await see(page, 'mail-waiting')
-    await page.goto(`${club.origin}/organise#meetings`)
-    await assertInSight(page.getByText(/e-mails are waiting\. Sending takes about \d+ days\. Change/))
+    await page.goto(`${club.origin}/organise#home`)
+    await assertInSight(
+      page.getByText(/mails are waiting/),
+      page.getByText(/sending takes about \d+ hours/),
+      link(page, 'E-mail settings'),
+    )
     await see(page, 'mail-home')
   })
 })

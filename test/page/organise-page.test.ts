@@ -138,7 +138,7 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       club.cookie = await club.signIn(made)
 
       await page.evaluate('scrollTo(0, 0)')
-      await press(link('Meetings'))
+      await press(link('Home'))
       await press(link('Annual general meeting'))
       await settled(button('Erase the meeting'))
       // The page asks for this every few seconds. In the moment of the erasure, the browser would log a 404.
@@ -247,6 +247,7 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       await ask(chair, command)
     await until('the minutes', async () => (await club.db.sql`select from plenum.minutes`).length > 0)
     const page = await club.visit(t, browser, '', { viewport: laptop })
+    await press(page.getByRole('link', { name: 'All votes and meetings' }))
     const [minutes] = await Promise.all([
       page.context().waitForEvent('page'),
       press(page.getByRole('link', { name: 'Minutes' })),
@@ -276,12 +277,11 @@ suite("the organiser's page", { skip: noChromium }, async () => {
   test('warns of a certificate that is about to end, and has the reason for the operator', async (t) => {
     const club = await openAssociation(t)
     const reason = explainTrouble(new Trouble('closed', '"Timeout during connect"'), 'vote.example.org')
-    const certificate = { at: '2099-03-14T12:00:00.000Z', reason }
-    const json = { ...(await club.ok('GET', '/association')), certificate }
-    const beforehand = (page) => page.route('**/api/association', (route) => route.fulfill({ json }))
+    const json = [{ kind: 'certificate', values: { when: '2099-03-14T12:00:00.000Z', reason } }]
+    const beforehand = (page) => page.route('**/api/needs', (route) => route.fulfill({ json }))
     for (const [size, viewport] of Object.entries({ phone: smallPhone, laptop })) {
       const page = await club.visit(t, browser, '', { viewport, beforehand })
-      await assertInSight(page.getByRole('alert').filter({ hasText: /certificate.*14 Mar 2099/ }))
+      await assertInSight(page.getByRole('listitem').filter({ hasText: /certificate.*14 Mar 2099/ }))
       await press(page.getByText('Why it cannot be renewed'))
       await page.getByText('port 80 is closed').waitFor()
       await picture(page, `organise-certificate-${size}`)

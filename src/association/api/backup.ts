@@ -2,29 +2,23 @@ import type { HttpBindings } from '@hono/node-server'
 import { BackupRefused } from '../../db/backup/backup.ts'
 import { streamOf } from '../../edge/http/body.ts'
 import { stackOf } from '../../edge/log/log.ts'
-import type { UpkeepData } from '../data.ts'
 import type { Log } from '../events.ts'
+import { readUpkeep } from '../home/needs.ts'
 import { requireDownloadable } from '../invitations/mails-only.ts'
 import { logLinks } from '../link-log.ts'
 import { Refusal } from '../refusal.ts'
 import { type Api, type ApiDeps, newApi } from './api.ts'
-import { forgetRestores, readRestored } from '../../db/backup/restored.ts'
+import { forgetRestores } from '../../db/backup/restored.ts'
 
 async function* piecesOf(stream: ReadableStream<Uint8Array>): AsyncGenerator<Uint8Array> {
   yield* stream
 }
 
 export function backupRoutes(deps: ApiDeps): Api {
-  const { backup, upkeep, sql, transaction, connectionLimits } = deps
+  const { backup, upkeep, transaction, connectionLimits } = deps
   const log: Log = deps.log
   const api = newApi()
-  api.get('/upkeep', async (c) => {
-    const [copies] = await sql<Pick<UpkeepData, 'lastDownload' | 'isCopyDue'>[]>`
-      select at "lastDownload", exists (select from plenum.minutes where at is null or made_at > at)
-        and not (select mails_only from plenum.association) "isCopyDue"
-      from (select max(done_at) at from plenum.link_log where action = 'backup' and organiser is not null) last`
-    return c.json({ ...(await upkeep.standing(sql)), ...copies, restored: await readRestored(sql) })
-  })
+  api.get('/upkeep', async (c) => c.json(await readUpkeep(deps)))
   api.post('/upkeep/real', async (c) => {
     await transaction((tx) => upkeep.confirmReal(tx))
     return c.json({})

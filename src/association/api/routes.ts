@@ -14,6 +14,7 @@ import { backupRoutes } from './backup.ts'
 import { decisionRoutes } from './decisions.ts'
 import { erasingRoutes } from './erasing.ts'
 import { guestRoutes } from './guests.ts'
+import { homeRoutes } from './home.ts'
 import { meetingRoutes } from './meetings.ts'
 import { organiserRoutes } from './organisers.ts'
 import { paperRoutes } from './papers.ts'
@@ -31,6 +32,7 @@ export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: 
   const api = newApi()
   api.use(withSession(deps))
   api.route('/', associationRoutes(deps))
+  api.route('/', homeRoutes(deps))
   api.route('/', memberRoutes(deps))
   api.route('/', groupRoutes(deps))
   api.route('/', invitationRoutes(deps))

@@ -47,7 +47,7 @@ function SignedIn({ place }: { place: string }): JSX.Element {
   const tools = data && (
     <>
       {data.entitled > 0 && (
-        <a class="button main" href="#kinds">
+        <a class={place === 'home' ? 'button main' : 'button'} href="#kinds">
           {t('new')}
         </a>
       )}

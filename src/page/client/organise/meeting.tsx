@@ -5,7 +5,7 @@ import { call, useAnswer, useLoaded } from './api.ts'
 import { useAwaiting } from './awaiting.ts'
 import { Asking, Fault, Places } from './controls.tsx'
 import { Guests } from './guests.tsx'
-import { Invitations, MailsDue } from './invitations/index.tsx'
+import { Invitations, MailsDue, useList } from './invitations/index.tsx'
 import { MeetingForm } from './meeting-form.tsx'
 import { Standing, Visit } from './meeting-parts.tsx'
 import { Papers } from './papers.tsx'
@@ -90,7 +90,9 @@ function Overview({
   const { id, title, state, chairs, items, place, hasMinutes } = meeting
   const { data: board } = useLoaded<Person[]>('/board')
   const open = toPrepare(meeting)
-  const isReady = state === 'pending' && open.length === 0
+  const invitations = useList(`/meetings/${id}/invitations`)
+  const isToInvite = state === 'pending' && !invitations.data?.convening?.ways.length
+  const isReady = isToInvite && open.length === 0
   const erase = async (): Promise<void> => {
     await call('DELETE', `/meetings/${id}`)
     await onChange()
@@ -109,7 +111,7 @@ function Overview({
           <p class="caution">{meeting.unseen.map((one) => t(`unseen.${one}`)).join(' ')}</p>
         )}
         <div class="row">
-          {(isReady || (state === 'pending' && mailsOnly)) && (
+          {(isReady || (isToInvite && mailsOnly)) && (
             <a class="button main" href={`#meeting/${id}/invitations`}>
               {t('step.toInvitations')}
             </a>
@@ -141,7 +143,7 @@ function Overview({
         )}
       </section>
       {state === 'over' && hasMinutes && <NewBoard meeting={id} />}
-      <MailsDue meeting={id} url={url} hasMinutes={hasMinutes} />
+      <MailsDue {...invitations} meeting={id} url={url} hasMinutes={hasMinutes} />
       <dl class="facts">
         {[
           [t('meeting.chairs'), t.list(chairs.map(({ name }) => name))],

@@ -13,9 +13,9 @@ export function Meetings(): JSX.Element {
     <>
       <h2>{t('meetings')}</h2>
       <Fault>{fault}</Fault>
-      <ul class="stack">
+      <ul class="entries">
         {meetings?.map((meeting) => (
-          <li key={meeting.id} class="card spread">
+          <li key={meeting.id}>
             <div>
               <h3>
                 <a href={`#${meeting.until ? 'vote' : 'meeting'}/${meeting.id}`} dir="auto">

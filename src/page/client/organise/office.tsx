@@ -2,8 +2,10 @@ import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import type { Overview } from '../../../association/data.ts'
 import { AssociationForm } from './association-form.tsx'
-import { CertificateWarning } from './certificate.tsx'
 import { type Place, Places } from './controls.tsx'
+import { Decisions } from './decisions.tsx'
+import { Home } from './home.tsx'
+import { Needs } from './needs.tsx'
 import { Meeting } from './meeting.tsx'
 import { Kinds, Meetings, NewMeeting } from './meetings.tsx'
 import { GroupForm } from './members/groups.tsx'
@@ -11,9 +13,7 @@ import { Members } from './members/index.tsx'
 import { goTo, type SectionProps } from './section.ts'
 import { Settings } from './settings.tsx'
 import { t } from './texts.ts'
-import { Alarms } from './upkeep.tsx'
 import { VotePart } from './vote-part.tsx'
-import { MailAlarm } from './invitations/pace.tsx'
 import { Footer } from '../ballot/footer.tsx'
 import { boardGroup } from '../../../secretariat/group-data.ts'
 
@@ -33,15 +33,17 @@ function stepsOf({ name, members, firstMeeting, isPrepared, hasInvited }: Overvi
 export function Office({ place: asked, ...props }: SectionProps & { place: string }): JSX.Element {
   const { association } = props
   const steps =
-    association.hasInvited || association.hasVotes || asked.startsWith('vote/') ? null : stepsOf(association)
-  const place = asked || (steps?.find(({ isDone }) => !isDone)?.place ?? 'meetings')
+    association.hasInvited || association.hasVotes || /^(vote|kinds)/.test(asked)
+      ? null
+      : stepsOf(association)
+  const place = asked || (steps?.find(({ isDone }) => !isDone)?.place ?? 'home')
   // A step stays in view when it is done: its result may have to be read.
   useEffect(() => {
     // An effect runs late, and a link may have been followed meanwhile.
     if (location.hash === '') location.replace(`#${place}`)
   }, [asked])
   const [section = '', id, tab = ''] = place.split('/')
-  const sections = (['meetings', 'members', 'settings'] as const).map((one) => ({
+  const sections = (['home', 'decisions', 'members', 'settings'] as const).map((one) => ({
     place: one,
     label: t(one),
   }))
@@ -59,13 +61,11 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
           label={t('sections')}
           look="sections"
           places={sections}
-          current={sections.find((one) => one.place === section)?.place ?? 'meetings'}
+          current={sections.find((one) => one.place === section)?.place ?? 'home'}
         />
       )}
       <main class="stack">
-        <CertificateWarning association={association} />
-        <Alarms key={section} url={association.url} remindsOfCopy={section === 'meetings'} />
-        {section === 'meetings' && <MailAlarm />}
+        <Needs key={section} url={association.url} isHome={section === 'home'} />
         {section === 'name' ? (
           <>
             <h2>{t('welcome')}</h2>
@@ -79,11 +79,17 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
                 <a class="button main" href="#new">
                   {t('step.toMeeting')}
                 </a>
+                <a class="link" href="#kinds">
+                  {t('step.toVote')}
+                </a>
               </Footer>
             )}
           </Members>
         ) : section === 'board' ? (
-          <GroupForm id={boardGroup} onDone={() => goTo(id ? `meeting/${id}` : 'members')} />
+          <GroupForm
+            id={boardGroup}
+            onDone={() => goTo(id === 'vote' ? 'vote/new/board' : id ? `meeting/${id}` : 'members')}
+          />
         ) : section === 'group' ? (
           <GroupForm key={id} id={Number(id)} onDone={() => goTo('members')} />
         ) : section === 'new' ? (
@@ -96,12 +102,16 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
           <VotePart {...props} id={id ?? 'new'} tab={tab} />
         ) : section === 'settings' ? (
           <Settings {...props} />
+        ) : section === 'decisions' ? (
+          <Decisions />
+        ) : section === 'home' ? (
+          <Home mailsOnly={association.mailsOnly} />
         ) : (
           <Meetings />
         )}
         {steps && (
           <p class="row others">
-            {association.firstMeeting !== null && <a href="#meetings">{t('meetings')}</a>}
+            {association.firstMeeting !== null && <a href="#home">{t('home')}</a>}
             <a href="#settings">{t('settings')}</a>
           </p>
         )}

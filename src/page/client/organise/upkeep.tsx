@@ -5,45 +5,6 @@ import { call, useAction, useLoaded } from './api.ts'
 import { Fault } from './controls.tsx'
 import { t } from './texts.ts'
 import { momentOf } from './when.ts'
-import { Restored } from './restored.tsx'
-
-/** What an organiser has to know about the server. It shows nothing while all is well. */
-export function Alarms({ remindsOfCopy, url }: { remindsOfCopy: boolean; url: string }): JSX.Element | null {
-  const { data, reload } = useLoaded<UpkeepData>('/upkeep')
-  const { run, fault } = useAction()
-  if (!data) return null
-  const accept = async (): Promise<void> => {
-    await call('POST', '/upkeep/key')
-    await reload()
-  }
-  return (
-    <>
-      {data.restored && <Restored {...data.restored} url={url} reload={reload} />}
-      <Fault>
-        {data.disk === 'fine' ? null : t(data.disk === 'full' ? 'refused.diskFull' : 'upkeep.diskLow')}
-      </Fault>
-      <Fault>{data.backups === 'failing' ? t('backup.failing') : null}</Fault>
-      <Fault>{data.offsite?.isFailing ? t('offsite.failing') : null}</Fault>
-      {data.isKeyLost && (
-        <section class="card stack">
-          <Fault>{t('upkeep.keyLost')}</Fault>
-          <div class="row">
-            <button type="button" onClick={() => run(accept)}>
-              {t('upkeep.acceptKey')}
-            </button>
-            <Fault>{fault}</Fault>
-          </div>
-        </section>
-      )}
-      {remindsOfCopy && data.isCopyDue && data.offsite?.isFailing !== false && (
-        <section class="card stack">
-          <p>{t('backup.due')}</p>
-          <Download onMade={reload} />
-        </section>
-      )}
-    </>
-  )
-}
 
 export function Backup({ onMade }: { onMade: () => Promise<void> }): JSX.Element {
   const { data, reload } = useLoaded<UpkeepData>('/upkeep')
@@ -73,7 +34,7 @@ function standingOf({ backups, lastBackup, lastDownload, offsite }: UpkeepData):
 }
 
 /** The file is saved only when all of it has arrived. */
-function Download({ onMade }: { onMade: () => Promise<unknown> }): JSX.Element {
+export function Download({ onMade }: { onMade: () => Promise<unknown> }): JSX.Element {
   const { run, isBusy, fault } = useAction()
   const save = async (): Promise<void> => {
     const href = URL.createObjectURL(await call<Blob>('POST', '/backup'))

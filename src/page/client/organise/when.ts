@@ -5,9 +5,12 @@ import { ownZone, zoneName } from './zone-field.tsx'
 const locale = t.language === 'en' && navigator.language !== 'en-US' ? 'en-GB' : t.language
 
 /** A meeting's time in its own zone, which is named if it is not the reader's. */
-export function timeOf({ when, zone }: { when: string; zone: string }): string {
+export function timeOf(
+  { when, zone }: { when: string; zone: string },
+  dateStyle: 'full' | 'long' = 'full',
+): string {
   const time = new Date(`${when}Z`).toLocaleString(locale, {
-    dateStyle: 'full',
+    dateStyle,
     timeStyle: 'short',
     timeZone: 'UTC',
   })

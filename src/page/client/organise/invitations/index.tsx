@@ -74,12 +74,11 @@ export function Invitations({
   )
 }
 
-type DueProps = { meeting: number; url: string; hasMinutes: boolean }
+type DueProps = Loaded<InvitationList> & { meeting: number; url: string; hasMinutes: boolean }
 
 /** What members have not been told yet: a change, or the minutes. */
-export function MailsDue({ meeting, url, hasMinutes }: DueProps): JSX.Element | null {
+export function MailsDue({ meeting, url, hasMinutes, data, reload }: DueProps): JSX.Element | null {
   const path = `/meetings/${meeting}/invitations`
-  const { data, reload } = useList(path)
   if (!data) return null
   if (data.isOver) return hasMinutes ? <ByMail path={path} url={url} list={data} onChange={reload} /> : null
   return data.counts.outdated === 0 ? null : (

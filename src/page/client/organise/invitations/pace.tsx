@@ -1,10 +1,8 @@
 import type { JSX } from 'preact'
 import type { InvitationList, Mailing } from '../../../../association/invitations/data.ts'
-import type { QueueData } from '../../../../association/mail/data.ts'
 import { wallNow } from '../../kit/clock.ts'
-import { useLoaded } from '../api.ts'
 import { momentOf } from '../when.ts'
-import { t, troubleText } from './texts.ts'
+import { t } from './texts.ts'
 
 /** Many accounts send no more in a day. */
 const commonPerDay = 300
@@ -27,21 +25,6 @@ export function Pace({ list, of }: { list: InvitationList; of: Mailing | 'waitin
       {server?.perDay === null && list.counts[of] > commonPerDay && t('pace.noLimit')}{' '}
       {until !== null && t('pace.ends', { when: momentOf(until) })}{' '}
       {isAtRisk && `${t(share > 1 ? 'pace.tooLate' : 'pace.late')} ${t('pace.advice')}`}
-    </p>
-  )
-}
-
-/** It shows nothing unless mails are stuck, or will take more than an hour. */
-export function MailAlarm(): JSX.Element | null {
-  const { server, waiting = 0, minutes = 0 } = useLoaded<QueueData>('/mail/queue').data ?? {}
-  if (!server || waiting === 0 || (!server.trouble && minutes <= 60)) return null
-  return (
-    <p class="caution">
-      {t('byMail.waiting', { n: waiting })}{' '}
-      {server.trouble ? troubleText(server.trouble, server) : durationText(minutes)}{' '}
-      <a class="link" href="#settings">
-        {t('byMail.change')}
-      </a>
     </p>
   )
 }

@@ -229,7 +229,7 @@ function Erase({ meeting, desk, onChange }: VoteProps): JSX.Element {
   const erase = async (): Promise<void> => {
     await call('DELETE', `/meetings/${meeting.id}`)
     await onChange()
-    goTo('meetings')
+    goTo('')
   }
   return (
     <Asking

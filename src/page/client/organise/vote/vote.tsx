@@ -31,6 +31,10 @@ export function NewVote({ association, onChange, tab }: SectionProps & { tab: st
         <p>
           <a href="#members">{t('needsMembers')}</a>
         </p>
+      ) : kind === 'board' && first?.members?.length === 0 ? (
+        <p>
+          <a href="#board/vote">{t('needsBoard')}</a>
+        </p>
       ) : first ? (
         <VoteForm organiser={association.organiser.id} first={first} onSaved={open} />
       ) : (

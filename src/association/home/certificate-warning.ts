@@ -1,23 +1,16 @@
-import type { Node } from '../hub/door.ts'
-import { readMailServer } from './mail/mail-server.ts'
-import { knownLanguage, textsIn } from './invitations/notice.ts'
-import { readSettings } from './settings.ts'
-import { isCopy } from '../db/backup/restored.ts'
+import type { Node } from '../../hub/door.ts'
+import { readMailServer } from '../mail/mail-server.ts'
+import { knownLanguage, textsIn } from '../invitations/notice.ts'
+import { readSettings } from '../settings.ts'
+import { isCopy } from '../../db/backup/restored.ts'
 
 const patience = { greetingMs: 30_000, answerMs: 120_000 }
 
-/** Looks after the warning until the returned function is called. */
-export function watchCertificate(node: Node): () => void {
-  // While the database is away nothing is sent, and the queue of invitations logs that.
-  const timer = setInterval(() => void mailWarning(node).catch(() => undefined), node.pollMs * 5)
-  return () => clearInterval(timer)
-}
-
 /**
- * Writes to the association's own mailbox, every third day, while the certificate is ending. Organisers have no
- * addresses here. After a failure it is tried again in an hour.
+ * Writes to the association's own mailbox, every third day, while the certificate is ending. Organisers need
+ * not have addresses. After a failure it is tried again in an hour.
  */
-async function mailWarning({ sql, certificateEnding }: Node): Promise<void> {
+export async function mailWarning({ sql, certificateEnding }: Node): Promise<void> {
   const ending = certificateEnding()
   if (ending === null || (await isCopy(sql))) return
   // Of several nodes, one gets the row. A mail server that is being left alone is left alone here too.
@@ -33,7 +26,7 @@ async function mailWarning({ sql, certificateEnding }: Node): Promise<void> {
     dateStyle: 'long',
     timeZone: zone ?? 'UTC',
   })
-  const smtp = new (await import('./mail/smtp.ts')).Smtp(patience)
+  const smtp = new (await import('../mail/smtp.ts')).Smtp(patience)
   const trouble = await smtp.send(server, {
     from: name,
     to: { name, address: server.sender },

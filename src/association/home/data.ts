@@ -1,0 +1,59 @@
+// What the API sends for the organiser's first page. The page imports this file.
+import type { MeetingSummary } from '../data.ts'
+import type { Counts } from '../invitations/data.ts'
+
+/** `place` is the section that deals with it. `isEverywhere`: it is also shown above every other section. */
+type Kind = Readonly<{ place?: string; isMailed?: true; isEverywhere?: true }>
+
+/**
+ * All that can need an organiser, the most pressing first. The words are `KIND` and `KIND.about` in the catalogue `needs`,
+ * and `KIND.do` for the button.
+ */
+const kinds = {
+  // A restored copy sends no mail, and a full disk can store none.
+  copy: { isEverywhere: true },
+  diskFull: { isEverywhere: true },
+  restored: { isEverywhere: true },
+  keyLost: { isEverywhere: true },
+  certificate: { isEverywhere: true, isMailed: true },
+  diskLow: { isEverywhere: true, isMailed: true },
+  mailStuck: { place: 'settings' },
+  unopened: { place: 'vote/ID', isMailed: true },
+  held: { place: 'vote/ID', isMailed: true },
+  willHold: { place: 'vote/ID', isMailed: true },
+  tellers: { place: 'vote/ID', isMailed: true },
+  paper: { place: 'vote/ID', isMailed: true },
+  result: { place: 'vote/ID', isMailed: true },
+  noChair: { place: 'meeting/ID/change' },
+  motion: { place: 'meeting/ID' },
+  mailSlow: { place: 'settings' },
+  backups: { isMailed: true },
+  offsite: { isMailed: true },
+  noCopy: {},
+  noAddress: { place: 'settings' },
+} satisfies Record<string, Kind>
+
+export type NeedKind = keyof typeof kinds
+export const needKinds: Readonly<Record<NeedKind, Kind>> = kinds
+
+export type Need = Readonly<{
+  kind: NeedKind
+  meeting?: number
+  /** Tells it from earlier needs of its kind, so that each is mailed once. Null while it is too early for a mail. */
+  occurrence?: string | null
+  /** For its words. `when` is an instant. */
+  values?: Readonly<Record<string, string | number>>
+}>
+
+export const placeOf = ({ kind, meeting }: Need): string | undefined =>
+  needKinds[kind].place?.replace('ID', String(meeting))
+
+export const valuesOf = (
+  { values = {} }: Need,
+  time: (instant: string) => string,
+): NonNullable<Need['values']> =>
+  values['when'] ? { ...values, when: time(String(values['when'])) } : values
+
+/** `voters` is 0 until the opening. `counts` are those of its invitations, if any can be sent. */
+export type UnderWay = MeetingSummary &
+  Readonly<Record<'voters' | 'voted' | 'comments', number> & { isForAll: boolean; counts: Counts | null }>

@@ -1,0 +1,108 @@
+// Finds what needs an organiser. Nothing is stored, so an entry goes as soon as its cause does.
+import type { ISql } from 'postgres'
+import { readRestored } from '../../db/backup/restored.ts'
+import type { Node } from '../../hub/door.ts'
+import { readHolds, readIncidents } from '../../secretariat/incidents.ts'
+import { readWaitingMotions } from '../../secretariat/motions.ts'
+import { readLateTellers } from '../../secretariat/secret-votes.ts'
+import type { MeetingSummary, UpkeepData } from '../data.ts'
+import { describeMailServer } from '../mail/mail-server.ts'
+import { minutesToSend, readPace } from '../mail/pace.ts'
+import { type Need, needKinds } from './data.ts'
+import { listUnfinished } from './under-way.ts'
+
+type Deps = Pick<Node, 'sql' | 'upkeep' | 'certificateEnding'>
+type Found = (Need | false | null | undefined)[]
+
+export async function readUpkeep({ sql, upkeep }: Deps): Promise<UpkeepData> {
+  const [copies] = await sql<[Pick<UpkeepData, 'lastDownload' | 'isCopyDue' | 'isVoteAtRisk'>]>`
+    select at "lastDownload", (not mails_only and since < (select max(made_at) from plenum.minutes)) is true "isCopyDue",
+      (not mails_only and since < (select max(opened_at) from plenum.long_vote where phase <> 'over')) is true "isVoteAtRisk"
+    from (select max(done_at) at from plenum.link_log where action = 'backup' and organiser is not null) last,
+      coalesce(at, '-infinity') since, plenum.association`
+  return { ...(await upkeep.standing(sql)), ...copies, restored: await readRestored(sql) }
+}
+
+async function ofServer(deps: Deps): Promise<Found> {
+  const { restored, disk, isKeyLost, backups, lastBackup, offsite, isCopyDue, isVoteAtRisk } =
+    await readUpkeep(deps)
+  const ending = deps.certificateEnding()
+  const month = new Date().toISOString().slice(0, 7)
+  return [
+    restored && { kind: restored.isCopy ? 'copy' : 'restored', values: { when: restored.since } },
+    disk !== 'fine' && { kind: disk === 'full' ? 'diskFull' : 'diskLow', occurrence: month },
+    isKeyLost && { kind: 'keyLost' },
+    ending && {
+      kind: 'certificate',
+      occurrence: ending.at,
+      values: { when: ending.at, reason: ending.reason ?? '' },
+    },
+    backups === 'failing' && { kind: 'backups', occurrence: lastBackup ?? '' },
+    offsite?.isFailing && { kind: 'offsite', occurrence: offsite.last ?? '' },
+    !offsite &&
+      (isCopyDue || isVoteAtRisk) && { kind: 'noCopy', values: { of: isCopyDue ? 'minutes' : 'vote' } },
+  ]
+}
+
+async function ofMail(sql: ISql, organiser: number | null): Promise<Found> {
+  const [server, pace] = [await describeMailServer(sql), await readPace(sql)]
+  if (!server || !pace) return []
+  const { trouble, host, port, sender } = server
+  const [n, hours] = [pace.waiting, minutesToSend(pace, pace.receipts) / 60]
+  const [unreached] = await sql`select from plenum.organiser where id = ${organiser} and email is null`
+  return [
+    n > 0 && trouble && { kind: 'mailStuck', values: { n, ...trouble, host, port, sender } },
+    !trouble && hours > 1 && { kind: 'mailSlow', values: { n, hours: Math.round(hours) } },
+    unreached && { kind: 'noAddress' },
+  ]
+}
+
+async function ofVote(sql: ISql, { id, phase, hasLateTellers }: MeetingSummary): Promise<Found[number]> {
+  if (hasLateTellers) {
+    const late = await readLateTellers(sql, id)
+    if (!late) return null
+    const { round, wasReminded, ...values } = late
+    return { kind: 'tellers', occurrence: wasReminded ? round : null, values }
+  }
+  if (phase === 'draft') {
+    const last = (await readIncidents(sql, id, 'unopened')).at(-1)
+    return last && { kind: 'unopened', occurrence: last.at, values: { cause: last.cause } }
+  }
+  if (phase === 'collecting' || phase === 'counted') {
+    const last = (await readIncidents(sql, id, phase)).at(-1)
+    return (
+      last && {
+        kind: phase === 'counted' ? 'result' : 'paper',
+        occurrence: last.at,
+        values: { when: last.until },
+      }
+    )
+  }
+  const [period] = await sql<{ opens: string; until: string }[]>`
+    select to_json(opened_at) opens, to_json(until) "until" from plenum.long_vote
+    where meeting_id = ${id} and phase in ('open', 'interrupted')`
+  const [hold] = period ? await readHolds(sql, id, period) : []
+  const about = { occurrence: hold?.at ?? '', values: { cause: hold?.type ?? '' } }
+  return phase === 'interrupted' ? { kind: 'held', ...about } : hold && { kind: 'willHold', ...about }
+}
+
+/** `organiser` is who asks, if anybody does. */
+export async function findNeeds(deps: Deps, organiser: number | null): Promise<Need[]> {
+  const { sql } = deps
+  const found = [...(await ofServer(deps)), ...(await ofMail(sql, organiser))]
+  for (const one of await listUnfinished(sql)) {
+    const { id: meeting, title, phase, chairs, state } = one
+    const need = phase && (await ofVote(sql, one))
+    if (need) found.push({ ...need, meeting, values: { title, ...need.values } })
+    if (chairs.length === 0 && (state === 'pending' || !phase))
+      found.push({ kind: 'noChair', meeting, values: { title } })
+  }
+  const motions = await readWaitingMotions(sql)
+  for (const [meeting, { meetingTitle, title }] of new Map(motions.map((one) => [one.meeting, one]))) {
+    const n = motions.filter((one) => one.meeting === meeting).length
+    found.push({ kind: 'motion', meeting, values: { title: meetingTitle, motion: title, n } })
+  }
+  return Object.keys(needKinds).flatMap((kind) =>
+    found.flatMap((one) => (one && one.kind === kind ? one : [])),
+  )
+}

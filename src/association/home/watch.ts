@@ -1,0 +1,43 @@
+import type { Node } from '../../hub/door.ts'
+import { mailOrganisers } from '../../secretariat/memos.ts'
+import { catalogue } from '../../texts/catalogue.ts'
+import english from '../../texts/en/needs.json' with { type: 'json' }
+import { knownLanguage } from '../invitations/notice.ts'
+import { readSettings } from '../settings.ts'
+import { mailWarning } from './certificate-warning.ts'
+import { needKinds, placeOf, valuesOf } from './data.ts'
+import { findNeeds } from './needs.ts'
+
+const textsIn = catalogue('needs', english)
+
+/** Mails what is urgent, until the returned function is called. Every node asks, and the queue keeps each mail once. */
+export function watchNeeds(node: Node): () => void {
+  let looking: Promise<unknown> | null = null
+  // While the database is away nothing is sent, and the queue of invitations logs that.
+  const look = (): Promise<unknown> => Promise.allSettled([mailWarning(node), mailNeeds(node)])
+  const timer = setInterval(() => void (looking ??= look().finally(() => (looking = null))), node.pollMs * 5)
+  return () => clearInterval(timer)
+}
+
+async function mailNeeds(node: Node): Promise<void> {
+  const { sql } = node
+  const [reader] = await sql`select from plenum.organiser, plenum.mail_server where email is not null limit 1`
+  const needs = reader ? await findNeeds(node, null) : []
+  if (needs.length === 0 || needs.some(({ kind }) => kind === 'copy')) return
+  const { language, zone } = await readSettings(sql)
+  const t = textsIn(knownLanguage(language))
+  const style = { dateStyle: 'long', timeStyle: 'short', timeZone: zone ?? 'UTC' } as const
+  const time = (instant: string): string =>
+    new Date(instant).toLocaleString(t.language === 'en' ? 'en-GB' : t.language, style)
+  for (const need of needs.filter(
+    ({ kind, occurrence }) => needKinds[kind].isMailed && occurrence !== null,
+  )) {
+    const { kind, meeting = null, occurrence } = need
+    const values = { what: t(kind, valuesOf(need, time)), about: t(`${kind}.about`, valuesOf(need, time)) }
+    await mailOrganisers(sql, meeting, `${kind} ${occurrence}`, {
+      text: 'need',
+      values,
+      place: placeOf(need) ?? 'home',
+    })
+  }
+}

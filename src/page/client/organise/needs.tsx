@@ -1,0 +1,85 @@
+import type { JSX } from 'preact'
+import { type Need, needKinds, placeOf, valuesOf } from '../../../association/home/data.ts'
+import type { MailServerData, Trouble } from '../../../association/mail/data.ts'
+import english from '../../../texts/en/needs.json' with { type: 'json' }
+import { catalogue } from '../kit/texts.ts'
+import { call, useAction, useLoaded } from './api.ts'
+import { Asking, Fault } from './controls.tsx'
+import { troubleText } from './invitations/texts.ts'
+import { Download } from './upkeep.tsx'
+import { momentOf } from './when.ts'
+
+const t = catalogue(english)
+
+/** Other sections than the first show only what concerns the whole server. `url` is the address with which links begin. */
+export function Needs({ isHome, url }: { isHome: boolean; url: string }): JSX.Element {
+  const { data, fault, reload } = useLoaded<Need[]>('/needs')
+  const needs = data?.filter(({ kind }) => isHome || needKinds[kind].isEverywhere) ?? []
+  if (needs.length === 0) return <Fault>{isHome ? fault : null}</Fault>
+  return (
+    <section class="home" aria-label={t('title')}>
+      <h2>{t('title')}</h2>
+      <ul class="entries needs">
+        {needs.map((need) => (
+          <Entry key={`${need.kind} ${need.meeting}`} need={need} url={url} reload={reload} />
+        ))}
+      </ul>
+    </section>
+  )
+}
+
+function Entry({ need, url, reload }: { need: Need; url: string; reload: () => Promise<void> }): JSX.Element {
+  const { kind, meeting } = need
+  const { run, isBusy, fault } = useAction(t)
+  const [values, place, key] = [valuesOf(need, momentOf), placeOf(need), `${kind}.do`]
+  const label = t.has(key) ? t(key) : t('review')
+  const acting = (words: string, method: string, path: string): JSX.Element => (
+    <button
+      type="button"
+      class="main"
+      aria-busy={isBusy}
+      onClick={() => run(() => call(method, path).then(reload))}
+    >
+      {words}
+    </button>
+  )
+  const cause =
+    kind === 'mailStuck'
+      ? troubleText(values as Trouble, values as Pick<MailServerData, 'host' | 'port' | 'sender'>)
+      : ''
+  const isReplaceable = kind === 'tellers' && values['step'] !== 0
+  return (
+    <li>
+      <div>
+        <b>{t(kind, values)}</b>
+        <p class="hint">{t(`${kind}.about`, { cause, ...values })}</p>
+        {values['reason'] && (
+          <details class="hint">
+            <summary>{label}</summary>
+            <p lang="en">{values['reason']}</p>
+          </details>
+        )}
+        <Fault>{fault}</Fault>
+      </div>
+      {place && (
+        <a class="button" href={`#${place}${isReplaceable ? '/tellers' : ''}`}>
+          {isReplaceable ? t('replace') : label}
+        </a>
+      )}
+      {values['mail'] === 'old' && acting(t('remind'), 'POST', `/meetings/${meeting}/tellers/reminder`)}
+      {kind === 'keyLost' && acting(label, 'POST', '/upkeep/key')}
+      {kind === 'restored' && acting(label, 'DELETE', '/upkeep/restored')}
+      {['backups', 'offsite', 'noCopy'].includes(kind) && <Download onMade={reload} />}
+      {kind === 'copy' && (
+        <Asking
+          label={label}
+          title={t('copy.title')}
+          yes={label}
+          onYes={() => call('POST', '/upkeep/real').then(reload)}
+        >
+          <p>{t('copy.follows', { ...values, url })}</p>
+        </Asking>
+      )}
+    </li>
+  )
+}

@@ -186,6 +186,7 @@ export const secondTier = {
     'test/page/mail-limits-page',
     'test/page/mail-look',
     'test/page/groups-page',
+    'test/page/member-home',
     'test/page/members-page',
     'test/page/minutes-page',
     'test/page/minutes-print',

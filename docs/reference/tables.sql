@@ -205,6 +205,7 @@ CREATE TABLE plenum.decision (
   verdict text NOT NULL,
   score text NOT NULL,
   result jsonb NOT NULL,
+  is_corrected boolean NOT NULL,
   words tsvector NOT NULL,
   PRIMARY KEY (meeting_id, place),
   FOREIGN KEY (meeting_id, version) REFERENCES plenum.minutes(meeting_id, version) ON DELETE CASCADE

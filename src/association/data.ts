@@ -131,6 +131,7 @@ export type Decision = Readonly<{
   day: string
   /** Whether every member may read the meeting's minutes, and not only those who were invited. */
   isShared: boolean
+  isCorrected: boolean
   place: number
   subject: string
   /** The text of a motion as it was voted on, with its amendments. */

@@ -1,18 +1,10 @@
 // Reads the list of decisions, and says which member may read which minutes.
 import type { ISql, PendingQuery, Row } from 'postgres'
-import * as v from 'valibot'
 import { decisionTextsIn, hasWords } from '../secretariat/decisions.ts'
+import { bodyOf } from '../secretariat/groups.ts'
 import type { Language } from '../texts/languages.ts'
-import { type Decision, type DecisionPage, maxSearch } from './data.ts'
+import type { Decision, DecisionPage } from './data.ts'
 import { readSettings } from './settings.ts'
-
-export const Count = v.pipe(v.string(), v.regex(/^\d{1,7}$/), v.transform(Number))
-
-/** The query of a page that lists decisions. */
-export const SearchFields = v.object({
-  search: v.optional(v.pipe(v.string(), v.trim(), v.maxLength(maxSearch)), ''),
-  from: v.optional(Count, '0'),
-})
 
 /** With `member`, only what they may read is listed. A `limit` of null is none. */
 type Wanted = Readonly<{
@@ -35,17 +27,21 @@ export async function readDecisions(
 ): Promise<DecisionPage> {
   const t = decisionTextsIn(language)
   const isShared = () => sql`d.meeting_id in (select meeting_id from plenum.shared_minutes)`
-  const rows = await sql<(Omit<Decision, 'outcome' | 'body'> & { score: string; isOfAll: boolean })[]>`
-    select m.id meeting, m.name title, m.allmembers "isOfAll", ${isShared()} "isShared", d.place, to_json(d.day) as day,
-      d.subject, d.wording, d.verdict, d.score, coalesce(d.result ->> ${language}::text, d.result ->> 'en') result
+  const rows = await sql<
+    (Omit<Decision, 'outcome' | 'body'> & { score: string; group: string | null; isOfAll: boolean })[]
+  >`
+    select m.id meeting, m.name title, m.allmembers "isOfAll", ${bodyOf(sql, sql`m.id`)} "group",
+      ${isShared()} "isShared", d.place, to_json(d.day) as day,
+      d.is_corrected "isCorrected", d.subject, d.wording, d.verdict, d.score, coalesce(d.result ->> ${language}::text, d.result ->> 'en') result
     from plenum.decision d join membership_meeting m on m.id = d.meeting_id
     where m.state > 1 and ${hasWords(sql, search, (await readSettings(sql)).language)}
       and ${member === undefined ? sql`true` : sql`(${isShared()} or d.meeting_id in (select meeting_id from ${keysOf(sql, member)} k))`}
     order by d.decided_at desc, d.meeting_id desc, d.place offset ${from} limit ${limit === null ? null : limit + 1}`
-  const decisions = rows.slice(0, limit ?? rows.length).map(({ score, isOfAll, ...row }) => ({
+  const decisions = rows.slice(0, limit ?? rows.length).map(({ score, group, isOfAll, ...row }) => ({
     ...row,
+    result: row.isCorrected ? `${row.result} ${t('corrected')}` : row.result,
     outcome: `${t('verdict', { verdict: row.verdict })} ${score}`.trim(),
-    body: t(isOfAll ? 'body.all' : 'body.some'),
+    body: group ?? t(isOfAll ? 'body.all' : 'body.some'),
   }))
   return { decisions, hasMore: rows.length > decisions.length }
 }

@@ -1,8 +1,10 @@
 // The list of decisions. The meeting door derives its rows from the minutes, and the association door shows them.
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { plain } from '../edge/text/search-text.ts'
+import { hashOf } from '../edge/tokens/secret.ts'
 import { catalogue } from '../texts/catalogue.ts'
 import english from '../texts/en/decisions.json' with { type: 'json' }
+import { newKey } from './site-tables.ts'
 
 export const decisionTextsIn = catalogue('decisions', english)
 
@@ -19,7 +21,7 @@ export const stemmerOf = (sql: ISql, language: string): PendingQuery<Row[]> =>
   sql`${stemmers[language] ?? 'simple'}::text::regconfig`
 
 /** Case and accents are removed here, because the database may have no locale or extension for that. 1,450 is one word. */
-const wordsOf = (text: string): string[] =>
+export const wordsOf = (text: string): string[] =>
   plain(text)
     .replace(/(?<=\d)[,.' ](?=\d{3}\b)/g, '')
     .match(/\p{L}{1,60}|\p{N}{1,60}/gu) ?? []
@@ -41,4 +43,23 @@ export function hasWords(sql: ISql, search: string, language: string): PendingQu
       and d.words @@ (to_tsquery('simple', ${`${word}:*`}) || plainto_tsquery(${stemmerOf(sql, language)}, ${word}))`,
     words.length > 0 || search === '' ? sql`true` : sql`false`,
   )
+}
+
+/** Returns what stands in for a key to shared minutes, for an hour; null if they are not shared. */
+export async function giveMinutesPass(tx: ISql, meeting: number): Promise<string | null> {
+  const pass = newKey()
+  await tx`delete from plenum.minutes_pass where expires_at < now()`
+  const { count } = await tx`
+    insert into plenum.minutes_pass (hash, meeting_id, expires_at)
+    select ${hashOf(pass)}, meeting_id, now() + interval '1 hour' from plenum.shared_minutes
+    where meeting_id = ${meeting} for key share`
+  return count > 0 ? pass : null
+}
+
+/** A pass opens nothing while its meeting is open again. */
+export async function isMinutesPass(sql: ISql, meeting: number, pass: string): Promise<boolean> {
+  const found = await sql`
+    select from plenum.minutes_pass join membership_meeting m on m.id = meeting_id
+    where hash = ${hashOf(pass)} and meeting_id = ${meeting} and expires_at > now() and m.state > 1`
+  return found.length > 0
 }

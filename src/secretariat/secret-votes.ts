@@ -46,3 +46,9 @@ export async function readOwnBallot(
     where meeting_id = ${meeting} and member_id = ${member} and stage = 'done'`
   return own
 }
+
+/** SQL for whether the holder of key `k` is a teller who has been called, and has not done that step. A column stores each step. */
+export const isTellersTurn = (sql: ISql): PendingQuery<Row[]> => sql`
+  exists (select from plenum.election e join plenum.election_teller t using (meeting_id)
+    where meeting_id = k.meeting_id and t.member_id = k.member_id and e.stage in ('keys', 'shuffling', 'decrypting')
+      and to_jsonb(t) -> replace(split_part(e.round, ' ', 1), 'key', 'output') = 'null')`

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { openAssociation } from '../support/association.ts'
-import { decide, decisionsOf } from '../support/decisions.ts'
+import { decide, decisionsOf, holdMeeting } from '../support/decisions.ts'
 import { election, makeLongVote, motion } from '../support/long-vote.ts'
+import { until } from '../support/until.ts'
 
 const club = await openAssociation({ after })
 const [ada, bo, cy] = await club.addMembers([{ name: 'Ada' }, { name: 'Bo' }, { name: 'Cy' }])
@@ -112,4 +113,19 @@ test('minutes that were tampered with give no decision, and erased ones leave no
   await club.ok('DELETE', `/meetings/${spring.id}`)
   assert.deepEqual(await subjects('spring'), [])
   assert.equal((await sql`select from plenum.decision where meeting_id = ${spring.id}`).length, 0)
+})
+
+test('a motion is listed as amended, once, and not while its meeting is open again', async () => {
+  const { give } = await holdMeeting(club, ada)
+  const wordings = async () => (await decisionsOf(club, { search: 'annual' })).map(({ wording }) => wording)
+  assert.deepEqual(await wordings(), ['Adults pay twenty pounds from 1 April.'])
+  assert.deepEqual(await subjects('thirty'), [])
+  await give({ type: 'open' })
+  assert.deepEqual(await wordings(), [])
+  await give({ type: 'finish' })
+  await until(
+    'the new minutes are listed',
+    async () => (await club.db.sql`select from plenum.decision where version = 2`).length > 0,
+  )
+  assert.equal((await wordings()).length, 1)
 })

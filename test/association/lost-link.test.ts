@@ -125,8 +125,8 @@ test('the link of one vote opens no other: the list has its own, which is mailed
 
   const list = listIn(mail)
   const { text } = await get(list)
-  assert.match(text, /A &#?\w+;b.*You have not voted yet.*Annual meeting/s)
-  assert.doesNotMatch(text, /A draft|Unannounced|[\w-]{54}/)
+  assert.match(text, /A &#?\w+;b.*Read and vote.*Annual meeting/s)
+  assert.doesNotMatch(text.replaceAll(list.slice(-54), ''), /A draft|Unannounced|[\w-]{54}/)
   const entered = await post(list, { meeting: vote.id })
   assert.equal(entered.headers.get('location'), `.${await vote.pathOf(bo)}/vote`)
   assert.equal((await post(list, { meeting: unannounced })).headers.get('location'), null)

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { suite, test } from 'node:test'
 import { brotliDecompressSync } from 'node:zlib'
 import { oldestBrowsers } from '../../build/browsers.js'
-import { newInScript, newInStyle } from '../support/compat.ts'
+import { harmlessInStyles, newInScript, newInStyle } from '../support/compat.ts'
 import { secondBuild } from '../support/second-build.ts'
 
 // Holds the built pages against browser-compat-data. old-phone.test.ts runs them without what is newer.
@@ -19,17 +19,6 @@ const harmlessInScripts = [
   /^\.(toSorted|toReversed|toSpliced|with)\(\)$/,
   // These are behind a test that the scan does not recognize.
   /^\.detect\(\)$|^window\.orientation$|fullscreen|^Error\.captureStackTrace$/i,
-]
-
-/** A page works and can be read without these. Look at it without a feature before you add it here. */
-const harmlessInStyles = [
-  /^(cursor|resize|scrollbar-gutter|field-sizing|overscroll-behavior|text-wrap|font-family)\b/,
-  // For speed, paper and forced colors.
-  /^(content-visibility|contain-intrinsic|break-|@page|::details-content)|forced-color/,
-  // A field shows its own mark and focus, unless its label takes that over.
-  /^:has in \.pick[^,]*$/,
-  // These only share out the room.
-  /^:has in (\.standing|\.member-top|main|\.hall-names)[^,]*$/,
 ]
 
 const except = (harmless: RegExp[], found: string[]): string[] =>

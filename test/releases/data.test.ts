@@ -4,6 +4,8 @@ import { writeFile } from 'node:fs/promises'
 import { join as joinPath } from 'node:path'
 import { after, before, suite, test } from 'node:test'
 import { fileURLToPath } from 'node:url'
+import { readDecisions } from '../../src/association/decisions.ts'
+import { listDecisions } from '../../src/meeting/documents/decision-list.ts'
 import { createEmptyDatabase } from '../support/association.ts'
 import { ask } from '../support/assembly.ts'
 import { ChatClient } from '../support/chat-client.ts'
@@ -121,6 +123,29 @@ for (const name of readdirSync(folder).flatMap((file) => /^(schema-\d+)\.sql$/.e
       for (const path of paths)
         for (const text of [downloads[path], (await plenum.get(path)).body])
           assert.match(await verify(text), path.includes('minutes') ? /^ok +Signed by key/m : /^ok /m)
+    })
+
+    test('the list of decisions is derived from its minutes', async () => {
+      const { facts } = JSON.parse(
+        downloads[Object.keys(downloads).find((path) => path.includes('minutes'))!],
+      )
+      // These are databases of a site, for which the server lists nothing.
+      const { decisions } = await db.sql.begin(async (tx) => {
+        await tx`insert into plenum.association default values`
+        await listDecisions(tx, facts.meeting.id)
+        const list = await readDecisions(tx, { language: 'en', limit: null })
+        await tx`delete from plenum.association`
+        return list
+      })
+      const { question, decision } = facts.polls.findLast(
+        (poll) => poll.decision?.kind === 'motion' && poll.decision.outcome && !poll.annulled,
+      )
+      const listed = decisions.findLast(({ subject }) => subject.includes(question))
+      assert.equal(
+        listed?.verdict,
+        decision.outcome.carried ? 'carried' : 'rejected',
+        JSON.stringify(decisions),
+      )
     })
 
     test('an assembly that was stopped amid a secret vote goes on, and gets minutes that verify', async () => {

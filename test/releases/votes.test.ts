@@ -12,6 +12,7 @@ import { withArchive } from '../../src/meeting/long/secret/outcome.ts'
 import { council } from '../support/advance.ts'
 import { Association, createEmptyDatabase } from '../support/association.ts'
 import { connect } from '../support/database.ts'
+import { decisionsOf } from '../support/decisions.ts'
 import { Electorate } from '../support/election.ts'
 import { LongVote } from '../support/long-vote.ts'
 import { join as joinMeeting } from '../support/meeting-client.ts'
@@ -143,6 +144,13 @@ for (const name of releases)
           for (const access of [open, secret, chairCounted?.open, chairCounted?.secret])
             if (access) await extend(voteOf(club, access))
         })
+      test('what the release has decided is in the list of decisions', async () => {
+        const [{ facts }] = await club.db.sql`select facts::json from plenum.minutes order by made_at limit 1`
+        const [found] = await decisionsOf(club, { search: facts.polls[0].question })
+        assert.equal(found.meeting, facts.meeting.id)
+        assert.notEqual(found.verdict, 'invalid')
+      })
+
       test('the upgrade outdates no invitation, and links that have voted count as used', async () => {
         const { invited } = await club.ok('GET', `/meetings/${open.id}/invitations?group=used`)
         assert.ok(invited.some(({ id }) => id === ben) && invited.every(({ id }) => id !== dora))

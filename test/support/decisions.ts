@@ -1,4 +1,7 @@
+import assert from 'node:assert/strict'
 import type { Decision } from '../../src/association/data.ts'
+import { newListLink } from '../../src/association/invitations/own-links.ts'
+import { ask } from './assembly.ts'
 import type { Association } from './association.ts'
 import { type LongVote, makeLongVote } from './long-vote.ts'
 import { until } from './until.ts'
@@ -24,4 +27,35 @@ export async function decide(
   await vote.end()
   await decisionsOf(club)
   return vote
+}
+
+/** The path of a member's home, as their mail would have it. */
+export async function homeOf({ db: { sql } }: Association, member: number): Promise<string> {
+  const [{ email }] = await sql<
+    [{ email: string }]
+  >`select email from plenum.member where member_id = ${member}`
+  return `/join?list=${await newListLink(sql, member, email)}`
+}
+
+/** Holds a meeting at which only the chair is present, and carries a motion after amending it. */
+export async function holdMeeting(club: Association, chair: number, plan = {}) {
+  const id = await club.schedule(chair, plan)
+  const desk = await club.join(id, chair)
+  const give = async (command) => assert.equal(await ask(desk, command), 'done', JSON.stringify(command))
+  const carry = async (item: number, question: string) => {
+    await give({ type: 'newpoll', kind: 'motion', item, question, minutes: 5 })
+    await give({ type: 'vote', question, vote: 0 })
+    await desk.next('pollend')
+  }
+  const [original, text] = ['thirty', 'twenty'].map((sum) => `Adults pay ${sum} pounds from 1 April.`)
+  await give({ type: 'item', kind: 'motion', title: 'Annual fees', text: original })
+  await give({ type: 'open' })
+  await give({ type: 'goto', item: 1 })
+  await give({ type: 'amend', item: 1, text, original, mover: 'Bo' })
+  await carry(2, 'Amend it?')
+  await give({ type: 'item', item: 1, text })
+  await carry(1, 'Raise the annual fees')
+  await give({ type: 'finish' })
+  await until('it is listed', async () => (await decisionsOf(club)).some(({ meeting }) => meeting === id))
+  return { id, give }
 }

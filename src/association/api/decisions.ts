@@ -1,15 +1,18 @@
 import * as v from 'valibot'
 import { byteOrderMark, row } from '../../edge/files/csv.ts'
 import { languages } from '../../texts/languages.ts'
-import { Count, readDecisions, SearchFields } from '../decisions.ts'
+import { maxSearch } from '../data.ts'
+import { readDecisions } from '../decisions.ts'
 import { lockMeeting } from '../meetings.ts'
 import { Refusal } from '../refusal.ts'
 import { baseUrl } from '../settings.ts'
 import { type Api, type ApiDeps, check, idOf, newApi, readJson } from './api.ts'
 import { meetingPath } from './meetings.ts'
 
+const Count = v.pipe(v.string(), v.regex(/^\d{1,9}$/), v.transform(Number))
 const ListFields = v.object({
-  ...SearchFields.entries,
+  search: v.optional(v.pipe(v.string(), v.trim(), v.maxLength(maxSearch)), ''),
+  from: v.optional(Count, '0'),
   language: v.optional(v.picklist(languages), 'en'),
   limit: v.optional(v.pipe(Count, v.maxValue(100)), '50'),
 })

@@ -62,7 +62,7 @@ export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: 
   app.route('/organise/api', api)
   app.route(
     '/',
-    joinRoutes(deps, async (c, next) => (await copyNotice(c, edge)) ?? (await served(c, next))),
+    joinRoutes(deps, async (c, next) => (await copyNotice(c, edge)) ?? (await served(c, next)), isServed),
   )
   return app
 }

@@ -175,7 +175,12 @@ export function lastDayText({ zone }: Timed, t: InvitationTexts, until: string):
 }
 
 /** The day of a time in the meeting's zone, or one so many days before it. */
-export function dayText(time: Date, { zone }: Notice, t: InvitationTexts, daysBefore = 0): string {
+export function dayText(
+  time: Date,
+  { zone }: Pick<Notice, 'zone'>,
+  t: InvitationTexts,
+  daysBefore = 0,
+): string {
   // Sweden writes days as ISO 8601 does. Counting in UTC keeps summer time out of it.
   const day =
     Date.parse(time.toLocaleDateString('sv', { timeZone: knownZone(zone) })) - daysBefore * 86_400_000

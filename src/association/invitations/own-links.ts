@@ -1,20 +1,16 @@
-// A member asks for their links again. They go to the stored address alone, with a link to the list of their votes and
-// meetings. No other link opens that list, since it may have been printed, exported or handed to a proxy.
+// A member asks for their links again. They go to the stored address alone, with a link to the member's home, which its
+// address calls a list. No other link opens the home, since it may have been printed, exported or handed to a proxy.
 import { createHash } from 'node:crypto'
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { hasVoted } from '../../secretariat/post.ts'
 import { acceptanceEnd } from '../../secretariat/long-votes.ts'
 import { lockSpace } from '../../db/schema.ts'
 import { newKey } from '../../secretariat/site-tables.ts'
+import { isTellersTurn } from '../../secretariat/secret-votes.ts'
+import { isMemberOn } from '../roll.ts'
+import { today } from '../settings.ts'
 import { addressees, owesVote } from './list.ts'
-import {
-  type InvitationTexts,
-  isClosedVote,
-  isOpenVote,
-  postTextsIn,
-  lastMomentText,
-  whenText,
-} from './notice.ts'
+import { type InvitationTexts, isOpenVote, postTextsIn, lastMomentText, whenText } from './notice.ts'
 
 /** How often links can be asked for, on all nodes together. Addresses that are nobody's count like the others. */
 export const requestLimits = { addressHour: 3, addressDay: 6, callerHour: 30, allHour: 600 } as const
@@ -97,7 +93,11 @@ export type Entry = Readonly<{
   call: string
   until: Date | null
   isOpen: boolean
-  standing: 'voted' | 'owed' | null
+  hasBegun: boolean
+  hasVoted: boolean
+  nominationsUntil: Date | null
+  /** What the member is asked to do now. */
+  task: 'vote' | 'teller' | 'nominated' | 'attend' | null
 }>
 
 /** Open votes first, and then the nearest. Drafts, and meetings to which nobody has been invited yet, are the organisers' own. */
@@ -105,11 +105,15 @@ export const readEntries = (sql: ISql, member: number): Promise<Entry[]> => sql<
   select m.id meeting, k.id "keyId", k.key, m.name title, greatest(m.dateandtime, ${acceptanceEnd(sql)}) "start", v.until,
     coalesce(nullif(d.timezone, ''), a.zone, current_setting('timezone')) zone, coalesce(d.place, '') place,
     coalesce(d.call_url, '') call, coalesce(${isOpenVote(sql)}, false) "isOpen",
-    case when ${owesVote(sql)} then 'owed'
-      when v.phase is not null and ${hasVoted(sql, sql`k.meeting_id`, sql`k.member_id`)} then 'voted' end standing
+    m.state = 1 "hasBegun", ${hasVoted(sql, sql`k.meeting_id`, sql`k.member_id`)} "hasVoted",
+    case when v.nominations_until > now() then v.nominations_until end "nominationsUntil",
+    case when ${owesVote(sql)} then 'vote' when ${isTellersTurn(sql)} then 'teller'
+      when ${acceptanceEnd(sql)} > now() and exists (select from plenum.item where meeting_id = m.id
+        and candidates @> jsonb_build_array(jsonb_build_object('user', k.member_id, 'stands', false))) then 'nominated'
+      when v.phase is null and (m.state = 1 or m.dateandtime between now() - interval '6 hours' and now() + interval '1 hour') then 'attend' end task
   from membership_membermeetingkey k join membership_meeting m on m.id = k.meeting_id cross join plenum.association a
     left join plenum.details d on d.meeting_id = m.id left join plenum.long_vote v on v.meeting_id = m.id
-  where k.member_id = ${member} and m.state < 2 and not ${isClosedVote(sql)}
+  where k.member_id = ${member} and m.state < 2
     and coalesce(v.phase <> 'draft', m.state = 1 or exists (select from plenum.delivery where meeting_id = m.id))
     and not exists (select from plenum.ban where meeting_id = m.id and member_id = k.member_id)
   order by "isOpen" desc, case when v.phase = 'open' then v.until else m.dateandtime end, m.id`
@@ -118,6 +122,7 @@ export const readEntries = (sql: ISql, member: number): Promise<Entry[]> => sql<
 export function entryTime(entry: Entry, t: InvitationTexts): string {
   const p = postTextsIn(t.language)
   if (entry.until === null) return t('notice.when', { when: whenText(entry, t) })
+  if (entry.hasBegun && !entry.isOpen) return p('join.over')
   return entry.isOpen
     ? p('ends', { when: lastMomentText(entry, t, entry.until) })
     : p('opens', { when: whenText(entry, t) })
@@ -133,13 +138,18 @@ export async function newListLink(sql: ISql, member: number, address: string): P
   return secret
 }
 
-export type ListOwner = Readonly<{ id: number; name: string; address: string }>
+/** False for a guest, and for somebody who has left. */
+export const isMemberNow = async (sql: ISql, member: number): Promise<boolean> =>
+  (await sql`select from plenum.member where member_id = ${member} and ${isMemberOn(sql, today(sql))}`)
+    .length > 0
+
+export type ListOwner = Readonly<{ id: number; name: string; address: string; isMember: boolean }>
 
 /** The member whose list this opens, while the address to which it went is theirs. */
 export async function listOwner(sql: ISql, secret: string): Promise<ListOwner | null> {
-  const [owner] = await sql<ListOwner[]>`
+  const [owner] = await sql<Omit<ListOwner, 'isMember'>[]>`
     select l.member_id id, p.fullname as name, e.email address
     from plenum.list_link l join ${addressees(sql)} e using (member_id) join membership_member p on p.user_id = l.member_id
     where l.hash = ${hashOf(secret)} and l.expires_at > now() and lower(l.address) = lower(e.email)`
-  return owner ?? null
+  return owner ? { ...owner, isMember: await isMemberNow(sql, owner.id) } : null
 }

@@ -10,7 +10,7 @@ import { readOwnBallot } from '../../secretariat/secret-votes.ts'
 import { presentVersion } from '../invitations/deliveries.ts'
 import { addressees, firstUse, type Holder, owesVote, readHolders } from '../invitations/list.ts'
 import { isClosedVote } from '../invitations/notice.ts'
-import { type Entry, readEntries } from '../invitations/own-links.ts'
+import { type Entry, isMemberNow, readEntries } from '../invitations/own-links.ts'
 import type { Occasion } from '../invitations/passages.ts'
 
 /** How long a mail stays with a node that has died. */
@@ -152,7 +152,9 @@ async function errandOfPost(tx: ISql, mail: TakenPost): Promise<Errand | null> {
     return await errandOf(tx, mail, { ...post, ...(await readOwnBallot(tx, mail.meeting, member)) })
   if (post.kind !== 'links') return await errandOf(tx, mail, post)
   const entries = await readEntries(tx, member)
-  return entries.length === 0 ? null : { type: 'links', member, name, entries }
+  return entries.length === 0 && !(await isMemberNow(tx, member))
+    ? null
+    : { type: 'links', member, name, entries }
 }
 
 /** A newer mail of the same kind says what holds now, so the older one does not go. Every incident is told. */

@@ -9,6 +9,11 @@ import { decodeText, type FileError } from '../files/text-file.ts'
 const maxBytes = 64 * 1024
 const unreadableEveryMs = 60_000
 
+type FrontPage = (links: Markup | null) => Response
+
+/** Lets a door answer this request for `/` with a page of its own, which includes the links of the -home file. */
+export const setFrontPage = (c: Context, page: FrontPage): void => c.set('frontPage', page)
+
 /**
  * Serves `/`: a page that describes the server and lists the links in the -home file (docs/reference/flags.md). The
  * file is read on each request. If that fails, the list is omitted and `unreadable` gets the reason and a
@@ -29,7 +34,8 @@ export function homePage(
       const count = failures.record()
       if (count !== null) unreadable(error instanceof Error ? error.message : String(error), count)
     }
-    return respondWithNotice(c, 200, description, 'Plenum', {}, list)
+    const page = c.get('frontPage') as FrontPage | undefined
+    return page?.(list) ?? respondWithNotice(c, 200, description, 'Plenum', {}, list)
   }
 }
 

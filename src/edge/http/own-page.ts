@@ -21,11 +21,14 @@ export function allowSavedPage(c: Context): boolean {
   return isSaved
 }
 
-/** Refuses a form that another site's page has sent. Our pages send no referrer, so their forms have the origin `null`. */
+/** Our pages send no referrer, so their forms have the origin `null`. */
+export function isOwnForm(c: Context, publicUrl: string | null): boolean {
+  const { origin, 'sec-fetch-site': site = 'same-origin' } = c.req.header()
+  return isFromOwnPage(c, publicUrl) || (origin === 'null' && site === 'same-origin')
+}
+
+/** Refuses a form that another site's page has sent. */
 export const ownFormsOnly =
   (publicUrl: string | null): MiddlewareHandler =>
-  async (c, next) => {
-    const { origin, 'sec-fetch-site': site = 'same-origin' } = c.req.header()
-    const isOwn = isFromOwnPage(c, publicUrl) || (origin === 'null' && site === 'same-origin')
-    return isOwn ? await next() : c.text('The request comes from another site\n', 403)
-  }
+  async (c, next) =>
+    isOwnForm(c, publicUrl) ? await next() : c.text('The request comes from another site\n', 403)

@@ -1,6 +1,6 @@
 // Derives the rows of the association's list of decisions from stored minutes.
 import type { ISql } from 'postgres'
-import { decisionTextsIn, indexWords, stemmerOf } from '../../secretariat/decisions.ts'
+import { indexWords, stemmerOf } from '../../secretariat/decisions.ts'
 import { type Language, languages } from '../../texts/languages.ts'
 import type { Minutes } from '../minutes/facts.ts'
 import { readStoredMinutes } from '../store/minutes.ts'
@@ -45,25 +45,24 @@ function rowsOf({ facts: signed, notes, wrong }: Minutes, language: Language): L
   const t = minutesTexts(language)
   const whole = { subject: facts.meeting.name, wording: '' }
   if (wrong.length > 0) return [{ ...whole, verdict: 'invalid', result: t('invalid') }]
-  const remark = notes.some(({ kind }) => kind === 'correction')
-    ? ` ${decisionTextsIn(language)('corrected')}`
-    : ''
-  const rows = decisionRows(facts, votesOf(facts), t).map(({ subject, result, vote }): Listed => {
-    const told = { subject, result: result + remark }
-    if (!vote) return { ...told, wording: '', verdict: facts.long ? 'nobody' : 'postponed' }
-    const { poll, item, repeatedIn } = vote
-    const outcome = outcomeOf(vote)
-    const isOnText = poll.item !== null && item?.kind === 'motion' && poll.decision?.kind === 'motion'
-    // A further round of an election fills the other seats, and unseats nobody.
-    const isReplaced = repeatedIn !== undefined && outcome.verdict !== 'elected'
-    return {
-      ...told,
-      wording: isOnText ? (poll.standing?.text ?? item.text) : '',
-      ...(isReplaced ? { verdict: 'repeated' } : outcome),
-    }
-  })
+  const rows = decisionRows(facts, votesOf(facts), t).map(
+    ({ subject, result, vote }): Listed => {
+      if (!vote) return { subject, result, wording: '', verdict: facts.long ? 'nobody' : 'postponed' }
+      const { poll, item, repeatedIn } = vote
+      const outcome = outcomeOf(vote)
+      const isOnText = poll.item !== null && item?.kind === 'motion' && poll.decision?.kind === 'motion'
+      // A further round of an election fills the other seats, and unseats nobody.
+      const isReplaced = repeatedIn !== undefined && outcome.verdict !== 'elected'
+      return {
+        subject,
+        result,
+        wording: isOnText ? (poll.standing?.text ?? item.text) : '',
+        ...(isReplaced ? { verdict: 'repeated' } : outcome),
+      }
+    },
+  )
   const verdict = facts.long?.ending === 'calledOff' ? 'calledOff' : 'none'
-  return rows.length > 0 ? rows : [{ ...whole, verdict, result: t('noDecisions') + remark }]
+  return rows.length > 0 ? rows : [{ ...whole, verdict, result: t('noDecisions') }]
 }
 
 /** Replaces a meeting's rows, unless another node has done so. The lock on the minutes makes a new note wait. */
@@ -88,9 +87,10 @@ export async function listDecisions(tx: ISql, meeting: number): Promise<void> {
   const day = (localIn(facts.details?.timezone)?.(at) ?? at).slice(0, 10)
   await tx`delete from plenum.decision where meeting_id = ${meeting}`
   await tx`
-    insert into plenum.decision (meeting_id, version, place, decided_at, day, subject, wording, verdict, score, result, words)
+    insert into plenum.decision (meeting_id, version, place, decided_at, day, subject, wording, verdict, score, result, is_corrected, words)
     select ${meeting}, (select max(version) from plenum.minutes where meeting_id = ${meeting}), place,
       ${at}::text::timestamptz, ${day}::text::date, subject, wording, verdict, coalesce(score, ''), result,
+      ${minutes.notes.some(({ kind }) => kind === 'correction')},
       strip(to_tsvector('simple', words) || to_tsvector(${stemmerOf(tx, language)}, words))
     from json_to_recordset(${JSON.stringify(rows)}::text::json)
       as r (place int, subject text, wording text, verdict text, score text, result jsonb, words text)`

@@ -161,6 +161,18 @@ export function minutesRoutes(deps: RecordRouteDeps, signer: Signer | null): Hon
   app.get('/.well-known/plenum-signing-key', (c) =>
     signer ? c.text(signer.pem, 200) : c.text('minutes are not signed here\n', 404),
   )
+  // A page that was not let in cannot tell an assembly from a plain meeting, which has no minutes.
+  app.get(`${address}/documents.json`, async (c) => {
+    const sealed = await readers.open(c, ({ meeting }) =>
+      readers.read(
+        () =>
+          sql`select from plenum.seal join plenum.assembly using (meeting_id) where meeting_id = ${meeting} limit 1`,
+      ),
+    )
+    return typeof sealed === 'string'
+      ? denyReader(c, sealed, 'There is no such meeting')
+      : c.json({ hasMinutes: sealed.length > 0 }, 200, headers)
+  })
   const takeNote = async (c: Context, reader: Reader): Promise<Response> => {
     if (!(await mayAddNotes(sql, readers.read, reader)))
       return c.text('Only who chairs the meeting and its secretary may do this\n', 403, headers)

@@ -101,6 +101,7 @@ export const decisionTable = `
     verdict text not null,
     score text not null,
     result jsonb not null,
+    is_corrected boolean not null,
     words tsvector not null,
     primary key (meeting_id, place),
     foreign key (meeting_id, version) references plenum.minutes on delete cascade

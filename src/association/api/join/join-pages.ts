@@ -28,12 +28,22 @@ button { min-height: 3.25rem; font-size: 1.125rem; }
 #code { font: 600 1.35rem ui-monospace, monospace; text-transform: uppercase; }
 li { padding: .4rem 0; border-bottom: 1px solid var(--line); }
 input[type=email] { font-size: 1.125rem; }
-li form { padding: .5rem 0; }
+.card { gap: .4rem; padding: .8rem 1rem; border: 1px solid var(--line); border-radius: .8rem; background: var(--card); }
+.card h3, .card button { font-size: 1rem; }
+.card button.link { min-height: 2rem; }
+.card button.link::after { inset: -.2rem; }
+.part { margin: .4rem 0 -.5rem; color: var(--soft); font-size: .875rem; text-transform: uppercase; scroll-margin: 1rem; }
+[role=search] { grid-template-columns: minmax(0, 1fr) auto; }
+[role=search] button { min-height: 0; font-size: 1rem; }
+.hint { color: var(--soft); font-size: .875rem; }
 .soft { color: var(--soft); }
 .fault { color: var(--danger); font-weight: 600; }
 `
 
 export type Page = Readonly<{ title: string; body: Markup }>
+
+export const heading = (association: string, title: string): Markup =>
+  markup`<div><p class="soft" dir="auto">${association}</p><h1 dir="auto">${title}</h1></div>`
 
 /**
  * These pages have no script, and only their forms change anything. A browser keeps the `#invited` of a form across the
@@ -65,7 +75,12 @@ function advanceWays(notice: Notice, holder: Holder, t: InvitationTexts): Markup
 }
 
 /** `holder` is needed only while the meeting takes votes in advance. */
-export function linkPage(notice: Notice, { name, usedAt }: Owner, t: InvitationTexts, holder?: Holder): Page {
+export function linkPage(
+  notice: Notice,
+  { name, usedAt, key }: Owner & { key: string },
+  t: InvitationTexts,
+  holder?: Holder,
+): Page {
   const { vote, isOver } = notice
   const p = postTextsIn(t.language)
   const facts = factLines(notice, t).map((line) => markup`<p>${line}</p>`)
@@ -73,15 +88,21 @@ export function linkPage(notice: Notice, { name, usedAt }: Owner, t: InvitationT
   const enter = vote ? p(isOver ? 'join.result' : 'join.enter') : t('join.enter')
   const over = vote ? vote.isClosed && p('join.over') : isOver && t('join.over')
   const items = (vote?.isDraft ? [] : agendaLines(notice)).map((line) => markup`<li dir="auto">${line}</li>`)
-  const body = markup`<div><p class="soft" dir="auto">${notice.association}</p><h1 dir="auto">${notice.title}</h1></div>
+  const papers = (vote?.isDraft ? [] : notice.papers).map(
+    (paper) =>
+      markup`<li><a dir="auto" href="../../meeting/${notice.id}/${key}/papers/${paper.id}">${paper.name}</a></li>`,
+  )
+  const body = markup`${heading(notice.association, notice.title)}
 <div>${when}</div>
 <form method="post" action="#invited"><p><b>${t('join.for', { name })}</b></p>
-<button class="main">${enter}</button>
+${isOver ? markup`<button class="main" formaction="?to=minutes">${p('join.minutes')}</button><button>${enter}</button>` : markup`<button class="main">${enter}</button>`}
 <p class="soft">${over || t('join.keep')}</p></form>${holder ? advanceWays(notice, holder, t) : null}
 <p>${usedAt ? t('join.used', { when: whenText(notice, t, usedAt) }) : t('join.unused')}</p>
 ${vote ? null : markup`<p><a href="../..${guidePath(notice)}">${t('notice.guide')}</a></p>`}
 ${facts}
-${items.length === 0 ? null : markup`<div><h2>${agendaHeading(notice, t)}</h2><ul>${items}</ul></div>`}`
+${items.length === 0 ? null : markup`<div id="agenda"><h2>${agendaHeading(notice, t)}</h2><ul>${items}</ul></div>`}
+${papers.length === 0 ? null : markup`<div><h2>${t('notice.papers')}</h2><ul>${papers}</ul></div>`}
+<p><a href="${key}/list">${p('list.title')}</a></p>`
   return { title: notice.title, body }
 }
 
@@ -107,7 +128,7 @@ export function codePage(
   fault: string | null,
   t: InvitationTexts,
 ): Page {
-  const body = markup`<div><p class="soft" dir="auto">${association}</p><h1>${t('code.title')}</h1></div>
+  const body = markup`${heading(association, t('code.title'))}
 <form method="post" action="#invited"><label for="code">${t('code.label')}</label>
 <input id="code" name="code" value="${typed}" required autofocus maxlength="40" autocomplete="off" autocapitalize="characters" spellcheck="false" placeholder="XXXX-XXXX-XXXX">
 ${fault === null ? null : markup`<p class="fault" role="alert">${fault}</p>`}

@@ -36,10 +36,10 @@ export async function enter(
 ): Promise<Response> {
   await transaction((tx) => noteUse(tx, meeting, key))
   const [isVote] = await sql`select from plenum.long_vote where meeting_id = ${meeting}`
-  return c.body(null, 303, {
-    ...privateHeaders,
-    location: `${root}meeting/${meeting}/${key}${isVote || c.req.query('to') === 'vote' ? '/vote' : ''}`,
-  })
+  const [to = '', link] = [c.req.query('to'), `${meeting}/${key}`]
+  const page = ['teller', 'minutes', 'vote'].includes(to) ? `/${to}` : isVote ? '/vote' : ''
+  const location = to === 'agenda' ? `${root}join/${link}#agenda` : `${root}meeting/${link}${page}`
+  return c.body(null, 303, { ...privateHeaders, location })
 }
 
 export async function turnAway(

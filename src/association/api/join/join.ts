@@ -15,7 +15,7 @@ import { ownRoutes } from './own-routes.ts'
 import { mayGiveProxy } from '../../invitations/passages.ts'
 
 /** Where members' links and short codes lead. Mail scanners open links, so only a button goes on to the meeting. */
-export function joinRoutes(deps: ApiDeps, served: MiddlewareHandler): Hono {
+export function joinRoutes(deps: ApiDeps, served: MiddlewareHandler, isServed: () => boolean): Hono {
   const { sql, transaction, authThrottle, callerOf } = deps
   const app = new Hono()
   app.onError((error, c) => {
@@ -30,7 +30,7 @@ export function joinRoutes(deps: ApiDeps, served: MiddlewareHandler): Hono {
     const notice = await readNotice(sql, meeting)
     const t = textsFor(c, notice.language)
     const [holder] = notice.advanceUntil ? await readHolders(sql, meeting, { member: owner.id }) : []
-    return showPage(c, t, 200, linkPage(notice, owner, t, holder))
+    return showPage(c, t, 200, linkPage(notice, { ...owner, key }, t, holder))
   })
   app.on('GET', [`${linkPath}/proxy`, `${linkPath}/form`], served, async (c) => {
     const [meeting, key] = [idOf(c, 'meeting'), c.req.param('key')]
@@ -50,7 +50,7 @@ export function joinRoutes(deps: ApiDeps, served: MiddlewareHandler): Hono {
       'cache-control': 'no-store',
     })
   })
-  app.route('/', ownRoutes(deps, served))
+  app.route('/', ownRoutes(deps, served, isServed))
   app.on(['GET', 'POST'], '/join', served, async (c) => {
     const { name, language } = await readSettings(sql)
     const t = textsFor(c, language)

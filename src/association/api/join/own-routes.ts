@@ -1,30 +1,30 @@
 import { type Context, Hono, type MiddlewareHandler } from 'hono'
 import * as v from 'valibot'
-import { refuseRequest } from '../../../edge/http/notice.ts'
-import { type ApiDeps, idOf } from '../api.ts'
+import { setFrontPage } from '../../../edge/http/home.ts'
+import { isOwnForm } from '../../../edge/http/own-page.ts'
+import { isNavigation, refuseRequest } from '../../../edge/http/notice.ts'
 import { askForLinks } from '../session.ts'
-import { lockRoll } from '../../roll.ts'
+import { type ApiDeps, idOf } from '../api.ts'
 import { readSettings } from '../../settings.ts'
-import { enter, linkPath, readField, textsFor, turnAway } from './join-steps.ts'
+import { serveHome } from './home.ts'
+import { linkPath, readField, textsFor, turnAway } from './join-steps.ts'
 import { showPage } from './join-pages.ts'
-import { noteAddress, ownerOf } from '../../invitations/links.ts'
+import { ownerOf } from '../../invitations/links.ts'
 import { readHolders } from '../../invitations/list.ts'
 import { Address, describeMailServer } from '../../mail/mail-server.ts'
 import { postTextsIn } from '../../invitations/notice.ts'
-import { listOwner, readEntries } from '../../invitations/own-links.ts'
-import { answerPage, askListPage, endedListPage, listPage, lostPage } from './own-pages.ts'
+import { answerPage, askListPage, frontPage, lostPage } from './own-pages.ts'
 
-/** Another site could otherwise have its visitors ask for mails, each within their own limit. */
-const isForeign = (c: Context): boolean =>
-  c.req.method === 'POST' && c.req.header('sec-fetch-site') === 'cross-site'
 const refuseForeign = (c: Context) => refuseRequest(c, 403, 'the request comes from another site')
 
 /**
- * Where a member asks for their links again, and finds all their votes and meetings.
+ * The front page, the pages on which a member asks for their links, and their home.
  * These pages are told apart by their query, because a word beside the id of a meeting would need Hono's slower router.
  */
-export function ownRoutes(deps: ApiDeps, served: MiddlewareHandler): Hono {
-  const { sql, transaction, authThrottle, callerOf } = deps
+export function ownRoutes(deps: ApiDeps, served: MiddlewareHandler, isServed: () => boolean): Hono {
+  const { sql } = deps
+  // Another site could otherwise have its visitors ask for mails, each within their own limit.
+  const isForeign = (c: Context): boolean => c.req.method === 'POST' && !isOwnForm(c, deps.config.url)
   const settingsFor = async (c: Context) => {
     const { name, language } = await readSettings(sql)
     const t = textsFor(c, language)
@@ -59,22 +59,19 @@ export function ownRoutes(deps: ApiDeps, served: MiddlewareHandler): Hono {
   app.on(['GET', 'POST'], '/join', served, async (c, next) => {
     const secret = c.req.query('list')
     if (secret === undefined) return await next()
-    const wanted = c.req.method === 'POST' ? Number(await readField(c, 'meeting')) : null
-    const { owner, entries, chosen } = await transaction(async (tx) => {
-      // A change of the address either is seen here, or sees where the link goes.
-      if (wanted !== null && (await listOwner(tx, secret))) await lockRoll(tx)
-      const owner = await listOwner(tx, secret)
-      const entries = owner ? await readEntries(tx, owner.id) : []
-      const chosen = entries.find(({ meeting }) => meeting === wanted)
-      if (owner && chosen) await noteAddress(tx, [chosen.keyId], owner.address)
-      return { owner, entries, chosen }
-    })
-    if (chosen) return await enter(c, deps, './', chosen.meeting, chosen.key)
-    const { association, t } = await settingsFor(c)
-    if (owner) return showPage(c, t, 200, listPage(association, owner.name, entries, t))
-    return (await authThrottle.refused(callerOf(c).address))
-      ? showPage(c, t, 404, endedListPage(t))
-      : refuseRequest(c, 429, 'too many wrong links')
+    return isForeign(c) ? refuseForeign(c) : await serveHome(c, deps, secret)
+  })
+  app.get('/', async (c, next) => {
+    // The front page also answers without the database, and then names no association.
+    const found =
+      isServed() && isNavigation(c)
+        ? await Promise.all([settingsFor(c), describeMailServer(sql)]).catch(() => null)
+        : null
+    if (found?.[0].association) {
+      const [{ association, t }, mail] = found
+      setFrontPage(c, (links) => showPage(c, t, 200, frontPage(association, mail !== null, links, t)))
+    }
+    await next()
   })
   return app
 }

@@ -8,6 +8,7 @@ import type { AuthThrottle } from '../../../edge/http/auth-throttle.ts'
 import { privateHeaders } from '../../../edge/html/document.ts'
 import { refuseRequest } from '../../../edge/http/notice.ts'
 import type { Caller } from '../../../edge/http/remote.ts'
+import { isMinutesPass } from '../../../secretariat/decisions.ts'
 import { findPass } from '../../../secretariat/passes.ts'
 import type { Log } from '../../events.ts'
 import type { Credential } from '../../commands/attendance.ts'
@@ -31,6 +32,9 @@ export const nobody = 0
 
 /** The path below which a key holder finds a meeting's documents. */
 export const address = '/meeting/:meeting{[0-9]+}/:key{[A-Za-z0-9_-]{54}}'
+
+/** What a pass to shared minutes opens: the minutes, and what they rest on. */
+const sharedDocuments = /^\/meeting\/\d+\/[\w-]+\/(minutes|record|papers|ballots|election)\b/
 
 /** How many of the door's database connections readers may use: to look up keys, and to read. */
 const lookUps = 1
@@ -79,7 +83,7 @@ export class Readers {
     const { meeting: digits, key } = c.req.param() as Record<'meeting' | 'key', string>
     const meeting = toId(digits)
     try {
-      const reader = await this.#find(meeting, key)
+      const reader = (await this.#find(meeting, key)) ?? (await this.#findSharing(c, meeting, key))
       if (reader) {
         const isArchive = openUntilDecrypted.test(c.req.path)
         if (!isArchive && !openWhileHeld.test(c.req.path) && (await this.#heldFrom(reader))) return 'held'
@@ -109,6 +113,12 @@ export class Readers {
       ),
     )
     return held
+  }
+
+  async #findSharing({ req }: Context, meeting: number, key: string): Promise<Reader | null> {
+    if (req.method === 'POST' || !sharedDocuments.test(req.path)) return null
+    const isPass = await this.#keys(() => this.#retry(() => isMinutesPass(this.#deps.sql, meeting, key)))
+    return isPass ? { meeting, id: nobody, name: '', admin: false } : null
   }
 
   async #find(meeting: number, key: string): Promise<Reader | null> {

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
-import { useLayoutEffect, useRef } from 'preact/hooks'
-import { recordAddress } from '../live/addresses.ts'
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { request } from '../kit/request.ts'
+import { minutesAddress, pagePath, recordAddress } from '../live/addresses.ts'
 import { useTools } from '../live/hooks.ts'
 import { elsewhereCode, finishedCode, isForGood, kickedCode } from '../live/protocol.ts'
 import { refusalText } from '../live/refusals.ts'
@@ -17,6 +18,17 @@ export function Gone({ phase, wasIn }: Pick<State, 'phase' | 'wasIn'>): JSX.Elem
     if (wasIn && document.activeElement === document.body) heading.current?.focus()
   }, [])
   const code = phase.type === 'ended' ? phase.code : 0
+  const [hasMinutes, knowMinutes] = useState(false)
+  useEffect(() => {
+    if (code === finishedCode && !wasIn)
+      request(`${pagePath}/documents.json`)
+        .then((answer) => answer.json() as Promise<{ hasMinutes: boolean }>)
+        // Without an answer the link is offered, and its page says whether there are minutes.
+        .then(
+          (known) => knowMinutes(known.hasMinutes),
+          () => knowMinutes(true),
+        )
+  }, [code])
   const isWaiting = isInLobby(phase)
   const [words, more] = isWaiting
     ? [t('gone.waiting'), t('gone.waitingMore')]
@@ -27,13 +39,18 @@ export function Gone({ phase, wasIn }: Pick<State, 'phase' | 'wasIn'>): JSX.Elem
         {words}
       </h2>
       {more !== '' && <p>{more}</p>}
+      {hasMinutes && (
+        <p>
+          <a href={minutesAddress}>{t('gone.minutes')}</a>
+        </p>
+      )}
       {code === finishedCode && (
         <p>
           <a href={recordAddress}>{t('record')}</a>
         </p>
       )}
       {!isForGood(code) && !isWaiting && (
-        <button type="button" class="main" onClick={() => client.comeBack()}>
+        <button type="button" class={code === finishedCode ? '' : 'main'} onClick={() => client.comeBack()}>
           {code === 0 || code === kickedCode
             ? t('gone.comeBack')
             : code === elsewhereCode

@@ -43,7 +43,7 @@ export function DecisionList({
           ) : (
             one.wording && <blockquote dir="auto">{one.wording}</blockquote>
           )}
-          {(isWhole || one.verdict !== 'carried') && <p class="hint">{one.result}</p>}
+          {(isWhole || one.isCorrected || one.verdict !== 'carried') && <p class="hint">{one.result}</p>}
         </li>
       ))}
     </ul>
@@ -86,7 +86,7 @@ export function Decisions(): JSX.Element {
     <>
       <div class="spread">
         <h2>{t('decisions')}</h2>
-        <a class="button" href={addressOf(`/decisions.csv?${query}`)} download>
+        <a class="button" href={addressOf(`/decisions.csv?${query}`)} download="">
           {t('decisions.export')}
         </a>
       </div>

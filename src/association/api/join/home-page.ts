@@ -1,0 +1,111 @@
+// A member's home: what they can do now, what is coming, and what was decided. It holds no key: a button gets one.
+import { type Markup, markup } from '../../../edge/html/markup.ts'
+import { formTextsIn } from '../../../secretariat/advance.ts'
+import { decisionTextsIn, wordsOf } from '../../../secretariat/decisions.ts'
+import { type Decision, type DecisionPage, maxSearch, unfoldedWording } from '../../data.ts'
+import type { Holder } from '../../invitations/list.ts'
+import {
+  dayText,
+  type InvitationTexts,
+  lastMomentText,
+  type Notice,
+  postTextsIn,
+} from '../../invitations/notice.ts'
+import { type Entry, entryTime } from '../../invitations/own-links.ts'
+import { advanceOffer, deadlineOf, mayGiveProxy } from '../../invitations/passages.ts'
+import { heading, type Page } from './join-pages.ts'
+
+export const homePageSize = 10
+
+/** `before` is set for a meeting that has not begun. */
+export type Card = Entry & Readonly<{ before?: { notice: Notice; holder: Holder } }>
+
+type Past = DecisionPage & Readonly<{ search: string; from: number; isRefused: boolean }>
+
+/** `past` is null for a guest, and for somebody who has left. */
+type Home = Readonly<{
+  association: string
+  name: string
+  secret: string
+  cards: readonly Card[]
+  past: Past | null
+}>
+
+/** A query of this page. */
+type Link = (query: Record<string, string>) => string
+
+function cardOf(card: Card, link: Link, t: InvitationTexts): Markup {
+  const [p, d] = [postTextsIn(t.language), decisionTextsIn(t.language)]
+  const { meeting, title, place, task, before, nominationsUntil } = card
+  const button = (to: string, label: string, look = 'link'): Markup =>
+    markup`<button name="meeting" value="${meeting}" formaction="${link({ to })}#${to === 'proxy' || to === 'motion' ? to : 'invited'}" class="${look}">${label}</button>`
+  const ways = before && [
+    button('agenda', d('agenda')),
+    ...deadlineOf(before.notice, before.holder, t).map(() => button('motion', d('motion'))),
+    mayGiveProxy(before.notice, before.holder) ? button('proxy', d('proxy')) : null,
+    advanceOffer(before.notice, before.holder, t)
+      ? button('vote', formTextsIn(t.language)('join.vote'))
+      : null,
+  ]
+  const enter = task
+    ? button(task === 'teller' ? task : '', d(`task.${task}`), 'main')
+    : card.until && button('', p('join.enter'))
+  const facts = [
+    nominationsUntil ? p('nominations', { when: lastMomentText(card, t, nominationsUntil) }) : '',
+    entryTime(card, t),
+    place && t('notice.place', { place }),
+  ].flatMap((line) => (line === '' ? [] : [markup`<p class="hint">${line}</p>`]))
+  return markup`<form method="post" class="card"><div><h3 dir="auto">${title}</h3>${facts}
+${card.hasVoted ? markup`<p>✓ ${p('list.voted')}</p>` : null}</div>${ways ?? null}${enter}</form>\n`
+}
+
+/** Sets in bold the words that begin with one of the search. */
+function marked(text: string, search: string): (Markup | string)[] {
+  const sought = wordsOf(search)
+  const isSought = (word: string): boolean => sought.some((one) => word.startsWith(one))
+  return search === ''
+    ? [text]
+    : text.split(/(\s+)/).map((piece) => (wordsOf(piece).some(isSought) ? markup`<b>${piece}</b>` : piece))
+}
+
+function rowOf(one: Decision, search: string, link: Link, t: InvitationTexts): Markup {
+  const d = decisionTextsIn(t.language)
+  const wording = one.wording && markup`<blockquote dir="auto">${marked(one.wording, search)}</blockquote>`
+  return markup`<li><p dir="auto">${marked(one.subject, search)}</p><b data-verdict="${one.verdict}">${one.outcome}</b>
+${one.wording.length > unfoldedWording ? markup`<details><summary>${d('wording')}</summary>${wording}</details>` : wording}
+${one.verdict === 'carried' && !one.isCorrected ? null : markup`<p class="hint">${one.result}</p>`}
+<p class="hint"><bdi>${one.body}</bdi> · ${dayText(new Date(one.day), { zone: 'UTC' }, t)} · <a href="${link({ minutes: `${one.meeting}` })}">${d('minutes')}</a></p></li>\n`
+}
+
+function pastOf(
+  { decisions, hasMore, search, from, isRefused }: Past,
+  secret: string,
+  link: Link,
+  t: InvitationTexts,
+): Markup {
+  const d = decisionTextsIn(t.language)
+  const turn = (by: number, label: string): Markup =>
+    markup`<p><a href="${link({ search, from: `${Math.max(from + by, 0)}` })}#past">${label}</a></p>`
+  const rows = decisions.map((one) => rowOf(one, search, link, t))
+  return markup`<h2 id="past" class="part">${d('past')}</h2>
+<form role="search" action="#past"><input type="hidden" name="list" value="${secret}">
+<input type="search" name="search" value="${search}" maxlength="${maxSearch}" aria-labelledby="past"><button>${d('search')}</button></form>
+${isRefused ? markup`<p class="fault" role="alert">${d('tooLong', { max: maxSearch })}</p>` : rows.length > 0 ? markup`<ul class="decision-list">${rows}</ul>` : markup`<p>${d(search ? 'notFound' : 'none')}</p>`}
+${from > 0 ? turn(-homePageSize, d('newer')) : null}${hasMore ? turn(homePageSize, d('older')) : null}`
+}
+
+export function homePage({ association, name, secret, cards, past }: Home, t: InvitationTexts): Page {
+  const d = decisionTextsIn(t.language)
+  const link: Link = (query) => `?${new URLSearchParams({ list: secret, ...query }).toString()}`
+  const parts = (['toDo', 'underWay', 'coming'] as const).map((part) => {
+    const own = cards.filter(
+      ({ task, hasBegun }) => part === (task ? 'toDo' : hasBegun ? 'underWay' : 'coming'),
+    )
+    if (own.length === 0) return part === 'toDo' ? markup`<p>${d('nothingToDo')}</p>` : null
+    return markup`<h2 class="part">${d(part)}</h2>${own.map((card) => cardOf(card, link, t))}`
+  })
+  return {
+    title: postTextsIn(t.language)('list.title'),
+    body: markup`${heading(association, name)}${parts}${past && pastOf(past, secret, link, t)}`,
+  }
+}

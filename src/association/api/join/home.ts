@@ -1,0 +1,86 @@
+import type { Context } from 'hono'
+import type { ISql } from 'postgres'
+import { privateHeaders } from '../../../edge/html/document.ts'
+import { refuseRequest } from '../../../edge/http/notice.ts'
+import { giveMinutesPass } from '../../../secretariat/decisions.ts'
+import { maxSearch } from '../../data.ts'
+import { keysOf, readDecisions } from '../../decisions.ts'
+import { noteAddress } from '../../invitations/links.ts'
+import { readHolders } from '../../invitations/list.ts'
+import { postTextsIn, readNotice } from '../../invitations/notice.ts'
+import { type Entry, listOwner, readEntries } from '../../invitations/own-links.ts'
+import { lockRoll } from '../../roll.ts'
+import { readSettings } from '../../settings.ts'
+import type { ApiDeps } from '../api.ts'
+import { type Card, homePage, homePageSize } from './home-page.ts'
+import { showPage } from './join-pages.ts'
+import { enter, readField, textsFor } from './join-steps.ts'
+import { answerPage, endedListPage } from './own-pages.ts'
+
+/** What is no number becomes 0: no meeting, or the start of the list. */
+const numberOf = (text = ''): number => (/^\d{1,9}$/.test(text) ? Number(text) : 0)
+
+/** The key to a meeting that is on this home, or else a pass to its shared minutes. Null if the member may have neither. */
+async function keyFor(tx: ISql, secret: string, meeting: number, isPast: boolean): Promise<string | null> {
+  // A change of the address either is seen here, or sees where the link goes.
+  await lockRoll(tx)
+  const owner = await listOwner(tx, secret)
+  if (!owner || (isPast && !owner.isMember)) return null
+  const [own] = isPast
+    ? await tx<Pick<Entry, 'key' | 'keyId'>[]>`
+        select k.id "keyId", k.key from ${keysOf(tx, owner.id)} k join membership_meeting m on m.id = k.meeting_id
+        where m.id = ${meeting} and m.state > 1`
+    : (await readEntries(tx, owner.id)).filter((one) => one.meeting === meeting)
+  if (!own) return isPast ? await giveMinutesPass(tx, meeting) : null
+  await noteAddress(tx, [own.keyId], owner.address)
+  return own.key
+}
+
+async function readCards(sql: ISql, member: number): Promise<Card[]> {
+  const cards: Card[] = []
+  for (const entry of await readEntries(sql, member)) {
+    const [holder] = entry.until || entry.hasBegun ? [] : await readHolders(sql, entry.meeting, { member })
+    cards.push(
+      holder ? { ...entry, before: { holder, notice: await readNotice(sql, entry.meeting) } } : entry,
+    )
+  }
+  return cards
+}
+
+/** Shows the home that `secret` opens, or leads on from one of its buttons and links. */
+export async function serveHome(c: Context, deps: ApiDeps, secret: string): Promise<Response> {
+  const { sql, transaction, authThrottle, callerOf } = deps
+  const [owner, settings] = [await listOwner(sql, secret), await readSettings(sql)]
+  const t = textsFor(c, settings.language)
+  if (!owner)
+    return (await authThrottle.refused(callerOf(c).address))
+      ? showPage(c, t, 404, endedListPage(t))
+      : refuseRequest(c, 429, 'too many wrong links')
+  const minutes = c.req.query('minutes')
+  if (minutes !== undefined) {
+    const key = await transaction((tx) => keyFor(tx, secret, numberOf(minutes), true))
+    return key === null
+      ? showPage(c, t, 404, answerPage('noMinutes', postTextsIn(t.language)))
+      : c.body(null, 303, { ...privateHeaders, location: `./meeting/${minutes}/${key}/minutes` })
+  }
+  if (c.req.method === 'POST') {
+    const meeting = numberOf(await readField(c, 'meeting'))
+    const key = await transaction((tx) => keyFor(tx, secret, meeting, false))
+    if (key !== null) return await enter(c, deps, './', meeting, key)
+  }
+  const asked = { search: c.req.query('search')?.trim() ?? '', from: numberOf(c.req.query('from')) }
+  const isRefused = asked.search.length > maxSearch
+  const found =
+    isRefused || !owner.isMember
+      ? { decisions: [], hasMore: false }
+      : await readDecisions(sql, { ...asked, language: t.language, limit: homePageSize, member: owner.id })
+  const past = owner.isMember ? { ...asked, ...found, isRefused } : null
+  const home = {
+    association: settings.name,
+    name: owner.name,
+    secret,
+    cards: await readCards(sql, owner.id),
+    past,
+  }
+  return showPage(c, t, isRefused ? 400 : 200, homePage(home, t))
+}

@@ -1,4 +1,5 @@
 import type { ISql, Sql } from 'postgres'
+import { newListLink } from '../src/association/invitations/own-links.ts'
 import { firstOrganiser, linkOrganiser } from '../src/association/organisers.ts'
 import { addMembers, giveKeys } from '../src/association/roll.ts'
 import { storeSettings } from '../src/association/settings.ts'
@@ -15,6 +16,8 @@ export type Sample = Readonly<{
   /** The secret of an organiser's link. */
   organiser: string
   hasOwnMembers: boolean
+  /** The secret of the link to a sample member's home; null once the user has members of their own. */
+  memberHome: string | null
 }>
 
 /** What the demo has made. It plays nobody else, and in no other meeting, whatever the user adds. */
@@ -43,6 +46,7 @@ export const ensureSample = (sql: Sql): Promise<Sample> =>
       meeting: id === null ? null : await seatsIn(tx, id, made),
       organiser,
       hasOwnMembers: own !== undefined,
+      memberHome: own ? null : await newListLink(tx, made.members[0] ?? 0, `${people[0]?.id}@example.org`),
     }
   })
 

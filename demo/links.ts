@@ -33,7 +33,7 @@ A member's seat, the big screen and the minutes are on ${entrance}/`
 
 /** The file for -home (docs/reference/flags.md). `isOpen`: other devices can read it. */
 export function homeFile(
-  { meeting, organiser, hasOwnMembers, chat, presence }: Samples,
+  { meeting, organiser, hasOwnMembers, memberHome, chat, presence }: Samples,
   isOpen: boolean,
   say: Say,
 ): string {
@@ -43,8 +43,11 @@ export function homeFile(
     isOpen || hasOwnMembers
       ? `/organise ${own} ${say('(by the link in the terminal)')}`
       : `${organiserLink('', organiser)} ${own}`
+  const home = memberHome
+    ? [`/join?list=${memberHome} ${say('A member’s own page, with past decisions')}`]
+    : []
   return [
-    ...(meeting ? [...mainLinks(meeting, say), organise, ...otherSeats(meeting, say)] : [organise]),
+    ...(meeting ? [...mainLinks(meeting, say), ...home, organise, ...otherSeats(meeting, say)] : [organise]),
     say('For developers'),
     ...chat.map(({ user, key }) => `/chat?session_key=${key} Chat, as ${user}`),
     '/document/demo#sketch A sheet to draw on together',

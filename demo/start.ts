@@ -15,6 +15,8 @@ import { ensureChat } from './chat.ts'
 import { openEntrance, phonePath } from './entrance.ts'
 import { inLanguage, type Say, translateSample } from './language.ts'
 import { freeSeatPath, homeFile, lanAddress, printedLinks } from './links.ts'
+import { ensurePast } from './past.ts'
+import { people } from './people.ts'
 import { freePort } from './port.ts'
 import { preparePresence } from './presence.ts'
 import { adoptFormerDatabase, fetchFormerData } from './former-data.ts'
@@ -114,6 +116,13 @@ async function start(): Promise<void> {
   const { signal } = telling
   const speak = async (wanted: Language): Promise<void> => {
     if (meeting && !hasOwnMembers && (await translateSample(sql, meeting.id, wanted))) language = wanted
+    // The user may have changed the members since the start, so that the votes cannot be held.
+    if (meeting?.seats.length === people.length)
+      await ensurePast(
+        sql,
+        meeting.seats.map(({ memberId }) => memberId),
+        language,
+      ).catch((error: unknown) => console.error(`Note: no sample decisions were made: ${String(error)}`))
     await writeHome()
   }
   await speak(language)

@@ -177,7 +177,8 @@ suite('the demo', { skip }, () => {
       await folder.query((sql) => sql`update membership_meeting set state = 2`)
       await demo.stop()
       const next = await folder.start()
-      assert.match(next.chair, /\/meeting\/2\//)
+      // The two votes of the sample's past come between.
+      assert.match(next.chair, /\/meeting\/4\//)
       assert.equal(new URL(next.organiser).hash, new URL(demo.organiser).hash)
     },
   )
@@ -200,6 +201,24 @@ suite('the demo', { skip }, () => {
       assert.match(await readHome(demo.home), /Leiten, als Åsa/)
     },
   )
+
+  test('the sample has past decisions, which follow its language', async (t) => {
+    const demo = await (await demoFolder(t)).start()
+    const home = demo.home + /join\?list=[\w-]+/.exec(await readHome(demo.home))![0]
+    const shows = (...texts: string[]) =>
+      until(
+        `the home shows ${texts.join()}`,
+        async () => {
+          const page = await readHome(home)
+          return texts.every((text) => page.includes(text))
+        },
+        20_000,
+      )
+    await shows('Not carried 5–8', 'Carried 4–1', 'Boat committee')
+    await fetch(demo.entrance, { headers: { 'accept-language': 'de', accept: 'text/html' } })
+    await shows('Gastbeiträge', 'Bootsausschuss')
+    assert.doesNotMatch(await readHome(home), /trailer/)
+  })
 
   test('all that the sample members say and decide is translated', () => {
     const texts = agenda.flatMap(({ title, text, draft, amendment, speeches, remarks }) => [

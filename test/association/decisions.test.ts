@@ -129,3 +129,21 @@ test('a motion is listed as amended, once, and not while its meeting is open aga
   )
   assert.equal((await wordings()).length, 1)
 })
+
+test('a held result is listed once it is announced, and a winner who declines after that is replaced', async () => {
+  const vote = await makeLongVote(club, {
+    chair: ada,
+    terms: { holdDays: 7 },
+    questions: [election('Captain', ['Pia', 'Quin'], 'schulze')],
+  })
+  await vote.cast(ada, [1, 2])
+  await vote.timeUp()
+  await vote.reaches('counted')
+  assert.deepEqual(await subjects('captain'), [])
+  await vote.desk('announce', {})
+  await vote.reaches('over')
+  const result = async () => (await decisionsOf(club, { search: 'captain' }))[0].result
+  assert.match(await result(), /^Elected: Pia\./)
+  await vote.desk('passover', { item: 1, name: 'Pia', reason: 'By letter', cause: 'declined' })
+  assert.match(await result(), /^Elected: Quin\./)
+})

@@ -51,7 +51,10 @@ suite('the association’s memory', { skip: noChromium }, async () => {
     await assertInSight(button(page, 'Read and vote'))
     await see(page, 'top')
     for (const found of newInStyle((await page.locator('style').textContent())!, oldestBrowsers))
- assert.ok(harmlessInStyles.some((pattern) => pattern.test(found)), found)
+      assert.ok(
+        harmlessInStyles.some((pattern) => pattern.test(found)),
+        found,
+      )
     await page.getByRole('searchbox').fill('fee')
     await scrollAndPress(button(page, 'Search'))
     await page.waitForURL(/search=fee/)

@@ -41,7 +41,8 @@ export async function homeOf({ db: { sql } }: Association, member: number): Prom
 export async function holdMeeting(club: Association, chair: number, plan = {}) {
   const id = await club.schedule(chair, plan)
   const desk = await club.join(id, chair)
-  const give = async (command) => assert.equal(await ask(desk, command), 'done', JSON.stringify(command))
+  const give = async (command: object) =>
+    assert.equal(await ask(desk, command), 'done', JSON.stringify(command))
   const carry = async (item: number, question: string) => {
     await give({ type: 'newpoll', kind: 'motion', item, question, minutes: 5 })
     await give({ type: 'vote', question, vote: 0 })

@@ -45,22 +45,20 @@ function rowsOf({ facts: signed, notes, wrong }: Minutes, language: Language): L
   const t = minutesTexts(language)
   const whole = { subject: facts.meeting.name, wording: '' }
   if (wrong.length > 0) return [{ ...whole, verdict: 'invalid', result: t('invalid') }]
-  const rows = decisionRows(facts, votesOf(facts), t).map(
-    ({ subject, result, vote }): Listed => {
-      if (!vote) return { subject, result, wording: '', verdict: facts.long ? 'nobody' : 'postponed' }
-      const { poll, item, repeatedIn } = vote
-      const outcome = outcomeOf(vote)
-      const isOnText = poll.item !== null && item?.kind === 'motion' && poll.decision?.kind === 'motion'
-      // A further round of an election fills the other seats, and unseats nobody.
-      const isReplaced = repeatedIn !== undefined && outcome.verdict !== 'elected'
-      return {
-        subject,
-        result,
-        wording: isOnText ? (poll.standing?.text ?? item.text) : '',
-        ...(isReplaced ? { verdict: 'repeated' } : outcome),
-      }
-    },
-  )
+  const rows = decisionRows(facts, votesOf(facts), t).map(({ subject, result, vote }): Listed => {
+    if (!vote) return { subject, result, wording: '', verdict: facts.long ? 'nobody' : 'postponed' }
+    const { poll, item, repeatedIn } = vote
+    const outcome = outcomeOf(vote)
+    const isOnText = poll.item !== null && item?.kind === 'motion' && poll.decision?.kind === 'motion'
+    // A further round of an election fills the other seats, and unseats nobody.
+    const isReplaced = repeatedIn !== undefined && outcome.verdict !== 'elected'
+    return {
+      subject,
+      result,
+      wording: isOnText ? (poll.standing?.text ?? item.text) : '',
+      ...(isReplaced ? { verdict: 'repeated' } : outcome),
+    }
+  })
   const verdict = facts.long?.ending === 'calledOff' ? 'calledOff' : 'none'
   return rows.length > 0 ? rows : [{ ...whole, verdict, result: t('noDecisions') }]
 }

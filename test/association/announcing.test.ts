@@ -283,6 +283,7 @@ test("a meeting's chair announces the result, the minutes cite its code, and a d
   const { json } = await club.request('GET', `/meeting/${meeting}/${keys.get(cy)}/minutes.json`, {})
   assert.equal((await verifyBoth(json)).status, 0)
   const [{ code }, ...others] = json.facts.incidents
+  assert.equal((await club.ok('GET', `/meetings/${await club.schedule(bo, { copyOf: meeting })}`)).items, 0)
   assert.ok(text.endsWith(code) && others.length === 0)
   assert.equal((await verifyBoth((await vote.minutes()).json, { digest: code })).status, 0)
 })

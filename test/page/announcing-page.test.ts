@@ -5,7 +5,7 @@ import { launchChromium, noChromium, openPage } from '../support/browser.ts'
 import { askAll, goOn, mainButton } from '../support/desk-page.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { election, makeLongVote } from '../support/long-vote.ts'
-import { field, pick, see, write } from '../support/organise-vote.ts'
+import { field, pick, see, unfold, write } from '../support/organise-vote.ts'
 import { lookAt, scrollAndPress } from '../support/preparing.ts'
 import { currentRuntime } from '../support/server.ts'
 import { verifyBoth } from '../support/verifiers.ts'
@@ -76,6 +76,12 @@ test(
       member.getByText('Elected: Quin and Rae'),
       member.getByText('Pia declined. Rae takes the seat.'),
     )
+    await page.reload()
+    await scrollAndPress(button(page, 'Reinstate Pia'))
+    await assertInSight(dialog.getByText(/Rae will no longer be elected/))
+    await write(dialog.getByRole('textbox'), 'She stays')
+    await press(button(dialog, 'Confirm'))
+    await page.getByRole('heading', { name: 'Tell these members yourself' }).waitFor()
     await member.getByText(/She is <b>moving<\/b>/).waitFor()
 
     await askAll(
@@ -95,3 +101,25 @@ test(
     for (const text of texts) assert.match(text, /without objection; elected: "Rae"/)
   },
 )
+
+test('an organiser chooses to hold a result, and announces it', { skip }, async (t) => {
+  const club = await openAssociation(t)
+  await club.ok('PUT', '/association', { name: 'Weir House', language: 'en', zone: 'UTC', organiser: 'Olga' })
+  const [chair] = await club.addMembers([{ name: 'Ada' }])
+  const vote = await makeLongVote(club, { chair, phase: 'waiting' })
+  const browser = await launchChromium()
+  t.after(() => browser.close())
+  const page = await club.visit(t, browser, `vote/${vote.id}/change`, { viewport: smallPhone })
+  await unfold(page, 'terms')
+  await pick(field(page, 'Members see the result'), 'When it is announced, within 7 days')
+  await lookAt(page, 'announcing-term')
+  await press(page.locator('button[type=submit]'))
+  await page.waitForURL(/#vote\/\d+$/)
+  await vote.begin()
+  await vote.timeUp()
+  await vote.reaches('counted')
+  await page.reload()
+  await scrollAndPress(button(page, 'Announce the result'))
+  await press(button(page.getByRole('dialog'), 'Announce the result'))
+  await page.getByRole('link', { name: 'Open the minutes' }).waitFor()
+})

@@ -28,6 +28,6 @@ export async function findCode(sql: ISql, code: string): Promise<{ meeting: numb
     select k.meeting_id meeting, k.key from plenum.invitation i
       join membership_membermeetingkey k on k.id = i.key_id join membership_meeting m on m.id = k.meeting_id
     where i.code = ${code} and (m.state < 2 or m.id in (
-      select meeting_id from plenum.long_vote where closed_at > now() - interval '30 days'))`
+      select meeting_id from plenum.long_vote where coalesce(held_until, closed_at) > now() - interval '30 days'))`
   return found ?? null
 }

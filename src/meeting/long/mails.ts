@@ -60,7 +60,13 @@ function resultOf({ item, terms }: Question, outcome: Outcome, passings: Passing
   if (verdict.type !== 'elected' && verdict.type !== 'bloc')
     return { item, verdict: lacksTurnout(outcome) ? 'none' : verdict.type, names: [], votes }
   const names = verdict.type === 'bloc' ? verdict.elected : holdersOf(terms.answers, outcome, passings)
-  return { item, verdict: names.length > 0 ? 'elected' : outcome.tied ? 'tied' : 'nobody', names, votes }
+  return {
+    item,
+    verdict:
+      names.length > 0 ? 'elected' : (passings.at(-1)?.tied.length ?? outcome.tied) ? 'tied' : 'nobody',
+    names,
+    votes,
+  }
 }
 
 export async function mailResult(tx: ISql, { meeting, questions, calledOff }: Vote): Promise<void> {

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks'
 import type { MeetingSummary } from '../../../../association/data.ts'
 import { type DeskData, longLimits, type LongTerms } from '../../../../meeting/long/data.ts'
 import { List } from '../../forms/terms/fields.tsx'
-import { Asking, timeOf, useLoaded } from '../hooks.ts'
+import { Asking, timeOf, useLoaded, Visit } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import { withTerms } from './edited.ts'
 import { timesIn } from './incidents.tsx'
@@ -77,7 +77,7 @@ export function Report({ desk, reload }: Props): JSX.Element {
 }
 
 /** A result that members cannot see yet. */
-export function Held({ desk, reload }: Props): JSX.Element {
+export function Held({ meeting, desk, reload }: Props & { meeting: MeetingSummary }): JSX.Element {
   return (
     <section class="card stack">
       <h3>{t('announce.held')}</h3>
@@ -92,6 +92,9 @@ export function Held({ desk, reload }: Props): JSX.Element {
         >
           <p>{t('announce.about')}</p>
         </Asking>
+        <Visit meeting={meeting} to="minutes">
+          {t('announce.draft')}
+        </Visit>
         <Report desk={desk} reload={reload} />
       </div>
     </section>

@@ -107,6 +107,46 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
     await see(page, 'new-election')
   })
 
+  test('an election with nominations keeps its periods, and says all its terms', async (t) => {
+    const terms = {
+      seconders: 2,
+      acceptDays: 1,
+      hidesStatements: true,
+      hasComments: true,
+      holdDays: 7,
+      memberDays: 30,
+    }
+    const borda = { election: { method: 'borda', seats: 2, openTie: true } }
+    const last = await makeLongVote(club, {
+      chair: members[0],
+      phase: 'waiting',
+      terms,
+      meeting: { madeAs: 'election', group: 1, when: inHours(72) },
+      plan: { nominationsUntil: `${inHours(24)}:00Z` },
+      questions: [{ ...election('Council', undefined, 'borda', 2, borda), nominees: [] }],
+    })
+    const page = await club.visit(t, browser, 'vote/new/election', options)
+    await write(field(page, 'What is the election for?'), 'The next council')
+    await see(page, 'new-nominations')
+    const said = (await page.locator('.term > summary').allInnerTexts()).join(' ')
+    for (const words of [
+      /Borda/,
+      /run-off/,
+      /Board \(3\)/,
+      /30 days/,
+      /7 days/,
+      /second/,
+      /statements/i,
+      /comment/,
+    ])
+      assert.match(said, words)
+    await press(button(page, 'Preview the invitation'))
+    const [before, now] = [await last.desk(), await (await voteOn(club, page)).desk()]
+    const periods = ({ nominationsUntil, opens, until }) =>
+      [opens, until].map((time) => Date.parse(time) - Date.parse(nominationsUntil))
+    assert.deepEqual([now.terms, periods(now)], [before.terms, periods(before)])
+  })
+
   test('a board vote fits one screen in the other languages', async (t) => {
     for (const locale of ['de', 'fr', 'es', 'sv']) {
       const page = await club.visit(t, browser, 'vote/new/board', { ...options, locale })

@@ -5,7 +5,7 @@ import { neededOf } from '../../../../counting/majority.ts'
 import { hasCastingRule } from '../../../../meeting/long/presets.ts'
 import { hasThresholds, majorityFor, ofAll } from '../../../../meeting/voting/needed.ts'
 import { lastMinute } from '../../../../secretariat/last-moment.ts'
-import { answersOf, needsSentence, onlySentences } from '../../ballot/terms.ts'
+import { answersOf, needsSentence, onlySentences, turnoutSentence } from '../../ballot/terms.ts'
 import { t as voteText } from '../../ballot/texts.ts'
 import { electionOf } from '../../forms/terms/terms.ts'
 import { t as deskText } from '../../forms/terms/texts.ts'
@@ -23,6 +23,7 @@ export function questionSentences(edited: Edited, draft: Draft, voters: readonly
   const { rules, terms } = edited
   const { kind, barred = [], class: only } = draft
   const election = electionOf(draft, rules)
+  const least = election?.leastCast
   const named = draft.majority ?? (kind === 'motion' ? terms.majority : null)
   const majority = kind === 'motion' ? ofAll(majorityFor(rules, { kind, majority: named })) : null
   const of = voters.filter(({ id, hasVote }) => hasVote && !barred.includes(id)).length
@@ -33,6 +34,7 @@ export function questionSentences(edited: Edited, draft: Draft, voters: readonly
     majority?.leastCast,
     only,
     rules.votingAge,
+    terms.memberDays ?? rules.memberDays,
     hasCastingRule(edited),
   ].some(Boolean)
   return [
@@ -43,6 +45,9 @@ export function questionSentences(edited: Edited, draft: Draft, voters: readonly
     majority?.base === 'entitled' && of > 0 && !hasMore
       ? t('said.needs', { votes: bold(t('said.votes', { n: neededOf(of, majority), of })) })
       : needsSentence({ ...draft, election, majority: majority ?? named }, rules),
+    election?.openTie ? voteText('how.openTie') : '',
+    election?.reopen ? t('said.reopen', { name: deskText('usual.reopen') }) : '',
+    least ? turnoutSentence('persons' in least ? least : { need: least, by: 'heads' }) : '',
     ...onlySentences(only && { class: only }),
     barred.length > 0 ? t('barred', { names: namesOf(barred, voters) }) : '',
   ]

@@ -1,5 +1,6 @@
 import type { MeetingData, Overview, Person, Precedents, VoteKind } from '../../../../association/data.ts'
 import type { Rules } from '../../../../meeting/assembly/data.ts'
+import { isLongPreset } from '../../../../meeting/long/presets.ts'
 import { usualRules } from '../../../../secretariat/usual-rules.ts'
 import { withKind } from '../../forms/terms/terms.ts'
 import { call, ownZone } from '../hooks.ts'
@@ -7,21 +8,26 @@ import { askDesk } from './desk.ts'
 import { type Edited, editedOf, newQuestion, newVote, withPreset, withQuestions } from './edited.ts'
 import { eveningAfter, wallNow, wallTimeOf } from './times.ts'
 
-/** A vote as it was sent, but running from today for as many days, and without any extension. */
-async function readLast(id: number): Promise<Edited> {
+/** Moves a wall time by as many days as lie between two others. */
+const moved = (wall: string, from: string, to: string): string =>
+  eveningAfter(wall, (Date.parse(to.slice(0, 10)) - Date.parse(from.slice(0, 10))) / 86_400_000).slice(
+    0,
+    10,
+  ) + wall.slice(10)
+
+/** A vote as it was sent, without any extension. */
+async function readLast(id: number): Promise<Edited & { when: string }> {
   const [meeting, desk] = await Promise.all([
     call<MeetingData>('GET', `/meetings/${id}`),
     askDesk(id, 'desk'),
   ])
   const end = wallTimeOf(desk.incidents.find((one) => one.type === 'extended')?.from ?? desk.until, desk.zone)
-  const days = (Date.parse(end.slice(0, 10)) - Date.parse(meeting.when.slice(0, 10))) / 86_400_000
-  const until = eveningAfter(wallNow(desk.zone), Math.max(1, days)).slice(0, 10) + end.slice(10)
-  return { ...editedOf(meeting, desk), until }
+  return { ...editedOf(meeting, desk), when: meeting.when, until: end }
 }
 
 /**
  * A new vote has the terms of the last of its kind, and the rules of that or of a newer meeting. Its voters are today's
- * board or all members, and never an old list of names.
+ * board, group or members, and never an old list of names.
  */
 export async function startOf(kind: VoteKind, { zone, organiser }: Overview): Promise<Edited> {
   const { vote, meeting } = await call<Precedents>('GET', `/precedents?kind=${kind}`)
@@ -47,9 +53,12 @@ export async function startOf(kind: VoteKind, { zone, organiser }: Overview): Pr
       board.map(({ id }) => id),
     )
   if (last) {
-    const { terms, keys, until } = last
+    const { terms, keys, group } = last
+    const now = wallNow(start.zone)
+    const until = moved(last.until, last.when, now)
     const isKnown = typeof terms.majority !== 'string' || terms.majority in rules.majorities
-    start.until = until
+    if (until > now) start.until = until
+    if (group && kind !== 'board') start = { ...start, group, members: last.members }
     start.terms = isKnown ? terms : { ...terms, majority: null }
     start.keys = keys.holders === 'tellers' ? { ...keys, tellers: keys.tellers.filter(isMember) } : keys
   }
@@ -58,5 +67,15 @@ export async function startOf(kind: VoteKind, { zone, organiser }: Overview): Pr
   const { election, majority = null } = former?.terms ?? {}
   const terms = { ...withKind(blank.terms, kind, rules), ...(election && { election, majority }) }
   const nominations = former?.nominations ? { nominees: [], struck: [] } : null
-  return withQuestions(start, [{ ...blank, terms, nominations }])
+  start = withQuestions(start, [{ ...blank, terms, nominations }])
+  if (!last || !nominations) return start
+  const { preset } = start.terms
+  const { nominationsUntil } = isLongPreset(preset) ? withPreset(start, preset, []) : start
+  const anew = (wall: string): string => moved(wall, last.nominationsUntil, nominationsUntil)
+  return {
+    ...start,
+    nominationsUntil: anew(last.nominationsUntil),
+    when: anew(last.when),
+    until: anew(last.until),
+  }
 }

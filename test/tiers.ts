@@ -159,6 +159,7 @@ export const secondTier = {
     'test/page/assembly-page',
     'test/page/bad-network',
     'test/page/bloc-page',
+    'test/page/borda-page',
     'test/page/brand',
     'test/page/browser',
     'test/page/calling',

@@ -418,6 +418,7 @@ CREATE TABLE plenum.long_vote (
   in_charge bigint[],
   held_until timestamp with time zone,
   seat_lot uuid NOT NULL DEFAULT gen_random_uuid(),
+  run_off_of bigint,
   made_as text,
   PRIMARY KEY (meeting_id),
   CHECK (ending = ANY (ARRAY['time'::text, 'decided'::text, 'calledOff'::text])),

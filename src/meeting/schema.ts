@@ -213,6 +213,9 @@ const migrations: Migrations = {
   $$`,
   79: commentTable,
   81: resultColumns,
+  83: `
+  -- The vote whose undecided seats this one fills. That vote may have been erased.
+  alter table plenum.long_vote add column run_off_of bigint`,
   84: decisionTable,
   88: `
   -- What the organiser made it as. The next vote of that kind begins with its terms.

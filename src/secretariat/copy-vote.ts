@@ -1,6 +1,9 @@
 import type { ISql } from 'postgres'
+import { withoutDirections } from '../hub/text.ts'
 import type { Draft } from './advance.ts'
+import { readSeatChanges } from './incidents.ts'
 import { copyPapers } from './papers.ts'
+import { type Counted, type RunOff, runOffIn, passingsOn } from './seats.ts'
 
 type Item = {
   id: number
@@ -61,4 +64,40 @@ export async function copyVotePlan(tx: ISql, from: number, to: number, wasHeld: 
     insert into plenum.election_teller (meeting_id, place, member_id)
     select ${to}, place, member_id from plenum.election_teller where meeting_id = ${from}
       and member_id in (select member_id from membership_membermeetingkey where meeting_id = ${to})`
+}
+
+type RunOffItem = RunOff & { id: number }
+
+/** The run-offs that a long vote calls for. It has none until it is over, since they would give a held result away. */
+export async function readRunOffs(sql: ISql, meeting: number): Promise<RunOffItem[]> {
+  const polls = await sql<(Counted & { id: number })[]>`
+    select item_id id, answers, election, outcome from plenum.poll o join plenum.long_vote l using (meeting_id)
+    where meeting_id = ${meeting} and l.phase = 'over' and outcome is not null order by o.id`
+  const changes = await readSeatChanges(sql, meeting)
+  return polls.flatMap(({ id, answers, ...poll }) => {
+    const found = runOffIn({
+      ...poll,
+      answers: answers.map(withoutDirections),
+      passings: passingsOn(id, changes),
+    })
+    return found ? [{ id, ...found }] : []
+  })
+}
+
+/** Cuts the copy of a vote down to its run-offs. It takes no nominations, and the next election does not begin with its terms. */
+export async function keepRunOffs(
+  tx: ISql,
+  from: number,
+  copy: number,
+  items: readonly RunOffItem[],
+): Promise<void> {
+  const ids = items.map(({ id }) => id)
+  await tx`update plenum.long_vote set run_off_of = ${from}, nominations_until = null, made_as = null where meeting_id = ${copy}`
+  await tx`delete from plenum.attachment where meeting_id = ${copy} and item_id <> all(${ids}::int[])`
+  await tx`delete from plenum.item where meeting_id = ${copy} and id <> all(${ids}::int[])`
+  await tx`
+    update plenum.item i set position = n, label = n::text, nominations_closed = null,
+      draft = draft || jsonb_build_object('answers', r -> 'answers', 'election', (draft -> 'election') || (r -> 'election'))
+    from jsonb_array_elements(${JSON.stringify(items)}::text::jsonb) with ordinality e(r, n)
+    where meeting_id = ${copy} and i.id = (r ->> 'id')::int`
 }

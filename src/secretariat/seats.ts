@@ -63,3 +63,45 @@ export const passingReasons = (passing: Passing): Reason[] => [
   { type: 'seatFreed', values: { name: passing.name, cause: passing.cause } },
   ...successionReasons(passing),
 ]
+
+type Stage = Readonly<{ step: string; candidate: number | null }>
+
+export type Counted = Readonly<{
+  answers: readonly string[]
+  election?: { seats: number; reopen?: boolean; withdrawn?: number[] } | undefined
+  outcome: {
+    tied: boolean
+    election?: {
+      elected: number[]
+      runOff: number[]
+      ranked?: { stages: readonly Stage[]; tie: { for: string } | null }
+    }
+  }
+  passings?: readonly Passed[] | undefined
+}>
+
+/** What a run-off changes in its election. `reopen` is set if that answer is no longer on the ballot. */
+export type RunOff = { answers: string[]; election: { seats: number; reopen?: false } }
+
+/** Who stands in a run-off, and for how many seats. Null if the result calls for none. */
+export function runOffIn({ answers, election, outcome, passings = [] }: Counted): RunOff | null {
+  if (!election || !outcome.election) return null
+  const { runOff, ranked } = outcome.election
+  const tied = passings.at(-1)?.tied ?? runOff.map((n) => answers[n])
+  const holders = holdersOf(answers, outcome, passings)
+  const seats = election.seats - holders.length
+  if (tied.length === 0) return null
+  // Those who are tied in the middle of a ranked count need not be the only ones who can still win.
+  const isMidway =
+    ranked && (ranked.stages.length > 0 || (ranked.tie && ranked.tie.for !== 'seat') || tied.length <= seats)
+  const stages = passings.length === 0 ? (ranked?.stages ?? []) : []
+  const isOut = (name: string, n: number): boolean =>
+    [...holders, ...passings.map((one) => one.name)].includes(name) ||
+    election.withdrawn?.includes(n) === true ||
+    stages.some(({ step, candidate }) => step === 'exclusion' && candidate === n)
+  const left = answers.filter((name, n) => (isMidway ? !isOut(name, n) : tied.includes(name)))
+  return {
+    answers: left,
+    election: { seats, ...(election.reopen && left.at(-1) !== answers.at(-1) && { reopen: false }) },
+  }
+}

@@ -18,7 +18,7 @@ import { givePass } from '../organisers.ts'
 import { isMemberOn } from '../roll.ts'
 import { baseUrl, today } from '../settings.ts'
 import { type Api, type ApiDeps, check, idOf, newApi, readJson } from './api.ts'
-import { copyVote } from '../copy-vote.ts'
+import { copyVote, makeRunOff } from '../copy-vote.ts'
 import { guarded } from './advance.ts'
 
 export const meetingPath = '/meetings/:meeting{[0-9]+}'
@@ -81,6 +81,10 @@ export function meetingRoutes({ sql, transaction, config }: ApiDeps): Api {
   api.post(`${meetingPath}/copy`, async (c) =>
     c.json({ id: await transaction((tx) => copyVote(tx, idOf(c, 'meeting'))) }),
   )
+  api.post(`${meetingPath}/runoff`, async (c) => {
+    const { title } = await readJson(c, v.object({ title: v.optional(PlanFields.entries.title) }))
+    return c.json({ id: await transaction((tx) => makeRunOff(tx, idOf(c, 'meeting'), title)) })
+  })
   api.post(`${meetingPath}/invited`, async (c) => {
     const { member } = await readJson(c, v.object({ member: Id }))
     await transaction((tx) => inviteLate(tx, idOf(c, 'meeting'), member, c.var.organiser.name))

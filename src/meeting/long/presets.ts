@@ -1,19 +1,22 @@
 // Terms that a vote without a meeting can begin with. None claims to satisfy a law: the catalogue `presets` has each one's
 // name, and says what it leaves out. Pages import this file, so it must import nothing server-only.
 
-import type { Majority } from '../assembly/data.ts'
+import type { Election, Majority } from '../assembly/data.ts'
 import { everybody, type DeskData, type LongTerms, usualTerms } from './data.ts'
+import { usualLeastBallots } from './secret/data.ts'
 import { presetsOfLaw } from '../../secretariat/usual-rules.ts'
 
-export const longPresetNames = ['board', 'de-club', 'de-weg', 'uk-written'] as const
+export const longPresetNames = ['board', 'election', 'de-club', 'de-weg', 'uk-written', 'pgeu'] as const
 export type LongPresetName = (typeof longPresetNames)[number]
 
 export type LongPreset = {
-  /** The law that it follows, as it is cited in its country. Null if only statutes provide for such a vote. */
+  /** The law or the rules that it follows, as they are cited. Null if only statutes provide for such a vote. */
   source: string | null
   /** How long it usually runs. */
   days: number
   terms: LongTerms
+  /** Set for an election: how it is counted, and in how many days the nominations end and the vote opens. */
+  election?: { method?: Election['method']; nominationDays: number; openingDays: number }
 }
 
 export const overHalfOfAll: Majority = { ...everybody, need: [1, 2], atLeast: false }
@@ -27,12 +30,27 @@ const signed = (preset: LongPresetName, majority: LongTerms['majority']): LongTe
   endsWhenDecided: true,
 })
 
+const secret: LongTerms = { ...usualTerms, names: 'secret', leastBallots: usualLeastBallots }
+
 export const longPresets: Readonly<Record<LongPresetName, LongPreset>> = {
   // Every member of a board is heard, even once the others have a majority.
   board: {
     source: null,
     days: 7,
     terms: { ...signed('board', overHalfOfAll), endsWhenDecided: false, hasComments: true },
+  },
+  // The day before the opening is for the tellers to sign the ballot.
+  election: {
+    source: null,
+    days: 14,
+    terms: { ...secret, preset: 'election' },
+    election: { nominationDays: 14, openingDays: 15 },
+  },
+  pgeu: {
+    source: 'postgresql.eu/about/elections',
+    days: 14,
+    terms: { ...secret, preset: 'pgeu', seconders: 1, hidesStatements: true, memberDays: 28, holdDays: 7 },
+    election: { method: 'borda', nominationDays: 14, openingDays: 21 },
   },
   'de-club': { source: '§ 32 Abs. 3 BGB', days: 14, terms: signed('de-club', everybody) },
   'de-weg': { source: '§ 23 Abs. 3 WEG', days: 21, terms: signed('de-weg', everybody) },

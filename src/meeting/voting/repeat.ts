@@ -2,6 +2,7 @@
 
 import type { Outcome, QuestionResult, QuestionTerms } from '../assembly/data.ts'
 import { millionths } from '../../counting/shares.ts'
+import { runOffIn } from '../../secretariat/seats.ts'
 import type { Terms } from '../assembly/terms.ts'
 
 export type { Terms }
@@ -33,17 +34,15 @@ export const repeatOf = (terms: Terms, poll: number): Terms => ({ ...terms, repe
 /** The terms for a run-off after `poll`, for the seats that are left. Null if its outcome calls for none. */
 export function runOffOf(terms: Terms, poll: number, outcome: Outcome): Terms | null {
   const { kind, answers, election } = terms
-  const { runOff = [], elected = [], ranked } = outcome.election ?? {}
-  // Those who are level in a ranked count need not be the only ones who can still win.
-  if (ranked || outcome.leastCast?.met === false) return null
-  const left = kind === 'choice' && !outcome.carried ? leadersIn(outcome) : runOff
-  if (left.length === 0) return null
-  const dropped = election?.reopen && !left.includes(answers.length - 1) && { reopen: false }
-  return {
-    ...repeatOf(terms, poll),
-    answers: answers.filter((_, index) => left.includes(index)),
-    ...(election && { election: { ...election, ...dropped, seats: election.seats - elected.length } }),
-  }
+  if (outcome.leastCast?.met === false) return null
+  const found = runOffIn({ ...terms, outcome })
+  // If others than the tied could still win, a lot lets the count go on at once.
+  if (election && found && found.answers.length === outcome.election?.runOff.length)
+    return { ...repeatOf(terms, poll), answers: found.answers, election: { ...election, ...found.election } }
+  const left = kind === 'choice' && !outcome.carried ? leadersIn(outcome) : []
+  return left.length > 0
+    ? { ...repeatOf(terms, poll), answers: answers.filter((_, n) => left.includes(n)) }
+    : null
 }
 
 /** The two answers with the most votes, and all that are level with the second. */

@@ -4,6 +4,8 @@ import { sum } from '../../counting/decimal.ts'
 import { boundOf, inShares, millionths, typedWeight } from '../../counting/shares.ts'
 import { decide as decideBallots } from './outcome.ts'
 import { presets } from '../assembly/presets.ts'
+import { electByRanks, pilesOf } from './ranked-count.ts'
+import { rankedMethodNames } from './ranks.ts'
 import { runOffOf } from './repeat.ts'
 import { type Majority, parseRules } from '../assembly/rules.ts'
 
@@ -139,6 +141,23 @@ test('the leaders of a choice by shares are those with the most shares', () => {
 
 test('an owner may give a proxy to somebody who is no owner', () => {
   for (const name of ['de-weg', 'fr-copro']) assert.equal(presets[name].mandates.guests, true, name)
+})
+
+test("a meeting's ranked tie has a run-off, unless others than the tied can still win", () => {
+  const next = (method, seats, ...papers) => {
+    const terms = { kind: 'election', answers: ['A', 'B', 'C'], election: { method, seats } }
+    const found = runOffOf(terms, 1, { election: electByRanks(terms.election, 3, pilesOf(papers)) })
+    return found && `${found.election.seats} of ${found.answers.join()}`
+  }
+  const [a, b, c] = [
+    [1, 0, 0],
+    [0, 1, 2],
+    [0, 2, 1],
+  ]
+  for (const method of rankedMethodNames)
+    assert.equal(next(method, 1, [3, 1, 2], [3, 2, 1]), '1 of B,C', method)
+  assert.equal(next('borda', 2, [1, 2, 3], [1, 3, 2]), '1 of B,C')
+  assert.equal(next('scottish', 1, a, a, a, b, b, c, c), null)
 })
 
 test('a run-off keeps its terms, and re-opens nominations only if that answer is still on the paper', () => {

@@ -1,4 +1,5 @@
 import type { JSX } from 'preact'
+import { isByPoints } from '../../../../meeting/voting/ranks.ts'
 import type { Result as Ended } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { answersOf, Result, termsLine } from '../question/index.ts'
@@ -38,7 +39,7 @@ function Tie({
   const { by, among } = tie
   const ranked = result.outcome?.election?.ranked?.tie
   const answers = answersOf(result)
-  const how = ranked ? ranked.for : result.election ? 'election' : by
+  const how = ranked && !isByPoints(result.election?.method) ? ranked.for : result.election ? 'election' : by
   return (
     <Warning>
       <p>{t(among.length > 0 ? `tie.${how}` : 'tie.others')}</p>

@@ -10,9 +10,14 @@ import {
   usualTerms,
   type VotePlan,
 } from '../../../../meeting/long/data.ts'
-import { type LongPresetName, longPresets } from '../../../../meeting/long/presets.ts'
+import {
+  isLongPreset,
+  type LongPreset,
+  type LongPresetName,
+  longPresets,
+} from '../../../../meeting/long/presets.ts'
 import { randomId } from '../../kit/id.ts'
-import { blankTerms, electionOf, rolesOf } from '../../forms/terms/terms.ts'
+import { blankTerms, electionOf, rolesOf, withKind, withMethod } from '../../forms/terms/terms.ts'
 import { t as deskText } from '../../forms/terms/texts.ts'
 import { tidy } from '../../live/prepared.ts'
 import type { Draft } from '../../live/protocol.ts'
@@ -107,16 +112,41 @@ export const hasNominations = ({ questions }: Edited): boolean => questions.some
 
 /** Nominations need time before the opening. A vote that had none gets a week, and ends that much later. */
 export function withQuestions(edited: Edited, questions: EditedQuestion[]): Edited {
-  const changed = { ...edited, questions }
+  const { preset } = edited.terms
+  const method = isLongPreset(preset) && longPresets[preset].election?.method
+  // The minutes must not cite a preset whose way of counting was changed.
+  const differs =
+    method &&
+    questions.some(({ terms: { election } }) => election && !(election.method === method && election.openTie))
+  const changed = { ...edited, questions, ...(differs && { terms: { ...edited.terms, preset: null } }) }
   if (!hasNominations(changed) || hasNominations(edited)) return changed
   const when = edited.when ?? eveningAfter(wallNow(edited.zone), 7)
   const until = edited.when === null && edited.until ? eveningAfter(edited.until, 7) : edited.until
   return { ...changed, when, until, nominationsUntil: when }
 }
 
+/** Applies a preset to each election, and to a question that is still empty. Names that are typed need no nominations. */
+function withElections(edited: Edited, preset: NonNullable<LongPreset['election']>): Edited {
+  const questions = edited.questions.map((one): EditedQuestion => {
+    const asked =
+      one.terms.election || one.terms.question ? one.terms : withKind(one.terms, 'election', edited.rules)
+    const terms =
+      preset.method && asked.election ? withMethod(asked, preset.method, asked.election.seats) : asked
+    if (!terms.election) return one
+    const nominations = one.nominations ?? (terms.answers.some(Boolean) ? null : { nominees: [], struck: [] })
+    return { ...one, nominations, terms: { ...terms, election: { ...terms.election, openTie: true } } }
+  })
+  const changed = withQuestions(edited, questions)
+  const inDays = (days: number): string => eveningAfter(wallNow(edited.zone), days)
+  return edited.id === null && hasNominations(changed)
+    ? { ...changed, nominationsUntil: inDays(preset.nominationDays), when: inDays(preset.openingDays) }
+    : changed
+}
+
 /** `board` are the members of the board, if the association has named it. */
-export function withPreset(edited: Edited, name: LongPresetName, board: readonly number[]): Edited {
-  const { terms, days } = longPresets[name]
+export function withPreset(before: Edited, name: LongPresetName, board: readonly number[]): Edited {
+  const { terms, days, election } = longPresets[name]
+  const edited = election ? withElections(before, election) : before
   const until = eveningAfter(edited.when || wallNow(edited.zone), days)
   const changed = { ...edited, terms, ...(edited.id === null && { until }) }
   return name === 'board' && board.length > 0 ? { ...changed, members: board, group: boardGroup } : changed

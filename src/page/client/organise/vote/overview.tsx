@@ -7,6 +7,7 @@ import type { SectionProps } from '../section.ts'
 import { askDesk, refusalWords } from './desk.ts'
 import { WithReason } from './with-reason.tsx'
 import { Questions } from './questions.tsx'
+import { RunOff } from './run-off.tsx'
 import { Sending } from './sending.tsx'
 import { Tellers } from './tellers.tsx'
 import { termsSentences } from './terms-fields.tsx'
@@ -78,6 +79,7 @@ export function Overview(props: VoteProps): JSX.Element {
       )}
       {isRunning && !secret?.isKeyLost && <Holds desk={desk} reload={props.reload} />}
       {phase === 'counted' && <Held {...props} />}
+      {phase === 'over' && <RunOff {...props} />}
       {phase === 'over' && <Minutes {...props} />}
       {phase === 'counting' && !secret?.tellers.length && !secret?.isKeyLost && (
         <p role="status">{t('counting')}</p>

@@ -137,6 +137,9 @@ export function RulesPanel({
     choose(preset ?? 'own')
     if (!preset) setOwn(asOwn(changed))
   }
+  const leftOut = choice !== 'own' && <p class="hint">{t(`preset.${choice}.more`)}</p>
+  // The other presets fit on one screen, unless that text stands above their fields.
+  const isOfOwners = choice === 'de-weg' || choice === 'fr-copro'
   const lost = voidUnder(rules, state.mandates)
   const store = (): void => send({ type: 'rules', rules: choice === 'own' ? asOwn(rules) : rules })
   const save = {
@@ -176,7 +179,7 @@ export function RulesPanel({
               }}
             />
             <p class="hint">{choice === 'own' ? t('rules.ownMore') : t('rules.presetMore')}</p>
-            {choice !== 'own' && <p class="hint">{t(`preset.${choice}.more`)}</p>}
+            {isOfOwners && leftOut}
           </Section>
         )}
         {advanceVoters && !rules.advance && <p class="fault">{t('advance.lost', { n: advanceVoters })}</p>}
@@ -201,6 +204,7 @@ export function RulesPanel({
           <QuorumBase {...fields} />
           <MoreRules {...fields} />
         </details>
+        {!isOfOwners && leftOut}
       </fieldset>
       {isAsking && (
         <AskDialog

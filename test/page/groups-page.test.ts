@@ -72,7 +72,7 @@ suite('groups of members', { skip: noChromium }, async () => {
     await assertInSight(page.getByText(/Left out.*Otto Outside/))
     await tick(page, 'Who is in it?', 'Dia Ek')
     await see(page, 'groups-board')
-    await press(button(page, 'Replace the board'))
+    await press(button(page, 'Save'))
     await page.getByText('The board is now: Ben Cole').waitFor()
     assert.deepEqual(
       (await draft.desk()).voters.map(({ id }) => id),

@@ -65,7 +65,7 @@ export function NewBoard({ meeting }: { meeting: number }): JSX.Element | null {
       {proposal && (
         <AskDialog
           title={t('newBoard')}
-          yes={t('newBoard.yes')}
+          yes={t('save')}
           no={t('cancel')}
           isHarmless
           isIncomplete={proposal.chosen.length === 0}

@@ -11,7 +11,7 @@ import { t } from './texts.ts'
 export function GroupLinks(): JSX.Element {
   const { data: groups, fault } = useLoaded<GroupData[]>('/groups')
   return (
-    <nav class="row others" aria-label={t('role.groups')}>
+    <nav class="row others group-links" aria-label={t('role.groups')}>
       <strong>{t('role.groups')}</strong>
       {groups?.map(({ id, name, members }) => (
         <a key={id} href={`#group/${id}`}>

@@ -280,3 +280,10 @@ test('names in another encoding than Windows-1252 are remarked, and those in it 
   ])
     assert.deepEqual(remarks(list(name)), [], name)
 })
+
+test('a Markdown fence around a list is no member', () => {
+  assert.deepEqual(
+    read('```csv\nName,Group\nBo Ek,Youth\n```\n').members.map(({ name }) => name),
+    ['Bo Ek'],
+  )
+})

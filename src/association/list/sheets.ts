@@ -55,7 +55,10 @@ export function sheetOfText(whole: string): Sheet {
   // Excel's hint stands in a line of its own, which stays as an empty row, so that rows keep their numbers.
   const [hint = '', named] = /^"?sep=(.)"?(?=\r?\n)/.exec(whole) ?? []
   // Colours go first, since they have semicolons.
-  const text = withoutColours(whole.slice(hint.length)).replace(/\r\n?/g, '\n')
+  const text = withoutColours(whole.slice(hint.length))
+    .replace(/\r\n?/g, '\n')
+    // A list that is pasted from a chat can stand in a Markdown fence.
+    .replace(/^```\w*$/gm, '')
   if (isYaml(text)) throw new ListError('notAList')
   const people = named === undefined && mailboxesOf(text)
   if (people) return { name: '', rows: people, delimiter: '\t' }

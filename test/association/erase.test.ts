@@ -142,6 +142,7 @@ test('erasing a meeting leaves no row of it, nor an erased member’s name, and 
       'lease',
       'long_clock',
       'member',
+      'member_group',
       'migration',
       'organiser',
       'organiser_session',
@@ -172,6 +173,7 @@ test("on a site's database, erase takes only a meeting that the site has deleted
   assert.deepEqual(Object.keys(await contents(sql, 'plenum')).sort(), [
     'plenum.cluster',
     'plenum.lease',
+    'plenum.member_group',
     'plenum.migration',
   ])
   assert.deepEqual(await contents(sql, 'public'), site)

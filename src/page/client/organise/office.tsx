@@ -61,7 +61,9 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
           label={t('sections')}
           look="sections"
           places={sections}
-          current={sections.find((one) => one.place === section)?.place ?? 'home'}
+          current={
+            sections.find((one) => one.place === (section === 'group' ? 'members' : section))?.place ?? 'home'
+          }
         />
       )}
       <main class="stack">

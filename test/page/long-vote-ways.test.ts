@@ -150,7 +150,7 @@ suite('votes without a meeting, from the organiser’s page to the minutes', { s
     await refresh(page)
     await page.getByText('3 Kandidaturen für 2 Ämter.').waitFor()
     await page.getByText('I have kept the <b>books</b> for years.').waitFor()
-    await page.getByText('Cem Yılmaz nicht zugesagt').waitFor()
+    await page.getByText('Cem Yılmaz Antwort steht aus').waitFor()
     await see(page, 'council-2-nominations')
 
     await vote.begin()

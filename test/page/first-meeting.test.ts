@@ -154,7 +154,7 @@ test(
         'Grüßen\nAnna Albrecht, Vorsitzende',
       ])
         assert.ok(text.includes(part), `${part}\n${text}`)
-    assert.match(adult, /stimmen ab.*3 Vollmachten/s)
+    assert.match(adult, /3 Vollmachten.*in Ihrem Namen abstimmen/s)
     assert.match(child, /kein Stimmrecht/)
     assert.doesNotMatch(child, /stimmen|Vollmacht/)
     await page.getByText('54 Einladungen sind versandt.', { exact: true }).waitFor()
@@ -243,10 +243,10 @@ test(
     assert.doesNotMatch(extract, /Clara Albrecht|nicht beschlussfähig/)
 
     await page.setViewportSize(smallPhone)
-    await scrollAndPress(link('Versammlungen'))
-    await page.getByText('Es gibt ein neues Protokoll.').waitFor()
+    await scrollAndPress(link('Start'))
+    await page.getByText('Das neueste Protokoll liegt nur').waitFor()
     await picture(page, 'first-meeting-copy-due')
     await Promise.all([page.waitForEvent('download'), press(button(page, 'Sicherung herunterladen'))])
-    await page.getByText('Es gibt ein neues Protokoll.').waitFor({ state: 'detached' })
+    await page.getByText('Das neueste Protokoll liegt nur').waitFor({ state: 'detached' })
   },
 )

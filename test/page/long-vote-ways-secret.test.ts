@@ -129,7 +129,7 @@ suite('the organiser’s pages of a secret vote without a meeting', { skip }, as
     const page = await club.visit(t, browser, 'vote/new', { viewport: smallPhone })
     await unfold(page, 'terms')
     await pick(page.getByLabel('Preset'), 'A UK company’s written resolution')
-    await page.getByText('After Companies Act 2006').waitFor()
+    await page.getByText('Based on Companies Act 2006').waitFor()
     await write(field(page, 'What is proposed?'), 'Pay a dividend?')
     await tick(page, 'In charge of the vote', 'Ada Müller')
     await pick(page.getByLabel('Open or secret'), 'Secret')

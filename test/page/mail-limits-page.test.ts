@@ -5,7 +5,7 @@ import { launchChromium, noChromium } from '../support/browser.ts'
 import { assertInSight, button, press, smallPhone } from '../support/in-sight.ts'
 import { election, inHours, makeLongVote } from '../support/long-vote.ts'
 import { openMailServer, trustingMail } from '../support/mail-server.ts'
-import { confirmMails, link, mailTo, see, write } from '../support/organise-vote.ts'
+import { link, mailTo, see, sendDraft, write } from '../support/organise-vote.ts'
 import { scrollAndPress } from '../support/preparing.ts'
 
 suite('what the organiser sees of mails that do not reach members', { skip: noChromium }, async () => {
@@ -37,8 +37,7 @@ suite('what the organiser sees of mails that do not reach members', { skip: noCh
     await assertInSight(link(page, 'Invitations'))
     await page.getByText('This vote was sent, but could not open.').waitFor()
     await see(page, 'mail-unopened')
-    await scrollAndPress(button(page, 'Send again'))
-    await confirmMails(page)
+    await sendDraft(page, 'Send again')
     assert.match((await mailTo(smtp, 'Dan', /^Change/)).text, /the end of the nominations/)
   })
 

@@ -4,6 +4,7 @@ import type { Person } from '../../../../association/data.ts'
 import { neededOf } from '../../../../counting/majority.ts'
 import { hasCastingRule } from '../../../../meeting/long/presets.ts'
 import { hasThresholds, majorityFor, ofAll } from '../../../../meeting/voting/needed.ts'
+import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import { lastMinute } from '../../../../secretariat/last-moment.ts'
 import { answersOf, needsSentence, onlySentences, turnoutSentence } from '../../ballot/terms.ts'
 import { t as voteText } from '../../ballot/texts.ts'
@@ -38,9 +39,8 @@ export function questionSentences(edited: Edited, draft: Draft, voters: readonly
     hasCastingRule(edited),
   ].some(Boolean)
   return [
-    election
-      ? `${bold(voteText('short.seats', { n: election.seats }))}. ${deskText(`method.${election.method}`)}.`
-      : '',
+    election ? `${bold(voteText('short.seats', { n: election.seats }))}.` : '',
+    election && !isRanked(election.method) ? `${deskText(`method.${election.method}`)}.` : '',
     kind === 'motion' ? `${answersOf(draft).filter(Boolean).join(' / ')}.` : '',
     majority?.base === 'entitled' && of > 0 && !hasMore
       ? t('said.needs', { votes: bold(t('said.votes', { n: neededOf(of, majority), of })) })

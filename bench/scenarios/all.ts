@@ -6,6 +6,7 @@ import { burst } from './burst.ts'
 import { chat, chatHistory } from './chat.ts'
 import { clusterSize } from './cluster-size.ts'
 import { count } from './count.ts'
+import { decisions } from './decisions.ts'
 import { importing } from './import.ts'
 import { defaultStress, document, documentRate, documentSize } from './document.ts'
 import { election, electionCpu } from './election.ts'
@@ -95,6 +96,7 @@ export const usualScenarios = (stress = defaultStress): Scenario[] => [
 
 export const onlyNamed: readonly Scenario[] = [
   ...evenings,
+  decisions,
   minutes,
   longVote,
   answers,

@@ -87,6 +87,19 @@ suite('the association’s memory', { skip: noChromium }, async () => {
     }
   })
 
+  test('an organiser searches the decisions, downloads them and shares minutes', async (t) => {
+    const page = await club.visit(t, browser, 'decisions')
+    await page.getByRole('heading', { name: 'Autumn meeting' }).waitFor()
+    await lookAt(page, 'decisions')
+    await page.getByRole('searchbox').fill('fee')
+    await page.getByText('Sell the projector').waitFor({ state: 'detached' })
+    const [file] = await Promise.all([page.waitForEvent('download'), press(page.getByRole('link', { name: 'Download as CSV' }))])
+    assert.equal(file.suggestedFilename(), 'decisions.csv')
+    await press(button(page, 'Share with all members'))
+    await press(button(page.locator('dialog'), 'Share with all members'))
+    await assertInSight(button(page, 'Stop sharing'))
+  })
+
   test('somebody who was absent finds the minutes by their invitation, and at the meeting’s own address', async (t) => {
     const page = await open(t, `/join/${held.id}/${(await club.keys(held.id)).get(bo)}`)
     await see(page, 'old-link')

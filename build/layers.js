@@ -131,7 +131,7 @@ export const boundaries = [
       'meeting/parts/ballot/{blind,check,published,root,sealed,texts}.ts',
       'meeting/voting/{data,marks,needed,parts,ranked-count,ranks,reasons,repeat,verdict}.ts',
       'secretariat/{group-data,item-kinds,last-moment,reason-words,uncontested,usual-rules}.ts',
-      'secretariat/{incident-kinds,incident-words,nomination-words,seats}.ts',
+      'secretariat/{incident-kinds,incident-words,nomination-words,organiser-id,seats}.ts',
     ],
     reason: "Browser code imports only those of the server's files that build/layers.js lists.",
   },

@@ -158,6 +158,7 @@ export const secondTier = {
     'test/page/agenda-page',
     'test/page/assembly-page',
     'test/page/bad-network',
+    'test/page/before-page',
     'test/page/bloc-page',
     'test/page/borda-page',
     'test/page/brand',

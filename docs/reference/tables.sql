@@ -1108,7 +1108,9 @@ CREATE TABLE plenum.reading_pass (
   meeting_id bigint NOT NULL,
   session text NOT NULL,
   may_act boolean NOT NULL DEFAULT false,
+  member_id integer,
   PRIMARY KEY (hash),
+  UNIQUE (meeting_id, member_id),
   FOREIGN KEY (session) REFERENCES plenum.organiser_session(hash) ON DELETE CASCADE
 );
 

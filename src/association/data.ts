@@ -103,6 +103,9 @@ export type MeetingData = MeetingSummary &
     /** Whether its rules allow votes in advance, and it is not open yet. */
     takesAdvance: boolean
     hasAdvanceIncidents: boolean
+    /** Until the opening: how many have voted in advance, and how many motions wait for an answer. */
+    advanceVoters: number
+    motions: number
   }>
 
 export type OrganiserData = Readonly<{ id: number; name: string; email: string | null; sessions: number }>

@@ -12,6 +12,7 @@ import { lockMeeting, open } from './meetings.ts'
 import { Refusal } from './refusal.ts'
 import { isMemberOn, lockRoll } from './roll.ts'
 import { isOwn, today } from './settings.ts'
+import { losingAdvance } from '../secretariat/advance-guard.ts'
 
 /** What these say about a member is no part of a meeting's record, so it goes even if the meeting was held. */
 export const personalTables = [
@@ -58,6 +59,11 @@ async function eraseFromSiteTables(tx: ISql, id: number): Promise<number> {
   await lockRoll(tx)
   if ((await lockMeeting(tx, id)) === open)
     throw new Refusal(409, 'stillOpen', `meeting ${id} is open: its chair has to finish it first`)
+  // These mails name no meeting, so that they outlast it.
+  await tx`
+    insert into plenum.post (member_id, kind, details, due_at)
+    select member_id, 'memo', jsonb_build_object('kind', 'memo', 'text', 'erased', 'values', jsonb_build_object('title', m.name)), now()
+    from plenum.mail_server, membership_meeting m, lateral (${losingAdvance(tx)}) voters where m.id = ${id}`
   for (const table of [...invitationTables, chairTable, lineTable])
     await tx`delete from ${tx(table)} where meeting_id = ${id}`
   return (await tx`delete from membership_meeting where id = ${id}`).count

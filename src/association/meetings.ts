@@ -13,6 +13,7 @@ import { noGroup, Refusal } from './refusal.ts'
 import { giveKeys, lockRoll } from './roll.ts'
 import { requireZone } from './settings.ts'
 import { bodyOf } from '../secretariat/groups.ts'
+import { losingAdvance } from '../secretariat/advance-guard.ts'
 
 /** Whether this is a day of the calendar, and a time of the clock. */
 export const isWallTime = (text: string): boolean =>
@@ -204,6 +205,8 @@ export async function readMeeting(sql: ISql, id: number): Promise<MeetingData> {
       (select coalesce(json_agg(json_build_object('id', user_id, 'name', fullname, 'email', email) order by user_id), '[]')
         from plenum.invited_guest join membership_member on user_id = member_id where meeting_id = m.id) guests,
       (select rules from plenum.assembly where meeting_id = m.id) rules,
+      (select count(*)::int from (${losingAdvance(sql)}) voters) "advanceVoters",
+      (select count(*)::int from plenum.item where meeting_id = m.id and proposed and m.state = 0) motions,
       ${hasAdvanceIncidents(sql)} "hasAdvanceIncidents"
     from membership_meeting m where m.id = ${id}`
   if (!summary || !more) throw noMeeting(id)

@@ -289,6 +289,9 @@ export const associationSchema: DoorSchema = {
     expires_at timestamptz not null
   )`,
     86: organisersMail,
+    87: `
+  -- Such a pass also opens the desk until the opening, as this row of membership_member, which has the organiser's name.
+  alter table plenum.reading_pass add member_id integer, add unique (meeting_id, member_id)`,
     89: `
   -- The organiser's first page compares the last of each.
   create index minutes_made on plenum.minutes (made_at);

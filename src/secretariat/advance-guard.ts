@@ -1,7 +1,7 @@
 // The one check around every act that could touch votes in advance. It knows no act: it compares each stored answer with
 // what is asked afterwards.
 
-import type { ISql } from 'postgres'
+import type { ISql, PendingQuery, Row } from 'postgres'
 import { completeEarlier, readPresentForm } from './advance-forms.ts'
 import { type Asked, changeOf, type Wording, wordingOf } from './asked.ts'
 import type { Happening } from './incident-kinds.ts'
@@ -200,3 +200,8 @@ export async function hasAdvanceVotes(tx: ISql, meeting: number, item: number | 
     select from plenum.written_vote where meeting_id = ${meeting} and item_id = ${item} and version is not null limit 1`
   return found.count > 0
 }
+
+/** SQL for the members who would lose a vote in advance if meeting `m` were erased. */
+export const losingAdvance = (sql: ISql): PendingQuery<Row[]> => sql`
+  select distinct member_id from plenum.written_vote where meeting_id = m.id and m.state = 0 and version is not null
+    and fate is distinct from 'lapsed' and not exists (select from plenum.long_vote where meeting_id = m.id)`

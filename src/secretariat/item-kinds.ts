@@ -108,6 +108,14 @@ const others = words(
 export const isBoardsDischarge = (title: string): boolean =>
   discharge.test(title) && (boards.test(title) || !others.test(title))
 
+const lastBusiness = words(
+  'other (?:competent )?business|a\\.?o\\.?c?\\.?b|verschiedenes|questions diverses|ruegos y preguntas|övriga (?:frågor|ärenden)|' +
+    '^(?:sonstiges|allfälliges|varia|divers|varios|övrigt|adjournment|clos(?:e|ing)(?: of (?:the )?meeting)?|schlusswort|clôture|clausura|mötets avslutande)$',
+)
+
+/** Whether an item is "Any other business" or the close, after which nothing is decided. */
+export const isLastBusiness = (title: string): boolean => lastBusiness.test(title)
+
 /** The words for two to nine. */
 const numbers = [
   'two|zwei|zweier|deux|två|dos',

@@ -54,7 +54,7 @@ suite('votes between links, paper and the door', { skip }, async () => {
     }
     await see('two-counters', /^The rules require somebody else/)
     assert.equal(await ask(usher, onPaper(3)), 'done')
-    await see('count-again', /^More people vote in the hall now/)
+    await see('count-again', /^The number of voters in the hall has changed/)
 
     // Whoever leaves on purpose is checked out.
     assert.equal(await ask(usher, { type: 'checkin', user: meeting.user(1), way: 'device' }), 'done')

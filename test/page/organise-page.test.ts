@@ -86,10 +86,7 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       await press(page.getByRole('checkbox', { name: 'Ada Müller' }))
       await page.getByLabel('Place').fill('The boathouse')
       await press(button('Create the meeting'))
-      await assertInSight(
-        page.getByText('Nobody has compared the rules'),
-        link('Open the desk as Ada Müller'),
-      )
+      await assertInSight(page.getByText('Nobody has compared the rules'), link('Prepare the meeting'))
       await press(link('Invitations'))
       await link('Prepare it first').waitFor()
       await look('invitations')
@@ -98,9 +95,10 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       await look('meeting')
       const [desk] = await Promise.all([
         page.context().waitForEvent('page'),
-        press(link('Open the desk as Ada Müller')),
+        press(link('Prepare the meeting')),
       ])
-      await desk.waitForURL(`${club.origin}/meeting/1/${(await club.keys(1)).get(ada)}`)
+      await desk.getByRole('heading', { name: 'Prepare the meeting' }).waitFor()
+      assert.ok(!desk.url().includes((await club.keys(1)).get(ada)))
       await desk.close()
 
       await club.db
@@ -147,6 +145,7 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       await page.waitForURL(/#new$/)
       assert.deepEqual(await club.ok('GET', '/meetings'), [])
       await press(button('Sign out'))
+      await press(button('I have my link'))
       await page.reload()
       await page.getByText('Open your personal link').waitFor()
     })

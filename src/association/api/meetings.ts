@@ -20,6 +20,7 @@ import { baseUrl, today } from '../settings.ts'
 import { type Api, type ApiDeps, check, idOf, newApi, readJson } from './api.ts'
 import { copyVote, makeRunOff } from '../copy-vote.ts'
 import { guarded } from './advance.ts'
+import { giveDeskPass } from '../guests.ts'
 
 export const meetingPath = '/meetings/:meeting{[0-9]+}'
 
@@ -31,7 +32,15 @@ const NewFields = v.object({
 })
 const VisitFields = v.object({
   to: v.union([
-    v.picklist(['desk', 'minutes', 'minutes.json', 'vote', 'election.bel', 'election.proofs.json']),
+    v.picklist([
+      'desk',
+      'prepare',
+      'minutes',
+      'minutes.json',
+      'vote',
+      'election.bel',
+      'election.proofs.json',
+    ]),
     v.pipe(v.string(), v.regex(/^papers\/\d{1,10}$/)),
   ]),
   chair: v.optional(v.pipe(v.string(), v.transform(Number), Id)),
@@ -103,12 +112,13 @@ export function meetingRoutes({ sql, transaction, config }: ApiDeps): Api {
     const meeting = idOf(c, 'meeting')
     const { organiser } = c.var
     const key = await transaction(async (tx) => {
+      if (to === 'prepare') return await giveDeskPass(tx, meeting, organiser)
       if (to === 'desk') return await showChairsKey(tx, meeting, chair, organiser.name)
       await lockMeeting(tx, meeting)
       return await givePass(tx, meeting, organiser)
     })
     return c.redirect(
-      `${await baseUrl(sql, config)}/meeting/${meeting}/${key}${to === 'desk' ? '' : `/${to}`}`,
+      `${await baseUrl(sql, config)}/meeting/${meeting}/${key}${to === 'desk' || to === 'prepare' ? '' : `/${to}`}`,
       303,
     )
   })

@@ -175,16 +175,21 @@ export function lastDayText({ zone }: Timed, t: InvitationTexts, until: string):
 }
 
 /** The day of a time in the meeting's zone, or one so many days before it. */
+export function dayOf(time: Date, { zone }: Pick<Notice, 'zone'>, daysBefore = 0): number {
+  // Sweden writes days as ISO 8601 does. Counting in UTC keeps summer time out of it.
+  return Date.parse(time.toLocaleDateString('sv', { timeZone: knownZone(zone) })) - daysBefore * 86_400_000
+}
+
 export function dayText(
   time: Date,
-  { zone }: Pick<Notice, 'zone'>,
+  notice: Pick<Notice, 'zone'>,
   t: InvitationTexts,
   daysBefore = 0,
 ): string {
-  // Sweden writes days as ISO 8601 does. Counting in UTC keeps summer time out of it.
-  const day =
-    Date.parse(time.toLocaleDateString('sv', { timeZone: knownZone(zone) })) - daysBefore * 86_400_000
-  return new Date(day).toLocaleDateString(localeOf(t), { dateStyle: 'long', timeZone: 'UTC' })
+  return new Date(dayOf(time, notice, daysBefore)).toLocaleDateString(localeOf(t), {
+    dateStyle: 'long',
+    timeZone: 'UTC',
+  })
 }
 
 export const earlyEndOf = ({ vote }: Notice, t: InvitationTexts): string[] =>

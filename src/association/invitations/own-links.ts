@@ -61,7 +61,7 @@ async function queueLinks(sql: ISql, members: PendingQuery<Row[]>): Promise<void
     with asking (member) as (${members})
     insert into plenum.post (member_id, kind, details, due_at)
     select member, 'links', '{"kind":"links"}', 'epoch' from asking
-    where not exists (select from plenum.post where meeting_id is null and member_id = member and due_at is not null)
+    where not exists (select from plenum.post where meeting_id is null and kind = 'links' and member_id = member and due_at is not null)
     order by member`
 }
 

@@ -3,6 +3,7 @@ import { formTextsIn } from '../../secretariat/advance.ts'
 import { nominationRules } from '../../secretariat/nomination-words.ts'
 import type { Holder } from './list.ts'
 import {
+  dayOf,
   dayText,
   type InvitationTexts,
   lastMomentText,
@@ -79,6 +80,9 @@ export function deadlineOf(notice: Notice, { isGuest }: Holder, t: InvitationTex
     ? []
     : [t('notice.motions', { day: dayText(start, notice, t, motionDays) })]
 }
+
+export const mayMove = (notice: Notice, { isGuest }: Holder): boolean =>
+  !isGuest && dayOf(new Date(), notice) <= dayOf(notice.start, notice, notice.motionDays ?? 0)
 
 /** That a member may vote before the meeting, and until when; '' if they may not. */
 export const advanceOffer = (

@@ -15,6 +15,7 @@ import type { Rules } from './rules.ts'
 import { refuse } from '../model/rejections.ts'
 import { verdictOf } from '../voting/verdict.ts'
 import { questionOf } from '../model/poll.ts'
+import { isOrganiser } from '../../secretariat/organiser-id.ts'
 
 type Checked<Fields> = Fields | Rejection
 type RollChange = { member: MemberId; entitled: boolean; reason: string; weight?: string }
@@ -27,6 +28,7 @@ export type AssemblyCommand =
   | { type: 'census' }
   | { type: 'unopen' }
   | { type: 'delegate'; holder: MemberId | null }
+  | { type: 'decline'; principal: MemberId }
   | { type: 'mandate'; mandate: Checked<{ principal: MemberId; holder: MemberId | null; note: string }> }
   | { type: 'breakTie'; tiebreak: Checked<{ poll: number; answer: number; by: Tiebreak['by'] }> }
 
@@ -52,6 +54,16 @@ export function decideAssembly(meeting: Meeting, by: Attendee, command: Assembly
         principal: by.id,
         holder: command.holder,
         ...{ source: 'self', note: '', by: by.id },
+      })
+    case 'decline':
+      if (assembly.mandates.get(command.principal)?.holder !== by.id) return refuse('notHeld')
+      if (meeting.state !== 'pending') return refuse('alreadyOpen')
+      return changeMandate(meeting, assembly, {
+        principal: command.principal,
+        holder: null,
+        source: 'self',
+        note: '',
+        by: by.id,
       })
     case 'mandate':
       if (isRejection(command.mandate)) return command.mandate
@@ -117,7 +129,7 @@ function changeRoll(
   const { member, entitled, reason, weight } = asked
   const enrolled = roll.get(member)
   const name = enrolled?.name ?? attendees.get(member)?.name ?? departed.get(member)?.name
-  if (name === undefined || (!enrolled && !entitled)) return noMember
+  if (name === undefined || isOrganiser(member) || (!enrolled && !entitled)) return noMember
   if (enrolled && weight !== undefined) return refuse('weightsFixed')
   if (!enrolled && weight === undefined && usesShares(rules)) return refuse('weightMissing')
   // Nothing changes.

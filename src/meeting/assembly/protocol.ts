@@ -35,6 +35,7 @@ const fields = {
     v.transform(({ user, ...change }) => ({ member: user, ...change })),
   ),
   delegate: v.object({ holder: v.nullable(idField(missing('holder'))) }),
+  decline: v.object({ principal: idField(missing('principal')) }),
   mandate: v.object({
     principal: idField(missing('principal')),
     holder: v.nullable(idField(missing('holder'))),
@@ -134,6 +135,10 @@ export function parseV1(type: string, json: object): V1Command | Rejection | nul
     case 'delegate': {
       const read = readFields(fields.delegate, json)
       return isRejection(read) ? read : ofAssembly({ type: 'delegate', holder: read.holder })
+    }
+    case 'decline': {
+      const read = readFields(fields.decline, json)
+      return isRejection(read) ? read : ofAssembly({ type, ...read })
     }
     case 'mandate':
       return ofAssembly({ type: 'mandate', mandate: readFields(fields.mandate, json) })

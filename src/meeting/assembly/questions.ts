@@ -121,14 +121,20 @@ function withAttendance(
     chosen: draft,
   })
   const unknown = !draft.advanceKnown && advance?.notice
-  const counted = withoutAdvance(assembly, advance?.leftOut ?? [])
-  const { census } = counted
-  const shares = sharesAsked(roll, counted, { ...draft, ...basis.terms, barred: basis.leftOut })
-  if (isRejection(shares)) return shares
-  const there = { ...census, ...shares, ...basis.franchise }
-  const asked = { ...there, ...quorumFor(majority, there, countedIn(census)) }
-  if (!asked.quorate && !anyway) return unknown || quorumRefusal(asked)
   const held = advance?.held ?? []
+  const censusWithout = (members: readonly MemberId[]): Census | Rejection => {
+    const counted = withoutAdvance(assembly, [...(advance?.leftOut ?? []), ...members])
+    const shares = sharesAsked(roll, counted, { ...draft, ...basis.terms, barred: basis.leftOut })
+    if (isRejection(shares)) return shares
+    const there = { ...counted.census, ...shares, ...basis.franchise }
+    return { ...there, ...quorumFor(majority, there, countedIn(counted.census)) }
+  }
+  // Answers that lapse make no quorum. Their number tells how members voted, so it shows only if the quorum is missed.
+  const lapsed = held.flatMap(([member, answer]) => (answer === null ? member : []))
+  const strict = censusWithout(lapsed)
+  const asked = lapsed.length > 0 && !isRejection(strict) && strict.quorate ? censusWithout([]) : strict
+  if (isRejection(asked)) return asked
+  if (!asked.quorate && !anyway) return unknown || quorumRefusal(asked)
   const electors = electorsOf(meeting, basis.entitled, { ...putting, ledger: newLedger(held) })
   if (electors.length + held.length === 0) return refuse('noElectors')
   const people = new Set(electors.map(({ member, holder }) => holder ?? member))

@@ -5,6 +5,7 @@ import type { Fact, Joined } from '../model/facts.ts'
 import { type LineDraft, systemLine } from '../model/lines.ts'
 import { type Attendee, type Meeting, type MeetingState, type Person, subscriberOf } from '../model/view.ts'
 import { depart, leftLine } from '../model/departure.ts'
+import { isOrganiser } from '../../secretariat/organiser-id.ts'
 
 /** The database's data about a member who wants to join. */
 export type Credential = Person & {
@@ -53,6 +54,7 @@ export function refusal(
   const states = [credential.state, meeting?.state]
   if (states.includes('closed')) return disconnects.finished
   if (credential.isProxyForbidden) return disconnects.proxyForbidden
+  if (isOrganiser(credential.id) && meeting && meeting.state !== 'pending') return disconnects.inProgress
   if (credential.admin) return null
   if (states.includes('open') && !credential.allowRejoin && credential.late !== 'enters')
     return credential.late ? disconnects.waiting : disconnects.inProgress

@@ -181,6 +181,9 @@ function answerScreen(meeting: Meeting, job: ScreenJob): Answer {
   return text ? { type: 'refused', job, text } : { type: 'shown', job }
 }
 
+/** Somebody who opens their link earlier than this before the meeting is only looking, and keeps their proxy. */
+const arrivingMs = 3 * 3_600_000
+
 function decideJoins(
   meeting: Meeting,
   run: readonly JoinJob[],
@@ -206,7 +209,9 @@ function decideJoins(
   const joined = both(join(meeting, joining), listed)
   const revoked = revokeOnJoin(
     meeting,
-    joining.map(({ credential }) => credential.id),
+    joining.flatMap(({ credential: { id, startsInMs } }) =>
+      meeting.state === 'pending' && startsInMs > arrivingMs ? [] : id,
+    ),
   )
   return decisionOf(revoked ? both(joined, revoked) : joined, run.length, answers)
 }

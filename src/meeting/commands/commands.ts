@@ -30,6 +30,7 @@ import { castVote, endingLines, sameQuestionMs, type Vote } from './poll.ts'
 import { depart } from '../model/departure.ts'
 import { closingLines } from '../voting/question.ts'
 import { outcomeOf } from '../voting/poll.ts'
+import { isOrganiser } from '../../secretariat/organiser-id.ts'
 
 /** A command about the running poll may name it: it is then refused if that poll is over. */
 export type OfPoll = { poll?: number }
@@ -54,6 +55,10 @@ export type V1Command =
 const noPoll = refuse('noPoll')
 const tieFirst = refuse('tieFirst')
 
+const isPreparing = (command: Command | V1Command): boolean =>
+  command.type === 'assembly' ||
+  (command.type === 'part' && ['agenda', 'details', 'floor', 'office'].includes(command.part))
+
 /**
  * Checks the attendee's permission for a command. This is the only place where commands' roles are checked.
  */
@@ -63,12 +68,13 @@ export function authorise(
   { assembly }: Pick<Meeting, 'assembly'> = {},
 ): Rejection | null {
   const isOfficer = (role: Role): boolean => hasOffice(assembly?.parts.office ?? [], attendee.id, role)
+  if (isOrganiser(attendee.id) && !isPreparing(command)) return notPermitted
   switch (command.type) {
     case 'say':
     case 'vote':
       return null
     case 'assembly':
-      return attendee.admin || command.command.type === 'delegate' ? null : notPermitted
+      return attendee.admin || ['delegate', 'decline'].includes(command.command.type) ? null : notPermitted
     case 'ballot': {
       const { type } = command.command
       // Being a chair does not make somebody a teller.
@@ -162,11 +168,18 @@ export function decide(
   }
 }
 
-function open({ state }: Meeting, by: Attendee): Change | Rejection {
+function open({ state, attendees }: Meeting, by: Attendee): Change | Rejection {
   if (state === 'open') return refuse('alreadyOpen')
   const lines = [systemLine('opened'), systemLine('recording')]
   if (state === 'finished') lines.unshift(systemLine('reopened', { by: by.name }))
-  return change({ lines, state: { from: state, to: 'open' } }, { type: 'stateChanged', state: 'open' })
+  const opened = change(
+    { lines, state: { from: state, to: 'open' } },
+    { type: 'stateChanged', state: 'open' },
+  )
+  const organisers = Array.from(attendees.values())
+    .filter(({ id }) => isOrganiser(id))
+    .map((attendee) => ({ attendee, told: disconnects.inProgress, lost: false }))
+  return organisers.length === 0 ? opened : both(depart(organisers, []), opened)
 }
 
 function finish(meeting: Meeting, by: Attendee): Change | Rejection {

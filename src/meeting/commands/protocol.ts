@@ -94,6 +94,7 @@ export type Question =
   | { type: 'askAbsent' }
   | { type: 'askPresent'; search: string; skip: number }
   | { type: 'askMembers'; search: string }
+  | { type: 'askHolders'; search: string }
   | { type: 'askMissing' }
   | { type: 'askAsleep' }
   | { type: 'askDoor'; search: string; key?: string }
@@ -103,6 +104,7 @@ export const isQuestion = (command: { type: string }): command is Question =>
   command.type === 'askAbsent' ||
   command.type === 'askPresent' ||
   command.type === 'askMembers' ||
+  command.type === 'askHolders' ||
   command.type === 'askDoor' ||
   command.type === 'askAsleep' ||
   command.type === 'askMissing'
@@ -191,9 +193,12 @@ function parseCommand(
       const parsed = isV1 ? readFields(DoorFields, json) : unknown
       return isRejection(parsed) ? parsed : { type: 'askDoor', ...parsed }
     }
+    case 'holders':
     case 'members': {
       const parsed = isV1 ? readFields(PresentFields, json) : unknown
-      return isRejection(parsed) ? parsed : { type: 'askMembers', search: parsed.search }
+      return isRejection(parsed)
+        ? parsed
+        : { type: type === 'members' ? 'askMembers' : 'askHolders', search: parsed.search }
     }
     default:
       return (isV1 ? parseV1(type, json) : null) ?? unknown

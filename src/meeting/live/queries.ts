@@ -2,7 +2,7 @@ import pLimit from 'p-limit'
 import { usesShares } from '../voting/needed.ts'
 import { explainRefusal, isRefused, isSchemaFault } from '../../db/failure.ts'
 import { readCode } from '../../edge/tokens/typed-code.ts'
-import type { Rejection } from '../../hub/rejection.ts'
+import { isRejection, type Rejection } from '../../hub/rejection.ts'
 import { asleepIn } from '../model/asleep.ts'
 import type { Client } from './client.ts'
 import { noRules } from '../assembly/commands.ts'
@@ -24,6 +24,8 @@ import type { Namesake } from '../parts/hall/data.ts'
 import { atDoor } from '../parts/hall/door.ts'
 import type { MemberId } from '../model/member.ts'
 import { type Group, groupLimits } from '../../secretariat/group-data.ts'
+import { isOrganiser } from '../../secretariat/organiser-id.ts'
+import { findHolders } from '../voting/mandate.ts'
 
 /** Database queries for a meeting's earlier lines, and for its present and absent members. */
 type Queries = {
@@ -111,6 +113,11 @@ export class Questions {
       const { search, skip } = question
       return presentFrame(await this.#searches(() => this.#queries.present(search, skip)))
     }
+    if (question.type === 'askHolders') {
+      const found =
+        meeting && isInAssembly(meeting) ? findHolders(meeting, client.member, question.search) : noRules
+      return isRejection(found) ? found : eventFrame('members', found)
+    }
     // A secretary names candidates and barred members, too.
     const isForSecretary =
       question.type === 'askMembers' &&
@@ -121,7 +128,7 @@ export class Questions {
     if (question.type === 'askMembers') {
       const { assembly, attendees, departed } = meeting
       if (!assembly) return noRules
-      const others = [...invitedTo(assembly), ...departed, ...attendees]
+      const others = [...invitedTo(assembly), ...departed, ...attendees].filter(([id]) => !isOrganiser(id))
       const found = findMembers(assembly.roll, others, question.search, usesShares(assembly.rules))
       if (this.#searches.pendingCount >= maxSearches) return busy
       const all = await this.#searches(async () =>

@@ -212,6 +212,7 @@ export const lineCodes = {
   proxyRecorded: notice('{principal} gave {holder} a proxy (recorded by {by})'),
   proxyNoted: notice('{principal} gave {holder} a proxy (recorded by {by}: {note})'),
   proxyByOperator: notice('{principal} gave {holder} a proxy (recorded by the operator)'),
+  proxyDeclined: notice('{holder} declined the proxy of {principal}'),
   proxyRevoked: notice('{principal} took the proxy of {holder} back'),
   revocationRecorded: notice('{principal} took the proxy of {holder} back (recorded by {by})'),
   revocationNoted: notice('{principal} took the proxy of {holder} back (recorded by {by}: {note})'),

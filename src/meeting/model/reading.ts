@@ -22,7 +22,13 @@ const rosters: readonly LineCode[] = [
     'votesHeld',
   ] as const),
   ...(['proxyGiven', 'proxyRecorded', 'proxyNoted', 'proxyByOperator'] as const),
-  ...(['proxyRevoked', 'revocationRecorded', 'revocationNoted', 'revocationByOperator'] as const),
+  ...([
+    'proxyRevoked',
+    'proxyDeclined',
+    'revocationRecorded',
+    'revocationNoted',
+    'revocationByOperator',
+  ] as const),
   'organisedOne',
 ]
 

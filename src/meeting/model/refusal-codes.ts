@@ -305,7 +305,7 @@ export const refusalCodes = {
   countChanged: forPeople('The count has been changed meanwhile', '`confirmcount` of an older `version`'),
   moreOnPaper: forPeople(
     'More people vote in the hall now: enter the count again',
-    '`confirmcount` of an entry that was made for fewer voters',
+    '`confirmcount` of an entry that was made for another number of voters',
   ),
   countedByTwo: forPeople(
     'The rules want somebody else to confirm the count',
@@ -431,6 +431,10 @@ export const refusalCodes = {
     'There are too many proposals already: please tell the chair yours',
     '`propose`, when the proposals that nobody has accepted reach 50, or 50,000 characters',
   ),
+  motionTooLate: forPeople(
+    'The deadline for motions has passed',
+    '`motion`, after its last day or the opening',
+  ),
   proposalsWaiting: forPeople(
     'Your other proposals wait for the chair',
     "`propose`, when three of the member's proposals are pending",
@@ -539,6 +543,7 @@ export const invalidFields: Readonly<Record<string, string>> = {
   repeats: 'that poll was not a question decided by rules',
   anyway: '`newpoll`',
   fewAgree: '`newpoll`, `checkin`',
+  wasMistake: '`checkin`',
   advanceKnown: '`newpoll`',
   election:
     '`newpoll`: `method`, `seats`, `unranked`, `leastCast` or `by` is invalid, `by` contradicts the majority, `reopen` or `dropsLast` does not suit the method, or `election` and `kind` do not match',

@@ -157,6 +157,7 @@ const ofAssembly = [
   'Bob gave Eve a proxy (recorded by Ada: letter of 3 March)',
   'Bob gave Eve a proxy (recorded by Ada)',
   'Bob gave Eve a proxy',
+  'Eve declined the proxy of Bob',
   'Bob took the proxy of Eve back',
   'Bob took the proxy of Eve back (recorded by Ada)',
   'Bob took the proxy of Eve back (recorded by Ada: by mail)',

@@ -17,6 +17,7 @@ import { secretFrom, storedSecret, type StoredSecret } from './ballot.ts'
 import type { Manner } from '../parts/hall/data.ts'
 import type { HallVote } from '../voting/data.ts'
 import type { ElectedOffice } from '../parts/office/data.ts'
+import { tellOfProxy } from '../../secretariat/proxies.ts'
 
 const json = (value: unknown): string => JSON.stringify(value)
 
@@ -109,6 +110,10 @@ export async function storeRules(tx: ISql, meeting: number, rules: unknown, by: 
     where known.roll_fixed_at is null`
   if (count === 0) return false
   await tx`update plenum.details set unseen = array_remove(unseen, 'rules') where meeting_id = ${meeting} and 'rules' = any(unseen)`
+  // The details tell the room when the time for motions is over.
+  await tx`
+    insert into plenum.details (meeting_id) select meeting_id from plenum.assembly
+    where meeting_id = ${meeting} and rules -> 'motionDays' is not null on conflict do nothing`
   // Attendees who joined before there were rules get a stay that starts now.
   await tx`
     insert into plenum.stay (meeting_id, member_id, via)
@@ -129,6 +134,7 @@ export async function storeMandate(
   { principal, holder, source, note, by }: MandateWrite,
   isSaid = true,
 ): Promise<void> {
+  await tellOfProxy(tx, meeting, { principal, holder, source, by })
   // A mandate that is revoked before it was announced needs no line.
   await tx`
     update plenum.mandate set ended_by = coalesce(ended_by, ${by}), ended_at = coalesce(ended_at, now()),

@@ -4,6 +4,9 @@ import { hashOfKey } from './keys.ts'
 import type { Credential } from '../commands/attendance.ts'
 import type { MemberId } from '../model/member.ts'
 import { codeOf, stateOf } from './states.ts'
+import { isOrganiser } from '../../secretariat/organiser-id.ts'
+import { deskPasses } from '../../secretariat/passes.ts'
+import { hashOf } from '../../edge/tokens/secret.ts'
 
 /** The digit that determines a member's color everywhere: the last digit of their key row's id. */
 const colorOf = (keyId: number): string => String(keyId % 10)
@@ -127,24 +130,35 @@ export async function findKeyHolder(sql: ISql, meeting: number, key: string): Pr
 /** The member of a booth's credential: nobody. */
 const nobody = -1
 
-/** Like `findCredentials`, for connections. That of a booth has a key which is no member's, and good for nothing else. */
+/** Like `findCredentials`, for connections. A booth and an organiser have keys which are no member's. */
 export async function findVisitors(
   sql: ISql,
   requests: readonly { meeting: number; key: string; client: { booth: string | undefined } }[],
 ): Promise<(Credential | null)[]> {
   const found = await findCredentials(sql, requests)
-  const hashes = requests.flatMap(({ client }) => client.booth ?? [])
-  if (hashes.length === 0) return found
-  const booths = await sql<{ meeting: number; key: string; state: number }[]>`
-    select b.meeting_id meeting, b.key_hash as key, m.state
-    from plenum.booth b join membership_meeting m on m.id = b.meeting_id where b.key_hash = any(${hashes}::text[])`
+  const hashes = requests.map(({ key, client }, n) => client.booth ?? (found[n] ? null : hashOf(key)))
+  const wanted = hashes.filter((hash) => hash !== null)
+  if (wanted.length === 0) return found
+  const others = await sql<{ meeting: number; id: number; key: string; name: string; state: number }[]>`
+    select meeting, member id, key, other.name, m.state
+    from (select * from ${deskPasses(sql)} p union all select meeting_id, ${nobody}::int, key_hash, '' from plenum.booth) other
+      join membership_meeting m on m.id = meeting where key = any(${wanted}::text[])`
   return requests.map(({ meeting, client }, n) => {
-    if (client.booth === undefined) return found[n] ?? null
-    const booth = booths.find((one) => one.meeting === meeting && one.key === client.booth)
-    if (!booth) return null
+    const admin = client.booth === undefined
+    const other = others.find(
+      (one) => one.meeting === meeting && one.key === hashes[n] && isOrganiser(one.id) === admin,
+    )
+    if (!other) return admin ? (found[n] ?? null) : null
     return {
-      ...{ id: nobody, name: '', color: '', meeting, key: booth.key, admin: false, proxyName: null },
-      ...{ allowRejoin: false, attends: false, banned: false, state: stateOf(booth.state), startsInMs: 0 },
+      ...other,
+      admin,
+      color: admin ? '0' : '',
+      proxyName: null,
+      allowRejoin: false,
+      attends: false,
+      banned: false,
+      state: stateOf(other.state),
+      startsInMs: 0,
     }
   })
 }

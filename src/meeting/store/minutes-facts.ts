@@ -95,7 +95,7 @@ async function readPeople(
               || jsonb_strip_nulls(jsonb_build_object('hall', s.way)) order by s.came) stays
           from (select meeting_id, member_id, came, went, via, null way from plenum.stay
             union all select meeting_id, member_id, came, went, null, way from plenum.check_in) s
-          where s.meeting_id = y.meeting_id and s.came < ${end}
+          where s.meeting_id = y.meeting_id and s.member_id >= 0 and s.came < ${end}
             and coalesce(s.went, 'infinity') >= ${opened}::text::timestamptz
           group by s.member_id) a), '[]') attendance,
       coalesce((select json_agg(json_build_object('principal', ${nameOf(sql, sql`d.principal_id`)},

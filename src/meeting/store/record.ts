@@ -218,9 +218,13 @@ export async function readHead(
 
 /**
  * Whether row `a` of plenum.attendance was present between two times; `to` may be null. The row has only the last stay,
- * so `attended_at` identifies members who came back after the end.
+ * so `attended_at` identifies members who came back after the end. Organisers, whose ids are negative, only prepare.
  */
-const attended = (sql: ISql, from: PendingQuery<Row[]>, to: PendingQuery<Row[]>): PendingQuery<Row[]> => sql`(
+const attended = (
+  sql: ISql,
+  from: PendingQuery<Row[]>,
+  to: PendingQuery<Row[]>,
+): PendingQuery<Row[]> => sql`a.member_id >= 0 and (
   a.attended_at is not null
   or (a.entered_at <= coalesce(${to}, 'infinity') and coalesce(a.left_at, 'infinity') >= ${from}))`
 

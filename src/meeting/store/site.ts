@@ -16,6 +16,7 @@ import { hashOfKey } from './keys.ts'
 import { unsaidEntries } from './link-log.ts'
 import type { Entry } from '../parts/link-log/types.ts'
 import { codeOf, stateOf } from './states.ts'
+import { deskPasses } from '../../secretariat/passes.ts'
 
 /**
  * SQL condition for active meetings: somebody attends, a poll is running, or it is finished but not yet
@@ -59,6 +60,7 @@ type SiteRow = {
     name: string
     state: number
     admins: number[]
+    organisers: { member: number; key: string; name: string }[]
     banned: number[]
     linkLog: Entry[] | null
     keys: {
@@ -115,6 +117,8 @@ function news(sql: ISql, watched: readonly Watched[]): PendingQuery<Row[]> {
       select json_build_object('name', m.name, 'state', m.state,
         'admins', coalesce((select json_agg(a.member_id order by a.member_id)
           from membership_meeting_meetingadmins a where a.meeting_id = m.id), '[]'),
+        'organisers', array(select json_build_object('member', o.member, 'key', o.key, 'name', o.name)
+          from ${deskPasses(sql)} o where o.meeting = m.id order by o.member),
         'banned', coalesce((select json_agg(b.member_id order by b.member_id)
           from plenum.ban b where b.meeting_id = m.id), '[]'),
         'linkLog', case when m.state = ${codeOf('open')} then ${unsaidEntries(sql)} end,
@@ -138,7 +142,11 @@ function reportsOf({ id, known, fingerprint, details }: SiteRow): SiteReport[] {
   if (id === null) return []
   if (fingerprint === known) return [{ id, fingerprint, site: undefined }]
   if (!details) return [{ id, fingerprint, site: null }]
-  const { name, state, admins, banned, keys, assembly, linkLog } = details
+  const { name, state, admins, banned, keys, assembly, linkLog, organisers } = details
+  for (const one of organisers) {
+    admins.push(one.member)
+    keys.push({ ...one, allowRejoin: false, proxyName: null, isProxyForbidden: false })
+  }
   return [
     {
       id,

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { houseRules } from '../../../test/support/assembly.ts'
+import { fc } from '../../../test/support/fast-check.ts'
 import { PureMeeting } from '../../../test/support/pure-meeting.ts'
 import { attendeeOf } from '../../../test/support/view.ts'
 import { onEachName } from '../../secretariat/uncontested.ts'
@@ -93,10 +94,10 @@ test('a result has the votes in advance, online and on paper, in heads and in sh
   assert.deepEqual([outcome.electors, outcome.notVoted, outcome.carried], [6, 1, true])
 })
 
-test('nothing that is told or recorded before the count depends on the choices, not even where a yes lapses', () => {
+test('while there is a quorum, nothing that is told or recorded before the count depends on the choices, not even where a yes lapses', () => {
   for (const ending of ['abortpoll', 'census']) {
     const [one, other] = [0, 1].map((choice) => {
-      const quorum = { at: 'vote', need: [1, 2], atLeast: true, represented: true }
+      const quorum = { at: 'vote', need: [1, 5], atLeast: true, represented: true }
       const meeting = opened(
         [2, 5, 6, 7].map((member) => [member, choice]),
         { text: 'Amended', rules: { quorum }, advance: { replacedBy: 'voting' } },
@@ -302,4 +303,31 @@ test('an unopposed election counts heads or shares as it was prepared, whatever 
     for (const member of [1, 2, 9]) assert.equal(vote(meeting, member, [member === 9 ? -1 : 1]), 'done')
     assert.deepEqual(end(meeting).outcome.election.elected, elected)
   }
+})
+
+test('in a show of hands each member counts once, after any series of check-ins, mistakes and restarts', () => {
+  const step = fc.tuple(fc.constantFrom(5, 6, 7), fc.constantFrom('comes', 'leaves', 'mistake', 'restart'))
+  fc.assert(
+    fc.property(fc.array(step), (steps) => {
+      const meeting = opened([5, 6, 8].map((member) => [member, 0]))
+      const ask = (command) => assert.equal(meeting.ask(1, command), 'done')
+      ask({ type: 'mandate', principal: 8, holder: 7 })
+      for (const user of [5, 6, 7]) ask({ type: 'checkin', user, way: 'paper' })
+      assert.equal(put(meeting, { manner: 'hands' }), 'done')
+      const restored = new Set()
+      for (const [user, act] of steps) {
+        if (act === 'restart') meeting.reload()
+        else
+          ask({ type: 'checkin', user, way: act === 'comes' ? 'paper' : null, wasMistake: act === 'mistake' })
+        if (act === 'mistake') restored.add(user)
+        if (act === 'comes') restored.delete(user)
+      }
+      const hands = 6 - restored.size
+      const count = (papers) => ({ type: 'papercount', poll: 1, totals: { papers, tally: [0, papers, 0] } })
+      assert.notEqual(meeting.ask(1, count(hands + 1)), 'done')
+      ask(count(hands))
+      ask({ type: 'confirmcount', poll: 1, version: 1 })
+      assert.deepEqual(end(meeting).tally, [restored.size, hands, 0])
+    }),
+  )
 })

@@ -1,5 +1,5 @@
 // Votes that were cast before the meeting. They are held beside the ledger while their question runs, and enter it when
-// it is counted. Until then nothing that anybody is told depends on their choices: not even which of them lapse.
+// it is counted. Until then nothing that anybody is told depends on their choices, except that those which lapse make no quorum.
 
 import type { Rejection } from '../../hub/rejection.ts'
 import type { Choice } from '../assembly/data.ts'
@@ -118,10 +118,7 @@ export function holdAdvance(view: Attendance, item: OnItem | undefined, putting:
   // A check-in may be a slip that is undone before the count, so the vote that it cancels is held too.
   const mayCount = (member: MemberId): boolean => {
     const { voter, isInAdvance } = rightTo(view, trial, member)
-    return (
-      mayVote.has(member) &&
-      (isInAdvance ?? (!putting.manner && voter !== null && assembly.parts.hall.has(voter)))
-    )
+    return mayVote.has(member) && (isInAdvance ?? (voter !== null && assembly.parts.hall.has(voter)))
   }
   const { number, question } = putting
   const incidents: Happening[] = []

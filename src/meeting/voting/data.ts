@@ -79,6 +79,8 @@ export type HallVote = {
   voters: Readonly<Record<MemberId, MemberId>>
   /** The people who were told that they are too few for a secret, and agree to vote on paper. */
   agreed?: readonly MemberId[]
+  /** In a show of hands, those whose votes in advance stand again because a check-in was a mistake. */
+  undone?: readonly MemberId[]
   count?: Count
   /** `version` grows with each entry, so that nobody confirms numbers that they have not seen. */
   entered?: { member: MemberId; name: string; version: number }

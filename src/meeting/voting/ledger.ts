@@ -79,6 +79,10 @@ export function withAdvance(ledger: Ledger, votes: readonly (CastVote & { weight
 export function enterHall(poll: Poll, { voters, ...count }: HallVote): void {
   for (const [member, by] of Object.entries(voters)) bind(poll.ledger, Number(member), by, 'hall')
   poll.hall = count
+  const { entries, held } = poll.ledger
+  // The minutes take every elector whose vote in advance is not counted for one in the hall.
+  if (count.undone)
+    poll.ledger.inHall = entries.size - count.undone.filter((one) => held.get(one) !== null).length
 }
 
 /** The hall's part of a question in its stored form. */

@@ -1,9 +1,9 @@
-import { nameIn } from './names.ts'
+import { invitedTo, nameIn } from './names.ts'
 import type { Assembly, Roll } from '../model/assembly.ts'
 import type { ByHolder } from '../model/by-holder.ts'
 import { type Change, changeOf } from '../model/change.ts'
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
-import type { Meeting } from '../model/view.ts'
+import { type InAssembly, type Meeting } from '../model/view.ts'
 import type { MandateWrite } from '../model/writes.ts'
 import type { Mandate } from '../assembly/data.ts'
 import type { MemberId } from '../model/member.ts'
@@ -11,9 +11,11 @@ import type { Rejection } from '../../hub/rejection.ts'
 import { representedBy } from './census.ts'
 import { heldVotes, partiesOf } from './lines.ts'
 import type { Rules } from '../assembly/rules.ts'
-import { isEntitled } from './roll.ts'
+import { findMembers, isEntitled } from './roll.ts'
 import { refuse } from '../model/rejections.ts'
 import { votesUsedBy } from './ledger.ts'
+import { plain } from '../model/search-text.ts'
+import { isOrganiser } from '../../secretariat/organiser-id.ts'
 
 /** Whether somebody with so many votes of others may take no more. */
 export const holdsAll = ({ allowed, perHolder }: Rules['mandates'], held: number): boolean =>
@@ -82,6 +84,25 @@ export function endInvalid({ mandates, valid }: Assembly): Change | null {
   )
 }
 
+const searchLimits = { letters: 2, names: 10 }
+
+/** Finds those whom a member could appoint, present or not. It answers with a few names, and never with their shares. */
+export function findHolders(
+  { assembly, banned }: InAssembly,
+  member: MemberId,
+  search: string,
+): ReturnType<typeof findMembers> | Rejection {
+  const { roll, rules } = assembly
+  if (!rules.mandates.allowed) return refuse('noProxies')
+  if (!roll || !isEntitled(roll, member)) return refuse('notOnRoll')
+  const all = plain(search).trim().length < searchLimits.letters ? [] : [...invitedTo(assembly), ...roll]
+  const fit = all.filter(
+    ([id]) => id !== member && !banned.has(id) && (rules.mandates.guests === true || isEntitled(roll, id)),
+  )
+  const { count, people } = findMembers(null, fit, search)
+  return { count, people: people.slice(0, searchLimits.names) }
+}
+
 /** Gives a mandate, replacing any older one, or revokes it. */
 export function changeMandate(
   meeting: Meeting,
@@ -93,6 +114,7 @@ export function changeMandate(
   const before = mandates.get(principal)
   const principalName = roll?.get(principal)?.name
   const lineOf = (what: 'proxy' | 'revocation', parties: ReturnType<typeof partiesOf>): SystemLine => {
+    if (source === 'self' && by !== principal) return systemLine('proxyDeclined', parties)
     if (source === 'self') return systemLine(what === 'proxy' ? 'proxyGiven' : 'proxyRevoked', parties)
     const recorded = { ...parties, by: attendees.get(by)?.name ?? '' }
     return note ? systemLine(`${what}Noted`, { ...recorded, note }) : systemLine(`${what}Recorded`, recorded)
@@ -125,10 +147,12 @@ export function changeMandate(
   if (attendees.get(principal)?.proxyName)
     return source === 'self' ? refuse('ownSiteProxy') : refuse('siteProxy', { name: principalName })
   const mandate = { principal, principalName, holder, holderName, source }
+  // The minutes have no line from before the opening, so the note names the organiser.
+  const signed = isOrganiser(by) ? [note, attendees.get(by)?.name].filter(Boolean).join(' – ') : note
   return changeOf(
     {
       lines: [lineOf('proxy', partiesOf(mandate))],
-      assembly: { mandates: [asked] },
+      assembly: { mandates: [{ ...asked, note: signed }] },
     },
     { type: 'mandated', given: [mandate], ended: before ? [before] : [] },
   )

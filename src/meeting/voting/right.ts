@@ -60,6 +60,7 @@ export function rightTo(
   const stands =
     advance &&
     (!entry ||
+      poll.hall?.undone?.includes(member) === true ||
       (!poll.manner && entry.state === 'open' && (advance.replacedBy === 'voting' || !attends(view, voter))))
   const is = (state: Right['state']): Right => ({ state, voter, by, ...(stands && { isInAdvance: true }) })
   if (!entry) {

@@ -12,7 +12,7 @@ import {
   postTextsIn,
 } from '../../invitations/notice.ts'
 import { type Entry, entryTime } from '../../invitations/own-links.ts'
-import { advanceOffer, deadlineOf, mayGiveProxy } from '../../invitations/passages.ts'
+import { advanceOffer, mayGiveProxy, mayMove } from '../../invitations/passages.ts'
 import { heading, type Page } from './join-pages.ts'
 
 export const homePageSize = 10
@@ -41,7 +41,7 @@ function cardOf(card: Card, link: Link, t: InvitationTexts): Markup {
     markup`<button name="meeting" value="${meeting}" formaction="${link({ to })}#${to === 'proxy' || to === 'motion' ? to : 'invited'}" class="${look}">${label}</button>`
   const ways = before && [
     button('agenda', d('agenda')),
-    ...deadlineOf(before.notice, before.holder, t).map(() => button('motion', d('motion'))),
+    mayMove(before.notice, before.holder) ? button('motion', d('motion')) : null,
     mayGiveProxy(before.notice, before.holder) ? button('proxy', d('proxy')) : null,
     advanceOffer(before.notice, before.holder, t)
       ? button('vote', formTextsIn(t.language)('join.vote'))

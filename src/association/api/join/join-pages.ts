@@ -16,7 +16,7 @@ import {
   postTextsIn,
   whenText,
 } from '../../invitations/notice.ts'
-import { advanceOffer } from '../../invitations/passages.ts'
+import { advanceOffer, deadlineOf, mayGiveProxy, mayMove } from '../../invitations/passages.ts'
 import { guidePath } from '../../invitations/passages.ts'
 
 const look = `${commonStyle}
@@ -74,7 +74,14 @@ function advanceWays(notice: Notice, holder: Holder, t: InvitationTexts): Markup
 <p><a href="${holder.key}/form">${f('join.form')}</a></p></form>`
 }
 
-/** `holder` is needed only while the meeting takes votes in advance. */
+/** The meeting's page opens the form that the fragment names. */
+function actsAhead(notice: Notice, holder: Holder, t: InvitationTexts): Markup | null {
+  if (notice.vote || notice.isOver || notice.start < new Date()) return null
+  const act = (name: 'proxy' | 'motion', hint: string[]): Markup =>
+    markup`<form id="${name}" method="post" action="#${name}"><button>${t(`join.${name}`)}</button>${hint}</form>`
+  return markup`${mayGiveProxy(notice, holder) ? act('proxy', []) : null}${mayMove(notice, holder) ? act('motion', deadlineOf(notice, holder, t)) : null}`
+}
+
 export function linkPage(
   notice: Notice,
   { name, usedAt, key }: Owner & { key: string },
@@ -97,7 +104,7 @@ export function linkPage(
 <form method="post" action="#invited"><p><b>${t('join.for', { name })}</b></p>
 ${isOver ? markup`<button class="main" formaction="?to=minutes">${p('join.minutes')}</button><button>${enter}</button>` : markup`<button class="main">${enter}</button>`}
 <p class="soft">${over || t('join.keep')}</p></form>${holder ? advanceWays(notice, holder, t) : null}
-<p>${usedAt ? t('join.used', { when: whenText(notice, t, usedAt) }) : t('join.unused')}</p>
+<p>${usedAt ? t('join.used', { when: whenText(notice, t, usedAt) }) : t('join.unused')}</p>${holder ? actsAhead(notice, holder, t) : null}
 ${vote ? null : markup`<p><a href="../..${guidePath(notice)}">${t('notice.guide')}</a></p>`}
 ${facts}
 ${items.length === 0 ? null : markup`<div id="agenda"><h2>${agendaHeading(notice, t)}</h2><ul>${items}</ul></div>`}

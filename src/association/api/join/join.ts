@@ -29,7 +29,7 @@ export function joinRoutes(deps: ApiDeps, served: MiddlewareHandler, isServed: (
     if (c.req.method === 'POST') return await enter(c, deps, '../../', meeting, key)
     const notice = await readNotice(sql, meeting)
     const t = textsFor(c, notice.language)
-    const [holder] = notice.advanceUntil ? await readHolders(sql, meeting, { member: owner.id }) : []
+    const [holder] = notice.vote ? [] : await readHolders(sql, meeting, { member: owner.id })
     return showPage(c, t, 200, linkPage(notice, { ...owner, key }, t, holder))
   })
   app.on('GET', [`${linkPath}/proxy`, `${linkPath}/form`], served, async (c) => {

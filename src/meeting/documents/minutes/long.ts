@@ -40,7 +40,7 @@ export function longHead(facts: MinutesFacts, long: LongFacts, { t, times }: Wor
           : []),
       ].join(' '),
     ],
-    [t('role.chair'), chairs.join(', ')],
+    [t('role.inCharge'), chairs.join(', ')],
     [
       t('votingList'),
       first === entitled

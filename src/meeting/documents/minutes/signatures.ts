@@ -45,11 +45,13 @@ export const signatures = (minutes: Minutes, t: MinutesTexts): Block[] => [
 ]
 
 /** The roles that must sign, each with a name if it is known. */
-export function signers({ rules, chairs, officers }: MinutesFacts, t: MinutesTexts): string[] {
+export function signers({ rules, chairs, officers, long }: MinutesFacts, t: MinutesTexts): string[] {
   const names = new Map<string, string[]>()
   for (const { role, name } of officers) names.set(role, [...(names.get(role) ?? []), name])
   if (!names.has('chair') && chairs.length === 1) names.set('chair', [...chairs])
   return (rules.signatures ?? ['chair', 'secretary']).map((role) =>
-    [t(`role.${role}`), names.get(role)?.shift()].filter(Boolean).join(', '),
+    [t(`role.${long && role === 'chair' ? 'inCharge' : role}`), names.get(role)?.shift()]
+      .filter(Boolean)
+      .join(', '),
   )
 }

@@ -48,6 +48,7 @@ import { changeOffices } from '../office/office.ts'
 import type { Agenda, Amending, Changed, Count, Item } from './types.ts'
 import { type SystemLine, systemLine } from '../../model/lines.ts'
 import { refuse } from '../../model/rejections.ts'
+import { isGuest } from '../../voting/names.ts'
 
 const notOpen = refuse('notOpen')
 const noTitle = refuse('noTitle')
@@ -253,6 +254,7 @@ export const agenda: Part<'agenda'> = {
       for: 'everybody',
       read: reading(ProposalFields, (proposal) => ({ type: 'propose', ...proposal })),
     },
+    motion: { for: 'everybody', read: reading(ProposalFields, (moved) => ({ type: 'motion', ...moved })) },
     amend: { for: 'everybody', read: reading(AmendFields, (moved) => ({ type: 'amend', ...moved })) },
     removeitem: {
       for: 'secretary',
@@ -276,6 +278,11 @@ export const agenda: Part<'agenda'> = {
         return go(meeting, by, command.item)
       case 'propose':
         return propose(meeting, by, { title: command.title, text: command.text })
+      case 'motion':
+        if (isGuest(meeting.assembly, by.id)) return refuse('notOnRoll')
+        if (meeting.state !== 'pending' || meeting.assembly.parts.details.motions?.isOver)
+          return refuse('motionTooLate')
+        return propose(meeting, by, { kind: 'motion', title: command.title, text: command.text })
       case 'amend':
         return amend(meeting, by, command)
       case 'removeitem': {

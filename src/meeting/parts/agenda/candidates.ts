@@ -9,6 +9,7 @@ import type { Candidate } from './data.ts'
 import { isOn, itemOf, noItem, underVote } from './items.ts'
 import type { Agenda, CandidateCommand, Item } from './types.ts'
 import { type SystemLine, systemLine } from '../../model/lines.ts'
+import { isOrganiser } from '../../../secretariat/organiser-id.ts'
 
 type Candidates = readonly Candidate[]
 /** `hasNamesake`: another member has the same name. */
@@ -75,7 +76,7 @@ function personIn(
   const id = user ?? by.id
   const known = candidates.find((one) => one.user === id)
   const found = known ?? attendees.get(id) ?? (atDesk ? assembly.roll?.get(id) : undefined)
-  return found ? personOf(id, paperName(found.name)) : noMember
+  return found && !isOrganiser(id) ? personOf(id, paperName(found.name)) : noMember
 }
 
 const without = (candidates: Candidates, person: Person): Candidates =>

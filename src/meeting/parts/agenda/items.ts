@@ -1,4 +1,4 @@
-import { seatsIn } from '../../../secretariat/item-kinds.ts'
+import { isLastBusiness, seatsIn } from '../../../secretariat/item-kinds.ts'
 import { isDeepStrictEqual } from 'node:util'
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { MemberId } from '../../model/member.ts'
@@ -172,7 +172,9 @@ export function changeItem(
     proposed: known.proposed && state === undefined,
     amended: known.amended && text === undefined,
   }
-  const next = agenda[agenda.indexOf(known) + 1]?.id ?? null
+  const isAccepted = known.proposed && known.kind === 'motion' && state === 'planned'
+  const last = agenda.find((one) => one.by === null && one.state === 'planned' && isLastBusiness(one.title))
+  const next = (isAccepted && last ? last : agenda[agenda.indexOf(known) + 1])?.id ?? null
   return checked(agenda, item, before === undefined ? next : before, isFixed)
 }
 

@@ -2,6 +2,7 @@ import { storeWording } from '../../../secretariat/convening.ts'
 import { Conflict } from '../../../hub/room-rules.ts'
 import type { PartStore } from '../../store/part-store.ts'
 import { followGroups } from '../../../secretariat/groups.ts'
+import { readMotions, tellOfMotions } from '../../../secretariat/motions.ts'
 
 export const agendaStore: PartStore<'agenda'> = {
   stored: (sql) => sql`coalesce((
@@ -30,6 +31,8 @@ export const agendaStore: PartStore<'agenda'> = {
       throw new Conflict('the agenda was changed elsewhere')
     if (wording) await storeWording(tx, meeting, wording)
     const gone = known.filter((id) => !order.includes(id))
+    const motions =
+      (gone.length > 0 || items.some(({ by }) => by !== null)) && (await readMotions(tx, meeting))
     if (gone.length > 0) {
       const { count } =
         await tx`delete from plenum.item where meeting_id = ${meeting} and id = any(${gone}::int[])`
@@ -58,5 +61,6 @@ export const agendaStore: PartStore<'agenda'> = {
       where meeting_id = ${meeting}`
     // The desk may have read a group before it changed.
     if (items.some(({ draft }) => draft?.['class'] ?? draft?.['barredGroup'])) await followGroups(tx, meeting)
+    if (motions) await tellOfMotions(tx, meeting, motions)
   },
 }

@@ -52,7 +52,7 @@ export type AgendaTypes = {
     | { type: 'item'; fields: v.InferOutput<typeof ItemFields> }
     | ({ type: 'items' } & v.InferOutput<typeof ItemsFields>)
     | { type: 'goto'; item: number | null }
-    | { type: 'propose'; title: string; text: string }
+    | { type: 'propose' | 'motion'; title: string; text: string }
     | ({ type: 'amend' } & Amending)
     | { type: 'removeitem'; item: number }
     | CandidateCommand

@@ -35,6 +35,8 @@ export type Details = Readonly<{
   convened?: Statement
   /** The meeting's scheduled time, in Unix milliseconds. No command sets it. */
   begins?: number
+  /** The last day for members' motions, as YYYY-MM-DD, and whether it has ended in the meeting's zone. It follows from the rules. */
+  motions?: Readonly<{ lastDay: string; isOver: boolean }>
   /** The invited members whom the organiser has named as the board. No command sets it. */
   board?: readonly number[]
   /** What the meeting was made with, and no chair has looked at yet. This is absent if there is nothing. */

@@ -30,6 +30,10 @@ export const detailsStore: PartStore<'details'> = {
         order by f.id)) from plenum.attachment f where f.meeting_id = m.id having count(*) > 0), '{}')
       || coalesce((select jsonb_build_object('board', jsonb_agg(b.member_id order by b.member_id)) from plenum.group_member b
         join membership_membermeetingkey k using (member_id) where k.meeting_id = m.id and b.group_id = ${boardGroup} having count(*) > 0), '{}')
+      || coalesce((select jsonb_build_object('motions', jsonb_build_object('lastDay', last_day,
+          'isOver', last_day < (now() at time zone coalesce(plenum.known_zone(d.timezone), current_setting('timezone')))::date))
+        from (select plenum.meeting_day(m.id) - (a.rules ->> 'motionDays')::int last_day from plenum.assembly a
+          where a.meeting_id = m.id and a.rules -> 'motionDays' is not null) due), '{}')
       || case when d.unseen = '{}' then '{}' else jsonb_build_object('unseen', d.unseen) end
     from plenum.details d where d.meeting_id = m.id)`,
 

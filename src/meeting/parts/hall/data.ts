@@ -55,6 +55,8 @@ export type DoorData = {
     isOnline: boolean
     thisVote?: Way
     isFew?: true
+    /** Their check-in cancels a vote in advance in the running show of hands. */
+    cancelsAdvance?: true
     isVoteless?: true
   }[]
 }

@@ -8,7 +8,7 @@ import { changeIn } from '../../model/part.ts'
 import { type Poll, questionOf } from '../../model/poll.ts'
 import { type Attendee, type InAssembly, type Meeting, subscriberOf } from '../../model/view.ts'
 import { refuse } from '../../model/rejections.ts'
-import { changeVote } from './count.ts'
+import { outdated, changeVote } from './count.ts'
 import type { DoorData, Way } from './data.ts'
 import { agreedLines, wouldBeExposed } from './few.ts'
 import type { HallCommand } from './types.ts'
@@ -17,6 +17,7 @@ import { nameIn } from '../../voting/names.ts'
 import { minVoters } from '../../voting/secrecy.ts'
 import { boundTo, hallVoteOf } from '../../voting/ledger.ts'
 import { rightTo, takesPaper } from '../../voting/right.ts'
+import { peopleIn } from '../../voting/census.ts'
 
 /** A holder of proxies may be a guest, who is not on the roll. */
 const holdersIn = ({ assembly }: InAssembly): MemberId[] =>
@@ -36,7 +37,7 @@ function votesOnOwnPage({ attendees, poll }: Meeting, member: MemberId): boolean
 export function checkIn(
   meeting: InAssembly,
   by: Attendee,
-  { user: member, way, fewAgree }: Extract<HallCommand, { type: 'checkin' }>,
+  { user: member, way, fewAgree, wasMistake }: Extract<HallCommand, { type: 'checkin' }>,
 ): Change | Rejection {
   const { assembly, state, banned, poll } = meeting
   const { roll, parts } = assembly
@@ -47,7 +48,8 @@ export function checkIn(
   if (name === undefined) return refuse('noMember')
   const isExposed = way === 'paper' && wouldBeExposed(meeting, member)
   const agreed = isExposed && fewAgree && by.admin && poll ? recordAgreed(meeting, poll, by, member) : null
-  if (before === way) return agreed ?? changeIn('hall', [])
+  const ofVote = agreed ?? (way || wasMistake ? correctHands(meeting, member, way) : null)
+  if (before === way) return ofVote ?? changeIn('hall', [])
   const belongs = isEntitled(roll, member) || isVoteless(roll, member) || holdersIn(meeting).includes(member)
   if (way && (!belongs || banned.has(member))) return refuse('cannotCheckIn', { name })
   if (isExposed && !agreed) return refuse('fewOnPaperNow', { min: minVoters })
@@ -60,9 +62,30 @@ export function checkIn(
     { member, way, by: by.id },
     { type: 'checkedIn', member, way },
   )
-  const made = agreed ? both(checkedIn, agreed) : checkedIn
+  const made = ofVote ? both(checkedIn, ofVote) : checkedIn
   const revoked = before === null && revokeOnJoin(meeting, [member])
   return revoked ? both(made, revoked) : made
+}
+
+/**
+ * Restores the votes in advance that a mistaken check-in has cancelled in a show of hands, or cancels them again. Merely
+ * leaving restores none, because the hand may have been counted. Returns null if nothing changes.
+ */
+function correctHands(meeting: InAssembly, member: MemberId, way: Way | null): Change | null {
+  const { poll, assembly } = meeting
+  if (poll?.manner !== 'hands' || poll.hall?.confirmedBy !== undefined) return null
+  const people = { ...peopleIn(meeting, poll), hall: new Map(assembly.parts.hall) }
+  if (way) people.hall.set(member, way)
+  else people.hall.delete(member)
+  const undone = new Set(poll.hall?.undone)
+  const { size } = undone
+  for (const of of [member, ...assembly.mandates.heldBy(member)]) {
+    if (rightTo(meeting, poll, of, people).voter !== null) undone.delete(of)
+    else if (!way && poll.ledger.entries.has(of) && poll.ledger.held.has(of)) undone.add(of)
+  }
+  return undone.size === size
+    ? null
+    : changeVote(poll.id, { ...outdated(hallVoteOf(poll)), undone: [...undone] })
 }
 
 /** Checks out those of these members who are checked in; null if none is. The record says elsewhere why they went. */
@@ -112,6 +135,7 @@ export function atDoor(meeting: InAssembly, wanted: string | readonly MemberId[]
         way,
         isOnline: attendees.has(id),
         ...(way && thisVote && (thisVote === 'paper') !== (way === 'paper') && { thisVote }),
+        ...(correctHands(meeting, id, null) && { cancelsAdvance: true as const }),
         ...(isVoteless(roll, id) && { isVoteless: true as const }),
         ...(wouldBeExposed(meeting, id) && { isFew: true as const }),
       }

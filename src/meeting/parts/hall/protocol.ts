@@ -12,6 +12,7 @@ export const CheckIn = v.object({
   type: v.literal('checkin'),
   user: idField(missing('user')),
   way: v.nullable(v.picklist(['device', 'booth', 'paper'], invalid('way'))),
+  wasMistake: v.exactOptional(v.boolean(invalid('wasMistake'))),
   fewAgree: v.exactOptional(v.boolean(invalid('fewAgree'))),
 })
 

@@ -3,7 +3,7 @@ import type { Way } from './data.ts'
 import type { Count, HallVote } from '../../voting/data.ts'
 
 export type HallCommand =
-  | { type: 'checkin'; user: MemberId; way: Way | null; fewAgree?: boolean }
+  | { type: 'checkin'; user: MemberId; way: Way | null; fewAgree?: boolean; wasMistake?: boolean }
   | ({ type: 'papercount'; poll: number } & Count)
   | { type: 'confirmcount'; poll: number; version: number }
   | { type: 'adopt' | 'object'; poll: number }

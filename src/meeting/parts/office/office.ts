@@ -9,6 +9,7 @@ import { Appoint } from './protocol.ts'
 import type { Appointment } from './types.ts'
 import { systemLine } from '../../model/lines.ts'
 import { refuse } from '../../model/rejections.ts'
+import { isOrganiser } from '../../../secretariat/organiser-id.ts'
 
 const noMember = refuse('noMember')
 /** The number is limited because everybody gets the whole list. */
@@ -25,7 +26,7 @@ function appoint(
   const isOne = ({ user: other, role: theirs }: Officer): boolean => other === user && theirs === role
   const known = officers.find(isOne)
   const name = known?.name ?? attendees.get(user)?.name ?? assembly.roll?.get(user)?.name
-  if (name === undefined) return noMember
+  if (name === undefined || isOrganiser(user)) return noMember
   if ((known !== undefined) === appointed) return changeIn('office', [])
   if (appointed && officers.length >= maxOfficers) return tooMany
   const others = officers.filter((one) => !isOne(one))

@@ -159,9 +159,9 @@ export class MeetingClient {
     this.#ask({ type: 'present', search })
   }
 
-  /** Searches by name among the assembly members whom a chair can select. */
-  askMembers(search: string): void {
-    this.#ask({ type: 'members', search })
+  /** Searches by name among the assembly members whom a chair can select, or who can hold the user's proxy. */
+  askMembers(search: string, type: 'members' | 'holders' = 'members'): void {
+    this.#ask({ type, search })
   }
 
   /** Requests those whose votes the question under way lacks (admins only). The answer appears in the state. */

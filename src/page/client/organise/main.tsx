@@ -9,6 +9,7 @@ import { Fault } from './controls.tsx'
 import { Office } from './office.tsx'
 import { sessionAddress, SignIn } from './sign-in.tsx'
 import { t } from './texts.ts'
+import { AskDialog } from '../kit/dialog.tsx'
 
 /** The fragment is a link's secret, whole or cut off, or names a section. */
 const isSecret = (fragment: string): boolean => /^[\w-]{20,}$/.test(fragment)
@@ -39,6 +40,7 @@ function App(): JSX.Element {
 
 function SignedIn({ place }: { place: string }): JSX.Element {
   const { data, fault, reload } = useLoaded<Overview>('/association')
+  const [isAsking, setAsking] = useState(false)
   const leaving = useAction()
   const leave = async (): Promise<void> => {
     await send('DELETE', sessionAddress)
@@ -51,7 +53,11 @@ function SignedIn({ place }: { place: string }): JSX.Element {
           {t('new')}
         </a>
       )}
-      <button type="button" class="quiet" onClick={() => leaving.run(leave)}>
+      <button
+        type="button"
+        class="quiet"
+        onClick={() => (data.organiser.email && data.sender ? leaving.run(leave) : setAsking(true))}
+      >
         {t('signOut')}
       </button>
     </>
@@ -59,6 +65,17 @@ function SignedIn({ place }: { place: string }): JSX.Element {
   return (
     <>
       <Header title={data?.name || t('title')} tools={tools} />
+      {isAsking && (
+        <AskDialog
+          title={t('signOut')}
+          yes={t('signOut.yes')}
+          no={t('cancel')}
+          onYes={() => leaving.run(leave)}
+          onClose={() => setAsking(false)}
+        >
+          <p>{t('signOut.about')}</p>
+        </AskDialog>
+      )}
       <Fault>{leaving.fault ?? fault}</Fault>
       {data && <Office place={place} association={data} onChange={reload} />}
     </>

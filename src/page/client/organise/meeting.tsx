@@ -92,7 +92,7 @@ function Overview({
   const open = toPrepare(meeting)
   const invitations = useList(`/meetings/${id}/invitations`)
   const isToInvite = state === 'pending' && !invitations.data?.convening?.ways.length
-  const isReady = isToInvite && open.length === 0
+  const isReady = isToInvite && open.length === 0 && meeting.motions === 0
   const erase = async (): Promise<void> => {
     await call('DELETE', `/meetings/${id}`)
     await onChange()
@@ -116,6 +116,11 @@ function Overview({
               {t('step.toInvitations')}
             </a>
           )}
+          {state === 'pending' && !mailsOnly && (
+            <Visit meeting={meeting} to="prepare" isMain={!isReady}>
+              {t('desk.prepare', { n: meeting.motions })}
+            </Visit>
+          )}
           {state !== 'over' &&
             !mailsOnly &&
             chairs.map((chair, at) => (
@@ -124,7 +129,7 @@ function Overview({
                 meeting={meeting}
                 to="desk"
                 chair={chair.id}
-                isMain={at === 0 && !isReady}
+                isMain={at === 0 && state === 'open'}
               >
                 {t('desk.open', { name: chair.name })}
               </Visit>
@@ -188,7 +193,7 @@ function Overview({
             yes={t('erase.yes')}
             onYes={erase}
           >
-            <p>{t(state === 'over' ? 'erase.held' : 'erase.planned')}</p>
+            <p>{t(state === 'over' ? 'erase.held' : 'erase.planned', { n: meeting.advanceVoters })}</p>
             {hasMinutes && (
               <Visit meeting={meeting} to="minutes.json">
                 {t('erase.keep')}

@@ -39,9 +39,8 @@ function Lost(): JSX.Element {
         <AddressField label={t('organisers.own')} value={email} onInput={setEmail} />
       </Form>
       <p role="status">{asked === email && t('signIn.asked')}</p>
-      <p class="hint">
-        {t('signIn.lost')} <code>plenum organiser</code>
-      </p>
+      <p class="hint">{t('signIn.lost')}</p>
+      <code>plenum organiser</code>
     </>
   )
 }

@@ -1,4 +1,5 @@
 import type { State } from '../state.ts'
+import { isOrganiser } from '../../../../secretariat/organiser-id.ts'
 
 type Named = Readonly<{ id: number; name: string }>
 
@@ -14,7 +15,7 @@ export function labelsOf(all: Iterable<Named>): (person: Named) => string {
 
 /** The members whom a chair can name, as far as the page knows them. */
 export const everyone = ({ people, members }: Roster): Map<number, Named> =>
-  new Map<number, Named>([...members.people, ...people])
+  new Map<number, Named>([...members.people, ...people].filter(([id]) => !isOrganiser(id)))
 
 /** Returns the name of a member whom a chair has chosen. */
 export function nameIn(state: Roster, id: number): string {

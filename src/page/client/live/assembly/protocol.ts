@@ -94,6 +94,7 @@ export type AssemblyCommand =
   | { type: 'weights'; weights: { user: number; weight: string }[] }
   | { type: 'census' | 'unopen' }
   | { type: 'delegate'; holder: number | null }
+  | { type: 'decline'; principal: number }
   | { type: 'mandate'; principal: number; holder: number | null; note: string }
   | { type: 'extendpoll'; poll: number; minutes: number }
   | { type: 'endpoll'; poll: number; to: 'count' | 'giveup' }
@@ -117,7 +118,7 @@ export type AssemblyCommand =
       replace: boolean
     }
   | { type: 'goto'; item: number | null }
-  | { type: 'propose'; title: string; text: string }
+  | { type: 'propose' | 'motion'; title: string; text: string }
   | { type: 'amend'; item: number; text: string; original: string; title?: string; mover?: string }
   | { type: 'removeitem'; item: number }
   | ({ type: 'details'; seen?: 'agenda' } & Partial<Details>)
@@ -128,7 +129,7 @@ export type AssemblyCommand =
   | { type: 'accept'; item: number; name: string; accepts: boolean }
   | { type: 'annul'; poll?: number; item?: number; reason: string }
   | { type: 'tiebreak'; poll: number; answer: number; by: 'chair' | 'lot' }
-  | { type: 'checkin'; user: number; way: Way | null; fewAgree?: boolean }
+  | { type: 'checkin'; user: number; way: Way | null; fewAgree?: boolean; wasMistake?: boolean }
   | ({ type: 'papercount'; poll: number } & Count)
   | { type: 'confirmcount'; poll: number; version: number }
   | { type: 'adopt' | 'object'; poll: number }

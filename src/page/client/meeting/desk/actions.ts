@@ -10,6 +10,7 @@ import { isAdvanceTold, namesIn, reviewed, reviewOf } from './review.ts'
 import { blankTerms, termsOf } from '../../forms/terms/terms.ts'
 import { type Key, t } from '../../forms/terms/texts.ts'
 import { countIn, mayConfirm } from '../hall/duties.ts'
+import { onlyPrepares } from './who.ts'
 
 /** What a button says and does. With none of `give`, `set`, `opens`, `reports` and `annuls` it says what is awaited, and cannot be pressed. */
 export type Action = {
@@ -399,6 +400,7 @@ function ownHand({ floor, you, meeting }: State): Action {
 
 /** What the user can do next. The chair leads, so a secretary's ways through the agenda are only links. */
 export function actionsOf(state: State, phase: Phase): Actions {
+  if (onlyPrepares(state)) return { main: { says: 'wait.prepared' }, links: [] }
   const actions = forChair(state, phase)
   if (isChair(state)) return actions
   const { main, beside, links } = actions

@@ -23,6 +23,7 @@ import { type Local, localNow, phaseOf } from './phase.ts'
 import { Speakers } from './speakers.tsx'
 import { t } from '../../forms/terms/texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
+import { takeLinkedSheet } from '../member/sheets.ts'
 
 const nowhere: Local = { at: '' }
 
@@ -31,7 +32,7 @@ export function Desk({ state, settings, connection, Talk }: Common & { state: St
   const { assembly, agenda, floor, meeting, poll } = state
   const [kept, keep] = useKept('desk', nowhere)
   const [tab, showTab] = useState<Tab>('now')
-  const [panel, openPanel] = useState<Panel | null>(null)
+  const [panel, openPanel] = useState<Panel | null>(() => takeLinkedSheet()?.type ?? null)
   /** The vote that has come to the front, over a panel that stays as it was. */
   const [front, setFront] = useState<number | null>(null)
   const isWide = useMedia('(min-width: 60rem)')

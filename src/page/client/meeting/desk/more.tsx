@@ -12,6 +12,7 @@ import { AllSpeakers } from './speakers.tsx'
 import { t } from '../../forms/terms/texts.ts'
 import { mayCheckIn } from '../hall/duties.ts'
 import { CheckIn } from './hall.tsx'
+import { onlyPrepares } from './who.ts'
 
 /** The name of a panel, or the id of the item that is being edited. */
 export type Panel = string | number
@@ -48,7 +49,7 @@ export function More({ state, panel, settings, onOpen, onFinish }: MoreProps): J
   if (View) return <View {...common} />
   if (item) return <ItemForm key={item.id} {...common} item={item} />
   if (panel === 'checkIn') return <CheckIn state={state} />
-  if (panel === 'ownProxy') return <Form {...common} sheet={{ type: 'proxy' }} />
+  if (panel === 'proxy' || panel === 'motion') return <Form {...common} sheet={{ type: panel }} />
   if (panel === 'door')
     return (
       <>
@@ -71,7 +72,7 @@ export function More({ state, panel, settings, onOpen, onFinish }: MoreProps): J
     </button>
   )
   const links = [
-    ...(isChair(state) ? [['more.screen', hallAddress] as const] : []),
+    ...(isChair(state) && !onlyPrepares(state) ? [['more.screen', hallAddress] as const] : []),
     ...(meeting?.state === 'pending'
       ? []
       : [['more.transcript', recordAddress] as const, ['more.minutes', minutesAddress] as const]),
@@ -100,9 +101,9 @@ export function More({ state, panel, settings, onOpen, onFinish }: MoreProps): J
         ))}
         <GuideLinks />
       </Group>
-      <Proxies state={state} />
+      {!onlyPrepares(state) && <Proxies state={state} />}
       {canGiveProxy(state) && (
-        <button type="button" class="link" onClick={() => onOpen('ownProxy')}>
+        <button type="button" class="link" onClick={() => onOpen('proxy')}>
           {t('more.ownProxy')}
         </button>
       )}

@@ -33,7 +33,7 @@ export function Door({ state }: { state: State }): JSX.Element {
     if (!isConnected || !wanted) return
     const timer = setTimeout(() => client.askDoor(wanted), 'search' in wanted && search ? askAfterMs : 0)
     return () => clearTimeout(timer)
-  }, [search, card, sums, isConnected, state.poll?.id])
+  }, [search, card, sums, isConnected, state.poll?.id, state.poll?.hall?.voters])
   const read = (text: string): void => {
     setCard(keyIn(text) ?? '')
     type('')
@@ -84,6 +84,7 @@ export function Door({ state }: { state: State }): JSX.Element {
           <Found
             key={one.id}
             one={{ ...one, name: labelOf(state, one) }}
+            onUndo={give({ type: 'checkin', user: one.id, way: null, wasMistake: true })}
             mayRecord={isChair(state)}
             hasBooth={booth !== undefined}
             onBooth={
@@ -110,14 +111,16 @@ type FoundProps = {
   hasBooth: boolean
   /** Opens the booth for somebody who was looked for, if it is free and a vote is running. */
   onBooth: (() => void) | null
+  onUndo: (() => void) | null
   onMark: ((way: Way | null, fewAgree?: true) => void) | null
 }
 
 function Found({
-  one: { name, way, isOnline, thisVote, isFew, isVoteless },
+  one: { name, way, isOnline, thisVote, isFew, isVoteless, cancelsAdvance },
   mayRecord,
   hasBooth,
   onBooth,
+  onUndo,
   onMark,
 }: FoundProps): JSX.Element {
   const [isPaperWanted, wantPaper] = useState(false)
@@ -150,6 +153,11 @@ function Found({
           </button>
         )}
       </div>
+      {cancelsAdvance && (
+        <button type="button" class="link" onClick={() => onUndo?.()}>
+          {t('door.mistake')}
+        </button>
+      )}
       {thisVote && <p class="alarm">{t('door.thisVote', { way: thisVote })}</p>}
       {isFew && (isPaperWanted || way === 'paper') && (
         <p class="alarm">

@@ -39,7 +39,11 @@ export function Agenda({ state, open, instead }: AgendaProps): JSX.Element {
       <Footer class="step-foot">
         {instead ??
           (!isOver && (
-            <MainButton look="other" label={t('propose.title')} onPress={() => open({ type: 'propose' })} />
+            <MainButton
+              look="other"
+              label={t(meeting.state === 'pending' && !state.isGuest ? 'motion.title' : 'propose.title')}
+              onPress={() => open({ type: 'propose' })}
+            />
           ))}
       </Footer>
     </section>

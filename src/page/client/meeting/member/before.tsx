@@ -12,6 +12,7 @@ import { Quorum } from '../../proceedings/quorum.tsx'
 import type { Open } from './sheets.ts'
 import { t } from '../../proceedings/texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
+import { canMove, motionDeadline } from './motions.ts'
 
 /** In the reader's own zone, as are the times in the talk. */
 const dayAndTime: Intl.DateTimeFormatOptions = {
@@ -35,6 +36,8 @@ export function Before({ state, open }: { state: State; open: Open }): JSX.Eleme
   const { language } = useTools()
   const { you, assembly, agenda } = state
   const { begins } = state.details
+  const isAhead = begins !== undefined && begins - wallNow() > 3_600_000
+  const own = agenda.filter(({ proposed, mover }) => proposed && mover === you?.name)
   return (
     <section class="step">
       <p class="step-over">
@@ -44,7 +47,19 @@ export function Before({ state, open }: { state: State; open: Open }): JSX.Eleme
       </p>
       <Title>{t('youAre', { name: you?.name ?? '' })}</Title>
       <Proxies state={state} />
-      <p>{t('before.more')}</p>
+      {own.map(({ id, title }) => (
+        <p key={id} dir="auto">
+          {t('motion.waits', { title })}
+        </p>
+      ))}
+      <p>
+        {t(isAhead ? 'before.ahead' : 'before.more')} {isAhead && motionDeadline(state, language)}
+      </p>
+      {isAhead && canMove(state) && (
+        <button type="button" onClick={() => open({ type: 'motion' })}>
+          {t('motion.title')}
+        </button>
+      )}
       {mayVoteInAdvance(state) && (
         <a class="choice" href={`${pagePath}/vote`}>
           {t('before.advance')}
@@ -52,7 +67,7 @@ export function Before({ state, open }: { state: State; open: Open }): JSX.Eleme
       )}
       <Details state={state} />
       <Papers state={state} />
-      {assembly && <Quorum assembly={assembly} />}
+      {assembly && !isAhead && <Quorum assembly={assembly} />}
       {agenda.length > 0 && <h3>{t('tab.agenda')}</h3>}
       <ItemList items={agenda} />
       <Footer class="step-foot">

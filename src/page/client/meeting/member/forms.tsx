@@ -4,25 +4,30 @@ import { asAmended } from '../../kit/amended.ts'
 import { Changes } from '../../kit/changes.tsx'
 import type { Item } from '../../live/assembly/items.ts'
 import type { RequestKind } from '../../live/assembly/floor.ts'
-import { useKept } from '../../live/hooks.ts'
-import type { Command, Person } from '../../live/protocol.ts'
+import { useTools, useKept } from '../../live/hooks.ts'
+import type { Command } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { Answers } from '../../ballot/paper-answers.tsx'
 import { MainButton, Title } from '../../ballot/step.tsx'
 import { requestsIn } from './floor.tsx'
 import { nameOf } from '../../proceedings/items.tsx'
-import { PersonPicker } from './person-picker.tsx'
+import { type Person, PersonPicker } from './person-picker.tsx'
 import { useSend } from '../../live/send.ts'
 import type { Sheet } from './sheets.ts'
 import { t } from '../../proceedings/texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
+import { canGiveProxy, Proxies } from './proxies.tsx'
+import { canMove, motionDeadline } from './motions.ts'
+import { s } from './sheet-texts.ts'
 
 type FormProps = { state: State; onClose: () => void }
 
 /** The form that the user has opened. What is typed in it is kept in the browser, as a vote may come at any time. */
 export function Form({ sheet, ...props }: FormProps & { sheet: Sheet }): JSX.Element {
   if (!('item' in sheet)) {
-    const Plain = { proxy: ProxyForm, propose: ProposalForm, request: RequestForm }[sheet.type]
+    const Plain = { proxy: ProxyForm, motion: ProposalForm, propose: ProposalForm, request: RequestForm }[
+      sheet.type
+    ]
     return <Plain {...props} />
   }
   const item = props.state.agenda.find(({ id }) => id === sheet.item)
@@ -107,19 +112,24 @@ const maxTitle = 200
 const maxText = 10_000
 
 function ProposalForm(props: FormProps): JSX.Element {
+  const type = props.state.meeting?.state === 'pending' && !props.state.isGuest ? 'motion' : 'propose'
+  const { language } = useTools()
+  const isLate = type === 'motion' && !canMove(props.state)
   const [title, setTitle] = useKept('proposal.title', '')
   const [text, setText] = useKept('proposal.text', '')
   return (
     <Frame
       {...props}
-      title={t('propose.title')}
-      label={t('propose.send')}
-      command={title.trim() === '' ? null : { type: 'propose', title, text }}
+      title={t(`${type}.title`)}
+      label={s(`${type}.send`)}
+      command={title.trim() === '' || isLate ? null : { type, title, text }}
       onStored={() => [setTitle, setText].forEach((set) => set(''))}
     >
-      <p class="hint">{t('propose.more')}</p>
-      <Field label={t('propose.name')} value={title} limit={maxTitle} onWrite={setTitle} />
-      <Field label={t('propose.text')} value={text} limit={maxText} rows={6} onWrite={setText} />
+      <p class="hint">
+        {!isLate && s('propose.more')} {type === 'motion' && motionDeadline(props.state, language)}
+      </p>
+      <Field label={s('propose.name')} value={title} limit={maxTitle} onWrite={setTitle} />
+      <Field label={s(`${type}.text`)} value={text} limit={maxText} rows={6} onWrite={setText} />
     </Frame>
   )
 }
@@ -139,12 +149,12 @@ function AmendmentForm({ item, ...props }: FormProps & { item: Item }): JSX.Elem
       {...props}
       over={nameOf(item)}
       title={t('amend.title')}
-      label={t(isChanged ? 'amend.send' : 'amend.first')}
+      label={s(isChanged ? 'amend.send' : 'amend.first')}
       command={isChanged ? { type: 'amend', item: item.id, text, original } : null}
       onStored={() => keep(null)}
     >
       <Field
-        label={t('amend.field')}
+        label={s('amend.field')}
         value={text}
         limit={maxText}
         rows={5}
@@ -152,11 +162,11 @@ function AmendmentForm({ item, ...props }: FormProps & { item: Item }): JSX.Elem
       />
       {isChanged && (
         <>
-          <h3>{t('amend.preview')}</h3>
+          <h3>{s('amend.preview')}</h3>
           <p class="step-text" dir="auto">
             <Changes before={original} after={text} />
           </p>
-          <p class="hint">{t('amend.more')}</p>
+          <p class="hint">{s('amend.more')}</p>
         </>
       )}
     </Frame>
@@ -173,7 +183,7 @@ function RequestForm(props: FormProps): JSX.Element {
     <Frame
       {...props}
       title={t('request.title')}
-      label={t('request.send')}
+      label={s('request.send')}
       command={kind && { type: 'raise', kind, note: note.trim() }}
       onStored={() => write('')}
     >
@@ -186,23 +196,40 @@ function RequestForm(props: FormProps): JSX.Element {
           onChoose={(index) => choose(kinds[index] ?? 'order')}
         />
       </fieldset>
-      <Field label={t('request.note')} value={note} limit={maxTitle} onWrite={write} />
-      {kind === 'order' && <p class="hint">{t('request.more')}</p>}
+      <Field label={s('request.note')} value={note} limit={maxTitle} onWrite={write} />
+      {kind === 'order' && <p class="hint">{s('request.more')}</p>}
     </Frame>
   )
 }
 
 function ProxyForm(props: FormProps): JSX.Element {
+  const { advance } = props.state.assembly?.rules ?? {}
   const [holder, choose] = useState<Person | null>(null)
   return (
     <Frame
       {...props}
       title={t('proxy.title')}
-      label={holder ? t('proxy.send', { name: holder.name }) : t('pick.title')}
+      label={holder ? s('proxy.send', { name: holder.name }) : t('pick.title')}
       command={holder && { type: 'delegate', holder: holder.id }}
     >
-      <p class="hint">{t('proxy.more')}</p>
-      <PersonPicker state={props.state} but={[props.state.you?.id]} chosen={holder} onChoose={choose} />
+      <Proxies state={props.state} />
+      {canGiveProxy(props.state) ? (
+        <>
+          <p class="hint">
+            {s('proxy.more')}{' '}
+            {advance && s('proxy.advance', { advance: advance.byHolder ? advance.replacedBy : 'kept' })}
+          </p>
+          <PersonPicker
+            state={props.state}
+            isForProxy
+            but={[props.state.you?.id]}
+            chosen={holder}
+            onChoose={choose}
+          />
+        </>
+      ) : (
+        <p class="hint">{s('proxy.notNow')}</p>
+      )}
     </Frame>
   )
 }

@@ -16,7 +16,7 @@ import { Now } from './now.tsx'
 import { People } from './people.tsx'
 import { proxiesOf } from './proxies.tsx'
 import { QuorumAnnouncer } from '../../proceedings/quorum.tsx'
-import type { Sheet } from './sheets.ts'
+import { takeLinkedSheet, type Sheet } from './sheets.ts'
 import { type Tab, Tabs } from './tabs.tsx'
 import { useTalk } from './talk.ts'
 import { t } from '../../proceedings/texts.ts'
@@ -43,7 +43,7 @@ export function MemberPage({
   const { poll, meeting, you } = state
   const isWide = useMedia('(min-width: 60rem)')
   const [wanted, setTab] = useState<Tab>('now')
-  const [asked, open] = useState<Sheet | null>(null)
+  const [asked, open] = useState<Sheet | null>(takeLinkedSheet)
   const { part: forms } = usePart('forms', asked !== null)
   const sheet = forms && asked
   const tabs: Tab[] = isWide ? ['now', 'agenda', 'people'] : ['now', 'agenda', 'talk', 'people']

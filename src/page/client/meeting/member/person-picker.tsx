@@ -2,11 +2,16 @@ import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import { plain } from '../../../../meeting/model/search-text.ts'
 import { useSearch, useTools } from '../../live/hooks.ts'
-import type { Person } from '../../live/protocol.ts'
 import type { State } from '../../live/state.ts'
 import { t } from '../../proceedings/texts.ts'
+import { isOrganiser } from '../../../../secretariat/organiser-id.ts'
+import { s } from './sheet-texts.ts'
+
+export type Person = Readonly<{ id: number; name: string }>
 
 type PickerProps = {
+  /** A proxy need not be here. */
+  isForProxy?: boolean
   state: State
   /** The ids that cannot be chosen. */
   but: readonly (number | null | undefined)[]
@@ -19,19 +24,30 @@ const maxShown = 6
 
 /** Chooses one of those who are here. In a crowd the page knows only some of them, and asks the server. */
 export function PersonPicker({
-  state: { people, present, here },
+  state: { people, present, here, members },
+  isForProxy = false,
   but,
   chosen,
   onChoose,
 }: PickerProps): JSX.Element {
   const { client } = useTools()
   const [search, write] = useState('')
-  useSearch(search.trim(), here > 0 ? (name) => client.askPresent(name) : null)
+  useSearch(
+    search.trim(),
+    isForProxy
+      ? (name) => client.askMembers(name, 'holders')
+      : here > 0
+        ? (name) => client.askPresent(name)
+        : null,
+  )
   const all = useMemo(() => {
     const { compare } = new Intl.Collator(t.language)
-    const known = new Map([...(present?.people ?? []).map((one) => [one.id, one] as const), ...people])
+    const known = new Map<number, Person>([
+      ...(isForProxy ? members.people : (present?.people ?? []).map((one) => [one.id, one] as const)),
+      ...people,
+    ])
     return [...known.values()].sort((a, b) => compare(a.name, b.name) || a.id - b.id)
-  }, [people, present]).filter(({ id }) => !but.includes(id))
+  }, [people, present, members]).filter(({ id }) => !but.includes(id) && !isOrganiser(id))
   const wanted = plain(search.trim())
   const found = all.filter(({ name }) => plain(name).includes(wanted))
   const shown = found.slice(0, maxShown)
@@ -39,12 +55,13 @@ export function PersonPicker({
     found.some((one) => one.name === name && one.id !== id)
   return (
     <>
-      {(all.length > maxShown || here > 0 || search !== '') && (
+      {(isForProxy || all.length > maxShown || here > 0 || search !== '') && (
         <input
           type="search"
-          aria-label={t('pick.search')}
-          placeholder={t('pick.search')}
+          aria-label={s('pick.search')}
+          placeholder={s('pick.search')}
           value={search}
+          maxLength={100}
           autocomplete="off"
           onInput={({ currentTarget }) => write(currentTarget.value)}
         />
@@ -64,8 +81,10 @@ export function PersonPicker({
         ))}
       </fieldset>
       <p class="hint" role="status">
-        {found.length === 0 && t('pick.nobody')}
-        {found.length > maxShown && t('pick.more', { n: found.length - maxShown })}
+        {found.length === 0 &&
+          s(!isForProxy ? 'pick.nobody' : wanted.length < 2 ? 'pick.type' : 'pick.unknown')}
+        {found.length > maxShown &&
+          s(isForProxy ? 'pick.further' : 'pick.more', { n: found.length - maxShown })}
       </p>
     </>
   )

@@ -46,6 +46,14 @@ export function Proxies({ state }: { state: State }): JSX.Element {
       {resting.length > 0 && (
         <p dir="auto">{t('proxy.rests', { names: t.list(resting), n: resting.length })}</p>
       )}
+      {state.meeting?.state === 'pending' &&
+        proxiesOf(state).map(({ principal, principalName: name }) => (
+          <p key={principal} dir="auto">
+            <Link onPress={() => give({ type: 'decline', principal })?.()}>
+              {t('proxy.decline', { name })}
+            </Link>
+          </p>
+        ))}
       {given && (
         <p dir="auto">
           {t('proxy.given', { name: given.holderName })}{' '}

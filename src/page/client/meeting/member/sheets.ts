@@ -1,4 +1,16 @@
+import { replaceAddress } from '../../kit/tab.ts'
+
 /** A form that takes the place of a tab until it is sent or left. */
-export type Sheet = { type: 'proxy' | 'propose' | 'request' } | { type: 'amend' | 'nominate'; item: number }
+export type Sheet =
+  | { type: 'proxy' | 'motion' | 'propose' | 'request' }
+  | { type: 'amend' | 'nominate'; item: number }
 
 export type Open = (sheet: Sheet) => void
+
+/** The form that a link with `#proxy` or `#motion` asks for. A reload does not open it again. */
+export function takeLinkedSheet(): Sheet | null {
+  const type = location.hash.slice(1)
+  if (type !== 'proxy' && type !== 'motion') return null
+  replaceAddress(location.pathname + location.search)
+  return { type }
+}

@@ -16,7 +16,9 @@ export function DetailsPanel({ state, onClose }: PanelProps): JSX.Element {
     association: details.association || (assembly?.rules.association ?? ''),
     ...changed,
   }
-  const field = (name: Exclude<keyof Details, 'papers' | 'begins' | 'board' | 'convened' | 'unseen'>) => ({
+  const field = (
+    name: Exclude<keyof Details, 'papers' | 'begins' | 'board' | 'motions' | 'convened' | 'unseen'>,
+  ) => ({
     label: t(`details.${name}`),
     value: shown[name] ?? '',
     onChange: (value: string) => change({ ...changed, [name]: value }),

@@ -1,6 +1,7 @@
 import type { State } from '../../live/state.ts'
 import { quorumWords } from '../../forms/rules/rules-words.ts'
 import { t } from '../../forms/rules/texts.ts'
+import { onlyPrepares } from '../desk/who.ts'
 
 export type StepName = 'rules' | 'shares' | 'agenda' | 'details' | 'roles' | 'proxies' | 'screen'
 
@@ -40,6 +41,6 @@ export function stepsOf(state: State, seen: readonly StepName[]): Step[] {
       (isForbidden && first.isDone) || mandates.length > 0,
       isForbidden ? t('step.forbidden') : t('proxies.given', { n: mandates.length }),
     ),
-    step('screen', false, t('step.forHall')),
+    ...(onlyPrepares(state) ? [] : [step('screen', false, t('step.forHall'))]),
   ]
 }

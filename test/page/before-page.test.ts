@@ -1,0 +1,117 @@
+import { after, suite, test } from 'node:test'
+import { prepareMeeting, roof } from '../support/advance.ts'
+import { houseRules } from '../support/assembly.ts'
+import { openAssociation } from '../support/association.ts'
+import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
+import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
+import { openMailServer, trustingMail } from '../support/mail-server.ts'
+import { assertFits } from '../support/member-page.ts'
+import { link } from '../support/organise-vote.ts'
+import { reach } from '../support/vote-page.ts'
+
+async function look(page, name) {
+  const before = page.viewportSize()
+  for (const [size, viewport] of Object.entries({ phone: smallPhone, laptop })) {
+    await page.setViewportSize(viewport)
+    await picture(page, `before-${name}-${size}`)
+  }
+  await page.setViewportSize(before)
+  await assertAccessible(page, name)
+}
+
+suite('weeks before a meeting', { skip: noChromium }, async () => {
+  const club = await openAssociation({ after }, ['-rate', '0'], trustingMail)
+  const smtp = await openMailServer({ after })
+  await club.ok('PUT', '/mail', smtp.settings)
+  await club.ok('PUT', '/association', {
+    name: 'History Society',
+    language: 'en',
+    zone: 'Europe/London',
+    organiser: 'Sue Hart',
+    email: 'sue@example.org',
+  })
+  const [ada, ben, dora, eva] = await club.addMembers(
+    ['Ada Müller', 'Ben Okafor', 'Dora Holm', 'Eva Lund'].map((name) => ({ name })),
+  )
+  const { vote, give } = await prepareMeeting(club, {
+    chair: ada,
+    items: [roof, { title: 'Any other business' }],
+    rules: { ...houseRules, motionDays: 14 },
+  })
+  const browser = await launchChromium()
+  after(() => browser.close())
+  const open = (t, path) =>
+    openPage(t, browser, club.plenum, path, { viewport: smallPhone, mayComplain: /status of 401/ })
+
+  test('a member appoints somebody who is not online, who declines', async (t) => {
+    const page = await open(t, `${(await vote.pathOf(ben)).replace('meeting', 'join')}#proxy`)
+    await look(page, 'link')
+    await press(button(page, 'Appoint a proxy'))
+    await page.getByRole('searchbox').fill('hol')
+    await press(page.getByRole('radio', { name: 'Dora Holm' }))
+    await look(page, 'proxy')
+    await press(button(page, /Dora Holm/))
+    await button(page, 'Submit a motion').waitFor()
+    const holder = await open(t, await vote.pathOf(dora))
+    await button(holder, 'Decline the proxy from Ben Okafor').waitFor()
+    await look(holder, 'holder')
+    await press(button(holder, 'Decline the proxy from Ben Okafor'))
+    await assertFits(page, 'ahead', button(page, 'Submit a motion'), button(page, 'Appoint a proxy'))
+  })
+
+  test('a member submits a motion, and an organiser with a mailed link accepts it', async (t) => {
+    const office = await open(t, '/organise')
+    await office.getByLabel('Your own email').fill('sue@example.org')
+    await press(button(office, 'Email me a link'))
+    await assertInSight(office.getByText('a link is on its way'))
+    await look(office, 'lost')
+    await office.goto(/http\S+/.exec((await smtp.has(1))[0].text)![0])
+    await press(button(office, 'Sign in'))
+
+    const page = await open(t, `${await vote.pathOf(ben)}#motion`)
+    await page.getByLabel('Title').fill('Open on <b>Sundays</b>')
+    await page.getByLabel('What should the meeting decide?').fill('That the archive opens on Sundays.')
+    await look(page, 'motion')
+    await press(button(page, 'Submit'))
+    await assertInSight(page.getByText('“Open on <b>Sundays</b>” is submitted'))
+
+    await office.goto(/http\S+/.exec((await smtp.has(2))[1].text)![0])
+    await link(office, 'Review 1 motion').waitFor()
+    await look(office, 'office')
+    const [desk] = await Promise.all([
+      office.context().waitForEvent('page'),
+      reach(link(office, 'Review 1 motion')),
+    ])
+    await button(desk, /^Accept/).waitFor()
+    await desk.setViewportSize(laptop)
+    await look(desk, 'desk')
+    await reach(button(desk, /^Accept/))
+    await page.getByText('is submitted').waitFor({ state: 'detached' })
+  })
+
+  test('an usher undoes a check-in during a show of hands', async (t) => {
+    await vote.cast(eva, 0)
+    await give({ type: 'appoint', user: ben, role: 'usher' })
+    const page = await open(t, await vote.pathOf(ben))
+    await page.getByRole('tab', { name: 'Hall' }).waitFor()
+    await give({ type: 'checkin', user: eva, way: 'paper' })
+    await give({ type: 'open' })
+    await give({
+      type: 'newpoll',
+      kind: 'motion',
+      question: 'Roof: do you agree?',
+      minutes: 5,
+      item: 1,
+      manner: 'hands',
+    })
+    await page.locator('#panel-now').getByText('Roof: do you agree?').waitFor()
+    await press(page.getByRole('tab', { name: 'Hall' }))
+    await page.getByRole('searchbox').fill('eva')
+    await page.getByRole('group', { name: 'Ada Müller' }).waitFor({ state: 'detached' })
+    const undo = button(page, /^Was never here/)
+    await undo.waitFor()
+    await look(page, 'door')
+    await reach(undo)
+    await undo.waitFor({ state: 'detached' })
+  })
+})

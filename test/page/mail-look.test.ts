@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { overHalfOfAll } from '../../src/meeting/long/presets.ts'
+import { mailOrganisers } from '../../src/secretariat/memos.ts'
 import { usualRules } from '../../src/secretariat/usual-rules.ts'
 import { languages } from '../../src/texts/languages.ts'
 import { openAssociation } from '../support/association.ts'
@@ -48,16 +49,30 @@ test(
       meeting: { title },
       questions: [motion(title)],
       plan,
-      terms: { majority: overHalfOfAll },
+      terms: { majority: overHalfOfAll, hasComments: true },
     })
     for (const language of [...languages.filter((one) => one !== 'en'), 'en']) {
       await club.ok('PUT', '/association', { name: 'History Society', language, zone: 'Europe/London' })
       await invite(vote.id, `vote-${language}`)
     }
+    await club.db.sql`update plenum.organiser set email = 'olga@example.org'`
+    await mailOrganisers(club.db.sql, null, '', { text: 'signIn' })
+    await see('memo')
+    await club.db.sql`update plenum.organiser set email = null`
     await vote.cast(bo, 0)
     await see('receipt')
     await vote.desk('notice', { text: 'The price includes VAT.' })
     await see('incident')
+    await vote.as(cy, 'comment', { text: 'Did we get a second quote?' })
+    await club.db.sql`update plenum.post set due_at = now() where kind = 'comments'`
+    await see('comments')
+    await club.request(
+      'POST',
+      '/join?lost',
+      { 'content-type': 'application/x-www-form-urlencoded' },
+      Buffer.from('address=bo@example.org'),
+    )
+    await see('links')
     await vote.end()
     await see('result')
 
@@ -73,6 +88,8 @@ test(
     })
     await see('nominated')
     await invite(call.id, 'nominations')
+    await (await makeLongVote(club, { chair })).desk('calloff', { reason: 'The date was wrong.' })
+    await see('called-off')
     await makeElection(club, { chair, keys: tellersOf([bo, cy], 1) })
     await see('teller')
 

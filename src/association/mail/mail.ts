@@ -53,23 +53,19 @@ export const attachesPapers = ({ papers }: Notice, occasion: Occasion): boolean 
 
 const headed = <Line>(title: Line, lines: Line[]): Line[] => (lines.length > 0 ? [title, ...lines] : [])
 
-/** Puts a heading, the greeting and the association's name around a body. The heading is the subject up to its colon. */
+/** Puts the matter as a heading, the greeting and the association's name around a body. */
 export const addressed = (
   { association, language }: Pick<Notice, 'association' | 'language'>,
   to: Mail['to'],
   subject: string,
   body: Body,
+  matter = subject.replace(` (${to.name})`, ''),
 ): Mail => ({
   from: association,
   to,
   subject,
   language,
-  body: [
-    heading(subject.replace(` (${to.name})`, '').replace(/\s?: .*/s, '')),
-    textsIn(language)('notice.greeting', to),
-    ...body,
-    association,
-  ],
+  body: [heading(matter), textsIn(language)('notice.greeting', to), ...body, association],
 })
 
 export const documentsOf = (base: string, { id }: Notice, { key }: Holder): string =>

@@ -195,7 +195,15 @@ export function newsMail(notice: Notice, holder: Holder, news: News, base: strin
       name,
     },
   )
-  return addressed(notice, { name, address: email ?? '' }, subject, bodyOf(notice, holder, news, base))
+  // The first sentence names the vote, so the heading does not.
+  const matter = subject.replace(/\s?: .*/s, '')
+  return addressed(
+    notice,
+    { name, address: email ?? '' },
+    subject,
+    bodyOf(notice, holder, news, base),
+    matter,
+  )
 }
 
 /** Tells an incident to a member whose link does not work. */

@@ -1,6 +1,7 @@
 // Says in an invitation what each motion of a long vote needs to carry, and how many seats each election fills.
 import type { ISql } from 'postgres'
 import { type Majority, neededOf } from '../../counting/majority.ts'
+import { readRules } from '../../secretariat/rules.ts'
 import { type Notice, type PostTexts, postTextsIn } from '../invitations/notice.ts'
 
 type Part = Pick<Majority, 'need' | 'atLeast' | 'base' | 'by'>
@@ -64,12 +65,15 @@ function needsText({ draft, majority, turnout }: Question, of: number, p: PostTe
 
 /** The sentences by item. The majority is found as `withMajority` of the meeting door finds it. */
 export async function readNeeds(sql: ISql, notice: Notice): Promise<Map<number, string>> {
-  const questions = await sql<Question[]>`
+  const rows = await sql<(Omit<Question, 'majority'> & { chosen: string | Majority })[]>`
     select i.id, i.draft, v.terms -> 'turnout' turnout,
-      case jsonb_typeof(chosen) when 'object' then chosen else a.rules -> 'majorities' -> (chosen #>> '{}') end majority
-    from plenum.item i join plenum.long_vote v using (meeting_id) join plenum.assembly a using (meeting_id),
       coalesce(nullif(i.draft -> 'majority', 'null'), nullif(v.terms -> 'majority', 'null'), '"ordinary"') chosen
-    where meeting_id = ${notice.id} and i.draft is not null`
+    from plenum.item i join plenum.long_vote v using (meeting_id) where meeting_id = ${notice.id} and i.draft is not null`
+  const named = new Map(Object.entries((await readRules(sql, notice.id))?.majorities ?? {}))
+  const questions = rows.map(({ chosen, ...row }) => ({
+    ...row,
+    majority: typeof chosen === 'string' ? ((named.get(chosen) ?? null) as Question['majority']) : chosen,
+  }))
   const voters = (await readVoters(sql, notice)) ?? []
   const entitled = ({ draft }: Question): number =>
     voters.filter((id) => !draft.barred?.includes(id) && draft.class?.members.includes(id) !== false).length

@@ -20,13 +20,15 @@ export async function readSite(site: DatabaseOptions, today: string): Promise<Li
   const rows = await sql<{ id: number; name: string; email: string; left: string; joined: string | null }[]>`
     select user_id id, left(fullname, ${limits.name}) as name, trim(email) email, to_char(membersince, 'YYYY-MM-DD') joined,
       to_char(least(paiduntil, '9999-12-31'), 'YYYY-MM-DD') "left"
-    from membership_member join auth_user u on u.id = user_id where paiduntil >= ${today}::text::date order by user_id`
-    .catch((error: unknown) => {
+    from membership_member join auth_user u on u.id = user_id where paiduntil >= ${today}::text::date order by user_id`.catch(
+    async (error: unknown) => {
+      await sql.end({ timeout: 1 })
       throw refusal(
         `the site cannot be read: ${describeError(error)}${codeOf(error) === '42501' ? `; ${grants}` : ''}`,
       )
-    })
-    .finally(() => sql.end({ timeout: 1 }))
+    },
+  )
+  await sql.end({ timeout: 1 })
   if (rows.length === 0) throw refusal('the site shows no member who is paid up')
   // What the site lacks stays as an organiser has entered it, and so does a vote that they have taken away.
   return rows.map(({ id, name, email, left, joined }) => ({

@@ -24,6 +24,7 @@ const onlyInMeeting = {
   'nobody attends a long vote': 'mandates latecomersVote floor countedByTwo participation',
   'they concern the time before a meeting': 'noticeDays motionDays advance formsTo building',
   'the terms of a long vote say whether it is secret': 'secretVotes',
+  'a long vote has a term of this name': 'memberDays',
 }
 
 test('each rule is played both ways, or means something only in a meeting', () => {

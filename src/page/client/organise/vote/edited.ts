@@ -71,8 +71,9 @@ export const newQuestion = (): EditedQuestion => ({
 
 export const newVote = (start: Pick<Edited, 'zone' | 'chairs' | 'rules' | 'rulesOf'>): Edited => ({
   ...start,
-  ...{ id: null, title: '', text: '', members: null, group: null, terms: usualTerms, keys: usualKeys },
+  ...{ id: null, title: '', text: '', members: null, group: null, keys: usualKeys },
   ...{ when: null, until: eveningAfter(wallNow(start.zone), usualDays), nominationsUntil: '' },
+  terms: { ...usualTerms, ...(start.rules.memberDays && { memberDays: start.rules.memberDays }) },
   formerTellers: [],
   questions: [newQuestion()],
 })

@@ -163,7 +163,9 @@ export function voteRoutes({
               if (!vote || (vote.kind === 'advance' && !beforeMeeting.includes(name))) return null
               await noteUse(tx, reader.meeting, reader.id)
               const more = await change({ tx, vote, by, waitedMs: waitedMs() }, sent)
-              return { ...(await show(tx, (await find(tx, reader.meeting)) ?? vote, reader)), ...more }
+              // An answer changes nothing of the vote itself.
+              const changed = name === 'answers' ? null : await find(tx, reader.meeting)
+              return { ...(await show(tx, changed ?? vote, reader)), ...more }
             })
           }),
       )

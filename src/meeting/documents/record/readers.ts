@@ -51,9 +51,9 @@ export type Denial = 'unavailable' | 'unreadable' | 'unknown' | 'throttled' | 'h
  * All that a member's key opens of a vote whose terms hold its result, until that is announced. The routes of the vote
  * itself answer with `showVote`. Any other is closed from the start, so that no slow download can outlast the count.
  */
-const openWhileHeld = /\/(vote\.\w+|teller\.\w+|papers\/\d+)$/
+const openWhileHeld = /^\/meeting\/\d+\/[\w-]+\/(vote\.\w+|teller\.\w+|papers\/\d+)$/
 /** Tellers need these for the count. They show nothing until the server has added its own decryption, which is the last. */
-const openUntilDecrypted = /\/election\.(bel|proofs\.json)$/
+const openUntilDecrypted = /^\/meeting\/\d+\/[\w-]+\/election\.(bel|proofs\.json)$/
 
 /** Parses an id, clamped so that it fits SQL's bigint. No meeting or line has a larger one. */
 export const toId = (digits: string): number => Math.min(Number(digits), Number.MAX_SAFE_INTEGER)

@@ -152,7 +152,9 @@ suite('the terms of a question at the desk', { skip }, async () => {
     await confirm(chair, 'Record it')
     await press(button(chair, 'Declines: Ada Adler'))
     await member.line('Ada Adler declines the election on item 1')
-    await goOn(chair, 'Nominate for the empty seat', 'Close nominations', 'Start the vote')
+    await assertInSight(mainButton(chair, 'Propose the runner-up: Ben Brown'))
+    await press(button(chair, 'Nominate for the empty seat'))
+    await goOn(chair, 'Close nominations', 'Start the vote')
     const { answers } = (await member.next('poll', ({ data }) => data?.answers.length === 1)).data ?? {}
     assert.deepEqual(answers, ['Ben Brown'])
   })

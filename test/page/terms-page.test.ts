@@ -6,7 +6,7 @@ import { toldOf } from '../support/assembly.ts'
 import { assertAccessible, noChromium, picture, servePages, visit } from '../support/browser.ts'
 import { askAll, atDesk, castAll, confirm, goOn, mainButton, pollOf } from '../support/desk-page.ts'
 import { assertInSight, button, press, smallPhone } from '../support/in-sight.ts'
-import { lookAt } from '../support/preparing.ts'
+import { lookAt, scrollAndPress } from '../support/preparing.ts'
 import { secretRules } from '../support/secret-vote.ts'
 import { currentRuntime } from '../support/server.ts'
 
@@ -153,7 +153,7 @@ suite('the terms of a question at the desk', { skip }, async () => {
     await press(button(chair, 'Declines: Ada Adler'))
     await member.line('Ada Adler declines the election on item 1')
     await assertInSight(mainButton(chair, 'Propose the runner-up: Ben Brown'))
-    await press(button(chair, 'Nominate for the empty seat'))
+    await scrollAndPress(button(chair, 'Nominate for the empty seat'))
     await goOn(chair, 'Close nominations', 'Start the vote')
     const { answers } = (await member.next('poll', ({ data }) => data?.answers.length === 1)).data ?? {}
     assert.deepEqual(answers, ['Ben Brown'])

@@ -116,3 +116,26 @@ test('a secretary is appointed and prepares the agenda; an amendment is carried,
   const told: string[] = stock.frames.map(({ type }) => type)
   assert.ok(!told.includes('offices'))
 })
+
+test('a voter finds and nominates an absent member, and somebody without a vote cannot', async (t) => {
+  const fixture = await openServerFixture(t)
+  const meeting = await createMeetingFixture(fixture.db.sql, await fixture.start(), 4)
+  await enroll(fixture.db.sql, meeting, [0, 1, 2])
+  const [chair, voter, visitor] = [
+    await meeting.join(0, v1),
+    await meeting.join(1, v1),
+    await meeting.join(3, v1),
+  ]
+  const absent = { id: meeting.user(2), name: meeting.name(2) }
+  const search = { type: 'nominees', search: absent.name }
+  const nominate = { type: 'nominate', item: 1, user: absent.id }
+  for (const command of [{ type: 'rules', rules: houseRules }, { type: 'open' }]) await ask(chair, command)
+  assert.match(await ask(voter, search), /no election/)
+  await ask(chair, { type: 'item', title: 'The board', kind: 'election' })
+  for (const one of [voter, visitor]) assert.equal(await ask(one, search), 'done')
+  assert.deepEqual((await toldOf(voter, 'members')).people, [absent])
+  assert.deepEqual((await toldOf(visitor, 'members')).people, [])
+  assert.equal(await ask(visitor, nominate), 'There is no such member')
+  assert.equal(await ask(voter, nominate), 'done')
+  await chair.line(`${meeting.name(1)} nominated ${absent.name} on item 1`)
+})

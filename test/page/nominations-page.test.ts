@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
 import { longPresets } from '../../src/meeting/long/presets.ts'
+import { prepareMeeting } from '../support/advance.ts'
+import { ask } from '../support/assembly.ts'
 import { openAssociation } from '../support/association.ts'
 import { launchChromium, noChromium, openPage } from '../support/browser.ts'
 import { assertInSight, button, press, smallPhone } from '../support/in-sight.ts'
@@ -77,6 +79,22 @@ suite('nominations and comments on the pages of a vote', { skip: noChromium }, a
     await see(desk, 'nominate-desk')
     await vote.begin()
     assert.deepEqual((await vote.desk()).questions[0].answers.toSorted(), ['Cem Yılmaz', 'Kai <i>'])
+  })
+
+  test('in a meeting, a member nominates somebody who is absent', async (t) => {
+    const { id, vote } = await prepareMeeting(club, {
+      chair: ada,
+      items: [{ title: 'Treasurer', kind: 'election' }],
+    })
+    const chair = await club.join(id, ada)
+    for (const command of [{ type: 'open' }, { type: 'goto', item: 1 }])
+      assert.equal(await ask(chair, command), 'done')
+    const page = await openPage(t, browser, club.plenum, await vote.pathOf(ben), { viewport: smallPhone })
+    await press(button(page, 'Nominate somebody'))
+    await write(field(page, 'Search by name'), 'Cem')
+    await press(page.getByRole('radio', { name: 'Cem Yılmaz' }))
+    await press(button(page, 'Nominate Cem Yılmaz'))
+    await assertInSight(page.getByText('awaiting reply'))
   })
 
   test('a board member asks before voting, and an officer answers and hides a comment', async (t) => {

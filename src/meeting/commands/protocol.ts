@@ -95,9 +95,12 @@ export type Question =
   | { type: 'askPresent'; search: string; skip: number }
   | { type: 'askMembers'; search: string }
   | { type: 'askHolders'; search: string }
+  | { type: 'askNominees'; search: string }
   | { type: 'askMissing' }
   | { type: 'askAsleep' }
   | { type: 'askDoor'; search: string; key?: string }
+
+const searches = { members: 'askMembers', holders: 'askHolders', nominees: 'askNominees' } as const
 
 export const isQuestion = (command: { type: string }): command is Question =>
   command.type === 'askEarlier' ||
@@ -105,6 +108,7 @@ export const isQuestion = (command: { type: string }): command is Question =>
   command.type === 'askPresent' ||
   command.type === 'askMembers' ||
   command.type === 'askHolders' ||
+  command.type === 'askNominees' ||
   command.type === 'askDoor' ||
   command.type === 'askAsleep' ||
   command.type === 'askMissing'
@@ -194,11 +198,10 @@ function parseCommand(
       return isRejection(parsed) ? parsed : { type: 'askDoor', ...parsed }
     }
     case 'holders':
+    case 'nominees':
     case 'members': {
       const parsed = isV1 ? readFields(PresentFields, json) : unknown
-      return isRejection(parsed)
-        ? parsed
-        : { type: type === 'members' ? 'askMembers' : 'askHolders', search: parsed.search }
+      return isRejection(parsed) ? parsed : { type: searches[type], search: parsed.search }
     }
     default:
       return (isV1 ? parseV1(type, json) : null) ?? unknown

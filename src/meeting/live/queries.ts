@@ -1,5 +1,6 @@
 import pLimit from 'p-limit'
 import { usesShares } from '../voting/needed.ts'
+import { findNominees } from '../parts/agenda/candidates.ts'
 import { explainRefusal, isRefused, isSchemaFault } from '../../db/failure.ts'
 import { readCode } from '../../edge/tokens/typed-code.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
@@ -113,9 +114,9 @@ export class Questions {
       const { search, skip } = question
       return presentFrame(await this.#searches(() => this.#queries.present(search, skip)))
     }
-    if (question.type === 'askHolders') {
-      const found =
-        meeting && isInAssembly(meeting) ? findHolders(meeting, client.member, question.search) : noRules
+    if (question.type === 'askHolders' || question.type === 'askNominees') {
+      const find = question.type === 'askHolders' ? findHolders : findNominees
+      const found = meeting && isInAssembly(meeting) ? find(meeting, client.member, question.search) : noRules
       return isRejection(found) ? found : eventFrame('members', found)
     }
     // A secretary names candidates and barred members, too.

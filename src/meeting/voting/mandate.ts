@@ -11,10 +11,9 @@ import type { Rejection } from '../../hub/rejection.ts'
 import { representedBy } from './census.ts'
 import { heldVotes, partiesOf } from './lines.ts'
 import type { Rules } from '../assembly/rules.ts'
-import { findMembers, isEntitled } from './roll.ts'
+import { findFew, isEntitled } from './roll.ts'
 import { refuse } from '../model/rejections.ts'
 import { votesUsedBy } from './ledger.ts'
-import { plain } from '../model/search-text.ts'
 import { isOrganiser } from '../../secretariat/organiser-id.ts'
 
 /** Whether somebody with so many votes of others may take no more. */
@@ -84,23 +83,19 @@ export function endInvalid({ mandates, valid }: Assembly): Change | null {
   )
 }
 
-const searchLimits = { letters: 2, names: 10 }
-
-/** Finds those whom a member could appoint, present or not. It answers with a few names, and never with their shares. */
+/** Finds those whom a member could appoint, present or not. */
 export function findHolders(
   { assembly, banned }: InAssembly,
   member: MemberId,
   search: string,
-): ReturnType<typeof findMembers> | Rejection {
+): ReturnType<typeof findFew> | Rejection {
   const { roll, rules } = assembly
   if (!rules.mandates.allowed) return refuse('noProxies')
   if (!roll || !isEntitled(roll, member)) return refuse('notOnRoll')
-  const all = plain(search).trim().length < searchLimits.letters ? [] : [...invitedTo(assembly), ...roll]
-  const fit = all.filter(
+  const fit = [...invitedTo(assembly), ...roll].filter(
     ([id]) => id !== member && !banned.has(id) && (rules.mandates.guests === true || isEntitled(roll, id)),
   )
-  const { count, people } = findMembers(null, fit, search)
-  return { count, people: people.slice(0, searchLimits.names) }
+  return findFew(fit, search)
 }
 
 /** Gives a mandate, replacing any older one, or revokes it. */

@@ -73,3 +73,18 @@ export function findMembers(
   })
   return { count: found.length, people }
 }
+
+const searchLimits = { letters: 2, names: 10 }
+
+/** A search by a member. It answers with a few names, and never with their shares. */
+export function findFew(
+  among: Parameters<typeof findMembers>[1],
+  search: string,
+): ReturnType<typeof findMembers> {
+  const { count, people } = findMembers(
+    null,
+    plain(search).trim().length < searchLimits.letters ? [] : among,
+    search,
+  )
+  return { count, people: people.slice(0, searchLimits.names) }
+}

@@ -1,4 +1,5 @@
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
+import { findFew, isEntitled } from '../../voting/roll.ts'
 import { foldText } from '../../model/fields.ts'
 import { maxNames } from '../../voting/marks.ts'
 import type { Attendee, InAssembly } from '../../model/view.ts'
@@ -57,7 +58,21 @@ function electionIn({ assembly, state, poll }: InAssembly, id: number): Item | R
   return poll?.item === id ? underVote : item
 }
 
-/** Chairs and secretaries (`atDesk`) may also name absent people and non-members. */
+const isVoter = ({ roll }: InAssembly['assembly'], member: MemberId): boolean =>
+  !!roll && isEntitled(roll, member)
+
+/** Finds those whom a member could nominate: who is present, and for a voter who is absent too. */
+export function findNominees(
+  meeting: InAssembly,
+  member: MemberId,
+  search: string,
+): ReturnType<typeof findFew> | Rejection {
+  const { assembly, attendees } = meeting
+  if (assembly.parts.agenda.every(({ id }) => isRejection(electionIn(meeting, id)))) return noElection
+  return findFew([...attendees, ...((isVoter(assembly, member) && assembly.roll) || [])], search)
+}
+
+/** Voters may also name absent members. Chairs and secretaries (`atDesk`) may name those, and non-members. */
 function personIn(
   { assembly, attendees }: InAssembly,
   by: Attendee,
@@ -75,7 +90,8 @@ function personIn(
   if (user === null && name !== null) return atDesk ? personOf(user, name) : notPermitted
   const id = user ?? by.id
   const known = candidates.find((one) => one.user === id)
-  const found = known ?? attendees.get(id) ?? (atDesk ? assembly.roll?.get(id) : undefined)
+  const found =
+    known ?? attendees.get(id) ?? (atDesk || isVoter(assembly, by.id) ? assembly.roll?.get(id) : undefined)
   return found && !isOrganiser(id) ? personOf(id, paperName(found.name)) : noMember
 }
 

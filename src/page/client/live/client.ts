@@ -160,7 +160,7 @@ export class MeetingClient {
   }
 
   /** Searches by name among the assembly members whom a chair can select, or who can hold the user's proxy. */
-  askMembers(search: string, type: 'members' | 'holders' = 'members'): void {
+  askMembers(search: string, type: 'members' | 'holders' | 'nominees' = 'members'): void {
     this.#ask({ type, search })
   }
 

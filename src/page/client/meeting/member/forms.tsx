@@ -221,7 +221,7 @@ function ProxyForm(props: FormProps): JSX.Element {
           </p>
           <PersonPicker
             state={props.state}
-            isForProxy
+            among="holders"
             but={[props.state.you?.id]}
             chosen={holder}
             onChoose={choose}
@@ -245,7 +245,7 @@ function NominationForm({ item, ...props }: FormProps & { item: Item }): JSX.Ele
       label={nominee ? t('names.send', { name: nominee.name }) : t('pick.title')}
       command={nominee && { type: 'nominate', item: item.id, user: nominee.id }}
     >
-      <PersonPicker state={props.state} but={named} chosen={nominee} onChoose={choose} />
+      <PersonPicker state={props.state} among="nominees" but={named} chosen={nominee} onChoose={choose} />
     </Frame>
   )
 }

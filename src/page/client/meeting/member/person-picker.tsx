@@ -10,8 +10,8 @@ import { s } from './sheet-texts.ts'
 export type Person = Readonly<{ id: number; name: string }>
 
 type PickerProps = {
-  /** A proxy need not be here. */
-  isForProxy?: boolean
+  /** Set if they need not be here. */
+  among?: 'holders' | 'nominees'
   state: State
   /** The ids that cannot be chosen. */
   but: readonly (number | null | undefined)[]
@@ -25,7 +25,7 @@ const maxShown = 6
 /** Chooses one of those who are here. In a crowd the page knows only some of them, and asks the server. */
 export function PersonPicker({
   state: { people, present, here, members },
-  isForProxy = false,
+  among,
   but,
   chosen,
   onChoose,
@@ -34,16 +34,12 @@ export function PersonPicker({
   const [search, write] = useState('')
   useSearch(
     search.trim(),
-    isForProxy
-      ? (name) => client.askMembers(name, 'holders')
-      : here > 0
-        ? (name) => client.askPresent(name)
-        : null,
+    among ? (name) => client.askMembers(name, among) : here > 0 ? (name) => client.askPresent(name) : null,
   )
   const all = useMemo(() => {
     const { compare } = new Intl.Collator(t.language)
     const known = new Map<number, Person>([
-      ...(isForProxy ? members.people : (present?.people ?? []).map((one) => [one.id, one] as const)),
+      ...(among ? members.people : (present?.people ?? []).map((one) => [one.id, one] as const)),
       ...people,
     ])
     return [...known.values()].sort((a, b) => compare(a.name, b.name) || a.id - b.id)
@@ -55,7 +51,7 @@ export function PersonPicker({
     found.some((one) => one.name === name && one.id !== id)
   return (
     <>
-      {(isForProxy || all.length > maxShown || here > 0 || search !== '') && (
+      {(among || all.length > maxShown || here > 0 || search !== '') && (
         <input
           type="search"
           aria-label={s('pick.search')}
@@ -81,10 +77,8 @@ export function PersonPicker({
         ))}
       </fieldset>
       <p class="hint" role="status">
-        {found.length === 0 &&
-          s(!isForProxy ? 'pick.nobody' : wanted.length < 2 ? 'pick.type' : 'pick.unknown')}
-        {found.length > maxShown &&
-          s(isForProxy ? 'pick.further' : 'pick.more', { n: found.length - maxShown })}
+        {found.length === 0 && s(!among ? 'pick.nobody' : wanted.length < 2 ? 'pick.type' : 'pick.unknown')}
+        {found.length > maxShown && s(among ? 'pick.further' : 'pick.more', { n: found.length - maxShown })}
       </p>
     </>
   )

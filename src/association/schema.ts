@@ -279,7 +279,7 @@ export const associationSchema: DoorSchema = {
     where y.meeting_id = a.meeting_id and a.added_at > y.roll_fixed_at`,
     73: `${mailLimits}; ${wholeNotice}; ${votesAsUses}`,
     78: groupTables,
-    85: `
+    83: `
   -- The meetings whose minutes every member may read.
   create table plenum.shared_minutes (meeting_id bigint primary key);
   -- Stands in for a key in the address of such minutes, for a member who was not invited.
@@ -288,11 +288,11 @@ export const associationSchema: DoorSchema = {
     meeting_id bigint not null references plenum.shared_minutes on delete cascade,
     expires_at timestamptz not null
   )`,
-    86: organisersMail,
-    87: `
+    84: organisersMail,
+    85: `
   -- Such a pass also opens the desk until the opening, as this row of membership_member, which has the organiser's name.
   alter table plenum.reading_pass add member_id integer, add unique (meeting_id, member_id)`,
-    89: `
+    87: `
   -- The organiser's first page compares the last of each.
   create index minutes_made on plenum.minutes (made_at);
   create index link_log_backup on plenum.link_log (done_at) where action = 'backup'`,

@@ -212,12 +212,12 @@ const migrations: Migrations = {
     from plenum.assembly y left join plenum.long_vote l on l.meeting_id = y.meeting_id where y.meeting_id = meeting
   $$`,
   79: commentTable,
-  81: resultColumns,
-  83: `
+  80: resultColumns,
+  81: `
   -- The vote whose undecided seats this one fills. That vote may have been erased.
   alter table plenum.long_vote add column run_off_of bigint`,
-  84: decisionTable,
-  88: `
+  82: decisionTable,
+  86: `
   -- What the organiser made it as. The next vote of that kind begins with its terms.
   alter table plenum.long_vote add column made_as text check (made_as in ('board', 'members', 'election'))`,
 }

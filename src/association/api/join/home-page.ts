@@ -12,7 +12,7 @@ import {
   postTextsIn,
 } from '../../invitations/notice.ts'
 import { type Entry, entryTime } from '../../invitations/own-links.ts'
-import { advanceOffer, mayGiveProxy, mayMove } from '../../invitations/passages.ts'
+import { advanceOffer, deadlineOf, mayGiveProxy, mayMove } from '../../invitations/passages.ts'
 import { heading, type Page } from './join-pages.ts'
 
 export const homePageSize = 10
@@ -41,8 +41,8 @@ function cardOf(card: Card, link: Link, t: InvitationTexts): Markup {
     markup`<button name="meeting" value="${meeting}" formaction="${link({ to })}#${to === 'proxy' || to === 'motion' ? to : 'invited'}" class="${look}">${label}</button>`
   const ways = before && [
     button('agenda', d('agenda')),
-    mayMove(before.notice, before.holder) ? button('motion', d('motion')) : null,
-    mayGiveProxy(before.notice, before.holder) ? button('proxy', d('proxy')) : null,
+    mayMove(before.notice, before.holder) ? button('motion', t('join.motion')) : null,
+    mayGiveProxy(before.notice, before.holder) ? button('proxy', t('join.proxy')) : null,
     advanceOffer(before.notice, before.holder, t)
       ? button('vote', formTextsIn(t.language)('join.vote'))
       : null,
@@ -54,6 +54,7 @@ function cardOf(card: Card, link: Link, t: InvitationTexts): Markup {
     nominationsUntil ? p('nominations', { when: lastMomentText(card, t, nominationsUntil) }) : '',
     entryTime(card, t),
     place && t('notice.place', { place }),
+    ...(before ? deadlineOf(before.notice, before.holder, t) : []),
   ].flatMap((line) => (line === '' ? [] : [markup`<p class="hint">${line}</p>`]))
   return markup`<form method="post" class="card"><div><h3 dir="auto">${title}</h3>${facts}
 ${card.hasVoted ? markup`<p>✓ ${p('list.voted')}</p>` : null}</div>${ways ?? null}${enter}</form>\n`

@@ -105,7 +105,7 @@ export function linkPage(
 ${isOver ? markup`<button class="main" formaction="?to=minutes">${p('join.minutes')}</button><button>${enter}</button>` : markup`<button class="main">${enter}</button>`}
 <p class="soft">${over || t('join.keep')}</p></form>${holder ? advanceWays(notice, holder, t) : null}
 <p>${usedAt ? t('join.used', { when: whenText(notice, t, usedAt) }) : t('join.unused')}</p>${holder ? actsAhead(notice, holder, t) : null}
-${vote ? null : markup`<p><a href="../..${guidePath(notice)}">${t('notice.guide')}</a></p>`}
+${vote || isOver ? null : markup`<p><a href="../..${guidePath(notice)}">${t('notice.guide')}</a></p>`}
 ${facts}
 ${items.length === 0 ? null : markup`<div id="agenda"><h2>${agendaHeading(notice, t)}</h2><ul>${items}</ul></div>`}
 ${papers.length === 0 ? null : markup`<div><h2>${t('notice.papers')}</h2><ul>${papers}</ul></div>`}

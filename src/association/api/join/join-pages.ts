@@ -109,7 +109,7 @@ ${vote || isOver ? null : markup`<p><a href="../..${guidePath(notice)}">${t('not
 ${facts}
 ${items.length === 0 ? null : markup`<div id="agenda"><h2>${agendaHeading(notice, t)}</h2><ul>${items}</ul></div>`}
 ${papers.length === 0 ? null : markup`<div><h2>${t('notice.papers')}</h2><ul>${papers}</ul></div>`}
-<p><a href="${key}/list">${p('list.title')}</a></p>`
+<form action="${key}/list"><button class="link">${p('list.title')}</button></form>`
   return { title: notice.title, body }
 }
 

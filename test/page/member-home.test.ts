@@ -99,7 +99,10 @@ suite('the association’s memory', { skip: noChromium }, async () => {
     await lookAt(page, 'decisions')
     await page.getByRole('searchbox').fill('fee')
     await page.getByText('Sell the projector').waitFor({ state: 'detached' })
-    const [file] = await Promise.all([page.waitForEvent('download'), press(page.getByRole('link', { name: 'Download as CSV' }))])
+    const [file] = await Promise.all([
+      page.waitForEvent('download'),
+      press(page.getByRole('link', { name: 'Download as CSV' })),
+    ])
     assert.equal(file.suggestedFilename(), 'decisions.csv')
     await press(button(page, 'Share with all members'))
     await press(button(page.locator('dialog'), 'Share with all members'))

@@ -16,7 +16,7 @@ import type {
 } from '../assembly/data.ts'
 import type { DeskElection, KeyPlan, MemberElection } from './secret/data.ts'
 import type { MemberId } from '../model/member.ts'
-import { plain } from '../model/search-text.ts'
+import { plain } from '../../edge/text/search-text.ts'
 import type { Decimal } from '../voting/data.ts'
 import type { Passing } from '../../secretariat/seats.ts'
 

@@ -2,7 +2,7 @@
 import { nearest } from '../../edge/text/nearest.ts'
 import { printable } from '../../edge/text/printable.ts'
 import type { MemberId } from './member.ts'
-import { plain } from './search-text.ts'
+import { plain } from '../../edge/text/search-text.ts'
 
 /** A member of a meeting, by their id or by their name. */
 export type MemberName = MemberId | string

@@ -1,7 +1,7 @@
 import type { ISql } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Absent, Present } from '../commands/protocol.ts'
-import { plain } from '../model/search-text.ts'
+import { plain } from '../../edge/text/search-text.ts'
 
 /** Maximum number of names per answer. */
 const max = 100

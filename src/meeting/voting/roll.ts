@@ -1,7 +1,7 @@
 import type { Enrolled, Roll } from '../model/assembly.ts'
 import { type Decimal, inShares, millionths, oneShare } from '../../counting/shares.ts'
 import type { MemberId } from '../model/member.ts'
-import { plain } from '../model/search-text.ts'
+import { plain } from '../../edge/text/search-text.ts'
 
 /** A `Roll` as plain data: member, name, whether they are struck off, their weight, by default 1, and `isVoteless`. */
 export type PackedRoll = [

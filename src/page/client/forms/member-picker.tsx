@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks'
-import { plain } from '../../../meeting/model/search-text.ts'
+import { plain } from '../../../edge/text/search-text.ts'
 import { everyone, labelsOf, type Roster } from '../live/assembly/names.ts'
 import { useSearch, useTools } from '../live/hooks.ts'
 import './prepare.css'

@@ -5,7 +5,7 @@ import { memo } from '../kit/memo.ts'
 import { colorClass } from '../kit/talk/log-view.tsx'
 import { useFocusAfter, useSearch, useTools } from '../live/hooks.ts'
 import type { Person, Present } from '../live/protocol.ts'
-import { plain } from '../../../meeting/model/search-text.ts'
+import { plain } from '../../../edge/text/search-text.ts'
 import { t } from '../live/texts.ts'
 import { nameOf } from '../live/words.ts'
 

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import type { Person } from '../../../association/data.ts'
-import { plain } from '../../../meeting/model/search-text.ts'
+import { plain } from '../../../edge/text/search-text.ts'
 import { t } from './texts.ts'
 
 type Props = {

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
-import { plain } from '../../../../meeting/model/search-text.ts'
+import { plain } from '../../../../edge/text/search-text.ts'
 import { useSearch, useTools } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
 import { t } from '../../proceedings/texts.ts'

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { plain } from '../../../../meeting/model/search-text.ts'
+import { plain } from '../../../../edge/text/search-text.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
 import { Cross } from '../../kit/icons.tsx'
 import type { Mandate } from '../../live/assembly/protocol.ts'

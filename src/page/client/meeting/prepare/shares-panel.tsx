@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { inShares, millionths, typedWeight } from '../../../../counting/shares.ts'
-import { plain } from '../../../../meeting/model/search-text.ts'
+import { plain } from '../../../../edge/text/search-text.ts'
 import type { Found } from '../../live/assembly/protocol.ts'
 import { useTools } from '../../live/hooks.ts'
 import { TextField } from '../../forms/rules/fields.tsx'

@@ -1,1 +1,0 @@
-export { plain } from '../../edge/text/search-text.ts'

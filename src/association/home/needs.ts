@@ -2,6 +2,7 @@
 import type { ISql } from 'postgres'
 import { readRestored } from '../../db/backup/restored.ts'
 import type { Node } from '../../hub/door.ts'
+import { typesWhere } from '../../secretariat/incident-kinds.ts'
 import { readHolds, readIncidents } from '../../secretariat/incidents.ts'
 import { readWaitingMotions } from '../../secretariat/motions.ts'
 import { readLateTellers } from '../../secretariat/secret-votes.ts'
@@ -90,9 +91,16 @@ async function ofVote(sql: ISql, { id, phase, hasLateTellers }: MeetingSummary):
 export async function findNeeds(deps: Deps, organiser: number | null): Promise<Need[]> {
   const { sql } = deps
   const found = [...(await ofServer(deps)), ...(await ofMail(sql, organiser))]
-  for (const one of await listUnfinished(sql)) {
+  const unfinished = await listUnfinished(sql)
+  // A vote to which nothing has happened costs no query of its own.
+  const types = [...typesWhere(({ holds }) => holds !== undefined), 'unopened', 'collecting', 'counted']
+  const eventful = await sql<{ id: number }[]>`
+    select distinct meeting_id::int id from plenum.long_incident
+    where meeting_id = any(${unfinished.map(({ id }) => id)}::bigint[]) and incident ->> 'type' = any(${types}::text[])`
+  for (const one of unfinished) {
     const { id: meeting, title, phase, chairs, state } = one
-    const need = phase && (await ofVote(sql, one))
+    const mayNeed = one.hasLateTellers || phase === 'interrupted' || eventful.some(({ id }) => id === meeting)
+    const need = phase && mayNeed && (await ofVote(sql, one))
     if (need) found.push({ ...need, meeting, values: { title, ...need.values } })
     if (chairs.length === 0 && (state === 'pending' || !phase))
       found.push({ kind: 'noChair', meeting, values: { title } })

@@ -1,7 +1,10 @@
+import { isUnavailable } from '../../db/failure.ts'
+import { stackOf } from '../../edge/log/log.ts'
 import type { Node } from '../../hub/door.ts'
 import { mailOrganisers } from '../../secretariat/memos.ts'
 import { catalogue } from '../../texts/catalogue.ts'
 import english from '../../texts/en/needs.json' with { type: 'json' }
+import type { Log } from '../events.ts'
 import { knownLanguage } from '../invitations/notice.ts'
 import { readSettings } from '../settings.ts'
 import { mailWarning } from './certificate-warning.ts'
@@ -12,9 +15,15 @@ const textsIn = catalogue('needs', english)
 
 /** Mails what is urgent, until the returned function is called. Every node asks, and the queue keeps each mail once. */
 export function watchNeeds(node: Node): () => void {
+  const log: Log = node.log
   let looking: Promise<unknown> | null = null
   // While the database is away nothing is sent, and the queue of invitations logs that.
-  const look = (): Promise<unknown> => Promise.allSettled([mailWarning(node), mailNeeds(node)])
+  const report = (error: unknown): void => {
+    if (!isUnavailable(error))
+      log({ level: 'error', event: 'unexpected', where: 'needs', error: stackOf(error) })
+  }
+  const look = (): Promise<unknown> =>
+    Promise.all([mailWarning(node).catch(report), mailNeeds(node).catch(report)])
   const timer = setInterval(() => void (looking ??= look().finally(() => (looking = null))), node.pollMs * 5)
   return () => clearInterval(timer)
 }

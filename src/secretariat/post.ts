@@ -91,7 +91,9 @@ function recipients(sql: ISql, meeting: number, whom: Recipients): Expression {
   if (whom === 'tellers')
     return sql`k.member_id in (select member_id from plenum.election_teller where meeting_id = ${meeting})`
   // PostgreSQL plans anew for each array, which costs more than storing a receipt.
-  return whom.length === 1 ? sql`k.member_id = ${whom[0] ?? 0}` : sql`k.member_id = any(${whom as number[]}::int[])`
+  return whom.length === 1
+    ? sql`k.member_id = ${whom[0] ?? 0}`
+    : sql`k.member_id = any(${whom as number[]}::int[])`
 }
 
 /** SQL for those whose invitation has yet to be written. It will have the newest end, so they need no mail about that. */

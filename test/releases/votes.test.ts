@@ -291,6 +291,7 @@ for (const name of releases)
             const reason = 'No casting vote or lot decided the tie, so the motion is not carried.'
             const reworded = saved.text
               .replace('A cast vote:', 'A vote once cast:')
+              .replaceAll(/^Chair(?=[:,])/gm, 'In charge of the vote')
               .replace('Least turnout:', 'Quorum:')
               .replace('All of it (JSON)', 'Full data (JSON)')
             assert.equal(served.text, reworded.replaceAll('3 for, 3 against.', `$& ${reason}`))

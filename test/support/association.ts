@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict'
+import { randomBytes } from 'node:crypto'
 import type { TestContext } from 'node:test'
 import type { Browser, Page } from 'playwright-core'
 import { freePort } from '../../demo/port.ts'
-import { firstOrganiser, linkOrganiser, organiserLink } from '../../src/association/organisers.ts'
+import { organiserLink } from '../../src/association/organisers.ts'
+import { hashOf } from '../../src/edge/tokens/secret.ts'
 import { addMembers, giveKeys, type NewMember } from '../../src/association/roll.ts'
 import { openPage, type Visit } from './browser.ts'
 import { runCommand } from './command.ts'
@@ -178,7 +180,10 @@ export async function openAssociation(
 ): Promise<Association> {
   const db = await createOwnDatabase()
   const origin = `http://127.0.0.1:${await freePort()}`
-  const link = organiserLink(origin, await linkOrganiser(db.sql, firstOrganiser))
+  // This names no newer table, so that a test can run against an earlier release's bundle.
+  const secret = randomBytes(32).toString('base64url')
+  await db.sql`update plenum.organiser set link_hash = ${hashOf(secret)}`
+  const link = organiserLink(origin, secret)
   const association = new Association(db, origin, link)
   association.env = env
   await association.start(flags)

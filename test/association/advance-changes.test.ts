@@ -230,8 +230,10 @@ test('a form counts for the version that it names, and never replaces an answer 
   )
   assert.deepEqual([await enter(cem, old), await enter(dora, present)], [undefined, undefined])
   assert.deepEqual(await noticesOf(vote, cem), ['advanceChanged wording'])
+  // The two answers that have lapsed make no quorum.
+  await vote.cast(eva, no)
   await give({ type: 'open' })
-  assert.deepEqual(await decide(meeting, { ...onRoof, advanceKnown: true }), [1, 1, 0])
+  assert.deepEqual(await decide(meeting, { ...onRoof, advanceKnown: true }), [1, 2, 0])
 })
 
 test('minutes verify with one check-in undone during the vote, and one that stays', async () => {

@@ -38,10 +38,7 @@ test('a vote whose server was down for all but 12 minutes is counted only with a
   assert.deepEqual(typesOf((await vote.as(bo, 'json')).json.notices), ['outage'])
   await vote.timeUp()
   await vote.reaches('interrupted')
-  assert.match(
-    (await e) - mailed('The vote needs a decision: Dark (Ada)'),
-    /server was down from.*count was held/s,
-  )
+  assert.match(await mailed('The vote needs a decision: Dark (Ada)'), /server was down from.*count was held/s)
   assert.equal((await vote.at(vote.officers, 'count', {})).json.code, 'needsReason')
   assert.equal((await vote.at(vote.officers, 'count', { reason: 'x'.repeat(501) })).status, 422)
   assert.equal((await vote.as(bo, 'count', { reason: 'I like it' })).json.code, 'notOfficer')
@@ -123,7 +120,7 @@ test('a late opening is an incident, and after a tenth of the period the vote wa
   await overdue(much, 34)
   await Promise.all([little.reaches('open'), much.reaches('interrupted')])
   assert.match(await mailed('Notice about the vote: Little (Ada)'), /was to open on/)
-  assert.match((await e) - mailed('The vote needs a decision: Much (Ada)'), /was to open on/)
+  assert.match(await mailed('The vote needs a decision: Much (Ada)'), /was to open on/)
   assert.equal((await much.at(much.officers, 'count', { reason: 'why not' })).json.code, 'needsNewEnd')
   await much.desk('extension', { until: `${inHours(336)}:00Z` })
   await much.cast(bo, 0)

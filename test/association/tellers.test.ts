@@ -227,7 +227,7 @@ test('a changed question has to be signed again, a late teller is chased, and th
   const { plan, secret } = await vote.desk()
   assert.deepEqual([secret.stage, (await vote.desk('plan', plan)).secret.stage], ['ready', 'ready'])
   await vote.desk('plan', { ...plan, questions: [motion('Buy two boats?')] })
-  assert.deepEqual(readersOf(await arrived(), new RegExp(`${secret.setupCode} no longer`)), [
+  assert.deepEqual(readersOf(await arrived(), new RegExp(`${secret.setupCode} is no longer`)), [
     'Ada',
     'Ben',
     'Cem',

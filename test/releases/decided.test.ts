@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { readFile } from 'node:fs/promises'
 import { test } from 'node:test'
 import { canonical } from '../../src/meeting/minutes/hashes.ts'
-import { SeededAssembly } from '../support/seeded-assembly.ts'
+import { releasedMethods, SeededAssembly } from '../support/seeded-assembly.ts'
 
 // `decided.json` has a digest for each seed from 1, made with the source of release 0.2.0. If one differs, compare that
 // assembly's `log` with the one in a checkout of the release.
@@ -11,7 +11,7 @@ test('seeded assemblies are answered, stored and told as by the release', async 
   const digests: string[] = JSON.parse(await readFile(new URL('decided.json', import.meta.url), 'utf8'))
   assert.equal(digests.length, 300)
   for (const [n, digest] of digests.entries()) {
-    const { log } = new SeededAssembly(n + 1).play().meeting
+    const { log } = new SeededAssembly(n + 1, false, releasedMethods).play().meeting
     assert.equal(
       createHash('sha256').update(canonical(log)).digest('hex').slice(0, 16),
       digest,

@@ -73,8 +73,8 @@ test(
     await assertAtTop(
       member,
       'announcing-seats',
-      member.getByText('Elected: Quin and Rae'),
-      member.getByText('Pia declined. Rae takes the seat.'),
+      member.locator('.seats').getByText('Quin'),
+      member.locator('.seats li', { hasText: 'Rae' }).getByText('In place of Pia, who declined'),
     )
     await page.reload()
     await scrollAndPress(button(page, 'Reinstate Pia'))

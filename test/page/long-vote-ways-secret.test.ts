@@ -106,7 +106,7 @@ suite('the organiser’s pages of a secret vote without a meeting', { skip }, as
     await people.step(ben)
     await vote.reaches('over')
     await refresh(page)
-    await page.getByText('Elected: Gus').waitFor()
+    await page.locator('.seats').getByText('Gus').waitFor()
     await see(page, 'secret-4-over')
     const [download] = await Promise.all([
       page.waitForEvent('download'),

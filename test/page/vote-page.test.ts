@@ -127,7 +127,7 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     await lookAgain(phone)
     const minutes = phone.getByRole('link', { name: 'Read the minutes' })
     await assertAtTop(phone, 'result', phone.getByText('was not sent'), phone.getByText('Carried'), minutes)
-    await questionOn(phone, 'Treasurer').getByText('Elected: Eva Lund').waitFor()
+    await questionOn(phone, 'Treasurer').locator('.seats').getByText('Eva Lund').waitFor()
     await assertAccessible(phone, 'the result')
     const blt = await phone.getByRole('link', { name: 'Save the ballots' }).getAttribute('href')
     assert.equal((await club.request('GET', blt ?? '', {})).status, 200)
@@ -368,6 +368,6 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
       '0',
       '0',
     ])
-    await questionOn(phone, 'Treasurer').getByText('Elected: Eva Lund').waitFor()
+    await questionOn(phone, 'Treasurer').locator('.seats').getByText('Eva Lund').waitFor()
   })
 })

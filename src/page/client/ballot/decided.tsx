@@ -22,9 +22,12 @@ export function Decided({ result, isFinal, children }: DecidedProps): JSX.Elemen
   const reasons = reasonsOf(result, isFinal).join(' ')
   return (
     <div class="decided">
-      <p class={`huge${isWon ? '' : ' no'}${word.length > shortVerdict ? ' long' : ''}`} dir="auto">
-        {word}
-      </p>
+      {/* The winners of a long vote are in the rows of `Seats`. */}
+      {!(isFinal && counted && isWon) && (
+        <p class={`huge${isWon ? '' : ' no'}${word.length > shortVerdict ? ' long' : ''}`} dir="auto">
+          {word}
+        </p>
+      )}
       <Thresholds outcome={outcome} />
       {tally && !counted && !outcome?.assent && (
         <AnswerTallies terms={result} tally={tally} outcome={outcome} />

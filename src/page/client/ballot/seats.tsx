@@ -6,25 +6,47 @@ import { reasonTexts, t } from './texts.ts'
 
 type Props = { answers: readonly string[]; result: WrittenResult; children: ComponentChildren }
 
-/** If winners were passed over, this shows who holds the seats now, and folds the count (`children`). */
-export function Seats({ answers, result: { outcome, passings }, children }: Props): JSX.Element {
-  if (!passings) return <>{children}</>
+/** Who holds the seats, a row each. If winners were passed over, the count (`children`) is folded. */
+export function Seats({ answers, result: { outcome, passings = [] }, children }: Props): JSX.Element {
   const names = holdersOf(answers, outcome, passings)
+  if (names.length + passings.length === 0) return <>{children}</>
+  // A row can say that one person took a winner's seat. Ties, lots and empty seats need sentences.
+  const plain = passings.filter(
+    ({ name, successors, tied, lots }, n) =>
+      holdersOf(answers, outcome, passings.slice(0, n)).includes(name) &&
+      successors.length === 1 &&
+      tied.length + lots.length === 0 &&
+      successors.every((one) => names.includes(one)),
+  )
+  const reasons = passings.filter((one) => !plain.includes(one)).flatMap(passingReasons)
   return (
     <div class="decided">
-      <p class="huge long" dir="auto">
-        {names.length > 0 ? t('verdict.elected', { names: t.list(names) }) : t('verdict.nobody')}
-      </p>
-      <p dir="auto">
-        {passings
-          .flatMap(passingReasons)
-          .map((one) => reasonText(one, reasonTexts))
-          .join(' ')}
-      </p>
-      <details>
-        <summary>{t('seats.count')}</summary>
-        {children}
-      </details>
+      <ul class="seats">
+        {names.length === 0 && <li>{t('verdict.nobody')}</li>}
+        {names.map((holder) => {
+          const former = plain.find(({ successors }) => successors.includes(holder))
+          return (
+            <li key={holder}>
+              <div dir="auto">
+                {holder}
+                {former && (
+                  <p class="hint">{t('seats.inPlace', { name: former.name, cause: former.cause })}</p>
+                )}
+              </div>
+              <b>{t('seats.elected')}</b>
+            </li>
+          )
+        })}
+      </ul>
+      {reasons.length > 0 && <p dir="auto">{reasons.map((one) => reasonText(one, reasonTexts)).join(' ')}</p>}
+      {passings.length === 0 ? (
+        children
+      ) : (
+        <details>
+          <summary>{t('seats.count')}</summary>
+          {children}
+        </details>
+      )}
     </div>
   )
 }

@@ -30,7 +30,7 @@ export const layers = {
     ['roll.ts'],
     ['decisions.ts', 'link-log.ts', 'own-command.ts'],
     ['fields.ts', 'organisers.ts', 'settings.ts'],
-    ['list', 'keys.ts', 'roll-lock.ts', 'search.ts'],
+    ['list', 'search.ts'],
     ['data.ts', 'events.ts', 'flags.ts', 'refusal.ts'],
   ],
   'edge/': [

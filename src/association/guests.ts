@@ -1,7 +1,7 @@
 import type { ISql } from 'postgres'
 import { newKey } from '../secretariat/site-tables.ts'
 import { eraseFromComing } from './erase.ts'
-import { type Actor, logLinks } from './link-log.ts'
+import { type Actor, logLinks } from '../secretariat/keys/log.ts'
 import { lockMeeting, open, pending } from './meetings.ts'
 import type { Organiser } from './organisers.ts'
 import { Refusal } from './refusal.ts'

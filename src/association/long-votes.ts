@@ -3,7 +3,7 @@
 import type { ISql } from 'postgres'
 import { maxVoteDays } from '../secretariat/limits.ts'
 import { setEnd } from '../secretariat/long-votes.ts'
-import type { Actor } from './link-log.ts'
+import type { Actor } from '../secretariat/keys/log.ts'
 import { Refusal } from './refusal.ts'
 import { giveKeys, lockRoll } from './roll.ts'
 

@@ -1,9 +1,9 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { settleKeys } from './keys.ts'
-import { type Actor, logMembers } from './link-log.ts'
+import { settleMeeting } from '../secretariat/keys/settle.ts'
+import type { Actor } from '../secretariat/keys/log.ts'
 import type { SomeParticulars } from './list/types.ts'
-import { lockRoll } from './roll-lock.ts'
-import { followGroups, groupUses } from '../secretariat/groups.ts'
+import { lockRoll } from '../secretariat/keys/roll-lock.ts'
+import { groupUses } from '../secretariat/groups.ts'
 import { Refusal } from './refusal.ts'
 
 export { lockRoll }
@@ -52,21 +52,9 @@ export const isMemberOn = (sql: ISql, day: PendingQuery<Row[]>): PendingQuery<Ro
 /** The meeting door counts a member who is paid up on the day of the meeting. */
 const paidUntil = (sql: ISql) => sql`case when entitled then coalesce(left_on, date '9999-12-31') end`
 
-/** Gives a meeting that is for a group the group's present name and members. */
-async function followBody(tx: ISql, meeting: number): Promise<void> {
-  const [group] = await tx<{ id: number }[]>`
-    update plenum.meeting_group set name = g.name from plenum.member_group g where meeting_id = ${meeting} and g.id = group_id returning g.id`
-  if (!group) return
-  await tx`
-    with wanted as (select member_id from plenum.group_member where group_id = ${group.id}),
-      chosen as (select member_id from membership_meeting_members where meeting_id = ${meeting}),
-      gone as (delete from membership_meeting_members where meeting_id = ${meeting} and member_id = any(array(table chosen except table wanted)))
-    insert into membership_meeting_members (meeting_id, member_id) select ${meeting}, member_id from (table wanted except table chosen) come`
-}
-
 /**
  * Brings the site's tables in line with `plenum.member`: who is entitled, and who has a key to each meeting that is not
- * finished (`settleKeys`). Call it in every transaction that changes members or meetings.
+ * finished (`settleMeeting`). Call it in every transaction that changes members or meetings.
  */
 export async function giveKeys(tx: ISql, organiser: Actor = null): Promise<void> {
   await lockRoll(tx)
@@ -81,14 +69,10 @@ export async function giveKeys(tx: ISql, organiser: Actor = null): Promise<void>
     select id, state from membership_meeting where state < 2 order by id`
   for (const { id: meeting, state } of meetings) {
     const follows = following.some(({ id }) => id === meeting)
-    if (follows) await followBody(tx, meeting)
-    const changes = await settleKeys(tx, meeting, state > 0)
-    const title = follows ? await followGroups(tx, meeting) : null
+    const title = await settleMeeting(tx, meeting, { isOpen: state > 0, follows, organiser })
     if (title !== null)
       throw new Refusal(409, 'groupTooLarge', `a group would be too large for the question "${title}"`, {
         title,
       })
-    for (const action of ['suspended', 'replaced', 'added'] as const)
-      await logMembers(tx, { action, meeting, organiser }, changes[action])
   }
 }

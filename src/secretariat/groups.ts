@@ -16,6 +16,15 @@ export const readGroupsIn = (sql: ISql, meeting: number): Promise<Group[]> => sq
 export const bodyOf = (sql: ISql, meeting: PendingQuery<Row[]>): PendingQuery<Row[]> =>
   sql`(select name from plenum.meeting_group where meeting_id = ${meeting})`
 
+/** SQL for whether a live meeting is for a group that lacks this member. Such a chair is no part of its quorum's base. */
+export const isOutsideBody = (
+  sql: ISql,
+  meeting: number,
+  member: PendingQuery<Row[]>,
+): PendingQuery<Row[]> => sql`exists (
+  select from plenum.meeting_group g where meeting_id = ${meeting} and not exists (select from plenum.long_vote where meeting_id = ${meeting})
+    and group_id is not null and not exists (select from plenum.group_member where group_id = g.group_id and member_id = ${member}))`
+
 /** SQL for a table of which meeting names which group. `group_id` is text, as a meeting's drafts are not checked. */
 export const groupUses = (sql: ISql): PendingQuery<Row[]> => sql`(
   select meeting_id, group_id::text from plenum.meeting_group

@@ -112,7 +112,10 @@ test('a meeting of a group gives no vote to its chair from outside, nor to a new
   const id = await club.schedule(ada, { group, zone: 'UTC', when: `${opening}T23:59` })
   const chair = await club.join(id, ada)
   const give = async (command: object): Promise<void> => assert.equal(await ask(chair, command), 'done')
-  await give({ type: 'rules', rules: { ...(await club.ok('GET', `/meetings/${id}/rules`)), memberDays: 28 } })
+  await give({
+    type: 'rules',
+    rules: { ...(await club.ok('GET', `/meetings/${id}/rules`)), memberDays: 28, quorumBase: 'members' },
+  })
   chair.send({ type: 'members', search: '' })
   assert.deepEqual((await toldOf(chair, 'members')).groups.at(-1), {
     id: seniors,
@@ -124,8 +127,32 @@ test('a meeting of a group gives no vote to its chair from outside, nor to a new
   await club.ok('PUT', `/groups/${seniors}`, { members: [cem] })
   await toldOf(chair, 'agenda', (agenda) => JSON.stringify(agenda).includes(`"members":[${cem}]`))
   await give({ type: 'open' })
-  const { entitled, voteless } = await toldOf(chair, 'assembly', ({ forecast }) => !forecast)
-  assert.deepEqual([entitled, voteless], [2, 2])
+  const { entitled, voteless, members } = await toldOf(chair, 'assembly', ({ forecast }) => !forecast)
+  assert.deepEqual([entitled, voteless, members], [2, 1, 3])
+})
+
+test('a meeting whose opening is taken back follows its groups again at once', async () => {
+  const group = await makeGroup('Coxes', [ben])
+  const id = await club.schedule(ada, { group })
+  const chair = await club.join(id, ada)
+  const give = async (command: object): Promise<void> => assert.equal(await ask(chair, command), 'done')
+  await give({
+    type: 'rules',
+    rules: { ...(await club.ok('GET', `/meetings/${id}/rules`)), quorumBase: 'members' },
+  })
+  const draft = { question: 'Caps?', class: { group, name: 'Coxes', members: [ben] } }
+  await give({ type: 'item', title: 'Caps', kind: 'motion', draft })
+  await give({ type: 'open' })
+  await club.ok('PUT', `/groups/${group}`, { members: [cem, dia] })
+  await give({ type: 'unopen' })
+  await give({ type: 'open' })
+  const keys = await club.keys(id)
+  assert.deepEqual([...keys.keys()], [ada, cem, dia])
+  await toldOf(chair, 'agenda', (agenda) => JSON.stringify(agenda).includes(`"members":[${cem},${dia}]`))
+  assert.equal(await ask(await club.join(id, ada), { type: 'finish' }), 'done')
+  const { json } = await club.request('GET', `/meeting/${id}/${keys.get(ada)}/minutes.json`, {})
+  assert.deepEqual([json.facts.opening.entitled, json.facts.opening.members], [2, 2])
+  assert.equal((await verifyBoth(json)).status, 0)
 })
 
 test('bad input is refused with its cause, and changes nothing', async () => {

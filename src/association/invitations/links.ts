@@ -1,7 +1,7 @@
 import type { ISql } from 'postgres'
 import { newKey } from '../../secretariat/site-tables.ts'
 import { row } from '../../edge/files/csv.ts'
-import { type Action, logLinks } from '../link-log.ts'
+import { type Action, logLinks } from '../../secretariat/keys/log.ts'
 import { Refusal } from '../refusal.ts'
 import { lockRoll } from '../roll.ts'
 import { newCode } from './codes.ts'

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import type { ISql, PendingQuery, Row } from 'postgres'
 import type { Touched } from '../data.ts'
-import type { Actor } from '../link-log.ts'
+import type { Actor } from '../../secretariat/keys/log.ts'
 import { addMembers, giveKeys, lockRoll } from '../roll.ts'
 import { contains } from '../search.ts'
 import { readSettings } from '../settings.ts'

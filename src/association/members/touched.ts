@@ -1,8 +1,8 @@
 import type { ISql } from 'postgres'
 import { printable } from '../../edge/text/printable.ts'
 import type { Touched } from '../data.ts'
-import { wentElsewhere } from '../keys.ts'
-import { type Actor, logMembers } from '../link-log.ts'
+import { wentElsewhere } from '../../secretariat/keys/settle.ts'
+import { type Actor, logMembers } from '../../secretariat/keys/log.ts'
 import { isInvited } from './match.ts'
 
 // What changing members does to the meetings that are not finished.

@@ -88,7 +88,7 @@ function unopen({ state, poll, result }: Meeting, assembly: Assembly, by: Attend
     {
       lines: [systemLine('unopened', { by: by.name })],
       state: { from: 'open', to: 'pending' },
-      assembly: { isUnopened: true },
+      assembly: { unopened: { by: by.name } },
     },
     { type: 'assembly', fact: { type: 'unopened' } },
     { type: 'stateChanged', state: 'pending' },

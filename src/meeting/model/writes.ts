@@ -47,7 +47,7 @@ export type AssemblyWrite = {
   /** What the meeting is being opened with, by `planOf`. The operator may just have changed it. */
   planned?: string
   /** The opening is taken back. */
-  isUnopened?: true
+  unopened?: { by: string }
   quorate?: boolean
   /** The attendance when the meeting was opened. */
   opening?: Census

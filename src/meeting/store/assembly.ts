@@ -43,7 +43,7 @@ export async function writeAssembly(
   if (planned !== undefined) await requirePlan(tx, meeting, planned)
   if (rules && !(await storeRules(tx, meeting, rules.rules, rules.by)))
     throw new Conflict('the roll was fixed elsewhere')
-  if (write.isUnopened) await forgetOpening(tx, meeting)
+  if (write.unopened) await forgetOpening(tx, meeting, write.unopened.by)
   if (write.weights) await storeWeights(tx, meeting, write.weights)
   if (quorate !== undefined)
     await requireOne(

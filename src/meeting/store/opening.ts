@@ -1,11 +1,12 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { followGroupsAgain } from '../../secretariat/keys/settle.ts'
 
 /** SQL for the id of the line after which a meeting's record may begin. An opening before it was taken back. */
 export const recordAfter = (sql: ISql, meeting: number): PendingQuery<Row[]> =>
   sql`coalesce((select record_after from plenum.assembly where meeting_id = ${meeting}), 0)`
 
 /** Removes what an opening has fixed. The lines stay in the log, like all from before an opening. */
-export async function forgetOpening(tx: ISql, meeting: number): Promise<void> {
+export async function forgetOpening(tx: ISql, meeting: number, by: string): Promise<void> {
   // This comes first: its lock keeps the sealer from adding a seal of the former record.
   await tx`
     update plenum.assembly set roll_fixed_at = null, quorate = null, opening = null,
@@ -16,4 +17,5 @@ export async function forgetOpening(tx: ISql, meeting: number): Promise<void> {
   await tx`delete from plenum.guest where meeting_id = ${meeting} and member_id > 0`
   await tx`update plenum.details set convened = null where meeting_id = ${meeting}`
   await tx`update plenum.attendance set attended_at = null where meeting_id = ${meeting}`
+  await followGroupsAgain(tx, meeting, by)
 }

@@ -1,12 +1,14 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { Conflict } from '../../../hub/room-rules.ts'
+import { isOutsideBody } from '../../../secretariat/groups.ts'
 import type { AssemblyWrite } from '../../model/writes.ts'
 
 /** SQL for who would be on the roll now, each with their weight. On a site's database plenum.member is empty. */
 export const entitledWithWeights = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
   select e.member_id, e.name, e.is_voteless, coalesce(w.weight, l.weight, 1) weight from plenum.invited(${meeting}::bigint) e
     left join plenum.weight w on w.meeting_id = ${meeting} and w.member_id = e.member_id
-    left join plenum.member l on l.member_id = e.member_id`
+    left join plenum.member l on l.member_id = e.member_id
+  where not (e.is_voteless and ${isOutsideBody(sql, meeting, sql`e.member_id`)})`
 
 export async function storeWeights(
   tx: ISql,

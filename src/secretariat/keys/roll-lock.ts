@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { lockSpace } from '../db/schema.ts'
+import { lockSpace } from '../../db/schema.ts'
 
 const rollLock = 40
 

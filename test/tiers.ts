@@ -210,6 +210,7 @@ export const secondTier = {
     'test/page/page-polls',
     'test/page/paper-answer-page',
     'test/page/paper-evening',
+    'test/page/pgeu-election',
     'test/page/plain-http',
     'test/page/prepare-page',
     'test/page/presence-actions',

@@ -5,7 +5,7 @@ import { freePort } from '../../demo/port.ts'
 import { houseRules } from '../support/assembly.ts'
 import { Association, openAssociation } from '../support/association.ts'
 import { isLong } from '../support/long-form.ts'
-import { answersOf, inHours, type LongVote, makeLongVote } from '../support/long-vote.ts'
+import { answersOf, inHours, LongVote, makeLongVote } from '../support/long-vote.ts'
 import { Random, seed } from '../support/random.ts'
 import { until } from '../support/until.ts'
 import { verifyBoth } from '../support/verifiers.ts'
@@ -51,6 +51,13 @@ function drawQuestion(random: Random, n: number, kind: string, members: number[]
         n === 3 ? random.pick(majorities.slice(0, 4)) : random.chance(0.7) ? random.pick(majorities) : null,
     }
   if (kind === 'choice') return { ...asked, kind, answers: ['Oslo', 'Rome', 'Bern'] }
+  if (kind === 'close')
+    return {
+      ...asked,
+      kind: 'election',
+      answers: names,
+      election: { method: 'approval', seats: 1 + random.below(2), by: 'heads' },
+    }
   const method = random.pick(kind === 'ranked' ? rankedMethods : ['single', 'limited', 'approval', 'each'])
   const by = random.pick(['heads', 'shares'])
   const election = { method, seats: method === 'single' ? 1 : 1 + random.below(2) }
@@ -110,8 +117,9 @@ class Model {
       names: place % 3 === 0 ? 'totals' : 'shown',
       ...(place % 2 === 0 && { holdDays: 3 }),
     }
-    const asked = endsWhenDecided ? [random.pick(kinds)] : kinds
+    const asked = endsWhenDecided ? [random.pick(kinds)] : [...kinds, 'close']
     this.questions = asked.map((kind, n) => drawQuestion(random, n + 1, kind, members))
+    if (place % 3 !== 1) for (const { election } of this.questions) if (election) election.openTie = true
     this.stored = this.questions.map(() => new Map())
   }
 
@@ -162,6 +170,8 @@ class Model {
       const lead = total(others.map((choice) => [1, -1, 0][choice]))
       if (isTried && n === 2 && before === undefined)
         return lead > 0 ? 1 : lead < 0 || others.length === 0 ? 0 : 2
+      // Three who stand as a team are tied for fewer seats.
+      if (isTried && n === kinds.length) return before ?? [1, 1, 1, random.below(2)]
       return !isTried
         ? null
         : before !== undefined && random.chance(0.6)
@@ -281,7 +291,10 @@ class Model {
     const sure = enough.filter(
       (n) => enough.filter((other) => votes[other] >= votes[n]).length <= election.seats,
     )
-    return { ...counted, sure }
+    const tied = enough.filter(
+      (n) => !sure.includes(n) && enough.filter((other) => votes[other] > votes[n]).length < election.seats,
+    )
+    return { ...counted, sure, tied }
   }
 
   checkQuestion(poll, n: number): void {
@@ -327,14 +340,20 @@ class Model {
       if (expected.majority.tie === 'lot') return assert.equal(outcome.carried, outcome.tiebreak.answer === 0)
       return assert.equal(outcome.carried, chairs === 0 ? true : chairs === 1 ? false : null)
     }
-    const { elected, drawn } = outcome.election
+    const { elected, drawn, runOff } = outcome.election
+    const { openTie, method } = question.election
+    if (openTie) assert.deepEqual([drawn, poll.superseded], [[], []])
+    if (openTie && !rankedMethods.includes(method) && expected.tied.length > 0) {
+      assert.deepEqual([outcome.tied, runOff.toSorted()], [true, expected.tied])
+      seen.add('open tie')
+    }
     if (!rankedMethods.includes(question.election.method))
       return assert.deepEqual(elected.filter((one) => !drawn.includes(one)).toSorted(), expected.sure)
     // The second verifier counts the ranks by itself, from these papers.
     const papers = poll.totals?.rankings.flatMap(({ ranks, papers }) => Array(papers).fill(ranks))
     const sorted = (all: unknown[]): string[] => all.map(String).sort()
     if (papers) assert.deepEqual(sorted(papers), sorted(cast.map(([, ranks]) => ranks)))
-    assert.equal(outcome.tied, false)
+    if (!openTie) assert.equal(outcome.tied, false)
     if (poll.superseded.length > 0) seen.add('lot in a ranked count')
   }
 
@@ -376,6 +395,31 @@ class Model {
       assert.ok(after.length <= this.questions[item - 1].election.seats)
       if (random.chance(0.3)) assert.deepEqual(await change('reinstate', 'reinstated'), before)
     }
+  }
+
+  /** A tie that was left open goes to the same voters again, with only the tied names and the free seats. */
+  async checkRunOff(node: Association): Promise<void> {
+    const question = this.questions[kinds.length]
+    if (!question?.election.openTie) return
+    const { status, json } = await node.call('POST', `/meetings/${this.vote.id}/runoff`, {})
+    if (this.isCalledOff) return assert.equal(json.error, 'noRunOff')
+    const { tied } = this.count(question, this.counted(kinds.length))
+    if (tied.length === 0) return
+    assert.equal(status, 200)
+    const next = new LongVote(node, json.id, (await node.ok('POST', `/meetings/${json.id}/pass`)).path)
+    const { questions } = await next.desk('release', {})
+    const { item, answers, election } = questions.at(-1)!
+    assert.deepEqual([answers, election.seats], [tied.map((n) => names[n]), question.election.seats])
+    const winners = [...tied.keys()].slice(-election.seats)
+    const choice = tied.map((_, n) => Number(winners.includes(n)))
+    const electors = this.electors(question)
+    for (const member of electors)
+      await this.send(node, await next.pathOf(member), 'answers', { answers: [{ item, choice }] })
+    await next.timeUp()
+    await next.reaches(this.terms.holdDays ? 'counted' : 'over')
+    const { outcome } = (await next.desk()).results!.at(-1)!
+    assert.deepEqual([outcome.electors, outcome.election.elected], [electors.length, winners])
+    this.seen.add('run-off')
   }
 
   async finish(node: Association): Promise<void> {
@@ -479,10 +523,11 @@ async function play(t, nodeCount: number): Promise<void> {
   await each((model: Model) => model.vote.timeUp())
   for (const model of models) await model.finish(model.random.pick(nodes))
   await each((model: Model) => model.check())
+  await each((model: Model) => model.checkRunOff(club))
   t.diagnostic([...seen].sort().join('; '))
   const expected = [
     ...['added', 'changed', 'extended', 'paper', 'voteFinal', 'votedOtherWay', 'barredFromQuestion', 'tie'],
-    ...['calledOff', 'overtaken', 'announced', 'passedOver'],
+    ...['calledOff', 'overtaken', 'announced', 'passedOver', 'open tie', 'run-off'],
     ...['shown', 'totals'].flatMap((names) =>
       ['motion', 'choice', 'election', 'ranked'].map((kind) => `${names}: ${kind}`),
     ),

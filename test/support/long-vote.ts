@@ -62,6 +62,25 @@ export class LongVote {
     assert.equal(status, 200, text)
   }
 
+  /** The first backer nominates a member or an outsider for the first item, and the others second. Fails on a refusal. */
+  async nominate(who: number | string, ...backers: number[]): Promise<void> {
+    const nominee = typeof who === 'string' ? { member: null, name: who } : { member: who }
+    for (const [n, backer] of backers.entries()) {
+      const { status, text } = await this.as(backer, 'nomination', {
+        item: 1,
+        act: n === 0 ? 'nominate' : 'second',
+        nominee,
+      })
+      assert.equal(status, 200, text)
+    }
+  }
+
+  /** A member stands for the first item, or accepts. Fails on a refusal. */
+  async stand(member: number, statement = ''): Promise<void> {
+    const { status, text } = await this.as(member, 'candidacy', { item: 1, stands: true, statement })
+    assert.equal(status, 200, text)
+  }
+
   async phase(): Promise<Phase> {
     const [{ phase }] = await this.club.db.sql<
       [{ phase: Phase }]

@@ -582,7 +582,7 @@ function borda(count) {
   const scoreOf = (n, order) => BigInt(order.includes(n) ? order.length - order.indexOf(n) : 0)
   const points = names.map((n) => total(papers.map(({ order, times }) => scoreOf(n, order) * times)))
   found.points = points.map((sum) => withPoint(sum, count.decimals))
-  found.order = [...standing].sort((a, b) => Number(points[b] - points[a]))
+  found.order = [...standing].sort((a, b) => Number(points[b] > points[a]) - Number(points[b] < points[a]))
   for (let open = Math.min(seats, standing.length); open > 0 && papers.length > 0; open--) {
     const left = standing.filter((n) => !found.elected.includes(n))
     const best = having(most, left, points)

@@ -6,6 +6,7 @@ import { lockMeeting, open, pending } from './meetings.ts'
 import type { Organiser } from './organisers.ts'
 import { Refusal } from './refusal.ts'
 import { lockRoll, noCountry } from './roll.ts'
+import { deskPrefix } from '../secretariat/passes.ts'
 import { deskIdOf } from '../secretariat/organiser-id.ts'
 import { hashOf } from '../edge/tokens/secret.ts'
 import { requireShowable } from './invitations/mails-only.ts'
@@ -77,7 +78,7 @@ export async function giveDeskPass(
       'notPlanned',
       'an organiser has the desk only for a meeting that has not been opened',
     )
-  const [person, pass] = [deskIdOf(id), newKey()]
+  const [person, pass] = [deskIdOf(id), deskPrefix + newKey().slice(deskPrefix.length)]
   await tx`insert into auth_user (id, username) values (${person}, ${String(person)}) on conflict do nothing`
   await tx`
     insert into membership_member (user_id, fullname, country_id) values (${person}, ${name}, ${noCountry})

@@ -15,6 +15,9 @@ export async function findPass(sql: ISql, meeting: number, secret: string): Prom
   return pass
 }
 
+/** A pass to a desk begins with this, so that other unknown keys cost no second query. */
+export const deskPrefix = 'desk-'
+
 /** SQL for a table of the passes that open a desk now. `key` is the hash of the secret. */
 export const deskPasses = (sql: ISql): PendingQuery<Row[]> => sql`(
   select p.meeting_id meeting, p.member_id member, p.hash as key, o.name

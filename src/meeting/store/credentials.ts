@@ -5,7 +5,7 @@ import type { Credential } from '../commands/attendance.ts'
 import type { MemberId } from '../model/member.ts'
 import { codeOf, stateOf } from './states.ts'
 import { isOrganiser } from '../../secretariat/organiser-id.ts'
-import { deskPasses } from '../../secretariat/passes.ts'
+import { deskPasses, deskPrefix } from '../../secretariat/passes.ts'
 import { hashOf } from '../../edge/tokens/secret.ts'
 
 /** The digit that determines a member's color everywhere: the last digit of their key row's id. */
@@ -136,7 +136,9 @@ export async function findVisitors(
   requests: readonly { meeting: number; key: string; client: { booth: string | undefined } }[],
 ): Promise<(Credential | null)[]> {
   const found = await findCredentials(sql, requests)
-  const hashes = requests.map(({ key, client }, n) => client.booth ?? (found[n] ? null : hashOf(key)))
+  const hashes = requests.map(
+    ({ key, client }) => client.booth ?? (key.startsWith(deskPrefix) ? hashOf(key) : null),
+  )
   const wanted = hashes.filter((hash) => hash !== null)
   if (wanted.length === 0) return found
   const others = await sql<{ meeting: number; id: number; key: string; name: string; state: number }[]>`

@@ -12,7 +12,7 @@ import { lockMeeting, open } from './meetings.ts'
 import { Refusal } from './refusal.ts'
 import { isMemberOn, lockRoll } from './roll.ts'
 import { isOwn, today } from './settings.ts'
-import { losingAdvance } from '../secretariat/advance-guard.ts'
+import { losingAdvance } from '../secretariat/advance/guard.ts'
 
 /** What these say about a member is no part of a meeting's record, so it goes even if the meeting was held. */
 export const personalTables = [

@@ -14,7 +14,7 @@ import { noGroup, Refusal } from './refusal.ts'
 import { giveKeys, lockRoll } from './roll.ts'
 import { requireZone } from './settings.ts'
 import { bodyOf } from '../secretariat/groups.ts'
-import { losingAdvance } from '../secretariat/advance-guard.ts'
+import { losingAdvance } from '../secretariat/advance/guard.ts'
 
 /** Whether this is a day of the calendar, and a time of the clock. */
 export const isWallTime = (text: string): boolean =>

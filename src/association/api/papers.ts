@@ -1,7 +1,7 @@
 import type { Context } from 'hono'
 import type { ISql } from 'postgres'
 import * as v from 'valibot'
-import { hasAdvanceVotes } from '../../secretariat/advance-guard.ts'
+import { hasAdvanceVotes } from '../../secretariat/advance/guard.ts'
 import { recordIncident } from '../../secretariat/incidents.ts'
 import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
 import { listPapers, storePaper } from '../../secretariat/papers.ts'

@@ -8,7 +8,7 @@ import { questionsTable } from './form-questions.ts'
 import { blank, paragraphs } from './letter.ts'
 import type { Holder } from './list.ts'
 import { earlyEndOf, type InvitationTexts, lastMomentText, type Notice, whenText } from './notice.ts'
-import { keepForm } from '../../secretariat/advance-forms.ts'
+import { keepForm } from '../../secretariat/advance/forms.ts'
 
 /** `advance` has the rules that a voter should know; it is null for a long vote. */
 export type Form = Readonly<{

@@ -24,8 +24,8 @@ import type { Rules } from '../assembly/rules.ts'
 import { findMeeting } from './operate.ts'
 import { readAssembly } from '../store/assembly.ts'
 import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
-import { guardAdvance } from '../../secretariat/advance-guard.ts'
-import { advanceFlag, askFirst } from '../../secretariat/advance-flag.ts'
+import { guardAdvance } from '../../secretariat/advance/guard.ts'
+import { advanceFlag, askFirst } from '../../secretariat/advance/flag.ts'
 
 type Asked = { meeting: number; file: string; replace: boolean; preview: boolean; isKnown: boolean }
 type Read = { invitation: Invitation; items: Imported[]; encoding: string }

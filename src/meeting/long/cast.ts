@@ -11,7 +11,7 @@ import { newAnswers } from './answers.ts'
 import { requireOpen, requireUncounted } from './phases.ts'
 import { dropReceipts } from '../../secretariat/post.ts'
 import { refuse } from '../model/rejections.ts'
-import { guardAdvance } from '../../secretariat/advance-guard.ts'
+import { guardAdvance } from '../../secretariat/advance/guard.ts'
 import { type Asked, isCurrent } from '../../secretariat/asked.ts'
 import { asPrinted } from './advance/forms.ts'
 

@@ -13,7 +13,7 @@ import { insertElectors, writeAssembly, writeQuestion, writeStays } from './asse
 import { setAllowRejoin } from './credentials.ts'
 import { writeParts } from './parts.ts'
 import { codeOf } from './states.ts'
-import { guardAdvance } from '../../secretariat/advance-guard.ts'
+import { guardAdvance } from '../../secretariat/advance/guard.ts'
 import { recordIncident } from '../../secretariat/incidents.ts'
 
 /** Writes all of `write` but its lines and idempotency keys, in a transaction that has begun with the fence. */

@@ -10,7 +10,7 @@ import type { Question } from '../questions.ts'
 import { instantOf, type Vote } from '../read.ts'
 import { isBefore } from '../phases.ts'
 import { codeOf } from '../../store/states.ts'
-import type { Printed } from '../../../secretariat/advance-forms.ts'
+import type { Printed } from '../../../secretariat/advance/forms.ts'
 import { withUsualMajority, wordingOf } from '../../../secretariat/asked.ts'
 
 /** A draft is checked only when it is put. One that would be refused then is not asked before either. */

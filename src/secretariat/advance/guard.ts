@@ -2,12 +2,12 @@
 // what is asked afterwards.
 
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { completeEarlier, readPresentForm } from './advance-forms.ts'
-import { type Asked, changeOf, type Wording, wordingOf } from './asked.ts'
-import type { Happening } from './incident-kinds.ts'
-import { recordIncident } from './incidents.ts'
-import { holdMeetingWrites } from './meeting-tables.ts'
-import type { SharedRules } from './rules.ts'
+import { completeEarlier, readPresentForm } from './forms.ts'
+import { type Asked, changeOf, type Wording, wordingOf } from '../asked.ts'
+import type { Happening } from '../incident-kinds.ts'
+import { recordIncident } from '../incidents.ts'
+import { holdMeetingWrites } from '../meeting-tables.ts'
+import type { SharedRules } from '../rules.ts'
 
 /** The act is rolled back. It concerns `votes` answers, of which `lapsing` would count for nothing. */
 export class AdvanceAffected extends Error {

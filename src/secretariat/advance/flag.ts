@@ -1,6 +1,6 @@
-import { onOff } from '../config/flag.ts'
-import type { Outcome } from '../hub/door.ts'
-import { AdvanceAffected } from './advance-guard.ts'
+import { onOff } from '../../config/flag.ts'
+import type { Outcome } from '../../hub/door.ts'
+import { AdvanceAffected } from './guard.ts'
 
 export const advanceFlag = { advanceknown: { ...onOff, help: 'go on although it concerns votes in advance' } }
 

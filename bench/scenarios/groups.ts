@@ -4,7 +4,7 @@ import { Meter } from '../assembly/meter.ts'
 import type { Scenario } from '../scenario.ts'
 import { sized } from '../size.ts'
 import type { Stage } from '../stage.ts'
-import { openClub } from './long-vote.ts'
+import { importMembers, openClub } from './long-vote.ts'
 
 /** Returns the seconds of CPU that each step takes, in the server and in PostgreSQL. */
 async function measure(stage: Stage, size: number): Promise<[step: string, cpu: number][]> {
@@ -17,11 +17,7 @@ async function measure(stage: Stage, size: number): Promise<[step: string, cpu: 
     joined: '2020-01-01',
     groups: `Full; Region ${row % 10}`,
   }))
-  const list = { members, answers: {}, keepsOthers: false }
-  await meter.measure('import', async () => {
-    const { stamp } = await club.ok('POST', '/members/import', list)
-    await club.ok('POST', '/members/import', { ...list, stamp })
-  })
+  await meter.measure('import', () => importMembers(club, members))
   const [, full] = await club.ok('GET', '/groups')
   const questions = [
     motion('Amend the articles?', { class: { group: full.id, name: full.name, members: [] } }),

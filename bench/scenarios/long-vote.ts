@@ -52,14 +52,25 @@ export async function openClub(stage: Stage): Promise<Association> {
   return club
 }
 
+export async function importMembers(club: Association, members: readonly object[]): Promise<void> {
+  const list = { members, answers: {}, keepsOthers: true }
+  const { stamp } = await club.ok('POST', '/members/import', list)
+  await club.ok('POST', '/members/import', { ...list, stamp })
+}
+
 type Opened = { vote: LongVote; members: number[] }
 
 /** Adds members to the club until it has `size`, and opens a vote of them all. */
 async function openVote(club: Association, members: number[], size: number): Promise<Opened> {
   const added = Array.from({ length: size - members.length }, (_, n) => ({
+    row: n,
     name: `Åsa Lindström ${members.length + n}`,
+    entitled: true,
   }))
-  const all = [...members, ...(await club.addMembers(added))]
+  // The server stores them, because another build may have other tables.
+  if (added.length > 0) await importMembers(club, added)
+  const rows = await club.db.sql<{ id: number }[]>`select user_id id from membership_member order by 1`
+  const all = rows.map(({ id }) => id)
   const vote = await makeLongVote(club, { chair: all[0] ?? 0, questions })
   vote.keys = await club.keys(vote.id)
   // Autovacuum would have done this in the days before.

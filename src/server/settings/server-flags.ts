@@ -193,7 +193,7 @@ export const serverFlags = {
     live: true,
     help: 'show status and metrics to requests that come through a proxy or a tunnel',
     meaning:
-      "On an association's own server, answer `/status`, `/__meetingstatus` and `/metrics` also to [forwarded requests](../operator/monitoring.md#who-may-read-them), and with `-domain` on `-listen`. They show members' names and addresses, so let the proxy ask for a password",
+      "On an association's own server, answer `/status`, `/__meetingstatus` and `/metrics` also to [forwarded requests](../operator/monitoring.md#who-may-read-them), and with `-domain` on `-listen`. The status pages show members' names and addresses, so let the proxy ask for a password",
   }),
   profilelisten: flag({
     ...optionalListener,

@@ -56,7 +56,7 @@ export const layers = {
     ['voting'],
     ['model'],
   ],
-  'meeting/documents/': [['decision-list.ts'], ['guide', 'minutes'], ['record']],
+  'meeting/documents/': [['decision-list.ts', 'word'], ['guide', 'minutes'], ['record']],
   'meeting/parts/': [
     ['booth', 'floor', 'link-log'],
     ['agenda', 'hall'],

@@ -84,7 +84,7 @@ export function extractForms(shelf: Shelf, signer: Signer | null, publicUrl: str
       extractPage(head, extractOf(minutes, excerpt, t).blocks, { words, brand, query }),
     ),
     form('minutes.extract.docx', 'extract.docx', docxType, async ({ head, minutes, excerpt }, { t }) => {
-      const { docxOf } = await import('../documents/minutes/docx.ts')
+      const { docxOf } = await import('../documents/word/docx.ts')
       return await docxOf(head.name, extractOf(minutes, excerpt, t).blocks, t, t('extract'))
     }),
     form(

@@ -62,7 +62,7 @@ const text: Write = ({ minutes, shelf, printing, query }, { language }) => {
 
 const docx: Write = async function* ({ minutes, shelf, printing, query }, { language }) {
   const t = minutesTexts(language)
-  const { docxOf } = await import('../documents/minutes/docx.ts')
+  const { docxOf } = await import('../documents/word/docx.ts')
   yield await shelf.packed(minutes, `${language}${query}`, () =>
     docxOf(minutes.facts.meeting.name, minutesDocument(minutes, t, printing), t),
   )

@@ -15,9 +15,9 @@ import {
   TextRun,
 } from 'docx'
 import { cleanText } from '../../../hub/text.ts'
-import type { Block, Piece } from './block.ts'
+import type { Block, Piece } from '../minutes/block.ts'
 import { blank, fillRows } from './docx-rows.ts'
-import type { MinutesTexts } from './wording.ts'
+import type { MinutesTexts } from '../minutes/wording.ts'
 
 // Lengths are in twentieths of a point, and sizes of type in half points.
 const sheet = { width: 11_906, height: 16_838 }

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { strFromU8, unzipSync } from 'fflate'
-import { table } from './block.ts'
-import { minutesTexts } from './document.ts'
+import { table } from '../minutes/block.ts'
+import { minutesTexts } from '../minutes/document.ts'
 import { docxOf } from './docx.ts'
 
 test('each table gets all its own rows, in order, and their cells stay text', async () => {

@@ -439,6 +439,7 @@ CREATE TABLE plenum.mandate (
   ended_by bigint,
   ended_at timestamp with time zone,
   unsaid boolean NOT NULL DEFAULT false,
+  told_void boolean NOT NULL DEFAULT false,
   PRIMARY KEY (id),
   CHECK (source = ANY (ARRAY['self'::text, 'chair'::text, 'operator'::text]))
 );

@@ -10,6 +10,7 @@ import { deskPrefix } from '../secretariat/passes.ts'
 import { deskIdOf } from '../secretariat/organiser-id.ts'
 import { hashOf } from '../edge/tokens/secret.ts'
 import { requireShowable } from './invitations/mails-only.ts'
+import { reviewProxies } from '../secretariat/proxies.ts'
 
 export type NewGuest = Readonly<{ name: string; email: string | null; isChair: boolean }>
 
@@ -59,6 +60,9 @@ export async function removeGuest(tx: ISql, meeting: number, id: number): Promis
     where meeting_id = ${meeting}`
   if (chairs.length === 1 && chairs[0]?.id === id)
     throw new Refusal(409, 'onlyChair', 'they are the only chair: choose another first')
+  // Erasing deletes the proxies that they hold, so those members are told first.
+  await tx`delete from membership_membermeetingkey where member_id = ${id}`
+  await reviewProxies(tx, meeting)
   await eraseFromComing(tx, id)
 }
 

@@ -2,6 +2,7 @@ import { pgeuSchema, siteTables } from '../secretariat/site-tables.ts'
 import type { DoorSchema } from '../hub/door.ts'
 import { withoutPassword } from './mail/mail-server.ts'
 import {
+  chairsInNotice,
   conveningTables,
   invitationTables,
   postTables,
@@ -296,6 +297,7 @@ export const associationSchema: DoorSchema = {
   -- The organiser's first page compares the last of each.
   create index minutes_made on plenum.minutes (made_at);
   create index link_log_backup on plenum.link_log (done_at) where action = 'backup'`,
+    88: chairsInNotice,
   },
   belongs: isOwn,
   async finished(sql) {

@@ -220,6 +220,9 @@ const migrations: Migrations = {
   86: `
   -- What the organiser made it as. The next vote of that kind begins with its terms.
   alter table plenum.long_vote add column made_as text check (made_as in ('board', 'members', 'election'))`,
+  88: `
+  -- Whether its principal was last told that the proxy cannot be used.
+  alter table plenum.mandate add column told_void boolean not null default false`,
 }
 
 const site: ForeignTables = {

@@ -43,3 +43,35 @@ export async function tellOfProxy(
   if (holder !== null) await tell(principal, 'proxyGiven', holder)
   else if (former !== null) await tell(principal, 'proxyEnded', former)
 }
+
+/**
+ * Tells members whose proxy has become void, or valid again, while they can still act. The proxy itself stays until the
+ * opening, so that a slip can be undone. Call it after the rules or the keys have changed.
+ */
+export async function reviewProxies(tx: ISql, meeting: number): Promise<void> {
+  const [some] = await tx`
+    select from plenum.association, plenum.mandate d join membership_meeting m on m.id = d.meeting_id
+    where m.id = ${meeting} and m.state = 0 and ended_at is null limit 1`
+  const rules = some && (await readRules(tx, meeting))
+  if (!rules) return
+  const { allowed, perHolder, guests = false } = rules.mandates
+  const changed = await tx<{ principal: number; holder: string; isVoid: boolean }[]>`
+    with voters as materialized (select member_id from plenum.invited(${meeting}::bigint) where not is_voteless),
+    judged as (
+      select id, ${allowed} and coalesce(row_number() over (partition by holder_id order by id) <= ${perHolder}::int, true)
+        and holder_id in (select member_id from voters
+          union all select member_id from membership_membermeetingkey where meeting_id = ${meeting} and ${guests}) is_valid
+      from plenum.mandate where meeting_id = ${meeting} and ended_at is null and principal_id in (table voters))
+    update plenum.mandate d set told_void = not is_valid from judged, membership_member
+    where d.id = judged.id and told_void = is_valid and user_id = holder_id
+    returning principal_id::int principal, fullname holder, told_void "isVoid"`
+  for (const { principal, holder, isVoid } of changed) {
+    const text = isVoid ? 'proxyVoid' : 'proxyValid'
+    await askForMail(tx, meeting, [principal], {
+      kind: 'memo',
+      item: `proxy ${principal}`,
+      text,
+      values: { holder },
+    })
+  }
+}

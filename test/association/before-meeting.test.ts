@@ -69,6 +69,7 @@ test('a member appoints one who is not online, and both hear of each change', as
     ['You are the proxy for Ben (Dora)', 'Dora is your proxy (Ben)'],
   )
   assert.ok(held.link.endsWith((await club.keys(id)).get(dora)!))
+  assert.match(held.text, /When: .*2099/)
   assert.match(given.text, /in advance is cancelled if your proxy is there/)
   assert.match(await ask(other, { type: 'delegate', holder: dora }), /as many votes as the rules allow/)
   assert.match(await ask(other, { type: 'decline', principal: ben }), /hold/)
@@ -84,6 +85,44 @@ test('a member appoints one who is not online, and both hear of each change', as
     await subjects(),
     ['Ben', 'Cem'].map((name) => `Proxy withdrawn: Annual meeting (${name})`),
   )
+})
+
+test('a member hears at once that their proxy can no longer vote, and that a slip was undone', async () => {
+  const [hal] = await named(['Hal'])
+  const mandates = { ...houseRules.mandates, perHolder: 2 }
+  const { id, give } = await prepare({ mandates }, [ada, ben, cem, hal])
+  for (const principal of [ben, cem]) await give({ type: 'mandate', principal, holder: hal })
+  const own = await club.join(id, cem)
+  await arrived()
+  const listed = { name: 'Hal', number: null, email: null, entitled: true, left: null, weight: '1' }
+  const edit = (change) => club.ok('PUT', `/members/${hal}`, { ...listed, ...change })
+  const allow = (change) =>
+    give({ type: 'rules', rules: { ...houseRules, mandates: { ...mandates, ...change } } })
+  const told = async (words, ...names) =>
+    assert.deepEqual(
+      await subjects(),
+      names.map((name) => `${words} (${name})`),
+    )
+  await edit({ left: '2020-01-01' })
+  await told('Hal cannot be your proxy', 'Ben', 'Cem')
+  await own.next('mandates', ({ data }) => data[0]?.isVoid)
+  await edit({ entitled: false, isVoteless: true })
+  assert.deepEqual(await subjects(), [])
+  await edit({ isVoteless: false })
+  await told('Hal is your proxy again', 'Ben', 'Cem')
+  await until('the page knows', () => !own.frames.findLast(({ type }) => type === 'mandates').data[0].isVoid)
+  await allow({ perHolder: 1 })
+  await told('Hal cannot be your proxy', 'Cem')
+  await allow({ allowed: false })
+  await told('Hal cannot be your proxy', 'Ben')
+  await allow({ guests: true })
+  await club.ok('POST', `/meetings/${id}/guests`, { name: 'Gus', email: null, isChair: false })
+  const [{ id: holder }] = (await club.ok('GET', `/meetings/${id}`)).guests
+  await club.join(id, holder)
+  await give({ type: 'mandate', principal: ben, holder })
+  await arrived()
+  await club.ok('DELETE', `/meetings/${id}/guests/${holder}`)
+  await told('Gus cannot be your proxy', 'Ben')
 })
 
 test('a look at the page weeks ahead ends no proxy, and an arrival does', async () => {

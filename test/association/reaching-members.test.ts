@@ -205,6 +205,13 @@ test('a mail of the change is offered for each fact of a vote, also for a term o
     await send(vote, 'toUpdate')
     assert.ok((await arrived())[0].text.includes(`Changed since your invitation: ${words}.`))
   }
+  await club.ok('PUT', `/meetings/${vote.id}`, {
+    ...(await club.ok('GET', `/meetings/${vote.id}`)),
+    chairs: [bo],
+  })
+  assert.equal(await toUpdate(), 4)
+  await send(vote, 'toUpdate')
+  assert.match((await arrived())[0].text, /Changed since your invitation: who is in charge \(now Bo\)/)
   for (const isOn of [false, true]) {
     await sql`update plenum.long_vote set terms = terms || jsonb_build_object('later', ${isOn}::boolean) where meeting_id = ${vote.id}`
     assert.equal(await toUpdate(), isOn ? 4 : 0)

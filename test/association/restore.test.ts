@@ -12,7 +12,7 @@ import { backUp, confirmReal, restore } from '../support/restore.ts'
 import { until } from '../support/until.ts'
 import { signingFlags } from '../releases/evening.ts'
 import { verifyBoth } from '../support/verifiers.ts'
-import { ask as give } from '../support/assembly.ts'
+import { ask as give, houseRules } from '../support/assembly.ts'
 
 const flags = ['-bus', 'postgres', ...(await signingFlags())]
 const club = await openAssociation({ after }, flags, trustingMail)
@@ -223,6 +223,20 @@ test('with nothing under way a restored server is no copy', async () => {
   await club.schedule(ada)
   assert.match(await restore(club, await backUp(club), { flags }), /a meeting that had not begun/)
   assert.equal((await club.ok('GET', '/upkeep')).restored.isCopy, false)
+})
+
+test('those invited to a meeting are asked to check their proxies', async () => {
+  const id = await club.schedule(ada, { members: [ada, ben] })
+  assert.equal(await give(await club.join(id, ada), { type: 'rules', rules: houseRules }), 'done')
+  await club.ok('GET', `/meetings/${id}/invitations/print?form=letters&group=all`)
+  await restore(club, await backUp(club), { flags })
+  assert.equal((await club.ok('GET', '/upkeep')).restored.isCopy, true)
+  await club.ok('PUT', '/mail', smtp.settings)
+  await confirmReal(club)
+  const find = () =>
+    smtp.received.find(({ to, text }) => to[0] === 'ben@example.org' && /Any proxy or motion/.test(text))
+  await until('Ben is told', () => find() !== undefined, 20_000)
+  assert.ok(find()!.link.endsWith((await club.keys(id)).get(ben)!))
 })
 
 test('an outage before the backup stays one', async () => {

@@ -61,8 +61,8 @@ suite('weeks before a meeting', { skip: noChromium }, async () => {
 
   test('a member submits a motion, and an organiser with a mailed link accepts it', async (t) => {
     const office = await open(t, '/organise')
-    await office.getByLabel('Your own email').fill('sue@example.org')
-    await press(button(office, 'Email me a link'))
+    await office.getByLabel('Your own e-mail').fill('sue@example.org')
+    await press(button(office, 'E-mail me a link'))
     await assertInSight(office.getByText('a link is on its way'))
     await look(office, 'lost')
     await office.goto(/http\S+/.exec((await smtp.has(1))[0].text)![0])

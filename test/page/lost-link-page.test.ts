@@ -46,7 +46,7 @@ test(
     assert.equal(new URL(page.url()).pathname, `${await vote.pathOf(ada)}/vote`)
     await vote.cast(ada, 0)
     await page.reload()
-    await scrollAndPress(page.getByRole('link', { name: 'All your open votes' }))
+    await scrollAndPress(page.getByRole('link', { name: 'Your member page' }))
     await assertInSight(button(page, 'E-mail me the link'))
     await see('5-ask')
   },

@@ -3,7 +3,7 @@ import { after, suite, test } from 'node:test'
 import type { Page } from 'playwright-core'
 import { ask } from '../support/assembly.ts'
 import { openAssociation } from '../support/association.ts'
-import { launchChromium, noChromium, picture } from '../support/browser.ts'
+import { launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
 import { assertInSight, button, laptop, press, settled } from '../support/in-sight.ts'
 import { election, inHours, makeLongVote } from '../support/long-vote.ts'
 import { openMailServer, trustingMail } from '../support/mail-server.ts'
@@ -68,6 +68,8 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
       [await clicks(), await vote.phase(), await papersOf(vote.id)],
       [5, 'open', ['quote.pdf']],
     )
+    const ballot = await openPage(t, browser, club.plenum, `${await vote.pathOf(members[1])}/vote`)
+    await assertInSight(ballot.getByText('Needs 4 of the 7 votes.'))
   })
 
   test('it has the terms of the last sent vote of its kind and today’s board, and a wrong file loses nothing', async (t) => {
@@ -95,6 +97,15 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
       [until.slice(0, 16), title.length, await papersOf(vote.id)],
       [meeting.until, 100, ['offer.pdf']],
     )
+  })
+
+  test('a first election shows nobody’s vote, and leaves tellers a day after the nominations', async (t) => {
+    const page = await club.visit(t, browser, 'vote/new/election', options)
+    await write(field(page, 'What is the election for?'), 'Treasurer')
+    await press(page.getByLabel('Take nominations first'))
+    await press(button(page, 'Preview the invitation'))
+    const { terms, opens, nominationsUntil } = await (await voteOn(club, page)).desk()
+    assert.deepEqual([terms.names, Date.parse(opens) - Date.parse(nominationsUntil!)], ['totals', 86_400_000])
   })
 
   test('an election keeps its seats and method, and no names', async (t) => {

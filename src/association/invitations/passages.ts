@@ -28,6 +28,7 @@ const noticeParts = [
   'agenda',
   'papers',
   'terms',
+  'chairs',
 ]
 
 /** The greeting and the first words. The convener's own are for the invitation itself. */
@@ -39,10 +40,11 @@ export function openingOf(
 ): string[] {
   const p = postTextsIn(t.language)
   const parts = noticeParts.filter((part) => changed.includes(part))
-  const what = t.list(parts.map((part) => (vote ? p('part', { part }) : t('notice.part', { part }))))
   const { askers = [], nominationsUntil = null } = vote ?? {}
+  const names = t.list(askers)
+  const what = t.list(parts.map((part) => (vote ? p('part', { part, names }) : t('notice.part', { part }))))
   const asks = p(nominationsUntil ? 'asks.nominations' : hasVote ? 'asks' : 'asks.others', {
-    names: t.list(askers),
+    names,
     n: askers.length,
   })
   const begins = vote ? p('begins', { occasion }) : t('notice.begins', { occasion })

@@ -168,3 +168,14 @@ export const wholeNotice = `
       from membership_meeting m left join plenum.details d on d.meeting_id = m.id where m.id = meeting);
   end $$;
   update plenum.notice set told = coalesce(plenum.notice_of(meeting_id), '{}') || told`
+
+/** The invitation to a long vote names who is in charge. */
+export const chairsInNotice = `
+  alter function plenum.notice_of rename to notice_without_chairs;
+  create function plenum.notice_of(meeting bigint) returns jsonb language plpgsql stable as $$
+  begin
+    return plenum.notice_without_chairs(meeting) || coalesce((
+      select jsonb_build_object('chairs', array(select member_id from membership_meeting_meetingadmins where meeting_id = meeting order by 1))
+      from plenum.long_vote where meeting_id = meeting), '{}');
+  end $$;
+  update plenum.notice set told = coalesce(plenum.notice_of(meeting_id), '{}') || told`

@@ -145,7 +145,7 @@ async function voteBody(
       holder.hasVote ? termsOf(notice, holder, t).join(' ') : p('linkNoVote'),
     ],
     papersOf(notice, documentsOf(base, notice, holder), occasion, t),
-    holder.isGuest ? '' : link(p('others'), `${join}/list`),
+    holder.isGuest ? '' : link(p('list.title'), `${join}/list`),
   ]
 }
 

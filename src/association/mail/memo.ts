@@ -1,6 +1,6 @@
 import type { ISql } from 'postgres'
 import { linkOf } from '../invitations/links.ts'
-import { knownLanguage, postTextsIn, readNotice, textsIn } from '../invitations/notice.ts'
+import { factLines, knownLanguage, postTextsIn, readNotice, textsIn } from '../invitations/notice.ts'
 import { newMailedLink, organiserLink } from '../organisers.ts'
 import { readSettings } from '../settings.ts'
 import { button, indented, small } from './body.ts'
@@ -18,13 +18,15 @@ export async function memoMail(
   const settings = await readSettings(sql)
   const language = knownLanguage(settings.language)
   const [t, p] = [textsIn(language), postTextsIn(language)]
-  const values = { title: meeting ? (await readNotice(sql, meeting)).title : '', ...memo.values }
+  const notice = meeting ? await readNotice(sql, meeting) : null
+  const values = { title: notice?.title ?? '', ...memo.values }
   const place =
     organiser && memo.text === 'signIn' ? await newMailedLink(sql, organiser, address) : memo.place
   const subject = `${p(`memo.${memo.text}.subject`, values)} (${name})`
   return addressed({ association: settings.name, language }, { name, address }, subject, [
     p(`memo.${memo.text}`, values),
     indented(memo.quote ?? ''),
+    notice && reader && !notice.vote ? factLines(notice, t) : '',
     organiser ? button(p('organise'), organiserLink(base, place ?? '')) : '',
     meeting && reader ? button(t('join.enter'), linkOf(base, meeting, reader.key)) : '',
     reader ? small(t(reader.hasVote ? 'mail.personal' : 'mail.personalNoVote', { name })) : '',

@@ -3,6 +3,7 @@ import type { ISql } from 'postgres'
 import { type Majority, neededOf } from '../../counting/majority.ts'
 import { readRules } from '../../secretariat/rules.ts'
 import { type Notice, type PostTexts, postTextsIn } from '../invitations/notice.ts'
+import { maxCounted } from '../../secretariat/limits.ts'
 
 type Part = Pick<Majority, 'need' | 'atLeast' | 'base' | 'by'>
 type Amount = Part['need'] | { persons: number } | Pick<Part, 'need' | 'by'>
@@ -13,9 +14,6 @@ type Question = {
   majority: (Majority & { leastCast?: Amount; quorum?: Amount; sharesQuorum?: Part['need'] }) | null
   turnout: Amount | null
 }
-
-/** Each mail reads the voters anew, so a larger body is told the fraction instead of the number. */
-const maxCounted = 100
 
 /** Null if they are too many, or can still change because the vote opens later. */
 async function readVoters(sql: ISql, { id, start, vote }: Notice): Promise<number[] | null> {

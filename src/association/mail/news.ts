@@ -69,10 +69,13 @@ function wordingFor(notice: Notice): IncidentWording {
   }
 }
 
+const isOfMeeting = ({ type }: IncidentNews['incident']): boolean =>
+  type === 'restoredMeeting' || type === 'restoredComing'
+
 function incidentParagraphs(notice: Notice, { incident, reader, holds, isWaiting }: IncidentNews): string[] {
   const [p, wording] = [postTextsIn(notice.language), wordingFor(notice)]
   return [
-    p(incident.type === 'restoredMeeting' ? 'incident.meeting' : 'incident', { title: notice.title }),
+    p(isOfMeeting(incident) ? 'incident.meeting' : 'incident', { title: notice.title }),
     ...new Set([...holds, incident].map((one) => incidentText(one, wording))),
     incidentAdvice(incident, reader, wording),
     holds.length > 0 ? p(isWaiting ? 'incident.waits' : 'incident.holds') : '',
@@ -93,7 +96,7 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Body 
             button(p('organise'), `${base}/organise#${vote ? 'vote' : 'meeting'}/${notice.id}`),
           ]
         : [
-            news.incident.type === 'restoredMeeting'
+            isOfMeeting(news.incident)
               ? button(t('join.enter'), linkOf(base, notice.id, holder.key))
               : button(p('join.enter'), `${own}/vote`),
             small(t('mail.personal', { name: holder.name })),

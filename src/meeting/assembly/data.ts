@@ -220,6 +220,8 @@ export type AssemblyData = Census & {
 export type MandatesData = (Mandate & {
   /** Whether the holder could vote for the principal now. */
   counts: boolean
+  /** Set if the rules or the roll no longer allow it. It then ends at the opening. */
+  isVoid?: true
 })[]
 
 /** The extra fields of `poll` for a question decided by rules. */

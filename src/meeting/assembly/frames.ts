@@ -74,6 +74,8 @@ export function mandatesIn(meeting: Meeting): (member: MemberId | 'all') => Mand
     (member === 'all' ? Array.from(mandates.values()) : ownOf(member)).map((mandate) => ({
       ...mandate,
       counts: standingOf(people, mandate.principal) === mandate.holder,
+      ...(meeting.state === 'pending' &&
+        meeting.assembly?.roll && !people.mandates.has(mandate.principal) && { isVoid: true as const }),
     }))
 }
 

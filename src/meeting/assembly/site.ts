@@ -6,7 +6,7 @@ import { followDetails } from '../parts/details/details.ts'
 import { followGuests } from '../parts/guests/guests.ts'
 import type { Invited } from '../parts/guests/types.ts'
 import { canonical } from '../minutes/hashes.ts'
-import type { MandateChanges } from '../model/assembly.ts'
+import type { Assembly, MandateChanges } from '../model/assembly.ts'
 import { both, type Change, changeOf } from '../model/change.ts'
 import { systemLine } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
@@ -16,6 +16,7 @@ import type { AssemblyFact } from '../model/facts.ts'
 import { changeIn } from '../model/part.ts'
 import type { Rules } from './rules.ts'
 import { partiesOf } from '../voting/lines.ts'
+import { isEntitled } from '../voting/roll.ts'
 
 /** The state that an operator can change on the command line while the meeting is served. */
 export type SiteAssembly = {
@@ -27,6 +28,8 @@ export type SiteAssembly = {
   guests?: Invited
   /** Those who have voted in advance are included only before the opening. */
   advanceVoters?: MemberId[] | null
+  /** The members whom an association has told that their proxy is void, before the opening. */
+  voided?: MemberId[] | null
 }
 
 /** What changes in an item when the organiser changes a group. */
@@ -64,12 +67,17 @@ function followAgenda(planned: Agenda, stored: Agenda): Change | null {
   return changeIn('agenda', [], undefined, { type: 'itemsChanged', ...changed })
 }
 
+/** Whether a proxy's holder has left or come back since the roll was read. Where guests may hold one, the roll does not say. */
+const isRollStale = ({ roll, isFixed, rules, mandates, valid }: Assembly, voided: MemberId[]): boolean =>
+  roll !== null && !isFixed && !rules.mandates.guests &&
+  Array.from(mandates.keys()).some((one) => isEntitled(roll, one) && valid.has(one) === voided.includes(one))
+
 /**
  * Returns the change that syncs the view with the database, except for local changes since `asOf`; null if they agree.
  */
 export function followAssembly(
   { assembly }: Meeting,
-  { rules, mandates, agenda, details, guests, advanceVoters }: SiteAssembly,
+  { rules, mandates, agenda, details, guests, advanceVoters, voided }: SiteAssembly,
   asOf: number,
 ): Change | null {
   if (assembly && assembly.revision > asOf) return null
@@ -84,6 +92,8 @@ export function followAssembly(
   // The rules cannot change once the roll is fixed.
   if (!assembly?.isFixed && !isDeepStrictEqual(assembly?.rules, rules))
     facts.push({ type: 'rulesSet', rules }, { type: 'rollRead', people: null, isFixed: false })
+  else if (assembly && voided && isRollStale(assembly, voided))
+    facts.push({ type: 'rollRead', people: null, isFixed: false })
   if (
     advanceVoters &&
     !assembly?.isFixed &&

@@ -171,6 +171,8 @@ export type WrittenQuestion = {
   roles: Role[] | null
   /** Null for a plurality. */
   majority: Majority | null
+  /** How many may vote on a motion that needs a share of them all. Set from the opening on, in a small body. */
+  voters?: number
   election?: Election
   /** Set for an election that takes nominations. */
   nominees?: Nominee[]

@@ -16,7 +16,7 @@ import { readLedger, readRoll } from './ledger.ts'
 import { requireReady } from './open.ts'
 import { readComments } from './participation/comments.ts'
 import { planOf } from './plan.ts'
-import { shownQuestion, type Viewer } from './questions.ts'
+import { type Question, shownQuestion, type Viewer } from './questions.ts'
 import { type Elector, findElector, instantOf, type Vote, votersOf } from './read.ts'
 import { Refused } from './refused.ts'
 import { mayAnswer } from './put.ts'
@@ -28,6 +28,7 @@ import { chairsOfVote } from '../store/long-facts.ts'
 import { readForms } from './advance/forms.ts'
 import { passingsOn } from '../../secretariat/seats.ts'
 import { readReports } from './result/report.ts'
+import { maxCounted } from '../../secretariat/limits.ts'
 
 const electionOf = async (sql: ISql, { meeting, terms }: Vote): Promise<Election | null> =>
   terms.names === 'secret' ? await readElection(sql, meeting) : null
@@ -40,9 +41,21 @@ async function findTiebreaker(sql: ISql, vote: Vote): Promise<Elector | null> {
   return chair ? await findElector(sql, vote, chair) : null
 }
 
+const isOfAll = ({ terms: { kind, majority } }: Question): boolean =>
+  kind === 'motion' && typeof majority === 'object' && majority?.base === 'entitled'
+
 /** Where the rules leave a tie to the chair and no chair can decide it, members are told that it fails. */
 async function shownQuestions(sql: ISql, vote: Vote, viewer: Viewer): Promise<VoteHead['questions']> {
-  const shown = vote.questions.map((question) => shownQuestion(question, vote.terms, vote.rules, viewer))
+  const roll =
+    vote.kind === 'long' && vote.isFixed && vote.questions.some(isOfAll)
+      ? await sql<{ id: MemberId }[]>`
+        select member_id id from plenum.roll where meeting_id = ${vote.meeting} and not struck limit ${maxCounted + 1}`
+      : []
+  const shown = vote.questions.map((question) => {
+    const voters = roll.filter(({ id }) => id !== vote.chair && mayAnswer(vote, question, id)).length
+    const isCounted = voters > 0 && roll.length <= maxCounted && isOfAll(question)
+    return { ...shownQuestion(question, vote.terms, vote.rules, viewer), ...(isCounted && { voters }) }
+  })
   if (vote.kind !== 'long' || shown.every(({ majority }) => majority?.tie !== 'chair')) return shown
   const chair = await findTiebreaker(sql, vote)
   const decidable = vote.questions.map((question) => chair !== null && mayAnswer(vote, question, chair.id))

@@ -17,7 +17,7 @@ import { secretFrom, storedSecret, type StoredSecret } from './ballot.ts'
 import type { Manner } from '../parts/hall/data.ts'
 import type { HallVote } from '../voting/data.ts'
 import type { ElectedOffice } from '../parts/office/data.ts'
-import { tellOfProxy } from '../../secretariat/proxies.ts'
+import { reviewProxies, tellOfProxy } from '../../secretariat/proxies.ts'
 
 const json = (value: unknown): string => JSON.stringify(value)
 
@@ -121,6 +121,7 @@ export async function storeRules(tx: ISql, meeting: number, rules: unknown, by: 
       left join membership_membermeetingkey k on k.meeting_id = a.meeting_id and k.member_id = a.member_id
     where a.meeting_id = ${meeting} and a.left_at is null and not exists (select from plenum.stay s
       where s.meeting_id = a.meeting_id and s.member_id = a.member_id and s.went is null)`
+  await reviewProxies(tx, meeting)
   return true
 }
 

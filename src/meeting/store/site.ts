@@ -131,6 +131,8 @@ function news(sql: ISql, watched: readonly Watched[]): PendingQuery<Row[]> {
         'assembly', (select json_build_object('rules', y.rules, 'mandates', ${validMandates(sql)},
             'details', ${detailsStore.stored(sql)}, 'guests', ${guestsStore.stored(sql)},
             'advanceVoters', case when y.roll_fixed_at is null then ${advanceVoters(sql)} end,
+            'voided', (select array(select principal_id from plenum.mandate where meeting_id = m.id and ended_at is null and told_void order by id)
+              from plenum.association where y.roll_fixed_at is null),
             'agenda', case when m.state = ${codeOf('pending')} then ${agendaStore.stored(sql)} end)
           from plenum.assembly y where y.meeting_id = m.id)) details
       from membership_meeting m where m.id = w.id and m.meetingtype = 1 limit 1) d on true

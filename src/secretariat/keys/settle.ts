@@ -1,6 +1,7 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { newKey } from '../site-tables.ts'
 import { followGroups, groupUses } from '../groups.ts'
+import { reviewProxies } from '../proxies.ts'
 import { type Actor, logMembers } from './log.ts'
 import { lockRoll } from './roll-lock.ts'
 
@@ -114,6 +115,7 @@ export async function settleMeeting(
   const changes = await settleKeys(tx, meeting, isOpen)
   for (const action of ['suspended', 'replaced', 'added'] as const)
     await logMembers(tx, { action, meeting, organiser }, changes[action])
+  await reviewProxies(tx, meeting)
   return follows ? await followGroups(tx, meeting) : null
 }
 

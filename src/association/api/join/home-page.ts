@@ -49,7 +49,7 @@ function cardOf(card: Card, link: Link, t: InvitationTexts): Markup {
   ]
   const enter = task
     ? button(task === 'teller' ? task : '', d(`task.${task}`), 'main')
-    : card.until && button('', p('join.enter'))
+    : card.until && button('', p(nominationsUntil ? 'link.nominations' : 'join.enter'))
   const facts = [
     nominationsUntil ? p('nominations', { when: lastMomentText(card, t, nominationsUntil) }) : '',
     entryTime(card, t),

@@ -1,3 +1,4 @@
+import { neededOf } from '../../../counting/majority.ts'
 import type { LongTerms } from '../../../meeting/long/data.ts'
 import { markedIn, maxMarks } from '../../../meeting/voting/marks.ts'
 import { majorityFor } from '../../../meeting/voting/needed.ts'
@@ -25,6 +26,7 @@ export type Asked = Readonly<{
   roles?: readonly Role[] | null | undefined
   majority?: Majority | string | null | undefined
   election?: Election | undefined
+  voters?: number
   bloc?: readonly string[] | undefined
 }>
 
@@ -89,7 +91,9 @@ export function needsSentence(terms: Asked, rules?: Rules): string {
       ? t('needs.shares', { share: shareOf(need, atLeast), base: of === 'papers' ? 'marked' : base })
       : of === 'decided' && isHalf(majority)
         ? t('needs.simple')
-        : t(`needs.${of}`, { share: shareOf(need, atLeast) }),
+        : terms.voters
+          ? t('needs.count', { n: neededOf(terms.voters, majority), of: terms.voters })
+          : t(`needs.${of}`, { share: shareOf(need, atLeast) }),
     ...(and
       ? [t(`needs.and.${and.by ?? 'heads'}`, { share: shareOf(and.need, and.atLeast), base: and.base })]
       : []),

@@ -77,8 +77,12 @@ export function PersonPicker({
         ))}
       </fieldset>
       <p class="hint" role="status">
-        {found.length === 0 && s(!among ? 'pick.nobody' : wanted.length < 2 ? 'pick.type' : 'pick.unknown')}
-        {found.length > maxShown && s(among ? 'pick.further' : 'pick.more', { n: found.length - maxShown })}
+        {among && wanted.length < 2
+          ? s('pick.type')
+          : found.length === 0
+            ? s(among ? 'pick.unknown' : 'pick.nobody')
+            : found.length > maxShown &&
+              s(among ? 'pick.further' : 'pick.more', { n: found.length - maxShown })}
       </p>
     </>
   )

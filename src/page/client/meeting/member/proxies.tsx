@@ -30,7 +30,9 @@ export function Proxies({ state }: { state: State }): JSX.Element {
   const give = useGive(state)
   const given = givenBy(state)
   const namesOf = (isCounting: boolean): string[] =>
-    proxiesOf(state).flatMap(({ principalName, counts }) => (counts === isCounting ? [principalName] : []))
+    proxiesOf(state).flatMap(({ principalName, counts, isVoid }) =>
+      counts === isCounting && !isVoid ? [principalName] : [],
+    )
   const [counting, resting] = [namesOf(true), namesOf(false)]
   return (
     <>
@@ -56,7 +58,7 @@ export function Proxies({ state }: { state: State }): JSX.Element {
         ))}
       {given && (
         <p dir="auto">
-          {t('proxy.given', { name: given.holderName })}{' '}
+          {t(given.isVoid ? 'proxy.void' : 'proxy.given', { name: given.holderName })}{' '}
           <Link onPress={() => give({ type: 'delegate', holder: null })?.()}>{t('proxy.takeBack')}</Link>
         </p>
       )}

@@ -103,7 +103,7 @@ export function ProxiesPanel({ state, onClose }: PanelProps): JSX.Element {
               <li key={one.principal}>
                 <div>
                   <p>{t('proxies.votesFor', { holder: one.holderName, principal: one.principalName })}</p>
-                  {lost.has(one) ? (
+                  {one.isVoid || lost.has(one) ? (
                     <p class="fault">{t('proxies.void')}</p>
                   ) : (
                     <p class="hint">{standingOf(one, state)}</p>

@@ -111,7 +111,7 @@ export function editedOf(meeting: MeetingData, { plan, rules, opens, until, now,
 
 export const hasNominations = ({ questions }: Edited): boolean => questions.some((one) => one.nominations)
 
-/** Nominations need time before the opening. A vote that had none gets a week, and ends that much later. */
+/** Nominations need time before the opening. A vote that had none gets a week and a day for tellers to sign, and ends that much later. */
 export function withQuestions(edited: Edited, questions: EditedQuestion[]): Edited {
   const { preset } = edited.terms
   const method = isLongPreset(preset) && longPresets[preset].election?.method
@@ -121,9 +121,10 @@ export function withQuestions(edited: Edited, questions: EditedQuestion[]): Edit
     questions.some(({ terms: { election } }) => election && !(election.method === method && election.openTie))
   const changed = { ...edited, questions, ...(differs && { terms: { ...edited.terms, preset: null } }) }
   if (!hasNominations(changed) || hasNominations(edited)) return changed
-  const when = edited.when ?? eveningAfter(wallNow(edited.zone), 7)
-  const until = edited.when === null && edited.until ? eveningAfter(edited.until, 7) : edited.until
-  return { ...changed, when, until, nominationsUntil: when }
+  if (edited.when !== null) return { ...changed, nominationsUntil: edited.when }
+  const nominationsUntil = eveningAfter(wallNow(edited.zone), 7)
+  const until = edited.until && eveningAfter(edited.until, 8)
+  return { ...changed, when: eveningAfter(nominationsUntil, 1), until, nominationsUntil }
 }
 
 /** Applies a preset to each election, and to a question that is still empty. Names that are typed need no nominations. */

@@ -63,6 +63,8 @@ export async function startOf(kind: VoteKind, { zone, organiser }: Overview): Pr
     start.keys = keys.holders === 'tellers' ? { ...keys, tellers: keys.tellers.filter(isMember) } : keys
   }
   if (kind !== 'election') return start
+  // Nobody expects the minutes to say whom they voted for.
+  if (!last) start.terms = { ...start.terms, names: 'totals' }
   const [blank, former] = [newQuestion(), last?.questions.find((one) => one.terms.election)]
   const { election, majority = null } = former?.terms ?? {}
   const terms = { ...withKind(blank.terms, kind, rules), ...(election && { election, majority }) }

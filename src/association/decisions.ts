@@ -1,5 +1,6 @@
 // Reads the list of decisions, and says which member may read which minutes.
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { isConvened } from '../secretariat/convening.ts'
 import { decisionTextsIn, hasWords } from '../secretariat/decisions.ts'
 import { bodyOf } from '../secretariat/groups.ts'
 import type { Language } from '../texts/languages.ts'
@@ -15,10 +16,12 @@ type Wanted = Readonly<{
   member?: number
 }>
 
-/** SQL for a table of a member's keys, without those of meetings that have banned them. */
+/** SQL for a table of a member's keys, without those of meetings that have banned them, or of trials that they had no part in. */
 export const keysOf = (sql: ISql, member: number): PendingQuery<Row[]> => sql`(
   select * from membership_membermeetingkey k where member_id = ${member}
-    and not exists (select from plenum.ban where meeting_id = k.meeting_id and member_id = k.member_id))`
+    and not exists (select from plenum.ban where meeting_id = k.meeting_id and member_id = k.member_id)
+    and (exists (select from plenum.long_vote where meeting_id = k.meeting_id) or ${isConvened(sql, sql`k.meeting_id`)}
+      or exists (select from plenum.stay where meeting_id = k.meeting_id and member_id = k.member_id)))`
 
 /** The newest meeting comes first, with its decisions in the order of its agenda. One that was opened again is left out. */
 export async function readDecisions(

@@ -66,3 +66,8 @@ export async function storeWording(
     on conflict (meeting_id) do update
       set opening = excluded.opening, closing = excluded.closing, signature = excluded.signature`
 }
+
+/** SQL for whether anybody but its chairs was invited to a meeting. Until then it may be no more than a trial. */
+export const isConvened = (sql: ISql, meeting: PendingQuery<Row[]>): PendingQuery<Row[]> => sql`exists (
+  select from plenum.delivery sent where meeting_id = ${meeting} and not exists (
+    select from membership_meeting_meetingadmins where meeting_id = sent.meeting_id and member_id = sent.member_id))`

@@ -45,6 +45,7 @@ export async function settleRestore(
   const notes = [
     `everything since ${since} is lost; links and organisers that were withdrawn since then work again`,
     ...unfinished.map(({ text }) => `  ${text}`),
+    'minutes lack the corrections, approvals and supplements that were added since then',
     ...(isCopy ? [`${copyWords}; a restore with -real confirms that at once`] : []),
   ]
   return { isCopy, notes }

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { openAssociation } from '../support/association.ts'
-import { decide, homeOf } from '../support/decisions.ts'
+import { decide, holdMeeting, homeOf } from '../support/decisions.ts'
 import { makeElection, tellersOf } from '../support/election.ts'
 import { election, inHours, makeLongVote, motion } from '../support/long-vote.ts'
 import { openMailServer, trustingMail } from '../support/mail-server.ts'
@@ -123,4 +123,13 @@ test('a nominee and a teller are shown their turn', async () => {
   }
   const { headers } = await post(`${bos}&to=teller`, `meeting=${people.vote.id}`)
   assert.equal(headers.get('location'), `.${await people.vote.pathOf(bo)}/teller`)
+})
+
+test('a meeting that was held without inviting anybody is only on the homes of those who were there', async () => {
+  const { id } = await holdMeeting(club, cy)
+  assert.match((await get(cys)).text, /Raise the annual fees/)
+  assert.doesNotMatch((await get(bos)).text, /Raise the annual fees/)
+  assert.equal(await minutesFrom(bos, id), undefined)
+  await club.ok('PUT', `/meetings/${id}/shared`, { isShared: true })
+  assert.match((await get(bos)).text, /Raise the annual fees/)
 })

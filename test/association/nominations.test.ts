@@ -253,6 +253,18 @@ test('comments are mailed in bundles, at most once an hour, and a hidden one is 
   assert.equal((await verifyBoth((await vote.minutes()).json)).status, 0)
 })
 
+test('a voter who is struck off reads no comments, not even in a mail that was waiting', async () => {
+  const vote = await makeBoard()
+  await arrived()
+  await comment(vote, bo, 'In confidence')
+  for (const member of [ada, cy])
+    await vote.desk('elector', { member, entitled: false, reason: 'Not entitled' })
+  const reads = async (member: number) => (await vote.as(member, 'json')).text.includes('In confidence')
+  assert.deepEqual(await Promise.all([ada, cy, di].map(reads)), [true, false, true])
+  await sql`update plenum.post set due_at = now() where due_at is not null and meeting_id = ${vote.id}`
+  assert.equal(readersOf(await arrived(), /In confidence/), 'ada di')
+})
+
 test('the routes refuse other members, former ones, other groups, other sites and too much; erasing deletes comments', async () => {
   await club.ok('DELETE', '/mail')
   const [gus] = await club.addMembers([{ name: 'Gus' }])

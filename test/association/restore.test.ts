@@ -2,17 +2,17 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { setTimeout as wait } from 'node:timers/promises'
 import { freePort } from '../../demo/port.ts'
-import { prepareMeeting } from '../support/advance.ts'
+import { prepareMeeting, signedMinutes } from '../support/advance.ts'
 import { Association, openAssociation } from '../support/association.ts'
 import { makeElection, tellersOf } from '../support/election.ts'
-import { answersOf, makeLongVote } from '../support/long-vote.ts'
+import { answersOf, LongVote, makeLongVote } from '../support/long-vote.ts'
 import { openMailServer, trustingMail } from '../support/mail-server.ts'
 import { connect } from '../support/meeting-client.ts'
 import { backUp, confirmReal, restore } from '../support/restore.ts'
 import { until } from '../support/until.ts'
 import { signingFlags } from '../releases/evening.ts'
 import { verifyBoth } from '../support/verifiers.ts'
-import { ask as give, houseRules } from '../support/assembly.ts'
+import { ask as give } from '../support/assembly.ts'
 
 const flags = ['-bus', 'postgres', ...(await signingFlags())]
 const club = await openAssociation({ after }, flags, trustingMail)
@@ -225,11 +225,10 @@ test('with nothing under way a restored server is no copy', async () => {
   assert.equal((await club.ok('GET', '/upkeep')).restored.isCopy, false)
 })
 
-test('those invited to a meeting are asked to check their proxies', async () => {
+test('those invited to a meeting are asked to check their motions, also where the rules allow no proxies', async () => {
   const id = await club.schedule(ada, { members: [ada, ben] })
-  assert.equal(await give(await club.join(id, ada), { type: 'rules', rules: houseRules }), 'done')
   await club.ok('GET', `/meetings/${id}/invitations/print?form=letters&group=all`)
-  await restore(club, await backUp(club), { flags })
+  assert.match(await restore(club, await backUp(club), { flags }), /could submit motions.*supplements/s)
   assert.equal((await club.ok('GET', '/upkeep')).restored.isCopy, true)
   await club.ok('PUT', '/mail', smtp.settings)
   await confirmReal(club)
@@ -237,6 +236,12 @@ test('those invited to a meeting are asked to check their proxies', async () => 
     smtp.received.find(({ to, text }) => to[0] === 'ben@example.org' && /Any proxy or motion/.test(text))
   await until('Ben is told', () => find() !== undefined, 20_000)
   assert.ok(find()!.link.endsWith((await club.keys(id)).get(ben)!))
+  const chair = await club.join(id, ada)
+  for (const type of ['open', 'finish']) assert.equal(await give(chair, { type }), 'done')
+  assert.match(
+    (await signedMinutes(new LongVote(club, id, `/meeting/${id}/${(await club.keys(id)).get(ada)}`))).text,
+    /Any proxy or motion/,
+  )
 })
 
 test('an outage before the backup stays one', async () => {

@@ -1,6 +1,7 @@
+import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
 import { prepareMeeting, roof } from '../support/advance.ts'
-import { houseRules } from '../support/assembly.ts'
+import { ask, houseRules } from '../support/assembly.ts'
 import { openAssociation } from '../support/association.ts'
 import { assertAccessible, launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
@@ -87,6 +88,47 @@ suite('weeks before a meeting', { skip: noChromium }, async () => {
     await look(desk, 'desk')
     await reach(button(desk, /^Accept/))
     await page.getByText('is submitted').waitFor({ state: 'detached' })
+  })
+
+  async function visit(t, startsIn: string) {
+    const meeting = await prepareMeeting(club, { chair: ada, items: [roof], rules: houseRules })
+    await club.db
+      .sql`update membership_meeting set dateandtime = now() + ${startsIn}::text::interval where id = ${meeting.id}`
+    const page = await open(t, await meeting.vote.pathOf(ben))
+    await page.clock.install()
+    await page.reload({ waitUntil: 'networkidle' })
+    await button(page, 'Appoint a proxy').waitFor()
+    return { ...meeting, page, gone: page.getByRole('heading', { name: 'You do not count as present' }) }
+  }
+
+  test('a page left open from appointing a proxy leaves, so that the proxy votes; its member can still come', async (t) => {
+    const { id, give, page, gone } = await visit(t, '1 hour')
+    await press(button(page, 'Appoint a proxy'))
+    await page.getByRole('searchbox').fill('hol')
+    await press(page.getByRole('radio', { name: 'Dora Holm' }))
+    await press(button(page, /Dora Holm/))
+    await page.getByText('Dora Holm votes for you').first().waitFor()
+    const holder = await club.join(id, dora)
+    await page.clock.fastForward('06:00')
+    await holder.next('mandates', ({ data }) => data[0]?.counts)
+    await assertInSight(gone)
+    await look(page, 'unused')
+    await give({ type: 'open' })
+    await give({ type: 'newpoll', kind: 'motion', question: 'Paint?', minutes: 60 })
+    assert.equal(await ask(holder, { type: 'vote', question: 'Paint?', vote: 0, for: ben }), 'done')
+    await press(button(page, 'Enter again'))
+    await page.getByRole('tab', { name: 'People' }).waitFor()
+    await page.clock.fastForward('06:00')
+    await press(page.getByRole('tab', { name: 'People' }))
+    await assertInSight(button(page, 'Leave the meeting'))
+  })
+
+  test('a page left open weeks ahead leaves after hours', async (t) => {
+    const { page, gone } = await visit(t, '20 days')
+    await page.clock.fastForward('02:00:00')
+    await press(page.getByRole('tab', { name: 'People' }))
+    await page.clock.fastForward('03:01:00')
+    await assertInSight(gone)
   })
 
   test('an usher undoes a check-in during a show of hands', async (t) => {

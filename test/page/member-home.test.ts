@@ -20,7 +20,7 @@ suite('the association’s memory', { skip: noChromium }, async () => {
     { name: 'Ada Müller' },
     { name: 'Bo Ek', email: 'bo@example.org' },
   ])
-  const held = await holdMeeting(club, ada, { title: 'Autumn meeting' })
+  const held = await holdMeeting(club, ada, { title: 'Autumn meeting' }, true)
   const questions = [motion('Sell the projector'), election('Treasurer', ['Cy Dahl', 'Di Eze'])]
   await decide(club, { chair: ada, questions }, [
     [ada, 1, [1, 0]],

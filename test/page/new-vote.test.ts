@@ -99,6 +99,25 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
     )
   })
 
+  test('somebody who has left the board is no longer in charge', async (t) => {
+    for (const [chair, name] of [
+      [members[1], 'Ada Müller'],
+      [members[5], 'Fay'],
+    ] as const) {
+      await makeLongVote(club, { chair, meeting: { madeAs: 'members' } })
+      const page = await club.visit(t, browser, 'vote/new/members', options)
+      assert.match(await page.locator('[data-term=chairs]').innerText(), new RegExp(`${name} is in charge`))
+    }
+  })
+
+  test('somebody without a vote is told the end, and not asked to vote', async (t) => {
+    const vote = await makeLongVote(club, { chair: members[0], meeting: { members: members.slice(5) } })
+    const page = await openPage(t, browser, club.plenum, `${await vote.pathOf(members[0])}/vote`)
+    assert.match(await page.locator('.deadline').innerText(), /^Voting ends/)
+    assert.equal(await page.getByText('You can change your vote').count(), 0)
+    await see(page, 'new-no-vote')
+  })
+
   test('a first election shows nobody’s vote, and leaves tellers a day after the nominations', async (t) => {
     const page = await club.visit(t, browser, 'vote/new/election', options)
     await write(field(page, 'What is the election for?'), 'Treasurer')

@@ -44,7 +44,7 @@ test(
     await press(button(page, 'This is the real server'))
     await shows(page, /stopped permanently/, 'question')
     await press(button(dialog, 'This is the real server'))
-    await shows(page, /Links that were replaced/, 'reminder')
+    await shows(page, /Links that were replaced.*supplements/, 'reminder')
     await press(button(page, 'I have checked this'))
     await page.getByText('After the restore').waitFor({ state: 'detached' })
 

@@ -38,8 +38,9 @@ export async function homeOf({ db: { sql } }: Association, member: number): Prom
 }
 
 /** Holds a meeting at which only the chair is present, and carries a motion after amending it. */
-export async function holdMeeting(club: Association, chair: number, plan = {}) {
+export async function holdMeeting(club: Association, chair: number, plan = {}, invites = false) {
   const id = await club.schedule(chair, plan)
+  if (invites) await club.ok('GET', `/meetings/${id}/invitations/print`)
   const desk = await club.join(id, chair)
   const give = async (command: object) =>
     assert.equal(await ask(desk, command), 'done', JSON.stringify(command))

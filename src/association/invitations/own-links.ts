@@ -2,6 +2,7 @@
 // address calls a list. No other link opens the home, since it may have been printed, exported or handed to a proxy.
 import { createHash } from 'node:crypto'
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { isConvened } from '../../secretariat/convening.ts'
 import { hasVoted } from '../../secretariat/post.ts'
 import { acceptanceEnd } from '../../secretariat/long-votes.ts'
 import { lockSpace } from '../../db/schema.ts'
@@ -114,7 +115,8 @@ export const readEntries = (sql: ISql, member: number): Promise<Entry[]> => sql<
   from membership_membermeetingkey k join membership_meeting m on m.id = k.meeting_id cross join plenum.association a
     left join plenum.details d on d.meeting_id = m.id left join plenum.long_vote v on v.meeting_id = m.id
   where k.member_id = ${member} and m.state < 2
-    and coalesce(v.phase <> 'draft', m.state = 1 or exists (select from plenum.delivery where meeting_id = m.id))
+    and coalesce(v.phase <> 'draft', m.state = 1 or ${isConvened(sql, sql`m.id`)}
+      or exists (select from plenum.delivery where meeting_id = m.id and member_id = k.member_id))
     and not exists (select from plenum.ban where meeting_id = m.id and member_id = k.member_id)
   order by "isOpen" desc, case when v.phase = 'open' then v.until else m.dateandtime end, m.id`
 

@@ -75,7 +75,8 @@ export function mandatesIn(meeting: Meeting): (member: MemberId | 'all') => Mand
       ...mandate,
       counts: standingOf(people, mandate.principal) === mandate.holder,
       ...(meeting.state === 'pending' &&
-        meeting.assembly?.roll && !people.mandates.has(mandate.principal) && { isVoid: true as const }),
+        meeting.assembly?.roll &&
+        !people.mandates.has(mandate.principal) && { isVoid: true as const }),
     }))
 }
 

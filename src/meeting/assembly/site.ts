@@ -69,7 +69,9 @@ function followAgenda(planned: Agenda, stored: Agenda): Change | null {
 
 /** Whether a proxy's holder has left or come back since the roll was read. Where guests may hold one, the roll does not say. */
 const isRollStale = ({ roll, isFixed, rules, mandates, valid }: Assembly, voided: MemberId[]): boolean =>
-  roll !== null && !isFixed && !rules.mandates.guests &&
+  roll !== null &&
+  !isFixed &&
+  !rules.mandates.guests &&
   Array.from(mandates.keys()).some((one) => isEntitled(roll, one) && valid.has(one) === voided.includes(one))
 
 /**

@@ -1,6 +1,7 @@
 import { both, type Change, change } from '../model/change.ts'
 import type { LineDraft, MessageData } from '../model/lines.ts'
 import type { MemberId } from '../model/member.ts'
+import { arrivingMs } from '../parts/details/data.ts'
 import { revokeOnJoin } from '../voting/mandate.ts'
 import type { Decision } from '../../hub/room-rules.ts'
 import { castBallots, drawPapers, maxPapers } from '../parts/ballot/rules.ts'
@@ -180,9 +181,6 @@ function answerScreen(meeting: Meeting, job: ScreenJob): Answer {
   const text = screenRefusal(job.credential, meeting)
   return text ? { type: 'refused', job, text } : { type: 'shown', job }
 }
-
-/** Somebody who opens their link earlier than this before the meeting is only looking, and keeps their proxy. */
-const arrivingMs = 3 * 3_600_000
 
 function decideJoins(
   meeting: Meeting,

@@ -2,6 +2,7 @@
 
 import type { ISql } from 'postgres'
 import type { Unfinished } from '../../hub/door.ts'
+import { isConvened } from '../../secretariat/convening.ts'
 import type { Happening } from '../../secretariat/incident-kinds.ts'
 import { recordIncident } from '../../secretariat/incidents.ts'
 import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
@@ -25,7 +26,7 @@ const words = {
   keyless: "a secret vote that can never be counted, as its key is only in the operator's backups",
   advance: 'a meeting with votes in advance',
   sitting: 'a meeting that was under way, or due since',
-  proxies: 'a meeting for which members could appoint proxies',
+  convened: 'a meeting for which members could submit motions or appoint proxies',
   coming: 'a meeting that had not begun',
 } satisfies Record<Exclude<Phase, 'over'>, string> & Record<string, string>
 
@@ -44,7 +45,7 @@ async function findUnfinished(sql: ISql, since: Instant): Promise<Found[]> {
         when m.state = ${codeOf('open')} then 'sitting' when jsonb_typeof(y.rules -> 'advance') = 'object' then 'advance'
         -- A meeting may open hours after its time.
         when m.dateandtime between ${since}::text::timestamptz - interval '12 hours' and now() then 'sitting'
-        when y.rules #> '{mandates,allowed}' = 'true' and exists (select from plenum.invitation where meeting_id = m.id) then 'proxies'
+        when m.dateandtime > now() and ${isConvened(sql, sql`m.id`)} then 'convened'
         else 'coming' end state
     from membership_meeting m left join plenum.long_vote l on l.meeting_id = m.id
       left join plenum.assembly y on y.meeting_id = m.id
@@ -74,7 +75,7 @@ function incidentOf({ state, hasEnded, isSecret }: Found, span: Span): Happening
   if (state === 'counted') return { type: 'restoredResult', ...span }
   if (state === 'draft') return { type: 'restoredDraft', ...span }
   if (state === 'sitting') return { type: 'restoredMeeting', ...span }
-  if (state === 'proxies') return { type: 'restoredComing', ...span }
+  if (state === 'convened') return { type: 'restoredComing', ...span }
   const stood = state === 'counting' || state === 'keyless' ? state : hasEnded ? 'ended' : 'running'
   return { type: 'restored', ...span, stood, isSecret }
 }

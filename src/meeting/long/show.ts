@@ -66,7 +66,7 @@ async function shownQuestions(sql: ISql, vote: Vote, viewer: Viewer): Promise<Vo
   )
 }
 
-async function headOf(sql: ISql, vote: Vote, viewer: Viewer): Promise<VoteHead> {
+async function headOf(sql: ISql, vote: Vote, viewer: Viewer, readsComments = true): Promise<VoteHead> {
   const withResults = vote.phase === 'over' || (viewer === 'officer' && vote.heldUntil !== undefined)
   const { rules: _rules, isFixed: _isFixed, questions: _questions, chair, ...head } = vote
   const presiding = chair === null ? null : await findElector(sql, vote, chair)
@@ -85,7 +85,9 @@ async function headOf(sql: ISql, vote: Vote, viewer: Viewer): Promise<VoteHead> 
     ...head,
     ...(presiding && { presiding: { member: presiding.id, name: presiding.name } }),
     questions: await shownQuestions(sql, vote, viewer),
-    ...(vote.terms.hasComments && vote.isFixed && { comments: await readComments(sql, vote.meeting) }),
+    ...(readsComments &&
+      vote.terms.hasComments &&
+      vote.isFixed && { comments: await readComments(sql, vote.meeting) }),
     papers,
     vacancies,
     results:
@@ -110,7 +112,7 @@ export async function showVote(
     : vote.questions.flatMap((one) => (mayAnswer(vote, one, id) ? [] : [one.item]))
   const election = await electionOf(sql, vote)
   return {
-    ...(await headOf(sql, vote, id)),
+    ...(await headOf(sql, vote, id, isPreview || admin || elector !== null)),
     ...(election && { secret: await showToMember(sql, vote, election, id) }),
     ...(vote.phase === 'draft' && !isPreview && !admin && { text: '', questions: [], papers: [] }),
     notices: (await readNotices(sql, vote.meeting, id)).filter(

@@ -1,8 +1,8 @@
 import type { LongTerms } from '../../../meeting/long/data.ts'
-import { t } from './texts.ts'
+import { words } from './participation.tsx'
 
 export const eligibilitySentences = ({ memberDays, standingDays, standingGroup }: LongTerms): string[] => [
-  ...(memberDays ? [t('only.memberDays', { days: memberDays })] : []),
-  ...(standingDays ? [t('only.standingDays', { days: standingDays })] : []),
-  ...(standingGroup ? [t('only.standingGroup', { name: standingGroup.name })] : []),
+  ...(memberDays ? [words('only.memberDays', { days: memberDays })] : []),
+  ...(standingDays ? [words('only.standingDays', { days: standingDays })] : []),
+  ...(standingGroup ? [words('only.standingGroup', { name: standingGroup.name })] : []),
 ]

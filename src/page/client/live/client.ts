@@ -30,6 +30,8 @@ export class MeetingClient {
   state: State
   /** Called if the meeting turns out to be a vote without a sitting. */
   onLongVote: (() => void) | undefined
+  /** Called for each command and each new connection, before the server can hear of it. */
+  onSending: (() => void) | undefined
   readonly #address: string
   readonly #vault: Vault
   readonly #dayOf: DayOf
@@ -107,6 +109,7 @@ export class MeetingClient {
   give(command: Command & { as?: number }): string {
     const id = randomId()
     this.#update(states.command(this.state, id, command, steadyNow()))
+    this.onSending?.()
     this.#sendDue()
     // The form that gave it closes at once. Until the next frame, what was stored before would look like its result.
     this.#show()
@@ -190,9 +193,9 @@ export class MeetingClient {
   }
 
   /** Leaves the meeting. Unlike closing the page, this counts as a departure immediately. */
-  leave(): void {
+  leave(why?: readonly [words: string, more: string]): void {
     clearTimeout(this.#knock)
-    this.#update({ ...this.state, phase: { type: 'left' } })
+    this.#update({ ...this.state, phase: { type: 'left', why } })
     this.#socket.leave(leavingCode)
   }
 
@@ -222,6 +225,7 @@ export class MeetingClient {
     this.#probes.clear()
     this.#askedEarlier = null
     this.#isAsleep = false
+    queueMicrotask(() => this.onSending?.())
     return new WebSocket(`${this.#address}/${this.state.log.last}?history=newest&crowd=brief`, subprotocol)
   }
 

@@ -46,7 +46,7 @@ export type Phase =
   | { type: 'in' }
   | { type: 'waiting'; until: number; offline: boolean }
   | { type: 'ended'; code: number; text: string; isWaiting?: true }
-  | { type: 'left' }
+  | { type: 'left'; why?: readonly [words: string, more: string] | undefined }
 
 /** A final refusal to show to the user. `command` is null if it was not about one of their commands. */
 export type Refusal = {

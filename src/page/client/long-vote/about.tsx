@@ -7,6 +7,7 @@ import { isRanked } from '../../../meeting/voting/ranks.ts'
 import { ClippedText, wordingOf } from '../ballot/step.tsx'
 import { turnoutSentence } from '../ballot/terms.ts'
 import { t as voteText } from '../ballot/texts.ts'
+import { words as termText } from '../ballot/participation.tsx'
 import { linkPath } from './addresses.ts'
 import { isPreview, isPresiding } from './answers.ts'
 import type { VoteClient } from './client.ts'
@@ -44,7 +45,8 @@ export function Deadline({
 
 /** When a vote that has not ended opens and ends. */
 export function Times({ client, data }: { client: VoteClient; data: VoteData }): JSX.Element | null {
-  const { phase, kind } = data
+  const { phase, kind, you, questions } = data
+  const mayVote = you.hasVote && you.barred.length < questions.length
   const until = endOf(data.until)
   const isPlanned = phase === 'waiting' || (phase === 'draft' && isPreview(data))
   if (phase !== 'open' && !isPlanned) return null
@@ -53,7 +55,11 @@ export function Times({ client, data }: { client: VoteClient; data: VoteData }):
       {isPlanned ? (
         <p class="deadline">{t('period', { opens: timeOf(data.opens), until })}</p>
       ) : (
-        <Deadline client={client} at={data.until} words={t(`until.${kind}`, { until })} />
+        <Deadline
+          client={client}
+          at={data.until}
+          words={t(mayVote ? `until.${kind}` : 'until.others', { until })}
+        />
       )}
       {data.terms.endsWhenDecided && <p class="warning">{t('terms.decided')}</p>}
     </>
@@ -111,7 +117,7 @@ export function Terms({ data, withoutKey }: { data: VoteData; withoutKey?: true 
   const { kind, terms, you, questions, secret, presiding } = data
   const hasShares = you.hasVote && !isPreview(data) && !isPresiding(data) && questions.some(isWeighed)
   const sentences = [
-    t(terms.isFinal ? 'terms.final' : 'terms.changeable'),
+    ...(you.hasVote ? [t(terms.isFinal ? 'terms.final' : 'terms.changeable')] : []),
     ...(kind === 'advance' ? [t('terms.advance'), t('terms.seenBefore')] : []),
     t(`terms.${terms.names}`),
     ...(terms.names === 'totals' ? whatTotalsTell(data) : []),
@@ -121,8 +127,8 @@ export function Terms({ data, withoutKey }: { data: VoteData; withoutKey?: true 
     ...(presiding ? [voteText('only.chair', { name: presiding.name })] : []),
     ...eligibilitySentences(terms),
     ...(terms.turnout ? [turnoutSentence(terms.turnout)] : []),
-    ...(terms.paperDays ? [voteText('paperDays', { days: terms.paperDays })] : []),
-    ...(terms.holdDays ? [voteText('holdDays', { days: terms.holdDays })] : []),
+    ...(terms.paperDays ? [termText('paperDays', { days: terms.paperDays })] : []),
+    ...(terms.holdDays ? [termText('holdDays', { days: terms.holdDays })] : []),
     ...(hasShares ? [voteText('shares.own', { shares: t.number(you.weight) })] : []),
   ]
   return (

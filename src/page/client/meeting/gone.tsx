@@ -32,7 +32,8 @@ export function Gone({ phase, wasIn }: Pick<State, 'phase' | 'wasIn'>): JSX.Elem
   const isWaiting = isInLobby(phase)
   const [words, more] = isWaiting
     ? [t('gone.waiting'), t('gone.waitingMore')]
-    : (goneWords(code) ?? [phase.type === 'ended' ? refusalText({ text: phase.text }) : '', ''])
+    : (phase.type === 'left' && phase.why) ||
+      (goneWords(code) ?? [phase.type === 'ended' ? refusalText({ text: phase.text }) : '', ''])
   return (
     <section class="gone" role="alert">
       <h2 ref={heading} tabIndex={-1}>

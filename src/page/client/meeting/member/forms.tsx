@@ -216,7 +216,7 @@ function ProxyForm(props: FormProps): JSX.Element {
       {canGiveProxy(props.state) ? (
         <>
           <p class="hint">
-            {s('proxy.more')}{' '}
+            {s('proxy.more')} {props.state.meeting?.state === 'open' && s('proxy.leave')}{' '}
             {advance && s('proxy.advance', { advance: advance.byHolder ? advance.replacedBy : 'kept' })}
           </p>
           <PersonPicker

@@ -11,6 +11,8 @@ import { MainButton } from '../../ballot/step.tsx'
 import { Agenda } from './agenda.tsx'
 import { FloorAnnouncer, FloorBar, hasFloor } from './floor.tsx'
 import { focusBallot, useFront, useIsToVote } from './front.ts'
+import { arrivingMs } from '../../../../meeting/parts/details/data.ts'
+import { wallNow } from '../../kit/clock.ts'
 import { Notices } from './notices.tsx'
 import { Now } from './now.tsx'
 import { People } from './people.tsx'
@@ -44,7 +46,8 @@ export function MemberPage({
   const isWide = useMedia('(min-width: 60rem)')
   const [wanted, setTab] = useState<Tab>('now')
   const [asked, open] = useState<Sheet | null>(takeLinkedSheet)
-  const { part: forms } = usePart('forms', asked !== null)
+  const isAhead = meeting?.state === 'pending' && (state.details.begins ?? 0) - wallNow() > arrivingMs
+  const { part: forms } = usePart('forms', asked !== null || isAhead)
   const sheet = forms && asked
   const tabs: Tab[] = isWide ? ['now', 'agenda', 'people'] : ['now', 'agenda', 'talk', 'people']
   if (hasHallDuty(state)) tabs.push('hall')
@@ -103,6 +106,7 @@ export function MemberPage({
               <MainButton label={t('toCount')} onPress={() => show('hall')} />
             </div>
           )}
+          {forms && <forms.LeaveIfForgotten />}
           {forms && sheet && (
             <Contained key={JSON.stringify(sheet)}>
               <forms.Form state={state} sheet={sheet} onClose={() => open(null)} />

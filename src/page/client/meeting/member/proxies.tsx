@@ -9,7 +9,7 @@ import { t } from '../../proceedings/texts.ts'
 export const proxiesOf = ({ mandates, you }: State): Mandate[] =>
   mandates.filter(({ holder }) => holder === you?.id)
 
-const givenBy = ({ mandates, you }: State): Mandate | undefined =>
+export const givenBy = ({ mandates, you }: State): Mandate | undefined =>
   mandates.find(({ principal }) => principal === you?.id)
 
 /** A proxy cannot be passed on, so its holder gives none. */

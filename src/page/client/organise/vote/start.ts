@@ -40,8 +40,12 @@ export async function startOf(kind: VoteKind, { zone, organiser }: Overview): Pr
     meeting ? call<MeetingData>('GET', `/meetings/${meeting}`) : null,
   ])
   const isMember = (id: number): boolean => people.some((one) => one.id === id)
-  const usual = held?.chairs ?? people.filter(({ name }) => name === organiser.name)
-  const chairs = (last?.chairs ?? usual.map(({ id }) => id)).filter(isMember)
+  const own = people.filter(({ name }) => name === organiser.name).map(({ id }) => id)
+  // Somebody who has left the board must not go on running its votes unnoticed.
+  const isInOffice = (id: number): boolean =>
+    isMember(id) && (board.length === 0 || own.includes(id) || board.some((one) => one.id === id))
+  const kept = (last?.chairs ?? held?.chairs.map(({ id }) => id) ?? []).filter(isInOffice)
+  const chairs = kept.length > 0 ? kept : own
   let start: Edited = {
     ...newVote({ zone: last?.zone ?? zone ?? ownZone(), rules, chairs, rulesOf }),
     madeAs: kind,

@@ -14,7 +14,7 @@ import { isAlike, withCastingVote } from '../../forms/rules/rules.ts'
 import { shareOf as partOf } from '../../ballot/terms.ts'
 import { withPaperDays, withTerms } from './edited.ts'
 import { t } from './texts.ts'
-import { t as voteText } from '../../ballot/texts.ts'
+import { words } from '../../ballot/participation.tsx'
 import { HoldField } from './announcing.tsx'
 
 export function majorityWords(majority: string | Majority, rules: Rules): string {
@@ -46,8 +46,8 @@ export function termsSentences({
     leastBallots && t('said.leastBallots', { n: leastBallots }),
     hasComments && t('said.hasComments'),
     showsTotals && t('said.showsTotals'),
-    paperDays && voteText('paperDays', { days: paperDays }),
-    holdDays && voteText('holdDays', { days: holdDays }),
+    paperDays && words('paperDays', { days: paperDays }),
+    holdDays && words('holdDays', { days: holdDays }),
   ]
     .filter(Boolean)
     .join(' ')

@@ -1,6 +1,16 @@
 import type { ISql } from 'postgres'
-import { copyVotePlan, keepRunOffs, readRunOffs } from '../secretariat/copy-vote.ts'
+import {
+  copyVotePlan,
+  hasTellers,
+  keepRunOffs,
+  markAsRunOff,
+  readMadeRunOffs,
+  readRunOffs,
+  runOffFor,
+} from '../secretariat/copy-vote.ts'
+import type { RunOff } from '../secretariat/seats.ts'
 import { acceptanceEnd } from '../secretariat/long-votes.ts'
+import { holdMeetingWrites } from '../secretariat/meeting-tables.ts'
 import { maxVoteDays } from '../secretariat/limits.ts'
 import { createMeeting, type Plan, readMeeting } from './meetings.ts'
 import { Refusal } from './refusal.ts'
@@ -10,19 +20,28 @@ import { followGroups } from '../secretariat/groups.ts'
 /** The time for new nominations, where an election is copied after its count. */
 const nominationDays = 7
 const runOffDays = 7
+/** Tellers make the key of a run-off in three rounds. */
+const keyDays = 3
+
+type Changes = Partial<Plan> & { days?: number; isRunOff?: boolean }
 
 /**
- * Makes a draft that is like another long vote, and returns its id. It runs for as many days, from now at the earliest.
- * Nobody who was struck off is among its chosen members.
+ * Makes a draft that is like another long vote, and returns its id. It runs for as many days, from now at the earliest,
+ * and ends at the same time of day. Nobody who was struck off is among its chosen members.
  */
-export async function copyVote(tx: ISql, id: number, changes: Partial<Plan> = {}): Promise<number> {
+async function draftLike(
+  tx: ISql,
+  id: number,
+  { days, isRunOff, ...changes }: Changes = {},
+): Promise<number> {
   await lockRoll(tx)
   const { title, zone, members, group } = await readMeeting(tx, id)
+  const runOffLead = isRunOff ? ((await hasTellers(tx, id)) ? keyDays : 0) : null
   const [source] = await tx<
     (Required<Pick<Plan, 'when' | 'until' | 'chairs'>> & { wasHeld: boolean; struck: number[] })[]
   >`
     select to_char(opens at time zone zone, 'YYYY-MM-DD"T"HH24:MI') "when", was_held "wasHeld",
-      to_char((opens + days * interval '1 day') at time zone zone, 'YYYY-MM-DD"T"HH24:MI') "until",
+      to_char((last_day + ends) at time zone zone at time zone zone, 'YYYY-MM-DD"T"HH24:MI') "until",
       to_json(array(select member_id from membership_meeting_meetingadmins a join plenum.member using (member_id)
         where meeting_id = m.id and ${isMemberOn(tx, tx`(opens at time zone zone)::date`)} order by a.id)) chairs,
       to_json(array(select member_id from plenum.roll
@@ -30,9 +49,12 @@ export async function copyVote(tx: ISql, id: number, changes: Partial<Plan> = {}
     from membership_meeting m join plenum.long_vote l on l.meeting_id = m.id, plenum.known_zone(${zone}) zone,
       coalesce(l.ending <> 'calledOff', false) was_held,
       coalesce(l.opened_at, greatest(m.dateandtime, ${acceptanceEnd(tx)})) opened,
-      greatest(opened, now() + make_interval(days => case when was_held and l.nominations_until is not null
-        then ${nominationDays}::int + coalesce((l.terms ->> 'acceptDays')::int, 0) else 0 end)) opens,
-      least(greatest(1, round(extract(epoch from l.until - opened) / 86400)::int), ${maxVoteDays - 1}) days
+      coalesce(${runOffLead}::int, case when was_held and l.nominations_until is not null
+        then ${nominationDays}::int + coalesce((l.terms ->> 'acceptDays')::int, 0) else 0 end) lead_days,
+      greatest(opened, now(), case when lead_days > 0 then date_trunc('hour', now() + make_interval(days => lead_days, hours => 1), zone) end) opens,
+      coalesce(${days ?? null}::int, least(greatest(1, round(extract(epoch from l.until - opened) / 86400)::int), ${maxVoteDays - 1})) days,
+      cast(l.until at time zone zone as time) ends,
+      cast((opens at time zone zone) + make_interval(days => days, hours => 12) - ends::interval as date) last_day
     where m.id = ${id}`
   if (!source) throw new Refusal(409, 'notLong', 'this is no vote without a meeting')
   const { wasHeld, struck, ...plan } = source
@@ -62,26 +84,49 @@ export async function copyVote(tx: ISql, id: number, changes: Partial<Plan> = {}
   return copy
 }
 
+const contestOf = ({ id, answers, election }: RunOff & { id: number }): string =>
+  JSON.stringify([id, election.seats, answers.toSorted()])
+
+/** Returns the id of the copy. That of a run-off which has decided nothing takes its place, if its ties are still open. */
+export async function copyVote(tx: ISql, id: number): Promise<number> {
+  const [first] = await tx<{ id: number }[]>`
+    select m.id from plenum.long_vote join membership_meeting m on m.id = run_off_of where meeting_id = ${id}`
+  if (!first) return await draftLike(tx, id)
+  await holdMeetingWrites(tx, first.id)
+  const made = await readMadeRunOffs(tx, first.id)
+  const own = made.filter(({ meeting }) => meeting === id)
+  if (own.some(({ state }) => state === 'held')) return await draftLike(tx, id)
+  const due = (await readRunOffs(tx, first.id)).map(contestOf)
+  if (own.some((one) => runOffFor(made, one.id) ?? !due.includes(contestOf(one))))
+    throw new Refusal(
+      409,
+      'copiedRunOff',
+      `these seats have a run-off, or have changed: ask vote ${first.id} for its run-off`,
+    )
+  const copy = await draftLike(tx, id, { isRunOff: true })
+  await markAsRunOff(tx, first.id, copy)
+  return copy
+}
+
 /**
- * Returns the id of a vote's run-off, and makes its draft unless there is one. It goes to those on the same voting list, so
+ * Returns the id of a vote's run-off, and makes a draft for the ties that have none. It goes to those on the same voting list, so
  * that nobody can win it by enrolling friends.
  */
 export async function makeRunOff(tx: ISql, id: number, title?: string): Promise<number> {
-  await lockRoll(tx)
+  // Passing over takes this lock too. It comes before that of the list of members, as in erasing.
+  await holdMeetingWrites(tx, id)
   const source = await readMeeting(tx, id)
-  const items = await readRunOffs(tx, id)
-  if (items.length === 0)
+  const made = await readMadeRunOffs(tx, id)
+  const items = (await readRunOffs(tx, id)).filter((item) => !runOffFor(made, item.id))
+  if (items.length === 0) {
+    const known = made.find(({ state }) => state !== 'failed')
+    if (known) return known.meeting
     throw new Refusal(409, 'noRunOff', 'no announced result of this vote calls for a run-off')
-  const [{ known, ...plan }] = await tx<
-    [Pick<Plan, 'when' | 'until' | 'members'> & { known: number | null }]
-  >`
-    select (select max(meeting_id)::int from plenum.long_vote where run_off_of = ${id} and ending is distinct from 'calledOff') known,
-      to_char(now() at time zone zone, 'YYYY-MM-DD"T"HH24:MI') "when",
-      to_char((now() + make_interval(days => ${runOffDays}::int)) at time zone zone, 'YYYY-MM-DD"T"HH24:MI') "until",
-      to_json(array(select member_id from plenum.roll where meeting_id = ${id} and not struck and not struck_too_late)) members
-    from plenum.known_zone(${source.zone}) zone`
-  if (known !== null) return known
-  const copy = await copyVote(tx, id, { ...plan, title: title ?? source.title, group: null })
+  }
+  const [{ members }] = await tx<[{ members: number[] }]>`
+    select to_json(array(select member_id from plenum.roll where meeting_id = ${id} and not struck and not struck_too_late)) members`
+  const changes = { members, title: title ?? source.title, group: null, days: runOffDays, isRunOff: true }
+  const copy = await draftLike(tx, id, changes)
   await keepRunOffs(tx, id, copy, items)
   return copy
 }

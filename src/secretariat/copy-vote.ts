@@ -5,6 +5,9 @@ import { readSeatChanges } from './incidents.ts'
 import { copyPapers } from './papers.ts'
 import { type Counted, type RunOff, runOffIn, passingsOn } from './seats.ts'
 
+export const hasTellers = async (sql: ISql, meeting: number): Promise<boolean> =>
+  (await sql`select from plenum.election where meeting_id = ${meeting} and tellers > 0`).count > 0
+
 type Item = {
   id: number
   draft: Draft
@@ -27,7 +30,8 @@ function withoutWithdrawn({ withdrawn, ...item }: Item): Omit<Item, 'withdrawn'>
 
 /**
  * Gives a new long vote the text, terms, questions, papers and tellers of another. The time to accept a nomination ends when it opens.
- * Those who stood in an election that `wasHeld` have not agreed to stand in the next.
+ * Those who stood in an election that `wasHeld` have not agreed to stand in the next. Statements that are still hidden are left out,
+ * since the copy could open first.
  */
 export async function copyVotePlan(tx: ISql, from: number, to: number, wasHeld: boolean): Promise<void> {
   await tx`
@@ -36,9 +40,11 @@ export async function copyVotePlan(tx: ISql, from: number, to: number, wasHeld: 
         then m.dateandtime - coalesce((source.terms ->> 'acceptDays')::int, 0) * interval '24 hours' end
     from plenum.long_vote source, membership_meeting m where source.meeting_id = ${from} and l.meeting_id = ${to} and m.id = ${to}`
   const items = await tx<Item[]>`
-    select id, draft, case when ${wasHeld} then '[]' else candidates end candidates,
+    select id, draft, case when ${wasHeld} then '[]' else to_jsonb(array(
+        select case when not nominations_closed and 'true' in (c ->> 'isHidden', terms ->> 'hidesStatements') then c - 'statement' else c end
+        from jsonb_array_elements(candidates) c)) end candidates,
       nominations_closed is not null "isNominated", withdrawals -> 'names' withdrawn
-    from plenum.item where meeting_id = ${from} and draft is not null`
+    from plenum.item join plenum.long_vote using (meeting_id) where meeting_id = ${from} and draft is not null`
   await tx`
     insert into plenum.item (meeting_id, id, position, label, kind, title, text, draft, candidates, nominations_closed)
     select ${to}, id, position, label, kind, title, text, c.draft, c.candidates, case when c."isNominated" then false end
@@ -66,6 +72,7 @@ export async function copyVotePlan(tx: ISql, from: number, to: number, wasHeld: 
       and member_id in (select member_id from membership_membermeetingkey where meeting_id = ${to})`
 }
 
+/** A run-off is a vote of its own, whose elections keep the ids of their items. */
 type RunOffItem = RunOff & { id: number }
 
 /** The run-offs that a long vote calls for. It has none until it is over, since they would give a held result away. */
@@ -84,6 +91,25 @@ export async function readRunOffs(sql: ISql, meeting: number): Promise<RunOffIte
   })
 }
 
+/** One that has `failed` leaves its seats as they were: it was called off or abandoned, or ended with no winner and no tie. */
+type MadeRunOff = RunOffItem & { meeting: number; state: 'unopened' | 'running' | 'held' | 'failed' }
+
+/** The elections of the run-offs that have been made of a vote. The newest comes first. */
+export const readMadeRunOffs = (sql: ISql, meeting: number): Promise<MadeRunOff[]> => sql<MadeRunOff[]>`
+  select meeting_id::int meeting, id, draft -> 'answers' answers, draft -> 'election' election,
+    case when ending = 'calledOff' then 'failed' when opened_at is null then 'unopened' when phase <> 'over' then 'running'
+      when exists (select from plenum.poll o where o.meeting_id = i.meeting_id and item_id = i.id
+        and coalesce(outcome #> '{election,elected,0}', outcome #> '{election,runOff,0}') is not null) then 'held' else 'failed' end state
+  from plenum.long_vote join plenum.item i using (meeting_id) where run_off_of = ${meeting} and kind = 'election' order by 1 desc`
+
+/** The run-off that decides the tied seats of an item. There is at most one. */
+export const runOffFor = (made: readonly MadeRunOff[], item: number): MadeRunOff | undefined =>
+  made.find(({ id, state }) => id === item && state !== 'failed')
+
+export async function markAsRunOff(tx: ISql, from: number, copy: number): Promise<void> {
+  await tx`update plenum.long_vote set run_off_of = ${from}, made_as = null where meeting_id = ${copy}`
+}
+
 /** Cuts the copy of a vote down to its run-offs. It takes no nominations, and the next election does not begin with its terms. */
 export async function keepRunOffs(
   tx: ISql,
@@ -92,7 +118,8 @@ export async function keepRunOffs(
   items: readonly RunOffItem[],
 ): Promise<void> {
   const ids = items.map(({ id }) => id)
-  await tx`update plenum.long_vote set run_off_of = ${from}, nominations_until = null, made_as = null where meeting_id = ${copy}`
+  await markAsRunOff(tx, from, copy)
+  await tx`update plenum.long_vote set nominations_until = null where meeting_id = ${copy}`
   await tx`delete from plenum.attachment where meeting_id = ${copy} and item_id <> all(${ids}::int[])`
   await tx`delete from plenum.item where meeting_id = ${copy} and id <> all(${ids}::int[])`
   await tx`

@@ -407,6 +407,10 @@ export const voteFaults = {
   whichForm: [409, 'The form has several versions: say which one this paper names'],
   notCounted: [409, 'The count is not finished'],
   noSeat: [409, 'That name holds no seat in this election, and is not tied for one'],
+  hasRunOff: [
+    409,
+    'A run-off decides these seats: change them there, or first erase its draft or call it off',
+  ],
   seatsChanged: [409, 'The seats have changed since they were read, or another name was passed over last'],
   noSupplement: [
     409,

@@ -3,9 +3,10 @@
 import type { ISql } from 'postgres'
 import { inSteps } from '../../../counting/in-steps.ts'
 import { withoutDirections } from '../../../hub/text.ts'
+import { readMadeRunOffs, runOffFor } from '../../../secretariat/copy-vote.ts'
 import type { Succession } from '../../../secretariat/incident-kinds.ts'
 import { readSeatChanges, recordIncident } from '../../../secretariat/incidents.ts'
-import { type Passing, passingsOn, type SeatChange } from '../../../secretariat/seats.ts'
+import { holdersOf, type Passing, passingsOn, type SeatChange } from '../../../secretariat/seats.ts'
 import type { Signer } from '../../minutes/sign.ts'
 import { inSlices } from '../../parts/ballot/list.ts'
 import { appendNote } from '../../store/minutes-notes.ts'
@@ -66,11 +67,36 @@ export async function findSuccessor(
   return { successor: { ...(await succeed(seats, name)), byLot: seats.byLot, seen: seats.changes.length } }
 }
 
+/**
+ * A change must leave a seat for whoever wins a run-off, and must not alter who is tied. A run-off that has not opened
+ * would be out of date after any change.
+ */
+async function requireRoomForRunOff(
+  tx: ISql,
+  meeting: number,
+  seats: Seats,
+  change: SeatChange,
+): Promise<void> {
+  const runOff = runOffFor(await readMadeRunOffs(tx, meeting), change.item)
+  if (!runOff) return
+  const { answers, outcome, election, changes } = seats
+  const passings = passingsOn(change.item, [...changes, change])
+  const holders = holdersOf(answers, outcome, passings)
+  const isOnlyTied = ![...holders, ...holdersOf(answers, outcome, seats.passings)].includes(change.name)
+  const waiting = runOff.answers.filter(
+    (name) => !holders.includes(name) && passings.every((one) => one.name !== name),
+  )
+  const taken = holders.length + Math.min(runOff.election.seats, waiting.length)
+  if (runOff.state === 'unopened' || isOnlyTied || taken > (election?.seats ?? 0)) throw refused('hasRunOff')
+}
+
 /** Signed minutes stay as they are, and get a supplement that is signed with their key. */
 async function record(
   { tx, vote: { meeting, phase }, by, signer }: Acting,
+  seats: Seats,
   incident: SeatChange,
 ): Promise<void> {
+  await requireRoomForRunOff(tx, meeting, seats, incident)
   if (phase === 'counted') return await recordIncident(tx, meeting, { ...incident, isHeld: true })
   const note = { meeting, kind: 'supplement', text: '', by, incident, seen: undefined } as const
   if ((await appendNote(tx, note, signer)) !== 'added') throw refused('noSupplement')
@@ -89,18 +115,19 @@ export async function passOver(
   const found = await succeed(seats, sent.name, (among) =>
     byLot ? drawOrder(among, `${lot} ${sent.item}`, String)[0] : undefined,
   )
-  await record(acting, { type: 'passedOver', ...sent, ...found, question, by: acting.by.name })
+  await record(acting, seats, { type: 'passedOver', ...sent, ...found, question, by: acting.by.name })
 }
 
 /** Only the last one who was passed over can return, because later successors depend on earlier ones. */
 export async function reinstate(acting: Acting, { seen, ...sent }: Sent): Promise<void> {
-  const { question, passings, changes } = await readSeats(acting.tx, acting.vote, sent.item)
+  const seats = await readSeats(acting.tx, acting.vote, sent.item)
+  const { question, passings, changes } = seats
   const [last, change] = [passings.at(-1), changes.at(-1)]
   // The same request again.
   if (change?.type === 'reinstated' && change.name === sent.name) return
   if (last?.name !== sent.name || (seen !== undefined && seen !== changes.length))
     throw refused('seatsChanged')
-  await record(acting, {
+  await record(acting, seats, {
     type: 'reinstated',
     ...sent,
     successors: last.successors,

@@ -1,0 +1,143 @@
+// Slips between the steps of an election: nominations, the held result, passing over and the run-off.
+import assert from 'node:assert/strict'
+import { after, test } from 'node:test'
+import { openAssociation } from '../support/association.ts'
+import { makeElection, tellersOf } from '../support/election.ts'
+import { election, inHours, LongVote, makeLongVote } from '../support/long-vote.ts'
+import { trustingMail } from '../support/mail-server.ts'
+import { until } from '../support/until.ts'
+import { verifyBoth } from '../support/verifiers.ts'
+
+const club = await openAssociation({ after }, [], trustingMail)
+await club.ok('PUT', '/association', { name: 'Rowing club', language: 'en', zone: 'UTC', organiser: 'Olga' })
+const [chair, bo, cy] = await club.addMembers(
+  ['ada', 'bo', 'cy'].map((name) => ({ name, email: `${name}@example.org` })),
+)
+const reason = 'Wrote to us'
+
+async function derive(vote: LongVote, how: 'runoff' | 'copy'): Promise<LongVote> {
+  const { id } = await club.ok('POST', `/meetings/${vote.id}/${how}`, {})
+  return new LongVote(club, id, (await club.ok('POST', `/meetings/${id}/pass`)).path)
+}
+
+async function change(vote: LongVote, route: string, name: string, item = 1): Promise<string> {
+  return (await vote.at(vote.officers, route, { item, name, reason, cause: 'declined' })).json.code ?? 'ok'
+}
+
+/** In each election Pia leads, and Quin and Rae are level. */
+async function tied(...seats: number[]): Promise<LongVote> {
+  const questions = seats.map((n, place) =>
+    election(`Office ${place + 1}`, ['Pia', 'Quin', 'Rae'], '', n, {
+      election: { method: 'borda', seats: n, openTie: true },
+    }),
+  )
+  const vote = await makeLongVote(club, { chair, questions })
+  await vote.cast(bo, ...seats.map(() => [1, 2, 3]))
+  await vote.cast(cy, ...seats.map(() => [1, 3, 2]))
+  await vote.end()
+  return vote
+}
+
+const nominating = (terms = {}, more = {}): Promise<LongVote> =>
+  makeLongVote(club, {
+    chair,
+    phase: 'waiting',
+    terms,
+    questions: [{ ...election('Chair', undefined, 'limited', 1, more), nominees: [] }],
+    plan: { nominationsUntil: `${inHours(12)}:00Z` },
+  })
+
+async function nominate(vote: LongVote, member: number): Promise<void> {
+  await vote.nominate(member, bo)
+  await vote.stand(member, 'I row.')
+}
+
+test('a seat that a run-off fills is not given a second time', async () => {
+  const vote = await tied(1, 2)
+  await change(vote, 'passover', 'Pia')
+  const runOff = await derive(vote, 'runoff')
+  await runOff.desk('release', {})
+  await runOff.cast(bo, [1, 2], [1, 2])
+  await runOff.end()
+  assert.equal(await change(vote, 'reinstate', 'Pia'), 'hasRunOff')
+  assert.equal(await change(vote, 'passover', 'Quin'), 'hasRunOff')
+  assert.equal(await change(runOff, 'passover', 'Quin'), 'ok')
+  // With two seats free, there is room for whoever has won the run-off.
+  for (const route of ['passover', 'reinstate']) assert.equal(await change(vote, route, 'Pia', 2), 'ok')
+  const { json } = await vote.minutes()
+  assert.deepEqual([json.notes.length, (await verifyBoth(json)).status], [3, 0])
+})
+
+test('a run-off is never out of date, stays one when it is called off and copied, and a later tie gets its own', async () => {
+  const vote = await tied(2, 1)
+  const first = await derive(vote, 'runoff')
+  assert.equal(await change(vote, 'passover', 'Pia'), 'hasRunOff')
+  await assert.rejects(derive(first, 'copy'), /copiedRunOff/)
+  await first.desk('release', {})
+  await first.desk('calloff', { reason })
+  const copy = await derive(first, 'copy')
+  assert.equal((await derive(vote, 'runoff')).id, copy.id)
+  await assert.rejects(derive(first, 'copy'), /copiedRunOff/)
+  await change(vote, 'passover', 'Pia', 2)
+  const { questions } = await (await derive(vote, 'runoff')).desk()
+  assert.deepEqual(
+    questions.map(({ question }) => question),
+    ['Office 2'],
+  )
+  await club.ok('DELETE', `/meetings/${copy.id}`)
+  assert.equal(await change(vote, 'passover', 'Pia'), 'ok')
+  await assert.rejects(derive(first, 'copy'), /copiedRunOff/)
+})
+
+test('a run-off can be made again if it was erased, was called off, or had too few voters', async () => {
+  const vote = await tied(2)
+  await club.ok('DELETE', `/meetings/${(await derive(vote, 'runoff')).id}`)
+  const second = await derive(vote, 'runoff')
+  await second.desk('release', {})
+  await second.desk('calloff', { reason })
+  const third = await derive(vote, 'runoff')
+  const { plan } = await third.desk()
+  await third.desk('plan', { ...plan, terms: { ...plan.terms, turnout: { persons: 3 } } })
+  await third.desk('release', {})
+  await third.cast(bo, [1, 2])
+  await third.end()
+  assert.equal(await (await derive(vote, 'runoff')).phase(), 'draft')
+})
+
+test('a run-off leaves tellers three days for the key, and voters their week', async () => {
+  const questions = [
+    election('Chair', ['Pia', 'Quin', 'Rae'], '', 1, {
+      election: { method: 'single', seats: 1, openTie: true },
+    }),
+  ]
+  const people = await makeElection(club, { chair, questions, keys: tellersOf([bo, cy], 1) })
+  await people.step(bo, cy, bo, cy, bo, cy)
+  await people.vote.reaches('open')
+  await people.cast(bo, [1, 0, 0])
+  await people.cast(cy, [0, 1, 0])
+  await people.vote.timeUp()
+  await until('a teller can decrypt', async () => (await people.asTeller(bo)).json.turn, 30_000)
+  await people.step(bo)
+  await people.vote.reaches('over')
+  const { now, opens, until: end } = await (await derive(people.vote, 'runoff')).desk('release', {})
+  const days = (from: string, to: string): number =>
+    Math.round((Date.parse(to) - Date.parse(from)) / 86_400_000)
+  assert.deepEqual([days(now, opens), days(opens, end)], [3, 7])
+})
+
+test('a copy ends at the same time of day', async () => {
+  const vote = await makeLongVote(club, { chair, meeting: { zone: 'Asia/Kolkata', until: inHours(100) } })
+  const { until: end } = await vote.desk('calloff', { reason })
+  assert.equal((await (await derive(vote, 'copy')).desk()).until, end)
+})
+
+test('a copy that opens sooner shows no statement that is still hidden', async () => {
+  const vote = await nominating({ hidesStatements: true })
+  await nominate(vote, cy)
+  const copy = await derive(vote, 'copy')
+  await copy.desk('release', {})
+  await copy.begin()
+  assert.doesNotMatch((await copy.as(bo, 'json')).text, /I row/)
+  assert.match((await vote.as(cy, 'json')).text, /I row/)
+  await copy.end()
+})

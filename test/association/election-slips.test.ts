@@ -141,3 +141,27 @@ test('a copy that opens sooner shows no statement that is still hidden', async (
   assert.match((await vote.as(cy, 'json')).text, /I row/)
   await copy.end()
 })
+
+test('the winners of all rounds are offered for the board, and a namesake is the right member', async () => {
+  const [one, other] = await club.addMembers(['1', '2'].map((number) => ({ name: 'Kim', number })))
+  const vote = await nominating({}, { election: { method: 'borda', seats: 2, openTie: true } })
+  for (const member of [cy, one, other]) await vote.stand(member)
+  await vote.begin()
+  const rank = async (round: LongVote, voter: number, ...order: string[]): Promise<void> =>
+    await round.cast(
+      voter,
+      (await round.desk()).questions[0].answers.map((name) => order.indexOf(name) + 1),
+    )
+  await rank(vote, bo, 'cy', 'Kim (1)', 'Kim (2)')
+  await rank(vote, cy, 'cy', 'Kim (2)', 'Kim (1)')
+  await vote.end()
+  const runOff = await derive(vote, 'runoff')
+  await runOff.desk('release', {})
+  await rank(runOff, bo, 'Kim (2)', 'Kim (1)')
+  await runOff.end()
+  for (const round of [runOff, vote])
+    assert.deepEqual(
+      (await round.minutes('minutes.winners')).json.map(({ member }) => member),
+      [cy, other],
+    )
+})

@@ -12,7 +12,7 @@ import type { Minutes, Particulars } from '../minutes/facts.ts'
 import { address, denyReader, type Reader, readerHeaders as headers } from '../documents/record/readers.ts'
 import type { RecordRouteDeps, Refused } from '../documents/record/routes.ts'
 import { chooseWords } from '../documents/record/words.ts'
-import { readParticulars, readWinners, writeParticulars } from '../store/elected.ts'
+import { isSame, readParticulars, readRounds, readWinners, writeParticulars } from '../store/elected.ts'
 import { mayAddNotes } from '../store/minutes-notes.ts'
 import type { Shelf } from './shelf.ts'
 
@@ -34,13 +34,17 @@ export async function personsFor(
 
 const isBirthday = (text: string, opened: string): boolean => isDay(text) && text >= '1900' && text < opened
 
-/** An organiser reads who was elected. A chair or the secretary gives their birth dates and residences. */
+/** An organiser reads who was elected, in all rounds. A chair or the secretary gives their birth dates and residences. */
 export function electedRoutes({ sql, readers }: RecordRouteDeps, shelf: Shelf): Hono {
   const app = new Hono().get(`${address}/minutes.winners`, async (c) => {
     const answer = await readers.open(c, async ({ meeting, organiser }) => {
       if (organiser === undefined) return c.text('Only organisers may read this\n', 403, headers)
-      const { minutes } = (await shelf.open(sql, readers.read, meeting)) ?? {}
-      const elected = minutes?.text && minutes.wrong.length === 0 ? electedOf(minutes) : []
+      const elected: ReturnType<typeof electedOf> = []
+      for (const round of await readers.read(() => readRounds(sql, meeting))) {
+        const { minutes } = (await shelf.open(sql, readers.read, round)) ?? {}
+        const found = minutes?.text && minutes.wrong.length === 0 ? electedOf(minutes) : []
+        elected.push(...found.filter((one) => !elected.some((known) => isSame(known, one))))
+      }
       return c.json(await readers.read(() => readWinners(sql, meeting, elected)), 200, headers)
     })
     return typeof answer === 'string' ? denyReader(c, answer, 'There are no minutes here') : answer

@@ -1,4 +1,4 @@
-import type { ISql, Sql } from 'postgres'
+import type { ISql, PendingQuery, Row, Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Particulars } from '../minutes/facts.ts'
@@ -8,6 +8,16 @@ import type { Winner } from '../../secretariat/group-data.ts'
 
 type Named = Pick<Particulars, 'item' | 'name'>
 
+/** SQL for a meeting and the other rounds of its elections. Only the first has the nominations, under the same item. */
+const roundsOf = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
+  with recursive rounds(id) as (select ${meeting}::bigint union
+    select case when meeting_id = id then run_off_of else meeting_id end
+    from rounds join plenum.long_vote on id in (meeting_id, run_off_of) and run_off_of is not null and phase = 'over')
+  select id from rounds order by id`
+
+export const readRounds = async (sql: ISql, meeting: number): Promise<number[]> =>
+  (await roundsOf(sql, meeting)).map(({ id }) => Number(id))
+
 /** What the list of members says. A candidate whose name was typed is the one member on the roll who has it. */
 const readListed = (sql: ISql, meeting: number, elected: readonly Named[]): Promise<Particulars[]> => sql<
   Particulars[]
@@ -16,7 +26,7 @@ const readListed = (sql: ISql, meeting: number, elected: readonly Named[]): Prom
   from jsonb_to_recordset(${JSON.stringify(elected)}::text::jsonb) e(item integer, name text)
     left join plenum.member m on m.member_id = coalesce(
       (select min((c ->> 'user')::bigint) from plenum.item i, jsonb_array_elements(i.candidates) c
-        where i.meeting_id = ${meeting} and i.id = e.item and c ->> 'name' = e.name),
+        where i.meeting_id in (${roundsOf(sql, meeting)}) and i.id = e.item and c ->> 'name' = e.name),
       (select min(r.member_id) from plenum.roll r where r.meeting_id = ${meeting} and r.name = e.name having count(*) = 1))`
 
 /** A name that was typed is the one member in the list who has it. A long vote's nominations know who is no member. */
@@ -28,9 +38,10 @@ export const readWinners = (sql: ISql, meeting: number, elected: readonly Named[
   from jsonb_to_recordset(${JSON.stringify(elected)}::text::jsonb) e(item integer, name text, office text)
     left join plenum.long_vote l on l.meeting_id = ${meeting}
     left join lateral (select c from plenum.item i, jsonb_array_elements(i.candidates) c
-      where i.meeting_id = ${meeting} and i.id = e.item and c ->> 'name' = e.name limit 1) known on true`
+      where i.meeting_id in (${roundsOf(sql, meeting)}) and i.id = e.item and c ->> 'name' = e.name limit 1) known on true`
 
-const isSame = (one: Named, other: Named): boolean => one.item === other.item && one.name === other.name
+export const isSame = (one: Named, other: Named): boolean =>
+  one.item === other.item && one.name === other.name
 
 /** The particulars of those elected. Null unless the reader is a chair or the secretary. */
 export async function readParticulars(

@@ -1,6 +1,6 @@
 import type { ISql } from 'postgres'
 import { eraseComments } from '../secretariat/comments.ts'
-import { eraseFromNominations } from '../secretariat/long-votes.ts'
+import { eraseFromNominations, holdNominations, losingNomination } from '../secretariat/long-votes.ts'
 import {
   deleteFromComing,
   deleteMeetingRows,
@@ -60,10 +60,11 @@ async function eraseFromSiteTables(tx: ISql, id: number): Promise<number> {
   if ((await lockMeeting(tx, id)) === open)
     throw new Refusal(409, 'stillOpen', `meeting ${id} is open: its chair has to finish it first`)
   // These mails name no meeting, so that they outlast it.
-  await tx`
-    insert into plenum.post (member_id, kind, details, due_at)
-    select member_id, 'memo', jsonb_build_object('kind', 'memo', 'text', 'erased', 'values', jsonb_build_object('title', m.name)), now()
-    from plenum.mail_server, membership_meeting m, lateral (${losingAdvance(tx)}) voters where m.id = ${id}`
+  for (const [text, losing] of Object.entries({ erased: losingAdvance, erasedElection: losingNomination }))
+    await tx`
+      insert into plenum.post (member_id, kind, details, due_at)
+      select member_id, 'memo', jsonb_build_object('kind', 'memo', 'text', ${text}::text, 'values', jsonb_build_object('title', m.name)), now()
+      from plenum.mail_server, membership_meeting m, lateral (${losing(tx)}) voters where m.id = ${id}`
   for (const table of [...invitationTables, chairTable, lineTable])
     await tx`delete from ${tx(table)} where meeting_id = ${id}`
   return (await tx`delete from membership_meeting where id = ${id}`).count
@@ -71,6 +72,7 @@ async function eraseFromSiteTables(tx: ISql, id: number): Promise<number> {
 
 /** Erases a member who has left. What meetings that were held say about them stays, with their name. */
 export async function eraseMember(tx: ISql, id: number): Promise<void> {
+  await holdNominations(tx)
   await lockRoll(tx)
   const [member] = await tx<{ isMember: boolean; isInMeeting: boolean }[]>`
     select ${isMemberOn(tx, today(tx))} "isMember",

@@ -110,6 +110,10 @@ export const incidentKinds = {
     toConcerned,
   ),
   candidateLeft: kind<Nomination & { members?: number[] }>({ shown: 'all', mailed: ['chairs', 'concerned'] }),
+  nomineeErased: kind<{ question: string; members: number[] }>({
+    shown: 'all',
+    mailed: ['chairs', 'concerned'],
+  }),
   withdrew: kind<Candidate & Partial<Reasoned>>({ shown: 'all', mailed: ['all'] }),
   standsAgain: kind<Candidate & Reasoned>({ shown: 'all', mailed: ['all'] }),
 

@@ -1,5 +1,7 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { recordIncident } from './incidents.ts'
 import { maxVoteDays } from './limits.ts'
+import { holdMeetingWrites } from './meeting-tables.ts'
 
 // What an organiser's planning writes into a long vote. The meeting door runs the vote.
 
@@ -47,13 +49,35 @@ export async function handToClock(tx: ISql, id: number): Promise<void> {
 type Backer = { member: number; name: string }
 type Nominee = { user: number | null; proposer?: Backer; seconders?: Backer[] }
 
+/** SQL for whether members know of the unopened vote `l`. One that could not open is a draft again. */
+const wasSent = (sql: ISql): PendingQuery<Row[]> => sql`(l.ending is null and (l.phase <> 'draft'
+  or exists (select from plenum.long_incident where meeting_id = l.meeting_id and incident ->> 'type' = 'unopened')))`
+
+/** SQL for the nominees and backers who would lose a nomination if vote `m` were erased. */
+export const losingNomination = (sql: ISql): PendingQuery<Row[]> => sql`
+  select distinct member_id from plenum.item join plenum.long_vote l using (meeting_id) join membership_membermeetingkey using (meeting_id)
+  where meeting_id = m.id and ${wasSent(sql)} and jsonb_path_exists(candidates,
+    '$[*] ? (@.user == $id || @.proposer.member == $id || @.seconders[*].member == $id)', jsonb_build_object('id', member_id))`
+
+/** Locks the votes that take nominations. Like any meeting's lock, these come before that of the list of members. */
+export async function holdNominations(tx: ISql): Promise<void> {
+  const votes = await tx<{ id: number }[]>`
+    select distinct meeting_id::int id from plenum.item join plenum.long_vote using (meeting_id) where nominations_closed is false order by 1`
+  for (const { id } of votes) await holdMeetingWrites(tx, id)
+}
+
 /** Erases a member from the nominations of unopened votes. Those whom they backed keep that backing, without the name. */
 export async function eraseFromNominations(tx: ISql, member: number): Promise<void> {
   const unnamed = (one?: Backer): Backer | undefined => (one?.member === member ? { member, name: '–' } : one)
-  const items = await tx<{ meeting: number; id: number; candidates: Nominee[] }[]>`
-    select meeting_id meeting, id, candidates from plenum.item i join plenum.long_vote using (meeting_id)
+  const items = await tx<
+    { meeting: number; id: number; question: string; isSent: boolean; candidates: Nominee[] }[]
+  >`
+    select meeting_id meeting, id, title question, ${wasSent(tx)} "isSent", candidates from plenum.item i join plenum.long_vote l using (meeting_id)
     where nominations_closed is false for update of i`
-  for (const { meeting, id, candidates } of items) {
+  for (const { meeting, id, question, isSent, candidates } of items) {
+    const own = candidates.find(({ user }) => user === member)
+    const members = [own?.proposer ?? [], own?.seconders ?? []].flat().map((one) => one.member)
+    if (own && isSent) await recordIncident(tx, meeting, { type: 'nomineeErased', question, members })
     const kept = candidates
       .filter(({ user }) => user !== member)
       .map((one) => ({ ...one, proposer: unnamed(one.proposer), seconders: one.seconders?.map(unnamed) }))

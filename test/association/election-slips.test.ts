@@ -4,11 +4,12 @@ import { after, test } from 'node:test'
 import { openAssociation } from '../support/association.ts'
 import { makeElection, tellersOf } from '../support/election.ts'
 import { election, inHours, LongVote, makeLongVote } from '../support/long-vote.ts'
-import { trustingMail } from '../support/mail-server.ts'
+import { openMailServer, trustingMail } from '../support/mail-server.ts'
 import { until } from '../support/until.ts'
 import { verifyBoth } from '../support/verifiers.ts'
 
 const club = await openAssociation({ after }, [], trustingMail)
+const smtp = await openMailServer({ after })
 await club.ok('PUT', '/association', { name: 'Rowing club', language: 'en', zone: 'UTC', organiser: 'Olga' })
 const [chair, bo, cy] = await club.addMembers(
   ['ada', 'bo', 'cy'].map((name) => ({ name, email: `${name}@example.org` })),
@@ -50,6 +51,18 @@ const nominating = (terms = {}, more = {}): Promise<LongVote> =>
 async function nominate(vote: LongVote, member: number): Promise<void> {
   await vote.nominate(member, bo)
   await vote.stand(member, 'I row.')
+}
+
+async function erase(member: number): Promise<void> {
+  await club.ok('PUT', `/members/${member}`, {
+    name: 'Gone',
+    number: null,
+    email: null,
+    entitled: false,
+    left: '2020-01-01',
+    weight: '1',
+  })
+  await club.ok('DELETE', `/members/${member}`)
 }
 
 test('a seat that a run-off fills is not given a second time', async () => {
@@ -142,6 +155,29 @@ test('a copy that opens sooner shows no statement that is still hidden', async (
   await copy.end()
 })
 
+test("an erased nominee's proposer is told, and an erased winner can be passed over", async () => {
+  const [gus, hal] = await club.addMembers([{ name: 'Gustav' }, { name: 'Hal' }])
+  const vote = await nominating({ holdDays: 1 })
+  for (const member of [gus, hal]) await nominate(vote, member)
+  await erase(gus)
+  const { json, text } = await vote.as(bo, 'json')
+  assert.deepEqual(
+    json.notices.map(({ type, members }) => [type, members]),
+    [['nomineeErased', [bo]]],
+  )
+  assert.doesNotMatch(text, /Gustav/)
+  await vote.begin()
+  await vote.cast(bo, [1])
+  await vote.timeUp()
+  await vote.reaches('counted')
+  await assert.rejects(erase(hal), /inMeeting/)
+  await vote.desk('announce', {})
+  await vote.reaches('over')
+  await erase(hal)
+  assert.equal(await change(vote, 'passover', 'Hal'), 'ok')
+  assert.equal((await verifyBoth((await vote.minutes()).json)).status, 0)
+})
+
 test('the winners of all rounds are offered for the board, and a namesake is the right member', async () => {
   const [one, other] = await club.addMembers(['1', '2'].map((number) => ({ name: 'Kim', number })))
   const vote = await nominating({}, { election: { method: 'borda', seats: 2, openTie: true } })
@@ -164,4 +200,14 @@ test('the winners of all rounds are offered for the board, and a namesake is the
       (await round.minutes('minutes.winners')).json.map(({ member }) => member),
       [cy, other],
     )
+})
+
+test('nominees and their backers are told when their election is erased', async () => {
+  const vote = await nominating()
+  await nominate(vote, cy)
+  await club.ok('PUT', '/mail', smtp.settings)
+  await club.ok('DELETE', `/meetings/${vote.id}`)
+  const told = () => smtp.received.flatMap(({ to, text }) => (/deleted.*nominations/s.test(text) ? to : []))
+  await until('both are told', () => told().length >= 2, 15_000)
+  assert.deepEqual(told().sort(), ['bo@example.org', 'cy@example.org'])
 })

@@ -57,6 +57,17 @@ export function addressIn(cell: string): string | null {
   return isSound(first) && /^$|^[^\s;,@]+@|^[^@;]*<[^<>]*@/.test(after) ? first : null
 }
 
+/** Decodes a word of RFC 2047. A broken one stays, and is reported as damaged letters. */
+function decodedWord(word: string, charset: string, form: string, text: string): string {
+  const byteOf = (_: string, hex = '20'): string => String.fromCharCode(Number(`0x${hex}`))
+  try {
+    const bytes = /b/i.test(form) ? atob(text) : text.replace(/_|=([\da-f]{2})/gi, byteOf)
+    return new TextDecoder(charset).decode(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)))
+  } catch {
+    return word
+  }
+}
+
 /** Takes "Åsa Berg <asa@example.org>" or "asa@example.org (Åsa Berg)" apart. Without a name, the address is one. */
 export function nameAndAddress(cell: string): { name: string; email: string } | null {
   const { name = '', email = '' } =
@@ -66,8 +77,7 @@ export function nameAndAddress(cell: string): { name: string; email: string } | 
       /^(?<email>[^ (]+) ?\((?<name>.*)\)$/.exec(cell)
     )?.groups ?? {}
   if (!isSound(email)) return null
-  const bare = name
-    .trim()
+  const bare = cleaned(name.replace(/=\?([\w-]+)\?([bq])\?([^?]*)\?=(?: (?==\?))?/gi, decodedWord))
     .replace(/^"(.*)"$/, '$1')
     .replace(/^'(.*)'$/, '$1')
     .replace(/\\(["\\()])/g, '$1')

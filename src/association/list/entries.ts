@@ -43,10 +43,12 @@ function cutsOf(
     .flatMap(({ length }) => length || [])
     .sort((a, b) => a - b)
   const usual = lengths[Math.floor((lengths.length - 1) / 2)] ?? 0
+  // Belenios has a login after some addresses, and it may be as short as the end of one.
+  const end = header === null && emails[0] === 0 ? /^(?:com|org|net|edu|gov|uk|au|nz|de|fr)$/ : /^[a-z]{2,4}$/
   // Of "bo@mail.example,org" there remains what looks like an address.
   const isCutAddress = (line: readonly string[]): boolean =>
     line.length > Math.max(usual, header === null ? 0 : width) &&
-    emails.some((at) => line[at]?.includes('@') && /^[a-z]{2,4}$/.test(line[at + 1] ?? ''))
+    emails.some((at) => line[at]?.includes('@') && end.test(line[at + 1] ?? ''))
   return (line) => line.slice(width).some(cleaned) || isCutAddress(line)
 }
 

@@ -1,4 +1,4 @@
-import { cleaned, nameAndAddress } from './cells.ts'
+import { cleaned, isAddress, nameAndAddress } from './cells.ts'
 import { isParticular } from './particulars.ts'
 import type { Layout, Role, Rows, Sheet } from './types.ts'
 import { isLabelHeading, isNo, isStreet, isYes, type Named, nameRoles, roleOf } from './words.ts'
@@ -95,22 +95,25 @@ const isNameLike = (cell: string): boolean =>
   (/^[^<].*</.test(cell) && nameAndAddress(cell) !== null) || (/\p{L}/u.test(cell) && !/[@\d]/.test(cell))
 
 /** The columns of the voter lists of Helios and Belenios, which have no headings. */
-function ofVotingTool(rows: readonly Row[]): Columns | null {
+function ofVotingTool(rows: readonly Row[], isUneven: boolean): Columns | null {
   const width = Math.max(0, ...rows.map(({ cells }) => cells.findLastIndex(Boolean) + 1))
   const all = (column: number, form: RegExp): boolean =>
     rows.every(({ cells }) => form.test(cells[column] ?? ''))
   const most = (column: number, form: RegExp): boolean =>
     rows.filter(({ cells }) => form.test(cells[column] ?? '')).length * 2 >= rows.length
-  if (width < 2 || width > 4) return null
+  if (width < 2 || width > 5) return null
+  // A fifth cell in only some rows is the rest of a name with a comma.
+  const rest = all(4, /./) ? null : 'name'
   // Helios has "type,login,address,name". Of somebody who signs in elsewhere, it knows only the login.
   if (all(0, /^(?:password|google|github|gitlab|facebook|twitter|linkedin|yahoo|live|cas|ldap)$/i))
-    return ([null, all(2, /@/) ? null : 'organisation', 'email', 'name'] as const).slice(0, width)
+    return ([null, all(2, /@/) ? null : 'organisation', 'email', 'name', rest] as const).slice(0, width)
   if (width !== 3) return null
   // Its older form is "login,address,name".
-  if (all(0, /^[a-z\d._-]+$/) && all(1, /@/) && most(2, /^\D+ \D+$/)) return [null, 'email', 'name']
+  if (all(0, /^(?!\p{Lu}\p{Ll}+$)[\w.-]+$/u) && all(1, /@/) && most(2, /^\D+ \D+$/))
+    return [null, 'email', 'name']
   // Belenios has "address,login,weight".
-  const hasLogins = all(1, /^\S*$/) && most(1, /^[a-z._-]*$|[\d@]/)
-  const hasWeights = !all(2, /^\D*$/) && most(2, /^(?:0|[1-9]\d{0,6})?$/)
+  const hasLogins = all(1, /^\S*$/) && (isUneven || most(1, /^[a-z._-]*$|[\d@]/))
+  const hasWeights = !all(2, /^\D*$/) && most(2, /^(?:0|[1-9]\d{0,6})?(?:\.0)?$/)
   if (!most(0, /^\S+@\S+$/) || !hasLogins || !hasWeights) return null
   return ['email', all(1, /^[^@\d]+$/) ? 'name' : null, 'weight']
 }
@@ -178,7 +181,8 @@ function headerIn(sample: readonly Row[]): number {
   if (known) return known.index
   // A header in a language that is not known has a word where the row below has an address.
   const [above, below] = [sample[first - 1], sample[first]]
-  const isHeader = above && below && /^[^@\d]{3,}$/.test(above.cells[addressAt(below)] ?? '')
+  const isPerson = above?.cells.length === 1 && /^\p{Lu}\S+ (?:\S+ )?\p{Lu}/u.test(above.cells[0] ?? '')
+  const isHeader = above && below && !isPerson && /^[^@\d]{3,}$/.test(above.cells[addressAt(below)] ?? '')
   return isHeader && sample.slice(0, first - 1).every((row) => filledOf(row) === 1) ? first - 1 : -1
 }
 
@@ -195,12 +199,15 @@ export function guessLayout(sheet: Sheet): Layout {
     return { header: header.at, start: header.at + 1, columns }
   }
   // Single cells at the top, with an empty row below them, are a title.
-  const wide = sample.findIndex((row) => filledOf(row) > 1)
+  const wide = sample.findIndex((row) => filledOf(row) > 1 || isAddress(row.cells[0] ?? ''))
   const start =
     sample.slice(0, wide + 1).findLast(({ at }, place) => at > (sample[place - 1]?.at ?? at) + 1)?.at ?? 0
   const rows = sample.filter(({ at }) => at >= start)
-  const voters = rows.filter((row) => filledOf(row) > 1)
-  return { header: null, start, columns: ofVotingTool(voters) ?? byContent([], rows) }
+  // The first weight may come late in the list.
+  const wider = sampleOf(sheet.rows.filter((row, at) => at >= start && row[2]))
+  const voters = [...rows.filter((row) => filledOf(row) > 1), ...wider.slice(0, 1)]
+  const isUneven = rows.some(({ cells }) => cells.length < 3)
+  return { header: null, start, columns: ofVotingTool(voters, isUneven) ?? byContent([], rows) }
 }
 
 /** The sheet that the workbook opens with, if that is a list. Else the visible one that looks most like one. */

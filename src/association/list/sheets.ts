@@ -103,7 +103,8 @@ const emptyRow: string[] = []
  * others, since names have commas too.
  */
 function delimiterOf(text: string): string {
-  const start = text.replace(/^\s*\n/, '').slice(0, 100_000)
+  // A line with only an address shows no delimiter.
+  const start = text.replace(/^[\w.+-]+@[\w.-]+\n|(?<![^])\s*\n/gm, '').slice(0, 100_000)
   const agreeing = (delimiter: string): number => {
     const rows: Rows = Papa.parse<string[]>(start, { delimiter, newline: '\n', preview: 60 }).data
     const counts = new Map<number, number>()

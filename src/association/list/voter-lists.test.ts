@@ -29,6 +29,23 @@ const lists: [string, string[]][] = [
   ['Anna Berg (a@x.org)\nBen Cole (b@x.org)\nCy Diaz (c@x.org)', names],
   ['a@x.org,b@x.org,c@x.org', addresses],
   ['a@x.org, b@x.org,\nc@x.org', addresses],
+  ['AB,a@x.org,Anna Berg\nBCole,b@x.org,Ben Cole\nC1,c@x.org,Cy Diaz', names],
+  ['password,ab,a@x.org,Anna,Berg\npassword,bc,b@x.org,Ben Cole\npassword,cd,c@x.org,Cy Diaz', names],
+  ['a@x.org\nb@x.org,ben\nc@x.org,cy,3', ['a@x.org', 'ben', 'cy']],
+  ['a@x.org\nb@x.org\n\nc@x.org,,3', addresses],
+  ['An: Anna Berg <a@x.org<mailto:a@x.org>>, Ben Cole [mailto:b@x.org]; Cy Diaz <c@x.org>', names],
+  ['\'a@x.org\'; "b@x.org"; c@x.org<mailto:c@x.org>', addresses],
+  [
+    'To: =?utf-8?q?Berg=2C_J?=\n =?utf-8?q?=C3=B6rg?= <a@x.org>, =?ISO-8859-1?B?xXNh?= <b@x.org>, c@x.org',
+    ['Berg, Jörg', 'Åsa', 'c@x.org'],
+  ],
+  ['> To: Board: Anna Berg <a@x.org>,\n> Ben Cole <b@x.org>;, Cy Diaz <c@x.org>', names],
+  [
+    'To: Anna Berg, PhD, MD <a@x.org>, Ben Cole <b@x.org>, Cy Diaz <c@x.org>',
+    names.with(0, 'Anna Berg, PhD, MD'),
+  ],
+  ['3 Non-digested Members of Club:\n* a at x.org\n* (b at x.org)\n* c at x.org', addresses],
+  ['Members of the club@x.org mailing list:\n  a@x.org\n  b@x.org\n  c@x.org', addresses],
 ]
 
 for (const [text, expected] of lists)
@@ -44,6 +61,18 @@ test('an address that serves as a name is noted, and so is a damaged one', () =>
 test('a voter of Belenios has their weight, or else one vote', () => {
   refused('a@x.org,,12\nb@x.org,Bo,x\nc@x.org,,3', 'badWeight', { row: 2, value: 'x' })
   assert.deepEqual(column('a@x.org,,12\nb@x.org\nc@x.org,cy,3', 'weight'), ['12', '1', '3'])
+})
+
+test('no voter and no weight is lost in silence', () => {
+  const many = Array.from({ length: 70 }, (_, n) => `v${n}@x.org\n`).join('')
+  assert.deepEqual(column(`${many}z@x.org,,5`, 'weight').slice(-2), ['1', '5'])
+  assert.deepEqual(column('a@x.org,Anna,2\nb@x.org,Ben,3\nc@x.org', 'weight'), ['2', '3', '1'])
+  assert.deepEqual(column('To: Anna Berg; Ben Cole <b@x.org>; Cy Diaz <c@x.org>', 'name'), names)
+  assert.ok(remarks('=?x?q?a?= <a@x.org>').includes('damagedLetters 1'))
+  refused('a@x.org\nb@x.org, c@x.org', 'severalPeople', { row: 2 })
+  refused('To: Anna Berg, Ben Cole <b@x.org>, Cy <c@x.org>', 'severalPeople', { row: 1 })
+  refused('From: Di <d@x.org>\nTo: Anna <a@x.org>', 'wholeMail')
+  refused('a@x.org\nb@x.co,uk\nc@x.org', 'tooManyCells')
 })
 
 test('a family and a table with mailboxes in it stay tables', () => {

@@ -138,9 +138,9 @@ export const presets: Readonly<Record<PresetName, Rules>> = {
     ...common,
     preset: 'uk',
     source:
-      'England and Wales, the Charity Commission’s model constitution for an association CIO: 14 clear days of notice, a quorum of 5 % and at least three, a simple majority, the chair’s casting vote, 75 % to amend or dissolve, no proxies.',
-    // Clear days leave out the day of the notice too.
-    noticeDays: 15,
+      'England and Wales, the Charity Commission’s model constitution for an association CIO: clause 11 (14 clear days of notice, which counts as given after 48 hours; a quorum of 5 % and at least three; a simple majority; the chair’s casting vote), clauses 28 and 29 (75 % to amend or dissolve). No proxies, unless the constitution provides for them.',
+    // Two days until the notice counts as given, and clear days leave out that day too.
+    noticeDays: 17,
     quorum: { at: 'vote', need: [5, 100], atLeast: true, persons: 3, represented: false },
     mandates: { allowed: false, perHolder: 1, until: 'end', presence: 'suspends' },
     elections: onEachName,

@@ -1,6 +1,9 @@
 import type { RankedPaper, Ranks } from './ranked.ts'
 import type { Similar } from './split-votes.ts'
 
+/** Another way to read a file: without the papers of some lines, or without some names. `doubt` says why. */
+export type Rival = Readonly<{ doubt: string; lines?: ReadonlySet<number>; withdrawn?: readonly number[] }>
+
 /** An election as a file has it. */
 export type BallotFile = Readonly<{
   title: string | null
@@ -13,6 +16,7 @@ export type BallotFile = Readonly<{
   papers: readonly (RankedPaper & { line: number })[]
   /** Typed names that may be two spellings of one. */
   similar?: readonly Similar[]
+  rivals?: readonly Rival[]
 }>
 
 /** The elections of a file. `notes` say how it was read, and `warnings` what speaks against that reading. */

@@ -1,5 +1,5 @@
-// Finds out whether it matters if similar names in a file are one person.
-import { atOnce, type RankedMethod, type RankedPaper, type RankedTerms } from './ranked.ts'
+// Finds out whether it matters if similar names in a file are one person, or if it is read in another way.
+import { atOnce, type RankedCount, type RankedMethod, type RankedPaper, type RankedTerms } from './ranked.ts'
 import { WrongLot } from './ties.ts'
 
 /** Two candidates who may be one person. */
@@ -24,6 +24,19 @@ function joined(
   return { same, papers }
 }
 
+/** Whether another count elects or ties other people than `first`. `same` is that of `joined`. */
+export function endsOtherwise(first: RankedCount, other: () => RankedCount, same: number[] = []): boolean {
+  const people = (some: readonly number[] = []): string =>
+    String(some.map((one) => same[one] ?? one).sort((x, y) => x - y))
+  try {
+    const { elected, tie } = other()
+    return people(elected) !== people(first.elected) || people(tie?.among) !== people(first.tie?.among)
+  } catch (error) {
+    if (error instanceof WrongLot) return true
+    throw error
+  }
+}
+
 /** Pairs whose joining changes who is elected or tied. It tries each pair, those of each name, and all together. */
 export function decisivePairs(
   similar: readonly Similar[],
@@ -38,15 +51,7 @@ export function decisivePairs(
   return trials.slice(-maxTrials).find((pairs) => {
     const { same, papers } = joined(pairs, terms.candidates, cast)
     const withdrawn = same.flatMap((other, one) => (other === one ? [] : [one]))
-    const people = (some: readonly number[] = []): number[] => some.map((one) => same[one]!)
-    const differ = (a?: readonly number[], b?: readonly number[]): boolean =>
-      String(people(a).sort((x, y) => x - y)) !== String(people(b).sort((x, y) => x - y))
-    try {
-      const { elected, tie } = atOnce(method.count({ ...terms, withdrawn, lots: people(terms.lots) }, papers))
-      return differ(elected, apart.elected) || differ(tie?.among, apart.tie?.among)
-    } catch (error) {
-      if (error instanceof WrongLot) return true
-      throw error
-    }
+    const lots = (terms.lots ?? []).map((one) => same[one]!)
+    return endsOtherwise(apart, () => atOnce(method.count({ ...terms, withdrawn, lots }, papers)), same)
   })
 }

@@ -21,7 +21,8 @@ const rankWord = new RegExp(`(?:${rankWords})(?!\\p{L})`, 'iu')
 
 const maxWording = 60
 
-export const isUnranked = (cell: string): boolean => /^(?:|[-–]|0(?:[.,]0*)?|no opinion)$/i.test(cell)
+export const isUnranked = (cell: string): boolean =>
+  /^(?:|[-–—]+|0(?:[.,]0*)?|no (?:opinion|answer)|skipped|under ?vote|n\/a)$/i.test(cell)
 
 export const isNumber = (cell: string): boolean => /^\d+(?:[.,]0*)?$/.test(cell)
 
@@ -49,7 +50,7 @@ export const isWeightHeading = (heading: string): boolean =>
 
 /** Whether a heading is that of a note about the paper, whose numbers are no ranks. */
 export const isNoteHeading = (heading: string): boolean =>
-  /^(?:precinct|district|(?:wahl|stimm)bezirk|overvote.?rank|has.?duplicate.?rank|(?:ballot|voter|precinct)[ _]?(?:id|number|style))$/i.test(
+  /^(?:precinct|district|(?:wahl|stimm)bezirk|overvote.?rank|has.?duplicate.?rank|(?:ballot|voter|precinct)[ _]?(?:id|number|style|portion)|(?:contest|tabulator|batch|record|collector|respon\w+|.*cvr)[ _]?id|cast vote record|last ?page|total(?: points| score)?)$/i.test(
     heading,
   )
 
@@ -65,6 +66,9 @@ export const namesIn = (cell: string): string[] =>
     .split(/[;>]/)
     .map((name) => name.trim())
     .filter(Boolean)
+
+export const mostly = <T>(values: readonly T[], is: (value: T) => boolean): boolean =>
+  values.filter(is).length * 2 > values.length
 
 /** The words that all of these texts have. */
 export function wordsInAll(texts: readonly string[]): string[] {

@@ -7,6 +7,7 @@ import {
   isSurelyRank,
   isTime,
   isUnranked,
+  mostly,
   namesIn,
   rankIn,
   wordsInAll,
@@ -59,9 +60,6 @@ function runsOf(columns: readonly Column[], goesOn: (run: Column[], next: Column
   return runs
 }
 
-const mostly = (values: readonly string[], is: (value: string) => boolean): boolean =>
-  values.filter(is).length * 2 > values.length
-
 const hasTimes = ({ values }: Column): boolean => mostly(values, isTime)
 
 /** Whether a column holds ranks. A single sure one is enough: slips must be named, and not cost a name its column. */
@@ -92,7 +90,7 @@ const isPersonal = (column: Column, columns: readonly Column[]): boolean =>
   !column.values.some((value) => isNumber(value) || isSurelyRank(value)) &&
   !columns.some((other) => other !== column && other.values.some((value) => value === column.values[0]))
 
-const overlap = (run: readonly Column[], { values }: Column): boolean => {
+export const overlap = (run: readonly Column[], { values }: Column): boolean => {
   const known = new Set(run.flatMap((one) => one.values))
   return values.some((value) => known.has(value))
 }
@@ -229,7 +227,8 @@ export function questionsIn(all: readonly Column[], line: number): Question[] {
     // Outside a form a column without ranks is a name that nobody has ranked.
     if (one.values.length === 0) return !isForm
     // In a form, a comment may be a number too.
-    if (isForm && one.values.filter((value) => rankIn(value) === null).length > 2) return false
+    if (isForm && one.values.filter((value) => rankIn(value) === null).length > 2)
+      return mostly(one.cells, (cell) => /^\d$/.test(cell))
     return hasRanks(one) && !isPersonal(one, loose) && !(isForm && hasWords && one.values.every(isNumber))
   }
   const isAlone = lists.length + choices.length + grids.length === 0

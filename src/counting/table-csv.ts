@@ -6,6 +6,15 @@ export type Row = Readonly<{ cells: readonly string[]; line: number }>
 
 const separators = [',', ';', '\t']
 
+const otherFormats = {
+  JSON: /^\s*(?:\[\s*(?:[[{]|\d+\s*,)|\{\s*")/,
+  'a list with numbers of papers, as in ABIF': /^ *\d+ *: *[^\d\s][^:\n]*\n *\d+ *: *[^\d\s][^:\n]*$/m,
+  'the Condorcet Election Format': /^#\/[a-z ]+:/im,
+  'a tally sheet of Debian': /^V: [\w-]+\s.*[\da-f]{32}/m,
+  'an export of Loomio, which has three tables': /^poll_options\W*$/m,
+  'an export of SurveyMonkey, which has two rows of headings': /^"?Respondent.?ID.*\n"*[,;\t]/i,
+}
+
 /**
  * The separator that a first line "sep=;" names, or else the one that most of the first lines have equally often. A form
  * writes a whole ranking into one cell, so the most frequent one may be no separator.
@@ -29,11 +38,10 @@ function separatorOf(text: string): string {
 /** @throws BrokenFile */
 export function rowsOf(saved: string): Row[] {
   const text = saved.replace(/\r\n?/g, '\n')
-  if (/^\s*(?:\[\s*(?:[[{]|\d+\s*,)|\{\s*")/.test(text))
-    throw new BrokenFile(
-      1,
-      "this is JSON. Write the candidates' names in one row of a table, and each paper's ranks in a row below",
-    )
+  const start = text.slice(0, 5000).replace(/"[^"]*(?:"|$)/g, (cell) => cell.replaceAll('\n', ' '))
+  const advice = `Write the candidates' names in one row of a table, and each paper's ranks in a row below`
+  for (const [format, sign] of Object.entries(otherFormats))
+    if (sign.test(start)) throw new BrokenFile(1, `this is ${format}. ${advice}`)
   const rows: Row[] = []
   let line = 1
   Papa.parse<string[]>(text, {

@@ -17,8 +17,10 @@ export function spellingsOf(typed: readonly string[]): Map<string, string> {
   return new Map(rising.map(([name]) => [name, usual.get(folded(name)) ?? name]))
 }
 
+type Forms = { name: string; words: string[]; initials: string; slips: string[] }
+
 /** A name's words without accents, and what remains of it when one letter is dropped. */
-function formsOf(name: string): { name: string; words: string[]; slips: string[] } {
+function formsOf(name: string): Forms {
   const bare = name
     .normalize('NFKD')
     .toLowerCase()
@@ -28,7 +30,15 @@ function formsOf(name: string): { name: string; words: string[]; slips: string[]
     bare.slice(0, 40).matchAll(/(?<=\p{L})\p{L}/gu),
     ({ index }) => bare.slice(0, index) + bare.slice(index + 1),
   )
-  return { name, words: words.sort(), slips: bare.length > 3 ? [bare, ...slips] : [bare] }
+  const initials = words.map(([letter]) => letter).join('')
+  return { name, words: words.sort(), initials, slips: bare.length > 3 ? [bare, ...slips] : [bare] }
+}
+
+/** Whether a name is short for another, as "Berg", "A. Berg", "Alex" and "AB" are for "Alexa Berg". */
+function isShortFor({ words }: Forms, long: Forms): boolean {
+  const rest = long.words.filter((word) => !words.includes(word))
+  const begins = (word: string): boolean => /\D$/.test(word) && rest.some((one) => one.startsWith(word))
+  return words.join() === long.initials || words.every((word) => long.words.includes(word) || begins(word))
 }
 
 /**
@@ -44,8 +54,7 @@ export function similarNames(
   const forms = names.map(formsOf)
   return forms.flatMap((a, at) =>
     forms.slice(at + 1).flatMap((b, after): Similar[] => {
-      const isPart =
-        a.words.every((one) => b.words.includes(one)) || b.words.every((one) => a.words.includes(one))
+      const isPart = isShortFor(a, b) || isShortFor(b, a)
       if (!isPart && !a.slips.some((one) => b.slips.includes(one))) return []
       if (orders.some((order) => order.includes(a.name) && order.includes(b.name))) return []
       if (a.words.join() !== b.words.join()) return [[at, at + 1 + after]]

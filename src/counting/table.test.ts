@@ -134,10 +134,11 @@ test('two offices are two elections, whether the headings say so or only the pap
     )
 })
 
-test('papers that seem to be numbered the other way round get a warning, in both directions', () => {
+test('papers that seem to be numbered the other way round are doubted, in both directions', () => {
   const points = rows('Ada,Bo,Cy,Di', '4,1,1,1', '4,3,1,1', '1,4,1,1')
   const ranks = rows('Ada,Bo,Cy,Di', '1,4,4,4', '1,2,4,4', '4,1,4,4')
   const warns = (text: string, best: 'lowest' | 'highest') => read(text, { best }).warnings.length > 0
+  assert.throws(() => read(points), /may be points/)
   assert.deepEqual([warns(points, 'lowest'), warns(points, 'highest')], [true, false])
   assert.deepEqual([warns(ranks, 'lowest'), warns(ranks, 'highest')], [false, true])
   assert.deepEqual(orders('Ada,Bo,Cy\n70,100,0\n5,,9', { best: 'highest' }), [': Bo>Ada Cy>Ada'])
@@ -145,7 +146,7 @@ test('papers that seem to be numbered the other way round get a warning, in both
     'Time,Board',
     ...['Ada;Bo', 'Bo;Cy', 'Ada', 'Ada;Cy', 'Ada;Bo;Cy'].map((cell) => `19:01,${cell}`),
   )
-  assert.match(read(ticked).warnings.join(), /ticked boxes/)
+  assert.throws(() => read(ticked), /ticked boxes/)
 })
 
 test('what is ambiguous is refused, with its cell', () => {
@@ -205,7 +206,7 @@ test('a table that could elect the wrong person is refused with the cause', () =
     [stray, /without "Ward"/],
     ['Ada,Bo,Cy,Di\n1,2,1,2\n2,1,,\n1,2,2,1', /from 1 again at "Cy"/],
     ['ballot_id,precinct,Ada,Bo,Cy\nx,,3,0,1\ny,,3,2,0', /may be points/],
-    ['Ada,Bo,Cy,overvote_rank\n1,2,3,\n,,2,1', /^line 3: .*overvote/],
+    ['Ada,Bo,Cy,overvote_rank\n1,2,3,\n,,2,1', /line 3 .*overvote/],
     ['Rank 1,Rank 2\nRené Ek,Bo\n"Ek, Rene",Bo', /"Ek, Rene" and "René Ek"/],
     ['[[1,2,0],[2,1,3]]', /JSON/],
     ['[\n [1,2,0],\n [2,1,3]\n]', /JSON/],

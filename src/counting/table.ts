@@ -10,41 +10,22 @@ import {
   weightIn,
 } from './ballot-file.ts'
 import type { Ranks } from './ranked.ts'
-import { isNumber, isUnranked, isWeightHeading, namesIn, rankIn } from './table-cells.ts'
+import { isNumber, isUnranked, isWeightHeading, mostly, namesIn, rankIn } from './table-cells.ts'
 import { type Column, columnOf, type Question, questionsIn } from './table-columns.ts'
 import type { Row } from './table-csv.ts'
-import { refuseDoubtful } from './table-doubts.ts'
+import { refuseDoubtful, rivalsOf, seemsReversed } from './table-doubts.ts'
 import { folded, similarNames, spellingsOf } from './table-names.ts'
 
 /** What a table does not say itself. Columns are named by their headings. */
 export type Reading = Readonly<{ best?: 'lowest' | 'highest'; weights?: string; ignore?: readonly string[] }>
 
 type Papers = Pick<BallotFile, 'similar'> &
-  Readonly<{ names: string[]; ranks: Ranks[]; notes: string[]; warnings: string[] }>
+  Readonly<{ names: string[]; ranks: Ranks[]; notes: string[]; warnings?: string[] }>
 
 /** Points may be more than there are names. */
 const maxPoints = 1000
 /** A form adds a few columns of its own. */
 const maxColumns = limits.candidates + 50
-
-/**
- * People tell their favourites apart, and leave the rest level. So most papers that share their best number, and have a
- * single worst one, were probably numbered the other way round.
- */
-function seemsReversed(papers: readonly Ranks[]): boolean {
-  let [levelAtTop, levelAtBottom] = [0, 0]
-  for (const paper of papers) {
-    const given = paper.filter(Boolean)
-    const [top = 0, bottom = 0] = [Math.min(...given), Math.max(...given)].map(
-      (end) => given.filter((rank) => rank === end).length,
-    )
-    // The names without a number are level at the bottom.
-    const below = paper.length - given.length || bottom
-    if (top > below) levelAtTop++
-    if (top < below) levelAtBottom++
-  }
-  return levelAtTop >= 2 && levelAtTop > 2 * levelAtBottom && levelAtTop * 4 >= papers.length
-}
 
 /** A form may have its own words for "no rank". Only one such wording is believed. */
 function wordingForNone(columns: readonly Column[]): string | null {
@@ -56,7 +37,7 @@ function wordingForNone(columns: readonly Column[]): string | null {
     : null
 }
 
-function readRanks({ columns }: Question, lines: readonly number[], { best = 'lowest' }: Reading): Papers {
+function readRanks({ columns }: Question, lines: readonly number[], { best }: Reading): Papers {
   const none = wordingForNone(columns)
   const most = best === 'highest' ? maxPoints : columns.length
   const known = new Map(
@@ -74,40 +55,24 @@ function readRanks({ columns }: Question, lines: readonly number[], { best = 'lo
   const ranks = lines.map((line, row) =>
     columns.map(({ cells, heading }) => rankOf(cells[row] ?? '', heading, line)),
   )
-  const isDoubtful =
-    (best === 'highest' || Array.from(known.keys()).every((value) => isNumber(value) || value === none)) &&
-    seemsReversed(ranks)
-  const other =
-    best === 'highest'
-      ? 'a lower number means better, count again without -best'
-      : 'a higher number means better, count again with -best highest'
+  const warning = `Many papers have several names at their best number, and fewer at their worst. Check that the ${best} number means best.`
   return {
     ...{ names: columns.map(({ label }) => label), ranks },
     notes: [
       best === 'highest' ? 'The highest number is read as the best.' : '1 is read as the best.',
       ...(none === null ? [] : [`${shown(none)} is read as no rank.`]),
     ],
-    warnings: isDoubtful
-      ? [`Many papers have several names at their best number, and fewer at their worst. If ${other}.`]
-      : [],
+    warnings: best && seemsReversed(ranks) ? [warning] : [],
   }
 }
 
-/** Ticked boxes are exported like a ranking, but always in the order of the form. */
-function seemTicked(ranks: readonly Ranks[], orders: readonly (readonly string[])[]): boolean {
-  const pairs = new Set(orders.flatMap((names) => names.slice(1).map((name, n) => `${names[n]}\n${name}`)))
-  const isTurned = Array.from(pairs).some((pair) => pairs.has(pair.split('\n').reverse().join('\n')))
-  return (
-    !isTurned &&
-    new Set(ranks.map(String)).size > 3 &&
-    ranks.filter((paper) => paper.includes(0)).length * 2 > ranks.length
-  )
-}
+const isOvervote = (cell: string): boolean => /^over ?vote$/i.test(cell)
 
 function readNames({ layout, columns }: Question, lines: readonly number[], all: readonly Column[]): Papers {
   const typed = lines.map((_, row) => {
     const cells = columns.map((column) => column.cells[row] ?? '')
-    return (layout === 'list' ? cells.flatMap(namesIn) : cells).filter((name) => !isUnranked(name))
+    const order = (layout === 'list' ? cells.flatMap(namesIn) : cells).filter((name) => !isUnranked(name))
+    return order.some(isOvervote) ? order.slice(0, order.findIndex(isOvervote)) : order
   })
   const spellings = spellingsOf(typed.flat())
   // A name that is chosen again keeps its better rank.
@@ -124,17 +89,12 @@ function readNames({ layout, columns }: Question, lines: readonly number[], all:
       layout === 'list'
         ? `In ${shown(first?.heading ?? '')} the first name of each cell is read as the best.`
         : `The name under ${shown(first?.heading ?? '')} is read as the best, and the next ones ${isInOrder ? 'stand to its right' : 'follow by their headings'}.`,
+      ...(columns.some(({ values }) => values.some(isOvervote)) ? ['A paper counts up to "overvote".'] : []),
       ...Array.from(spellings).flatMap(([name, usual]) =>
         name === usual ? [] : `${shown(name)} is read as ${shown(usual)}.`,
       ),
     ],
     similar: similarNames(names, orders, lines),
-    warnings:
-      layout === 'list' && seemTicked(ranks, orders)
-        ? [
-            `No two papers have the same names in another order, so ${shown(first?.heading ?? '')} may hold ticked boxes, and no rankings.`,
-          ]
-        : [],
   }
 }
 
@@ -153,22 +113,17 @@ function split(rows: readonly Row[]): { head: Row; body: readonly Row[] } {
   )
     throw new BrokenFile(head.line, "expected the candidates' names above the ranks")
   if (body.length === 0) throw new BrokenFile(head.line, 'no papers are below this row')
-  const again = new Set(Array.from(below, folded))
-  if (
-    headings.some(isNumber) ||
-    headings.filter((name) => again.has(folded(name))).length * 2 <= headings.length
-  )
-    return { head, body }
-  // The names of the first row come again below it, so it is a paper too.
-  const width = [head, ...body].reduce(
-    (most, { cells }) => Math.max(most, cells.findLastIndex(Boolean) + 1),
-    0,
-  )
+  const partsOf = (cell: string): string[] => (start < 0 ? namesIn(cell) : [cell]).map(folded)
+  const again = new Set(Array.from(below).flatMap(partsOf))
+  // A row whose names come again below it is a paper too.
+  const isPaper = ({ cells }: Row): boolean =>
+    mostly(cells.filter(Boolean).flatMap(partsOf), (name) => again.has(name))
+  if (headings.some(isNumber) || !isPaper(head)) return { head, body }
+  const papers = rows.slice(rows.findIndex(isPaper))
+  const width = papers.reduce((most, { cells }) => Math.max(most, cells.findLastIndex(Boolean) + 1), 0)
   refuseTooMany(head.line, width, body.length)
-  return {
-    head: { cells: Array.from({ length: width }, (_, n) => `Choice ${n + 1}`), line: head.line },
-    body: [head, ...body],
-  }
+  const cells = start < 0 ? ['Ranking'] : Array.from({ length: width }, (_, n) => `Choice ${n + 1}`)
+  return { head: { cells, line: head.line }, body: papers }
 }
 
 function columnsOf(head: Row, body: readonly Row[]): Column[] {
@@ -241,28 +196,25 @@ export function readTable(rows: readonly Row[], reading: Reading = {}): Election
     throw new BrokenFile(head.line, 'no columns with ranks, or with names in order, are below this row')
   if (reading.best === 'highest' && questions.every(({ layout }) => layout !== 'ranks'))
     throw new BrokenFile(head.line, '-best is for a table of numbers, and this one has names in order')
+  const used = new Set(questions.flatMap(({ columns }) => columns.map(({ cells }) => cells)))
+  const unused = kept.filter((one) => one !== weights && !used.has(one.cells))
+  const above = rows.slice(0, -body.length)
   const read = questions.map((question) => {
     refuseShortRows(head, body, question)
     refuseTooMany(head.line, question.columns.length, 0)
     const papers =
       question.layout === 'ranks' ? readRanks(question, lines, reading) : readNames(question, lines, all)
-    if (question.layout === 'ranks' && !reading.best)
-      refuseDoubtful(question.columns, all, papers.ranks, lines)
+    const table = { ...question, ...papers, all, unused, lines, above, best: reading.best }
+    if (reading.best !== 'lowest') refuseDoubtful(table)
     const weighted = lines.map((line, row) => ({
       ...{ line, paper: papers.ranks[row] ?? [] },
       ...(weights ? weightOf(weights, row, line) : { units: '1', fraction: '' }),
     }))
-    const file: BallotFile = {
-      title: question.title,
-      names: papers.names,
-      seats: null,
-      withdrawn: [],
-      similar: papers.similar ?? [],
-      ...weighed(weighted),
-    }
+    const { title, names, similar = [] } = table
+    const rivals = rivalsOf(table)
+    const file = { title, names, seats: null, withdrawn: [], similar, rivals, ...weighed(weighted) }
     return { file, ...papers }
   })
-  const used = new Set(questions.flatMap(({ columns }) => columns.map(({ cells }) => cells)))
   const leftOut = all
     .filter((one) => one !== weights && !used.has(one.cells))
     .map(({ heading }) => shown(heading))
@@ -273,6 +225,6 @@ export function readTable(rows: readonly Row[], reading: Reading = {}): Election
       ...(weights ? [`Each paper has the weight under ${shown(weights.heading)}.`] : []),
       ...new Set(read.flatMap(({ notes }) => notes)),
     ],
-    warnings: Array.from(new Set(read.flatMap(({ warnings }) => warnings))),
+    warnings: Array.from(new Set(read.flatMap(({ warnings = [] }) => warnings))),
   }
 }

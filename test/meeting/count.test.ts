@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
 import { rankedMethods } from '../../src/counting/ranked-methods.ts'
+import { counted, refused } from '../support/ballot-files.ts'
 import { runCommand } from '../support/command.ts'
 import { runPlenum } from '../support/server.ts'
 import { rowsOf, workbookOf } from '../support/workbook.ts'
@@ -137,7 +138,7 @@ const ordinary = (name: string, ...flags: string[]) =>
 test("the built program prints what the command returns in the test's process", async () => {
   const file = 'test/files/ordinary/10-higher-is-better.csv'
   for (const [code, ...args] of [
-    [0, file, '-method', 'schulze'],
+    [0, file, '-method', 'schulze', '-best', 'highest'],
     [2, file, '-method', 'unknown'],
     [2, join(folder, 'missing'), '-method', 'schulze'],
   ] as const) {
@@ -147,9 +148,35 @@ test("the built program prints what the command returns in the test's process", 
   }
 })
 
-test('higher numbers that seem to mean better get a warning, and a flag turns them round', async () => {
-  const { stdout } = await ordinary('higher-is-better', '-method', 'schulze')
-  assert.match(stdout, /^1 is read as the best\..*Elected: "Cy" \(3\)\n\nWarning: .*-best highest\.$/s)
+test("the files of other tools elect the voters' choice, or are refused with the cause", async () => {
+  for (const [name, text] of Object.entries(counted)) {
+    const { code, stdout, stderr } = await count(name, text, '-method', 'scottish')
+    assert.deepEqual([code, stdout.match(/^Elected: "\w+"/gm), stderr], [0, ['Elected: "Ada"'], ''], name)
+    assert.equal(stdout.includes('Warning'), name.startsWith('harmless'), name)
+  }
+  for (const [text, cause] of refused) {
+    const { code, stderr } = await count('other', text, '-method', 'scottish')
+    assert.equal(code, 2, text)
+    assert.match(stderr, cause)
+  }
+})
+
+test('a doubt is settled by the flag that its message names', async () => {
+  for (const [text, ...flags] of [
+    ['Email,Ada,Bo\na@x.org,1,2\na@x.org,1,2\nb@x.org,2,1', '-ignore', 'Email'],
+    ['First,Second\nBlank,Bo\nBlank,Bo\nBo,Blank', '-best', 'lowest'],
+    ['n,First,Second\n5,Ada,Bo\n1,Bo,Ada\n1,Bo,Ada', '-weights', 'n'],
+  ])
+    for (const method of Object.keys(rankedMethods)) {
+      assert.ok((await count('doubt', text, '-method', method)).stderr.includes(flags[0]))
+      assert.match((await count('doubt', text, '-method', method, ...flags)).stdout, /Elected: "\w+" \(1\)$/)
+    }
+})
+
+test('higher numbers that seem to mean better stop the count, and a flag turns them round', async () => {
+  const { code, stderr } = await ordinary('higher-is-better', '-method', 'schulze')
+  assert.equal(code, 2)
+  assert.match(stderr, /higher means better.*-best highest/)
   const turned = await ordinary('higher-is-better', '-method', 'schulze', '-best', 'highest')
   assert.match(turned.stdout, /^The highest number is read as the best\..*Elected: "Ada" \(1\)$/s)
 })

@@ -14,7 +14,7 @@ import {
 } from '../../counting/ranked.ts'
 import { type RankedMethodName, rankedMethods } from '../../counting/ranked-methods.ts'
 import { countedBy } from '../../counting/ranked-names.ts'
-import { decisivePairs, type Similar } from '../../counting/split-votes.ts'
+import { decisivePairs, endsOtherwise, type Similar } from '../../counting/split-votes.ts'
 import type { Reading } from '../../counting/table.ts'
 import { WrongLot } from '../../counting/ties.ts'
 import { printable } from '../../edge/text/printable.ts'
@@ -185,6 +185,8 @@ function countFile(read: BallotFile, { method, unranked, lots, ...input }: Input
     if (hasEqualRanks(paper)) overvotes.push(one.line)
     return { ...one, paper: upToOvervote(paper) }
   })
+  if (overvotes.length * 4 > papers.length && read.papers.every(({ paper }) => Math.max(...paper) < 2))
+    throw new UsageError('these papers have ticks, and no ranks. -method schulze elects by the most ticks')
   const terms = { candidates: names.length, seats, withdrawn, places, unranked, lots }
   const similar = (read.similar ?? []).filter(
     ([a, b]) => !input.distinct.some((group) => group.includes(a) && group.includes(b)),
@@ -196,6 +198,11 @@ function countFile(read: BallotFile, { method, unranked, lots, ...input }: Input
     )
   const voided = ranksAll ? voidIn(read, standingIn(terms)).map(({ line }) => line) : []
   const count = atOnce(rankedMethods[method].count(terms, papers))
+  for (const { doubt, lines, ...rival } of read.rivals ?? []) {
+    const kept = papers.filter(({ line }) => !lines?.has(line))
+    if (endsOtherwise(count, () => atOnce(rankedMethods[method].count({ ...terms, ...rival }, kept))))
+      throw new UsageError(`${doubt} The result depends on it.`)
+  }
   return { file: { ...read, papers, similar }, method, seats, count, overvotes, voided }
 }
 
@@ -214,9 +221,10 @@ export const countCommand: LocalCommand<Input> = {
         question: elections.length > 1 ? elections.indexOf(file) + 1 : null,
       }))
       const doubts = counts.flatMap(({ file }) => file.similar?.map((pair) => doubtOf(file, pair)) ?? [])
+      const rivals = counts.flatMap(({ file }) => file.rivals?.map(({ doubt }) => doubt) ?? [])
       const warnings = [...new Set(doubts)]
         .map((doubt) => `${doubt}. If so, spell them alike, and count again.`)
-        .concat(remarks.warnings)
+        .concat([...new Set(rivals)], remarks.warnings)
       const report = { ...remarks, warnings, questions: elections.length, counts }
       return {
         text: input.json ? asJson(report) : asText(report),

@@ -1,6 +1,6 @@
 // An answer in advance belongs to what was asked. These pure functions say what that is, and what a change does to the answer.
 
-import { defaultMajority } from './usual-rules.ts'
+import { chosenMajority } from './usual-rules.ts'
 import { isDeepStrictEqual } from 'node:util'
 import { hashOf } from '../edge/tokens/secret.ts'
 import { cleanText, foldText } from '../hub/text.ts'
@@ -49,7 +49,6 @@ export function wordingOf(item: Omit<AskedItem, 'item' | 'label'>, rules: RulesI
   const { title, text, papers } = item
   const { question, kind, answers = [], roles = null, election, majority } = withUsualMajority(item, rules)
   const { replacedBy, byHolder, amended, otherNames } = rules.advance
-  const chosen = majority ?? defaultMajority(rules.majorities, item.draft)
   const asked = {
     title,
     text,
@@ -63,7 +62,7 @@ export function wordingOf(item: Omit<AskedItem, 'item' | 'label'>, rules: RulesI
     }),
     terms: { replacedBy, byHolder, ifChanged: election ? otherNames : amended },
     needs: {
-      majority: typeof chosen === 'string' ? (rules.majorities[chosen] ?? null) : chosen,
+      majority: chosenMajority(rules.majorities, { ...item.draft, majority }) ?? null,
       by: election?.by ?? null,
     },
   }

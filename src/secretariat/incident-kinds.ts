@@ -42,7 +42,7 @@ type LeftOff = { item: number; nominee: number | null; proposer: number | null; 
 /** Who takes the free seats, who is still tied for one, and whom each lot on the way has picked. */
 export type Succession = { successors: string[]; tied: string[]; lots: string[] }
 /** `isHeld`: it would give a held result away, so members learn of it only with that result. */
-type Seat = Reasoned & { item: number; question: string; name: string; isHeld?: true }
+type Seat = Reasoned & { item: number; question: string; name: string; isHeld?: true; isByCandidate?: true }
 const toConcerned = { shown: 'concerned', mailed: ['concerned'] } as const
 
 /** `from` and `until` are times, and `receivedOn` is a day. No field may tell how somebody voted. */
@@ -79,7 +79,7 @@ export const incidentKinds = {
 
   // Voters and their answers
   added: kind<Member & Reasoned>({ mailed: ['concerned'] }),
-  paper: kind<Member & By & { receivedOn: string }>({}),
+  paper: kind<Member & By & { receivedOn: string; defersEnd?: true }>({}),
   paperTakenBack: kind<Member & Reasoned>({ shown: 'concerned', mailed: ['concerned'] }),
   paperReplaced: kind<Member & { questions: string[] }>({}),
   struck: kind<Member & Reasoned & { vote: 'none' | 'leftOut' | 'stays' }>({
@@ -139,6 +139,8 @@ export const incidentKinds = {
 
   // The result
   counted: kind<{ until: string }>({ mailed: ['chairs'] }),
+  postponed: kind<{ until: string }>({ shown: 'all', mailed: ['chairs'] }),
+  organiserStands: kind<{ name: string }>({ shown: 'all' }),
   announced: kind<By>({}),
   announcedByClock: kind<object>({}),
   restoredResult: kind<Span>({ shown: 'all', mailed: ['chairs'] }),
@@ -174,6 +176,7 @@ const lifts = (answer: Incident, held: Incident): boolean =>
 
 /** The incidents that keep a vote from being counted until an officer extends it, counts anyway, or calls it off. */
 export function holdsAmong(incidents: readonly Incident[], period: Period): Incident[] {
+  if (incidents.some(({ type }) => type === 'counted')) return []
   const answers = incidents.flatMap((one, place) => (kindOf(one.type).lifts ? [{ one, place }] : []))
   const unanswered = incidents.filter(
     (held, n) => !answers.some(({ one, place }) => place > n && lifts(one, held)),

@@ -33,7 +33,8 @@ function valuesOf(incident: Happening, { t, time, end, day }: IncidentWording): 
 }
 
 export const incidentText = (incident: Happening, wording: IncidentWording): string =>
-  wording.t(incident.type, valuesOf(incident, wording))
+  wording.t(incident.type, valuesOf(incident, wording)) +
+  ('isByCandidate' in incident ? ` ${wording.t('passedOver.byCandidate', { by: incident.by })}` : '')
 
 /** What the reader should do about it: the message `TYPE.member` or `TYPE.officer`, or '' if there is none. */
 export function incidentAdvice(

@@ -84,3 +84,30 @@ export async function eraseFromNominations(tx: ISql, member: number): Promise<vo
     await tx`update plenum.item set candidates = ${JSON.stringify(kept)}::text::jsonb where meeting_id = ${meeting} and id = ${id}`
   }
 }
+
+type Expression = PendingQuery<Row[]>
+
+/** SQL for whether somebody is on a ballot of this vote. Names that an officer has typed have no member, so names count too. */
+export const isOnBallot = (
+  sql: ISql,
+  meeting: number,
+  member: Expression,
+  name: Expression,
+): Expression => sql`exists (
+  select from plenum.item i, jsonb_array_elements_text(i.draft -> 'answers') answer
+  where i.meeting_id = ${meeting} and i.draft ->> 'kind' = 'election'
+    and (i.candidates @> jsonb_build_array(jsonb_build_object('user', ${member}::bigint))
+      or lower(${name}::text) in (lower(answer), lower(split_part(answer, ' (', 1)))))`
+
+export const isCandidate = async (
+  sql: ISql,
+  meeting: number,
+  { id, name }: { id: number; name: string },
+): Promise<boolean> =>
+  (await sql`select where ${isOnBallot(sql, meeting, sql`${id}`, sql`${name}`)}`).count > 0
+
+/** An organiser is not tied to a member, so this goes by their name and their address. */
+export const readStandingOrganisers = (sql: ISql, meeting: number): Promise<{ name: string }[]> => sql`
+  select distinct o.name from plenum.organiser o left join plenum.member e on lower(e.email) = lower(o.email)
+    left join membership_member p on p.user_id = e.member_id, unnest(array[o.name, p.fullname]) known
+  where ${isOnBallot(sql, meeting, sql`e.member_id`, sql`known`)} order by 1`

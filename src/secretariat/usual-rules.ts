@@ -48,3 +48,14 @@ export function defaultMajority(
   if ((election ?? bloc) && 'toBeElected' in majorities) return office ? 'ordinary' : 'toBeElected'
   return kind === 'motion' || election?.method === 'each' ? 'ordinary' : null
 }
+
+/** The majority that a question names or has by default, in full. Null is a plurality, and undefined a name that the rules lack. */
+export function chosenMajority<Full extends object>(
+  majorities: Readonly<Record<string, Full>>,
+  asking: Asking & { majority?: string | Full | null | undefined },
+): Full | null | undefined {
+  const chosen = asking.majority ?? defaultMajority(majorities, asking)
+  if (typeof chosen !== 'string') return chosen
+  // The name could be an inherited property, such as `constructor`.
+  return Object.hasOwn(majorities, chosen) ? majorities[chosen] : undefined
+}

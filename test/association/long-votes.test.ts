@@ -318,8 +318,8 @@ test('`schedule -until` makes one, with newpoll and vote over the websocket', as
 
 test('a vote that is called off counts nothing, and its minutes say who did it and why', async () => {
   const reason = 'The price is <b>wrong</b>'
-  const [waiting, ended] = [await make({ phase: 'waiting' }), await make()]
-  assert.equal(codeOf(await waiting.at(waiting.officers, 'calloff', { reason })), '409 notOpenYet')
+  const [draft, ended] = [await make({ phase: 'draft' }), await make()]
+  assert.equal(codeOf(await draft.at(draft.officers, 'calloff', { reason })), '409 notOpenYet')
   await ended.timeUp()
   assert.equal(codeOf(await ended.at(ended.officers, 'calloff', { reason })), '409 voteOver')
   for (const names of ['shown', 'totals']) {

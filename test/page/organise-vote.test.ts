@@ -213,6 +213,47 @@ suite('the organiser’s pages of a vote without a meeting', { skip }, async () 
     await see(page, 'called-off-member')
   })
 
+  test('an election is called off and copied during its nominations', async (t) => {
+    const questions = [{ ...election('Treasurer'), nominees: [] }]
+    const plan = { nominationsUntil: `${inHours(12)}:00Z` }
+    const vote = await makeLongVote(club, { chair: ada, phase: 'waiting', questions, plan })
+    await vote.stand(ben)
+    const page = await club.visit(t, browser, `vote/${vote.id}`, { viewport: smallPhone })
+    await scrollAndPress(button(page, 'Call off and copy'))
+    await write(field(page, /^The reason/), 'Wrong office')
+    await press(button(page.getByRole('dialog'), 'Call off and copy'))
+    await page.waitForURL(/change$/)
+    await page.goBack()
+    await assertInSight(page.getByText('called off before it opened'))
+    await see(page, 'unopened')
+    await page.goto(`${club.origin}${await vote.pathOf(ben)}`)
+    await assertInSight(page.getByText('The reason: Wrong office'))
+    assert.equal(await link(page, /minutes/).count(), 0)
+    await see(page, 'unopened-member')
+  })
+
+  test('paper defers an early end unless that is waived, and a hold says how long to extend', async (t) => {
+    const vote = await makeLongVote(club, { chair: ada, terms: { isFinal: true, endsWhenDecided: true } })
+    await vote.wasDown({ left: 5, down: 2 })
+    const page = await club.visit(t, browser, `vote/${vote.id}`, { viewport: smallPhone })
+    await assertInSight(page.getByText('To lift the hold'))
+    await see(page, 'unlifted')
+    await scrollAndPress(link(page, 'Enter a paper answer'))
+    for (const answer of ['Yes', 'No']) {
+      await tick(page, 'Who has answered on paper', (await vote.desk()).voters[0].name)
+      await scrollAndPress(radio(page, answer))
+      if (answer === 'No') await scrollAndPress(page.getByText('do not wait'))
+      await see(page, 'undeferred')
+      await scrollAndPress(button(page, 'Enter the answer'))
+      await page.locator('input[name=paper-1]:checked').waitFor({ state: 'detached' })
+    }
+    const papers = (await vote.desk()).incidents.filter((one) => one.type === 'paper')
+    assert.deepEqual(
+      papers.map(({ defersEnd }) => defersEnd),
+      [true, undefined],
+    )
+  })
+
   test('a link for a forgotten member is refused without a vote, and outside the time of the vote', async () => {
     const [voteless] = await club.addMembers([{ name: 'Hal', entitled: false, isVoteless: true }])
     const meeting = { members: [ada] }

@@ -70,7 +70,8 @@ async function ofVote(sql: ISql, { id, phase, hasLateTellers }: MeetingSummary):
     return last && { kind: 'unopened', occurrence: last.at, values: { cause: last.cause } }
   }
   if (phase === 'collecting' || phase === 'counted') {
-    const last = (await readIncidents(sql, id, phase)).at(-1)
+    const last =
+      (await readIncidents(sql, id, 'postponed')).at(-1) ?? (await readIncidents(sql, id, phase)).at(-1)
     return (
       last && {
         kind: phase === 'counted' ? 'result' : 'paper',

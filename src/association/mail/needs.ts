@@ -2,6 +2,7 @@
 import type { ISql } from 'postgres'
 import { type Majority, neededOf } from '../../counting/majority.ts'
 import { readRules } from '../../secretariat/rules.ts'
+import { chosenMajority } from '../../secretariat/usual-rules.ts'
 import { type Notice, type PostTexts, postTextsIn } from '../invitations/notice.ts'
 import { maxCounted } from '../../secretariat/limits.ts'
 
@@ -61,16 +62,16 @@ function needsText({ draft, majority, turnout }: Question, of: number, p: PostTe
   return quorums.length === 0 ? needs : `${needs} ${p('needs.quorum', { what: p.list(quorums) })}`
 }
 
-/** The sentences by item. The majority is found as `withMajority` of the meeting door finds it. */
+/** The sentences by item. */
 export async function readNeeds(sql: ISql, notice: Notice): Promise<Map<number, string>> {
-  const rows = await sql<(Omit<Question, 'majority'> & { chosen: string | Majority })[]>`
+  const rows = await sql<(Omit<Question, 'majority'> & { chosen: string | Majority | null })[]>`
     select i.id, i.draft, v.terms -> 'turnout' turnout,
-      coalesce(nullif(i.draft -> 'majority', 'null'), nullif(v.terms -> 'majority', 'null'), '"ordinary"') chosen
+      coalesce(nullif(i.draft -> 'majority', 'null'), v.terms -> 'majority') chosen
     from plenum.item i join plenum.long_vote v using (meeting_id) where meeting_id = ${notice.id} and i.draft is not null`
-  const named = new Map(Object.entries((await readRules(sql, notice.id))?.majorities ?? {}))
+  const named = (await readRules(sql, notice.id))?.majorities ?? {}
   const questions = rows.map(({ chosen, ...row }) => ({
     ...row,
-    majority: typeof chosen === 'string' ? ((named.get(chosen) ?? null) as Question['majority']) : chosen,
+    majority: (chosenMajority(named, { kind: 'motion', majority: chosen }) ?? null) as Question['majority'],
   }))
   const voters = (await readVoters(sql, notice)) ?? []
   const entitled = ({ draft }: Question): number =>

@@ -150,8 +150,7 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Body 
   if (news.kind === 'calledOff')
     return [
       p('calledOff', { title, reason: news.reason }),
-      button(p('result.minutes'), `${own}/minutes`),
-      personal,
+      ...(news.wasUnopened ? [] : [button(p('result.minutes'), `${own}/minutes`), personal]),
     ]
   if (news.kind === 'result')
     return [

@@ -4,7 +4,9 @@ import * as v from 'valibot'
 import { readBodyText, sendingMs } from '../../edge/http/request-body.ts'
 import type { Retry } from '../../db/contention.ts'
 import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
-import { isFromOwnPage } from '../../edge/http/own-page.ts'
+import { readIncidents } from '../../secretariat/incidents.ts'
+import { isCandidate } from '../../secretariat/long-votes.ts'
+import { isFromOwnPage, isOwnForm } from '../../edge/http/own-page.ts'
 import { parseObject, readFields } from '../../hub/json.ts'
 import { readAdvanceVote } from '../long/advance/read.ts'
 import { planElection } from '../long/secret/plan.ts'
@@ -81,16 +83,18 @@ type Asked<By> = Readonly<{ tx: TransactionSql; vote: Vote; by: By; waitedMs: nu
 /** Who may use a route, and what they are answered. */
 type Side<By> = Readonly<{
   admit: (reader: Reader) => By
+  guard?: (tx: TransactionSql, vote: Vote, reader: Reader) => Promise<void>
   show: (tx: TransactionSql, vote: Vote, reader: Reader, search?: string) => Promise<object>
 }>
 
 const members: Side<Reader> = { admit: memberOf, show: showVote }
-const officers: Side<Officer> = { admit: officerOf, show: showDesk }
-
-/** Old browsers hide the origin of a page that sends no referrer. Another site's page cannot make them send JSON. */
-function isFromOldBrowser(c: Context): boolean {
-  const { origin, 'sec-fetch-site': site = 'same-origin', 'content-type': type = '' } = c.req.header()
-  return origin === 'null' && site === 'same-origin' && type.startsWith('application/json')
+const officers: Side<Officer> = {
+  admit: officerOf,
+  show: showDesk,
+  async guard(tx, { meeting, phase, heldUntil }, reader) {
+    const isHeld = heldUntil !== undefined && phase !== 'over'
+    if (isHeld && reader.admin && (await isCandidate(tx, meeting, reader))) throw refused('ownElection')
+  },
 }
 
 export function refuse(c: Context, { rejection: { code, text, values }, status }: Refused): Response {
@@ -126,24 +130,28 @@ export function voteRoutes({
     }
   }
 
-  function get(name: string, { admit, show }: Side<unknown>): void {
+  function get(name: string, { admit, guard, show }: Side<unknown>): void {
     app.get(`${address}/vote.${name}`, (c) =>
       answer(c, (reader) => {
         admit(reader)
         return transaction(async (tx) => {
           const vote = await find(tx, reader.meeting)
+          if (vote) await guard?.(tx, vote, reader)
           return vote && (await show(tx, vote, reader, c.req.query('search')))
         })
       }),
     )
   }
 
-  const fromOwnPage: MiddlewareHandler = async (c, next) =>
-    isFromOwnPage(c, publicUrl) || isFromOldBrowser(c) ? await next() : refuse(c, refused('otherOrigin'))
+  const fromOwnPage: MiddlewareHandler = async (c, next) => {
+    // Old browsers hide the origin of a page's requests, as all do for a form. Another site cannot make them send JSON.
+    const isOwn = c.req.header('content-type')?.startsWith('application/json') ? isOwnForm : isFromOwnPage
+    return isOwn(c, publicUrl) ? await next() : refuse(c, refused('otherOrigin'))
+  }
 
   function post<By, Schema extends v.GenericSchema>(
     name: string,
-    { admit, show }: Side<By>,
+    { admit, guard, show }: Side<By>,
     schema: Schema,
     change: (asked: Asked<By>, sent: v.InferOutput<Schema>) => Promise<object | void>,
   ): void {
@@ -161,6 +169,7 @@ export function voteRoutes({
               await holdMeetingWrites(tx, reader.meeting)
               const vote = await find(tx, reader.meeting)
               if (!vote || (vote.kind === 'advance' && !beforeMeeting.includes(name))) return null
+              await guard?.(tx, vote, reader)
               await noteUse(tx, reader.meeting, reader.id)
               const more = await change({ tx, vote, by, waitedMs: waitedMs() }, sent)
               // An answer changes nothing of the vote itself.
@@ -222,8 +231,8 @@ export function voteRoutes({
   post('count', officers, fields.CountFields, ({ tx, vote, by }, { reason }) =>
     countNow(tx, vote, by.name, reason),
   )
-  post('calloff', officers, fields.ReasonFields, ({ tx, vote, by }, { reason }) =>
-    takeStep(tx, vote, callingOff(vote, reason, by.name)),
+  post('calloff', officers, fields.ReasonFields, async ({ tx, vote, by }, { reason }) =>
+    takeStep(tx, vote, callingOff(vote, reason, by.name, await readIncidents(tx, vote.meeting))),
   )
   post('abandon', officers, fields.ReasonFields, async ({ tx, vote, by }, { reason }) =>
     takeStep(tx, vote, givingUp(await readElection(tx, vote.meeting), reason, by.name)),

@@ -142,12 +142,8 @@ export async function addNotice(tx: ISql, vote: Vote, text: string, by: string):
 export async function countNow(tx: ISql, vote: Vote, by: string, reason?: string): Promise<void> {
   const holds = await readHolds(tx, vote.meeting, vote)
   if (vote.phase === 'collecting') {
-    // The request that lifted the hold has been sent again.
-    if (
-      reason !== undefined &&
-      (await readIncidents(tx, vote.meeting, 'countedAnyway')).at(-1)?.reason === reason
-    )
-      return
+    // The request that lifted the hold has been sent again, or another officer has sent theirs.
+    if (reason !== undefined && (await readIncidents(tx, vote.meeting, 'countedAnyway')).length > 0) return
     await recordIncident(tx, vote.meeting, { type: 'collected', by })
     return await takeStep(tx, vote, closingUnlessHeld(holds))
   }

@@ -126,7 +126,7 @@ export async function enterPaper(tx: ISql, vote: Vote, sent: SentPaper, by: stri
   if (vote.kind === 'long' || vote.isFixed) requireUncounted(vote)
   const [first] = sent.answers
   if (!first) return await takePaperBack(tx, vote, sent, by)
-  const { member, receivedOn, takenBack = Infinity } = sent
+  const { member, receivedOn, defersEnd, takenBack = Infinity } = sent
   // A take-back leaves no answer with which `replaces` could be compared.
   const takeBacks = await readIncidents(tx, vote.meeting, 'paperTakenBack')
   if (takeBacks.filter((one) => one.member === member).length > takenBack)
@@ -134,8 +134,8 @@ export async function enterPaper(tx: ISql, vote: Vote, sent: SentPaper, by: stri
   await requireReceipt(tx, vote, receivedOn)
   if (vote.kind === 'advance') return await enterForm(tx, vote, sent, by)
   const elector = await storeAnswers(tx, vote, member, sent, { receivedOn, by })
-  if (elector)
-    await recordIncident(tx, vote.meeting, { type: 'paper', member, name: elector.name, receivedOn, by })
+  const told = { member, receivedOn, by, ...(defersEnd && { defersEnd }) }
+  if (elector) await recordIncident(tx, vote.meeting, { type: 'paper', name: elector.name, ...told })
 }
 
 /** Removes all that was entered from paper for a member. What they have sent themselves stays. */

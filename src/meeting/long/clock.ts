@@ -19,6 +19,7 @@ import {
   isBefore,
   isDueToClose,
   isDueToOpen,
+  isEndDeferred,
   lateSeconds,
   paperDeadline,
   signSeconds,
@@ -67,7 +68,7 @@ type Look = {
 export class VoteClock {
   readonly #deps: Deps
   readonly #retry: Retry
-  /** The votes that are being worked on, and those that wait after a failure or for invitations, each with the time to go on. */
+  /** The votes that are being worked on, and those that wait after a failure or before an early end, each with the time to go on. */
   readonly #held = new Map<number, number>()
   /** Counts take seconds, and must not hold up the ticks. They run one after another. */
   #counting: Promise<void> = Promise.resolve()
@@ -223,6 +224,7 @@ async function closeIfDue(tx: TransactionSql, vote: Vote, pause: () => void): Pr
   }
   const holds = await readHolds(tx, vote.meeting, vote)
   if (isDueToClose(vote)) return await takeStep(tx, vote, closingOnTime(vote, holds))
+  if (isEndDeferred(vote, (await readIncidents(tx, vote.meeting, 'paper')).at(-1))) return pause()
   await tx`update plenum.long_vote set has_news = false where meeting_id = ${vote.meeting}`
   if (vote.terms.endsWhenDecided && holds.length === 0 && (await areAllDecided(tx, vote)))
     await takeStep(tx, vote, closing('decided'))

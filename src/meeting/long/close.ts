@@ -2,6 +2,8 @@
 
 import type { Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
+import { recordIncident } from '../../secretariat/incidents.ts'
+import { readStandingOrganisers } from '../../secretariat/long-votes.ts'
 import { countElection, readDecrypted } from './secret/tally.ts'
 import type { Log } from '../events.ts'
 import type { Signer } from '../minutes/sign.ts'
@@ -35,6 +37,8 @@ export async function finishVote({ sql, retry, signer, log }: FinishDeps, meetin
       // A count that was given up has no result to hold.
       const hold = decrypted?.result === null ? null : holding(vote)
       await (hold ? takeStep(tx, vote, hold) : endRecord(tx, meeting))
+      for (const { name } of hold ? await readStandingOrganisers(tx, meeting) : [])
+        await recordIncident(tx, meeting, { type: 'organiserStands', name })
       return !hold
     }),
   )

@@ -10,7 +10,8 @@ import { notPermitted, refuse } from '../model/rejections.ts'
 import type { Credential } from '../commands/attendance.ts'
 import type { Command, V1Command } from '../commands/commands.ts'
 import { castAnswers } from './cast.ts'
-import { requireOpen, requireUnopened } from './phases.ts'
+import { acceptUntil } from './data.ts'
+import { isBefore, requireOpen, requireUnopened } from './phases.ts'
 import { openVote, requireReady } from './open.ts'
 import { planOf, storePlan } from './plan.ts'
 import type { Vote } from './read.ts'
@@ -57,6 +58,9 @@ export async function carryOut(
     return await addQuestion(tx, vote, command.draft, by.name)
   }
   if (vote.isFixed) throw new Refused(refuse('alreadyOpen'))
+  if (vote.phase === 'over') throw refused('voteOver')
+  const isNominating = vote.questions.some(({ isClosed }) => isClosed === false)
+  if (isNominating && isBefore(vote.now, acceptUntil(vote) ?? vote.now)) throw refused('stillNominating')
   await requireReady(tx, vote)
   if ((await readElection(tx, vote.meeting))?.stage === 'keys') throw refused('keysNotReady')
   await openVote(tx, vote)

@@ -3,7 +3,6 @@ import type { Result } from '../../belenios/decryption.ts'
 import { sum } from '../../counting/decimal.ts'
 import { inSteps } from '../../counting/in-steps.ts'
 import { inShares } from '../../counting/shares.ts'
-import { withoutDirections } from '../../hub/text.ts'
 import type { Outcome } from '../assembly/data.ts'
 import { inSlices } from '../parts/ballot/list.ts'
 import { formatVersion, totalsIn } from './secret/outcome.ts'
@@ -20,10 +19,9 @@ import { ballotsFor, pool, type Pooled, pooledElectorate } from '../voting/poole
 import { weightOf } from '../voting/weights.ts'
 import { readLedger, readRoll } from './ledger.ts'
 import { chairsOfVote } from '../store/long-facts.ts'
-import { hasCastingRule } from './presets.ts'
 import { writeChange } from './lines.ts'
-import { readVote, type Vote } from './read.ts'
-import { type Chair, settleTie } from './ties.ts'
+import { findTiebreaker, readVote, type Vote } from './read.ts'
+import { settleTie } from './ties.ts'
 import { closingLines, tallyLines } from '../voting/question.ts'
 import type { Answered } from './put.ts'
 
@@ -43,7 +41,7 @@ export type Decrypted = Readonly<{
   threshold: number
 }>
 
-type Counting = Readonly<{ tx: TransactionSql; vote: Vote; roll: Roll; chairs: readonly Chair[] }>
+type Counting = Readonly<{ tx: TransactionSql; vote: Vote; roll: Roll; by: MemberId }>
 
 /** Stores each question of a closed vote as a poll with its outcome. */
 export async function countLongVote(tx: TransactionSql, meeting: number, secret?: Decrypted): Promise<void> {
@@ -51,14 +49,10 @@ export async function countLongVote(tx: TransactionSql, meeting: number, secret?
   if (!vote) return
   if ((vote.terms.names === 'secret') !== (secret !== undefined))
     throw new Error('a secret vote, and no other, is counted from the result of its election')
-  const chairs = await tx<Chair[]>`
-    select member_id id, coalesce(r.name, p.fullname) as name from ${chairsOfVote(tx, meeting)} a
-      join membership_member p on p.user_id = a.member_id left join plenum.roll r using (meeting_id, member_id)
-    order by member_id`
-  const counting = {
-    ...{ tx, vote, roll: await readRoll(tx, meeting) },
-    chairs: chairs.map(({ id, name }) => ({ id, name: withoutDirections(name) })),
-  }
+  const [{ by }] = await tx<
+    [{ by: MemberId }]
+  >`select coalesce(min(member_id), 0) "by" from ${chairsOfVote(tx, meeting)} a`
+  const counting = { tx, vote, by, roll: await readRoll(tx, meeting) }
   if (secret) await countSecret(counting, secret)
   else await countOpen(counting)
   // The polls have the totals now. Only who has answered, and when, is kept.
@@ -134,12 +128,12 @@ async function abortQuestion({ tx, vote }: Counting, id: number): Promise<void> 
 }
 
 /** Stores the question as a running poll with its electors, and returns its id. */
-async function storePoll({ tx, vote, chairs }: Counting, question: Answered): Promise<number> {
+async function storePoll({ tx, vote, by }: Counting, question: Answered): Promise<number> {
   const { answers, opening } = question
   const id = await writeChange(tx, vote.meeting, {
     lines: [systemLine('pollOpened', { question: question.question }), ...opening.lines],
     openPoll: {
-      ...{ question: question.question, answers, minutes: 1, by: chairs[0]?.id ?? 0 },
+      ...{ question: question.question, answers, minutes: 1, by },
       assembly: { terms: opening.terms, electors: opening.electors },
     },
   })
@@ -174,7 +168,7 @@ async function countTotals(counting: Counting, question: Answered, totals: Poole
 }
 
 async function storeOutcome(
-  { tx, vote, roll, chairs }: Counting,
+  { tx, vote, roll }: Counting,
   question: Answered,
   counted: Outcome,
 ): Promise<void> {
@@ -186,8 +180,7 @@ async function storeOutcome(
     ...closingLines(question, counted, showsNames ? (member) => roll.get(member)?.name ?? '' : null),
   ]
   await writeChange(tx, vote.meeting, { lines, endPoll: { id, ending: 'time', outcome: counted } })
-  // A tie that followed the chair's vote would show it.
-  const voting = showsNames && !hasCastingRule(vote) ? chairs : []
-  for await (const { outcome, lines } of settleTie(question, counted, vote.rules, voting))
+  const chair = counted.tied ? await findTiebreaker(tx, vote) : null
+  for await (const { outcome, lines } of settleTie(question, counted, vote.rules, chair))
     await writeChange(tx, vote.meeting, { lines, assembly: { outcome: { poll: id, outcome } } })
 }

@@ -239,7 +239,7 @@ export type VoteHead = {
   vacancies: { item: number; label: string; title: string; seats: number }[]
   /** Set from the count on, if the terms hold the result: when it is announced at the latest. */
   heldUntil?: Instant
-  /** Set once a long vote is over, and for officers once it is counted. */
+  /** Set once a long vote is over, and for officers once it is counted. One that never opened has none, and no minutes. */
   results: WrittenResult[] | null
   /** The reason, if an officer has called the vote off. */
   calledOff: string | null
@@ -361,6 +361,19 @@ export type DeskData = VoteHead & {
   secret?: DeskElection
 }
 
+/**
+ * Whether a vote that is not running can be called off. A draft can if it was sent and could not open. While paper is entered, officers may
+ * know the result and must have no veto, so it takes a hold.
+ */
+export const mayCallOffIdle = ({
+  phase,
+  incidents,
+  holds,
+}: Pick<DeskData, 'phase' | 'incidents' | 'holds'>): boolean =>
+  phase === 'waiting' ||
+  (phase === 'draft' && incidents.some(({ type }) => type === 'unopened')) ||
+  (phase === 'collecting' && holds.length > 0)
+
 /** The body of `POST vote.paper`. `receivedOn` is a day such as 2026-03-14. */
 export type SentPaper = SentAnswers & {
   member: MemberId
@@ -370,6 +383,8 @@ export type SentPaper = SentAnswers & {
   form?: string | undefined
   /** How often this member's paper had been taken back, as far as the sender knew. */
   takenBack?: number | undefined
+  /** If the last paper has this, the vote does not end early for a day, in which a slip can be taken back. */
+  defersEnd?: boolean | undefined
 }
 
 /** Why a request is refused: its status, and its English. The answer is JSON with `code`, `text` and `values`. */
@@ -388,6 +403,7 @@ export const voteFaults = {
   voteOpened: [409, 'The vote has opened, so its questions and terms are fixed'],
   noQuestions: [409, 'The vote has no questions'],
   noNominations: [409, 'Nominations are not open'],
+  stillNominating: [409, 'The time to nominate and to accept has not ended'],
   tooManyNominees: [409, 'The ballot has no room for another name'],
   alreadyNominated: [409, 'That person is nominated already'],
   ownNomination: [409, 'The nominee, whoever nominates them and each seconder must be different people'],
@@ -416,6 +432,7 @@ export const voteFaults = {
     409,
     'The minutes take no supplement: the server lacks their key, or they are missing or full',
   ],
+  ownElection: [403, 'A candidate cannot see a held result or change the seats: ask an organiser'],
   notOrganiser: [403, 'Only organisers may do this'],
   noComingMeeting: [409, 'That is no meeting, or it has begun'],
   nothingToReport: [409, 'The item under way names no vote with valid minutes'],

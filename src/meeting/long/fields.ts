@@ -52,6 +52,7 @@ export const PaperFields = v.object({
   answers,
   member,
   takenBack: v.optional(v.number(invalid('takenBack'))),
+  defersEnd: v.optional(v.boolean(invalid('defersEnd'))),
   form: v.optional(v.string(invalid('form'))),
   receivedOn,
   reason: v.optional(reason),

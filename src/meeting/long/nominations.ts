@@ -53,6 +53,7 @@ export async function storeCandidacy(
   const isInTime =
     phase === 'waiting' && isBefore(now, (before ? acceptUntil(vote) : nominationsUntil) ?? now)
   if (!(isInTime && question.isClosed === false) && (stands || !before)) throw refused('noNominations')
+  if (vote.calledOff !== null) throw refused('voteOver')
   const isGone = !before || question.terms.election?.withdrawn?.includes(answer)
   if (stands ? before?.stands && before.statement === statement : isGone) return
   const last = (await readCandidacies(tx, vote, member)).find((one) => one.item === item)

@@ -2,14 +2,14 @@
 
 import type { ISql } from 'postgres'
 import { acceptanceEnd } from '../../secretariat/long-votes.ts'
-import { readIncidents, recordIncident } from '../../secretariat/incidents.ts'
+import { readIncidents } from '../../secretariat/incidents.ts'
 import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
 import { codeOf } from '../store/states.ts'
 import { readAdvanceVote } from './advance/read.ts'
 import type { Instant } from './data.ts'
-import { isBefore, longOutage, outage, silenceSeconds, type State } from './phases.ts'
-import { instantOf, openingTime } from './read.ts'
-import { enterPhase } from './steps.ts'
+import { isBefore, longOutage, outage, postponement, silenceSeconds, type State } from './phases.ts'
+import { instantOf, openingTime, type Vote } from './read.ts'
+import { takeStep } from './steps.ts'
 
 /** Replaces only the sign that the clock has looked at, so that a gap which began since then is not covered up. */
 export async function leaveSign(sql: ISql, silentSince: Instant | null): Promise<void> {
@@ -23,11 +23,12 @@ const readPeriods = (
   sql: ISql,
   since: Instant,
   meeting?: number,
-): Promise<(State & { meeting: number })[]> => sql`
+): Promise<(State & Pick<Vote, 'meeting' | 'terms'>)[]> => sql`
   select m.id meeting, l.phase, l.terms, null "calledOff", ${instantOf(sql, sql`clock_timestamp()`)} "now",
+    ${instantOf(sql, sql`l.held_until`)} "heldUntil",
     ${instantOf(sql, sql`coalesce(l.opened_at, ${openingTime(sql)})`)} opens, ${instantOf(sql, sql`l.until`)} "until"
   from plenum.long_vote l join membership_meeting m on m.id = l.meeting_id
-  where (l.phase in ('open', 'collecting') or (l.phase = 'waiting' and ${acceptanceEnd(sql)} > ${since}::text::timestamptz))
+  where (l.phase in ('open', 'collecting', 'counted') or (l.phase = 'waiting' and ${acceptanceEnd(sql)} > ${since}::text::timestamptz))
     ${meeting === undefined ? sql`` : sql`and m.id = ${meeting}`}`
 
 /** The votes to which the gap since that time matters, and the meetings that may have taken votes in advance. */
@@ -56,6 +57,6 @@ export async function recordOutage(
   const known = (await readIncidents(tx, meeting, 'outage')).at(-1)?.until
   const from = known !== undefined && isBefore(since, known) ? known : since
   const step = period ? outage(vote, from) : longOutage(vote, from)
-  if (step?.phase) await enterPhase(tx, meeting, step.phase)
-  if (step?.incident) await recordIncident(tx, meeting, step.incident)
+  await takeStep(tx, vote, step)
+  if (step) await takeStep(tx, vote, postponement(vote, from))
 }

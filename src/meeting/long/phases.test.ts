@@ -45,7 +45,7 @@ for (const [name, act, expected] of [
   [
     'calling off',
     (vote) => phases.callingOff(vote, 'a typo', 'Ann'),
-    'notOpenYet notOpenYet counting voteOver counting voteOver voteOver',
+    'notOpenYet over counting voteOver counting voteOver voteOver',
   ],
   [
     'counting anyway',
@@ -122,4 +122,13 @@ test('a late vote opens by itself if its end was moved to make up for the delay'
   const planned = { opens: day(10), until: day(20) }
   const phaseWith = (until) => phases.opening({ ...voteIn('waiting', day(13)), until }, planned).phase
   assert.deepEqual([phaseWith(day(21)), phaseWith(day(23))], ['interrupted', 'open'])
+})
+
+test('a held result is put off only if less time is left than was lost, and by a day at most', () => {
+  const putOff = (now, since) =>
+    phases.postponement({ ...voteIn('counted', now), heldUntil: day(25) }, since)?.heldUntil
+  assert.deepEqual(
+    [putOff(day(23), day(21)), putOff(day(27), day(21)), putOff(day(27), day(25, '10:00:00.000'))],
+    [undefined, day(28), day(27, '14:00:00.000')],
+  )
 })

@@ -4,8 +4,8 @@
 import { msBetween, type Period, tenthOf } from '../../secretariat/outages.ts'
 import type { Post, Recipients } from '../../secretariat/post.ts'
 import type { MemberId } from '../model/member.ts'
-import { type Ending, type Instant, longLimits, type Phase, type VoteHead } from './data.ts'
-import type { Happening, Incident } from '../../secretariat/incident-kinds.ts'
+import { type Ending, type Instant, longLimits, mayCallOffIdle, type Phase, type VoteHead } from './data.ts'
+import { type Happening, holdsAmong, type Incident } from '../../secretariat/incident-kinds.ts'
 import { refused } from './refused.ts'
 import type { Stage } from './secret/data.ts'
 
@@ -94,6 +94,7 @@ export function outage(vote: State, since: Instant): Step | null {
   const { phase, now, opens, until } = vote
   if (phase === 'waiting') return longOutage(vote, since)
   if (phase === 'collecting') return longOutage({ ...vote, until: paperDeadline(vote) }, since)
+  if (phase === 'counted') return longOutage({ ...vote, until: vote.heldUntil ?? now }, since)
   const from = isBefore(since, opens) ? opens : since
   const gapMs = msBetween(from, now)
   if (phase !== 'open' || isBefore(until, from) || gapMs <= silenceSeconds.atEnd * 1000) return null
@@ -108,6 +109,9 @@ export const closing = (ending: Ending): Step => ({ phase: 'counting', ending })
 
 export const isDueToClose = ({ phase, now, until }: State): boolean =>
   phase === 'open' && msBetween(until, now) >= graceSeconds * 1000
+
+export const isEndDeferred = ({ now }: State, lastPaper?: Extract<Incident, { type: 'paper' }>): boolean =>
+  lastPaper?.defersEnd === true && msBetween(lastPaper.at, now) < dayMs
 
 /** When a vote stops waiting for paper. */
 export const paperDeadline = ({ until, terms }: State): Instant =>
@@ -134,7 +138,17 @@ export function holding({ terms, now, calledOff }: State): Step | null {
   return { phase: 'counted', heldUntil, incident: { type: 'counted', until: heldUntil } }
 }
 
-export function announcement({ phase, heldUntil }: State, by?: string): Step | null {
+/** Leaves officers as long with a held result as they have lost, up to a day. A restore may have undone their work, so it gives the day. */
+export function postponement({ phase, now, heldUntil }: State, lostSince?: Instant): Step | null {
+  if (phase !== 'counted' || !heldUntil) return null
+  const lostMs = lostSince ? msBetween(lostSince, isBefore(now, heldUntil) ? now : heldUntil) : dayMs
+  const until = new Date(Date.parse(now) + Math.min(lostMs, dayMs)).toISOString()
+  return isBefore(heldUntil, until) ? { heldUntil: until, incident: { type: 'postponed', until } } : null
+}
+
+export function announcement({ phase, now, heldUntil }: State, by?: string): Step | null {
+  // It has been postponed since the clock looked.
+  if (by === undefined && isBefore(now, heldUntil ?? now)) return null
   if (phase === 'counted')
     return {
       phase: 'counting',
@@ -162,7 +176,7 @@ export function extension(vote: State, until: Instant, by: string): Step | null 
 
 /** Has the votes counted as they are, although members may have been kept from voting. */
 export function countingAnyway(
-  { phase, now, until }: State,
+  { phase, now, until, terms }: State,
   by: string,
   holds: readonly Incident[],
   reason?: string,
@@ -173,19 +187,22 @@ export function countingAnyway(
   const isOutageAtEnd =
     holds.every(({ type }) => type === 'outage') &&
     holds.some((one) => one.type === 'outage' && !isBefore(one.until, until))
-  if (reason === undefined && !isOutageAtEnd) throw refused('needsReason')
+  // With days for paper, a request without a reason says that all paper is entered, and must not mean both.
+  if (reason === undefined && (!isOutageAtEnd || terms?.paperDays)) throw refused('needsReason')
   return {
     ...closing('time'),
     incident: { type: 'countedAnyway', by, ...(reason !== undefined && { reason }) },
   }
 }
 
-/** Ends a vote without a count, as when its question is wrong. A vote whose time is up can no longer be called off. */
-export function callingOff(vote: State, reason: string, by: string): Step | null {
+/** Ends a vote without a count, as when its question is wrong. One that has not opened has no record, so it is over at once. */
+export function callingOff(vote: State, reason: string, by: string, incidents: Incident[] = []): Step | null {
   // The same request again.
   if (vote.calledOff !== null) return null
-  requireRunning(vote)
-  return { ...closing('calledOff'), dropsKeys: true, incident: { type: 'calledOff', reason, by } }
+  if (!mayCallOffIdle({ ...vote, incidents, holds: holdsAmong(incidents, vote) })) requireRunning(vote)
+  const step: Step = { ...closing('calledOff'), dropsKeys: true, incident: { type: 'calledOff', reason, by } }
+  const post: Post = { kind: 'calledOff', reason, wasUnopened: true }
+  return isUnopened(vote) ? { ...step, phase: 'over', mail: { to: 'all', post } } : step
 }
 
 /** `name` is null for somebody who has no link to this vote, or no right to vote. */

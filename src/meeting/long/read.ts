@@ -9,7 +9,8 @@ import { entitledWithWeights } from '../parts/shares/store.ts'
 import type { Decimal } from '../voting/data.ts'
 import { type LongTerms, usualTerms, type VoteHead } from './data.ts'
 import { type Draft, type Question, readDraft } from './questions.ts'
-import { followsLaw } from './presets.ts'
+import { followsLaw, hasCastingRule } from './presets.ts'
+import { chairsOfVote } from '../store/long-facts.ts'
 import { castingChair } from './chair.ts'
 
 /** A vote as it is stored now. `isFixed` says whether its voting list is. */
@@ -102,4 +103,13 @@ export async function findElector(sql: ISql, vote: Vote, member: MemberId): Prom
   const [row] = await sql<Elector[]>`
     select member_id id, name, trim_scale(weight)::text weight from ${votersOf(sql, vote)} v where member_id = ${member}`
   return row ? { ...row, name: withoutDirections(row.name) } : null
+}
+
+/** The voter whose answer can decide a tie of a long vote, if there is one. */
+export async function findTiebreaker(sql: ISql, vote: Vote): Promise<Elector | null> {
+  // A tie that followed the chair's vote would show it.
+  if (vote.terms.names !== 'shown') return null
+  const chairs = await sql<{ id: MemberId }[]>`select member_id id from ${chairsOfVote(sql, vote.meeting)} a`
+  const chair = hasCastingRule(vote) ? vote.chair : chairs.length === 1 && chairs[0]?.id
+  return chair ? await findElector(sql, vote, chair) : null
 }

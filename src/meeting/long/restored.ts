@@ -10,8 +10,9 @@ import type { Span } from '../../secretariat/outages.ts'
 import { codeOf } from '../store/states.ts'
 import type { Instant, Phase } from './data.ts'
 import { leaveSign, recordOutage, runningSince } from './outages.ts'
-import { silenceSeconds } from './phases.ts'
-import { instantOf } from './read.ts'
+import { postponement, silenceSeconds } from './phases.ts'
+import { instantOf, readVote } from './read.ts'
+import { takeStep } from './steps.ts'
 import { isKeyLost, readElection } from './secret/read.ts'
 
 const words = {
@@ -96,6 +97,8 @@ export async function resumeVotes(tx: ISql, since: Instant): Promise<void> {
     if (!incident) continue
     await holdMeetingWrites(tx, found.meeting)
     await recordIncident(tx, found.meeting, incident)
+    const held = found.state === 'counted' && (await readVote(tx, found.meeting))
+    if (held) await takeStep(tx, held, postponement(held))
   }
   // This sign replaces any earlier one.
   await leaveSign(tx, new Date(0).toISOString())

@@ -62,12 +62,10 @@ async function inLongVote({ rules, draft, answers }) {
   const poll = withAnswers(vote, question, roll, new Map(taken))
   let outcome = outcomeOf(poll, rules)
   const lines = []
-  for await (const after of settleTie(
-    poll,
-    outcome,
-    rules,
-    rules.castingVoteOnly ? [] : [{ id: chair, name: 'The chair' }],
-  )) {
+  for await (const after of settleTie(poll, outcome, rules, {
+    id: chair,
+    name: poll.census.presiding?.name ?? 'The chair',
+  })) {
     outcome = after.outcome
     lines.push(...after.lines.map(({ text }) => text))
   }

@@ -17,14 +17,12 @@ import { requireReady } from './open.ts'
 import { readComments } from './participation/comments.ts'
 import { planOf } from './plan.ts'
 import { type Question, shownQuestion, type Viewer } from './questions.ts'
-import { type Elector, findElector, instantOf, type Vote, votersOf } from './read.ts'
+import { findElector, findTiebreaker, instantOf, type Vote, votersOf } from './read.ts'
 import { Refused } from './refused.ts'
 import { mayAnswer } from './put.ts'
 import { isUnopened } from './phases.ts'
 import { readDeparted, readStruck } from './amend.ts'
 import { readCandidacies } from './nominations.ts'
-import { hasCastingRule } from './presets.ts'
-import { chairsOfVote } from '../store/long-facts.ts'
 import { readForms } from './advance/forms.ts'
 import { passingsOn } from '../../secretariat/seats.ts'
 import { readReports } from './result/report.ts'
@@ -32,14 +30,6 @@ import { maxCounted } from '../../secretariat/limits.ts'
 
 const electionOf = async (sql: ISql, { meeting, terms }: Vote): Promise<Election | null> =>
   terms.names === 'secret' ? await readElection(sql, meeting) : null
-
-/** The voter whose answer can decide a tie of a long vote, if there is one. */
-async function findTiebreaker(sql: ISql, vote: Vote): Promise<Elector | null> {
-  if (vote.terms.names !== 'shown') return null
-  const chairs = await sql<{ id: MemberId }[]>`select member_id id from ${chairsOfVote(sql, vote.meeting)} a`
-  const chair = hasCastingRule(vote) ? vote.chair : chairs.length === 1 && chairs[0]?.id
-  return chair ? await findElector(sql, vote, chair) : null
-}
 
 const isOfAll = ({ terms: { kind, majority } }: Question): boolean =>
   kind === 'motion' && typeof majority === 'object' && majority?.base === 'entitled'
@@ -76,7 +66,7 @@ async function headOf(sql: ISql, vote: Vote, viewer: Viewer, readsComments = tru
       coalesce((select json_agg(json_build_object('item', id, 'label', label, 'title', title,
           'seats', draft #> '{election,seats}') order by position)
         from plenum.item where meeting_id = ${vote.meeting} and state = 'withdrawn' and ${vote.kind === 'long'}), '[]') vacancies,
-      case when ${vote.kind === 'long' && withResults} then coalesce((
+      case when ${vote.kind === 'long' && vote.isFixed && withResults} then coalesce((
         select json_agg(json_build_object('item', item_id, 'poll', id, 'outcome', outcome,
           'census', census #- '{class,members}') order by id)
         from plenum.poll where meeting_id = ${vote.meeting} and outcome is not null), '[]') end results`

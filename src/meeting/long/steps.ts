@@ -1,7 +1,7 @@
 import type { ISql } from 'postgres'
 import { askForMail } from '../../secretariat/post.ts'
 import { recordIncident } from '../../secretariat/incidents.ts'
-import type { Instant, Phase } from './data.ts'
+import { codeOf } from '../store/states.ts'
 import type { Step } from './phases.ts'
 import type { Vote } from './read.ts'
 import { refused } from './refused.ts'
@@ -9,19 +9,22 @@ import { readShortfall } from './secret/least.ts'
 import { dropKeys, endBallots } from './secret/tally.ts'
 import { recordUninvited } from './invitations.ts'
 
-export async function enterPhase(tx: ISql, meeting: number, phase: Phase, until?: Instant): Promise<void> {
-  await tx`
-    update plenum.long_vote set phase = ${phase}, until = coalesce(${until ?? null}::text::timestamptz, until)
-    where meeting_id = ${meeting}`
-}
-
 /** Stores what phases.ts has decided. The caller holds the vote's lock. */
-export async function takeStep(tx: ISql, vote: Vote, step: Step | null): Promise<void> {
+export async function takeStep(
+  tx: ISql,
+  vote: Pick<Vote, 'meeting' | 'terms'>,
+  step: Step | null,
+): Promise<void> {
   const { meeting } = vote
   const { phase, until, heldUntil, ending, dropsKeys, incident, mail } = step ?? {}
   // Every way to the count leads through here, and no officer's reason allows this one.
   if (ending && !dropsKeys && (await readShortfall(tx, vote))) throw refused('tooFewBallots')
-  if (phase) await enterPhase(tx, meeting, phase, until)
+  if (ending && phase === 'over')
+    await tx`update membership_meeting set state = ${codeOf('closed')} where id = ${meeting}`
+  if (phase)
+    await tx`
+      update plenum.long_vote set phase = ${phase}, until = coalesce(${until ?? null}::text::timestamptz, until)
+      where meeting_id = ${meeting}`
   if (heldUntil)
     await tx`update plenum.long_vote set held_until = ${heldUntil}::text::timestamptz where meeting_id = ${meeting}`
   if (ending) {

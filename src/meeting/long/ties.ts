@@ -11,7 +11,7 @@ import { afterTiebreak } from '../voting/lots.ts'
 import { isRanked } from '../voting/ranks.ts'
 import type { Answered } from './put.ts'
 
-export type Chair = Readonly<{ id: MemberId; name: string }>
+type Chair = Readonly<{ id: MemberId; name: string }>
 
 const byLot = (among: readonly number[]): Tiebreak => ({
   ...{ by: 'lot', name: 'Plenum' },
@@ -19,10 +19,8 @@ const byLot = (among: readonly number[]): Tiebreak => ({
 })
 
 /** The yes or no of the chair who has only a casting vote, or else the counted vote of the only chair. */
-function byChair({ ledger, roles, census, casting }: Answered, chairs: readonly Chair[]): Tiebreak | null {
-  const only = chairs.length === 1 ? chairs[0] : undefined
-  const chair = census.presiding ?? only
-  const answer = only ? ledger.entries.get(only.id)?.choice : casting
+function byChair({ ledger, roles, casting }: Answered, chair: Chair | null): Tiebreak | null {
+  const answer = casting ?? (chair && ledger.entries.get(chair.id)?.choice)
   return chair && typeof answer === 'number' && roles?.[answer] !== 'abstain'
     ? { by: 'chair', name: chair.name, answer }
     : null
@@ -37,18 +35,18 @@ export const drawsLots = (
   isRanked(method) ||
   [majority, majorities['persons'] ?? majorities['ordinary']].some((one) => one?.tie === 'lot')
 
-/** Yields the outcome after each casting vote or lot, with its lines. `chairs` are those whose own vote may decide it. */
+/** Yields the outcome after each casting vote or lot, with its lines. `chair` is the voter whose answer may decide it. */
 export async function* settleTie(
   question: Answered,
   counted: Outcome,
   rules: Rules,
-  chairs: readonly Chair[],
+  chair: Chair | null,
 ): AsyncGenerator<{ outcome: Outcome; lines: SystemLine[] }> {
   const { answers, election, roles, majority } = question
   if (!counted.tied || election?.openTie) return
   if (!election) {
     const sides = answers.flatMap((_, answer) => (roles?.[answer] === 'abstain' ? [] : [answer]))
-    const tiebreak = majority?.tie === 'lot' ? byLot(sides) : byChair(question, chairs)
+    const tiebreak = majority?.tie === 'lot' ? byLot(sides) : byChair(question, chair)
     if (tiebreak) yield afterTiebreak(question, counted, tiebreak)
     return
   }

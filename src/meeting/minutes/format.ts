@@ -28,8 +28,9 @@ const sinceThird: readonly ((facts: Content) => boolean)[] = [
 function hasNewIncident({ incidents, until }: LongFacts): boolean {
   return incidents.some((one, n) => {
     if (one.type === 'countedAnyway') return one.reason !== undefined
+    if (one.type === 'paper') return one.defersEnd === true
     if (one.type !== 'outage')
-      return !['extended', 'added', 'paper', 'spare', 'abandoned', 'calledOff'].includes(one.type)
+      return !['extended', 'added', 'spare', 'abandoned', 'calledOff'].includes(one.type)
     const end = incidents.slice(n).find((later) => later.type === 'extended')?.from ?? until
     return Date.parse(one.until) < Date.parse(end)
   })

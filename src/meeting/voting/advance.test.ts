@@ -115,6 +115,17 @@ test('while there is a quorum, nothing that is told or recorded before the count
   }
 })
 
+test('a secret vote that misses its quorum shows nothing of the choices in advance', () => {
+  const [one, other] = [0, 1].map((choice) => {
+    const quorum = { at: 'vote', need: [1, 2], atLeast: true, represented: true }
+    const meeting = opened([[5, choice]], { text: 'Amended', here: [1, 2, 3, 4], rules: { quorum } })
+    const answer = put(meeting, { mode: 'secret', advanceKnown: true })
+    assert.match(answer, /quor/i)
+    return [answer, meeting.log.filter((entry) => typeof entry === 'string'), meeting.lines]
+  })
+  assert.deepEqual(one, other)
+})
+
 test('in France a yes to an amended motion counts as absent, and the other answers stand', () => {
   const meeting = opened(
     [

@@ -1,7 +1,7 @@
 // What a question needs: its majority and its quorum. The desk imports this file to judge as the server does, so it
 // must import nothing server-only.
 
-import { defaultMajority } from '../../secretariat/usual-rules.ts'
+import { chosenMajority } from '../../secretariat/usual-rules.ts'
 import { neededOf } from '../../counting/majority.ts'
 import { boundOf, millionths, reaches } from '../../counting/shares.ts'
 import type { Census, QuestionTerms } from '../assembly/data.ts'
@@ -17,20 +17,12 @@ export function majorityFor(
   terms: Pick<Terms, 'kind' | 'majority' | 'election' | 'office'> & { bloc?: unknown },
 ): Majority | null | undefined {
   const { majority, election } = terms
-  if (majority === null) {
-    const name = defaultMajority(majorities, terms)
-    if (!name && election?.method !== 'single') return null
-    const usual = name ? majorities[name] : moreThanHalf
-    if (!usual || !election?.by || (election.by === 'shares') === countsShares(usual)) return usual
-    const { and: _, ...first } = usual
-    return { ...first, by: election.by }
-  }
-  // The name could be an inherited property, such as `constructor`.
-  return typeof majority === 'string'
-    ? Object.hasOwn(majorities, majority)
-      ? majorities[majority]
-      : undefined
-    : majority
+  const chosen = chosenMajority<Majority>(majorities, terms)
+  if (majority !== null) return chosen
+  const usual = chosen === null && election?.method === 'single' ? moreThanHalf : chosen
+  if (!usual || !election?.by || (election.by === 'shares') === countsShares(usual)) return usual
+  const { and: _, ...first } = usual
+  return { ...first, by: election.by }
 }
 
 /** At a long vote nobody is present, and all on the voting list are electors. So a part of those present is a part of them all. */

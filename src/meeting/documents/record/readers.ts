@@ -9,6 +9,7 @@ import { privateHeaders } from '../../../edge/html/document.ts'
 import { refuseRequest } from '../../../edge/http/notice.ts'
 import type { Caller } from '../../../edge/http/remote.ts'
 import { isMinutesPass } from '../../../secretariat/decisions.ts'
+import { isOnBallot } from '../../../secretariat/long-votes.ts'
 import { findPass } from '../../../secretariat/passes.ts'
 import type { Log } from '../../events.ts'
 import type { Credential } from '../../commands/attendance.ts'
@@ -102,14 +103,21 @@ export class Readers {
     this.#deps.log({ level: 'warn', event: 'recordFailed', meeting, error: describeError(error) })
   }
 
-  /** Undefined unless this reader has to wait for an announcement. */
-  async #heldFrom({ meeting, id, admin }: Reader): Promise<{ isDecrypted: boolean | null } | undefined> {
-    if (admin || id === nobody) return undefined
+  /** Undefined unless this reader has to wait for an announcement, as members do, and a candidate who is in charge. */
+  async #heldFrom({
+    meeting,
+    id,
+    name,
+    admin,
+  }: Reader): Promise<{ isDecrypted: boolean | null } | undefined> {
+    if (id === nobody) return undefined
+    const { sql } = this.#deps
     const [held] = await this.#keys(() =>
       this.#retry(
-        () => this.#deps.sql<{ isDecrypted: boolean | null }[]>`
+        () => sql<{ isDecrypted: boolean | null }[]>`
       select stage = 'done' "isDecrypted" from plenum.long_vote left join plenum.election using (meeting_id)
-      where meeting_id = ${meeting} and terms ? 'holdDays' and phase <> 'over'`,
+      where meeting_id = ${meeting} and terms ? 'holdDays' and phase <> 'over'
+        and ${admin ? isOnBallot(sql, meeting, sql`${id}`, sql`${name}`) : sql`true`}`,
       ),
     )
     return held

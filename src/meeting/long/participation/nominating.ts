@@ -29,10 +29,10 @@ type Sent = v.InferOutput<typeof NominationFields>
 type Entry = v.InferOutput<typeof EntryFields>
 
 /** The election that a request is about, and the nominee as they are listed. */
-function find({ questions }: Vote, { item, nominee }: Sent | Entry): [Question, Standing | undefined] {
+function find({ questions, phase }: Vote, { item, nominee }: Sent | Entry): [Question, Standing | undefined] {
   const question = questions.find((one) => one.item === item)
   if (!question) throw refused('unknownQuestion', { item })
-  if (question.isClosed !== false) throw refused('noNominations')
+  if (question.isClosed !== false || phase === 'over') throw refused('noNominations')
   return [
     question,
     question.candidates.find(({ user, name }) => isSamePerson({ member: user, name }, nominee)),

@@ -6,6 +6,7 @@ import { withoutDirections } from '../../../hub/text.ts'
 import { readMadeRunOffs, runOffFor } from '../../../secretariat/copy-vote.ts'
 import type { Succession } from '../../../secretariat/incident-kinds.ts'
 import { readSeatChanges, recordIncident } from '../../../secretariat/incidents.ts'
+import { isCandidate, readStandingOrganisers } from '../../../secretariat/long-votes.ts'
 import { holdersOf, type Passing, passingsOn, type SeatChange } from '../../../secretariat/seats.ts'
 import type { Signer } from '../../minutes/sign.ts'
 import { inSlices } from '../../parts/ballot/list.ts'
@@ -94,9 +95,13 @@ async function requireRoomForRunOff(
 async function record(
   { tx, vote: { meeting, phase }, by, signer }: Acting,
   seats: Seats,
-  incident: SeatChange,
+  change: SeatChange,
 ): Promise<void> {
-  await requireRoomForRunOff(tx, meeting, seats, incident)
+  if (by.id !== 0 && (await isCandidate(tx, meeting, by))) throw refused('ownElection')
+  await requireRoomForRunOff(tx, meeting, seats, change)
+  // An organiser is not refused, as there may be nobody else to do it.
+  const isByCandidate = (await readStandingOrganisers(tx, meeting)).some(({ name }) => name === by.name)
+  const incident = { ...change, ...(isByCandidate && { isByCandidate }) }
   if (phase === 'counted') return await recordIncident(tx, meeting, { ...incident, isHeld: true })
   const note = { meeting, kind: 'supplement', text: '', by, incident, seen: undefined } as const
   if ((await appendNote(tx, note, signer)) !== 'added') throw refused('noSupplement')

@@ -7,7 +7,7 @@ import type { Vote } from '../read.ts'
 /** Null if enough ballots are cast. One without weight adds nothing to the totals, so it hides no other. */
 export async function readShortfall(
   sql: ISql,
-  { meeting, terms: { leastBallots: least } }: Vote,
+  { meeting, terms: { leastBallots: least } }: Pick<Vote, 'meeting' | 'terms'>,
 ): Promise<Happening | null> {
   if (least === undefined) return null
   const [{ ballots }] = await sql<[{ ballots: number }]>`

@@ -48,6 +48,7 @@ export function Holds({ desk, reload }: { desk: DeskData; reload: () => Promise<
         </a>
         {when === 'ended' && <WithReason meeting={meeting} how="count" reload={reload} />}
       </div>
+      {holds.some((one) => 'from' in one) && <p class="hint">{t('hold.extension')}</p>}
     </section>
   )
 }

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import type { MeetingData } from '../../../../association/data.ts'
-import type { DeskData } from '../../../../meeting/long/data.ts'
+import { type DeskData, mayCallOffIdle } from '../../../../meeting/long/data.ts'
 import { hasCastingRule, isLongPreset } from '../../../../meeting/long/presets.ts'
 import { Asking, call, common, goTo, Visit, NewBoard } from '../hooks.ts'
 import type { SectionProps } from '../section.ts'
@@ -33,7 +33,9 @@ export function Overview(props: VoteProps): JSX.Element {
   const isAhead = phase === 'draft' || phase === 'waiting'
   const isRunning = phase === 'open' || phase === 'interrupted'
   const isForKeys = phase === 'waiting' && secret?.stage === 'keys'
-  const tellers = secret && !secret.isKeyLost && !desk.results && <Tellers {...props} secret={secret} />
+  const tellers = secret && !secret.isKeyLost && !desk.results && phase !== 'over' && (
+    <Tellers {...props} secret={secret} />
+  )
   const facts = [
     [t('time.nominationsUntil'), nominationsUntil && timesIn(desk).end(nominationsUntil)],
     [t('preset'), isLongPreset(terms.preset) && presetText(terms.preset)],
@@ -70,7 +72,7 @@ export function Overview(props: VoteProps): JSX.Element {
           <p class="caution">{t('keyLost')}</p>
           <div class="row">
             {isRunning ? (
-              <StartingOver {...props} isRunning />
+              <StartingOver {...props} mayCallOff />
             ) : (
               <WithReason meeting={meeting.id} how="abandon" reload={props.reload} />
             )}
@@ -99,7 +101,7 @@ export function Overview(props: VoteProps): JSX.Element {
       {(isAhead || phase === 'open') && <Sending {...props} />}
       {!isForKeys && tellers}
       <Questions {...props} />
-      {phase === 'over' && desk.questions.some(({ election }) => election) && (
+      {phase === 'over' && desk.results && desk.questions.some(({ election }) => election) && (
         <NewBoard key={desk.incidents.length} meeting={meeting.id} />
       )}
       <Vacancies vote={desk} />
@@ -130,8 +132,10 @@ export function Overview(props: VoteProps): JSX.Element {
             {t('preview')}
           </Visit>
         )}
-        {phase !== 'draft' && phase !== 'counted' && <Report {...props} />}
-        {!secret?.isKeyLost && <StartingOver {...props} isRunning={isRunning} />}
+        {phase !== 'draft' && phase !== 'counted' && (phase !== 'over' || desk.results) && (
+          <Report {...props} />
+        )}
+        {!secret?.isKeyLost && <StartingOver {...props} mayCallOff={isRunning || mayCallOffIdle(desk)} />}
         {(isAhead || phase === 'over') && <Erase {...props} />}
       </div>
     </>
@@ -160,27 +164,28 @@ function Collecting({ desk, reload }: VoteProps): JSX.Element {
 
 /** Calls the vote off, copies it to a new draft, or does both. */
 function StartingOver({
+  meeting: { state },
   desk: { meeting, voters },
   reload,
   onChange,
-  isRunning,
-}: VoteProps & { isRunning: boolean }): JSX.Element {
+  mayCallOff,
+}: VoteProps & { mayCallOff: boolean }): JSX.Element {
   const copy = async (): Promise<void> => {
     const { id } = await call<{ id: number }>('POST', `/meetings/${meeting}/copy`, {})
     await onChange()
     goTo(`vote/${id}/change`)
   }
-  const lost = (
+  const lost = state === 'open' && (
     <p>{t('turnout', { n: voters.filter(({ answered }) => answered > 0).length, of: voters.length })}</p>
   )
   return (
     <>
-      {isRunning && (
+      {mayCallOff && (
         <WithReason meeting={meeting} how="calloff" reload={reload}>
           {lost}
         </WithReason>
       )}
-      {isRunning && (
+      {mayCallOff && (
         <WithReason meeting={meeting} how="calloff" label={t('copy.calloff')} reload={copy}>
           {lost}
           <p>{t('copy.about')}</p>
@@ -200,7 +205,8 @@ function Obstacle({ desk: { obstacle, questions } }: { desk: DeskData }): JSX.El
   return <p class="caution">{t('obstacle', { why: refusalWords({ ...obstacle, values }) })}</p>
 }
 
-function Minutes({ meeting, desk: { secret, calledOff } }: VoteProps): JSX.Element {
+function Minutes({ meeting, desk: { secret, calledOff, results } }: VoteProps): JSX.Element {
+  if (!results) return <p class="caution">{t('over.unopened', { reason: calledOff ?? '' })}</p>
   const ending =
     calledOff === null ? (secret?.stage === 'abandoned' ? 'over.abandoned' : 'over') : 'over.calledOff'
   return (
@@ -240,7 +246,7 @@ function Erase({ meeting, desk, onChange }: VoteProps): JSX.Element {
       yes={common('erase.yes')}
       onYes={erase}
     >
-      <p>{t(desk.phase === 'over' ? 'erase.held' : 'erase.planned')}</p>
+      <p>{t(desk.results ? 'erase.held' : 'erase.planned')}</p>
       {meeting.hasMinutes && (
         <Visit meeting={meeting} to="minutes.json">
           {common('erase.keep')}

@@ -5,6 +5,7 @@ import type { DeskData, SentPaper } from '../../../../meeting/long/data.ts'
 import { markedIn } from '../../../../meeting/voting/marks.ts'
 import { noMarks, Paper } from '../../ballot/paper.tsx'
 import { howTo } from '../../ballot/terms.ts'
+import { Tick } from '../../forms/terms/fields.tsx'
 import { Field, Form, Refused, useAction } from '../hooks.ts'
 import { OneMember } from './one-member.tsx'
 import { t } from './texts.ts'
@@ -30,6 +31,8 @@ export function PaperAnswer({ desk, back, onSend, reload }: Props): JSX.Element 
   const [receivedOn, setDay] = useState(today)
   const [choices, setChoices] = useState<Readonly<Record<number, Choice | null>>>({})
   const [entered, setEntered] = useState<string | null>(null)
+  const [isChecked, setChecked] = useState(false)
+  const mayEnd = desk.terms.endsWhenDecided && desk.phase === 'open'
   const voter = voters.find(({ id }) => id === member)
   const mark = (item: number, choice: Choice | null): void => setChoices({ ...choices, [item]: choice })
   const enter = async (): Promise<void> => {
@@ -47,13 +50,21 @@ export function PaperAnswer({ desk, back, onSend, reload }: Props): JSX.Element 
       (one) => one.type === 'paperTakenBack' && one.member === member,
     ).length
     try {
-      await onSend({ member: voter.id, receivedOn, answers, form, takenBack })
+      await onSend({
+        member: voter.id,
+        receivedOn,
+        answers,
+        form,
+        takenBack,
+        defersEnd: mayEnd && !isChecked,
+      })
     } finally {
       // After a refusal too, the next attempt has to know what is stored.
       await reload()
     }
     setEntered(voter.name)
     choose(null)
+    setChecked(false)
     setChoices({})
     setForm(undefined)
   }
@@ -69,7 +80,6 @@ export function PaperAnswer({ desk, back, onSend, reload }: Props): JSX.Element 
     <Form action={action} submit={t('paper.submit')} onSubmit={enter} beside={beside}>
       <OneMember label={t('paper.who')} people={voters} chosen={member} onChoose={choose} />
       {voter?.way && <p class="caution">{t('paper.hasVoted', { name: voter.name, way: voter.way })}</p>}
-      {desk.terms.endsWhenDecided && desk.phase === 'open' && <p class="hint">{t('mayDecide')}</p>}
       <Field label={t('paper.day')} hint={t('paper.about')}>
         <input
           required
@@ -127,6 +137,12 @@ export function PaperAnswer({ desk, back, onSend, reload }: Props): JSX.Element 
           </fieldset>
         )
       })}
+      {mayEnd && <p class="hint">{t('mayDecide')}</p>}
+      {mayEnd && (
+        <Tick isOn={isChecked} onTick={setChecked}>
+          {t('paper.endNow')}
+        </Tick>
+      )}
     </Form>
   )
 }

@@ -5,7 +5,7 @@ import { Asking, Field } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import { t } from './texts.ts'
 
-/** `calloff` ends a vote that runs, and `abandon` a count that waits for tellers. `count` overrides a hold. */
+/** `calloff` ends a vote that was sent, and `abandon` a count that waits for tellers. `count` overrides a hold. */
 type Props = {
   meeting: number
   how: 'calloff' | 'abandon' | 'count' | 'hide'

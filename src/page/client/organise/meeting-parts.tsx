@@ -13,7 +13,8 @@ export function Standing({ meeting }: { meeting: MeetingSummary }): JSX.Element 
       <p>
         {until
           ? t('vote.times', {
-              phase: phase ?? '',
+              // A vote without minutes was called off before it began.
+              phase: phase === 'over' && !meeting.hasMinutes ? 'waiting' : (phase ?? ''),
               when: timeOf(meeting),
               until: timeOf({ when: lastMinute(until), zone }),
             })

@@ -53,7 +53,8 @@ export function Questions(props: VoteProps): JSX.Element {
                   <p dir="auto">{answersOf(question).join(' · ')}</p>
                 )}
                 <p class="hint">
-                  {election && !isNominating && howTo(election, answers.length)} {needsSentence(question)}
+                  {election && answers.length > 0 && howTo(election, answers.length)}{' '}
+                  {needsSentence(question)}
                 </p>
                 <Excluded desk={props.desk} item={item} />
               </>

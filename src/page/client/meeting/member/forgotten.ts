@@ -25,7 +25,11 @@ export function LeaveIfForgotten(): null {
         isVisit ||=
           (state.details.begins ?? 0) - usedAt > arrivingMs ||
           state.queue.some(({ command }) => command.type === 'delegate')
-      if (isVisit && isAttending(state) && wallNow() - usedAt > (givenBy(state) ? idleWithProxyMs : arrivingMs))
+      if (
+        isVisit &&
+        isAttending(state) &&
+        wallNow() - usedAt > (givenBy(state) ? idleWithProxyMs : arrivingMs)
+      )
         client.leave([s('unused'), s('unused.more')])
     }
     const use = (): void => {

@@ -118,6 +118,22 @@ test('an answer counts if its key is checked after the end, even if its sender h
   assert.equal((await vote.minutes()).json.facts.long.voted.members, 2)
 })
 
+test('a request does nothing if its link is replaced, or its officer removed, while its body is on the way', async () => {
+  const vote = await makeLongVote(club, { chair: ada })
+  const body = JSON.stringify({ answers: answersOf([0]), ballot: '{}', reason: 'None' })
+  const slow = []
+  for (const [route, member] of Object.entries({ answers: bo, ballot: bo, calloff: ada }))
+    slow.push(await begin(`POST ${await vote.pathOf(member)}/vote.${route}`, body.length))
+  // Keys are checked in turn, so theirs have passed after this.
+  await vote.desk()
+  await club.ok('POST', `/meetings/${vote.id}/invitations/replace`, { member: bo })
+  await db.sql`update membership_meeting_meetingadmins set member_id = ${bo} where meeting_id = ${vote.id}`
+  for (const one of slow) one.write(body)
+  assert.deepEqual(await Promise.all(slow.map(statusOf)), [404, 404, 404])
+  const { phase, voters } = await vote.desk()
+  assert.deepEqual([phase, voters.map(({ answered }) => answered)], ['open', [0, 0]])
+})
+
 test("an upload that goes on or is kept waiting is not cut, but a stalled one and a stranger's trickle are", async () => {
   const [id, vote] = [await club.schedule(ada), await makeLongVote(club, { chair: ada })]
   const path = await vote.pathOf(bo)

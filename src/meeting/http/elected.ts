@@ -57,7 +57,7 @@ export function electedRoutes({ sql, readers }: RecordRouteDeps, shelf: Shelf): 
       const { minutes } = (await shelf.open(sql, readers.read, reader.meeting)) ?? {}
       if (!minutes) return null
       const elected = electedOf(minutes)
-      const body = await readBody(c, maxBytes, reader)
+      const body = await readers.ifStillValid(c, reader, readBody(c, maxBytes, reader))
       if (!body) return c.text(`at most ${maxBytes} bytes\n`, 413, headers)
       const form = await readForm(c.req.header('content-type'), body, 2 * elected.length + 100).catch(
         () => null,

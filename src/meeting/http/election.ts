@@ -6,7 +6,6 @@ import type { Sql, TransactionSql } from 'postgres'
 import type * as v from 'valibot'
 import { readBodyText, sendingMs } from '../../edge/http/request-body.ts'
 import { allowSavedPage } from '../../edge/http/own-page.ts'
-import type { Retry } from '../../db/contention.ts'
 import { parseObject, readFields } from '../../hub/json.ts'
 import { piecesOf } from '../long/secret/archive.ts'
 import {
@@ -27,7 +26,7 @@ import { inBacklog } from '../long/backlog.ts'
 import { lockVote, readVote } from '../long/read.ts'
 import { accepted, refused } from '../long/refused.ts'
 import { showVote } from '../long/show.ts'
-import { address, nobody, type Reader } from '../documents/record/readers.ts'
+import { address, nobody, type Reader, type Readers } from '../documents/record/readers.ts'
 import type { DocumentForm } from '../documents/record/routes.ts'
 import { openRecord } from '../store/record.ts'
 import { noteUse } from '../../secretariat/link-use.ts'
@@ -35,29 +34,29 @@ import { noteUse } from '../../secretariat/link-use.ts'
 /** What the routes of all written votes share. */
 type Deps = Readonly<{
   sql: Sql
-  read: Retry
+  readers: Readers
   clock: () => number
   fromOwnPage: MiddlewareHandler
   answer: (c: Context, work: (reader: Reader) => Promise<object | null>) => Promise<Response>
   transaction: <T>(work: (tx: TransactionSql) => Promise<T>) => Promise<T>
 }>
 
-/** Reads the body only now, when it is known who sends it. */
-async function fieldsOf<Schema extends v.GenericSchema>(
-  c: Context,
-  reader: Reader,
-  schema: Schema,
-  maxSize: number,
-): Promise<v.InferOutput<Schema>> {
-  const body = await readBodyText(c, maxSize, reader)
-  if (body === null) throw refused('bodyTooLarge', { max: maxSize })
-  return accepted(readFields(schema, accepted(parseObject(body))))
-}
-
 export function addElectionRoutes(
   app: Hono,
-  { sql, read, clock, fromOwnPage, answer, transaction }: Deps,
+  { sql, readers, clock, fromOwnPage, answer, transaction }: Deps,
 ): void {
+  /** Reads the body only now, when it is known who sends it. */
+  async function fieldsOf<Schema extends v.GenericSchema>(
+    c: Context,
+    reader: Reader,
+    schema: Schema,
+    maxSize: number,
+  ): Promise<v.InferOutput<Schema>> {
+    const body = await readers.ifStillValid(c, reader, readBodyText(c, maxSize, reader))
+    if (body === null) throw refused('bodyTooLarge', { max: maxSize })
+    return accepted(readFields(schema, accepted(parseObject(body))))
+  }
+
   async function takeBallot(reader: Reader, ballot: Ballot, waitedMs: () => number): Promise<object | null> {
     const { meeting, id } = reader
     // A ballot that waits for its check will count, so its copy must not be refused as late.
@@ -125,7 +124,7 @@ export function addElectionRoutes(
       )
       if (await admitStep(seat, sent))
         await inQueue(meeting, id, async () => {
-          await checkStep(sql, read, seat, sent)
+          await checkStep(sql, readers.read, seat, sent)
           await transaction(
             async (tx) => (await lockVote(tx, meeting)) && (await storeStep(tx, seat.election, id, sent)),
           )

@@ -176,7 +176,7 @@ export function minutesRoutes(deps: RecordRouteDeps, signer: Signer | null): Hon
   const takeNote = async (c: Context, reader: Reader): Promise<Response> => {
     if (!(await mayAddNotes(sql, readers.read, reader)))
       return c.text('Only who chairs the meeting and its secretary may do this\n', 403, headers)
-    const body = await readBody(c, maxBytes, reader)
+    const body = await readers.ifStillValid(c, reader, readBody(c, maxBytes, reader))
     if (!body) return c.text(`at most ${maxBytes} bytes\n`, 413, headers)
     const form = await readForm(c.req.header('content-type'), body)
     const kind = form?.get('kind')?.toString()

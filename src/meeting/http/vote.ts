@@ -161,7 +161,7 @@ export function voteRoutes({
         (waitedMs) =>
           answer(c, async (reader) => {
             const by = admit(reader)
-            const body = await readBodyText(c, maxBytes, reader)
+            const body = await readers.ifStillValid(c, reader, readBodyText(c, maxBytes, reader))
             if (body === null) throw refused('tooLarge')
             const sent = accepted(readFields(schema, accepted(parseObject(body))))
             return await transaction(async (tx) => {
@@ -250,6 +250,6 @@ export function voteRoutes({
     answer(c, (reader) => reportVote({ sql, retry: retrier(), signer, shelf, log }, c, reader)),
   )
   get('codes', { admit: (reader) => reader, show: (tx, vote) => readCodes(tx, vote.meeting) })
-  addElectionRoutes(app, { sql, read: readers.read, clock, fromOwnPage, answer, transaction })
+  addElectionRoutes(app, { sql, readers, clock, fromOwnPage, answer, transaction })
   return app
 }

@@ -73,7 +73,7 @@ function show(c: Context, { head, minutes }: Opened, typed: Typed, fault: Fault 
 export function writeUpRoutes({ sql, readers }: RecordRouteDeps, shelf: Shelf, signer: Signer | null): Hono {
   const save = async (c: Context, opened: Opened, reader: Reader): Promise<Response> => {
     const { minutes } = opened
-    const body = await readBody(c, maxBytes, reader)
+    const body = await readers.ifStillValid(c, reader, readBody(c, maxBytes, reader))
     if (!body) return c.text(`at most ${maxBytes} bytes: go back, and shorten the reports\n`, 413, headers)
     const form = await readForm(c.req.header('content-type'), body, minutes.facts.items.length + 1).catch(
       () => null,

@@ -8,6 +8,7 @@ import type { AuthThrottle } from '../../../edge/http/auth-throttle.ts'
 import { privateHeaders } from '../../../edge/html/document.ts'
 import { refuseRequest } from '../../../edge/http/notice.ts'
 import type { Caller } from '../../../edge/http/remote.ts'
+import { sendingMs } from '../../../edge/http/request-body.ts'
 import { isMinutesPass } from '../../../secretariat/decisions.ts'
 import { isOnBallot } from '../../../secretariat/long-votes.ts'
 import { findPass } from '../../../secretariat/passes.ts'
@@ -59,6 +60,8 @@ const openUntilDecrypted = /^\/meeting\/\d+\/[\w-]+\/election\.(bel|proofs\.json
 /** Parses an id, clamped so that it fits SQL's bigint. No meeting or line has a larger one. */
 export const toId = (digits: string): number => Math.min(Number(digits), Number.MAX_SAFE_INTEGER)
 
+class Revoked extends Error {}
+
 /** Authenticates requests for a meeting's documents, and limits their database use. */
 export class Readers {
   readonly #deps: ReadersDeps
@@ -92,11 +95,21 @@ export class Readers {
         return isArchive && (await this.#heldFrom(reader))?.isDecrypted ? 'held' : (found ?? 'unknown')
       }
     } catch (error) {
+      if (error instanceof Revoked) return 'unknown'
       if (!isUnavailable(error) && !isRefused(error)) throw error
       this.failed(meeting, error)
       return isRefused(error) ? 'unreadable' : 'unavailable'
     }
     return (await authThrottle.refused(callerOf(c).address)) ? 'unknown' : 'throttled'
+  }
+
+  /** Call this within `open`, around the reading of a body. That can take minutes, in which the link may be replaced. */
+  async ifStillValid<Body>(c: Context, { meeting, admin }: Reader, reading: Promise<Body>): Promise<Body> {
+    const body = await reading
+    if (sendingMs(c) === 0) return body
+    const holder = await this.#find(meeting, c.req.param('key') ?? '')
+    if (!holder || (admin && !holder.admin)) throw new Revoked()
+    return body
   }
 
   failed(meeting: number, error: unknown): void {

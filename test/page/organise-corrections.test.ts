@@ -53,6 +53,36 @@ suite('corrections on the pages of a vote', { skip }, async () => {
     await assertInSight(page.getByText('Typo 5'))
   })
 
+  for (const names of ['shown', 'secret'])
+    test(`a final vote that crosses a withdrawal is given back to its voter: ${names}`, async (t) => {
+      const options = {
+        chair: ada,
+        terms: { isFinal: true },
+        questions: [election('Treasurer', ['Ida', 'Jo'], 'single')],
+      }
+      const vote =
+        names === 'secret' ? (await makeElection(club, options)).vote : await makeLongVote(club, options)
+      const page = await openPage(t, browser, club.plenum, `${await vote.pathOf(ben)}/vote`, {
+        mayComplain: /status of 409/,
+      })
+      await page.route(/vote\.(answers|ballot)$/, async (route) => {
+        await vote.desk('withdrawal', { item: 1, answer: 0, reason: 'Moved away' })
+        await route.continue()
+      })
+      const voteFor = async (name) => {
+        await scrollAndPress(page.locator('label', { hasText: name }))
+        await press(button(page, /^Review/))
+        await press(button(page, /^Send/))
+      }
+      await voteFor('Ida')
+      const outcome = page.getByText(/This was not stored|Your vote is stored/).first()
+      assert.match(await outcome.innerText(), /a question has changed/)
+      await assertAtTop(page, `crossed-${names}`, outcome)
+      await voteFor('Jo')
+      await page.getByText('Your vote is stored').first().waitFor()
+      assert.deepEqual((await vote.end()).results[0].outcome.election.elected, [1])
+    })
+
   test('an officer corrects slips, a candidate withdraws, and the copy of the vote waits for paper', async (t) => {
     const vote = await makeLongVote(club, {
       chair: ada,

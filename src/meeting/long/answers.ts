@@ -5,7 +5,7 @@ import type { Choice } from '../assembly/data.ts'
 import type { MemberId } from '../model/member.ts'
 import { refuse } from '../model/rejections.ts'
 import { marksRefusal } from '../voting/marks-refusal.ts'
-import { isFinalVote, type SentAnswers, type StoredAnswer } from './data.ts'
+import { isFinalVote, lastChange, type SentAnswers, type StoredAnswer } from './data.ts'
 import { mayAnswer, type Putting } from './put.ts'
 import type { Question } from './questions.ts'
 import { accepted, refused } from './refused.ts'
@@ -14,6 +14,11 @@ function requireChoice({ item, terms: { answers, election } }: Question, choice:
   if (election) accepted(marksRefusal(election, answers.length, choice), { item })
   else if (typeof choice !== 'number' || answers[choice] === undefined)
     accepted(refuse('invalid', { field: 'vote' }), { item })
+}
+
+/** A final vote that was marked before a withdrawal, and stored after it, could never be changed. */
+export function requireSeen({ terms, questions }: Putting, seen: SentAnswers['changedAt']): void {
+  if (terms.isFinal && seen !== undefined && seen !== lastChange(questions)) throw refused('questionChanged')
 }
 
 type Sender = Readonly<{

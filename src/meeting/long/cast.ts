@@ -7,7 +7,7 @@ import { readIncidents, recordIncident } from '../../secretariat/incidents.ts'
 import { mailReceipt } from './mails.ts'
 import { type Elector, findElector, instantOf, type Vote } from './read.ts'
 import { refused, Refused } from './refused.ts'
-import { newAnswers } from './answers.ts'
+import { newAnswers, requireSeen } from './answers.ts'
 import { requireOpen, requireUncounted } from './phases.ts'
 import { dropReceipts } from '../../secretariat/post.ts'
 import { refuse } from '../model/rejections.ts'
@@ -51,7 +51,7 @@ async function storeAnswers(
   tx: ISql,
   vote: Vote,
   member: MemberId,
-  { answers }: SentAnswers,
+  { answers, changedAt }: SentAnswers,
   paper?: Paper,
 ): Promise<Elector | null> {
   const { meeting, terms } = vote
@@ -68,6 +68,7 @@ async function storeAnswers(
     : []
   const changed = newAnswers(vote, { member, stored, isOnPaper: paper !== undefined, redated }, answers)
   if (changed.length === 0) return null
+  requireSeen(vote, changedAt)
   const rows = changed.map(({ item, choice, tag }) => ({
     item,
     choice,

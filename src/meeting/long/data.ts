@@ -189,6 +189,10 @@ export const isFinalVote = (
   castAt: Instant,
 ): boolean => isFinal && questions.every(({ changedAt }) => changedAt === undefined || changedAt < castAt)
 
+/** When a name was last withdrawn or put back; null if none was. */
+export const lastChange = (questions: readonly Pick<WrittenQuestion, 'changedAt'>[]): Instant | null =>
+  questions.reduce((last, { changedAt = '' }) => (changedAt > last ? changedAt : last), '') || null
+
 /** What is stored for a member. Nobody else is sent the choice. */
 export type StoredAnswer = {
   item: number
@@ -263,7 +267,7 @@ export type VoteData = VoteHead & {
 }
 
 /** The body of `POST vote.answers`. All are stored or none. Questions that it leaves out stay as they are. */
-export type SentAnswers = { answers: SentAnswer[] }
+export type SentAnswers = { answers: SentAnswer[]; changedAt?: Instant | null | undefined }
 
 type SentAnswer = {
   item: number

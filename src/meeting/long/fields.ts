@@ -46,7 +46,10 @@ const answers = v.pipe(
 
 const reason = v.pipe(text('reason', longLimits.reason), v.transform(foldText), v.nonEmpty(fault('noReason')))
 
-export const AnswersFields = v.object({ answers: v.pipe(answers, v.minLength(1, invalid('answers'))) })
+export const AnswersFields = v.object({
+  answers: v.pipe(answers, v.minLength(1, invalid('answers'))),
+  changedAt: v.nullish(instant('changedAt')),
+})
 
 export const PaperFields = v.object({
   answers,

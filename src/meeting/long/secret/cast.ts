@@ -3,6 +3,7 @@
 import type { ISql } from 'postgres'
 import { Fault } from '../../../belenios/fault.ts'
 import { askForMail } from '../../../secretariat/post.ts'
+import { requireSeen } from '../answers.ts'
 import { requireOpen } from '../phases.ts'
 import { findElector, instantOf, type Vote } from '../read.ts'
 import { refused } from '../refused.ts'
@@ -13,26 +14,21 @@ import { electionLimits, type SentBallot } from './data.ts'
 import { readElection } from './read.ts'
 import { isFinalVote } from '../data.ts'
 
-export type Ballot = Readonly<{
-  member: MemberId
-  text: string
-  code: string
-  replaces: SentBallot['replaces']
-}>
+export type Ballot = Readonly<Omit<SentBallot, 'ballot'> & { member: MemberId; text: string; code: string }>
 
 /** What a ballot is checked against: the election's description, and its member's public credential. */
 export type Expected = Readonly<{ description: string; credential: string }>
 
-export async function ballotOf(member: MemberId, { ballot: text, replaces }: SentBallot): Promise<Ballot> {
+export async function ballotOf(member: MemberId, { ballot: text, ...known }: SentBallot): Promise<Ballot> {
   const { trackerOf } = await import('../../../belenios/hashes.ts')
-  return { member, text, code: trackerOf(text), replaces }
+  return { member, text, code: trackerOf(text), ...known }
 }
 
 /** Throws unless the member may cast this ballot now. Returns null if it is the one that is stored for them. */
 export async function admitBallot(
   sql: ISql,
   vote: Vote,
-  { member, code, replaces }: Ballot,
+  { member, code, replaces, changedAt }: Ballot,
   waitedMs: number,
 ): Promise<Expected | null> {
   if (vote.terms.names !== 'secret') throw refused('noElection')
@@ -56,6 +52,7 @@ export async function admitBallot(
   if (!own || !(await findElector(sql, vote, member))) throw refused('noVote')
   if (!own.hasKey) throw refused('keyLost')
   if (own.at !== null && isFinalVote(vote.terms, vote.questions, own.at)) throw refused('voteFinal')
+  requireSeen(vote, changedAt)
   if (own.isKnown) throw refused('ballotReplayed')
   if (own.code !== null && replaces !== undefined && replaces !== own.code) throw refused('overtaken')
   if (own.ballots >= electionLimits.ballotsEach) throw refused('tooManyBallots')

@@ -117,6 +117,7 @@ export type SentBallot = {
   ballot: string
   /** The tracking code of the stored ballot that the sender knows, or null if they know of none. No other is replaced. */
   replaces?: string | null | undefined
+  changedAt?: string | null | undefined
 }
 
 /** The answer of `GET vote.codes`: the tracking codes of the ballots that count, sorted. */

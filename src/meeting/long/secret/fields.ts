@@ -29,6 +29,7 @@ const jsonText = (field: string) => v.pipe(v.string(invalid(field)), v.regex(/^[
 export const BallotFields = v.object({
   ballot: jsonText('ballot'),
   replaces: v.optional(v.nullable(v.string(invalid('replaces')))),
+  changedAt: v.nullish(v.string(invalid('changedAt'))),
 })
 
 export const StepFields = v.object({

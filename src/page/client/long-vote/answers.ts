@@ -1,6 +1,7 @@
 import type { Choice, Mode } from '../../../meeting/assembly/data.ts'
 import {
   isFinalVote,
+  lastChange,
   type SentAnswers,
   type StoredAnswer,
   type VoteData,
@@ -96,6 +97,7 @@ export const answersIn = (rows: readonly Row[]): SentAnswers['answers'] =>
 /** Names the stored answers that these replace, so that a request which the network has held up cannot undo a later one. */
 export const replacing = (sent: SentAnswers['answers'], known: VoteData): SentAnswers => ({
   answers: sent.map((one) => ({ ...one, replaces: storedIn(known, one.item)?.at ?? null })),
+  changedAt: lastChange(known.questions),
 })
 
 /** What has become of answers that were sent when the page knew `before`. */

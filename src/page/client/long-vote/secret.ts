@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import type { SentAnswers, VoteData } from '../../../meeting/long/data.ts'
+import { lastChange, type SentAnswers, type VoteData } from '../../../meeting/long/data.ts'
 import { steadyNow } from '../kit/clock.ts'
 import { loadPart } from '../kit/part.ts'
 import { pause } from '../kit/request.ts'
@@ -52,7 +52,8 @@ export function useEncrypting({ secret, questions }: VoteData): Encrypting {
             ? 'missing'
             : 'overtaken'
       }
-      return { route: 'vote.ballot', body: { ballot, replaces: cast?.code ?? null }, fateIn, tracker }
+      const body = { ballot, replaces: cast?.code ?? null, changedAt: lastChange(questions) }
+      return { route: 'vote.ballot', body, fateIn, tracker }
     } catch {
       return null
     } finally {

@@ -100,6 +100,12 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       await desk.getByRole('heading', { name: 'Prepare the meeting' }).waitFor()
       assert.ok(!desk.url().includes((await club.keys(1)).get(ada)))
       await desk.close()
+      const [chairsDesk] = await Promise.all([
+        page.context().waitForEvent('page'),
+        scrollAndPress(link('Open the desk as Ada Müller')),
+      ])
+      await chairsDesk.waitForURL(`${club.origin}/meeting/1/${(await club.keys(1)).get(ada)}`)
+      await chairsDesk.close()
 
       await club.db
         .sql`insert into plenum.item (meeting_id, id, position, label, kind, title) values (1, 1, 1, '1', 'report', 'Accounts')`
@@ -144,8 +150,8 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       await confirm(button('Erase the meeting'), 'Erase permanently')
       await page.waitForURL(/#new$/)
       assert.deepEqual(await club.ok('GET', '/meetings'), [])
-      await press(button('Sign out'))
-      await press(button('I have my link'))
+      await confirm(button('Sign out'), 'I have my link')
+      await page.getByText('Open your personal link').waitFor()
       await page.reload()
       await page.getByText('Open your personal link').waitFor()
     })

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { suite, test } from 'node:test'
+import { suite, test, type TestContext } from 'node:test'
 import type { WebSocketRoute } from 'playwright-core'
 import { presets } from '../../src/meeting/assembly/presets.ts'
 import { toldOf } from '../support/assembly.ts'
@@ -129,23 +129,41 @@ suite('the terms of a question at the desk', { skip }, async () => {
     )
   })
 
-  test('a lot takes a ranked count on, and a seat that is declined is open for nominations again', async (t) => {
+  async function countRanks(t: TestContext, names: string[], ballots: number[][]) {
     const draft = { question: '', kind: 'election', answers: [], election: { method: 'scottish', seats: 1 } }
     const { members, member, chair } = await atDesk(t, served, [
       { type: 'rules', rules: secretRules },
       { type: 'item', title: 'Treasurer', kind: 'election', draft },
-      ...['Ada Adler', 'Ben Brown'].map((name) => ({ type: 'stand', item: 1, name })),
+      ...names.map((name) => ({ type: 'stand', item: 1, name })),
       ...underWay,
     ])
     await goOn(chair, 'Close nominations', 'Start the vote')
-    await castAll(members, /^Treasurer/, [
-      [1, 0],
-      [0, 1],
-    ])
-    await chair.getByText('2 of 6 have voted').waitFor()
+    await castAll(members, /^Treasurer/, ballots)
+    await chair.getByText(`${ballots.length} of 6 have voted`).waitFor()
     await goOn(chair, 'End and count')
     await confirm(chair, 'End and count')
+    return { member, chair }
+  }
+
+  test('a ranked count waits for a lot while others than the tied can still win', async (t) => {
+    const names = ['Ada', 'Ben', 'Cy', 'Di']
+    const orders = [['Ada'], ['Ada'], ['Ben', 'Cy'], ['Cy', 'Ben'], ['Di', 'Ben']]
+    const ballots = orders.map((order) => names.map((name) => order.indexOf(name) + 1))
+    const { chair } = await countRanks(t, names, ballots)
     await chair.getByRole('button', { name: 'Draw lots first', disabled: true }).waitFor()
+    assert.equal(await button(chair, 'Hold a run-off').count(), 0)
+  })
+
+  test('a lot takes a ranked count on, and a seat that is declined is open for nominations again', async (t) => {
+    const { member, chair } = await countRanks(
+      t,
+      ['Ada Adler', 'Ben Brown'],
+      [
+        [1, 0],
+        [0, 1],
+      ],
+    )
+    await assertInSight(mainButton(chair, 'Hold a run-off'))
     await picture(chair, 'terms-lot')
     await press(button(chair, 'Ben Brown'))
     await chair.getByRole('dialog', { name: 'By lot, Ben Brown is excluded?' }).waitFor()

@@ -1,13 +1,13 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { Locator, Page } from 'playwright-core'
 import { people } from '../demo/people.ts'
 import { launchChromium } from '../test/support/browser.ts'
 import { dataFolder } from '../test/support/data-folder.ts'
-import { newDemoFolder, startDemo } from '../test/support/demo.ts'
+import { type Demo, newDemoFolder, startDemo } from '../test/support/demo.ts'
 import { goOn } from '../test/support/desk-page.ts'
 import { button } from '../test/support/in-sight.ts'
+import { runPlenum } from '../test/support/server.ts'
 import { scaledTimeout } from '../test/support/timeouts.ts'
 
 // Makes the pictures of the README and the docs, by doing what the docs say. It needs Chromium, and the bundle that
@@ -17,9 +17,10 @@ type Size = { width: number; height: number }
 
 const images = fileURLToPath(new URL('../docs/images/', import.meta.url))
 const laptop = { width: 1280, height: 720 }
-const office = { width: 960, height: 640 }
+const office = { width: 960, height: 720 }
 const phone = { width: 360, height: 660 }
 
+const nextSpring = `${new Date().getFullYear() + 1}-03-14T19:00`
 const memberList = [
   'No.;Name;E-mail;Status;IBAN',
   ...people.map(({ id, name }, n) => `${101 + n};${name};${id}@example.org;Active;GB00 0000 ${n}`),
@@ -57,10 +58,18 @@ async function openTab(link: Locator): Promise<Page> {
   return tab
 }
 
-async function nameTheClub(page: Page): Promise<void> {
-  await button(page, 'Sign in').click()
-  await page.getByLabel('Name of the association').fill('Riverside Rowing Club')
-  await page.getByLabel('Your own name').fill('Kim Berg')
+async function startSample(): Promise<Demo & { folder: string }> {
+  const folder = await newDemoFolder()
+  const demo = await startDemo(folder)
+  ends.push(demo.stop, () => rm(folder, { recursive: true, force: true }))
+  return { ...demo, folder }
+}
+
+async function takePart(demo: Demo): Promise<Page> {
+  const member = await open(demo.home, phone)
+  await member.getByRole('link', { name: /^Take part/ }).click()
+  await member.getByRole('tab', { name: 'Agenda' }).waitFor()
+  return member
 }
 
 /** A new association, from the organiser's link to printed cards. */
@@ -69,7 +78,9 @@ async function organiser(): Promise<void> {
   await folder.start()
   const page = await open((await folder.run(['organiser'])).stdout.trim(), office)
   const link = (name: string): Locator => page.getByRole('link', { name }).first()
-  await nameTheClub(page)
+  await button(page, 'Sign in').click()
+  await page.getByLabel('Name of the association').fill('Riverside Rowing Club')
+  await page.getByLabel('Your own name').fill('Kim Berg')
   await take('organiser-steps', page)
   await button(page, 'Next: members').click()
 
@@ -84,7 +95,7 @@ async function organiser(): Promise<void> {
   await link('Next: the meeting').click()
 
   await page.getByLabel('Title').fill('Annual general meeting')
-  await page.getByLabel('Date and time').fill(`${new Date().getFullYear() + 1}-03-14T19:00`)
+  await page.getByLabel('Date and time').fill(nextSpring)
   await page.getByRole('searchbox').fill('Lindström')
   await page.getByRole('checkbox', { name: 'Åsa Lindström' }).check()
   await page.getByLabel('Place').fill('The boathouse')
@@ -96,7 +107,9 @@ async function organiser(): Promise<void> {
   await button(desk, 'Use these rules').waitFor()
   await take('chair-rules', desk)
   await goOn(desk, 'Use these rules', 'Write the agenda')
-  await desk.getByLabel('One item a line').fill('Report of the board\nAnnual fee\nElection of the treasurer')
+  await desk
+    .getByLabel('One item per line')
+    .fill('Report of the board\nAnnual fee\nElection of the treasurer')
   await goOn(desk, 'Add 3 items')
   await desk.getByRole('table').waitFor()
 
@@ -109,13 +122,9 @@ async function organiser(): Promise<void> {
 
 /** The sample assembly, from the check-in to the check of its minutes. */
 async function evening(): Promise<void> {
-  const folder = await newDemoFolder()
-  const { chair, home, stop } = await startDemo(folder)
-  ends.push(stop, () => rm(folder, { recursive: true, force: true }))
-  const desk = await open(chair, laptop)
-  const member = await open(home, phone)
-  await member.getByRole('link', { name: /^Take part/ }).click()
-  await member.getByRole('tab', { name: 'Agenda' }).waitFor()
+  const demo = await startSample()
+  const desk = await open(demo.chair, laptop)
+  const member = await takePart(demo)
   const screen = await open(`${member.url()}/hall`, laptop)
   const markYes = (page: Page): Promise<void> => page.getByRole('radio', { name: 'Yes', exact: true }).check()
   const voteYes = async (): Promise<void> => {
@@ -186,33 +195,50 @@ async function evening(): Promise<void> {
   await take('member-check', minutes)
 }
 
-/** A vote without a meeting, from the organiser's form to a member's phone. */
+/** A vote without a meeting, from the organiser's form to a member's phone, and then the organiser's home. */
 async function vote(): Promise<void> {
-  const folder = await dataFolder({ after: (end) => ends.push(end) })
-  await folder.start()
-  const list = join(folder.around, 'members.csv')
-  await writeFile(list, memberList)
-  await folder.run(['import', list])
-  const page = await open((await folder.run(['organiser'])).stdout.trim(), office)
-  await nameTheClub(page)
-  await button(page, 'Next: members').click()
-  await page.getByRole('link', { name: 'Next: the meeting' }).click()
-  await page.getByRole('link', { name: 'New…' }).click()
-  await page.getByRole('link', { name: 'A members’ vote' }).click()
+  const demo = await startSample()
+  const page = await open(demo.organiser, office)
+  const link = (name: string): Locator => page.getByRole('link', { name }).first()
+  await button(page, 'Sign in').click()
+  await link('Annual General Meeting').click()
+  await link('Change').click()
+  await page.getByLabel('Date and time').fill(nextSpring)
+  await button(page, 'Save').click()
+  await link('Overview').waitFor()
+
+  await link('New…').click()
+  await link('A members’ vote').click()
   await page.getByLabel('What is proposed?').fill('Mend the boathouse roof this summer, for 8,000 euros')
   await take('organiser-vote', page)
-  await page.getByRole('group', { name: 'In charge of the vote' }).getByRole('searchbox').fill('Lindström')
-  await page.getByRole('group', { name: 'In charge of the vote' }).getByLabel('Åsa Lindström').check()
   await button(page, 'Preview the invitation').click()
   await button(page, 'Send by letter').click()
   await button(page, 'Go on to the letters').click()
   await page.waitForURL(/invitations$/)
 
-  const [link = ''] = /http[^"]+/.exec((await folder.run(['links', '1'])).stdout) ?? []
-  const member = await open(link, phone)
-  await member.locator('button.main').click()
-  await member.getByRole('radio', { name: 'Yes', exact: true }).check()
-  await take('member-vote', member)
+  const member = await takePart(demo)
+  await button(member, 'Submit a motion').click()
+  await member.getByLabel('Title').fill('Start a course for beginners')
+  await member.getByLabel('What should the meeting decide?').fill('That the club holds a course each May.')
+  await button(member, 'Submit').click()
+  await member.getByText('is submitted').waitFor()
+
+  const [, id = ''] = new URL(page.url()).hash.split('/')
+  const { stdout } = await runPlenum(['links', id, '-data', demo.folder])
+  for (const [n, address] of (stdout.match(/http[^"]+/g) ?? []).slice(0, 5).entries()) {
+    await member.goto(address)
+    await member.locator('button.main').click()
+    await member.getByRole('radio', { name: 'Yes', exact: true }).check()
+    if (n === 0) await take('member-vote', member)
+    await button(member, /^Review/).click()
+    await button(member, 'Send my vote').click()
+    await member.getByText('Your vote is stored').first().waitFor()
+  }
+
+  await link('Home').click()
+  await button(page, 'Download a backup').click()
+  await page.getByText('only on this server').waitFor({ state: 'detached' })
+  await take('organiser-home', page)
 }
 
 /** Takes what is in sight, or one part of it. It uses DevTools, because Playwright cannot write WebP. */

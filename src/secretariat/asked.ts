@@ -103,8 +103,10 @@ export function changeOf(stored: Asked, now: Wording['asked']): Change | null {
   const asked = { papers: now.papers, terms: now.terms, needs: now.needs, ...stored }
   const differs = (part: keyof Asked): boolean => !isDeepStrictEqual(asked[part], now[part])
   const places = placesOf(asked, now)
+  // A Borda ballot has to rank every name, and none has a rank for a new one.
+  const lacksRank = now.election?.method === 'borda' && now.answers.some((_, n) => !places.includes(n))
   const canBeRead = asked.election
-    ? asked.election.method === now.election?.method && places.some((place) => place !== -1)
+    ? !lacksRank && asked.election.method === now.election?.method && places.some((place) => place !== -1)
     : !places.includes(-1) && (asked.roles !== null || now.answers.length === places.length)
   if (differs('title')) return { cause: 'title', rule: 'lapse' }
   if (differs('kind') || !canBeRead) return { cause: 'answers', rule: 'lapse' }

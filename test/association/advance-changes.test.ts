@@ -247,3 +247,19 @@ test('minutes verify with one check-in undone during the vote, and one that stay
   await give({ type: 'finish' })
   await signedMinutes(vote)
 })
+
+test('Borda rankings stand if a name goes, and the chair and their members are told that a new name makes them lapse', async () => {
+  const draft = { ...council.draft, election: { method: 'borda', seats: 1 } }
+  const items = [{ ...council, draft }]
+  const { desk, give, vote } = await prepareMeeting(club, {
+    chair: ada,
+    items,
+    advance: { otherNames: 'stand' },
+  })
+  await vote.cast(ben, [1, 2, 3])
+  const naming = (...answers: string[]): object => ({ type: 'item', item: 1, draft: { ...draft, answers } })
+  assert.match(await ask(desk, naming('Ann', 'Cy')), /0 would lapse/)
+  assert.match(await ask(desk, naming('Ann', 'Cy', 'Di')), /1 would lapse/)
+  await give({ ...naming('Ann', 'Bo', 'Cy', 'Di'), advanceKnown: true })
+  assert.deepEqual(await noticesOf(vote, ben), ['advanceLapsed answers'])
+})

@@ -22,7 +22,7 @@ export const layers = {
   'association/': [
     ['door.ts'],
     ['api', 'schema.ts'],
-    ['home'],
+    ['home', 'member-commands.ts'],
     ['mail', 'guests.ts', 'meeting-commands.ts'],
     ['invitations', 'copy-vote.ts', 'erase.ts'],
     ['access-commands.ts', 'meetings.ts'],

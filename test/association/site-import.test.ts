@@ -3,10 +3,12 @@ import { after, test } from 'node:test'
 import { openAssociation } from '../support/association.ts'
 import { createRole } from '../support/database.ts'
 import { inHours, makeLongVote } from '../support/long-vote.ts'
+import { openMailServer, trustingMail } from '../support/mail-server.ts'
+import { until } from '../support/until.ts'
 import { runPlenum } from '../support/server.ts'
 import { createSite } from '../support/site.ts'
 
-const club = await openAssociation({ after })
+const club = await openAssociation({ after }, [], trustingMail)
 const site = await createSite({ after }, [
   { name: 'Ada Berg' },
   { name: 'Ben Cole' },
@@ -84,4 +86,38 @@ test('a failure names its cause, and never the password', async () => {
     assert.doesNotMatch(stdout + stderr, /hush123/)
     assert.equal(code, status)
   }
+})
+
+test('a new address and a new voter are mailed their link, but only for a vote whose invitations were mailed', async (t) => {
+  const smtp = await openMailServer(t)
+  await club.ok('PUT', '/mail', smtp.settings)
+  const [open, waiting] = [
+    await makeLongVote(club, { chair: 1 }),
+    await makeLongVote(club, { chair: 1, phase: 'waiting' }),
+  ]
+  await makeLongVote(club, { chair: 1, phase: 'waiting' })
+  for (const { id } of [open, waiting])
+    await club.ok('POST', `/meetings/${id}/invitations/mails`, { whom: 'toInvite' })
+  const sent = async (): Promise<string[]> => {
+    await until(
+      'no mail waits',
+      async () => (await club.db.sql`select from plenum.invitation where due_at is not null`).count === 0,
+      30_000,
+    )
+    return smtp.received
+      .splice(0)
+      .map(({ to, text }) => `${to[0]} ${/\/join\/(\d+)\//.exec(text)?.[1]}`)
+      .sort()
+  }
+  await sent()
+  await site.sql`update auth_user set email = 'ek@example.org' where id = ${ben}`
+  await site.sql`update membership_member set paiduntil = '2200-01-01' where user_id = ${nia}`
+  await assertImport(0, /2 changed/)
+  assert.deepEqual(await sent(), [
+    `ek@example.org ${open.id}`,
+    `ek@example.org ${waiting.id}`,
+    `member2@example.org ${waiting.id}`,
+  ])
+  await assertImport(0, /0 changed/)
+  assert.deepEqual(await sent(), [])
 })

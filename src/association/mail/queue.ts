@@ -12,7 +12,7 @@ import {
 import { type Trouble, usualPerHour } from './data.ts'
 import { noteDelivery } from '../invitations/deliveries.ts'
 import { type Asking, logAsking, noteAddress } from '../invitations/links.ts'
-import { chosen, notices, type Whom } from '../invitations/list.ts'
+import { chosen, isVoter, notices, type Whom } from '../invitations/list.ts'
 import {
   describeMailServer,
   isLimitOfAccount,
@@ -21,7 +21,7 @@ import {
   noteTrouble,
   noteWorking,
 } from './mail-server.ts'
-import { readNotice } from '../invitations/notice.ts'
+import { isClosedVote, readNotice } from '../invitations/notice.ts'
 import type { Occasion } from '../invitations/passages.ts'
 import { isDoubtful, isOfOneMail } from './trouble.ts'
 import { countMail, nextTurn, uncountMail } from './pace.ts'
@@ -78,6 +78,26 @@ export async function storeMails(
         unconfirmed = 0, blocked_at = null
       where known.claim is null or known.due_at is null`
   return count
+}
+
+/**
+ * Runs a timed import, and mails the links that it makes for votes whose invitations went out by mail. Nobody else would, and
+ * a member who has changed their address would be left with a link that no longer works.
+ */
+export async function mailingNewLinks<Done>(tx: ISql, importing: () => Promise<Done>): Promise<Done> {
+  await lockRoll(tx)
+  const [{ last }] = await tx<
+    [{ last: number }]
+  >`select coalesce(max(id), 0) as last from membership_membermeetingkey`
+  const done = await importing()
+  const links = await tx<{ meeting: number; member: number }[]>`
+    select meeting_id::int meeting, member_id member from membership_membermeetingkey k join plenum.long_vote v using (meeting_id), plenum.mail_server
+    where k.id > ${last} and phase <> 'draft' and not ${isClosedVote(tx)} and (opened_at is null or ${isVoter(tx)})
+      and not exists (select from plenum.invitation where key_id = k.id)
+      and exists (select from plenum.link_log where meeting_id = k.meeting_id and action = 'mailed' and member_id is null)`
+  for (const { meeting, member } of links)
+    await queueMails(tx, { meeting, whom: { member }, organiser: null })
+  return done
 }
 
 /** Takes back the mails that wait. One that is on its way arrives, and is noted as sent. */

@@ -1,24 +1,25 @@
 import type { Sql } from 'postgres'
-import { type FlagContext, onOff, UsageError, withReason } from '../../config/flag.ts'
-import { printable } from '../../edge/text/printable.ts'
-import { readBytes } from '../../edge/files/read-file.ts'
-import { FileError, mib } from '../../edge/files/text-file.ts'
-import type { Outcome, OwnFlag } from '../../hub/door.ts'
-import { advanceFlag, askFirst } from '../../secretariat/advance/flag.ts'
-import { guardAllAdvance } from '../../secretariat/advance/guard.ts'
-import { onOwnDatabase } from '../own-command.ts'
-import { readSettings } from '../settings.ts'
-import { touchedLines } from './touched.ts'
-import { todayIn } from '../list/dates.ts'
-import { guessLayout, likeliestSheet } from '../list/layout.ts'
-import { readList } from '../list/list.ts'
-import { limits, ListError } from '../list/remark.ts'
-import { type Choices, type Listed, type Role, roles } from '../list/types.ts'
-import { planLines, questionLines, readingLines, remarkLine } from './report.ts'
-import { importList, planOf, readMembers } from './store.ts'
-import { memberTable } from './table.ts'
-import { type DatabaseOptions, parseDatabaseUrl } from '../../db/conninfo.ts'
-import { gapLines, readSite, requireFewGone } from './site.ts'
+import { type FlagContext, onOff, UsageError, withReason } from '../config/flag.ts'
+import { printable } from '../edge/text/printable.ts'
+import { readBytes } from '../edge/files/read-file.ts'
+import { FileError, mib } from '../edge/files/text-file.ts'
+import type { Outcome, OwnFlag } from '../hub/door.ts'
+import { advanceFlag, askFirst } from '../secretariat/advance/flag.ts'
+import { guardAllAdvance } from '../secretariat/advance/guard.ts'
+import { onOwnDatabase } from './own-command.ts'
+import { readSettings } from './settings.ts'
+import { touchedLines } from './members/touched.ts'
+import { todayIn } from './list/dates.ts'
+import { guessLayout, likeliestSheet } from './list/layout.ts'
+import { readList } from './list/list.ts'
+import { limits, ListError } from './list/remark.ts'
+import { type Choices, type Listed, type Role, roles } from './list/types.ts'
+import { planLines, questionLines, readingLines, remarkLine } from './members/report.ts'
+import { importList, planOf, readMembers } from './members/store.ts'
+import { memberTable } from './members/table.ts'
+import { type DatabaseOptions, parseDatabaseUrl } from '../db/conninfo.ts'
+import { mailingNewLinks } from './mail/queue.ts'
+import { gapLines, readSite, requireFewGone } from './members/site.ts'
 
 type Asked = Readonly<{
   file: string
@@ -179,7 +180,7 @@ type Read = Readonly<{ members: Listed[]; lines: string[]; isOpen: boolean }>
 async function readFile(asked: Asked, today: string): Promise<Read> {
   const bytes = readBytes(asked.file === '-' ? 0 : asked.file, limits.fileMegabytes * mib)
   // Its libraries are loaded only here, not at every start.
-  const sheets = (await import('../list/sheets.ts')).readSheets(bytes)
+  const sheets = (await import('./list/sheets.ts')).readSheets(bytes)
   const sheet =
     asked.sheet === '' ? sheets[likeliestSheet(sheets)] : sheets.find(({ name }) => name === asked.sheet)
   if (!sheet) throw new ListError('noSuchSheet', { names: sheets.map(({ name }) => name).join(', ') })
@@ -223,7 +224,9 @@ async function run(sql: Sql, asked: Asked): Promise<Outcome> {
     const { plan, isMade, touched } = asked.isDryRun
       ? { ...(await planOf(sql, request)), isMade: false }
       : await sql.begin(async (tx) => {
-          const done = await guardAllAdvance(tx, asked.isAdvanceKnown, () => importList(tx, request))
+          const done = await guardAllAdvance(tx, asked.isAdvanceKnown, () =>
+            site ? mailingNewLinks(tx, () => importList(tx, request)) : importList(tx, request),
+          )
           if (site && !asked.isGoneKnown) requireFewGone(done.plan, today)
           return done
         })

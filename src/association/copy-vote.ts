@@ -77,7 +77,7 @@ async function draftLike(
     id,
   )
   await copyVotePlan(tx, id, copy, wasHeld)
-  await followGroups(tx, copy)
+  if (!isRunOff) await followGroups(tx, copy)
   await tx`
     update plenum.wording w set opening = source.opening, closing = source.closing
     from plenum.wording source where source.meeting_id = ${id} and w.meeting_id = ${copy}`

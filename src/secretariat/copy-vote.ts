@@ -40,7 +40,7 @@ export async function copyVotePlan(tx: ISql, from: number, to: number, wasHeld: 
         then m.dateandtime - coalesce((source.terms ->> 'acceptDays')::int, 0) * interval '24 hours' end
     from plenum.long_vote source, membership_meeting m where source.meeting_id = ${from} and l.meeting_id = ${to} and m.id = ${to}`
   const items = await tx<Item[]>`
-    select id, draft, case when ${wasHeld} then '[]' else to_jsonb(array(
+    select id, draft, case when ${wasHeld} or nominations_closed is null then '[]' else to_jsonb(array(
         select case when not nominations_closed and 'true' in (c ->> 'isHidden', terms ->> 'hidesStatements') then c - 'statement' else c end
         from jsonb_array_elements(candidates) c)) end candidates,
       nominations_closed is not null "isNominated", withdrawals -> 'names' withdrawn
@@ -91,7 +91,7 @@ export async function readRunOffs(sql: ISql, meeting: number): Promise<RunOffIte
   })
 }
 
-/** One that has `failed` leaves its seats as they were: it was called off or abandoned, or ended with no winner and no tie. */
+/** One that has `failed` leaves its seats as they were: it was called off or abandoned, or ended with no winner, tie or new nominations. */
 type MadeRunOff = RunOffItem & { meeting: number; state: 'unopened' | 'running' | 'held' | 'failed' }
 
 /** The elections of the run-offs that have been made of a vote. The newest comes first. */
@@ -99,7 +99,7 @@ export const readMadeRunOffs = (sql: ISql, meeting: number): Promise<MadeRunOff[
   select meeting_id::int meeting, id, draft -> 'answers' answers, draft -> 'election' election,
     case when ending = 'calledOff' then 'failed' when opened_at is null then 'unopened' when phase <> 'over' then 'running'
       when exists (select from plenum.poll o where o.meeting_id = i.meeting_id and item_id = i.id
-        and coalesce(outcome #> '{election,elected,0}', outcome #> '{election,runOff,0}') is not null) then 'held' else 'failed' end state
+        and coalesce(outcome #> '{election,elected,0}', outcome #> '{election,runOff,0}', outcome #> '{election,reopened}') is not null) then 'held' else 'failed' end state
   from plenum.long_vote join plenum.item i using (meeting_id) where run_off_of = ${meeting} and kind = 'election' order by 1 desc`
 
 /** The run-off that decides the tied seats of an item. There is at most one. */
@@ -110,7 +110,10 @@ export async function markAsRunOff(tx: ISql, from: number, copy: number): Promis
   await tx`update plenum.long_vote set run_off_of = ${from}, made_as = null where meeting_id = ${copy}`
 }
 
-/** Cuts the copy of a vote down to its run-offs. It takes no nominations, and the next election does not begin with its terms. */
+/**
+ * Cuts the copy of a vote down to its run-offs. It takes no nominations, and the next election does not begin with its terms.
+ * It follows no group, so that a question keeps the voters of its first round.
+ */
 export async function keepRunOffs(
   tx: ISql,
   from: number,
@@ -119,12 +122,22 @@ export async function keepRunOffs(
 ): Promise<void> {
   const ids = items.map(({ id }) => id)
   await markAsRunOff(tx, from, copy)
-  await tx`update plenum.long_vote set nominations_until = null where meeting_id = ${copy}`
+  await tx`update plenum.long_vote set nominations_until = null, terms = terms - 'standingGroup' where meeting_id = ${copy}`
   await tx`delete from plenum.attachment where meeting_id = ${copy} and item_id <> all(${ids}::int[])`
   await tx`delete from plenum.item where meeting_id = ${copy} and id <> all(${ids}::int[])`
   await tx`
     update plenum.item i set position = n, label = n::text, nominations_closed = null,
-      draft = draft || jsonb_build_object('answers', r -> 'answers', 'election', (draft -> 'election') || (r -> 'election'))
+      draft = (draft - 'barredGroup' #- '{class,group}') || jsonb_build_object('answers', r -> 'answers', 'election', (draft -> 'election') || (r -> 'election'))
     from jsonb_array_elements(${JSON.stringify(items)}::text::jsonb) with ordinality e(r, n)
     where meeting_id = ${copy} and i.id = (r ->> 'id')::int`
+}
+
+/** Gives a run-off that opens the candidates of the round before, in the order of its ballot, unless a name was edited. */
+export async function carryCandidates(tx: ISql, meeting: number): Promise<void> {
+  await tx`
+    update plenum.item i set candidates = (
+      select case when count(*) = max(n) then jsonb_agg(c order by n) else '[]' end
+      from jsonb_array_elements(i.draft -> 'answers') with ordinality a(name, n) join jsonb_array_elements(earlier.candidates) c on c -> 'name' = a.name)
+    from plenum.long_vote l join plenum.item earlier on earlier.meeting_id = l.run_off_of
+    where l.meeting_id = ${meeting} and i.meeting_id = ${meeting} and i.id = earlier.id and i.nominations_closed is null`
 }

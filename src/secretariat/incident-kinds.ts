@@ -105,6 +105,7 @@ export const incidentKinds = {
   >(toConcerned),
   secondTakenBack: kind<Nomination & { backer: string; members: number[] }>(toConcerned),
   secondersChanged: kind<By & { before: number; seconders: number }>({ shown: 'all', mailed: ['all'] }),
+  nominationsMoved: kind<Span & By & { deadline: 'nominating' | 'accepting' }>({ shown: 'all' }),
   electionReworded: kind<By & { former: string; question: string; members: number[] }>(toConcerned),
   leftOff: kind<Nomination & LeftOff & Partial<Reasoned> & { cause: LeftOffCause; members: number[] }>(
     toConcerned,

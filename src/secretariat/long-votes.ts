@@ -47,7 +47,7 @@ export async function handToClock(tx: ISql, id: number): Promise<void> {
 }
 
 type Backer = { member: number; name: string }
-type Nominee = { user: number | null; proposer?: Backer; seconders?: Backer[] }
+type Nominee = { user: number | null; name: string; proposer?: Backer; seconders?: Backer[] }
 
 /** SQL for whether members know of the unopened vote `l`. One that could not open is a draft again. */
 const wasSent = (sql: ISql): PendingQuery<Row[]> => sql`(l.ending is null and (l.phase <> 'draft'
@@ -66,6 +66,15 @@ export async function holdNominations(tx: ISql): Promise<void> {
   for (const { id } of votes) await holdMeetingWrites(tx, id)
 }
 
+/** Not every incident has the member's id, so this also goes by their present name, and by the `names` that they were listed under. */
+async function eraseFromIncidents(tx: ISql, meeting: number, member: number, names: string[]): Promise<void> {
+  for (const field of ['name', 'backer'])
+    await tx`
+      update plenum.long_incident set incident = incident || jsonb_build_object(${field}::text, '–') from membership_member
+      where user_id = ${member} and meeting_id = ${meeting} and case when incident ? 'nominee' then ${field === 'name'} and incident -> 'nominee' = to_jsonb(user_id)
+        else incident ->> ${field}::text = any(${names}::text[] || fullname::text) and (${field === 'backer'} or incident -> 'members' @> to_jsonb(user_id)) end`
+}
+
 /** Erases a member from the nominations of unopened votes. Those whom they backed keep that backing, without the name. */
 export async function eraseFromNominations(tx: ISql, member: number): Promise<void> {
   const unnamed = (one?: Backer): Backer | undefined => (one?.member === member ? { member, name: '–' } : one)
@@ -78,6 +87,9 @@ export async function eraseFromNominations(tx: ISql, member: number): Promise<vo
     const own = candidates.find(({ user }) => user === member)
     const members = [own?.proposer ?? [], own?.seconders ?? []].flat().map((one) => one.member)
     if (own && isSent) await recordIncident(tx, meeting, { type: 'nomineeErased', question, members })
+    const backers = candidates.flatMap(({ proposer = [], seconders = [] }) => [proposer, seconders].flat())
+    const names = [own ?? [], backers.filter((one) => one.member === member)].flat().map(({ name }) => name)
+    await eraseFromIncidents(tx, meeting, member, names)
     const kept = candidates
       .filter(({ user }) => user !== member)
       .map((one) => ({ ...one, proposer: unnamed(one.proposer), seconders: one.seconders?.map(unnamed) }))

@@ -53,7 +53,7 @@ async function nominate(vote: LongVote, member: number): Promise<void> {
   await vote.stand(member, 'I row.')
 }
 
-async function erase(member: number): Promise<void> {
+async function leave(member: number): Promise<void> {
   await club.ok('PUT', `/members/${member}`, {
     name: 'Gone',
     number: null,
@@ -62,6 +62,10 @@ async function erase(member: number): Promise<void> {
     left: '2020-01-01',
     weight: '1',
   })
+}
+
+async function erase(member: number): Promise<void> {
+  await leave(member)
   await club.ok('DELETE', `/members/${member}`)
 }
 
@@ -200,6 +204,101 @@ test('the winners of all rounds are offered for the board, and a namesake is the
       (await round.minutes('minutes.winners')).json.map(({ member }) => member),
       [cy, other],
     )
+})
+
+test('a run-off that has re-opened the nominations is not held again', async () => {
+  const terms = { election: { method: 'borda', seats: 1, openTie: true, reopen: true } }
+  const vote = await makeLongVote(club, {
+    chair,
+    questions: [election('Chair', ['Pia', 'Quin', 'Re-open'], '', 1, terms)],
+  })
+  for (const [n, ranks] of [
+    [1, 2, 3],
+    [3, 2, 1],
+  ].entries())
+    await vote.cast([bo, cy][n], ranks)
+  await vote.end()
+  const runOff = await derive(vote, 'runoff')
+  await runOff.desk('release', {})
+  await runOff.cast(bo, [3, 2, 1])
+  await runOff.end()
+  assert.equal((await derive(vote, 'runoff')).id, runOff.id)
+})
+
+test('a run-off keeps the voters of a group, and knows its candidates', async (t) => {
+  const [ivy] = await club.addMembers([{ name: 'Ivy' }])
+  const { id: group } = await club.ok('POST', '/groups', { name: 'Crew', members: [bo, cy, ivy] })
+  const vote = await nominating(
+    { hidesStatements: true },
+    { class: { group, name: 'Crew', members: [] }, election: { method: 'borda', seats: 1, openTie: true } },
+  )
+  for (const member of [cy, ivy]) await nominate(vote, member)
+  await vote.begin()
+  await vote.cast(bo, [1, 2])
+  await vote.cast(cy, [2, 1])
+  await vote.end()
+  await club.ok('PUT', `/groups/${group}`, { members: [chair] })
+  await leave(ivy)
+  const runOff = await derive(vote, 'runoff')
+  await runOff.desk('plan', (await runOff.desk()).plan)
+  const { departed } = await runOff.desk('release', {})
+  await t.test('the changed group gives and takes no vote', async () => {
+    const barred = async (member: number): Promise<number[]> =>
+      (await runOff.as(member, 'json')).json.you.barred
+    assert.deepEqual([await barred(bo), await barred(chair)], [[], [1]])
+  })
+  assert.deepEqual(
+    departed.map(({ id }) => id),
+    [ivy],
+  )
+  assert.match((await runOff.as(bo, 'json')).text, /I row/)
+  const { notices } = (await runOff.as(cy, 'candidacy', { item: 1, stands: false })).json
+  assert.deepEqual(
+    notices.map(({ type, name }) => [type, name]),
+    [['withdrew', 'cy']],
+  )
+  await runOff.cast(bo, [1, 2])
+  await runOff.end()
+  assert.equal((await verifyBoth((await runOff.minutes()).json)).status, 0)
+})
+
+test('the minutes say that the time to nominate or to accept was moved', async () => {
+  const vote = await nominating({ acceptDays: 2 })
+  await nominate(vote, cy)
+  const plan = { ...(await vote.desk()).plan, nominationsUntil: `${inHours(1)}:00Z` }
+  for (const acceptDays of [2, 2, 1])
+    await vote.desk('plan', { ...plan, terms: { ...plan.terms, acceptDays } })
+  assert.deepEqual(
+    (await vote.as(bo, 'json')).json.notices.map(({ deadline }) => deadline),
+    ['nominating', 'accepting'],
+  )
+  await vote.begin()
+  await vote.end()
+  assert.match((await vote.minutes('minutes.txt')).text, /Olga moved the deadline for nominations/)
+  assert.equal((await verifyBoth((await vote.minutes()).json)).status, 0)
+})
+
+test('the incidents of an unopened vote lose the name of an erased member, and no other', async () => {
+  const [jules] = await club.addMembers([{ name: 'Jules' }])
+  const vote = await nominating()
+  await vote.nominate('Otto', jules)
+  await vote.desk('entry', {
+    item: 1,
+    act: 'nominate',
+    nominee: { member: jules },
+    backer: bo,
+    receivedOn: inHours(0).slice(0, 10),
+  })
+  await vote.as(jules, 'candidacy', { item: 1, stands: false })
+  await erase(jules)
+  assert.deepEqual(
+    (await vote.desk()).incidents.map((one) => [one['name'], one['backer']]),
+    [
+      ['Otto', '–'],
+      ['–', 'bo'],
+      ['–', undefined],
+    ],
+  )
 })
 
 test('nominees and their backers are told when their election is erased', async () => {

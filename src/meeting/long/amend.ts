@@ -113,7 +113,7 @@ export async function readStruck(sql: ISql, { meeting }: Vote): Promise<DeskData
 
 export async function readDeparted(
   sql: ISql,
-  { meeting, phase, zone, questions }: Vote,
+  { meeting, phase, zone, questions, isFixed }: Vote,
 ): Promise<DeskData['departed']> {
   if (phase === 'counting' || phase === 'counted' || phase === 'over') return []
   const standing = questions.flatMap(({ candidates, terms }) =>
@@ -122,10 +122,11 @@ export async function readDeparted(
     ),
   )
   return await sql<DeskData['departed']>`
-    select member_id id, name from plenum.roll r join plenum.member e using (member_id)
-    where meeting_id = ${meeting} and (not (struck or struck_too_late) or member_id = any(${standing}::bigint[]))
+    select e.member_id id, coalesce(r.name, fullname) as name from plenum.member e join membership_member on user_id = e.member_id
+      left join lateral (select * from plenum.roll where meeting_id = ${meeting} and member_id = e.member_id offset 0) r on true
+    where (not (struck or struck_too_late) or (${isFixed} and e.member_id = any(${standing}::bigint[])))
       and (e.left_on < (now() at time zone ${zone})::date or not (e.entitled or (e.is_voteless and not e.is_unlisted)))
-    order by name, member_id`
+    order by name, id`
 }
 
 /** Tells everybody something about the vote, such as a typo in it. The questions stay as they are. */

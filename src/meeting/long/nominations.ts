@@ -59,7 +59,7 @@ export async function storeCandidacy(
   const last = (await readCandidacies(tx, vote, member)).find((one) => one.item === item)
   if (last && replaces !== undefined && replaces !== last.at) throw refused('overtaken', { item })
   await noteCandidacy(tx, vote, item, member)
-  if (question.isClosed) return await storeWithdrawal(tx, vote, { item, answer, stands })
+  if (question.isClosed !== false) return await storeWithdrawal(tx, vote, { item, answer, stands })
   if (before && !stands) {
     await replaceCandidate(tx, vote, question, before, undefined)
     // Somebody who came forward alone and thought better of it has nobody to tell.

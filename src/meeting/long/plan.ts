@@ -57,10 +57,17 @@ async function tellNominees(
   tx: TransactionSql,
   vote: Vote,
   items: readonly { id: number; title: string; candidates: Standing[] }[],
-  { seconders = 0 }: VotePlan['terms'],
+  plan: VotePlan,
   by: string,
 ): Promise<void> {
   if (vote.phase === 'draft' && (await readIncidents(tx, vote.meeting, 'unopened')).length === 0) return
+  const { seconders = 0, acceptDays = 0 } = plan.terms
+  for (const [deadline, from, until] of [
+    ['nominating', vote.nominationsUntil, plan.nominationsUntil],
+    ['accepting', acceptUntil(vote), acceptDays !== (vote.terms.acceptDays ?? 0) && acceptUntil(plan)],
+  ] as const)
+    if (from && until && Date.parse(from) !== Date.parse(until))
+      await recordIncident(tx, vote.meeting, { type: 'nominationsMoved', deadline, from, until, by })
   const before = vote.terms.seconders ?? 0
   if (seconders !== before && vote.questions.some(({ candidates }) => candidates.length > 0))
     await recordIncident(tx, vote.meeting, { type: 'secondersChanged', before, seconders, by })
@@ -177,6 +184,6 @@ export async function storePlan(tx: TransactionSql, vote: Vote, plan: VotePlan, 
       nominations_until = ${nominationsUntil}::text::timestamptz, planned_at = now()
     where meeting_id = ${meeting}`
   await resolveGroups(tx, meeting)
-  await tellNominees(tx, vote, items, plan.terms, by)
+  await tellNominees(tx, vote, items, { ...plan, nominationsUntil }, by)
   await mailNominees(tx, vote)
 }

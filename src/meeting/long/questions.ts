@@ -79,7 +79,7 @@ export function shownQuestion(
   const full = withMajority(terms, vote, rules)
   const nominees = candidates.map((one) => {
     const { user: member, statement = '', isHidden, ...rest } = one
-    const isShown = isClosed || !(isHidden || vote.hidesStatements) || isAuthor(one, viewer)
+    const isShown = isClosed !== false || !(isHidden || vote.hidesStatements) || isAuthor(one, viewer)
     return { ...rest, member, statement: isShown ? statement : '' }
   })
   return {
@@ -87,7 +87,7 @@ export function shownQuestion(
     answers: isClosed === false ? [] : terms.answers,
     majority: isRejection(full) ? null : (majorityFor(rules, full) ?? null),
     ...(terms.election && { election: terms.election }),
-    ...(isClosed !== null && { nominees }),
+    ...((isClosed !== null || nominees.length > 0) && { nominees }),
     ...(question.changedAt && { changedAt: question.changedAt }),
     ...(question.wording && { version: question.wording.version }),
   }

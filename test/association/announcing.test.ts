@@ -243,6 +243,20 @@ test('after the signing, each method passes a seat on by its rule, in supplement
   assert.equal((await verifyBoth(file)).status, 1)
 })
 
+test('a result is reported before any other business and the close', async () => {
+  const [vote, meeting] = [await held(), await club.schedule(bo)]
+  const chair = await club.join(meeting, bo)
+  for (const title of ['Welcome', 'Any other business', 'Close'])
+    assert.equal(await ask(chair, { type: 'item', title }), 'done')
+  assert.equal((await vote.desk('report', { meeting, title: 'Result' })).reports[0].label, '2')
+  const items = await club.db
+    .sql`select label, title from plenum.item where meeting_id = ${meeting} order by position`
+  assert.deepEqual(
+    items.map(({ label, title }) => `${label} ${title}`),
+    ['1 Welcome', '2 Result', '3 Any other business', '4 Close'],
+  )
+})
+
 test("a meeting's chair announces the result, the minutes cite its code, and a declined seat has a runner-up", async () => {
   const [vote, meeting] = [await held(), await club.schedule(bo)]
   const item = { meeting, title: 'The election' }

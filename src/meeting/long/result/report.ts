@@ -2,8 +2,7 @@
 
 import type { ISql, TransactionSql } from 'postgres'
 import { holdMeetingWrites } from '../../../secretariat/meeting-tables.ts'
-import { appendItems } from '../../parts/agenda/import.ts'
-import { difference } from '../../parts/agenda/items.ts'
+import { addItem, difference, lastBusinessOf } from '../../parts/agenda/items.ts'
 import { agendaStore } from '../../parts/agenda/store.ts'
 import { readAssembly } from '../../store/assembly.ts'
 import { codeOf } from '../../store/states.ts'
@@ -29,7 +28,8 @@ export async function planReport(
       and id not in (select meeting_id from plenum.long_vote)`
   const before = coming.count > 0 && (await readAssembly(tx, meeting))?.parts?.agenda
   if (!before) throw refused('noComingMeeting')
-  const after = accepted(appendItems(before, [{ title, text: '', kind: 'report' }], false))
+  const next = lastBusinessOf(before)?.id ?? null
+  const after = accepted(addItem(before, { title, kind: 'report', before: next }, null, false))
   await agendaStore.write(tx, meeting, difference(before, after))
-  await tx`update plenum.item set vote_id = ${vote} where meeting_id = ${meeting} and id = ${after.at(-1)?.id ?? 0}`
+  await tx`update plenum.item set vote_id = ${vote} where meeting_id = ${meeting} and id = ${Math.max(...after.map(({ id }) => id))}`
 }

@@ -134,6 +134,10 @@ export function proposeItem(
   return isTooMuch ? tooManyProposed : after
 }
 
+/** Accepted motions and reports of votes go before this item. */
+export const lastBusinessOf = (agenda: Agenda): Item | undefined =>
+  agenda.find(({ by, state, title }) => by === null && state === 'planned' && isLastBusiness(title))
+
 /** Adds an item to the end, or before another one. */
 export function addItem(
   agenda: Agenda,
@@ -173,7 +177,7 @@ export function changeItem(
     amended: known.amended && text === undefined,
   }
   const isAccepted = known.proposed && known.kind === 'motion' && state === 'planned'
-  const last = agenda.find((one) => one.by === null && one.state === 'planned' && isLastBusiness(one.title))
+  const last = lastBusinessOf(agenda)
   const next = (isAccepted && last ? last : agenda[agenda.indexOf(known) + 1])?.id ?? null
   return checked(agenda, item, before === undefined ? next : before, isFixed)
 }

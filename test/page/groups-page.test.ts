@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, suite, test } from 'node:test'
+import { ask } from '../support/assembly.ts'
 import { openAssociation } from '../support/association.ts'
 import { launchChromium, noChromium } from '../support/browser.ts'
 import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
@@ -67,9 +68,20 @@ suite('groups of members', { skip: noChromium }, async () => {
     const draft = await makeLongVote(club, { chair: ada, meeting: { group: 1 }, phase: 'draft' })
     await held.cast(ada, [1, 1, 1, 0])
     await held.end()
+    for (const [title, item] of Object.entries({
+      Spring: { title: 'Discharge of the board' },
+      Summer: { title: 'Discharge of the board', draft: { question: '', barred: [ada] } },
+      Autumn: { title: 'Fees' },
+    })) {
+      const chair = await club.join(await club.schedule(ada, { title }), ada)
+      assert.equal(await ask(chair, { type: 'item', kind: 'motion', ...item }), 'done')
+    }
     const page = await club.visit(t, browser, `vote/${held.id}`, { viewport: laptop })
     await scrollAndPress(button(page, 'Make these the board'))
-    await assertInSight(page.getByText(/Left out.*Otto Outside/))
+    await assertInSight(
+      page.getByText(/Left out.*Otto Outside/),
+      page.getByText(/^Spring: those you tick cannot vote on the board’s discharge/),
+    )
     await tick(page, 'Who is in it?', 'Dia Ek')
     await see(page, 'groups-board')
     await press(button(page, 'Save'))

@@ -4,7 +4,14 @@ import { boardGroup, groupLimits } from '../../secretariat/group-data.ts'
 import { filledLine, Id } from '../fields.ts'
 import { groupsIn } from '../list/groups.ts'
 import { limits } from '../list/remark.ts'
-import { deleteGroup, type GroupChange, listGroups, readBoard, storeGroup } from '../members/groups.ts'
+import {
+  deleteGroup,
+  type GroupChange,
+  listGroups,
+  readBoard,
+  readDischarging,
+  storeGroup,
+} from '../members/groups.ts'
 import { guarded } from './advance.ts'
 import { type Api, type ApiDeps, idOf, newApi, readJson, type SignedIn } from './api.ts'
 
@@ -41,6 +48,7 @@ export function groupRoutes({ sql, transaction }: ApiDeps): Api {
     return c.json({})
   })
   api.get('/board', async (c) => c.json(await readBoard(sql)))
+  api.get('/board/discharges', async (c) => c.json(await readDischarging(sql)))
   api.put('/board', async (c) => await store(c, boardGroup, await readJson(c, BoardFields)))
   return api
 }

@@ -5,6 +5,7 @@ import type { Winner } from '../../../secretariat/group-data.ts'
 import { AskDialog } from '../kit/dialog.tsx'
 import { call, send, useAction, useLoaded } from './api.ts'
 import { Fault } from './controls.tsx'
+import { DischargeWarning } from './members/discharge-warning.tsx'
 import { t } from './members/texts.ts'
 import { PeopleField } from './people-field.tsx'
 
@@ -73,6 +74,7 @@ export function NewBoard({ meeting }: { meeting: number }): JSX.Element | null {
           onClose={() => setProposal(null)}
         >
           <p>{t('newBoard.about')}</p>
+          <DischargeWarning />
           {proposal.outside.length > 0 && (
             <p class="caution">{t('newBoard.outside', { names: t.list(proposal.outside) })}</p>
           )}

@@ -6,6 +6,7 @@ import { boardGroup, groupLimits } from '../../../../secretariat/group-data.ts'
 import { call, Refused, useAction, useLoaded } from '../api.ts'
 import { Asking, Fault, Field, Form } from '../controls.tsx'
 import { PeopleField } from '../people-field.tsx'
+import { DischargeWarning } from './discharge-warning.tsx'
 import { t } from './texts.ts'
 
 export function GroupLinks(): JSX.Element {
@@ -66,6 +67,7 @@ export function GroupForm({ id, onDone }: { id: number; onDone: () => void }): J
         />
       </Field>
       {usedBy.length > 0 && <p class="caution">{t('group.usedBy', { titles: t.list(usedBy) })}</p>}
+      {id === boardGroup && <DischargeWarning />}
       <PeopleField
         label={t('group.members')}
         people={people.data}

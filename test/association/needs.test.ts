@@ -58,7 +58,7 @@ test('an address and a backup are asked for until they are there', async () => {
 test('a held count is mailed once, with two nodes and after a restart, and goes with the decision', async (t) => {
   const vote = await makeLongVote(club, { chair, meeting: { title: 'Roof <b>{n}' } })
   await vote.wasDown({ left: 5, down: 3 })
-  await arrives('sue', /may need more time\. The server was down/)
+  await arrives('sue', /may need more time\s+Dear .*,\s+The server was down/)
   assert.deepEqual(await kindsOf(vote.id), ['willHold'])
   const other = await startPlenum({
     database: club.db.url,
@@ -136,7 +136,7 @@ test('a vote that could not open stays until it is sent again', async () => {
     questions: [{ ...election('Treasurer'), nominees: [] }],
   })
   await vote.begin('draft')
-  await arrives('sue', /could not open\. Nobody stood/)
+  await arrives('sue', /could not open\s+Dear .*,\s+Nobody stood/)
   await vote.desk('plan', { ...(await vote.desk()).plan, questions: [election('Treasurer', ['Eve', 'Fay'])] })
   assert.deepEqual(await kindsOf(vote.id), ['unopened'])
   await vote.desk('release', {})

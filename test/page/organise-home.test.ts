@@ -76,7 +76,7 @@ test(
     ]
     await assertInSight(...texts.map((text) => page.getByText(text)))
     await press(button(page, 'Remind'))
-    await assertInSight(page.getByText('E-mailed within the last hour'))
+    await assertInSight(page.getByText('They were e-mailed within the last hour'))
     await until(
       'the reminder comes',
       () => smtp.received.some(({ to, text }) => to[0] === addressOf('Cem') && /teller/.test(text)),

@@ -246,4 +246,11 @@ test('the minutes are mailed to each member once, also across a restart, and to 
   const [link = ''] = /^http\S+$/m.exec(smtp.received[1].text) ?? []
   assert.equal(link, `${club.origin}/meeting/${id}/${(await club.keys(id)).get(bo)}/minutes`)
   assert.match(await (await fetch(link)).text(), /Ada Müller/)
+
+  // A member who has lost that mail gets it again, but no invitation.
+  assert.equal((await club.call('POST', `${path}/mails`, { whom: { member: bo } })).json.error, 'over')
+  assert.deepEqual(await club.ok('POST', `${path}/mails`, { whom: { member: bo, isMinutes: true } }), {
+    queued: 1,
+  })
+  assert.equal((await smtp.has(3))[2].text, smtp.received[1].text)
 })

@@ -48,7 +48,7 @@ const Query = v.object({
 const OneMember = v.object({ member: Id })
 /** Programs that do not know `insists` have their mails sent, wherever the links lead. */
 const Mailing = v.object({
-  whom: v.union([v.picklist(mailings), OneMember]),
+  whom: v.union([v.picklist(mailings), v.object({ member: Id, isMinutes: v.optional(v.boolean(), false) })]),
   insists: v.optional(v.boolean(), true),
 })
 const WordingFields = v.object({

@@ -6,7 +6,7 @@ import { today } from '../settings.ts'
 import { type Counts, type Group, type Invited, listedAtOnce, type Mailing } from './data.ts'
 import { isOpenVote } from './notice.ts'
 
-export type Whom = Group | Mailing | { member: number }
+export type Whom = Group | Mailing | { member: number; isMinutes?: boolean }
 
 /** Somebody who is invited, with all that a mail or a letter says about them. */
 export type Holder = Readonly<{

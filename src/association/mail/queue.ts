@@ -31,7 +31,7 @@ export const occasionOf = (whom: Whom): Occasion =>
     ? 'reminder'
     : whom === 'toUpdate'
       ? 'change'
-      : whom === 'toReport'
+      : whom === 'toReport' || (typeof whom === 'object' && whom.isMinutes)
         ? 'minutes'
         : 'invitation'
 

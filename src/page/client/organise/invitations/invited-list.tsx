@@ -118,8 +118,13 @@ function OneLink({
       ))}
       {isReplaced && progress === 'none' && <p role="status">{t('one.replaced')}</p>}
       <div class="row">
-        {email !== null && list.server && !list.isOver && (
-          <SendButton {...props} whom={{ member }} label={t('one.send')} action={action} />
+        {email !== null && list.server && (
+          <SendButton
+            {...props}
+            whom={{ member, isMinutes: list.isOver }}
+            label={t('one.send')}
+            action={action}
+          />
         )}
         {!list.isOver && !list.mailsOnly && (
           <a

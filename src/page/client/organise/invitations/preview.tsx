@@ -5,11 +5,14 @@ import { useAnswer } from '../api.ts'
 import { Fault } from '../controls.tsx'
 import { t } from './texts.ts'
 
-export type Whom = Mailing | { member: number }
+export type Whom = Mailing | { member: number; isMinutes?: boolean }
 
 /** The mail that one of them would get, but for the link. */
 export function Preview({ path, whom }: { path: string; whom: Whom }): JSX.Element {
-  const query = typeof whom === 'string' ? `whom=${whom}` : `member=${whom.member}`
+  const query =
+    typeof whom === 'string'
+      ? `whom=${whom}`
+      : `member=${whom.member}${whom.isMinutes ? '&whom=toReport' : ''}`
   const { data, fault, isLoading } = useAnswer<MailPreview>(`${path}/preview/mail?${query}`)
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls, also by keyboard

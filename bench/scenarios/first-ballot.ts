@@ -27,7 +27,7 @@ async function visit(browser: Browser, plenum: Plenum, invitation: string, throu
     }).observe(document, { childList: true, subtree: true })`)
     await page.goto(`http://127.0.0.1:${link.port}${invitation}`)
     const before = link.bytesDown
-    await page.getByRole('button').click({ noWaitAfter: true })
+    await page.locator('button.main').click({ noWaitAfter: true })
     await page.getByRole('radio', { name: 'Yes' }).waitFor()
     // The page's clock starts when the form is sent.
     return { ms: await page.evaluate<number>('shownAt'), bytes: link.bytesDown - before }

@@ -7,6 +7,7 @@ import {
   findColumns,
   holdMeetingWrites,
 } from '../secretariat/meeting-tables.ts'
+import { losingProxyOrMotion } from '../secretariat/proxies.ts'
 import { forgetInLog } from './link-log.ts'
 import { lockMeeting, open } from './meetings.ts'
 import { Refusal } from './refusal.ts'
@@ -60,7 +61,11 @@ async function eraseFromSiteTables(tx: ISql, id: number): Promise<number> {
   if ((await lockMeeting(tx, id)) === open)
     throw new Refusal(409, 'stillOpen', `meeting ${id} is open: its chair has to finish it first`)
   // These mails name no meeting, so that they outlast it.
-  for (const [text, losing] of Object.entries({ erased: losingAdvance, erasedElection: losingNomination }))
+  for (const [text, losing] of Object.entries({
+    erased: losingAdvance,
+    erasedElection: losingNomination,
+    erasedMeeting: losingProxyOrMotion,
+  }))
     await tx`
       insert into plenum.post (member_id, kind, details, due_at)
       select member_id, 'memo', jsonb_build_object('kind', 'memo', 'text', ${text}::text, 'values', jsonb_build_object('title', m.name)), now()

@@ -1,5 +1,5 @@
 // The mails about a proxy, to both of its parties.
-import type { ISql } from 'postgres'
+import type { ISql, PendingQuery, Row } from 'postgres'
 import type { Memo } from './memos.ts'
 import { askForMail } from './post.ts'
 import { readRules } from './rules.ts'
@@ -8,6 +8,12 @@ type Change = Readonly<{ principal: number; holder: number | null; source: strin
 
 /** A member who keeps choosing others must not be able to mail the whole association. */
 const holdersPerDay = 10
+
+/** SQL for those invited who would lose a proxy, given or held, or a motion if the meeting `m` were erased. */
+export const losingProxyOrMotion = (sql: ISql): PendingQuery<Row[]> => sql`
+  select member_id from membership_membermeetingkey where meeting_id = m.id and m.state = 0 and member_id in (
+    select unnest(array[principal_id, holder_id]) from plenum.mandate where meeting_id = m.id and ended_at is null
+    union all select proposed_by from plenum.item where meeting_id = m.id and state <> 'withdrawn')`
 
 /** Call it before the change is stored. Those who act during the meeting see the change there. */
 export async function tellOfProxy(

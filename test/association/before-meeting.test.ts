@@ -277,6 +277,18 @@ test('those who lose a vote in advance with an erased meeting are told', async (
   )
 })
 
+test('those who lose a proxy or a motion with an erased meeting are told once', async () => {
+  const { id, give } = await prepare()
+  await give({ type: 'mandate', principal: ben, holder: cem })
+  for (const mover of [ben, dora]) await done(await club.join(id, mover), { type: 'motion', title: 'Tea' })
+  await arrived()
+  await club.ok('DELETE', `/meetings/${id}`)
+  assert.deepEqual(
+    await subjects(),
+    ['Ben', 'Cem', 'Dora'].map((name) => `Proxies and motions no longer count: Annual meeting (${name})`),
+  )
+})
+
 test('a yes that has lapsed makes no quorum', async () => {
   const { desk, give, vote } = await prepare({ quorum: { ...houseRules.quorum, need: [3, 4] } })
   await vote.cast(ben, 0)

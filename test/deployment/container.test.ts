@@ -224,10 +224,12 @@ suite('in a container', () => {
         return (await fetch(`http://${listen}/organise/session`, { method: 'POST', headers, body })).status
       }
 
-      await assert.rejects(
-        shell(`${file('deploy/plenum-restore.sh')} cut`),
-        /is incomplete[^]*has not been touched/,
-      )
+      for (const given of ['cut', 'cut -real'])
+        await assert.rejects(
+          shell(`${file('deploy/plenum-restore.sh')} ${given}`),
+          /is incomplete[^]*has not been touched/,
+        )
+      await assert.rejects(shell(`${file('deploy/plenum-restore.sh')} good -rael`), /only -real can follow/)
       assert.deepEqual([await readFile(join(folder, 'asked'), 'utf8'), await signIn()], ['start\n', 401])
       await podman.must('exec', 'plenum', 'install', '-d', '/data/plenum/certificates')
       const { stdout } = await shell(`${file('deploy/plenum-restore.sh')} good`)

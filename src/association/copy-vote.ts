@@ -1,14 +1,13 @@
 import type { ISql } from 'postgres'
+import { copyVotePlan, hasTellers } from '../secretariat/copy-vote.ts'
 import {
-  copyVotePlan,
-  hasTellers,
+  contestOf,
   keepRunOffs,
   markAsRunOff,
   readMadeRunOffs,
   readRunOffs,
   runOffFor,
-} from '../secretariat/copy-vote.ts'
-import type { RunOff } from '../secretariat/seats.ts'
+} from '../secretariat/run-offs.ts'
 import { acceptanceEnd } from '../secretariat/long-votes.ts'
 import { holdMeetingWrites } from '../secretariat/meeting-tables.ts'
 import { maxVoteDays } from '../secretariat/limits.ts'
@@ -83,9 +82,6 @@ async function draftLike(
     from plenum.wording source where source.meeting_id = ${id} and w.meeting_id = ${copy}`
   return copy
 }
-
-const contestOf = ({ id, answers, election }: RunOff & { id: number }): string =>
-  JSON.stringify([id, election.seats, answers.toSorted()])
 
 /** Returns the id of the copy. That of a run-off which has decided nothing takes its place, if its ties are still open. */
 export async function copyVote(tx: ISql, id: number): Promise<number> {

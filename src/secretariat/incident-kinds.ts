@@ -74,6 +74,8 @@ export const incidentKinds = {
 
   // What is asked
   notice: kind<By & { text: string }>({ shown: 'all', mailed: ['all'] }),
+  runOff: kind<{ title: string; until: string }>({}),
+  runOffChanged: kind<object>({ shown: 'all', mailed: ['chairs'] }),
   paperAdded: kind<By & { file: string; sha256: string }>({ shown: 'all', mailed: ['voters'] }),
   commentHidden: kind<Reasoned & { member: number | null; name: string }>({ mailed: ['concerned'] }),
 

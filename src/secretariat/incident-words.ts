@@ -13,7 +13,7 @@ export type IncidentWording = Readonly<{
 }>
 
 /** The times of these incidents are closing times. */
-const withDeadlines = new Set<Happening['type']>(['extended', 'collecting', 'nominationsMoved'])
+const withDeadlines = new Set<Happening['type']>(['extended', 'collecting', 'nominationsMoved', 'runOff'])
 
 /** A message gets a list of texts as one text with its `…Count`, and `members` as their number. `hasReason` says whether one is given. */
 function valuesOf(incident: Happening, { t, time, end, day }: IncidentWording): Values {

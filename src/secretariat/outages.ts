@@ -27,3 +27,10 @@ export function outagesHold(gaps: readonly Span[], period: Period): boolean {
     lostSince(end - 24 * hourMs) >= hourMs
   )
 }
+
+/** Whether these gaps come to an hour of the last day before a deadline, or one covers it. */
+export const cutShort = (gaps: readonly Span[], deadline: string): boolean =>
+  outagesHold(
+    gaps.filter(({ from }) => msBetween(from, deadline) > 0),
+    { opens: new Date(Date.parse(deadline) - 24 * hourMs).toISOString(), until: deadline },
+  )

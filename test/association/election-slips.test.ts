@@ -5,6 +5,7 @@ import { openAssociation } from '../support/association.ts'
 import { makeElection, tellersOf } from '../support/election.ts'
 import { election, inHours, LongVote, makeLongVote } from '../support/long-vote.ts'
 import { openMailServer, trustingMail } from '../support/mail-server.ts'
+import { moveTime } from '../support/move-time.ts'
 import { until } from '../support/until.ts'
 import { verifyBoth } from '../support/verifiers.ts'
 
@@ -299,6 +300,44 @@ test('the incidents of an unopened vote lose the name of an erased member, and n
       ['–', undefined],
     ],
   )
+})
+
+test("a run-off's minutes name the round before, and say if its names or seats were edited", async () => {
+  for (const edit of [null, { answers: ['Quin', 'Sam'] }, { election: { method: 'borda', seats: 2 } }]) {
+    const runOff = await derive(await tied(2), 'runoff')
+    const { plan } = await runOff.desk()
+    Object.assign(plan.questions[0].draft, edit)
+    await runOff.desk('plan', plan)
+    await runOff.desk('release', {})
+    await runOff.end()
+    const { text } = await runOff.minutes('minutes.txt')
+    assert.match(text, /is the run-off of “Circular resolution”/)
+    assert.equal(text.includes('names or seats in this run-off'), edit !== null)
+  }
+})
+
+test('an election does not open by itself after an outage at the end of its nominations', async () => {
+  const votes = [await nominating(), await nominating({ acceptDays: 2 }), await nominating()]
+  for (const vote of votes) await nominate(vote, cy)
+  const [cut, unaccepted, whole] = votes
+  // The server was down for the last 20 minutes, and all three are due to open.
+  await moveTime(club.db.sql, cut.id)`
+    with silent as (update plenum.long_clock set seen_at = now() - interval '20 minutes'),
+      ended(id, minutes) as (values (${cut.id}::int, 10), (${unaccepted.id}, 48 * 60 + 10), (${whole.id}, 30)),
+      moved as (update membership_meeting set dateandtime = now() where id in (select id from ended))
+    update plenum.long_vote set planned_at = now() - interval '9 days', nominations_until = now() - make_interval(mins => minutes)
+    from ended where meeting_id = id`
+  await whole.reaches('open')
+  for (const vote of [cut, unaccepted]) await vote.reaches('draft')
+  await cut.desk('plan', { ...(await cut.desk()).plan, nominationsUntil: `${inHours(2)}:00Z` })
+  assert.equal((await cut.desk('release', {})).phase, 'waiting')
+  await cut.stand(bo)
+  await cut.begin()
+  assert.deepEqual((await cut.desk()).questions[0].answers.toSorted(), ['bo', 'cy'])
+  assert.equal((await unaccepted.desk('release', {})).phase, 'open')
+  await unaccepted.end()
+  assert.match((await unaccepted.minutes('minutes.txt')).text, /because the server was down on the last day/)
+  assert.equal((await verifyBoth((await unaccepted.minutes()).json)).status, 0)
 })
 
 test('nominees and their backers are told when their election is erased', async () => {

@@ -12,6 +12,7 @@ import { areAllDecided } from './ledger.ts'
 import { openVote } from './open.ts'
 import { instantOf, lockVote, openingTime, type Vote } from './read.ts'
 import {
+  afterCutNominations,
   closing,
   closingOnTime,
   closingUnlessHeld,
@@ -199,6 +200,8 @@ async function reportOverdue(tx: TransactionSql, { meeting, opens, until }: Vote
 /** A vote that cannot open becomes a draft again. Its officers' page says why. */
 async function openIfDue(tx: TransactionSql, vote: Vote): Promise<void> {
   if (!isDueToOpen(vote)) return
+  const back = afterCutNominations(vote, await readIncidents(tx, vote.meeting))
+  if (back) return await takeStep(tx, vote, back)
   if ((await readElection(tx, vote.meeting))?.stage === 'keys') return await reportOverdue(tx, vote)
   try {
     await tx.savepoint((inner) => openVote(inner, vote))

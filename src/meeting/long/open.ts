@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { TransactionSql } from 'postgres'
-import { carryCandidates } from '../../secretariat/copy-vote.ts'
+import { openRunOff } from '../../secretariat/run-offs.ts'
 import { readIncidents } from '../../secretariat/incidents.ts'
 import type { Period } from '../../secretariat/outages.ts'
 import { callTellers } from './secret/calls.ts'
@@ -125,7 +125,7 @@ export async function openVote(tx: TransactionSql, due: Vote): Promise<void> {
   await tx`
     update plenum.long_vote set opened_at = now(), terms = ${JSON.stringify(vote.terms)}::text::jsonb
     where meeting_id = ${meeting}`
-  await carryCandidates(tx, meeting)
+  await openRunOff(tx, meeting)
   await fixChair(tx, vote)
   const census = censusIn(roll, usesShares(vote.rules))
   await writeChange(tx, meeting, {

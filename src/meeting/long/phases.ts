@@ -1,10 +1,18 @@
 // How a long vote moves from phase to phase, by the clock and by its officers' acts. Pure functions: each returns the
 // step that `takeStep` stores, returns null if there is nothing to do, or throws why it is refused.
 
-import { msBetween, type Period, tenthOf } from '../../secretariat/outages.ts'
+import { cutShort, msBetween, type Period, tenthOf } from '../../secretariat/outages.ts'
 import type { Post, Recipients } from '../../secretariat/post.ts'
 import type { MemberId } from '../model/member.ts'
-import { type Ending, type Instant, longLimits, mayCallOffIdle, type Phase, type VoteHead } from './data.ts'
+import {
+  acceptUntil,
+  type Ending,
+  type Instant,
+  longLimits,
+  mayCallOffIdle,
+  type Phase,
+  type VoteHead,
+} from './data.ts'
 import { type Happening, holdsAmong, type Incident } from '../../secretariat/incident-kinds.ts'
 import { refused } from './refused.ts'
 import type { Stage } from './secret/data.ts'
@@ -67,6 +75,17 @@ export const release = (vote: State): Step | null => (isUnopened(vote) ? { phase
 
 export const isDueToOpen = ({ phase, now, opens }: State): boolean =>
   phase === 'waiting' && !isBefore(now, opens)
+
+/** An election does not open by itself if an outage may have kept a name off its ballot. An officer moves the deadline, or sends it again. */
+export function afterCutNominations(
+  vote: Pick<VoteHead, 'nominationsUntil' | 'terms'>,
+  incidents: readonly Incident[],
+): Step | null {
+  const unanswered = incidents.slice(incidents.findLastIndex(({ type }) => type === 'unopened') + 1)
+  const gaps = unanswered.filter((one) => one.type === 'outage')
+  const isCut = [vote.nominationsUntil, acceptUntil(vote)].some((end) => end !== null && cutShort(gaps, end))
+  return isCut ? { phase: 'draft', incident: { type: 'unopened', cause: 'outage' } } : null
+}
 
 /** `planned` is the period that members were promised. A vote that has lost a tenth of it waits for a new end. */
 export function opening(vote: State, planned: Period = vote, wasRestored = false): Step {

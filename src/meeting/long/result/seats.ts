@@ -3,7 +3,7 @@
 import type { ISql } from 'postgres'
 import { inSteps } from '../../../counting/in-steps.ts'
 import { withoutDirections } from '../../../hub/text.ts'
-import { readMadeRunOffs, runOffFor } from '../../../secretariat/copy-vote.ts'
+import { readMadeRunOffs, runOffFor } from '../../../secretariat/run-offs.ts'
 import type { Succession } from '../../../secretariat/incident-kinds.ts'
 import { readSeatChanges, recordIncident } from '../../../secretariat/incidents.ts'
 import { isCandidate, readStandingOrganisers } from '../../../secretariat/long-votes.ts'

@@ -140,7 +140,7 @@ export function Withdrawal({
         <AskDialog
           title={question}
           yes={t('candidacy.withdraw')}
-          no={t('candidacy.stand')}
+          no={t('candidacy.keep')}
           onYes={withdraw}
           onClose={() => setAsking(false)}
         >

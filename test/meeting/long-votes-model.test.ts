@@ -191,6 +191,11 @@ class Model {
         ? sent.every(({ before }) => before?.way !== 'online')
         : !this.terms.isFinal || changed.every(({ before }) => !before))
     const answers = answersOf(choices)
+    // A final vote is refused if it was marked on a ballot with other withdrawals.
+    if (way === 'online' && this.terms.isFinal && changed.length > 0) {
+      const stale = { answers, changedAt: '2020-01-01T00:00:00.000Z' }
+      await this.send(node, await this.vote.pathOf(member), 'answers', stale, false)
+    }
     const isTaken =
       way === 'paper'
         ? await this.send(
@@ -527,7 +532,7 @@ async function play(t, nodeCount: number): Promise<void> {
   t.diagnostic([...seen].sort().join('; '))
   const expected = [
     ...['added', 'changed', 'extended', 'paper', 'voteFinal', 'votedOtherWay', 'barredFromQuestion', 'tie'],
-    ...['calledOff', 'overtaken', 'announced', 'passedOver', 'open tie', 'run-off'],
+    ...['questionChanged', 'calledOff', 'overtaken', 'announced', 'passedOver', 'open tie', 'run-off'],
     ...['shown', 'totals'].flatMap((names) =>
       ['motion', 'choice', 'election', 'ranked'].map((kind) => `${names}: ${kind}`),
     ),

@@ -327,7 +327,10 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     await assertAtTop(phone, 'secret-stored', phone.getByText('Your vote is stored'), code)
     assert.ok((await phone.evaluate<number>('drawn.size')) > 10)
     const [{ ballot, ...rest }, ...more] = sent.map((body) => JSON.parse(body))
-    assert.deepEqual([await code.innerText(), rest, more], [trackerOf(ballot), { replaces: null }, []])
+    assert.deepEqual(
+      [await code.innerText(), rest, more],
+      [trackerOf(ballot), { replaces: null, changedAt: null }, []],
+    )
     assert.deepEqual(await phone.evaluate('Object.values({ ...localStorage, ...sessionStorage })'), [
       JSON.stringify(trackerOf(ballot)),
     ])

@@ -297,7 +297,7 @@ export const associationSchema: DoorSchema = {
   -- The organiser's first page compares the last of each.
   create index minutes_made on plenum.minutes (made_at);
   create index link_log_backup on plenum.link_log (done_at) where action = 'backup'`,
-    88: chairsInNotice,
+    89: chairsInNotice,
   },
   belongs: isOwn,
   async finished(sql) {

@@ -266,13 +266,9 @@ for (const name of releases)
           ],
         )
         assert.deepEqual([roof.shares.tally, roof.carried], [['11010', '100', '1'], true])
-        assert.deepEqual(
-          [seats.tally, seats.election.elected],
-          [
-            [4, 3, 1],
-            [0, 1],
-          ],
-        )
+        // The preset of these two elects by the most votes. Later it takes more than half of all six.
+        const elected = ['votes-55', 'votes-76'].includes(name) ? [0, 1] : [0]
+        assert.deepEqual([seats.tally, seats.election.elected], [[4, 3, 1], elected])
         await assertPapers(vote, eva, advance.papers)
       })
 

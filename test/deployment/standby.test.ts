@@ -320,7 +320,7 @@ suite('warm standby', { concurrency: 4 }, () => {
       t.after(() => rm(folder, { recursive: true }))
       const bundle = joinPath(folder, 'plenum.mjs')
       const text = await readFile(builtBundle, 'utf8')
-      const parts = text.split(/(?<=async function importKey\d*\(secret\) \{)/)
+      const parts = text.split(/(?<=async function importKey\d*\(secret\d*\) \{)/)
       assert.equal(parts.length, 2)
       const fault =
         "if ((globalThis.attempts = (globalThis.attempts ?? 0) + 1) <= 2) throw new Error('injected');"

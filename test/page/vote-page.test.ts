@@ -80,7 +80,8 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     )
     assert.equal(new URL(phone.url()).pathname, `${path}/vote`)
     const hour = (new Date((await vote.desk()).until).getUTCHours() + 9) % 24
-    assert.match(await phone.locator('.deadline').innerText(), new RegExp(`\\b0?${hour}:00 GMT\\+9`))
+    const time = hour === 0 ? '23:59' : `0?${hour}:00`
+    assert.match(await phone.locator('.deadline').innerText(), new RegExp(`\\b${time} GMT\\+9`))
     await phone.getByText('whoever runs the server can see how you voted').waitFor()
     assert.equal(await phone.getByText(markup).count(), 2)
     assert.equal(await phone.locator('main img').count(), 0)

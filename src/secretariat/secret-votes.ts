@@ -16,7 +16,7 @@ export async function readLateTellers(sql: ISql, meeting: number): Promise<LateT
     select round, reminders > 0 "wasReminded", to_json(round_due) "when", count(*)::int n, string_agg(fullname, ', ' order by place) as names,
       case when stage <> 'keys' then 0 when task = 'certificate' then 1 when task = 'polynomial' then 2 else 3 end step,
       case when count(email) = 0 or not exists (select from plenum.mail_server) then 'none'
-        when remind_at <= now() or exists (select from plenum.post where meeting_id = ${meeting} and kind = 'teller'
+        when remind_at <= clock_timestamp() or exists (select from plenum.post where meeting_id = ${meeting} and kind = 'teller'
           and (due_at is not null or sent_at > now() - interval '1 hour')) then 'recent' else 'old' end mail
     from plenum.election e join plenum.long_vote l using (meeting_id) join plenum.election_teller t using (meeting_id)
       join membership_member on user_id = member_id left join plenum.member using (member_id), split_part(round, ' ', 1) task

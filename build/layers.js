@@ -14,6 +14,7 @@ export const layers = {
     ['doors.ts', 'page'],
     doors,
     ['acme', 'secretariat'],
+    ['access'],
     ['hub'],
     ['belenios', 'config', 'db', 'workbook'],
     ['edge'],
@@ -72,7 +73,7 @@ export const layers = {
   ],
 }
 
-const shared = ['{hub,db,edge,texts}/**', 'config/flag.ts']
+const shared = ['{access,hub,db,edge,texts}/**', 'config/flag.ts']
 const ofAssociations = ['{secretariat,counting,belenios,workbook}/**']
 
 /**
@@ -85,7 +86,7 @@ export const boundaries = [
     allowed: [`${door}/**`, ...shared, ...(['association', 'meeting'].includes(door) ? ofAssociations : [])],
     reason: 'A door imports the shared folders, never another door or the app.',
   })),
-  ...['acme', 'config', 'db', 'edge', 'hub', 'secretariat', 'texts', 'workbook'].map((folder) => ({
+  ...['access', 'acme', 'config', 'db', 'edge', 'hub', 'secretariat', 'texts', 'workbook'].map((folder) => ({
     files: `${folder}/**`,
     allowed: [`${folder}/**`, ...shared],
     reason: 'A shared folder knows neither a door nor the app.',

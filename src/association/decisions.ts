@@ -1,5 +1,6 @@
 // Reads the list of decisions, and says which member may read which minutes.
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { isBanned } from '../access/find-caller.ts'
 import { isConvened } from '../secretariat/convening.ts'
 import { decisionTextsIn, hasWords } from '../secretariat/decisions.ts'
 import { bodyOf } from '../secretariat/groups.ts'
@@ -19,7 +20,7 @@ type Wanted = Readonly<{
 /** SQL for a table of a member's keys, without those of meetings that have banned them, or of trials that they had no part in. */
 export const keysOf = (sql: ISql, member: number): PendingQuery<Row[]> => sql`(
   select * from membership_membermeetingkey k where member_id = ${member}
-    and not exists (select from plenum.ban where meeting_id = k.meeting_id and member_id = k.member_id)
+    and not ${isBanned(sql)}
     and (exists (select from plenum.long_vote where meeting_id = k.meeting_id) or ${isConvened(sql, sql`k.meeting_id`)}
       or exists (select from plenum.stay where meeting_id = k.meeting_id and member_id = k.member_id)))`
 

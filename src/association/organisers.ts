@@ -4,9 +4,8 @@ import { newKey } from '../secretariat/site-tables.ts'
 import { hashOf } from '../edge/tokens/secret.ts'
 import type { OrganiserData } from './data.ts'
 import { Refusal } from './refusal.ts'
-
-/** `session` is the hash of the session's secret. */
-export type Organiser = Readonly<{ id: number; name: string; email: string | null; session: string }>
+import type { Organiser } from '../access/caller.ts'
+import { findLinkedOrganiser, unexpired } from '../access/find-caller.ts'
 
 /** The name of the organiser that `init` makes, until they give their own. */
 export const firstOrganiser = 'Organiser'
@@ -48,23 +47,15 @@ export async function storeAddress(tx: ISql, name: string, email: string | null)
 }
 
 /** Exchanges a link's secret for that of a new session; null if there is no such link. */
-export async function openSession(sql: ISql, link: string): Promise<string | null> {
+export async function openSession(tx: ISql, link: string): Promise<string | null> {
+  const organiser = await findLinkedOrganiser(tx, link)
+  if (organiser === null) return null
   const secret = newSecret()
-  const { count } = await sql`
+  await tx`
     with expired as (delete from plenum.organiser_session where expires_at < now())
     insert into plenum.organiser_session (hash, organiser_id, expires_at)
-    select ${hashOf(secret)}, id, now() + make_interval(days => ${sessionDays})
-    from plenum.organiser where link_hash = ${hashOf(link)} or (id, email) in (
-      select organiser_id, address from plenum.organiser_link where hash = ${hashOf(link)} and expires_at > now() for share)
-    for share`
-  return count > 0 ? secret : null
-}
-
-export async function findSession(sql: ISql, secret: string): Promise<Organiser | null> {
-  const [organiser = null] = await sql<Organiser[]>`
-    select o.id, o.name, o.email, s.hash session from plenum.organiser_session s join plenum.organiser o on o.id = s.organiser_id
-    where s.hash = ${hashOf(secret)} and s.expires_at > now()`
-  return organiser
+    values (${hashOf(secret)}, ${organiser}, now() + make_interval(days => ${sessionDays}))`
+  return secret
 }
 
 export async function endSession(sql: ISql, secret: string): Promise<void> {
@@ -89,8 +80,7 @@ export async function givePass(
 export async function listOrganisers(sql: ISql): Promise<OrganiserData[]> {
   return await sql<OrganiserData[]>`
     select o.id, o.name, o.email,
-      (select count(*)::int from plenum.organiser_session s
-        where s.organiser_id = o.id and s.expires_at > now()) sessions
+      (select count(*)::int from ${unexpired(sql, 'organiser_session')} s where s.organiser_id = o.id) sessions
     from plenum.organiser o order by o.id`
 }
 

@@ -1,33 +1,28 @@
 import { type Context, Hono } from 'hono'
+import { addRoutes } from '../access/route.ts'
 import { noticeOf } from '../edge/http/notice.ts'
 import type { Door, DoorHub, MainDoor } from '../hub/door.ts'
-import { ballotRoutes } from './http/ballots.ts'
+import { anonymousRetry, ballotRoutes } from './http/ballots.ts'
 import { meetingCommands } from './cli/commands.ts'
-import { conveningRoutes, paperRoutes } from './http/details.ts'
 import { type Log, meetingEvents, meetingMetrics, type MeetingStats } from './events.ts'
 import { type MeetingConfig, meetingFlags } from './flags.ts'
+import { meetingTable } from './http/table.ts'
 import { MeetingHub } from './hub.ts'
 import { subprotocol } from './commands/protocol.ts'
 import { countCommand } from './cli/count.ts'
 import { keygenCommand } from './cli/keygen.ts'
 import { rehearseCommand } from './cli/rehearse.ts'
-import { electedRoutes } from './http/elected.ts'
-import { archiveForm, proofsForm } from './http/election.ts'
-import { extractForms } from './http/extract.ts'
-import { minutesForms, minutesRoutes } from './http/minutes.ts'
 import { Shelf } from './http/shelf.ts'
-import { writeUpRoutes } from './http/write-up.ts'
-import { address, denyReader, Readers } from './documents/record/readers.ts'
-import { recordForms, recordRoutes } from './documents/record/routes.ts'
+import { address, denyReader, Readers } from './http/readers.ts'
 import { meetingRoutes } from './routes.ts'
 import type { CastJob, OpenJob } from './commands/jobs.ts'
 import { meetingSchema } from './schema.ts'
 import { verifyCommand } from './cli/verify.ts'
-import { refuse, voteRoutes } from './http/vote.ts'
+import { refuse } from './http/vote-route.ts'
 import { isCopy } from '../db/backup/restored.ts'
 import { copyNotice } from '../secretariat/copy-notice.ts'
 import { refused } from './long/refused.ts'
-import { ownFormsOnly } from '../edge/http/own-page.ts'
+import { BallotLists } from './store/ballot-lists.ts'
 
 type Hub = DoorHub<MeetingStats> & { readonly meetings: MeetingHub }
 
@@ -80,31 +75,34 @@ export const meetingDoor = {
       return async (c: Context) => (await copyNotice(c, edge)) ?? (await serve(c))
     }
     app.route('/', meetingRoutes({ ...edge, publicUrl, hub: () => hub()?.meetings ?? null }))
-    const documents = { ...edge, readers: new Readers(edge) }
+    const { sql, retrier, clock, log, connectionLimits } = edge
+    const readers = new Readers(edge)
+    const { read } = readers
+    const retry = anonymousRetry(retrier())
+    const lists = new BallotLists(sql, retry, read)
     const shelf = new Shelf(signer)
-    app.route(
-      '/',
-      recordRoutes(documents, [
-        ...recordForms,
-        archiveForm,
-        proofsForm,
-        ...minutesForms(shelf),
-        ...extractForms(shelf, signer, publicUrl),
-      ]),
+    const deps = {
+      sql,
+      retrier,
+      read,
+      clock,
+      log,
+      connectionLimits,
+      readers,
+      shelf,
+      lists,
+      signer,
+      publicUrl,
+    }
+    addRoutes(app, `${address}/`, meetingTable, deps)
+    app.get('/.well-known/plenum-signing-key', (c) =>
+      signer ? c.text(signer.pem, 200) : c.text('minutes are not signed here\n', 404),
     )
-    for (const form of ['minutes', 'minutes.write', 'minutes.elected'])
-      app.post(`${address}/${form}`, ownFormsOnly(publicUrl))
-    app.route('/', electedRoutes(documents, shelf))
-    app.route('/', writeUpRoutes(documents, shelf, signer))
-    app.route('/', minutesRoutes(documents, signer))
-    app.route('/', paperRoutes(documents))
-    app.route('/', voteRoutes({ ...documents, publicUrl, signer, shelf }))
-    app.route('/', conveningRoutes(documents))
     const cast = () => {
       const meetings = hub()?.meetings
       return meetings ? (meeting: number, job: CastJob | OpenJob) => meetings.cast(meeting, job) : null
     }
-    app.route('/', ballotRoutes({ ...documents, cast }))
+    app.route('/', ballotRoutes({ sql, retry, lists, cast }))
     // Everybody gets the same page. The key is only checked when the websocket joins, so this needs no lookup
     // and reveals nothing. (The trailing slash lets the record's page link back without containing the key.)
     app.on('GET', [address, `${address}/`], page('meeting'))

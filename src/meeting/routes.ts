@@ -2,7 +2,7 @@ import { Hono } from 'hono'
 import { upgradeRoute, type UpgradeDeps } from '../edge/sockets/upgrade.ts'
 import type { MeetingHub } from './hub.ts'
 import { Client, type ClientDeps } from './live/client.ts'
-import { toId } from './documents/record/readers.ts'
+import { toId } from './http/readers.ts'
 
 export type MeetingRouteDeps = UpgradeDeps &
   ClientDeps & {

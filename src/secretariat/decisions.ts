@@ -55,11 +55,3 @@ export async function giveMinutesPass(tx: ISql, meeting: number): Promise<string
     where meeting_id = ${meeting} for key share`
   return count > 0 ? pass : null
 }
-
-/** A pass opens nothing while its meeting is open again. */
-export async function isMinutesPass(sql: ISql, meeting: number, pass: string): Promise<boolean> {
-  const found = await sql`
-    select from plenum.minutes_pass join membership_meeting m on m.id = meeting_id
-    where hash = ${hashOf(pass)} and meeting_id = ${meeting} and expires_at > now() and m.state > 1`
-  return found.length > 0
-}

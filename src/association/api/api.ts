@@ -1,19 +1,12 @@
-import { type Context, Hono } from 'hono'
+import type { Context } from 'hono'
 import type { TransactionSql } from 'postgres'
 import * as v from 'valibot'
-import { readBody } from '../../edge/http/request-body.ts'
+import { byteOrderMark } from '../../edge/files/csv.ts'
+import { readBody, type Sender } from '../../edge/http/request-body.ts'
 import { JsonExcess, parseJson } from '../../edge/text/json.ts'
 import type { Edge } from '../../hub/door.ts'
 import type { AssociationConfig } from '../flags.ts'
-import type { Organiser } from '../organisers.ts'
 import { Refusal } from '../refusal.ts'
-
-export type SignedIn = { Variables: { organiser: Organiser } }
-
-/** Routes below /organise/api. They are only reached with a session, whose owner is `c.var.organiser`. */
-export type Api = Hono<SignedIn>
-
-export const newApi = (): Api => new Hono<SignedIn>()
 
 export type ApiDeps = Edge &
   Readonly<{
@@ -25,8 +18,8 @@ export type ApiDeps = Edge &
 const megabyte = 1024 * 1024
 
 /** Reads a request's body, and refuses it as soon as it is known to be longer than `maxBytes`. */
-export async function readBytes(c: Context, maxBytes: number): Promise<Buffer> {
-  const body = await readBody(c, maxBytes, c.get('organiser') ? 'trusted' : 'stranger')
+export async function readBytes(c: Context, maxBytes: number, sender: Sender = 'stranger'): Promise<Buffer> {
+  const body = await readBody(c, maxBytes, sender)
   if (body) return body
   throw new Refusal(413, 'tooLarge', `this may have at most ${maxBytes} bytes`, {
     megabytes: maxBytes / megabyte,
@@ -37,9 +30,10 @@ export async function readBytes(c: Context, maxBytes: number): Promise<Buffer> {
 export async function readJson<Schema extends v.GenericSchema>(
   c: Context,
   schema: Schema,
-  maxBytes = megabyte,
+  maxBytes: number,
+  sender: Sender = 'stranger',
 ): Promise<v.InferOutput<Schema>> {
-  const text = (await readBytes(c, maxBytes)).toString('utf8')
+  const text = (await readBytes(c, maxBytes, sender)).toString('utf8')
   let input: unknown
   try {
     input = parseJson(text)
@@ -62,3 +56,9 @@ export function idOf(c: Context, name: string): number {
   const id = Number(c.req.param(name))
   return id < 2 ** 31 ? id : 0
 }
+
+export const csvAnswer = (c: Context, fileName: string, table: string): Response =>
+  c.body(byteOrderMark + table, 200, {
+    'content-type': 'text/csv; charset=utf-8',
+    'content-disposition': `attachment; filename="${fileName}"`,
+  })

@@ -7,7 +7,7 @@ import { Address, describeMailServer } from '../mail/mail-server.ts'
 import { firstOrganiser, nameFirstOrganiser, storeAddress } from '../organisers.ts'
 import { isMemberOn } from '../roll.ts'
 import { baseUrl, readSettings, storeSettings, today } from '../settings.ts'
-import { type Api, type ApiDeps, newApi, readJson } from './api.ts'
+import { route } from './route.ts'
 
 const SettingsFields = v.object({
   name: filledLine(200),
@@ -18,15 +18,28 @@ const SettingsFields = v.object({
 })
 
 /** The association as a whole. */
-export function associationRoutes({ sql, transaction, config, certificateEnding }: ApiDeps): Api {
-  const api = newApi()
-  api.get('/association', async (c) => {
-    const [counts] = await sql<
-      Pick<
-        Overview,
-        'members' | 'invited' | 'entitled' | 'firstMeeting' | 'isPrepared' | 'hasInvited' | 'hasVotes'
-      >[]
-    >`
+export const associationRoutes = [
+  route({
+    method: 'GET',
+    path: '/association',
+    summary: 'Gives the settings, the numbers of members, and who is signed in.',
+    allows: ['organiser'],
+    async handle({ sql, config, certificateEnding, caller }): Promise<Overview> {
+      const [counts] = await sql<
+        [
+          Pick<
+            Overview,
+            | 'members'
+            | 'invited'
+            | 'entitled'
+            | 'firstMeeting'
+            | 'isPrepared'
+            | 'hasInvited'
+            | 'hasVotes'
+            | 'hasOffsite'
+          >,
+        ]
+      >`
       select count(*)::int members, (count(*) filter (where paiduntil >= ${today(sql)}))::int entitled,
         (count(*) filter (where ${isMemberOn(sql, today(sql))}))::int invited,
         (select min(id) from membership_meeting) "firstMeeting",
@@ -37,28 +50,32 @@ export function associationRoutes({ sql, transaction, config, certificateEnding 
         exists (select from plenum.long_vote) "hasVotes",
         exists (select from plenum.offsite where url <> '') "hasOffsite"
       from membership_member join plenum.member on member_id = user_id`
-    const url = await baseUrl(sql, config)
-    const certificate = certificateEnding()
-    const { id, name, email } = c.var.organiser
-    const organiser = { id, name: name === firstOrganiser ? '' : name, email }
-    return c.json({
-      ...(await readSettings(sql)),
-      ...counts,
-      url,
-      organiser,
-      sender: (await describeMailServer(sql))?.sender ?? null,
-      mailsOnly: await isMailsOnly(sql),
-      ...(certificate && { certificate }),
-    })
-  })
-  api.put('/association', async (c) => {
-    const { organiser, email, ...settings } = await readJson(c, SettingsFields)
-    await transaction(async (tx) => {
-      await storeSettings(tx, settings)
-      if (email !== undefined) await storeAddress(tx, c.var.organiser.name, email)
-      if (organiser !== undefined) await nameFirstOrganiser(tx, c.var.organiser.id, organiser)
-    })
-    return c.json({})
-  })
-  return api
-}
+      const url = await baseUrl(sql, config)
+      const certificate = certificateEnding()
+      const { id, name, email } = caller
+      const organiser = { id, name: name === firstOrganiser ? '' : name, email }
+      return {
+        ...(await readSettings(sql)),
+        ...counts,
+        url,
+        organiser,
+        sender: (await describeMailServer(sql))?.sender ?? null,
+        mailsOnly: await isMailsOnly(sql),
+        ...(certificate && { certificate }),
+      }
+    },
+  }),
+  route({
+    method: 'PUT',
+    path: '/association',
+    summary: "Changes the settings, and the caller's own address.",
+    allows: ['organiser'],
+    body: SettingsFields,
+    handle: ({ transaction, caller, body: { organiser, email, ...settings } }) =>
+      transaction(async (tx) => {
+        await storeSettings(tx, settings)
+        if (email !== undefined) await storeAddress(tx, caller.name, email)
+        if (organiser !== undefined) await nameFirstOrganiser(tx, caller.id, organiser)
+      }),
+  }),
+] as const

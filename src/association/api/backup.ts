@@ -7,57 +7,84 @@ import { readUpkeep } from '../home/needs.ts'
 import { requireDownloadable } from '../invitations/mails-only.ts'
 import { logLinks } from '../../secretariat/keys/log.ts'
 import { Refusal } from '../refusal.ts'
-import { type Api, type ApiDeps, newApi } from './api.ts'
+import { type ApiRequest, route } from './route.ts'
 import { forgetRestores } from '../../db/backup/restored.ts'
 
 async function* piecesOf(stream: ReadableStream<Uint8Array>): AsyncGenerator<Uint8Array> {
   yield* stream
 }
 
-export function backupRoutes(deps: ApiDeps): Api {
-  const { backup, upkeep, transaction, connectionLimits } = deps
-  const log: Log = deps.log
-  const api = newApi()
-  api.get('/upkeep', async (c) => c.json(await readUpkeep(deps)))
-  api.post('/upkeep/real', async (c) => {
-    await transaction((tx) => upkeep.confirmReal(tx))
-    return c.json({})
+async function downloadBackup(request: ApiRequest): Promise<Response> {
+  const { c, caller, backup, transaction, connectionLimits } = request
+  const log: Log = request.log
+  const stream = await backup().catch((error: unknown) => {
+    if (!(error instanceof BackupRefused)) throw error
+    throw new Refusal(409, 'noBackup', error.message, { reason: error.message })
   })
-  api.delete('/upkeep/restored', async (c) => {
-    await transaction(forgetRestores)
-    return c.json({})
-  })
-  api.post('/upkeep/key', async (c) => {
-    await upkeep.acceptKey()
-    return c.json({})
-  })
-  // Not GET: the answer to a HEAD is never read, and would keep the backup's connection.
-  api.post('/backup', async (c) => {
-    const stream = await backup().catch((error: unknown) => {
-      if (!(error instanceof BackupRefused)) throw error
-      throw new Refusal(409, 'noBackup', error.message, { reason: error.message })
+  const { socket } = (c.env as HttpBindings).incoming
+  try {
+    const organiser = caller.name
+    await transaction(async (tx) => {
+      await requireDownloadable(tx)
+      await logLinks(tx, { action: 'backup', meeting: null, member: null, organiser })
     })
-    const { socket } = (c.env as HttpBindings).incoming
-    try {
-      const organiser = c.var.organiser.name
-      await transaction(async (tx) => {
-        await requireDownloadable(tx)
-        await logLinks(tx, { action: 'backup', meeting: null, member: null, organiser })
-      })
-      if (socket.destroyed) throw new Refusal(400, 'unreachable', 'the request broke off')
-    } catch (error) {
-      await stream.cancel()
-      throw error
-    }
-    const body = streamOf(piecesOf(stream), {
-      onRead: () => connectionLimits.requested(socket),
-      // Abort the response, so that nobody mistakes a part for a whole backup.
-      onError(error) {
-        log({ level: 'error', event: 'unexpected', where: 'backup', error: stackOf(error) })
-        socket.destroy()
-      },
-    })
-    return c.body(body, 200, { 'content-type': 'application/octet-stream' })
+    if (socket.destroyed) throw new Refusal(400, 'unreachable', 'the request broke off')
+  } catch (error) {
+    await stream.cancel()
+    throw error
+  }
+  const body = streamOf(piecesOf(stream), {
+    onRead: () => connectionLimits.requested(socket),
+    // Abort the response, so that nobody mistakes a part for a whole backup.
+    onError(error) {
+      log({ level: 'error', event: 'unexpected', where: 'backup', error: stackOf(error) })
+      socket.destroy()
+    },
   })
-  return api
+  return c.body(body, 200, { 'content-type': 'application/octet-stream' })
 }
+
+export const backupRoutes = [
+  route({
+    method: 'GET',
+    path: '/upkeep',
+    summary: 'Gives the state of the disk, the backups and the signing key.',
+    allows: ['organiser'],
+    handle: (request) => readUpkeep(request),
+  }),
+  route({
+    method: 'POST',
+    path: '/upkeep/real',
+    summary: 'Says that a restored copy is the real server.',
+    allows: ['organiser'],
+    async handle({ transaction, upkeep }) {
+      await transaction((tx) => upkeep.confirmReal(tx))
+    },
+  }),
+  route({
+    method: 'DELETE',
+    path: '/upkeep/restored',
+    summary: 'Ends the notice about a restore.',
+    allows: ['organiser'],
+    async handle({ transaction }) {
+      await transaction(forgetRestores)
+    },
+  }),
+  route({
+    method: 'POST',
+    path: '/upkeep/key',
+    summary: 'Accepts a new signing key in place of a lost one.',
+    allows: ['organiser'],
+    async handle({ upkeep }) {
+      await upkeep.acceptKey()
+    },
+  }),
+  // Not GET: the answer to a HEAD is never read, and would keep the backup's connection.
+  route({
+    method: 'POST',
+    path: '/backup',
+    summary: 'Downloads a backup.',
+    allows: ['organiser'],
+    handle: downloadBackup,
+  }),
+] as const

@@ -1,13 +1,13 @@
 import * as v from 'valibot'
-import { byteOrderMark, row } from '../../edge/files/csv.ts'
+import { row } from '../../edge/files/csv.ts'
 import { languages } from '../../texts/languages.ts'
 import { maxSearch } from '../data.ts'
 import { readDecisions } from '../decisions.ts'
 import { lockMeeting } from '../meetings.ts'
 import { Refusal } from '../refusal.ts'
 import { baseUrl } from '../settings.ts'
-import { type Api, type ApiDeps, check, idOf, newApi, readJson } from './api.ts'
-import { meetingPath } from './meetings.ts'
+import { csvAnswer } from './api.ts'
+import { route } from './route.ts'
 
 const Count = v.pipe(v.string(), v.regex(/^\d{1,9}$/), v.transform(Number))
 const ListFields = v.object({
@@ -17,34 +17,46 @@ const ListFields = v.object({
   limit: v.optional(v.pipe(Count, v.maxValue(100)), '50'),
 })
 
-export function decisionRoutes({ sql, transaction, config }: ApiDeps): Api {
-  const api = newApi()
-  api.get('/decisions', async (c) => c.json(await readDecisions(sql, check(ListFields, c.req.query()))))
-  api.get('/decisions.csv', async (c) => {
-    const { decisions } = await readDecisions(sql, { ...check(ListFields, c.req.query()), limit: null })
-    const base = await baseUrl(sql, config)
-    const columns = ['day', 'body', 'title', 'subject', 'wording', 'outcome', 'result'] as const
-    const rows = decisions.map((one) =>
-      row(...columns.map((name) => one[name]), `${base}/organise#meeting/${one.meeting}`),
-    )
-    return c.body(byteOrderMark + row(...columns, 'link') + rows.join(''), 200, {
-      'content-type': 'text/csv; charset=utf-8',
-      'content-disposition': 'attachment; filename="decisions.csv"',
-    })
-  })
-  api.put(`${meetingPath}/shared`, async (c) => {
-    const meeting = idOf(c, 'meeting')
-    const { isShared } = await readJson(c, v.object({ isShared: v.boolean() }))
-    await transaction(async (tx) => {
-      await lockMeeting(tx, meeting)
-      const [listed] = await tx`select from plenum.decision where meeting_id = ${meeting} limit 1`
-      if (!listed)
-        throw new Refusal(409, 'notListed', 'only minutes that are in the list of decisions can be shared')
-      if (isShared)
-        await tx`insert into plenum.shared_minutes (meeting_id) values (${meeting}) on conflict do nothing`
-      else await tx`delete from plenum.shared_minutes where meeting_id = ${meeting}`
-    })
-    return c.json({})
-  })
-  return api
-}
+export const decisionRoutes = [
+  route({
+    method: 'GET',
+    path: '/decisions',
+    summary: 'Lists or searches the decisions.',
+    allows: ['organiser'],
+    query: ListFields,
+    handle: ({ sql, query }) => readDecisions(sql, query),
+  }),
+  route({
+    method: 'GET',
+    path: '/decisions.csv',
+    summary: 'Downloads the decisions.',
+    allows: ['organiser'],
+    query: ListFields,
+    async handle({ c, sql, config, query }) {
+      const { decisions } = await readDecisions(sql, { ...query, limit: null })
+      const base = await baseUrl(sql, config)
+      const columns = ['day', 'body', 'title', 'subject', 'wording', 'outcome', 'result'] as const
+      const rows = decisions.map((one) =>
+        row(...columns.map((name) => one[name]), `${base}/organise#meeting/${one.meeting}`),
+      )
+      return csvAnswer(c, 'decisions.csv', row(...columns, 'link') + rows.join(''))
+    },
+  }),
+  route({
+    method: 'PUT',
+    path: '/meetings/:meeting/shared',
+    summary: 'Lets all members read the minutes, or ends that.',
+    allows: ['organiser'],
+    body: v.object({ isShared: v.boolean() }),
+    handle: ({ transaction, params: { meeting }, body: { isShared } }) =>
+      transaction(async (tx) => {
+        await lockMeeting(tx, meeting)
+        const [listed] = await tx`select from plenum.decision where meeting_id = ${meeting} limit 1`
+        if (!listed)
+          throw new Refusal(409, 'notListed', 'only minutes that are in the list of decisions can be shared')
+        if (isShared)
+          await tx`insert into plenum.shared_minutes (meeting_id) values (${meeting}) on conflict do nothing`
+        else await tx`delete from plenum.shared_minutes where meeting_id = ${meeting}`
+      }),
+  }),
+] as const

@@ -1,16 +1,19 @@
 import { eraseMeeting, eraseMember } from '../erase.ts'
-import { type Api, type ApiDeps, idOf, newApi } from './api.ts'
-import { meetingPath } from './meetings.ts'
+import { route } from './route.ts'
 
-export function erasingRoutes({ transaction }: ApiDeps): Api {
-  const api = newApi()
-  api.delete(meetingPath, async (c) => {
-    await transaction((tx) => eraseMeeting(tx, idOf(c, 'meeting')))
-    return c.json({})
-  })
-  api.delete('/members/:member{[0-9]+}', async (c) => {
-    await transaction((tx) => eraseMember(tx, idOf(c, 'member')))
-    return c.json({})
-  })
-  return api
-}
+export const erasingRoutes = [
+  route({
+    method: 'DELETE',
+    path: '/meetings/:meeting',
+    summary: 'Erases a meeting or a vote.',
+    allows: ['organiser'],
+    handle: ({ transaction, params }) => transaction((tx) => eraseMeeting(tx, params.meeting)),
+  }),
+  route({
+    method: 'DELETE',
+    path: '/members/:member',
+    summary: 'Erases a member.',
+    allows: ['organiser'],
+    handle: ({ transaction, params }) => transaction((tx) => eraseMember(tx, params.member)),
+  }),
+] as const

@@ -1,4 +1,3 @@
-import type { Context } from 'hono'
 import * as v from 'valibot'
 import { boardGroup, groupLimits } from '../../secretariat/group-data.ts'
 import { filledLine, Id } from '../fields.ts'
@@ -12,8 +11,7 @@ import {
   readDischarging,
   storeGroup,
 } from '../members/groups.ts'
-import { guarded } from './advance.ts'
-import { type Api, type ApiDeps, idOf, newApi, readJson, type SignedIn } from './api.ts'
+import { type ApiRequest, route } from './route.ts'
 
 const Name = v.pipe(
   filledLine(groupLimits.name),
@@ -27,28 +25,69 @@ const NewFields = v.object({
 const ChangeFields = v.object({ ...NewFields.entries, name: v.exactOptional(Name) })
 const BoardFields = v.object({ members: v.pipe(v.array(Id), v.maxLength(groupLimits.board)) })
 
-export function groupRoutes({ sql, transaction }: ApiDeps): Api {
-  const api = newApi()
-  const store = async (
-    c: Context<SignedIn>,
-    group: number | null,
-    change: GroupChange,
-  ): Promise<Response> => {
-    const id = await transaction(guarded(c, (tx) => storeGroup(tx, group, change, c.var.organiser.name)))
-    return c.json(group === null ? { id } : {})
-  }
-  api.get('/groups', async (c) => c.json(await listGroups(sql)))
-  api.post('/groups', async (c) => await store(c, null, await readJson(c, NewFields)))
-  api.put(
-    '/groups/:group{[0-9]+}',
-    async (c) => await store(c, idOf(c, 'group'), await readJson(c, ChangeFields)),
-  )
-  api.delete('/groups/:group{[0-9]+}', async (c) => {
-    await transaction((tx) => deleteGroup(tx, idOf(c, 'group')))
-    return c.json({})
-  })
-  api.get('/board', async (c) => c.json(await readBoard(sql)))
-  api.get('/board/discharges', async (c) => c.json(await readDischarging(sql)))
-  api.put('/board', async (c) => await store(c, boardGroup, await readJson(c, BoardFields)))
-  return api
-}
+const changeGroup = (
+  { transaction, caller, body }: ApiRequest<never, unknown, GroupChange>,
+  group: number | null,
+): Promise<number> => transaction((tx) => storeGroup(tx, group, body, caller.name))
+
+export const groupRoutes = [
+  route({
+    method: 'GET',
+    path: '/groups',
+    summary: 'Lists the groups with their members.',
+    allows: ['organiser'],
+    handle: ({ sql }) => listGroups(sql),
+  }),
+  route({
+    method: 'POST',
+    path: '/groups',
+    summary: 'Makes a group.',
+    allows: ['organiser'],
+    body: NewFields,
+    guardsAdvance: true,
+    handle: async (request) => ({ id: await changeGroup(request, null) }),
+  }),
+  route({
+    method: 'PUT',
+    path: '/groups/:group',
+    summary: 'Renames a group, or changes its members.',
+    allows: ['organiser'],
+    body: ChangeFields,
+    guardsAdvance: true,
+    async handle(request) {
+      await changeGroup(request, request.params.group)
+    },
+  }),
+  route({
+    method: 'DELETE',
+    path: '/groups/:group',
+    summary: 'Deletes a group.',
+    allows: ['organiser'],
+    handle: ({ transaction, params }) => transaction((tx) => deleteGroup(tx, params.group)),
+  }),
+  route({
+    method: 'GET',
+    path: '/board',
+    summary: 'Lists the board.',
+    allows: ['organiser'],
+    handle: ({ sql }) => readBoard(sql),
+  }),
+  route({
+    method: 'GET',
+    path: '/board/discharges',
+    summary: 'Names the meetings that have yet to discharge the board.',
+    allows: ['organiser'],
+    handle: ({ sql }) => readDischarging(sql),
+  }),
+  route({
+    method: 'PUT',
+    path: '/board',
+    summary: 'Changes the board.',
+    allows: ['organiser'],
+    body: BoardFields,
+    guardsAdvance: true,
+    async handle(request) {
+      await changeGroup(request, boardGroup)
+    },
+  }),
+] as const

@@ -2,8 +2,7 @@ import * as v from 'valibot'
 import { filledLine, line } from '../fields.ts'
 import { addGuest, removeGuest } from '../guests.ts'
 import { isAddress } from '../list/cells.ts'
-import { type Api, type ApiDeps, idOf, newApi, readJson } from './api.ts'
-import { meetingPath } from './meetings.ts'
+import { route } from './route.ts'
 
 const GuestFields = v.object({
   name: filledLine(200),
@@ -15,17 +14,22 @@ const GuestFields = v.object({
   isChair: v.optional(v.boolean(), false),
 })
 
-export function guestRoutes({ transaction }: ApiDeps): Api {
-  const api = newApi()
-  api.post(`${meetingPath}/guests`, async (c) => {
-    const guest = await readJson(c, GuestFields)
-    return c.json({
-      id: await transaction((tx) => addGuest(tx, idOf(c, 'meeting'), guest, c.var.organiser.name)),
-    })
-  })
-  api.delete(`${meetingPath}/guests/:member{[0-9]+}`, async (c) => {
-    await transaction((tx) => removeGuest(tx, idOf(c, 'meeting'), idOf(c, 'member')))
-    return c.json({})
-  })
-  return api
-}
+export const guestRoutes = [
+  route({
+    method: 'POST',
+    path: '/meetings/:meeting/guests',
+    summary: 'Invites a guest.',
+    allows: ['organiser'],
+    body: GuestFields,
+    handle: async ({ transaction, caller, params, body }) => ({
+      id: await transaction((tx) => addGuest(tx, params.meeting, body, caller.name)),
+    }),
+  }),
+  route({
+    method: 'DELETE',
+    path: '/meetings/:meeting/guests/:member',
+    summary: "Takes a guest's invitation back.",
+    allows: ['organiser'],
+    handle: ({ transaction, params }) => transaction((tx) => removeGuest(tx, params.meeting, params.member)),
+  }),
+] as const

@@ -17,12 +17,9 @@ import { inviteLate } from '../long-votes.ts'
 import { givePass } from '../organisers.ts'
 import { isMemberOn } from '../roll.ts'
 import { baseUrl, today } from '../settings.ts'
-import { type Api, type ApiDeps, check, idOf, newApi, readJson } from './api.ts'
+import { route } from './route.ts'
 import { copyVote, makeRunOff } from '../copy-vote.ts'
-import { guarded } from './advance.ts'
 import { giveDeskPass } from '../guests.ts'
-
-export const meetingPath = '/meetings/:meeting{[0-9]+}'
 
 const NewFields = v.object({
   ...PlanFields.entries,
@@ -46,81 +43,146 @@ const VisitFields = v.object({
   chair: v.optional(v.pipe(v.string(), v.transform(Number), Id)),
 })
 
-export function meetingRoutes({ sql, transaction, config }: ApiDeps): Api {
-  const api = newApi()
-  api.get('/people', async (c) =>
-    c.json(
-      await sql<Person[]>`
+export const meetingRoutes = [
+  route({
+    method: 'GET',
+    path: '/people',
+    summary: "Lists the names of today's members.",
+    allows: ['organiser'],
+    handle: ({ sql }): Promise<Person[]> => sql<Person[]>`
         select user_id id, fullname as name, number, paiduntil >= ${today(sql)} "hasVote"
         from membership_member join plenum.member on member_id = user_id
         where ${isMemberOn(sql, today(sql))} order by fullname, user_id`,
-    ),
-  )
-  api.get('/meetings', async (c) => c.json(await listMeetings(sql)))
-  api.post('/meetings', async (c) => {
-    const { copyOf, rulesOf, madeAs, ...plan } = await readJson(c, NewFields)
-    const made = await transaction(async (tx) => {
-      const id = await createMeeting(tx, plan, copyOf, rulesOf ?? copyOf)
-      if (madeAs) await storeKind(tx, id, madeAs)
-      return { id }
-    })
-    return c.json(made)
-  })
-  api.get('/precedents', async (c) => {
-    const { kind } = check(v.object({ kind: v.picklist(voteKinds) }), c.req.query())
-    const [found] = await sql<[Precedents]>`
+  }),
+  route({
+    method: 'GET',
+    path: '/meetings',
+    summary: 'Lists the meetings and votes.',
+    allows: ['organiser'],
+    handle: ({ sql }) => listMeetings(sql),
+  }),
+  route({
+    method: 'POST',
+    path: '/meetings',
+    summary: 'Makes a meeting, or with `until` a vote without one.',
+    allows: ['organiser'],
+    body: NewFields,
+    handle: ({ transaction, body: { copyOf, rulesOf, madeAs, ...plan } }) =>
+      transaction(async (tx) => {
+        const id = await createMeeting(tx, plan, copyOf, rulesOf ?? copyOf)
+        if (madeAs) await storeKind(tx, id, madeAs)
+        return { id }
+      }),
+  }),
+  route({
+    method: 'GET',
+    path: '/precedents',
+    summary: 'Names the vote and the meeting from which a new vote takes its terms and rules.',
+    allows: ['organiser'],
+    query: v.object({ kind: v.picklist(voteKinds) }),
+    async handle({ sql, query: { kind } }) {
+      const [found] = await sql<[Precedents]>`
       select (select max(meeting_id)::int from plenum.long_vote where made_as = ${kind} and phase <> 'draft') vote,
         (select m.id from membership_meeting m left join plenum.details d on d.meeting_id = m.id
           where (m.state = 0 and 'rules' = any(d.unseen)) is not true and not exists (select from plenum.long_vote where meeting_id = m.id)
           order by m.dateandtime desc, m.id desc limit 1) meeting`
-    return c.json(found)
-  })
-  api.get(meetingPath, async (c) => c.json(await readMeeting(sql, idOf(c, 'meeting'))))
-  api.put(meetingPath, async (c) => {
-    const plan = await readJson(c, PlanFields)
-    await transaction(guarded(c, (tx) => changeMeeting(tx, idOf(c, 'meeting'), plan, c.var.organiser.name)))
-    return c.json({})
-  })
-  api.get(`${meetingPath}/rules`, async (c) => {
-    const meeting = idOf(c, 'meeting')
-    const rules = await readRules(sql, meeting)
-    if (!rules) throw noMeeting(meeting)
-    return c.json(rules)
-  })
-  api.post(`${meetingPath}/copy`, async (c) =>
-    c.json({ id: await transaction((tx) => copyVote(tx, idOf(c, 'meeting'))) }),
-  )
-  api.post(`${meetingPath}/runoff`, async (c) => {
-    const { title } = await readJson(c, v.object({ title: v.optional(PlanFields.entries.title) }))
-    return c.json({ id: await transaction((tx) => makeRunOff(tx, idOf(c, 'meeting'), title)) })
-  })
-  api.post(`${meetingPath}/invited`, async (c) => {
-    const { member } = await readJson(c, v.object({ member: Id }))
-    await transaction((tx) => inviteLate(tx, idOf(c, 'meeting'), member, c.var.organiser.name))
-    return c.json({})
-  })
-  api.post(`${meetingPath}/pass`, async (c) => {
-    const meeting = idOf(c, 'meeting')
-    const pass = await transaction(async (tx) => {
-      await lockMeeting(tx, meeting)
-      return await givePass(tx, meeting, c.var.organiser, true)
-    })
-    return c.json({ path: `/meeting/${meeting}/${pass}` })
-  })
-  api.get(`${meetingPath}/visit`, async (c) => {
-    const { to, chair = null } = check(VisitFields, c.req.query())
-    const meeting = idOf(c, 'meeting')
-    const { organiser } = c.var
-    const key = await transaction(async (tx) => {
-      if (to === 'prepare') return await giveDeskPass(tx, meeting, organiser)
-      if (to === 'desk') return await showChairsKey(tx, meeting, chair, organiser.name)
-      await lockMeeting(tx, meeting)
-      return await givePass(tx, meeting, organiser)
-    })
-    return c.redirect(
-      `${await baseUrl(sql, config)}/meeting/${meeting}/${key}${to === 'desk' || to === 'prepare' ? '' : `/${to}`}`,
-      303,
-    )
-  })
-  return api
-}
+      return found
+    },
+  }),
+  route({
+    method: 'GET',
+    path: '/meetings/:meeting',
+    summary: 'Describes a meeting or a vote.',
+    allows: ['organiser'],
+    handle: ({ sql, params }) => readMeeting(sql, params.meeting),
+  }),
+  route({
+    method: 'PUT',
+    path: '/meetings/:meeting',
+    summary: 'Changes its title, time, place, chairs or members.',
+    allows: ['organiser'],
+    body: PlanFields,
+    guardsAdvance: true,
+    handle: ({ transaction, caller, params, body }) =>
+      transaction((tx) => changeMeeting(tx, params.meeting, body, caller.name)),
+  }),
+  route({
+    method: 'GET',
+    path: '/meetings/:meeting/rules',
+    summary: 'Gives its rules.',
+    allows: ['organiser'],
+    async handle({ sql, params: { meeting } }) {
+      const rules = await readRules(sql, meeting)
+      if (!rules) throw noMeeting(meeting)
+      return rules
+    },
+  }),
+  route({
+    method: 'POST',
+    path: '/meetings/:meeting/copy',
+    summary: 'Copies a vote to a new draft.',
+    allows: ['organiser'],
+    handle: async ({ transaction, params }) => ({
+      id: await transaction((tx) => copyVote(tx, params.meeting)),
+    }),
+  }),
+  route({
+    method: 'POST',
+    path: '/meetings/:meeting/runoff',
+    summary: 'Makes the draft of a run-off.',
+    allows: ['organiser'],
+    body: v.object({ title: v.optional(PlanFields.entries.title) }),
+    handle: async ({ transaction, params, body }) => ({
+      id: await transaction((tx) => makeRunOff(tx, params.meeting, body.title)),
+    }),
+  }),
+  route({
+    method: 'POST',
+    path: '/meetings/:meeting/invited',
+    summary: 'Gives a forgotten member a link to a running vote.',
+    allows: ['organiser'],
+    body: v.object({ member: Id }),
+    handle: ({ transaction, caller, params, body }) =>
+      transaction((tx) => inviteLate(tx, params.meeting, body.member, caller.name)),
+  }),
+  route({
+    method: 'POST',
+    path: '/meetings/:meeting/pass',
+    summary: 'Gives the address below which the organiser runs a written vote.',
+    allows: ['organiser'],
+    async handle({ transaction, caller, params: { meeting } }) {
+      const pass = await transaction(async (tx) => {
+        await lockMeeting(tx, meeting)
+        return await givePass(tx, meeting, caller, true)
+      })
+      return { path: `/meeting/${meeting}/${pass}` }
+    },
+  }),
+  route({
+    method: 'GET',
+    path: '/meetings/:meeting/visit',
+    summary: 'Leads to the desk, the preview of a ballot, or a document.',
+    allows: ['organiser'],
+    query: VisitFields,
+    async handle({
+      c,
+      sql,
+      config,
+      transaction,
+      caller,
+      params: { meeting },
+      query: { to, chair = null },
+    }): Promise<Response> {
+      const key = await transaction(async (tx) => {
+        if (to === 'prepare') return await giveDeskPass(tx, meeting, caller)
+        if (to === 'desk') return await showChairsKey(tx, meeting, chair, caller.name)
+        await lockMeeting(tx, meeting)
+        return await givePass(tx, meeting, caller)
+      })
+      return c.redirect(
+        `${await baseUrl(sql, config)}/meeting/${meeting}/${key}${to === 'desk' || to === 'prepare' ? '' : `/${to}`}`,
+        303,
+      )
+    },
+  }),
+] as const

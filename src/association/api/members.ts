@@ -1,8 +1,8 @@
 import type { TransactionSql } from 'postgres'
 import * as v from 'valibot'
-import { byteOrderMark } from '../../edge/files/csv.ts'
 import { mib } from '../../edge/files/text-file.ts'
-import { type Api, type ApiDeps, check, idOf, newApi, readJson } from './api.ts'
+import { csvAnswer } from './api.ts'
+import { route } from './route.ts'
 import type { Touched } from '../data.ts'
 import { filledLine, line } from '../fields.ts'
 import { Refusal } from '../refusal.ts'
@@ -20,7 +20,6 @@ import type { Known, Plan } from '../members/match.ts'
 import { remarkLine } from '../members/report.ts'
 import { findMembers, importList, planOf, readMember, readMembers, updateMembers } from '../members/store.ts'
 import { memberTable } from '../members/table.ts'
-import { guarded } from './advance.ts'
 import { groupsIn } from '../list/groups.ts'
 import { groupLimits } from '../../secretariat/group-data.ts'
 
@@ -121,61 +120,81 @@ async function refuseTakenNumber(tx: TransactionSql, number: string | null, id: 
 }
 
 /** The list of members. A file never comes here: the page reads it, and sends the chosen columns. */
-export function memberRoutes({ sql, transaction }: ApiDeps): Api {
-  const api = newApi()
-  api.get('/members', async (c) => {
-    const { search, from } = check(Search, c.req.query())
-    return c.json(await findMembers(sql, search, Number(from)))
-  })
-  api.get('/members.csv', async (c) => {
-    const table = memberTable(await readMembers(sql), todayIn((await readSettings(sql)).zone))
-    return c.body(byteOrderMark + table, 200, {
-      'content-type': 'text/csv; charset=utf-8',
-      'content-disposition': 'attachment; filename="members.csv"',
-    })
-  })
-  api.post('/members', async (c) => {
-    const member = await readJson(c, MemberFields)
-    const [id] = await transaction(async (tx) => {
-      await refuseTakenNumber(tx, member.number, 0)
-      const ids = await addMembers(tx, [{ ...member, leftOn: member.left }])
-      await giveKeys(tx, c.var.organiser.name)
-      return ids
-    })
-    return c.json({ id })
-  })
-  api.put('/members/:member{[0-9]+}', async (c) => {
-    const [given, id] = [await readJson(c, MemberFields), idOf(c, 'member')]
-    const touched = await transaction(
-      guarded(c, async (tx) => {
+export const memberRoutes = [
+  route({
+    method: 'GET',
+    path: '/members',
+    summary: 'Lists or searches the members.',
+    allows: ['organiser'],
+    query: Search,
+    handle: ({ sql, query }) => findMembers(sql, query.search, Number(query.from)),
+  }),
+  route({
+    method: 'GET',
+    path: '/members.csv',
+    summary: 'Downloads the members.',
+    allows: ['organiser'],
+    async handle({ c, sql }) {
+      const table = memberTable(await readMembers(sql), todayIn((await readSettings(sql)).zone))
+      return csvAnswer(c, 'members.csv', table)
+    },
+  }),
+  route({
+    method: 'POST',
+    path: '/members',
+    summary: 'Adds a member.',
+    allows: ['organiser'],
+    body: MemberFields,
+    async handle({ transaction, caller, body: member }) {
+      const [id] = await transaction(async (tx) => {
+        await refuseTakenNumber(tx, member.number, 0)
+        const ids = await addMembers(tx, [{ ...member, leftOn: member.left }])
+        await giveKeys(tx, caller.name)
+        return ids
+      })
+      return { id }
+    },
+  }),
+  route({
+    method: 'PUT',
+    path: '/members/:member',
+    summary: 'Changes a member.',
+    allows: ['organiser'],
+    body: MemberFields,
+    guardsAdvance: true,
+    handle: ({ transaction, caller, params: { member: id }, body: given }) =>
+      transaction(async (tx) => {
         await refuseTakenNumber(tx, given.number, id)
         const known = await readMember(tx, id)
         if (!known) throw new Refusal(404, 'noMember', 'there is no such member')
         const member = { ...known, ...given, ...(given.isVoteless && { isUnlisted: false }) } as Known
-        const foreseen = await touchedBy(tx, [member])
-        await updateMembers(tx, [member], c.var.organiser.name)
-        await giveKeys(tx, c.var.organiser.name)
-        return foreseen
+        const touched = await touchedBy(tx, [member])
+        await updateMembers(tx, [member], caller.name)
+        await giveKeys(tx, caller.name)
+        return { touched }
       }),
-    )
-    return c.json({ touched })
-  })
-  api.post('/members/import', async (c) => {
-    const request = await readJson(c, ImportFields, maxImportBytes)
-    try {
-      if (request.stamp === undefined) {
-        const { plan, stamp, touched } = await planOf(sql, request)
-        return c.json(previewOf(plan, stamp, touched))
+  }),
+  route({
+    method: 'POST',
+    path: '/members/import',
+    summary: "Shows what a list would change. With that preview's `stamp`, it imports the list.",
+    allows: ['organiser'],
+    body: ImportFields,
+    maxBytes: maxImportBytes,
+    guardsAdvance: true,
+    async handle({ sql, transaction, caller, body }) {
+      try {
+        if (body.stamp === undefined) {
+          const { plan, stamp, touched } = await planOf(sql, body)
+          return previewOf(plan, stamp, touched)
+        }
+        const { plan, isMade, touched } = await transaction((tx) => importList(tx, body, caller.name))
+        if (!isMade) throw new ListError('answerDoubts')
+        return previewOf(plan, body.stamp, touched)
+      } catch (error) {
+        if (!(error instanceof ListError)) throw error
+        throw new Refusal(409, error.remark.code, remarkLine(error.remark), error.remark.values)
       }
-      const { plan, isMade, touched } = await transaction(
-        guarded(c, (tx) => importList(tx, request, c.var.organiser.name)),
-      )
-      if (!isMade) throw new ListError('answerDoubts')
-      return c.json(previewOf(plan, request.stamp, touched))
-    } catch (error) {
-      if (!(error instanceof ListError)) throw error
-      throw new Refusal(409, error.remark.code, remarkLine(error.remark), error.remark.values)
-    }
-  })
-  return api
-}
+    },
+  }),
+] as const

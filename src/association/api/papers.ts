@@ -1,4 +1,3 @@
-import type { Context } from 'hono'
 import type { ISql } from 'postgres'
 import * as v from 'valibot'
 import { hasAdvanceVotes } from '../../secretariat/advance/guard.ts'
@@ -9,12 +8,9 @@ import { maxPaperMegabytes } from '../data.ts'
 import { filledLine, Id } from '../fields.ts'
 import { lockMeeting, open } from '../meetings.ts'
 import { Refusal } from '../refusal.ts'
-import { type Api, type ApiDeps, check, idOf, newApi, readBytes, readJson } from './api.ts'
-import { meetingPath } from './meetings.ts'
-import { guarded } from './advance.ts'
+import { route } from './route.ts'
 
 const maxPapers = 50
-const paperPath = `${meetingPath}/papers/:paper{[0-9]+}`
 const NewFields = v.object({
   name: filledLine(200),
   item: v.optional(v.pipe(v.string(), v.transform(Number), Id)),
@@ -53,61 +49,75 @@ const plainName = (name: string): string =>
     .replace(/\.pdf$/, '')
 
 /** A meeting's papers. The meeting door serves them to its members. */
-export function paperRoutes({ transaction }: ApiDeps): Api {
-  const api = newApi()
-  const change = <Result>(c: Context, work: (tx: ISql) => Promise<Result>): Promise<Result> =>
-    transaction(guarded(c, work))
-  api.post(`${meetingPath}/papers`, async (c) => {
-    const meeting = idOf(c, 'meeting')
-    const { name, item = null } = check(NewFields, c.req.query())
-    const body = await readBytes(c, maxPaperMegabytes * 1024 * 1024)
-    // Readers take a header anywhere in the first kilobyte.
-    if (!body.subarray(0, 1024).includes('%PDF-'))
-      throw new Refusal(400, 'notPdf', 'this is not a PDF file', { name })
-    const { id } = await change(c, async (tx) => {
-      const { isOpen, isVote } = await holdPapers(tx, meeting)
-      await requireItem(tx, meeting, item)
-      if (isOpen && (await hasAdvanceVotes(tx, meeting, item)))
-        throw new Refusal(
-          409,
-          'advancePapers',
-          'from the opening on, an item with votes in advance takes no paper',
-        )
-      const others = await listPapers(tx, meeting)
-      if (isOpen && others.some((other) => plainName(other.name) === plainName(name)))
-        throw new Refusal(409, 'paperName', 'a paper has this name, and can no longer be replaced', { name })
-      if (others.length >= maxPapers)
-        throw new Refusal(409, 'tooManyPapers', `a meeting has at most ${maxPapers} papers`, {
-          max: maxPapers,
-        })
-      const paper = await storePaper(tx, meeting, { item, name, isLate: isOpen }, body)
-      const by = c.var.organiser.name
-      if (isOpen && isVote)
-        await recordIncident(tx, meeting, { type: 'paperAdded', by, file: name, sha256: paper.sha256 })
-      return paper
-    })
-    return c.json({ id })
-  })
-  api.put(paperPath, async (c) => {
-    const meeting = idOf(c, 'meeting')
-    const { item } = await readJson(c, v.object({ item: v.nullable(Id) }))
-    const { count } = await change(c, async (tx) => {
-      await requireUnopened(tx, meeting)
-      await requireItem(tx, meeting, item)
-      return await tx`
-        update plenum.attachment set item_id = ${item} where meeting_id = ${meeting} and id = ${idOf(c, 'paper')}`
-    })
-    if (count === 0) throw new Refusal(404, 'noPaper', 'there is no such paper')
-    return c.json({})
-  })
-  api.delete(paperPath, async (c) => {
-    const [meeting, id] = [idOf(c, 'meeting'), idOf(c, 'paper')]
-    await change(c, async (tx) => {
-      if (!(await listPapers(tx, meeting)).some((one) => one.id === id)) return
-      await requireUnopened(tx, meeting)
-      await tx`delete from plenum.attachment where id = ${id}`
-    })
-    return c.json({})
-  })
-  return api
-}
+export const paperRoutes = [
+  route({
+    method: 'POST',
+    path: '/meetings/:meeting/papers',
+    summary: 'Adds a PDF file.',
+    allows: ['organiser'],
+    query: NewFields,
+    body: 'file',
+    maxBytes: maxPaperMegabytes * 1024 * 1024,
+    guardsAdvance: true,
+    async handle({ transaction, caller, params: { meeting }, query: { name, item = null }, body }) {
+      // Readers take a header anywhere in the first kilobyte.
+      if (!body.subarray(0, 1024).includes('%PDF-'))
+        throw new Refusal(400, 'notPdf', 'this is not a PDF file', { name })
+      const { id } = await transaction(async (tx) => {
+        const { isOpen, isVote } = await holdPapers(tx, meeting)
+        await requireItem(tx, meeting, item)
+        if (isOpen && (await hasAdvanceVotes(tx, meeting, item)))
+          throw new Refusal(
+            409,
+            'advancePapers',
+            'from the opening on, an item with votes in advance takes no paper',
+          )
+        const others = await listPapers(tx, meeting)
+        if (isOpen && others.some((other) => plainName(other.name) === plainName(name)))
+          throw new Refusal(409, 'paperName', 'a paper has this name, and can no longer be replaced', {
+            name,
+          })
+        if (others.length >= maxPapers)
+          throw new Refusal(409, 'tooManyPapers', `a meeting has at most ${maxPapers} papers`, {
+            max: maxPapers,
+          })
+        const paper = await storePaper(tx, meeting, { item, name, isLate: isOpen }, body)
+        const by = caller.name
+        if (isOpen && isVote)
+          await recordIncident(tx, meeting, { type: 'paperAdded', by, file: name, sha256: paper.sha256 })
+        return paper
+      })
+      return { id }
+    },
+  }),
+  route({
+    method: 'PUT',
+    path: '/meetings/:meeting/papers/:paper',
+    summary: 'Moves a paper to another item.',
+    allows: ['organiser'],
+    body: v.object({ item: v.nullable(Id) }),
+    guardsAdvance: true,
+    async handle({ transaction, params: { meeting, paper }, body: { item } }) {
+      const { count } = await transaction(async (tx) => {
+        await requireUnopened(tx, meeting)
+        await requireItem(tx, meeting, item)
+        return await tx`
+        update plenum.attachment set item_id = ${item} where meeting_id = ${meeting} and id = ${paper}`
+      })
+      if (count === 0) throw new Refusal(404, 'noPaper', 'there is no such paper')
+    },
+  }),
+  route({
+    method: 'DELETE',
+    path: '/meetings/:meeting/papers/:paper',
+    summary: 'Removes a paper.',
+    allows: ['organiser'],
+    guardsAdvance: true,
+    handle: ({ transaction, params: { meeting, paper: id } }) =>
+      transaction(async (tx) => {
+        if (!(await listPapers(tx, meeting)).some((one) => one.id === id)) return
+        await requireUnopened(tx, meeting)
+        await tx`delete from plenum.attachment where id = ${id}`
+      }),
+  }),
+] as const

@@ -1,14 +1,16 @@
 import type { Context, MiddlewareHandler } from 'hono'
 import { deleteCookie, getCookie, setCookie } from 'hono/cookie'
 import * as v from 'valibot'
+import type { Organiser } from '../../access/caller.ts'
+import { findOrganiser } from '../../access/find-caller.ts'
 import { isFromOwnPage } from '../../edge/http/own-page.ts'
 import { clientNetwork } from '../../edge/http/remote.ts'
 import type { Log } from '../events.ts'
 import { type LinkRequest, requestLinks } from '../invitations/own-links.ts'
 import { Address, describeMailServer, noMailServer } from '../mail/mail-server.ts'
-import { endSession, findSession, openSession, sessionDays } from '../organisers.ts'
+import { endSession, openSession, sessionDays } from '../organisers.ts'
 import { Refusal } from '../refusal.ts'
-import { type ApiDeps, readJson, type SignedIn } from './api.ts'
+import { type ApiDeps, readJson } from './api.ts'
 
 const cookie = 'plenum_organiser'
 
@@ -25,17 +27,12 @@ export function fromOwnPage({ config }: ApiDeps): MiddlewareHandler {
   }
 }
 
-export function withSession(deps: ApiDeps): MiddlewareHandler<SignedIn> {
-  return async function session(c, next) {
-    const secret = getCookie(c, cookie)
-    const organiser = secret ? await findSession(deps.sql, secret) : null
-    if (!organiser) {
-      if (secret) await slowDown(c, deps)
-      throw new Refusal(401, 'signedOut', "sign in with an organiser's link")
-    }
-    c.set('organiser', organiser)
-    await next()
-  }
+export async function requireOrganiser(c: Context, deps: ApiDeps): Promise<Organiser> {
+  const secret = getCookie(c, cookie)
+  const organiser = secret ? await findOrganiser(deps.sql, secret) : null
+  if (organiser) return organiser
+  if (secret) await slowDown(c, deps)
+  throw new Refusal(401, 'signedOut', "sign in with an organiser's link")
 }
 
 /** Exchanges a link for a cookie. */

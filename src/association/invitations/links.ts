@@ -1,4 +1,5 @@
 import type { ISql } from 'postgres'
+import { findKeyOwner, isBanned } from '../../access/find-caller.ts'
 import { newKey } from '../../secretariat/site-tables.ts'
 import { row } from '../../edge/files/csv.ts'
 import { type Action, logLinks } from '../../secretariat/keys/log.ts'
@@ -64,9 +65,9 @@ export async function showChairsKey(
   organiser: string,
 ): Promise<string> {
   const [found] = await tx<{ member: number }[]>`
-    select member_id member from membership_meeting_meetingadmins a join membership_membermeetingkey using (meeting_id, member_id)
+    select member_id member from membership_meeting_meetingadmins a join membership_membermeetingkey k using (meeting_id, member_id)
     where meeting_id = ${meeting} and (${chair}::int is null or member_id = ${chair})
-      and not exists (select from plenum.ban b where b.meeting_id = a.meeting_id and b.member_id = a.member_id)
+      and not ${isBanned(tx)}
     order by a.id limit 1`
   if (!found) throw new Refusal(404, 'noChair', 'this meeting has no such chair')
   const [holder] = await takeLinks(tx, 'shown', { meeting, whom: found, organiser })
@@ -132,12 +133,12 @@ export type Owner = Readonly<{ id: number; name: string; usedAt: Date | null }>
 
 /** The member whose link this is. */
 export async function ownerOf(sql: ISql, meeting: number, key: string): Promise<Owner | null> {
-  const [owner] = await sql<Owner[]>`
-    select k.member_id id, p.fullname as name, ${firstUse(sql)} "usedAt"
-    from membership_membermeetingkey k join membership_member p on p.user_id = k.member_id
-      left join plenum.invitation i on i.key_id = k.id
-    where k.meeting_id = ${meeting} and k.key = ${key}`
-  return owner ? { ...owner, usedAt: owner.usedAt && new Date(owner.usedAt) } : null
+  const owner = await findKeyOwner(sql, meeting, key)
+  if (!owner) return null
+  const [use] = await sql<Pick<Owner, 'usedAt'>[]>`
+    select ${firstUse(sql)} "usedAt" from membership_membermeetingkey k left join plenum.invitation i on i.key_id = k.id
+    where k.meeting_id = ${meeting} and k.member_id = ${owner.id}`
+  return { id: owner.id, name: owner.name, usedAt: use?.usedAt ? new Date(use.usedAt) : null }
 }
 
 /** Whether this link waits for its member to be invited again. One that another has replaced does not. */

@@ -1,4 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { isBanned } from '../../access/find-caller.ts'
 import { outdatedNotices } from '../../secretariat/convening.ts'
 import { hasQuestion, hasVoted } from '../../secretariat/post.ts'
 import { contains } from '../search.ts'
@@ -67,7 +68,7 @@ const everybody = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
     json_build_object('street', street, 'postcode', postcode, 'town', town, 'country', country) postal,
     i.minutes_sent is not null has_minutes, is_member,
     is_member and e.email is not null and i.minutes_sent is null and not is_waiting
-      and k.member_id not in (select member_id from plenum.ban where meeting_id = ${meeting}) "toReport"
+      and not ${isBanned(sql)} "toReport"
   from membership_membermeetingkey k
     join membership_member p on p.user_id = k.member_id
     join ${addressees(sql)} e on e.member_id = k.member_id

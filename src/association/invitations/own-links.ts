@@ -2,6 +2,8 @@
 // address calls a list. No other link opens the home, since it may have been printed, exported or handed to a proxy.
 import { createHash } from 'node:crypto'
 import type { ISql, PendingQuery, Row } from 'postgres'
+import type { HomeOwner } from '../../access/caller.ts'
+import { findHomeOwner, isBanned } from '../../access/find-caller.ts'
 import { isConvened } from '../../secretariat/convening.ts'
 import { hasVoted } from '../../secretariat/post.ts'
 import { acceptanceEnd } from '../../secretariat/long-votes.ts'
@@ -117,7 +119,7 @@ export const readEntries = (sql: ISql, member: number): Promise<Entry[]> => sql<
   where k.member_id = ${member} and m.state < 2
     and coalesce(v.phase <> 'draft', m.state = 1 or ${isConvened(sql, sql`m.id`)}
       or exists (select from plenum.delivery where meeting_id = m.id and member_id = k.member_id))
-    and not exists (select from plenum.ban where meeting_id = m.id and member_id = k.member_id)
+    and not ${isBanned(sql)}
   order by "isOpen" desc, case when v.phase = 'open' then v.until else m.dateandtime end, m.id`
 
 /** When an open vote ends, or when anything else begins. */
@@ -145,13 +147,10 @@ export const isMemberNow = async (sql: ISql, member: number): Promise<boolean> =
   (await sql`select from plenum.member where member_id = ${member} and ${isMemberOn(sql, today(sql))}`)
     .length > 0
 
-export type ListOwner = Readonly<{ id: number; name: string; address: string; isMember: boolean }>
+export type ListOwner = HomeOwner & Readonly<{ isMember: boolean }>
 
-/** The member whose list this opens, while the address to which it went is theirs. */
+/** The member whose list this opens. */
 export async function listOwner(sql: ISql, secret: string): Promise<ListOwner | null> {
-  const [owner] = await sql<Omit<ListOwner, 'isMember'>[]>`
-    select l.member_id id, p.fullname as name, e.email address
-    from plenum.list_link l join ${addressees(sql)} e using (member_id) join membership_member p on p.user_id = l.member_id
-    where l.hash = ${hashOf(secret)} and l.expires_at > now() and lower(l.address) = lower(e.email)`
+  const owner = await findHomeOwner(sql, secret)
   return owner ? { ...owner, isMember: await isMemberNow(sql, owner.id) } : null
 }

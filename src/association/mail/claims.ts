@@ -1,5 +1,6 @@
 // Takes a mail out of those that wait, and finds what it has to say. One that is no longer true is dropped.
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { isBanned } from '../../access/find-caller.ts'
 import type { Incident } from '../../secretariat/incident-kinds.ts'
 import { readUnmailedComments } from '../../secretariat/comments.ts'
 import { concernedBy, readHolds, readIncident } from '../../secretariat/incidents.ts'
@@ -168,7 +169,7 @@ export async function claimPost(tx: ISql, among: PendingQuery<Row[]>): Promise<C
       from next where id = next_id returning *)
     select k.id, k.meeting_id meeting, k.member_id member, k.claim, "isFirst", k.details post,
       o.id organiser, coalesce(e.email, o.email) email, coalesce(p.fullname, o.name) as name,
-      exists (select from plenum.ban where meeting_id = k.meeting_id and member_id = k.member_id) "isBanned",
+      ${isBanned(tx)} "isBanned",
       coalesce(coalesce(e.email, o.email) is not null
         and not exists (select from plenum.post
           where meeting_id = k.meeting_id and member_id = k.member_id and kind = k.kind and kind <> 'incident' and id > k.id

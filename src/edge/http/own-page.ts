@@ -1,4 +1,4 @@
-import type { Context, MiddlewareHandler } from 'hono'
+import type { Context } from 'hono'
 
 /** False for a request that another site's page has made. Programs send neither header, and pass. */
 export function isFromOwnPage(c: Context, publicUrl: string | null): boolean {
@@ -26,9 +26,3 @@ export function isOwnForm(c: Context, publicUrl: string | null): boolean {
   const { origin, 'sec-fetch-site': site = 'same-origin' } = c.req.header()
   return isFromOwnPage(c, publicUrl) || (origin === 'null' && site === 'same-origin')
 }
-
-/** Refuses a form that another site's page has sent. */
-export const ownFormsOnly =
-  (publicUrl: string | null): MiddlewareHandler =>
-  async (c, next) =>
-    isOwnForm(c, publicUrl) ? await next() : c.text('The request comes from another site\n', 403)

@@ -6,7 +6,7 @@ import type { Context } from 'hono'
 import { pieceBytes } from './body.ts'
 
 /** `trusted` are organisers and applications. A member has only a share of the budget, so that they cannot block others. */
-export type Sender = 'stranger' | 'trusted' | Readonly<{ meeting: number; id: number }>
+export type Sender = 'stranger' | 'trusted' | Readonly<{ meeting: number; id: number | string }>
 
 /** The runtime reads this much of any request unasked, so it needs no budget. No stranger may send more. */
 const freeBytes = 64 * 1024

@@ -5,7 +5,6 @@ import type { Fact, Joined } from '../model/facts.ts'
 import { type LineDraft, systemLine } from '../model/lines.ts'
 import { type Attendee, type Meeting, type MeetingState, type Person, subscriberOf } from '../model/view.ts'
 import { depart, leftLine } from '../model/departure.ts'
-import { isOrganiser } from '../../secretariat/organiser-id.ts'
 
 /** The database's data about a member who wants to join. */
 export type Credential = Person & {
@@ -13,6 +12,8 @@ export type Credential = Person & {
   /** The key's hash; null if it is unknown after a takeover by another node. */
   key: string | null
   admin: boolean
+  /** Set for the holder of an organiser's pass, who only prepares the meeting. */
+  isOrganiser?: true
   proxyName: string | null
   allowRejoin: boolean
   /** Set in a meeting with rules for a member without `allowRejoin`: whether they need a chair to let them in. */
@@ -54,7 +55,7 @@ export function refusal(
   const states = [credential.state, meeting?.state]
   if (states.includes('closed')) return disconnects.finished
   if (credential.isProxyForbidden) return disconnects.proxyForbidden
-  if (isOrganiser(credential.id) && meeting && meeting.state !== 'pending') return disconnects.inProgress
+  if (credential.isOrganiser && meeting && meeting.state !== 'pending') return disconnects.inProgress
   if (credential.admin) return null
   if (states.includes('open') && !credential.allowRejoin && credential.late !== 'enters')
     return credential.late ? disconnects.waiting : disconnects.inProgress
@@ -100,7 +101,20 @@ export function join(meeting: Meeting, joining: readonly Joining[]): Change {
         ? 'rejoined'
         : 'joined'
     const previous = known === subscriber ? null : known
-    people.push({ id, name, color, admin, proxyName, key, remote, subscriber, previous, arrival })
+    const isOrganiser = credential.isOrganiser ?? before?.isOrganiser
+    people.push({
+      id,
+      name,
+      color,
+      admin,
+      ...(isOrganiser && { isOrganiser }),
+      proxyName,
+      key,
+      remote,
+      subscriber,
+      previous,
+      arrival,
+    })
     const verb = arrival === 'joined' ? 'joined' : 'rejoined'
     if (arrival !== 'returned')
       lines.push(

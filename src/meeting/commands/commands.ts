@@ -30,7 +30,6 @@ import { castVote, endingLines, sameQuestionMs, type Vote } from './poll.ts'
 import { depart } from '../model/departure.ts'
 import { closingLines } from '../voting/question.ts'
 import { outcomeOf } from '../voting/poll.ts'
-import { isOrganiser } from '../../secretariat/organiser-id.ts'
 
 /** A command about the running poll may name it: it is then refused if that poll is over. */
 export type OfPoll = { poll?: number }
@@ -68,7 +67,7 @@ export function authorise(
   { assembly }: Pick<Meeting, 'assembly'> = {},
 ): Rejection | null {
   const isOfficer = (role: Role): boolean => hasOffice(assembly?.parts.office ?? [], attendee.id, role)
-  if (isOrganiser(attendee.id) && !isPreparing(command)) return notPermitted
+  if (attendee.isOrganiser && !isPreparing(command)) return notPermitted
   switch (command.type) {
     case 'say':
     case 'vote':
@@ -177,7 +176,7 @@ function open({ state, attendees }: Meeting, by: Attendee): Change | Rejection {
     { type: 'stateChanged', state: 'open' },
   )
   const organisers = Array.from(attendees.values())
-    .filter(({ id }) => isOrganiser(id))
+    .filter(({ isOrganiser }) => isOrganiser)
     .map((attendee) => ({ attendee, told: disconnects.inProgress, lost: false }))
   return organisers.length === 0 ? opened : both(depart(organisers, []), opened)
 }

@@ -30,7 +30,7 @@ export const siteFingerprint = ({ followed, revision }: Meeting): string =>
 export type StoredMeeting = {
   name: string
   state: MeetingState
-  attendance: (Person & { admin: boolean; proxyName: string | null; present: boolean })[]
+  attendance: (Person & { admin: boolean; isOrganiser?: true; proxyName: string | null; present: boolean })[]
   banned: MemberId[]
   poll: PackedPoll | null
   /** The polls that ended within the last `sameQuestionMs`. */

@@ -4,15 +4,14 @@ import { test } from 'node:test'
 import { serve } from '@hono/node-server'
 import type { Sql } from 'postgres'
 import { makeBallot } from '../../../test/support/ballots.ts'
-import type { Readers } from '../documents/record/readers.ts'
 import { ballotRoutes } from './ballots.ts'
 import { makeSealKey, maxTellers, sealChoice } from '../parts/ballot/sealed.ts'
 import { makeBallotKeys } from '../parts/ballot/sign.ts'
 
 test('a ballot that all tellers have signed is not too long for the urn', async (t) => {
   const app = ballotRoutes({
-    ...{ sql: null as unknown as Sql, readers: null as unknown as Readers, cast: () => null },
-    retrier: () => () => Promise.reject(new Error('the database is away')),
+    ...{ sql: null as unknown as Sql, lists: null, cast: () => null },
+    retry: () => Promise.reject(new Error('the database is away')),
   })
   const keys = await makeBallotKeys()
   const tellers = await Promise.all(Array.from({ length: maxTellers }, makeSealKey))

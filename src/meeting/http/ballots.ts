@@ -4,10 +4,9 @@ import { readBodyText } from '../../edge/http/request-body.ts'
 import { suppressLogging } from '../../edge/http/unlogged.ts'
 import { parseObject } from '../../hub/json.ts'
 import type { Retry } from '../../db/contention.ts'
-import { address, denyReader, type Readers, readerHeaders as headers } from '../documents/record/readers.ts'
+import { readerHeaders as headers } from './readers.ts'
 import type { CastJob, OpenJob } from '../commands/jobs.ts'
-import { BallotLists } from '../store/ballot-lists.ts'
-import { readRankedPapers } from '../store/ranked-papers.ts'
+import type { BallotLists } from '../store/ballot-lists.ts'
 import { BallotBox, type Receipt } from '../parts/ballot/box.ts'
 import { BallotFields, bytes } from '../parts/ballot/fields.ts'
 import { openUrn } from '../parts/ballot/opener.ts'
@@ -16,8 +15,8 @@ import * as v from 'valibot'
 
 type Deps = {
   sql: Sql
-  retrier: () => Retry
-  readers: Readers
+  retry: Retry
+  lists: BallotLists
   cast: () => ((meeting: number, job: CastJob | OpenJob) => void) | null
 }
 
@@ -39,15 +38,15 @@ const refusals = {
   noProof: [404, 'There is no such proof'],
 } as const satisfies Record<Extract<Receipt, string>, readonly [number, string]> & Record<string, unknown>
 
-/** The routes at which ballots are cast anonymously, and at which they are published (docs/secrecy.md). */
-export function ballotRoutes(deps: Deps): Hono {
-  const { sql, retrier, readers, cast } = deps
-  const lookUp = retrier()
-  // These requests are anonymous, so together they get only one of the door's database connections.
+/** Requests without a key together get only one of the door's database connections. */
+export function anonymousRetry(retry: Retry): Retry {
   const inTurn = pLimit(1)
-  const retry: Retry = (work) => inTurn(() => lookUp(work))
+  return (work) => inTurn(() => retry(work))
+}
+
+/** The routes at which ballots are cast anonymously (docs/secrecy.md). */
+export function ballotRoutes({ sql, retry, lists, cast }: Deps): Hono {
   const box = new BallotBox(() => ({ sql, retry, cast: cast() }))
-  const lists = new BallotLists(sql, retry, (work) => readers.read(work))
   const app = new Hono()
   app.use('/ballot/*', async (c, next) => {
     suppressLogging(c)
@@ -84,28 +83,6 @@ export function ballotRoutes(deps: Deps): Hono {
     if (proof !== null && proof !== 'unavailable') return c.json(proof, 200, headers)
     const [status, text] = refusals[proof ?? 'noProof']
     return c.text(`${text}\n`, status, headers)
-  })
-  app.get(`${address}/roots/:poll{[0-9]{1,9}}`, async (c) => {
-    const root = await readers.open(c, ({ meeting }) => lists.root(meeting, Number(c.req.param('poll'))))
-    if (typeof root === 'string') return denyReader(c, root, 'The record names no root for this vote')
-    return c.json(root, 200, headers)
-  })
-  const savePapers = async (c: Context, poll: number): Promise<Response> => {
-    const file = await readers.open(c, ({ meeting }) =>
-      readers.read(() => readRankedPapers(sql, meeting, poll)),
-    )
-    if (typeof file === 'string')
-      return denyReader(c, file, 'No ranked election of this number has been counted')
-    return c.text(file.blt, 200, { ...headers, 'content-disposition': `attachment; filename="${poll}.blt"` })
-  }
-  // Two patterns in one place would make Hono choose its slow router for all routes.
-  app.get(`${address}/ballots/:file{[0-9]{1,9}\\.(?:json|blt)}`, async (c) => {
-    const file = c.req.param('file')
-    const poll = Number.parseInt(file, 10)
-    if (file.endsWith('.blt')) return await savePapers(c, poll)
-    const list = await readers.open(c, ({ meeting }) => lists.json(meeting, poll))
-    if (typeof list === 'string') return denyReader(c, list, refusals.unknown[1])
-    return c.body(list, 200, { ...headers, 'content-type': 'application/json' })
   })
   return app
 }

@@ -1,7 +1,4 @@
-import { Hono } from 'hono'
-import type { Sql } from 'postgres'
-import { readBody } from '../../edge/http/request-body.ts'
-import type { Retry } from '../../db/contention.ts'
+import { isOneOf, minutesWriters } from '../../access/caller.ts'
 import { readForm } from '../../edge/http/form.ts'
 import { cleanText, isAtMost, withoutDirections } from '../../hub/text.ts'
 import { isDay } from '../model/fields.ts'
@@ -9,56 +6,69 @@ import { fieldOf, maxResidence } from '../documents/minutes/choose.ts'
 import { minutesTexts } from '../documents/minutes/document.ts'
 import { electedOf } from '../documents/minutes/elected.ts'
 import type { Minutes, Particulars } from '../minutes/facts.ts'
-import { address, denyReader, type Reader, readerHeaders as headers } from '../documents/record/readers.ts'
-import type { RecordRouteDeps, Refused } from '../documents/record/routes.ts'
-import { chooseWords } from '../documents/record/words.ts'
+import { readerHeaders as headers } from './readers.ts'
+import type { Refused } from './document-route.ts'
 import { isSame, readParticulars, readRounds, readWinners, writeParticulars } from '../store/elected.ts'
-import { mayAddNotes } from '../store/minutes-notes.ts'
-import type { Shelf } from './shelf.ts'
-
-const maxBytes = 256 * 1024
+import { type KeyRequest, keyRoute, languageOf } from './route.ts'
 
 const notAllowed: Refused = {
   status: 403,
   refusal: ({ language }) => minutesTexts(language)('elected.refused'),
 }
 
+/** The particulars of those elected; null if the caller may not read them. */
+export const particularsFor = async (
+  { sql, read, caller }: KeyRequest,
+  minutes: Minutes,
+): Promise<Particulars[] | null> =>
+  isOneOf(caller, minutesWriters)
+    ? await readParticulars(sql, read, caller.meeting, electedOf(minutes))
+    : null
+
 /** The particulars of those elected, if the query asks for them. */
 export async function personsFor(
   query: URLSearchParams,
-  { sql, read, reader, minutes }: Readonly<{ sql: Sql; read: Retry; reader: Reader; minutes: Minutes }>,
+  request: KeyRequest,
+  minutes: Minutes,
 ): Promise<Particulars[] | Refused> {
   if (query.get('persons') !== 'yes') return []
-  return (await readParticulars(sql, read, reader, electedOf(minutes))) ?? notAllowed
+  return (await particularsFor(request, minutes)) ?? notAllowed
 }
 
 const isBirthday = (text: string, opened: string): boolean => isDay(text) && text >= '1900' && text < opened
 
-/** An organiser reads who was elected, in all rounds. A chair or the secretary gives their birth dates and residences. */
-export function electedRoutes({ sql, readers }: RecordRouteDeps, shelf: Shelf): Hono {
-  const app = new Hono().get(`${address}/minutes.winners`, async (c) => {
-    const answer = await readers.open(c, async ({ meeting, organiser }) => {
-      if (organiser === undefined) return c.text('Only organisers may read this\n', 403, headers)
+export const electedRoutes = [
+  keyRoute({
+    method: 'GET',
+    path: 'minutes.winners',
+    summary: 'Lists who was elected, in all rounds.',
+    allows: ['actingOrganiser'],
+    knowsSharedReader: true,
+    unknown: 'There are no minutes here',
+    forbidden: () => 'Only organisers may read this',
+    async handle({ sql, read, shelf, caller: { meeting } }) {
       const elected: ReturnType<typeof electedOf> = []
-      for (const round of await readers.read(() => readRounds(sql, meeting))) {
-        const { minutes } = (await shelf.open(sql, readers.read, round)) ?? {}
+      for (const round of await read(() => readRounds(sql, meeting))) {
+        const { minutes } = (await shelf.open(sql, read, round)) ?? {}
         const found = minutes?.text && minutes.wrong.length === 0 ? electedOf(minutes) : []
         elected.push(...found.filter((one) => !elected.some((known) => isSame(known, one))))
       }
-      return c.json(await readers.read(() => readWinners(sql, meeting, elected)), 200, headers)
-    })
-    return typeof answer === 'string' ? denyReader(c, answer, 'There are no minutes here') : answer
-  })
-  return app.post(`${address}/minutes.elected`, async (c) => {
-    const t = minutesTexts(chooseWords(c.req.header('accept-language') ?? '').language)
-    const answer = await readers.open(c, async (reader) => {
-      if (!(await mayAddNotes(sql, readers.read, reader)))
-        return c.text(`${t('elected.refused')}\n`, 403, headers)
-      const { minutes } = (await shelf.open(sql, readers.read, reader.meeting)) ?? {}
+      return await read(() => readWinners(sql, meeting, elected))
+    },
+  }),
+  keyRoute({
+    method: 'POST',
+    path: 'minutes.elected',
+    summary: 'Stores the birth dates and residences of those elected.',
+    allows: minutesWriters,
+    unknown: 'There are no minutes here',
+    forbidden: (language) => minutesTexts(language)('elected.refused'),
+    form: { maxBytes: 256 * 1024 },
+    async handle({ c, sql, read, shelf, caller }, body): Promise<Response | null> {
+      const t = minutesTexts(languageOf(c))
+      const { minutes } = (await shelf.open(sql, read, caller.meeting)) ?? {}
       if (!minutes) return null
       const elected = electedOf(minutes)
-      const body = await readers.ifStillValid(c, reader, readBody(c, maxBytes, reader))
-      if (!body) return c.text(`at most ${maxBytes} bytes\n`, 413, headers)
       const form = await readForm(c.req.header('content-type'), body, 2 * elected.length + 100).catch(
         () => null,
       )
@@ -76,9 +86,8 @@ export function electedRoutes({ sql, readers }: RecordRouteDeps, shelf: Shelf): 
           (born !== '' && !isBirthday(born, minutes.facts.opened)) || !isAtMost(residence, maxResidence),
       )
       if (bad) return c.text(`${t('elected.bad', { name: bad.name, max: maxResidence })}\n`, 422, headers)
-      await readers.read(() => sql.begin((tx) => writeParticulars(tx, reader.meeting, typed)))
+      await read(() => sql.begin((tx) => writeParticulars(tx, caller.meeting, typed)))
       return c.body(null, 303, { ...headers, location: 'minutes.choose?saved' })
-    })
-    return typeof answer === 'string' ? denyReader(c, answer, 'There are no minutes here') : answer
-  })
-}
+    },
+  }),
+] as const

@@ -1,21 +1,19 @@
-import type { Context } from 'hono'
+import { minutesWriters } from '../../access/caller.ts'
 import { readIncidents, recordIncident } from '../../secretariat/incidents.ts'
 import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
 import { decisionRows } from '../documents/minutes/decisions.ts'
 import { minutesTexts } from '../documents/minutes/document.ts'
 import { checkCode } from '../documents/minutes/proof.ts'
 import { votesOf } from '../documents/minutes/votes.ts'
-import type { Reader } from '../documents/record/readers.ts'
-import { chooseWords } from '../documents/record/words.ts'
-import { type FinishDeps, finishVote } from '../long/close.ts'
+import { finishVote } from '../long/close.ts'
 import { lockVote } from '../long/read.ts'
 import { refused } from '../long/refused.ts'
 import { announce } from '../long/result/announce.ts'
 import { withReports } from '../minutes/versions.ts'
 import { digestText } from '../parts/ballot/texts.ts'
-import { mayAddNotes } from '../store/minutes-notes.ts'
 import { codeOf } from '../store/states.ts'
-import type { Shelf } from './shelf.ts'
+import { type KeyRequest, languageOf } from './route.ts'
+import { voteRoute } from './vote-route.ts'
 
 /** An item's text has room for so many characters beside the check code. */
 const maxResults = 9000
@@ -24,14 +22,10 @@ const maxResults = 9000
  * Reports the long vote of the item that is under way, and announces its result if that is held. The meeting's minutes
  * get the vote's check code. Returns the result in words, which the desk makes the item's text.
  */
-export async function reportVote(
-  deps: FinishDeps & { shelf: Shelf },
-  c: Context,
-  reader: Reader,
-): Promise<{ text: string }> {
-  const { sql, retry, shelf } = deps
-  const { meeting, name: by } = reader
-  if (!(await mayAddNotes(sql, retry, reader))) throw refused('notOfficer')
+async function reportVote(request: KeyRequest<'chair' | 'secretary'>): Promise<{ text: string }> {
+  const { c, sql, shelf, caller } = request
+  const { meeting, name: by } = caller
+  const retry = request.retrier()
   const { vote, label } = await retry(() =>
     sql.begin(async (tx) => {
       const [item] = await tx<{ vote: number; label: string }[]>`
@@ -43,7 +37,7 @@ export async function reportVote(
       return item
     }),
   )
-  await finishVote(deps, vote)
+  await finishVote({ ...request, retry }, vote)
   const { minutes } = (await shelf.open(sql, retry, vote)) ?? {}
   if (!minutes?.text || minutes.wrong.length > 0) throw refused('nothingToReport')
   const facts = withReports(minutes.facts, minutes.notes)
@@ -55,7 +49,7 @@ export async function reportVote(
         await recordIncident(tx, meeting, { type: 'reported', by, label, title: facts.meeting.name, code })
     }),
   )
-  const t = minutesTexts(chooseWords(c.req.header('accept-language') ?? '').language)
+  const t = minutesTexts(languageOf(c))
   const rows = decisionRows(facts, votesOf(facts), t)
   const results = rows.map(({ subject, result }) => `${subject}\n${result}`).join('\n\n') || t('noDecisions')
   return {
@@ -64,3 +58,11 @@ export async function reportVote(
     ),
   }
 }
+
+export const reportRoute = voteRoute({
+  method: 'POST',
+  path: 'item.report',
+  summary: 'Reports the written vote of the item that is under way.',
+  allows: minutesWriters,
+  handle: reportVote,
+})

@@ -1,5 +1,5 @@
-import { type Context, Hono } from 'hono'
-import { readBody } from '../../edge/http/request-body.ts'
+import type { Context } from 'hono'
+import { minutesWriters } from '../../access/caller.ts'
 import { brandOf } from '../../edge/branding/brand.ts'
 import { readForm } from '../../edge/http/form.ts'
 import { cleanText, isAtMost, withoutDirections } from '../../hub/text.ts'
@@ -9,16 +9,13 @@ import type { MinutesTexts } from '../documents/minutes/wording.ts'
 import { maxReport, writeUpForm } from '../documents/minutes/write-up.ts'
 import type { Minutes, MinutesItem } from '../minutes/facts.ts'
 import { sha256 } from '../minutes/hashes.ts'
-import type { Signer } from '../minutes/sign.ts'
 import { isApproved, isWriteUp, newestCode, versionCodes, withReports } from '../minutes/versions.ts'
-import { address, denyReader, type Reader, readerHeaders as headers } from '../documents/record/readers.ts'
-import { pageHeaders, type RecordRouteDeps } from '../documents/record/routes.ts'
+import { readerHeaders as headers } from './readers.ts'
+import { pageHeaders } from './document-route.ts'
 import { chooseWords } from '../documents/record/words.ts'
-import { addNote, maxWritten, mayAddNotes, type Unadded } from '../store/minutes-notes.ts'
-import type { Opened, Shelf } from './shelf.ts'
-
-/** What nginx lets through by default. */
-const maxBytes = 1024 * 1024
+import { addNote, maxWritten, type Unadded } from '../store/minutes-notes.ts'
+import { type KeyRequest, keyRoute } from './route.ts'
+import type { Opened } from './shelf.ts'
 
 type Typed = ReadonlyMap<number, string>
 type Fault = Unadded | 'long'
@@ -69,43 +66,59 @@ function show(c: Context, { head, minutes }: Opened, typed: Typed, fault: Fault 
   )
 }
 
-/** The page on which the chair and the secretary write the reports up, until the minutes are approved. */
-export function writeUpRoutes({ sql, readers }: RecordRouteDeps, shelf: Shelf, signer: Signer | null): Hono {
-  const save = async (c: Context, opened: Opened, reader: Reader): Promise<Response> => {
-    const { minutes } = opened
-    const body = await readers.ifStillValid(c, reader, readBody(c, maxBytes, reader))
-    if (!body) return c.text(`at most ${maxBytes} bytes: go back, and shorten the reports\n`, 413, headers)
-    const form = await readForm(c.req.header('content-type'), body, minutes.facts.items.length + 1).catch(
-      () => null,
-    )
-    if (!form) return c.text('This is no form with a text for each item\n', 422, headers)
-    const { typed, isStale } = changesIn(minutes, form.get('seen')?.toString() ?? '', ({ id }) => {
-      const sent = form.get(`item-${id}`)
-      return sent && tidy(sent.toString())
-    })
-    const reports = Array.from(typed, ([item, text]) => ({ item, text }))
-    const saved = (): Response => c.body(null, 303, { ...headers, location: 'minutes' })
-    if (reports.length === 0) return saved()
-    const isLong = reports.some(({ text }) => !isAtMost(text, maxReport))
-    const fault = obstacleIn(minutes) ?? (isStale ? 'stale' : isLong ? 'long' : null)
-    if (fault) return show(c, opened, typed, fault)
-    const { meeting } = reader
-    const seen = newestCode(sha256(minutes.text ?? ''), minutes.notes)
-    const note = { meeting, kind: 'writeup', text: '', by: reader, reports, seen } as const
-    const result = await addNote(sql, readers.read, note, signer)
-    if (result === 'added') return saved()
-    return show(c, (await shelf.open(sql, readers.read, meeting)) ?? opened, typed, result)
-  }
-  return new Hono().on(['GET', 'POST'], `${address}/minutes.write`, async (c) => {
-    const answer = await readers.open(c, async (reader) => {
-      if (!(await mayAddNotes(sql, readers.read, reader)))
-        return c.text('Only who chairs the meeting and its secretary may do this\n', 403, headers)
-      const opened = await shelf.open(sql, readers.read, reader.meeting)
-      if (!opened) return null
-      return c.req.method === 'POST'
-        ? await save(c, opened, reader)
-        : show(c, opened, new Map(), obstacleIn(opened.minutes))
-    })
-    return typeof answer === 'string' ? denyReader(c, answer, 'There are no minutes here') : answer
+async function save(
+  { c, sql, read, shelf, signer, caller }: KeyRequest<'chair' | 'secretary'>,
+  body: Buffer,
+): Promise<Response | null> {
+  const { meeting } = caller
+  const opened = await shelf.open(sql, read, meeting)
+  if (!opened) return null
+  const { minutes } = opened
+  const form = await readForm(c.req.header('content-type'), body, minutes.facts.items.length + 1).catch(
+    () => null,
+  )
+  if (!form) return c.text('This is no form with a text for each item\n', 422, headers)
+  const { typed, isStale } = changesIn(minutes, form.get('seen')?.toString() ?? '', ({ id }) => {
+    const sent = form.get(`item-${id}`)
+    return sent && tidy(sent.toString())
   })
+  const reports = Array.from(typed, ([item, text]) => ({ item, text }))
+  const saved = (): Response => c.body(null, 303, { ...headers, location: 'minutes' })
+  if (reports.length === 0) return saved()
+  const isLong = reports.some(({ text }) => !isAtMost(text, maxReport))
+  const fault = obstacleIn(minutes) ?? (isStale ? 'stale' : isLong ? 'long' : null)
+  if (fault) return show(c, opened, typed, fault)
+  const seen = newestCode(sha256(minutes.text ?? ''), minutes.notes)
+  const note = { meeting, kind: 'writeup', text: '', by: caller, reports, seen } as const
+  const result = await addNote(sql, read, note, signer)
+  if (result === 'added') return saved()
+  return show(c, (await shelf.open(sql, read, meeting)) ?? opened, typed, result)
 }
+
+const writeUp = {
+  path: 'minutes.write',
+  allows: minutesWriters,
+  unknown: 'There are no minutes here',
+  forbidden: () => 'Only who chairs the meeting and its secretary may do this',
+} as const
+
+export const writeUpRoutes = [
+  keyRoute({
+    ...writeUp,
+    method: 'GET',
+    summary: 'Shows the form for writing up the reports.',
+    knowsSharedReader: true,
+    async handle({ c, sql, read, shelf, caller }) {
+      const opened = await shelf.open(sql, read, caller.meeting)
+      return opened && show(c, opened, new Map(), obstacleIn(opened.minutes))
+    },
+  }),
+  keyRoute({
+    ...writeUp,
+    method: 'POST',
+    summary: 'Stores the reports, until the minutes are approved.',
+    // This is what nginx lets through by default.
+    form: { maxBytes: 1024 * 1024, advice: 'go back, and shorten the reports' },
+    handle: save,
+  }),
+] as const

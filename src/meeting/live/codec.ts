@@ -180,6 +180,7 @@ export function joinAgain(meeting: Meeting, attendee: Attendee, subscriber: numb
     gone: false,
     credential: {
       ...{ id, name, color, admin, proxyName, key, meeting: meeting.id },
+      ...(attendee.isOrganiser && { isOrganiser: true }),
       ...{ allowRejoin: true, attends: true, banned: false, state: meeting.state, startsInMs: 0 },
     },
   }

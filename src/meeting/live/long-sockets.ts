@@ -90,7 +90,9 @@ export class LongSockets {
     const { credential } = visitor
     const data = await this.#transaction(async (tx) => {
       const vote = await readVote(tx, credential.meeting)
-      return vote && (await showVote(tx, vote, credential))
+      return (
+        vote && (await showVote(tx, vote, { ...credential, type: credential.admin ? 'chair' : 'member' }))
+      )
     })
     if (!client.open) return
     const server = this.#deps.server()

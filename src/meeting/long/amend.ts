@@ -1,4 +1,5 @@
 import type { ISql, TransactionSql } from 'postgres'
+import { type Officer, storedIdOf } from '../../access/caller.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { giveSpare } from './secret/setup.ts'
 import { systemLine } from '../model/lines.ts'
@@ -23,9 +24,6 @@ import { type DeskData, longLimits } from './data.ts'
 import { readRoll } from './ledger.ts'
 import { putInWriting } from './put.ts'
 import { refused } from './refused.ts'
-
-/** `id` is 0 for an organiser. */
-export type Officer = Readonly<{ id: MemberId; name: string }>
 
 type Listing = Readonly<{ member: MemberId; entitled: boolean; reason: string }>
 
@@ -59,7 +57,7 @@ async function writeRoll(
   const { entitled, name, reason } = change
   await writeChange(tx, meeting, {
     lines: [systemLine(entitled ? 'enrolled' : 'struck', { by: by.name, name, reason })],
-    assembly: { roll: { ...change, by: by.id } },
+    assembly: { roll: { ...change, by: storedIdOf(by) } },
   })
 }
 

@@ -1,6 +1,7 @@
 // What members and officers are sent of a vote.
 
 import type { ISql, TransactionSql } from 'postgres'
+import { isOneOf, keyHolders, type MeetingCaller } from '../../access/caller.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { type Election, keysOf, readElection } from './secret/read.ts'
 import { showToMember, showToOfficer } from './secret/show.ts'
@@ -89,13 +90,12 @@ async function headOf(sql: ISql, vote: Vote, viewer: Viewer, readsComments = tru
   }
 }
 
-/** The id 0 is that of an organiser's preview. A draft is shown only there, and to chairs. */
-export async function showVote(
-  sql: ISql,
-  vote: Vote,
-  { id, name, admin }: Readonly<{ id: MemberId; name: string; admin: boolean }>,
-): Promise<VoteData> {
-  const isPreview = id === 0
+/** Whoever has no key gets a preview. A draft is shown only there, and to chairs. */
+export async function showVote(sql: ISql, vote: Vote, caller: MeetingCaller): Promise<VoteData> {
+  const isPreview = !isOneOf(caller, keyHolders)
+  const admin = caller.type === 'chair'
+  // Clients know a preview by this id.
+  const { id, name } = isPreview ? { id: 0, name: '' } : caller
   const elector = isPreview ? null : await findElector(sql, vote, id)
   const barred = isPreview
     ? []

@@ -15,6 +15,7 @@ export type Arrival = 'joined' | 'rejoined' | 'returned' | 'tookOver'
 /** A member joining on the connection `subscriber`, which replaces `previous`. */
 export type Joined = Person & {
   admin: boolean
+  isOrganiser?: true
   proxyName: string | null
   /** The key's hash, if known. */
   key: string | null

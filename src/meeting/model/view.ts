@@ -52,6 +52,7 @@ export type Presence = { type: 'here'; subscriber: number } | { type: 'away'; un
 /** Somebody who is in the meeting. */
 export type Attendee = Person & {
   admin: boolean
+  isOrganiser?: true
   proxyName: string | null
   /** A hash of the key with which they joined; null after a restart, until they are back. */
   key: string | null

@@ -1,11 +1,10 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { deskPasses, deskPrefix, isBanned } from '../../access/find-caller.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { hashOfKey } from './keys.ts'
 import type { Credential } from '../commands/attendance.ts'
 import type { MemberId } from '../model/member.ts'
 import { codeOf, stateOf } from './states.ts'
-import { isOrganiser } from '../../secretariat/organiser-id.ts'
-import { deskPasses, deskPrefix } from '../../secretariat/passes.ts'
 import { hashOf } from '../../edge/tokens/secret.ts'
 
 /** The digit that determines a member's color everywhere: the last digit of their key row's id. */
@@ -84,8 +83,7 @@ export async function findCredentials(
         where a.meeting_id = k.meeting_id and a.member_id = k.member_id) as admin,
       exists (select from plenum.attendance a
         where a.meeting_id = k.meeting_id and a.member_id = k.member_id and a.left_at is null) attends,
-      exists (select from plenum.ban b
-        where b.meeting_id = k.meeting_id and b.member_id = k.member_id) banned
+      ${isBanned(sql)} banned
     from k
       join membership_meeting m on m.id = k.meeting_id and m.meetingtype = 1
       join membership_member p on p.user_id = k.member_id`
@@ -113,20 +111,6 @@ export async function findCredentials(
   })
 }
 
-type KeyHolder = Pick<Credential, 'meeting' | 'id' | 'name' | 'admin' | 'banned'>
-
-/** The part of a credential that a request over HTTP needs. Planning the query for the whole costs more than most requests. */
-export async function findKeyHolder(sql: ISql, meeting: number, key: string): Promise<KeyHolder | null> {
-  const [row] = await sql<KeyHolder[]>`
-    select k.meeting_id meeting, k.member_id id, p.fullname as name,
-      exists (select from membership_meeting_meetingadmins a where a.meeting_id = k.meeting_id and a.member_id = k.member_id) as admin,
-      exists (select from plenum.ban b where b.meeting_id = k.meeting_id and b.member_id = k.member_id) banned
-    from (select * from membership_membermeetingkey where meeting_id = ${meeting}::bigint and key = ${key} limit 1) k
-      join membership_meeting m on m.id = k.meeting_id and m.meetingtype = 1
-      join membership_member p on p.user_id = k.member_id`
-  return row ? { ...row, name: withoutDirections(row.name) } : null
-}
-
 /** The member of a booth's credential: nobody. */
 const nobody = -1
 
@@ -141,19 +125,21 @@ export async function findVisitors(
   )
   const wanted = hashes.filter((hash) => hash !== null)
   if (wanted.length === 0) return found
-  const others = await sql<{ meeting: number; id: number; key: string; name: string; state: number }[]>`
-    select meeting, member id, key, other.name, m.state
-    from (select * from ${deskPasses(sql)} p union all select meeting_id, ${nobody}::int, key_hash, '' from plenum.booth) other
+  const others = await sql<
+    { meeting: number; id: number; key: string; name: string; state: number; admin: boolean }[]
+  >`
+    select meeting, member id, key, other.name, m.state, admin
+    from (select *, true as admin from ${deskPasses(sql)} p union all select meeting_id, ${nobody}::int, key_hash, '', false from plenum.booth) other
       join membership_meeting m on m.id = meeting where key = any(${wanted}::text[])`
   return requests.map(({ meeting, client }, n) => {
     const admin = client.booth === undefined
     const other = others.find(
-      (one) => one.meeting === meeting && one.key === hashes[n] && isOrganiser(one.id) === admin,
+      (one) => one.meeting === meeting && one.key === hashes[n] && one.admin === admin,
     )
     if (!other) return admin ? (found[n] ?? null) : null
     return {
       ...other,
-      admin,
+      ...(admin && { isOrganiser: true }),
       color: admin ? '0' : '',
       proxyName: null,
       allowRejoin: false,

@@ -2,8 +2,6 @@ import type { ISql, PendingQuery, Row, Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Particulars } from '../minutes/facts.ts'
-import type { Reader } from '../documents/record/readers.ts'
-import { mayAddNotes } from './minutes-notes.ts'
 import type { Winner } from '../../secretariat/group-data.ts'
 
 type Named = Pick<Particulars, 'item' | 'name'>
@@ -43,19 +41,18 @@ export const readWinners = (sql: ISql, meeting: number, elected: readonly Named[
 export const isSame = (one: Named, other: Named): boolean =>
   one.item === other.item && one.name === other.name
 
-/** The particulars of those elected. Null unless the reader is a chair or the secretary. */
+/** The particulars of those elected. */
 export async function readParticulars(
   sql: Sql,
   read: Retry,
-  reader: Reader,
+  meeting: number,
   elected: readonly Named[],
-): Promise<Particulars[] | null> {
-  if (!(await mayAddNotes(sql, read, reader))) return null
-  const listed = await read(() => readListed(sql, reader.meeting, elected))
+): Promise<Particulars[]> {
+  const listed = await read(() => readListed(sql, meeting, elected))
   const typed = await read(
     () => sql<Particulars[]>`
       select item_id item, name, coalesce(to_char(born_on, 'YYYY-MM-DD'), '') born, residence
-      from plenum.elected where meeting_id = ${reader.meeting}`,
+      from plenum.elected where meeting_id = ${meeting}`,
   )
   return listed.map(
     (one) => typed.find((own) => isSame(own, one)) ?? { ...one, residence: withoutDirections(one.residence) },

@@ -1,5 +1,6 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
+import { isOrganiser } from '../../secretariat/organiser-id.ts'
 import { countChoices } from '../voting/method.ts'
 import type { StoredAssembly } from '../assembly/state.ts'
 import { foldText } from '../model/fields.ts'
@@ -122,6 +123,7 @@ const fromRow = (row: MeetingRow): StoredMeeting => ({
   attendance: (row.attendance ?? []).map(({ name, proxyName, ...person }) => ({
     ...person,
     name: withoutDirections(name),
+    ...(isOrganiser(person.id) && { isOrganiser: true }),
     proxyName: proxyName && withoutDirections(proxyName),
   })),
   banned: row.banned ?? [],

@@ -117,18 +117,3 @@ export async function carryReports(
   if (reports.length > 0)
     await appendNote(tx, { meeting, kind: 'writeup', text: '', by, reports, seen: undefined }, signer)
 }
-
-/** Whether somebody may add to the minutes: chairs and the secretary may. */
-export async function mayAddNotes(
-  sql: Sql,
-  read: Retry,
-  { meeting, id, admin }: Pick<Credential, 'meeting' | 'id' | 'admin'>,
-): Promise<boolean> {
-  if (admin) return true
-  const offices = await read(
-    () => sql`
-      select from plenum.office
-      where meeting_id = ${meeting} and member_id = ${id} and role in ('chair', 'secretary') and to_at is null`,
-  )
-  return offices.count > 0
-}

@@ -1,4 +1,5 @@
 import type { ISql } from 'postgres'
+import { isBanned } from '../../access/find-caller.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Absent, Present } from '../commands/protocol.ts'
 import { plain } from '../../edge/text/search-text.ts'
@@ -20,7 +21,7 @@ export async function readAbsent(sql: ISql, meeting: number): Promise<Absent> {
         where a.meeting_id = k.meeting_id and a.member_id = k.member_id and a.left_at is null)
       and not exists (select from plenum.check_in c
         where c.meeting_id = k.meeting_id and c.member_id = k.member_id and c.went is null)
-      and not exists (select from plenum.ban b where b.meeting_id = k.meeting_id and b.member_id = k.member_id)
+      and not ${isBanned(sql)}
     order by p.fullname, k.member_id limit ${max}`
   return {
     count: rows[0]?.count ?? 0,

@@ -1,4 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { deskPasses } from '../../access/find-caller.ts'
 import { agendaStore } from '../parts/agenda/store.ts'
 import type { Agenda } from '../parts/agenda/types.ts'
 import type { Details } from '../parts/details/data.ts'
@@ -16,7 +17,6 @@ import { hashOfKey } from './keys.ts'
 import { unsaidEntries } from './link-log.ts'
 import type { Entry } from '../parts/link-log/types.ts'
 import { codeOf, stateOf } from './states.ts'
-import { deskPasses } from '../../secretariat/passes.ts'
 
 /**
  * SQL condition for active meetings: somebody attends, a poll is running, or it is finished but not yet

@@ -1,10 +1,10 @@
 // The one thread of a vote. It takes comments while the vote runs, and is no part of the minutes.
 
 import type { ISql } from 'postgres'
+import { isOneOf, type KeyHolder, keyHolders, type Officer, officers } from '../../../access/caller.ts'
 import { withoutDirections } from '../../../hub/text.ts'
 import { recordIncident } from '../../../secretariat/incidents.ts'
 import { askForMail } from '../../../secretariat/post.ts'
-import type { Officer } from '../amend.ts'
 import { type Comment, longLimits } from '../data.ts'
 import { requireRunning } from '../phases.ts'
 import { findElector, instantOf, type Vote, votersOf } from '../read.ts'
@@ -21,16 +21,18 @@ export const readComments = (sql: ISql, meeting: number): Promise<Comment[]> => 
 export async function addComment(
   tx: ISql,
   vote: Vote,
-  { id, name, isOfficer }: Officer & { isOfficer: boolean },
+  author: KeyHolder | Officer,
   { text, tag }: { text: string; tag?: string | undefined },
 ): Promise<void> {
   const { meeting } = vote
+  const isOfficer = isOneOf(author, officers)
+  const id = isOneOf(author, keyHolders) ? author.id : null
   if (!vote.terms.hasComments) throw refused('noComments')
   requireRunning(vote)
-  if (!isOfficer && !(await findElector(tx, vote, id))) throw refused('noVote')
+  if (!isOfficer && !(await findElector(tx, vote, author.id))) throw refused('noVote')
   const earlier = await tx<{ member: number | null; tag: string | null }[]>`
     select member_id member, tag from plenum.comment where meeting_id = ${meeting} and is_officer = ${isOfficer}`
-  const own = earlier.filter(({ member }) => (member ?? 0) === id)
+  const own = earlier.filter(({ member }) => member === id)
   // The same request again.
   if (own.some((one) => one.tag === tag)) return
   if (earlier.length >= longLimits.comments) throw refused('threadFull')
@@ -38,7 +40,7 @@ export async function addComment(
   // A comment joins the mail that is waiting, unless that may be written before this is committed.
   const [{ due }] = await tx<[{ due: string }]>`
     insert into plenum.comment (meeting_id, member_id, name, is_officer, text, tag, mail_at)
-    select ${meeting}::bigint, ${id || null}::bigint, ${withoutDirections(name)}, ${isOfficer}, ${text}, ${tag ?? null}::text,
+    select ${meeting}::bigint, ${id}::bigint, ${withoutDirections(author.name)}, ${isOfficer}, ${text}, ${tag ?? null}::text,
       case when max(mail_at) > clock_timestamp() + interval '1 minute' then max(mail_at)
         else greatest(date_trunc('second', now()) + interval '5 minutes', max(mail_at) + (
           select case when count(*) > ${fewVoters} then interval '24 hours' else interval '1 hour' end from ${votersOf(tx, vote)} v)) end

@@ -1,6 +1,7 @@
 // An officer passes over a winner, or takes that back. The count itself never changes.
 
 import type { ISql } from 'postgres'
+import { type Officer, storedIdOf } from '../../../access/caller.ts'
 import { inSteps } from '../../../counting/in-steps.ts'
 import { withoutDirections } from '../../../hub/text.ts'
 import { readMadeRunOffs, runOffFor } from '../../../secretariat/run-offs.ts'
@@ -12,7 +13,6 @@ import type { Signer } from '../../minutes/sign.ts'
 import { inSlices } from '../../parts/ballot/list.ts'
 import { appendNote } from '../../store/minutes-notes.ts'
 import { type Counted, successionOf } from '../../voting/succession.ts'
-import type { Officer } from '../amend.ts'
 import type { Successor } from '../data.ts'
 import { drawOrder } from '../nominations.ts'
 import type { Vote } from '../read.ts'
@@ -97,13 +97,20 @@ async function record(
   seats: Seats,
   change: SeatChange,
 ): Promise<void> {
-  if (by.id !== 0 && (await isCandidate(tx, meeting, by))) throw refused('ownElection')
+  if (by.type === 'chair' && (await isCandidate(tx, meeting, by))) throw refused('ownElection')
   await requireRoomForRunOff(tx, meeting, seats, change)
   // An organiser is not refused, as there may be nobody else to do it.
   const isByCandidate = (await readStandingOrganisers(tx, meeting)).some(({ name }) => name === by.name)
   const incident = { ...change, ...(isByCandidate && { isByCandidate }) }
   if (phase === 'counted') return await recordIncident(tx, meeting, { ...incident, isHeld: true })
-  const note = { meeting, kind: 'supplement', text: '', by, incident, seen: undefined } as const
+  const note = {
+    meeting,
+    kind: 'supplement',
+    text: '',
+    by: { id: storedIdOf(by), name: by.name },
+    incident,
+    seen: undefined,
+  } as const
   if ((await appendNote(tx, note, signer)) !== 'added') throw refused('noSupplement')
   await recordIncident(tx, meeting, incident)
 }

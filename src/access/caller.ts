@@ -1,0 +1,54 @@
+// Who makes a request. `find-caller.ts` is the only place that makes these from a cookie, a link or a pass.
+
+/** Signed in by the cookie. `session` is the hash of its secret. */
+export type Organiser = Readonly<{
+  type: 'organiser'
+  id: number
+  name: string
+  email: string | null
+  session: string
+}>
+
+type HolderOf<Type> = Readonly<{ type: Type; meeting: number; id: number; name: string }>
+
+/** Has a personal link to one meeting. */
+export type KeyHolder = HolderOf<'member'> | HolderOf<'secretary'> | HolderOf<'chair'>
+
+/** Has a pass, which stands in for a link's key. `name` is the organiser's. */
+export type PassHolder =
+  | Readonly<{ type: 'actingOrganiser'; meeting: number; name: string }>
+  | Readonly<{ type: 'readingOrganiser'; meeting: number; name: string }>
+  | Readonly<{ type: 'sharedReader'; meeting: number }>
+
+/** Has the link to their own page, which was mailed to `address`. */
+export type HomeOwner = Readonly<{ type: 'homeOwner'; id: number; name: string; address: string }>
+
+export type MeetingCaller = KeyHolder | PassHolder
+export type Caller = Organiser | MeetingCaller | HomeOwner
+export type CallerType = Caller['type']
+export type CallerOf<Type extends CallerType> = { [One in Caller as One['type']]: One }[Type]
+
+export const keyHolders = ['member', 'secretary', 'chair'] as const
+
+/** Everybody who may follow a meeting or a vote while it runs. */
+export const participants = [...keyHolders, 'actingOrganiser', 'readingOrganiser'] as const
+
+/** Everybody who may read the minutes, and what they rest on. */
+export const minutesReaders = [...participants, 'sharedReader'] as const
+
+/** They add to the minutes, and read the birth dates and residences of those elected. */
+export const minutesWriters = ['chair', 'secretary'] as const
+
+/** They run a written vote. */
+export const officers = ['chair', 'actingOrganiser'] as const
+export type Officer = CallerOf<(typeof officers)[number]>
+
+export function isOneOf<Type extends CallerType>(
+  caller: Caller,
+  types: readonly Type[],
+): caller is CallerOf<Type> {
+  return types.includes(caller.type as Type)
+}
+
+/** Tables name who has acted by a member's id. An organiser has none, and is stored as 0. */
+export const storedIdOf = (officer: Officer): number => (officer.type === 'chair' ? officer.id : 0)

@@ -1,0 +1,114 @@
+// Turns a cookie, a link or a pass into a caller. Only this file says whether one has expired, is banned, or belongs to
+// another meeting. Queries about many people take those conditions from here as SQL.
+
+import type { ISql, PendingQuery, Row } from 'postgres'
+import { hashOf } from '../edge/tokens/secret.ts'
+import { withoutDirections } from '../hub/text.ts'
+import type { HomeOwner, KeyHolder, MeetingCaller, Organiser, PassHolder } from './caller.ts'
+
+type Fragment = PendingQuery<Row[]>
+type ExpiringTable = 'organiser_session' | 'organiser_link' | 'minutes_pass' | 'list_link'
+
+/** SQL for the rows of a table of secrets that still count. */
+export const unexpired = (sql: ISql, table: ExpiringTable): Fragment =>
+  sql`(select * from plenum.${sql(table)} where expires_at > now())`
+
+/** SQL for whether the member of row `k` is banned from its meeting. */
+export const isBanned = (sql: ISql): Fragment =>
+  sql`exists (select from plenum.ban b where b.meeting_id = k.meeting_id and b.member_id = k.member_id)`
+
+/** SQL for a table of the organisers who are signed in, with a row for each session. */
+const sessions = (sql: ISql): Fragment => sql`(
+  select o.id, o.name, o.email, s.hash session
+  from ${unexpired(sql, 'organiser_session')} s join plenum.organiser o on o.id = s.organiser_id)`
+
+export async function findOrganiser(sql: ISql, cookie: string): Promise<Organiser | null> {
+  const [found] = await sql<Omit<Organiser, 'type'>[]>`
+    select * from ${sessions(sql)} s where session = ${hashOf(cookie)}`
+  return found ? { type: 'organiser', ...found } : null
+}
+
+/** The id of the organiser whom this link signs in. The link cannot be replaced until the transaction ends. */
+export async function findLinkedOrganiser(tx: ISql, link: string): Promise<number | null> {
+  const [found] = await tx<{ id: number }[]>`
+    select id from plenum.organiser where link_hash = ${hashOf(link)} or (id, email) in (
+      select organiser_id, address from ${unexpired(tx, 'organiser_link')} l where hash = ${hashOf(link)} for share)
+    for share`
+  return found?.id ?? null
+}
+
+/** The link works only while the address to which it went is the member's or the guest's. */
+export async function findHomeOwner(sql: ISql, secret: string): Promise<HomeOwner | null> {
+  const [found] = await sql<Omit<HomeOwner, 'type'>[]>`
+    select member_id id, p.fullname as name, e.email address
+    from ${unexpired(sql, 'list_link')} l join membership_member p on p.user_id = l.member_id
+      join (select member_id, email from plenum.member union all select member_id, email from plenum.invited_guest) e using (member_id)
+    where l.hash = ${hashOf(secret)} and lower(l.address) = lower(e.email)`
+  return found ? { type: 'homeOwner', ...found } : null
+}
+
+type KeyOwner = Readonly<{
+  id: number
+  name: string
+  isBanned: boolean
+  isChair: boolean
+  hasOffice: boolean
+}>
+
+/** Also finds a member who is banned. Their link still shows the invitation, and nothing else. */
+export async function findKeyOwner(sql: ISql, meeting: number, key: string): Promise<KeyOwner | null> {
+  const [owner = null] = await sql<KeyOwner[]>`
+    select k.member_id id, p.fullname as name, ${isBanned(sql)} "isBanned",
+      exists (select from membership_meeting_meetingadmins a where a.meeting_id = k.meeting_id and a.member_id = k.member_id) "isChair",
+      exists (select from plenum.office o where o.meeting_id = k.meeting_id and o.member_id = k.member_id
+        and o.role in ('chair', 'secretary') and o.to_at is null) "hasOffice"
+    from (select * from membership_membermeetingkey where meeting_id = ${meeting}::bigint and key = ${key} limit 1) k
+      join membership_meeting m on m.id = k.meeting_id and m.meetingtype = 1
+      join membership_member p on p.user_id = k.member_id`
+  return owner
+}
+
+function typeOfOwner({ isChair, hasOffice }: KeyOwner): KeyHolder['type'] {
+  if (isChair) return 'chair'
+  return hasOffice ? 'secretary' : 'member'
+}
+
+/** An organiser's pass ends with their session. */
+async function findOrganisersPass(sql: ISql, meeting: number, pass: string): Promise<PassHolder | null> {
+  const [found] = await sql<{ name: string; mayAct: boolean }[]>`
+    select s.name, p.may_act "mayAct" from plenum.reading_pass p join ${sessions(sql)} s using (session)
+    where p.hash = ${hashOf(pass)} and p.meeting_id = ${meeting}`
+  if (!found) return null
+  return { type: found.mayAct ? 'actingOrganiser' : 'readingOrganiser', meeting, name: found.name }
+}
+
+/** A pass to shared minutes opens nothing while their meeting is open again. */
+async function findSharedReader(sql: ISql, meeting: number, pass: string): Promise<PassHolder | null> {
+  const [found] = await sql`
+    select from ${unexpired(sql, 'minutes_pass')} p join membership_meeting m on m.id = meeting_id
+    where hash = ${hashOf(pass)} and meeting_id = ${meeting} and m.state > 1`
+  return found ? { type: 'sharedReader', meeting } : null
+}
+
+/** `key` is the secret in an address below /meeting/: a member's key, or a pass. */
+export async function findMeetingCaller(
+  sql: ISql,
+  meeting: number,
+  key: string,
+): Promise<MeetingCaller | null> {
+  const owner = await findKeyOwner(sql, meeting, key)
+  if (!owner)
+    return (await findOrganisersPass(sql, meeting, key)) ?? (await findSharedReader(sql, meeting, key))
+  if (owner.isBanned) return null
+  return { type: typeOfOwner(owner), meeting, id: owner.id, name: withoutDirections(owner.name) }
+}
+
+/** A pass to a desk begins with this, so that other unknown keys cost a websocket no second query. */
+export const deskPrefix = 'desk-'
+
+/** SQL for a table of the passes that open a desk now. `key` is the hash of the secret. */
+export const deskPasses = (sql: ISql): Fragment => sql`(
+  select p.meeting_id meeting, p.member_id member, p.hash as key, s.name
+  from plenum.reading_pass p join ${sessions(sql)} s using (session)
+  where p.member_id is not null and not (select mails_only from plenum.association)
+    and (select state from membership_meeting where id = p.meeting_id) = 0)`

@@ -1,0 +1,30 @@
+// What every declared route says about itself. The guards, the pages' types, docs/reference/routes.md and the record of
+// the interface all follow from it.
+
+import type { Context, Hono } from 'hono'
+import type { CallerType } from './caller.ts'
+
+export type Method = 'GET' | 'POST' | 'PUT' | 'DELETE'
+
+/** A route as its clients see it. `answer` is `Response` for a page, a file or a redirect. */
+export type Signature = { method: Method; path: string; query: unknown; body: unknown; answer: unknown }
+
+export type Route<Deps, Types extends Signature = Signature> = Readonly<{
+  method: Method
+  /** A parameter without a pattern, as in `/groups/:group`, is an id. */
+  path: string
+  summary: string
+  allows: readonly CallerType[]
+  /** Checks the caller, and only then reads the request and answers it. */
+  serve: (c: Context, deps: Deps) => Promise<Response>
+  /** Never set. It carries the types to `SignaturesOf`. */
+  signature?: Types
+}>
+
+/** The union of the signatures in a table of routes. */
+export type SignaturesOf<Table extends readonly Route<never>[]> = NonNullable<Table[number]['signature']>
+
+export function addRoutes<Deps>(app: Hono, prefix: string, table: readonly Route<Deps>[], deps: Deps): void {
+  for (const { method, path, serve } of table)
+    app.on(method, prefix + path.replace(/:\w+(?=\/|$)/g, '$&{[0-9]+}'), (c) => serve(c, deps))
+}

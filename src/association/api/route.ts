@@ -1,0 +1,84 @@
+import type { Context } from 'hono'
+import type * as v from 'valibot'
+import { isOneOf, type Organiser } from '../../access/caller.ts'
+import type { Method, Route } from '../../access/route.ts'
+import { sendingMs } from '../../edge/http/request-body.ts'
+import { Refusal } from '../refusal.ts'
+import { guarded } from './advance.ts'
+import { type ApiDeps, check, idOf, readBytes, readJson } from './api.ts'
+import { requireOrganiser } from './session.ts'
+
+type ParamsOf<Path extends string> = Path extends `${string}:${infer Name}/${infer Rest}`
+  ? Name | ParamsOf<Rest>
+  : Path extends `${string}:${infer Name}`
+    ? Name
+    : never
+
+/** A schema for JSON, or `file` for the bytes as they are. */
+type BodyForm = v.GenericSchema | 'file' | undefined
+
+type Sent<Form> = Form extends v.GenericSchema ? v.InferInput<Form> : Form extends 'file' ? Blob : undefined
+type Read<Form> = Form extends v.GenericSchema
+  ? v.InferOutput<Form>
+  : Form extends 'file'
+    ? Buffer
+    : undefined
+
+/** What a handler gets. The caller is admitted, and the query and the body are valid. */
+export type ApiRequest<Param extends string = never, Query = unknown, Body = unknown> = ApiDeps &
+  Readonly<{ c: Context; caller: Organiser; params: Record<Param, number>; query: Query; body: Body }>
+
+type Declaration<Verb, Path extends string, Query, Body, Answer> = Readonly<{
+  method: Verb
+  path: Path
+  summary: string
+  allows: readonly Organiser['type'][]
+  query?: Query
+  body?: Body
+  /** The longest body; by default a megabyte. */
+  maxBytes?: number
+  /** Set if it can change what votes in advance have answered, or who has cast them. */
+  guardsAdvance?: true
+  /** Returns the answer as data, as a `Response`, or nothing for `{}`. */
+  handle: (request: ApiRequest<ParamsOf<Path>, Read<Query>, Read<Body>>) => Promise<Answer>
+}>
+
+async function readDeclaredBody(c: Context, form: BodyForm, maxBytes = 1024 * 1024): Promise<unknown> {
+  if (form === undefined) return undefined
+  return form === 'file'
+    ? await readBytes(c, maxBytes, 'trusted')
+    : await readJson(c, form, maxBytes, 'trusted')
+}
+
+/** Declares a route below /organise/api. */
+export function route<
+  Verb extends Method,
+  Path extends string,
+  Answer,
+  Query extends v.GenericSchema | undefined = undefined,
+  Body extends BodyForm = undefined,
+>(
+  declared: Declaration<Verb, Path, Query, Body, Answer>,
+): Route<ApiDeps, { method: Verb; path: Path; query: Sent<Query>; body: Sent<Body>; answer: Answer }> {
+  async function admit(c: Context, deps: ApiDeps): Promise<Organiser> {
+    const caller = await requireOrganiser(c, deps)
+    if (isOneOf(caller, declared.allows)) return caller
+    throw new Refusal(403, 'notAllowed', 'your role does not allow this')
+  }
+
+  async function serve(c: Context, deps: ApiDeps): Promise<Response> {
+    const caller = await admit(c, deps)
+    const query = (declared.query && check(declared.query, c.req.query())) as Read<Query>
+    const body = (await readDeclaredBody(c, declared.body, declared.maxBytes)) as Read<Body>
+    // A body can take minutes, in which its sender may have been removed.
+    if (sendingMs(c) > 0) await admit(c, deps)
+    const ids = Object.keys(c.req.param()).map((name) => [name, idOf(c, name)])
+    const params = Object.fromEntries(ids) as Record<ParamsOf<Path>, number>
+    const transaction: ApiDeps['transaction'] = (work) =>
+      deps.transaction(declared.guardsAdvance ? guarded(c, work) : work)
+    const answer = await declared.handle({ ...deps, transaction, c, caller, params, query, body })
+    return answer instanceof Response ? answer : c.json(answer ?? {})
+  }
+
+  return { ...declared, serve }
+}

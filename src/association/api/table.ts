@@ -1,0 +1,33 @@
+import type { SignaturesOf } from '../../access/route.ts'
+import { associationRoutes } from './association.ts'
+import { backupRoutes } from './backup.ts'
+import { decisionRoutes } from './decisions.ts'
+import { erasingRoutes } from './erasing.ts'
+import { groupRoutes } from './groups.ts'
+import { guestRoutes } from './guests.ts'
+import { homeRoutes } from './home.ts'
+import { invitationRoutes } from './invitations.ts'
+import { mailRoutes } from './mail.ts'
+import { meetingRoutes } from './meetings.ts'
+import { memberRoutes } from './members.ts'
+import { organiserRoutes } from './organisers.ts'
+import { paperRoutes } from './papers.ts'
+
+/** The routes below /organise/api. */
+export const organiserTable = [
+  ...associationRoutes,
+  ...homeRoutes,
+  ...memberRoutes,
+  ...groupRoutes,
+  ...invitationRoutes,
+  ...mailRoutes,
+  ...organiserRoutes,
+  ...meetingRoutes,
+  ...guestRoutes,
+  ...paperRoutes,
+  ...decisionRoutes,
+  ...erasingRoutes,
+  ...backupRoutes,
+] as const
+
+export type OrganiserApi = SignaturesOf<typeof organiserTable>

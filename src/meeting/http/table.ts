@@ -1,0 +1,31 @@
+import type { SignaturesOf } from '../../access/route.ts'
+import { ballotListRoutes } from './ballot-lists.ts'
+import { detailRoutes } from './details.ts'
+import { electedRoutes } from './elected.ts'
+import { electionRoutes } from './election.ts'
+import { extractRoutes } from './extract.ts'
+import { minutesRoutes } from './minutes.ts'
+import { noteRoute } from './notes.ts'
+import { recordRoutes } from './record.ts'
+import { reportRoute } from './report.ts'
+import { deskRoutes } from './vote-desk.ts'
+import { voterRoutes } from './vote.ts'
+import { writeUpRoutes } from './write-up.ts'
+
+/** The routes below /meeting/ID/KEY/ that check the key. */
+export const meetingTable = [
+  ...voterRoutes,
+  ...deskRoutes,
+  reportRoute,
+  ...electionRoutes,
+  ...recordRoutes,
+  ...minutesRoutes,
+  noteRoute,
+  ...writeUpRoutes,
+  ...extractRoutes,
+  ...electedRoutes,
+  ...detailRoutes,
+  ...ballotListRoutes,
+] as const
+
+export type MeetingApi = SignaturesOf<typeof meetingTable>

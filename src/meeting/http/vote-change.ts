@@ -1,0 +1,106 @@
+// A written vote is read or changed in one transaction, and each change answers with what is stored after it.
+
+import type { TransactionSql } from 'postgres'
+import type * as v from 'valibot'
+import { type CallerOf, isOneOf, keyHolders, type MeetingCaller } from '../../access/caller.ts'
+import { noteUse } from '../../secretariat/link-use.ts'
+import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
+import type { Signer } from '../minutes/sign.ts'
+import { readAdvanceVote } from '../long/advance/read.ts'
+import { isClosed, readVote, type Vote } from '../long/read.ts'
+import { refused } from '../long/refused.ts'
+import type { KeyDeclaration } from './route.ts'
+import { type VoteRoute, voteRoute } from './vote-route.ts'
+
+/** What a caller sees of a vote. */
+export type VoteView<Type extends MeetingCaller['type'], Data> = Readonly<{
+  guard?: (tx: TransactionSql, vote: Vote, caller: CallerOf<Type>) => Promise<void>
+  show: (tx: TransactionSql, vote: Vote, caller: CallerOf<Type>, search: string) => Promise<Data>
+}>
+
+export type VoteAct<Type extends MeetingCaller['type']> = Readonly<{
+  tx: TransactionSql
+  vote: Vote
+  caller: CallerOf<Type>
+  signer: Signer | null
+  /** The time since the request arrived. */
+  waitedMs: number
+}>
+
+type Reading<Type extends MeetingCaller['type'], Path extends string, Data> = KeyDeclaration<Type, Path> &
+  Readonly<{ view: VoteView<NoInfer<Type>, Data> }>
+
+type Changing<Type extends MeetingCaller['type'], Body extends v.GenericSchema, More> = Readonly<{
+  body: Body
+  /** Set if votes in advance have this route too. All else about a meeting is changed at its desk. */
+  isInAdvanceToo?: true
+  /** Set if it stores answers, and changes nothing of the vote itself. */
+  isAnswer?: true
+  /** May return further fields of the answer. */
+  change: (act: VoteAct<Type>, sent: v.InferOutput<Body>) => Promise<More>
+}>
+
+/** The vote that can be cast in writing for this meeting, or null. */
+const findVote = async (tx: TransactionSql, meeting: number): Promise<Vote | null> =>
+  (await readVote(tx, meeting)) ?? (await readAdvanceVote(tx, meeting))
+
+/** A view leaves a held result out, so these routes stay open while it is held. */
+export function voteReading<Type extends MeetingCaller['type'], Path extends string, Data extends object>({
+  view,
+  ...declared
+}: Reading<Type, Path, Data>): VoteRoute<'GET', Path, v.UndefinedSchema<undefined>, Data> {
+  return voteRoute({
+    ...declared,
+    method: 'GET',
+    whileHeld: 'open',
+    handle: ({ c, transaction, caller }) =>
+      transaction(async (tx) => {
+        const vote = await findVote(tx, caller.meeting)
+        if (!vote) return null
+        await view.guard?.(tx, vote, caller)
+        return await view.show(tx, vote, caller, c.req.query('search') ?? '')
+      }),
+  })
+}
+
+export function voteChange<
+  Type extends MeetingCaller['type'],
+  Path extends string,
+  Body extends v.GenericSchema,
+  Data extends object,
+  More extends object | void,
+>({
+  view,
+  isInAdvanceToo,
+  isAnswer,
+  change,
+  ...declared
+}: Reading<Type, Path, Data> & Changing<Type, Body, More>): VoteRoute<
+  'POST',
+  Path,
+  Body,
+  More extends object ? Data & More : Data
+> {
+  return voteRoute({
+    ...declared,
+    method: 'POST',
+    whileHeld: 'open',
+    countsByArrival: true,
+    async handle({ transaction, caller, signer, waitedMs, readBody }) {
+      const { meeting } = caller
+      const sent = await readBody()
+      return await transaction(async (tx) => {
+        if (isAnswer && (await isClosed(tx, meeting))) throw refused('voteOver')
+        await holdMeetingWrites(tx, meeting)
+        const vote = await findVote(tx, meeting)
+        if (!vote || (vote.kind === 'advance' && !isInAdvanceToo)) return null
+        await view.guard?.(tx, vote, caller)
+        if (isOneOf(caller, keyHolders)) await noteUse(tx, meeting, caller.id)
+        const more = await change({ tx, vote, caller, signer, waitedMs: waitedMs() }, sent)
+        const changed = isAnswer ? null : await findVote(tx, meeting)
+        const data = await view.show(tx, changed ?? vote, caller, '')
+        return { ...data, ...more } as More extends object ? Data & More : Data
+      })
+    },
+  })
+}

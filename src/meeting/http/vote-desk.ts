@@ -1,0 +1,206 @@
+import type { TransactionSql } from 'postgres'
+import * as v from 'valibot'
+import { type Officer, officers } from '../../access/caller.ts'
+import { readIncidents } from '../../secretariat/incidents.ts'
+import { isCandidate } from '../../secretariat/long-votes.ts'
+import type { DeskData } from '../long/data.ts'
+import { planElection } from '../long/secret/plan.ts'
+import { readElection } from '../long/secret/read.ts'
+import { callingOff, extension, givingUp } from '../long/phases.ts'
+import { takeStep } from '../long/steps.ts'
+import { addNotice, changeElector, countNow } from '../long/amend.ts'
+import { enterPaper } from '../long/cast.ts'
+import * as fields from '../long/fields.ts'
+import { storeWithdrawal } from '../long/nominations.ts'
+import { releaseVote } from '../long/open.ts'
+import { addComment, hideComment } from '../long/participation/comments.ts'
+import { enterNomination } from '../long/participation/nominating.ts'
+import { watchTellers } from '../long/secret/watch.ts'
+import { storePlan } from '../long/plan.ts'
+import type { Vote } from '../long/read.ts'
+import { refused } from '../long/refused.ts'
+import { showDesk } from '../long/show.ts'
+import { announce } from '../long/result/announce.ts'
+import { findSuccessor, passOver, reinstate } from '../long/result/seats.ts'
+import { planReport } from '../long/result/report.ts'
+import { voteChange, voteReading } from './vote-change.ts'
+
+const desk = {
+  show: (tx: TransactionSql, vote: Vote): Promise<DeskData> => showDesk(tx, vote),
+  async guard(tx: TransactionSql, { meeting, phase, heldUntil }: Vote, caller: Officer): Promise<void> {
+    const isHeld = heldUntil !== undefined && phase !== 'over'
+    if (isHeld && caller.type === 'chair' && (await isCandidate(tx, meeting, caller)))
+      throw refused('ownElection')
+  },
+}
+
+/** What the officers of a written vote read and do. */
+export const deskRoutes = [
+  voteReading({
+    path: 'vote.desk',
+    summary: 'Gives the plan, the voters and the incidents.',
+    allows: officers,
+    view: desk,
+  }),
+  voteChange({
+    path: 'vote.entry',
+    summary: 'Enters a nomination that came by another way.',
+    allows: officers,
+    body: fields.EntryFields,
+    view: desk,
+    async change({ tx, vote, caller }, sent) {
+      await enterNomination(tx, vote, sent, caller.name)
+      await watchTellers(tx, vote.meeting)
+    },
+  }),
+  voteChange({
+    path: 'vote.reply',
+    summary: "Adds an officer's comment.",
+    allows: officers,
+    body: fields.CommentFields,
+    view: desk,
+    change: ({ tx, vote, caller }, sent) => addComment(tx, vote, caller, sent),
+  }),
+  voteChange({
+    path: 'vote.hide',
+    summary: 'Hides a comment.',
+    allows: officers,
+    body: fields.HidingFields,
+    view: desk,
+    change: ({ tx, vote, caller }, { comment, reason }) =>
+      hideComment(tx, vote, comment, { by: caller.name, reason }),
+  }),
+  voteChange({
+    path: 'vote.plan',
+    summary: 'Stores the text, the terms and the questions.',
+    allows: officers,
+    body: fields.PlanFields,
+    view: desk,
+    async change({ tx, vote, caller }, plan) {
+      await storePlan(tx, vote, plan, caller.name)
+      await planElection(tx, vote.meeting, plan.keys, caller.name)
+    },
+  }),
+  voteChange({
+    path: 'vote.release',
+    summary: 'Lets a draft open at its time.',
+    allows: officers,
+    body: v.object({}),
+    view: desk,
+    change: ({ tx, vote }) => releaseVote(tx, vote),
+  }),
+  voteChange({
+    path: 'vote.paper',
+    summary: "Enters a member's answers on paper, or takes them back.",
+    allows: officers,
+    body: fields.PaperFields,
+    view: desk,
+    isInAdvanceToo: true,
+    change: ({ tx, vote, caller }, sent) => enterPaper(tx, vote, sent, caller.name),
+  }),
+  voteChange({
+    path: 'vote.elector',
+    summary: 'Adds a voter, or strikes one off.',
+    allows: officers,
+    body: fields.ElectorFields,
+    view: desk,
+    change: ({ tx, vote, caller }, sent) => changeElector(tx, vote, sent, caller),
+  }),
+  voteChange({
+    path: 'vote.extension',
+    summary: 'Moves the end to a later time.',
+    allows: officers,
+    body: fields.ExtensionFields,
+    view: desk,
+    change: ({ tx, vote, caller }, { until }) => takeStep(tx, vote, extension(vote, until, caller.name)),
+  }),
+  voteChange({
+    path: 'vote.notice',
+    summary: 'Adds a notice for all voters.',
+    allows: officers,
+    body: fields.NoticeFields,
+    view: desk,
+    isInAdvanceToo: true,
+    change: ({ tx, vote, caller }, { text }) => addNotice(tx, vote, text, caller.name),
+  }),
+  voteChange({
+    path: 'vote.withdrawal',
+    summary: 'Records that a candidate has withdrawn.',
+    allows: officers,
+    body: fields.WithdrawalFields,
+    view: desk,
+    change: ({ tx, vote, caller }, sent) =>
+      storeWithdrawal(tx, vote, sent, { by: caller.name, reason: sent.reason }),
+  }),
+  voteChange({
+    path: 'vote.count',
+    summary: "Counts a vote that waits for an officer's word.",
+    allows: officers,
+    body: fields.CountFields,
+    view: desk,
+    change: ({ tx, vote, caller }, { reason }) => countNow(tx, vote, caller.name, reason),
+  }),
+  voteChange({
+    path: 'vote.calloff',
+    summary: 'Calls the vote off.',
+    allows: officers,
+    body: fields.ReasonFields,
+    view: desk,
+    async change({ tx, vote, caller }, { reason }) {
+      const incidents = await readIncidents(tx, vote.meeting)
+      await takeStep(tx, vote, callingOff(vote, reason, caller.name, incidents))
+    },
+  }),
+  voteChange({
+    path: 'vote.abandon',
+    summary: 'Gives up a secret count.',
+    allows: officers,
+    body: fields.ReasonFields,
+    view: desk,
+    async change({ tx, vote, caller }, { reason }) {
+      const election = await readElection(tx, vote.meeting)
+      await takeStep(tx, vote, givingUp(election, reason, caller.name))
+    },
+  }),
+  voteChange({
+    path: 'vote.announce',
+    summary: 'Announces a held result.',
+    allows: officers,
+    body: v.object({}),
+    view: desk,
+    change: ({ tx, vote, caller }) => announce(tx, vote, caller.name),
+  }),
+  voteChange({
+    path: 'vote.successor',
+    summary: "Says who would take a winner's seat. It changes nothing.",
+    allows: officers,
+    body: fields.SuccessorFields,
+    view: desk,
+    change: ({ tx, vote }, sent) => findSuccessor(tx, vote, sent),
+  }),
+  voteChange({
+    path: 'vote.passover',
+    summary: 'Passes over a winner.',
+    allows: officers,
+    body: fields.PassOverFields,
+    view: desk,
+    change: (act, sent) => passOver({ ...act, by: act.caller }, sent),
+  }),
+  voteChange({
+    path: 'vote.reinstate',
+    summary: 'Takes a passing over back.',
+    allows: officers,
+    body: fields.ReinstateFields,
+    view: desk,
+    change: (act, sent) => reinstate({ ...act, by: act.caller }, sent),
+  }),
+  voteChange({
+    path: 'vote.report',
+    summary: "Puts the result on a meeting's agenda.",
+    // Being in charge of a vote gives no say over a meeting's agenda.
+    allows: ['actingOrganiser'],
+    body: fields.ReportFields,
+    view: desk,
+    change: ({ tx, vote }, sent) => planReport(tx, vote.meeting, sent),
+  }),
+] as const

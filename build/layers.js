@@ -12,7 +12,8 @@ export const layers = {
     ['server'],
     ['app.ts'],
     ['doors.ts', 'page'],
-    doors,
+    ['association'],
+    doors.filter((door) => door !== 'association'),
     ['acme', 'secretariat'],
     ['access'],
     ['hub'],
@@ -42,7 +43,7 @@ export const layers = {
     ['html', 'log', 'network', 'process', 'text'],
   ],
   'meeting/': [
-    ['door.ts'],
+    ['api.ts', 'door.ts'],
     ['hub.ts', 'routes.ts', 'schema.ts'],
     ['poller.ts', 'flags.ts', 'events.ts', 'thread.ts'],
     ['http', 'cli'],
@@ -54,6 +55,8 @@ export const layers = {
     ['assembly'],
     ['minutes'],
     ['parts'],
+    ['preparation'],
+    ['incidents'],
     ['voting'],
     ['model'],
   ],
@@ -75,6 +78,12 @@ export const layers = {
 
 const shared = ['{access,hub,db,edge,texts}/**', 'config/flag.ts']
 const ofAssociations = ['{secretariat,counting,belenios,workbook}/**']
+const alsoAllowed = {
+  association: [...ofAssociations, 'meeting/api.ts'],
+  meeting: ofAssociations,
+  // The types of what a mail tells. The order of the layers keeps out their code.
+  secretariat: ['meeting/{incidents/kinds,long/participation/comment-queries,voting/reason-words}.ts'],
+}
 
 /**
  * All that `files` may import of Plenum's own code, types included. Every entry that matches a file applies to it.
@@ -83,12 +92,13 @@ const ofAssociations = ['{secretariat,counting,belenios,workbook}/**']
 export const boundaries = [
   ...doors.map((door) => ({
     files: `${door}/**`,
-    allowed: [`${door}/**`, ...shared, ...(['association', 'meeting'].includes(door) ? ofAssociations : [])],
-    reason: 'A door imports the shared folders, never another door or the app.',
+    allowed: [`${door}/**`, ...shared, ...(alsoAllowed[door] ?? [])],
+    reason:
+      'A door imports the shared folders, never another door or the app. The association may import meeting/api.ts.',
   })),
   ...['access', 'acme', 'config', 'db', 'edge', 'hub', 'secretariat', 'texts', 'workbook'].map((folder) => ({
     files: `${folder}/**`,
-    allowed: [`${folder}/**`, ...shared],
+    allowed: [`${folder}/**`, ...shared, ...(alsoAllowed[folder] ?? [])],
     reason: 'A shared folder knows neither a door nor the app.',
   })),
   {
@@ -131,8 +141,10 @@ export const boundaries = [
       'meeting/parts/agenda/invitation/*',
       'meeting/parts/ballot/{blind,check,published,root,sealed,texts}.ts',
       'meeting/voting/{data,marks,needed,parts,ranked-count,ranks,reasons,repeat,verdict}.ts',
-      'secretariat/{group-data,item-kinds,last-moment,reason-words,uncontested,usual-rules}.ts',
-      'secretariat/{incident-kinds,incident-words,nomination-words,organiser-id,seats}.ts',
+      'meeting/voting/{item-kinds,reason-words,seats,uncontested,usual-rules}.ts',
+      'meeting/incidents/{kinds,words}.ts',
+      'meeting/long/participation/nomination-words.ts',
+      'secretariat/{group-data,last-moment,organiser-id}.ts',
     ],
     reason: "Browser code imports only those of the server's files that build/layers.js lists.",
   },
@@ -140,7 +152,7 @@ export const boundaries = [
     files: 'meeting/model/*',
     allowed: [
       'meeting/model/*',
-      'secretariat/{asked,incident-kinds}.ts',
+      'meeting/{incidents/kinds,voting/asked}.ts',
       'meeting/**/{data,types}.ts',
       'meeting/assembly/{rules,terms}.ts',
       'hub/{json,rejection,telling,text}.ts',

@@ -2,7 +2,7 @@ import type { ISql } from 'postgres'
 import { createMeeting } from '../src/association/meetings.ts'
 import { agenda } from './agenda.ts'
 import { people } from './people.ts'
-import { usualRules } from '../src/secretariat/usual-rules.ts'
+import { usualRules } from '../src/meeting/voting/usual-rules.ts'
 
 const rules = {
   ...usualRules,

@@ -1,20 +1,21 @@
 import type { ISql } from 'postgres'
-import { copyVotePlan, hasTellers } from '../secretariat/copy-vote.ts'
 import {
+  acceptanceEnd,
   contestOf,
+  copyVotePlan,
+  followGroups,
+  hasTellers,
+  holdMeetingWrites,
   keepRunOffs,
   markAsRunOff,
+  maxVoteDays,
   readMadeRunOffs,
   readRunOffs,
   runOffFor,
-} from '../secretariat/run-offs.ts'
-import { acceptanceEnd } from '../secretariat/long-votes.ts'
-import { holdMeetingWrites } from '../secretariat/meeting-tables.ts'
-import { maxVoteDays } from '../secretariat/limits.ts'
+} from '../meeting/api.ts'
 import { createMeeting, type Plan, readMeeting } from './meetings.ts'
 import { Refusal } from './refusal.ts'
 import { isMemberOn, lockRoll } from './roll.ts'
-import { followGroups } from '../secretariat/groups.ts'
 
 /** The time for new nominations, where an election is copied after its count. */
 const nominationDays = 7

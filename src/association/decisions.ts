@@ -1,9 +1,8 @@
 // Reads the list of decisions, and says which member may read which minutes.
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { isBanned } from '../access/find-caller.ts'
-import { isConvened } from '../secretariat/convening.ts'
+import { bodyOf, isConvened } from '../meeting/api.ts'
 import { decisionTextsIn, hasWords } from '../secretariat/decisions.ts'
-import { bodyOf } from '../secretariat/groups.ts'
 import type { Language } from '../texts/languages.ts'
 import type { Decision, DecisionPage } from './data.ts'
 import { readSettings } from './settings.ts'

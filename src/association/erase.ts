@@ -1,19 +1,21 @@
 import type { ISql } from 'postgres'
-import { eraseComments } from '../secretariat/comments.ts'
-import { eraseFromNominations, holdNominations, losingNomination } from '../secretariat/long-votes.ts'
 import {
   deleteFromComing,
   deleteMeetingRows,
+  eraseComments,
+  eraseFromNominations,
   findColumns,
   holdMeetingWrites,
-} from '../secretariat/meeting-tables.ts'
-import { losingProxyOrMotion } from '../secretariat/proxies.ts'
+  holdNominations,
+  losingAdvance,
+  losingNomination,
+  losingProxyOrMotion,
+} from '../meeting/api.ts'
 import { forgetInLog } from './link-log.ts'
 import { lockMeeting, open } from './meetings.ts'
 import { Refusal } from './refusal.ts'
 import { isMemberOn, lockRoll } from './roll.ts'
 import { isOwn, today } from './settings.ts'
-import { losingAdvance } from '../secretariat/advance/guard.ts'
 
 /** What these say about a member is no part of a meeting's record, so it goes even if the meeting was held. */
 export const personalTables = [

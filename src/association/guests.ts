@@ -10,7 +10,7 @@ import { lockRoll, noCountry } from './roll.ts'
 import { deskIdOf } from '../secretariat/organiser-id.ts'
 import { hashOf } from '../edge/tokens/secret.ts'
 import { requireShowable } from './invitations/mails-only.ts'
-import { reviewProxies } from '../secretariat/proxies.ts'
+import { reviewProxies } from '../meeting/api.ts'
 
 export type NewGuest = Readonly<{ name: string; email: string | null; isChair: boolean }>
 

@@ -1,8 +1,7 @@
 // The times and the links of a vote without a meeting. The meeting door has its questions, and runs it.
 
 import type { ISql } from 'postgres'
-import { maxVoteDays } from '../secretariat/limits.ts'
-import { setEnd } from '../secretariat/long-votes.ts'
+import { maxVoteDays, setEnd } from '../meeting/api.ts'
 import type { Actor } from '../secretariat/keys/log.ts'
 import { Refusal } from './refusal.ts'
 import { giveKeys, lockRoll } from './roll.ts'

@@ -1,6 +1,6 @@
 import type { ISql } from 'postgres'
 import * as v from 'valibot'
-import { handToClock } from '../secretariat/long-votes.ts'
+import { handToClock } from '../meeting/api.ts'
 import { isMeetingId, UsageError } from '../config/flag.ts'
 import { printable } from '../edge/text/printable.ts'
 import type { Person } from './data.ts'

@@ -1,10 +1,19 @@
 import type { ISql } from 'postgres'
-import { hasAdvanceIncidents } from '../secretariat/advance.ts'
-import { hasLateTellers } from '../secretariat/secret-votes.ts'
+import {
+  bodyOf,
+  copyAgenda,
+  copyRules,
+  createDetails,
+  giveUsualRules,
+  hasAdvanceIncidents,
+  hasLateTellers,
+  losingAdvance,
+  makeLong,
+  type SharedRules,
+  storePlace,
+  storeZone,
+} from '../meeting/api.ts'
 import * as v from 'valibot'
-import { makeLong } from '../secretariat/long-votes.ts'
-import { copyRules, giveUsualRules, type SharedRules } from '../secretariat/rules.ts'
-import { copyAgenda, createDetails, storePlace, storeZone } from '../secretariat/scheduling.ts'
 import type { MeetingData, MeetingSummary } from './data.ts'
 import { filledLine, Id, line, Zone } from './fields.ts'
 import { type Actor, logLinks } from '../secretariat/keys/log.ts'
@@ -13,8 +22,6 @@ import { storeEnd } from './long-votes.ts'
 import { noGroup, Refusal } from './refusal.ts'
 import { giveKeys, lockRoll } from './roll.ts'
 import { requireZone } from './settings.ts'
-import { bodyOf } from '../secretariat/groups.ts'
-import { losingAdvance } from '../secretariat/advance/guard.ts'
 
 /** Whether this is a day of the calendar, and a time of the clock. */
 export const isWallTime = (text: string): boolean =>

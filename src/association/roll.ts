@@ -1,9 +1,8 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { settleMeeting } from '../secretariat/keys/settle.ts'
 import type { Actor } from '../secretariat/keys/log.ts'
 import type { SomeParticulars } from './list/types.ts'
 import { lockRoll } from '../secretariat/keys/roll-lock.ts'
-import { groupUses } from '../secretariat/groups.ts'
+import { groupUses, settleMeeting } from '../meeting/api.ts'
 import { Refusal } from './refusal.ts'
 
 export { lockRoll }

@@ -1,5 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { renameInComingMeetings } from '../secretariat/scheduling.ts'
+import { renameInComingMeetings } from '../meeting/api.ts'
 import type { AssociationConfig } from './flags.ts'
 import { Refusal } from './refusal.ts'
 import { boardGroup } from '../secretariat/group-data.ts'

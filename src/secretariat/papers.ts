@@ -59,3 +59,8 @@ export async function copyPapers(tx: ISql, from: number, to: number): Promise<vo
       insert into plenum.attachment_piece (attachment_id, start, body)
       select copy.id, start, body from copy, plenum.attachment_piece where attachment_id = ${id}`
 }
+
+/** Deletes the papers of all other items. Those of the whole meeting stay. */
+export async function keepPapersOn(tx: ISql, meeting: number, items: number[]): Promise<void> {
+  await tx`delete from plenum.attachment where meeting_id = ${meeting} and item_id <> all(${items}::int[])`
+}

@@ -1,8 +1,8 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import type { ToldComment } from './comments.ts'
-import type { Incident } from './incident-kinds.ts'
+import type { ToldComment } from '../meeting/long/participation/comment-queries.ts'
+import type { Incident } from '../meeting/incidents/kinds.ts'
 import type { Memo } from './memos.ts'
-import type { Reason } from './reason-words.ts'
+import type { Reason } from '../meeting/voting/reason-words.ts'
 
 // Any door asks for mail here, in the transaction that stores what the mail tells. The association door sends it.
 

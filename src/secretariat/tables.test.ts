@@ -80,7 +80,13 @@ test('only these files of the doors compute the name of a table that they write'
         .filter(({ folder, code }) => doors.includes(folder) && computed.test(code))
         .map(({ path }) => path),
     ),
-    ['association/erase.ts', 'association/mail/queue.ts', 'chat/schema.ts', 'meeting/store/opening.ts'],
+    [
+      'association/erase.ts',
+      'association/mail/queue.ts',
+      'chat/schema.ts',
+      'meeting/preparation/meeting-tables.ts',
+      'meeting/store/opening.ts',
+    ],
   )
 })
 
@@ -104,12 +110,18 @@ test("a door reads only these of another door's tables in schema plenum", () => 
     meeting: [
       'association',
       'attachment',
+      'delivery',
       'group_member',
       'invitation',
       'link_log',
       'link_log_said',
+      'mail_server',
+      'meeting_group',
       'member',
       'member_group',
+      'notice',
+      'organiser',
+      'post',
     ],
   })
 })

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import type { LongTerms } from '../../src/meeting/long/data.ts'
-import { holdersOf } from '../../src/secretariat/seats.ts'
+import { holdersOf } from '../../src/meeting/voting/seats.ts'
 import { ask } from '../support/assembly.ts'
 import { openAssociation } from '../support/association.ts'
 import { Electorate, makeElection } from '../support/election.ts'

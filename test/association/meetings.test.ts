@@ -4,7 +4,7 @@ import { giveKeys } from '../../src/association/roll.ts'
 import { parseRules } from '../../src/meeting/assembly/rules.ts'
 import { ask, houseRules, toldOf } from '../support/assembly.ts'
 import { openAssociation, somePlan } from '../support/association.ts'
-import { usualRules } from '../../src/secretariat/usual-rules.ts'
+import { usualRules } from '../../src/meeting/voting/usual-rules.ts'
 
 const club = await openAssociation({ after }, ['-rate', '0'])
 const { sql } = club.db

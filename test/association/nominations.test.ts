@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { longPresets } from '../../src/meeting/long/presets.ts'
-import { commentCount } from '../../src/secretariat/comments.ts'
+import { commentCount } from '../../src/meeting/long/participation/comment-queries.ts'
 import { openAssociation } from '../support/association.ts'
 import { Electorate, tellersOf } from '../support/election.ts'
 import { election, inHours, type LongVote, makeLongVote } from '../support/long-vote.ts'

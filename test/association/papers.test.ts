@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { createHash, randomBytes } from 'node:crypto'
 import { after, test } from 'node:test'
-import { holdMeetingWrites } from '../../src/secretariat/meeting-tables.ts'
+import { holdMeetingWrites } from '../../src/meeting/preparation/meeting-tables.ts'
 import { copyPapers } from '../../src/secretariat/papers.ts'
 import { signingFlags } from '../releases/evening.ts'
 import { ask } from '../support/assembly.ts'

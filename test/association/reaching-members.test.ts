@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import { after, beforeEach, test } from 'node:test'
-import { usualRules } from '../../src/secretariat/usual-rules.ts'
+import { usualRules } from '../../src/meeting/voting/usual-rules.ts'
 import { openAssociation } from '../support/association.ts'
 import { makeElection, tellersOf } from '../support/election.ts'
 import { fetch } from '../support/fetch.ts'

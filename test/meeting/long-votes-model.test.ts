@@ -9,7 +9,7 @@ import { answersOf, inHours, LongVote, makeLongVote } from '../support/long-vote
 import { Random, seed } from '../support/random.ts'
 import { until } from '../support/until.ts'
 import { verifyBoth } from '../support/verifiers.ts'
-import { holdersOf } from '../../src/secretariat/seats.ts'
+import { holdersOf } from '../../src/meeting/voting/seats.ts'
 
 // The model knows nothing of the server's code. It follows who is on the list and which answers were confirmed, and
 // counts them itself. Shares are in hundredths.

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { freePort } from '../../demo/port.ts'
-import { holdMeetingWrites } from '../../src/secretariat/meeting-tables.ts'
+import { holdMeetingWrites } from '../../src/meeting/preparation/meeting-tables.ts'
 import { Association, openAssociation } from '../support/association.ts'
 import { makeElection } from '../support/election.ts'
 import { answersOf, makeLongVote, motion } from '../support/long-vote.ts'

@@ -1,5 +1,5 @@
 import type { Sql } from 'postgres'
-import { holdMeetingWrites } from '../../src/secretariat/meeting-tables.ts'
+import { holdMeetingWrites } from '../../src/meeting/preparation/meeting-tables.ts'
 
 /**
  * Returns a tag that runs a statement under the meeting's lock. Use it to change a meeting's times while a server runs:

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { usualRules } from '../../src/secretariat/usual-rules.ts'
+import { usualRules } from '../../src/meeting/voting/usual-rules.ts'
 import { PureMeeting } from './pure-meeting.ts'
 import { Random, seed } from './random.ts'
 import { attendeeOf } from './view.ts'

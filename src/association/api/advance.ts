@@ -1,6 +1,6 @@
 import type { Context } from 'hono'
 import type { TransactionSql } from 'postgres'
-import { AdvanceAffected, guardAdvance, guardAllAdvance } from '../../secretariat/advance/guard.ts'
+import { AdvanceAffected, guardAdvance, guardAllAdvance } from '../../meeting/api.ts'
 import { Refusal } from '../refusal.ts'
 import { idOf } from './api.ts'
 

@@ -1,4 +1,4 @@
-import { remindTellers } from '../../secretariat/secret-votes.ts'
+import { remindTellers } from '../../meeting/api.ts'
 import { findNeeds } from '../home/needs.ts'
 import { readUnderWay } from '../home/under-way.ts'
 import { Refusal } from '../refusal.ts'

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { readConvening, storeWording } from '../../secretariat/convening.ts'
+import { readConvening } from '../../meeting/api.ts'
 import { documentHeaders } from '../../edge/html/document.ts'
 import { wordingLimits } from '../../hub/wording.ts'
 import { csvAnswer } from './api.ts'
@@ -19,6 +19,7 @@ import { isMailsOnly } from '../invitations/mails-only.ts'
 import { readNotice } from '../invitations/notice.ts'
 import { occasionOf, queueMails, stopMails } from '../mail/queue.ts'
 import { minutesToSend, readPace } from '../mail/pace.ts'
+import { storeWording } from '../../secretariat/wording.ts'
 
 const Digits = v.pipe(v.string(), v.regex(/^\d{1,9}$/), v.transform(Number))
 const Query = v.object({

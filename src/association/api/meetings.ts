@@ -1,6 +1,5 @@
 import * as v from 'valibot'
-import { storeKind } from '../../secretariat/long-votes.ts'
-import { readRules } from '../../secretariat/rules.ts'
+import { readRules, storeKind } from '../../meeting/api.ts'
 import { type Person, type Precedents, voteKinds } from '../data.ts'
 import { Id } from '../fields.ts'
 import { showChairsKey } from '../invitations/links.ts'

@@ -2,10 +2,13 @@
 import type { ISql } from 'postgres'
 import { readRestored } from '../../db/backup/restored.ts'
 import type { Node } from '../../hub/door.ts'
-import { typesWhere } from '../../secretariat/incident-kinds.ts'
-import { readHolds, readIncidents } from '../../secretariat/incidents.ts'
-import { readWaitingMotions } from '../../secretariat/motions.ts'
-import { readLateTellers } from '../../secretariat/secret-votes.ts'
+import {
+  readHolds,
+  readIncidents,
+  readLateTellers,
+  readWaitingMotions,
+  typesWhere,
+} from '../../meeting/api.ts'
 import type { MeetingSummary, UpkeepData } from '../data.ts'
 import { describeMailServer } from '../mail/mail-server.ts'
 import { minutesToSend, readPace } from '../mail/pace.ts'

@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { commentCount } from '../../secretariat/comments.ts'
+import { commentCount } from '../../meeting/api.ts'
 import { hasVoted } from '../../secretariat/post.ts'
 import type { MeetingSummary } from '../data.ts'
 import { countInvited } from '../invitations/list.ts'

@@ -1,6 +1,6 @@
 // The postal form of French co-owners, after the model of the arrêté of 2 July 2020. The model may be added to but not
 // cut, so its mentions and its reminder of the law are in French whatever the association's language.
-import { formTextsIn } from '../../secretariat/advance.ts'
+import { formTextsIn } from '../../meeting/api.ts'
 import { type Markup, markup } from '../../edge/html/markup.ts'
 import type { Form } from './form.ts'
 import { questionsTable } from './form-questions.ts'

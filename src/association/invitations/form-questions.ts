@@ -1,5 +1,4 @@
-import type { AskedItem, formTextsIn } from '../../secretariat/advance.ts'
-import { isMarked } from '../../secretariat/usual-rules.ts'
+import { type AskedItem, type formTextsIn, isMarked } from '../../meeting/api.ts'
 import { type Markup, markup } from '../../edge/html/markup.ts'
 import type { Holder } from './list.ts'
 import { itemLine } from './notice.ts'

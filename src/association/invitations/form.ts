@@ -1,14 +1,20 @@
 // The form on which a member answers in writing: before a meeting, or in a long vote.
 import type { ISql } from 'postgres'
-import { readRules, type SharedAdvanceRules } from '../../secretariat/rules.ts'
-import { advanceTermsText, type AskedItem, formTextsIn, readAskedItems } from '../../secretariat/advance.ts'
+import {
+  advanceTermsText,
+  type AskedItem,
+  formTextsIn,
+  keepForm,
+  readAskedItems,
+  readRules,
+  type SharedAdvanceRules,
+} from '../../meeting/api.ts'
 import { type Markup, markup } from '../../edge/html/markup.ts'
 import { frenchForm } from './form-french.ts'
 import { questionsTable } from './form-questions.ts'
 import { blank, paragraphs } from './letter.ts'
 import type { Holder } from './list.ts'
 import { earlyEndOf, type InvitationTexts, lastMomentText, type Notice, whenText } from './notice.ts'
-import { keepForm } from '../../secretariat/advance/forms.ts'
 
 /** `advance` has the rules that a voter should know; it is null for a long vote. */
 export type Form = Readonly<{

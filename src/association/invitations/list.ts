@@ -1,6 +1,6 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { isBanned } from '../../access/find-caller.ts'
-import { outdatedNotices } from '../../secretariat/convening.ts'
+import { outdatedNotices } from '../../meeting/api.ts'
 import { hasQuestion, hasVoted } from '../../secretariat/post.ts'
 import { contains } from '../search.ts'
 import { today } from '../settings.ts'

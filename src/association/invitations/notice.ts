@@ -1,8 +1,11 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import type { SharedRules } from '../../secretariat/rules.ts'
-import type { NominationTerms } from '../../secretariat/nomination-words.ts'
-import { acceptanceEnd } from '../../secretariat/long-votes.ts'
-import { advanceUntil } from '../../secretariat/advance.ts'
+import {
+  acceptanceEnd,
+  advanceUntil,
+  type NominationTerms,
+  presetsOfLaw,
+  type SharedRules,
+} from '../../meeting/api.ts'
 import type { Wording } from '../../hub/wording.ts'
 import { catalogue } from '../../texts/catalogue.ts'
 import english from '../../texts/en/invitations.json' with { type: 'json' }
@@ -11,7 +14,6 @@ import englishPost from '../../texts/en/post.json' with { type: 'json' }
 import { type Language, languages } from '../../texts/languages.ts'
 import type { Texts } from '../../texts/texts.ts'
 import { noMeeting } from '../meetings.ts'
-import { presetsOfLaw } from '../../secretariat/usual-rules.ts'
 import { lastMoment } from '../../secretariat/last-moment.ts'
 
 export const textsIn = catalogue('invitations', english)

@@ -1,6 +1,5 @@
 // The passages that a mail and a letter have in common.
-import { formTextsIn } from '../../secretariat/advance.ts'
-import { nominationRules } from '../../secretariat/nomination-words.ts'
+import { formTextsIn, nominationRules } from '../../meeting/api.ts'
 import type { Holder } from './list.ts'
 import {
   dayOf,

@@ -1,5 +1,5 @@
 import { setImmediate as breathe } from 'node:timers/promises'
-import { formTextsIn } from '../../secretariat/advance.ts'
+import { formTextsIn } from '../../meeting/api.ts'
 import { commonStyle, inlinePolicy } from '../../edge/html/document.ts'
 import { beginning, ending } from '../../edge/html/html.ts'
 import { type Markup, markup } from '../../edge/html/markup.ts'

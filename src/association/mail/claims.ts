@@ -1,13 +1,17 @@
 // Takes a mail out of those that wait, and finds what it has to say. One that is no longer true is dropped.
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { isBanned } from '../../access/find-caller.ts'
-import type { Incident } from '../../secretariat/incident-kinds.ts'
-import { readUnmailedComments } from '../../secretariat/comments.ts'
-import { concernedBy, readHolds, readIncident } from '../../secretariat/incidents.ts'
+import {
+  concernedBy,
+  type Incident,
+  type Period,
+  readHolds,
+  readIncident,
+  readOwnBallot,
+  readUnmailedComments,
+} from '../../meeting/api.ts'
 import type { Memo } from '../../secretariat/memos.ts'
-import type { Period } from '../../secretariat/outages.ts'
 import type { Post } from '../../secretariat/post.ts'
-import { readOwnBallot } from '../../secretariat/secret-votes.ts'
 import { presentVersion } from '../invitations/deliveries.ts'
 import { addressees, firstUse, type Holder, owesVote, readHolders } from '../invitations/list.ts'
 import { isClosedVote } from '../invitations/notice.ts'

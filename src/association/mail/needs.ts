@@ -1,10 +1,8 @@
 // Says in an invitation what each motion of a long vote needs to carry, and how many seats each election fills.
 import type { ISql } from 'postgres'
 import { type Majority, neededOf } from '../../counting/majority.ts'
-import { readRules } from '../../secretariat/rules.ts'
-import { chosenMajority } from '../../secretariat/usual-rules.ts'
+import { chosenMajority, maxCounted, readRules } from '../../meeting/api.ts'
 import { type Notice, type PostTexts, postTextsIn } from '../invitations/notice.ts'
-import { maxCounted } from '../../secretariat/limits.ts'
 
 type Part = Pick<Majority, 'need' | 'atLeast' | 'base' | 'by'>
 type Amount = Part['need'] | { persons: number } | Pick<Part, 'need' | 'by'>

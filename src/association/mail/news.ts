@@ -1,6 +1,11 @@
 // The words of the mails that are no invitation: receipts, results, calls to tellers, nominees and chairs, and lost links.
-import { incidentAdvice, incidentText, type IncidentWording } from '../../secretariat/incident-words.ts'
-import { nominationRules } from '../../secretariat/nomination-words.ts'
+import {
+  incidentAdvice,
+  incidentText,
+  type IncidentWording,
+  nominationRules,
+  reasonText,
+} from '../../meeting/api.ts'
 import { catalogue } from '../../texts/catalogue.ts'
 import incidentsInEnglish from '../../texts/en/incidents.json' with { type: 'json' }
 import reasonsInEnglish from '../../texts/en/reasons.json' with { type: 'json' }
@@ -25,7 +30,6 @@ import {
 } from '../invitations/notice.ts'
 import { type Entry, entryTime } from '../invitations/own-links.ts'
 import { castingVoteOf } from '../invitations/passages.ts'
-import { reasonText } from '../../secretariat/reason-words.ts'
 
 function answerLines({ label, question, marks, isOnPaper }: ToldAnswer, p: PostTexts): Body[number] {
   const lines = marks?.map(({ answer, mark }) => {

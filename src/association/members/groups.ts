@@ -1,7 +1,6 @@
 import type { ISql } from 'postgres'
 import { boardGroup, groupLimits } from '../../secretariat/group-data.ts'
-import { groupUses } from '../../secretariat/groups.ts'
-import { isBoardsDischarge } from '../../secretariat/item-kinds.ts'
+import { groupUses, isBoardsDischarge } from '../../meeting/api.ts'
 import type { GroupData, Person } from '../data.ts'
 import type { Actor } from '../../secretariat/keys/log.ts'
 import { findGroup, groupsIn, type KnownGroup } from '../list/groups.ts'

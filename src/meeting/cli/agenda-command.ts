@@ -18,14 +18,14 @@ import { pairUp } from '../parts/agenda/invitation/replace.ts'
 import { difference, itemOf, maxItems } from '../parts/agenda/items.ts'
 import { ProposalFields } from '../parts/agenda/protocol.ts'
 import { agendaStore } from '../parts/agenda/store.ts'
-import { guess, majorityOn } from '../../secretariat/item-kinds.ts'
+import { guess, majorityOn } from '../voting/item-kinds.ts'
 import type { Agenda, Item } from '../parts/agenda/types.ts'
 import type { Rules } from '../assembly/rules.ts'
 import { findMeeting } from './operate.ts'
 import { readAssembly } from '../store/assembly.ts'
-import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
-import { guardAdvance } from '../../secretariat/advance/guard.ts'
-import { advanceFlag, askFirst } from '../../secretariat/advance/flag.ts'
+import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
+import { guardAdvance } from '../preparation/advance/guard.ts'
+import { advanceFlag, askFirst } from '../preparation/advance/flag.ts'
 
 type Asked = { meeting: number; file: string; replace: boolean; preview: boolean; isKnown: boolean }
 type Read = { invitation: Invitation; items: Imported[]; encoding: string }

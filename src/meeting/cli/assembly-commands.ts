@@ -14,8 +14,8 @@ import { presets } from '../assembly/presets.ts'
 import { isEntitled, rollOf } from '../voting/roll.ts'
 import type { Rules } from '../assembly/rules.ts'
 import { rollState } from '../model/assembly.ts'
-import { guardAdvance } from '../../secretariat/advance/guard.ts'
-import { advanceFlag, askFirst } from '../../secretariat/advance/flag.ts'
+import { guardAdvance } from '../preparation/advance/guard.ts'
+import { advanceFlag, askFirst } from '../preparation/advance/flag.ts'
 
 const operator = 0
 const presetNames = Object.keys(presets).join(', ')

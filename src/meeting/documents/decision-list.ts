@@ -10,7 +10,7 @@ import { decisionRows } from './minutes/decisions.ts'
 import { minutesTexts } from './minutes/document.ts'
 import { votesOf, type Vote } from './minutes/votes.ts'
 import { localIn } from './record/zone.ts'
-import { seatHolders } from '../../secretariat/seats.ts'
+import { seatHolders } from '../voting/seats.ts'
 import { withReports } from '../minutes/versions.ts'
 
 /** `names` are the candidates or answers, by which a row is found too. */

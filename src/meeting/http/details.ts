@@ -1,7 +1,7 @@
 import type { HttpBindings } from '@hono/node-server'
 import { create as contentDisposition } from 'content-disposition'
 import { minutesReaders, minutesWriters } from '../../access/caller.ts'
-import { readConvening } from '../../secretariat/convening.ts'
+import { readConvening } from '../preparation/convening.ts'
 import { listPapers, readPaper } from '../../secretariat/papers.ts'
 import { streamOf } from '../../edge/http/body.ts'
 import { readerHeaders, toId } from './readers.ts'

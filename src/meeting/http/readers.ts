@@ -11,7 +11,7 @@ import { privateHeaders } from '../../edge/html/document.ts'
 import { refuseRequest } from '../../edge/http/notice.ts'
 import type { Caller } from '../../edge/http/remote.ts'
 import { readBody, sendingMs } from '../../edge/http/request-body.ts'
-import { isOnBallot } from '../../secretariat/long-votes.ts'
+import { isOnBallot } from '../long/organising.ts'
 import type { Log } from '../events.ts'
 
 export type ReadersDeps = {

@@ -1,6 +1,6 @@
 import { minutesWriters } from '../../access/caller.ts'
-import { readIncidents, recordIncident } from '../../secretariat/incidents.ts'
-import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
+import { readIncidents, recordIncident } from '../incidents/store.ts'
+import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
 import { decisionRows } from '../documents/minutes/decisions.ts'
 import { minutesTexts } from '../documents/minutes/document.ts'
 import { checkCode } from '../documents/minutes/proof.ts'

@@ -30,7 +30,7 @@ import {
 import { due, nextDue } from '../commands/due.ts'
 import type { Fact } from '../model/facts.ts'
 import type { Committed, MeetingStore } from '../store/meeting-store.ts'
-import { AdvanceAffected } from '../../secretariat/advance/guard.ts'
+import { AdvanceAffected } from '../preparation/advance/guard.ts'
 
 type MeetingReplica = Replica<Meeting, Fact, Audience, DisconnectWord, Client>
 

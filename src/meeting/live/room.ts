@@ -36,7 +36,7 @@ import { type Committed, MeetingStore } from '../store/meeting-store.ts'
 import { readAbsent, readPresent } from '../store/people.ts'
 import type { SiteReport } from '../store/site.ts'
 import { ownersOfKey, readNamesakes } from '../parts/hall/store.ts'
-import { readGroupsIn } from '../../secretariat/groups.ts'
+import { readGroupsIn } from '../preparation/groups.ts'
 
 /** An authorized client about to join. `first` is the highest line id that it already has. */
 export type Joining = { client: Client; credential: Credential; first: number }

@@ -18,7 +18,7 @@ import {
 import { writeChange } from './lines.ts'
 import { findElector, type Vote } from './read.ts'
 import { takeStep } from './steps.ts'
-import { readHolds, readIncidents, recordIncident } from '../../secretariat/incidents.ts'
+import { readHolds, readIncidents, recordIncident } from '../incidents/store.ts'
 import { dropReceipts, hasVoted } from '../../secretariat/post.ts'
 import { type DeskData, longLimits } from './data.ts'
 import { readRoll } from './ledger.ts'

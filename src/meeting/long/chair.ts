@@ -1,7 +1,7 @@
 // The chair of a long vote, who may decide a tie and may have no other vote.
 
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { recordIncident } from '../../secretariat/incidents.ts'
+import { recordIncident } from '../incidents/store.ts'
 import { hasCastingRule } from './presets.ts'
 import type { MemberId } from '../model/member.ts'
 import type { DeskData } from './data.ts'

@@ -2,8 +2,8 @@
 
 import type { Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
-import { recordIncident } from '../../secretariat/incidents.ts'
-import { readStandingOrganisers } from '../../secretariat/long-votes.ts'
+import { recordIncident } from '../incidents/store.ts'
+import { readStandingOrganisers } from './organising.ts'
 import { countElection, readDecrypted } from './secret/tally.ts'
 import type { Log } from '../events.ts'
 import type { Signer } from '../minutes/sign.ts'

@@ -1,8 +1,8 @@
 // Votes in writing: those of a long vote, which has no sitting, and those cast before a meeting
 // (docs/clients/long-votes.md). Pages import this file, so it must import nothing server-only.
 
-import type { Incident, Succession } from '../../secretariat/incident-kinds.ts'
-import { maxVoteDays } from '../../secretariat/limits.ts'
+import type { Incident, Succession } from '../incidents/kinds.ts'
+import { maxVoteDays } from './limits.ts'
 import type {
   Census,
   Choice,
@@ -18,7 +18,7 @@ import type { DeskElection, KeyPlan, MemberElection } from './secret/data.ts'
 import type { MemberId } from '../model/member.ts'
 import { plain } from '../../edge/text/search-text.ts'
 import type { Decimal } from '../voting/data.ts'
-import type { Passing } from '../../secretariat/seats.ts'
+import type { Passing } from '../voting/seats.ts'
 
 /** A time in ISO 8601, in UTC. */
 export type Instant = string

@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { followGroups, groupUses } from '../../secretariat/groups.ts'
+import { followGroups, groupUses } from '../preparation/groups.ts'
 import type { MemberId } from '../model/member.ts'
 import type { Vote } from './read.ts'
 import { refused } from './refused.ts'

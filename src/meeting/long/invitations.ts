@@ -1,8 +1,8 @@
 // What it means for the end of a vote that some voters have no invitation.
 
 import type { ISql } from 'postgres'
-import { readIncidents, recordIncident } from '../../secretariat/incidents.ts'
-import { countUninvited } from '../../secretariat/uninvited.ts'
+import { readIncidents, recordIncident } from '../incidents/store.ts'
+import { countUninvited } from './uninvited.ts'
 import { isDueToClose } from './phases.ts'
 import type { Vote } from './read.ts'
 

@@ -1,7 +1,7 @@
 // Reads the voting list of a long vote, and the answers to its questions.
 
 import type { ISql } from 'postgres'
-import { readIncidents } from '../../secretariat/incidents.ts'
+import { readIncidents } from '../incidents/store.ts'
 import type { Choice } from '../assembly/data.ts'
 import type { Roll } from '../model/assembly.ts'
 import type { MemberId } from '../model/member.ts'

@@ -1,7 +1,7 @@
 // What the mails of a written vote tell. The association door words and sends them.
 
 import type { ISql } from 'postgres'
-import { readIncidents, readSeatChanges } from '../../secretariat/incidents.ts'
+import { readIncidents, readSeatChanges } from '../incidents/store.ts'
 import { askForMail, type ToldAnswer, type ToldResult } from '../../secretariat/post.ts'
 import type { Choice, Outcome } from '../assembly/data.ts'
 import type { MemberId } from '../model/member.ts'
@@ -12,7 +12,7 @@ import type { Question } from './questions.ts'
 import { readVote, type Vote } from './read.ts'
 import { reasonsFor } from '../voting/reasons.ts'
 import { shownOutcome } from '../voting/withheld.ts'
-import { holdersOf, type Passing, passingsOn } from '../../secretariat/seats.ts'
+import { holdersOf, type Passing, passingsOn } from '../voting/seats.ts'
 
 function marksOf({ terms: { answers, election } }: Question, choice: Choice): ToldAnswer['marks'] {
   if (typeof choice === 'number') return [{ answer: answers[choice] ?? '', mark: 'chosen' }]

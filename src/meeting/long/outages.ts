@@ -1,9 +1,9 @@
 // The clock leaves signs of life in the database. A gap between two of them is a time in which no server ran.
 
 import type { ISql } from 'postgres'
-import { acceptanceEnd } from '../../secretariat/long-votes.ts'
-import { readIncidents } from '../../secretariat/incidents.ts'
-import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
+import { acceptanceEnd } from './organising.ts'
+import { readIncidents } from '../incidents/store.ts'
+import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
 import { codeOf } from '../store/states.ts'
 import { readAdvanceVote } from './advance/read.ts'
 import type { Instant } from './data.ts'

@@ -1,7 +1,7 @@
 // How a long vote moves from phase to phase, by the clock and by its officers' acts. Pure functions: each returns the
 // step that `takeStep` stores, returns null if there is nothing to do, or throws why it is refused.
 
-import { cutShort, msBetween, type Period, tenthOf } from '../../secretariat/outages.ts'
+import { cutShort, msBetween, type Period, tenthOf } from '../incidents/outages.ts'
 import type { Post, Recipients } from '../../secretariat/post.ts'
 import type { MemberId } from '../model/member.ts'
 import {
@@ -13,7 +13,7 @@ import {
   type Phase,
   type VoteHead,
 } from './data.ts'
-import { type Happening, holdsAmong, type Incident } from '../../secretariat/incident-kinds.ts'
+import { type Happening, holdsAmong, type Incident } from '../incidents/kinds.ts'
 import { refused } from './refused.ts'
 import type { Stage } from './secret/data.ts'
 

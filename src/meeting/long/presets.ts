@@ -4,7 +4,7 @@
 import type { Election, Majority } from '../assembly/data.ts'
 import { everybody, type DeskData, type LongTerms, usualTerms } from './data.ts'
 import { usualLeastBallots } from './secret/data.ts'
-import { presetsOfLaw } from '../../secretariat/usual-rules.ts'
+import { presetsOfLaw } from '../voting/usual-rules.ts'
 
 export const longPresetNames = ['board', 'election', 'de-club', 'de-weg', 'uk-written', 'pgeu'] as const
 export type LongPresetName = (typeof longPresetNames)[number]

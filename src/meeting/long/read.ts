@@ -1,6 +1,6 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { acceptanceEnd } from '../../secretariat/long-votes.ts'
-import { holdMeetingWrites } from '../../secretariat/meeting-tables.ts'
+import { acceptanceEnd } from './organising.ts'
+import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
 import { isRejection } from '../../hub/rejection.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Rules } from '../assembly/rules.ts'

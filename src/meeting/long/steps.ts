@@ -1,6 +1,6 @@
 import type { ISql } from 'postgres'
 import { askForMail } from '../../secretariat/post.ts'
-import { recordIncident } from '../../secretariat/incidents.ts'
+import { recordIncident } from '../incidents/store.ts'
 import { codeOf } from '../store/states.ts'
 import type { Step } from './phases.ts'
 import type { Vote } from './read.ts'

@@ -7,10 +7,10 @@ import type { RollMark } from './roll.ts'
 import type { Officer } from '../parts/office/data.ts'
 import type { Moment, RecordPoll } from '../store/record.ts'
 import type { Backing, Ending, LongTerms } from '../long/data.ts'
-import type { Incident } from '../../secretariat/incident-kinds.ts'
+import type { Incident } from '../incidents/kinds.ts'
 import type { Pooled } from '../voting/pooled.ts'
 import type { HallFacts, Namesake, Way } from '../parts/hall/data.ts'
-import type { SeatChange } from '../../secretariat/seats.ts'
+import type { SeatChange } from '../voting/seats.ts'
 
 /** Somebody who attended. `isEntitled` means that they are on the roll. */
 export type Attendee = {

@@ -1,8 +1,8 @@
 // Checks who has taken the seats of winners who were passed over.
 
 import { printable } from '../../edge/text/printable.ts'
-import type { Happening } from '../../secretariat/incident-kinds.ts'
-import { holdersOf, isSeatChange, passingsOn } from '../../secretariat/seats.ts'
+import type { Happening } from '../incidents/kinds.ts'
+import { holdersOf, isSeatChange, passingsOn } from '../voting/seats.ts'
 import { type Counted, successionOf } from '../voting/succession.ts'
 import { canonical } from './canonical.ts'
 

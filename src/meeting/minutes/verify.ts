@@ -13,7 +13,7 @@ import { checkSecret, recount } from './recount.ts'
 import { checkSeals } from './seals.ts'
 import { faultOfVersions, isWriteUp, newestCode, versionCodes, withReports } from './versions.ts'
 import { canonical, hashOfKey, isSignedBy, sha256 } from './hashes.ts'
-import { isSeatChange, type SeatChange } from '../../secretariat/seats.ts'
+import { isSeatChange, type SeatChange } from '../voting/seats.ts'
 
 const format = v.picklist(formats)
 const text = v.nullable(v.string())

@@ -1,4 +1,4 @@
-import type { Asked } from '../../secretariat/asked.ts'
+import type { Asked } from '../voting/asked.ts'
 import type { Choice } from '../assembly/data.ts'
 import type { MemberId } from './member.ts'
 

@@ -4,7 +4,7 @@ import type { HeldVotes } from './advance.ts'
 import type { MemberId } from './member.ts'
 import type { PackedSecret } from './secret.ts'
 import type { HallVote } from '../voting/data.ts'
-import type { Happening } from '../../secretariat/incident-kinds.ts'
+import type { Happening } from '../incidents/kinds.ts'
 
 /**
  * The terms beyond those of a plain poll. `anyway`: whether to put the question even without a quorum. `fewAgree`: those

@@ -1,6 +1,6 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import type { StoredAdvance } from '../model/advance.ts'
-import { papersOn } from '../../secretariat/advance.ts'
+import { papersOn } from '../preparation/advance/items.ts'
 
 /** SQL for the ids of those whose votes before meeting `m` have not all lapsed, as JSON. They count only while its rules `y` allow that. */
 export const advanceVoters = (sql: ISql): PendingQuery<Row[]> => sql`coalesce((

@@ -17,7 +17,7 @@ import { secretFrom, storedSecret, type StoredSecret } from './ballot.ts'
 import type { Manner } from '../parts/hall/data.ts'
 import type { HallVote } from '../voting/data.ts'
 import type { ElectedOffice } from '../parts/office/data.ts'
-import { reviewProxies, tellOfProxy } from '../../secretariat/proxies.ts'
+import { reviewProxies, tellOfProxy } from '../preparation/proxies.ts'
 
 const json = (value: unknown): string => JSON.stringify(value)
 

@@ -13,8 +13,8 @@ import { insertElectors, writeAssembly, writeQuestion, writeStays } from './asse
 import { setAllowRejoin } from './credentials.ts'
 import { writeParts } from './parts.ts'
 import { codeOf } from './states.ts'
-import { guardAdvance } from '../../secretariat/advance/guard.ts'
-import { recordIncident } from '../../secretariat/incidents.ts'
+import { guardAdvance } from '../preparation/advance/guard.ts'
+import { recordIncident } from '../incidents/store.ts'
 
 /** Writes all of `write` but its lines and idempotency keys, in a transaction that has begun with the fence. */
 export async function writeChanges(

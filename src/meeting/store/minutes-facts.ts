@@ -17,7 +17,7 @@ import type { HallFacts } from '../parts/hall/data.ts'
 import type { HallVote } from '../voting/data.ts'
 import { readNamesakes } from '../parts/hall/store.ts'
 import { togetherWith } from '../parts/hall/together.ts'
-import { bodyOf } from '../../secretariat/groups.ts'
+import { bodyOf } from '../preparation/groups.ts'
 
 type GuestFacts = Pick<MinutesFacts, 'guestSpeakers' | 'guestHolders'>
 type PeopleRow = Pick<

@@ -1,5 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { followGroupsAgain } from '../../secretariat/keys/settle.ts'
+import { followGroupsAgain } from '../preparation/settle.ts'
 
 /** SQL for the id of the line after which a meeting's record may begin. An opening before it was taken back. */
 export const recordAfter = (sql: ISql, meeting: number): PendingQuery<Row[]> =>

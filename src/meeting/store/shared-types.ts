@@ -1,9 +1,9 @@
 // The secretariat reads rules and drafts that this door has stored, and may not import their types. This file stops
 // compiling when its own types no longer fit them. Nothing imports it.
 
-import type { Draft } from '../../secretariat/advance.ts'
-import type { SharedRules } from '../../secretariat/rules.ts'
-import type { usualRules } from '../../secretariat/usual-rules.ts'
+import type { Draft } from '../preparation/advance/items.ts'
+import type { SharedRules } from '../preparation/rules.ts'
+import type { usualRules } from '../voting/usual-rules.ts'
 import type { Rules } from '../assembly/rules.ts'
 import type { Terms } from '../assembly/terms.ts'
 

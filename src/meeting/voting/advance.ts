@@ -17,7 +17,7 @@ import { isChoice } from './method.ts'
 import { isRanked, withoutGaps } from './ranks.ts'
 import { type Attendance, electorsOf, rightTo } from './right.ts'
 import { weightOf } from './weights.ts'
-import type { Draft } from '../../secretariat/advance.ts'
+import type { Draft } from '../preparation/advance/items.ts'
 import {
   type Cause,
   type Change,
@@ -26,8 +26,8 @@ import {
   placesOf,
   type RulesInAdvance,
   wordingOf,
-} from '../../secretariat/asked.ts'
-import type { Happening } from '../../secretariat/incident-kinds.ts'
+} from './asked.ts'
+import type { Happening } from '../incidents/kinds.ts'
 
 /** `chosen` are the terms as the chair gave them, before the rules filled in what was left out. */
 type Putting = Pick<

@@ -1,7 +1,7 @@
 // What a question needs: its majority and its quorum. The desk imports this file to judge as the server does, so it
 // must import nothing server-only.
 
-import { chosenMajority } from '../../secretariat/usual-rules.ts'
+import { chosenMajority } from './usual-rules.ts'
 import { neededOf } from '../../counting/majority.ts'
 import { boundOf, millionths, reaches } from '../../counting/shares.ts'
 import type { Census, QuestionTerms } from '../assembly/data.ts'

@@ -1,12 +1,12 @@
 // Why a question came out as it did. Pages, mails and minutes all take this from here, so it imports nothing server-only.
 
-import type { Reason } from '../../secretariat/reason-words.ts'
+import type { Reason } from './reason-words.ts'
 import type { Election, Majority, Outcome } from '../assembly/data.ts'
 import type { ThresholdResult } from './data.ts'
 import { namesOn } from './marks.ts'
 import { lacksTurnout } from './verdict.ts'
 import { isByPoints, isRanked } from './ranks.ts'
-import { type Passing, passingReasons } from '../../secretariat/seats.ts'
+import { type Passing, passingReasons } from './seats.ts'
 
 type Asked = Readonly<{
   kind?: string | undefined

@@ -2,7 +2,7 @@
 
 import type { Outcome, QuestionResult, QuestionTerms } from '../assembly/data.ts'
 import { millionths } from '../../counting/shares.ts'
-import { runOffIn } from '../../secretariat/seats.ts'
+import { runOffIn } from './seats.ts'
 import type { Terms } from '../assembly/terms.ts'
 
 export type { Terms }

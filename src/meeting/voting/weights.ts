@@ -1,6 +1,6 @@
 // The weights of the roll: their sums, and which questions they allow.
 
-import { defaultMajority } from '../../secretariat/usual-rules.ts'
+import { defaultMajority } from './usual-rules.ts'
 import { sum } from '../../counting/decimal.ts'
 import { boundOf, inShares, oneShare } from '../../counting/shares.ts'
 import type { Rejection } from '../../hub/rejection.ts'

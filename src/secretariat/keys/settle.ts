@@ -1,9 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { newKey } from '../site-tables.ts'
-import { followGroups, groupUses } from '../groups.ts'
-import { reviewProxies } from '../proxies.ts'
-import { type Actor, logMembers } from './log.ts'
-import { lockRoll } from './roll-lock.ts'
 
 // A key that its member may not use at present waits in plenum.suspended_key, and comes back with its id. Its row of
 // plenum.invitation stays meanwhile, so a slip that is corrected ends no link, QR code or short code.
@@ -61,7 +57,7 @@ type KeyChanges = Readonly<Record<'suspended' | 'replaced' | 'added', number[]>>
  * Gives a key to every member who is invited, and replaces links that went to an address which is no longer the member's.
  * Who is not invited has theirs suspended, unless the meeting is open, which has fixed its voting list.
  */
-async function settleKeys(tx: ISql, meeting: number, isOpen: boolean): Promise<KeyChanges> {
+export async function settleKeys(tx: ISql, meeting: number, isOpen: boolean): Promise<KeyChanges> {
   const suspended = isOpen
     ? []
     : idsOf(
@@ -94,7 +90,7 @@ async function settleKeys(tx: ISql, meeting: number, isOpen: boolean): Promise<K
 }
 
 /** Gives a meeting that is for a group the group's present name and members. */
-async function followBody(tx: ISql, meeting: number): Promise<void> {
+export async function followBody(tx: ISql, meeting: number): Promise<void> {
   const [group] = await tx<{ id: number }[]>`
     update plenum.meeting_group set name = g.name from plenum.member_group g where meeting_id = ${meeting} and g.id = group_id returning g.id`
   if (!group) return
@@ -103,27 +99,4 @@ async function followBody(tx: ISql, meeting: number): Promise<void> {
       chosen as (select member_id from membership_meeting_members where meeting_id = ${meeting}),
       gone as (delete from membership_meeting_members where meeting_id = ${meeting} and member_id = any(array(table chosen except table wanted)))
     insert into membership_meeting_members (meeting_id, member_id) select ${meeting}, member_id from (table wanted except table chosen) come`
-}
-
-/** Settles and logs a meeting's keys. If it `follows` its groups, returns the title of a question that one is too large for. */
-export async function settleMeeting(
-  tx: ISql,
-  meeting: number,
-  { isOpen, follows, organiser }: { isOpen: boolean; follows: boolean; organiser: Actor },
-): Promise<string | null> {
-  if (follows) await followBody(tx, meeting)
-  const changes = await settleKeys(tx, meeting, isOpen)
-  for (const action of ['suspended', 'replaced', 'added'] as const)
-    await logMembers(tx, { action, meeting, organiser }, changes[action])
-  await reviewProxies(tx, meeting)
-  return follows ? await followGroups(tx, meeting) : null
-}
-
-/** Takes in what has changed in a meeting's groups while it was open. A site's meetings have no groups, and keep their keys. */
-export async function followGroupsAgain(tx: ISql, meeting: number, chair: string): Promise<void> {
-  const uses = await tx`
-    select from ${groupUses(tx)} u, plenum.association where meeting_id = ${meeting} and group_id is not null`
-  if (uses.count === 0) return
-  await lockRoll(tx)
-  await settleMeeting(tx, meeting, { isOpen: false, follows: true, organiser: chair })
 }

@@ -1,6 +1,6 @@
 // A member's home: what they can do now, what is coming, and what was decided. It holds no key: a button gets one.
 import { type Markup, markup } from '../../../edge/html/markup.ts'
-import { formTextsIn } from '../../../secretariat/advance.ts'
+import { formTextsIn } from '../../../meeting/api.ts'
 import { decisionTextsIn, wordsOf } from '../../../secretariat/decisions.ts'
 import { type Decision, type DecisionPage, maxSearch, unfoldedWording } from '../../data.ts'
 import type { Holder } from '../../invitations/list.ts'

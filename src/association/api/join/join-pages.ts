@@ -1,5 +1,5 @@
 import type { Context } from 'hono'
-import { formTextsIn } from '../../../secretariat/advance.ts'
+import { formTextsIn } from '../../../meeting/api.ts'
 import { brandOf } from '../../../edge/branding/brand.ts'
 import { brandingStyle, noticeHeader } from '../../../edge/branding/branding.ts'
 import { commonStyle, documentHeaders, inlinePolicy } from '../../../edge/html/document.ts'

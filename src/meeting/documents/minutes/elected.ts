@@ -4,7 +4,7 @@ import { electedIn } from './acceptance.ts'
 import { type Block, lines, table } from './block.ts'
 import { type Vote, votesOf } from './votes.ts'
 import type { MinutesTexts } from './wording.ts'
-import { seatHolders } from '../../../secretariat/seats.ts'
+import { seatHolders } from '../../voting/seats.ts'
 import { withReports } from '../../minutes/versions.ts'
 
 /** Somebody who was elected on an item, which is 0 outside the agenda. */

@@ -1,14 +1,14 @@
 // What the minutes of a long vote have in place of a sitting: its period, its terms, and what happened while it ran.
 
-import { incidentText } from '../../../secretariat/incident-words.ts'
-import { backingText, nominationRules } from '../../../secretariat/nomination-words.ts'
+import { incidentText } from '../../incidents/words.ts'
+import { backingText, nominationRules } from '../../long/participation/nomination-words.ts'
 import incidentsInEnglish from '../../../texts/en/incidents.json' with { type: 'json' }
 import { catalogue } from '../../../texts/catalogue.ts'
 import participationInEnglish from '../../../texts/en/participation.json' with { type: 'json' }
 import presetsInEnglish from '../../../texts/en/presets.json' with { type: 'json' }
 import { digestText } from '../../parts/ballot/texts.ts'
 import type { LongTerms } from '../../long/data.ts'
-import type { Incident } from '../../../secretariat/incident-kinds.ts'
+import type { Incident } from '../../incidents/kinds.ts'
 import { isLongPreset, longPresets } from '../../long/presets.ts'
 import type { LongFacts, MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { formatsOf } from '../record/formats.ts'

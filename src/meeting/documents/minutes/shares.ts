@@ -3,7 +3,7 @@ import { type Block, lines, table } from './block.ts'
 import { answerText } from './verdict.ts'
 import { type MinutesTexts, reasonTexts } from './wording.ts'
 import { thresholdReason } from '../../voting/reasons.ts'
-import { reasonText } from '../../../secretariat/reason-words.ts'
+import { reasonText } from '../../voting/reason-words.ts'
 
 /** A vote in heads, or ballots, and in shares. With one mark on a ballot the rows add up to the last one. */
 export function sharesTable({ answers, decision }: MinutesPoll, t: MinutesTexts): Block[] {

@@ -1,7 +1,7 @@
 import { byteOrderMark, row } from '../../../edge/files/csv.ts'
 import { plainTime } from '../record/table.ts'
 import type { Minutes, MinutesFacts } from '../../minutes/facts.ts'
-import { seatHolders } from '../../../secretariat/seats.ts'
+import { seatHolders } from '../../voting/seats.ts'
 import { withReports } from '../../minutes/versions.ts'
 import { votesOf } from './votes.ts'
 

@@ -6,8 +6,8 @@ import type english from '../../../texts/en/minutes.json'
 import type { Texts } from '../../../texts/texts.ts'
 import { lacksTurnout, verdictOf } from '../../voting/verdict.ts'
 import { reasonsFor } from '../../voting/reasons.ts'
-import { reasonText, type ReasonTexts } from '../../../secretariat/reason-words.ts'
-import { holdersOf, type Passing } from '../../../secretariat/seats.ts'
+import { reasonText, type ReasonTexts } from '../../voting/reason-words.ts'
+import { holdersOf, type Passing } from '../../voting/seats.ts'
 
 type MinutesTexts = Texts<typeof english>
 type Asked = Pick<MinutesPoll, 'answers' | 'decision' | 'annulled'>

@@ -1,7 +1,7 @@
-import { isSameQuestion } from '../../../secretariat/asked.ts'
+import { isSameQuestion } from '../../voting/asked.ts'
 import type { Census } from '../../assembly/data.ts'
 import type { MinutesFacts, MinutesItem, MinutesPoll } from '../../minutes/facts.ts'
-import { type Passing, passingsOn } from '../../../secretariat/seats.ts'
+import { type Passing, passingsOn } from '../../voting/seats.ts'
 
 /** A poll with its place in the minutes. */
 export type Vote = Readonly<{

@@ -1,7 +1,7 @@
 // An answer on paper is entered for the version of the form on which it was given.
 
 import type { ISql } from 'postgres'
-import { formCode, type Printed, readPresentForm } from '../../../secretariat/advance/forms.ts'
+import { formCode, type Printed, readPresentForm } from '../../preparation/advance/forms.ts'
 import type { Question } from '../questions.ts'
 import type { Vote } from '../read.ts'
 import { refused } from '../refused.ts'

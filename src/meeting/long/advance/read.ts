@@ -1,7 +1,7 @@
 // A meeting whose rules allow votes in advance, as a vote in writing.
 
 import type { ISql } from 'postgres'
-import { advanceTermsText, advanceUntil, readAskedItems } from '../../../secretariat/advance.ts'
+import { advanceTermsText, advanceUntil, readAskedItems } from '../../preparation/advance/items.ts'
 import { isRejection } from '../../../hub/rejection.ts'
 import { withoutDirections } from '../../../hub/text.ts'
 import { readTerms } from '../../assembly/terms.ts'
@@ -10,8 +10,8 @@ import type { Question } from '../questions.ts'
 import { instantOf, type Vote } from '../read.ts'
 import { isBefore } from '../phases.ts'
 import { codeOf } from '../../store/states.ts'
-import type { Printed } from '../../../secretariat/advance/forms.ts'
-import { withUsualMajority, wordingOf } from '../../../secretariat/asked.ts'
+import type { Printed } from '../../preparation/advance/forms.ts'
+import { withUsualMajority, wordingOf } from '../../voting/asked.ts'
 
 /** A draft is checked only when it is put. One that would be refused then is not asked before either. */
 export const questionsOn = ({ items, rules }: Printed): Question[] =>

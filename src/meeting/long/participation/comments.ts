@@ -3,7 +3,7 @@
 import type { ISql } from 'postgres'
 import { isOneOf, type KeyHolder, keyHolders, type Officer, officers } from '../../../access/caller.ts'
 import { withoutDirections } from '../../../hub/text.ts'
-import { recordIncident } from '../../../secretariat/incidents.ts'
+import { recordIncident } from '../../incidents/store.ts'
 import { askForMail } from '../../../secretariat/post.ts'
 import { type Comment, longLimits } from '../data.ts'
 import { requireRunning } from '../phases.ts'

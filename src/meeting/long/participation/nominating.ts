@@ -3,7 +3,7 @@
 import type { ISql } from 'postgres'
 import type * as v from 'valibot'
 import { withoutDirections } from '../../../hub/text.ts'
-import { readIncidents, recordIncident } from '../../../secretariat/incidents.ts'
+import { readIncidents, recordIncident } from '../../incidents/store.ts'
 import type { MemberId } from '../../model/member.ts'
 import { plain } from '../../../edge/text/search-text.ts'
 import { readNamesakes } from '../../parts/hall/store.ts'

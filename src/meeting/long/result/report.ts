@@ -1,7 +1,7 @@
 // The items of meetings that report a long vote.
 
 import type { ISql, TransactionSql } from 'postgres'
-import { holdMeetingWrites } from '../../../secretariat/meeting-tables.ts'
+import { holdMeetingWrites } from '../../preparation/meeting-tables.ts'
 import { addItem, difference, lastBusinessOf } from '../../parts/agenda/items.ts'
 import { agendaStore } from '../../parts/agenda/store.ts'
 import { readAssembly } from '../../store/assembly.ts'

@@ -1,7 +1,7 @@
 // Tells tellers of their turn and its deadline, and reminds those who miss it.
 
 import type { ISql } from 'postgres'
-import { msBetween } from '../../../secretariat/outages.ts'
+import { msBetween } from '../../incidents/outages.ts'
 import { askForMail, type TellerRound } from '../../../secretariat/post.ts'
 import type { MemberId } from '../../model/member.ts'
 import { isBefore } from '../phases.ts'

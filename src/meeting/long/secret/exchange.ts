@@ -1,7 +1,7 @@
 // What the tellers have sent each other through the server.
 
 import type { ISql } from 'postgres'
-import { recordIncident } from '../../../secretariat/incidents.ts'
+import { recordIncident } from '../../incidents/store.ts'
 import type { TellerStep } from './data.ts'
 import { howManyDid, readElection } from './read.ts'
 

@@ -1,7 +1,7 @@
 // The least number of ballots, below which a secret vote is not decrypted.
 
 import type { ISql } from 'postgres'
-import type { Happening } from '../../../secretariat/incident-kinds.ts'
+import type { Happening } from '../../incidents/kinds.ts'
 import type { Vote } from '../read.ts'
 
 /** Null if enough ballots are cast. One without weight adds nothing to the totals, so it hides no other. */

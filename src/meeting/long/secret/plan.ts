@@ -1,7 +1,7 @@
 // Who holds the key of a secret vote. It can change until the opening.
 
 import type { TransactionSql } from 'postgres'
-import { recordIncident } from '../../../secretariat/incidents.ts'
+import { recordIncident } from '../../incidents/store.ts'
 import { forecast } from '../open.ts'
 import { readVote, type Vote } from '../read.ts'
 import { refused } from '../refused.ts'

@@ -3,7 +3,7 @@
 import type { ISql } from 'postgres'
 import type { Plan } from '../../../belenios/make-setup.ts'
 import { inShares, millionths } from '../../../counting/shares.ts'
-import { readIncidents, recordIncident } from '../../../secretariat/incidents.ts'
+import { readIncidents, recordIncident } from '../../incidents/store.ts'
 import { listPapers } from '../../../secretariat/papers.ts'
 import { type Question, shownQuestion } from '../questions.ts'
 import type { Elector, Vote } from '../read.ts'

@@ -2,7 +2,7 @@
 
 import type { ISql } from 'postgres'
 import type { Contribution } from '../../../belenios/write.ts'
-import { recordIncident } from '../../../secretariat/incidents.ts'
+import { recordIncident } from '../../incidents/store.ts'
 import { append } from './archive.ts'
 import { type Election, type Link, setStage } from './read.ts'
 

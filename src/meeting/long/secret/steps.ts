@@ -3,7 +3,7 @@
 import type { ISql, TransactionSql } from 'postgres'
 import { Fault } from '../../../belenios/fault.ts'
 import type { Retry } from '../../../db/contention.ts'
-import { readIncidents, recordIncident } from '../../../secretariat/incidents.ts'
+import { readIncidents, recordIncident } from '../../incidents/store.ts'
 import type { Vote } from '../read.ts'
 import { refused } from '../refused.ts'
 import type { MemberId } from '../../model/member.ts'

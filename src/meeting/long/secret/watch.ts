@@ -1,7 +1,7 @@
 // Looks after an election that needs its tellers: after each change that concerns them, and now and then by the clock.
 
 import type { ISql, PendingQuery, Row, TransactionSql } from 'postgres'
-import { acceptanceEnd } from '../../../secretariat/long-votes.ts'
+import { acceptanceEnd } from '../organising.ts'
 import type { MemberId } from '../../model/member.ts'
 import { refreshSetup } from '../open.ts'
 import { isDueToOpen } from '../phases.ts'

@@ -6,7 +6,7 @@ import type { Candidate } from './data.ts'
 import { itemOf, noItem, underVote } from './items.ts'
 import type { Acceptance, Agenda } from './types.ts'
 import { namesOn } from '../../voting/marks.ts'
-import { type Passed, seatHolders } from '../../../secretariat/seats.ts'
+import { type Passed, seatHolders } from '../../voting/seats.ts'
 import { successionOf } from '../../voting/succession.ts'
 
 const notElected = refuse('notElected')

@@ -1,4 +1,4 @@
-import { isLastBusiness, seatsIn } from '../../../secretariat/item-kinds.ts'
+import { isLastBusiness, seatsIn } from '../../voting/item-kinds.ts'
 import { isDeepStrictEqual } from 'node:util'
 import { isRejection, type Rejection } from '../../../hub/rejection.ts'
 import type { MemberId } from '../../model/member.ts'

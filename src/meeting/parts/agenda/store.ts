@@ -1,8 +1,8 @@
-import { storeWording } from '../../../secretariat/convening.ts'
 import { Conflict } from '../../../hub/room-rules.ts'
 import type { PartStore } from '../../store/part-store.ts'
-import { followGroups } from '../../../secretariat/groups.ts'
-import { readMotions, tellOfMotions } from '../../../secretariat/motions.ts'
+import { followGroups } from '../../preparation/groups.ts'
+import { readMotions, tellOfMotions } from '../../preparation/motions.ts'
+import { storeWording } from '../../../secretariat/wording.ts'
 
 export const agendaStore: PartStore<'agenda'> = {
   stored: (sql) => sql`coalesce((

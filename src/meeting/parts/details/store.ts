@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { readConvening } from '../../../secretariat/convening.ts'
+import { readConvening } from '../../preparation/convening.ts'
 import type { PartStore } from '../../store/part-store.ts'
 import type { Convened } from './data.ts'
 import { boardGroup } from '../../../secretariat/group-data.ts'

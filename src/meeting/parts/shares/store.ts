@@ -1,6 +1,6 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { Conflict } from '../../../hub/room-rules.ts'
-import { isOutsideBody } from '../../../secretariat/groups.ts'
+import { isOutsideBody } from '../../preparation/groups.ts'
 import type { AssemblyWrite } from '../../model/writes.ts'
 
 /** SQL for who would be on the roll now, each with their weight. On a site's database plenum.member is empty. */

@@ -1,5 +1,5 @@
-import type { Incident } from '../../../secretariat/incident-kinds.ts'
-import { incidentAdvice, incidentText, type IncidentWording } from '../../../secretariat/incident-words.ts'
+import type { Incident } from '../../../meeting/incidents/kinds.ts'
+import { incidentAdvice, incidentText, type IncidentWording } from '../../../meeting/incidents/words.ts'
 import english from '../../../texts/en/incidents.json' with { type: 'json' }
 import { readersTag } from '../kit/language.ts'
 import { catalogue } from '../kit/texts.ts'

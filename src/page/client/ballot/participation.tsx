@@ -3,7 +3,7 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useId } from 'preact/hooks'
 import { type Comment, type LongTerms, missingSeconders, type Nominee } from '../../../meeting/long/data.ts'
-import { backingText } from '../../../secretariat/nomination-words.ts'
+import { backingText } from '../../../meeting/long/participation/nomination-words.ts'
 import english from '../../../texts/en/participation.json' with { type: 'json' }
 import { catalogue } from '../kit/texts.ts'
 

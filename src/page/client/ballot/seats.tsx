@@ -1,7 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact'
 import type { WrittenResult } from '../../../meeting/long/data.ts'
-import { reasonText } from '../../../secretariat/reason-words.ts'
-import { holdersOf, passingReasons } from '../../../secretariat/seats.ts'
+import { reasonText } from '../../../meeting/voting/reason-words.ts'
+import { holdersOf, passingReasons } from '../../../meeting/voting/seats.ts'
 import { reasonTexts, t } from './texts.ts'
 
 type Props = { answers: readonly string[]; result: WrittenResult; children: ComponentChildren }

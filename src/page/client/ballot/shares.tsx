@@ -5,7 +5,7 @@ import { sharesCounted } from '../../../meeting/voting/needed.ts'
 import type { Census, Outcome, Vote } from '../live/assembly/protocol.ts'
 import { reasonTexts, t } from './texts.ts'
 import { thresholdReason } from '../../../meeting/voting/reasons.ts'
-import { reasonText } from '../../../secretariat/reason-words.ts'
+import { reasonText } from '../../../meeting/voting/reason-words.ts'
 
 type Threshold = NonNullable<Outcome['thresholds']>[number]
 

@@ -6,7 +6,7 @@ import { sharesTurnout, thresholdSentence } from './shares.tsx'
 import { answersOf, onlySentences } from './terms.ts'
 import { reasonTexts, t } from './texts.ts'
 import { reasonsFor } from '../../../meeting/voting/reasons.ts'
-import { reasonText } from '../../../secretariat/reason-words.ts'
+import { reasonText } from '../../../meeting/voting/reason-words.ts'
 
 /** `isWon`: something was carried, chosen or elected. */
 export type Verdict = { word: string; isWon: boolean }

@@ -5,7 +5,7 @@ import { answerText, verdictText } from '../../../meeting/documents/minutes/verd
 import type { Findings, FoundBallot } from '../../../meeting/minutes/check-file.ts'
 import type { MinutesPoll } from '../../../meeting/minutes/facts.ts'
 import { minutesTexts as words, reasonTexts, t } from './texts.ts'
-import { type Passing, passingsOn } from '../../../secretariat/seats.ts'
+import { type Passing, passingsOn } from '../../../meeting/voting/seats.ts'
 
 const labelled = (label: string, text: string | number): string =>
   words('labelled', { label, text: typeof text === 'number' ? t.number(text) : text })

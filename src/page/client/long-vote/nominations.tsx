@@ -18,7 +18,7 @@ import { t } from './texts.ts'
 import { endOf } from './times.ts'
 import { Nominate, type NominationsProps, Seconding } from './nominating.tsx'
 import { Backers, fits, LimitedText, words } from '../ballot/participation.tsx'
-import { nominationRules } from '../../../secretariat/nomination-words.ts'
+import { nominationRules } from '../../../meeting/long/participation/nomination-words.ts'
 import { AskDialog } from '../kit/dialog.tsx'
 import { useState } from 'preact/hooks'
 

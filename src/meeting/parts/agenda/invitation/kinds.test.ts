@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { presets } from '../../../assembly/presets.ts'
 import { readInvitation } from './invitation.ts'
-import { guess, kindOf, majorityOn, seatsIn } from '../../../../secretariat/item-kinds.ts'
+import { guess, kindOf, majorityOn, seatsIn } from '../../../voting/item-kinds.ts'
 
 /** The kind and the special majority, with a question mark if it is unsure. */
 function guessed(item: { title: string; text?: string }, { majorities } = presets.fr): string {

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { defaultMajority } from '../../../../secretariat/usual-rules.ts'
+import { defaultMajority } from '../../../../meeting/voting/usual-rules.ts'
 import { moreThanHalf } from '../../../../meeting/voting/needed.ts'
 import { isAlike } from '../rules/rules.ts'
 import type { Majority, Rules } from '../../live/assembly/protocol.ts'

@@ -1,5 +1,5 @@
-import { guess, isBoardsDischarge, majorityOn, seatsIn } from '../../../../secretariat/item-kinds.ts'
-import { defaultMajority } from '../../../../secretariat/usual-rules.ts'
+import { guess, isBoardsDischarge, majorityOn, seatsIn } from '../../../../meeting/voting/item-kinds.ts'
+import { defaultMajority } from '../../../../meeting/voting/usual-rules.ts'
 import { maxNames } from '../../../../meeting/voting/marks.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Item } from '../../live/assembly/items.ts'

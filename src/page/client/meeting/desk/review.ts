@@ -1,4 +1,4 @@
-import { isUncontested, onEachName } from '../../../../secretariat/uncontested.ts'
+import { isUncontested, onEachName } from '../../../../meeting/voting/uncontested.ts'
 import { majorityFor, quorumFor } from '../../../../meeting/voting/needed.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import { byLastName } from '../../../../meeting/model/last-name.ts'

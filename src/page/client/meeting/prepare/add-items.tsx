@@ -6,7 +6,7 @@ import {
   maxInvitationBytes,
   readInvitation,
 } from '../../../../meeting/parts/agenda/invitation/invitation.ts'
-import { guess, type Kind, majorityOn } from '../../../../secretariat/item-kinds.ts'
+import { guess, type Kind, majorityOn } from '../../../../meeting/voting/item-kinds.ts'
 import { letterOf } from '../../../../meeting/parts/agenda/invitation/letter.ts'
 import { isKept, pairUp } from '../../../../meeting/parts/agenda/invitation/replace.ts'
 import { AskDialog } from '../../kit/dialog.tsx'

@@ -1,4 +1,4 @@
-import type { Kind } from '../../../../secretariat/item-kinds.ts'
+import type { Kind } from '../../../../meeting/voting/item-kinds.ts'
 import type { Item } from '../../live/assembly/items.ts'
 
 export const kinds = ['other', 'report', 'motion', 'election'] as const satisfies readonly Kind[]

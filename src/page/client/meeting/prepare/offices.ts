@@ -1,5 +1,5 @@
 import { type Invited, maxTitle } from '../../../../meeting/parts/agenda/invitation/items.ts'
-import { kindOf } from '../../../../secretariat/item-kinds.ts'
+import { kindOf } from '../../../../meeting/voting/item-kinds.ts'
 import { isUnfinished } from '../../../../meeting/parts/agenda/invitation/words.ts'
 
 const marker = /^\s*(?:[-*+–•◦▪]|\(?[a-z][.)]|\d{1,2}(?:\.\d{1,2}\.?|\.? ?[a-z][.)]|[.)]))\s+(?=\S)/i

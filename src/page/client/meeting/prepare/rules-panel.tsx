@@ -16,7 +16,7 @@ import { Periods } from './rules-notice.tsx'
 import { presetNames, presets } from '../../../../meeting/assembly/presets.ts'
 import { asOwn, fromPreset, presetOf, voidUnder } from '../../forms/rules/rules.ts'
 import { Section } from './section.tsx'
-import { usualRules } from '../../../../secretariat/usual-rules.ts'
+import { usualRules } from '../../../../meeting/voting/usual-rules.ts'
 import { groupLimits } from '../../../../secretariat/group-data.ts'
 
 const maxNamed = 10

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { longLimits, type LongTerms } from '../../../../meeting/long/data.ts'
-import { nominationRules } from '../../../../secretariat/nomination-words.ts'
+import { nominationRules } from '../../../../meeting/long/participation/nomination-words.ts'
 import { words } from '../../ballot/participation.tsx'
 import { NumberField, Tick } from '../../forms/rules/fields.tsx'
 import { withTerms } from './edited.ts'

@@ -6,8 +6,8 @@ import {
   type Successor,
   type WrittenResult,
 } from '../../../../meeting/long/data.ts'
-import { reasonText } from '../../../../secretariat/reason-words.ts'
-import { passable, successionReasons } from '../../../../secretariat/seats.ts'
+import { reasonText } from '../../../../meeting/voting/reason-words.ts'
+import { passable, successionReasons } from '../../../../meeting/voting/seats.ts'
 import { reasonTexts } from '../../ballot/texts.ts'
 import { List } from '../../forms/terms/fields.tsx'
 import { Asking, explain, Field } from '../hooks.ts'

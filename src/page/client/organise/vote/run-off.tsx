@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { runOffIn } from '../../../../secretariat/seats.ts'
+import { runOffIn } from '../../../../meeting/voting/seats.ts'
 import { t as deskText } from '../../forms/terms/texts.ts'
 import { call, Fault, goTo, useAction } from '../hooks.ts'
 import type { SectionProps } from '../section.ts'

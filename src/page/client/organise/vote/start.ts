@@ -1,7 +1,7 @@
 import type { MeetingData, Overview, Person, Precedents, VoteKind } from '../../../../association/data.ts'
 import type { Rules } from '../../../../meeting/assembly/data.ts'
 import { isLongPreset } from '../../../../meeting/long/presets.ts'
-import { usualRules } from '../../../../secretariat/usual-rules.ts'
+import { usualRules } from '../../../../meeting/voting/usual-rules.ts'
 import { withKind } from '../../forms/terms/terms.ts'
 import { call, ownZone } from '../hooks.ts'
 import { askDesk } from './desk.ts'

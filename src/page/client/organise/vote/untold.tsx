@@ -4,7 +4,7 @@ import { incidentWords } from '../../ballot/incidents.ts'
 import { timesIn } from './incidents.tsx'
 import { t } from './texts.ts'
 import { Names } from './turnout.tsx'
-import { isSeatChange } from '../../../../secretariat/seats.ts'
+import { isSeatChange } from '../../../../meeting/voting/seats.ts'
 
 /** Names the members whom the organiser has to tell of an incident in another way. */
 export function Untold({ desk }: { desk: DeskData }): JSX.Element | null {

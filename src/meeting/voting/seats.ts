@@ -1,5 +1,5 @@
 // Who holds the seats of a long vote's election, once winners have been passed over. Pages import this file.
-import type { Happening, Succession } from './incident-kinds.ts'
+import type { Happening, Succession } from '../incidents/kinds.ts'
 import type { Reason } from './reason-words.ts'
 
 export type Passing = Extract<Happening, { type: 'passedOver' }>

@@ -9,10 +9,10 @@ import {
   type IncidentType,
   kindOf,
   typesWhere,
-} from './incident-kinds.ts'
+} from './kinds.ts'
 import type { Period } from './outages.ts'
-import { askForMail, type Post, readUnmailed } from './post.ts'
-import type { SeatChange } from './seats.ts'
+import { askForMail, type Post, readUnmailed } from '../../secretariat/post.ts'
+import type { SeatChange } from '../voting/seats.ts'
 
 export function concernedBy(incident: Happening): readonly number[] {
   const { member, members } = incident as { member?: number | null; members?: readonly number[] }

@@ -1,7 +1,7 @@
 // The mails about a proxy, to both of its parties.
 import type { ISql, PendingQuery, Row } from 'postgres'
-import type { Memo } from './memos.ts'
-import { askForMail } from './post.ts'
+import type { Memo } from '../../secretariat/memos.ts'
+import { askForMail } from '../../secretariat/post.ts'
 import { readRules } from './rules.ts'
 
 type Change = Readonly<{ principal: number; holder: number | null; source: string; by: number }>

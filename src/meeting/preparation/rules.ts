@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { usualRules } from './usual-rules.ts'
+import { usualRules } from '../voting/usual-rules.ts'
 
 /** The rules that are used outside the meeting door. meeting/store/shared-types.ts checks them against its `Rules`. */
 export type SharedRules = Readonly<{

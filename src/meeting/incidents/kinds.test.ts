@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
-import english from '../texts/en/incidents.json' with { type: 'json' }
-import { holdsAmong, incidentKinds } from './incident-kinds.ts'
+import english from '../../texts/en/incidents.json' with { type: 'json' }
+import { holdsAmong, incidentKinds } from './kinds.ts'
 
 const hour = (n) => new Date(Date.UTC(2030, 0, 1) + n * 3_600_000).toISOString()
 const period = { opens: hour(0), until: hour(300) }

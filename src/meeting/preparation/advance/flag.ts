@@ -1,5 +1,5 @@
-import { onOff } from '../../config/flag.ts'
-import type { Outcome } from '../../hub/door.ts'
+import { onOff } from '../../../config/flag.ts'
+import type { Outcome } from '../../../hub/door.ts'
 import { AdvanceAffected } from './guard.ts'
 
 export const advanceFlag = { advanceknown: { ...onOff, help: 'go on although it concerns votes in advance' } }

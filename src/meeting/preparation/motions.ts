@@ -1,7 +1,7 @@
 // Members' motions before a meeting.
 import type { ISql } from 'postgres'
-import { mailOrganisers } from './memos.ts'
-import { askForMail } from './post.ts'
+import { mailOrganisers } from '../../secretariat/memos.ts'
+import { askForMail } from '../../secretariat/post.ts'
 
 export type WaitingMotion = Readonly<{
   meeting: number

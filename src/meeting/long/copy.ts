@@ -1,6 +1,6 @@
 import type { ISql } from 'postgres'
-import type { Draft } from './advance.ts'
-import { copyPapers } from './papers.ts'
+import type { Draft } from '../preparation/advance/items.ts'
+import { copyPapers } from '../../secretariat/papers.ts'
 
 export const hasTellers = async (sql: ISql, meeting: number): Promise<boolean> =>
   (await sql`select from plenum.election where meeting_id = ${meeting} and tellers > 0`).count > 0

@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { lockSpace } from '../db/schema.ts'
+import { lockSpace } from '../../db/schema.ts'
 
 // What the meeting door stores and the association door erases. Tables are found by their columns, so that a new one
 // cannot be forgotten.

@@ -1,7 +1,7 @@
 // The words that explain a result, for pages, mails and minutes alike. Pages import this file.
 
-import type english from '../texts/en/reasons.json'
-import type { Texts, Values } from '../texts/texts.ts'
+import type english from '../../texts/en/reasons.json'
+import type { Texts, Values } from '../../texts/texts.ts'
 
 export type ReasonTexts = Texts<typeof english>
 

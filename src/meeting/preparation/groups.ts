@@ -4,7 +4,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { ISql, PendingQuery, Row } from 'postgres'
 import * as v from 'valibot'
-import { type Group, groupLimits, type GroupTerms, withGroups } from './group-data.ts'
+import { type Group, groupLimits, type GroupTerms, withGroups } from '../../secretariat/group-data.ts'
 
 /** All groups, each with those of its members who have a link to this meeting. */
 export const readGroupsIn = (sql: ISql, meeting: number): Promise<Group[]> => sql<Group[]>`

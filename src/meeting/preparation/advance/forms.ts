@@ -1,9 +1,9 @@
 // Each version of the form for votes in advance that was printed, so that an answer on it is entered for what it asked.
 
 import type { ISql } from 'postgres'
-import { hashOf } from '../../edge/tokens/secret.ts'
-import { type AskedItem, readAskedItems } from '../advance.ts'
-import { type RulesInAdvance, wordingOf } from '../asked.ts'
+import { hashOf } from '../../../edge/tokens/secret.ts'
+import { type AskedItem, readAskedItems } from './items.ts'
+import { type RulesInAdvance, wordingOf } from '../../voting/asked.ts'
 import { readRules } from '../rules.ts'
 
 export type Printed = Readonly<{ items: readonly AskedItem[]; rules: RulesInAdvance }>

@@ -3,9 +3,9 @@
 
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { completeEarlier, readPresentForm } from './forms.ts'
-import { type Asked, changeOf, type Wording, wordingOf } from '../asked.ts'
-import type { Happening } from '../incident-kinds.ts'
-import { recordIncident } from '../incidents.ts'
+import { type Asked, changeOf, type Wording, wordingOf } from '../../voting/asked.ts'
+import type { Happening } from '../../incidents/kinds.ts'
+import { recordIncident } from '../../incidents/store.ts'
 import { holdMeetingWrites } from '../meeting-tables.ts'
 import type { SharedRules } from '../rules.ts'
 

@@ -1,6 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import type { Wording } from '../hub/wording.ts'
-import type { Convening } from './convening-data.ts'
+import type { Convening } from '../../secretariat/convening-data.ts'
 import { readRules } from './rules.ts'
 
 // The association door writes who was invited, and the meeting door needs it too.
@@ -53,18 +52,6 @@ export async function readConvening(sql: ISql, meeting: number): Promise<Conveni
   const [{ facts }] = await sql<[{ facts: Convening | null }]>`
     select ${convening(sql, meeting, rules?.noticeDays ?? null)} facts`
   return facts
-}
-
-/** An organiser types these words, or the desk takes them from a pasted invitation. */
-export async function storeWording(
-  sql: ISql,
-  meeting: number,
-  { opening, closing, signature }: Wording,
-): Promise<void> {
-  await sql`
-    insert into plenum.wording (meeting_id, opening, closing, signature) values (${meeting}, ${opening}, ${closing}, ${signature})
-    on conflict (meeting_id) do update
-      set opening = excluded.opening, closing = excluded.closing, signature = excluded.signature`
 }
 
 /** SQL for whether anybody but its chairs was invited to a meeting. Until then it may be no more than a trial. */

@@ -1,8 +1,8 @@
 // The words of an incident, for pages, mails and minutes alike. Pages import this file.
 
-import type english from '../texts/en/incidents.json'
-import type { Texts, Values } from '../texts/texts.ts'
-import type { Happening } from './incident-kinds.ts'
+import type english from '../../texts/en/incidents.json'
+import type { Texts, Values } from '../../texts/texts.ts'
+import type { Happening } from './kinds.ts'
 
 /** `time`, `end` (a closing time) and `day` write those as the reader's document does. */
 export type IncidentWording = Readonly<{

@@ -1,13 +1,10 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { catalogue } from '../texts/catalogue.ts'
-import english from '../texts/en/form.json' with { type: 'json' }
-import { languages } from '../texts/languages.ts'
-import type { SharedAdvanceRules } from './rules.ts'
-import { isUncontested, onEachName } from './uncontested.ts'
+import { languages } from '../../../texts/languages.ts'
+import type { SharedAdvanceRules } from '../rules.ts'
+import { isUncontested, onEachName } from '../../voting/uncontested.ts'
+import { formTextsIn } from '../../voting/form-texts.ts'
 
 // What members can vote on before a meeting. The meeting door takes their answers, and the association door prints the forms.
-
-export const formTextsIn = catalogue('form', english)
 
 const textsOf = (language: string | null): ReturnType<typeof formTextsIn> =>
   formTextsIn(languages.find((one) => one === language) ?? 'en')

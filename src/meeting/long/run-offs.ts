@@ -1,7 +1,8 @@
 import type { ISql } from 'postgres'
-import { withoutDirections } from '../hub/text.ts'
-import { readSeatChanges, recordIncident } from './incidents.ts'
-import { type Counted, type RunOff, runOffIn, passingsOn } from './seats.ts'
+import { withoutDirections } from '../../hub/text.ts'
+import { readSeatChanges, recordIncident } from '../incidents/store.ts'
+import { type Counted, type RunOff, runOffIn, passingsOn } from '../voting/seats.ts'
+import { keepPapersOn } from '../../secretariat/papers.ts'
 
 /** A run-off is a vote of its own, whose elections keep the ids of their items. */
 type RunOffItem = RunOff & { id: number }
@@ -54,7 +55,7 @@ export async function keepRunOffs(
   const ids = items.map(({ id }) => id)
   await markAsRunOff(tx, from, copy)
   await tx`update plenum.long_vote set nominations_until = null, terms = terms - 'standingGroup' where meeting_id = ${copy}`
-  await tx`delete from plenum.attachment where meeting_id = ${copy} and item_id <> all(${ids}::int[])`
+  await keepPapersOn(tx, copy, ids)
   await tx`delete from plenum.item where meeting_id = ${copy} and id <> all(${ids}::int[])`
   await tx`
     update plenum.item i set position = n, label = n::text, nominations_closed = null,

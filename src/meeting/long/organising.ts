@@ -1,7 +1,7 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { recordIncident } from './incidents.ts'
+import { recordIncident } from '../incidents/store.ts'
 import { maxVoteDays } from './limits.ts'
-import { holdMeetingWrites } from './meeting-tables.ts'
+import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
 
 // What an organiser's planning writes into a long vote. The meeting door runs the vote.
 

@@ -2,12 +2,13 @@
 
 import { chosenMajority } from './usual-rules.ts'
 import { isDeepStrictEqual } from 'node:util'
-import { hashOf } from '../edge/tokens/secret.ts'
-import { cleanText, foldText } from '../hub/text.ts'
-import { languages } from '../texts/languages.ts'
-import { type AskedItem, type Draft, formTextsIn } from './advance.ts'
+import { hashOf } from '../../edge/tokens/secret.ts'
+import { cleanText, foldText } from '../../hub/text.ts'
+import { languages } from '../../texts/languages.ts'
+import type { AskedItem, Draft } from '../preparation/advance/items.ts'
 import { guess, majorityOn } from './item-kinds.ts'
-import type { SharedAdvanceRules, SharedRules } from './rules.ts'
+import type { SharedAdvanceRules, SharedRules } from '../preparation/rules.ts'
+import { formTextsIn } from './form-texts.ts'
 
 type Role = 'yes' | 'no' | 'abstain'
 

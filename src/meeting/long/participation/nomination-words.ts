@@ -1,7 +1,7 @@
 // What pages, mails and minutes say of nominations. Pages import this file.
 
-import type english from '../texts/en/participation.json'
-import type { Texts } from '../texts/texts.ts'
+import type english from '../../../texts/en/participation.json'
+import type { Texts } from '../../../texts/texts.ts'
 
 export type NominationTerms = Readonly<{ seconders?: number; acceptDays?: number; hidesStatements?: boolean }>
 type Backing = Readonly<{ proposer?: { name: string }; seconders?: { name: string }[]; isRevised?: true }>

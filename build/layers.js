@@ -86,7 +86,8 @@ const alsoAllowed = {
 }
 
 /**
- * All that `files` may import of Plenum's own code, types included. Every entry that matches a file applies to it.
+ * All that `files` may import of Plenum's own code, types included. Of `types` they may import nothing else.
+ * Every entry that matches a file applies to it.
  * In a pattern, `*` stands for a part of a name, `**` for any path, and `{a,b}` for either.
  */
 export const boundaries = [
@@ -146,6 +147,7 @@ export const boundaries = [
       'meeting/long/participation/nomination-words.ts',
       'secretariat/{group-data,last-moment,organiser-id}.ts',
     ],
+    types: ['association/api/table.ts', 'meeting/http/table.ts'],
     reason: "Browser code imports only those of the server's files that build/layers.js lists.",
   },
   {

@@ -49,9 +49,10 @@ const order = {
 
 const inRegExp = { '**': '.*', '*': '[^/]*', '{': '(?:', ',': '|', '}': ')', '.': '\\.' }
 const matcher = (pattern) => new RegExp(`^${pattern.replaceAll(/\*\*|[*{,}.]/g, (sign) => inRegExp[sign])}$`)
-const compiled = boundaries.map(({ files, allowed, reason }) => ({
+const compiled = boundaries.map(({ files, allowed, types = [], reason }) => ({
   files: matcher(files),
   allowed: matcher(`{${allowed.join()}}`),
+  types,
   reason,
 }))
 
@@ -60,9 +61,11 @@ const boundary = {
     const applying = compiled.filter(({ files }) => files.test(pathOf(context)))
     return onImports(context, (node, target) => {
       // A pattern that begins with ./ means the importing file's own folder.
-      for (const { allowed, reason } of applying)
+      for (const { allowed, types, reason } of applying) {
+        if (node.importKind === 'type' && types.includes(target)) continue
         if (!allowed.test(target) && !allowed.test(node.source.value))
           context.report({ node, message: reason })
+      }
     })
   },
 }

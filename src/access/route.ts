@@ -2,6 +2,7 @@
 // the interface all follow from it.
 
 import type { Context, Hono } from 'hono'
+import type { GenericSchema } from 'valibot'
 import type { CallerType } from './caller.ts'
 
 export type Method = 'GET' | 'POST' | 'PUT' | 'DELETE'
@@ -15,6 +16,9 @@ export type Route<Deps, Types extends Signature = Signature> = Readonly<{
   path: string
   summary: string
   allows: readonly CallerType[]
+  query?: GenericSchema | undefined
+  /** A schema for JSON, or `file` for the bytes as they are. */
+  body?: GenericSchema | 'file' | undefined
   /** Checks the caller, and only then reads the request and answers it. */
   serve: (c: Context, deps: Deps) => Promise<Response>
   /** Never set. It carries the types to `SignaturesOf`. */

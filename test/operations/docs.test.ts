@@ -3,6 +3,7 @@ import { after, before, test } from 'node:test'
 import { errorsDocument } from '../../release/errors.ts'
 import { eventsDocument } from '../../release/events.ts'
 import { flagsDocument } from '../../release/flags.ts'
+import { routesDocument } from '../../release/routes.ts'
 import { tablesDocument } from '../../release/tables.ts'
 import { isRejection } from '../../src/hub/rejection.ts'
 import { disconnects } from '../../src/meeting/model/disconnects.ts'
@@ -45,6 +46,10 @@ test('docs/operator/systemd.md names the permissions that the server is tested w
 
 test('docs/reference/errors.md matches the table of refusals (npm run docs generates it)', () => {
   assert.equal(read('docs/reference/errors.md'), errorsDocument())
+})
+
+test('docs/reference/routes.md matches the tables of routes (npm run docs generates it)', () => {
+  assert.equal(read('docs/reference/routes.md'), routesDocument())
 })
 
 test('docs/clients/protocol.md explains every disconnect text of the server, and no other', () => {

@@ -14,6 +14,7 @@ import { type Plenum, runPlenum, startPlenum } from '../support/server.ts'
 import { TopicClient } from '../support/topic-client.ts'
 import { until } from '../support/until.ts'
 import { doorFlags, Evening, signingFlags } from './evening.ts'
+import { listRouteFields } from './route-fields.ts'
 
 export const recordFile = new URL('interface.txt', import.meta.url)
 
@@ -25,6 +26,7 @@ export async function listInterface(db: Database): Promise<Set<string>> {
   return new Set([
     ...listTables(),
     ...(await listRoutes()),
+    ...listRouteFields(),
     ...(await listServed(db)),
     ...(await listStatuses(db)),
   ])

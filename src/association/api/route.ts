@@ -14,8 +14,7 @@ type ParamsOf<Path extends string> = Path extends `${string}:${infer Name}/${inf
     ? Name
     : never
 
-/** A schema for JSON, or `file` for the bytes as they are. */
-type BodyForm = v.GenericSchema | 'file' | undefined
+type BodyForm = Route<never>['body']
 
 type Sent<Form> = Form extends v.GenericSchema ? v.InferInput<Form> : Form extends 'file' ? Blob : undefined
 type Read<Form> = Form extends v.GenericSchema

@@ -1,5 +1,6 @@
 import type { ISql } from 'postgres'
 import { usualRules } from '../voting/usual-rules.ts'
+import type { Rules } from '../assembly/rules.ts'
 
 /** The rules that are used outside the meeting door. meeting/store/shared-types.ts checks them against its `Rules`. */
 export type SharedRules = Readonly<{
@@ -27,8 +28,8 @@ export type SharedAdvanceRules = Readonly<{
 }>
 
 /** All of a meeting's rules, as the meeting door has checked them; null if it has none. */
-export async function readRules(sql: ISql, meeting: number): Promise<SharedRules | null> {
-  const [row] = await sql<{ rules: SharedRules }[]>`
+export async function readRules(sql: ISql, meeting: number): Promise<Rules | null> {
+  const [row] = await sql<{ rules: Rules }[]>`
     select rules from plenum.assembly where meeting_id = ${meeting}`
   return row?.rules ?? null
 }

@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks'
 import { read, request } from '../kit/request.ts'
 import { useAwaiting } from './awaiting.ts'
+import type { ApiAnswer, ApiBody, ApiMethod, ApiPath, PassAnswer, PassBody, PassPath } from './routes.ts'
 import { t } from './texts.ts'
 import { askAboutAdvance } from './ask-advance.tsx'
 
@@ -19,7 +20,8 @@ export class Refused extends Error {
 }
 
 /** The address of a route of the API, as for a link that downloads something. */
-export const addressOf = (path: string): string => `${location.pathname}/api${path}`
+export const addressOf = <Method extends ApiMethod = 'GET'>(path: ApiPath<Method>): string =>
+  `${location.pathname}/api${path}`
 
 /** For a link to the API that opens a new tab. Without an opener WebKit calls the request cross-site, which is refused. */
 export const inNewTab = { target: '_blank', rel: 'opener' } as const
@@ -42,7 +44,7 @@ function change(method: string, address: string, body: unknown): Promise<Respons
 type RefusalData = Partial<Record<'error' | 'message' | 'code' | 'text', string> & { values: Values }>
 
 /** Asks the server. A `Blob` is sent as it is, any other body as JSON. The answer is JSON, or a `Blob`. Throws `Refused`. */
-export async function send<Answer>(method: string, address: string, body?: unknown): Promise<Answer> {
+export async function send(method: string, address: string, body?: unknown): Promise<unknown> {
   let response: Response
   let answer: unknown
   try {
@@ -53,7 +55,7 @@ export async function send<Answer>(method: string, address: string, body?: unkno
   } catch {
     throw new Refused('unreachable')
   }
-  if (response.ok && answer !== null) return answer as Answer
+  if (response.ok && answer !== null) return answer
   const { code, text, error = code, message = text, values } = (answer ?? {}) as RefusalData
   if (error === 'advanceAffected' && (await askAboutAdvance(values ?? {})))
     return await send(method, `${address}${address.includes('?') ? '&' : '?'}advanceKnown=true`, body)
@@ -62,8 +64,32 @@ export async function send<Answer>(method: string, address: string, body?: unkno
 }
 
 /** Asks a route of the API, such as `call('GET', '/members')`. */
-export const call = <Answer>(method: string, path: string, body?: unknown): Promise<Answer> =>
-  send(method, addressOf(path), body)
+export const call = <Method extends ApiMethod, Path extends ApiPath<Method>>(
+  method: Method,
+  path: Path,
+  ...[body]: ApiBody<Method, Path>
+): Promise<ApiAnswer<Method, Path>> =>
+  send(method, addressOf<Method>(path), body) as Promise<ApiAnswer<Method, Path>>
+
+/** The addresses with which this page acts at the meeting door. They end with the session. */
+const passes = new Map<number, string>()
+
+/** Asks a route of the meeting door. With a body it is a change. */
+export async function callWithPass<Path extends PassPath>(
+  meeting: number,
+  path: Path,
+  ...[body]: PassBody<Path>
+): Promise<PassAnswer<Path>> {
+  const pass = passes.get(meeting) ?? (await call('POST', `/meetings/${meeting}/pass`)).path
+  passes.set(meeting, pass)
+  try {
+    return (await send(body ? 'POST' : 'GET', `.${pass}/${path}`, body)) as PassAnswer<Path>
+  } catch (error) {
+    // Asking for a new pass finds out whether the session has ended.
+    if (error instanceof Refused && error.code === 'unreachable') passes.delete(meeting)
+    throw error
+  }
+}
 
 type Catalogue = { has(key: string): boolean }
 
@@ -86,8 +112,15 @@ export type Loaded<Data> = {
   reload: () => Promise<void>
 }
 
-/** Gets a route's answer, and again on `reload` and when the person returns to the tab. With `get`, `path` only names it. */
-export function useAnswer<Data>(path: string, get = () => call<Data>('GET', path)): Loaded<Data> {
+type UseAnswer = {
+  <Path extends ApiPath<'GET'>>(path: Path): Loaded<ApiAnswer<'GET', Path>>
+  <Data>(name: string, get: () => Promise<Data>): Loaded<Data>
+}
+
+function useData<Data>(
+  path: string,
+  get = () => call('GET', path as ApiPath<'GET'>) as Promise<Data>,
+): Loaded<Data> {
   const [state, set] = useState<Pick<Loaded<Data>, 'data' | 'fault'> & { path?: string }>({
     data: null,
     fault: null,
@@ -115,9 +148,12 @@ export function useAnswer<Data>(path: string, get = () => call<Data>('GET', path
   return { data: state.data, fault: state.fault, isLoading: state.path !== path, reload }
 }
 
+/** Gets a route's answer, and again on `reload` and when the person returns to the tab. With `get`, `path` only names it. */
+export const useAnswer: UseAnswer = useData
+
 /** Like `useAnswer`, and the section is drawn only when the answer is there. Use this unless the answer has a box of fixed size. */
-export function useLoaded<Data>(path: string, get?: () => Promise<Data>): Loaded<Data> {
-  const loaded = useAnswer(path, get)
+export const useLoaded: UseAnswer = <Data>(path: string, get?: () => Promise<Data>) => {
+  const loaded = useData(path, get)
   useAwaiting(loaded.data === null && loaded.fault === null)
   return loaded
 }

@@ -18,7 +18,7 @@ export function AssociationForm(props: SectionProps & { submit: string; onSaved:
   const save = async (): Promise<void> => {
     await call('PUT', '/association', {
       name,
-      language,
+      language: languages.find((one) => one === language) ?? 'en',
       zone,
       email: email || null,
       ...(isUnnamed && { organiser }),

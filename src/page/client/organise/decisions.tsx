@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { type Decision, type DecisionPage, maxSearch, unfoldedWording } from '../../../association/data.ts'
+import { type Decision, maxSearch, unfoldedWording } from '../../../association/data.ts'
 import { addressOf, call, inNewTab, useLoaded } from './api.ts'
 import { Asking, Fault, Field } from './controls.tsx'
 import { t } from './texts.ts'
@@ -74,9 +74,7 @@ function Sharing({
 export function Decisions(): JSX.Element {
   const [{ search, from }, ask] = useState({ search: '', from: 0 })
   const query = new URLSearchParams({ language: t.language, search }).toString()
-  const { data, fault, isLoading, reload } = useLoaded<DecisionPage>(
-    `/decisions?${query}&from=${from}&limit=${pageSize}`,
-  )
+  const { data, fault, isLoading, reload } = useLoaded(`/decisions?${query}&from=${from}&limit=${pageSize}`)
   const all = data?.decisions ?? []
   const turn = (by: number): void => {
     ask({ search, from: from + by })

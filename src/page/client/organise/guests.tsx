@@ -14,7 +14,7 @@ export function Guests({ meeting, onChange }: Props): JSX.Element {
   const action = useAction()
   const [guest, setGuest] = useState(nobody)
   const change = (some: Partial<typeof guest>): void => setGuest((known) => ({ ...known, ...some }))
-  const path = `/meetings/${id}/guests`
+  const path = `/meetings/${id}/guests` as const
   const add = async (): Promise<void> => {
     await call('POST', path, guest)
     setGuest(nobody)

@@ -1,5 +1,4 @@
 import type { JSX } from 'preact'
-import type { DecisionPage } from '../../../association/data.ts'
 import type { UnderWay } from '../../../association/home/data.ts'
 import { lastMinute } from '../../../secretariat/last-moment.ts'
 import { Gauge } from '../ballot/gauge.tsx'
@@ -11,8 +10,8 @@ import { timeOf } from './when.ts'
 
 /** The first page, below what needs the organiser. */
 export function Home({ mailsOnly }: { mailsOnly: boolean }): JSX.Element {
-  const running = useLoaded<UnderWay[]>('/under-way')
-  const recent = useLoaded<DecisionPage>(`/decisions?language=${t.language}&limit=5`)
+  const running = useLoaded('/under-way')
+  const recent = useLoaded(`/decisions?language=${t.language}&limit=5`)
   const decisions = recent.data?.decisions ?? []
   return (
     <>

@@ -1,6 +1,6 @@
 // What the page shares with its parts, so that they need not bring it a second time (kit/part.ts).
 
-export { call, explain, Refused, send, useAction, useLoaded } from './api.ts'
+export { call, callWithPass, explain, Refused, useAction, useLoaded } from './api.ts'
 export { Asking, Fault, Field, Form, Places } from './controls.tsx'
 export { ByMail } from './invitations/by-mail.tsx'
 export { Invitations, useList } from './invitations/index.tsx'

@@ -1,6 +1,5 @@
 import { type JSX, render } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
-import type { Overview } from '../../../association/data.ts'
 import { keepFocus } from '../kit/focus.ts'
 import { Header } from '../kit/header.tsx'
 import { replaceAddress } from '../kit/tab.ts'
@@ -39,7 +38,7 @@ function App(): JSX.Element {
 }
 
 function SignedIn({ place }: { place: string }): JSX.Element {
-  const { data, fault, reload } = useLoaded<Overview>('/association')
+  const { data, fault, reload } = useLoaded('/association')
   const [isAsking, setAsking] = useState(false)
   const leaving = useAction()
   const leave = async (): Promise<void> => {

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { GroupData, MeetingData, MeetingSummary, Person } from '../../../association/data.ts'
+import type { MeetingData, MeetingSummary } from '../../../association/data.ts'
 import { call, useAction, useLoaded } from './api.ts'
 import { Fault, Field, Form } from './controls.tsx'
 import { PeopleField } from './people-field.tsx'
@@ -20,8 +20,8 @@ type Props = Pick<SectionProps, 'association'> & {
 }
 
 export function MeetingForm({ association, meeting, source, earlier = [], onSaved }: Props): JSX.Element {
-  const { data: people, fault } = useLoaded<Person[]>('/people')
-  const groups = useLoaded<GroupData[]>('/groups').data ?? []
+  const { data: people, fault } = useLoaded('/people')
+  const groups = useLoaded('/groups').data ?? []
   const action = useAction()
   const known = meeting ?? source
   const { title = '', place = '', zone = association.zone ?? ownZone() } = known ?? {}
@@ -43,7 +43,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
   const save = async (): Promise<void> => {
     // The chairs of a copied meeting may have left since, or have been its guests.
     const made = { ...plan, chairs: plan.chairs.filter((id) => people.some((one) => one.id === id)) }
-    if (!meeting) return await onSaved((await call<{ id: number }>('POST', '/meetings', made)).id)
+    if (!meeting) return await onSaved((await call('POST', '/meetings', made)).id)
     await call('PUT', `/meetings/${meeting.id}`, plan)
     await onSaved(meeting.id)
   }

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
-import type { MeetingData, Person } from '../../../association/data.ts'
+import type { MeetingData } from '../../../association/data.ts'
 import { call, useAnswer, useLoaded } from './api.ts'
 import { useAwaiting } from './awaiting.ts'
 import { Asking, Fault, Places } from './controls.tsx'
@@ -23,7 +23,7 @@ const toPrepare = ({ state, items, unseen }: MeetingData): string[] => [
 /** `tab` is '' for the overview. */
 export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab: string }): JSX.Element {
   // Each tab asks anew, because the desk may have changed the meeting meanwhile.
-  const loaded = useAnswer(`${id}/${tab}`, () => call<MeetingData>('GET', `/meetings/${id}`))
+  const loaded = useAnswer(`${id}/${tab}`, () => call('GET', `/meetings/${id}`))
   const { data: meeting, fault, reload } = loaded
   const isVote = Boolean(meeting?.until)
   useAwaiting(loaded.isLoading || isVote)
@@ -88,7 +88,7 @@ function Overview({
   onChange,
 }: { meeting: MeetingData } & SectionProps): JSX.Element {
   const { id, title, state, chairs, items, place, hasMinutes } = meeting
-  const { data: board } = useLoaded<Person[]>('/board')
+  const { data: board } = useLoaded('/board')
   const open = toPrepare(meeting)
   const invitations = useList(`/meetings/${id}/invitations`)
   const isToInvite = state === 'pending' && !invitations.data?.convening?.ways.length

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { type MeetingData, type MeetingSummary, voteKinds } from '../../../association/data.ts'
+import { voteKinds } from '../../../association/data.ts'
 import { call, useLoaded } from './api.ts'
 import { Fault } from './controls.tsx'
 import { MeetingForm } from './meeting-form.tsx'
@@ -8,7 +8,7 @@ import { goTo, type SectionProps } from './section.ts'
 import { t } from './texts.ts'
 
 export function Meetings(): JSX.Element {
-  const { data: meetings, fault } = useLoaded<MeetingSummary[]>('/meetings')
+  const { data: meetings, fault } = useLoaded('/meetings')
   return (
     <>
       <h2>{t('meetings')}</h2>
@@ -63,8 +63,8 @@ export function NewMeeting({
   copyOf,
 }: SectionProps & { copyOf: number }): JSX.Element {
   const { data, fault } = useLoaded('earlier', async () => ({
-    earlier: await call<MeetingSummary[]>('GET', '/meetings'),
-    source: copyOf ? await call<MeetingData>('GET', `/meetings/${copyOf}`) : null,
+    earlier: await call('GET', '/meetings'),
+    source: copyOf ? await call('GET', `/meetings/${copyOf}`) : null,
   }))
   const open = async (id: number): Promise<void> => {
     await onChange()

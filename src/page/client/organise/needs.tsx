@@ -13,7 +13,7 @@ const t = catalogue(english)
 
 /** Other sections than the first show only what concerns the whole server. `url` is the address with which links begin. */
 export function Needs({ isHome, url }: { isHome: boolean; url: string }): JSX.Element {
-  const { data, fault, reload } = useLoaded<Need[]>('/needs')
+  const { data, fault, reload } = useLoaded('/needs')
   const needs = data?.filter(({ kind }) => isHome || needKinds[kind].isEverywhere) ?? []
   if (needs.length === 0) return <Fault>{isHome ? fault : null}</Fault>
   return (
@@ -33,13 +33,8 @@ function Entry({ need, url, reload }: { need: Need; url: string; reload: () => P
   const { run, isBusy, fault } = useAction(t)
   const [values, place, key] = [valuesOf(need, momentOf), placeOf(need), `${kind}.do`]
   const label = t.has(key) ? t(key) : t('review')
-  const acting = (words: string, method: string, path: string): JSX.Element => (
-    <button
-      type="button"
-      class="main"
-      aria-busy={isBusy}
-      onClick={() => run(() => call(method, path).then(reload))}
-    >
+  const acting = (words: string, act: () => Promise<void>): JSX.Element => (
+    <button type="button" class="main" aria-busy={isBusy} onClick={() => run(() => act().then(reload))}>
       {words}
     </button>
   )
@@ -66,9 +61,11 @@ function Entry({ need, url, reload }: { need: Need; url: string; reload: () => P
           {isReplaceable ? t('replace') : label}
         </a>
       )}
-      {values['mail'] === 'old' && acting(t('remind'), 'POST', `/meetings/${meeting}/tellers/reminder`)}
-      {kind === 'keyLost' && acting(label, 'POST', '/upkeep/key')}
-      {kind === 'restored' && acting(label, 'DELETE', '/upkeep/restored')}
+      {values['mail'] === 'old' &&
+        meeting !== undefined &&
+        acting(t('remind'), () => call('POST', `/meetings/${meeting}/tellers/reminder`))}
+      {kind === 'keyLost' && acting(label, () => call('POST', '/upkeep/key'))}
+      {kind === 'restored' && acting(label, () => call('DELETE', '/upkeep/restored'))}
       {['backups', 'offsite', 'noCopy'].includes(kind) && <Download onMade={reload} />}
       {kind === 'copy' && (
         <Asking

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks'
 import type { Person } from '../../../association/data.ts'
 import type { Winner } from '../../../secretariat/group-data.ts'
 import { AskDialog } from '../kit/dialog.tsx'
-import { call, send, useAction, useLoaded } from './api.ts'
+import { call, callWithPass, useAction, useLoaded } from './api.ts'
 import { Fault } from './controls.tsx'
 import { DischargeWarning } from './members/discharge-warning.tsx'
 import { t } from './members/texts.ts'
@@ -12,16 +12,13 @@ import { PeopleField } from './people-field.tsx'
 /** `people` are the winners and the present board, each with their office in place of a number. */
 type Proposal = { people: Person[]; outside: string[]; chosen: readonly number[] }
 
-async function readWinners(meeting: number): Promise<Winner[]> {
-  const { path } = await call<{ path: string }>('POST', `/meetings/${meeting}/pass`, {})
-  return await send('GET', `.${path}/minutes.winners`)
-}
+const readWinners = (meeting: number): Promise<Winner[]> => callWithPass(meeting, 'minutes.winners')
 
 async function propose(meeting: number): Promise<Proposal> {
   const [winners, members, board] = await Promise.all([
     readWinners(meeting),
-    call<Person[]>('GET', '/people'),
-    call<Person[]>('GET', '/board'),
+    call('GET', '/people'),
+    call('GET', '/board'),
   ])
   const listed = (member: number | null, number: string): Person[] =>
     members.flatMap((one) => (one.id === member ? { ...one, number } : []))

@@ -10,7 +10,7 @@ import { t } from './texts.ts'
 type Made = { name: string; link: string }
 
 export function Organisers({ association }: SectionProps): JSX.Element {
-  const { data: organisers, fault, reload } = useLoaded<OrganiserData[]>('/organisers')
+  const { data: organisers, fault, reload } = useLoaded('/organisers')
   const [name, setName] = useState('')
   const [email, setEmail] = useState('')
   const [made, setMade] = useState<Made | null>(null)
@@ -18,14 +18,14 @@ export function Organisers({ association }: SectionProps): JSX.Element {
   const add = async (): Promise<void> => {
     setMade({
       name,
-      ...(await call<Pick<Made, 'link'>>('POST', '/organisers', { name, email: email || null })),
+      ...(await call('POST', '/organisers', { name, email: email || null })),
     })
     setName('')
     setEmail('')
     await reload()
   }
   const replace = async ({ id, name }: OrganiserData): Promise<void> => {
-    const { link } = await call<Made>('POST', `/organisers/${id}/link`)
+    const { link } = await call('POST', `/organisers/${id}/link`)
     setMade({ name, link })
     // This session has ended with the old link.
     if (id === own) await send('POST', sessionAddress, { link: new URL(link).hash.slice(1) })

@@ -60,15 +60,14 @@ export function Papers({
       </option>
     ))
   const action = useAction()
-  const path = `/meetings/${meeting.id}/papers`
+  const path = `/meetings/${meeting.id}/papers` as const
   const add = async (files: readonly File[], item = ''): Promise<void> => {
     for (const file of files) {
       await addPaper(meeting.id, file, item)
       await onChange()
     }
   }
-  const change = (method: string, id: number, body?: unknown): Promise<unknown> =>
-    call(method, `${path}/${id}`, body).finally(() => void onChange())
+  const change = (sent: Promise<void>): Promise<void> => sent.finally(() => void onChange())
   return (
     <section class="stack">
       <h3 class="hidden">{t('papers')}</h3>
@@ -121,7 +120,7 @@ export function Papers({
                   aria-label={t('papers.itemOf', { name })}
                   value={agenda.find((one) => one.id === item)?.id ?? ''}
                   onChange={({ currentTarget: { value } }) =>
-                    action.run(() => change('PUT', id, { item: Number(value) || null }))
+                    action.run(() => change(call('PUT', `${path}/${id}`, { item: Number(value) || null })))
                   }
                 >
                   {options()}
@@ -130,7 +129,7 @@ export function Papers({
                   label={t('remove')}
                   title={t('remove.title', { name })}
                   yes={t('remove')}
-                  onYes={() => change('DELETE', id)}
+                  onYes={() => change(call('DELETE', `${path}/${id}`))}
                 >
                   <p>{t('papers.removing')}</p>
                 </Asking>

@@ -14,7 +14,7 @@ import { momentOf } from './when.ts'
 
 export function Settings(props: SectionProps): JSX.Element {
   const [isSaved, setSaved] = useState(false)
-  const log = useLoaded<LogEntry[]>('/log')
+  const log = useLoaded('/log')
   const { url } = props.association
   return (
     <>

@@ -7,7 +7,7 @@ import { t } from './texts.ts'
 import { momentOf } from './when.ts'
 
 export function Backup({ onMade }: { onMade: () => Promise<void> }): JSX.Element {
-  const { data, reload } = useLoaded<UpkeepData>('/upkeep')
+  const { data, reload } = useLoaded('/upkeep')
   return (
     <section class="card stack">
       <h3>{t('backup')}</h3>
@@ -37,7 +37,7 @@ function standingOf({ backups, lastBackup, lastDownload, offsite }: UpkeepData):
 export function Download({ onMade }: { onMade: () => Promise<unknown> }): JSX.Element {
   const { run, isBusy, fault } = useAction()
   const save = async (): Promise<void> => {
-    const href = URL.createObjectURL(await call<Blob>('POST', '/backup'))
+    const href = URL.createObjectURL(await call('POST', '/backup'))
     const download = `backup-${new Date(wallNow()).toISOString().slice(0, 10)}.plenum`
     Object.assign(document.createElement('a'), { href, download }).click()
     setTimeout(() => URL.revokeObjectURL(href), 60_000)

@@ -3,6 +3,7 @@ import { useEffect, useState } from 'preact/hooks'
 import { type InvitationList, isOnlyHere } from '../../../../association/invitations/data.ts'
 import { type Loaded, useLoaded } from '../api.ts'
 import { Fault } from '../controls.tsx'
+import type { InvitationsPath } from '../routes.ts'
 import type { SectionProps } from '../section.ts'
 import { ByMail } from './by-mail.tsx'
 import { InvitedList, type Search } from './invited-list.tsx'
@@ -16,8 +17,8 @@ const cautionAbout = (url: string): 'onlyHere' | 'plainHttp' | null =>
   isOnlyHere(url) ? 'onlyHere' : url.startsWith('http:') ? 'plainHttp' : null
 
 /** Keeps the list up to date, more often while mails are going out. */
-export function useList(address: string): Loaded<InvitationList> {
-  const loaded = useLoaded<InvitationList>(address)
+export function useList(address: InvitationsPath | `${InvitationsPath}?${string}`): Loaded<InvitationList> {
+  const loaded = useLoaded(address)
   const { data, reload } = loaded
   const isSending = (data?.counts.waiting ?? 0) > 0
   useEffect(() => {
@@ -33,7 +34,7 @@ export function Invitations({
   onChange,
   meeting,
 }: SectionProps & { meeting: number }): JSX.Element {
-  const path = `/meetings/${meeting}/invitations`
+  const path = `/meetings/${meeting}/invitations` as const
   const [search, setSearch] = useState<Search>({ group: 'all', search: '', from: 0 })
   const window = association.language === 'fr' || association.language === 'es' ? 'right' : 'left'
   const [layout, setLayout] = useState<Layout>({ window, withForm: true })
@@ -78,7 +79,7 @@ type DueProps = Loaded<InvitationList> & { meeting: number; url: string; hasMinu
 
 /** What members have not been told yet: a change, or the minutes. */
 export function MailsDue({ meeting, url, hasMinutes, data, reload }: DueProps): JSX.Element | null {
-  const path = `/meetings/${meeting}/invitations`
+  const path = `/meetings/${meeting}/invitations` as const
   if (!data) return null
   if (data.isOver) return hasMinutes ? <ByMail path={path} url={url} list={data} onChange={reload} /> : null
   return data.counts.outdated === 0 ? null : (

@@ -101,8 +101,7 @@ function OneLink({
   const action = useAction(t)
   const [link, setLink] = useState<string | null>(null)
   const [isReplaced, setReplaced] = useState(false)
-  const show = async (): Promise<void> =>
-    setLink((await call<{ link: string }>('POST', `${path}/link`, { member })).link)
+  const show = async (): Promise<void> => setLink((await call('POST', `${path}/link`, { member })).link)
   const replace = async (): Promise<void> => {
     await call('POST', `${path}/replace`, { member })
     setLink(null)

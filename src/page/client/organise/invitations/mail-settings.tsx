@@ -1,6 +1,5 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { MailServerData } from '../../../../association/mail/data.ts'
 import { call, useLoaded } from '../api.ts'
 import { Asking, Fault } from '../controls.tsx'
 import type { SectionProps } from '../section.ts'
@@ -9,7 +8,7 @@ import { t } from './texts.ts'
 
 /** The part of the settings that is about mail. */
 export function MailSettings(_props: SectionProps): JSX.Element {
-  const { data, fault, reload } = useLoaded<{ server: MailServerData | null }>('/mail')
+  const { data, fault, reload } = useLoaded('/mail')
   const [tested, setTested] = useState<string | null>(null)
   const [removals, setRemovals] = useState(0)
   const remove = async (): Promise<void> => {

@@ -1,19 +1,20 @@
 import type { JSX } from 'preact'
-import type { Mailing, MailPreview } from '../../../../association/invitations/data.ts'
+import type { Mailing } from '../../../../association/invitations/data.ts'
 import { looks } from '../../../../association/mail/data.ts'
 import { useAnswer } from '../api.ts'
 import { Fault } from '../controls.tsx'
+import type { InvitationsPath } from '../routes.ts'
 import { t } from './texts.ts'
 
 export type Whom = Mailing | { member: number; isMinutes?: boolean }
 
 /** The mail that one of them would get, but for the link. */
-export function Preview({ path, whom }: { path: string; whom: Whom }): JSX.Element {
+export function Preview({ path, whom }: { path: InvitationsPath; whom: Whom }): JSX.Element {
   const query =
     typeof whom === 'string'
       ? `whom=${whom}`
       : `member=${whom.member}${whom.isMinutes ? '&whom=toReport' : ''}`
-  const { data, fault, isLoading } = useAnswer<MailPreview>(`${path}/preview/mail?${query}`)
+  const { data, fault, isLoading } = useAnswer(`${path}/preview/mail?${query}`)
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- it scrolls, also by keyboard
     <div class="mail" role="region" aria-label={t('preview')} aria-busy={isLoading} tabIndex={0}>

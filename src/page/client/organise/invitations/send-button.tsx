@@ -4,12 +4,18 @@ import { type InvitationList, isOnlyHere, type Mailing } from '../../../../assoc
 import { AskDialog } from '../../kit/dialog.tsx'
 import { type Action, call } from '../api.ts'
 import { Form } from '../controls.tsx'
+import type { InvitationsPath } from '../routes.ts'
 import { Preview, type Whom } from './preview.tsx'
 import { t } from './texts.ts'
 import { Pace } from './pace.tsx'
 
 /** `url` is the address with which links begin. */
-export type ListProps = { path: string; url: string; list: InvitationList; onChange: () => Promise<void> }
+export type ListProps = {
+  path: InvitationsPath
+  url: string
+  list: InvitationList
+  onChange: () => Promise<void>
+}
 
 type Props = ListProps & {
   whom: Whom

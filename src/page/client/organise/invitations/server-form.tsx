@@ -3,7 +3,6 @@ import { useState } from 'preact/hooks'
 import {
   type MailServerData,
   maxPerHour,
-  type Trouble,
   usualPerHour,
   usualPorts,
 } from '../../../../association/mail/data.ts'
@@ -56,7 +55,7 @@ export function ServerForm({ server, onSaved, onWorks, beside }: Props): JSX.Ele
       fields.perDay.trim() === '' ? null : /^\s*\d+\s*$/.test(fields.perDay) ? Number(fields.perDay) : 0
     await call('PUT', '/mail', { ...given, perDay })
     const to = other || fields.sender
-    const answer = await call<{ trouble: Trouble | null }>('POST', '/mail/test', { to })
+    const answer = await call('POST', '/mail/test', { to })
     await onSaved()
     if (answer.trouble) setTrouble(troubleText(answer.trouble, given))
     else onWorks(to)

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { GroupData, Person } from '../../../../association/data.ts'
+import type { GroupData } from '../../../../association/data.ts'
 import { groupsIn } from '../../../../association/list/groups.ts'
 import { boardGroup, groupLimits } from '../../../../secretariat/group-data.ts'
 import { call, Refused, useAction, useLoaded } from '../api.ts'
@@ -10,7 +10,7 @@ import { DischargeWarning } from './discharge-warning.tsx'
 import { t } from './texts.ts'
 
 export function GroupLinks(): JSX.Element {
-  const { data: groups, fault } = useLoaded<GroupData[]>('/groups')
+  const { data: groups, fault } = useLoaded('/groups')
   return (
     <nav class="row others group-links" aria-label={t('role.groups')}>
       <strong>{t('role.groups')}</strong>
@@ -28,8 +28,8 @@ export function GroupLinks(): JSX.Element {
 /** Names a group and its members. It makes a new one unless a group has this `id`. */
 export function GroupForm({ id, onDone }: { id: number; onDone: () => void }): JSX.Element {
   const action = useAction(t)
-  const people = useLoaded<Person[]>('/people')
-  const groups = useLoaded<GroupData[]>('/groups')
+  const people = useLoaded('/people')
+  const groups = useLoaded('/groups')
   const [edited, edit] = useState<Partial<GroupData>>({})
   if (!people.data || !groups.data) return <Fault>{people.fault ?? groups.fault}</Fault>
   const known = groups.data.find((one) => one.id === id)

@@ -99,7 +99,7 @@ function SheetImport({
   useEffect(() => {
     if (!request) return
     let isLatest = true
-    call<Preview>('POST', '/members/import', request).then(
+    call('POST', '/members/import', request).then(
       (preview) => isLatest && show({ of: request, preview }),
       (error: unknown) => isLatest && setFault(explainList(error)),
     )
@@ -123,7 +123,7 @@ function SheetImport({
     if (!isReady) return setAttempt(attempt + Number(fault !== null))
     setSending(true)
     try {
-      const { added, changed, gone } = await call<Preview>('POST', '/members/import', {
+      const { added, changed, gone } = await call('POST', '/members/import', {
         ...request,
         stamp: preview.stamp,
       })

@@ -6,7 +6,6 @@ import { todayIn } from '../../../../association/list/dates.ts'
 import { addressParts, type Meaning } from '../../../../association/list/types.ts'
 import { limits } from '../../../../association/list/remark.ts'
 import { readWeight } from '../../../../association/list/weights.ts'
-import type { Preview } from '../../../../association/members/data.ts'
 import { isInvited, type Known } from '../../../../association/members/match.ts'
 import { call, Refused, useAction } from '../api.ts'
 import { Field, Form } from '../controls.tsx'
@@ -73,13 +72,10 @@ export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX
         (['joined', 'born', ...addressParts] as const).map((field) => [field, typed[field].trim() || null]),
       ),
     }
-    const { touched, id } = await call<Partial<Pick<Preview, 'touched'> & { id: number }>>(
-      member ? 'PUT' : 'POST',
-      member ? `/members/${member.id}` : '/members',
-      fields,
-    )
-    const isReplaced = touched?.some(({ replaced }) => replaced > 0)
-    await onDone(t(isReplaced ? 'savedReplaced' : 'saved', { name: typed.name.trim() }), id)
+    const name = typed.name.trim()
+    if (!member) return await onDone(t('saved', { name }), (await call('POST', '/members', fields)).id)
+    const { touched } = await call('PUT', `/members/${member.id}`, fields)
+    await onDone(t(touched.some(({ replaced }) => replaced > 0) ? 'savedReplaced' : 'saved', { name }))
   }
   const beside = (
     <>

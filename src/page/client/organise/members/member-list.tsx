@@ -1,6 +1,5 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { Found } from '../../../../association/members/data.ts'
 import { isInvited, type Member } from '../../../../association/members/match.ts'
 import { addressOf, useLoaded } from '../api.ts'
 import { Fault } from '../controls.tsx'
@@ -13,7 +12,7 @@ export function MemberList({ onEdit, children }: Props): JSX.Element {
   const [search, setSearch] = useState('')
   const [starts, setStarts] = useState<readonly number[]>([])
   const from = starts.at(-1) ?? 0
-  const { data, fault, isLoading } = useLoaded<Found>(
+  const { data, fault, isLoading } = useLoaded(
     `/members?${new URLSearchParams({ search, from: String(from) }).toString()}`,
   )
   const { members = [], found = 0, hasWeights = false } = data ?? {}

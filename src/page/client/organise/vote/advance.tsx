@@ -1,5 +1,4 @@
 import type { JSX } from 'preact'
-import type { MeetingData } from '../../../../association/data.ts'
 import { Fault, useLoaded } from '../hooks.ts'
 import { askDesk, useDesk } from './desk.ts'
 import { PaperAnswer } from './paper-answer.tsx'
@@ -11,7 +10,7 @@ import { Incidents } from './incidents.tsx'
 /** How many have voted before a meeting, and the way to enter the forms that come back. */
 export function AdvanceVotes({ id }: { id: number }): JSX.Element {
   const { data: desk, fault, reload } = useDesk(id)
-  const takesForms = useLoaded<MeetingData>(`/meetings/${id}`).data?.takesAdvance
+  const takesForms = useLoaded(`/meetings/${id}`).data?.takesAdvance
   if (!desk) return <Fault>{fault}</Fault>
   const { voters, questions } = desk
   return (

@@ -37,7 +37,7 @@ export function HoldField({
 export function Report({ desk, reload }: Props): JSX.Element {
   const { meeting, reports, title, terms, phase } = desk
   const [chosen, choose] = useState('')
-  const coming = (useLoaded<MeetingSummary[]>('/meetings').data ?? []).filter(
+  const coming = (useLoaded('/meetings').data ?? []).filter(
     ({ id, state, until }) => state === 'pending' && !until && reports.every((one) => one.meeting !== id),
   )
   const at = coming.find(({ id }) => String(id) === chosen) ?? coming.at(-1)
@@ -49,8 +49,11 @@ export function Report({ desk, reload }: Props): JSX.Element {
         yes={t('report.yes')}
         isHarmless
         isIncomplete={!at}
-        onYes={() =>
-          askDesk(meeting, 'report', { meeting: at?.id, title: t('report.item', { title }) }).then(reload)
+        onYes={async () =>
+          at &&
+          (await askDesk(meeting, 'report', { meeting: at.id, title: t('report.item', { title }) }).then(
+            reload,
+          ))
         }
       >
         {at && (

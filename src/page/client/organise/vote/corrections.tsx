@@ -1,6 +1,5 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { Person } from '../../../../association/data.ts'
 import { type DeskData, longLimits } from '../../../../meeting/long/data.ts'
 import { namesOn } from '../../../../meeting/voting/marks.ts'
 import { Asking, Field, useLoaded } from '../hooks.ts'
@@ -21,7 +20,15 @@ const routes = {
 type Act = keyof typeof routes
 
 /** Somebody whom an act can concern: the fields that name them in its request, and what it would do. */
-type Subject = { name: string; id?: number; body: object; effect: () => string }
+type Subject = {
+  name: string
+  id?: number
+  body:
+    | { member: number; entitled?: boolean }
+    | { member: number; receivedOn: string; answers: [] }
+    | { item: number; answer: number; stands: boolean }
+  effect: () => string
+}
 
 function subjectsOf(
   act: Exclude<Act, 'notice'>,
@@ -80,7 +87,7 @@ function SubjectField({
   onChoose: (key: string) => void
 }): JSX.Element {
   const numbers = new Map<number | undefined, string | null>(
-    useLoaded<Person[]>('/people').data?.map(({ id, number }) => [id, number]),
+    useLoaded('/people').data?.map(({ id, number }) => [id, number]),
   )
   return (
     <Field label={t('correct.who')}>

@@ -3,11 +3,9 @@ import type { DeskData } from '../../../../meeting/long/data.ts'
 import type { Values } from '../../../../texts/texts.ts'
 import { deskRefusalText } from '../../forms/terms/refusals.ts'
 import type { Loaded } from '../api.ts'
-import { call, Refused, send, useLoaded } from '../hooks.ts'
+import { callWithPass, Refused, useLoaded } from '../hooks.ts'
+import type { PassAnswer, PassBody, PassPath } from '../routes.ts'
 import { t } from './texts.ts'
-
-/** The addresses with which this page acts at the meeting door. They end with the session. */
-const passes = new Map<number, string>()
 
 /** Why the meeting door has refused something, in the reader's words. */
 export function refusalWords({ code, values, text }: { code: string; values: Values; text: string }): string {
@@ -18,18 +16,20 @@ export function refusalWords({ code, values, text }: { code: string; values: Val
   return typeof place === 'number' ? t('fault.in', { n: place + 1, fault }) : fault
 }
 
+type NameOf<Path> = Path extends `vote.${infer Name}` ? Name : never
+
 /** Asks an officers' route of a vote: with a body it is a change. Throws `Refused`. */
-export async function askDesk(meeting: number, route: string, body?: object): Promise<DeskData> {
-  const path =
-    passes.get(meeting) ?? (await call<{ path: string }>('POST', `/meetings/${meeting}/pass`, {})).path
-  passes.set(meeting, path)
+export async function askDesk<Name extends NameOf<PassPath>>(
+  meeting: number,
+  name: Name,
+  ...body: PassBody<`vote.${Name}`>
+): Promise<PassAnswer<`vote.${Name}`>> {
   try {
-    return await send<DeskData>(body ? 'POST' : 'GET', `.${path}/vote.${route}`, body)
+    return await callWithPass(meeting, `vote.${name}`, ...body)
   } catch (error) {
     if (!(error instanceof Refused)) throw error
-    // Asking for a new pass finds out whether the session has ended.
-    if (error.code === 'unreachable') passes.delete(meeting)
-    if (error.code === 'unreachable' || error.code === 'failed') throw error
+    // The page words these itself. The last two come from asking for the pass.
+    if (['unreachable', 'failed', 'signedOut', 'noMeeting'].includes(error.code)) throw error
     throw new Refused(
       'worded',
       {},

@@ -1,6 +1,5 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { Person } from '../../../../association/data.ts'
 import { type DeskData, longLimits } from '../../../../meeting/long/data.ts'
 import { call, common, Fault, Field, Form, MemberForm, Refused, useAction, useLoaded } from '../hooks.ts'
 import { askDesk } from './desk.ts'
@@ -10,7 +9,7 @@ import { t } from './texts.ts'
 /** Puts a member on the voting list of a vote that has opened. They get a link first, and if need be become a member. */
 export function Forgotten({ desk, onDone }: { desk: DeskData; onDone: () => Promise<void> }): JSX.Element {
   const { meeting, voters } = desk
-  const { data: people, fault, reload } = useLoaded<Person[]>('/people')
+  const { data: people, fault, reload } = useLoaded('/people')
   const action = useAction(t)
   const [member, choose] = useState<number | null>(null)
   const [reason, setReason] = useState('')

@@ -39,11 +39,12 @@ export function NominationEntry({
   )
   const change = (some: Partial<typeof blank>): void => set({ ...entry, ...some })
   const send = async (): Promise<void> => {
+    if (!nominee) return
     await askDesk(desk.meeting, 'entry', {
       item,
       act,
       nominee,
-      ...(hasBacker && { backer: backer?.member }),
+      ...(hasBacker && { backer: backer?.member ?? undefined }),
       ...(isReceived ? { receivedOn } : { reason }),
       ...(act === 'accept' && statement !== '' && { statement }),
     })

@@ -171,7 +171,7 @@ function StartingOver({
   mayCallOff,
 }: VoteProps & { mayCallOff: boolean }): JSX.Element {
   const copy = async (): Promise<void> => {
-    const { id } = await call<{ id: number }>('POST', `/meetings/${meeting}/copy`, {})
+    const { id } = await call('POST', `/meetings/${meeting}/copy`)
     await onChange()
     goTo(`vote/${id}/change`)
   }

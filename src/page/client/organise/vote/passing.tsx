@@ -14,6 +14,8 @@ import { Asking, explain, Field } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import { t } from './texts.ts'
 
+const causes = ['declined', 'ineligible'] as const
+
 type Props = {
   desk: DeskData
   answers: readonly string[]
@@ -37,7 +39,7 @@ export function PassingOver({
   reload,
 }: Props): JSX.Element {
   const [name, choose] = useState('')
-  const [cause, setCause] = useState('declined')
+  const [cause, setCause] = useState<(typeof causes)[number]>('declined')
   const [reason, setReason] = useState('')
   const [found, setFound] = useState<Successor | string>('')
   useEffect(() => {
@@ -52,10 +54,8 @@ export function PassingOver({
     setFound('')
     choose(chosen)
   }
-  const send = (route: string, sent: object): Promise<void> =>
-    askDesk(desk.meeting, route, { item, reason, ...sent })
-      .then(() => [pick, setReason].forEach((set) => set('')))
-      .finally(() => void reload())
+  const send = (sent: Promise<unknown>): Promise<void> =>
+    sent.then(() => [pick, setReason].forEach((set) => set(''))).finally(() => void reload())
   const [names, last] = [passable(answers, outcome, passings), passings?.at(-1)]
   const seen = typeof found === 'string' ? undefined : found.seen
   const why = (
@@ -76,7 +76,7 @@ export function PassingOver({
           title={t('passOver')}
           yes={t('correct.yes')}
           isIncomplete={seen === undefined || reason.trim() === ''}
-          onYes={() => send('passover', { name, cause, seen })}
+          onYes={() => send(askDesk(desk.meeting, 'passover', { item, reason, name, cause, seen }))}
         >
           <List
             id="pass-who"
@@ -92,7 +92,7 @@ export function PassingOver({
             id="pass-cause"
             label={t('passOver.why')}
             chosen={cause}
-            options={['declined', 'ineligible'].map((one) => [one, t('passOver.cause', { cause: one })])}
+            options={causes.map((one) => [one, t('passOver.cause', { cause: one })])}
             onChoose={setCause}
           />
           {why}
@@ -104,7 +104,7 @@ export function PassingOver({
           title={t('reinstate', { name: last.name })}
           yes={t('correct.yes')}
           isIncomplete={reason.trim() === ''}
-          onYes={() => send('reinstate', { name: last.name })}
+          onYes={() => send(askDesk(desk.meeting, 'reinstate', { item, reason, name: last.name }))}
         >
           <p dir="auto">
             {t('reinstate.about', { n: last.successors.length, names: t.list(last.successors) })}

@@ -1,6 +1,5 @@
 import type { JSX } from 'preact'
 import { useMemo } from 'preact/hooks'
-import type { Person } from '../../../../association/data.ts'
 import {
   type DeskData,
   isValidlyNominated,
@@ -100,7 +99,7 @@ function Nominated({
   reload,
   question,
 }: VoteProps & { question: WrittenQuestion }): JSX.Element {
-  const { data: people } = useLoaded<Person[]>('/people')
+  const { data: people } = useLoaded('/people')
   const action = useAction()
   const roster = useMemo(() => {
     const invited = meeting.members && new Set(meeting.members)

@@ -18,7 +18,7 @@ export function RunOff({ desk, onChange }: SectionProps & { desk: DeskData }): J
   if (undecided.length === 0) return null
   const make = async (): Promise<void> => {
     const title = deskText('usual.runOff', { question: Array.from(desk.title).slice(0, maxKept).join('') })
-    const { id } = await call<{ id: number }>('POST', `/meetings/${desk.meeting}/runoff`, { title })
+    const { id } = await call('POST', `/meetings/${desk.meeting}/runoff`, { title })
     await onChange()
     goTo(`vote/${id}`)
   }

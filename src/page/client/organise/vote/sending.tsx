@@ -23,7 +23,7 @@ import { timesIn } from './incidents.tsx'
 /** Releases a draft and invites its members; from then on, their mails. */
 export function Sending({ association, meeting, desk, reload, onChange }: VoteProps): JSX.Element {
   const { id } = meeting
-  const path = `/meetings/${id}/invitations`
+  const path = `/meetings/${id}/invitations` as const
   const { data: list, fault, reload: reloadList } = useList(path)
   const action = useAction()
   const [isWriting, setWriting] = useState(false)

@@ -1,5 +1,4 @@
-import type { MeetingData, Overview, Person, Precedents, VoteKind } from '../../../../association/data.ts'
-import type { Rules } from '../../../../meeting/assembly/data.ts'
+import type { Overview, VoteKind } from '../../../../association/data.ts'
 import { isLongPreset } from '../../../../meeting/long/presets.ts'
 import { usualRules } from '../../../../meeting/voting/usual-rules.ts'
 import { withKind } from '../../forms/terms/terms.ts'
@@ -17,10 +16,7 @@ const moved = (wall: string, from: string, to: string): string =>
 
 /** A vote as it was sent, without any extension. */
 async function readLast(id: number): Promise<Edited & { when: string }> {
-  const [meeting, desk] = await Promise.all([
-    call<MeetingData>('GET', `/meetings/${id}`),
-    askDesk(id, 'desk'),
-  ])
+  const [meeting, desk] = await Promise.all([call('GET', `/meetings/${id}`), askDesk(id, 'desk')])
   const end = wallTimeOf(desk.incidents.find((one) => one.type === 'extended')?.from ?? desk.until, desk.zone)
   return { ...editedOf(meeting, desk), when: meeting.when, until: end }
 }
@@ -30,14 +26,14 @@ async function readLast(id: number): Promise<Edited & { when: string }> {
  * board, group or members, and never an old list of names.
  */
 export async function startOf(kind: VoteKind, { zone, organiser }: Overview): Promise<Edited> {
-  const { vote, meeting } = await call<Precedents>('GET', `/precedents?kind=${kind}`)
+  const { vote, meeting } = await call('GET', `/precedents?kind=${kind}`)
   const rulesOf = Math.max(vote ?? 0, meeting ?? 0) || null
   const [people, board, rules, last, held] = await Promise.all([
-    call<Person[]>('GET', '/people'),
-    call<Person[]>('GET', '/board'),
-    rulesOf ? call<Rules>('GET', `/meetings/${rulesOf}/rules`) : usualRules,
+    call('GET', '/people'),
+    call('GET', '/board'),
+    rulesOf ? call('GET', `/meetings/${rulesOf}/rules`) : usualRules,
     vote ? readLast(vote) : null,
-    meeting ? call<MeetingData>('GET', `/meetings/${meeting}`) : null,
+    meeting ? call('GET', `/meetings/${meeting}`) : null,
   ])
   const isMember = (id: number): boolean => people.some((one) => one.id === id)
   const own = people.filter(({ name }) => name === organiser.name).map(({ id }) => id)

@@ -1,4 +1,3 @@
-import type { MeetingData } from '../../../../association/data.ts'
 import { call, Refused } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import { type Edited, noticeOf, planOf } from './edited.ts'
@@ -13,15 +12,15 @@ export async function storeVote(edited: Edited, onKnown: (id: number) => Promise
   const notice = noticeOf(edited)
   if (edited.id === null) {
     const { rulesOf, madeAs } = edited
-    const { id } = await call<{ id: number }>('POST', '/meetings', { ...notice, rulesOf, madeAs })
+    const { id } = await call('POST', '/meetings', { ...notice, rulesOf, madeAs })
     await onKnown(id)
     await askDesk(id, 'plan', planOf(edited))
     return id
   }
   await onKnown(edited.id)
   // Earlier times are stored last: the clock would open the old questions, and the old nominations might outlast the vote.
-  const path = `/meetings/${edited.id}`
-  const known = await call<MeetingData>('GET', path)
+  const path = `/meetings/${edited.id}` as const
+  const known = await call('GET', path)
   const [when, until] = [later(known.when, notice.when), later(known.until ?? '', notice.until)]
   await call('PUT', path, { ...notice, when, until })
   await askDesk(edited.id, 'plan', planOf(edited))

@@ -87,7 +87,7 @@ function TellerRow({ association, meeting, secret, teller }: Props & { teller: T
   const action = useAction()
   const [link, setLink] = useState<string | null>(null)
   const show = async (): Promise<void> => {
-    const own = await call<{ link: string }>('POST', `/meetings/${meeting.id}/invitations/link`, { member })
+    const own = await call('POST', `/meetings/${meeting.id}/invitations/link`, { member })
     const key = own.link.slice(own.link.lastIndexOf('/') + 1)
     setLink(`${association.url}/meeting/${meeting.id}/${key}/teller`)
   }

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect, useMemo, useState } from 'preact/hooks'
-import type { GroupData, Paper, Person } from '../../../../association/data.ts'
+import type { Paper } from '../../../../association/data.ts'
 import type { LongTerms, WrittenQuestion } from '../../../../meeting/long/data.ts'
 import {
   hasCastingRule,
@@ -64,8 +64,8 @@ export function VoteForm({
   isForTellers = false,
   onSaved,
 }: Props): JSX.Element {
-  const { data: people, fault } = useLoaded<Person[]>('/people')
-  const groups = useLoaded<GroupData[]>('/groups').data ?? []
+  const { data: people, fault } = useLoaded('/people')
+  const groups = useLoaded('/groups').data ?? []
   const board = groups.find(({ id }) => id === boardGroup)?.members ?? []
   const action = useAction(t)
   const vault = useMemo(() => openVault(`organiser ${organiser}`), [organiser])

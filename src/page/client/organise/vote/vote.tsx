@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
-import { type MeetingData, voteKinds } from '../../../../association/data.ts'
+import { voteKinds } from '../../../../association/data.ts'
 import { common, Fault, goTo, Invitations, Papers, Places, Standing, useLoaded } from '../hooks.ts'
 import type { SectionProps } from '../section.ts'
 import { askDesk, useDesk, wasSent } from './desk.ts'
@@ -48,7 +48,7 @@ const forms = new Set(['change', 'tellers', 'paper', 'add', 'extend'])
 
 /** `tab` is '' for the overview. */
 export function Vote({ id, tab, ...props }: SectionProps & { id: number; tab: string }): JSX.Element {
-  const known = useLoaded<MeetingData>(`/meetings/${id}`)
+  const known = useLoaded(`/meetings/${id}`)
   const running = useDesk(id)
   const [meeting, desk] = [known.data, running.data]
   useEffect(() => void (desk && known.reload()), [desk?.phase, desk?.until])

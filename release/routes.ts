@@ -1,0 +1,70 @@
+import type { CallerType } from '../src/access/caller.ts'
+import { type DescribedRoute, describeRoutes, type Field, splitAnswer } from './route-fields.ts'
+
+const callers: Record<Exclude<CallerType, 'homeOwner'>, string> = {
+  organiser: 'has the cookie of a session',
+  member: "has a member's or a guest's key to this meeting, and is not banned",
+  secretary: 'is such a member, and has the role of secretary or of chair in the minutes',
+  chair: 'is such a member, and chairs the meeting or is in charge of the vote',
+  actingOrganiser: 'has the pass of `POST /meetings/:meeting/pass`, which ends with its session',
+  readingOrganiser: 'has the pass of `GET /meetings/:meeting/visit`, which ends with its session',
+  sharedReader: 'has opened shared minutes from their member page within the last hour',
+}
+
+/** Lists the outermost fields. */
+function namesOf(fields: readonly Field[]): string {
+  const needs = fields.find(({ path }) => path === '')?.needs
+  const names = new Set(fields.flatMap(({ path }) => /^(?:\[\])?\.(\w+)/.exec(path)?.[1] ?? []))
+  const list = Array.from(names, (name) => `\`${name}${needs?.includes(name) === false ? '?' : ''}\``).join(
+    ', ',
+  )
+  return fields[0]?.path.startsWith('[]') ? `a list${list && ` with ${list}`}` : list
+}
+
+function entryOf(described: DescribedRoute, table: readonly DescribedRoute[]): string {
+  const { route, name, query, body } = described
+  const { like, more } = splitAnswer(described, table)
+  const parts = {
+    Query: namesOf(query),
+    Body: route.body === 'file' ? 'the file' : namesOf(body),
+    Answer: [like && `as \`${like}\``, namesOf(more)].filter(Boolean).join(', and '),
+  }
+  const lines = Object.entries(parts).flatMap(([part, text]) => (text ? [`  - ${part}: ${text}`] : []))
+  return [`- \`${name}\`: ${route.summary}`, ...lines].join('\n')
+}
+
+function sectionsOf(table: readonly DescribedRoute[]): string {
+  const titleOf = ({ route }: DescribedRoute): string => route.allows.join(', ')
+  return Array.from(new Set(table.map(titleOf)), (title) => {
+    const entries = table.filter((one) => titleOf(one) === title).map((one) => entryOf(one, table))
+    return `### For ${title}\n\n${entries.join('\n')}`
+  }).join('\n\n')
+}
+
+/** docs/reference/routes.md */
+export function routesDocument(): string {
+  const { organiser, meeting } = describeRoutes()
+  return `# Routes
+
+\`npm run docs\` makes this page from the tables of routes. It names the outermost fields; a request may leave out those with a \`?\`.
+[The record of the interface](../../test/releases/interface.txt) has all fields with their types.
+
+## Callers
+
+${Object.entries(callers)
+  .map(([type, meaning]) => `- **${type}** ${meaning}.`)
+  .join('\n')}
+
+## Below /organise/api
+
+A change needs the page's \`Origin\`. A refusal has \`error\`, \`values\` and \`message\`.
+
+${sectionsOf(organiser)}
+
+## Below /meeting/ID/KEY/
+
+[Written votes](../clients/long-votes.md) refuse with \`code\`, \`text\` and \`values\`, and documents in plain text. An unknown key gets 404.
+
+${sectionsOf(meeting)}
+`
+}

@@ -6,12 +6,13 @@ import {
   followGroups,
   hasTellers,
   holdMeetingWrites,
-  keepRunOffs,
   markAsRunOff,
   maxVoteDays,
   readMadeRunOffs,
   readRunOffs,
+  readVote,
   runOffFor,
+  type RunOffItem,
 } from '../meeting/api.ts'
 import { createMeeting, type Plan, readMeeting } from './meetings.ts'
 import { Refusal } from './refusal.ts'
@@ -23,7 +24,7 @@ const runOffDays = 7
 /** Tellers make the key of a run-off in three rounds. */
 const keyDays = 3
 
-type Changes = Partial<Plan> & { days?: number; isRunOff?: boolean }
+type Changes = Partial<Plan> & { days?: number; isRunOff?: boolean; runOffs?: readonly RunOffItem[] }
 
 /**
  * Makes a draft that is like another long vote, and returns its id. It runs for as many days, from now at the earliest,
@@ -32,15 +33,14 @@ type Changes = Partial<Plan> & { days?: number; isRunOff?: boolean }
 async function draftLike(
   tx: ISql,
   id: number,
-  { days, isRunOff, ...changes }: Changes = {},
+  { days, isRunOff, runOffs, ...changes }: Changes = {},
 ): Promise<number> {
   await lockRoll(tx)
   const { title, zone, members, group } = await readMeeting(tx, id)
   const runOffLead = isRunOff ? ((await hasTellers(tx, id)) ? keyDays : 0) : null
-  const [source] = await tx<
-    (Required<Pick<Plan, 'when' | 'until' | 'chairs'>> & { wasHeld: boolean; struck: number[] })[]
-  >`
-    select to_char(opens at time zone zone, 'YYYY-MM-DD"T"HH24:MI') "when", was_held "wasHeld",
+  const acceptDays = (await readVote(tx, id))?.terms.acceptDays ?? 0
+  const [source] = await tx<(Required<Pick<Plan, 'when' | 'until' | 'chairs'>> & { struck: number[] })[]>`
+    select to_char(opens at time zone zone, 'YYYY-MM-DD"T"HH24:MI') "when",
       to_char((last_day + ends) at time zone zone at time zone zone, 'YYYY-MM-DD"T"HH24:MI') "until",
       to_json(array(select member_id from membership_meeting_meetingadmins a join plenum.member using (member_id)
         where meeting_id = m.id and ${isMemberOn(tx, tx`(opens at time zone zone)::date`)} order by a.id)) chairs,
@@ -50,14 +50,14 @@ async function draftLike(
       coalesce(l.ending <> 'calledOff', false) was_held,
       coalesce(l.opened_at, greatest(m.dateandtime, ${acceptanceEnd(tx)})) opened,
       coalesce(${runOffLead}::int, case when was_held and l.nominations_until is not null
-        then ${nominationDays}::int + coalesce((l.terms ->> 'acceptDays')::int, 0) else 0 end) lead_days,
+        then ${nominationDays + acceptDays}::int else 0 end) lead_days,
       greatest(opened, now(), case when lead_days > 0 then date_trunc('hour', now() + make_interval(days => lead_days, hours => 1), zone) end) opens,
       coalesce(${days ?? null}::int, least(greatest(1, round(extract(epoch from l.until - opened) / 86400)::int), ${maxVoteDays - 1})) days,
       cast(l.until at time zone zone as time) ends,
       cast((opens at time zone zone) + make_interval(days => days, hours => 12) - ends::interval as date) last_day
     where m.id = ${id}`
   if (!source) throw new Refusal(409, 'notLong', 'this is no vote without a meeting')
-  const { wasHeld, struck, ...plan } = source
+  const { struck, ...plan } = source
   const chosen = members && members.filter((member) => !struck.includes(member))
   const stillIn =
     await tx`select from plenum.group_member where group_id = ${group} and member_id = any(${struck}::int[])`
@@ -76,7 +76,7 @@ async function draftLike(
     null,
     id,
   )
-  await copyVotePlan(tx, id, copy, wasHeld)
+  await copyVotePlan(tx, id, copy, runOffs)
   if (!isRunOff) await followGroups(tx, copy)
   await tx`
     update plenum.wording w set opening = source.opening, closing = source.closing
@@ -123,7 +123,7 @@ export async function makeRunOff(tx: ISql, id: number, title?: string): Promise<
   const [{ members }] = await tx<[{ members: number[] }]>`
     select to_json(array(select member_id from plenum.roll where meeting_id = ${id} and not struck and not struck_too_late)) members`
   const changes = { members, title: title ?? source.title, group: null, days: runOffDays, isRunOff: true }
-  const copy = await draftLike(tx, id, changes)
-  await keepRunOffs(tx, id, copy, items)
+  const copy = await draftLike(tx, id, { ...changes, runOffs: items })
+  await markAsRunOff(tx, id, copy)
   return copy
 }

@@ -31,18 +31,23 @@ export async function readDecisions(
   const t = decisionTextsIn(language)
   const isShared = () => sql`d.meeting_id in (select meeting_id from plenum.shared_minutes)`
   const rows = await sql<
-    (Omit<Decision, 'outcome' | 'body'> & { score: string; group: string | null; isOfAll: boolean })[]
+    (Omit<Decision, 'outcome' | 'body' | 'result'> & {
+      results: Record<string, string> & { en: string }
+      score: string
+      group: string | null
+      isOfAll: boolean
+    })[]
   >`
     select m.id meeting, m.name title, m.allmembers "isOfAll", ${bodyOf(sql, sql`m.id`)} "group",
       ${isShared()} "isShared", d.place, to_json(d.day) as day,
-      d.is_corrected "isCorrected", d.subject, d.wording, d.verdict, d.score, coalesce(d.result ->> ${language}::text, d.result ->> 'en') result
+      d.is_corrected "isCorrected", d.subject, d.wording, d.verdict, d.score, d.result results
     from plenum.decision d join membership_meeting m on m.id = d.meeting_id
     where m.state > 1 and ${hasWords(sql, search, (await readSettings(sql)).language)}
       and ${member === undefined ? sql`true` : sql`(${isShared()} or d.meeting_id in (select meeting_id from ${keysOf(sql, member)} k))`}
     order by d.decided_at desc, d.meeting_id desc, d.place offset ${from} limit ${limit === null ? null : limit + 1}`
-  const decisions = rows.slice(0, limit ?? rows.length).map(({ score, group, isOfAll, ...row }) => ({
+  const decisions = rows.slice(0, limit ?? rows.length).map(({ results, score, group, isOfAll, ...row }) => ({
     ...row,
-    result: row.isCorrected ? `${row.result} ${t('corrected')}` : row.result,
+    result: (results[language] ?? results.en) + (row.isCorrected ? ` ${t('corrected')}` : ''),
     outcome: `${t('verdict', { verdict: row.verdict })} ${score}`.trim(),
     body: group ?? t(isOfAll ? 'body.all' : 'body.some'),
   }))

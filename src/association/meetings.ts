@@ -9,7 +9,7 @@ import {
   hasLateTellers,
   losingAdvance,
   makeLong,
-  type SharedRules,
+  type Rules,
   storePlace,
   storeZone,
 } from '../meeting/api.ts'
@@ -197,7 +197,7 @@ export async function listMeetings(sql: ISql, only: number[] | null = null): Pro
     order by m.dateandtime desc, m.id desc`
 }
 
-type MoreRow = Omit<MeetingData, keyof MeetingSummary | 'takesAdvance'> & { rules: SharedRules | null }
+type MoreRow = Omit<MeetingData, keyof MeetingSummary | 'takesAdvance'> & { rules: Rules | null }
 
 export async function readMeeting(sql: ISql, id: number): Promise<MeetingData> {
   const [summary] = await listMeetings(sql, [id])

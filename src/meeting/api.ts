@@ -1,15 +1,27 @@
 // All that the association may use of the meeting. It asks here instead of stating one of the meeting's rules again.
 
+export type { AdvanceRules, Rules } from './assembly/rules.ts'
 export { type Incident, typesWhere } from './incidents/kinds.ts'
-export { type Period } from './incidents/outages.ts'
-export { concernedBy, readHolds, readIncident, readIncidents, recordIncident } from './incidents/store.ts'
+export type { Period } from './incidents/outages.ts'
+export {
+  concernedBy,
+  hasIncident,
+  readHolds,
+  readIncident,
+  readIncidents,
+  recordIncident,
+} from './incidents/store.ts'
 export { incidentAdvice, incidentText, type IncidentWording } from './incidents/words.ts'
+export { castingChair, soleChair } from './long/chair.ts'
 export { copyVotePlan, hasTellers } from './long/copy.ts'
-export { maxCounted, maxVoteDays } from './long/limits.ts'
+export { type LongTerms, usualTerms } from './long/data.ts'
+export { countElectors } from './long/ledger.ts'
+export { maxVoteDays } from './long/limits.ts'
 export {
   acceptanceEnd,
   eraseFromNominations,
   handToClock,
+  hasOpenNomination,
   holdNominations,
   losingNomination,
   makeLong,
@@ -17,14 +29,17 @@ export {
   storeKind,
 } from './long/organising.ts'
 export { commentCount, eraseComments, readUnmailedComments } from './long/participation/comment-queries.ts'
-export { nominationRules, type NominationTerms } from './long/participation/nomination-words.ts'
+export { nominationRules } from './long/participation/nomination-words.ts'
+export { hasQuestion } from './long/put.ts'
+export { type Question, shownQuestion } from './long/questions.ts'
+export { readVote, type Vote } from './long/read.ts'
 export {
   contestOf,
-  keepRunOffs,
   markAsRunOff,
   readMadeRunOffs,
   readRunOffs,
   runOffFor,
+  type RunOffItem,
 } from './long/run-offs.ts'
 export {
   hasLateTellers,
@@ -51,7 +66,7 @@ export {
   readAskedItems,
 } from './preparation/advance/items.ts'
 export { isConvened, outdatedNotices, readConvening } from './preparation/convening.ts'
-export { bodyOf, followGroups, groupUses } from './preparation/groups.ts'
+export { bodyOf, followGroups, groupUses, readDischarging } from './preparation/groups.ts'
 export {
   deleteFromComing,
   deleteMeetingRows,
@@ -60,13 +75,7 @@ export {
 } from './preparation/meeting-tables.ts'
 export { readWaitingMotions } from './preparation/motions.ts'
 export { losingProxyOrMotion, reviewProxies } from './preparation/proxies.ts'
-export {
-  copyRules,
-  giveUsualRules,
-  readRules,
-  type SharedAdvanceRules,
-  type SharedRules,
-} from './preparation/rules.ts'
+export { copyRules, giveUsualRules, readRules } from './preparation/rules.ts'
 export {
   copyAgenda,
   createDetails,
@@ -74,8 +83,8 @@ export {
   storePlace,
   storeZone,
 } from './preparation/scheduling.ts'
-export { isBoardsDischarge } from './voting/item-kinds.ts'
-export { reasonText } from './voting/reason-words.ts'
-export { chosenMajority, isMarked, presetsOfLaw } from './voting/usual-rules.ts'
 export { settleMeeting } from './preparation/settle.ts'
+export { hasVoted, readTurnout } from './store/turnout.ts'
 export { formTextsIn } from './voting/form-texts.ts'
+export { reasonText } from './voting/reason-words.ts'
+export { isMarked } from './voting/usual-rules.ts'

@@ -69,19 +69,6 @@ const freshHours = 1
 /** Further receipts or memos within an hour wait, so that one member cannot use up the mail account's limit. */
 const promptReceipts = 5
 
-/** SQL for whether a member has answered any question of a long vote. */
-export const hasVoted = (sql: ISql, meeting: Expression, member: Expression): Expression => sql`(
-  exists (select from plenum.written_vote where meeting_id = ${meeting} and member_id = ${member})
-  or exists (select from plenum.election_credential
-    where meeting_id = ${meeting} and member_id = ${member} and ballots > 0))`
-
-/** SQL for whether opened vote `v` has a question that a voter may answer. It follows `mayAnswer` of the meeting door. */
-export const hasQuestion = (sql: ISql, member: Expression): Expression => sql`exists (
-  select from plenum.item q where q.meeting_id = v.meeting_id and q.state <> 'withdrawn'
-    and (q.draft -> 'barred' @> to_jsonb(${member})) is not true and (q.draft #> '{class,members}' @> to_jsonb(${member})) is not false
-    and (${member} is distinct from v.chair_id
-      or (v.terms ->> 'names' = 'shown' and q.draft ->> 'kind' = 'motion' and q.draft #>> '{majority,tie}' = 'chair')))`
-
 function recipients(sql: ISql, meeting: number, whom: Recipients): Expression {
   if (whom === 'all') return sql`true`
   if (whom === 'voters')

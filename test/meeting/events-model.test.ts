@@ -13,6 +13,7 @@ import { Random, seed } from '../support/random.ts'
 import { backUp, confirmReal, restore } from '../support/restore.ts'
 import { until } from '../support/until.ts'
 import { verifyBoth } from '../support/verifiers.ts'
+import { assertTurnout } from '../support/turnout.ts'
 
 const votesEach = isLong ? 36 : 6
 const candidates = ['Ann', 'Bo', 'Cy']
@@ -186,6 +187,18 @@ class Model {
     await this.regroup()
     await this.answer()
     for (let step = 0; step < 4; step++) await this[this.random.pick(acts)]()
+    await this.checkTurnout()
+  }
+
+  /** A secret ballot cannot be taken out, so its voter still counts when they are struck off. */
+  stays(member: number): boolean {
+    const { answers, struck } = this.state
+    return !struck.has(member) || (this.names === 'secret' && answers.has(member))
+  }
+
+  async checkTurnout(): Promise<void> {
+    const voters = this.members.filter((one) => this.stays(one))
+    await assertTurnout(this.vote, voters.filter((one) => this.state.answers.has(one)).length, voters.length)
   }
 
   meet(type: string, holds: boolean): void {
@@ -216,8 +229,8 @@ class Model {
   }
 
   checkCount(polls): void {
-    const { answers, struck, withdrawn } = this.state
-    const stays = (member) => !struck.has(member) || (this.names === 'secret' && answers.has(member))
+    const { answers, withdrawn } = this.state
+    const stays = (member) => this.stays(member)
     for (const [member, { name }] of answers)
       if (!stays(member)) this.owed.push([member, 'struck'])
       else if (withdrawn.has(name)) this.owed.push([member, 'withdrew'])
@@ -247,6 +260,7 @@ class Model {
     const { status, texts } = await verifyBoth(minutes)
     assert.equal(status, 0, texts.join('\n'))
     const { polls, long, papers = [] } = minutes.facts
+    await this.checkTurnout()
     assert.equal(minutes.facts.body, this.title)
     assert.deepEqual(
       [long.incidents.map(({ type }) => type), papers.map(({ sha256 }) => sha256)],

@@ -10,11 +10,13 @@ import { Random, seed } from '../support/random.ts'
 import { until } from '../support/until.ts'
 import { verifyBoth } from '../support/verifiers.ts'
 import { holdersOf } from '../../src/meeting/voting/seats.ts'
+import { moveTime } from '../support/move-time.ts'
+import { assertTurnout } from '../support/turnout.ts'
 
 // The model knows nothing of the server's code. It follows who is on the list and which answers were confirmed, and
 // counts them itself. Shares are in hundredths.
 
-const votesEach = isLong ? 150 : 9
+const votesEach = isLong ? 150 : 10
 const rounds = 4
 const weights = [100, 100, 250, 250, 33, 700, 0, 100]
 const forgottenWeight = 150
@@ -102,6 +104,10 @@ class Model {
   vote!: LongVote
   days = 8
   isCalledOff = false
+  /** It is called off while it waits for its opening. */
+  readonly neverOpens: boolean
+  /** Each of its papers puts off an early end by a day. */
+  readonly defersEnd: boolean
   /** For each member, the first request of theirs that was taken. */
   readonly firstSent = new Map<number, { item; choice }[]>()
 
@@ -111,6 +117,8 @@ class Model {
     this.roll = new Map(members.map((member, n) => [member, weights[n]]))
     this.presiding = place % 5 < 2 ? members[0] : null
     const endsWhenDecided = place % 4 === 3
+    this.neverOpens = place % 10 === 9
+    this.defersEnd = place % 8 === 3 && !this.neverOpens
     const isFinal = endsWhenDecided || random.chance(0.4)
     this.terms = {
       ...{ isFinal, endsWhenDecided, turnout: random.pick(turnouts), majority: random.pick(majorities) },
@@ -152,16 +160,23 @@ class Model {
       body,
     )
     if (this.isCalledOff) assert.equal(json?.code, 'voteOver', `${name}: ${status} ${text}`)
-    if (json?.code === 'voteOver' && (this.isCalledOff || this.terms.endsWhenDecided)) return false
+    else if (this.neverOpens && name !== 'calloff') {
+      assert.equal(json?.code, 'notOpenYet', `${name}: ${status} ${text}`)
+      return false
+    }
+    const mayHaveEnded = this.isCalledOff || (this.terms.endsWhenDecided && !this.defersEnd)
+    if (json?.code === 'voteOver' && mayHaveEnded) return false
     assert.ok(isDue ? status === 200 : status >= 400 && status < 500, `${name}: ${status} ${text}`)
     if (!isDue) this.seen.add(json.code)
     return isDue
   }
 
-  async answer(node: Association): Promise<void> {
+  async answer(
+    node: Association,
+    member = this.random.pick([...this.roll.keys()]),
+    way = this.random.chance(0.25) ? 'paper' : 'online',
+  ): Promise<void> {
     const { random } = this
-    const member = random.pick([...this.roll.keys()])
-    const way = random.chance(0.25) ? 'paper' : 'online'
     const choices = this.questions.map((question, n) => {
       const isTried = this.mayAnswer(question, member) ? random.chance(0.85) : random.chance(0.1)
       const before = this.stored[n].get(member)?.choice
@@ -202,7 +217,7 @@ class Model {
             node,
             this.vote.officers,
             'paper',
-            { member, answers, receivedOn: inHours(-24).slice(0, 10) },
+            { member, answers, receivedOn: inHours(-24).slice(0, 10), defersEnd: this.defersEnd },
             isDue,
           )
         : await this.send(node, await this.vote.pathOf(member), 'answers', { answers }, isDue)
@@ -234,6 +249,40 @@ class Model {
   async callOff(node: Association): Promise<void> {
     this.isCalledOff = await this.send(node, this.vote.officers, 'calloff', { reason: 'a mistake' })
     if (this.isCalledOff) this.incidents.push('calledOff')
+    if (this.neverOpens) await this.vote.begin('over')
+  }
+
+  /** Enters a paper for each of these members who has not answered the only question. */
+  async enterPapers(node: Association, members: number[]): Promise<void> {
+    for (const member of members.filter((one) => this.mayAnswer(this.questions[0], one)))
+      while (!this.stored[0].has(member)) await this.answer(node, member, 'paper')
+  }
+
+  /** All have voted, but the vote ends only when its last paper is a day old. */
+  async endDeferred(node: Association): Promise<void> {
+    const { vote } = this
+    assert.equal(await vote.phase(), 'open')
+    await moveTime(node.db.sql, vote.id)`
+      update plenum.long_incident set happened_at = happened_at - interval '24 hours' where meeting_id = ${vote.id}`
+    await this.finish(node)
+    assert.equal((await vote.minutes()).json.facts.long.ending, 'decided')
+    this.seen.add('deferred end')
+  }
+
+  async checkTurnout(): Promise<void> {
+    if (this.neverOpens) return
+    const voted = new Set(this.stored.flatMap((_, n) => this.counted(n).map(([member]) => member)))
+    await assertTurnout(this.vote, voted.size, this.roll.size - (this.presiding === null ? 0 : 1))
+  }
+
+  async checkUnopened(): Promise<void> {
+    const { phase, results, incidents, turnout } = await this.vote.desk()
+    assert.deepEqual(
+      [phase, results, turnout.voted, incidents.map(({ type }) => type)],
+      ['over', null, 0, ['calledOff']],
+    )
+    assert.equal((await this.vote.minutes()).status, 404)
+    this.seen.add('called off unopened')
   }
 
   async add(node: Association, member: number): Promise<void> {
@@ -437,10 +486,12 @@ class Model {
       this.incidents.push('announced')
     }
     await this.vote.reaches('over')
-    await this.changeSeats(node)
+    if (!this.neverOpens) await this.changeSeats(node)
   }
 
   async check(): Promise<void> {
+    if (this.neverOpens) return await this.checkUnopened()
+    await this.checkTurnout()
     const { json: minutes } = await this.vote.minutes()
     const { status, texts } = await verifyBoth(minutes)
     assert.equal(status, 0, texts.join('\n'))
@@ -496,7 +547,9 @@ async function play(t, nodeCount: number): Promise<void> {
       questions,
       terms: model.terms,
       rules: { ...houseRules, castingVoteOnly: model.presiding !== null },
+      phase: model.neverOpens ? 'waiting' : 'open',
     })
+    if (model.defersEnd) await model.enterPapers(club, [members[1]])
   }
   const [forgotten] = await club.addMembers([{ name: 'Member 8', weight: String(forgottenWeight / 100) }])
   const each = (work) =>
@@ -516,21 +569,28 @@ async function play(t, nodeCount: number): Promise<void> {
       if (random.chance(0.2)) await model.add(random.pick(nodes), forgotten)
       if (random.chance(0.15)) await model.extend(random.pick(nodes))
     })
+    for (const model of models) await model.checkTurnout()
     if (round !== 2) continue
-    for (const [n, model] of models.entries()) if (n % 9 === 8) await model.callOff(nodes.at(-1)!)
+    for (const [n, model] of models.entries())
+      if (n % 9 === 8 || model.neverOpens) await model.callOff(nodes.at(-1)!)
     await club.plenum.kill()
     await club.start(flags)
   }
   await each((model: Model) => model.repeat(model.random.pick(nodes)))
+  const deferred = models.filter(({ defersEnd, isCalledOff }) => defersEnd && !isCalledOff)
+  for (const model of deferred) await model.enterPapers(club, [...model.roll.keys()])
+  const others = models.filter((model) => !deferred.includes(model))
   // The clock looks at new answers before their time is up.
   const news = () => club.db.sql`select from plenum.long_vote where has_news`
-  await until('the clock has seen all answers', async () => (await news()).length === 0)
-  await each((model: Model) => model.vote.timeUp())
-  for (const model of models) await model.finish(model.random.pick(nodes))
+  await until('the clock has seen all answers', async () => (await news()).length <= deferred.length)
+  await Promise.all(others.map(({ vote }) => vote.timeUp()))
+  for (const model of others) await model.finish(model.random.pick(nodes))
+  for (const model of deferred) await model.endDeferred(club)
   await each((model: Model) => model.check())
   await each((model: Model) => model.checkRunOff(club))
   t.diagnostic([...seen].sort().join('; '))
   const expected = [
+    ...['deferred end', 'called off unopened'],
     ...['added', 'changed', 'extended', 'paper', 'voteFinal', 'votedOtherWay', 'barredFromQuestion', 'tie'],
     ...['questionChanged', 'calledOff', 'overtaken', 'announced', 'passedOver', 'open tie', 'run-off'],
     ...['shown', 'totals'].flatMap((names) =>

@@ -3,15 +3,9 @@ import { boardGroup, groupLimits } from '../../secretariat/group-data.ts'
 import { filledLine, Id } from '../fields.ts'
 import { groupsIn } from '../list/groups.ts'
 import { limits } from '../list/remark.ts'
-import {
-  deleteGroup,
-  type GroupChange,
-  listGroups,
-  readBoard,
-  readDischarging,
-  storeGroup,
-} from '../members/groups.ts'
+import { deleteGroup, type GroupChange, listGroups, readBoard, storeGroup } from '../members/groups.ts'
 import { type ApiRequest, route } from './route.ts'
+import { readDischarging } from '../../meeting/api.ts'
 
 const Name = v.pipe(
   filledLine(groupLimits.name),

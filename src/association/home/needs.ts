@@ -3,6 +3,7 @@ import type { ISql } from 'postgres'
 import { readRestored } from '../../db/backup/restored.ts'
 import type { Node } from '../../hub/door.ts'
 import {
+  hasIncident,
   readHolds,
   readIncidents,
   readLateTellers,
@@ -97,10 +98,15 @@ export async function findNeeds(deps: Deps, organiser: number | null): Promise<N
   const found = [...(await ofServer(deps)), ...(await ofMail(sql, organiser))]
   const unfinished = await listUnfinished(sql)
   // A vote to which nothing has happened costs no query of its own.
-  const types = [...typesWhere(({ holds }) => holds !== undefined), 'unopened', 'collecting', 'counted']
+  const types = [
+    ...typesWhere(({ holds }) => holds !== undefined),
+    'unopened',
+    'collecting',
+    'counted',
+  ] as const
   const eventful = await sql<{ id: number }[]>`
-    select distinct meeting_id::int id from plenum.long_incident
-    where meeting_id = any(${unfinished.map(({ id }) => id)}::bigint[]) and incident ->> 'type' = any(${types}::text[])`
+    select meeting_id::int id from plenum.long_vote v
+    where meeting_id = any(${unfinished.map(({ id }) => id)}::bigint[]) and ${hasIncident(sql, sql`v.meeting_id`, types)}`
   for (const one of unfinished) {
     const { id: meeting, title, phase, chairs, state } = one
     const mayNeed = one.hasLateTellers || phase === 'interrupted' || eventful.some(({ id }) => id === meeting)

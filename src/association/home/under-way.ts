@@ -1,6 +1,5 @@
 import type { ISql } from 'postgres'
-import { commentCount } from '../../meeting/api.ts'
-import { hasVoted } from '../../secretariat/post.ts'
+import { commentCount, readTurnout } from '../../meeting/api.ts'
 import type { MeetingSummary } from '../data.ts'
 import { countInvited } from '../invitations/list.ts'
 import { listMeetings, open } from '../meetings.ts'
@@ -20,12 +19,11 @@ export async function readUnderWay(sql: ISql): Promise<UnderWay[]> {
   const all: UnderWay[] = []
   for (const one of await listUnfinished(sql)) {
     const { id, phase, state } = one
-    const [turnout] = await sql<[Omit<UnderWay, keyof MeetingSummary | 'counts'>]>`
-      select count(*)::int voters, count(*) filter (where ${hasVoted(sql, sql`${id}`, sql`r.member_id`)})::int voted,
-        (select allmembers from membership_meeting where id = ${id}) "isForAll", ${commentCount(sql, sql`${id}`)} comments
-      from plenum.roll r where meeting_id = ${id} and not struck`
+    const { voters, voted } = await readTurnout(sql, id)
+    const [more] = await sql<[Pick<UnderWay, 'isForAll' | 'comments'>]>`
+      select (select allmembers from membership_meeting where id = ${id}) "isForAll", ${commentCount(sql, sql`${id}`)} comments`
     const invites = phase ? phase === 'waiting' || phase === 'open' : state === 'pending'
-    all.push({ ...one, ...turnout, counts: invites ? await countInvited(sql, id) : null })
+    all.push({ ...one, voters, voted, ...more, counts: invites ? await countInvited(sql, id) : null })
   }
   const rank = ({ phase, when, until }: UnderWay): string =>
     `${Number(phase === 'draft')}${phase === 'waiting' ? when : (until ?? when)}`

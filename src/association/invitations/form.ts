@@ -7,7 +7,7 @@ import {
   keepForm,
   readAskedItems,
   readRules,
-  type SharedAdvanceRules,
+  type AdvanceRules,
 } from '../../meeting/api.ts'
 import { type Markup, markup } from '../../edge/html/markup.ts'
 import { frenchForm } from './form-french.ts'
@@ -22,7 +22,7 @@ export type Form = Readonly<{
   items: readonly AskedItem[]
   returnTo: string
   building: string
-  advance: SharedAdvanceRules | null
+  advance: AdvanceRules | null
   /** Empty for a long vote, whose questions cannot change. */
   version: string
 }>
@@ -37,7 +37,7 @@ async function readQuestions(sql: ISql, meeting: number): Promise<AskedItem[]> {
 
 /** Null if nothing can be answered on paper now. */
 export async function readForm(sql: ISql, { id, vote, advanceUntil }: Notice): Promise<Form | null> {
-  const until = vote ? !vote.isSecret && !vote.isClosed && vote.until : advanceUntil
+  const until = vote ? vote.terms.names !== 'secret' && !vote.isClosed && vote.until : advanceUntil
   if (!until) return null
   const items = await (vote ? readQuestions(sql, id) : readAskedItems(sql, id))
   const rules = await readRules(sql, id)

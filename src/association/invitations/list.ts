@@ -1,7 +1,6 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { isBanned } from '../../access/find-caller.ts'
-import { outdatedNotices } from '../../meeting/api.ts'
-import { hasQuestion, hasVoted } from '../../secretariat/post.ts'
+import { hasQuestion, hasVoted, outdatedNotices } from '../../meeting/api.ts'
 import { contains } from '../search.ts'
 import { today } from '../settings.ts'
 import { type Counts, type Group, type Invited, listedAtOnce, type Mailing } from './data.ts'

@@ -2,9 +2,11 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 import {
   acceptanceEnd,
   advanceUntil,
-  type NominationTerms,
-  presetsOfLaw,
-  type SharedRules,
+  castingChair,
+  type LongTerms,
+  type Rules,
+  soleChair,
+  usualTerms,
 } from '../../meeting/api.ts'
 import type { Wording } from '../../hub/wording.ts'
 import { catalogue } from '../../texts/catalogue.ts'
@@ -29,16 +31,12 @@ export type LongVote = Readonly<{
   until: string
   nominationsUntil: string | null
   acceptUntil: string | null
-  terms: NominationTerms & { hasComments?: boolean }
+  terms: LongTerms
   text: string
-  isFinal: boolean
-  isSecret: boolean
-  showsNames: boolean
   /** The member who has only a casting vote. */
   chair: number | null
   /** The names of those in charge. */
   askers: readonly string[]
-  endsWhenDecided: boolean
   isDraft: boolean
   isClosed: boolean
 }>
@@ -60,7 +58,7 @@ export type Notice = Readonly<{
   /** How many days before the meeting members' motions have to be in. */
   motionDays: number | null
   /** Null unless the rules allow proxies. */
-  proxies: SharedRules['mandates'] | null
+  proxies: Rules['mandates'] | null
   /** Set for a vote without a meeting, whose agenda is its questions. */
   vote: LongVote | null
   /** The end of the votes in advance, while a meeting takes them. */
@@ -86,14 +84,16 @@ async function readAdvanceEnd(sql: ISql, id: number, days: number | null): Promi
   return row?.until ?? null
 }
 
-/** SQL for who has only a casting vote in long vote `v`. Until the opening fixes that, it is the only person in charge. */
-const castingChair = (sql: ISql): PendingQuery<Row[]> => sql`
-  case when plenum.told_terms(v.meeting_id) ? 'castingVoteOnly' and (v.terms ->> 'preset' = any(${presetsOfLaw}::text[])) is not true
-    then coalesce(v.chair_id, (
-      select min(member_id) from membership_meeting_meetingadmins where meeting_id = v.meeting_id having count(*) = 1)) end`
+type NoticeRow = Omit<Notice, 'motionDays' | 'proxies' | 'advanceUntil' | 'vote'> & {
+  rules: Rules | null
+  vote: (Omit<LongVote, 'terms'> & { terms: LongTerms | null }) | null
+}
 
-/** `rules` is null for a long vote, which has no motions, proxies or votes in advance. */
-type NoticeRow = Omit<Notice, 'motionDays' | 'proxies' | 'advanceUntil'> & { rules: SharedRules | null }
+function longVoteIn({ vote, rules }: NoticeRow): LongVote | null {
+  if (!vote) return null
+  const terms = vote.terms ?? usualTerms
+  return { ...vote, terms, chair: rules && castingChair({ rules, terms }, vote.chair) }
+}
 
 export async function readNotice(sql: ISql, id: number): Promise<Notice> {
   const [row] = await sql<NoticeRow[]>`
@@ -105,13 +105,10 @@ export async function readNotice(sql: ISql, id: number): Promise<Notice> {
       (select coalesce(json_agg(json_build_object('id', id, 'name', name, 'bytes', bytes) order by id), '[]')
         from plenum.attachment where meeting_id = m.id) papers,
       json_build_object('opening', coalesce(w.opening, ''), 'closing', coalesce(w.closing, ''), 'signature', coalesce(w.signature, '')) wording,
-      case when v.phase is null then r.rules end rules,
+      r.rules,
       case when v.phase is not null then json_build_object('until', v.until, 'text', v.text,
         'nominationsUntil', case when v.nominations_until > now() then v.nominations_until end,
-        'acceptUntil', ${acceptanceEnd(sql)}, 'terms', coalesce(v.terms, '{}'),
-        'isFinal', coalesce((v.terms ->> 'isFinal')::boolean, false), 'isSecret', coalesce(v.terms ->> 'names' = 'secret', false),
-        'showsNames', coalesce(v.terms ->> 'names' = 'shown', true), 'chair', ${castingChair(sql)},
-        'endsWhenDecided', coalesce((v.terms ->> 'endsWhenDecided')::boolean, false),
+        'acceptUntil', ${acceptanceEnd(sql)}, 'terms', v.terms, 'chair', ${soleChair(sql)},
         'askers', array(select fullname from membership_meeting_meetingadmins join membership_member on user_id = member_id
           where meeting_id = m.id order by 1),
         'isDraft', v.phase = 'draft', 'isClosed', ${isClosedVote(sql)}) end vote
@@ -120,9 +117,12 @@ export async function readNotice(sql: ISql, id: number): Promise<Notice> {
       left join plenum.long_vote v on v.meeting_id = m.id
     where m.id = ${id}::bigint`
   if (!row) throw noMeeting(id)
-  const { rules, ...told } = row
+  const { rules: storedRules, ...told } = row
+  // A long vote has no motions, proxies or votes in advance.
+  const rules = row.vote ? null : storedRules
   return {
     ...told,
+    vote: longVoteIn(row),
     start: new Date(told.start),
     language: knownLanguage(told.language),
     motionDays: rules?.motionDays ?? null,
@@ -195,7 +195,7 @@ export function dayText(
 }
 
 export const earlyEndOf = ({ vote }: Notice, t: InvitationTexts): string[] =>
-  vote?.endsWhenDecided ? [postTextsIn(t.language)('endsEarly')] : []
+  vote?.terms.endsWhenDecided ? [postTextsIn(t.language)('endsEarly')] : []
 
 /** When and where, or the times of a long vote, a line each. */
 export function factLines(notice: Notice, t: InvitationTexts, withOpening = true): string[] {

@@ -4,8 +4,7 @@ import { createHash } from 'node:crypto'
 import type { ISql, PendingQuery, Row } from 'postgres'
 import type { HomeOwner } from '../../access/caller.ts'
 import { findHomeOwner, isBanned } from '../../access/find-caller.ts'
-import { acceptanceEnd, isConvened, isTellersTurn } from '../../meeting/api.ts'
-import { hasVoted } from '../../secretariat/post.ts'
+import { acceptanceEnd, hasOpenNomination, hasVoted, isConvened, isTellersTurn } from '../../meeting/api.ts'
 import { lockSpace } from '../../db/schema.ts'
 import { newKey } from '../../secretariat/site-tables.ts'
 import { isMemberOn } from '../roll.ts'
@@ -109,8 +108,7 @@ export const readEntries = (sql: ISql, member: number): Promise<Entry[]> => sql<
     m.state = 1 "hasBegun", ${hasVoted(sql, sql`k.meeting_id`, sql`k.member_id`)} "hasVoted",
     case when v.nominations_until > now() then v.nominations_until end "nominationsUntil",
     case when ${owesVote(sql)} then 'vote' when ${isTellersTurn(sql)} then 'teller'
-      when ${acceptanceEnd(sql)} > now() and exists (select from plenum.item where meeting_id = m.id
-        and candidates @> jsonb_build_array(jsonb_build_object('user', k.member_id, 'stands', false))) then 'nominated'
+      when ${acceptanceEnd(sql)} > now() and ${hasOpenNomination(sql)} then 'nominated'
       when v.phase is null and (m.state = 1 or m.dateandtime between now() - interval '6 hours' and now() + interval '1 hour') then 'attend' end task
   from membership_membermeetingkey k join membership_meeting m on m.id = k.meeting_id cross join plenum.association a
     left join plenum.details d on d.meeting_id = m.id left join plenum.long_vote v on v.meeting_id = m.id

@@ -57,7 +57,7 @@ export function openingOf(
 
 /** Tells a chair who has only a casting vote what their answer counts for. */
 export const castingVoteOf = ({ vote }: Notice, { id }: Holder, p: PostTexts): string[] =>
-  vote?.chair === id ? [p(vote.showsNames ? 'casting' : 'casting.none')] : []
+  vote?.chair === id ? [p(vote.terms.names === 'shown' ? 'casting' : 'casting.none')] : []
 
 /** What a voter should know of a long vote before they vote. */
 export function termsOf(notice: Notice, holder: Holder, t: InvitationTexts): string[] {
@@ -69,8 +69,8 @@ export function termsOf(notice: Notice, holder: Holder, t: InvitationTexts): str
     ...(vote.nominationsUntil === null
       ? []
       : [p('stand'), ...nominationRules(vote.terms, participationTextsIn(t.language))]),
-    ...(vote.isSecret ? [p('secret')] : []),
-    p(vote.isFinal ? 'final' : 'changeable'),
+    ...(vote.terms.names === 'secret' ? [p('secret')] : []),
+    p(vote.terms.isFinal ? 'final' : 'changeable'),
     ...(vote.terms.hasComments && vote.nominationsUntil === null ? [p('comments.ask')] : []),
   ]
 }

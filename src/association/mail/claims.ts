@@ -3,6 +3,7 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 import { isBanned } from '../../access/find-caller.ts'
 import {
   concernedBy,
+  hasOpenNomination,
   type Incident,
   type Period,
   readHolds,
@@ -179,9 +180,7 @@ export async function claimPost(tx: ISql, among: PendingQuery<Row[]>): Promise<C
           where meeting_id = k.meeting_id and member_id = k.member_id and kind = k.kind and kind <> 'incident' and id > k.id
             and details -> 'item' is not distinct from k.details -> 'item')
         and case k.kind when 'opening' then ${owesVote(tx)}
-          when 'nominated' then v.phase = 'waiting' and exists (select from plenum.item
-            where meeting_id = k.meeting_id and id = coalesce((k.details ->> 'item')::int, id)
-              and candidates @> jsonb_build_array(jsonb_build_object('user', k.member_id, 'stands', false)))
+          when 'nominated' then v.phase = 'waiting' and ${hasOpenNomination(tx, tx`(k.details ->> 'item')::int`)}
           when 'comments' then v.phase in ('open', 'interrupted')
           when 'lateTellers' then v.phase in ('waiting', 'counting')
           when 'teller' then v.phase not in ('counted', 'over') when 'extension' then not ${isClosedVote(tx)}

@@ -4,7 +4,13 @@ import { lockRoll } from '../roll.ts'
 import { isOpenVote } from '../invitations/notice.ts'
 import { answerRequests } from '../invitations/own-links.ts'
 import { storeMails } from './queue.ts'
-import { countUninvited, holdMeetingWrites, readIncidents, recordIncident } from '../../meeting/api.ts'
+import {
+  countUninvited,
+  hasIncident,
+  holdMeetingWrites,
+  readIncidents,
+  recordIncident,
+} from '../../meeting/api.ts'
 import { describeMailServer } from './mail-server.ts'
 import { minutesToSend, readPace } from './pace.ts'
 
@@ -50,7 +56,7 @@ export async function warnOfUninvited(sql: Sql): Promise<void> {
     select meeting_id::int meeting, minutes
     from plenum.long_vote v, float8(extract(epoch from v.opened_at + (v.until - v.opened_at) / 2 - now()) / 60) minutes
     where ${isOpenVote(sql)} and (minutes < 0 or meeting_id in (select meeting_id from plenum.invitation where due_at is not null))
-      and not exists (select from plenum.long_incident where meeting_id = v.meeting_id and incident ->> 'type' = 'slowInvitations')`
+      and not ${hasIncident(sql, sql`v.meeting_id`, ['slowInvitations'])}`
   for (const { meeting, minutes } of votes) {
     const count = await countLate(sql, meeting, minutes)
     if (count === 0) continue

@@ -1,27 +1,10 @@
 // Says in an invitation what each motion of a long vote needs to carry, and how many seats each election fills.
 import type { ISql } from 'postgres'
 import { type Majority, neededOf } from '../../counting/majority.ts'
-import { chosenMajority, maxCounted, readRules } from '../../meeting/api.ts'
+import { countElectors, type Question, readVote, shownQuestion, type Vote } from '../../meeting/api.ts'
 import { type Notice, type PostTexts, postTextsIn } from '../invitations/notice.ts'
 
 type Part = Pick<Majority, 'need' | 'atLeast' | 'base' | 'by'>
-type Amount = Part['need'] | { persons: number } | Pick<Part, 'need' | 'by'>
-
-type Question = {
-  id: number
-  draft: { kind: string; barred?: number[]; class?: { members: number[] }; election?: { seats: number } }
-  majority: (Majority & { leastCast?: Amount; quorum?: Amount; sharesQuorum?: Part['need'] }) | null
-  turnout: Amount | null
-}
-
-/** Null if they are too many, or can still change because the vote opens later. */
-async function readVoters(sql: ISql, { id, start, vote }: Notice): Promise<number[] | null> {
-  if (start > new Date()) return null
-  const rows = await sql<{ id: number }[]>`
-    select member_id id from ${vote?.isDraft ? sql`plenum.invited(${id}::bigint) where not is_voteless` : sql`plenum.roll where meeting_id = ${id} and not struck`}
-    limit ${maxCounted + 1}`
-  return rows.length > maxCounted ? null : rows.map((row) => row.id).filter((one) => one !== vote?.chair)
-}
 
 /** `of` is the number of those who may vote, or 0 if it is not known. */
 function partText(part: Part, of: number, p: PostTexts): string {
@@ -38,7 +21,9 @@ function partText(part: Part, of: number, p: PostTexts): string {
   return p('needs.part', { share, base, by, bound: top === bottom ? 'all' : atLeast ? 'atLeast' : 'above' })
 }
 
-function needsText({ draft, majority, turnout }: Question, of: number, p: PostTexts): string {
+function needsText(vote: Vote, question: Question, of: number, p: PostTexts): string {
+  const { terms: draft } = question
+  const { majority } = shownQuestion(question, vote.terms, vote.rules)
   if (draft.election) return p('seats', { n: draft.election.seats })
   if (draft.kind !== 'motion' || !majority) return ''
   const { and, minimum, leastCast, quorum, sharesQuorum } = majority
@@ -46,7 +31,7 @@ function needsText({ draft, majority, turnout }: Question, of: number, p: PostTe
     one ? partText(one, of, p) : [],
   )
   const quorums = [
-    turnout,
+    vote.terms.turnout,
     leastCast,
     quorum,
     sharesQuorum && { need: sharesQuorum, by: 'shares' as const },
@@ -62,19 +47,11 @@ function needsText({ draft, majority, turnout }: Question, of: number, p: PostTe
 
 /** The sentences by item. */
 export async function readNeeds(sql: ISql, notice: Notice): Promise<Map<number, string>> {
-  const rows = await sql<(Omit<Question, 'majority'> & { chosen: string | Majority | null })[]>`
-    select i.id, i.draft, v.terms -> 'turnout' turnout,
-      coalesce(nullif(i.draft -> 'majority', 'null'), v.terms -> 'majority') chosen
-    from plenum.item i join plenum.long_vote v using (meeting_id) where meeting_id = ${notice.id} and i.draft is not null`
-  const named = (await readRules(sql, notice.id))?.majorities ?? {}
-  const questions = rows.map(({ chosen, ...row }) => ({
-    ...row,
-    majority: (chosenMajority(named, { kind: 'motion', majority: chosen }) ?? null) as Question['majority'],
-  }))
-  const voters = (await readVoters(sql, notice)) ?? []
-  const entitled = ({ draft }: Question): number =>
-    voters.filter((id) => !draft.barred?.includes(id) && draft.class?.members.includes(id) !== false).length
-  return new Map(
-    questions.map((one) => [one.id, needsText(one, entitled(one), postTextsIn(notice.language))]),
-  )
+  const vote = await readVote(sql, notice.id)
+  if (!vote) return new Map()
+  // The voters of a vote that opens later can still change.
+  const isSettled = notice.start <= new Date() && (vote.isFixed || notice.vote?.isDraft)
+  const counts = isSettled ? await countElectors(sql, vote) : null
+  const p = postTextsIn(notice.language)
+  return new Map(vote.questions.map((one) => [one.item, needsText(vote, one, counts?.get(one.item) ?? 0, p)]))
 }

@@ -175,7 +175,7 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Body 
     ...stored,
     castingVoteOf(notice, holder, p),
     isWithheld ? p('receipt.whyWithheld') : '',
-    vote && !vote.isFinal && !vote.isClosed
+    vote && !vote.terms.isFinal && !vote.isClosed
       ? p('receipt.change', { when: lastMomentText(notice, t, vote.until) })
       : '',
     button(p(isWithheld ? 'join.enter' : 'receipt.link'), `${own}/vote`),

@@ -1,6 +1,6 @@
 import type { ISql } from 'postgres'
 import { boardGroup, groupLimits } from '../../secretariat/group-data.ts'
-import { groupUses, isBoardsDischarge } from '../../meeting/api.ts'
+import { groupUses } from '../../meeting/api.ts'
 import type { GroupData, Person } from '../data.ts'
 import type { Actor } from '../../secretariat/keys/log.ts'
 import { findGroup, groupsIn, type KnownGroup } from '../list/groups.ts'
@@ -25,17 +25,6 @@ export const readBoard = async (sql: ISql): Promise<Person[]> =>
     select user_id id, fullname as name, number
     from plenum.group_member join plenum.member using (member_id) join membership_member on user_id = member_id
     where group_id = ${boardGroup} order by fullname, user_id`
-
-/** The titles of the meetings that have yet to discharge the board, and will bar whoever is on it by then. */
-export async function readDischarging(sql: ISql): Promise<string[]> {
-  const items = await sql<{ name: string; title: string }[]>`
-    select m.name, i.title from plenum.item i join membership_meeting m on m.id = i.meeting_id
-    where m.state < 2 and i.state in ('planned', 'now') and i.kind not in ('election', 'amendment')
-      and (m.state = 0 and i.draft #>> '{barredGroup,group}' = ${String(boardGroup)}
-        or i.draft -> 'barred' is null and not exists (select from plenum.long_vote where meeting_id = m.id))
-    order by m.id`
-  return [...new Set(items.flatMap(({ name, title }) => (isBoardsDischarge(title) ? name : [])))]
-}
 
 async function requireLimits(tx: ISql): Promise<void> {
   const { groups, board } = groupLimits

@@ -117,3 +117,11 @@ export async function readUntold(
   }
   return untold
 }
+
+/** SQL for whether a vote has an incident of one of these types. */
+export const hasIncident = (
+  sql: ISql,
+  meeting: PendingQuery<Row[]>,
+  types: readonly IncidentType[],
+): PendingQuery<Row[]> => sql`exists (
+  select from plenum.long_incident where meeting_id = ${meeting} and incident ->> 'type' = any(${[...types]}::text[]))`

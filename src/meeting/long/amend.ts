@@ -19,11 +19,12 @@ import { writeChange } from './lines.ts'
 import { findElector, type Vote } from './read.ts'
 import { takeStep } from './steps.ts'
 import { readHolds, readIncidents, recordIncident } from '../incidents/store.ts'
-import { dropReceipts, hasVoted } from '../../secretariat/post.ts'
+import { dropReceipts } from '../../secretariat/post.ts'
 import { type DeskData, longLimits } from './data.ts'
 import { readRoll } from './ledger.ts'
 import { putInWriting } from './put.ts'
 import { refused } from './refused.ts'
+import { hasVoted } from '../store/turnout.ts'
 
 type Listing = Readonly<{ member: MemberId; entitled: boolean; reason: string }>
 

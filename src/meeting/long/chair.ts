@@ -6,10 +6,15 @@ import { hasCastingRule } from './presets.ts'
 import type { MemberId } from '../model/member.ts'
 import type { DeskData } from './data.ts'
 
-/** SQL for who has only a casting vote in long vote `l` with the rules of `y`, or null. Until it is fixed, it is the only person in charge. */
-export const castingChair = (sql: ISql): PendingQuery<Row[]> => sql`
-  case when y.rules ->> 'castingVoteOnly' = 'true' then nullif(coalesce(l.chair_id, (
-    select min(member_id) from membership_meeting_meetingadmins where meeting_id = l.meeting_id having count(*) = 1)), 0) end`
+/** SQL for the chair of long vote `m`, or null. Until the opening fixes one, it is the only person in charge. */
+export const soleChair = (sql: ISql): PendingQuery<Row[]> => sql`nullif(coalesce(chair_id, (
+  select min(member_id) from membership_meeting_meetingadmins where meeting_id = m.id having count(*) = 1)), 0)`
+
+/** Who has only a casting vote, given the vote's `soleChair`. */
+export const castingChair = (
+  vote: Pick<DeskData, 'rules' | 'terms'>,
+  chair: MemberId | null,
+): MemberId | null => (hasCastingRule(vote) ? chair : null)
 
 /** From now on, putting somebody else in charge neither takes a vote away, gives one, nor turns a tie. */
 export async function fixChair(

@@ -1,64 +1,134 @@
+import { isDeepStrictEqual } from 'node:util'
 import type { ISql } from 'postgres'
-import type { Draft } from '../preparation/advance/items.ts'
-import { copyPapers } from '../../secretariat/papers.ts'
+import { copyPapers, keepPapersOn } from '../../secretariat/papers.ts'
+import type { Rules } from '../assembly/rules.ts'
+import { namesOn } from '../voting/marks.ts'
+import { majorityFor } from '../voting/needed.ts'
+import type { Ending, Instant } from './data.ts'
+import type { Standing } from './questions.ts'
+import type { RunOffItem } from './run-offs.ts'
+import { type PlanItem, type StoredPlan, writePlan } from './stored-plan.ts'
 
 export const hasTellers = async (sql: ISql, meeting: number): Promise<boolean> =>
   (await sql`select from plenum.election where meeting_id = ${meeting} and tellers > 0`).count > 0
 
-type Item = {
-  id: number
-  draft: Draft
-  candidates: object[]
-  isNominated: boolean
-  withdrawn: number[] | null
+type SourceItem = PlanItem & { withdrawn: number[] | null }
+
+/** `rules` and `opens` are those of the copy. */
+type Source = Omit<StoredPlan, 'items'> & {
+  items: SourceItem[]
+  ending: Ending | null
+  rules: Rules
+  opens: Instant
 }
 
-/** A question without its withdrawn names, unless it has no others. */
-function withoutWithdrawn({ withdrawn, ...item }: Item): Omit<Item, 'withdrawn'> {
-  const stays = (_: unknown, n: number): boolean => !withdrawn?.includes(n)
-  const { election, answers = [] } = item.draft
-  const names = answers.filter(stays).length - (election?.reopen ? 1 : 0)
-  const draft =
-    election && names > 0 && !item.isNominated
-      ? { ...item.draft, answers: answers.filter(stays) }
-      : item.draft
-  return { ...item, draft, candidates: item.candidates.filter(stays) }
+/** Unlike `readVote`, it includes the elections for which nobody stood. */
+async function readSource(sql: ISql, from: number, to: number): Promise<Source> {
+  const [source] = await sql<[Omit<Source, 'items'>]>`
+    select l.text, l.terms, l.ending, to_json(l.nominations_until) "nominationsUntil", y.rules, to_json(m.dateandtime) opens
+    from plenum.long_vote l, membership_meeting m join plenum.assembly y on y.meeting_id = m.id
+    where l.meeting_id = ${from} and m.id = ${to}`
+  const items = await sql<SourceItem[]>`
+    select id, position, kind, title, text, draft, candidates, nominations_closed closed, withdrawals -> 'names' withdrawn
+    from plenum.item where meeting_id = ${from} and draft is not null order by position`
+  return { ...source, items }
 }
 
 /**
- * Gives a new long vote the text, terms, questions, papers and tellers of another. The time to accept a nomination ends when it opens.
- * Those who stood in an election that `wasHeld` have not agreed to stand in the next. Statements that are still hidden are left out,
- * since the copy could open first.
+ * Those who stood in an election that was held have not agreed to stand in the next. Statements that are still hidden are
+ * left out, since the copy could open first.
  */
-export async function copyVotePlan(tx: ISql, from: number, to: number, wasHeld: boolean): Promise<void> {
-  await tx`
-    update plenum.long_vote l set text = source.text, terms = source.terms, made_as = source.made_as,
-      nominations_until = case when source.nominations_until is not null
-        then m.dateandtime - coalesce((source.terms ->> 'acceptDays')::int, 0) * interval '24 hours' end
-    from plenum.long_vote source, membership_meeting m where source.meeting_id = ${from} and l.meeting_id = ${to} and m.id = ${to}`
-  const items = await tx<Item[]>`
-    select id, draft, case when ${wasHeld} or nominations_closed is null then '[]' else to_jsonb(array(
-        select case when not nominations_closed and 'true' in (c ->> 'isHidden', terms ->> 'hidesStatements') then c - 'statement' else c end
-        from jsonb_array_elements(candidates) c)) end candidates,
-      nominations_closed is not null "isNominated", withdrawals -> 'names' withdrawn
-    from plenum.item join plenum.long_vote using (meeting_id) where meeting_id = ${from} and draft is not null`
-  await tx`
-    insert into plenum.item (meeting_id, id, position, label, kind, title, text, draft, candidates, nominations_closed)
-    select ${to}, id, position, label, kind, title, text, c.draft, c.candidates, case when c."isNominated" then false end
-    from plenum.item join jsonb_to_recordset(${JSON.stringify(items.map(withoutWithdrawn))}::text::jsonb)
-      c(id integer, draft jsonb, candidates jsonb, "isNominated" boolean) using (id)
-    where meeting_id = ${from}`
+function copiedCandidates(
+  { candidates, closed, withdrawn }: SourceItem,
+  { terms, ending }: Source,
+): Standing[] {
+  const wasHeld = ending !== null && ending !== 'calledOff'
+  if (wasHeld || closed === null) return []
+  return candidates
+    .filter((_, n) => !withdrawn?.includes(n))
+    .map((one) => {
+      const { statement: _statement, ...withoutStatement } = one
+      return !closed && (one.isHidden || terms?.hidesStatements) ? withoutStatement : one
+    })
+}
+
+function copiedDraft({ draft, closed, withdrawn }: SourceItem, { terms, rules }: Source): PlanItem['draft'] {
+  const { kind, election, majority } = draft
   // The opening wrote the vote's majority into each motion. In the copy those follow the vote's terms again.
-  const [{ rules, majority }] = await tx<
-    [{ rules: { majorities: Record<string, object> }; majority: string | object | null }]
-  >`
-    select rules, terms -> 'majority' majority from plenum.long_vote join plenum.assembly using (meeting_id) where meeting_id = ${to}`
-  const usual =
-    majority === null || typeof majority === 'string' ? rules.majorities[majority ?? 'ordinary'] : majority
+  if (
+    kind === 'motion' &&
+    isDeepStrictEqual(majority, majorityFor(rules, { kind, majority: terms?.majority ?? null }))
+  )
+    return { ...draft, majority: null }
+  if (!election || closed !== null) return draft
+  const answers = draft.answers.filter((_, n) => !withdrawn?.includes(n))
+  return namesOn({ answers, election }).length > 0 ? { ...draft, answers } : draft
+}
+
+/** The time to accept a nomination ends when the copy opens. */
+function copiedPlan(source: Source): StoredPlan {
+  const { text, terms, nominationsUntil, opens, items } = source
+  const acceptMs = (terms?.acceptDays ?? 0) * 86_400_000
+  return {
+    text,
+    terms,
+    nominationsUntil: nominationsUntil && new Date(Date.parse(opens) - acceptMs).toISOString(),
+    items: items.map((item) => ({
+      ...item,
+      draft: copiedDraft(item, source),
+      candidates: copiedCandidates(item, source),
+      closed: item.closed === null ? null : false,
+    })),
+  }
+}
+
+/** It follows no group, so that the question keeps the voters of its first round. */
+function runOffDraft(
+  { barredGroup: _barredGroup, ...draft }: PlanItem['draft'],
+  { answers, election }: RunOffItem,
+): PlanItem['draft'] {
+  return {
+    ...draft,
+    answers,
+    ...(draft.election && { election: { ...draft.election, ...election } }),
+    ...(draft.class && { class: { name: draft.class.name, members: draft.class.members } }),
+  }
+}
+
+/** Cuts a plan down to its run-offs, which take no nominations. */
+function runOffPlan({ text, terms, items }: StoredPlan, runOffs: readonly RunOffItem[]): StoredPlan {
+  return {
+    text,
+    terms: terms && { ...terms, standingGroup: undefined },
+    nominationsUntil: null,
+    items: runOffs.flatMap((runOff, n) => {
+      const item = items.find(({ id }) => id === runOff.id)
+      return item ? { ...item, position: n + 1, closed: null, draft: runOffDraft(item.draft, runOff) } : []
+    }),
+  }
+}
+
+/**
+ * Gives a new long vote the text, terms, questions, papers and tellers of another, or only its `runOffs`. What no longer
+ * fits, such as a deleted group, is copied too, so that an officer can mend it in the draft.
+ */
+export async function copyVotePlan(
+  tx: ISql,
+  from: number,
+  to: number,
+  runOffs?: readonly RunOffItem[],
+): Promise<void> {
+  const plan = copiedPlan(await readSource(tx, from, to))
+  await writePlan(tx, to, runOffs ? runOffPlan(plan, runOffs) : plan)
   await tx`
-    update plenum.item set draft = draft - 'majority'
-    where meeting_id = ${to} and kind = 'motion' and draft -> 'majority' = ${JSON.stringify(usual ?? null)}::text::jsonb`
+    update plenum.long_vote set made_as = (select made_as from plenum.long_vote where meeting_id = ${from}) where meeting_id = ${to}`
   await copyPapers(tx, from, to)
+  if (runOffs)
+    await keepPapersOn(
+      tx,
+      to,
+      runOffs.map(({ id }) => id),
+    )
   await tx`
     insert into plenum.election (meeting_id, stage, tellers, threshold)
     select ${to}, case when tellers > 0 then 'keys' else 'ready' end, tellers, threshold

@@ -335,11 +335,24 @@ export type Voter = {
   onPaper: Pick<StoredAnswer, 'item' | 'at'>[]
 }
 
+/** How many of the `voters` have answered any question. */
+export type VoteTurnout = {
+  voters: number
+  voted: number
+  onPaper: number
+  /** Null if all have the same weight. */
+  shares: { voters: Decimal; voted: Decimal } | null
+  missing: MemberId[]
+  /** Whether the voting list also has a chair with only a casting vote. */
+  isChairLeftOut: boolean
+}
+
 /** The answer of `GET vote.desk`, and of each change that an officer makes. */
 export type DeskData = VoteHead & {
   rules: Rules
   plan: VotePlan
   voters: Voter[]
+  turnout: VoteTurnout
   /** Members with a link who are not on the voting list, and could be added. */
   unlisted: { id: MemberId; name: string }[]
   /** Those who were struck off the voting list, and could be put back. */

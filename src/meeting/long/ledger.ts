@@ -8,9 +8,10 @@ import type { MemberId } from '../model/member.ts'
 import { readAssembly } from '../store/assembly.ts'
 import { rollOf } from '../voting/roll.ts'
 import type { Question } from './questions.ts'
-import type { Vote } from './read.ts'
+import { type Vote, votersOf } from './read.ts'
 import { isDecided } from './decided.ts'
-import { type Answered, type Putting, withAnswers } from './put.ts'
+import { type Answered, mayAnswer, type Putting, withAnswers } from './put.ts'
+import { maxCounted } from './limits.ts'
 
 export const readRoll = async (sql: ISql, meeting: number): Promise<Roll> =>
   rollOf((await readAssembly(sql, meeting))?.roll ?? [])
@@ -37,4 +38,17 @@ export async function areAllDecided(sql: ISql, vote: Vote): Promise<boolean> {
   for (const question of vote.questions)
     if (!isDecided(await readLedger(sql, vote, question, roll))) return false
   return true
+}
+
+/** How many have a vote on each item. Null in a body that is too large to be counted for each ballot and mail. */
+export async function countElectors(sql: ISql, vote: Vote): Promise<Map<number, number> | null> {
+  const listed = vote.isFixed
+    ? sql`plenum.roll where meeting_id = ${vote.meeting} and not struck`
+    : sql`${votersOf(sql, vote)} v`
+  const roll = await sql<{ id: MemberId }[]>`select member_id id from ${listed} limit ${maxCounted + 1}`
+  if (roll.length > maxCounted) return null
+  const voters = roll.filter(({ id }) => id !== vote.chair)
+  return new Map(
+    vote.questions.map((one) => [one.item, voters.filter(({ id }) => mayAnswer(vote, one, id)).length]),
+  )
 }

@@ -1,7 +1,9 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { recordIncident } from '../incidents/store.ts'
+import { hasIncident, recordIncident } from '../incidents/store.ts'
 import { maxVoteDays } from './limits.ts'
 import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
+import type { Backer } from './data.ts'
+import type { Standing } from './questions.ts'
 
 // What an organiser's planning writes into a long vote. The meeting door runs the vote.
 
@@ -46,12 +48,9 @@ export async function handToClock(tx: ISql, id: number): Promise<void> {
   await tx`update plenum.long_vote set phase = 'waiting' where meeting_id = ${id} and phase = 'draft'`
 }
 
-type Backer = { member: number; name: string }
-type Nominee = { user: number | null; name: string; proposer?: Backer; seconders?: Backer[] }
-
 /** SQL for whether members know of the unopened vote `l`. One that could not open is a draft again. */
 const wasSent = (sql: ISql): PendingQuery<Row[]> => sql`(l.ending is null and (l.phase <> 'draft'
-  or exists (select from plenum.long_incident where meeting_id = l.meeting_id and incident ->> 'type' = 'unopened')))`
+  or ${hasIncident(sql, sql`l.meeting_id`, ['unopened'])}))`
 
 /** SQL for the nominees and backers who would lose a nomination if vote `m` were erased. */
 export const losingNomination = (sql: ISql): PendingQuery<Row[]> => sql`
@@ -79,7 +78,7 @@ async function eraseFromIncidents(tx: ISql, meeting: number, member: number, nam
 export async function eraseFromNominations(tx: ISql, member: number): Promise<void> {
   const unnamed = (one?: Backer): Backer | undefined => (one?.member === member ? { member, name: '–' } : one)
   const items = await tx<
-    { meeting: number; id: number; question: string; isSent: boolean; candidates: Nominee[] }[]
+    { meeting: number; id: number; question: string; isSent: boolean; candidates: Standing[] }[]
   >`
     select meeting_id meeting, id, title question, ${wasSent(tx)} "isSent", candidates from plenum.item i join plenum.long_vote l using (meeting_id)
     where nominations_closed is false for update of i`
@@ -98,6 +97,11 @@ export async function eraseFromNominations(tx: ISql, member: number): Promise<vo
 }
 
 type Expression = PendingQuery<Row[]>
+
+/** SQL for whether the holder of key `k` is nominated and has not accepted: for this item, or for any if it is null. */
+export const hasOpenNomination = (sql: ISql, item: Expression = sql`null`): Expression => sql`exists (
+  select from plenum.item where meeting_id = k.meeting_id and id = coalesce(${item}, id)
+    and candidates @> jsonb_build_array(jsonb_build_object('user', k.member_id, 'stands', false)))`
 
 /** SQL for whether somebody is on a ballot of this vote. Names that an officer has typed have no member, so names count too. */
 export const isOnBallot = (

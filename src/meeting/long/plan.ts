@@ -18,6 +18,7 @@ import { withoutMeasure } from '../voting/question.ts'
 import { isRanked } from '../voting/ranks.ts'
 import { accepted, refused } from './refused.ts'
 import { requireMayStand, resolveGroups } from './eligibility.ts'
+import { writePlan } from './stored-plan.ts'
 
 /** The plan that leaves a vote as it is. It omits members' nominations, so that an old copy cannot bring one back. */
 export const planOf = ({ text, terms, nominationsUntil, questions }: Vote): VotePlan => ({
@@ -170,19 +171,7 @@ export async function storePlan(tx: TransactionSql, vote: Vote, plan: VotePlan, 
       closed: planned.nominees ? false : null,
     })
   }
-  await tx`delete from plenum.item where meeting_id = ${meeting} and id <> all(${items.map(({ id }) => id)}::int[])`
-  await tx`
-    insert into plenum.item (meeting_id, id, position, label, kind, title, text, draft, candidates, nominations_closed)
-    select ${meeting}::bigint, id, position, position::text, kind, title, text, draft, candidates, closed
-    from jsonb_to_recordset(${JSON.stringify(items)}::text::jsonb)
-      i(id integer, position integer, kind text, title text, text text, draft jsonb, candidates jsonb, closed boolean)
-    on conflict (meeting_id, id) do update set position = excluded.position, label = excluded.label, kind = excluded.kind,
-      title = excluded.title, text = excluded.text, draft = excluded.draft, candidates = excluded.candidates,
-      nominations_closed = excluded.nominations_closed`
-  await tx`
-    update plenum.long_vote set text = ${plan.text}, terms = ${JSON.stringify(plan.terms)}::text::jsonb,
-      nominations_until = ${nominationsUntil}::text::timestamptz, planned_at = now()
-    where meeting_id = ${meeting}`
+  await writePlan(tx, meeting, { text: plan.text, terms: plan.terms, nominationsUntil, items })
   await resolveGroups(tx, meeting)
   await tellNominees(tx, vote, items, { ...plan, nominationsUntil }, by)
   await mailNominees(tx, vote)

@@ -4,7 +4,6 @@
 import type { Election, Majority } from '../assembly/data.ts'
 import { everybody, type DeskData, type LongTerms, usualTerms } from './data.ts'
 import { usualLeastBallots } from './secret/data.ts'
-import { presetsOfLaw } from '../voting/usual-rules.ts'
 
 export const longPresetNames = ['board', 'election', 'de-club', 'de-weg', 'uk-written', 'pgeu'] as const
 export type LongPresetName = (typeof longPresetNames)[number]
@@ -65,6 +64,9 @@ export const longPresets: Readonly<Record<LongPresetName, LongPreset>> = {
 /** Stored terms may name a preset that this version does not have. */
 export const isLongPreset = (name: string | null): name is LongPresetName =>
   longPresetNames.some((one) => one === name)
+
+/** The presets of long votes that follow a law. Under them the chair votes like any member, whatever the rules say. */
+const presetsOfLaw = ['de-club', 'de-weg', 'uk-written']
 
 /** A law that asks for the consent of members gives the chair of their meetings no less of a say. */
 export const followsLaw = ({ preset }: LongTerms): boolean => presetsOfLaw.includes(preset ?? '')

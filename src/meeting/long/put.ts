@@ -1,5 +1,6 @@
 // Puts the questions of a long vote to its voting list. Pure functions.
 
+import type { ISql, PendingQuery, Row } from 'postgres'
 import { sum } from '../../counting/decimal.ts'
 import { inShares } from '../../counting/shares.ts'
 import type { Census, Choice } from '../assembly/data.ts'
@@ -106,6 +107,13 @@ export function mayAnswer(
     majorityFor(rules, draftIn(terms, ofVote))?.tie === 'chair'
   )
 }
+
+/** SQL for whether opened vote `v` has a question that a voter may answer. It repeats `mayAnswer` for mails to many, and twins.test.ts holds the two equal. */
+export const hasQuestion = (sql: ISql, member: PendingQuery<Row[]>): PendingQuery<Row[]> => sql`exists (
+  select from plenum.item q where q.meeting_id = v.meeting_id and q.state <> 'withdrawn'
+    and (q.draft -> 'barred' @> to_jsonb(${member})) is not true and (q.draft #> '{class,members}' @> to_jsonb(${member})) is not false
+    and (${member} is distinct from v.chair_id
+      or (v.terms ->> 'names' = 'shown' and q.draft ->> 'kind' = 'motion' and q.draft #>> '{majority,tie}' = 'chair')))`
 
 /** `casting` is the answer of a chair who may give only a casting vote, or null while it is missing. It is not in the ledger. */
 export type Answered = Poll & { opening: Held; casting?: Choice | null }

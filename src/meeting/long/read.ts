@@ -9,9 +9,9 @@ import { entitledWithWeights } from '../parts/shares/store.ts'
 import type { Decimal } from '../voting/data.ts'
 import { type LongTerms, usualTerms, type VoteHead } from './data.ts'
 import { type Draft, type Question, readDraft } from './questions.ts'
-import { followsLaw, hasCastingRule } from './presets.ts'
+import { hasCastingRule } from './presets.ts'
 import { chairsOfVote } from '../store/long-facts.ts'
-import { castingChair } from './chair.ts'
+import { castingChair, soleChair } from './chair.ts'
 
 /** A vote as it is stored now. `isFixed` says whether its voting list is. */
 export type Vote = Omit<VoteHead, 'questions' | 'papers' | 'vacancies' | 'results' | 'presiding'> & {
@@ -53,7 +53,7 @@ function questionsIn(items: readonly StoredItem[]): Question[] {
 export async function readVote(sql: ISql, meeting: number): Promise<Vote | null> {
   const [row] = await sql<VoteRow[]>`
     select 'long' kind, l.meeting_id meeting, m.name title, d.association, l.text, l.phase, l.terms, y.rules,
-      ${castingChair(sql)} chair,
+      ${soleChair(sql)} chair,
       coalesce(plenum.known_zone(d.timezone), current_setting('timezone')) "zone",
       y.roll_fixed_at is not null "isFixed", ${instantOf(sql, sql`clock_timestamp()`)} "now",
       ${instantOf(sql, sql`coalesce(l.opened_at, ${openingTime(sql)})`)} opens, ${instantOf(sql, sql`l.until`)} "until",
@@ -67,13 +67,14 @@ export async function readVote(sql: ISql, meeting: number): Promise<Vote | null>
       join plenum.assembly y using (meeting_id) join plenum.details d using (meeting_id)
     where l.meeting_id = ${meeting}`
   if (!row) return null
-  const { items, terms, title, heldUntil, ...vote } = row
+  const { items, title, heldUntil, ...vote } = row
+  const terms = row.terms ?? usualTerms
   return {
     ...vote,
     ...(heldUntil && { heldUntil }),
     title: withoutDirections(title),
-    chair: terms && followsLaw(terms) ? null : vote.chair,
-    terms: terms ?? usualTerms,
+    chair: castingChair({ rules: vote.rules, terms }, vote.chair),
+    terms,
     questions: questionsIn(items),
   }
 }

@@ -2,10 +2,9 @@ import type { ISql } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
 import { readSeatChanges, recordIncident } from '../incidents/store.ts'
 import { type Counted, type RunOff, runOffIn, passingsOn } from '../voting/seats.ts'
-import { keepPapersOn } from '../../secretariat/papers.ts'
 
 /** A run-off is a vote of its own, whose elections keep the ids of their items. */
-type RunOffItem = RunOff & { id: number }
+export type RunOffItem = RunOff & { id: number }
 
 /** The run-offs that a long vote calls for. It has none until it is over, since they would give a held result away. */
 export async function readRunOffs(sql: ISql, meeting: number): Promise<RunOffItem[]> {
@@ -40,28 +39,6 @@ export const runOffFor = (made: readonly MadeRunOff[], item: number): MadeRunOff
 
 export async function markAsRunOff(tx: ISql, from: number, copy: number): Promise<void> {
   await tx`update plenum.long_vote set run_off_of = ${from}, made_as = null where meeting_id = ${copy}`
-}
-
-/**
- * Cuts the copy of a vote down to its run-offs. It takes no nominations, and the next election does not begin with its terms.
- * It follows no group, so that a question keeps the voters of its first round.
- */
-export async function keepRunOffs(
-  tx: ISql,
-  from: number,
-  copy: number,
-  items: readonly RunOffItem[],
-): Promise<void> {
-  const ids = items.map(({ id }) => id)
-  await markAsRunOff(tx, from, copy)
-  await tx`update plenum.long_vote set nominations_until = null, terms = terms - 'standingGroup' where meeting_id = ${copy}`
-  await keepPapersOn(tx, copy, ids)
-  await tx`delete from plenum.item where meeting_id = ${copy} and id <> all(${ids}::int[])`
-  await tx`
-    update plenum.item i set position = n, label = n::text, nominations_closed = null,
-      draft = (draft - 'barredGroup' #- '{class,group}') || jsonb_build_object('answers', r -> 'answers', 'election', (draft -> 'election') || (r -> 'election'))
-    from jsonb_array_elements(${JSON.stringify(items)}::text::jsonb) with ordinality e(r, n)
-    where meeting_id = ${copy} and i.id = (r ->> 'id')::int`
 }
 
 /** Gives a run-off that opens the candidates of the round before, in the order of its ballot, unless a name was edited. */

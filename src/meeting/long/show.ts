@@ -5,15 +5,14 @@ import { isOneOf, keyHolders, type MeetingCaller } from '../../access/caller.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { type Election, keysOf, readElection } from './secret/read.ts'
 import { showToMember, showToOfficer } from './secret/show.ts'
-import type { MemberId } from '../model/member.ts'
 import { entitledWithWeights } from '../parts/shares/store.ts'
 import { tally } from '../voting/poll.ts'
 import { shownOutcome } from '../voting/withheld.ts'
 import { readAnswers } from './cast.ts'
-import type { DeskData, VoteData, VoteHead, Voter } from './data.ts'
+import type { DeskData, VoteData, VoteHead, Voter, VoteTurnout } from './data.ts'
 import { holdsAmong } from '../incidents/kinds.ts'
 import { readIncidents, readNotices, readUntold, readSeatChanges } from '../incidents/store.ts'
-import { readLedger, readRoll } from './ledger.ts'
+import { countElectors, readLedger, readRoll } from './ledger.ts'
 import { requireReady } from './open.ts'
 import { readComments } from './participation/comments.ts'
 import { planOf } from './plan.ts'
@@ -27,7 +26,7 @@ import { readCandidacies } from './nominations.ts'
 import { readForms } from './advance/forms.ts'
 import { passingsOn } from '../voting/seats.ts'
 import { readReports } from './result/report.ts'
-import { maxCounted } from './limits.ts'
+import { readTurnout, turnoutOf } from '../store/turnout.ts'
 
 const electionOf = async (sql: ISql, { meeting, terms }: Vote): Promise<Election | null> =>
   terms.names === 'secret' ? await readElection(sql, meeting) : null
@@ -37,14 +36,13 @@ const isOfAll = ({ terms: { kind, majority } }: Question): boolean =>
 
 /** Where the rules leave a tie to the chair and no chair can decide it, members are told that it fails. */
 async function shownQuestions(sql: ISql, vote: Vote, viewer: Viewer): Promise<VoteHead['questions']> {
-  const roll =
+  const counts =
     vote.kind === 'long' && vote.isFixed && vote.questions.some(isOfAll)
-      ? await sql<{ id: MemberId }[]>`
-        select member_id id from plenum.roll where meeting_id = ${vote.meeting} and not struck limit ${maxCounted + 1}`
-      : []
+      ? await countElectors(sql, vote)
+      : null
   const shown = vote.questions.map((question) => {
-    const voters = roll.filter(({ id }) => id !== vote.chair && mayAnswer(vote, question, id)).length
-    const isCounted = voters > 0 && roll.length <= maxCounted && isOfAll(question)
+    const voters = counts?.get(question.item) ?? 0
+    const isCounted = voters > 0 && isOfAll(question)
     return { ...shownQuestion(question, vote.terms, vote.rules, viewer), ...(isCounted && { voters }) }
   })
   if (vote.kind !== 'long' || shown.every(({ majority }) => majority?.tie !== 'chair')) return shown
@@ -146,6 +144,24 @@ async function totalsOf(sql: ISql, vote: Vote): Promise<DeskData['totals']> {
   return totals
 }
 
+/** Votes in advance, and a vote that has not opened, have no fixed list. Nobody is missing who has no question to answer. */
+async function turnoutAtDesk(sql: ISql, vote: Vote, voters: readonly Voter[]): Promise<VoteTurnout> {
+  const turnout =
+    vote.kind === 'long' && vote.isFixed
+      ? await readTurnout(sql, vote.meeting)
+      : turnoutOf(
+          voters.map(({ id, weight, answered, onPaper }) => ({
+            id,
+            weight,
+            hasAnswered: answered > 0,
+            isOnPaper: onPaper.length > 0,
+            isCastingChair: id === vote.chair,
+          })),
+        )
+  const missing = turnout.missing.filter((id) => vote.questions.some((one) => mayAnswer(vote, one, id)))
+  return { ...turnout, missing }
+}
+
 export async function showDesk(tx: TransactionSql, vote: Vote): Promise<DeskData> {
   const { meeting, rules } = vote
   const voters = await tx<Voter[]>`
@@ -174,6 +190,7 @@ export async function showDesk(tx: TransactionSql, vote: Vote): Promise<DeskData
     ...(await headOf(tx, vote, 'officer')),
     ...(election && { secret: await showToOfficer(tx, vote, election) }),
     ...{ rules, plan, voters: voters.map(named), unlisted: unlisted.map(named) },
+    turnout: await turnoutAtDesk(tx, vote, voters),
     incidents,
     reports: await readReports(tx, meeting),
     ...(forms.length > 0 && { forms }),

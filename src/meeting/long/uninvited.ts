@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { hasVoted } from '../../secretariat/post.ts'
+import { hasVoted } from '../store/turnout.ts'
 
 /** `waiting` is how many of them have a mail in the queue. */
 type Uninvited = Readonly<{ count: number; waiting: number }>

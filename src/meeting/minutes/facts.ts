@@ -121,6 +121,8 @@ export type LongFacts = {
   ending: Ending | null
   /** How many members have answered any question, and how many of them on paper. */
   voted: { members: number; onPaper: number }
+  /** Set if the turnout leaves out a chair with only a casting vote. Older minutes show that only in their polls. */
+  isChairLeftOut?: true
   incidents: Incident[]
   /** Absent if no election took nominations. The nominees are in the order of the ballot, which was drawn by lot. */
   nominations?: {

@@ -4,7 +4,14 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { ISql, PendingQuery, Row } from 'postgres'
 import * as v from 'valibot'
-import { type Group, groupLimits, type GroupTerms, withGroups } from '../../secretariat/group-data.ts'
+import {
+  boardGroup,
+  type Group,
+  groupLimits,
+  type GroupTerms,
+  withGroups,
+} from '../../secretariat/group-data.ts'
+import { isBoardsDischarge } from '../voting/item-kinds.ts'
 
 /** All groups, each with those of its members who have a link to this meeting. */
 export const readGroupsIn = (sql: ISql, meeting: number): Promise<Group[]> => sql<Group[]>`
@@ -55,4 +62,15 @@ export async function followGroups(tx: ISql, meeting: number): Promise<string | 
     await tx`update plenum.item set draft = ${JSON.stringify(present)}::text::jsonb where meeting_id = ${meeting} and id = ${id}`
   }
   return null
+}
+
+/** The titles of the meetings that have yet to discharge the board, and will bar whoever is on it by then. */
+export async function readDischarging(sql: ISql): Promise<string[]> {
+  const items = await sql<{ name: string; title: string }[]>`
+    select m.name, i.title from plenum.item i join membership_meeting m on m.id = i.meeting_id
+    where m.state < 2 and i.state in ('planned', 'now') and i.kind not in ('election', 'amendment')
+      and (m.state = 0 and i.draft #>> '{barredGroup,group}' = ${String(boardGroup)}
+        or i.draft -> 'barred' is null and not exists (select from plenum.long_vote where meeting_id = m.id))
+    order by m.id`
+  return [...new Set(items.flatMap(({ name, title }) => (isBoardsDischarge(title) ? name : [])))]
 }

@@ -3,6 +3,9 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 import type { Memo } from '../../secretariat/memos.ts'
 import { askForMail } from '../../secretariat/post.ts'
 import { readRules } from './rules.ts'
+import { allowedMandates } from '../voting/mandate.ts'
+import { isEntitled } from '../voting/roll.ts'
+import type { Rules } from '../assembly/rules.ts'
 
 type Change = Readonly<{ principal: number; holder: number | null; source: string; by: number }>
 
@@ -50,6 +53,28 @@ export async function tellOfProxy(
   else if (former !== null) await tell(principal, 'proxyEnded', former)
 }
 
+type StoredProxy = Readonly<{ id: number; principal: number; holder: number; hasLink: boolean }>
+
+/** Which of the voters' proxies would be void if the meeting opened now. So is one whose holder has no link to come by. */
+async function judgeProxies(
+  sql: ISql,
+  meeting: number,
+  rules: Rules,
+): Promise<{ id: number; isVoid: boolean }[]> {
+  const invited = await sql<{ id: number; struck: boolean }[]>`
+    select member_id id, is_voteless struck from plenum.invited(${meeting}::bigint)`
+  const proxies = await sql<StoredProxy[]>`
+    select id, principal_id principal, holder_id holder,
+      holder_id in (select member_id from membership_membermeetingkey where meeting_id = ${meeting}) "hasLink"
+    from plenum.mandate where meeting_id = ${meeting} and ended_at is null order by id`
+  const roll = new Map(invited.map((one) => [one.id, one]))
+  const usable = proxies.filter(({ holder, hasLink }) => hasLink || isEntitled(roll, holder))
+  const valid = allowedMandates(rules.mandates, roll, new Map(usable.map((one) => [one.principal, one])))
+  return proxies
+    .filter(({ principal }) => isEntitled(roll, principal))
+    .map(({ id, principal }) => ({ id, isVoid: !valid.has(principal) }))
+}
+
 /**
  * Tells members whose proxy has become void, or valid again, while they can still act. The proxy itself stays until the
  * opening, so that a slip can be undone. Call it after the rules or the keys have changed.
@@ -60,16 +85,11 @@ export async function reviewProxies(tx: ISql, meeting: number): Promise<void> {
     where m.id = ${meeting} and m.state = 0 and ended_at is null limit 1`
   const rules = some && (await readRules(tx, meeting))
   if (!rules) return
-  const { allowed, perHolder, guests = false } = rules.mandates
+  const judged = await judgeProxies(tx, meeting, rules)
   const changed = await tx<{ principal: number; holder: string; isVoid: boolean }[]>`
-    with voters as materialized (select member_id from plenum.invited(${meeting}::bigint) where not is_voteless),
-    judged as (
-      select id, ${allowed} and coalesce(row_number() over (partition by holder_id order by id) <= ${perHolder}::int, true)
-        and holder_id in (select member_id from voters
-          union all select member_id from membership_membermeetingkey where meeting_id = ${meeting} and ${guests}) is_valid
-      from plenum.mandate where meeting_id = ${meeting} and ended_at is null and principal_id in (table voters))
-    update plenum.mandate d set told_void = not is_valid from judged, membership_member
-    where d.id = judged.id and told_void = is_valid and user_id = holder_id
+    update plenum.mandate d set told_void = j."isVoid"
+    from jsonb_to_recordset(${JSON.stringify(judged)}::text::jsonb) j(id bigint, "isVoid" boolean), membership_member
+    where d.id = j.id and told_void <> j."isVoid" and user_id = holder_id
     returning principal_id::int principal, fullname holder, told_void "isVoid"`
   for (const { principal, holder, isVoid } of changed) {
     const text = isVoid ? 'proxyVoid' : 'proxyValid'

@@ -2,31 +2,6 @@ import type { ISql } from 'postgres'
 import { usualRules } from '../voting/usual-rules.ts'
 import type { Rules } from '../assembly/rules.ts'
 
-/** The rules that are used outside the meeting door. meeting/store/shared-types.ts checks them against its `Rules`. */
-export type SharedRules = Readonly<{
-  call: 1 | 2
-  firstCall: number | null
-  firstCallDate?: string | undefined
-  association?: string | undefined
-  participation?: string | undefined
-  formsTo?: string | undefined
-  building?: string | undefined
-  noticeDays?: number | undefined
-  motionDays?: number | undefined
-  mandates: Readonly<{ allowed: boolean; perHolder: number | null; guests?: boolean | undefined }>
-  majorities: Readonly<Record<string, object>>
-  advance?: SharedAdvanceRules | undefined
-}>
-
-export type SharedAdvanceRules = Readonly<{
-  days: number | null
-  replacedBy: 'attending' | 'voting'
-  amended: 'lapse' | 'yesLapses' | 'stand'
-  otherNames: 'lapse' | 'stand'
-  byHolder: boolean
-  form?: 'fr-copro' | undefined
-}>
-
 /** All of a meeting's rules, as the meeting door has checked them; null if it has none. */
 export async function readRules(sql: ISql, meeting: number): Promise<Rules | null> {
   const [row] = await sql<{ rules: Rules }[]>`
@@ -38,7 +13,7 @@ export async function readRules(sql: ISql, meeting: number): Promise<Rules | nul
 export async function giveUsualRules(tx: ISql, meeting: number): Promise<void> {
   await tx`
     insert into plenum.assembly (meeting_id, rules, changed_by)
-    values (${meeting}, ${JSON.stringify(usualRules)}::text::jsonb, 0)`
+    values (${meeting}, ${JSON.stringify(usualRules satisfies Rules)}::text::jsonb, 0)`
 }
 
 /** Gives a new meeting the rules of another, without a second call and what else belonged to that day. */
@@ -46,6 +21,6 @@ export async function copyRules(tx: ISql, from: number, meeting: number): Promis
   const old = await readRules(tx, from)
   if (!old) return
   const { firstCallDate: _date, association: _association, participation: _participation, ...lasting } = old
-  const rules: SharedRules = { ...lasting, call: 1, firstCall: null }
+  const rules: Rules = { ...lasting, call: 1, firstCall: null }
   await tx`update plenum.assembly set rules = ${JSON.stringify(rules)}::text::jsonb where meeting_id = ${meeting}`
 }

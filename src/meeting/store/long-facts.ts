@@ -1,6 +1,7 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import type { LongFacts } from '../minutes/facts.ts'
 import { moment } from './record.ts'
+import { readTurnout } from './turnout.ts'
 
 /** SQL for the table of a long vote's chairs. An older vote has not stored who was in charge at its opening. */
 export const chairsOfVote = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`(
@@ -18,15 +19,10 @@ export const incidentsOf = (sql: ISql, meeting: number): PendingQuery<Row[]> => 
 
 /** Reads what the minutes say of a long vote as a whole; null for a meeting. It has no choice, and no total of one. */
 export async function readLongFacts(sql: ISql, meeting: number): Promise<LongFacts | null> {
-  const [row] = await sql<{ long: LongFacts }[]>`
+  const [row] = await sql<{ long: Omit<LongFacts, 'voted'> & { voted: LongFacts['voted'] | null } }[]>`
     select jsonb_build_object('text', v.text, 'terms', v.terms - 'sharesMayTell' - 'hasComments', 'ending', v.ending,
       'until', ${moment(sql, 'v.until')}, 'closed', ${moment(sql, 'v.closed_at')},
-      'voted', coalesce(v.secret -> 'voted', (select jsonb_build_object('members', count(distinct member_id),
-          'onPaper', count(distinct member_id) filter (where received_on is not null))
-        from (select member_id, received_on from plenum.written_vote where meeting_id = v.meeting_id union all
-          select member_id, null from plenum.election_credential where meeting_id = v.meeting_id and ballots > 0) w
-        where member_id is distinct from v.chair_id
-          and member_id not in (select member_id from plenum.roll where meeting_id = v.meeting_id and struck))),
+      'voted', v.secret -> 'voted',
       'incidents', ${incidentsOf(sql, meeting)})
       || jsonb_strip_nulls(jsonb_build_object('archive', v.secret -> 'archive',
         'nominations', (select jsonb_build_object('until', ${moment(sql, 'v.nominations_until')},
@@ -37,5 +33,12 @@ export async function readLongFacts(sql: ISql, meeting: number): Promise<LongFac
               from jsonb_array_elements(i.candidates) with ordinality listed(c, n) where c ->> 'stands' = 'true'), '[]')) order by i.position))
           from plenum.item i where i.meeting_id = v.meeting_id and i.nominations_closed having count(*) > 0))) long
     from plenum.long_vote v where v.meeting_id = ${meeting}`
-  return row?.long ?? null
+  if (!row) return null
+  const { voted, onPaper, isChairLeftOut } = await readTurnout(sql, meeting)
+  return {
+    ...row.long,
+    // The count of a secret vote has stored the number of ballots in its archive.
+    voted: row.long.voted ?? { members: voted, onPaper },
+    ...(isChairLeftOut && { isChairLeftOut }),
+  }
 }

@@ -7,14 +7,14 @@ import { cleanText, foldText } from '../../hub/text.ts'
 import { languages } from '../../texts/languages.ts'
 import type { AskedItem, Draft } from '../preparation/advance/items.ts'
 import { guess, majorityOn } from './item-kinds.ts'
-import type { SharedAdvanceRules, SharedRules } from '../preparation/rules.ts'
 import { formTextsIn } from './form-texts.ts'
+import type { AdvanceRules, Rules } from '../assembly/rules.ts'
 
 type Role = 'yes' | 'no' | 'abstain'
 
 /** `ifChanged` is the rule `otherNames` in an election, and otherwise `amended`. */
-type AskedTerms = Pick<SharedAdvanceRules, 'replacedBy' | 'byHolder'> & {
-  ifChanged: SharedAdvanceRules['amended']
+type AskedTerms = Pick<AdvanceRules, 'replacedBy' | 'byHolder'> & {
+  ifChanged: AdvanceRules['amended']
 }
 
 /** Earlier releases stored no `papers`, `terms` and `needs`, and null for a question that nobody had worded. */
@@ -33,7 +33,7 @@ export type Asked = {
 
 export type Wording = { version: string; asked: Required<Omit<Asked, 'election'>> & Pick<Asked, 'election'> }
 
-export type RulesInAdvance = Pick<SharedRules, 'majorities'> & { advance: SharedAdvanceRules }
+export type RulesInAdvance = Pick<Rules, 'majorities'> & { advance: AdvanceRules }
 
 const folded = (text: unknown): string => (typeof text === 'string' ? foldText(cleanText(text)) : '')
 

@@ -1,5 +1,5 @@
 import { invitedTo, nameIn } from './names.ts'
-import type { Assembly, Roll } from '../model/assembly.ts'
+import type { Assembly } from '../model/assembly.ts'
 import type { ByHolder } from '../model/by-holder.ts'
 import { type Change, changeOf } from '../model/change.ts'
 import { listLines, type SystemLine, systemLine } from '../model/lines.ts'
@@ -11,7 +11,7 @@ import type { Rejection } from '../../hub/rejection.ts'
 import { representedBy } from './census.ts'
 import { heldVotes, partiesOf } from './lines.ts'
 import type { Rules } from '../assembly/rules.ts'
-import { findFew, isEntitled } from './roll.ts'
+import { type Entitlements, findFew, isEntitled } from './roll.ts'
 import { refuse } from '../model/rejections.ts'
 import { votesUsedBy } from './ledger.ts'
 import { isOrganiser } from '../../secretariat/organiser-id.ts'
@@ -42,12 +42,12 @@ export function mandateRefusal(
  * Returns the mandates that the rules and the roll allow, preferring the oldest. The rules may have changed since they
  * were given, and the roll is not final before the opening.
  */
-export function allowedMandates(
+export function allowedMandates<Given extends Pick<Mandate, 'holder'>>(
   rules: Rules['mandates'],
-  roll: Roll | null,
-  mandates: ReadonlyMap<MemberId, Mandate>,
-): Map<MemberId, Mandate> {
-  const valid = new Map<MemberId, Mandate>()
+  roll: Entitlements | null,
+  mandates: ReadonlyMap<MemberId, Given>,
+): Map<MemberId, Given> {
+  const valid = new Map<MemberId, Given>()
   if (!roll) return valid
   const held = new Map<MemberId, number>()
   for (const [principal, mandate] of mandates) {

@@ -34,7 +34,11 @@ export const packRoll = (roll: Roll): PackedRoll =>
         : [member, name, struck, inShares(weight)],
   )
 
-export const isEntitled = (roll: Roll, member: MemberId): boolean => roll.get(member)?.struck === false
+/** As much of a roll as says who has a vote. */
+export type Entitlements = ReadonlyMap<MemberId, Readonly<{ struck: boolean }>>
+
+export const isEntitled = (roll: Entitlements, member: MemberId): boolean =>
+  roll.get(member)?.struck === false
 
 /** Whether this member was invited without a vote, and has none. */
 export const isVoteless = (roll: Roll | null, member: MemberId): boolean =>

@@ -22,9 +22,6 @@ export const usualRules = {
   },
 } as const
 
-/** The presets of long votes that follow a law. Under them the chair votes like any member, whatever the rules say. */
-export const presetsOfLaw = ['de-club', 'de-weg', 'uk-written']
-
 /** Whether an election's names are marked, and not ranked. */
 export const isMarked = (method: string): boolean =>
   ['single', 'limited', 'approval', 'each'].includes(method)

@@ -28,7 +28,8 @@ export function longHead(facts: MinutesFacts, long: LongFacts, { t, times }: Wor
   const { opened, chairs, entitled, roll } = facts
   const { until, closed, ending, voted } = long
   const first = roll?.size ?? entitled
-  const all = entitled - (facts.polls.some(({ decision }) => decision?.census.presiding) ? 1 : 0)
+  const isChairLeftOut = long.isChairLeftOut ?? facts.polls.some(({ decision }) => decision?.census.presiding)
+  const all = entitled - (isChairLeftOut ? 1 : 0)
   return [
     [t('long.procedure'), t('long.title')],
     [

@@ -7,7 +7,7 @@ import { type Asked, changeOf, type Wording, wordingOf } from '../../voting/aske
 import type { Happening } from '../../incidents/kinds.ts'
 import { recordIncident } from '../../incidents/store.ts'
 import { holdMeetingWrites } from '../meeting-tables.ts'
-import type { SharedRules } from '../rules.ts'
+import type { Rules } from '../../assembly/rules.ts'
 
 /** The act is rolled back. It concerns `votes` answers, of which `lapsing` would count for nothing. */
 export class AdvanceAffected extends Error {
@@ -178,7 +178,7 @@ export async function guardAllAdvance<Result>(
   isKnown: boolean,
   act: () => Promise<Result>,
 ): Promise<Result> {
-  const unopened = await tx<{ id: number; rules: SharedRules }[]>`
+  const unopened = await tx<{ id: number; rules: Rules }[]>`
     select meeting_id::int id, rules from plenum.assembly where roll_fixed_at is null order by 1`
   const coming = unopened.filter(({ rules }) => rules.advance)
   let [votes, lapsing] = [0, 0]

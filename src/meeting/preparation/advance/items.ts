@@ -1,8 +1,9 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { languages } from '../../../texts/languages.ts'
-import type { SharedAdvanceRules } from '../rules.ts'
 import { isUncontested, onEachName } from '../../voting/uncontested.ts'
 import { formTextsIn } from '../../voting/form-texts.ts'
+import type { AdvanceRules } from '../../assembly/rules.ts'
+import type { Terms } from '../../assembly/terms.ts'
 
 // What members can vote on before a meeting. The meeting door takes their answers, and the association door prints the forms.
 
@@ -11,26 +12,15 @@ const textsOf = (language: string | null): ReturnType<typeof formTextsIn> =>
 
 /** What a member must know before they vote in advance: what cancels their answer, and what an amendment does to it. */
 export function advanceTermsText(
-  { replacedBy, amended, otherNames }: SharedAdvanceRules,
+  { replacedBy, amended, otherNames }: AdvanceRules,
   language: string | null,
 ): string {
   const f = textsOf(language)
   return `${f('replacedBy', { replacedBy })} ${f('amended', { amended })} ${f('otherNames', { otherNames })} ${f('again')}`
 }
 
-/** The fields of `newpoll`, as far as they are read here. meeting/store/shared-types.ts checks them against its `Terms`. */
-export type Draft = Readonly<{
-  question: string
-  kind: 'motion' | 'choice' | 'election'
-  answers?: string[]
-  roles?: ('yes' | 'no' | 'abstain')[] | null
-  mode?: 'named' | 'hidden' | 'secret'
-  manner?: 'hands' | 'paper' | 'assent'
-  barred?: number[]
-  class?: { members: number[] }
-  majority?: string | object | null
-  election?: { method: string; seats: number; reopen?: boolean; by?: 'heads' | 'shares'; leastCast?: object }
-}>
+/** The fields of `newpoll` that the desk has prepared. They are checked only when the question is put. */
+export type Draft = Readonly<Pick<Terms, 'question' | 'kind'> & Partial<Terms>>
 
 /** An item with its question. `papers` are the hashes of its own papers. */
 export type AskedItem = Readonly<{

@@ -12,13 +12,11 @@ export function AdvanceVotes({ id }: { id: number }): JSX.Element {
   const { data: desk, fault, reload } = useDesk(id)
   const takesForms = useLoaded(`/meetings/${id}`).data?.takesAdvance
   if (!desk) return <Fault>{fault}</Fault>
-  const { voters, questions } = desk
+  const { turnout, questions } = desk
   return (
     <div class="stack long-vote">
       <Fault>{fault}</Fault>
-      <h3 aria-live="polite">
-        {t('turnout', { n: voters.filter(({ answered }) => answered > 0).length, of: voters.length })}
-      </h3>
+      <h3 aria-live="polite">{t('turnout', { n: turnout.voted, of: turnout.voters })}</h3>
       {takesForms && <p class="hint">{t(questions.length > 0 ? 'advance.about' : 'advance.noQuestions')}</p>}
       <Untold desk={desk} />
       <Incidents desk={desk} />

@@ -32,7 +32,7 @@ type Subject = {
 
 function subjectsOf(
   act: Exclude<Act, 'notice'>,
-  { voters, struck, questions, terms, secret, presiding, now, zone }: DeskData,
+  { voters, turnout, struck, questions, terms, secret, presiding, now, zone }: DeskData,
 ): Subject[] {
   if (act === 'putBack')
     return struck.map((one) => ({ ...one, body: { member: one.id }, effect: () => t('putBack.about') }))
@@ -63,8 +63,7 @@ function subjectsOf(
           .join(' '),
     }))
   const stands = act === 'standsAgain'
-  const effect = (): string =>
-    `${t(`${act}.about`)} ${t('withdraw.voters', { n: voters.filter(({ answered }) => answered > 0).length })}`
+  const effect = (): string => `${t(`${act}.about`)} ${t('withdraw.voters', { n: turnout.voted })}`
   return questions.flatMap(({ item, question, answers, election }) =>
     namesOn({ answers, election }).flatMap((name, answer) =>
       election && (election.withdrawn ?? []).includes(answer) === stands

@@ -64,9 +64,12 @@ export function Overview(props: VoteProps): JSX.Element {
       {desk.presiding && phase !== 'over' && (
         <p class="caution">{voteText('only.chair', { name: desk.presiding.name })}</p>
       )}
-      {isAhead && terms.turnout && 'persons' in terms.turnout && terms.turnout.persons > voters.length && (
-        <p class="caution">{t('turnout.unreachable', { n: voters.length })}</p>
-      )}
+      {isAhead &&
+        terms.turnout &&
+        'persons' in terms.turnout &&
+        terms.turnout.persons > desk.turnout.voters && (
+          <p class="caution">{t('turnout.unreachable', { n: desk.turnout.voters })}</p>
+        )}
       {secret?.isKeyLost && (
         <section class="card stack">
           <p class="caution">{t('keyLost')}</p>
@@ -165,7 +168,7 @@ function Collecting({ desk, reload }: VoteProps): JSX.Element {
 /** Calls the vote off, copies it to a new draft, or does both. */
 function StartingOver({
   meeting: { state },
-  desk: { meeting, voters },
+  desk: { meeting, turnout },
   reload,
   onChange,
   mayCallOff,
@@ -175,9 +178,7 @@ function StartingOver({
     await onChange()
     goTo(`vote/${id}/change`)
   }
-  const lost = state === 'open' && (
-    <p>{t('turnout', { n: voters.filter(({ answered }) => answered > 0).length, of: voters.length })}</p>
-  )
+  const lost = state === 'open' && <p>{t('turnout', { n: turnout.voted, of: turnout.voters })}</p>
   return (
     <>
       {mayCallOff && (

@@ -1,9 +1,8 @@
-// The lint keeps one door from importing another. These tests do the same for SQL, by reading the source's text.
+// The lint limits what one door imports of another. These tests do the same for SQL, by reading the source's text.
 import assert from 'node:assert/strict'
 import { readdirSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
-import { RulesFields } from '../meeting/assembly/rules.ts'
-import { siteTables } from './site-tables.ts'
+import { siteTables } from './secretariat/site-tables.ts'
 
 const sources = readdirSync('src', { recursive: true, encoding: 'utf8' })
   .filter((path) => path.endsWith('.ts') && !path.endsWith('.test.ts') && !path.startsWith('page/'))
@@ -54,7 +53,7 @@ function writesAcross(source: Source): string[] {
     .map(([, verb, table, set = '']) => [verb, table, ...found(set, /(?:^|,)\s*(\w+) =/g)].join(' '))
 }
 
-test("a door writes another door's tables only through the secretariat", () => {
+test("a door writes another door's tables only through meeting/api.ts or the secretariat", () => {
   // A rehearsal plays the site, in a database of its own.
   const playsSite = (source: Source, statement: string): boolean =>
     source.path === 'meeting/cli/rehearsal/association.ts' && !statement.includes('plenum.')
@@ -94,9 +93,9 @@ test("a door reads only these of another door's tables in schema plenum", () => 
   const readAcross = (source: Source): string[] =>
     found(source.code, /\bplenum\.(\w+)/g).filter((name) => isOfOtherDoor(`plenum.${name}`, source))
   assert.deepEqual(byFolder(readAcross), {
+    access: ['association', 'ban', 'invited_guest', 'member', 'office', 'organiser', 'reading_pass'],
     association: [
       'assembly',
-      'ban',
       'decision',
       'details',
       'item',
@@ -126,13 +125,29 @@ test("a door reads only these of another door's tables in schema plenum", () => 
   })
 })
 
-test("SQL outside the meeting takes a meeting's rules whole, so that the compiler sees their keys", () => {
-  const byKey =
-    /(\brules(?:::\w+)?\s*(?:->>?|#>>?|#-|@[>?@]|\?[|&]?|-|\|\||\[)\s*(?:'[^']*'|\$\{|array\b)|\bjsonb?_\w+\((?:\w+\.)?rules\b)/g
+test("SQL outside the meeting takes the meeting's JSON whole, so that the compiler sees its keys", () => {
+  const columns = distinct(
+    sources
+      .filter(({ folder }) => folder === 'meeting')
+      .flatMap(({ code }) => found(code, /(?:^|\bcolumn|\badd)\s+(\w+) jsonb?\b/gm)),
+  )
+  for (const known of ['terms', 'draft', 'rules', 'outcome', 'candidates', 'incident'])
+    assert.ok(columns.includes(known), known)
+  const json = String.raw`(?:${columns.join('|')}|told_terms\([^)]*\))`
+  const operator = String.raw`(?:->>?|#>>?|#-|@[>?@]|<@)\s*\S+|(?:\?[|&]?|-|\|\||\[)\s*(?:'[^']*'(?!\s*:\s)|\$\{|array\b|jsonb?_)`
+  const byKey = new RegExp(
+    String.raw`(\b${json}(?:::\w+|\))?\s*(?:${operator})|\bjsonb?_(?!agg)\w+\((?:\w+\.)?${json}\b)`,
+    'g',
+  )
   const uses = sources
-    .filter(({ folder }) => folder !== 'meeting')
+    .filter(({ folder, code }) => folder !== 'meeting' && code.includes('plenum.'))
     .flatMap(({ path, code }) => found(code, byKey).map((use) => `${path}: ${use}`))
-  // This is the text of a released migration. Migration 59 replaces its function by one that calls plenum.voting_age.
-  assert.deepEqual(uses, ["association/schema.ts: rules ->> 'votingAge'"])
-  assert.ok('votingAge' in RulesFields.entries)
+  // These are in the texts of released migrations.
+  assert.deepEqual(uses.sort(), [
+    "association/invitations/schema.ts: draft ->> 'manner'",
+    "association/invitations/schema.ts: draft ->> 'mode'",
+    "association/invitations/schema.ts: terms ->> 'names'",
+    "association/schema.ts: incident ->> 'type'",
+    "association/schema.ts: rules ->> 'votingAge')::int",
+  ])
 })

@@ -1,0 +1,55 @@
+// How many have voted in writing. The organiser's pages and the minutes all count here.
+
+import type { ISql, PendingQuery, Row } from 'postgres'
+import { sum } from '../../counting/decimal.ts'
+import { inShares, millionths } from '../../counting/shares.ts'
+import type { VoteTurnout } from '../long/data.ts'
+import type { MemberId } from '../model/member.ts'
+import type { Decimal } from '../voting/data.ts'
+
+type Expression = PendingQuery<Row[]>
+
+/** SQL for whether a member has answered any question of a long vote. */
+export const hasVoted = (sql: ISql, meeting: Expression, member: Expression): Expression => sql`(
+  exists (select from plenum.written_vote where meeting_id = ${meeting} and member_id = ${member})
+  or exists (select from plenum.election_credential
+    where meeting_id = ${meeting} and member_id = ${member} and ballots > 0))`
+
+type Participant = Readonly<{
+  id: MemberId
+  weight: Decimal
+  hasAnswered: boolean
+  isOnPaper: boolean
+  isStruck?: boolean
+  isCastingChair?: boolean
+}>
+
+const sharesOf = (participants: readonly Participant[]): Decimal =>
+  inShares(sum(participants.map(({ weight }) => millionths(weight))))
+
+/** A chair who has only a casting vote is no voter, even if they have answered. */
+export function turnoutOf(participants: readonly Participant[]): VoteTurnout {
+  const listed = participants.filter(({ isStruck }) => !isStruck)
+  const voters = listed.filter(({ isCastingChair }) => !isCastingChair)
+  const voted = voters.filter(({ hasAnswered }) => hasAnswered)
+  const isWeighed = voters.some(({ weight }) => weight !== voters[0]?.weight)
+  return {
+    voters: voters.length,
+    voted: voted.length,
+    onPaper: voted.filter(({ isOnPaper }) => isOnPaper).length,
+    shares: isWeighed ? { voters: sharesOf(voters), voted: sharesOf(voted) } : null,
+    missing: voters.filter(({ hasAnswered }) => !hasAnswered).map(({ id }) => id),
+    isChairLeftOut: voters.length < listed.length,
+  }
+}
+
+/** Counts the fixed voting list. Somebody who was struck off after casting a secret ballot still counts, as their ballot does. */
+export async function readTurnout(sql: ISql, meeting: number): Promise<VoteTurnout> {
+  const participants = await sql<Participant[]>`
+    select member_id id, trim_scale(weight)::text weight, struck "isStruck",
+      member_id in (select chair_id from plenum.long_vote where meeting_id = ${meeting}) is true "isCastingChair",
+      ${hasVoted(sql, sql`${meeting}`, sql`r.member_id`)} "hasAnswered",
+      member_id in (select member_id from plenum.written_vote where meeting_id = ${meeting} and received_on is not null) "isOnPaper"
+    from plenum.roll r where meeting_id = ${meeting} order by member_id`
+  return turnoutOf(participants)
+}

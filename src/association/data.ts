@@ -1,5 +1,6 @@
 // What the API sends. The page imports this file.
 import type { Group } from '../secretariat/group-data.ts'
+import type { Phase } from '../meeting/api.ts'
 
 export type Overview = Readonly<{
   /** Empty until an organiser has given it. */
@@ -62,7 +63,7 @@ export type MeetingSummary = Readonly<{
   when: string
   /** Both are null except for a vote without a meeting. `until` is its end, written like `when`. */
   until: string | null
-  phase: 'draft' | 'waiting' | 'open' | 'collecting' | 'interrupted' | 'counting' | 'counted' | 'over' | null
+  phase: Phase | null
   /** Whether the opening or the count waits for tellers whose time is up. */
   hasLateTellers: boolean
   zone: string

@@ -1,7 +1,7 @@
 // The times and the links of a vote without a meeting. The meeting door has its questions, and runs it.
 
 import type { ISql } from 'postgres'
-import { maxVoteDays, setEnd } from '../meeting/api.ts'
+import { maxVoteDays, phasesWith, setEnd } from '../meeting/api.ts'
 import type { Actor } from '../secretariat/keys/log.ts'
 import { Refusal } from './refusal.ts'
 import { giveKeys, lockRoll } from './roll.ts'
@@ -27,7 +27,7 @@ export async function inviteLate(tx: ISql, id: number, member: number, organiser
   await lockRoll(tx)
   const [vote] = await tx<{ isForAll: boolean }[]>`
     select allmembers "isForAll" from membership_meeting m join plenum.long_vote l on l.meeting_id = m.id
-    where m.id = ${id} and l.phase in ('open', 'interrupted') for no key update of m`
+    where m.id = ${id} and l.phase in ${phasesWith(tx, 'isRunning')} for no key update of m`
   if (!vote) throw new Refusal(409, 'notRunning', 'this is no vote without a meeting that is under way')
   if (!vote.isForAll)
     await tx`

@@ -86,5 +86,6 @@ export {
 export { settleMeeting } from './preparation/settle.ts'
 export { hasVoted, readTurnout } from './store/turnout.ts'
 export { formTextsIn } from './voting/form-texts.ts'
+export { type Phase, phaseHas, phasesWith } from './voting/phase-kinds.ts'
 export { reasonText } from './voting/reason-words.ts'
 export { isMarked } from './voting/usual-rules.ts'

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict'
-import { type DeskData, type LongTerms, type Phase, usualTerms } from '../../src/meeting/long/data.ts'
+import { type DeskData, type LongTerms, usualTerms } from '../../src/meeting/long/data.ts'
 import type { Association, Reply } from './association.ts'
 import { moveTime } from './move-time.ts'
 import { until } from './until.ts'
+import type { Phase } from '../../src/meeting/voting/phase-kinds.ts'
 
 export const motion = (question: string, more = {}) => ({
   item: null,

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { readRules, storeKind } from '../../meeting/api.ts'
+import { phasesWith, readRules, storeKind } from '../../meeting/api.ts'
 import { type Person, type Precedents, voteKinds } from '../data.ts'
 import { Id } from '../fields.ts'
 import { showChairsKey } from '../invitations/links.ts'
@@ -81,7 +81,7 @@ export const meetingRoutes = [
     query: v.object({ kind: v.picklist(voteKinds) }),
     async handle({ sql, query: { kind } }) {
       const [found] = await sql<[Precedents]>`
-      select (select max(meeting_id)::int from plenum.long_vote where made_as = ${kind} and phase <> 'draft') vote,
+      select (select max(meeting_id)::int from plenum.long_vote where made_as = ${kind} and phase not in ${phasesWith(sql, 'isHidden')}) vote,
         (select m.id from membership_meeting m left join plenum.details d on d.meeting_id = m.id
           where (m.state = 0 and 'rules' = any(d.unseen)) is not true and not exists (select from plenum.long_vote where meeting_id = m.id)
           order by m.dateandtime desc, m.id desc limit 1) meeting`

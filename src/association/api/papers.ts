@@ -1,6 +1,6 @@
 import type { ISql } from 'postgres'
 import * as v from 'valibot'
-import { hasAdvanceVotes, holdMeetingWrites, recordIncident } from '../../meeting/api.ts'
+import { hasAdvanceVotes, holdMeetingWrites, phasesWith, recordIncident } from '../../meeting/api.ts'
 import { listPapers, storePaper } from '../../secretariat/papers.ts'
 import { maxPaperMegabytes } from '../data.ts'
 import { filledLine, Id } from '../fields.ts'
@@ -26,7 +26,7 @@ async function holdPapers(tx: ISql, meeting: number): Promise<{ isOpen: boolean;
   await holdMeetingWrites(tx, meeting)
   const state = await lockMeeting(tx, meeting)
   const [vote] = await tx<{ hasEnded: boolean }[]>`
-    select phase not in ('draft', 'waiting') and (phase <> 'open' or until <= clock_timestamp()) "hasEnded"
+    select phase not in ${phasesWith(tx, 'isUnopened')} and (phase not in ${phasesWith(tx, 'takesAnswers')} or until <= clock_timestamp()) "hasEnded"
     from plenum.long_vote where meeting_id = ${meeting}`
   if (state > open || vote?.hasEnded)
     throw new Refusal(409, 'papersClosed', 'after the end, the papers stay as they are')

@@ -4,6 +4,8 @@ import { readRestored } from '../../db/backup/restored.ts'
 import type { Node } from '../../hub/door.ts'
 import {
   hasIncident,
+  phaseHas,
+  phasesWith,
   readHolds,
   readIncidents,
   readLateTellers,
@@ -22,7 +24,7 @@ type Found = (Need | false | null | undefined)[]
 export async function readUpkeep({ sql, upkeep }: Deps): Promise<UpkeepData> {
   const [copies] = await sql<[Pick<UpkeepData, 'lastDownload' | 'isCopyDue' | 'isVoteAtRisk'>]>`
     select at "lastDownload", (not mails_only and since < (select max(made_at) from plenum.minutes)) is true "isCopyDue",
-      (not mails_only and since < (select max(opened_at) from plenum.long_vote where phase <> 'over')) is true "isVoteAtRisk"
+      (not mails_only and since < (select max(opened_at) from plenum.long_vote where phase not in ${phasesWith(sql, 'isFinished')})) is true "isVoteAtRisk"
     from (select max(done_at) at from plenum.link_log where action = 'backup' and organiser is not null) last,
       coalesce(at, '-infinity') since, plenum.association`
   return { ...(await upkeep.standing(sql)), ...copies, restored: await readRestored(sql) }
@@ -69,7 +71,7 @@ async function ofVote(sql: ISql, { id, phase, hasLateTellers }: MeetingSummary):
     const { round, wasReminded, ...values } = late
     return { kind: 'tellers', occurrence: wasReminded ? round : null, values }
   }
-  if (phase === 'draft') {
+  if (phaseHas(phase, 'isHidden')) {
     const last = (await readIncidents(sql, id, 'unopened')).at(-1)
     return last && { kind: 'unopened', occurrence: last.at, values: { cause: last.cause } }
   }
@@ -86,7 +88,7 @@ async function ofVote(sql: ISql, { id, phase, hasLateTellers }: MeetingSummary):
   }
   const [period] = await sql<{ opens: string; until: string }[]>`
     select to_json(opened_at) opens, to_json(until) "until" from plenum.long_vote
-    where meeting_id = ${id} and phase in ('open', 'interrupted')`
+    where meeting_id = ${id} and phase in ${phasesWith(sql, 'isRunning')}`
   const [hold] = period ? await readHolds(sql, id, period) : []
   const about = { occurrence: hold?.at ?? '', values: { cause: hold?.type ?? '' } }
   return phase === 'interrupted' ? { kind: 'held', ...about } : hold && { kind: 'willHold', ...about }

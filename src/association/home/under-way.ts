@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import { commentCount, readTurnout } from '../../meeting/api.ts'
+import { commentCount, phaseHas, phasesWith, readTurnout } from '../../meeting/api.ts'
 import type { MeetingSummary } from '../data.ts'
 import { countInvited } from '../invitations/list.ts'
 import { listMeetings, open } from '../meetings.ts'
@@ -7,7 +7,7 @@ import type { UnderWay } from './data.ts'
 
 export async function listUnfinished(sql: ISql): Promise<MeetingSummary[]> {
   const rows = await sql<{ id: number }[]>`
-    select id from membership_meeting where state <= ${open} union select meeting_id::int from plenum.long_vote where phase <> 'over'`
+    select id from membership_meeting where state <= ${open} union select meeting_id::int from plenum.long_vote where phase not in ${phasesWith(sql, 'isFinished')}`
   return await listMeetings(
     sql,
     rows.map(({ id }) => id),
@@ -22,10 +22,10 @@ export async function readUnderWay(sql: ISql): Promise<UnderWay[]> {
     const { voters, voted } = await readTurnout(sql, id)
     const [more] = await sql<[Pick<UnderWay, 'isForAll' | 'comments'>]>`
       select (select allmembers from membership_meeting where id = ${id}) "isForAll", ${commentCount(sql, sql`${id}`)} comments`
-    const invites = phase ? phase === 'waiting' || phase === 'open' : state === 'pending'
+    const invites = phase ? phaseHas(phase, 'invites') : state === 'pending'
     all.push({ ...one, voters, voted, ...more, counts: invites ? await countInvited(sql, id) : null })
   }
   const rank = ({ phase, when, until }: UnderWay): string =>
-    `${Number(phase === 'draft')}${phase === 'waiting' ? when : (until ?? when)}`
+    `${Number(phaseHas(phase, 'isHidden'))}${phaseHas(phase, 'isScheduled') ? when : (until ?? when)}`
   return all.sort((a, b) => rank(a).localeCompare(rank(b)))
 }

@@ -4,6 +4,7 @@ import {
   advanceUntil,
   castingChair,
   type LongTerms,
+  phasesWith,
   type Rules,
   soleChair,
   usualTerms,
@@ -68,11 +69,12 @@ export type Notice = Readonly<{
 export const knownLanguage = (stored: string): Language => languages.find((one) => one === stored) ?? 'en'
 
 /** SQL for whether long vote `v` takes votes now. */
-export const isOpenVote = (sql: ISql): PendingQuery<Row[]> => sql`(v.phase = 'open' and v.until > now())`
+export const isOpenVote = (sql: ISql): PendingQuery<Row[]> =>
+  sql`(v.phase in ${phasesWith(sql, 'takesAnswers')} and v.until > now())`
 
 /** SQL for whether long vote `v` takes no more votes. It is false where there is no such vote. */
 export const isClosedVote = (sql: ISql): PendingQuery<Row[]> =>
-  sql`coalesce(v.phase not in ('draft', 'waiting') and not ${isOpenVote(sql)}, false)`
+  sql`coalesce(v.phase not in ${phasesWith(sql, 'isUnopened')} and not ${isOpenVote(sql)}, false)`
 
 /** Null once votes in advance have ended, and while there is nothing to vote on. */
 async function readAdvanceEnd(sql: ISql, id: number, days: number | null): Promise<string | null> {
@@ -111,7 +113,7 @@ export async function readNotice(sql: ISql, id: number): Promise<Notice> {
         'acceptUntil', ${acceptanceEnd(sql)}, 'terms', v.terms, 'chair', ${soleChair(sql)},
         'askers', array(select fullname from membership_meeting_meetingadmins join membership_member on user_id = member_id
           where meeting_id = m.id order by 1),
-        'isDraft', v.phase = 'draft', 'isClosed', ${isClosedVote(sql)}) end vote
+        'isDraft', v.phase in ${phasesWith(sql, 'isHidden')}, 'isClosed', ${isClosedVote(sql)}) end vote
     from membership_meeting m cross join plenum.association a left join plenum.details d on d.meeting_id = m.id
       left join plenum.wording w on w.meeting_id = m.id left join plenum.assembly r on r.meeting_id = m.id
       left join plenum.long_vote v on v.meeting_id = m.id

@@ -4,7 +4,14 @@ import { createHash } from 'node:crypto'
 import type { ISql, PendingQuery, Row } from 'postgres'
 import type { HomeOwner } from '../../access/caller.ts'
 import { findHomeOwner, isBanned } from '../../access/find-caller.ts'
-import { acceptanceEnd, hasOpenNomination, hasVoted, isConvened, isTellersTurn } from '../../meeting/api.ts'
+import {
+  acceptanceEnd,
+  hasOpenNomination,
+  hasVoted,
+  isConvened,
+  isTellersTurn,
+  phasesWith,
+} from '../../meeting/api.ts'
 import { lockSpace } from '../../db/schema.ts'
 import { newKey } from '../../secretariat/site-tables.ts'
 import { isMemberOn } from '../roll.ts'
@@ -113,10 +120,10 @@ export const readEntries = (sql: ISql, member: number): Promise<Entry[]> => sql<
   from membership_membermeetingkey k join membership_meeting m on m.id = k.meeting_id cross join plenum.association a
     left join plenum.details d on d.meeting_id = m.id left join plenum.long_vote v on v.meeting_id = m.id
   where k.member_id = ${member} and m.state < 2
-    and coalesce(v.phase <> 'draft', m.state = 1 or ${isConvened(sql, sql`m.id`)}
+    and coalesce(v.phase not in ${phasesWith(sql, 'isHidden')}, m.state = 1 or ${isConvened(sql, sql`m.id`)}
       or exists (select from plenum.delivery where meeting_id = m.id and member_id = k.member_id))
     and not ${isBanned(sql)}
-  order by "isOpen" desc, case when v.phase = 'open' then v.until else m.dateandtime end, m.id`
+  order by "isOpen" desc, case when v.phase in ${phasesWith(sql, 'takesAnswers')} then v.until else m.dateandtime end, m.id`
 
 /** When an open vote ends, or when anything else begins. */
 export function entryTime(entry: Entry, t: InvitationTexts): string {

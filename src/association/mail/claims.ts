@@ -6,6 +6,7 @@ import {
   hasOpenNomination,
   type Incident,
   type Period,
+  phasesWith,
   readHolds,
   readIncident,
   readOwnBallot,
@@ -83,7 +84,7 @@ async function errandOf(
 
 /** SQL for the votes that take no answers now, but may still be extended. Their invitations stay in the queue. */
 const haltedVotes = (sql: ISql): PendingQuery<Row[]> =>
-  sql`select meeting_id from plenum.long_vote v where phase not in ('counting', 'counted', 'over') and ${isClosedVote(sql)}`
+  sql`select meeting_id from plenum.long_vote v where phase not in ${phasesWith(sql, 'isClosed')} and ${isClosedVote(sql)}`
 
 export const isInvitationDue = (sql: ISql): PendingQuery<Row[]> =>
   sql`due_at <= now() and meeting_id not in (${haltedVotes(sql)})`
@@ -130,7 +131,7 @@ async function errandOfIncident(
   const incident = await readIncident(tx, mail.meeting, post.id)
   const [running] = await tx<(Period & { isWaiting: boolean })[]>`
     select to_json(opened_at) opens, to_json(until) "until", phase = 'interrupted' "isWaiting" from plenum.long_vote
-    where meeting_id = ${mail.meeting} and phase in ('open', 'interrupted') and ${post.reader === 'officer'}`
+    where meeting_id = ${mail.meeting} and phase in ${phasesWith(tx, 'isRunning')} and ${post.reader === 'officer'}`
   const holds = running ? await readHolds(tx, mail.meeting, running) : []
   if (!incident) return null
   const news = { ...post, incident, holds, isWaiting: running?.isWaiting === true }
@@ -180,10 +181,10 @@ export async function claimPost(tx: ISql, among: PendingQuery<Row[]>): Promise<C
           where meeting_id = k.meeting_id and member_id = k.member_id and kind = k.kind and kind <> 'incident' and id > k.id
             and details -> 'item' is not distinct from k.details -> 'item')
         and case k.kind when 'opening' then ${owesVote(tx)}
-          when 'nominated' then v.phase = 'waiting' and ${hasOpenNomination(tx, tx`(k.details ->> 'item')::int`)}
-          when 'comments' then v.phase in ('open', 'interrupted')
-          when 'lateTellers' then v.phase in ('waiting', 'counting')
-          when 'teller' then v.phase not in ('counted', 'over') when 'extension' then not ${isClosedVote(tx)}
+          when 'nominated' then v.phase in ${phasesWith(tx, 'isScheduled')} and ${hasOpenNomination(tx, tx`(k.details ->> 'item')::int`)}
+          when 'comments' then v.phase in ${phasesWith(tx, 'isRunning')}
+          when 'lateTellers' then v.phase in ${phasesWith(tx, 'needsTellers')}
+          when 'teller' then v.phase not in ${phasesWith(tx, 'isCounted')} when 'extension' then not ${isClosedVote(tx)}
           when 'added' then not ${isClosedVote(tx)} else true end, false) "isWanted"
     from claimed k left join plenum.long_vote v on v.meeting_id = k.meeting_id left join plenum.organiser o on o.id = k.organiser_id
       left join ${addressees(tx)} e on e.member_id = k.member_id left join membership_member p on p.user_id = k.member_id`

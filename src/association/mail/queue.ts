@@ -25,6 +25,7 @@ import { isClosedVote, readNotice } from '../invitations/notice.ts'
 import type { Occasion } from '../invitations/passages.ts'
 import { isDoubtful, isOfOneMail } from './trouble.ts'
 import { countMail, nextTurn, uncountMail } from './pace.ts'
+import { phasesWith } from '../../meeting/api.ts'
 
 export const occasionOf = (whom: Whom): Occasion =>
   whom === 'toRemind'
@@ -92,7 +93,7 @@ export async function mailingNewLinks<Done>(tx: ISql, importing: () => Promise<D
   const done = await importing()
   const links = await tx<{ meeting: number; member: number }[]>`
     select meeting_id::int meeting, member_id member from membership_membermeetingkey k join plenum.long_vote v using (meeting_id), plenum.mail_server
-    where k.id > ${last} and phase <> 'draft' and not ${isClosedVote(tx)} and (opened_at is null or ${isVoter(tx)})
+    where k.id > ${last} and phase not in ${phasesWith(tx, 'isHidden')} and not ${isClosedVote(tx)} and (opened_at is null or ${isVoter(tx)})
       and not exists (select from plenum.invitation where key_id = k.id)
       and exists (select from plenum.link_log where meeting_id = k.meeting_id and action = 'mailed' and member_id is null)`
   for (const { meeting, member } of links)

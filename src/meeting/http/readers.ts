@@ -13,6 +13,7 @@ import type { Caller } from '../../edge/http/remote.ts'
 import { readBody, sendingMs } from '../../edge/http/request-body.ts'
 import { isOnBallot } from '../long/organising.ts'
 import type { Log } from '../events.ts'
+import { phasesWith } from '../voting/phase-kinds.ts'
 
 export type ReadersDeps = {
   sql: Sql
@@ -129,7 +130,7 @@ export class Readers {
       this.#retry(
         () => sql<{ isDecrypted: boolean | null }[]>`
       select stage = 'done' "isDecrypted" from plenum.long_vote left join plenum.election using (meeting_id)
-      where meeting_id = ${meeting} and terms ? 'holdDays' and phase <> 'over'
+      where meeting_id = ${meeting} and terms ? 'holdDays' and phase not in ${phasesWith(sql, 'isFinished')}
         and ${type === 'chair' ? isOnBallot(sql, meeting, sql`${id}`, sql`${name}`) : sql`true`}`,
       ),
     )

@@ -24,11 +24,12 @@ import { announce } from '../long/result/announce.ts'
 import { findSuccessor, passOver, reinstate } from '../long/result/seats.ts'
 import { planReport } from '../long/result/report.ts'
 import { voteChange, voteReading } from './vote-change.ts'
+import { phaseHas } from '../voting/phase-kinds.ts'
 
 const desk = {
   show: (tx: TransactionSql, vote: Vote): Promise<DeskData> => showDesk(tx, vote),
   async guard(tx: TransactionSql, { meeting, phase, heldUntil }: Vote, caller: Officer): Promise<void> {
-    const isHeld = heldUntil !== undefined && phase !== 'over'
+    const isHeld = heldUntil !== undefined && !phaseHas(phase, 'isFinished')
     if (isHeld && caller.type === 'chair' && (await isCandidate(tx, meeting, caller)))
       throw refused('ownElection')
   },

@@ -17,6 +17,7 @@ import { refuse, unavailable } from '../model/rejections.ts'
 import type { Credential } from '../commands/attendance.ts'
 import { findCredentials } from '../store/credentials.ts'
 import { noteUse } from '../../secretariat/link-use.ts'
+import { phaseHas } from '../voting/phase-kinds.ts'
 
 type Deps = Readonly<{
   sql: Sql
@@ -101,7 +102,7 @@ export class LongSockets {
       visitor.shown === '' ? greeting(data, credential, server, client.format) : news(data, client.format),
     )
     visitor.shown = stateOf(data)
-    if (data.phase === 'over') client.disconnect(disconnects.finished, server.utcOffset)
+    if (phaseHas(data.phase, 'isFinished')) client.disconnect(disconnects.finished, server.utcOffset)
   }
 
   async #obey(

@@ -10,6 +10,7 @@ import {
   closingUnlessHeld,
   countingAnyway,
   isBefore,
+  isWaitingForPaper,
   paperDeadline,
   requireRunning,
   requireUncounted,
@@ -25,6 +26,7 @@ import { readRoll } from './ledger.ts'
 import { putInWriting } from './put.ts'
 import { refused } from './refused.ts'
 import { hasVoted } from '../store/turnout.ts'
+import { phaseHas } from '../voting/phase-kinds.ts'
 
 type Listing = Readonly<{ member: MemberId; entitled: boolean; reason: string }>
 
@@ -114,7 +116,7 @@ export async function readDeparted(
   sql: ISql,
   { meeting, phase, zone, questions, isFixed }: Vote,
 ): Promise<DeskData['departed']> {
-  if (phase === 'counting' || phase === 'counted' || phase === 'over') return []
+  if (phaseHas(phase, 'isClosed')) return []
   const standing = questions.flatMap(({ candidates, terms }) =>
     candidates.flatMap(({ user }, n) =>
       user === null || terms.election?.withdrawn?.includes(n) ? [] : [user],
@@ -128,9 +130,13 @@ export async function readDeparted(
     order by name, id`
 }
 
+export function requireTakesNotices(vote: Vote): void {
+  if (!phaseHas(vote.phase, 'isScheduled')) requireRunning(vote)
+}
+
 /** Tells everybody something about the vote, such as a typo in it. The questions stay as they are. */
 export async function addNotice(tx: ISql, vote: Vote, text: string, by: string): Promise<void> {
-  if (vote.phase !== 'waiting') requireRunning(vote)
+  requireTakesNotices(vote)
   const notices = await readIncidents(tx, vote.meeting, 'notice')
   // The same request again.
   if (notices.some((one) => one.text === text)) return
@@ -141,7 +147,7 @@ export async function addNotice(tx: ISql, vote: Vote, text: string, by: string):
 /** An officer says that all paper is entered, or overrides a hold. Neither implies the other. */
 export async function countNow(tx: ISql, vote: Vote, by: string, reason?: string): Promise<void> {
   const holds = await readHolds(tx, vote.meeting, vote)
-  if (vote.phase === 'collecting') {
+  if (isWaitingForPaper(vote)) {
     // The request that lifted the hold has been sent again, or another officer has sent theirs.
     if (reason !== undefined && (await readIncidents(tx, vote.meeting, 'countedAnyway')).length > 0) return
     await recordIncident(tx, vote.meeting, { type: 'collected', by })

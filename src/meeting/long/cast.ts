@@ -44,6 +44,15 @@ async function noteNews(tx: ISql, { meeting, terms }: Vote): Promise<void> {
     await tx`update plenum.long_vote set has_news = true where meeting_id = ${meeting} and not has_news`
 }
 
+export function requireUnencrypted({ terms }: Vote): void {
+  if (terms.names === 'secret') throw refused('onlyEncrypted')
+}
+
+/** Paper can be entered until the count, or until its meeting is opened. */
+export function requireTakesPaper(vote: Vote): void {
+  if (vote.kind === 'long' || vote.isFixed) requireUncounted(vote)
+}
+
 type Paper = Readonly<{ receivedOn: string; by: string }>
 
 /** Returns the member if anything is new, or else null. */
@@ -54,8 +63,8 @@ async function storeAnswers(
   { answers, changedAt }: SentAnswers,
   paper?: Paper,
 ): Promise<Elector | null> {
-  const { meeting, terms } = vote
-  if (terms.names === 'secret') throw refused('onlyEncrypted')
+  const { meeting } = vote
+  requireUnencrypted(vote)
   const elector = await findElector(tx, vote, member)
   if (!elector) throw refused('noVote')
   const { answers: stored } = await readAnswers(tx, vote, member)
@@ -122,9 +131,9 @@ async function enterForm(tx: ISql, vote: Vote, sent: SentPaper, by: string): Pro
   )
 }
 
-/** A paper may have arrived before the opening, in answer to the invitation. It can be entered until the count, or until its meeting is opened. */
+/** A paper may have arrived before the opening, in answer to the invitation. */
 export async function enterPaper(tx: ISql, vote: Vote, sent: SentPaper, by: string): Promise<void> {
-  if (vote.kind === 'long' || vote.isFixed) requireUncounted(vote)
+  requireTakesPaper(vote)
   const [first] = sent.answers
   if (!first) return await takePaperBack(tx, vote, sent, by)
   const { member, receivedOn, defersEnd, takenBack = Infinity } = sent
@@ -142,7 +151,7 @@ export async function enterPaper(tx: ISql, vote: Vote, sent: SentPaper, by: stri
 /** Removes all that was entered from paper for a member. What they have sent themselves stays. */
 async function takePaperBack(tx: ISql, vote: Vote, { member, reason }: SentPaper, by: string): Promise<void> {
   const { meeting } = vote
-  if (vote.terms.names === 'secret') throw refused('onlyEncrypted')
+  requireUnencrypted(vote)
   if (reason === undefined) throw new Refused(refuse('noReason'))
   const elector = await findElector(tx, vote, member)
   if (!elector) throw refused('noVote')

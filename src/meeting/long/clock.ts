@@ -7,7 +7,7 @@ import { hasBacklog, reportBacklog } from './backlog.ts'
 import type { Log } from '../events.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { finishVote } from './close.ts'
-import type { Instant, Phase } from './data.ts'
+import type { Instant } from './data.ts'
 import { areAllDecided } from './ledger.ts'
 import { openVote } from './open.ts'
 import { instantOf, lockVote, openingTime, type Vote } from './read.ts'
@@ -21,6 +21,7 @@ import {
   isDueToClose,
   isDueToOpen,
   isEndDeferred,
+  isWaitingForPaper,
   lateSeconds,
   paperDeadline,
   signSeconds,
@@ -36,6 +37,7 @@ import { takeStep } from './steps.ts'
 import { isCopy } from '../../db/backup/restored.ts'
 import { holdForInvitations } from './invitations.ts'
 import { announce } from './result/announce.ts'
+import { type Phase, phasesWith } from '../voting/phase-kinds.ts'
 
 const maxTickMs = 1000
 /** A step that has failed is tried again after this time. */
@@ -120,7 +122,7 @@ export class VoteClock {
     const [look] = await sql<[Look]>`
       with running as (
         select l.*, e.stage from plenum.long_vote l left join plenum.election e using (meeting_id)
-        where l.phase in ('waiting', 'open', 'collecting', 'counting', 'counted') and coalesce(e.stage not in ('shuffling', 'decrypting'), true))
+        where l.phase in ${phasesWith(sql, 'isClocked')} and coalesce(e.stage not in ('shuffling', 'decrypting'), true))
       select exists (select from plenum.association) "isOwn",
         (select ${instantOf(sql, sql`seen_at`)} from plenum.long_clock
           where seen_at < now() - make_interval(secs => ${silence})) "silentSince",
@@ -138,7 +140,7 @@ export class VoteClock {
                 and not exists (select from plenum.long_incident where meeting_id = m.id and incident ->> 'type' = 'overdue'
                   and incident ->> 'from' = ${instantOf(sql, openingTime(sql))}))))), '[]')::jsonb
           || coalesce((select jsonb_agg(jsonb_build_object('meeting', meeting_id, 'phase', 'minutes')) from plenum.minutes n
-            where not is_listed and not exists (select from plenum.long_vote where meeting_id = n.meeting_id and phase <> 'over')), '[]')
+            where not is_listed and not exists (select from plenum.long_vote where meeting_id = n.meeting_id and phase not in ${phasesWith(sql, 'isFinished')})), '[]')
           || coalesce((select jsonb_agg(jsonb_build_object('meeting', meeting_id, 'phase', 'tellers')) from (${unwatched(sql)}) u), '[]') due`
     return look
   }
@@ -215,7 +217,7 @@ async function openIfDue(tx: TransactionSql, vote: Vote): Promise<void> {
 }
 
 async function closeIfDue(tx: TransactionSql, vote: Vote, pause: () => void): Promise<void> {
-  if (vote.phase === 'collecting' && !isBefore(vote.now, paperDeadline(vote)))
+  if (isWaitingForPaper(vote) && !isBefore(vote.now, paperDeadline(vote)))
     return await takeStep(tx, vote, closingUnlessHeld(await readHolds(tx, vote.meeting, vote)))
   if (vote.phase !== 'open') return
   // Its news stays, so that an early end follows the last invitation.

@@ -16,6 +16,7 @@ import { openVote, requireReady } from './open.ts'
 import { planOf, storePlan } from './plan.ts'
 import type { Vote } from './read.ts'
 import { accepted, Refused, refused } from './refused.ts'
+import { phaseHas } from '../voting/phase-kinds.ts'
 
 /** A plain poll becomes a choice. The same question again is no error, as a client may send a command twice. */
 async function addQuestion(
@@ -58,7 +59,7 @@ export async function carryOut(
     return await addQuestion(tx, vote, command.draft, by.name)
   }
   if (vote.isFixed) throw new Refused(refuse('alreadyOpen'))
-  if (vote.phase === 'over') throw refused('voteOver')
+  if (phaseHas(vote.phase, 'isFinished')) throw refused('voteOver')
   const isNominating = vote.questions.some(({ isClosed }) => isClosed === false)
   if (isNominating && isBefore(vote.now, acceptUntil(vote) ?? vote.now)) throw refused('stillNominating')
   await requireReady(tx, vote)

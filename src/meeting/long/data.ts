@@ -19,6 +19,7 @@ import type { MemberId } from '../model/member.ts'
 import { plain } from '../../edge/text/search-text.ts'
 import type { Decimal } from '../voting/data.ts'
 import type { Passing } from '../voting/seats.ts'
+import type { Phase } from '../voting/phase-kinds.ts'
 
 /** A time in ISO 8601, in UTC. */
 export type Instant = string
@@ -94,23 +95,6 @@ export const longLimits = {
   holdDays: 60,
   days: maxVoteDays,
 } as const
-
-/**
- * `draft`: the clock does not open it, and members see no questions. `waiting`: it opens at its time. `interrupted`: an
- * incident holds it, and an officer has to choose between counting and extending. `counting`: it is closed,
- * and its minutes are not signed yet. A secret vote waits for its tellers in this phase. `collecting`: its time is up, and
- * officers still enter the paper that came in time. `counted`: the terms hold its result. The announcement takes it back to
- * `counting` until its minutes are signed.
- */
-export type Phase =
-  | 'draft'
-  | 'waiting'
-  | 'open'
-  | 'collecting'
-  | 'interrupted'
-  | 'counting'
-  | 'counted'
-  | 'over'
 
 /** How a long vote has ended: at its time, once it was decided, or by an officer and without a count. */
 export type Ending = 'time' | 'decided' | 'calledOff'
@@ -347,12 +331,30 @@ export type VoteTurnout = {
   isChairLeftOut: boolean
 }
 
+/** Each is named as its route. `elector` strikes a voter off or puts them back, and `newElector` adds one by the same route. */
+export type DeskAction =
+  | 'plan'
+  | 'notice'
+  | 'paper'
+  | 'reply'
+  | 'elector'
+  | 'newElector'
+  | 'extension'
+  | 'withdrawal'
+  | 'count'
+  | 'calloff'
+  | 'abandon'
+  | 'announce'
+  | 'passover'
+
 /** The answer of `GET vote.desk`, and of each change that an officer makes. */
 export type DeskData = VoteHead & {
   rules: Rules
   plan: VotePlan
   voters: Voter[]
   turnout: VoteTurnout
+  /** What the vote allows now. A request can still be refused for what it contains. */
+  actions: DeskAction[]
   /** Members with a link who are not on the voting list, and could be added. */
   unlisted: { id: MemberId; name: string }[]
   /** Those who were struck off the voting list, and could be put back. */
@@ -377,19 +379,6 @@ export type DeskData = VoteHead & {
   /** Set for a secret vote. */
   secret?: DeskElection
 }
-
-/**
- * Whether a vote that is not running can be called off. A draft can if it was sent and could not open. While paper is entered, officers may
- * know the result and must have no veto, so it takes a hold.
- */
-export const mayCallOffIdle = ({
-  phase,
-  incidents,
-  holds,
-}: Pick<DeskData, 'phase' | 'incidents' | 'holds'>): boolean =>
-  phase === 'waiting' ||
-  (phase === 'draft' && incidents.some(({ type }) => type === 'unopened')) ||
-  (phase === 'collecting' && holds.length > 0)
 
 /** The body of `POST vote.paper`. `receivedOn` is a day such as 2026-03-14. */
 export type SentPaper = SentAnswers & {

@@ -12,7 +12,8 @@ import {
   welcomeFrame,
 } from '../commands/protocol.ts'
 import type { Credential } from '../commands/attendance.ts'
-import type { Phase, VoteData } from './data.ts'
+import type { VoteData } from './data.ts'
+import { type Phase, phaseHas } from '../voting/phase-kinds.ts'
 
 export type Server = Omit<Parameters<typeof welcomeFrame>[2], 'now'>
 
@@ -29,7 +30,7 @@ function pollFrames({ phase, questions, results, now, until, terms }: VoteData, 
       const result = { id: item, question, answers, tally: outcome.tally, ending: 'time', outcome }
       return [eventFrame('pollend', { ...result, kind, roles, majority, election })]
     })
-  if (phase !== 'open') return [noPollFrame]
+  if (!phaseHas(phase, 'takesAnswers')) return [noPollFrame]
   return questions.map(({ item, question, answers, kind, roles, majority, election }) => {
     if (format === 'v1') {
       const poll = { id: item, closesAt: Date.parse(until), now: Date.parse(now), question, answers }

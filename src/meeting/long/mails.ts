@@ -13,6 +13,7 @@ import { readVote, type Vote } from './read.ts'
 import { reasonsFor } from '../voting/reasons.ts'
 import { shownOutcome } from '../voting/withheld.ts'
 import { holdersOf, type Passing, passingsOn } from '../voting/seats.ts'
+import { phaseHas } from '../voting/phase-kinds.ts'
 
 function marksOf({ terms: { answers, election } }: Question, choice: Choice): ToldAnswer['marks'] {
   if (typeof choice === 'number') return [{ answer: answers[choice] ?? '', mark: 'chosen' }]
@@ -103,8 +104,8 @@ export async function mailResult(tx: ISql, { meeting, questions, calledOff }: Vo
 /** Mails each nomination that is not accepted, and was not mailed with the vote as it stood `before`. A draft mails none. */
 export async function mailNominees(tx: ISql, before: Vote): Promise<void> {
   const vote = await readVote(tx, before.meeting)
-  if (vote?.phase !== 'waiting') return
-  const mailed = before.phase === 'waiting' ? before.questions : []
+  if (!vote || !phaseHas(vote.phase, 'isScheduled')) return
+  const mailed = phaseHas(before.phase, 'isScheduled') ? before.questions : []
   for (const { item, terms, candidates } of vote.questions) {
     const known =
       mailed.find((one) => one.item === item && one.terms.question === terms.question)?.candidates ?? []

@@ -23,6 +23,7 @@ import type { Happening, LeftOffCause } from '../incidents/kinds.ts'
 import type { Roll } from '../model/assembly.ts'
 import { readNamesakes } from '../parts/hall/store.ts'
 import { maxNames, namesOn } from '../voting/marks.ts'
+import { phaseHas } from '../voting/phase-kinds.ts'
 
 export async function readCandidacies(
   sql: ISql,
@@ -51,7 +52,7 @@ export async function storeCandidacy(
   const answer = question.candidates.findIndex(({ user }) => user === member)
   const before = question.candidates[answer]
   const isInTime =
-    phase === 'waiting' && isBefore(now, (before ? acceptUntil(vote) : nominationsUntil) ?? now)
+    phaseHas(phase, 'isScheduled') && isBefore(now, (before ? acceptUntil(vote) : nominationsUntil) ?? now)
   if (!(isInTime && question.isClosed === false) && (stands || !before)) throw refused('noNominations')
   if (vote.calledOff !== null) throw refused('voteOver')
   const isGone = !before || question.terms.election?.withdrawn?.includes(answer)

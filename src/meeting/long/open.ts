@@ -26,6 +26,7 @@ import { fixChair } from './chair.ts'
 import { censusIn, hasTellingShares, settled } from './put.ts'
 import { takeStep } from './steps.ts'
 import { resolveGroups } from './eligibility.ts'
+import { phaseHas } from '../voting/phase-kinds.ts'
 
 const readRoll = async (tx: TransactionSql, meeting: number, as: 'forecast' | 'fixed'): Promise<Roll> =>
   rollOf((await writeAssembly(tx, meeting, { readRoll: as })) ?? [])
@@ -46,7 +47,8 @@ export async function requireReady(tx: TransactionSql, vote: Vote): Promise<void
   const { roll, questions } = await forecast(tx, vote)
   if (vote.terms.names === 'secret') await requireElection(tx, vote, questions, roll)
   // A vote that members already expect opens all the same, and its ballot warns them.
-  const mustHide = vote.phase === 'draft' && vote.terms.names === 'totals' && !vote.terms.sharesMayTell
+  const mustHide =
+    phaseHas(vote.phase, 'isHidden') && vote.terms.names === 'totals' && !vote.terms.sharesMayTell
   if (mustHide && questions.some((one) => hasTellingShares(vote, one, roll))) throw refused('tellingShares')
 }
 

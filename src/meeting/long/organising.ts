@@ -4,6 +4,7 @@ import { maxVoteDays } from './limits.ts'
 import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
 import type { Backer } from './data.ts'
 import type { Standing } from './questions.ts'
+import { phasesWith } from '../voting/phase-kinds.ts'
 
 // What an organiser's planning writes into a long vote. The meeting door runs the vote.
 
@@ -49,7 +50,9 @@ export async function handToClock(tx: ISql, id: number): Promise<void> {
 }
 
 /** SQL for whether members know of the unopened vote `l`. One that could not open is a draft again. */
-const wasSent = (sql: ISql): PendingQuery<Row[]> => sql`(l.ending is null and (l.phase <> 'draft'
+const wasSent = (
+  sql: ISql,
+): PendingQuery<Row[]> => sql`(l.ending is null and (l.phase not in ${phasesWith(sql, 'isHidden')}
   or ${hasIncident(sql, sql`l.meeting_id`, ['unopened'])}))`
 
 /** SQL for the nominees and backers who would lose a nomination if vote `m` were erased. */

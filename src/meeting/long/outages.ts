@@ -10,6 +10,7 @@ import type { Instant } from './data.ts'
 import { isBefore, longOutage, outage, postponement, silenceSeconds, type State } from './phases.ts'
 import { instantOf, openingTime, type Vote } from './read.ts'
 import { takeStep } from './steps.ts'
+import { phasesWith } from '../voting/phase-kinds.ts'
 
 /** Replaces only the sign that the clock has looked at, so that a gap which began since then is not covered up. */
 export async function leaveSign(sql: ISql, silentSince: Instant | null): Promise<void> {
@@ -28,7 +29,7 @@ const readPeriods = (
     ${instantOf(sql, sql`l.held_until`)} "heldUntil",
     ${instantOf(sql, sql`coalesce(l.opened_at, ${openingTime(sql)})`)} opens, ${instantOf(sql, sql`l.until`)} "until"
   from plenum.long_vote l join membership_meeting m on m.id = l.meeting_id
-  where (l.phase in ('open', 'collecting', 'counted') or (l.phase = 'waiting' and ${acceptanceEnd(sql)} > ${since}::text::timestamptz))
+  where (l.phase in ${phasesWith(sql, 'hasDeadline')} or (l.phase in ${phasesWith(sql, 'isScheduled')} and ${acceptanceEnd(sql)} > ${since}::text::timestamptz))
     ${meeting === undefined ? sql`` : sql`and m.id = ${meeting}`}`
 
 /** The votes to which the gap since that time matters, and the meetings that may have taken votes in advance. */

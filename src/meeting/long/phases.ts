@@ -4,18 +4,11 @@
 import { cutShort, msBetween, type Period, tenthOf } from '../incidents/outages.ts'
 import type { Post, Recipients } from '../../secretariat/post.ts'
 import type { MemberId } from '../model/member.ts'
-import {
-  acceptUntil,
-  type Ending,
-  type Instant,
-  longLimits,
-  mayCallOffIdle,
-  type Phase,
-  type VoteHead,
-} from './data.ts'
+import { acceptUntil, type Ending, type Instant, longLimits, type VoteHead } from './data.ts'
 import { type Happening, holdsAmong, type Incident } from '../incidents/kinds.ts'
 import { refused } from './refused.ts'
 import type { Stage } from './secret/data.ts'
+import { type Phase, phaseHas, wasSent } from '../voting/phase-kinds.ts'
 
 export type State = Pick<VoteHead, 'phase' | 'now' | 'opens' | 'until' | 'calledOff' | 'heldUntil'> & {
   terms?: Pick<VoteHead['terms'], 'paperDays' | 'holdDays'>
@@ -47,7 +40,7 @@ const dayMs = 86_400_000
 
 export const isBefore = (one: Instant, other: Instant): boolean => Date.parse(one) < Date.parse(other)
 
-export const isUnopened = ({ phase }: State): boolean => phase === 'draft' || phase === 'waiting'
+export const isUnopened = ({ phase }: State): boolean => phaseHas(phase, 'isUnopened')
 
 export function requireUnopened(vote: State): void {
   if (!isUnopened(vote)) throw refused('voteOpened')
@@ -56,18 +49,23 @@ export function requireUnopened(vote: State): void {
 /** `waitedMs` is the time since the request arrived: one that came in time is not late for having queued. */
 export function requireOpen(vote: State, waitedMs = 0): void {
   if (isUnopened(vote)) throw refused('notOpenYet')
-  if (vote.phase !== 'open' || Date.parse(vote.now) - waitedMs >= Date.parse(vote.until))
+  if (!phaseHas(vote.phase, 'takesAnswers') || Date.parse(vote.now) - waitedMs >= Date.parse(vote.until))
     throw refused('voteOver')
 }
 
 /** Nothing reopens: officers can act only on a vote that is open, or that an incident has interrupted. */
 export function requireRunning(vote: State): void {
-  if (vote.phase !== 'interrupted') requireOpen(vote)
+  const isPaused = phaseHas(vote.phase, 'isRunning') && !phaseHas(vote.phase, 'takesAnswers')
+  if (!isPaused) requireOpen(vote)
 }
 
 /** Paper and the voting list can also be corrected while the count waits for paper. */
 export function requireUncounted(vote: State): void {
-  if (!vote.terms?.paperDays || (vote.phase !== 'open' && vote.phase !== 'collecting')) requireRunning(vote)
+  if (!vote.terms?.paperDays || !phaseHas(vote.phase, 'awaitsCount')) requireRunning(vote)
+}
+
+export function requireCounted({ phase }: State): void {
+  if (!phaseHas(phase, 'isCounted')) throw refused('notCounted')
 }
 
 /** Hands a draft to the clock. */
@@ -131,6 +129,8 @@ export const isDueToClose = ({ phase, now, until }: State): boolean =>
 
 export const isEndDeferred = ({ now }: State, lastPaper?: Extract<Incident, { type: 'paper' }>): boolean =>
   lastPaper?.defersEnd === true && msBetween(lastPaper.at, now) < dayMs
+
+export const isWaitingForPaper = ({ phase }: State): boolean => phase === 'collecting'
 
 /** When a vote stops waiting for paper. */
 export const paperDeadline = ({ until, terms }: State): Instant =>
@@ -218,7 +218,10 @@ export function countingAnyway(
 export function callingOff(vote: State, reason: string, by: string, incidents: Incident[] = []): Step | null {
   // The same request again.
   if (vote.calledOff !== null) return null
-  if (!mayCallOffIdle({ ...vote, incidents, holds: holdsAmong(incidents, vote) })) requireRunning(vote)
+  const isExpected = isUnopened(vote) && wasSent({ ...vote, incidents })
+  // While paper is entered, officers may know the result and must have no veto, so it takes a hold.
+  const isHeld = isWaitingForPaper(vote) && holdsAmong(incidents, vote).length > 0
+  if (!isExpected && !isHeld) requireRunning(vote)
   const step: Step = { ...closing('calledOff'), dropsKeys: true, incident: { type: 'calledOff', reason, by } }
   const post: Post = { kind: 'calledOff', reason, wasUnopened: true }
   return isUnopened(vote) ? { ...step, phase: 'over', mail: { to: 'all', post } } : step

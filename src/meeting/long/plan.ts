@@ -19,6 +19,7 @@ import { isRanked } from '../voting/ranks.ts'
 import { accepted, refused } from './refused.ts'
 import { requireMayStand, resolveGroups } from './eligibility.ts'
 import { writePlan } from './stored-plan.ts'
+import { phaseHas, wasSent } from '../voting/phase-kinds.ts'
 
 /** The plan that leaves a vote as it is. It omits members' nominations, so that an old copy cannot bring one back. */
 export const planOf = ({ text, terms, nominationsUntil, questions }: Vote): VotePlan => ({
@@ -61,7 +62,7 @@ async function tellNominees(
   plan: VotePlan,
   by: string,
 ): Promise<void> {
-  if (vote.phase === 'draft' && (await readIncidents(tx, vote.meeting, 'unopened')).length === 0) return
+  if (!wasSent({ ...vote, incidents: await readIncidents(tx, vote.meeting, 'unopened') })) return
   const { seconders = 0, acceptDays = 0 } = plan.terms
   for (const [deadline, from, until] of [
     ['nominating', vote.nominationsUntil, plan.nominationsUntil],
@@ -138,7 +139,7 @@ export async function storePlan(tx: TransactionSql, vote: Vote, plan: VotePlan, 
   const rules = withCastingVote(withMajorities(vote.rules, plan), plan)
   if (rules !== vote.rules) await storeRules(tx, meeting, rules, 0)
   if (plan.questions.length > longLimits.questions) throw refused('tooManyQuestions')
-  if (vote.phase === 'waiting' && plan.questions.length === 0) throw refused('noQuestions')
+  if (phaseHas(vote.phase, 'isScheduled') && plan.questions.length === 0) throw refused('noQuestions')
   const nominationsUntil = plan.questions.some(({ nominees }) => nominees) ? plan.nominationsUntil : null
   const lastAcceptance = acceptUntil({ ...plan, nominationsUntil })
   if (lastAcceptance !== null && !isBefore(lastAcceptance, vote.until)) throw refused('nominationsTooLate')

@@ -12,6 +12,7 @@ import { type Draft, type Question, readDraft } from './questions.ts'
 import { hasCastingRule } from './presets.ts'
 import { chairsOfVote } from '../store/long-facts.ts'
 import { castingChair, soleChair } from './chair.ts'
+import { phasesWith } from '../voting/phase-kinds.ts'
 
 /** A vote as it is stored now. `isFixed` says whether its voting list is. */
 export type Vote = Omit<VoteHead, 'questions' | 'papers' | 'vacancies' | 'results' | 'presiding'> & {
@@ -88,7 +89,7 @@ export async function lockVote(tx: ISql, meeting: number): Promise<Vote | null> 
 /** Looks without waiting for the lock, which a count holds for seconds. */
 export async function isClosed(sql: ISql, meeting: number): Promise<boolean> {
   const closed =
-    await sql`select from plenum.long_vote where meeting_id = ${meeting} and phase in ('counting', 'counted', 'over')`
+    await sql`select from plenum.long_vote where meeting_id = ${meeting} and phase in ${phasesWith(sql, 'isClosed')}`
   return closed.count > 0
 }
 

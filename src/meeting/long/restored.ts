@@ -8,12 +8,13 @@ import { recordIncident } from '../incidents/store.ts'
 import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
 import type { Span } from '../incidents/outages.ts'
 import { codeOf } from '../store/states.ts'
-import type { Instant, Phase } from './data.ts'
+import type { Instant } from './data.ts'
 import { leaveSign, recordOutage, runningSince } from './outages.ts'
 import { postponement, silenceSeconds } from './phases.ts'
 import { instantOf, readVote } from './read.ts'
 import { takeStep } from './steps.ts'
 import { isKeyLost, readElection } from './secret/read.ts'
+import { type Phase, phasesWith } from '../voting/phase-kinds.ts'
 
 const words = {
   draft: 'a vote that was a draft',
@@ -50,7 +51,7 @@ async function findUnfinished(sql: ISql, since: Instant): Promise<Found[]> {
         else 'coming' end state
     from membership_meeting m left join plenum.long_vote l on l.meeting_id = m.id
       left join plenum.assembly y on y.meeting_id = m.id
-    where coalesce(l.phase <> 'over', m.state <= ${codeOf('open')}) order by m.id`
+    where coalesce(l.phase not in ${phasesWith(sql, 'isFinished')}, m.state <= ${codeOf('open')}) order by m.id`
   const found: Found[] = []
   for (const row of rows) {
     const election = await readElection(sql, row.meeting)

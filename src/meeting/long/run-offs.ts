@@ -2,6 +2,7 @@ import type { ISql } from 'postgres'
 import { withoutDirections } from '../../hub/text.ts'
 import { readSeatChanges, recordIncident } from '../incidents/store.ts'
 import { type Counted, type RunOff, runOffIn, passingsOn } from '../voting/seats.ts'
+import { phasesWith } from '../voting/phase-kinds.ts'
 
 /** A run-off is a vote of its own, whose elections keep the ids of their items. */
 export type RunOffItem = RunOff & { id: number }
@@ -10,7 +11,7 @@ export type RunOffItem = RunOff & { id: number }
 export async function readRunOffs(sql: ISql, meeting: number): Promise<RunOffItem[]> {
   const polls = await sql<(Counted & { id: number })[]>`
     select item_id id, answers, election, outcome from plenum.poll o join plenum.long_vote l using (meeting_id)
-    where meeting_id = ${meeting} and l.phase = 'over' and outcome is not null order by o.id`
+    where meeting_id = ${meeting} and l.phase in ${phasesWith(sql, 'isFinished')} and outcome is not null order by o.id`
   const changes = await readSeatChanges(sql, meeting)
   return polls.flatMap(({ id, answers, ...poll }) => {
     const found = runOffIn({
@@ -28,7 +29,7 @@ type MadeRunOff = RunOffItem & { meeting: number; state: 'unopened' | 'running' 
 /** The elections of the run-offs that have been made of a vote. The newest comes first. */
 export const readMadeRunOffs = (sql: ISql, meeting: number): Promise<MadeRunOff[]> => sql<MadeRunOff[]>`
   select meeting_id::int meeting, id, draft -> 'answers' answers, draft -> 'election' election,
-    case when ending = 'calledOff' then 'failed' when opened_at is null then 'unopened' when phase <> 'over' then 'running'
+    case when ending = 'calledOff' then 'failed' when opened_at is null then 'unopened' when phase not in ${phasesWith(sql, 'isFinished')} then 'running'
       when exists (select from plenum.poll o where o.meeting_id = i.meeting_id and item_id = i.id
         and coalesce(outcome #> '{election,elected,0}', outcome #> '{election,runOff,0}', outcome #> '{election,reopened}') is not null) then 'held' else 'failed' end state
   from plenum.long_vote join plenum.item i using (meeting_id) where run_off_of = ${meeting} and kind = 'election' order by 1 desc`

@@ -27,6 +27,8 @@ import { readForms } from './advance/forms.ts'
 import { passingsOn } from '../voting/seats.ts'
 import { readReports } from './result/report.ts'
 import { readTurnout, turnoutOf } from '../store/turnout.ts'
+import { possibleActions } from './actions.ts'
+import { phaseHas } from '../voting/phase-kinds.ts'
 
 const electionOf = async (sql: ISql, { meeting, terms }: Vote): Promise<Election | null> =>
   terms.names === 'secret' ? await readElection(sql, meeting) : null
@@ -56,7 +58,8 @@ async function shownQuestions(sql: ISql, vote: Vote, viewer: Viewer): Promise<Vo
 }
 
 async function headOf(sql: ISql, vote: Vote, viewer: Viewer, readsComments = true): Promise<VoteHead> {
-  const withResults = vote.phase === 'over' || (viewer === 'officer' && vote.heldUntil !== undefined)
+  const withResults =
+    phaseHas(vote.phase, 'isFinished') || (viewer === 'officer' && vote.heldUntil !== undefined)
   const { rules: _rules, isFixed: _isFixed, questions: _questions, chair, ...head } = vote
   const presiding = chair === null ? null : await findElector(sql, vote, chair)
   const [{ papers, vacancies, results }] = await sql<[Pick<VoteHead, 'papers' | 'vacancies' | 'results'>]>`
@@ -102,9 +105,9 @@ export async function showVote(sql: ISql, vote: Vote, caller: MeetingCaller): Pr
   return {
     ...(await headOf(sql, vote, id, isPreview || admin || elector !== null)),
     ...(election && { secret: await showToMember(sql, vote, election, id) }),
-    ...(vote.phase === 'draft' && !isPreview && !admin && { text: '', questions: [], papers: [] }),
+    ...(phaseHas(vote.phase, 'isHidden') && !isPreview && !admin && { text: '', questions: [], papers: [] }),
     notices: (await readNotices(sql, vote.meeting, id)).filter(
-      (one) => vote.phase === 'over' || !('isHeld' in one),
+      (one) => phaseHas(vote.phase, 'isFinished') || !('isHeld' in one),
     ),
     candidacies: await readCandidacies(sql, vote, id),
     you: {
@@ -190,6 +193,7 @@ export async function showDesk(tx: TransactionSql, vote: Vote): Promise<DeskData
     ...(await headOf(tx, vote, 'officer')),
     ...(election && { secret: await showToOfficer(tx, vote, election) }),
     ...{ rules, plan, voters: voters.map(named), unlisted: unlisted.map(named) },
+    actions: await possibleActions(vote, { sql: tx, incidents, election }),
     turnout: await turnoutAtDesk(tx, vote, voters),
     incidents,
     reports: await readReports(tx, meeting),

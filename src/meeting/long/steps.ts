@@ -8,6 +8,11 @@ import { refused } from './refused.ts'
 import { readShortfall } from './secret/least.ts'
 import { dropKeys, endBallots } from './secret/tally.ts'
 import { recordUninvited } from './invitations.ts'
+import { phaseHas } from '../voting/phase-kinds.ts'
+
+export async function requireEnoughBallots(sql: ISql, vote: Pick<Vote, 'meeting' | 'terms'>): Promise<void> {
+  if (await readShortfall(sql, vote)) throw refused('tooFewBallots')
+}
 
 /** Stores what phases.ts has decided. The caller holds the vote's lock. */
 export async function takeStep(
@@ -18,8 +23,8 @@ export async function takeStep(
   const { meeting } = vote
   const { phase, until, heldUntil, ending, dropsKeys, incident, mail } = step ?? {}
   // Every way to the count leads through here, and no officer's reason allows this one.
-  if (ending && !dropsKeys && (await readShortfall(tx, vote))) throw refused('tooFewBallots')
-  if (ending && phase === 'over')
+  if (ending && !dropsKeys) await requireEnoughBallots(tx, vote)
+  if (ending && phase && phaseHas(phase, 'isFinished'))
     await tx`update membership_meeting set state = ${codeOf('closed')} where id = ${meeting}`
   if (phase)
     await tx`

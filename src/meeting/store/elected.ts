@@ -3,6 +3,7 @@ import type { Retry } from '../../db/contention.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Particulars } from '../minutes/facts.ts'
 import type { Winner } from '../../secretariat/group-data.ts'
+import { phasesWith } from '../voting/phase-kinds.ts'
 
 type Named = Pick<Particulars, 'item' | 'name'>
 
@@ -10,7 +11,7 @@ type Named = Pick<Particulars, 'item' | 'name'>
 const roundsOf = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
   with recursive rounds(id) as (select ${meeting}::bigint union
     select case when meeting_id = id then run_off_of else meeting_id end
-    from rounds join plenum.long_vote on id in (meeting_id, run_off_of) and run_off_of is not null and phase = 'over')
+    from rounds join plenum.long_vote on id in (meeting_id, run_off_of) and run_off_of is not null and phase in ${phasesWith(sql, 'isFinished')})
   select id from rounds order by id`
 
 export const readRounds = async (sql: ISql, meeting: number): Promise<number[]> =>

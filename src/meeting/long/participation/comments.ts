@@ -9,6 +9,7 @@ import { type Comment, longLimits } from '../data.ts'
 import { requireRunning } from '../phases.ts'
 import { findElector, instantOf, type Vote, votersOf } from '../read.ts'
 import { refused } from '../refused.ts'
+import { phaseHas } from '../../voting/phase-kinds.ts'
 
 /** More voters than these are mailed once a day instead of once an hour, to spare the mail account's limit. */
 const fewVoters = 25
@@ -16,6 +17,11 @@ const fewVoters = 25
 export const readComments = (sql: ISql, meeting: number): Promise<Comment[]> => sql<Comment[]>`
   select id, name, is_officer "isOfficer", text, tag, hidden, ${instantOf(sql, sql`written_at`)} "at"
   from plenum.comment where meeting_id = ${meeting} order by id`
+
+export function requireTakesComments(vote: Vote): void {
+  if (!vote.terms.hasComments) throw refused('noComments')
+  requireRunning(vote)
+}
 
 /** Officers have an allowance of their own, so that they can still answer in a full thread. */
 export async function addComment(
@@ -27,8 +33,7 @@ export async function addComment(
   const { meeting } = vote
   const isOfficer = isOneOf(author, officers)
   const id = isOneOf(author, keyHolders) ? author.id : null
-  if (!vote.terms.hasComments) throw refused('noComments')
-  requireRunning(vote)
+  requireTakesComments(vote)
   if (!isOfficer && !(await findElector(tx, vote, author.id))) throw refused('noVote')
   const earlier = await tx<{ member: number | null; tag: string | null }[]>`
     select member_id member, tag from plenum.comment where meeting_id = ${meeting} and is_officer = ${isOfficer}`
@@ -62,7 +67,7 @@ export async function hideComment(
   if (!comment) throw refused('noSuchComment')
   if (comment.hidden) return
   await tx`update plenum.comment set text = '', hidden = ${JSON.stringify(hidden)}::text::jsonb where id = ${id}`
-  if (phase === 'open' || phase === 'interrupted' || phase === 'collecting')
+  if (phaseHas(phase, 'awaitsCount'))
     await recordIncident(tx, meeting, {
       type: 'commentHidden',
       member: comment.member,

@@ -24,6 +24,7 @@ import { isBefore } from '../phases.ts'
 import type { Question, Standing } from '../questions.ts'
 import { findElector, type Vote } from '../read.ts'
 import { refused } from '../refused.ts'
+import { phaseHas } from '../../voting/phase-kinds.ts'
 
 type Sent = v.InferOutput<typeof NominationFields>
 type Entry = v.InferOutput<typeof EntryFields>
@@ -32,7 +33,7 @@ type Entry = v.InferOutput<typeof EntryFields>
 function find({ questions, phase }: Vote, { item, nominee }: Sent | Entry): [Question, Standing | undefined] {
   const question = questions.find((one) => one.item === item)
   if (!question) throw refused('unknownQuestion', { item })
-  if (question.isClosed !== false || phase === 'over') throw refused('noNominations')
+  if (question.isClosed !== false || phaseHas(phase, 'isFinished')) throw refused('noNominations')
   return [
     question,
     question.candidates.find(({ user, name }) => isSamePerson({ member: user, name }, nominee)),
@@ -46,7 +47,8 @@ async function backerOf(sql: ISql, vote: Vote, member: MemberId): Promise<Backer
 }
 
 function requireNominating({ phase, now, nominationsUntil }: Vote): void {
-  if (phase !== 'waiting' || !isBefore(now, nominationsUntil ?? now)) throw refused('noNominations')
+  if (!phaseHas(phase, 'isScheduled') || !isBefore(now, nominationsUntil ?? now))
+    throw refused('noNominations')
 }
 
 /** The nominee after an act of a voter. It is the same object if the request is a repeat. */

@@ -18,6 +18,7 @@ import { drawOrder } from '../nominations.ts'
 import type { Vote } from '../read.ts'
 import { refused } from '../refused.ts'
 import { drawsLots } from '../ties.ts'
+import { requireCounted } from '../phases.ts'
 
 type Acting = Readonly<{ tx: ISql; vote: Vote; by: Officer; signer: Signer | null }>
 /** `seen` is the number of changes to this item's seats that the sender knows. */
@@ -30,8 +31,9 @@ type Seats = Counted & {
   changes: SeatChange[]
 }
 
-async function readSeats(tx: ISql, { meeting, phase, rules }: Vote, item: number): Promise<Seats> {
-  if (phase !== 'counted' && phase !== 'over') throw refused('notCounted')
+async function readSeats(tx: ISql, vote: Vote, item: number): Promise<Seats> {
+  requireCounted(vote)
+  const { meeting, rules } = vote
   const [poll] = await tx<(Counted & Pick<Seats, 'question' | 'lot'>)[]>`
     select question, answers, election, majority, census, outcome, seat_lot lot,
       array(select 1 from plenum.elector where poll_id = o.id and barred) barred

@@ -7,6 +7,7 @@ import type { MemberId } from '../../model/member.ts'
 import { isBefore } from '../phases.ts'
 import { instantOf, readVote, type Vote } from '../read.ts'
 import { type Election, readElection, stepDue, turnOf } from './read.ts'
+import { phaseHas } from '../../voting/phase-kinds.ts'
 
 const dayMs = 86_400_000
 const mostReminders = 3
@@ -26,7 +27,7 @@ function roundOf(election: Election): Round | null {
 
 /** The rounds that are left share the time until the opening, and one more share is kept for chasing a late teller. */
 function allowedMs({ phase, now, opens }: Vote, { number, of }: Round): number {
-  return phase === 'waiting'
+  return phaseHas(phase, 'isScheduled')
     ? Math.min(Math.max(msBetween(now, opens), 0) / (of - number + 2), 3 * dayMs)
     : dayMs
 }
@@ -35,7 +36,7 @@ function allowedMs({ phase, now, opens }: Vote, { number, of }: Round): number {
 export async function callTellers(tx: ISql, meeting: number, present?: MemberId): Promise<void> {
   const [vote, election] = [await readVote(tx, meeting), await readElection(tx, meeting)]
   if (!vote || !election) return
-  const round = vote.phase === 'draft' ? null : roundOf(election)
+  const round = phaseHas(vote.phase, 'isHidden') ? null : roundOf(election)
   if (!round) {
     await tx`update plenum.election set round = null, round_due = null, remind_at = null where meeting_id = ${meeting}`
     return

@@ -11,6 +11,7 @@ import { type Weighing, weighingOf } from './fitness.ts'
 import { type Election, howManyDid, readElection } from './read.ts'
 import { requireTellers, weightsOn } from './setup.ts'
 import { watchTellers } from './watch.ts'
+import { phaseHas } from '../../voting/phase-kinds.ts'
 
 /** The weighing that the vote would have if it opened now. Throws why it could not be secret. */
 export async function forecastWeighing(tx: TransactionSql, vote: Vote): Promise<Weighing> {
@@ -30,7 +31,7 @@ export async function planElection(
   await storeKeyPlan(tx, vote, before, keys)
   await watchTellers(tx, meeting)
   // The tellers of a draft know nothing of it, unless one has made a code.
-  if (!before?.size || (vote.phase === 'draft' && howManyDid(before, 'certificate') === 0)) return
+  if (!before?.size || (phaseHas(vote.phase, 'isHidden') && howManyDid(before, 'certificate') === 0)) return
   const { tellers = [], threshold = 0, attempt } = (await readElection(tx, meeting)) ?? {}
   if (threshold > 0 && attempt === before.attempt) return
   await recordIncident(tx, meeting, {

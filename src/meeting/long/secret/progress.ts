@@ -1,10 +1,11 @@
 // What the organiser's list and the mails need to know of a secret long vote.
 
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { phasesWith } from '../../voting/phase-kinds.ts'
 
 /** SQL for whether long vote `l` waits for tellers whose step is overdue. */
 export const hasLateTellers = (sql: ISql): PendingQuery<Row[]> => sql`
-  exists (select from plenum.election e where e.meeting_id = l.meeting_id and l.phase in ('waiting', 'counting')
+  exists (select from plenum.election e where e.meeting_id = l.meeting_id and l.phase in ${phasesWith(sql, 'needsTellers')}
     and e.stage in ('keys', 'shuffling', 'decrypting') and e.round_due <= now())`
 
 /** `step` is that of the key's three, or 0 in the count. `mail` says how recently they were mailed, if they can be. */

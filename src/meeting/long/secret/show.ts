@@ -8,6 +8,7 @@ import type { DeskElection, MemberElection, TrackingCodes } from './data.ts'
 import { forecastWeighing } from './plan.ts'
 import { type Election, headOf } from './read.ts'
 import { isFinalVote } from '../data.ts'
+import { phaseHas } from '../../voting/phase-kinds.ts'
 
 export async function showToMember(
   sql: ISql,
@@ -20,7 +21,8 @@ export async function showToMember(
       case when code is not null then json_build_object('code', code, 'at', ${instantOf(sql, sql`cast_at`)}) end "cast"
     from plenum.election_credential c join plenum.election e using (meeting_id)
     where c.meeting_id = ${meeting} and c.member_id = ${member}`
-  const canVote = phase === 'open' && !(own?.cast && isFinalVote(terms, questions, own.cast.at))
+  const canVote =
+    phaseHas(phase, 'takesAnswers') && !(own?.cast && isFinalVote(terms, questions, own.cast.at))
   return {
     ...headOf(election),
     election: null,

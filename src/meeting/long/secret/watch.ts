@@ -9,11 +9,12 @@ import { openingTime, readVote } from '../read.ts'
 import { Refused } from '../refused.ts'
 import { takeStep } from '../steps.ts'
 import { callTellers } from './calls.ts'
+import { phaseHas, phasesWith } from '../../voting/phase-kinds.ts'
 
 /** SQL for the meetings that are to be looked at. Members and candidates change without a word to the election. */
 export const unwatched = (sql: ISql): PendingQuery<Row[]> => sql`
   select meeting_id from plenum.election e join plenum.long_vote l using (meeting_id) join membership_meeting m on m.id = meeting_id
-  where e.tellers > 0 and (l.phase = 'waiting' or e.stage in ('shuffling', 'decrypting'))
+  where e.tellers > 0 and (l.phase in ${phasesWith(sql, 'isScheduled')} or e.stage in ('shuffling', 'decrypting'))
     and (e.remind_at <= now() or e.watched_at < now() - interval '5 minutes'
       or ${acceptanceEnd(sql)} between e.watched_at and now() or ${openingTime(sql)} between e.watched_at and now())`
 
@@ -24,7 +25,7 @@ export async function watchTellers(tx: TransactionSql, meeting: number, present?
   const vote = watched.count > 0 && (await readVote(tx, meeting))
   if (!vote) return
   try {
-    if (vote.phase === 'waiting') await tx.savepoint((inner) => refreshSetup(inner, vote))
+    if (phaseHas(vote.phase, 'isScheduled')) await tx.savepoint((inner) => refreshSetup(inner, vote))
   } catch (error) {
     if (!(error instanceof Refused)) throw error
     // Until the opening, the officers have time to mend what their page names as the obstacle.

@@ -14,6 +14,7 @@ import type { VoteClient } from './client.ts'
 import { t } from './texts.ts'
 import { endOf, leftText, timeOf } from './times.ts'
 import { eligibilitySentences } from '../ballot/eligibility.ts'
+import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
 
 // What a member is told around the questions: the times, the organiser's text, papers and terms.
 
@@ -48,8 +49,8 @@ export function Times({ client, data }: { client: VoteClient; data: VoteData }):
   const { phase, kind, you, questions } = data
   const mayVote = you.hasVote && you.barred.length < questions.length
   const until = endOf(data.until)
-  const isPlanned = phase === 'waiting' || (phase === 'draft' && isPreview(data))
-  if (phase !== 'open' && !isPlanned) return null
+  const isPlanned = phaseHas(phase, 'isScheduled') || (phaseHas(phase, 'isHidden') && isPreview(data))
+  if (!phaseHas(phase, 'takesAnswers') && !isPlanned) return null
   return (
     <>
       {isPlanned ? (

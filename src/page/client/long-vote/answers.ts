@@ -10,6 +10,7 @@ import {
 
 import { ofAll } from '../../../meeting/voting/needed.ts'
 import type { Fate } from './client.ts'
+import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
 
 /** A question's wording, and the time or code of the answer that is stored for it. */
 type Basis = Readonly<{ ballot: string; stored: string | null }>
@@ -62,7 +63,7 @@ function lockOf(data: VoteData, question: WrittenQuestion): Row['lock'] {
   if (isPreview(data))
     return question.answers.length > 0 && ['draft', 'waiting', 'open'].includes(phase) ? null : 'closed'
   if (you.barred.includes(question.item)) return 'barred'
-  if (phase !== 'open' || !you.hasVote) return 'closed'
+  if (!phaseHas(phase, 'takesAnswers') || !you.hasVote) return 'closed'
   const cast = storedIn(data, question.item) ?? secret?.cast
   return cast && isFinalVote(terms, secret ? data.questions : [question], cast.at) ? 'final' : null
 }

@@ -10,6 +10,7 @@ import type { Fate } from './client.ts'
 import { Progress, useSending } from './sending.tsx'
 import { timeOf } from './times.ts'
 import type { VoteProps } from './voting.tsx'
+import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
 
 const blank = { text: '', tag: '' }
 
@@ -32,8 +33,7 @@ export function Comments({ client, vault, data }: VoteProps): JSX.Element | null
   // The tag is kept with the text, so that sending it again after a reload adds no second comment.
   const [{ text, tag }, keep] = useKept(vault, 'comment', blank)
   const sending = useSending(client)
-  const mayWrite =
-    (phase === 'open' || phase === 'interrupted') && (you.hasVote || you.isInCharge) && !isPreview(data)
+  const mayWrite = phaseHas(phase, 'isRunning') && (you.hasVote || you.isInCharge) && !isPreview(data)
   if (!comments || (comments.length === 0 && !mayWrite && !sending.refusal)) return null
   const fateIn = (now: VoteData): Fate =>
     now.comments?.some((one) => one.tag === tag) ? 'stored' : 'missing'

@@ -21,6 +21,7 @@ import { Backers, fits, LimitedText, words } from '../ballot/participation.tsx'
 import { nominationRules } from '../../../meeting/long/participation/nomination-words.ts'
 import { AskDialog } from '../kit/dialog.tsx'
 import { useState } from 'preact/hooks'
+import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
 
 type ListProps = { nominees: readonly Nominee[]; below?: (nominee: Nominee) => ComponentChildren }
 
@@ -57,7 +58,7 @@ export function Nominations(props: NominationsProps): JSX.Element {
   const isOpen = question.answers.length === 0 && Date.parse(data.now) < Date.parse(until)
   const last = acceptUntil(data) ?? until
   const mayAccept = question.answers.length === 0 && Date.parse(data.now) < Date.parse(last)
-  const mayBack = isOpen && data.phase === 'waiting' && data.you.hasVote && !isPreview(data)
+  const mayBack = isOpen && phaseHas(data.phase, 'isScheduled') && data.you.hasVote && !isPreview(data)
   const { nominees = [] } = question
   const rules = nominationRules(data.terms, words).join(' ')
   const backing = (nominee: Nominee): JSX.Element => (
@@ -81,9 +82,8 @@ export function Nominations(props: NominationsProps): JSX.Element {
       ) : (
         <p>{t('nominations.none')}</p>
       )}
-      {(ownIn(data, question.item) ? mayAccept : isOpen) && (data.phase === 'waiting' || isPreview(data)) && (
-        <Candidacy {...props} />
-      )}
+      {(ownIn(data, question.item) ? mayAccept : isOpen) &&
+        (phaseHas(data.phase, 'isScheduled') || isPreview(data)) && <Candidacy {...props} />}
       {mayBack && <Nominate {...props} />}
     </>
   )
@@ -114,8 +114,9 @@ export function Withdrawal({
   const [isAsking, setAsking] = useState(false)
   const { state, refusal, send } = useSending(client)
   const { phase, now, opens } = data
-  const isPossible =
-    phase === 'waiting' ? now >= (acceptUntil(data) ?? opens) : phase === 'open' || phase === 'interrupted'
+  const isPossible = phaseHas(phase, 'isScheduled')
+    ? now >= (acceptUntil(data) ?? opens)
+    : phaseHas(phase, 'isRunning')
   if (!isPossible || !standsIn(data, item)) return null
   const withdraw = (): void =>
     void send(

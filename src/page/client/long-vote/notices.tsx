@@ -3,6 +3,7 @@ import type { VoteData } from '../../../meeting/long/data.ts'
 import { incidentWords } from '../ballot/incidents.ts'
 import { t } from './texts.ts'
 import { endOf, timeOf } from './times.ts'
+import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
 
 type Props = { data: VoteData; isOnBallot?: true }
 
@@ -12,7 +13,11 @@ export function Notices({ data: { notices, phase }, isOnBallot }: Props): JSX.El
   const items = notices
     .map((one, n) => (
       <li key={n} dir="auto">
-        {incidentWords(one, { time: timeOf, end: endOf }, phase === 'open' ? 'member' : undefined)}
+        {incidentWords(
+          one,
+          { time: timeOf, end: endOf },
+          phaseHas(phase, 'takesAnswers') ? 'member' : undefined,
+        )}
       </li>
     ))
     .reverse()

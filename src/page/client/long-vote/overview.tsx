@@ -22,6 +22,7 @@ import { Footer } from '../ballot/footer.tsx'
 import { eligibilitySentences } from '../ballot/eligibility.ts'
 import { Seats } from '../ballot/seats.tsx'
 import { timeOf } from './times.ts'
+import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
 
 type OverviewProps = VoteProps & {
   rows: readonly Row[]
@@ -36,10 +37,10 @@ type OverviewProps = VoteProps & {
 export function Overview({ rows, signed, tracker, onChange, ...props }: OverviewProps): JSX.Element {
   const { client, data } = props
   const { phase, kind, you, results, secret } = data
-  const isBefore = phase === 'draft' || phase === 'waiting'
+  const isBefore = phaseHas(phase, 'isUnopened')
   const isVoter = you.hasVote && !isPreview(data)
   const left = secret ? 0 : rows.filter(({ lock, stored }) => lock === null && !stored).length
-  const hasTick = phase === 'open' && hasVoted(data)
+  const hasTick = phaseHas(phase, 'takesAnswers') && hasVoted(data)
   const [word, ...more] = standingOf(data, rows)
   return (
     <>
@@ -108,7 +109,7 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
           </a>
         </p>
       )}
-      {(phase === 'open' || phase === 'waiting') && <Terms data={data} />}
+      {phaseHas(phase, 'invites') && <Terms data={data} />}
       <Comments {...props} />
       {kind === 'long' && !isPreview(data) && (
         <p class="step-links">

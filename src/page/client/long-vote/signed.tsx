@@ -9,6 +9,7 @@ import type { Vault } from '../kit/vault.ts'
 import { linkPath } from './addresses.ts'
 import type * as part from './parts/secret.ts'
 import { t } from './texts.ts'
+import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
 
 const againMs = 3000
 
@@ -59,7 +60,7 @@ export async function readJson<Json>(route: string): Promise<Json> {
 /** Holds the key and the questions that the server sends against the tellers' signatures. */
 export function useSigned(data: VoteData, vault: Vault): Signed {
   const { phase, secret, terms, results } = data
-  const isOpened = phase !== 'draft' && phase !== 'waiting'
+  const isOpened = !phaseHas(phase, 'isUnopened')
   // The result brings further signatures.
   const wanted = isOpened && secret?.isSigned && `${secret.setupCode} ${results !== null}`
   const [checked, setChecked] = useState<Record<string, Setup | 'wrong'>>({})
@@ -102,7 +103,7 @@ export function SetupNote({ signed, data }: { signed: Signed; data: VoteData }):
         </code>
       </p>
     )
-  return signed === 'none' && data.phase === 'open' && data.secret?.threshold ? (
+  return signed === 'none' && phaseHas(data.phase, 'takesAnswers') && data.secret?.threshold ? (
     <p class="warning">{t('signed.none')}</p>
   ) : null
 }

@@ -20,6 +20,7 @@ import { Refused, useSending } from './sending.tsx'
 import { SetupNote, useSigned, withSignedNames } from './signed.tsx'
 import { t } from './texts.ts'
 import { Withdrawal } from './nominations.tsx'
+import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
 
 export type VoteProps = { client: VoteClient; vault: Vault; data: VoteData }
 
@@ -124,7 +125,7 @@ export function Voting(given: VoteProps): JSX.Element {
           <p>{t('sending.stay')}</p>
         </Standing>
       )}
-      {step === 'overview' && !(signed === 'wrong' && data.phase === 'open') && (
+      {step === 'overview' && !(signed === 'wrong' && phaseHas(data.phase, 'takesAnswers')) && (
         <Overview
           {...props}
           signed={signed}

@@ -7,6 +7,7 @@ import { Fault } from './controls.tsx'
 import { DecisionList } from './decisions.tsx'
 import { t } from './texts.ts'
 import { timeOf } from './when.ts'
+import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
 
 /** The first page, below what needs the organiser. */
 export function Home({ mailsOnly }: { mailsOnly: boolean }): JSX.Element {
@@ -42,8 +43,8 @@ function standOf({ phase, state, when, until, zone, hasLateTellers }: UnderWay):
   if (hasLateTellers) return t('vote.phase', { phase: 'tellers' })
   const time = (wall: string): string => timeOf({ when: wall, zone }, 'long')
   if (!phase || !until) return state === 'open' ? t('meeting.state', { state }) : time(when)
-  if (phase !== 'open' && phase !== 'waiting') return t('vote.phase', { phase })
-  return t('home.time', { phase, when: time(phase === 'open' ? lastMinute(until) : when) })
+  if (!phaseHas(phase, 'invites')) return t('vote.phase', { phase })
+  return t('home.time', { phase, when: time(phaseHas(phase, 'takesAnswers') ? lastMinute(until) : when) })
 }
 
 function Running({ meeting, mailsOnly }: { meeting: UnderWay; mailsOnly: boolean }): JSX.Element {

@@ -4,6 +4,7 @@ import { addressOf, inNewTab } from './api.ts'
 import { t } from './texts.ts'
 import { timeOf } from './when.ts'
 import { lastMinute } from '../../../secretariat/last-moment.ts'
+import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
 
 /** A meeting's time and state. */
 export function Standing({ meeting }: { meeting: MeetingSummary }): JSX.Element {
@@ -14,7 +15,7 @@ export function Standing({ meeting }: { meeting: MeetingSummary }): JSX.Element 
         {until
           ? t('vote.times', {
               // A vote without minutes was called off before it began.
-              phase: phase === 'over' && !meeting.hasMinutes ? 'waiting' : (phase ?? ''),
+              phase: phaseHas(phase, 'isFinished') && !meeting.hasMinutes ? 'waiting' : (phase ?? ''),
               when: timeOf(meeting),
               until: timeOf({ when: lastMinute(until), zone }),
             })

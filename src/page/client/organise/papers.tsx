@@ -5,6 +5,7 @@ import { AskDialog } from '../kit/dialog.tsx'
 import { addressOf, call, inNewTab, Refused, useAction } from './api.ts'
 import { Asking, Fault } from './controls.tsx'
 import { t } from './texts.ts'
+import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
 
 const megabyte = 1024 * 1024
 
@@ -43,7 +44,7 @@ export function Papers({
 }): JSX.Element {
   const { agenda, papers, state, phase } = meeting
   const hasEnded =
-    state === 'over' || ['collecting', 'interrupted', 'counting', 'counted', 'over'].includes(phase ?? '')
+    state === 'over' || (phase !== null && !phaseHas(phase, 'isUnopened') && !phaseHas(phase, 'takesAnswers'))
   const isFixed = hasEnded || state === 'open'
   /** Files that are added after the opening wait for a yes. Their item cannot be chosen afterwards. */
   const [late, setLate] = useState<{ files: File[]; item: string } | null>(null)

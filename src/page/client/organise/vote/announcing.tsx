@@ -8,6 +8,7 @@ import { askDesk } from './desk.ts'
 import { withTerms } from './edited.ts'
 import { timesIn } from './incidents.tsx'
 import { t } from './texts.ts'
+import { phaseHas } from '../../../../meeting/voting/phase-kinds.ts'
 
 type Props = { desk: DeskData; reload: () => Promise<void> }
 
@@ -67,7 +68,10 @@ export function Report({ desk, reload }: Props): JSX.Element {
         )}
         <p>
           {t(at ? 'report.about' : 'report.none')}{' '}
-          {at && terms.holdDays && phase !== 'over' && t('report.lastDay', { days: terms.holdDays })}
+          {at &&
+            terms.holdDays &&
+            !phaseHas(phase, 'isFinished') &&
+            t('report.lastDay', { days: terms.holdDays })}
         </p>
       </Asking>
       {reports.map((one) => (

@@ -17,11 +17,11 @@ export function Comments({
   desk: DeskData
   reload: () => Promise<void>
 }): JSX.Element | null {
-  const { meeting, comments, phase } = desk
+  const { meeting, comments, actions } = desk
   const [reply, setReply] = useState(blank)
   const action = useAction()
-  const isRunning = phase === 'open' || phase === 'interrupted'
-  if (!comments || (comments.length === 0 && !isRunning)) return null
+  const mayReply = actions.includes('reply')
+  if (!comments || (comments.length === 0 && !mayReply)) return null
   const isReady = !action.isBusy && reply.text.trim() !== ''
   const send = (): Promise<void> =>
     askDesk(meeting, 'reply', reply)
@@ -37,7 +37,7 @@ export function Comments({
           <WithReason meeting={meeting} how="hide" about={{ comment: id }} reload={reload} />
         )}
       />
-      {isRunning && (
+      {mayReply && (
         <>
           <LimitedText
             label={words('comment.write')}

@@ -142,17 +142,10 @@ function Correction({ act, desk, reload }: Props & { act: Act }): JSX.Element | 
   )
 }
 
-function actsIn({ kind, phase }: DeskData): Act[] {
-  if (kind === 'advance') return phase === 'open' ? ['notice', 'takeBack'] : ['takeBack']
-  if (phase === 'waiting') return ['notice']
-  if (phase === 'collecting') return ['takeBack', 'strike', 'putBack']
-  return phase === 'open' || phase === 'interrupted' ? (Object.keys(routes) as Act[]) : []
-}
-
 /** What an officer can put right without calling the vote off. */
 export function Corrections({ desk, reload }: Props): JSX.Element | null {
   const [isDone, setDone] = useState(false)
-  const acts = actsIn(desk)
+  const acts = (Object.keys(routes) as Act[]).filter((act) => desk.actions.includes(routes[act]))
   return acts.length === 0 ? null : (
     <section class="card stack" onClickCapture={() => setDone(false)}>
       <h3>{t('correct')}</h3>

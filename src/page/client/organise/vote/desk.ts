@@ -6,6 +6,7 @@ import type { Loaded } from '../api.ts'
 import { callWithPass, Refused, useLoaded } from '../hooks.ts'
 import type { PassAnswer, PassBody, PassPath } from '../routes.ts'
 import { t } from './texts.ts'
+import { phaseHas } from '../../../../meeting/voting/phase-kinds.ts'
 
 /** Why the meeting door has refused something, in the reader's words. */
 export function refusalWords({ code, values, text }: { code: string; values: Values; text: string }): string {
@@ -42,7 +43,8 @@ export async function askDesk<Name extends NameOf<PassPath>>(
 export function useDesk(meeting: number): Loaded<DeskData> {
   const loaded = useLoaded(String(meeting), () => askDesk(meeting, 'desk'))
   const { data, reload } = loaded
-  const everyMs = data?.phase === 'over' ? null : (data?.voters.length ?? 0) > 500 ? 30_000 : 4000
+  const everyMs =
+    data && phaseHas(data.phase, 'isFinished') ? null : (data?.voters.length ?? 0) > 500 ? 30_000 : 4000
   useEffect(() => {
     if (everyMs === null) return
     const timer = setInterval(() => void (document.hidden || reload()), everyMs)
@@ -50,7 +52,3 @@ export function useDesk(meeting: number): Loaded<DeskData> {
   }, [reload, everyMs])
   return loaded
 }
-
-/** Whether members know of the vote. One that could not open is a draft again, but was sent. */
-export const wasSent = ({ phase, incidents }: DeskData): boolean =>
-  phase !== 'draft' || incidents.some(({ type }) => type === 'unopened')

@@ -23,6 +23,7 @@ import { tidy } from '../../live/prepared.ts'
 import type { Draft } from '../../live/protocol.ts'
 import { eveningAfter, instantOf, wallNow, wallTimeOf } from './times.ts'
 import { boardGroup } from '../../../../secretariat/group-data.ts'
+import { phaseHas } from '../../../../meeting/voting/phase-kinds.ts'
 
 export type Nominations = Required<Pick<PlannedQuestion, 'nominees' | 'struck'>>
 
@@ -102,7 +103,7 @@ export function editedOf(meeting: MeetingData, { plan, rules, opens, until, now,
     ...{ id, zone, members, group, rules, rulesOf: null, chairs: chairs.map((one) => one.id) },
     ...{ text: plan.text, terms: plan.terms, keys: plan.keys ?? usualKeys },
     formerTellers: plan.keys?.holders === 'tellers' ? plan.keys.tellers : [],
-    when: phase === 'draft' && Date.parse(opens) <= Date.parse(now) ? null : when,
+    when: phaseHas(phase, 'isHidden') && Date.parse(opens) <= Date.parse(now) ? null : when,
     until: wallTimeOf(until, zone),
     nominationsUntil: plan.nominationsUntil === null ? '' : wallTimeOf(plan.nominationsUntil, zone),
     questions: plan.questions.length > 0 ? plan.questions.map(questionOf) : [newQuestion()],

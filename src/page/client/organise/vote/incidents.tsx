@@ -6,6 +6,7 @@ import { WithReason } from './with-reason.tsx'
 import { t } from './texts.ts'
 import { wallTimeOf } from './times.ts'
 import { lastMinute } from '../../../../secretariat/last-moment.ts'
+import { phaseHas } from '../../../../meeting/voting/phase-kinds.ts'
 
 export const timesIn = ({ zone }: DeskData): Record<'time' | 'end', (instant: string) => string> => ({
   time: (instant) => timeOf({ when: wallTimeOf(instant, zone), zone }),
@@ -34,7 +35,7 @@ export function Holds({ desk, reload }: { desk: DeskData; reload: () => Promise<
   const { meeting, phase, holds, now, until } = desk
   if (phase !== 'interrupted' && holds.length === 0) return null
   const ended = holds.some(({ type }) => type === 'fewBallots') ? 'short' : 'ended'
-  const when = phase === 'open' ? 'open' : now < until ? 'unopened' : ended
+  const when = phaseHas(phase, 'takesAnswers') ? 'open' : now < until ? 'unopened' : ended
   return (
     <section class="card stack">
       <h3>{t('hold', { when })}</h3>
@@ -46,7 +47,7 @@ export function Holds({ desk, reload }: { desk: DeskData; reload: () => Promise<
         <a class="button main" href={`#vote/${meeting}/extend`}>
           {t('extend')}
         </a>
-        {when === 'ended' && <WithReason meeting={meeting} how="count" reload={reload} />}
+        {desk.actions.includes('count') && <WithReason meeting={meeting} how="count" reload={reload} />}
       </div>
       {holds.some((one) => 'from' in one) && <p class="hint">{t('hold.extension')}</p>}
     </section>

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import type { MeetingData } from '../../../../association/data.ts'
-import { type DeskData, mayCallOffIdle } from '../../../../meeting/long/data.ts'
+import type { DeskData } from '../../../../meeting/long/data.ts'
 import { hasCastingRule, isLongPreset } from '../../../../meeting/long/presets.ts'
 import { Asking, call, common, goTo, Visit, NewBoard } from '../hooks.ts'
 import type { SectionProps } from '../section.ts'
@@ -23,17 +23,20 @@ import { Vacancies } from '../../ballot/decided.tsx'
 import { groupLimits } from '../../../../secretariat/group-data.ts'
 import { eligibilitySentences } from '../../ballot/eligibility.ts'
 import { Held, Report } from './announcing.tsx'
+import { phaseHas } from '../../../../meeting/voting/phase-kinds.ts'
 
 export type VoteProps = SectionProps & { meeting: MeetingData; desk: DeskData; reload: () => Promise<void> }
 
 /** Where a vote stands, and what can be done now. */
 export function Overview(props: VoteProps): JSX.Element {
   const { meeting, desk } = props
-  const { phase, terms, nominationsUntil, secret, voters } = desk
-  const isAhead = phase === 'draft' || phase === 'waiting'
-  const isRunning = phase === 'open' || phase === 'interrupted'
-  const isForKeys = phase === 'waiting' && secret?.stage === 'keys'
-  const tellers = secret && !secret.isKeyLost && !desk.results && phase !== 'over' && (
+  const { phase, terms, nominationsUntil, secret, voters, actions } = desk
+  const isAhead = phaseHas(phase, 'isUnopened')
+  const isRunning = phaseHas(phase, 'isRunning')
+  const isDraft = phaseHas(phase, 'isHidden')
+  const isFinished = phaseHas(phase, 'isFinished')
+  const isForKeys = phaseHas(phase, 'isScheduled') && secret?.stage === 'keys'
+  const tellers = secret && !secret.isKeyLost && !desk.results && !isFinished && (
     <Tellers {...props} secret={secret} />
   )
   const facts = [
@@ -61,7 +64,7 @@ export function Overview(props: VoteProps): JSX.Element {
       {isAhead && hasCastingRule(desk) && meeting.chairs.length !== 1 && (
         <p class="caution">{t('oneChair')}</p>
       )}
-      {desk.presiding && phase !== 'over' && (
+      {desk.presiding && !isFinished && (
         <p class="caution">{voteText('only.chair', { name: desk.presiding.name })}</p>
       )}
       {isAhead &&
@@ -74,22 +77,21 @@ export function Overview(props: VoteProps): JSX.Element {
         <section class="card stack">
           <p class="caution">{t('keyLost')}</p>
           <div class="row">
-            {isRunning ? (
-              <StartingOver {...props} mayCallOff />
-            ) : (
+            {actions.includes('calloff') && <StartingOver {...props} />}
+            {actions.includes('abandon') && (
               <WithReason meeting={meeting.id} how="abandon" reload={props.reload} />
             )}
           </div>
         </section>
       )}
       {isRunning && !secret?.isKeyLost && <Holds desk={desk} reload={props.reload} />}
-      {phase === 'counted' && <Held {...props} />}
-      {phase === 'over' && <RunOff {...props} />}
-      {phase === 'over' && <Minutes {...props} />}
+      {actions.includes('announce') && <Held {...props} />}
+      {isFinished && <RunOff {...props} />}
+      {isFinished && <Minutes {...props} />}
       {phase === 'counting' && !secret?.tellers.length && !secret?.isKeyLost && (
         <p role="status">{t('counting')}</p>
       )}
-      {phase === 'waiting' && !desk.obstacle && (
+      {phaseHas(phase, 'isScheduled') && !desk.obstacle && (
         <p role="status">{t(isForKeys ? 'waiting.keys' : 'waiting')}</p>
       )}
       {desk.departed.length > 0 && (
@@ -98,13 +100,13 @@ export function Overview(props: VoteProps): JSX.Element {
         </p>
       )}
       {phase === 'collecting' && <Collecting {...props} />}
-      {(isRunning || phase === 'collecting') && <Turnout desk={desk} />}
+      {phaseHas(phase, 'awaitsCount') && <Turnout desk={desk} />}
       <Untold desk={desk} />
       {isForKeys && tellers}
-      {(isAhead || phase === 'open') && <Sending {...props} />}
+      {(isAhead || phaseHas(phase, 'takesAnswers')) && <Sending {...props} />}
       {!isForKeys && tellers}
       <Questions {...props} />
-      {phase === 'over' && desk.results && desk.questions.some(({ election }) => election) && (
+      {isFinished && desk.results && desk.questions.some(({ election }) => election) && (
         <NewBoard key={desk.incidents.length} meeting={meeting.id} />
       )}
       <Vacancies vote={desk} />
@@ -125,21 +127,19 @@ export function Overview(props: VoteProps): JSX.Element {
       <Corrections desk={desk} reload={props.reload} />
       <Incidents desk={desk} />
       <div class="row">
-        {phase === 'waiting' && (
+        {actions.includes('plan') && !isDraft && (
           <a class="button" href={`#vote/${meeting.id}/change`}>
             {common('meeting.change')}
           </a>
         )}
-        {phase !== 'draft' && (
+        {!isDraft && (
           <Visit meeting={meeting} to="vote">
             {t('preview')}
           </Visit>
         )}
-        {phase !== 'draft' && phase !== 'counted' && (phase !== 'over' || desk.results) && (
-          <Report {...props} />
-        )}
-        {!secret?.isKeyLost && <StartingOver {...props} mayCallOff={isRunning || mayCallOffIdle(desk)} />}
-        {(isAhead || phase === 'over') && <Erase {...props} />}
+        {!isDraft && !actions.includes('announce') && (!isFinished || desk.results) && <Report {...props} />}
+        {!secret?.isKeyLost && <StartingOver {...props} />}
+        {(isAhead || isFinished) && <Erase {...props} />}
       </div>
     </>
   )
@@ -168,11 +168,11 @@ function Collecting({ desk, reload }: VoteProps): JSX.Element {
 /** Calls the vote off, copies it to a new draft, or does both. */
 function StartingOver({
   meeting: { state },
-  desk: { meeting, turnout },
+  desk: { meeting, turnout, actions },
   reload,
   onChange,
-  mayCallOff,
-}: VoteProps & { mayCallOff: boolean }): JSX.Element {
+}: VoteProps): JSX.Element {
+  const mayCallOff = actions.includes('calloff')
   const copy = async (): Promise<void> => {
     const { id } = await call('POST', `/meetings/${meeting}/copy`)
     await onChange()

@@ -10,6 +10,7 @@ import { Field, Form, Refused, useAction } from '../hooks.ts'
 import { OneMember } from './one-member.tsx'
 import { t } from './texts.ts'
 import { wallTimeOf } from './times.ts'
+import { phaseHas } from '../../../../meeting/voting/phase-kinds.ts'
 
 type Props = {
   desk: DeskData
@@ -32,7 +33,7 @@ export function PaperAnswer({ desk, back, onSend, reload }: Props): JSX.Element 
   const [choices, setChoices] = useState<Readonly<Record<number, Choice | null>>>({})
   const [entered, setEntered] = useState<string | null>(null)
   const [isChecked, setChecked] = useState(false)
-  const mayEnd = desk.terms.endsWhenDecided && desk.phase === 'open'
+  const mayEnd = desk.terms.endsWhenDecided && phaseHas(desk.phase, 'takesAnswers')
   const voter = voters.find(({ id }) => id === member)
   const mark = (item: number, choice: Choice | null): void => setChoices({ ...choices, [item]: choice })
   const enter = async (): Promise<void> => {

@@ -21,6 +21,7 @@ import type { VoteProps } from './overview.tsx'
 import { t } from './texts.ts'
 import { Seats } from '../../ballot/seats.tsx'
 import { PassingOver } from './passing.tsx'
+import { phaseHas } from '../../../../meeting/voting/phase-kinds.ts'
 
 /** Each question with what there is to know by now: its nominees, its totals or its result. */
 export function Questions(props: VoteProps): JSX.Element {
@@ -31,7 +32,7 @@ export function Questions(props: VoteProps): JSX.Element {
         const { item, label, election, nominees, answers } = question
         const result = results?.find((one) => one.item === item)
         const tally = totals?.find((one) => one.item === item)?.tally
-        const isNominating = nominees && (phase === 'draft' || phase === 'waiting')
+        const isNominating = nominees && phaseHas(phase, 'isUnopened')
         return (
           <li key={item} class="card stack">
             <h3 dir="auto">{`${label}. ${question.question}`}</h3>
@@ -40,7 +41,9 @@ export function Questions(props: VoteProps): JSX.Element {
                 <Seats answers={answers} result={result}>
                   <Outcome question={question} result={result} />
                 </Seats>
-                {election && <PassingOver {...props} answers={answers} result={result} />}
+                {election && props.desk.actions.includes('passover') && (
+                  <PassingOver {...props} answers={answers} result={result} />
+                )}
               </>
             ) : (
               <>

@@ -13,12 +13,13 @@ import {
   Visit,
   WordingForm,
 } from '../hooks.ts'
-import { askDesk, wasSent } from './desk.ts'
+import { askDesk } from './desk.ts'
 import { editedOf, noticeOf } from './edited.ts'
 import type { VoteProps } from './overview.tsx'
 import { t } from './texts.ts'
 import { wallTimeOf } from './times.ts'
 import { timesIn } from './incidents.tsx'
+import { phaseHas, wasSent } from '../../../../meeting/voting/phase-kinds.ts'
 
 /** Releases a draft and invites its members; from then on, their mails. */
 export function Sending({ association, meeting, desk, reload, onChange }: VoteProps): JSX.Element {
@@ -29,7 +30,7 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
   const [isWriting, setWriting] = useState(false)
   if (!list) return <Fault>{fault}</Fault>
   const mails = { path, url: association.url, list, onChange: reloadList }
-  if (desk.phase !== 'draft')
+  if (!phaseHas(desk.phase, 'isHidden'))
     return (
       <>
         <Fault>{action.fault}</Fault>

@@ -7,6 +7,7 @@ import { timesIn } from './incidents.tsx'
 import { WithReason } from './with-reason.tsx'
 import type { VoteProps } from './overview.tsx'
 import { t } from './texts.ts'
+import { phaseHas } from '../../../../meeting/voting/phase-kinds.ts'
 
 type Props = VoteProps & { secret: DeskElection }
 
@@ -31,7 +32,8 @@ export function Tellers(props: Props): JSX.Element {
       ) : (
         <>
           <p role="status">
-            {t('tellers.stage', { stage, n: threshold })} {desk.phase === 'draft' && t('tellers.draft')}
+            {t('tellers.stage', { stage, n: threshold })}{' '}
+            {phaseHas(desk.phase, 'isHidden') && t('tellers.draft')}
           </p>
           <Deadline {...props} />
           <ul class="rows">
@@ -46,7 +48,9 @@ export function Tellers(props: Props): JSX.Element {
                   {t('tellers.replace')}
                 </a>
               ) : (
-                <WithReason meeting={meeting.id} how="abandon" reload={props.reload} />
+                desk.actions.includes('abandon') && (
+                  <WithReason meeting={meeting.id} how="abandon" reload={props.reload} />
+                )
               )}
             </div>
           )}

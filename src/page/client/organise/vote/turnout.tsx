@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks'
 import type { DeskData } from '../../../../meeting/long/data.ts'
 import { Gauge } from '../../ballot/gauge.tsx'
 import { t } from './texts.ts'
+import { phaseHas } from '../../../../meeting/voting/phase-kinds.ts'
 
 const atFirst = 20
 
@@ -23,12 +24,14 @@ export function Names({ lead, names }: { lead: string; names: readonly string[] 
 
 /** How many have voted and who has not, and what an organiser can do about it. */
 export function Turnout({ desk }: { desk: DeskData }): JSX.Element {
-  const { voters, turnout, phase, meeting, secret } = desk
+  const { voters, turnout, phase, meeting, actions } = desk
   const { shares } = turnout
   const missing = new Set(turnout.missing)
   const ways = [
-    ...(secret ? [] : (['paper'] as const)),
-    ...(phase === 'open' ? (['add', 'extend'] as const) : []),
+    ...(actions.includes('paper') ? (['paper'] as const) : []),
+    ...(actions.includes('newElector') ? (['add'] as const) : []),
+    // An interrupted vote has this button beside its hold.
+    ...(actions.includes('extension') && phaseHas(phase, 'takesAnswers') ? (['extend'] as const) : []),
   ]
   return (
     <section class="card stack">

@@ -3,7 +3,7 @@ import { useEffect } from 'preact/hooks'
 import { voteKinds } from '../../../../association/data.ts'
 import { common, Fault, goTo, Invitations, Papers, Places, Standing, useLoaded } from '../hooks.ts'
 import type { SectionProps } from '../section.ts'
-import { askDesk, useDesk, wasSent } from './desk.ts'
+import { askDesk, useDesk } from './desk.ts'
 import { editedOf } from './edited.ts'
 import { Extension } from './extension.tsx'
 import { Forgotten } from './forgotten.tsx'
@@ -12,6 +12,7 @@ import { PaperAnswer } from './paper-answer.tsx'
 import { startOf } from './start.ts'
 import { t } from './texts.ts'
 import { VoteForm } from './vote-form.tsx'
+import { wasSent } from '../../../../meeting/voting/phase-kinds.ts'
 
 /** `tab` names its kind. */
 export function NewVote({ association, onChange, tab }: SectionProps & { tab: string }): JSX.Element {

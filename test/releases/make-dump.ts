@@ -2,15 +2,16 @@ import { execFileSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { readFile, writeFile } from 'node:fs/promises'
 import { fileURLToPath } from 'node:url'
-import { openAssociation } from '../support/association.ts'
+import { type Association, openAssociation } from '../support/association.ts'
 import { findPgDump } from '../support/postgres.ts'
 import { createCluster, type Database } from '../support/database.ts'
 import { runPlenum, startPlenum } from '../support/server.ts'
 import { doorFlags, Evening, signingFlags } from './evening.ts'
 import { startVotes, voteFlags } from './running-votes.ts'
+import { startStages } from './stages.ts'
 
-// Lets the built server (or PLENUM_BUNDLE) fill two databases, and saves each with what its users have in hand:
-// schema-N after an evening on a site's tables, and votes-N for an association whose votes are running.
+// Lets the built server (or PLENUM_BUNDLE) fill three databases, and saves each with what its users have in hand:
+// schema-N after an evening on a site's tables, and votes-N and stages-N for associations whose votes are running.
 
 /** Returns the files' path without an ending, or null if this schema has them already: a dump is never replaced. */
 async function newPath({ sql }: Database, kind: string): Promise<string | null> {
@@ -56,12 +57,12 @@ async function saveEvening(db: Database): Promise<void> {
   await saveBackup(db, path)
 }
 
-async function saveVotes(): Promise<void> {
+async function saveVotes(kind: string, start: (club: Association) => Promise<object>): Promise<void> {
   const signing = await signingFlags()
   const club = await openAssociation({ after: (end) => ends.push(end) }, [...voteFlags, ...signing])
-  const path = await newPath(club.db, 'votes')
+  const path = await newPath(club.db, kind)
   if (!path) return
-  const left = await startVotes(club)
+  const left = await start(club)
   await club.plenum.stop()
   await saveDump(club.db, path, {
     stoppedAt: new Date(),
@@ -76,7 +77,8 @@ const cluster = await createCluster()
 process.env['PLENUM_TEST_PG'] = cluster.postgres.url('postgres')
 try {
   await saveEvening(await cluster.createDatabase())
-  await saveVotes()
+  await saveVotes('votes', startVotes)
+  await saveVotes('stages', startStages)
 } finally {
   await Promise.allSettled(ends.map((end) => end()))
   await cluster.remove()

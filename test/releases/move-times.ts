@@ -46,4 +46,9 @@ export async function moveTimes(sql: Sql, stoppedAt: string): Promise<void> {
     update plenum.long_incident
     set incident = incident || jsonb_build_object('receivedOn', (incident ->> 'receivedOn')::date + ${days}::int)
     where incident ? 'receivedOn' and meeting_id not in (select meeting_id from plenum.minutes)`
+  for (const field of ['from', 'until'])
+    await sql`
+      update plenum.long_incident
+      set incident = incident || jsonb_build_object(${field}::text, (incident ->> ${field}::text)::timestamptz + ${sql.unsafe(interval)})
+      where incident ->> 'type' = 'outage' and meeting_id not in (select meeting_id from plenum.minutes)`
 }

@@ -20,14 +20,16 @@ export type Access = {
   officers: string
   keys: [member: number, key: string][]
   codes?: [member: number, code: string][]
+  /** What the devices of tellers who sign have stored. */
+  kept?: [name: string, value: object][]
 }
 
-async function accessTo({ club, id, officers }: LongVote): Promise<Access> {
+export async function accessTo({ club, id, officers }: LongVote): Promise<Access> {
   return { id, officers, keys: [...(await club.keys(id))] }
 }
 
-async function accessWithCodes({ vote, codes }: Electorate): Promise<Access> {
-  return { ...(await accessTo(vote)), codes: [...codes] }
+export async function accessWithCodes({ vote, codes, signs, kept }: Electorate): Promise<Access> {
+  return { ...(await accessTo(vote)), codes: [...codes], ...(signs && { kept: [...kept] }) }
 }
 
 /** Enters a member's answers from a form that arrived today. */

@@ -1,80 +1,38 @@
 import assert from 'node:assert/strict'
 import { randomUUID } from 'node:crypto'
-import { readdirSync, readFileSync } from 'node:fs'
-import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { after, before, suite, test } from 'node:test'
 import { setImmediate } from 'node:timers/promises'
-import { fileURLToPath } from 'node:url'
 import { freePort } from '../../demo/port.ts'
 import { verifyArchive } from '../../src/belenios/verify.ts'
 import { withArchive } from '../../src/meeting/long/secret/outcome.ts'
 import { council } from '../support/advance.ts'
 import { Association, createEmptyDatabase } from '../support/association.ts'
-import { connect } from '../support/database.ts'
 import { decisionsOf } from '../support/decisions.ts'
-import { Electorate } from '../support/election.ts'
-import { LongVote } from '../support/long-vote.ts'
+import type { Electorate } from '../support/election.ts'
+import type { LongVote } from '../support/long-vote.ts'
 import { join as joinMeeting } from '../support/meeting-client.ts'
 import { presenceFolder } from '../support/presence-client.ts'
-import { verifyBoth } from '../support/verifiers.ts'
 import { v1 } from './evening.ts'
 import { moveTimes } from './move-times.ts'
-import { type Access, enterForm, readMinutes, voteFlags } from './running-votes.ts'
+import { enterForm, readMinutes, voteFlags } from './running-votes.ts'
+import {
+  dumpsOf,
+  electorateOf,
+  leftBy,
+  load,
+  outcomesOf,
+  sources,
+  verifiedOutcomes,
+  voteOf,
+} from './saved-votes.ts'
 
 // Each release left the votes of running-votes.ts in a dump and a backup (make-dump.ts). This build has to finish them.
 
 const [yes, no, abstain] = [0, 1, 2]
-const dumps = fileURLToPath(new URL('dumps/', import.meta.url))
-const read = (name: string): string => readFileSync(join(dumps, name), 'utf8')
-const releases = readdirSync(dumps).flatMap((file) => /^(votes-\d+)\.sql$/.exec(file)?.[1] ?? [])
-assert.notEqual(releases.length, 0)
-
-/** Each fills the empty database, and puts the server's key into `folder`. */
-const loaders = {
-  async dump(club: Association, name: string, folder: string): Promise<void> {
-    // A dump changes the settings of its session.
-    const restoring = connect(club.db.url)
-    await restoring.unsafe(read(`${name}.sql`))
-    await restoring.end()
-    // The release's own function says what its invitations held.
-    await club.db.sql`
-      insert into plenum.notice (meeting_id, version, told) select id, 0, plenum.notice_of(id) from membership_meeting
-      where id = ${JSON.parse(read(`${name}.json`)).open.id} on conflict do nothing`
-    await writeFile(join(folder, 'signing.pem'), JSON.parse(read(`${name}.json`)).signingKey)
-  },
-  async backup(club: Association, name: string, folder: string): Promise<void> {
-    const { code, stderr } = await club.run('restore', join(dumps, `${name}.backup`), '-files', folder)
-    assert.equal(code, 0, stderr)
-  },
-}
-
-/** The vote as people reach it with the links that the release gave them. */
-function voteOf(club: Association, { id, officers, keys }: Access): LongVote {
-  const vote = new LongVote(club, id, officers)
-  vote.keys = new Map(keys)
-  return vote
-}
-
-function electorateOf(club: Association, access: Access): Electorate {
-  const people = new Electorate(voteOf(club, access))
-  for (const [member, code] of access.codes ?? []) people.codes.set(member, code)
-  return people
-}
 
 const choicesOf = async (vote: LongVote, member: number): Promise<unknown[]> =>
   (await vote.as(member, 'json')).json.answers.map(({ choice }) => choice)
-
-/** Returns the outcomes in these minutes, once both verifiers have accepted them as signed. */
-async function verifiedOutcomes(text: string) {
-  const minutes = JSON.parse(text)
-  const { status, texts } = await verifyBoth(minutes)
-  assert.equal(status, 0, texts.join('\n'))
-  assert.match(texts[0], /^ok +Signed by key/m)
-  return minutes.facts.polls.map(({ decision }) => decision.outcome)
-}
-
-const outcomesOf = async (vote: LongVote) => await verifiedOutcomes((await vote.minutes()).text)
 
 /** Checks that the archive verifies, agrees with the minutes, and counts the ballot with this tracking code. */
 async function assertCounted(people: Electorate, tracker: string): Promise<void> {
@@ -102,19 +60,22 @@ async function assertPapers(vote: LongVote, member: number, papers: Record<strin
   }
 }
 
-for (const name of releases)
-  for (const [source, load] of Object.entries(loaders))
+for (const name of dumpsOf('votes'))
+  for (const source of sources)
     suite(`the ${source} of ${name}`, () => {
-      const { stoppedAt, link, members, open, secret, keyGeneration, advance, chairCounted } = JSON.parse(
-        read(`${name}.json`),
-      )
+      const { stoppedAt, link, members, open, secret, keyGeneration, advance, chairCounted } = leftBy(name)
       const [ada, ben, cem, dora, eva, finn] = members
       let club: Association
 
       before(async () => {
         const folder = await presenceFolder()
         club = new Association(await createEmptyDatabase(), `http://127.0.0.1:${await freePort()}`, link)
-        await load(club, name, folder)
+        await load[source](club, name, folder)
+        // The release's own function says what its invitations held.
+        if (source === 'dump')
+          await club.db.sql`
+            insert into plenum.notice (meeting_id, version, told) select id, 0, plenum.notice_of(id) from membership_meeting
+            where id = ${open.id} on conflict do nothing`
         await moveTimes(club.db.sql, stoppedAt)
         await club.start([...voteFlags, '-signkey', join(folder, 'signing.pem')])
       })

@@ -1,0 +1,69 @@
+import assert from 'node:assert/strict'
+import { readdirSync, readFileSync } from 'node:fs'
+import { writeFile } from 'node:fs/promises'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import type { Association } from '../support/association.ts'
+import { connect } from '../support/database.ts'
+import { Electorate } from '../support/election.ts'
+import { LongVote } from '../support/long-vote.ts'
+import { verifyBoth } from '../support/verifiers.ts'
+import type { Access } from './running-votes.ts'
+
+// Opens the associations that make-dump.ts has saved.
+
+const dumps = fileURLToPath(new URL('dumps/', import.meta.url))
+const read = (name: string): string => readFileSync(join(dumps, name), 'utf8')
+
+export function dumpsOf(kind: 'votes' | 'stages'): string[] {
+  const names = readdirSync(dumps).flatMap(
+    (file) => new RegExp(`^(${kind}-\\d+)\\.sql$`).exec(file)?.[1] ?? [],
+  )
+  assert.notEqual(names.length, 0)
+  return names
+}
+
+/** What people had in hand when the dump was made. */
+export const leftBy = (name: string) => JSON.parse(read(`${name}.json`))
+
+export const sources = ['dump', 'backup'] as const
+
+/** Each fills the empty database, and puts the server's key into `folder`. */
+export const load = {
+  async dump(club: Association, name: string, folder: string): Promise<void> {
+    // A dump changes the settings of its session.
+    const restoring = connect(club.db.url)
+    await restoring.unsafe(read(`${name}.sql`))
+    await restoring.end()
+    await writeFile(join(folder, 'signing.pem'), leftBy(name).signingKey)
+  },
+  async backup(club: Association, name: string, folder: string): Promise<void> {
+    const { code, stderr } = await club.run('restore', join(dumps, `${name}.backup`), '-files', folder)
+    assert.equal(code, 0, stderr)
+  },
+}
+
+/** The vote as people reach it with the links that the release gave them. */
+export function voteOf(club: Association, { id, officers, keys }: Access): LongVote {
+  const vote = new LongVote(club, id, officers)
+  vote.keys = new Map(keys)
+  return vote
+}
+
+export function electorateOf(club: Association, access: Access): Electorate {
+  const people = new Electorate(voteOf(club, access), access.kept !== undefined)
+  for (const [member, code] of access.codes ?? []) people.codes.set(member, code)
+  for (const [name, value] of access.kept ?? []) people.kept.set(name, value)
+  return people
+}
+
+/** Returns the outcomes in these minutes, once both verifiers have accepted them as signed. */
+export async function verifiedOutcomes(text: string) {
+  const minutes = JSON.parse(text)
+  const { status, texts } = await verifyBoth(minutes)
+  assert.equal(status, 0, texts.join('\n'))
+  assert.match(texts[0], /^ok +Signed by key/m)
+  return minutes.facts.polls.map(({ decision }) => decision.outcome)
+}
+
+export const outcomesOf = async (vote: LongVote) => await verifiedOutcomes((await vote.minutes()).text)

@@ -84,7 +84,8 @@ function doubtOfRanks({ columns, names, ranks, lines, all, above }: Table): stri
     const row = ranks.findIndex((paper, at) => !hasEqualRanks(paper) && Math.max(...paper) >= ends[at]!)
     return row < 0 ? null : `line ${lines[row]} goes on after its "overvote_rank". Empty those ranks`
   }
-  if (names.every(isRankHeading)) return 'both the headings and the cells are ranks, and neither has names'
+  if (names.every(isRankHeading) && names.some((name) => rankIn(name) === 1))
+    return 'both the headings and the cells are ranks, and neither has names'
   const marked = ranks.filter((paper) => paper.some(Boolean))
   const zerosIn = (row: number): number => columns.filter(({ cells }) => /^0\b/.test(cells[row]!)).length
   const zeros = ranks.flatMap((paper, row) => (paper.some(Boolean) ? zerosIn(row) : []))
@@ -136,10 +137,13 @@ function doubtOfNames({ layout, columns, names, ranks, above }: Table): string |
 
 /** @throws BrokenFile */
 export function refuseDoubtful(table: Table): void {
-  const { layout, columns, unused, above, best } = table
+  const { layout, columns, ranks, unused, above, best } = table
   const numbers = [...columns, ...unused].filter(({ cells }) => cells.some((one) => /^[\d.,]+$/.test(one)))
   const isVoter = (one: Column): boolean => columns.includes(one) && voter.test(one.label)
-  const odd = numbers.find((one) => weight.test(one.label) || isVoter(one))
+  // Weights would not fill the gap in 1, 2, 3 on every paper.
+  const completesRanks = (one: Column): boolean =>
+    layout === 'ranks' && columns.includes(one) && ranks.every(countsFromOne)
+  const odd = numbers.find((one) => (weight.test(one.label) || isVoter(one)) && !completesRanks(one))
   const side = unused.find(({ heading, values }) => subject.test(heading) && values.length > 1)
   const doubt =
     (odd && `${shown(odd.heading)} may hold weights, or voters' numbers. Name it with -weights or -ignore`) ??
@@ -176,6 +180,9 @@ export function rivalsOf({ layout, columns, names, ranks, unused, lines, best }:
   const twice = new Set(columns.at(-1)?.cells.filter((cell, row) => cell === columns.at(-2)?.cells[row]))
   const isLast = (at: number): boolean => ranks.every((one) => !one[at] || one[at] === Math.max(...one))
   const words = names.filter((name, at) => noName.test(name.slice(0, 60)) || (twice.has(name) && isLast(at)))
+  // Such words are the options if no others are ranked. Under other headings they may be a yes or no to each name.
+  const arePlaces = layout === 'list' || columns.every(({ label }) => rankIn(label))
+  if (words.length === names.length && arePlaces) return rivals
   const doubt = `${words.map(shown).join(', ')} may be no candidate. If so, empty those cells. ${asTheyStand}.`
   return words.length > 0 ? [...rivals, { doubt, withdrawn: words.map((one) => names.indexOf(one)) }] : rivals
 }

@@ -176,7 +176,15 @@ test('a signed election with nominations', async (t) => {
       assert.equal(whole.code, 0, whole.stdout)
       assert.match(whole.stdout, new RegExp(`set-up ${setupCode}[^]*3 decryptions have second proofs`))
       assert.ok((await vote.minutes('minutes.txt')).text.includes(setupCode))
-      assert.equal((await runPlenum(['verify', minutes, '--archive', archive])).code, 1)
+      assert.deepEqual(
+        await runPlenum(['verify', minutes, '--archive', archive]),
+        whole,
+        'it is found beside them',
+      )
+      writeFileSync(file, '{}')
+      const without = await runPlenum(['verify', minutes, '--archive', archive])
+      assert.equal(without.code, 1)
+      assert.match(without.stdout, /proofs, which is missing/)
 
       const [{ json }, { text: proofs }] = [await vote.minutes(), await vote.minutes(names[2])]
       assert.equal((await verifyBoth(json)).status, 0)

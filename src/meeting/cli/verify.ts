@@ -1,4 +1,5 @@
 import { availableParallelism } from 'node:os'
+import { dirname, join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { isArchive } from '../../belenios/is-archive.ts'
 import { parseDecimal, UsageError } from '../../config/flag.ts'
@@ -7,7 +8,7 @@ import { harmless, printable } from '../../edge/text/printable.ts'
 import { FileError, mib } from '../../edge/files/text-file.ts'
 import type { Files, LocalCommand } from '../../hub/door.ts'
 import { checkFile, type Findings, type Unchecked, usualMib } from '../minutes/check-file.ts'
-import { canonical, hashOfKey } from '../minutes/hashes.ts'
+import { canonical, hashOfKey, sha256 } from '../minutes/hashes.ts'
 import { ThreadPool } from '../long/secret/threads.ts'
 import { checkPage } from './verify-page.ts'
 
@@ -136,6 +137,32 @@ async function verifyElection(
   )
 }
 
+const readProofs = (files: Files, path: string, maxBytes: number): string =>
+  canonical(decodeJson(files.read(path, maxBytes), { maxBytes, isUnicode: true }).json)
+
+/** Looks beside the archive and the minutes for the file of proofs that they name. Those of other votes are passed over. */
+function findProofs(
+  files: Files,
+  { file, archive, maxBytes }: Input,
+  { facts }: Findings,
+): string | undefined {
+  const hash = facts?.long?.archive?.proofs?.hash
+  if (hash === undefined || archive === null) return undefined
+  const paths = [
+    `${archive.replace(/\.bel$/, '')}.proofs.json`,
+    ...[archive, file].map((one) => join(dirname(one), 'election.proofs.json')),
+  ]
+  for (const path of new Set(paths))
+    try {
+      const proofs = readProofs(files, path, maxBytes)
+      if (sha256(proofs) === hash) return proofs
+    } catch (error) {
+      // The report says that the proofs are missing, and how to name them.
+      if (!(error instanceof FileError)) throw error
+    }
+  return undefined
+}
+
 const again = ': download it again, and check it without saving it from an editor'
 const advice: Partial<Record<FileError['fault'], string>> = {
   large: ': if you trust its source, allow more with --max MIB',
@@ -156,15 +183,14 @@ export const verifyCommand: LocalCommand<Input> = {
   args: 'FILE',
   help: 'check minutes, or the ballots of a secret vote',
   manual:
-    'Checks the minutes of an assembly (minutes.json): the sealed record, signatures, numbers and results. Given an extract of minutes, it checks its signature and its code. Given the published ballots of a secret vote, it checks and recounts them. Given the archive of an election in the format of Belenios (FILE.bel), it checks every ballot, shuffle and decryption, and the result; there CODE is a tracking code, and DIGEST the hash of an event. Given the minutes of a secret vote without a meeting and --archive FILE.bel, it checks both, and holds the minutes against the result of the archive. With --proofs FILE.json it also checks the signatures of the tellers and the second proofs of the decryptions; minutes of a vote whose tellers have signed fail without it. If FILE is -, it reads standard input. It prints a line for each check. With --digest DIGEST, a digest that somebody has kept, it also reports what that digest covers; with --code CODE it reports how the ballot with that code is counted; with --key KEY, the hash of a key as it is printed or the key in Base64, it requires that key of the minutes or of the ballot papers; with --json all output is JSON. A file may have 64 MiB, or as many as --max MIB says. With --page URL instead of FILE, it fetches the meeting page from that URL, along with the scripts that the page loads, and compares them with this release, or with the release whose SHA-256 is given by --digest. It exits with 0 if everything is correct, 1 if something is not, and 2 if there is nothing that it can check. It takes no other flags, and needs neither settings nor a database.',
+    'Checks the minutes of an assembly (minutes.json): the sealed record, signatures, numbers and results. Given an extract of minutes, it checks its signature and its code. Given the published ballots of a secret vote, it checks and recounts them. Given the archive of an election in the format of Belenios (FILE.bel), it checks every ballot, shuffle and decryption, and the result; there CODE is a tracking code, and DIGEST the hash of an event. Given the minutes of a secret vote without a meeting and --archive FILE.bel, it checks both, and holds the minutes against the result of the archive. With --proofs FILE.json it also checks the signatures of the tellers and the second proofs of the decryptions. Without that flag it looks for election.proofs.json beside the archive and the minutes; minutes of a vote whose tellers have signed fail if it is not there. If FILE is -, it reads standard input. It prints a line for each check. With --digest DIGEST, a digest that somebody has kept, it also reports what that digest covers; with --code CODE it reports how the ballot with that code is counted; with --key KEY, the hash of a key as it is printed or the key in Base64, it requires that key of the minutes or of the ballot papers; with --json all output is JSON. A file may have 64 MiB, or as many as --max MIB says. With --page URL instead of FILE, it fetches the meeting page from that URL, along with the scripts that the page loads, and compares them with this release, or with the release whose SHA-256 is given by --digest. It exits with 0 if everything is correct, 1 if something is not, and 2 if there is nothing that it can check. It takes no other flags, and needs neither settings nor a database.',
   parse,
   async run(input, files) {
     const { archive, json, maxBytes } = input
     if (input.page) return await verifyPage(input)
     let { file } = input
     const checked = async (): Promise<Report | string> => {
-      const beside = input.proofs === null ? undefined : files.read((file = input.proofs), maxBytes)
-      const proofs = beside && canonical(decodeJson(beside, { maxBytes, isUnicode: true }).json)
+      const proofs = input.proofs === null ? undefined : readProofs(files, (file = input.proofs), maxBytes)
       const bytes = files.read((file = input.file), maxBytes)
       if (isArchive(bytes)) {
         if (archive !== null) return "is an election's archive: with --archive, FILE is the minutes"
@@ -179,7 +205,8 @@ export const verifyCommand: LocalCommand<Input> = {
       if (archive === null) return report(found.checks, json)
       const ballots = files.read((file = archive), maxBytes)
       if (!isArchive(ballots)) return "is no election's archive"
-      return await verifyElection(ballots, { ...input, proofs, digest: null }, files, found)
+      const withProofs = { ...input, proofs: proofs ?? findProofs(files, input, found), digest: null }
+      return await verifyElection(ballots, withProofs, files, found)
     }
     const found = await checked().catch((error: unknown) => {
       if (!(error instanceof FileError)) throw error

@@ -36,9 +36,16 @@ function hasNewIncident({ incidents, until }: LongFacts): boolean {
   })
 }
 
-/** The same for a verifier of the third format. */
+/** Without tellers, the archive alone proves all but an invalid ranking. */
+const needsProofs = ({ long, polls }: Content): boolean =>
+  long?.archive?.proofs !== undefined &&
+  (long.archive.tellers.length > 0 || polls.some(({ decision }) => decision?.outcome?.unread))
+
+/**
+ * The same for a verifier of the third format. A fact that no count depends on, such as a paper's hash, does not belong
+ * here: every verifier checks that it is signed and sealed.
+ */
 const sinceFourth: readonly ((facts: Content) => boolean)[] = [
-  ({ papers }) => papers !== undefined,
   ({ body, rules }) => (body ?? rules.memberDays) !== undefined,
   ({ long }) =>
     (long?.terms.memberDays ?? long?.terms.standingDays ?? long?.terms.standingGroup) !== undefined,
@@ -50,7 +57,7 @@ const sinceFourth: readonly ((facts: Content) => boolean)[] = [
       ({ answers, decision }) => decision?.election?.reopen && decision.election.seats >= answers.length,
     ),
   ({ long }) => long !== undefined && hasNewIncident(long),
-  ({ long }) => long?.archive?.proofs !== undefined,
+  needsProofs,
   ({ long, polls }) =>
     long?.terms.paperDays !== undefined || polls.some(({ decision }) => decision?.election?.withdrawn),
   ({ long }) => Boolean(long?.terms.seconders || long?.terms.acceptDays || long?.terms.hidesStatements),
@@ -60,7 +67,7 @@ const sinceFourth: readonly ((facts: Content) => boolean)[] = [
   ({ long }) => long?.terms.holdDays !== undefined,
   ({ long }) => long?.terms.leastBallots !== undefined,
   ({ long }) => long?.nominations?.items.some(({ emptySeats }) => emptySeats) === true,
-  ({ incidents }) => incidents !== undefined,
+  ({ incidents = [] }) => incidents.some(({ type }) => type === 'advanceLeftOut'),
 ]
 
 /** Gives facts the oldest format that can hold them, so that older verifiers check all that they understand. */

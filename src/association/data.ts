@@ -88,7 +88,13 @@ export type VoteKind = (typeof voteKinds)[number]
 /** What a new vote begins with: the last vote of its kind that was sent, and the last meeting whose rules were checked. */
 export type Precedents = Readonly<Record<'vote' | 'meeting', number | null>>
 
-export type Paper = Readonly<{ id: number; item: number | null; name: string; bytes: number }>
+export type Paper = Readonly<{
+  id: number
+  item: number | null
+  name: string
+  bytes: number
+  isFiledLater: boolean
+}>
 
 export type Guest = Readonly<{ id: number; name: string; email: string | null }>
 

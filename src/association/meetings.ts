@@ -208,7 +208,7 @@ export async function readMeeting(sql: ISql, id: number): Promise<MeetingData> {
       (select group_id from plenum.meeting_group where meeting_id = m.id) "group",
       (select coalesce(json_agg(json_build_object('id', id, 'label', label, 'title', title) order by position), '[]')
         from plenum.item where meeting_id = m.id and label <> '') agenda,
-      (select coalesce(json_agg(json_build_object('id', id, 'item', item_id, 'name', name, 'bytes', bytes) order by id), '[]')
+      (select coalesce(json_agg(json_build_object('id', id, 'item', item_id, 'name', name, 'bytes', bytes, 'isFiledLater', is_filed_later) order by id), '[]')
         from plenum.attachment where meeting_id = m.id) papers,
       (select coalesce(json_agg(json_build_object('id', user_id, 'name', fullname, 'email', email) order by user_id), '[]')
         from plenum.invited_guest join membership_member on user_id = member_id where meeting_id = m.id) guests,

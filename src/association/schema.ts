@@ -298,6 +298,9 @@ export const associationSchema: DoorSchema = {
   create index minutes_made on plenum.minutes (made_at);
   create index link_log_backup on plenum.link_log (done_at) where action = 'backup'`,
     89: chairsInNotice,
+    93: `
+  -- It was filed after the end, as a scan of the signed minutes is, and is no part of what was decided.
+  alter table plenum.attachment add is_filed_later boolean not null default false`,
   },
   belongs: isOwn,
   async finished(sql) {

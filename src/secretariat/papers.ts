@@ -7,28 +7,41 @@ import type { Retry } from '../db/contention.ts'
 const pieceBytes = 128 * 1024
 
 /** `item` is null for a paper of the whole meeting, and `sha256` is in hex. */
-export type Paper = { id: number; item: number | null; name: string; bytes: number; sha256: string }
+export type Paper = {
+  id: number
+  item: number | null
+  name: string
+  bytes: number
+  sha256: string
+  isFiledLater: boolean
+}
 
 export async function listPapers(sql: ISql, meeting: number): Promise<Paper[]> {
   return await sql<Paper[]>`
-    select id, item_id item, name, bytes, sha256 from plenum.attachment where meeting_id = ${meeting} order by id`
+    select id, item_id item, name, bytes, sha256, is_filed_later "isFiledLater"
+    from plenum.attachment where meeting_id = ${meeting} order by id`
 }
 
 export async function storePaper(
   tx: ISql,
   meeting: number,
-  { item, name, isLate = false }: Pick<Paper, 'item' | 'name'> & { isLate?: boolean },
+  {
+    item,
+    name,
+    isLate = false,
+    isFiledLater = false,
+  }: Pick<Paper, 'item' | 'name'> & { isLate?: boolean; isFiledLater?: boolean },
   body: Buffer,
 ): Promise<Paper> {
   const sha256 = createHash('sha256').update(body).digest('hex')
   const [{ id }] = await tx<[{ id: number }]>`
-    insert into plenum.attachment (meeting_id, item_id, name, bytes, sha256, is_late, added_at)
-    values (${meeting}, ${item}, ${name}, ${body.length}, ${sha256}, ${isLate}, clock_timestamp()) returning id`
+    insert into plenum.attachment (meeting_id, item_id, name, bytes, sha256, is_late, is_filed_later, added_at)
+    values (${meeting}, ${item}, ${name}, ${body.length}, ${sha256}, ${isLate}, ${isFiledLater}, clock_timestamp()) returning id`
   for (let start = 0; start < body.length; start += pieceBytes)
     await tx`
       insert into plenum.attachment_piece (attachment_id, start, body)
       values (${id}, ${start}, ${body.subarray(start, start + pieceBytes)})`
-  return { id, item, name, bytes: body.length, sha256 }
+  return { id, item, name, bytes: body.length, sha256, isFiledLater }
 }
 
 /** Reads a paper. Each query runs through `read`, and no connection is held between two of them. */
@@ -50,7 +63,7 @@ export async function* readPaper(
 
 /** Gives a new meeting the papers of another. Copy the items first: a paper keeps its item if `to` has one of that id. */
 export async function copyPapers(tx: ISql, from: number, to: number): Promise<void> {
-  for (const { id } of await listPapers(tx, from))
+  for (const { id } of (await listPapers(tx, from)).filter(({ isFiledLater }) => !isFiledLater))
     await tx`
       with copy as (
         insert into plenum.attachment (meeting_id, item_id, name, bytes, sha256)

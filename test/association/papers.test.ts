@@ -60,9 +60,15 @@ test('the quote under vote cannot be swapped, and one that is added is in the ma
     20_000,
   )
   assert.match((await vote.as(bo, 'json')).text, /"paperAdded"/)
-  await vote.timeUp()
-  assert.equal(await add(id, 'third.pdf', dear), 'papersClosed')
-  await vote.reaches('over')
+  await vote.end()
+  await add(id, 'scan.pdf', dear)
+  const { papers } = (await vote.as(bo, 'json')).json
+  assert.deepEqual(
+    papers.map(({ isFiledLater }) => isFiledLater),
+    [false, false, true],
+  )
+  const { id: copy } = await club.ok('POST', `/meetings/${id}/copy`)
+  assert.equal((await club.ok('GET', `/meetings/${copy}`)).papers.length, 2)
   assert.equal(await remove(id, second), 'papersClosed')
 
   const { json } = await vote.minutes()
@@ -111,7 +117,10 @@ test('an open meeting keeps its papers and their items, and its minutes list the
   assert.deepEqual([await remove(id, offer), await add(id, 'offer.pdf', dear)], ['papersFixed', 'paperName'])
   await add(id, 'tabled.pdf', dear)
   assert.equal(await ask(chair, { type: 'finish' }), 'done')
-  assert.equal(await add(id, 'third.pdf', dear), 'papersClosed')
+  const scan = await add(id, 'scan.pdf', dear)
+  assert.deepEqual([await remove(id, offer), await add(id, 'offer.pdf', dear)], ['papersClosed', 'paperName'])
+  const { text } = await club.request('GET', `/join/${id}/${(await club.keys(id)).get(bo)}`, {})
+  assert.match(text, /tabled.pdf<\/a><\/li>.*scan.pdf<\/a> \(filed after the end\)/s)
   const { json } = await club.request(
     'GET',
     `/meeting/${id}/${(await club.keys(id)).get(bo)}/minutes.json`,
@@ -124,7 +133,15 @@ test('an open meeting keeps its papers and their items, and its minutes list the
       [hashOf(dear), true],
     ],
   )
+  assert.match(json.format, /^plenum-minutes-[23]$/)
   assert.equal((await verifyBoth(json)).status, 0)
+  assert.equal(await remove(id, scan), undefined)
+})
+
+test('a vote takes no paper between its end and its result', async () => {
+  const vote = await makeLongVote(club, { chair: ada, terms: { holdDays: 7 } })
+  await vote.timeUp()
+  assert.equal(await add(vote.id, 'late.pdf', dear), 'papersClosed')
 })
 
 test('the copy of a long paper outlives its original, and the organiser can open it', async () => {

@@ -21,20 +21,29 @@ async function requireItem(tx: ISql, meeting: number, item: number | null): Prom
   if (!known) throw new Refusal(404, 'noItem', 'there is no such item on the agenda')
 }
 
-/** Keeps the meeting from opening or ending until the transaction ends, and refuses if it has ended. */
-async function holdPapers(tx: ISql, meeting: number): Promise<{ isOpen: boolean; isVote: boolean }> {
+const papersClosed = (): Refusal =>
+  new Refusal(409, 'papersClosed', 'after the end, the papers stay as they are')
+
+/** Keeps the meeting from opening or ending until the transaction ends. Refuses between a vote's end and its result. */
+async function holdPapers(
+  tx: ISql,
+  meeting: number,
+): Promise<Record<'isOpen' | 'isOver' | 'isVote', boolean>> {
   await holdMeetingWrites(tx, meeting)
   const state = await lockMeeting(tx, meeting)
-  const [vote] = await tx<{ hasEnded: boolean }[]>`
-    select phase not in ${phasesWith(tx, 'isUnopened')} and (phase not in ${phasesWith(tx, 'takesAnswers')} or until <= clock_timestamp()) "hasEnded"
+  const [vote] = await tx<{ hasEnded: boolean; isOver: boolean }[]>`
+    select phase not in ${phasesWith(tx, 'isUnopened')} and (phase not in ${phasesWith(tx, 'takesAnswers')} or until <= clock_timestamp()) "hasEnded",
+      phase in ${phasesWith(tx, 'isFinished')} "isOver"
     from plenum.long_vote where meeting_id = ${meeting}`
-  if (state > open || vote?.hasEnded)
-    throw new Refusal(409, 'papersClosed', 'after the end, the papers stay as they are')
-  return { isOpen: state === open, isVote: vote !== undefined }
+  const isOver = vote ? vote.isOver : state > open
+  if (vote?.hasEnded && !isOver) throw papersClosed()
+  return { isOpen: state === open, isOver, isVote: vote !== undefined }
 }
 
 async function requireUnopened(tx: ISql, meeting: number): Promise<void> {
-  if ((await holdPapers(tx, meeting)).isOpen)
+  const { isOpen, isOver } = await holdPapers(tx, meeting)
+  if (isOver) throw papersClosed()
+  if (isOpen)
     throw new Refusal(409, 'papersFixed', 'from the opening on, no paper is removed, replaced or moved')
 }
 
@@ -62,7 +71,7 @@ export const paperRoutes = [
       if (!body.subarray(0, 1024).includes('%PDF-'))
         throw new Refusal(400, 'notPdf', 'this is not a PDF file', { name })
       const { id } = await transaction(async (tx) => {
-        const { isOpen, isVote } = await holdPapers(tx, meeting)
+        const { isOpen, isOver, isVote } = await holdPapers(tx, meeting)
         await requireItem(tx, meeting, item)
         if (isOpen && (await hasAdvanceVotes(tx, meeting, item)))
           throw new Refusal(
@@ -71,7 +80,7 @@ export const paperRoutes = [
             'from the opening on, an item with votes in advance takes no paper',
           )
         const others = await listPapers(tx, meeting)
-        if (isOpen && others.some((other) => plainName(other.name) === plainName(name)))
+        if ((isOpen || isOver) && others.some((other) => plainName(other.name) === plainName(name)))
           throw new Refusal(409, 'paperName', 'a paper has this name, and can no longer be replaced', {
             name,
           })
@@ -79,7 +88,12 @@ export const paperRoutes = [
           throw new Refusal(409, 'tooManyPapers', `a meeting has at most ${maxPapers} papers`, {
             max: maxPapers,
           })
-        const paper = await storePaper(tx, meeting, { item, name, isLate: isOpen }, body)
+        const paper = await storePaper(
+          tx,
+          meeting,
+          { item, name, isLate: isOpen, isFiledLater: isOver },
+          body,
+        )
         const by = caller.name
         if (isOpen && isVote)
           await recordIncident(tx, meeting, { type: 'paperAdded', by, file: name, sha256: paper.sha256 })
@@ -113,8 +127,9 @@ export const paperRoutes = [
     guardsAdvance: true,
     handle: ({ transaction, params: { meeting, paper: id } }) =>
       transaction(async (tx) => {
-        if (!(await listPapers(tx, meeting)).some((one) => one.id === id)) return
-        await requireUnopened(tx, meeting)
+        const paper = (await listPapers(tx, meeting)).find((one) => one.id === id)
+        if (!paper) return
+        if (!paper.isFiledLater) await requireUnopened(tx, meeting)
         await tx`delete from plenum.attachment where id = ${id}`
       }),
   }),

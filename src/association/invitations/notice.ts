@@ -54,7 +54,7 @@ export type Notice = Readonly<{
   call: string
   isOver: boolean
   agenda: readonly Readonly<{ id: number; label: string; title: string; text: string }>[]
-  papers: readonly Readonly<{ id: number; name: string; bytes: number }>[]
+  papers: readonly Readonly<{ id: number; name: string; bytes: number; isFiledLater: boolean }>[]
   wording: Wording
   /** How many days before the meeting members' motions have to be in. */
   motionDays: number | null
@@ -104,7 +104,7 @@ export async function readNotice(sql: ISql, id: number): Promise<Notice> {
       coalesce(d.place, '') place, coalesce(d.call_url, '') call, m.state > 1 "isOver",
       (select coalesce(json_agg(json_build_object('id', id, 'label', label, 'title', title, 'text', text) order by position), '[]')
         from plenum.item where meeting_id = m.id and label <> '' and not proposed and state <> 'withdrawn') agenda,
-      (select coalesce(json_agg(json_build_object('id', id, 'name', name, 'bytes', bytes) order by id), '[]')
+      (select coalesce(json_agg(json_build_object('id', id, 'name', name, 'bytes', bytes, 'isFiledLater', is_filed_later) order by id), '[]')
         from plenum.attachment where meeting_id = m.id) papers,
       json_build_object('opening', coalesce(w.opening, ''), 'closing', coalesce(w.closing, ''), 'signature', coalesce(w.signature, '')) wording,
       r.rules,

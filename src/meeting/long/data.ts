@@ -199,7 +199,13 @@ export type WrittenResult = {
 /** What passing over a name would do. `byLot`: a lot will settle the tie. `seen` goes into the request. */
 export type Successor = Succession & { byLot: boolean; seen: number }
 
-export type Attachment = { id: number; item: number | null; name: string; bytes: number }
+export type Attachment = {
+  id: number
+  item: number | null
+  name: string
+  bytes: number
+  isFiledLater: boolean
+}
 
 /** What all see of a vote. */
 export type VoteHead = {

@@ -64,7 +64,7 @@ async function headOf(sql: ISql, vote: Vote, viewer: Viewer, readsComments = tru
   const presiding = chair === null ? null : await findElector(sql, vote, chair)
   const [{ papers, vacancies, results }] = await sql<[Pick<VoteHead, 'papers' | 'vacancies' | 'results'>]>`
     select coalesce((select json_agg(json_build_object('id', id, 'item', item_id, 'name', name,
-        'bytes', bytes) order by id) from plenum.attachment where meeting_id = ${vote.meeting}), '[]') papers,
+        'bytes', bytes, 'isFiledLater', is_filed_later) order by id) from plenum.attachment where meeting_id = ${vote.meeting}), '[]') papers,
       coalesce((select json_agg(json_build_object('item', id, 'label', label, 'title', title,
           'seats', draft #> '{election,seats}') order by position)
         from plenum.item where meeting_id = ${vote.meeting} and state = 'withdrawn' and ${vote.kind === 'long'}), '[]') vacancies,

@@ -133,7 +133,7 @@ async function readPapers(sql: ISql, meeting: number, opened: string): Promise<P
       || case when a.is_late and a.added_at >= ${opened}::text::timestamptz
         then jsonb_build_object('added', ${moment(sql, 'a.added_at')}) else '{}' end order by a.id) papers
     from plenum.attachment a left join plenum.item i on i.meeting_id = a.meeting_id and i.id = a.item_id and not i.proposed
-    where a.meeting_id = ${meeting}`
+    where a.meeting_id = ${meeting} and not a.is_filed_later`
   return papers ? { papers: bare(papers) } : {}
 }
 

@@ -97,7 +97,7 @@ export function linkPage(
   const items = (vote?.isDraft ? [] : agendaLines(notice)).map((line) => markup`<li dir="auto">${line}</li>`)
   const papers = (vote?.isDraft ? [] : notice.papers).map(
     (paper) =>
-      markup`<li><a dir="auto" href="../../meeting/${notice.id}/${key}/papers/${paper.id}">${paper.name}</a></li>`,
+      markup`<li><a dir="auto" href="../../meeting/${notice.id}/${key}/papers/${paper.id}">${paper.name}</a>${paper.isFiledLater ? ` (${t('join.filedLater')})` : ''}</li>`,
   )
   const body = markup`${heading(notice.association, notice.title)}
 <div>${when}</div>

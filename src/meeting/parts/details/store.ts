@@ -27,7 +27,7 @@ export const detailsStore: PartStore<'details'> = {
       'call', d.call_url, 'begins', round(extract(epoch from m.dateandtime) * 1000))
       || jsonb_strip_nulls(jsonb_build_object('register', nullif(d.register, ''), 'convened', d.convened - 'name' - 'sent'))
       || coalesce((select jsonb_build_object('papers', jsonb_agg(jsonb_build_object('id', f.id, 'item', f.item_id, 'name', f.name)
-        order by f.id)) from plenum.attachment f where f.meeting_id = m.id having count(*) > 0), '{}')
+        order by f.id)) from plenum.attachment f where f.meeting_id = m.id and not f.is_filed_later having count(*) > 0), '{}')
       || coalesce((select jsonb_build_object('board', jsonb_agg(b.member_id order by b.member_id)) from plenum.group_member b
         join membership_membermeetingkey k using (member_id) where k.meeting_id = m.id and b.group_id = ${boardGroup} having count(*) > 0), '{}')
       || coalesce((select jsonb_build_object('motions', jsonb_build_object('lastDay', last_day,

@@ -68,7 +68,7 @@ export const papersOn = (
   meeting: PendingQuery<Row[]>,
   item: PendingQuery<Row[]>,
 ): PendingQuery<Row[]> =>
-  sql`to_json(array(select distinct sha256 from plenum.attachment a where a.meeting_id = ${meeting} and a.item_id = ${item} order by 1))`
+  sql`to_json(array(select distinct sha256 from plenum.attachment a where a.meeting_id = ${meeting} and a.item_id = ${item} and not a.is_filed_later order by 1))`
 
 /** Null for an item without a question, and for one that is to be decided in secret or without a count. */
 function draftOn(item: StoredItem, f: ReturnType<typeof formTextsIn>): Draft | null {

@@ -86,12 +86,12 @@ export function Reading({
       {text !== '' && <ClippedText lines={item === null ? 3 : 6}>{wordingOf({ text })}</ClippedText>}
       {papers.length > 0 && (
         <ul class="papers" aria-label={t('papers')}>
-          {papers.map(({ id, name }) => (
+          {papers.map(({ id, name, isFiledLater }) => (
             <li key={id}>
               <a href={`${linkPath}/papers/${id}`} download="" dir="auto">
                 {name}
               </a>{' '}
-              <span class="hint">PDF</span>
+              <span class="hint">PDF{isFiledLater && `, ${t('filedLater')}`}</span>
             </li>
           ))}
         </ul>

@@ -105,13 +105,16 @@ export function Papers({
         </AskDialog>
       )}
       <ul class="rows">
-        {papers.map(({ id, item, name, bytes }) => (
+        {papers.map(({ id, item, name, bytes, isFiledLater }) => (
           <li key={id} class="paper">
             <p>
               <a href={addressOf(`/meetings/${meeting.id}/visit?to=papers/${id}`)} {...inNewTab}>
                 <bdi>{name}</bdi>
               </a>{' '}
-              <span class="hint">{t('papers.size', { n: Math.ceil(bytes / 1024) })}</span>
+              <span class="hint">
+                {t('papers.size', { n: Math.ceil(bytes / 1024) })}
+                {isFiledLater && `, ${t('papers.filedLater')}`}
+              </span>
             </p>
             {isFixed ? (
               <p class="hint">{places.get(String(item)) ?? whole}</p>

@@ -4,7 +4,7 @@ import { printable } from '../edge/text/printable.ts'
 import { readBytes } from '../edge/files/read-file.ts'
 import { FileError, mib } from '../edge/files/text-file.ts'
 import type { Outcome, OwnFlag } from '../hub/door.ts'
-import { advanceFlag, askFirst, guardAllAdvance } from '../meeting/api.ts'
+import { advanceFlag, advanceKnownIn, askFirst, withAdvanceWarning, guardAllAdvance } from '../meeting/api.ts'
 import { onOwnDatabase } from './own-command.ts'
 import { readSettings } from './settings.ts'
 import { touchedLines } from './members/touched.ts'
@@ -25,7 +25,7 @@ type Asked = Readonly<{
   site: DatabaseOptions | null
   isGoneKnown: boolean
   isDryRun: boolean
-  isAdvanceKnown: boolean
+  isAdvanceKnown: boolean | null
   keepsOthers: boolean
   sheet: string
   columns: readonly (Role | null)[]
@@ -151,7 +151,7 @@ function parse([file = '', ...rest]: readonly string[], given: Readonly<Record<s
     site,
     isGoneKnown: given['goneknown'] === true,
     isDryRun: given['dry-run'] === true,
-    isAdvanceKnown: given['advanceknown'] === true,
+    isAdvanceKnown: advanceKnownIn(given),
     keepsOthers: given['add'] === true,
     sheet: given['sheet'] as string,
     columns: listOf('columns').map((word) => roles.find((role) => role === word) ?? null),
@@ -220,14 +220,14 @@ async function run(sql: Sql, asked: Asked): Promise<Outcome> {
       ? { members: await readSite(site, today), lines: [], isOpen: false }
       : await readFile(asked, today)
     const request = { members, answers: answersOf(asked, members), keepsOthers: asked.keepsOthers }
-    const { plan, isMade, touched } = asked.isDryRun
-      ? { ...(await planOf(sql, request)), isMade: false }
+    const { plan, isMade, touched, effect } = asked.isDryRun
+      ? { ...(await planOf(sql, request)), isMade: false, effect: null }
       : await sql.begin(async (tx) => {
           const done = await guardAllAdvance(tx, asked.isAdvanceKnown, () =>
             site ? mailingNewLinks(tx, () => importList(tx, request)) : importList(tx, request),
           )
-          if (site && !asked.isGoneKnown) requireFewGone(done.plan, today)
-          return done
+          if (site && !asked.isGoneKnown) requireFewGone(done.result.plan, today)
+          return { ...done.result, effect: done.effect }
         })
     const gaps = site && isMade ? gapLines(await readMembers(sql)) : []
     // A script that imports such a list must go on working, so a question does not stop the import.
@@ -239,11 +239,12 @@ async function run(sql: Sql, asked: Asked): Promise<Outcome> {
       : asked.isDryRun
         ? 'this is a dry run: nothing is changed'
         : 'nothing is imported: say who the doubtful are, with -same ROWS and -different ROWS (numbers with commas, or all)'
-    return {
+    const outcome = {
       text: [...lines, ...touchedLines(touched), ...planLines(plan), end, ...gaps].join('\n'),
       ok: (isMade && gaps.length === 0) || asked.isDryRun,
       ...(Object.values(asked.choices.statuses ?? {}).includes(false) && { aside: noVoteWarning }),
     }
+    return withAdvanceWarning(outcome, effect)
   } catch (error) {
     if (error instanceof FileError)
       return { text: `nothing is imported: ${file} ${error.message}`, ok: false }

@@ -49,7 +49,7 @@ export {
   remindTellers,
 } from './long/secret/progress.ts'
 export { countUninvited } from './long/uninvited.ts'
-export { advanceFlag, askFirst } from './preparation/advance/flag.ts'
+export { advanceFlag, advanceKnownIn, askFirst, withAdvanceWarning } from './preparation/advance/flag.ts'
 export { keepForm } from './preparation/advance/forms.ts'
 export {
   AdvanceAffected,

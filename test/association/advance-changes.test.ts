@@ -53,7 +53,7 @@ async function decide({ desk, give }, terms) {
 }
 
 // This comes first, because nobody can be erased while a meeting is open.
-test('each way to drop a voter asks first and tells them, and their vote comes back with them', async () => {
+test('each way to drop a voter can ask first and tells them, and their vote comes back with them', async () => {
   const fay = { name: 'Fay', number: null, email: 'fay@example.org', entitled: true, left: null, weight: '1' }
   const [leaver, late] = await club.addMembers([fay, { name: 'Gus' }])
   const meeting = await prepare([ben, cem, leaver, late])
@@ -74,9 +74,15 @@ test('each way to drop a voter asks first and tells them, and their vote comes b
     ['PUT', `/members/${leaver}`, { ...fay, entitled: false, isVoteless: true }, 2],
     ['POST', '/members/import', { ...request, stamp }, 2],
   ] as const)
-    assert.deepEqual((await club.call(method, path, body)).json.values, { votes, lapsing: votes }, path)
-  assert.match((await club.run('import', list)).stderr, /2 would lapse.*-advanceknown/)
-  assert.equal((await club.run('import', list, '-advanceknown')).code, 0)
+    assert.deepEqual(
+      (await club.call(method, `${path}?advanceKnown=false`, body)).json.values,
+      { votes, lapsing: votes },
+      path,
+    )
+  assert.match((await club.run('import', list, '-advanceknown=false')).stderr, /2 would lapse.*-advanceknown/)
+  const { code, stderr } = await club.run('import', list)
+  assert.equal(code, 0)
+  assert.match(stderr, /^warning: .* 2 have lapsed/)
   const said = 'One vote in advance on “New roof” lapsed. Those concerned are no longer invited'
   await mailed('Fay', said)
   await club.ok('PUT', `/members/${leaver}`, fay)
@@ -85,7 +91,7 @@ test('each way to drop a voter asks first and tells them, and their vote comes b
   await club.ok('PUT', `/members/${leaver}?advanceKnown=true`, { ...fay, entitled: false })
   await club.ok('DELETE', `/members/${leaver}`)
   const gus = { ...fay, name: 'Gus', email: null, entitled: false, isVoteless: true }
-  await club.ok('PUT', `/members/${late}?advanceKnown=true`, gus)
+  await club.ok('PUT', `/members/${late}`, gus)
   await give({ type: 'open' })
   await give({ type: 'roll', user: late, entitled: true, reason: 'He has paid' })
   assert.deepEqual(await decide(meeting, onRoof), [3, 1, 0])
@@ -159,7 +165,7 @@ test('each way to the agenda, the rules and the papers asks first, and harmless 
       { advance: { ...rules.advance, amended: 'stand' } },
       { majorities: { ordinary: strict } },
     ].map((patch) => ({ type: 'rules', rules: { ...rules, ...patch } })),
-    { type: 'stand', item: 2, user: cem },
+    { type: 'stand', item: 2, user: cem, advanceKnown: false },
   ])
     assert.match(await ask(desk, command), /^This concerns [12] votes in advance/, JSON.stringify(command))
   assert.match(
@@ -180,7 +186,7 @@ test('each way to the agenda, the rules and the papers asks first, and harmless 
   const moved = { ...somePlan, chairs: [ada], when: '2099-04-01T19:00' }
   for (const [method, path, body] of [
     ['PUT', `/papers/${paper.id}`, { item: 1 }],
-    ['DELETE', `/papers/${paper.id}`],
+    ['DELETE', `/papers/${paper.id}?advanceKnown=false`],
   ] as const)
     assert.equal(
       (await club.call(method, `/meetings/${id}${path}`, body)).json.error,
@@ -258,8 +264,18 @@ test('Borda rankings stand if a name goes, and the chair and their members are t
   })
   await vote.cast(ben, [1, 2, 3])
   const naming = (...answers: string[]): object => ({ type: 'item', item: 1, draft: { ...draft, answers } })
-  assert.match(await ask(desk, naming('Ann', 'Cy')), /0 would lapse/)
+  assert.match(await ask(desk, { ...naming('Ann', 'Cy'), advanceKnown: false }), /0 would lapse/)
   assert.match(await ask(desk, naming('Ann', 'Cy', 'Di')), /1 would lapse/)
   await give({ ...naming('Ann', 'Bo', 'Cy', 'Di'), advanceKnown: true })
   assert.deepEqual(await noticesOf(vote, ben), ['advanceLapsed answers'])
+})
+
+test('a program that says nothing rewords a motion only if every answer stands, and its member is told', async () => {
+  const reworded = { type: 'item', item: 1, text: 'Spend 900.' }
+  for (const amended of ['lapse', 'yesLapses'])
+    assert.match(await ask((await prepare([ben], amended)).desk, reworded), /^This concerns 1 /, amended)
+  const { desk, give, vote } = await prepare([ben], 'stand')
+  assert.match(await ask(desk, { ...reworded, advanceKnown: false }), /0 would lapse/)
+  await give(reworded)
+  assert.deepEqual(await noticesOf(vote, ben), ['advanceChanged wording'])
 })

@@ -10,9 +10,11 @@ type Work<Result> = (tx: TransactionSql) => Promise<Result>
 export const guarded =
   <Result>(c: Context, work: Work<Result>): Work<Result> =>
   async (tx) => {
-    const isKnown = c.req.query('advanceKnown') === 'true'
+    const stated = c.req.query('advanceKnown')
+    const isKnown = stated === undefined ? null : stated === 'true'
     try {
-      if (c.req.param('meeting') === undefined) return await guardAllAdvance(tx, isKnown, () => work(tx))
+      if (c.req.param('meeting') === undefined)
+        return (await guardAllAdvance(tx, isKnown, () => work(tx))).result
       return (await guardAdvance(tx, idOf(c, 'meeting'), isKnown, () => work(tx))).result
     } catch (error) {
       throw error instanceof AdvanceAffected

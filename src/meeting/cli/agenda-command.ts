@@ -25,9 +25,9 @@ import { findMeeting } from './operate.ts'
 import { readAssembly } from '../store/assembly.ts'
 import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
 import { guardAdvance } from '../preparation/advance/guard.ts'
-import { advanceFlag, askFirst } from '../preparation/advance/flag.ts'
+import { advanceFlag, advanceKnownIn, askFirst, withAdvanceWarning } from '../preparation/advance/flag.ts'
 
-type Asked = { meeting: number; file: string; replace: boolean; preview: boolean; isKnown: boolean }
+type Asked = { meeting: number; file: string; replace: boolean; preview: boolean; isKnown: boolean | null }
 type Read = { invitation: Invitation; items: Imported[]; encoding: string }
 
 const failed = (text: string): Outcome => ({ text, ok: false })
@@ -147,8 +147,11 @@ async function run(sql: Sql, { meeting, file, replace, preview, isKnown }: Asked
     if (isRejection(after)) return failed(`nothing is imported: ${after.text}`)
     const aside = describe(read, before, after, replace, assembly.rules)
     if (preview) return { text: `${aside}\nthis is a preview: nothing is changed`, ok: true }
-    await guardAdvance(tx, meeting, isKnown, () => agendaStore.write(tx, meeting, difference(before, after)))
-    return { text: `items on the agenda of meeting ${meeting}: ${after.length}`, ok: true, aside }
+    const { effect } = await guardAdvance(tx, meeting, isKnown, () =>
+      agendaStore.write(tx, meeting, difference(before, after)),
+    )
+    const text = `items on the agenda of meeting ${meeting}: ${after.length}`
+    return withAdvanceWarning({ text, ok: true, aside }, effect)
   })
 }
 
@@ -174,7 +177,7 @@ export const agendaCommand: DoorCommand<Asked> = {
       file,
       replace: flags['replace'] === true,
       preview: flags['preview'] === true,
-      isKnown: flags['advanceknown'] === true,
+      isKnown: advanceKnownIn(flags),
     }
   },
   run: (sql, asked) => run(sql, asked).catch(askFirst),

@@ -15,13 +15,13 @@ import { isEntitled, rollOf } from '../voting/roll.ts'
 import type { Rules } from '../assembly/rules.ts'
 import { rollState } from '../model/assembly.ts'
 import { guardAdvance } from '../preparation/advance/guard.ts'
-import { advanceFlag, askFirst } from '../preparation/advance/flag.ts'
+import { advanceFlag, advanceKnownIn, askFirst, withAdvanceWarning } from '../preparation/advance/flag.ts'
 
 const operator = 0
 const presetNames = Object.keys(presets).join(', ')
 const failed = (text: string): Outcome => ({ text, ok: false })
 
-type Asked = { meeting: number; from: string | null; isKnown: boolean }
+type Asked = { meeting: number; from: string | null; isKnown: boolean | null }
 
 /** Loads rules from a preset or a file. Returns an error message on failure. */
 function rulesFrom(from: string): Rules | string {
@@ -48,19 +48,19 @@ async function runRules(sql: Sql, { meeting, from, isKnown }: Asked): Promise<Ou
     return failed(`meeting ${meeting} has been opened: its rules cannot be changed`)
   const rules = rulesFrom(from)
   if (typeof rules === 'string') return failed(rules)
-  let isStored: boolean
   try {
-    isStored = await sql.begin(async (tx) => {
+    const { result: isStored, effect } = await sql.begin(async (tx) => {
       // Check now that the roll can be computed, rather than fail when the meeting opens.
       await tx`select from plenum.entitled(${meeting}::bigint)`
-      return (await guardAdvance(tx, meeting, isKnown, () => storeRules(tx, meeting, rules, operator))).result
+      return await guardAdvance(tx, meeting, isKnown, () => storeRules(tx, meeting, rules, operator))
     })
+    if (!isStored) return failed(`the roll of meeting ${meeting} is fixed: its rules cannot be changed`)
+    const text = `meeting ${meeting} decides by these rules: ${rules.preset ?? printable(from)}`
+    return withAdvanceWarning({ text, ok: true }, effect)
   } catch (error) {
     if (error instanceof Error && codeOf(error) === rollState) return failed(printable(error.message))
     return askFirst(error)
   }
-  if (!isStored) return failed(`the roll of meeting ${meeting} is fixed: its rules cannot be changed`)
-  return { text: `meeting ${meeting} decides by these rules: ${rules.preset ?? printable(from)}`, ok: true }
 }
 
 type Given = { meeting: number; words: readonly string[] }
@@ -131,7 +131,7 @@ const rulesCommand: DoorCommand<Asked> = {
     const id = idOf(meeting)
     if (id === 0 || rest.length > 0)
       throw new UsageError(`rules takes MEETING (its id) and a file, or one of ${presetNames}`)
-    return { meeting: id, from, isKnown: flags['advanceknown'] === true }
+    return { meeting: id, from, isKnown: advanceKnownIn(flags) }
   },
   run: runRules,
 }

@@ -315,12 +315,11 @@ function carryOut(
       const decided =
         authorise(first.attendee, command, meeting) ?? decide(meeting, first.attendee, command, now)
       if (isRejection(decided)) return { outcomes: [decided], made: none }
-      if (
-        command.advanceKnown !== undefined &&
-        mayTouchAdvance(decided.write) &&
-        isAtDesk(meeting, first.attendee)
-      )
-        decided.write.advanceKnown = command.advanceKnown
+      // Only the desk may change what others have voted on.
+      const advanceKnown = mayTouchAdvance(decided.write)
+        ? isAtDesk(meeting, first.attendee) && command.advanceKnown
+        : undefined
+      if (advanceKnown !== undefined) decided.write.advanceKnown = advanceKnown
       return { outcomes: [null], made: remember(decided, keysOf([first])) }
     }
   }

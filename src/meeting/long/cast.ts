@@ -120,12 +120,12 @@ export async function castAnswers(
 
 /** A form never replaces an answer that was sent online, to whichever version. The guard tells its member if it is outdated. */
 async function enterForm(tx: ISql, vote: Vote, sent: SentPaper, by: string): Promise<void> {
-  const { member, receivedOn, answers, form } = sent
+  const { member, receivedOn, answers } = sent
   const [online] = await tx<{ item: number }[]>`
     select item_id item from plenum.written_vote where meeting_id = ${vote.meeting} and member_id = ${member}
       and received_on is null and item_id = any(${answers.map(({ item }) => item)}::int[]) order by 1`
   if (online) throw refused('votedOtherWay', online)
-  const printed = await asPrinted(tx, vote, form)
+  const printed = await asPrinted(tx, vote, sent)
   await guardAdvance(tx, vote.meeting, true, () =>
     storeAnswers(tx, printed, member, sent, { receivedOn, by }),
   )

@@ -365,7 +365,7 @@ export const refusalCodes = {
   ),
   advanceAffected: forPeople(
     'This concerns {votes:n} votes in advance, of which {lapsing:n} would lapse: confirm it, and their members are told',
-    'a change of the agenda or the rules without `advanceKnown`, or `finish` with it set to false',
+    'a change of the agenda or the rules that can cost a voter their answer, without `advanceKnown`; with it set to false, any that concerns an answer, and `finish`',
   ),
   advanceByChair: forPeople(
     'Members have voted on this in advance, so only the chair or the secretary can change it: ask them',

@@ -38,7 +38,8 @@ export async function writeChanges(
       write.endPoll && updatePoll(tx, meeting, write.endPoll),
     ])
   // Every client must be able to finish a meeting, so that asks first only if the client wants it.
-  const isKnown = write.advanceKnown ?? (write.state ?? write.assembly?.planned) !== undefined
+  const changesState = (write.state ?? write.assembly?.planned) !== undefined
+  const isKnown = write.advanceKnown ?? (changesState ? true : null)
   const {
     result: [poll, roll],
     hasNews,

@@ -2,6 +2,7 @@
 
 import type { ISql } from 'postgres'
 import { formCode, type Printed, readPresentForm } from '../../preparation/advance/forms.ts'
+import type { SentPaper } from '../data.ts'
 import type { Question } from '../questions.ts'
 import type { Vote } from '../read.ts'
 import { refused } from '../refused.ts'
@@ -25,10 +26,15 @@ export async function readForms(
   )
 }
 
-/** The vote as that form asked it. The version may be left out as long as there is only one. */
-export async function asPrinted(sql: ISql, vote: Vote, code: string | undefined): Promise<Vote> {
+/** The vote as that form asked it. The version may be left out if the answered questions are the same on all forms. */
+export async function asPrinted(sql: ISql, vote: Vote, { form: code, answers }: SentPaper): Promise<Vote> {
   const forms = await readForms(sql, vote)
-  if (code === undefined && forms.length < 2) return vote
+  const printed = forms.flatMap(({ questions }) => questions)
+  const isUnchanged = ({ item }: { item: number }): boolean => {
+    const present = vote.questions.find((one) => one.item === item)?.wording?.version
+    return printed.every((one) => one.item !== item || one.wording?.version === present)
+  }
+  if (code === undefined && answers.every(isUnchanged)) return vote
   const form = forms.find((one) => one.code === code)
   if (!form) throw refused('whichForm')
   return { ...vote, questions: form.questions }

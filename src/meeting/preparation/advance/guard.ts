@@ -141,16 +141,34 @@ function noticesOf(before: Setting, after: Setting, members: number[]): Happenin
 const votesIn = (news: readonly News[], type: News['type']): number =>
   news.reduce((sum, one) => sum + (one.type === type ? one.votes : 0), 0)
 
+/** True confirms whatever an act does to votes in advance, and false asks first. A program that says neither has null. */
+export type AdvanceKnown = boolean | null
+
+/** `isCostly`: a member who can still vote may lose their answer. */
+export type AdvanceEffect = AdvanceAffected['values'] & { isCostly: boolean }
+
+const noEffect: AdvanceEffect = { votes: 0, lapsing: 0, isCostly: false }
+
+/** This does not look at the choices, because a refusal would then tell whether somebody has voted yes. */
+const isCostly = (news: News): boolean =>
+  (news.type === 'advanceLapsed' && news.cause !== 'voter') ||
+  (news.type === 'advanceChanged' && news.rule === 'yesLapses')
+
+function requireKnown({ votes, lapsing, isCostly }: AdvanceEffect, isKnown: AdvanceKnown): void {
+  const mayGoOn = isKnown ?? !isCostly
+  if (votes > 0 && !mayGoOn) throw new AdvanceAffected(votes, lapsing)
+}
+
 /**
- * Does the act, and records an incident for what it does to votes in advance. Unless that `isKnown` to whoever acts, it
+ * Does the act, and records an incident for what it does to votes in advance. If that has to be confirmed first, it
  * throws `AdvanceAffected` instead. `hasNews` says whether anything was recorded.
  */
 export async function guardAdvance<Result>(
   tx: ISql,
   meeting: number,
-  isKnown: boolean,
+  isKnown: AdvanceKnown,
   act: () => Promise<Result>,
-): Promise<{ result: Result; hasNews: boolean; affected?: AdvanceAffected['values'] }> {
+): Promise<{ result: Result; hasNews: boolean; effect: AdvanceEffect }> {
   await holdMeetingWrites(tx, meeting)
   const before = await readSetting(tx, meeting)
   if (before) await completeEarlier(tx, meeting)
@@ -158,7 +176,7 @@ export async function guardAdvance<Result>(
   const earlier = before && !before.isOver ? await review(tx, meeting, before) : []
   const result = await act()
   const after = await readSetting(tx, meeting)
-  if (!after || (before?.isOver && after.isOver)) return { result, hasNews: false }
+  if (!after || (before?.isOver && after.isOver)) return { result, hasNews: false, effect: noEffect }
   const news = await review(tx, meeting, after)
   const standing = (await readGroups(tx, meeting)).flatMap(({ fate, members }) =>
     fate === 'lapsed' ? [] : members,
@@ -167,32 +185,34 @@ export async function guardAdvance<Result>(
   const lapsing = votesIn(news, 'advanceLapsed')
   const losesPaper = notices.some(({ type }) => type === 'advancePaperRemoved')
   const votes = lapsing + (losesPaper ? standing.length : votesIn(news, 'advanceChanged'))
-  if (votes > 0 && !isKnown) throw new AdvanceAffected(votes, lapsing)
+  const effect = { votes, lapsing, isCostly: news.some(isCostly) }
+  requireKnown(effect, isKnown)
   for (const incident of [...earlier, ...news, ...notices]) await recordIncident(tx, meeting, incident)
-  return { result, hasNews: earlier.length + news.length > 0, affected: { votes, lapsing } }
+  return { result, hasNews: earlier.length + news.length > 0, effect }
 }
 
 /** Guards all coming meetings at once, for an act on the list of members. */
 export async function guardAllAdvance<Result>(
   tx: ISql,
-  isKnown: boolean,
+  isKnown: AdvanceKnown,
   act: () => Promise<Result>,
-): Promise<Result> {
+): Promise<{ result: Result; effect: AdvanceEffect }> {
   const unopened = await tx<{ id: number; rules: Rules }[]>`
     select meeting_id::int id, rules from plenum.assembly where roll_fixed_at is null order by 1`
   const coming = unopened.filter(({ rules }) => rules.advance)
-  let [votes, lapsing] = [0, 0]
+  const total = { ...noEffect }
   const guardFrom = async (n: number): Promise<Result> => {
     const meeting = coming[n]
     if (!meeting) return await act()
-    const { result, affected } = await guardAdvance(tx, meeting.id, true, () => guardFrom(n + 1))
-    votes += affected?.votes ?? 0
-    lapsing += affected?.lapsing ?? 0
+    const { result, effect } = await guardAdvance(tx, meeting.id, true, () => guardFrom(n + 1))
+    total.votes += effect.votes
+    total.lapsing += effect.lapsing
+    total.isCostly ||= effect.isCostly
     return result
   }
   const result = await guardFrom(0)
-  if (votes > 0 && !isKnown) throw new AdvanceAffected(votes, lapsing)
-  return result
+  requireKnown(total, isKnown)
+  return { result, effect: total }
 }
 
 export async function hasAdvanceVotes(tx: ISql, meeting: number, item: number | null): Promise<boolean> {

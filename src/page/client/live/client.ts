@@ -108,7 +108,7 @@ export class MeetingClient {
   /** Sends a command now, or when the server is reachable again. The booth says `as` whom it acts. */
   give(command: Command & { as?: number }): string {
     const id = randomId()
-    this.#update(states.command(this.state, id, command, steadyNow()))
+    this.#update(states.command(this.state, id, askingFirst(command), steadyNow()))
     this.onSending?.()
     this.#sendDue()
     // The form that gave it closes at once. Until the next frame, what was stored before would look like its result.
@@ -371,4 +371,12 @@ export class MeetingClient {
     const { looking, log, seen } = this.state
     this.#vault.write('seen', looking ? log.last : seen)
   }
+}
+
+/** These change nothing that was asked in advance, or say for themselves whether to ask. */
+const neverAsking = new Set<Command['type']>(['message', 'vote', 'open', 'unopen', 'finish'])
+
+/** Has the server refuse a command that concerns votes in advance, so that the page can ask first. */
+function askingFirst(command: Command): Command & { advanceKnown?: boolean } {
+  return neverAsking.has(command.type) ? command : { advanceKnown: false, ...command }
 }

@@ -44,11 +44,20 @@ function change(method: string, address: string, body: unknown): Promise<Respons
 type RefusalData = Partial<Record<'error' | 'message' | 'code' | 'text', string> & { values: Values }>
 
 /** Asks the server. A `Blob` is sent as it is, any other body as JSON. The answer is JSON, or a `Blob`. Throws `Refused`. */
-export async function send(method: string, address: string, body?: unknown): Promise<unknown> {
+export async function send(
+  method: string,
+  address: string,
+  body?: unknown,
+  advanceKnown = false,
+): Promise<unknown> {
+  // Without `advanceKnown=false` the server would make some changes under votes in advance unasked.
+  const query = address.startsWith(`${location.pathname}/api/`)
+    ? `${address.includes('?') ? '&' : '?'}advanceKnown=${advanceKnown}`
+    : ''
   let response: Response
   let answer: unknown
   try {
-    response = await (method === 'GET' ? read(address) : change(method, address, body))
+    response = await (method === 'GET' ? read(address) : change(method, address + query, body))
     const type = response.headers.get('content-type') ?? ''
     if (type === 'application/octet-stream') answer = await response.blob()
     else answer = type.includes('json') ? await response.json() : null
@@ -58,7 +67,7 @@ export async function send(method: string, address: string, body?: unknown): Pro
   if (response.ok && answer !== null) return answer
   const { code, text, error = code, message = text, values } = (answer ?? {}) as RefusalData
   if (error === 'advanceAffected' && (await askAboutAdvance(values ?? {})))
-    return await send(method, `${address}${address.includes('?') ? '&' : '?'}advanceKnown=true`, body)
+    return await send(method, address, body, true)
   if (error === 'signedOut') dispatchEvent(new Event(signedOut))
   throw new Refused(error ?? (response.status === 500 ? 'failed' : 'unreachable'), values, message)
 }

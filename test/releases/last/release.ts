@@ -1,0 +1,46 @@
+// The last release, whose own tests `npm run test:release` runs against today's build.
+
+export const commit = 'add7aeb2c7380373b618b702da3cc7ac283277a5'
+
+/** Parts of paths in that release. These files drive the built program, and need no browser or broker. */
+export const usualPatterns = [
+  'test/association/',
+  'test/chat/chat.',
+  'test/document/document.',
+  'test/files/commands',
+  ...[
+    'agenda',
+    'annul-and-bloc',
+    'assembly',
+    'booth',
+    'casting-vote',
+    'conformance',
+    'count',
+    'election',
+    'floor',
+    'guests',
+    'hall',
+    'history',
+    'join',
+    'lifecycle',
+    'long-minutes',
+    'minutes',
+    'minutes-extract',
+    'minutes-readers',
+    'minutes-versions',
+    'paper-votes',
+    'plenum-v1',
+    'polls',
+    'preparing',
+    'ranked',
+    'record',
+    'roles',
+    'sealed',
+    'secret',
+    'shares',
+    'voting',
+  ].map((name) => `test/meeting/${name}.`),
+  ...['backup', 'check', 'commands', 'doors', 'metrics', 'status'].map((name) => `test/operations/${name}.`),
+  'test/presence/presence.',
+  'test/topic/wires',
+]

@@ -858,6 +858,7 @@ CREATE TABLE plenum.attachment (
   added_at timestamp with time zone NOT NULL DEFAULT now(),
   bytes integer NOT NULL,
   is_late boolean NOT NULL DEFAULT false,
+  is_filed_later boolean NOT NULL DEFAULT false,
   PRIMARY KEY (id)
 );
 CREATE INDEX attachment_meeting ON plenum.attachment (meeting_id);

@@ -130,7 +130,7 @@ export const boundaries = [
       'association/{data.ts,*/data.ts,list/*}',
       'association/members/{match,words}.ts',
       'belenios/{fault,is-archive,make-ballot,teller,teller-code,trustees,verify}.ts',
-      'belenios/signed/{statements,teller}.ts',
+      'belenios/signed/{statements,teller,weights}.ts',
       'counting/{decimal,majority,shares}.ts',
       'edge/{files/json-file,files/text-file,text/search-text,tokens/typed-code}.ts',
       'meeting/{assembly,long}/{data,presets}.ts',

@@ -227,6 +227,7 @@ export const secondTier = {
     'test/page/steps-page',
     'test/page/lying-server',
     'test/page/teller-page',
+    'test/page/teller-slips',
     'test/page/terms-page',
     'test/page/topics-page',
     'test/presence/application',

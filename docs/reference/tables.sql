@@ -307,6 +307,7 @@ CREATE TABLE plenum.election_teller (
   tally text,
   shuffle_proof text,
   decryption_proof text,
+  refusal text,
   PRIMARY KEY (meeting_id, place)
 );
 

@@ -1,7 +1,7 @@
 /** Something in the archive is not as the protocol demands. The message says what. */
 export class Fault extends Error {
   /** Set if a teller's page has plain words for it. */
-  kind: 'key' | 'setup' | 'unsigned' | 'few' | 'tally' | 'second' | 'shuffles' | undefined
+  kind: 'key' | 'setup' | 'unsigned' | 'few' | 'tally' | 'second' | 'shuffles' | 'weights' | undefined
 }
 
 /** The archive may be sound, but has something that this code does not know. The message continues "It has". */

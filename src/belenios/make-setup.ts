@@ -4,6 +4,7 @@ import { demand } from './fault.ts'
 import { type Element, type Group, product } from './group.ts'
 import { maxUnits, unitOf } from './logarithms.ts'
 import { provenKeyOf, randomBelow } from './prove.ts'
+import { sharesSentence, type StatedShares } from './signed/weights.ts'
 import { readTrustees } from './trustees.ts'
 import { written } from './written.ts'
 
@@ -33,6 +34,7 @@ export type Plan = Readonly<{
   name: string
   description: string
   isSigned?: boolean
+  shares?: StatedShares | null
   questions: readonly Question[]
   /** Of `makeTrusteeKey`. */
   trustee: string
@@ -82,7 +84,8 @@ export function credentialsText(plan: Omit<Plan, 'threshold'>): string {
 
 export function electionText(plan: Omit<Plan, 'threshold'>, key: Element): string {
   const { uuid, name, group } = plan
-  const description = plan.description + (plan.isSigned ? signedNote : '')
+  const shares = plan.shares ? sharesSentence(plan.shares) : ''
+  const description = plan.description + (plan.isSigned ? shares + signedNote : '')
   const questions = plan.questions.map((one, at) => described(groupNamed(group), one, `question ${at + 1}`))
   return written({ version: 1, description, name, group, public_key: key, questions, uuid })
 }

@@ -5,6 +5,7 @@ import { stepsOf } from './checks.ts'
 import type { Election } from './election.ts'
 import { Fault, Unknown } from './fault.ts'
 import { followProofFile, type Proven } from './signed/file.ts'
+import { areAllOne, rangeOf, type StatedShares, statedSharesIn } from './signed/weights.ts'
 import { runJobs, type Threads, verified } from './verified.ts'
 import { weightOf } from './tally.ts'
 import type { Progress } from './work.ts'
@@ -21,12 +22,15 @@ export type Kept = Readonly<{ code: string | null; digest: string | null; proofs
 
 /** What a sound archive has come to. `hash` is that of its last event, and `weight` that of the ballots which count. */
 export type Counted = Readonly<
-  Pick<Election, 'questions' | 'fingerprint' | 'isSigned'> &
+  Pick<Election, 'name' | 'questions' | 'fingerprint' | 'isSigned'> &
     Pick<Audit, 'result'> & {
       hash: string
       /** For each part of the key: how many trustees it takes, and of how many. */
       thresholds: readonly (readonly [number, number])[]
       credentials: number
+      /** The weight of each credential. */
+      weights: readonly bigint[]
+      shares: StatedShares | null
       ballots: number
       weight: bigint
       /** The rankings that are not the embedding of their numbers. */
@@ -81,6 +85,9 @@ const countedIn = ({ election, events, parts, weights, counted, result }: Audit)
   ...{ result, hash: events.at(-1)?.hash ?? '', questions: election.questions, credentials: weights.size },
   thresholds: parts.map(({ threshold, keys }) => [threshold, keys.length]),
   fingerprint: election.fingerprint,
+  name: election.name,
+  weights: [...weights.values()],
+  shares: statedSharesIn(election),
   isSigned: election.isSigned,
   invalid: invalidIn(result),
   ballots: counted.size,
@@ -101,6 +108,9 @@ function findingsOf({ election, parts, weights, cast, counted, tally, shuffles, 
       `${cast.size} ballots are signed and proven valid; ${counted.size} count, with the weight ${weightOf([...counted.values()])}`,
     ),
   ]
+  const range = rangeOf(weights.values())
+  if (!areAllOne(range))
+    findings.push(good('ballots', `its credentials weigh from ${range.least} to ${range.greatest}`))
   if (tally) findings.push(good('tally', 'the encrypted tally is that of the ballots which count'))
   if (shuffles > 0) findings.push(good('shuffles', `${shuffles} shuffles are proven to change no ranking`))
   if (!result)

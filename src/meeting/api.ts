@@ -45,6 +45,7 @@ export {
   hasLateTellers,
   isTellersTurn,
   readLateTellers,
+  readTellerRefusals,
   readOwnBallot,
   remindTellers,
 } from './long/secret/progress.ts'

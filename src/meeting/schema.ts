@@ -31,7 +31,13 @@ import {
   incidentIndex,
   partedAnswers,
 } from './long/count-schema.ts'
-import { countedCodes, electionTables, reminderColumns, signatureColumns } from './long/secret/schema.ts'
+import {
+  countedCodes,
+  electionTables,
+  refusalColumn,
+  reminderColumns,
+  signatureColumns,
+} from './long/secret/schema.ts'
 import { commentTable, correctionTables, longTables, toldTerms } from './long/schema.ts'
 import { advanceFates, advanceTables } from './long/advance/schema.ts'
 import { hallTables } from './parts/hall/schema.ts'
@@ -223,6 +229,7 @@ const migrations: Migrations = {
   88: `
   -- Whether its principal was last told that the proxy cannot be used.
   alter table plenum.mandate add column told_void boolean not null default false`,
+  90: refusalColumn,
 }
 
 const site: ForeignTables = {

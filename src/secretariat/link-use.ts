@@ -14,6 +14,19 @@ export async function noteUse(tx: ISql, meeting: number, link: string | number):
     on conflict (key_id) do update set used_at = now() where known.used_at is null`
 }
 
+/**
+ * Dates each first use during a vote back to its opening, as those times have the order of the secret ballots. The rows are
+ * written anew, since they have that order on disk too.
+ */
+export async function blurUses(tx: ISql, meeting: number, opening: string): Promise<void> {
+  await tx`
+    update plenum.invitation set used_at = ${opening}::text::timestamptz
+    where meeting_id = ${meeting} and used_at > ${opening}::text::timestamptz`
+  await tx`
+    with used as (delete from plenum.invitation where meeting_id = ${meeting} and used_at is not null returning *)
+    insert into plenum.invitation select * from used order by key_id`
+}
+
 /** Part of a migration: the online votes that are stored count as uses of the links with which they were cast. */
 export const votesAsUses = `
   do $$ begin if exists (select from plenum.association) then

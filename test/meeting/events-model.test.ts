@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto'
 import { test } from 'node:test'
 import { freePort } from '../../demo/port.ts'
 import { Association, openAssociation } from '../support/association.ts'
-import { Electorate, makeElection } from '../support/election.ts'
+import { Electorate, makeElection, tellersOf } from '../support/election.ts'
 import { isLong } from '../support/long-form.ts'
 import { answersOf, election, inHours, LongVote, makeLongVote, motion } from '../support/long-vote.ts'
 import { openMailServer, trustingMail } from '../support/mail-server.ts'
@@ -60,11 +60,16 @@ class Model {
   vote!: LongVote
   serial = 0
   group = 0
+  tellers?: Electorate
+  /** What the tellers' laptops remember, and what their phones do. */
+  readonly devices = [new Map(), new Map()]
+  readonly hasTellers: boolean
 
   constructor(place: number, nodes: Association[], members: number[]) {
     this.random = new Random(seed * 1000 + nodes.length * 100 + place)
     this.title = `Vote ${place}`
     this.names = ['shown', 'totals', 'secret'][place % 3]
+    this.hasTellers = place % 6 === 2
     this.nodes = nodes
     this.members = members
   }
@@ -78,9 +83,35 @@ class Model {
       questions: [motion('Buy a boat?'), election('Treasurer', candidates)],
     }
     const [club] = this.nodes
-    this.vote =
-      this.names === 'secret' ? (await makeElection(club, options)).vote : await makeLongVote(club, options)
+    if (this.hasTellers) await this.openWithTellers(options)
+    else
+      this.vote =
+        this.names === 'secret' ? (await makeElection(club, options)).vote : await makeLongVote(club, options)
     await this.vote.pathOf(this.members[0])
+  }
+
+  /** Two tellers sign on their laptops. After a correction all sign on their phones. */
+  async openWithTellers(options): Promise<void> {
+    const ids = this.members.slice(1, 4)
+    const tellers = await makeElection(this.nodes[0], { ...options, keys: tellersOf(ids), signs: true })
+    this.tellers = tellers
+    this.vote = tellers.vote
+    tellers.kept = this.devices[0]
+    await tellers.step(...ids, ...ids, ...ids, ids[0], ids[1])
+    await this.act('plan', { ...(await this.vote.desk()).plan, text: 'Corrected' }, 'newSetup')
+    tellers.kept = this.devices[1]
+    await tellers.takeTurns(...ids)
+    await this.vote.reaches('open')
+  }
+
+  /** The count begins on a laptop. Each further step is taken on either device. */
+  async countWith(tellers: Electorate): Promise<void> {
+    await tellers.reaches('decrypting')
+    const pair = [this.members[1], this.random.pick(this.members.slice(2, 4))]
+    for (const [n, member] of [...pair, ...pair].entries()) {
+      tellers.kept = n === 0 ? this.devices[0] : this.random.pick(this.devices)
+      await tellers.step(member)
+    }
   }
 
   /** The vote as one of the nodes serves it. */
@@ -225,6 +256,7 @@ class Model {
       await this.act('count', {}, 'countedAnyway', 'needsReason')
       await this.act('count', { reason }, 'countedAnyway')
     }
+    if (this.tellers && !isCalledOff) await this.countWith(this.tellers)
     await this.vote.reaches('over')
   }
 

@@ -202,6 +202,9 @@ test(
         for (const lies of [
           { 'vote.json': ({ secret }) => (secret.election = withOwnKey(secret.election)) },
           { 'vote.json': ({ questions }) => questions[1].answers.reverse() },
+          { 'vote.json': (data) => (data.title = 'A trial') },
+          { 'vote.json': ({ questions }) => (questions[0].label = 'Do you REJECT this') },
+          { 'vote.json': ({ you }) => (you.barred = [2]) },
           { 'vote.json': ({ terms }) => (terms.leastBallots = 5) },
           { 'vote.json': ({ secret }) => (secret.threshold = 3) },
           { 'vote.json': ({ questions }) => (questions[0].majority.need = [2, 3]) },
@@ -346,7 +349,14 @@ test(
         await visit(() => enter(saved, action).then(() => vote.reaches('over')))
         assert.deepEqual(
           fetched,
-          new Set(['teller.html', 'teller.json', 'teller.step', 'election.bel', 'election.proofs.json']),
+          new Set([
+            'teller.html',
+            'teller.json',
+            'teller.step',
+            'teller.refusal',
+            'election.bel',
+            'election.proofs.json',
+          ]),
         )
         const { results } = await vote.desk()
         assert.deepEqual([results[0].outcome.tally, results[1].outcome.election.elected], [[2, 1, 0], [1]])

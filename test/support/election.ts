@@ -25,7 +25,7 @@ export class Electorate {
   /** Without this the tellers act as programs do that know of no signatures. */
   signs: boolean
   /** What the tellers' devices have kept. */
-  readonly kept = new Map()
+  kept = new Map()
 
   constructor(vote: LongVote, signs = false) {
     this.signs = signs
@@ -95,6 +95,16 @@ export class Electorate {
     for (const member of members) {
       const { status, text } = await this.asTeller(member, await this.nextStep(member))
       assert.equal(status, 200, text)
+    }
+  }
+
+  /** These tellers take turns until none of them has one. */
+  async takeTurns(...members: number[]): Promise<void> {
+    for (let idle = 0, n = 0; idle < members.length; n++) {
+      const member = members[n % members.length]
+      const { turn } = (await this.asTeller(member)).json
+      if (turn) await this.step(member)
+      idle = turn ? 0 : idle + 1
     }
   }
 

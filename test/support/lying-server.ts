@@ -12,7 +12,7 @@ export class LyingServer {
   listen = ''
   /** By the last part of the path. */
   lies: Record<string, Lie> = {}
-  /** The bodies that pages have sent. */
+  /** The bodies that pages have sent, other than a teller's refusal. */
   readonly posted: string[] = []
   readonly url = (path: string): string => `http://${this.listen}${path}`
 
@@ -29,7 +29,7 @@ export class LyingServer {
   async #pass(origin: string, asked: IncomingMessage, answer: ServerResponse): Promise<void> {
     const { method, headers, url = '' } = asked
     const sent = await buffer(asked)
-    if (method === 'POST') this.posted.push(sent.toString())
+    if (method === 'POST' && !url.endsWith('/teller.refusal')) this.posted.push(sent.toString())
     const [real] = await once(
       request(origin, { path: url, method, headers, agent: false }).end(sent),
       'response',

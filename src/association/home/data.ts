@@ -19,6 +19,7 @@ const kinds = {
   diskLow: { isEverywhere: true, isMailed: true },
   mailStuck: { place: 'settings' },
   unopened: { place: 'vote/ID', isMailed: true },
+  tellerRefused: { place: 'vote/ID', isMailed: true },
   held: { place: 'vote/ID', isMailed: true },
   willHold: { place: 'vote/ID', isMailed: true },
   tellers: { place: 'vote/ID', isMailed: true },

@@ -9,6 +9,7 @@ import {
   readHolds,
   readIncidents,
   readLateTellers,
+  readTellerRefusals,
   readWaitingMotions,
   typesWhere,
 } from '../../meeting/api.ts'
@@ -109,10 +110,23 @@ export async function findNeeds(deps: Deps, organiser: number | null): Promise<N
   const eventful = await sql<{ id: number }[]>`
     select meeting_id::int id from plenum.long_vote v
     where meeting_id = any(${unfinished.map(({ id }) => id)}::bigint[]) and ${hasIncident(sql, sql`v.meeting_id`, types)}`
+  const refusals = await readTellerRefusals(sql)
   for (const one of unfinished) {
     const { id: meeting, title, phase, chairs, state } = one
     const mayNeed = one.hasLateTellers || phase === 'interrupted' || eventful.some(({ id }) => id === meeting)
     const need = phase && mayNeed && (await ofVote(sql, one))
+    const stopped = refusals.filter((refusal) => refusal.meeting === meeting)
+    // Another count matters more than any other cause.
+    const refusal = stopped.find(({ cause }) => cause === 'second' || cause === 'reopened') ?? stopped[0]
+    if (refusal) {
+      const { member, name, cause } = refusal
+      found.push({
+        kind: 'tellerRefused',
+        meeting,
+        occurrence: `${member} ${cause}`,
+        values: { title, name, cause },
+      })
+    }
     if (need) found.push({ ...need, meeting, values: { title, ...need.values } })
     if (chairs.length === 0 && (state === 'pending' || !phase))
       found.push({ kind: 'noChair', meeting, values: { title } })

@@ -15,6 +15,7 @@ import {
   type Statement,
   tallySigners,
 } from './statements.ts'
+import { demandSignedWeights } from './weights.ts'
 
 // Holds the file election.proofs.json against an archive that has been verified. All functions throw Fault.
 
@@ -43,6 +44,7 @@ export function agreedIn(audit: Audit, signatures: Signatures): Agreed {
     'the credentials are not those of the set-up',
     'setup',
   )
+  demandSignedWeights(agreed, [...audit.weights.values()])
   return agreed
 }
 

@@ -24,6 +24,7 @@ import {
   type Signatures,
   tallyMessage,
 } from './statements.ts'
+import { demandSignableWeights } from './weights.ts'
 
 /** What a teller has signed: the code of the last set-up, and the event of the one tally. */
 export type Remembered = Readonly<{ setup?: string; tally?: string }>
@@ -37,9 +38,18 @@ export type Memory = Readonly<{
 export const rememberedFor = (memory: Memory, place: Place, cert: string): Remembered =>
   memory.read(holderOf(place, cert).keys.verification.toString(), {})
 
-/** What the teller reads before they sign. `known` is the set-up that this device has signed, and `codes` count in a tally. */
+/** What the teller reads before they sign. */
 export type Review = Agreed &
-  Readonly<{ code: string; known: string | null; codes: string[]; sign: () => string }>
+  Readonly<{
+    code: string
+    /** The set-up that this device signed last. The teller may have signed another elsewhere. */
+    known: string | null
+    /** Whether this device has signed this very tally before. */
+    isRepeat: boolean
+    /** The weights of the ballots in a tally, by tracking code. */
+    ballots: ReadonlyMap<string, bigint>
+    sign: () => string
+  }>
 
 export type Proposal = Readonly<{
   certs: string[]
@@ -94,13 +104,14 @@ export class SigningTeller {
       statement: readStatement(statement),
     }
     demandStated(agreed, this.#place.threshold)
-    return this.#review(agreed, { setup: setupCodeOf(statement) }, setupMessage(statement), [])
+    demandSignableWeights(agreed)
+    return this.#review(agreed, { setup: setupCodeOf(statement) }, setupMessage(statement), new Map())
   }
 
   async reviewTally(files: Files, progress?: Progress): Promise<Review> {
     const { audit, agreed, signatures, event, signed } = await this.#verify(files, progress)
-    const codes = codesIn(audit)
-    return this.#review(agreed, signed, tallyMessage(signatures.statement, event, codes), codes)
+    const ballots = new Map(Array.from(audit.counted.values(), ({ code, weight }) => [code, weight]))
+    return this.#review(agreed, signed, tallyMessage(signatures.statement, event, codesIn(audit)), ballots)
   }
 
   async shuffle(files: Files, progress?: Progress): Promise<Made> {
@@ -135,17 +146,17 @@ export class SigningTeller {
     ownKeyIn(audit, this.#place, this.#channel)
     const agreed = agreedIn(audit, signatures)
     const signed = { setup: setupCodeOf(signatures.statement), tally: tallyEventIn(audit, agreed) }
-    const { setup = signed.setup } = this.#recall(signed)
-    demand(setup === signed.setup, `the teller last signed the set-up ${setup}`, 'setup')
+    this.#recall(signed)
     return { audit, agreed, signatures, event: signed.tally, signed }
   }
 
-  #review(agreed: Agreed, signed: Remembered, message: string, codes: string[]): Review {
+  #review(agreed: Agreed, signed: Remembered, message: string, ballots: Review['ballots']): Review {
     const sign = (): string => {
       this.#remember(signed)
       return this.#sign(message)
     }
-    return { ...agreed, code: signed.setup ?? '', known: this.#recall(signed).setup ?? null, codes, sign }
+    const { setup: known = null, tally } = this.#recall(signed)
+    return { ...agreed, code: signed.setup ?? '', known, isRepeat: tally !== undefined, ballots, sign }
   }
 
   /** The difference of two tallies shows votes. So after one, this key signs neither another nor a new set-up. */

@@ -14,10 +14,10 @@ import {
   storeBallot,
 } from '../long/secret/cast.ts'
 import { electionLimits, type TellerData } from '../long/secret/data.ts'
-import { BallotFields, StepFields } from '../long/secret/fields.ts'
+import { BallotFields, RefusalFields, StepFields } from '../long/secret/fields.ts'
 import { readProofFile, readSigned } from '../long/secret/proofs.ts'
 import { readElection } from '../long/secret/read.ts'
-import { admitStep, checkStep, readSeat, showTeller, storeStep } from '../long/secret/steps.ts'
+import { admitStep, checkStep, readSeat, showTeller, storeRefusal, storeStep } from '../long/secret/steps.ts'
 import { lockVote, readVote } from '../long/read.ts'
 import { showVote } from '../long/show.ts'
 import { openRecord } from '../store/record.ts'
@@ -107,6 +107,25 @@ export const electionRoutes = [
             async (tx) => (await lockVote(tx, meeting)) && (await storeStep(tx, seat.election, id, sent)),
           )
         })
+      return await tellerData(request)
+    },
+  }),
+  voteRoute({
+    method: 'POST',
+    path: 'teller.refusal',
+    summary: 'Tells the organisers that a teller has stopped, and why.',
+    allows: keyHolders,
+    whileHeld: 'open',
+    isForTellers: true,
+    body: RefusalFields,
+    async handle(request) {
+      const { meeting, id } = request.caller
+      // This refuses anybody who is no teller before their body is read.
+      if (!(await tellerData(request))) return null
+      const { cause } = await request.readBody(electionLimits.keyBytes)
+      await request.transaction(
+        async (tx) => (await lockVote(tx, meeting)) && (await storeRefusal(tx, meeting, id, cause)),
+      )
       return await tellerData(request)
     },
   }),

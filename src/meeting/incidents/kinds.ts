@@ -127,6 +127,8 @@ export const incidentKinds = {
     mailed: ['concerned'],
   }),
   newSetup: kind<{ code: string }>({ shown: 'all', mailed: ['tellers', 'chairs'] }),
+  tellerRefused: kind<Member & { cause: string }>({ mailed: ['tellers', 'chairs'] }),
+  tellerStands: kind<Member>({ shown: 'all', mailed: ['chairs'] }),
   spare: kind<Member>({}),
   wrongDecryption: kind<object>({ shown: 'all', mailed: ['tellers', 'chairs'] }),
   decryptionDropped: kind<Member>({ shown: 'all', mailed: ['concerned'] }),

@@ -5,8 +5,10 @@ import { readIncidents } from '../incidents/store.ts'
 import type { Period } from '../incidents/outages.ts'
 import { callTellers } from './secret/calls.ts'
 import { withdrawSetup } from './secret/exchange.ts'
+import { requireCountable } from './secret/fitness.ts'
 import { howManyDid, readElection } from './secret/read.ts'
-import { openElection, proposeSetup, requireElection } from './secret/setup.ts'
+import { openElection, proposeSetup, requireElection, weightsOn } from './secret/setup.ts'
+import { recordStandingTellers } from './secret/standing-tellers.ts'
 import type { Roll } from '../model/assembly.ts'
 import { systemLine } from '../model/lines.ts'
 import { writeAssembly } from '../store/assembly.ts'
@@ -45,7 +47,10 @@ export async function requireReady(tx: TransactionSql, vote: Vote): Promise<void
   if (vote.questions.length === 0) throw refused('noQuestions')
   if (!isBefore(vote.now, vote.until) || !isBefore(vote.opens, vote.until)) throw refused('endHasPassed')
   const { roll, questions } = await forecast(tx, vote)
-  if (vote.terms.names === 'secret') await requireElection(tx, vote, questions, roll)
+  if (vote.terms.names === 'secret') {
+    const { size } = await requireElection(tx, vote, questions, roll)
+    if (vote.phase === 'draft') requireCountable(questions, weightsOn(vote, roll).length, size > 0)
+  }
   // A vote that members already expect opens all the same, and its ballot warns them.
   const mustHide =
     phaseHas(vote.phase, 'isHidden') && vote.terms.names === 'totals' && !vote.terms.sharesMayTell
@@ -128,6 +133,7 @@ export async function openVote(tx: TransactionSql, due: Vote): Promise<void> {
     update plenum.long_vote set opened_at = now(), terms = ${JSON.stringify(vote.terms)}::text::jsonb
     where meeting_id = ${meeting}`
   await openRunOff(tx, meeting)
+  await recordStandingTellers(tx, meeting)
   await fixChair(tx, vote)
   const census = censusIn(roll, usesShares(vote.rules))
   await writeChange(tx, meeting, {

@@ -250,6 +250,7 @@ export type MinutesCheck = Readonly<{
     | 'votes'
     | 'ballots'
     | 'archive'
+    | 'base'
     | 'digest'
   ok: boolean | null
   text: string

@@ -33,6 +33,10 @@ export const electionLimits = {
   rankedNames: 30,
   /** The encrypted marks of one ballot, over all its questions. */
   marks: 300,
+  /** Voters times ranked questions, where there are tellers. A shuffle of more does not fit into `countBytes`. */
+  rankings: 64_000,
+  /** Voters times marks. The archive of more is above the 4 GiB that the count can hold in one buffer. */
+  allMarks: 8_000_000,
   /** The bodies of a ballot, of a teller's step before the opening, and of one in the count. */
   ballotBytes: 1024 * 1024,
   keyBytes: 256 * 1024,
@@ -157,7 +161,16 @@ export type TellerData = ElectionHead & {
   turn: TellerTurn | null
   /** Whether a backup has been restored, so that the server may have forgotten a count. */
   isRestored: boolean
+  /** The hash of the archive's tally, once there is one. */
+  tallyEvent: string | null
 }
+
+/**
+ * Why a teller stops, as `POST teller.refusal` says it. `declined`: they found something wrong. `fault`: their page did. `second`:
+ * they have signed another tally. `reopened`: they have signed a tally, and yet the vote is not closed.
+ */
+export const refusalCauses = ['declined', 'fault', 'second', 'reopened'] as const
+export type RefusalCause = (typeof refusalCauses)[number]
 
 /**
  * The body of `POST teller.step`. `text` is the JSON of a `cert`, `polynomial`, `voutput`, `shuffle` or
@@ -204,6 +217,8 @@ export const electionFaults = {
   secretWeighedRanks: [422, 'Rankings with unequal weights cannot be secret'],
   secretWeightsTooFine: [422, 'The weights have too many digits for a secret vote'],
   secretTooManyRanked: [422, 'A secret ranking has room for 30 names'],
+  secretTooManyRankings: [422, 'Tellers can shuffle 64,000 rankings: one for each voter and ranked question'],
+  secretTooLarge: [422, 'A secret vote can count 8,000,000 answers: those on the ballot, for each voter'],
   secretTooLong: [422, 'A secret vote has room for 300 answers in all'],
 } as const
 

@@ -36,7 +36,7 @@ export async function withdrawSetup(tx: ISql, meeting: number): Promise<void> {
   if (!election?.setupCode) return
   if (howManyDid(election, 'setup') > 0)
     await recordIncident(tx, meeting, { type: 'newSetup', code: election.setupCode })
-  await tx`update plenum.election_teller set setup = null where meeting_id = ${meeting}`
+  await tx`update plenum.election_teller set setup = null, refusal = null where meeting_id = ${meeting}`
   await tx`delete from plenum.election_credential where meeting_id = ${meeting}`
   await tx`
     update plenum.election set stage = 'keys', statement = null, setup_code = null, basis = null, server_key = null

@@ -3,7 +3,7 @@
 import * as v from 'valibot'
 import { idField } from '../../model/fields.ts'
 import { invalid } from '../../model/rejections.ts'
-import { tellerSteps } from './data.ts'
+import { refusalCauses, tellerSteps } from './data.ts'
 
 const badKeys = invalid('keys')
 
@@ -38,3 +38,5 @@ export const StepFields = v.object({
   signs: v.exactOptional(v.boolean(invalid('signs'))),
   proof: v.exactOptional(jsonText('proof')),
 })
+
+export const RefusalFields = v.object({ cause: v.picklist(refusalCauses, invalid('cause')) })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { usualTerms } from '../data.ts'
-import { spareWeights, weighingOf } from './fitness.ts'
+import { requireCountable, spareWeights, weighingOf } from './fitness.ts'
 
 const heads = { base: 'decided', need: [1, 2], atLeast: false, tie: 'fails' }
 const shares = { ...heads, by: 'shares' }
@@ -53,4 +53,25 @@ test('there are five spares or one for twenty voters, of the commonest weights f
   assert.deepEqual(spareWeights([1n, 1n]), [1n, 1n, 1n, 1n, 1n])
   assert.deepEqual(spareWeights([9n, 7n, 6n, 5n, 8n, 8n, 4n]), [8n, 4n, 5n, 6n, 7n])
   assert.deepEqual(spareWeights(unequal(201)), [400n, 600n, ...Array(9).fill(400n)])
+})
+
+test('a vote is refused from the first voter whose ballot could not be counted', () => {
+  function refusal(drafts, voters, hasTellers) {
+    try {
+      return requireCountable(
+        drafts.map((terms) => ({ terms })),
+        voters,
+        hasTellers,
+      )
+    } catch ({ rejection }) {
+      return `${rejection.code} ${rejection.values.max}`
+    }
+  }
+  const offices = Array(8).fill(election({ method: 'borda' }))
+  assert.equal(refusal(offices, 8000, true), undefined)
+  assert.equal(refusal(offices, 8001, true), 'secretTooManyRankings 8000')
+  assert.equal(refusal(offices, 8001, false), undefined)
+  const lists = Array(10).fill(election({ method: 'approval' }, 20))
+  assert.equal(refusal(lists, 40_000, false), undefined)
+  assert.equal(refusal(lists, 40_001, false), 'secretTooLarge 40000')
 })

@@ -19,6 +19,20 @@ export const askedIn = ({ item, terms: { question, answers, election } }: Questi
   ...{ item, question, answers, election },
 })
 
+const marksIn = (questions: readonly Question[]): number =>
+  electionQuestions(questions.map(askedIn)).flatMap((one) => (one.type === 'summed' ? one.answers : []))
+    .length
+
+/** Throws if the ballots of all these voters could not be counted. The refusal says how many voters there is room for. */
+export function requireCountable(questions: readonly Question[], voters: number, hasTellers: boolean): void {
+  const ranked = questions.filter(({ terms }) => isRanked(terms.election?.method)).length
+  if (hasTellers && voters * ranked > electionLimits.rankings)
+    throw refused('secretTooManyRankings', { voters, max: Math.floor(electionLimits.rankings / ranked) })
+  const marks = marksIn(questions)
+  if (voters * marks > electionLimits.allMarks)
+    throw refused('secretTooLarge', { voters, max: Math.floor(electionLimits.allMarks / marks) })
+}
+
 /** Throws why these questions cannot be put in secret to voters with these weights. The questions are settled. */
 export function weighingOf(
   { terms: vote, rules }: Readonly<{ terms: LongTerms; rules: Rules }>,
@@ -32,10 +46,7 @@ export function weighingOf(
     if (isRanked(terms.election?.method) && terms.answers.length > electionLimits.rankedNames)
       throw refused('secretTooManyRanked', { item })
   }
-  const marks = electionQuestions(questions.map(askedIn)).flatMap((one) =>
-    one.type === 'summed' ? one.answers : [],
-  )
-  if (marks.length > electionLimits.marks) throw refused('secretTooLong')
+  if (marksIn(questions) > electionLimits.marks) throw refused('secretTooLong')
 
   const measured = questions.map(({ item, terms }) => ({
     ...{ item, election: terms.election, majority: majorityFor(rules, terms) ?? null },

@@ -3,31 +3,22 @@
 import type { Result } from '../../../belenios/decryption.ts'
 import type { Proven } from '../../../belenios/signed/file.ts'
 import type { Counted, Verdict } from '../../../belenios/verify.ts'
-import { millionths } from '../../../counting/shares.ts'
 import { harmless, printable } from '../../../edge/text/printable.ts'
 import type { Finding, Findings } from '../../minutes/check-file.ts'
 import type { MinutesFacts } from '../../minutes/facts.ts'
 import { canonical } from '../../minutes/hashes.ts'
 import { isWeighed } from '../../voting/needed.ts'
-import { sharesEntitled } from '../../voting/outcome.ts'
 import { pool, type Pooled } from '../../voting/pooled.ts'
 import { serves } from './data.ts'
 import { pilesIn } from './papers.ts'
 import { type Asked, electionQuestions, signedPapers, wordingOf } from './questions.ts'
+import { faultOfVoters, hasSignedWords, unitOf, unsignedBase, votersIn } from './result-inputs.ts'
 import type { QuestionTerms } from '../../assembly/data.ts'
 
 type Put = Asked & Pick<QuestionTerms, 'majority' | 'census'>
 
 /** The version of Belenios' format in which elections are written. */
 export const formatVersion = 1
-
-/** The shares of one unit of weight. Without `perPaper` all who have shares that count have the same. */
-function unitOf({ census }: Put): bigint {
-  const { perPaper } = census.shares ?? {}
-  return perPaper === undefined
-    ? sharesEntitled(census) / BigInt(census.entitled - (census.presiding ? 1 : 0))
-    : millionths(perPaper)
-}
 
 /** The totals of each question. `weight` is that of all ballots that count. */
 export const totalsIn = (
@@ -39,14 +30,14 @@ export const totalsIn = (
     const asked = questions[n] as Put
     const ballots = piles.map(({ choice, times }) => ({
       ...{ choice, papers: BigInt(times) },
-      weight: BigInt(times) * unitOf(asked),
+      weight: BigInt(times) * unitOf(asked.census),
     }))
     return pool(asked, ballots, isWeighed(asked))
   })
 
 const isSame = (one: unknown, other: unknown): boolean => canonical(one) === canonical(other)
 
-function faultsOf(facts: MinutesFacts | undefined, counted: Counted): string[] {
+function faultsOf(facts: MinutesFacts | undefined, counted: Counted, setup: Proven['setup']): string[] {
   const { hash, thresholds, credentials, ballots, weight, result } = counted
   if (!facts?.long?.archive) return ['This file is not the minutes of a vote that has an archive']
   const { long, polls } = facts
@@ -62,6 +53,8 @@ function faultsOf(facts: MinutesFacts | undefined, counted: Counted): string[] {
   )
   if (!isSame(electionQuestions(questions), counted.questions))
     return ["The archive's questions are not those of the minutes"]
+  const ofVoters = faultOfVoters(facts, counted, setup)
+  if (ofVoters) return [ofVoters]
   const totals = result && totalsIn(questions, result, Number(weight))
   return polls.flatMap(({ question, totals: stated }, n) =>
     isSame(
@@ -120,7 +113,9 @@ function proofsFinding(
     decision ? { ...decision, question, answers, text: setup?.ballot.questions[at]?.text ?? '' } : [],
   )
   const stated = [wordingOf(long, asked), signedPapers(papers), tellers]
-  return !setup || isSame([setup.ballot, setup.papers, setup.tellers.map(({ name }) => name)], stated)
+  return !setup ||
+    (hasSignedWords(facts, counted, setup) &&
+      isSame([setup.ballot, setup.papers, setup.tellers.map(({ name }) => name)], stated))
     ? { ok: true, text: `The minutes name this file of proofs${sizes}` }
     : {
         ok: false,
@@ -145,14 +140,11 @@ export function withArchive(
     })),
   ]
   if (!counted || !isSound) return all
-  const wrong = faultsOf(facts, counted)
+  const wrong = faultsOf(facts, counted, proven?.setup ?? null)
+  if (facts && proven?.setup) all.push(...unsignedBase(facts, counted, proven.setup))
   const more = counted.credentials - (facts ? votersIn(facts) : 0)
   const text = `The minutes name this archive, and have its result; credentials beyond the voting list: ${more}`
   return wrong.length > 0
     ? [...all, ...wrong.map((text): Finding => ({ check: 'archive', ok: false, text }))]
     : [...all, { check: 'archive', ok: true, text }]
 }
-
-/** A chair who has only a casting vote is on the voting list, and has no credential. */
-const votersIn = ({ entitled, polls }: MinutesFacts): number =>
-  entitled - (polls[0]?.decision?.census.presiding ? 1 : 0)

@@ -7,7 +7,7 @@ import { readVote, type Vote } from '../read.ts'
 import { refused } from '../refused.ts'
 import type { KeyPlan } from './data.ts'
 import { restartExchange, withdrawSetup } from './exchange.ts'
-import { type Weighing, weighingOf } from './fitness.ts'
+import { requireCountable, type Weighing, weighingOf } from './fitness.ts'
 import { type Election, howManyDid, readElection } from './read.ts'
 import { requireTellers, weightsOn } from './setup.ts'
 import { watchTellers } from './watch.ts'
@@ -57,8 +57,11 @@ async function storeKeyPlan(
     await tx`delete from plenum.election where meeting_id = ${meeting}`
     return
   }
-  await forecastWeighing(tx, vote)
+  const { questions, roll } = await forecast(tx, vote)
+  const weights = weightsOn(vote, roll)
+  weighingOf(vote, questions, weights)
   if (!keys) throw refused('noKeyHolders')
+  requireCountable(questions, weights.length, keys.holders === 'tellers')
   const { tellers, threshold } = keys.holders === 'server' ? { tellers: [], threshold: 0 } : keys
   if (keys.holders === 'tellers') await requireTellers(tx, meeting, tellers, threshold)
   // A certificate names the threshold, the number of tellers, and its place among them.

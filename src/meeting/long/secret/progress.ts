@@ -28,6 +28,14 @@ export async function readLateTellers(sql: ISql, meeting: number): Promise<LateT
   return late
 }
 
+type TellerRefusal = { meeting: number; member: number; name: string; cause: string }
+
+/** The tellers who have stopped, in elections that are not over. */
+export const readTellerRefusals = (sql: ISql): Promise<TellerRefusal[]> => sql<TellerRefusal[]>`
+  select meeting_id::int meeting, member_id::int member, fullname "name", refusal cause
+  from plenum.election_teller join plenum.election using (meeting_id) join membership_member on user_id = member_id
+  where refusal is not null and stage not in ('done', 'abandoned') order by place`
+
 /** Has the clock remind the late tellers now, and returns whether it will. */
 export async function remindTellers(tx: ISql, meeting: number): Promise<boolean> {
   await tx`select from plenum.election where meeting_id = ${meeting} for no key update`

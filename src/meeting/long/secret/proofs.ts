@@ -3,6 +3,7 @@
 import type { ISql } from 'postgres'
 import type { ProofFile } from '../../../belenios/signed/file.ts'
 import type { Statement } from '../../../belenios/signed/statements.ts'
+import type { StatedShares } from '../../../belenios/signed/weights.ts'
 import type { ArchiveFacts } from '../../minutes/facts.ts'
 import { canonical, sha256 } from '../../minutes/hashes.ts'
 import type { SignedElection } from './data.ts'
@@ -17,6 +18,19 @@ export async function readSigned(sql: ISql, meeting: number): Promise<SignedElec
       from plenum.election_teller where meeting_id = e.meeting_id) signatures
     from plenum.election e where meeting_id = ${meeting} and has_proofs and e.statement is not null`
   return row ?? null
+}
+
+/** The shares that the stored set-up states, with its number of voters. Null if it states none. */
+export async function readStatedShares(
+  sql: ISql,
+  meeting: number,
+): Promise<{ shares: StatedShares; voters: number } | null> {
+  const [row] = await sql<{ text: string; statement: string }[]>`
+    select description "text", statement from plenum.election where meeting_id = ${meeting} and statement is not null`
+  if (!row) return null
+  const { statedSharesIn } = await import('../../../belenios/signed/weights.ts')
+  const shares = statedSharesIn(row)
+  return shares && { shares, voters: (JSON.parse(row.statement) as Statement).voters }
 }
 
 /** The text of election.proofs.json, or null if there is none. Signed minutes name its hash, so no byte of it may ever change. */

@@ -83,3 +83,9 @@ export const reminderColumns = `
     add round text, add round_due timestamptz,
     add remind_at timestamptz, add reminders integer not null default 0,
     add watched_at timestamptz not null default '-infinity'`
+
+/** The clock looks at each election at once, to replace an unfinished set-up that does not state its shares. */
+export const refusalColumn = `
+  -- Why the teller has stopped, until their next step.
+  alter table plenum.election_teller add refusal text;
+  update plenum.election set watched_at = '-infinity' where stage = 'keys'`

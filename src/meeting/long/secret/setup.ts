@@ -2,6 +2,8 @@
 
 import type { ISql } from 'postgres'
 import type { Plan } from '../../../belenios/make-setup.ts'
+import type { StatedShares } from '../../../belenios/signed/weights.ts'
+import { sum } from '../../../counting/decimal.ts'
 import { inShares, millionths } from '../../../counting/shares.ts'
 import { readIncidents, recordIncident } from '../../incidents/store.ts'
 import { listPapers } from '../../../secretariat/papers.ts'
@@ -21,6 +23,7 @@ import { readExchange, withdrawSetup } from './exchange.ts'
 import { serves } from './data.ts'
 import { askedIn, spareWeights, type Weighing, weighingOf } from './fitness.ts'
 import { electionQuestions, signedPapers, wordingOf } from './questions.ts'
+import { readStatedShares } from './proofs.ts'
 import { type Election, readElection } from './read.ts'
 
 /** Those who get a credential. One ballot answers all questions, so only a chair without a vote can be left out. */
@@ -120,6 +123,7 @@ async function readPlan(tx: ISql, { vote, settled, election }: Prospect): Promis
     name: vote.title,
     description: vote.association,
     isSigned: election.isSigned,
+    shares: (await readStatedShares(tx, meeting))?.shares ?? null,
     questions: electionQuestions(settled.map(askedIn)),
     credentials: rows.map(({ credential, shares }) => ({
       credential,
@@ -138,6 +142,27 @@ function deal(
   for (const { credential, weight } of credentials) piles.get(weight)?.push(credential)
   const dealt = weights.flatMap((shares) => piles.get(perPaper ? shares / perPaper : 1n)?.pop() ?? [])
   return dealt.length === weights.length && serves(credentials.length, dealt.length) ? dealt : null
+}
+
+/** What the set-up has to say of the voters' shares; null if no question counts them. */
+async function sharesToState({ vote, roll, election }: Prospect): Promise<StatedShares | null> {
+  const { matters, perPaper } = election.weighing
+  if (!matters) return null
+  const { rangeOf } = await import('../../../belenios/signed/weights.ts')
+  const shares = weightsOn(vote, roll)
+  const weights = shares.map((one) => (perPaper ? one / perPaper : 1n))
+  return { ...rangeOf(weights), total: sum(weights), unit: inShares(perPaper ?? shares[0] ?? 0n) }
+}
+
+/** Whether a verifier would accept the present shares under the stored set-up. One that states none serves only if all have signed it. */
+async function areSharesCovered(tx: ISql, prospect: Prospect): Promise<boolean> {
+  const { vote, roll, election } = prospect
+  const now = await sharesToState(prospect)
+  if (!now) return true
+  const stated = await readStatedShares(tx, election.meeting)
+  if (!stated) return election.stage === 'ready'
+  const { canBecome } = await import('../../../belenios/signed/weights.ts')
+  return canBecome(stated.shares, [votersOn(vote, roll).length - stated.voters], now.total)
 }
 
 const ballotIn = ({ vote, settled }: Prospect): ReturnType<typeof wordingOf> =>
@@ -179,13 +204,14 @@ export async function proposeSetup(
   const election = await requireElection(tx, vote, settled, roll)
   const [prospect, { meeting, threshold, tellers, hasKey }] = [{ vote, settled, roll, election }, election]
   const basis = await basisOf(tx, prospect)
-  if (hasKey && election.basis === basis && deal(prospect, await readPlan(tx, prospect))) return
+  const isCurrent = hasKey && election.basis === basis && (await areSharesCovered(tx, prospect))
+  if (isCurrent && deal(prospect, await readPlan(tx, prospect))) return
   await withdrawSetup(tx, meeting)
   await makeKeys(tx, prospect)
   const { certificate: certs, polynomial: polynomials } = await readExchange(tx, meeting)
   const made = await inThread(
     'makeStatement',
-    await readPlan(tx, prospect),
+    { ...(await readPlan(tx, prospect)), shares: await sharesToState(prospect) },
     { threshold, names: tellers.map(({ name }) => name), certs, polynomials },
     {
       voters: votersOn(vote, roll).length,
@@ -214,9 +240,10 @@ export async function openElection(
   if (!isSigned) await makeKeys(tx, prospect)
   const plan = await readPlan(tx, prospect)
   const dealt = deal(prospect, plan)
+  const isCurrent =
+    !isSigned || (election.basis === (await basisOf(tx, prospect)) && (await areSharesCovered(tx, prospect)))
   // The clock tries again, and then asks the tellers.
-  if (!dealt || (isSigned && election.basis !== (await basisOf(tx, prospect))))
-    throw new Error('the voting list has changed during the opening')
+  if (!dealt || !isCurrent) throw new Error('the voting list has changed during the opening')
   // Unlike an update with a join, this finds each row by its key whatever the statistics say.
   await tx`
     insert into plenum.election_credential (meeting_id, credential, member_id)

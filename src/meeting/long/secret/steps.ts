@@ -9,7 +9,7 @@ import { refused } from '../refused.ts'
 import type { MemberId } from '../../model/member.ts'
 import { inThread } from './threads.ts'
 import { append, readArchive } from './archive.ts'
-import type { SentStep, TellerData, TellerStep, TellerTurn } from './data.ts'
+import type { RefusalCause, SentStep, TellerData, TellerStep, TellerTurn } from './data.ts'
 import { type Exchange, readExchange, restartExchange } from './exchange.ts'
 import {
   type Election,
@@ -41,7 +41,9 @@ export async function readSeat(sql: ISql, meeting: number, member: MemberId): Pr
   if (!election || !teller) throw refused('notTeller')
   const [signed] = await sql<[ToSign]>`
     select statement, description election, trustee, tally_event "event" from plenum.election where meeting_id = ${meeting}`
-  const isRestored = (await readIncidents(sql, meeting, 'restored')).length > 0
+  const isRestored = (await readIncidents(sql, meeting)).some(
+    ({ type }) => type === 'restored' || type === 'restoredDraft',
+  )
   return { election, teller, exchange: await readExchange(sql, meeting), signed, isRestored }
 }
 
@@ -68,6 +70,7 @@ export async function showTeller(
     certificate: exchange.certificate[teller.place - 1] || null,
     turn: await turnFor(seat),
     isRestored: seat.isRestored,
+    tallyEvent: seat.signed.event,
   }
 }
 
@@ -151,6 +154,7 @@ export async function storeStep(
   )
     throw refused('notYourTurn')
   const columns = {
+    refusal: null,
     [step === 'key' ? 'output' : step]: await traceOf(sent),
     ...(step === 'certificate' && { signs: sent.signs ?? false }),
     ...(isOfCount(step) && election.isSigned && { [`${step}_proof`]: sent.proof ?? null }),
@@ -171,4 +175,19 @@ export async function storeStep(
     await recordIncident(tx, meeting, { type: 'newCode', member, name: teller.name })
   }
   await watchTellers(tx, meeting, member)
+}
+
+/** Records that a teller has stopped, until their next step. Each cause is one incident for each teller, however often it is sent. */
+export async function storeRefusal(
+  tx: ISql,
+  meeting: number,
+  member: MemberId,
+  cause: RefusalCause,
+): Promise<void> {
+  const { election, teller } = await readSeat(tx, meeting, member)
+  if (election.stage === 'done' || election.stage === 'abandoned') throw refused('notYourTurn')
+  await tx`update plenum.election_teller set refusal = ${cause} where meeting_id = ${meeting} and place = ${teller.place}`
+  const earlier = await readIncidents(tx, meeting, 'tellerRefused')
+  if (earlier.some((one) => one.member === member && one.cause === cause)) return
+  await recordIncident(tx, meeting, { type: 'tellerRefused', member, name: teller.name, cause })
 }

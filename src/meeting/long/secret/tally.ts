@@ -16,7 +16,7 @@ import { inThread } from './threads.ts'
 import { append, eventAfter, readArchive, storeEvent, type Written } from './archive.ts'
 import type { Stage } from './data.ts'
 import { callTellers } from './calls.ts'
-import { readProofFacts } from './proofs.ts'
+import { readProofFacts, readStatedShares } from './proofs.ts'
 import { type Election, howManyDid, readElection, setStage } from './read.ts'
 import { awaitAnotherTeller, keepDecryptions } from './spoilt.ts'
 import { unlinkBallots } from './unlink.ts'
@@ -161,10 +161,11 @@ export async function readDecrypted(sql: ISql, meeting: number): Promise<Decrypt
     select result::json -> 'result' lists, coalesce((select json_agg(member_id order by member_id)
       from plenum.election_credential where meeting_id = ${meeting} and ballots > 0), '[]') voters
     from plenum.election where meeting_id = ${meeting}`
+  const stated = await readStatedShares(sql, meeting)
   const result = lists?.map((list) => list.map((one) => (Array.isArray(one) ? one : BigInt(one)))) ?? null
   return {
     ...{ result: result as Result | null, voters, hash: last.hash, threshold },
     ...(await readProofFacts(sql, election)),
-    perPaper: perPaper === null ? null : millionths(perPaper),
+    perPaper: perPaper === null ? null : millionths(stated?.shares.unit ?? perPaper),
   }
 }

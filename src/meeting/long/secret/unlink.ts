@@ -1,4 +1,5 @@
 import type { ISql } from 'postgres'
+import { blurUses } from '../../../secretariat/link-use.ts'
 import { forgetReceipts } from '../../../secretariat/post.ts'
 
 /**
@@ -18,4 +19,7 @@ export async function unlinkBallots(tx: ISql, meeting: number): Promise<void> {
     insert into plenum.election_credential (meeting_id, credential, member_id, ballots)
     select meeting_id, member_id::text credential, member_id, least(ballots, 1) from linked order by member_id`
   await forgetReceipts(tx, meeting)
+  const [vote] = await tx<{ opening: string | null }[]>`
+    select to_json(opened_at) opening from plenum.long_vote where meeting_id = ${meeting}`
+  if (vote?.opening) await blurUses(tx, meeting, vote.opening)
 }

@@ -130,8 +130,8 @@ function openPoints(findings: Findings, { digest }: Kept): string[] {
       ? [t(digest !== null ? 'open.partly' : facts?.long ? 'open.longDigest' : 'open.digest')]
       : []),
     ...(key && isOpen(findings, 'key') ? [t('open.key', { key: shortHash(hashOfKey(key)) })] : []),
-    ...(['signature', 'extract', 'facts', 'reports', 'record', 'stamps', 'list', 'proofs'] as const).flatMap(
-      (kind) => (isOpen(findings, kind) ? [t(`open.${kind}`)] : []),
-    ),
+    ...(
+      ['signature', 'extract', 'facts', 'reports', 'record', 'stamps', 'list', 'proofs', 'base'] as const
+    ).flatMap((kind) => (isOpen(findings, kind) ? [t(`open.${kind}`)] : [])),
   ]
 }

@@ -1,5 +1,5 @@
 import type { JSX } from 'preact'
-import { useEffect } from 'preact/hooks'
+import { useEffect, useMemo } from 'preact/hooks'
 import { brand } from '../kit/brand.tsx'
 import { Header } from '../kit/header.tsx'
 import type { Vault } from '../kit/vault.ts'
@@ -16,6 +16,9 @@ export function VotePage({ client, vault }: { client: VoteClient; vault: Vault }
   const data = trouble === 'dead' ? null : client.data
   const title = data?.title ?? t('title')
   useEffect(() => void (document.title = title), [title])
+  const owner = data?.secret && `vote ${data.meeting}, member ${data.you.id}`
+  // A replaced link keeps the codes of the former one. This has to happen before the ballot reads them.
+  useMemo(() => owner && vault.inherit(owner, (name) => name === 'tracker' || name === 'setup'), [owner])
   return (
     <>
       <Header title={title}>

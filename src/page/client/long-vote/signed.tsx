@@ -24,6 +24,12 @@ type Setup = Readonly<{
 /** `none`: the vote has no signatures, or has not opened. `former` is a different code that this device has seen. */
 export type Signed = 'none' | 'checking' | 'wrong' | (Setup & { former: string | null })
 
+/** Labels are only numbers. The one member who can be barred is a chair without a vote, who has no credential. */
+const hasNoUnsignedTerms = ({ questions, you, secret }: VoteData): boolean =>
+  questions.every(({ label }) => /^\d+$/.test(label)) &&
+  new Set(questions.map(({ item }) => item)).size === questions.length &&
+  (you.barred.length === 0 || !secret?.credential)
+
 function setupIn(
   { election, trustees, signatures, event }: SignedElection,
   checks: typeof part,
@@ -37,6 +43,8 @@ function setupIn(
       tellers: tellers.map(({ name }) => name),
       fits: (data) =>
         (data.secret?.election ?? election) === election &&
+        data.title === agreed.election.name &&
+        hasNoUnsignedTerms(data) &&
         data.secret?.threshold === threshold &&
         data.secret.tellers.length === tellers.length &&
         checks.canonical(checks.wordingOf(data, data.questions)) === checks.canonical(ballot),

@@ -1,7 +1,18 @@
 import { Fault } from '../../../belenios/fault.ts'
-import { rememberedFor, type Review, SigningTeller } from '../../../belenios/signed/teller.ts'
+import {
+  type Remembered,
+  rememberedFor,
+  type Review,
+  SigningTeller,
+} from '../../../belenios/signed/teller.ts'
 import { isCodeOf } from '../../../belenios/teller.ts'
-import type { SentStep, TellerData, TellerStep, TellerTurn } from '../../../meeting/long/secret/data.ts'
+import type {
+  RefusalCause,
+  SentStep,
+  TellerData,
+  TellerStep,
+  TellerTurn,
+} from '../../../meeting/long/secret/data.ts'
 import { breathing } from '../kit/breathe.ts'
 import { onWake } from '../kit/heartbeat.ts'
 import { documentMs, pause, read, request } from '../kit/request.ts'
@@ -11,7 +22,7 @@ import { makeStep, placeOf } from './steps.ts'
 
 /** `fault`: what the server has sent is not sound. `refused`: it did not take the step. `failed`: the step could not be finished. */
 export type Problem = Readonly<{
-  kind: 'fault' | 'refused' | 'failed' | 'declined'
+  kind: 'fault' | 'refused' | 'failed' | 'declined' | 'outdated'
   detail: string
   cause?: Fault['kind']
 }>
@@ -23,8 +34,18 @@ type Held = Readonly<{ code: string; signing: SigningTeller; isForCount: boolean
 
 class Declined extends Error {}
 
+/** The server has moved on while the teller was reading. */
+class Outdated extends Error {}
+
 /** Whether this is the release's teller.html, opened as a file. */
 export const isSaved = location.protocol === 'file:'
+
+const postOf = (body: object): RequestInit => ({
+  method: 'POST',
+  // Plain text goes to another origin without a preflight request.
+  headers: { 'content-type': isSaved ? 'text/plain' : 'application/json' },
+  body: JSON.stringify(body),
+})
 
 const memory = openVault('teller')
 
@@ -35,6 +56,20 @@ const resendMs = 3000
 
 export const isOfCount = (step: TellerStep): step is 'tally' | 'shuffle' | 'decryption' =>
   step === 'tally' || step === 'shuffle' || step === 'decryption'
+
+function problemOf(error: Error): Problem {
+  const detail = error.message
+  if (error instanceof Fault) return { kind: 'fault', detail, cause: error.kind }
+  if (error instanceof Outdated) return { kind: 'outdated', detail }
+  return { kind: error instanceof Declined ? 'declined' : 'failed', detail }
+}
+
+function refusalIn({ kind, cause }: Problem): RefusalCause | null {
+  if (cause === 'second') return cause
+  return kind === 'fault' || kind === 'declined' ? kind : null
+}
+
+const subjectOf = (data: TellerData | null): string => JSON.stringify([data?.turn, data?.tallyEvent])
 
 /** A teller's side of an election: what the server said last, and the step that is under way. */
 export class TellerClient {
@@ -51,6 +86,9 @@ export class TellerClient {
   #held: Held | null = null
   /** Requests are numbered, so that a slow answer does not replace a newer one. */
   #asked = 0
+  /** The refusal that the server has yet to hear of, and the last one that it has heard of. */
+  #toReport: RefusalCause | null = null
+  #reported: RefusalCause | null = null
   #timer: ReturnType<typeof setTimeout> | undefined
 
   constructor(link: string, changed: () => void) {
@@ -63,14 +101,19 @@ export class TellerClient {
     return this.#held !== null
   }
 
-  /** The code of the set-up that was last signed on this device. */
-  get signedSetup(): string | null {
+  /** What was last signed on this device. */
+  get signed(): Remembered {
     const { data } = this
     try {
-      return (data?.certificate && rememberedFor(memory, placeOf(data), data.certificate).setup) || null
+      return data?.certificate ? rememberedFor(memory, placeOf(data), data.certificate) : {}
     } catch {
-      return null
+      return {}
     }
+  }
+
+  /** Whether this device has signed a tally of a vote that, by the server's word, has not closed. */
+  get isReopened(): boolean {
+    return ['keys', 'ready', 'voting'].includes(this.data?.stage ?? '') && this.signed.tally !== undefined
   }
 
   start(): void {
@@ -97,6 +140,7 @@ export class TellerClient {
     const letSleep = stayAwake()
     this.#asked++
     this.problem = null
+    this.#toReport = this.#reported = null
     try {
       // Each other teller can be faster once, and the key takes four steps.
       for (let left = this.data.tellers.length + 4; turn; turn = this.#due()) {
@@ -107,11 +151,9 @@ export class TellerClient {
       }
     } catch (error) {
       this.#held = null
-      const detail = (error as Error).message
-      this.problem =
-        error instanceof Fault
-          ? { kind: 'fault', detail, cause: error.kind }
-          : { kind: error instanceof Declined ? 'declined' : 'failed', detail }
+      this.problem = problemOf(error as Error)
+      this.#toReport = this.isReopened ? 'reopened' : refusalIn(this.problem)
+      await this.#report()
     }
     letSleep()
     this.work = null
@@ -139,12 +181,30 @@ export class TellerClient {
       ...held,
       download: (file) => this.#download(file),
       progress: breathing((share) => this.#show(turn.step, share)),
-      approve: (review) =>
-        new Promise<void>((resolve, reject) => {
-          this.toSign = { review, approve: () => resolve(), decline: () => reject(new Declined()) }
-          this.#changed()
-        }).finally(() => (this.toSign = null)),
+      approve: (review) => this.#approve(review, data),
     })
+  }
+
+  /** A review may stand open for days, so the server is asked again before the device signs and remembers it. */
+  async #approve(review: Review, reviewed: TellerData): Promise<void> {
+    await new Promise<void>((resolve, reject) => {
+      this.toSign = { review, approve: () => resolve(), decline: () => reject(new Declined()) }
+      this.#changed()
+    }).finally(() => (this.toSign = null))
+    for (; ; await pause(resendMs)) {
+      this.#changed()
+      await this.#ask('teller.json')
+      if (this.trouble !== 'away') break
+    }
+    if (this.trouble || subjectOf(this.data) !== subjectOf(reviewed)) throw new Outdated()
+  }
+
+  /** Tells the server why the teller has stopped. If that fails, the next look tries again. */
+  async #report(): Promise<void> {
+    const cause = this.#toReport
+    if (cause === null || cause === this.#reported) return
+    const answer = await request(`${this.link}/teller.refusal`, postOf({ cause })).catch(() => null)
+    if (answer && answer.status < 500 && answer.status !== 429) this.#reported = cause
   }
 
   async #download(file: string): Promise<Uint8Array> {
@@ -155,12 +215,7 @@ export class TellerClient {
 
   /** Sends until the server has answered: the same step again is no error, and its work is not lost. */
   async #send(sent: SentStep): Promise<void> {
-    const post = {
-      method: 'POST',
-      // Plain text goes to another origin without a preflight request.
-      headers: { 'content-type': isSaved ? 'text/plain' : 'application/json' },
-      body: JSON.stringify(sent),
-    }
+    const post = postOf(sent)
     const basis = JSON.stringify(this.data?.turn)
     for (;;) {
       this.#show(sent.step, null)
@@ -178,7 +233,11 @@ export class TellerClient {
   async #look(): Promise<void> {
     if (this.work) return
     // A page that nobody sees asks only while it can act on the answer.
-    if (!this.data || this.#held || document.visibilityState !== 'hidden') await this.#ask('teller.json')
+    if (!this.data || this.#held || document.visibilityState !== 'hidden') {
+      await this.#ask('teller.json')
+      if (!this.trouble && this.isReopened) this.#toReport = 'reopened'
+    }
+    await this.#report()
     if (this.work) return
     const turn = this.#due()
     if (turn && this.#held) await this.begin(this.#held.code, turn)

@@ -1,10 +1,14 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
+import type { TellerData } from '../../../meeting/long/secret/data.ts'
 import { brand } from '../kit/brand.tsx'
 import { Header } from '../kit/header.tsx'
 import type { TellerClient } from './client.ts'
 import { t } from './texts.ts'
 import { Turns } from './turns.tsx'
+
+const isCounting = ({ stage }: TellerData): boolean =>
+  ['tallying', 'shuffling', 'decrypting', 'finishing'].includes(stage)
 
 /** The page on which a teller of a secret vote over days helps to make the key, and to count. */
 export function TellerPage({ client }: { client: TellerClient }): JSX.Element {
@@ -26,6 +30,9 @@ export function TellerPage({ client }: { client: TellerClient }): JSX.Element {
         </p>
         {data && !data.isSigned && (data.turn || data.stage !== 'done') && (
           <p class="problem">{t('unsigned')}</p>
+        )}
+        {data && isCounting(data) && client.signed.tally && !client.toSign && (
+          <p class="hint">{t('tally.signedHere')}</p>
         )}
         {data?.isKeyLost ? (
           <p>{t('keyLost')}</p>

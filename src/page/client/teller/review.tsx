@@ -1,5 +1,14 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import type { Review } from '../../../belenios/signed/teller.ts'
+import {
+  areAllOne,
+  areTooFewToHide,
+  rangeOf,
+  type StatedShares,
+  statedSharesIn,
+} from '../../../belenios/signed/weights.ts'
+import { inShares, millionths } from '../../../counting/shares.ts'
 import type { LongTerms } from '../../../meeting/long/data.ts'
 import { majorityAmong, type TellerData } from '../../../meeting/long/secret/data.ts'
 import type { Decided } from '../../../meeting/long/secret/questions.ts'
@@ -45,16 +54,25 @@ const answersWithRoles = (question: Decided): string[] =>
     return word === answer ? answer : `${answer} (${word})`
   })
 
+function sharesText({ unit, total, least, greatest }: StatedShares): string {
+  const shares = (weight: bigint): string => t.number(inShares(weight * millionths(unit)))
+  return t('setup.weight', { total: shares(total), least: shares(least), greatest: shares(greatest) })
+}
+
 export function SetupReview({ asked, data }: { asked: Asked; data: TellerData }): JSX.Element {
   const { election, statement, code, known } = asked.review
   const { tellers, threshold, voters, credentials, ballot, papers } = statement
+  const shares = statedSharesIn(election)
   const turnout = ballot.turnout as LongTerms['turnout']
   const names = tellers.map(({ name }, at) => (at + 1 === data.index ? t('setup.you', { name }) : name))
   return (
     <section>
       <h2>{t('setup')}</h2>
-      {known !== null && known !== code && <p class="problem">{t('setup.replaces', { code: known })}</p>}
+      {known !== null && known !== code && (
+        <p class="problem">{t(data.isRestored ? 'setup.restored' : 'setup.replaces', { code: known })}</p>
+      )}
       {threshold < majorityAmong(tellers.length) && <p class="problem">{t('setup.minority')}</p>}
+      {shares && areTooFewToHide(shares, ballot.leastBallots) && <p class="problem">{t('tally.telling')}</p>}
       <div class="facts" dir="auto">
         <b>{election.name}</b>
         {ballot.text !== '' && <p class="hint">{ballot.text}</p>}
@@ -77,9 +95,7 @@ export function SetupReview({ asked, data }: { asked: Asked; data: TellerData })
       </div>
       <p>
         {t('setup.tellers', { names: t.list(names), n: threshold })}{' '}
-        {t('setup.voters', { voters, spares: credentials.count - voters })}{' '}
-        {credentials.weight !== String(credentials.count) &&
-          t('setup.weight', { weight: credentials.weight })}{' '}
+        {t('setup.voters', { voters, spares: credentials.count - voters })} {shares && sharesText(shares)}{' '}
         {t('setup.least', { n: Math.max(ballot.leastBallots, 1) })}
       </p>
       <SetupCode code={code} />
@@ -88,17 +104,28 @@ export function SetupReview({ asked, data }: { asked: Asked; data: TellerData })
   )
 }
 
+/** Why the device cannot vouch that this is the teller's only count of the right set-up; null if it can. */
+function doubtAbout({ code, known, isRepeat }: Review, { isRestored }: TellerData): string | null {
+  if (isRepeat) return null
+  if (known !== null && known !== code) return t('setup.other', { known, code })
+  if (known === null) return t('tally.unknown')
+  return isRestored ? t('tally.restored') : null
+}
+
 export function TallyReview({ asked, data }: { asked: Asked; data: TellerData }): JSX.Element {
-  const { statement, code, known, codes } = asked.review
+  const { statement, code, isRepeat, ballots } = asked.review
+  const hiding = [...ballots.values()].filter((weight) => weight > 0n)
+  const range = rangeOf(ballots.values())
   const [pasted, setPasted] = useState('')
   const [isFirst, setFirst] = useState(false)
   const sought = pasted.split(/[\s,;]+/).filter(Boolean)
-  const missing = sought.filter((one) => !codes.includes(one))
-  const doubt = data.isRestored ? 'tally.restored' : known === null ? 'tally.unknown' : null
+  const missing = sought.filter((one) => !ballots.has(one))
+  const doubt = doubtAbout(asked.review, data)
   return (
     <section>
-      <h2>{t('tally', { n: codes.length, voters: statement.voters })}</h2>
-      {doubt ? <p class="problem">{t(doubt)}</p> : <p>{t('tally.more')}</p>}
+      <h2>{t('tally', { n: ballots.size, voters: statement.voters })}</h2>
+      {doubt ? <p class="problem">{doubt}</p> : <p>{t(isRepeat ? 'tally.same' : 'tally.more')}</p>}
+      {areTooFewToHide(range, hiding.length) && <p class="problem">{t('tally.telling')}</p>}
       <SetupCode code={code} />
       <label for="sought">{t('tally.codes')}</label>
       <textarea
@@ -112,6 +139,10 @@ export function TallyReview({ asked, data }: { asked: Asked; data: TellerData })
         {missing.length > 0
           ? t('tally.missing', { codes: missing.join(', ') })
           : sought.length > 0 && t('tally.found', { n: new Set(sought).size })}
+        {sought.length > 0 &&
+          missing.length === 0 &&
+          !areAllOne(range) &&
+          ` ${t('tally.weights', { weights: sought.map((one) => ballots.get(one)).join(', ') })}`}
       </p>
       {doubt && (
         <label class="vow">

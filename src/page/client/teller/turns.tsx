@@ -43,7 +43,11 @@ export function Turns({ client, data }: Props): JSX.Element {
     )
   const told = problem && (
     <div class="problem" role="alert">
-      <p>{t(`problem.${problem.kind}`)}</p>
+      <p>
+        {t(
+          problem.kind === 'failed' && client.signed.tally ? 'problem.failedHere' : `problem.${problem.kind}`,
+        )}
+      </p>
       {problem.cause && <p>{t(`fault.${problem.cause}`)}</p>}
       <p class="hint" lang="en">
         {problem.detail}
@@ -107,6 +111,20 @@ export function Turns({ client, data }: Props): JSX.Element {
           </button>
         )}
         {link(t('return'), null)}
+      </section>
+    )
+  if (client.isReopened)
+    return (
+      <section key="reopened">
+        <h2>{t('reopened')}</h2>
+        <p class="problem" role="alert">
+          {t(isBeforeOpening(data) ? 'reopened.before' : 'reopened.open')}
+        </p>
+        {isBeforeOpening(data) && (
+          <button type="button" class="main" onClick={makeCode}>
+            {t('lost.make')}
+          </button>
+        )}
       </section>
     )
   if (step)

@@ -44,7 +44,7 @@ function nextOf({ stage, until, tellers, index }: TellerData, goesOn: boolean): 
 export function Waiting({ client, data, children }: Props): JSX.Element {
   const { stage, tellers } = data
   const heading = headings[stage]
-  const signed = client.signedSetup
+  const signed = client.signed.setup
   const isBeforeCount = stage === 'keys' || stage === 'ready' || stage === 'voting'
   return (
     <section key={stage}>
@@ -52,7 +52,12 @@ export function Waiting({ client, data, children }: Props): JSX.Element {
       <p>{nextOf(data, client.goesOn)}</p>
       {signed && signed === data.setupCode && <SetupCode code={signed} />}
       {signed && signed === data.setupCode && isBeforeCount && <p>{t('setup.compare')}</p>}
-      {signed && signed !== data.setupCode && stage !== 'keys' && <p class="problem">{t('fault.setup')}</p>}
+      {signed && signed !== data.setupCode && data.setupCode && stage !== 'keys' && (
+        <p class="problem">{t('setup.other', { known: signed, code: data.setupCode })}</p>
+      )}
+      {signed && !data.setupCode && stage !== 'keys' && stage !== 'abandoned' && (
+        <p class="problem">{t('fault.setup')}</p>
+      )}
       {heading === 'others' && (
         <ul class="tellers">
           {tellers.map(({ id, name, turn }) => (

@@ -144,7 +144,7 @@ export const boundaries = [
       'meeting/voting/{data,marks,needed,parts,ranked-count,ranks,reasons,repeat,verdict}.ts',
       'meeting/voting/{item-kinds,reason-words,seats,uncontested,usual-rules}.ts',
       'meeting/incidents/{kinds,words}.ts',
-      'meeting/voting/phase-kinds.ts',
+      'meeting/voting/{phase-kinds,term-kinds,term-words}.ts',
       'meeting/long/participation/nomination-words.ts',
       'secretariat/{group-data,last-moment,organiser-id}.ts',
     ],

@@ -29,7 +29,6 @@ export {
   storeKind,
 } from './long/organising.ts'
 export { commentCount, eraseComments, readUnmailedComments } from './long/participation/comment-queries.ts'
-export { nominationRules } from './long/participation/nomination-words.ts'
 export { hasQuestion } from './long/put.ts'
 export { type Question, shownQuestion } from './long/questions.ts'
 export { readVote, type Vote } from './long/read.ts'
@@ -90,3 +89,5 @@ export { formTextsIn } from './voting/form-texts.ts'
 export { type Phase, phaseHas, phasesWith } from './voting/phase-kinds.ts'
 export { reasonText } from './voting/reason-words.ts'
 export { isMarked } from './voting/usual-rules.ts'
+export { nominationRules, termSentences } from './voting/term-words.ts'
+export { termsAbout } from './voting/term-kinds.ts'

@@ -9,6 +9,7 @@ import { field, link, pick, see, voteOn, write, unfold } from '../support/organi
 import { scrollAndPress } from '../support/preparing.ts'
 import { currentRuntime } from '../support/server.ts'
 import { assertAtTop } from '../support/vote-page.ts'
+import { houseRules } from '../support/assembly.ts'
 
 const skip = noChromium || (currentRuntime() !== 'node' && 'the pages are the same on both runtimes')
 
@@ -37,6 +38,20 @@ suite('corrections on the pages of a vote', { skip }, async () => {
   const browser = await launchChromium()
   after(() => browser.close())
   const visit = (t, { id }) => club.visit(t, browser, `vote/${id}`, { viewport: smallPhone })
+
+  test('the overview does not wait for a casting chair, and offers only what the vote allows', async (t) => {
+    const rules = { ...houseRules, castingVoteOnly: true }
+    const vote = await makeLongVote(club, { chair: ada, rules, terms: { paperDays: 2 } })
+    await vote.cast(ben, 0)
+    const page = await visit(t, vote)
+    const card = page.locator('section.card', { has: page.getByRole('heading', { name: /1 of 2/ }) })
+    assert.match(await card.locator('p').innerText(), /: Cem\s*$/)
+    assert.equal(await card.getByRole('link').count(), 3)
+    await see(page, 'casting-turnout')
+    await vote.timeUp()
+    await card.getByRole('link').nth(1).waitFor({ state: 'detached' })
+    assert.match(await card.getByRole('link').innerText(), /paper/)
+  })
 
   test('many notices do not bury the question', async (t) => {
     const vote = await makeLongVote(club, { chair: ada })

@@ -7,6 +7,8 @@ import {
   phasesWith,
   type Rules,
   soleChair,
+  termsAbout,
+  termSentences,
   usualTerms,
 } from '../../meeting/api.ts'
 import type { Wording } from '../../hub/wording.ts'
@@ -197,7 +199,7 @@ export function dayText(
 }
 
 export const earlyEndOf = ({ vote }: Notice, t: InvitationTexts): string[] =>
-  vote?.terms.endsWhenDecided ? [postTextsIn(t.language)('endsEarly')] : []
+  vote ? termSentences(vote.terms, termsAbout('end'), 'mail', postTextsIn(t.language)) : []
 
 /** When and where, or the times of a long vote, a line each. */
 export function factLines(notice: Notice, t: InvitationTexts, withOpening = true): string[] {

@@ -1,5 +1,5 @@
 // The passages that a mail and a letter have in common.
-import { formTextsIn, nominationRules } from '../../meeting/api.ts'
+import { formTextsIn, nominationRules, termsAbout, termSentences } from '../../meeting/api.ts'
 import type { Holder } from './list.ts'
 import {
   dayOf,
@@ -64,14 +64,14 @@ export function termsOf(notice: Notice, holder: Holder, t: InvitationTexts): str
   const { vote } = notice
   if (!vote || !holder.hasVote) return []
   const p = postTextsIn(t.language)
+  // Nobody can comment during the nominations.
+  const told = termsAbout('voting').filter((name) => name !== 'hasComments' || vote.nominationsUntil === null)
   return [
     ...castingVoteOf(notice, holder, p),
     ...(vote.nominationsUntil === null
       ? []
       : [p('stand'), ...nominationRules(vote.terms, participationTextsIn(t.language))]),
-    ...(vote.terms.names === 'secret' ? [p('secret')] : []),
-    p(vote.terms.isFinal ? 'final' : 'changeable'),
-    ...(vote.terms.hasComments && vote.nominationsUntil === null ? [p('comments.ask')] : []),
+    ...termSentences(vote.terms, told, 'mail', p),
   ]
 }
 

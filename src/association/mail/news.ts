@@ -144,7 +144,7 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Body 
         .filter(({ id }) => id === news.item)
         .map(({ title: office }) => p('nominated.office', { office })),
       news.proposer ? words('proposer', { name: news.proposer }) : '',
-      nominationRules(vote?.terms ?? {}, words).join(' '),
+      vote ? nominationRules(vote.terms, words).join(' ') : '',
       vote?.acceptUntil
         ? strong(words('acceptUntil', { until: lastMomentText(notice, t, vote.acceptUntil) }))
         : '',

@@ -24,7 +24,7 @@ import type { Phase } from '../voting/phase-kinds.ts'
 /** A time in ISO 8601, in UTC. */
 export type Instant = string
 
-/** The terms of a long vote. They hold for all its questions. */
+/** The terms of a long vote. They hold for all its questions. Each has an entry in voting/term-kinds.ts. */
 export type LongTerms = {
   /** The preset that they were taken from, if they are unchanged. */
   preset: string | null
@@ -81,8 +81,6 @@ export const longLimits = {
   questions: 50,
   text: 10_000,
   statement: 2000,
-  seconders: 50,
-  acceptDays: 30,
   /** Nominees of one election who are no members and have not accepted. */
   outsiders: 100,
   comment: 1000,
@@ -91,8 +89,6 @@ export const longLimits = {
   reason: 500,
   notice: 1000,
   notices: 10,
-  paperDays: 30,
-  holdDays: 60,
   days: maxVoteDays,
 } as const
 

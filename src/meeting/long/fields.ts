@@ -2,7 +2,7 @@
 
 import * as v from 'valibot'
 import { withoutDirections } from '../../hub/text.ts'
-import { Fraction, MajorityChoice, MemberDays, persons, RulesFields } from '../assembly/rules.ts'
+import { Fraction, MajorityChoice, persons, RulesFields } from '../assembly/rules.ts'
 import { KeysField } from './secret/fields.ts'
 import { atMost, foldText, idField, isDay, textField } from '../model/fields.ts'
 import { maxAnswer } from '../voting/poll-fields.ts'
@@ -11,6 +11,7 @@ import { MarksField } from '../voting/marks-field.ts'
 import { groupLimits } from '../../secretariat/group-data.ts'
 import { type EntryAct, entryActs, longLimits } from './data.ts'
 import { ProposalFields } from '../parts/agenda/protocol.ts'
+import { conflictsIn, termKinds, type TermName, withoutConflicts } from '../voting/term-kinds.ts'
 
 const text = (field: string, max: number) =>
   v.pipe(textField(invalid(field)), v.transform(withoutDirections), v.trim(), atMost(max))
@@ -109,19 +110,22 @@ export const CountFields = v.partial(ReasonFields)
 
 export const ExtensionFields = v.object({ until: instant('until') })
 
-const days = (field: 'paperDays' | 'holdDays') =>
-  v.exactOptional(
-    v.message(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(longLimits[field])), invalid(field)),
-  )
+type NumberTerm = {
+  [Name in TermName]: (typeof termKinds)[Name] extends { limits: object } ? Name : never
+}[TermName]
 
-const upTo = (field: 'seconders' | 'acceptDays') =>
-  v.message(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(longLimits[field])), invalid(field))
+function withinLimits(name: NumberTerm) {
+  const { min, max } = termKinds[name].limits
+  return v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max))
+}
+
+const numberTerm = (name: NumberTerm) => v.message(withinLimits(name), invalid(name))
 
 const TermsFields = v.pipe(
   v.object({
     preset: v.nullable(v.pipe(v.string(), v.regex(/^[\w-]{1,50}$/))),
-    memberDays: v.optional(v.message(MemberDays, invalid('memberDays'))),
-    standingDays: v.optional(v.message(MemberDays, invalid('standingDays'))),
+    memberDays: v.optional(numberTerm('memberDays')),
+    standingDays: v.optional(numberTerm('standingDays')),
     standingGroup: v.optional(
       v.object({
         group: idField(invalid('standingGroup')),
@@ -138,23 +142,27 @@ const TermsFields = v.pipe(
       ]),
     ),
     names: v.picklist(['shown', 'totals', 'secret']),
-    seconders: v.exactOptional(upTo('seconders')),
-    acceptDays: v.exactOptional(upTo('acceptDays')),
+    seconders: v.exactOptional(numberTerm('seconders')),
+    acceptDays: v.exactOptional(numberTerm('acceptDays')),
     hidesStatements: v.exactOptional(v.boolean(invalid('hidesStatements'))),
     hasComments: v.exactOptional(v.boolean(invalid('hasComments'))),
     showsTotals: v.boolean(),
-    paperDays: days('paperDays'),
-    holdDays: days('holdDays'),
+    paperDays: v.exactOptional(numberTerm('paperDays')),
+    holdDays: v.exactOptional(numberTerm('holdDays')),
     sharesMayTell: v.exactOptional(v.boolean()),
-    leastBallots: v.exactOptional(persons),
+    leastBallots: v.exactOptional(withinLimits('leastBallots')),
+  } satisfies Record<TermName, v.GenericSchema>),
+  v.rawCheck(({ dataset, addIssue }) => {
+    if (!dataset.typed) return
+    for (const { answer, name, field = name } of conflictsIn(dataset.value))
+      if (answer === 'invalid') addIssue({ message: invalid(field) })
   }),
-  v.check(({ leastBallots, names }) => !leastBallots || names === 'secret', invalid('leastBallots')),
-  v.check(({ endsWhenDecided, isFinal }) => isFinal || !endsWhenDecided, invalid('endsWhenDecided')),
-  v.check(({ paperDays, names }) => paperDays === undefined || names !== 'secret', invalid('paperDays')),
-  // An early end would give the result away.
-  v.check(({ holdDays, endsWhenDecided }) => !holdDays || !endsWhenDecided, invalid('holdDays')),
-  // Running totals beside the list of who has voted would show each answer. Existing programs may still ask for them.
-  v.transform((terms) => (terms.names === 'totals' ? { ...terms, showsTotals: false } : terms)),
+  v.transform((terms) =>
+    withoutConflicts(
+      terms,
+      conflictsIn(terms).filter(({ answer }) => answer === 'dropped'),
+    ),
+  ),
 )
 
 const nominee = v.object({

@@ -2,6 +2,7 @@ import type { LongFacts, MinutesFacts, MinutesPoll, Note } from './facts.ts'
 import { isWriteUp } from './versions.ts'
 import { hasNewFields } from '../parts/ballot/published.ts'
 import { hasSharesQuorum, hasThresholds } from '../voting/needed.ts'
+import { termKinds, termNames } from '../voting/term-kinds.ts'
 
 type Content = Omit<MinutesFacts, 'format'>
 
@@ -47,8 +48,7 @@ const needsProofs = ({ long, polls }: Content): boolean =>
  */
 const sinceFourth: readonly ((facts: Content) => boolean)[] = [
   ({ body, rules }) => (body ?? rules.memberDays) !== undefined,
-  ({ long }) =>
-    (long?.terms.memberDays ?? long?.terms.standingDays ?? long?.terms.standingGroup) !== undefined,
+  ({ long }) => termNames.some((name) => termKinds[name].format === 4 && long?.terms[name]),
   ({ polls }) =>
     polls.some(({ decision }) => decision?.election?.method === 'borda' || decision?.election?.openTie),
   ({ long, polls }) => long !== undefined && polls.some(({ decision }) => decision?.census.presiding),
@@ -58,14 +58,10 @@ const sinceFourth: readonly ((facts: Content) => boolean)[] = [
     ),
   ({ long }) => long !== undefined && hasNewIncident(long),
   needsProofs,
-  ({ long, polls }) =>
-    long?.terms.paperDays !== undefined || polls.some(({ decision }) => decision?.election?.withdrawn),
-  ({ long }) => Boolean(long?.terms.seconders || long?.terms.acceptDays || long?.terms.hidesStatements),
+  ({ polls }) => polls.some(({ decision }) => decision?.election?.withdrawn),
   ({ long }) =>
     long?.nominations?.items.some(({ nominees }) => nominees.some((one) => one.proposer ?? one.seconders)) ===
     true,
-  ({ long }) => long?.terms.holdDays !== undefined,
-  ({ long }) => long?.terms.leastBallots !== undefined,
   ({ long }) => long?.nominations?.items.some(({ emptySeats }) => emptySeats) === true,
   ({ incidents = [] }) => incidents.some(({ type }) => type === 'advanceLeftOut'),
 ]

@@ -2,6 +2,7 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 import type { LongFacts } from '../minutes/facts.ts'
 import { moment } from './record.ts'
 import { readTurnout } from './turnout.ts'
+import { termKinds, termNames } from '../voting/term-kinds.ts'
 
 /** SQL for the table of a long vote's chairs. An older vote has not stored who was in charge at its opening. */
 export const chairsOfVote = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`(
@@ -17,10 +18,12 @@ export const incidentsOf = (sql: ISql, meeting: number): PendingQuery<Row[]> => 
     lateral (select (i.incident ->> 'from')::timestamptz since, (i.incident ->> 'until')::timestamptz until) span
   where i.meeting_id = ${meeting}), '[]')`
 
+const unminutedTerms = termNames.filter((name) => termKinds[name].format === null)
+
 /** Reads what the minutes say of a long vote as a whole; null for a meeting. It has no choice, and no total of one. */
 export async function readLongFacts(sql: ISql, meeting: number): Promise<LongFacts | null> {
   const [row] = await sql<{ long: Omit<LongFacts, 'voted'> & { voted: LongFacts['voted'] | null } }[]>`
-    select jsonb_build_object('text', v.text, 'terms', v.terms - 'sharesMayTell' - 'hasComments', 'ending', v.ending,
+    select jsonb_build_object('text', v.text, 'terms', v.terms - ${unminutedTerms}::text[], 'ending', v.ending,
       'until', ${moment(sql, 'v.until')}, 'closed', ${moment(sql, 'v.closed_at')},
       'voted', v.secret -> 'voted',
       'incidents', ${incidentsOf(sql, meeting)})

@@ -1,7 +1,7 @@
 // What the minutes of a long vote have in place of a sitting: its period, its terms, and what happened while it ran.
 
 import { incidentText } from '../../incidents/words.ts'
-import { backingText, nominationRules } from '../../long/participation/nomination-words.ts'
+import { backingText } from '../../long/participation/nomination-words.ts'
 import incidentsInEnglish from '../../../texts/en/incidents.json' with { type: 'json' }
 import { catalogue } from '../../../texts/catalogue.ts'
 import participationInEnglish from '../../../texts/en/participation.json' with { type: 'json' }
@@ -16,6 +16,8 @@ import { type Block, type Fact, facts as factBlocks, lines, section, table, writ
 import { namingIn } from './namesakes.ts'
 import { membersText, shareText } from './share.ts'
 import type { MinutesTexts, Wording } from './wording.ts'
+import { nominationRules, sayTerm, termValue } from '../../voting/term-words.ts'
+import { kindOfTerm, type TermName, termNames } from '../../voting/term-kinds.ts'
 
 const incidentTexts = catalogue('incidents', incidentsInEnglish)
 const participationTexts = catalogue('participation', participationInEnglish)
@@ -85,6 +87,23 @@ function presetText(preset: string | null, t: MinutesTexts): string {
   return source === null ? name : `${name} (${source})`
 }
 
+function termRows(terms: LongTerms, t: MinutesTexts): Fact[] {
+  const values: Partial<Record<TermName, string>> = {
+    preset: presetText(terms.preset, t),
+    turnout: turnoutText(terms.turnout, t),
+  }
+  const rows = termNames.flatMap((name) => {
+    const { minutes } = kindOfTerm(name)
+    return minutes ? { ...minutes, name } : []
+  })
+  return rows
+    .sort((one, other) => one.row - other.row)
+    .map(({ name, label, text }) => [
+      t(label),
+      text ? sayTerm(terms, name, text, t).join('') : (values[name] ?? String(termValue(terms, name))),
+    ])
+}
+
 /** The terms of the vote, and what happened while it ran. Each question states its own majority. */
 export function longSections(long: LongFacts, wording: Wording): Block[] {
   const { t } = wording
@@ -97,18 +116,7 @@ export function longSections(long: LongFacts, wording: Wording): Block[] {
       'rules',
       t('long.terms'),
       factBlocks([
-        [t('long.preset'), presetText(terms.preset, t)],
-        [t('memberDays'), terms.memberDays ? t('rule.memberDays', { days: terms.memberDays }) : ''],
-        [t('standingDays'), terms.standingDays ? t('rule.memberDays', { days: terms.standingDays }) : ''],
-        [t('standingGroup'), terms.standingGroup?.name ?? ''],
-        [t('long.castVote'), t(terms.isFinal ? 'long.final' : 'long.changeable')],
-        [t('long.end'), t(terms.endsWhenDecided ? 'long.endsEarly' : 'long.endsOnTime')],
-        [t('long.paperWait'), terms.paperDays ? t('long.paperDays', { days: terms.paperDays }) : ''],
-        [t('long.leastTurnout'), turnoutText(terms.turnout, t)],
-        [t('long.leastBallots'), String(terms.leastBallots ?? '')],
-        [t('long.names'), t(`long.names.${terms.names}`)],
-        [t('long.interim'), t(terms.showsTotals ? 'long.showsTotals' : 'long.hidesTotals')],
-        [t('long.announcement'), terms.holdDays ? t('long.holdDays', { days: terms.holdDays }) : ''],
+        ...termRows(terms, t),
         [t('long.ties'), t('long.tieRule')],
         [
           t('long.key'),

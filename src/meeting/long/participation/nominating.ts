@@ -25,6 +25,7 @@ import type { Question, Standing } from '../questions.ts'
 import { findElector, type Vote } from '../read.ts'
 import { refused } from '../refused.ts'
 import { phaseHas } from '../../voting/phase-kinds.ts'
+import { termKinds } from '../../voting/term-kinds.ts'
 
 type Sent = v.InferOutput<typeof NominationFields>
 type Entry = v.InferOutput<typeof EntryFields>
@@ -69,7 +70,8 @@ async function backed(sql: ISql, vote: Vote, sent: Sent | Entry, by: Backer): Pr
   if (isProposer) throw refused('ownNomination')
   const { seconders = [] } = listed
   if (seconders.some(({ member }) => member === by.member)) return listed
-  if (!vote.terms.seconders || seconders.length >= longLimits.seconders) throw refused('enoughSeconders')
+  if (!vote.terms.seconders || seconders.length >= termKinds.seconders.limits.max)
+    throw refused('enoughSeconders')
   return { ...listed, seconders: [...seconders, by] }
 }
 

@@ -3,17 +3,7 @@
 import type english from '../../../texts/en/participation.json'
 import type { Texts } from '../../../texts/texts.ts'
 
-export type NominationTerms = Readonly<{ seconders?: number; acceptDays?: number; hidesStatements?: boolean }>
 type Backing = Readonly<{ proposer?: { name: string }; seconders?: { name: string }[]; isRevised?: true }>
-
-export const nominationRules = (
-  { seconders, acceptDays, hidesStatements }: NominationTerms,
-  t: Texts<typeof english>,
-): string[] => [
-  ...(seconders ? [t('rule.seconders', { n: seconders })] : []),
-  ...(acceptDays ? [t('rule.acceptDays', { n: acceptDays })] : []),
-  ...(hidesStatements ? [t('rule.hidden')] : []),
-]
 
 export const backingText = (
   { proposer, seconders = [], isRevised }: Backing,

@@ -11,6 +11,7 @@ import { countsHeads } from '../../voting/weights.ts'
 import type { Rules } from '../../assembly/rules.ts'
 import { electionLimits, sparesFor } from './data.ts'
 import { type Asked, electionQuestions } from './questions.ts'
+import { conflictsIn } from '../../voting/term-kinds.ts'
 
 /** In millionths of a share. `matters`: a question counts shares. `perPaper` is set if it does, and the weights differ. */
 export type Weighing = Readonly<{ matters: boolean; perPaper: bigint | null }>
@@ -39,8 +40,8 @@ export function weighingOf(
   questions: readonly Question[],
   weights: readonly bigint[],
 ): Weighing {
-  if (vote.endsWhenDecided) throw refused('secretEndsEarly')
-  if (vote.showsTotals) throw refused('secretShowsTotals')
+  for (const { answer } of conflictsIn({ ...vote, names: 'secret' }))
+    if (typeof answer === 'object') throw refused(answer.refusal)
   for (const { item, terms } of questions) {
     if (terms.barred.length > 0 || terms.class) throw refused('secretBarred', { item })
     if (isRanked(terms.election?.method) && terms.answers.length > electionLimits.rankedNames)

@@ -1,8 +1,7 @@
 import type { LongTerms } from '../../../meeting/long/data.ts'
 import { words } from './participation.tsx'
+import { termsAbout } from '../../../meeting/voting/term-kinds.ts'
+import { termSentences } from '../../../meeting/voting/term-words.ts'
 
-export const eligibilitySentences = ({ memberDays, standingDays, standingGroup }: LongTerms): string[] => [
-  ...(memberDays ? [words('only.memberDays', { days: memberDays })] : []),
-  ...(standingDays ? [words('only.standingDays', { days: standingDays })] : []),
-  ...(standingGroup ? [words('only.standingGroup', { name: standingGroup.name })] : []),
-]
+export const eligibilitySentences = (terms: LongTerms): string[] =>
+  termSentences(terms, termsAbout('eligibility'), 'shared', words)

@@ -13,8 +13,9 @@ import { isPreview, isPresiding } from './answers.ts'
 import type { VoteClient } from './client.ts'
 import { t } from './texts.ts'
 import { endOf, leftText, timeOf } from './times.ts'
-import { eligibilitySentences } from '../ballot/eligibility.ts'
 import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
+import { type TermName, termsAbout } from '../../../meeting/voting/term-kinds.ts'
+import { termSentences } from '../../../meeting/voting/term-words.ts'
 
 // What a member is told around the questions: the times, the organiser's text, papers and terms.
 
@@ -62,7 +63,11 @@ export function Times({ client, data }: { client: VoteClient; data: VoteData }):
           words={t(mayVote ? `until.${kind}` : 'until.others', { until })}
         />
       )}
-      {data.terms.endsWhenDecided && <p class="warning">{t('terms.decided')}</p>}
+      {termSentences(data.terms, termsAbout('end'), 'ballot', t).map((sentence) => (
+        <p key={sentence} class="warning">
+          {sentence}
+        </p>
+      ))}
     </>
   )
 }
@@ -117,19 +122,21 @@ const whatTotalsTell = ({ terms, questions }: VoteData): string[] => [
 export function Terms({ data, withoutKey }: { data: VoteData; withoutKey?: true }): JSX.Element {
   const { kind, terms, you, questions, secret, presiding } = data
   const hasShares = you.hasVote && !isPreview(data) && !isPresiding(data) && questions.some(isWeighed)
+  const following: Partial<Record<TermName, string[]>> = {
+    isFinal: kind === 'advance' ? [t('terms.advance'), t('terms.seenBefore')] : [],
+    names: [
+      ...(terms.names === 'totals' ? whatTotalsTell(data) : []),
+      ...(secret && !withoutKey ? [keySentence(secret)] : []),
+    ],
+    turnout: terms.turnout ? [turnoutSentence(terms.turnout)] : [],
+  }
   const sentences = [
-    ...(you.hasVote ? [t(terms.isFinal ? 'terms.final' : 'terms.changeable')] : []),
-    ...(kind === 'advance' ? [t('terms.advance'), t('terms.seenBefore')] : []),
-    t(`terms.${terms.names}`),
-    ...(terms.names === 'totals' ? whatTotalsTell(data) : []),
-    ...(secret && !withoutKey ? [keySentence(secret)] : []),
-    ...(terms.leastBallots ? [t('terms.leastBallots', { n: terms.leastBallots })] : []),
-    ...(terms.showsTotals ? [t('terms.running')] : []),
+    ...termsAbout('voting', 'eligibility').flatMap((name) => [
+      ...(name !== 'isFinal' || you.hasVote ? termSentences(terms, [name], 'ballot', t) : []),
+      ...termSentences(terms, [name], 'shared', termText),
+      ...(following[name] ?? []),
+    ]),
     ...(presiding ? [voteText('only.chair', { name: presiding.name })] : []),
-    ...eligibilitySentences(terms),
-    ...(terms.turnout ? [turnoutSentence(terms.turnout)] : []),
-    ...(terms.paperDays ? [termText('paperDays', { days: terms.paperDays })] : []),
-    ...(terms.holdDays ? [termText('holdDays', { days: terms.holdDays })] : []),
     ...(hasShares ? [voteText('shares.own', { shares: t.number(you.weight) })] : []),
   ]
   return (

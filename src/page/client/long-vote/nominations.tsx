@@ -18,10 +18,10 @@ import { t } from './texts.ts'
 import { endOf } from './times.ts'
 import { Nominate, type NominationsProps, Seconding } from './nominating.tsx'
 import { Backers, fits, LimitedText, words } from '../ballot/participation.tsx'
-import { nominationRules } from '../../../meeting/long/participation/nomination-words.ts'
 import { AskDialog } from '../kit/dialog.tsx'
 import { useState } from 'preact/hooks'
 import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
+import { nominationRules } from '../../../meeting/voting/term-words.ts'
 
 type ListProps = { nominees: readonly Nominee[]; below?: (nominee: Nominee) => ComponentChildren }
 

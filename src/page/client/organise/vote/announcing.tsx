@@ -1,19 +1,20 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { MeetingSummary } from '../../../../association/data.ts'
-import { type DeskData, longLimits, type LongTerms } from '../../../../meeting/long/data.ts'
+import type { DeskData, LongTerms } from '../../../../meeting/long/data.ts'
 import { List } from '../../forms/terms/fields.tsx'
 import { Asking, timeOf, useLoaded, Visit } from '../hooks.ts'
 import { askDesk } from './desk.ts'
-import { withTerms } from './edited.ts'
+import { withTerm } from './edited.ts'
 import { timesIn } from './incidents.tsx'
 import { t } from './texts.ts'
 import { phaseHas } from '../../../../meeting/voting/phase-kinds.ts'
+import { termKinds } from '../../../../meeting/voting/term-kinds.ts'
 
 type Props = { desk: DeskData; reload: () => Promise<void> }
 
 export function HoldField({
-  terms: { holdDays = 0, ...others },
+  terms,
   onChange,
 }: {
   terms: LongTerms
@@ -24,12 +25,12 @@ export function HoldField({
       id="terms-hold"
       label={t('announce.term')}
       isWrapped
-      chosen={String(holdDays)}
-      options={Array.from({ length: longLimits.holdDays + 1 }, (_, days) => [
+      chosen={String(terms.holdDays ?? 0)}
+      options={Array.from({ length: termKinds.holdDays.limits.max + 1 }, (_, days) => [
         String(days),
         t('announce.days', { days }),
       ])}
-      onChoose={(days) => onChange(withTerms(others, days === '0' ? {} : { holdDays: Number(days) }))}
+      onChoose={(days) => onChange(withTerm(terms, 'holdDays', Number(days) || undefined))}
     />
   )
 }

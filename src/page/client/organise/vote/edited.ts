@@ -24,6 +24,7 @@ import type { Draft } from '../../live/protocol.ts'
 import { eveningAfter, instantOf, wallNow, wallTimeOf } from './times.ts'
 import { boardGroup } from '../../../../secretariat/group-data.ts'
 import { phaseHas } from '../../../../meeting/voting/phase-kinds.ts'
+import { kindOfTerm, type TermName, withoutConflicts } from '../../../../meeting/voting/term-kinds.ts'
 
 export type Nominations = Required<Pick<PlannedQuestion, 'nominees' | 'struck'>>
 
@@ -155,23 +156,16 @@ export function withPreset(before: Edited, name: LongPresetName, board: readonly
   return name === 'board' && board.length > 0 ? { ...changed, members: board, group: boardGroup } : changed
 }
 
-/** Waiting for paper changes nothing that a preset asks for. With 0 days the count does not wait. */
-export const withPaperDays = ({ paperDays: _paperDays, ...terms }: LongTerms, paperDays = 0): LongTerms =>
-  paperDays > 0 && terms.names !== 'secret' ? { ...terms, paperDays } : terms
-
 /** Changed terms are no longer a preset's, and lose what no longer fits. */
 export function withTerms(terms: LongTerms, change: Partial<LongTerms>): LongTerms {
-  const { leastBallots = usualLeastBallots, ...changed } = withPaperDays(
-    { ...terms, ...change, preset: null },
-    terms.paperDays,
-  )
-  const isSecret = changed.names === 'secret'
-  return {
-    ...changed,
-    endsWhenDecided: changed.endsWhenDecided && changed.isFinal && !isSecret && !changed.holdDays,
-    showsTotals: changed.showsTotals && changed.names === 'shown',
-    ...(isSecret && { leastBallots }),
-  }
+  return withoutConflicts({ leastBallots: usualLeastBallots, ...terms, ...change, preset: null })
+}
+
+/** Sets one term, or takes it away if the value is undefined. */
+export function withTerm(terms: LongTerms, name: TermName, value: boolean | number | undefined): LongTerms {
+  return kindOfTerm(name).keepsPreset
+    ? withoutConflicts({ ...terms, [name]: value })
+    : withTerms(terms, { [name]: value })
 }
 
 function plannedOf({ item, text, terms, nominations }: EditedQuestion, rules: Rules): PlannedQuestion {

@@ -1,10 +1,11 @@
 import type { JSX } from 'preact'
 import type { LongTerms } from '../../../../meeting/long/data.ts'
-import { type Group, groupLimits } from '../../../../secretariat/group-data.ts'
+import type { Group } from '../../../../secretariat/group-data.ts'
 import { NumberField } from '../../forms/rules/fields.tsx'
 import { GroupField } from '../../forms/terms/group-field.tsx'
 import { type Edited, hasNominations, withTerms } from './edited.ts'
 import { t } from './texts.ts'
+import { termKinds } from '../../../../meeting/voting/term-kinds.ts'
 
 type Props = { edited: Edited; groups: readonly Group[]; onChange: (edited: Edited) => void }
 
@@ -16,7 +17,7 @@ export function EligibilityFields({ edited, groups, onChange }: Props): JSX.Elem
     <NumberField
       label={t(field)}
       value={terms[field] ?? null}
-      max={groupLimits.days}
+      {...termKinds[field].limits}
       empty="–"
       onChange={(value) => change({ [field]: value ?? undefined })}
     />

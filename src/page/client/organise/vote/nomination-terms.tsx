@@ -1,11 +1,12 @@
 import type { JSX } from 'preact'
-import { longLimits, type LongTerms } from '../../../../meeting/long/data.ts'
-import { nominationRules } from '../../../../meeting/long/participation/nomination-words.ts'
+import type { LongTerms } from '../../../../meeting/long/data.ts'
 import { words } from '../../ballot/participation.tsx'
 import { NumberField, Tick } from '../../forms/rules/fields.tsx'
 import { withTerms } from './edited.ts'
 import { Term } from './term.tsx'
 import { t } from './texts.ts'
+import { nominationRules } from '../../../../meeting/voting/term-words.ts'
+import { termKinds } from '../../../../meeting/voting/term-kinds.ts'
 
 type Props = { terms: LongTerms; onChange: (terms: LongTerms) => void }
 
@@ -19,13 +20,12 @@ export const NominationTerms = ({ terms, onChange }: Props): JSX.Element => (
         key={name}
         label={t(`terms.${name}`)}
         value={terms[name] ?? 0}
-        min={0}
-        max={longLimits[name]}
+        {...termKinds[name].limits}
         onChange={(n) => onChange(withTerms(terms, { [name]: n ?? 0 }))}
       />
     ))}
     <Tick
-      label={t('terms.hidesStatements')}
+      label={t(termKinds.hidesStatements.tick)}
       value={terms.hidesStatements === true}
       onChange={(hidesStatements) => onChange(withTerms(terms, { hidesStatements }))}
     />

@@ -11,7 +11,6 @@ import { Decided } from '../../ballot/decided.tsx'
 import { AnswerTallies } from '../../ballot/result-tallies.tsx'
 import { answersOf, howTo, needsSentence, onlySentences } from '../../ballot/terms.ts'
 import { words } from '../../ballot/participation.tsx'
-import { nominationRules } from '../../../../meeting/long/participation/nomination-words.ts'
 import { Fault, useAction, useLoaded } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import type { Nominations } from './edited.ts'
@@ -22,6 +21,7 @@ import { t } from './texts.ts'
 import { Seats } from '../../ballot/seats.tsx'
 import { PassingOver } from './passing.tsx'
 import { phaseHas } from '../../../../meeting/voting/phase-kinds.ts'
+import { nominationRules } from '../../../../meeting/voting/term-words.ts'
 
 /** Each question with what there is to know by now: its nominees, its totals or its result. */
 export function Questions(props: VoteProps): JSX.Element {

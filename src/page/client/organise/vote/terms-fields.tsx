@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import type { Majority, Rules } from '../../../../meeting/assembly/data.ts'
-import { everybody, longLimits, type LongTerms } from '../../../../meeting/long/data.ts'
+import { everybody, type LongTerms } from '../../../../meeting/long/data.ts'
 import { followsLaw, overHalfOfAll } from '../../../../meeting/long/presets.ts'
 import { List, Tick } from '../../forms/terms/fields.tsx'
 import { namedMajorities, shareOf } from '../../forms/terms/majority-field.tsx'
@@ -12,10 +12,12 @@ import { majorityName } from '../../forms/rules/rules-words.ts'
 import { t as rulesText } from '../../forms/rules/texts.ts'
 import { isAlike, withCastingVote } from '../../forms/rules/rules.ts'
 import { shareOf as partOf } from '../../ballot/terms.ts'
-import { withPaperDays, withTerms } from './edited.ts'
+import { withTerm, withTerms } from './edited.ts'
 import { t } from './texts.ts'
 import { words } from '../../ballot/participation.tsx'
 import { HoldField } from './announcing.tsx'
+import { allowsTerm, kindOfTerm, termKinds, termsAbout } from '../../../../meeting/voting/term-kinds.ts'
+import { termSentences } from '../../../../meeting/voting/term-words.ts'
 
 export function majorityWords(majority: string | Majority, rules: Rules): string {
   if (typeof majority === 'string')
@@ -23,35 +25,20 @@ export function majorityWords(majority: string | Majority, rules: Rules): string
   return isAlike(majority, everybody) ? t('terms.everybody') : shareOf(majority)
 }
 
+const turnoutWords = (turnout: NonNullable<LongTerms['turnout']>): string =>
+  'persons' in turnout
+    ? t('said.persons', { n: turnout.persons })
+    : t('said.part', { share: partOf(turnout.need, true), by: turnout.by })
+
 /** The terms in sentences, without the majority, which stands at each question. */
-export function termsSentences({
-  paperDays,
-  holdDays,
-  isFinal,
-  endsWhenDecided,
-  turnout,
-  names,
-  showsTotals,
-  hasComments,
-  leastBallots,
-}: LongTerms): string {
-  return [
-    t(isFinal ? 'said.final' : 'said.changeable'),
-    endsWhenDecided && t('said.endsWhenDecided'),
-    turnout &&
-      ('persons' in turnout
-        ? t('said.persons', { n: turnout.persons })
-        : t('said.part', { share: partOf(turnout.need, true), by: turnout.by })),
-    t(`said.${names}`),
-    leastBallots && t('said.leastBallots', { n: leastBallots }),
-    hasComments && t('said.hasComments'),
-    showsTotals && t('said.showsTotals'),
-    paperDays && words('paperDays', { days: paperDays }),
-    holdDays && words('holdDays', { days: holdDays }),
-  ]
-    .filter(Boolean)
+export const termsSentences = (terms: LongTerms): string =>
+  termsAbout('voting', 'end')
+    .flatMap((name) => [
+      ...termSentences(terms, [name], 'form', t),
+      ...termSentences(terms, [name], 'shared', words),
+      ...(name === 'turnout' && terms.turnout ? [turnoutWords(terms.turnout)] : []),
+    ])
     .join(' ')
-}
 
 type TermsProps = { terms: LongTerms; rules: Rules; onChange: (terms: LongTerms) => void }
 
@@ -80,17 +67,17 @@ function MajorityList({ terms, rules, onChange }: TermsProps): JSX.Element {
 /** The terms that hold for all questions, but for who sees the votes. */
 export function TermsFields(props: TermsProps): JSX.Element {
   const { terms, onChange } = props
-  const { isFinal, turnout, names } = terms
+  const { turnout } = terms
   const change = (some: Partial<LongTerms>): void => onChange(withTerms(terms, some))
   const part = turnout && 'need' in turnout ? turnout : null
   return (
     <div class="terms-form">
-      {names === 'secret' && (
+      {allowsTerm(terms, 'leastBallots') && (
         <div>
           <NumberField
             label={t('terms.leastBallots')}
             value={terms.leastBallots ?? 1}
-            max={1_000_000}
+            {...termKinds.leastBallots.limits}
             onChange={(leastBallots) => leastBallots !== null && change({ leastBallots })}
           />
           {terms.leastBallots !== undefined && (
@@ -99,37 +86,31 @@ export function TermsFields(props: TermsProps): JSX.Element {
         </div>
       )}
       <MajorityList {...props} />
-      <Tick isOn={isFinal} onTick={(isOn) => change({ isFinal: isOn })}>
-        {t('terms.final')}
-      </Tick>
-      {isFinal && !terms.holdDays && names !== 'secret' && (
-        <Tick isOn={terms.endsWhenDecided} onTick={(endsWhenDecided) => change({ endsWhenDecided })}>
-          {t('terms.endsWhenDecided')}
-        </Tick>
-      )}
-      <Tick isOn={terms.hasComments === true} onTick={(hasComments) => onChange({ ...terms, hasComments })}>
-        {t('terms.hasComments')}
-      </Tick>
-      {names === 'totals' && (
-        <Tick isOn={terms.sharesMayTell === true} onTick={(sharesMayTell) => change({ sharesMayTell })}>
-          {t('terms.sharesMayTell')}
-        </Tick>
-      )}
-      {names === 'shown' && (
-        <Tick isOn={terms.showsTotals} onTick={(showsTotals) => change({ showsTotals })}>
-          {t('terms.showsTotals')}
-        </Tick>
-      )}
-      {names !== 'secret' && (
+      {termsAbout('voting', 'end').map((name) => {
+        const { tick } = kindOfTerm(name)
+        return (
+          tick &&
+          allowsTerm(terms, name) && (
+            <Tick
+              key={name}
+              isOn={terms[name] === true}
+              onTick={(isOn) => onChange(withTerm(terms, name, isOn))}
+            >
+              {t(tick)}
+            </Tick>
+          )
+        )
+      })}
+      {allowsTerm(terms, 'paperDays') && (
         <List
           id="terms-paper"
           label={t('terms.paperDays')}
           chosen={String(terms.paperDays ?? 0)}
-          options={Array.from({ length: longLimits.paperDays + 1 }, (_, days) => [
+          options={Array.from({ length: termKinds.paperDays.limits.max + 1 }, (_, days) => [
             String(days),
             t('terms.days', { days }),
           ])}
-          onChoose={(days) => onChange(withPaperDays(terms, Number(days)))}
+          onChoose={(days) => onChange(withTerm(terms, 'paperDays', Number(days) || undefined))}
         />
       )}
       <HoldField terms={terms} onChange={onChange} />

@@ -1,0 +1,203 @@
+// Each term of a long vote, with its limits, its conflicts and its words. The schema, the form, the ballot, the mail and
+// the minutes all read this table, and say the terms in its order. Pages import this file.
+
+import { groupLimits } from '../../secretariat/group-data.ts'
+import type minutes from '../../texts/en/minutes.json'
+import type form from '../../texts/en/organise-vote.json'
+import type participation from '../../texts/en/participation.json'
+import type mail from '../../texts/en/post.json'
+import type ballot from '../../texts/en/voter.json'
+import type { LongTerms } from '../long/data.ts'
+import type { ElectionFault } from '../long/secret/data.ts'
+
+export type TermName = keyof LongTerms
+
+/** Terms of one topic are said together. Those about the `end` stand beside the deadline. */
+export type TermTopic = 'voting' | 'end' | 'eligibility' | 'nominations'
+
+/** The key of a message that is said if the term is set, or a function that chooses one. It gets the term's value as `n`, `days` or `name`. */
+export type Sentence<Key> = Key | ((terms: LongTerms) => Key | null)
+
+/** The keys of each reader's catalogue. A `shared` sentence is the same wherever it is said. */
+export type SentenceKeys = {
+  form: keyof typeof form
+  ballot: keyof typeof ballot
+  mail: keyof typeof mail
+  shared: keyof typeof participation
+}
+export type TermSentences = { readonly [Reader in keyof SentenceKeys]?: Sentence<SentenceKeys[Reader]> }
+
+/**
+ * A case in which the form neither offers nor keeps a term. A program that sends it is told that the term is `invalid`, or
+ * gets the `refusal` of a secret vote. Where a release has accepted it, the term is `dropped` or `ignored`.
+ */
+type Conflict = Readonly<{
+  when: (terms: LongTerms) => boolean
+  answer: 'invalid' | 'dropped' | 'ignored' | { refusal: ElectionFault }
+  /** The field that is called invalid, if it is not the term itself. */
+  field?: TermName
+}>
+
+type TermKind = TermSentences &
+  Readonly<{
+    /** `voting` if it is left out. */
+    topic?: TermTopic
+    limits?: Readonly<{ min: number; max: number }>
+    conflicts?: readonly Conflict[]
+    /** The label of its checkbox in the form. */
+    tick?: keyof typeof form
+    /** Set if no preset's law or rules depend on it. */
+    keepsPreset?: true
+    /** Without `text` the row has the term's value. Signed minutes keep their words, so a new term says nothing unless it is set. */
+    minutes?: Readonly<{ row: number; label: keyof typeof minutes; text?: Sentence<keyof typeof minutes> }>
+    /** The oldest format of minutes that may have it set. Null leaves it out of the minutes. */
+    format: 3 | 4 | null
+  }>
+
+const isSecret = ({ names }: LongTerms): boolean => names === 'secret'
+const membershipDays = { min: 1, max: groupLimits.days }
+
+export const termKinds = {
+  preset: { minutes: { row: 1, label: 'long.preset' }, format: 3 },
+  // Each question states its own majority.
+  majority: { format: 3 },
+  isFinal: {
+    tick: 'terms.final',
+    form: ({ isFinal }) => (isFinal ? 'said.final' : 'said.changeable'),
+    ballot: ({ isFinal }) => (isFinal ? 'terms.final' : 'terms.changeable'),
+    mail: ({ isFinal }) => (isFinal ? 'final' : 'changeable'),
+    minutes: {
+      row: 5,
+      label: 'long.castVote',
+      text: ({ isFinal }) => (isFinal ? 'long.final' : 'long.changeable'),
+    },
+    format: 3,
+  },
+  endsWhenDecided: {
+    topic: 'end',
+    conflicts: [
+      { when: ({ isFinal }) => !isFinal, answer: 'invalid' },
+      // An early end would give the result away.
+      { when: ({ holdDays }) => holdDays !== undefined, answer: 'invalid', field: 'holdDays' },
+      { when: isSecret, answer: { refusal: 'secretEndsEarly' } },
+    ],
+    tick: 'terms.endsWhenDecided',
+    form: 'said.endsWhenDecided',
+    ballot: 'terms.decided',
+    mail: 'endsEarly',
+    minutes: {
+      row: 6,
+      label: 'long.end',
+      text: ({ endsWhenDecided }) => (endsWhenDecided ? 'long.endsEarly' : 'long.endsOnTime'),
+    },
+    format: 3,
+  },
+  names: {
+    form: ({ names }) => `said.${names}`,
+    ballot: ({ names }) => `terms.${names}`,
+    mail: (terms) => (isSecret(terms) ? 'secret' : null),
+    minutes: { row: 10, label: 'long.names', text: ({ names }) => `long.names.${names}` },
+    format: 3,
+  },
+  leastBallots: {
+    limits: { min: 1, max: 1_000_000 },
+    conflicts: [{ when: (terms) => !isSecret(terms), answer: 'invalid' }],
+    form: 'said.leastBallots',
+    ballot: 'terms.leastBallots',
+    minutes: { row: 9, label: 'long.leastBallots' },
+    format: 4,
+  },
+  hasComments: {
+    tick: 'terms.hasComments',
+    keepsPreset: true,
+    form: 'said.hasComments',
+    mail: 'comments.ask',
+    format: null,
+  },
+  sharesMayTell: {
+    conflicts: [{ when: ({ names }) => names !== 'totals', answer: 'ignored' }],
+    tick: 'terms.sharesMayTell',
+    format: null,
+  },
+  showsTotals: {
+    conflicts: [
+      // Running totals beside the list of who has voted would show each answer.
+      { when: ({ names }) => names === 'totals', answer: 'dropped' },
+      { when: isSecret, answer: { refusal: 'secretShowsTotals' } },
+    ],
+    tick: 'terms.showsTotals',
+    form: 'said.showsTotals',
+    ballot: 'terms.running',
+    minutes: {
+      row: 11,
+      label: 'long.interim',
+      text: ({ showsTotals }) => (showsTotals ? 'long.showsTotals' : 'long.hidesTotals'),
+    },
+    format: 3,
+  },
+  memberDays: {
+    topic: 'eligibility',
+    limits: membershipDays,
+    shared: 'only.memberDays',
+    minutes: { row: 2, label: 'memberDays', text: 'rule.memberDays' },
+    format: 4,
+  },
+  standingDays: {
+    topic: 'eligibility',
+    limits: membershipDays,
+    shared: 'only.standingDays',
+    minutes: { row: 3, label: 'standingDays', text: 'rule.memberDays' },
+    format: 4,
+  },
+  standingGroup: {
+    topic: 'eligibility',
+    shared: 'only.standingGroup',
+    minutes: { row: 4, label: 'standingGroup' },
+    format: 4,
+  },
+  // Pages and minutes word it as they word a question's quorum.
+  turnout: { minutes: { row: 8, label: 'long.leastTurnout' }, format: 3 },
+  paperDays: {
+    limits: { min: 1, max: 30 },
+    conflicts: [{ when: isSecret, answer: 'invalid' }],
+    keepsPreset: true,
+    shared: 'paperDays',
+    minutes: { row: 7, label: 'long.paperWait', text: 'long.paperDays' },
+    format: 4,
+  },
+  holdDays: {
+    limits: { min: 1, max: 60 },
+    shared: 'holdDays',
+    minutes: { row: 12, label: 'long.announcement', text: 'long.holdDays' },
+    format: 4,
+  },
+  seconders: { topic: 'nominations', limits: { min: 0, max: 50 }, shared: 'rule.seconders', format: 4 },
+  acceptDays: { topic: 'nominations', limits: { min: 0, max: 30 }, shared: 'rule.acceptDays', format: 4 },
+  hidesStatements: { topic: 'nominations', tick: 'terms.hidesStatements', shared: 'rule.hidden', format: 4 },
+} satisfies Record<TermName, TermKind>
+
+export const kindOfTerm = (name: TermName): TermKind => termKinds[name]
+
+export const termNames = Object.keys(termKinds) as TermName[]
+
+export const termsAbout = (...topics: TermTopic[]): TermName[] =>
+  termNames.filter((name) => topics.includes(kindOfTerm(name).topic ?? 'voting'))
+
+const conflictsOf = (terms: LongTerms, name: TermName): Conflict[] =>
+  kindOfTerm(name).conflicts?.filter(({ when }) => when(terms)) ?? []
+
+/** Whether the other terms let this one be set. */
+export const allowsTerm = (terms: LongTerms, name: TermName): boolean => conflictsOf(terms, name).length === 0
+
+/** The conflicts of the terms that are set. */
+export const conflictsIn = (terms: LongTerms): (Conflict & { name: TermName })[] =>
+  termNames.flatMap((name) => (terms[name] ? conflictsOf(terms, name).map((one) => ({ ...one, name })) : []))
+
+/** Turns the terms of these conflicts off. */
+export function withoutConflicts(terms: LongTerms, conflicts = conflictsIn(terms)): LongTerms {
+  const kept = Object.entries(terms).flatMap(([key, value]): [string, unknown][] => {
+    if (conflicts.every(({ name }) => name !== key)) return [[key, value]]
+    return value === true ? [[key, false]] : []
+  })
+  return Object.fromEntries(kept) as LongTerms
+}

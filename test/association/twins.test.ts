@@ -2,12 +2,14 @@
 import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { acceptUntil } from '../../src/meeting/long/data.ts'
-import { acceptanceEnd } from '../../src/meeting/long/organising.ts'
+import { acceptanceEnd, isExpectedVote } from '../../src/meeting/long/organising.ts'
 import { hasQuestion } from '../../src/meeting/long/put.ts'
 import { houseRules } from '../support/assembly.ts'
 import { openAssociation } from '../support/association.ts'
-import { election, makeLongVote, motion } from '../support/long-vote.ts'
+import { election, inHours, makeLongVote, motion } from '../support/long-vote.ts'
 import { Random, seed } from '../support/random.ts'
+import { isClosedVote, isOpenVote, requireOpen } from '../../src/meeting/long/phases.ts'
+import { wasSent } from '../../src/meeting/voting/phase-kinds.ts'
 
 const club = await openAssociation({ after }, ['-rate', '0'])
 const { sql } = club.db
@@ -63,4 +65,36 @@ test('the clock and the pages agree on the end of acceptances, also over a chang
       assert.equal(found && new Date(found).toISOString(), acceptUntil({ nominationsUntil, terms }))
     }
   })
+})
+
+test('queries agree with the guards on whether a vote was sent, is open or is closed', async () => {
+  const now = new Date().toISOString()
+  for (const incidents of [[], [{ type: 'notice' }], [{ type: 'unopened' }]]) {
+    const { id } = await makeLongVote(club, { chair: members[0], phase: 'draft' })
+    for (const one of incidents)
+      await sql`insert into plenum.long_incident (meeting_id, incident) values (${id}, ${JSON.stringify(one)}::text::jsonb)`
+    for (const phase of [
+      'draft',
+      'waiting',
+      'open',
+      'collecting',
+      'interrupted',
+      'counting',
+      'counted',
+      'over',
+    ])
+      for (const until of [`${inHours(-1)}:00Z`, `${inHours(1)}:00Z`]) {
+        const [found] = await sql`
+          with vote as (select ${id}::bigint meeting_id, ${phase}::text phase, ${until}::text::timestamptz "until", null::text ending)
+          select ${isExpectedVote(sql)} "isSent", ${isOpenVote(sql)} "isOpen", ${isClosedVote(sql)} "isClosed" from vote v, vote l`
+        const refusal = await Promise.resolve({ phase, now, until })
+          .then(requireOpen)
+          .catch(({ rejection }) => rejection.code)
+        assert.deepEqual(
+          { ...found },
+          { isSent: wasSent({ phase, incidents }), isOpen: !refusal, isClosed: refusal === 'voteOver' },
+          phase,
+        )
+      }
+  }
 })

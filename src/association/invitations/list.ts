@@ -1,10 +1,9 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { isBanned } from '../../access/find-caller.ts'
-import { hasQuestion, hasVoted, outdatedNotices } from '../../meeting/api.ts'
+import { hasQuestion, hasVoted, isOpenVote, outdatedNotices } from '../../meeting/api.ts'
 import { contains } from '../search.ts'
 import { today } from '../settings.ts'
 import { type Counts, type Group, type Invited, listedAtOnce, type Mailing } from './data.ts'
-import { isOpenVote } from './notice.ts'
 
 export type Whom = Group | Mailing | { member: number; isMinutes?: boolean }
 

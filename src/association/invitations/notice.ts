@@ -1,8 +1,9 @@
-import type { ISql, PendingQuery, Row } from 'postgres'
+import type { ISql } from 'postgres'
 import {
   acceptanceEnd,
   advanceUntil,
   castingChair,
+  isClosedVote,
   type LongTerms,
   phasesWith,
   type Rules,
@@ -69,14 +70,6 @@ export type Notice = Readonly<{
 }>
 
 export const knownLanguage = (stored: string): Language => languages.find((one) => one === stored) ?? 'en'
-
-/** SQL for whether long vote `v` takes votes now. */
-export const isOpenVote = (sql: ISql): PendingQuery<Row[]> =>
-  sql`(v.phase in ${phasesWith(sql, 'takesAnswers')} and v.until > now())`
-
-/** SQL for whether long vote `v` takes no more votes. It is false where there is no such vote. */
-export const isClosedVote = (sql: ISql): PendingQuery<Row[]> =>
-  sql`coalesce(v.phase not in ${phasesWith(sql, 'isUnopened')} and not ${isOpenVote(sql)}, false)`
 
 /** Null once votes in advance have ended, and while there is nothing to vote on. */
 async function readAdvanceEnd(sql: ISql, id: number, days: number | null): Promise<string | null> {

@@ -9,6 +9,7 @@ import {
   hasOpenNomination,
   hasVoted,
   isConvened,
+  isOpenVote,
   isTellersTurn,
   phasesWith,
 } from '../../meeting/api.ts'
@@ -17,7 +18,7 @@ import { newKey } from '../../secretariat/site-tables.ts'
 import { isMemberOn } from '../roll.ts'
 import { today } from '../settings.ts'
 import { addressees, owesVote } from './list.ts'
-import { type InvitationTexts, isOpenVote, postTextsIn, lastMomentText, whenText } from './notice.ts'
+import { type InvitationTexts, lastMomentText, postTextsIn, whenText } from './notice.ts'
 
 /** How often links can be asked for, on all nodes together. Addresses that are nobody's count like the others. */
 export const requestLimits = { addressHour: 3, addressDay: 6, callerHour: 30, allHour: 600 } as const

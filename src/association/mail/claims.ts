@@ -5,6 +5,7 @@ import {
   concernedBy,
   hasOpenNomination,
   type Incident,
+  isClosedVote,
   type Period,
   phasesWith,
   readHolds,
@@ -16,7 +17,6 @@ import type { Memo } from '../../secretariat/memos.ts'
 import type { Post } from '../../secretariat/post.ts'
 import { presentVersion } from '../invitations/deliveries.ts'
 import { addressees, firstUse, type Holder, owesVote, readHolders } from '../invitations/list.ts'
-import { isClosedVote } from '../invitations/notice.ts'
 import { type Entry, isMemberNow, readEntries } from '../invitations/own-links.ts'
 import type { Occasion } from '../invitations/passages.ts'
 

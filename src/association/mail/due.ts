@@ -1,13 +1,13 @@
 // The mails that nobody has stored: the reminder of a long vote, the warning about its invitations, and the answers to those who have asked for their links.
 import type { ISql, PendingQuery, Row, Sql } from 'postgres'
 import { lockRoll } from '../roll.ts'
-import { isOpenVote } from '../invitations/notice.ts'
 import { answerRequests } from '../invitations/own-links.ts'
 import { storeMails } from './queue.ts'
 import {
   countUninvited,
   hasIncident,
   holdMeetingWrites,
+  isOpenVote,
   readIncidents,
   recordIncident,
 } from '../../meeting/api.ts'

@@ -21,11 +21,11 @@ import {
   noteTrouble,
   noteWorking,
 } from './mail-server.ts'
-import { isClosedVote, readNotice } from '../invitations/notice.ts'
+import { readNotice } from '../invitations/notice.ts'
 import type { Occasion } from '../invitations/passages.ts'
 import { isDoubtful, isOfOneMail } from './trouble.ts'
 import { countMail, nextTurn, uncountMail } from './pace.ts'
-import { phasesWith } from '../../meeting/api.ts'
+import { isClosedVote, phasesWith } from '../../meeting/api.ts'
 
 export const occasionOf = (whom: Whom): Occasion =>
   whom === 'toRemind'

@@ -49,8 +49,8 @@ export async function handToClock(tx: ISql, id: number): Promise<void> {
   await tx`update plenum.long_vote set phase = 'waiting' where meeting_id = ${id} and phase = 'draft'`
 }
 
-/** SQL for whether members know of the unopened vote `l`. One that could not open is a draft again. */
-const wasSent = (
+/** SQL for whether members know of the unopened vote `l`. It repeats `wasSent`. */
+export const isExpectedVote = (
   sql: ISql,
 ): PendingQuery<Row[]> => sql`(l.ending is null and (l.phase not in ${phasesWith(sql, 'isHidden')}
   or ${hasIncident(sql, sql`l.meeting_id`, ['unopened'])}))`
@@ -58,7 +58,7 @@ const wasSent = (
 /** SQL for the nominees and backers who would lose a nomination if vote `m` were erased. */
 export const losingNomination = (sql: ISql): PendingQuery<Row[]> => sql`
   select distinct member_id from plenum.item join plenum.long_vote l using (meeting_id) join membership_membermeetingkey using (meeting_id)
-  where meeting_id = m.id and ${wasSent(sql)} and jsonb_path_exists(candidates,
+  where meeting_id = m.id and ${isExpectedVote(sql)} and jsonb_path_exists(candidates,
     '$[*] ? (@.user == $id || @.proposer.member == $id || @.seconders[*].member == $id)', jsonb_build_object('id', member_id))`
 
 /** Locks the votes that take nominations. Like any meeting's lock, these come before that of the list of members. */
@@ -83,7 +83,7 @@ export async function eraseFromNominations(tx: ISql, member: number): Promise<vo
   const items = await tx<
     { meeting: number; id: number; question: string; isSent: boolean; candidates: Standing[] }[]
   >`
-    select meeting_id meeting, id, title question, ${wasSent(tx)} "isSent", candidates from plenum.item i join plenum.long_vote l using (meeting_id)
+    select meeting_id meeting, id, title question, ${isExpectedVote(tx)} "isSent", candidates from plenum.item i join plenum.long_vote l using (meeting_id)
     where nominations_closed is false for update of i`
   for (const { meeting, id, question, isSent, candidates } of items) {
     const own = candidates.find(({ user }) => user === member)

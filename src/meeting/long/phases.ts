@@ -1,6 +1,7 @@
 // How a long vote moves from phase to phase, by the clock and by its officers' acts. Pure functions: each returns the
 // step that `takeStep` stores, returns null if there is nothing to do, or throws why it is refused.
 
+import type { ISql, PendingQuery, Row } from 'postgres'
 import { cutShort, msBetween, type Period, tenthOf } from '../incidents/outages.ts'
 import type { Post, Recipients } from '../../secretariat/post.ts'
 import type { MemberId } from '../model/member.ts'
@@ -8,7 +9,7 @@ import { acceptUntil, type Ending, type Instant, longLimits, type VoteHead } fro
 import { type Happening, holdsAmong, type Incident } from '../incidents/kinds.ts'
 import { refused } from './refused.ts'
 import type { Stage } from './secret/data.ts'
-import { type Phase, phaseHas, wasSent } from '../voting/phase-kinds.ts'
+import { type Phase, phaseHas, phasesWith, wasSent } from '../voting/phase-kinds.ts'
 
 export type State = Pick<VoteHead, 'phase' | 'now' | 'opens' | 'until' | 'calledOff' | 'heldUntil'> & {
   terms?: Pick<VoteHead['terms'], 'paperDays' | 'holdDays'>
@@ -52,6 +53,14 @@ export function requireOpen(vote: State, waitedMs = 0): void {
   if (!phaseHas(vote.phase, 'takesAnswers') || Date.parse(vote.now) - waitedMs >= Date.parse(vote.until))
     throw refused('voteOver')
 }
+
+/** SQL for whether long vote `v` takes votes now. It repeats `requireOpen`. */
+export const isOpenVote = (sql: ISql): PendingQuery<Row[]> =>
+  sql`(v.phase in ${phasesWith(sql, 'takesAnswers')} and v.until > now())`
+
+/** SQL for whether long vote `v` takes no more votes. It is false where there is no such vote. */
+export const isClosedVote = (sql: ISql): PendingQuery<Row[]> =>
+  sql`coalesce(v.phase not in ${phasesWith(sql, 'isUnopened')} and not ${isOpenVote(sql)}, false)`
 
 /** Nothing reopens: officers can act only on a vote that is open, or that an incident has interrupted. */
 export function requireRunning(vote: State): void {

@@ -242,15 +242,19 @@ async function run(prepared: Prepared): Promise<void> {
     case 'serve':
       return await serve(invocation.config, invocation.settings, prepared)
     case 'migrate':
-      return await finish(runMigrate(invocation.config))
+      return await finish(runMigrate(invocation.config, logSoon))
     case 'check':
       return await finish(
-        runCheck(invocation.config, {
-          certificate,
-          brand,
-          doubts: invocation.settings.config.doubts ?? [],
-          version: PLENUM_VERSION,
-        }),
+        runCheck(
+          invocation.config,
+          {
+            certificate,
+            brand,
+            doubts: invocation.settings.config.doubts ?? [],
+            version: PLENUM_VERSION,
+          },
+          logSoon,
+        ),
       )
     case 'health':
       return await finish(runHealth(invocation.config))
@@ -322,6 +326,9 @@ function logTo(log: Log): void {
 
 /** A command has no log, so it prints what must not go unsaid. */
 const printEntry: Log = (entry) => {
+  // A quick upgrade stays silent for scripts.
+  if (entry.event === 'migrating' && (entry.seconds >= 5 || isatty(stderrFd)))
+    print(stderrFd, `${entry.reason}\n`)
   if ('reason' in entry && /^(backupFailed|keyLost|keyRecovered|postgresRebuilt)$/.test(entry.event))
     complain(entry.reason ?? '')
 }

@@ -11,7 +11,7 @@ export type PoolOptions = Readonly<{
   max: number
   /** Time zone of every session; null leaves it to the connection string and the server. */
   timezone: string | null
-  /** Timeout for each statement and for idle transactions; 0 means none. */
+  /** Timeout for each statement and for idle transactions. 0 means none, whatever the connection string says. */
   statementTimeoutMs?: number
   /**
    * Timeout for each lock wait. Unlike the statement timeout, it also covers commits. The default, 0, means
@@ -213,11 +213,15 @@ function sessionParameters(
   { timezone, statementTimeoutMs, lockTimeoutMs = 0 }: PoolOptions & { statementTimeoutMs: number },
 ): Map<string, string> {
   const limit = String(statementTimeoutMs)
-  return new Map([
+  const limits: [string, string][] = [
     ['statement_timeout', limit],
     ['lock_timeout', String(lockTimeoutMs)],
     ['idle_in_transaction_session_timeout', limit],
+  ]
+  return new Map([
+    ...limits,
     ...Object.entries(parameters).map(([name, value]): [string, string] => [name.toLowerCase(), value]),
+    ...(statementTimeoutMs === 0 ? limits : []),
     ...(timezone === null ? [] : [['timezone', timezone] as [string, string]]),
   ])
 }

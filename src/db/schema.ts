@@ -155,12 +155,20 @@ export const ownMigrations: Migrations = {
  */
 export class SetupError extends Error {}
 
+type MigrationOptions = Readonly<{
+  /** The last version to apply. */
+  upTo?: number
+  /** Limits waiting for a table's lock, and idling. Both hold up the processes that serve meanwhile. */
+  maxWaitMs?: number
+  onStep?: (step: number, steps: number) => void
+}>
+
 /**
  * Applies the common and the doors' migrations to schema `plenum`, under an advisory lock so that processes
  * can start concurrently. Returns the number of steps applied. Throws `SetupError` if the role lacks
  * privileges.
  */
-export async function migrate(sql: Sql, ofDoors: readonly Migrations[] = []): Promise<number> {
+export async function migrate(sql: Sql, ofDoors: readonly Migrations[] = [], options: MigrationOptions = {}): Promise<number> {
   const [who] = await sql<
     { role: string; database: string; exists: boolean; may_create: boolean; may_use: boolean }[]
   >`
@@ -179,7 +187,7 @@ export async function migrate(sql: Sql, ofDoors: readonly Migrations[] = []): Pr
       `the role ${who.role} may not use Plenum's schema; as its owner run: ${grantsOnSchema(role)}`,
     )
   try {
-    return await sql.begin((tx) => applyMigrations(tx, ofDoors))
+    return await sql.begin((tx) => applyMigrations(tx, ofDoors, options))
   } catch (error) {
     if (codeOf(error) !== '42501') throw error
     throw new SetupError(
@@ -192,11 +200,15 @@ export async function migrate(sql: Sql, ofDoors: readonly Migrations[] = []): Pr
 export async function applyMigrations(
   tx: TransactionSql,
   ofDoors: readonly Migrations[],
-  upTo = Infinity,
+  { upTo = Infinity, maxWaitMs, onStep }: MigrationOptions = {},
 ): Promise<number> {
   const steps = inOrder([ownMigrations, ...ofDoors])
   const latest = steps.at(-1)?.version ?? 0
   await tx`select pg_advisory_xact_lock(${lockSpace}, ${locks.migration})`
+  if (maxWaitMs !== undefined)
+    await tx`
+      select set_config('lock_timeout', ${String(maxWaitMs)}, true),
+        set_config('idle_in_transaction_session_timeout', ${String(maxWaitMs)}, true)`
   const [there] = await tx<{ schema: boolean; migration: boolean }[]>`
     select to_regnamespace('plenum') is not null as schema,
       to_regclass('plenum.migration') is not null migration`
@@ -210,7 +222,8 @@ export async function applyMigrations(
   const version = Math.max(0, ...done)
   if (version > latest) throw tooNew(version, latest)
   const missing = steps.filter(({ version }) => !done.has(version) && version <= upTo)
-  for (const { version, statements } of missing) {
+  for (const [index, { version, statements }] of missing.entries()) {
+ onStep?.(index + 1, missing.length)
     for (const text of statements) await tx.unsafe(text)
     await tx`insert into plenum.migration (version) values (${version})`
   }

@@ -17,7 +17,7 @@ import { whyUnwritable, writeWhole } from '../edge/files/write-file.ts'
 import type { Door, Standing } from '../hub/door.ts'
 import { freeBytes, spareBytes } from './disk.ts'
 import type { Config } from './settings/config.ts'
-import { isBehind } from './setup.ts'
+import { isBehind } from './upgrade.ts'
 import { isCopy } from '../db/backup/restored.ts'
 import { unlessDied } from './backup-attempts.ts'
 
@@ -52,6 +52,7 @@ export class AutoBackups {
   /** What had been finished at the last backup, or at the start. */
   #finished: string | null = null
   readonly #inTurn = pLimit(1)
+  #beforeUpgrade: Made | null = null
   #isCancelled = false
   #maxMs = maxBackupMs
   /** Ends the backup that is being made. */
@@ -104,8 +105,18 @@ export class AutoBackups {
     this.#maxMs = maxHurriedMs
   }
 
-  async beforeMigration(): Promise<void> {
-    await this.#make('upgrade', isBehind)
+  /** Makes one backup, however often the migration has to be tried. */
+  async beforeMigration(logProgress: Log = this.#deps.log): Promise<void> {
+    this.#beforeUpgrade ??= await this.#make('upgrade', async (sql) => {
+      if (!(await isBehind(sql))) return false
+      logProgress({
+        level: 'info',
+        event: 'migrating',
+        reason: 'making a backup before the upgrade',
+        seconds: 0,
+      })
+      return true
+    })
   }
 
   atStop(): Promise<Made | null> {
@@ -146,7 +157,8 @@ export class AutoBackups {
       void sql.end({ timeout: 0 })
     }
     this.#cancel = () => end('cancelled')
-    const timer = setTimeout(end, this.#maxMs, 'late')
+    // An upgrade would go on without its backup.
+    const timer = occasion === 'upgrade' ? undefined : setTimeout(end, this.#maxMs, 'late')
     try {
       if (isNeeded && !(await isNeeded(sql))) return null
       if (occasion === 'stop' || occasion === 'upgrade') this.#deps.takeTime(maxBackupMs)

@@ -17,6 +17,7 @@ import type { ListenAddress } from '../edge/network/address.ts'
 import { describeAddress, findListenProblem, reachable } from '../edge/network/listen.ts'
 import { type Brand, describeBrand } from '../edge/branding/brand.ts'
 import { checkHome } from '../edge/http/home.ts'
+import type { Log } from '../edge/log/log.ts'
 import { inTime } from '../edge/process/in-time.ts'
 import type { Certificate } from '../edge/network/tls.ts'
 import type { Door, DoorCommand, Outcome } from '../hub/door.ts'
@@ -26,11 +27,11 @@ import {
   findExposures,
   findPitfalls,
   makeTables,
-  migrateDoors,
   requireDoorsMigrated,
   tryDoors,
   withoutAbsent,
 } from './setup.ts'
+import { migrateDoors } from './upgrade.ts'
 
 const healthTimeoutMs = 5000
 /** Longer than the limits of a statement and of a connection, whose errors say more. */
@@ -70,7 +71,7 @@ export async function runCommand(config: Config, command: DoorCommand, input: un
     try {
       return await command.run(sql, input, {
         config: door && config.doors[door.name],
-        migrate: () => migrateDoors(sql),
+        migrate: () => migrateDoors(sql, config),
       })
     } catch (error) {
       if (/^(?:3F000|42(?!501)...)$/.test(codeOf(error) ?? '')) await requireDoorsMigrated(sql)
@@ -80,9 +81,9 @@ export async function runCommand(config: Config, command: DoorCommand, input: un
 }
 
 /** `plenum migrate`: brings schema plenum up to date, and creates the doors' requested tables if they are missing. */
-export async function runMigrate(config: Config): Promise<Outcome> {
+export async function runMigrate(config: Config, log: Log): Promise<Outcome> {
   const { steps, made } = await withDatabase(config, async (sql) => ({
-    steps: await migrateDoors(sql),
+    steps: await migrateDoors(sql, config, log),
     made: await makeTables(sql, config),
   }))
   const text =
@@ -102,11 +103,12 @@ export async function runCheck(
     doubts,
     version,
   }: { certificate: Certificate | null; brand: Brand | null; doubts: readonly string[]; version: string },
+  log: Log,
 ): Promise<Outcome> {
   const seen = await probe('the places to listen at', checkPlaces(config))
   if (seen.failures.length > 0) return { text: seen.failures.join('\n'), ok: false }
   const { advice, exposures } = config.database
-    ? await withDatabase(config, (sql) => checkDatabase(sql, config))
+    ? await withDatabase(config, (sql) => checkDatabase(sql, config, log))
     : { advice: [], exposures: [] }
   // Each call to the authority has a limit of its own.
   const domain = await checkDomain(config, version)
@@ -151,10 +153,14 @@ const fine = ({ database }: Config): string =>
     : 'the configuration is fine, without a database'
 
 /** Returns statements recommended for performance, and warnings. */
-async function checkDatabase(sql: Sql, asked: Config): Promise<{ advice: string[]; exposures: string[] }> {
+async function checkDatabase(
+  sql: Sql,
+  asked: Config,
+  log: Log,
+): Promise<{ advice: string[]; exposures: string[] }> {
   await probe('whether the database can be written', checkWritable(sql))
-  // A migration takes as long as the data needs. The statement timeout bounds each of its steps.
-  await migrateDoors(sql)
+  // A migration takes as long as the data needs.
+  await migrateDoors(sql, asked, log)
   const { config, reasons } = await probe("the database's tables", withoutAbsent(sql, asked))
   await probe("the role's rights", checkDoors(sql, config))
   await probe('making tables', makeTables(sql, config))

@@ -119,7 +119,10 @@ async function openPostgres(config: FolderConfig, command: string, deps: FolderD
   } catch (error) {
     if (!(error instanceof MajorGone) || command === 'restore') throw error
     deps.takeTime(maxBackupMs)
-    log({ level: 'warn', event: 'postgresRebuilt', reason: await rebuildUnasked(config, machine, error) })
+    // Otherwise systemd would end a long rebuild, and each start would begin it again.
+    const extending = setInterval(deps.takeTime, maxBackupMs / 2, maxBackupMs)
+    const reason = await rebuildUnasked(config, machine, error).finally(() => clearInterval(extending))
+    log({ level: 'warn', event: 'postgresRebuilt', reason })
     return await open()
   }
 }

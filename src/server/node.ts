@@ -149,7 +149,7 @@ export class RunningNode {
       clock: this.#clock,
       log: this.log,
       database: this.#database,
-      beforeMigration: () => deps.backups.beforeMigration(),
+      beforeMigration: (logProgress) => deps.backups.beforeMigration(logProgress),
       self: {
         figures: () => ({ version, connections: this.#connectionLimits.connections }),
         // Without -bus, export no cluster metrics: an alert would mistake them for a lost bus.

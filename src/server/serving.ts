@@ -10,7 +10,8 @@ import type { Door, DoorHub } from '../hub/door.ts'
 import type { Nodes } from '../hub/nodes/nodes.ts'
 import { joinNodes, type Membership, type NodeSelf, type ServedDatabase } from './cluster.ts'
 import { OwnedDoors, type ServedDoor } from './owned-doors.ts'
-import { checkDoors, checkTables, makeTables, migrateDoors, withoutAbsent } from './setup.ts'
+import { checkDoors, checkTables, makeTables, withoutAbsent } from './setup.ts'
+import { migrateDoors } from './upgrade.ts'
 
 const retryMs = 1000
 
@@ -21,7 +22,7 @@ export type ServingDeps = Readonly<{
   /** Null if there is no database. */
   database: ServedDatabase | null
   self: NodeSelf
-  beforeMigration: () => Promise<void>
+  beforeMigration: (logProgress: Log) => Promise<void>
 }>
 
 /**
@@ -40,6 +41,7 @@ export class Serving {
   #member: Membership | null = null
   #waitsFor = 'the database has not answered yet'
   #isSetUp = false
+  #isUpgrading = false
   #stopping = false
 
   constructor(doors: readonly ServedDoor[], deps: ServingDeps) {
@@ -116,7 +118,7 @@ export class Serving {
       try {
         await checkServerVersion(database.control)
         await refuseSharedSessions(database.control, database.openOne)
-        await this.#deps.beforeMigration()
+        await this.#deps.beforeMigration(this.#logProgress)
         // A stop ends that backup, and nothing is migrated without it.
         if (this.#stopping) return
         await this.#setUp(database)
@@ -130,7 +132,10 @@ export class Serving {
         return
       } catch (error) {
         if (!isUnavailable(error)) throw withAdvice(error, database.options)
-        const reason = `the database does not answer: ${describeError(error)}`
+        const what = this.#isUpgrading
+          ? 'the upgrade of the tables is tried again'
+          : 'the database does not answer'
+        const reason = `${what}: ${describeError(error)}`
         if (reason !== this.#waitsFor) log({ level: 'warn', event: 'waiting', reason })
         this.#waitsFor = reason
         await wait(retryMs)
@@ -162,9 +167,16 @@ export class Serving {
     ])
   }
 
+  readonly #logProgress: Log = (entry) => {
+    this.#isUpgrading = true
+    if (entry.event === 'migrating') this.#waitsFor = entry.reason
+    this.#deps.log(entry)
+  }
+
   async #setUp({ control }: ServedDatabase): Promise<void> {
     const { log } = this.#deps
-    const steps = await migrateDoors(control)
+    const steps = await migrateDoors(control, this.#deps.config, this.#logProgress)
+    this.#isUpgrading = false
     if (steps > 0) log({ level: 'info', event: 'migrated', steps })
     const { config, reasons } = await withoutAbsent(control, this.#deps.config)
     await checkDoors(control, config)

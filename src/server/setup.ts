@@ -2,27 +2,9 @@ import type { Sql } from 'postgres'
 import { type Config, servedDoors } from './settings/config.ts'
 import { findBrokenDumps } from './dump-rights.ts'
 import { checkRights, lacksAll } from '../db/rights.ts'
-import { lacksMigrations, migrate, requireMigrated } from '../db/schema.ts'
+import { requireMigrated } from '../db/schema.ts'
 import { tryWrites } from '../db/trial.ts'
 import { doors } from '../doors.ts'
-
-/**
- * Brings schema plenum up to date, for all doors. Returns the number of steps applied. Throws `SetupError`.
- */
-export async function migrateDoors(sql: Sql): Promise<number> {
-  return await migrate(
-    sql,
-    doors.map(({ schema }) => schema.migrations),
-  )
-}
-
-/** Whether schema plenum is there, and `migrateDoors` would change it. */
-export async function isBehind(sql: Sql): Promise<boolean> {
-  return await lacksMigrations(
-    sql,
-    doors.map(({ schema }) => schema.migrations),
-  )
-}
 
 /** Throws `SetupError` unless schema plenum is up to date, for all doors. */
 export async function requireDoorsMigrated(sql: Sql): Promise<void> {

@@ -19,27 +19,12 @@ import { parseInvocation } from '../../src/server/settings/config.ts'
 import { dataFolder } from '../support/data-folder.ts'
 import { connect, createDatabase, type Database } from '../support/database.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
+import { emptyDatabase, released, releasedDatabase } from '../support/released-database.ts'
 import { runPlenum, startPlenum } from '../support/server.ts'
 import { until } from '../support/until.ts'
 import { testKey } from '../support/verifiers.ts'
 
-const released = (name: string) => readFile(new URL(`../releases/dumps/${name}`, import.meta.url), 'utf8')
 const oddText = 'tab\t line\n \\N \\. "quote" \'{a,b}\' 🗳️ \u2028 NULL'
-
-async function emptyDatabase(): Promise<Database> {
-  const db = await createDatabase({ isNew: true })
-  await db.sql.unsafe('drop schema public cascade; create schema public')
-  return db
-}
-
-/** A database as a release left it: meetings, votes, minutes, a running secret vote, a chat and a document. */
-async function releasedDatabase(dump = 'schema-26.sql'): Promise<Database> {
-  const db = await emptyDatabase()
-  const restoring = connect(db.url)
-  await restoring.unsafe(await released(dump))
-  await restoring.end()
-  return db
-}
 
 /** All rows, sequences and foreign keys, as PostgreSQL itself writes them. */
 async function contents(sql: Sql): Promise<Record<string, unknown>> {

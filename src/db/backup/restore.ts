@@ -43,7 +43,7 @@ export async function restoreBackup(
     await tx`select pg_advisory_xact_lock(${lockSpace}, ${locks.migration})`
     const [found] = await listTables(tx)
     if (found) throw new NotEmpty(`it has the table ${found.schema}.${found.name}`)
-    await applyMigrations(tx, migrations, head.schema)
+    await applyMigrations(tx, migrations, { upTo: head.schema })
     for (const { door, schema } of head.outside)
       await doors.find(({ name }) => name === door)?.schema.outside?.create(tx, schema)
     const tables = await listTables(tx)

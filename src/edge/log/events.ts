@@ -130,6 +130,7 @@ export const serverEvents = {
   fileMade: info('with `-data`, a missing file of the folder has been made, such as the signing key', {
     file: 'text',
   }),
+  migrating: info('an upgrade is under way. It is repeated every five seconds while the tables change', { reason: 'text', seconds: 'number' }),
   migrated: info('the schema `plenum` has been brought up to date', { steps: 'number' }),
   stopping: info('a signal was received, and the server is shutting down', { signal: 'text' }),
   stopped: info('everything has been stored and sent', {}),

@@ -9,6 +9,7 @@ import { readChance } from '../support/chance.ts'
 import { CpuMeter, seesAllProcesses } from '../support/cpu-time.ts'
 import { createDatabase, createMeeting } from '../support/database.ts'
 import { fetch } from '../support/fetch.ts'
+import { listJobs } from '../support/jobs.ts'
 import { runInPlaces } from '../support/places.ts'
 import { runPlenum } from '../support/server.ts'
 import { Tally } from '../support/tally.ts'
@@ -44,6 +45,23 @@ test('jobs fill all places, and at most two of them have a browser', async () =>
   })
   assert.deepEqual(seen, ['B1', 'B1 B2', 'B1 B2 a', 'B1 B2 a b', 'B2 a b B3', 'a b B3 B4', 'b B3 B4 c'])
   assert.equal(running.size, 0)
+})
+
+test('no browser runs beside a test that adds network devices', async () => {
+  const jobs = listJobs({
+    scope: 'named',
+    patterns: ['test/faults/nodes.', 'test/page/long-minutes-page.'],
+    runtime: 'node',
+  })
+  for (const order of [jobs, jobs.toReversed()]) {
+    const steps: string[] = []
+    await runInPlaces(order, 4, async () => {
+      steps.push('start')
+      await turn()
+      steps.push('end')
+    })
+    assert.deepEqual(steps, ['start', 'end', 'start', 'end'])
+  }
 })
 
 test(

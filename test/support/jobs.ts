@@ -15,7 +15,13 @@ export type Choice = Readonly<{
 }>
 
 /** The work of one process: one file, or several that can share a process. */
-export type Job = { name: string; files: string[]; runtime: Host; hasBrowser: boolean }
+export type Job = {
+  name: string
+  files: string[]
+  runtime: Host
+  hasBrowser: boolean
+  changesNetwork?: boolean
+}
 
 /** Unit tests are spread over this many processes, because a single one would leave a core idle. */
 const unitProcesses = 4
@@ -23,6 +29,7 @@ const unitProcesses = 4
 const needsPostgres = /support\/(database|presence-service)\.ts/
 const hasFewerCasesWhenQuick = /\b(casesOf|isQuick)\b/
 const needsBrowser = /\b(noChromium|noFirefox|launchChromium|servePages)\b/
+const addsNetworkDevices = /support\/(network|faulty-nodes)\.ts/
 /** While timers are mocked, those of other tests in the same process can be neither set nor cleared. */
 const needsOwnProcess = /createCluster|mock\.timers|simulated-nodes/
 
@@ -51,7 +58,14 @@ export function listJobs(choice: Choice): Job[] {
     for (const runtime of choice.runtime ? [choice.runtime] : hosts) {
       if (!isChosen(file, runtime, choice)) continue
       if (isUnit(file) && !mentions(file, needsOwnProcess)) together.push(file)
-      else jobs.push({ name: file, files: [file], runtime, hasBrowser: mentions(file, needsBrowser) })
+      else
+        jobs.push({
+          name: file,
+          files: [file],
+          runtime,
+          hasBrowser: mentions(file, needsBrowser),
+          changesNetwork: mentions(file, addsNetworkDevices),
+        })
     }
   for (let part = 0; part < Math.min(unitProcesses, together.length); part++) {
     const files = together.filter((_, index) => index % unitProcesses === part)

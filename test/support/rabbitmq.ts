@@ -2,10 +2,13 @@ import { createHash, randomBytes } from 'node:crypto'
 import { spawn } from 'node:child_process'
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
+import { connect } from 'amqplib'
+import { inTime } from '../../src/edge/process/in-time.ts'
 import { freePort } from '../../demo/port.ts'
 import { tether } from '../../src/edge/process/tether.ts'
 import { type Broker, hasProgram, startBroker } from './broker.ts'
 import { makeCertificate, signCertificate } from './certificate.ts'
+import { until } from './until.ts'
 
 /** The real program. The wrapper on the path switches to Debian's service user. */
 const server = '/usr/lib/rabbitmq/bin/rabbitmq-server'
@@ -65,15 +68,45 @@ export async function startRabbit({
       }
     },
   })
+  await untilStreamReady(broker.port)
   return {
     ...broker,
     tlsPort,
     certificates,
+    async restart(meanwhile) {
+      await broker.restart(meanwhile)
+      await untilStreamReady(broker.port)
+    },
     async stop() {
       await broker.stop()
       epmd.kill('SIGKILL')
     },
   }
+}
+
+/** The broker listens before its stream can be read, and leaves a consumer that comes too early without an answer. */
+async function untilStreamReady(port: number): Promise<void> {
+  async function consume(): Promise<boolean> {
+    const connection = await connect({
+      hostname: '127.0.0.1',
+      port,
+      username: 'plenum',
+      password: 'secret word',
+    })
+    connection.on('error', () => undefined)
+    try {
+      const channel = await connection.createChannel()
+      channel.on('error', () => undefined)
+      await channel.prefetch(1)
+      await channel.checkQueue('log')
+      await channel.consume('log', () => undefined)
+      return true
+    } finally {
+      await connection.close()
+    }
+  }
+  const isReady = () => inTime(consume(), 15_000, (reason) => new Error(reason)).catch(() => false)
+  await until('the stream can be read', isReady, 120_000)
 }
 
 function configOf(

@@ -154,7 +154,7 @@ export const presets: Readonly<Record<PresetName, Rules>> = {
     ...common,
     preset: 'us',
     source:
-      'United States, Delaware General Corporation Law, for nonstock corporations: § 215 (a quorum of one third, proxies, a majority of those present or represented, directors by plurality), § 222 (ten days of notice), §§ 275, 276 (a majority of all members to dissolve).',
+      'United States, Delaware General Corporation Law, for nonstock corporations: § 215 (a quorum of one third, proxies, a majority of those present or represented, directors by plurality), §§ 275, 276 (a majority of all members to dissolve). The ten days of notice are not from that law.',
     noticeDays: 10,
     quorum: { at: 'opening', need: [1, 3], atLeast: true, represented: true },
     mandates: { allowed: true, perHolder: null, until: 'end', presence: 'suspends', guests: true },

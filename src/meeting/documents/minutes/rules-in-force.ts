@@ -64,12 +64,17 @@ export function rulesInForce(rules: Rules, t: MinutesTexts): Block[] {
   ])
 }
 
+/** Minutes that were signed with this source keep their words. */
+const earlierUsSource =
+  'United States, Delaware General Corporation Law, for nonstock corporations: § 215 (a quorum of one third, proxies, a majority of those present or represented, directors by plurality), § 222 (ten days of notice), §§ 275, 276 (a majority of all members to dissolve).'
+
 /** The origin of the rules; '' if it is a preset's, and the rules are not. It would describe rules that did not apply. */
 function sourceOf(rules: Rules, t: MinutesTexts): string {
   const [name, preset] =
     Object.entries({
       ...presets,
       'pgeu.earlier': earlierPgeu,
+      'us.earlier': { ...presets.us, source: earlierUsSource },
       'fr-copro.earlier': { ...presets['fr-copro'], advance: undefined, source: withoutPostalVotes },
     }).find(([, { source }]) => source === rules.source) ?? []
   if (!preset) return rules.source

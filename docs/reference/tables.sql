@@ -47,6 +47,8 @@ CREATE TABLE plenum.offsite (
   activity text,
   next_at timestamp with time zone NOT NULL DEFAULT now(),
   failure text,
+  milestone text,
+  inventory jsonb NOT NULL DEFAULT '{}'::jsonb,
   PRIMARY KEY (one),
   CHECK (one)
 );
@@ -972,6 +974,15 @@ CREATE TABLE plenum.list_link (
   PRIMARY KEY (hash)
 );
 
+CREATE TABLE plenum.mail_refusal (
+  queue text NOT NULL,
+  id bigint NOT NULL,
+  key_id integer,
+  address integer NOT NULL,
+  pattern text NOT NULL,
+  PRIMARY KEY (queue, id)
+);
+
 CREATE TABLE plenum.mail_sent (
   claim uuid NOT NULL,
   sent_at timestamp with time zone NOT NULL DEFAULT now(),
@@ -995,6 +1006,7 @@ CREATE TABLE plenum.mail_server (
   per_day integer,
   limited_at timestamp with time zone,
   doubted integer[] NOT NULL DEFAULT '{}'::integer[],
+  offsite_warn_at timestamp with time zone,
   PRIMARY KEY (one),
   CHECK (one),
   CHECK (per_day > 0),

@@ -11,7 +11,7 @@ import {
 } from './invitations/schema.ts'
 import { noteBackup } from './link-log.ts'
 import { isOwn } from './settings.ts'
-import { mailLimits, organisersMail } from './mail/schema.ts'
+import { mailLimits, mailRefusals, organisersMail } from './mail/schema.ts'
 import { votesAsUses } from '../secretariat/link-use.ts'
 import { groupTables } from './members/schema.ts'
 
@@ -301,6 +301,7 @@ export const associationSchema: DoorSchema = {
     93: `
   -- It was filed after the end, as a scan of the signed minutes is, and is no part of what was decided.
   alter table plenum.attachment add is_filed_later boolean not null default false`,
+    91: mailRefusals,
   },
   belongs: isOwn,
   async finished(sql) {
@@ -308,6 +309,19 @@ export const associationSchema: DoorSchema = {
     const [counts] = await sql`
       select count(*) as meetings, (select count(*) from plenum.minutes) as minutes
       from membership_meeting where state > 1`
+    return JSON.stringify(counts)
+  },
+  async activity(sql) {
+    const [counts] = await sql`
+      select (select max(id) from plenum.link_log where action <> 'backup') as acts, (select count(*) from plenum.delivery) as deliveries`
+    return JSON.stringify(counts)
+  },
+  // The first delivery of each notice, and each batch of invitations that an organiser asks for.
+  async milestone(sql) {
+    const [counts] = await sql`
+      select (select count(*) from plenum.notice n
+          where exists (select from plenum.delivery d where d.meeting_id = n.meeting_id and d.version = n.version)) as notices,
+        (select max(id) from plenum.link_log where action in ('mailed', 'printed', 'exported') and member_id is null) as batch`
     return JSON.stringify(counts)
   },
   async unfinished(sql) {

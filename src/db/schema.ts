@@ -147,6 +147,9 @@ export const ownMigrations: Migrations = {
     next_at timestamptz not null default now(),
     failure text
   )`,
+  92: `
+  -- milestone: which invitations had gone out at the last backup. inventory: what is known of the files at the place.
+  alter table plenum.offsite add milestone text, add inventory jsonb not null default '{}'`,
 }
 
 /**
@@ -168,7 +171,11 @@ type MigrationOptions = Readonly<{
  * can start concurrently. Returns the number of steps applied. Throws `SetupError` if the role lacks
  * privileges.
  */
-export async function migrate(sql: Sql, ofDoors: readonly Migrations[] = [], options: MigrationOptions = {}): Promise<number> {
+export async function migrate(
+  sql: Sql,
+  ofDoors: readonly Migrations[] = [],
+  options: MigrationOptions = {},
+): Promise<number> {
   const [who] = await sql<
     { role: string; database: string; exists: boolean; may_create: boolean; may_use: boolean }[]
   >`
@@ -223,7 +230,7 @@ export async function applyMigrations(
   if (version > latest) throw tooNew(version, latest)
   const missing = steps.filter(({ version }) => !done.has(version) && version <= upTo)
   for (const [index, { version, statements }] of missing.entries()) {
- onStep?.(index + 1, missing.length)
+    onStep?.(index + 1, missing.length)
     for (const text of statements) await tx.unsafe(text)
     await tx`insert into plenum.migration (version) values (${version})`
   }

@@ -40,6 +40,8 @@ export type DoorSchema<Config = unknown> = Readonly<{
   finished?(sql: ISql): Promise<string>
   /** A text that changes when something is stored that must not wait a day for its off-site backup. */
   activity?(sql: ISql): Promise<string>
+  /** A text that changes when an off-site backup is due at once. */
+  milestone?(sql: ISql): Promise<string>
   /** What is unfinished in a backup that was made at `since`, and has just been restored. */
   unfinished?(tx: ISql, since: string): Promise<Unfinished[]>
   /** Called when a restored database is confirmed as the real one. Everything after `since` is lost. */
@@ -172,6 +174,8 @@ export type Upkeep = Readonly<{
   /** It works without the database. */
   disk(): Promise<Standing['disk']>
   acceptKey(): Promise<void>
+  /** Why off-site backups cannot be relied on; null if they can, or no place is set. */
+  offsiteTrouble(): string | null
   /** Makes a restored copy the real server. */
   confirmReal(tx: ISql): Promise<void>
 }>

@@ -107,7 +107,8 @@ export class AutoBackups {
 
   /** Makes one backup, however often the migration has to be tried. */
   async beforeMigration(logProgress: Log = this.#deps.log): Promise<void> {
-    this.#beforeUpgrade ??= await this.#make('upgrade', async (sql) => {
+    if (this.#beforeUpgrade) return
+    this.#beforeUpgrade = await this.#make('upgrade', async (sql) => {
       if (!(await isBehind(sql))) return false
       logProgress({
         level: 'info',

@@ -103,6 +103,10 @@ export class Caretaker implements Upkeep {
     await this.#deps.lostKeys?.accept()
   }
 
+  offsiteTrouble(): string | null {
+    return this.#offsiteTrouble
+  }
+
   readonly confirmReal = confirmReal
 
   /** Why this process is not ready; null if it is. Nodes that share a full disk elsewhere must not all be dropped. */

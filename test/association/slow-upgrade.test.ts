@@ -34,7 +34,11 @@ test('an upgrade gives way to a locked table, and its further attempts make no f
   const plenum = await startPlenum({ database: url, flags: ['-backups', shelf], ready: false })
   t.after(() => plenum.kill())
   const logged = (name: string) => until(name, () => plenum.logs.some(({ event }) => event === name), 60_000)
-  await logged('waiting').finally(() => held.rollback())
+  try {
+    await logged('waiting')
+  } finally {
+    await held.rollback()
+  }
   await logged('migrated')
   assert.equal((await readdir(shelf)).filter((name) => name.includes('-upgrade-')).length, 1)
   assert.match(plenum.logs.find(({ event }) => event === 'waiting').reason, /upgrade.*lock timeout/)

@@ -2,16 +2,13 @@ import { isUnavailable } from '../../db/failure.ts'
 import { stackOf } from '../../edge/log/log.ts'
 import type { Node } from '../../hub/door.ts'
 import { mailOrganisers } from '../../secretariat/memos.ts'
-import { catalogue } from '../../texts/catalogue.ts'
-import english from '../../texts/en/needs.json' with { type: 'json' }
 import type { Log } from '../events.ts'
 import { knownLanguage } from '../invitations/notice.ts'
 import { readSettings } from '../settings.ts'
-import { mailWarning } from './certificate-warning.ts'
+import { warnMailbox } from './mailbox-warnings.ts'
 import { needKinds, placeOf, valuesOf } from './data.ts'
 import { findNeeds } from './needs.ts'
-
-const textsIn = catalogue('needs', english)
+import { needTextsIn } from './texts.ts'
 
 /** Mails what is urgent, until the returned function is called. Every node asks, and the queue keeps each mail once. */
 export function watchNeeds(node: Node): () => void {
@@ -23,7 +20,7 @@ export function watchNeeds(node: Node): () => void {
       log({ level: 'error', event: 'unexpected', where: 'needs', error: stackOf(error) })
   }
   const look = (): Promise<unknown> =>
-    Promise.all([mailWarning(node).catch(report), mailNeeds(node).catch(report)])
+    Promise.all([warnMailbox(node).catch(report), mailNeeds(node).catch(report)])
   const timer = setInterval(() => void (looking ??= look().finally(() => (looking = null))), node.pollMs * 5)
   return () => clearInterval(timer)
 }
@@ -34,7 +31,7 @@ async function mailNeeds(node: Node): Promise<void> {
   const needs = reader ? await findNeeds(node, null) : []
   if (needs.length === 0 || needs.some(({ kind }) => kind === 'copy')) return
   const { language, zone } = await readSettings(sql)
-  const t = textsIn(knownLanguage(language))
+  const t = needTextsIn(knownLanguage(language))
   const style = { dateStyle: 'long', timeStyle: 'short', timeZone: zone ?? 'UTC' } as const
   const time = (instant: string): string =>
     new Date(instant).toLocaleString(t.language === 'en' ? 'en-GB' : t.language, style)

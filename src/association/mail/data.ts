@@ -11,6 +11,7 @@ export type Trouble = Readonly<{
     | 'noTls'
     | 'certificate'
     | 'password'
+    | 'passwordsOff'
     | 'restored'
     | 'login'
     | 'sender'

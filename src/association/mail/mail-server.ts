@@ -6,6 +6,7 @@ import { logLinks } from '../../secretariat/keys/log.ts'
 import { Refusal } from '../refusal.ts'
 import { lockRoll } from '../roll.ts'
 import { type MailServerData, maxPerDay, maxPerHour, type Trouble } from './data.ts'
+import { addressesInRow } from './refusals.ts'
 
 export const Address = v.pipe(filledLine(254), v.check(isAddress))
 const upTo = (max: number) => v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(max))
@@ -91,17 +92,22 @@ export const limitPauseMinutes = 30
 /** Providers lock an account that keeps trying these. */
 const pauseMinutes: Partial<Record<Trouble['kind'], number>> = {
   password: 15,
+  passwordsOff: 15,
   relay: 15,
   limit: limitPauseMinutes,
   blocked: 5,
 }
 
 /** Makes all nodes leave the server alone for a while. */
-export async function noteTrouble(sql: ISql, trouble: Trouble): Promise<void> {
+export async function noteTrouble(
+  sql: ISql,
+  trouble: Trouble,
+  minutes = pauseMinutes[trouble.kind] ?? 0.5,
+): Promise<void> {
   await sql`
     update plenum.mail_server set trouble = ${JSON.stringify(trouble)}::text::jsonb,
       limited_at = case when ${trouble.kind === 'limit'} then now() else limited_at end,
-      next_at = greatest(next_at, now() + make_interval(secs => ${(pauseMinutes[trouble.kind] ?? 0.5) * 60}))`
+      next_at = greatest(next_at, now() + make_interval(secs => ${minutes * 60}))`
 }
 
 export async function noteWorking(sql: ISql): Promise<void> {
@@ -115,7 +121,7 @@ export async function isLimitOfAccount(tx: ISql, address: string): Promise<boole
   const [added] = await tx<{ count: number }[]>`
     update plenum.mail_server set doubted = doubted || hashtext(${address}) where hashtext(${address}) <> all(doubted)
     returning cardinality(doubted) count`
-  return (added?.count ?? 0) >= 3
+  return (added?.count ?? 0) >= addressesInRow
 }
 
 /** Stores whether links leave Plenum by mail alone. invitations/mails-only.ts enforces that. */

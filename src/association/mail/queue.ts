@@ -23,7 +23,8 @@ import {
 } from './mail-server.ts'
 import { readNotice } from '../invitations/notice.ts'
 import type { Occasion } from '../invitations/passages.ts'
-import { isDoubtful, isOfOneMail } from './trouble.ts'
+import { isDoubtful, isOfOneMail, namesUnknownAddress } from './trouble.ts'
+import { forgetRefusals, recordRefusal, requeueRefused } from './refusals.ts'
 import { countMail, nextTurn, uncountMail } from './pace.ts'
 import { isClosedVote, phasesWith } from '../../meeting/api.ts'
 
@@ -109,6 +110,7 @@ export async function stopMails(tx: ISql, meeting: number): Promise<void> {
     update plenum.invitation set due_at = null, refusal = null where meeting_id = ${meeting} and due_at is not null`
   await tx`
     update plenum.post set due_at = null where meeting_id = ${meeting} and due_at is not null and kind = any(${notices}::text[])`
+  await forgetRefusals(tx)
 }
 
 type Turn = Readonly<{ ms: number; trouble: Trouble | null }>
@@ -191,6 +193,9 @@ async function isSingledOut(tx: ISql, mail: Claimed): Promise<boolean> {
   return taken.length > 0
 }
 
+const nextTry = (tx: ISql, maxMinutes: number): PendingQuery<Row[]> =>
+  tx`now() + least(2 ^ least(tries, 6), ${maxMinutes}) * interval '1 minute'`
+
 /**
  * SQL for what a try changes in its row. A mail that is put off waits a minute, then twice as long each time, up to
  * `maxMinutes`. One that was first keeps its place if the account or the server is the cause.
@@ -208,7 +213,7 @@ function changeAfter(
   const { kind, answer } = trouble
   if (kind === 'recipient') return tx`due_at = null, refusal = ${answer}`
   if (kind === 'later')
-    return tx`${again(tx`tries + 1 < ${maxTries}`, tx`now() + least(2 ^ least(tries, 6), ${maxMinutes}) * interval '1 minute'`)},
+    return tx`${again(tx`tries + 1 < ${maxTries}`, nextTry(tx, maxMinutes))},
       tries = tries + 1, refusal = ${answer}`
   if (kind === 'unconfirmed')
     return tx`${again(tx`unconfirmed + 1 < ${maxCopies}`)}, unconfirmed = unconfirmed + 1, refusal = null`
@@ -248,18 +253,50 @@ async function blame(tx: ISql, mail: Claimed, met: Trouble): Promise<Trouble> {
   return isDoubtful(met) && !(await isLimitOfAccount(tx, mail.email)) ? { ...met, kind: 'later' } : met
 }
 
+/**
+ * Keeps a refused mail in the queue if other addresses have met the same refusal, now or at an earlier try. Returns
+ * whether it did. Such a mail is given up only after the server has taken another.
+ */
+async function keepIfAccountRefused(tx: ISql, mail: Claimed, { answer }: Trouble): Promise<boolean> {
+  const [row] = await tx<{ wasKept: boolean; tries: number }[]>`
+    select blocked_at is not null and refusal is not null "wasKept", tries from ${tableOf(tx, mail)}
+    where ${isRowOf(tx, mail)} and due_at is not null`
+  // Without an answer, the address was too malformed to ask the server.
+  if (!row || answer === '') return false
+  const isHopeless = namesUnknownAddress(answer) || row.tries + 1 >= maxTries
+  if (row.wasKept && isHopeless && (await isSingledOut(tx, mail))) return false
+  const isRepeated = await recordRefusal(tx, mail, answer)
+  if (!isRepeated && !row.wasKept) return false
+  // Neither wrong addresses that are tried again nor greylisting may keep holding up all other mail.
+  const pausesAll = !row.wasKept && answer.startsWith('5')
+  if (isRepeated) await noteTrouble(tx, { kind: 'blocked', answer }, pausesAll ? undefined : 0)
+  if (pausesAll) await requeueRefused(tx, answer)
+  await tx`
+    update ${tableOf(tx, mail)} set claim = null, due_at = ${pausesAll ? tx`now()` : nextTry(tx, 60)},
+      tries = tries + 1, refusal = ${answer}, blocked_at = coalesce(blocked_at, now())
+    where ${isRowOf(tx, mail)}`
+  return true
+}
+
 /** Stores how a try has ended. */
 export async function settleMail(tx: ISql, mail: Claimed, met: Trouble | null): Promise<void> {
+  // A refusal may change the rows of other mails, which a claim or a stop locks in another order.
+  if (met) await lockRoll(tx)
   const trouble = met && (await blame(tx, mail, met))
+  if (trouble && trouble.kind !== 'unconfirmed') await uncountMail(tx, mail.claim)
+  const seemsOfAddress = trouble && isOfOneMail(trouble) && met.kind !== 'limit'
+  if (seemsOfAddress && (await keepIfAccountRefused(tx, mail, trouble))) return
   if (trouble && !isOfOneMail(trouble)) await noteTrouble(tx, trouble)
   else if (met?.kind !== 'limit') await noteWorking(tx)
-  if (trouble && trouble.kind !== 'unconfirmed') await uncountMail(tx, mail.claim)
+  if (trouble === null) await forgetRefusals(tx)
   if (trouble === null) await noteTold(tx, mail)
   if (trouble?.kind === 'recipient') await noteRefusal(tx, mail, trouble.answer)
   // If the limit is the account's after all, the mail has to be due again when the pause ends.
   const change = changeAfter(tx, mail, trouble, met?.kind === 'limit' ? limitPauseMinutes : 60)
   await tx`update ${tableOf(tx, mail)} set claim = null, ${change} where ${isRowOf(tx, mail)}`
-  // A receipt holds the member's answers.
+  // A receipt holds the member's answers. Any other mail is kept while its refusal may turn out to be the account's.
   if (mail.table === 'post')
-    await tx`update plenum.post set details = '{}' where id = ${mail.id} and due_at is null`
+    await tx`
+      update plenum.post p set details = '{}' where id = ${mail.id} and due_at is null
+        and (kind = 'receipt' or not exists (select from plenum.mail_refusal r where r.queue = 'post' and r.id = p.id))`
 }

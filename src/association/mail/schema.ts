@@ -23,3 +23,17 @@ export const organisersMail = `
     address text not null,
     expires_at timestamptz not null
   )`
+
+export const mailRefusals = `
+  -- The mails that were refused since the server last took one. queue and id name the row in plenum.invitation or
+  -- plenum.post. address is a hash, and pattern the answer without what differs from mail to mail.
+  create table plenum.mail_refusal (
+    queue text not null,
+    id bigint not null,
+    key_id integer,
+    address integer not null,
+    pattern text not null,
+    primary key (queue, id)
+  );
+  -- No warning about off-site backups is mailed before this time.
+  alter table plenum.mail_server add offsite_warn_at timestamptz`

@@ -20,6 +20,8 @@ test('only an answer about the recipient blames the recipient', () => {
     ['RCPT TO', '553 5.7.1 <a@example.org>: Sender address rejected: not owned by user', 'sender'],
     ['RCPT TO', '554 5.7.1 Client host blocked', 'blocked'],
     ['RCPT TO', '450 Mail send limit exceeded', 'limit'],
+    ['RCPT TO', '550-Mailbox unavailable\n550 Try again later', 'later'],
+    ['AUTH LOGIN', '550 5.7.30 Basic authentication is not supported', 'passwordsOff'],
     ['RCPT TO', '421 Closing', 'busy'],
     ['RCPT TO', '550 5.1.1 <bo@example.org>: User unknown in relay recipient table', 'recipient'],
     ['RCPT TO', '550 5.4.1 Recipient address rejected: Access denied', 'recipient'],

@@ -32,6 +32,7 @@ function kindOf(failure: Failure, server: MailServer): Trouble['kind'] {
   const { code, command, response = '', responseCode } = failure
   if (responseCode === undefined) return kindOfSilence(failure, server)
   if (command === 'STARTTLS') return 'noTls'
+  if (isPasswordLoginOff(failure)) return 'passwordsOff'
   if (responseCode === 530 || responseCode === 538)
     return /starttls|encrypt/i.test(response) ? 'wantsStarttls' : 'login'
   if (command === 'RCPT TO' || command === 'DATA') return kindOfRefusal(command, responseCode, response)
@@ -46,6 +47,23 @@ const statusIn = (response: string): string => /^\d{3}[ -][45]\.(\d+\.\d+)/.exec
 
 /** Answers quote the address, which may have any word in it. */
 const wordsIn = (response: string): string => response.replace(/[^\s@]{1,64}@\S+/g, '')
+
+/** An answer without the addresses, hosts, ids and times by which it differs from one mail to the next. */
+export const refusalPattern = (answer: string): string =>
+  [
+    answer.slice(0, 3),
+    statusIn(answer),
+    ...answer.split(' ').filter((word) => /^\p{L}+[.,:;]?$/u.test(word)),
+  ].join(' ')
+
+/** Whether the answer says in so many words that the address does not exist. */
+export const namesUnknownAddress = (answer: string): boolean =>
+  /^1\.(?:[1-36]|10)$/.test(statusIn(answer)) || /no such|unknown|not exist/i.test(wordsIn(answer))
+
+/** Microsoft 365 answers so to the right password too. */
+const isPasswordLoginOff = ({ code, response = '' }: Failure): boolean =>
+  (statusIn(response) === '7.30' && (code === 'EAUTH' || /basic auth/i.test(response))) ||
+  (statusIn(response) === '7.139' && /disabled/i.test(response))
 
 const isOfLimit = (response: string): boolean =>
   statusIn(response) === '4.5' || /limit|quota|too (?:many|much)|exceed|throttl/i.test(wordsIn(response))
@@ -74,7 +92,8 @@ function kindOfRefusal(command: 'RCPT TO' | 'DATA', responseCode: number, respon
   if (responseCode < 500) return 'later'
   if (/^1\.[78]$/.test(status) || /sender (?:address|verify|rejected)|send ?as/i.test(words)) return 'sender'
   if (/authenticat/i.test(words)) return 'login'
-  return command === 'DATA' || /^[37]\./.test(status) ? 'blocked' : 'recipient'
+  if (command === 'DATA' || /^[37]\./.test(status)) return 'blocked'
+  return /try (?:again )?later/i.test(words) ? 'later' : 'recipient'
 }
 
 function kindOfSilence({ code, command, message = '' }: Failure, { security }: MailServer): Trouble['kind'] {

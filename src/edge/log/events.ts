@@ -110,7 +110,10 @@ export const serverEvents = {
   backupFailed: error('a backup could not be made. The earlier ones stay, and Plenum tries again', {
     reason: 'text',
   }),
-  offsiteSent: info('an encrypted backup has arrived off-site, and was read back', { file: 'text' }),
+  offsiteSent: info('an encrypted backup has arrived off-site', { file: 'text' }),
+  offsiteDoubtful: warn('that backup could not be read back, or the place keeps deleted ones', {
+    reason: 'text',
+  }),
   offsiteFailed: error('an off-site backup has failed. Plenum tries again in 15 minutes', { reason: 'text' }),
   restoredCopy: warn('the server runs as [a restored copy](../operator/backup.md#after-a-restore)', {
     reason: 'text',
@@ -130,7 +133,10 @@ export const serverEvents = {
   fileMade: info('with `-data`, a missing file of the folder has been made, such as the signing key', {
     file: 'text',
   }),
-  migrating: info('an upgrade is under way. It is repeated every five seconds while the tables change', { reason: 'text', seconds: 'number' }),
+  migrating: info('an upgrade is under way. It is repeated every five seconds while the tables change', {
+    reason: 'text',
+    seconds: 'number',
+  }),
   migrated: info('the schema `plenum` has been brought up to date', { steps: 'number' }),
   stopping: info('a signal was received, and the server is shutting down', { signal: 'text' }),
   stopped: info('everything has been stored and sent', {}),

@@ -24,18 +24,18 @@ const webStream = (parts: AsyncIterator<Uint8Array>, first?: Uint8Array): Readab
   })
 
 /** Encrypts a file while `send` reads it. */
-export async function withEncrypted(
+export async function withEncrypted<Sent>(
   path: string,
   recipient: string,
-  send: (upload: Upload) => Promise<void>,
-): Promise<void> {
+  send: (upload: Upload) => Promise<Sent>,
+): Promise<Sent> {
   const encrypter = new (await import('age-encryption')).Encrypter()
   encrypter.addRecipient(recipient)
   const { size } = await stat(path)
   const file = createReadStream(path)
   try {
     const parts = await encrypter.encrypt(webStream(file[Symbol.asyncIterator]()))
-    await send({ size: parts.size(size), parts })
+    return await send({ size: parts.size(size), parts })
   } finally {
     file.destroy()
   }

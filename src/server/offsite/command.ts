@@ -1,4 +1,3 @@
-import { randomUUID } from 'node:crypto'
 import type { Sql } from 'postgres'
 import { onOff, UsageError } from '../../config/flag.ts'
 import { copyWords, isCopy } from '../../db/backup/restored.ts'
@@ -8,9 +7,10 @@ import type { DoorCommand, Outcome, OwnFlag } from '../../hub/door.ts'
 import { hasOrganisers } from '../restored.ts'
 import { makeKey } from './age.ts'
 import { askSecret } from './ask-secret.ts'
-import { troubleOf } from './plan.ts'
-import { type Place, Remote } from './remote.ts'
+import { caveatsOf, troubleOf } from './plan.ts'
+import type { Place } from './remote.ts'
 import { readOffsite } from './store.ts'
+import { measureBackup, tryPlace } from './trial.ts'
 
 type Setting = Omit<Place, 'password'> & { isKeyNew: boolean }
 type Asked = Setting | 'show' | 'none'
@@ -46,23 +46,14 @@ async function show(sql: Sql): Promise<Outcome> {
   const place = await readOffsite(sql)
   if (!place) return { ok: false, text: 'no backups are sent off-site' }
   const trouble = (await isCopy(sql)) ? copyWords : troubleOf(place)
+  const warnings = [...(trouble ? [trouble] : []), ...caveatsOf(place.inventory)]
   const last = place.copiedAt
     ? `the last is of ${place.copiedAt.toISOString()}`
     : 'the first is still to come'
   return {
     ok: trouble === null,
-    text: `backups go to ${place.url}; ${last}${trouble ? `\nbut: ${trouble}` : ''}`,
+    text: `backups go to ${place.url}; ${last}${warnings.map((warning) => `\nbut: ${warning}`).join('')}`,
   }
-}
-
-/** Tries all that the server will do there. */
-async function tryOut(place: Place): Promise<void> {
-  const remote = new Remote(place, AbortSignal.timeout(120_000))
-  const name = `plenum-trial-${randomUUID()}`
-  await remote.put(name, `${name}-unfinished`, { size: name.length, parts: [Buffer.from(name)] })
-  const listing = await remote.list('plenum-trial-')
-  await remote.remove(name)
-  if (!listing.includes(name)) throw new SetupError('its files are not listed')
 }
 
 async function set(sql: Sql, { isKeyNew, ...asked }: Setting): Promise<Outcome> {
@@ -70,7 +61,7 @@ async function set(sql: Sql, { isKeyNew, ...asked }: Setting): Promise<Outcome> 
   const password = await askSecret(asked.region === null ? 'Password' : 'Secret access key')
   if (password === '') throw new SetupError('offsite reads the password from standard input, and got none')
   const place = { ...asked, password }
-  await tryOut(place).catch((error: unknown) => {
+  const warnings = await tryPlace(place, await measureBackup(sql)).catch((error: unknown) => {
     throw new SetupError(`${place.url} cannot be used: ${describeError(error)}; nothing is changed`)
   })
   const known = isKeyNew ? null : await readOffsite(sql)
@@ -82,7 +73,10 @@ async function set(sql: Sql, { isKeyNew, ...asked }: Setting): Promise<Outcome> 
   const about = key
     ? `Only this key opens them. It is not stored, and is never shown again. Keep it away from the server, with two people:\n\n${key}\n`
     : 'The key stays the same.'
-  return { ok: true, text: `The server will send its backups to ${place.url}\n${about}` }
+  if (place.region === null)
+    warnings.push('Plenum cannot see whether the place keeps deleted backups in a trash bin or in snapshots')
+  const aside = warnings.map((warning) => `note: ${warning}`).join('\n')
+  return { ok: true, text: `The server will send its backups to ${place.url}\n${about}`, aside }
 }
 
 export const offsiteCommand: DoorCommand<Asked> = {

@@ -9,6 +9,7 @@ const after = (hours: number) => ({
   now: at(hours),
   activity: 'a',
   failure: null,
+  inventory: {},
 })
 
 test('one is due within the hour while votes come in, and otherwise daily', () => {

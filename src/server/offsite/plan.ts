@@ -1,7 +1,7 @@
 // When an off-site backup is due, and which ones stay.
 
 import { dayMs } from '../backup-shelf.ts'
-import type { Offsite } from './store.ts'
+import type { Inventory, Offsite } from './store.ts'
 
 const hourMs = 3_600_000
 /** It leaves time to make and send the next one within the hour. */
@@ -14,12 +14,24 @@ export function isDue({ copiedAt, activity, now }: Offsite, activityNow: string)
 }
 
 /** Why backups do not arrive; null if they do. */
-export function troubleOf({ failure, copiedAt, nextAt, now }: Offsite): string | null {
+export function troubleOf({ failure, copiedAt, nextAt, now, inventory }: Offsite): string | null {
+  const { foreign } = inventory
+  // The other server sends at least one a day.
+  if (failure === null && foreign && now.getTime() - Date.parse(foreign.at) < 2 * dayMs)
+    return `another server sends this association's backups there too (${foreign.file}), so the newest may lack votes: stop one of the two`
   const dueAt = copiedAt ? copiedAt.getTime() + dayMs : nextAt.getTime()
   return (
     failure ??
     (now.getTime() > dueAt + hourMs ? 'one is overdue: a server with -backups or -data has to run' : null)
   )
+}
+
+/** What the operator should know though backups arrive. */
+export function caveatsOf({ unchecked, undeleted }: Inventory): string[] {
+  return [
+    ...(unchecked ? [`${unchecked.name} has arrived, but could not be read back: ${unchecked.reason}`] : []),
+    ...(undeleted ? [undeleted] : []),
+  ]
 }
 
 /** Several associations may share a place. */
@@ -32,6 +44,15 @@ export const nameOf = (owner: string, made: Date): string =>
 export const namesIn = (listing: string, owner: string): string[] => [
   ...new Set(listing.match(new RegExp(`(?<=[>/])${prefixOf(owner)}[\\d-]{10}T[\\d.]{10}Z\\.age(?=<)`, 'g'))),
 ]
+
+export const isBackupName = (name: string, owner: string): boolean => namesIn(`>${name}<`, owner)[0] === name
+
+/** The backups that may go to make room, the oldest first. The newest two stay, and the last that was read back. */
+export const expendableOf = (names: readonly string[], checked: string | undefined): string[] =>
+  names
+    .toSorted()
+    .slice(0, -2)
+    .filter((name) => name !== checked)
 
 /**
  * Besides `fresh`, five stay, and the last of each of seven days and three months. Later ones than `fresh` show that a

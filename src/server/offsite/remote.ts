@@ -4,43 +4,43 @@ import { createHash } from 'node:crypto'
 import { request as http, type IncomingMessage } from 'node:http'
 import { request as https } from 'node:https'
 import { pipeline } from 'node:stream/promises'
-import { codeOf } from '../../db/pool.ts'
+import { codeOf, describeError } from '../../db/pool.ts'
 import { SetupError } from '../../db/schema.ts'
+import { elementText, PlaceRefusal, readRefusal } from './refusal.ts'
 
 /** `url` ends in a slash. With a `region` it is S3's, and its path begins with the bucket. */
 export type Place = Readonly<{ url: string; region: string | null; login: string; password: string }>
 export type Upload = Readonly<{ size: number; parts: AsyncIterable<Uint8Array> | Iterable<Uint8Array> }>
+export type SentFile = Readonly<{ name: string; size: number; sha256: string }>
 
 const silenceMs = 120_000
 const maxListingBytes = 8_000_000
 
-const wrongLogin = 'the name or the password is refused, or lacks the right'
-const noFolder = 'the folder or bucket does not exist'
-const causes: Readonly<Record<number, string>> = {
-  401: wrongLogin,
-  403: wrongLogin,
-  404: noFolder,
-  409: noFolder,
-  413: 'the place takes no file of this size',
-  507: 'the place is full',
-}
+/** How long a place gets to refuse a file from its announced size. */
+const announceMs = 5000
+
+/** The file at the place is missing, or differs from what was sent. */
+export class BadCopy extends SetupError {}
 
 export class Remote {
   readonly #place: Place
   readonly #signal: AbortSignal
+  readonly #basicLogin: string
+  #hasVersions = false
 
   constructor(place: Place, signal: AbortSignal) {
     this.#place = place
     this.#signal = signal
+    this.#basicLogin = Buffer.from(`${place.login}:${place.password}`).toString('base64')
   }
 
   /**
-   * Stores a file, and reads it back. One that has not arrived whole is removed. Unlike S3, WebDAV may keep the part that
-   * a dying server has sent, so there the file is called `interim` until all of it is there.
+   * Stores a file. Unlike S3, WebDAV may keep the part that a dying server has sent, so there the file is called
+   * `interim` until all of it is there.
    */
-  async put(name: string, interim: string, { size, parts }: Upload): Promise<void> {
+  async put(name: string, interim: string, { size, parts }: Upload): Promise<SentFile> {
     const first = this.#place.region === null ? interim : name
-    const [sent, stored] = [createHash('sha256'), createHash('sha256')]
+    const sent = createHash('sha256')
     async function* hashed(): AsyncGenerator<Uint8Array> {
       for await (const part of parts) {
         sent.update(part)
@@ -49,29 +49,81 @@ export class Remote {
     }
     try {
       ;(await this.#ask('PUT', first, { upload: { size, parts: hashed() } })).resume()
-      if (first !== name) (await this.#ask('MOVE', first, { to: name })).resume()
-      for await (const part of upTo(size, await this.#ask('GET', name))) stored.update(part)
-      if (!sent.digest().equals(stored.digest()))
-        throw new SetupError('what has arrived is not what was sent')
     } catch (error) {
-      for (const one of new Set([first, name])) await this.remove(one).catch(() => undefined)
-      // A server that refuses a large file may hang up before its answer can be read.
       const isCut = codeOf(error) === 'ECONNRESET' || codeOf(error) === 'EPIPE'
-      throw isCut ? new SetupError('the place broke the transfer off: it may be full') : error
+      const cause = isCut ? await this.#explainCut(first, size) : error
+      if (first !== name) await this.remove(first).catch(() => undefined)
+      throw cause
     }
+    if (first !== name) (await this.#ask('MOVE', first, { to: name })).resume()
+    return { name, size, sha256: sent.digest('hex') }
+  }
+
+  /** A place that refuses a large file may hang up before its answer can be read. So the file is only announced. */
+  async #explainCut(name: string, size: number): Promise<SetupError> {
+    try {
+      ;(await this.#ask('PUT', name, { announced: size })).destroy()
+    } catch (error) {
+      if (error instanceof PlaceRefusal) return error
+    }
+    return new SetupError('the place broke the transfer off: it may be full, or take no file of this size')
+  }
+
+  /** Reads a file back. Throws `BadCopy` if it is wrong, and another error if that cannot be told. */
+  async verify({ name, size, sha256 }: SentFile): Promise<void> {
+    const response = await this.#ask('GET', name).catch((error: unknown) => {
+      throw error instanceof PlaceRefusal && error.status === 404
+        ? new BadCopy('what was sent has not arrived')
+        : error
+    })
+    const stored = createHash('sha256')
+    let bytes = 0
+    for await (const part of response as AsyncIterable<Buffer>) {
+      stored.update(part)
+      if ((bytes += part.length) > size) break
+    }
+    if (stored.digest('hex') !== sha256) throw new BadCopy('what has arrived is not what was sent')
   }
 
   async remove(name: string): Promise<void> {
     ;(await this.#ask('DELETE', name)).resume()
   }
 
+  /** A bucket with versions only hides a deleted file. This deletes those for good, or else returns a warning. */
+  async purgeDeleted(prefix: string, isOwn: (name: string) => boolean): Promise<string | null> {
+    if (this.#place.region === null) return null
+    try {
+      const listing = await this.list(prefix, 'versions')
+      const entries = (tag: string) =>
+        listing
+          .split(`<${tag}>`)
+          .slice(1)
+          .map((xml) => ({
+            name: elementText(xml, 'Key').split('/').at(-1) ?? '',
+            id: elementText(xml, 'VersionId'),
+            isLatest: elementText(xml, 'IsLatest') !== 'false',
+          }))
+      // The markers go last: without one, its file would be back.
+      const hidden = [...entries('Version').filter(({ isLatest }) => !isLatest), ...entries('DeleteMarker')]
+      for (const { name, id } of hidden.filter((one) => isOwn(one.name) && one.id !== '')) {
+        this.#hasVersions = true
+        await this.remove(`${name}?versionId=${encodeURIComponent(id)}`)
+      }
+      return null
+    } catch (error) {
+      // Services without versions need not know the request.
+      if (!this.#hasVersions) return null
+      return `the bucket keeps deleted backups as hidden versions, which you have to delete there: ${describeError(error)}`
+    }
+  }
+
   /** The XML that lists at least the files whose names begin with `prefix`. */
-  async list(prefix: string): Promise<string> {
+  async list(prefix: string, query: 'list-type=2' | 'versions' = 'list-type=2'): Promise<string> {
     const [, bucket, ...folders] = new URL(this.#place.url).pathname.split('/')
     const start = encodeURIComponent(decodeURIComponent(folders.join('/')) + prefix)
     const response = await (this.#place.region === null
       ? this.#ask('PROPFIND', '')
-      : this.#ask('GET', `/${bucket}?list-type=2&prefix=${start}`))
+      : this.#ask('GET', `/${bucket}?${query}&prefix=${start}`))
     let text = ''
     for await (const part of upTo(maxListingBytes, response)) text += part.toString('latin1')
     return text
@@ -81,8 +133,9 @@ export class Remote {
     const { region, login, password } = this.#place
     if (region === null)
       return {
-        authorization: `Basic ${Buffer.from(`${login}:${password}`).toString('base64')}`,
+        authorization: `Basic ${this.#basicLogin}`,
         ...(method === 'PROPFIND' && { depth: '1' }),
+        ...(method === 'DELETE' && { 'x-nc-skip-trashbin': 'true' }),
       }
     const { AwsV4Signer } = await import('aws4fetch')
     const access = { service: 's3', region, accessKeyId: login, secretAccessKey: password }
@@ -93,27 +146,37 @@ export class Remote {
   async #ask(
     method: string,
     path: string,
-    { upload, to }: { upload?: Upload; to?: string } = {},
+    { upload, announced, to }: { upload?: Upload; announced?: number; to?: string } = {},
   ): Promise<IncomingMessage> {
     const url = new URL(path, this.#place.url)
     const headers = {
       ...(await this.#headers(method, url)),
       ...(to && { destination: new URL(to, url).href }),
-      'content-length': String(upload?.size ?? 0),
+      'content-length': String(upload?.size ?? announced ?? 0),
+      ...(announced !== undefined && { expect: '100-continue' }),
+      'user-agent': 'Plenum',
     }
-    const options = { method, headers, agent: false, timeout: silenceMs, signal: this.#signal }
+    const options = {
+      method,
+      headers,
+      agent: false,
+      timeout: announced ? announceMs : silenceMs,
+      signal: this.#signal,
+    }
     const request = (url.protocol === 'https:' ? https : http)(url, options)
     request.on('timeout', () => request.destroy(new SetupError('the place does not answer')))
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
       request.on('response', resolve).on('error', reject)
       if (upload) pipeline(upload.parts, request).catch(reject)
+      else if (announced) request.flushHeaders()
       else request.end()
     })
     const status = response.statusCode ?? 0
+    if ((response.headers['x-amz-version-id'] ?? 'null') !== 'null') this.#hasVersions = true
     if (status < 300 || (status === 404 && method === 'DELETE')) return response
+    const refusal = await readRefusal(method, response, [this.#basicLogin, this.#place.password])
     request.destroy()
-    const cause = status < 400 ? 'the address leads on to another' : (causes[status] ?? 'the place refuses')
-    throw new SetupError(`${cause} (status ${status} for ${method})`)
+    throw refusal
   }
 }
 

@@ -8,21 +8,25 @@ import type { Door } from '../../hub/door.ts'
 import type { AutoBackups } from '../auto-backups.ts'
 import { contentsOf } from '../backup-contents.ts'
 import { ownerOf } from '../backup-shelf.ts'
-import { withEncrypted } from './age.ts'
-import { isDue, nameOf, namesIn, prefixOf, surplusOf } from './plan.ts'
-import { Remote } from './remote.ts'
-import { nextAttempt, type Offsite } from './store.ts'
+import { caveatsOf, isDue } from './plan.ts'
+import { type Inventory, nextAttempt, type Offsite } from './store.ts'
+import { Transfer } from './transfer.ts'
 
 type Deps = Readonly<{ sql: ISql; backups: AutoBackups; log: Log; stopping: AbortSignal }>
+
+const rereadMs = 15 * 60_000
 
 /** Sends a backup off-site if one is due. A failure is stored and logged, and stops nothing else. */
 export async function sendIfDue(place: Offsite, deps: Deps): Promise<void> {
   const { sql, log, stopping } = deps
   if (place.nextAt > place.now || (await isCopy(sql))) return
-  const activity = (
-    await Promise.all(doors.map(async ({ schema }: Door) => await schema.activity?.(sql)))
-  ).join()
-  if (place.failure === null && !isDue(place, activity)) return
+  const activity = await readMark(sql, 'activity')
+  const milestone = await readMark(sql, 'milestone')
+  const needsBackup = place.failure !== null || milestone !== place.milestone || isDue(place, activity)
+  const { unchecked } = place.inventory
+  const needsReading = unchecked && place.now.getTime() - place.nextAt.getTime() >= rereadMs
+  if (!needsBackup && !needsReading) return
+  const owner = ownerOf(await contentsOf(sql))
   // Of several nodes one gets the row. If it dies, nobody repeats its attempt at once.
   const [claim] = await sql<{ until: string }[]>`
     update plenum.offsite set next_at = now() + interval '40 minutes'
@@ -33,10 +37,16 @@ export async function sendIfDue(place: Offsite, deps: Deps): Promise<void> {
       update plenum.offsite set ${sql(outcome)}, next_at = now() + make_interval(mins => ${minutes})
       where next_at = ${claim.until}::text::timestamptz`
   }
+  const save = (inventory: Inventory): Promise<unknown> => sql`
+    update plenum.offsite set inventory = ${JSON.stringify(inventory)}::text::jsonb where next_at = ${claim.until}::text::timestamptz`
+  const transfer = new Transfer(place, owner, { stopping, save })
   try {
-    const file = await send(place, deps)
+    if (!needsBackup && unchecked) await transfer.readBack(unchecked)
+    const file = needsBackup ? await send(transfer, deps.backups) : null
     if (file === null) return await settle(1, { failure: place.failure })
-    await settle(1, { failure: null, copied_at: place.now, activity })
+    await settle(1, { failure: null, copied_at: place.now, activity, milestone })
+    for (const reason of caveatsOf(transfer.inventory))
+      log({ level: 'warn', event: 'offsiteDoubtful', reason })
     log({ level: 'info', event: 'offsiteSent', file })
   } catch (error) {
     if (stopping.aborted) return await settle(0, { failure: place.failure })
@@ -47,18 +57,14 @@ export async function sendIfDue(place: Offsite, deps: Deps): Promise<void> {
 }
 
 /** Returns the file's name, or null if no backup can be made at this moment. */
-async function send(place: Offsite, { sql, backups, stopping }: Deps): Promise<string | null> {
-  const remote = new Remote(place, stopping)
-  const owner = ownerOf(await contentsOf(sql))
+async function send(transfer: Transfer, backups: AutoBackups): Promise<string | null> {
   // The listing comes first, so that a place which is down costs no backup.
-  const earlier = namesIn(await remote.list(prefixOf(owner)), owner)
+  await transfer.survey()
   const made = await backups.forOffsite()
   if (!made && backups.isFailing) throw new SetupError('no backup could be made to send')
-  if (!made) return null
-  const name = nameOf(owner, place.now)
-  await withEncrypted(made.path, place.recipient, (upload) =>
-    remote.put(name, `${prefixOf(owner)}unfinished`, upload),
-  )
-  for (const old of surplusOf(earlier, name)) await remote.remove(old)
-  return name
+  return made && (await transfer.send(made.path))
+}
+
+async function readMark(sql: ISql, mark: 'activity' | 'milestone'): Promise<string> {
+  return (await Promise.all(doors.map(async ({ schema }: Door) => await schema[mark]?.(sql)))).join()
 }

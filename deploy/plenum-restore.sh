@@ -1,15 +1,15 @@
 #!/bin/sh
 # Restores a backup under plenum-data.container:
 #
-#     plenum-restore.sh BACKUP [-real]
+#     plenum-restore.sh BACKUP [-real|-copy]
 #
 # The backup is restored beside the running server, which is stopped only once that has worked. The former folder stays
 # in the volume. The certificate is kept, because its authority gives out only a few a week.
 set -eu
 
-backup=${1:?usage: plenum-restore.sh BACKUP [-real]}
+backup=${1:?usage: plenum-restore.sh BACKUP [-real|-copy]}
 real=${2:-}
-[ "${real:--real}" = -real ] || { echo "unknown argument $real: only -real can follow the backup" >&2; exit 2; }
+[ "${real:--real}" = -real ] || [ "$real" = -copy ] || { echo "unknown argument $real: only -real can follow the backup, or -copy" >&2; exit 2; }
 [ -f "$backup" ] && [ -r "$backup" ] || { echo "$backup cannot be read" >&2; exit 1; }
 
 in_volume() {

@@ -45,6 +45,8 @@ export type AppDeps = Omit<UpgradeDeps, 'callerOf' | 'upgradeWebSocket'> & {
   adminApart: boolean
   /** Guards the admin routes against requests addressed to another host. */
   ownHost: MiddlewareHandler
+  /** Lets a valid link make a restored copy the real server. */
+  takeOver: MiddlewareHandler
   /** Reports upgrades that are refused before routing. */
   upgradeRefused: (listener: ListenerName) => WebSocketOptions['refused']
 }
@@ -79,6 +81,7 @@ export function createApps(deps: AppDeps): AttachedApp & { admin: Hono; own: rea
         clock: deps.clock,
       }),
     )
+  app.use(deps.takeOver)
   for (const served of doors) routeDoor(app, served, served.door, { ...deps, callerOf, upgradeWebSocket })
   routeHome(app, deps)
   routeOperators(admin, deps)

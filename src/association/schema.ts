@@ -10,7 +10,7 @@ import {
   wholeNotice,
 } from './invitations/schema.ts'
 import { noteBackup } from './link-log.ts'
-import { isOwn } from './settings.ts'
+import { isOwn, rememberedUrl } from './settings.ts'
 import { mailLimits, mailRefusals, organisersMail } from './mail/schema.ts'
 import { votesAsUses } from '../secretariat/link-use.ts'
 import { groupTables } from './members/schema.ts'
@@ -304,6 +304,7 @@ export const associationSchema: DoorSchema = {
     91: mailRefusals,
   },
   belongs: isOwn,
+  publicUrl: rememberedUrl,
   async finished(sql) {
     if (!(await isOwn(sql))) return ''
     const [counts] = await sql`

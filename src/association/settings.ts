@@ -51,7 +51,10 @@ export async function rememberUrl(sql: ISql, { url, ownUrl }: AssociationConfig)
 
 /** The address with which links begin, without a slash at its end. */
 export async function baseUrl(sql: ISql, { url, ownUrl }: AssociationConfig): Promise<string> {
-  if (url !== null) return url
+  return url ?? (await rememberedUrl(sql)) ?? ownUrl
+}
+
+export async function rememberedUrl(sql: ISql): Promise<string | null> {
   const [row] = await sql<{ url: string | null }[]>`select url from plenum.association`
-  return row?.url ?? ownUrl
+  return row?.url ?? null
 }

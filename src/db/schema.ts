@@ -150,6 +150,10 @@ export const ownMigrations: Migrations = {
   92: `
   -- milestone: which invitations had gone out at the last backup. inventory: what is known of the files at the place.
   alter table plenum.offsite add milestone text, add inventory jsonb not null default '{}'`,
+  94: `
+  -- takeover_url: a valid link that arrives at this address makes a copy real. real_at: when it became real.
+  -- is_reviewed: an organiser has dealt with it.
+  alter table plenum.restore add takeover_url text, add real_at timestamptz, add is_reviewed boolean not null default false`,
 }
 
 /**

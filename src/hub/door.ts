@@ -42,6 +42,8 @@ export type DoorSchema<Config = unknown> = Readonly<{
   activity?(sql: ISql): Promise<string>
   /** A text that changes when an off-site backup is due at once. */
   milestone?(sql: ISql): Promise<string>
+  /** The address with which members' links began when the server last ran. */
+  publicUrl?(sql: ISql): Promise<string | null>
   /** What is unfinished in a backup that was made at `since`, and has just been restored. */
   unfinished?(tx: ISql, since: string): Promise<Unfinished[]>
   /** Called when a restored database is confirmed as the real one. Everything after `since` is lost. */
@@ -177,7 +179,7 @@ export type Upkeep = Readonly<{
   /** Why off-site backups cannot be relied on; null if they can, or no place is set. */
   offsiteTrouble(): string | null
   /** Makes a restored copy the real server. */
-  confirmReal(tx: ISql): Promise<void>
+  confirmReal(tx: ISql): Promise<unknown>
 }>
 
 /** The server's certificate ends soon. `reason` says why Plenum cannot renew it; null if that is the operator's work. */

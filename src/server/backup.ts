@@ -210,7 +210,7 @@ async function restore(
   const { files, made } = opened.head
   const notes: string[] = []
   // Files come first: without the commit they do no harm, and the next attempt finds them as it needs them.
-  const writeFiles = async (isCopy: boolean): Promise<void> => {
+  const writeFiles = async (keepsDomain: boolean): Promise<void> => {
     if (folder === null) return
     for (const { flag, name, make } of folderFiles) {
       const set = config.keyFiles[name]
@@ -225,7 +225,7 @@ async function restore(
     const saved = files[settingsName]
     if (saved === undefined || config.data === null) return
     const path = join(folder, settingsName)
-    const settings = isCopy && !hasFile(path) ? withoutDomain(saved) : saved
+    const settings = keepsDomain || hasFile(path) ? saved : withoutDomain(saved)
     if (!(await put(path, settings)))
       notes.push(`${path} stays as it is, though the backup has other settings`)
     else if (settings !== saved)
@@ -233,9 +233,9 @@ async function restore(
   }
   try {
     const rows = await restoreBackup(sql, doors, opened, async (tx) => {
-      const settled = await settleRestore(tx, made, known)
+      const settled = await settleRestore(tx, opened.head, known)
       notes.push(...settled.notes)
-      await writeFiles(settled.isCopy)
+      await writeFiles(settled.keepsDomain)
     })
     return { ok: true, text: [`restored the backup of ${made}: ${rows} rows`, ...notes].join('\n') }
   } catch (error) {

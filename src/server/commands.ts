@@ -7,6 +7,7 @@ import { checkDomain } from './domain.ts'
 import { type Config, doorListeners, servedDoors } from './settings/config.ts'
 import { serverListeners, statusExposure } from './settings/server-flags.ts'
 import { withAdvice } from '../db/advice.ts'
+import { isCopy } from '../db/backup/restored.ts'
 import { describeDatabase } from '../db/conninfo.ts'
 import { codeOf, openPool, type PoolOptions } from '../db/pool.ts'
 import { refuseSharedSessions } from '../db/pooler.ts'
@@ -31,6 +32,7 @@ import {
   tryDoors,
   withoutAbsent,
 } from './setup.ts'
+import { describeCopy } from './restored.ts'
 import { migrateDoors } from './upgrade.ts'
 
 const healthTimeoutMs = 5000
@@ -169,6 +171,7 @@ async function checkDatabase(
   return {
     advice,
     exposures: [
+      ...((await isCopy(sql)) ? [await describeCopy(sql)] : []),
       ...reasons,
       ...(await probe("the database's settings", findExposures(sql, config))),
       ...(await probe('dumps and keys', findPitfalls(sql, config))),

@@ -224,7 +224,10 @@ export async function runRebuild(
     if (file !== null) {
       const isCurrent = resolve(file) === (await currentBackup(cluster))
       const plan = { machine, target, backup: file, withFiles: true, key }
-      return { ok: true, text: await rebuild(config, { ...plan, known: isCurrent ? 'current' : known }) }
+      return {
+        ok: true,
+        text: await rebuild(config, { ...plan, known: isCurrent && known !== 'copy' ? 'current' : known }),
+      }
     }
     // If the old version is gone, opening it is all that is needed.
     await (await openFolder(config, 'rebuild', deps)).close(deps.backups)

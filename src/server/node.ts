@@ -37,6 +37,7 @@ import { Listeners } from './listeners.ts'
 import { report } from './report.ts'
 import type { ServedDoor } from './owned-doors.ts'
 import { Serving } from './serving.ts'
+import { takeOverByLink } from './takeover.ts'
 import { Caretaker } from './upkeep.ts'
 
 export const maxDatabaseConnections = 10
@@ -321,7 +322,13 @@ export class RunningNode {
   #createApps(): ReturnType<typeof createApps> {
     const { log } = this
     const serving = this.#serving
+    const restorable = this.#doors.find(({ door }) => door.schema.publicUrl !== undefined)
     return createApps({
+      takeOver: takeOverByLink({
+        database: () => (restorable && serving.hub(restorable.door.name) ? restorable.node : null),
+        behindProxy: this.#config.behindProxy,
+        log,
+      }),
       about: this.#about,
       doors: this.#doors,
       serving,

@@ -1,8 +1,10 @@
 // What follows a restore: the database stays a copy, or goes on as the real one.
 
 import type { ISql } from 'postgres'
-import { copyWords, markCopy, markReal } from '../db/backup/restored.ts'
+import type { Head } from '../db/backup/file.ts'
+import { copyWords, markCopy, markReal, readTakeoverUrl } from '../db/backup/restored.ts'
 import { doors } from '../doors.ts'
+import { machineName } from '../edge/process/machine-name.ts'
 import type { Door, Unfinished } from '../hub/door.ts'
 import { readOffsite, restartOffsite } from './offsite/store.ts'
 
@@ -13,25 +15,40 @@ export async function hasOrganisers(sql: ISql): Promise<boolean> {
   return (await Promise.all(schemas.map(async (schema) => await schema.belongs?.(sql)))).includes(true)
 }
 
-export async function confirmReal(tx: ISql): Promise<void> {
+/** Returns false if it was real already. */
+export async function confirmReal(tx: ISql): Promise<boolean> {
   const since = await markReal(tx)
-  if (since === null) return
+  if (since === null) return false
   await restartOffsite(tx)
   for (const schema of schemas) await schema.resume?.(tx, since)
+  return true
 }
 
-/** What the operator knows: that this is the `real` server, or that the backup is `current` and so nothing is lost. */
-export type Known = 'nothing' | 'real' | 'current'
+export async function describeCopy(sql: ISql): Promise<string> {
+  const url = await readTakeoverUrl(sql)
+  return url === null ? copyWords : `${copyWords}, or a member's link reaches it at ${url}`
+}
+
+/** The backup's public address. Every machine answers at a loopback address, so that says nothing on another one. */
+async function takeoverUrlOf(tx: ISql, { machine }: Head): Promise<string | null> {
+  const url = (await Promise.all(schemas.map(async (schema) => await schema.publicUrl?.(tx)))).find(Boolean)
+  if (!url || !URL.canParse(url)) return null
+  const isLoopback = /^(?:(?:.+\.)?localhost|127\.[\d.]+|\[::1\])$/.test(new URL(url).hostname)
+  return isLoopback && machine !== undefined && machine !== machineName() ? null : url
+}
+
+/** What the operator knows: that this is the `real` server or a `copy`, or that the backup is `current` and so nothing is lost. */
+export type Known = 'nothing' | 'real' | 'copy' | 'current'
 
 /** Runs in the transaction of a restore. `notes` are for the operator. */
 export async function settleRestore(
   tx: ISql,
-  made: string,
+  head: Head,
   known: Known,
-): Promise<{ isCopy: boolean; notes: string[] }> {
+): Promise<{ keepsDomain: boolean; notes: string[] }> {
   // Without organisers there are no votes in a backup, and nobody could end the time as a copy.
-  if (known === 'current' || !(await hasOrganisers(tx))) return { isCopy: false, notes: [] }
-  const since = await markCopy(tx, made)
+  if (known === 'current' || !(await hasOrganisers(tx))) return { keepsDomain: true, notes: [] }
+  const since = await markCopy(tx, head.made, known === 'copy' ? null : await takeoverUrlOf(tx, head))
   const unfinished: Unfinished[] = []
   for (const schema of schemas) unfinished.push(...((await schema.unfinished?.(tx, since)) ?? []))
   const place = await readOffsite(tx)
@@ -40,15 +57,17 @@ export async function settleRestore(
       text: `backups are sent to ${place.url}, for the key of that time: if place or key has changed since, run offsite with -newkey`,
       isAtStake: true,
     })
-  const isCopy = known !== 'real' && unfinished.some(({ isAtStake }) => isAtStake)
+  const isCopy = known === 'copy' || (known !== 'real' && unfinished.some(({ isAtStake }) => isAtStake))
   if (!isCopy) await confirmReal(tx)
   const notes = [
     `everything since ${since} is lost; links and organisers that were withdrawn since then work again`,
     ...unfinished.map(({ text }) => `  ${text}`),
     'minutes lack the corrections, approvals and supplements that were added since then',
-    ...(isCopy ? [`${copyWords}; a restore with -real confirms that at once`] : []),
+    ...(isCopy ? [await describeCopy(tx)] : []),
   ]
-  return { isCopy, notes }
+  // Without its domain, no link could reach it.
+  const awaitsLink = (await readTakeoverUrl(tx))?.startsWith('https:') === true
+  return { keepsDomain: !isCopy || awaitsLink, notes }
 }
 
 /** Turns the settings into comments by which a trial would take ports 80 and 443, and order a certificate. */

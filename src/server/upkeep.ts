@@ -10,7 +10,7 @@ import { freeBytes, megabyte, spareBytes } from './disk.ts'
 import type { LostKeys } from './folder-keys.ts'
 import { postgresName } from './settings/folder-defaults.ts'
 import type { Config } from './settings/config.ts'
-import { confirmReal } from './restored.ts'
+import { confirmReal, describeCopy } from './restored.ts'
 import { copyWords, isCopy } from '../db/backup/restored.ts'
 import { troubleOf } from './offsite/plan.ts'
 import { sendIfDue } from './offsite/send.ts'
@@ -150,7 +150,8 @@ export class Caretaker implements Upkeep {
   async #tellCopy(sql: ISql): Promise<void> {
     const wasCopy = this.#isCopy
     this.#isCopy = await isCopy(sql)
-    if (this.#isCopy && !wasCopy) this.#deps.log({ level: 'warn', event: 'restoredCopy', reason: copyWords })
+    if (this.#isCopy && !wasCopy)
+      this.#deps.log({ level: 'warn', event: 'restoredCopy', reason: await describeCopy(sql) })
   }
 
   async #tellDisk(): Promise<void> {

@@ -221,14 +221,17 @@ test('secret votes without their keys say so, take nothing, and can be ended', a
 
 test('with nothing under way a restored server is no copy', async () => {
   await club.schedule(ada)
-  assert.match(await restore(club, await backUp(club), { flags }), /a meeting that had not begun/)
+  assert.match(await restore(club, await backUp(club), { flags, args: [] }), /a meeting that had not begun/)
   assert.equal((await club.ok('GET', '/upkeep')).restored.isCopy, false)
 })
 
 test('those invited to a meeting are asked to check their motions, also where the rules allow no proxies', async () => {
   const id = await club.schedule(ada, { members: [ada, ben] })
   await club.ok('GET', `/meetings/${id}/invitations/print?form=letters&group=all`)
-  assert.match(await restore(club, await backUp(club), { flags }), /could submit motions.*supplements/s)
+  assert.match(
+    await restore(club, await backUp(club), { flags, args: [] }),
+    /could submit motions.*supplements/s,
+  )
   assert.equal((await club.ok('GET', '/upkeep')).restored.isCopy, true)
   await club.ok('PUT', '/mail', smtp.settings)
   await confirmReal(club)

@@ -214,7 +214,7 @@ test('backups go to WebDAV', { skip: lacking('rclone', 'age') }, async (t) => {
   )
 
   await t.test('a restored copy has the answers, and sends or removes nothing until it is real', async () => {
-    await restore(club, newest, { flags, args: ['-key', keyFile] })
+    await restore(club, newest, { flags, args: ['-copy', '-key', keyFile] })
     const listings = () => Promise.all([readdir(dav.files), readdir(shelf)])
     const before = await listings()
     assert.equal((await vote.as(ben, 'json')).json.answers[0].choice, 1)

@@ -17,7 +17,7 @@ import { openBackup, pack } from '../../src/db/backup/file.ts'
 import { streamBackup } from '../../src/server/backup.ts'
 import { parseInvocation } from '../../src/server/settings/config.ts'
 import { dataFolder } from '../support/data-folder.ts'
-import { connect, createDatabase, type Database } from '../support/database.ts'
+import type { Database } from '../support/database.ts'
 import { holdTransaction } from '../support/held-transaction.ts'
 import { emptyDatabase, released, releasedDatabase } from '../support/released-database.ts'
 import { runPlenum, startPlenum } from '../support/server.ts'
@@ -85,7 +85,9 @@ suite('backup and restore', () => {
         .split('\n', 1)[0],
     )
     const since = head.made.replace(/\.?0*Z$/, '+00:00')
-    expected['plenum.restore'] = [`{"is_copy": true, "lost_since": "${since}"}`]
+    expected['plenum.restore'] = [
+      `{"is_copy": true, "real_at": null, "lost_since": "${since}", "is_reviewed": false, "takeover_url": null}`,
+    ]
   })
   after(async () => {
     await db.drop()

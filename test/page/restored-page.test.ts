@@ -33,7 +33,7 @@ test(
     await restore(club, await backUp(club, 'organiser'))
     const browser = await launchChromium()
     const member = await openPage(t, browser, club.plenum, `${await open.pathOf(ben)}/vote`, {
-      mayComplain: /status of 503/,
+      mayComplain: /status of (503|404)/,
     })
     const page = await club.visit(t, browser, `vote/${secret.id}`)
     t.after(() => browser.close())
@@ -52,6 +52,8 @@ test(
     await shows(member, /check what is stored/, 'member-check')
     await member.goto(`${club.origin}${await secret.pathOf(ben)}/vote`)
     await shows(member, /cannot go on/, 'member-keyless')
+    await member.goto(`${club.origin}/join/${open.id}/lost`)
+    await shows(member, /Links made between/, 'member-lost')
     await shows(page, /own backups have the key/, 'keyless')
     await press(button(page, 'Call the vote off'))
     await dialog.getByRole('textbox').fill('The key is lost')

@@ -25,12 +25,12 @@ type Options = { flags?: string[]; args?: string[]; others?: Association[] }
 
 /**
  * Loses the servers and their database, restores the file into a new `club.db`, and starts them at the same addresses.
- * They are a copy until `confirmReal`, unless `args` has `-real`. Returns what the command printed.
+ * They are a copy until `confirmReal`, unless `args` replaces `-copy`. Returns what the command printed.
  */
 export async function restore(
   club: Association,
   file: string,
-  { flags = [], args = [], others = [] }: Options = {},
+  { flags = [], args = ['-copy'], others = [] }: Options = {},
 ): Promise<string> {
   const nodes = [club, ...others]
   await Promise.all(nodes.map(({ plenum }) => plenum.kill()))

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { ISql, Sql } from 'postgres'
+import { machineName } from '../../edge/process/machine-name.ts'
 import { type ForeignTables, lacksAll } from '../rights.ts'
 import { lockSpace, locks, type Migrations, quoteName, SetupError } from '../schema.ts'
 import { listSequences, listTables, type OutsideTables, qualified, type Table } from './catalog.ts'
@@ -85,6 +86,7 @@ export async function takeBackup(
   const head: Head = {
     format,
     ...about,
+    machine: machineName(),
     made: state?.made.toISOString() ?? '',
     schema: state?.schema ?? 0,
     outside,

@@ -20,6 +20,8 @@ const Head = v.object({
   /** The version of the program that made it, and when. */
   plenum: v.string(),
   made: v.string(),
+  /** The name of the machine that made it, if that was known. */
+  machine: v.optional(v.string()),
   /** The version of schema plenum. */
   schema: count,
   /** The groups of tables outside that schema, by the door that makes them. */

@@ -118,6 +118,10 @@ export const serverEvents = {
   restoredCopy: warn('the server runs as [a restored copy](../operator/backup.md#after-a-restore)', {
     reason: 'text',
   }),
+  restoredReal: warn(
+    'a valid link has reached a restored copy at this address, so it is the real server now',
+    { url: 'text' },
+  ),
   keyRecovered: warn('with `-data`, the signing key was missing, and has been taken from a backup', {
     reason: 'text',
   }),

@@ -36,6 +36,7 @@ const real = {
   ...onOff,
   help: 'this is the real server, not a trial: running votes go on, and voters are told',
 }
+const copy = { ...onOff, help: 'this is a trial: no link makes it the real server' }
 const key: Omit<Flag<string | null>, 'meaning'> = {
   ...contents,
   secret: true,
@@ -61,9 +62,10 @@ export const backupCommands = [
     args: 'FILE',
     help: 'fill a new folder or an empty database from a backup',
     manual:
-      'Fills a new folder (-data) or an empty database from the backup in FILE, or on standard input for -, wholly or not at all. PostgreSQL may be of another version, and Plenum newer. Without -data the signing key is written as signing.pem into the folder of -files. If a vote is not over, mail waits or backups go off-site, the server starts as a copy that sends and counts nothing, unless -real is given.',
+      'Fills a new folder (-data) or an empty database from the backup in FILE, or on standard input for -, wholly or not at all. PostgreSQL may be of another version, and Plenum newer. Without -data the signing key is written as signing.pem into the folder of -files. If a vote is not over, mail waits or backups go off-site, the server starts as a copy that sends and counts nothing, unless -real is given. A copy becomes the real server when a valid link reaches it at the address in the backup, unless -copy is given.',
     flags: {
       real,
+      copy,
       key,
       files: {
         ...file,
@@ -113,7 +115,7 @@ export const commands: readonly Command[] = [
     help: "move the folder of -data to the machine's newest PostgreSQL",
     manual:
       "Moves the folder of -data to the newest PostgreSQL of this machine, by a backup and a restore, and keeps the old files. The server must be stopped. With FILE, the folder gets that backup's data instead of its own, as by restore.",
-    flags: { real, key },
+    flags: { real, copy, key },
   },
   ...doorCommands,
   ...stagedCommands,

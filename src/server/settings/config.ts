@@ -100,7 +100,9 @@ export function parseInvocation(args: readonly string[], env: Env, host: Host): 
   const told = asked ?? name
   if (told === 'version' || told === 'help') return { command: told }
   const ownValue = (flag: string): unknown => readOwnFlags(own ?? {}, texts, host)[flag]
-  const known = texts.has('real') && ownValue('real') ? 'real' : 'nothing'
+  const claims = (['real', 'copy'] as const).filter((flag) => texts.has(flag) && ownValue(flag))
+  if (claims.length > 1) throw new UsageError('give either -real or -copy')
+  const known = claims[0] ?? 'nothing'
   const key = texts.has('key') ? (ownValue('key') as string | null) : null
   const backup = backupCommands.find(({ name }) => name === told)
   if (backup) {

@@ -121,9 +121,10 @@ export const deadPage = (
   why: 'ended' | 'suspended' | 'noProxy' | 'noForm',
   t: InvitationTexts,
   lost: string | null = null,
+  notes: readonly string[] = [],
 ): Page => ({
   title: t(`join.${why}`),
-  body: markup`${saying(t(`join.${why}`), t(`join.${why}About`))}${lostLink(lost, t)}`,
+  body: markup`${saying(t(`join.${why}`), t(`join.${why}About`))}${notes.map((note) => markup`<p>${note}</p>`)}${lostLink(lost, t)}`,
 })
 
 /** `hasVotes`: a code may be that of a long vote. */

@@ -2,6 +2,7 @@
 // below a prefix.
 import type { Context } from 'hono'
 import type { ISql } from 'postgres'
+import { readLostPeriods } from '../../../db/backup/restored.ts'
 import { privateHeaders } from '../../../edge/html/document.ts'
 import { preferredLanguage } from '../../../edge/http/language.ts'
 import { refuseRequest } from '../../../edge/http/notice.ts'
@@ -42,6 +43,18 @@ export async function enter(
   return c.body(null, 303, { ...privateHeaders, location })
 }
 
+async function describeLosses(sql: ISql, t: InvitationTexts, timeZone: string): Promise<string[]> {
+  const time = (at: Date): string =>
+    at.toLocaleString(t.language === 'en' ? 'en-GB' : t.language, {
+      dateStyle: 'long',
+      timeStyle: 'short',
+      timeZone,
+    })
+  return (await readLostPeriods(sql)).map(({ since, until }) =>
+    t('join.restored', { since: time(since), until: time(until) }),
+  )
+}
+
 export async function turnAway(
   c: Context,
   { sql, authThrottle, callerOf }: ApiDeps,
@@ -50,9 +63,10 @@ export async function turnAway(
   key: string,
 ): Promise<Response> {
   if (!(await authThrottle.refused(callerOf(c).address))) return refuseRequest(c, 429, 'too many wrong links')
-  const t = textsFor(c, (await readSettings(sql)).language)
+  const { language, zone } = await readSettings(sql)
+  const t = textsFor(c, language)
   const page = (await isSuspended(sql, meeting, key))
     ? deadPage('suspended', t)
-    : deadPage('ended', t, await lostAddress(sql, root))
+    : deadPage('ended', t, await lostAddress(sql, root), await describeLosses(sql, t, zone ?? 'UTC'))
   return showPage(c, t, 404, page)
 }

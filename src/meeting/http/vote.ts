@@ -34,7 +34,7 @@ export const voterRoutes = [
     allows: keyHolders,
     body: fields.CandidacyFields,
     view: ballot,
-    change: ({ tx, vote, caller }, sent) => storeCandidacy(tx, vote, caller.id, sent),
+    change: ({ tx, vote, caller, waitedMs }, sent) => storeCandidacy(tx, vote, caller.id, sent, waitedMs),
   }),
   voteReading({
     path: 'vote.members',
@@ -48,7 +48,7 @@ export const voterRoutes = [
     allows: keyHolders,
     body: fields.NominationFields,
     view: ballot,
-    change: ({ tx, vote, caller }, sent) => storeNomination(tx, vote, caller.id, sent),
+    change: ({ tx, vote, caller, waitedMs }, sent) => storeNomination(tx, vote, caller.id, sent, waitedMs),
   }),
   voteChange({
     path: 'vote.comment',

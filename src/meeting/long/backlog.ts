@@ -4,7 +4,7 @@
 import { randomUUID } from 'node:crypto'
 import type { ISql } from 'postgres'
 import { graceSeconds } from './phases.ts'
-import type { Vote } from './read.ts'
+import type { Instant } from './data.ts'
 
 /** A node that has not reported for this long is taken for dead. It has confirmed none of the requests that it held. */
 const deadSeconds = 15
@@ -39,7 +39,7 @@ export async function reportBacklog(sql: ISql): Promise<void> {
 }
 
 /** Whether a node may still hold a request that arrived before the end. The grace allows for the delay of its report. */
-export async function hasBacklog(sql: ISql, { until }: Vote): Promise<boolean> {
+export async function hasBacklog(sql: ISql, until: Instant): Promise<boolean> {
   const behind = await sql`
     select from plenum.long_backlog where seen_at > now() - make_interval(secs => ${deadSeconds})
       and oldest_at < ${until}::text::timestamptz + make_interval(secs => ${graceSeconds})`

@@ -8,7 +8,7 @@ import { mailReceipt } from './mails.ts'
 import { type Elector, findElector, instantOf, type Vote } from './read.ts'
 import { refused, Refused } from './refused.ts'
 import { newAnswers, requireSeen } from './answers.ts'
-import { requireOpen, requireUncounted } from './phases.ts'
+import { castingTime, requireOpen, requireUncounted } from './phases.ts'
 import { dropReceipts } from '../../secretariat/post.ts'
 import { refuse } from '../model/rejections.ts'
 import { guardAdvance } from '../preparation/advance/guard.ts'
@@ -90,8 +90,9 @@ async function storeAnswers(
     worded as (
       insert into plenum.advance_question (meeting_id, version, asked)
       select ${meeting}::bigint, version, asked from a where version is not null on conflict do nothing)
-    insert into plenum.written_vote (meeting_id, member_id, item_id, choice, tag, version, received_on, entered_by)
-    select ${meeting}::bigint, ${member}::bigint, item, choice, tag, version, ${paper?.receivedOn ?? null}::text::date, ${paper?.by ?? null}
+    insert into plenum.written_vote (meeting_id, member_id, item_id, choice, tag, version, received_on, entered_by, cast_at)
+    select ${meeting}::bigint, ${member}::bigint, item, choice, tag, version, ${paper?.receivedOn ?? null}::text::date, ${paper?.by ?? null},
+      ${paper ? vote.now : castingTime(vote)}::text::timestamptz
     from a
     on conflict (meeting_id, member_id, item_id) do update set choice = excluded.choice, tag = excluded.tag, cast_at = excluded.cast_at,
       version = excluded.version, received_on = excluded.received_on, entered_by = excluded.entered_by, fate = null`

@@ -7,7 +7,8 @@ import { hasBacklog, reportBacklog } from './backlog.ts'
 import type { Log } from '../events.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { finishVote } from './close.ts'
-import type { Instant } from './data.ts'
+import { acceptUntil, type Instant } from './data.ts'
+import { acceptanceEnd } from './organising.ts'
 import { areAllDecided } from './ledger.ts'
 import { openVote } from './open.ts'
 import { instantOf, lockVote, openingTime, type Vote } from './read.ts'
@@ -127,7 +128,8 @@ export class VoteClock {
         (select ${instantOf(sql, sql`seen_at`)} from plenum.long_clock
           where seen_at < now() - make_interval(secs => ${silence})) "silentSince",
         not exists (select from plenum.long_clock where abs(extract(epoch from now() - seen_at)) <= ${signSeconds}) "isSignDue",
-        exists (select from running where phase = 'open' and until < now() + interval '1 minute') "isEndNear",
+        exists (select from running where (phase = 'open' and until < now() + interval '1 minute')
+          or (phase = 'waiting' and abs(extract(epoch from ${acceptanceEnd(sql)} - now())) < 60)) "isEndNear",
         coalesce((select json_agg(json_build_object('meeting', meeting_id, 'phase', phase) order by until)
           from running l join membership_meeting m on m.id = l.meeting_id
           where phase = 'counting' or (phase = 'counted' and held_until <= now())
@@ -202,6 +204,8 @@ async function reportOverdue(tx: TransactionSql, { meeting, opens, until }: Vote
 /** A vote that cannot open becomes a draft again. Its officers' page says why. */
 async function openIfDue(tx: TransactionSql, vote: Vote): Promise<void> {
   if (!isDueToOpen(vote)) return
+  const lastAcceptance = acceptUntil(vote)
+  if (lastAcceptance !== null && (await hasBacklog(tx, lastAcceptance))) return
   const back = afterCutNominations(vote, await readIncidents(tx, vote.meeting))
   if (back) return await takeStep(tx, vote, back)
   if ((await readElection(tx, vote.meeting))?.stage === 'keys') return await reportOverdue(tx, vote)
@@ -223,7 +227,7 @@ async function closeIfDue(tx: TransactionSql, vote: Vote, pause: () => void): Pr
   // Its news stays, so that an early end follows the last invitation.
   if ((await holdForInvitations(tx, vote)) && !isDueToClose(vote)) return pause()
   if (isDueToClose(vote)) {
-    if (await hasBacklog(tx, vote)) return
+    if (await hasBacklog(tx, vote.until)) return
     const shortfall = await readShortfall(tx, vote)
     if (shortfall) await recordIncident(tx, vote.meeting, shortfall)
   }

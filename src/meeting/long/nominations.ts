@@ -16,7 +16,7 @@ import {
 } from './data.ts'
 import type { Question, Standing } from './questions.ts'
 import { instantOf, type Vote } from './read.ts'
-import { isBefore, requireRunning } from './phases.ts'
+import { arrivedBefore, isBefore, requireRunning } from './phases.ts'
 import { refused } from './refused.ts'
 import { readIncidents, recordIncident } from '../incidents/store.ts'
 import type { Happening, LeftOffCause } from '../incidents/kinds.ts'
@@ -45,14 +45,16 @@ export async function storeCandidacy(
   vote: Vote,
   member: MemberId,
   { item, stands, statement, replaces }: SentCandidacy,
+  waitedMs: number,
 ): Promise<void> {
-  const { phase, now, nominationsUntil, questions } = vote
+  const { phase, nominationsUntil, questions } = vote
   const question = questions.find((one) => one.item === item)
   if (!question) throw refused('unknownQuestion', { item })
   const answer = question.candidates.findIndex(({ user }) => user === member)
   const before = question.candidates[answer]
   const isInTime =
-    phaseHas(phase, 'isScheduled') && isBefore(now, (before ? acceptUntil(vote) : nominationsUntil) ?? now)
+    phaseHas(phase, 'isScheduled') &&
+    arrivedBefore(vote, waitedMs, before ? acceptUntil(vote) : nominationsUntil)
   if (!(isInTime && question.isClosed === false) && (stands || !before)) throw refused('noNominations')
   if (vote.calledOff !== null) throw refused('voteOver')
   const isGone = !before || question.terms.election?.withdrawn?.includes(answer)

@@ -48,9 +48,19 @@ export function requireUnopened(vote: State): void {
 }
 
 /** `waitedMs` is the time since the request arrived: one that came in time is not late for having queued. */
+export const arrivedBefore = (
+  { now }: Pick<State, 'now'>,
+  waitedMs: number,
+  deadline: Instant | null,
+): boolean => deadline !== null && Date.parse(now) - waitedMs < Date.parse(deadline)
+
+/** The time that an answer gets. It follows all that was stored before it, but is within the period however long it has queued. */
+export const castingTime = ({ now, until }: State): Instant =>
+  new Date(Math.min(Date.parse(now), Date.parse(until) - 1)).toISOString()
+
 export function requireOpen(vote: State, waitedMs = 0): void {
   if (isUnopened(vote)) throw refused('notOpenYet')
-  if (!phaseHas(vote.phase, 'takesAnswers') || Date.parse(vote.now) - waitedMs >= Date.parse(vote.until))
+  if (!phaseHas(vote.phase, 'takesAnswers') || !arrivedBefore(vote, waitedMs, vote.until))
     throw refused('voteOver')
 }
 

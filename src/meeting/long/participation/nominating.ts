@@ -20,7 +20,7 @@ import {
   replaceCandidate,
   withStatement,
 } from '../nominations.ts'
-import { isBefore } from '../phases.ts'
+import { arrivedBefore } from '../phases.ts'
 import type { Question, Standing } from '../questions.ts'
 import { findElector, type Vote } from '../read.ts'
 import { refused } from '../refused.ts'
@@ -47,8 +47,8 @@ async function backerOf(sql: ISql, vote: Vote, member: MemberId): Promise<Backer
   return { member, name: elector.name }
 }
 
-function requireNominating({ phase, now, nominationsUntil }: Vote): void {
-  if (!phaseHas(phase, 'isScheduled') || !isBefore(now, nominationsUntil ?? now))
+function requireNominating(vote: Vote, waitedMs = 0): void {
+  if (!phaseHas(vote.phase, 'isScheduled') || !arrivedBefore(vote, waitedMs, vote.nominationsUntil))
     throw refused('noNominations')
 }
 
@@ -100,8 +100,14 @@ async function requireAllowance(
 }
 
 /** A second is final unless the statement has changed, as taking it back at the last minute would end a candidacy. */
-export async function storeNomination(tx: ISql, vote: Vote, member: MemberId, sent: Sent): Promise<void> {
-  requireNominating(vote)
+export async function storeNomination(
+  tx: ISql,
+  vote: Vote,
+  member: MemberId,
+  sent: Sent,
+  waitedMs: number,
+): Promise<void> {
+  requireNominating(vote, waitedMs)
   const [question, listed] = find(vote, sent)
   const by = await backerOf(tx, vote, member)
   const told = { question: question.terms.question, backer: by.name }

@@ -4,7 +4,7 @@ import type { ISql } from 'postgres'
 import { Fault } from '../../../belenios/fault.ts'
 import { askForMail } from '../../../secretariat/post.ts'
 import { requireSeen } from '../answers.ts'
-import { requireOpen } from '../phases.ts'
+import { castingTime, requireOpen } from '../phases.ts'
 import { findElector, instantOf, type Vote } from '../read.ts'
 import { refused } from '../refused.ts'
 import type { MemberId } from '../../model/member.ts'
@@ -103,7 +103,7 @@ export async function storeBallot(tx: ISql, vote: Vote, ballot: Ballot, waitedMs
   if (!election || !(await admitBallot(tx, vote, ballot, waitedMs))) return
   await append(tx, election, { type: 'Ballot', text }, code)
   await tx`
-    update plenum.election_credential set code = ${code}, cast_at = now(), ballots = ballots + 1
+    update plenum.election_credential set code = ${code}, cast_at = ${castingTime(vote)}::text::timestamptz, ballots = ballots + 1
     where meeting_id = ${meeting} and member_id = ${member}`
   await askForMail(tx, meeting, [member], { kind: 'receipt', tracking: code })
 }

@@ -30,7 +30,7 @@ export const layers = {
     ['access-commands.ts', 'meetings.ts'],
     ['members', 'init.ts', 'long-votes.ts'],
     ['roll.ts'],
-    ['decisions.ts', 'link-log.ts', 'own-command.ts'],
+    ['activity', 'decisions.ts', 'link-log.ts', 'own-command.ts'],
     ['fields.ts', 'organisers.ts', 'settings.ts'],
     ['list', 'search.ts'],
     ['data.ts', 'events.ts', 'flags.ts', 'refusal.ts'],

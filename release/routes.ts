@@ -2,7 +2,10 @@ import type { CallerType } from '../src/access/caller.ts'
 import { type DescribedRoute, describeRoutes, type Field, splitAnswer } from './route-fields.ts'
 
 const callers: Record<Exclude<CallerType, 'homeOwner'>, string> = {
-  organiser: 'has the cookie of a session',
+  administrator: 'has the cookie of a session, and this role',
+  organiser: 'has the cookie of a session, and this role',
+  groupOrganiser:
+    "has the cookie of a session, and this role. Lists have only their group's part, and other meetings get 404",
   member: "has a member's or a guest's key to this meeting, and is not banned",
   secretary: 'is such a member, and has the role of secretary or of chair in the minutes',
   chair: 'is such a member, and chairs the meeting or is in charge of the vote',
@@ -28,6 +31,7 @@ function entryOf(described: DescribedRoute, table: readonly DescribedRoute[]): s
     Query: namesOf(query),
     Body: route.body === 'file' ? 'the file' : namesOf(body),
     Answer: [like && `as \`${like}\``, namesOf(more)].filter(Boolean).join(', and '),
+    'Not in the activity log': route.unlogged,
   }
   const lines = Object.entries(parts).flatMap(([part, text]) => (text ? [`  - ${part}: ${text}`] : []))
   return [`- \`${name}\`: ${route.summary}`, ...lines].join('\n')

@@ -155,6 +155,7 @@ export const secondTier = {
     'test/operations/status',
     'test/operations/upgrade-with-body',
     'test/page/accidents-page',
+    'test/page/activity-page',
     'test/page/agenda-page',
     'test/page/assembly-page',
     'test/page/bad-network',

@@ -1,13 +1,17 @@
 // Who makes a request. `find-caller.ts` is the only place that makes these from a cookie, a link or a pass.
 
+import type { Scope } from './group-scope.ts'
+
+/** An administrator may do everything. An organiser has members, meetings and votes, and a group's only those of the group. */
+export const everyRole = ['administrator', 'organiser', 'groupOrganiser'] as const
+export type OrganiserRole = (typeof everyRole)[number]
+
+/** The roles that are not confined to a group. */
+export const wholeAssociation = ['administrator', 'organiser'] as const
+
 /** Signed in by the cookie. `session` is the hash of its secret. */
-export type Organiser = Readonly<{
-  type: 'organiser'
-  id: number
-  name: string
-  email: string | null
-  session: string
-}>
+export type Organiser = Scope &
+  Readonly<{ type: OrganiserRole; id: number; name: string; email: string | null; session: string }>
 
 type HolderOf<Type> = Readonly<{ type: Type; meeting: number; id: number; name: string }>
 
@@ -16,7 +20,7 @@ export type KeyHolder = HolderOf<'member'> | HolderOf<'secretary'> | HolderOf<'c
 
 /** Has a pass, which stands in for a link's key. `name` is the organiser's. */
 export type PassHolder =
-  | Readonly<{ type: 'actingOrganiser'; meeting: number; name: string }>
+  | (Scope & Readonly<{ type: 'actingOrganiser'; meeting: number; name: string }>)
   | Readonly<{ type: 'readingOrganiser'; meeting: number; name: string }>
   | Readonly<{ type: 'sharedReader'; meeting: number }>
 

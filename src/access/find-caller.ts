@@ -4,7 +4,8 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { hashOf } from '../edge/tokens/secret.ts'
 import { withoutDirections } from '../hub/text.ts'
-import type { HomeOwner, KeyHolder, MeetingCaller, Organiser, PassHolder } from './caller.ts'
+import type { HomeOwner, KeyHolder, MeetingCaller, Organiser, OrganiserRole, PassHolder } from './caller.ts'
+import { groupOfMeeting, type Scope } from './group-scope.ts'
 
 type Fragment = PendingQuery<Row[]>
 type ExpiringTable = 'organiser_session' | 'organiser_link' | 'minutes_pass' | 'list_link'
@@ -19,13 +20,24 @@ export const isBanned = (sql: ISql): Fragment =>
 
 /** SQL for a table of the organisers who are signed in, with a row for each session. */
 const sessions = (sql: ISql): Fragment => sql`(
-  select o.id, o.name, o.email, s.hash session
+  select o.id, o.name, o.email, o.role, o.group_id, s.hash session
   from ${unexpired(sql, 'organiser_session')} s join plenum.organiser o on o.id = s.organiser_id)`
 
+/** SQL for a table of the passes that count. One ends with its session, and when its meeting leaves its organiser's group. */
+const passes = (sql: ISql): Fragment => sql`(
+  select * from plenum.reading_pass p join ${sessions(sql)} s using (session)
+  where s.role <> 'groupOrganiser' or s.group_id = ${groupOfMeeting(sql, sql`p.meeting_id`)})`
+
+type SessionRow = Omit<Organiser, 'type'> & { role: OrganiserRole; group_id: number | null }
+
+const scopeOf = ({ role, group_id }: SessionRow): Scope =>
+  role === 'groupOrganiser' ? { group: group_id } : {}
+
 export async function findOrganiser(sql: ISql, cookie: string): Promise<Organiser | null> {
-  const [found] = await sql<Omit<Organiser, 'type'>[]>`
-    select * from ${sessions(sql)} s where session = ${hashOf(cookie)}`
-  return found ? { type: 'organiser', ...found } : null
+  const [found] = await sql<SessionRow[]>`select * from ${sessions(sql)} s where session = ${hashOf(cookie)}`
+  if (!found) return null
+  const { role, id, name, email, session } = found
+  return { type: role, id, name, email, session, ...scopeOf(found) }
 }
 
 /** The id of the organiser whom this link signs in. The link cannot be replaced until the transaction ends. */
@@ -73,13 +85,16 @@ function typeOfOwner({ isChair, hasOffice }: KeyOwner): KeyHolder['type'] {
   return hasOffice ? 'secretary' : 'member'
 }
 
-/** An organiser's pass ends with their session. */
 async function findOrganisersPass(sql: ISql, meeting: number, pass: string): Promise<PassHolder | null> {
-  const [found] = await sql<{ name: string; mayAct: boolean }[]>`
-    select s.name, p.may_act "mayAct" from plenum.reading_pass p join ${sessions(sql)} s using (session)
-    where p.hash = ${hashOf(pass)} and p.meeting_id = ${meeting}`
+  const [found] = await sql<(SessionRow & { may_act: boolean })[]>`
+    select * from ${passes(sql)} p where hash = ${hashOf(pass)} and meeting_id = ${meeting}`
   if (!found) return null
-  return { type: found.mayAct ? 'actingOrganiser' : 'readingOrganiser', meeting, name: found.name }
+  return {
+    type: found.may_act ? 'actingOrganiser' : 'readingOrganiser',
+    meeting,
+    name: found.name,
+    ...scopeOf(found),
+  }
 }
 
 /** A pass to shared minutes opens nothing while their meeting is open again. */
@@ -108,7 +123,7 @@ export const deskPrefix = 'desk-'
 
 /** SQL for a table of the passes that open a desk now. `key` is the hash of the secret. */
 export const deskPasses = (sql: ISql): Fragment => sql`(
-  select p.meeting_id meeting, p.member_id member, p.hash as key, s.name
-  from plenum.reading_pass p join ${sessions(sql)} s using (session)
+  select p.meeting_id meeting, p.member_id member, p.hash as key, p.name
+  from ${passes(sql)} p
   where p.member_id is not null and not (select mails_only from plenum.association)
     and (select state from membership_meeting where id = p.meeting_id) = 0)`

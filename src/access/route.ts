@@ -16,6 +16,9 @@ export type Route<Deps, Types extends Signature = Signature> = Readonly<{
   path: string
   summary: string
   allows: readonly CallerType[]
+  /** Its entry in the activity log, or why it has none. */
+  log?: string | ((request: never) => string | null)
+  unlogged?: string
   query?: GenericSchema | undefined
   /** A schema for JSON, or `file` for the bytes as they are. */
   body?: GenericSchema | 'file' | undefined

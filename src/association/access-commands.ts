@@ -1,5 +1,7 @@
 import { UsageError } from '../config/flag.ts'
 import { printable } from '../edge/text/printable.ts'
+import { commandLine } from '../secretariat/activity/record.ts'
+import { performAct } from './activity/tell.ts'
 import { initialise } from './init.ts'
 import { firstOrganiser, linkOrganiser, listOrganisers, organiserLink } from './organisers.ts'
 import { type AssociationCommand, onOwnDatabase } from './own-command.ts'
@@ -39,9 +41,11 @@ export const organiserCommand = onOwnDatabase<string>({
   async run(sql, asked, { config }) {
     const known = await listOrganisers(sql)
     const name = asked || (known[0]?.name ?? firstOrganiser)
-    const secret = await linkOrganiser(sql, name)
+    const isKnown = known.some((one) => one.name === name)
+    const entry = { actor: commandLine, act: isKnown ? 'organiserRelinked' : 'organiserAdded' } as const
+    const secret = await sql.begin((tx) => performAct(tx, entry, () => linkOrganiser(tx, name)))
     return {
-      aside: known.some((one) => one.name === name)
+      aside: isKnown
         ? `A new link for ${printable(name)}; the former one has ended:`
         : `The link for ${printable(name)}, a new organiser:`,
       text: organiserLink(await baseUrl(sql, config), secret),

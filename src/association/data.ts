@@ -1,4 +1,5 @@
 // What the API sends. The page imports this file.
+import type { OrganiserRole } from '../access/caller.ts'
 import type { Group } from '../secretariat/group-data.ts'
 import type { Phase } from '../meeting/api.ts'
 
@@ -11,6 +12,9 @@ export type Overview = Readonly<{
   url: string
   /** The name is empty until the first organiser has given theirs. */
   organiser: Readonly<{ id: number; name: string; email: string | null }>
+  role: OrganiserRole
+  /** The group to which the role is confined. */
+  ownGroup: number | null
   /** The address from which mails go; null without a mail server. */
   sender: string | null
   members: number
@@ -115,7 +119,14 @@ export type MeetingData = MeetingSummary &
     motions: number
   }>
 
-export type OrganiserData = Readonly<{ id: number; name: string; email: string | null; sessions: number }>
+export type OrganiserData = Readonly<{
+  id: number
+  name: string
+  email: string | null
+  sessions: number
+  role: OrganiserRole
+  group: number | null
+}>
 
 /** Null stands for all meetings, all members and the command line. */
 export type LogEntry = Readonly<{

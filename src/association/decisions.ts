@@ -1,6 +1,7 @@
 // Reads the list of decisions, and says which member may read which minutes.
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { isBanned } from '../access/find-caller.ts'
+import { coversMeeting, type Scope } from '../access/group-scope.ts'
 import { bodyOf, isConvened } from '../meeting/api.ts'
 import { decisionTextsIn, hasWords } from '../secretariat/decisions.ts'
 import type { Language } from '../texts/languages.ts'
@@ -14,6 +15,7 @@ type Wanted = Readonly<{
   search?: string
   from?: number
   member?: number
+  scope?: Scope
 }>
 
 /** SQL for a table of a member's keys, without those of meetings that have banned them, or of trials that they had no part in. */
@@ -26,7 +28,7 @@ export const keysOf = (sql: ISql, member: number): PendingQuery<Row[]> => sql`(
 /** The newest meeting comes first, with its decisions in the order of its agenda. One that was opened again is left out. */
 export async function readDecisions(
   sql: ISql,
-  { language, limit, search = '', from = 0, member }: Wanted,
+  { language, limit, search = '', from = 0, member, scope = {} }: Wanted,
 ): Promise<DecisionPage> {
   const t = decisionTextsIn(language)
   const isShared = () => sql`d.meeting_id in (select meeting_id from plenum.shared_minutes)`
@@ -44,6 +46,7 @@ export async function readDecisions(
     from plenum.decision d join membership_meeting m on m.id = d.meeting_id
     where m.state > 1 and ${hasWords(sql, search, (await readSettings(sql)).language)}
       and ${member === undefined ? sql`true` : sql`(${isShared()} or d.meeting_id in (select meeting_id from ${keysOf(sql, member)} k))`}
+      and ${coversMeeting(sql, scope, sql`m.id`)}
     order by d.decided_at desc, d.meeting_id desc, d.place offset ${from} limit ${limit === null ? null : limit + 1}`
   const decisions = rows.slice(0, limit ?? rows.length).map(({ results, score, group, isOfAll, ...row }) => ({
     ...row,

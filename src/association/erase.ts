@@ -11,9 +11,11 @@ import {
   losingNomination,
   losingProxyOrMotion,
 } from '../meeting/api.ts'
+import { renameAct } from '../secretariat/activity/record.ts'
+import { forgetInActivity } from './activity/forget.ts'
 import { forgetInLog } from './link-log.ts'
-import { lockMeeting, open } from './meetings.ts'
-import { Refusal } from './refusal.ts'
+import { lockMeeting, open, pending } from './meetings.ts'
+import { noMember, notAllowed, Refusal } from './refusal.ts'
 import { isMemberOn, lockRoll } from './roll.ts'
 import { isOwn, today } from './settings.ts'
 
@@ -37,14 +39,26 @@ const [chairTable, lineTable] = ['membership_meeting_meetingadmins', 'membership
  * Removes all that Plenum holds about a meeting, its minutes too: they hold the attendance, and rest on the transcript.
  * On a site's database the site must have deleted the meeting.
  */
-export async function eraseMeeting(tx: ISql, id: number): Promise<void> {
+export async function eraseMeeting(tx: ISql, id: number, mayEraseSent = true): Promise<void> {
   const isOurs = await isOwn(tx)
   // Without the meeting's row of the lease, the writes that follow fail.
   await holdMeetingWrites(tx, id)
+  if (isOurs && !(await wasSent(tx, id))) await renameAct(tx, 'draftErased')
+  else if (!mayEraseSent) throw notAllowed()
   let rows = isOurs ? await eraseFromSiteTables(tx, id) : await requireDeleted(tx, id)
   rows += await deleteMeetingRows(tx, id)
   if (rows === 0) throw new Refusal(404, 'noMeeting', `Plenum holds nothing about a meeting ${id}`)
   if (isOurs) await forgetNames(tx)
+}
+
+/** Whether members may know of a meeting or vote. */
+async function wasSent(tx: ISql, id: number): Promise<boolean> {
+  await lockRoll(tx)
+  if ((await lockMeeting(tx, id)) !== pending) return true
+  const signs = await tx`
+    select from plenum.invitation where meeting_id = ${id} union all select from plenum.delivery where meeting_id = ${id}
+    union all select from plenum.activity where meeting = ${id} and act = 'released' limit 1`
+  return signs.count > 0
 }
 
 async function requireDeleted(tx: ISql, id: number): Promise<0> {
@@ -86,7 +100,7 @@ export async function eraseMember(tx: ISql, id: number): Promise<void> {
       exists (select from membership_membermeetingkey k join membership_meeting m on m.id = k.meeting_id
         where k.member_id = ${id} and m.state = ${open}) "isInMeeting"
     from membership_member join plenum.member on member_id = user_id where user_id = ${id}`
-  if (!member) throw new Refusal(404, 'noMember', 'there is no such member')
+  if (!member) throw noMember()
   if (member.isMember) throw new Refusal(409, 'stillMember', 'only a member who has left can be erased')
   if (member.isInMeeting) throw new Refusal(409, 'inMeeting', 'they are invited to a meeting that is open')
   await eraseFromComing(tx, id)
@@ -105,6 +119,7 @@ export async function eraseFromComing(tx: ISql, id: number): Promise<void> {
   for (const table of invitationTables) await tx`delete from ${tx(table)} where member_id = ${id}`
   await deleteFromComing(tx, { table: chairTable, column: 'member_id' }, id)
   await tx`update membership_member set paiduntil = null where user_id = ${id}`
+  await forgetInActivity(tx, id)
   await forgetNames(tx)
 }
 

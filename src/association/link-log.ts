@@ -1,4 +1,5 @@
 import type { ISql, Sql } from 'postgres'
+import { commandLine, recordReading } from '../secretariat/activity/record.ts'
 import { logLinks } from '../secretariat/keys/log.ts'
 import { isOwn } from './settings.ts'
 
@@ -24,6 +25,11 @@ export async function forgetInLog(tx: ISql, member: number): Promise<void> {
 
 /** The operator's backup has every link. */
 export async function noteBackup(sql: Sql): Promise<void> {
-  if (await isOwn(sql))
-    await sql.begin((tx) => logLinks(tx, { action: 'backup', meeting: null, member: null, organiser: null }))
+  if (!(await isOwn(sql))) return
+  await sql.begin(async (tx) => {
+    await logLinks(tx, { action: 'backup', meeting: null, member: null, organiser: null })
+    // A backup is also made before an upgrade, of a schema that may lack the activity log.
+    const [hasLog] = await tx`select where to_regclass('plenum.activity') is not null`
+    if (hasLog) await recordReading(tx, { actor: commandLine, act: 'backupMade' })
+  })
 }

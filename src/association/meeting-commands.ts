@@ -3,6 +3,8 @@ import * as v from 'valibot'
 import { handToClock } from '../meeting/api.ts'
 import { isMeetingId, UsageError } from '../config/flag.ts'
 import { printable } from '../edge/text/printable.ts'
+import { commandLine } from '../secretariat/activity/record.ts'
+import { performAct } from './activity/tell.ts'
 import type { Person } from './data.ts'
 import { eraseMeeting } from './erase.ts'
 import { createMeeting, isWallTime, PlanFields, readMeeting } from './meetings.ts'
@@ -77,7 +79,12 @@ export const scheduleCommand = onOwnDatabase<Scheduled>({
       const [{ zone }] = await tx<[{ zone: string }]>`
         select coalesce(zone, current_setting('timezone')) zone from plenum.association`
       const plan = { title, when, until, zone, place: '', call: '', chairs: [chair.id], members: null }
-      const { id, invited } = await readMeeting(tx, await createMeeting(tx, plan, null))
+      const { id, invited } = await readMeeting(
+        tx,
+        await performAct(tx, { actor: commandLine, act: 'meetingAdded' }, () =>
+          createMeeting(tx, plan, null),
+        ),
+      )
       if (until !== null) await handToClock(tx, id)
       const [begins, ends] = [when, until].map((time) => time?.replace('T', ' at '))
       const times = ends ? `runs from ${begins} until ${ends}` : `is on ${begins}`
@@ -98,6 +105,8 @@ export const eraseCommand: AssociationCommand<number> = {
   },
   run: (sql, id) =>
     sql
-      .begin((tx) => eraseMeeting(tx, id))
+      .begin((tx) =>
+        performAct(tx, { actor: commandLine, act: 'meetingErased', meeting: id }, () => eraseMeeting(tx, id)),
+      )
       .then(() => ({ text: `meeting ${id} is erased`, ok: true }), sayRefusal),
 }

@@ -5,6 +5,8 @@ import { readBytes } from '../edge/files/read-file.ts'
 import { FileError, mib } from '../edge/files/text-file.ts'
 import type { Outcome, OwnFlag } from '../hub/door.ts'
 import { advanceFlag, advanceKnownIn, askFirst, withAdvanceWarning, guardAllAdvance } from '../meeting/api.ts'
+import { commandLine, recordReading } from '../secretariat/activity/record.ts'
+import { performAct } from './activity/tell.ts'
 import { onOwnDatabase } from './own-command.ts'
 import { readSettings } from './settings.ts'
 import { touchedLines } from './members/touched.ts'
@@ -223,8 +225,11 @@ async function run(sql: Sql, asked: Asked): Promise<Outcome> {
     const { plan, isMade, touched, effect } = asked.isDryRun
       ? { ...(await planOf(sql, request)), isMade: false, effect: null }
       : await sql.begin(async (tx) => {
-          const done = await guardAllAdvance(tx, asked.isAdvanceKnown, () =>
-            site ? mailingNewLinks(tx, () => importList(tx, request)) : importList(tx, request),
+          const actor = site ? ({ type: 'siteImport', name: '' } as const) : commandLine
+          const done = await performAct(tx, { actor, act: 'imported' }, () =>
+            guardAllAdvance(tx, asked.isAdvanceKnown, () =>
+              site ? mailingNewLinks(tx, () => importList(tx, request)) : importList(tx, request),
+            ),
           )
           if (site && !asked.isGoneKnown) requireFewGone(done.result.plan, today)
           return { ...done.result, effect: done.effect }
@@ -271,6 +276,7 @@ export const membersCommand = onOwnDatabase({
   manual:
     'Prints the members as CSV, with the columns number, name, email, entitled (true or false), left (the last day of the membership), weight if any is not 1, and born, street, postcode, town and country if any member has one of these, and former (true for who is not invited) if somebody without a vote has no last day in the past. The last columns are joined and groups, each if any member has it. Text that a spreadsheet would take for a formula gets an apostrophe in front.',
   async run(sql) {
+    await sql.begin((tx) => recordReading(tx, { actor: commandLine, act: 'membersExported' }))
     const table = memberTable(await readMembers(sql), todayIn((await readSettings(sql)).zone))
     return { text: table.replaceAll('\r\n', '\n').trimEnd(), ok: true }
   },

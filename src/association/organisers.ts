@@ -1,9 +1,11 @@
 import { randomBytes } from 'node:crypto'
 import type { ISql } from 'postgres'
+import { lockRoll } from '../secretariat/keys/roll-lock.ts'
+import type { Memo } from '../secretariat/memos.ts'
 import { newKey } from '../secretariat/site-tables.ts'
 import { hashOf } from '../edge/tokens/secret.ts'
 import type { OrganiserData } from './data.ts'
-import { Refusal } from './refusal.ts'
+import { noGroup, Refusal } from './refusal.ts'
 import type { Organiser } from '../access/caller.ts'
 import { findLinkedOrganiser, unexpired } from '../access/find-caller.ts'
 
@@ -24,7 +26,8 @@ export async function linkOrganiser(sql: ISql, name: string): Promise<string> {
   const secret = newSecret()
   await sql`
     with linked as (
-      insert into plenum.organiser (name, link_hash) values (${name}, ${hashOf(secret)})
+      insert into plenum.organiser (name, link_hash, seen_activity)
+      select ${name}, ${hashOf(secret)}, coalesce(max(id), 0) from plenum.activity
       on conflict (name) do update set link_hash = excluded.link_hash, linked_at = now()
       returning id),
     mailed as (delete from plenum.organiser_link where organiser_id in (select id from linked))
@@ -79,7 +82,7 @@ export async function givePass(
 /** The oldest comes first. */
 export async function listOrganisers(sql: ISql): Promise<OrganiserData[]> {
   return await sql<OrganiserData[]>`
-    select o.id, o.name, o.email,
+    select o.id, o.name, o.email, o.role, o.group_id "group",
       (select count(*)::int from ${unexpired(sql, 'organiser_session')} s where s.organiser_id = o.id) sessions
     from plenum.organiser o order by o.id`
 }
@@ -94,4 +97,52 @@ export async function nameFirstOrganiser(tx: ISql, id: number, name: string): Pr
   if (name === firstOrganiser) return
   await refuseTakenName(tx, name)
   await tx`update plenum.organiser set name = ${name} where id = ${id} and name = ${firstOrganiser}`
+}
+
+async function requireAdministrator(tx: ISql): Promise<void> {
+  const [left] = await tx`select from plenum.organiser where role = 'administrator' limit 1`
+  if (!left) throw new Refusal(409, 'lastAdministrator', 'the last administrator has to stay')
+}
+
+/** Returns an organiser's name. The lock keeps two administrators from removing each other at once. */
+export async function lockOrganiser(tx: ISql, id: number): Promise<string> {
+  await lockRoll(tx)
+  const [known] = await tx<{ name: string }[]>`select name from plenum.organiser where id = ${id} for update`
+  if (!known) throw new Refusal(404, 'noOrganiser', 'there is no such organiser')
+  return known.name
+}
+
+export async function storeRole(
+  tx: ISql,
+  name: string,
+  { role, group }: Pick<OrganiserData, 'role' | 'group'>,
+): Promise<void> {
+  if ((role === 'groupOrganiser') !== (group !== null))
+    throw new Refusal(400, 'invalid', 'a group goes with the role groupOrganiser, and only with that', {
+      field: 'group',
+    })
+  if (
+    group !== null &&
+    (await tx`select from plenum.member_group where id = ${group} for key share`).count === 0
+  )
+    throw noGroup()
+  await tx`update plenum.organiser set role = ${role}, group_id = ${group} where name = ${name}`
+  await requireAdministrator(tx)
+}
+
+export async function removeOrganiser(tx: ISql, id: number): Promise<void> {
+  await lockRoll(tx)
+  await tx`delete from plenum.organiser where id = ${id}`
+  await requireAdministrator(tx)
+}
+
+/** Queues a mail with a link that signs this organiser in, and that nobody else sees. */
+export async function mailOrganisersLink(tx: ISql, name: string, by: string): Promise<void> {
+  const memo: Memo = { text: 'newOrganiser', values: { by } }
+  const { count } = await tx`
+    insert into plenum.post (organiser_id, kind, details, due_at)
+    select id, 'memo', ${JSON.stringify({ kind: 'memo', ...memo })}::text::jsonb, 'epoch'
+    from plenum.organiser, plenum.mail_server where name = ${name} and email is not null`
+  if (count === 0)
+    throw new Refusal(409, 'noMailServer', "mailing a link needs a mail server, and the organiser's address")
 }

@@ -18,3 +18,7 @@ export class Refusal extends Error {
 }
 
 export const noGroup = (): Refusal => new Refusal(404, 'noGroup', 'there is no such group')
+
+export const notAllowed = (): Refusal => new Refusal(403, 'notAllowed', 'your role does not allow this')
+
+export const noMember = (): Refusal => new Refusal(404, 'noMember', 'there is no such member')

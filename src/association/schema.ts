@@ -1,5 +1,6 @@
 import { pgeuSchema, siteTables } from '../secretariat/site-tables.ts'
 import type { DoorSchema } from '../hub/door.ts'
+import { activityTables, watchSiteTables } from './activity/schema.ts'
 import { withoutPassword } from './mail/mail-server.ts'
 import {
   chairsInNotice,
@@ -302,6 +303,7 @@ export const associationSchema: DoorSchema = {
   -- It was filed after the end, as a scan of the signed minutes is, and is no part of what was decided.
   alter table plenum.attachment add is_filed_later boolean not null default false`,
     91: mailRefusals,
+    95: activityTables,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,
@@ -335,6 +337,6 @@ export const associationSchema: DoorSchema = {
   withheld: { 'plenum.mail_server': withoutPassword },
   outside: {
     find: async (sql) => ((await isOwn(sql)) ? [{ schema: null, tables: siteTables }] : []),
-    create: (sql) => sql.unsafe(pgeuSchema),
+    create: (sql) => sql.unsafe(`${pgeuSchema}; ${watchSiteTables}`),
   },
 }

@@ -74,6 +74,7 @@ export {
   findColumns,
   holdMeetingWrites,
 } from './preparation/meeting-tables.ts'
+export { type MemberColumns, readMeetingData, readMemberRows } from './store/member-data.ts'
 export { readWaitingMotions } from './preparation/motions.ts'
 export { losingProxyOrMotion, reviewProxies } from './preparation/proxies.ts'
 export { copyRules, giveUsualRules, readRules } from './preparation/rules.ts'

@@ -1,5 +1,6 @@
 // Short mails that need no code of their own: a subject, a sentence and a button.
 import type { ISql } from 'postgres'
+import { groupOfMeeting } from '../access/group-scope.ts'
 import type english from '../texts/en/post.json'
 
 type NameIn<Key> = Key extends `memo.${infer Name}.subject` ? Name : never
@@ -13,10 +14,12 @@ export type Memo = Readonly<{
   values?: Readonly<Record<string, string | number>>
   quote?: string
   place?: string
+  /** Set for a notice that goes to this address, whoever has it by then. It outlasts the removal of the mail server. */
+  to?: Readonly<{ name: string; address: string }>
 }>
 
 /**
- * Stores a mail for each organiser who has an address, unless they have had one with this text about this meeting and
+ * Stores a mail for each organiser whose role it concerns, unless they have had one with this text about this meeting and
  * `occurrence`. Without a mail server nothing is stored.
  */
 export async function mailOrganisers(
@@ -28,6 +31,8 @@ export async function mailOrganisers(
   await tx`
     insert into plenum.post (meeting_id, organiser_id, kind, occurrence, details, due_at)
     select ${meeting}::bigint, id, 'memo', ${`${memo.text} ${meeting} ${occurrence}`}, ${JSON.stringify({ kind: 'memo', ...memo })}::text::jsonb, 'epoch'
-    from plenum.organiser where email is not null and exists (select from plenum.mail_server) order by id
+    from plenum.organiser where email is not null and exists (select from plenum.mail_server)
+      and ${meeting === null ? tx`role = 'administrator'` : tx`(role <> 'groupOrganiser' or group_id = ${groupOfMeeting(tx, tx`${meeting}`)})`}
+    order by id
     on conflict do nothing`
 }

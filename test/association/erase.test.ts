@@ -137,6 +137,8 @@ test('erasing a meeting leaves no row of it, nor an erased member’s name, and 
   const left = await contents(club.db.sql, 'plenum', 'public')
   assert.deepEqual(Object.keys(left).sort(), [
     ...[
+      'activity',
+      'activity_change',
       'association',
       'cluster',
       'lease',

@@ -61,6 +61,7 @@ test('requests are bounded, whoever the address belongs to', async () => {
 test('each organiser with an address is mailed once for each occurrence', async () => {
   await club.ok('POST', '/organisers', { name: 'Kim', email: 'kim@example.org' })
   await club.ok('POST', '/organisers', { name: 'Lou' })
+  assert.match((await arrived())[0].text, /Added: Lou/)
   for (const [occurrence, count] of [
     ['a', 2],
     ['a', 0],
@@ -83,6 +84,7 @@ test('a mailed link ends with its day, its address, a new link and its organiser
     const link = secretIn((await arrived())[0])
     assert.equal(await signIn(link), 200)
     await end()
+    await arrived()
     assert.equal(await signIn(link), 401)
   }
 })

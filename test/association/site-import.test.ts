@@ -114,6 +114,8 @@ test('a new address and a new voter are mailed their link, but only for a vote w
   await site.sql`update membership_member set paiduntil = '2200-01-01' where user_id = ${nia}`
   await assertImport(0, /2 changed/)
   assert.deepEqual(await sent(), [
+    // The old address is told, without a link.
+    'bo@example.org undefined',
     `ek@example.org ${open.id}`,
     `ek@example.org ${waiting.id}`,
     `member2@example.org ${waiting.id}`,

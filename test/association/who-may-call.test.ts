@@ -110,9 +110,15 @@ async function passesOf(cookie: string, id: number) {
 }
 
 let organisers = 0
-async function newSession() {
-  const { link } = await club.ok('POST', '/organisers', { name: `Organiser ${++organisers}` })
+async function newSession(role = {}) {
+  const { link } = await club.ok('POST', '/organisers', { name: `Organiser ${++organisers}`, ...role })
   return { cookie: await club.signIn(link), id: (await club.ok('GET', '/organisers')).at(-1).id }
+}
+
+const roles = {
+  administrator: secretOf(club.cookie),
+  organiser: secretOf((await newSession({ role: 'organiser' })).cookie),
+  groupOrganiser: secretOf((await newSession({ role: 'groupOrganiser', group: 1 })).cookie),
 }
 
 /** The ways in which a session ends, and its passes with it. */
@@ -121,6 +127,8 @@ const endings = {
     sql`update plenum.organiser_session set expires_at = now() where hash = ${hashOf(secretOf(cookie))}`,
   'signed out': ({ cookie }) => club.request('DELETE', '/organise/session', { cookie, origin }),
   relinked: ({ id }) => club.ok('POST', `/organisers/${id}/link`),
+  'confined to a group': ({ id }) =>
+    club.ok('PUT', `/organisers/${id}/role`, { role: 'groupOrganiser', group: 1 }),
   removed: ({ id }) => club.ok('DELETE', `/organisers/${id}`),
 }
 
@@ -139,7 +147,7 @@ async function callersAt(id: number): Promise<Record<string, string>> {
     chair: keys.get(chair),
     ...(await passesOf(club.cookie, id)),
     ...(id === held.id ? { chairWhoStands: keys.get(candidate) } : { sharedReader: await sharedPass(id) }),
-    organiser: secretOf(club.cookie),
+    ...roles,
     homeOwner: secretOf(home),
   }
 }
@@ -167,6 +175,8 @@ async function spoiltAt({ id }, other): Promise<Record<string, string>> {
     for (const [kind, secret] of Object.entries(secrets)) spoilt[`${how} ${kind}`] = secret
     await end(session)
   }
+  // Only its passes to other groups' meetings have ended.
+  delete spoilt['confined to a group organiser']
   return spoilt
 }
 

@@ -1,10 +1,14 @@
+import type { HttpBindings } from '@hono/node-server'
 import type { Context } from 'hono'
 import type { TransactionSql } from 'postgres'
 import * as v from 'valibot'
 import { byteOrderMark } from '../../edge/files/csv.ts'
+import { streamOf } from '../../edge/http/body.ts'
 import { readBody, type Sender } from '../../edge/http/request-body.ts'
+import { stackOf } from '../../edge/log/log.ts'
 import { JsonExcess, parseJson } from '../../edge/text/json.ts'
 import type { Edge } from '../../hub/door.ts'
+import type { Log } from '../events.ts'
 import type { AssociationConfig } from '../flags.ts'
 import { Refusal } from '../refusal.ts'
 
@@ -57,8 +61,31 @@ export function idOf(c: Context, name: string): number {
   return id < 2 ** 31 ? id : 0
 }
 
+export const csvHeaders = (fileName: string): Record<string, string> => ({
+  'content-type': 'text/csv; charset=utf-8',
+  'content-disposition': `attachment; filename="${fileName}"`,
+})
+
 export const csvAnswer = (c: Context, fileName: string, table: string): Response =>
-  c.body(byteOrderMark + table, 200, {
-    'content-type': 'text/csv; charset=utf-8',
-    'content-disposition': `attachment; filename="${fileName}"`,
+  c.body(byteOrderMark + table, 200, csvHeaders(fileName))
+
+/** Sends a long download as fast as it is read. `where` names it in the server's log. */
+export function streamedAnswer(
+  request: ApiDeps & { c: Context },
+  where: string,
+  pieces: AsyncGenerator<string | Uint8Array>,
+  headers: Record<string, string>,
+): Response {
+  const { c, connectionLimits } = request
+  const log: Log = request.log
+  const { socket } = (c.env as HttpBindings).incoming
+  const body = streamOf(pieces, {
+    onRead: () => connectionLimits.requested(socket),
+    // Abort the response, so that nobody mistakes a part for the whole.
+    onError(error) {
+      log({ level: 'error', event: 'unexpected', where, error: stackOf(error) })
+      socket.destroy()
+    },
   })
+  return c.body(body, 200, headers)
+}

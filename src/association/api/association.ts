@@ -1,4 +1,6 @@
 import * as v from 'valibot'
+import { everyRole } from '../../access/caller.ts'
+import { coversMeeting, coversMember } from '../../access/group-scope.ts'
 import { languages } from '../../texts/languages.ts'
 import type { Overview } from '../data.ts'
 import { filledLine, Zone } from '../fields.ts'
@@ -23,7 +25,7 @@ export const associationRoutes = [
     method: 'GET',
     path: '/association',
     summary: 'Gives the settings, the numbers of members, and who is signed in.',
-    allows: ['organiser'],
+    allows: everyRole,
     async handle({ sql, config, certificateEnding, caller }): Promise<Overview> {
       const [counts] = await sql<
         [
@@ -42,14 +44,15 @@ export const associationRoutes = [
       >`
       select count(*)::int members, (count(*) filter (where paiduntil >= ${today(sql)}))::int entitled,
         (count(*) filter (where ${isMemberOn(sql, today(sql))}))::int invited,
-        (select min(id) from membership_meeting) "firstMeeting",
+        (select min(id) from membership_meeting m where ${coversMeeting(sql, caller, sql`m.id`)}) "firstMeeting",
         exists (select from plenum.details join plenum.item using (meeting_id)
           where meeting_id = (select min(id) from membership_meeting) and unseen = '{}') "isPrepared",
         exists (select from membership_meeting where state > 0)
           or exists (select from plenum.link_log where action in ('exported', 'printed', 'mailed')) "hasInvited",
         exists (select from plenum.long_vote) "hasVotes",
         exists (select from plenum.offsite where url <> '') "hasOffsite"
-      from membership_member join plenum.member on member_id = user_id`
+      from membership_member join plenum.member on member_id = user_id
+      where ${coversMember(sql, caller, sql`user_id`)}`
       const url = await baseUrl(sql, config)
       const certificate = certificateEnding()
       const { id, name, email } = caller
@@ -59,6 +62,8 @@ export const associationRoutes = [
         ...counts,
         url,
         organiser,
+        role: caller.type,
+        ownGroup: caller.group ?? null,
         sender: (await describeMailServer(sql))?.sender ?? null,
         mailsOnly: await isMailsOnly(sql),
         ...(certificate && { certificate }),
@@ -69,7 +74,8 @@ export const associationRoutes = [
     method: 'PUT',
     path: '/association',
     summary: "Changes the settings, and the caller's own address.",
-    allows: ['organiser'],
+    allows: ['administrator'],
+    log: 'settingsChanged',
     body: SettingsFields,
     handle: ({ transaction, caller, body: { organiser, email, ...settings } }) =>
       transaction(async (tx) => {
@@ -77,5 +83,14 @@ export const associationRoutes = [
         if (email !== undefined) await storeAddress(tx, caller.name, email)
         if (organiser !== undefined) await nameFirstOrganiser(tx, caller.id, organiser)
       }),
+  }),
+  route({
+    method: 'PUT',
+    path: '/own-address',
+    summary: "Changes the caller's own address.",
+    allows: everyRole,
+    log: 'settingsChanged',
+    body: v.object({ email: v.nullable(Address) }),
+    handle: ({ transaction, caller, body }) => transaction((tx) => storeAddress(tx, caller.name, body.email)),
   }),
 ] as const

@@ -1,12 +1,10 @@
 import type { HttpBindings } from '@hono/node-server'
 import { BackupRefused } from '../../db/backup/backup.ts'
-import { streamOf } from '../../edge/http/body.ts'
-import { stackOf } from '../../edge/log/log.ts'
-import type { Log } from '../events.ts'
 import { readUpkeep } from '../home/needs.ts'
 import { requireDownloadable } from '../invitations/mails-only.ts'
 import { logLinks } from '../../secretariat/keys/log.ts'
 import { Refusal } from '../refusal.ts'
+import { streamedAnswer } from './api.ts'
 import { type ApiRequest, route } from './route.ts'
 import { forgetRestores } from '../../db/backup/restored.ts'
 
@@ -15,8 +13,7 @@ async function* piecesOf(stream: ReadableStream<Uint8Array>): AsyncGenerator<Uin
 }
 
 async function downloadBackup(request: ApiRequest): Promise<Response> {
-  const { c, caller, backup, transaction, connectionLimits } = request
-  const log: Log = request.log
+  const { c, caller, backup, transaction } = request
   const stream = await backup().catch((error: unknown) => {
     if (!(error instanceof BackupRefused)) throw error
     throw new Refusal(409, 'noBackup', error.message, { reason: error.message })
@@ -33,15 +30,7 @@ async function downloadBackup(request: ApiRequest): Promise<Response> {
     await stream.cancel()
     throw error
   }
-  const body = streamOf(piecesOf(stream), {
-    onRead: () => connectionLimits.requested(socket),
-    // Abort the response, so that nobody mistakes a part for a whole backup.
-    onError(error) {
-      log({ level: 'error', event: 'unexpected', where: 'backup', error: stackOf(error) })
-      socket.destroy()
-    },
-  })
-  return c.body(body, 200, { 'content-type': 'application/octet-stream' })
+  return streamedAnswer(request, 'backup', piecesOf(stream), { 'content-type': 'application/octet-stream' })
 }
 
 export const backupRoutes = [
@@ -49,14 +38,15 @@ export const backupRoutes = [
     method: 'GET',
     path: '/upkeep',
     summary: 'Gives the state of the disk, the backups and the signing key.',
-    allows: ['organiser'],
+    allows: ['administrator'],
     handle: (request) => readUpkeep(request),
   }),
   route({
     method: 'POST',
     path: '/upkeep/real',
     summary: 'Says that a restored copy is the real server.',
-    allows: ['organiser'],
+    allows: ['administrator'],
+    log: 'madeReal',
     async handle({ transaction, upkeep }) {
       await transaction((tx) => upkeep.confirmReal(tx))
     },
@@ -65,7 +55,8 @@ export const backupRoutes = [
     method: 'DELETE',
     path: '/upkeep/restored',
     summary: 'Ends the notice about a restore.',
-    allows: ['organiser'],
+    allows: ['administrator'],
+    log: 'restoreSeen',
     async handle({ transaction }) {
       await transaction(forgetRestores)
     },
@@ -74,7 +65,8 @@ export const backupRoutes = [
     method: 'POST',
     path: '/upkeep/key',
     summary: 'Accepts a new signing key in place of a lost one.',
-    allows: ['organiser'],
+    allows: ['administrator'],
+    log: 'keyAccepted',
     async handle({ upkeep }) {
       await upkeep.acceptKey()
     },
@@ -84,7 +76,8 @@ export const backupRoutes = [
     method: 'POST',
     path: '/backup',
     summary: 'Downloads a backup.',
-    allows: ['organiser'],
+    allows: ['administrator'],
+    log: 'backupMade',
     handle: downloadBackup,
   }),
 ] as const

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { everyRole } from '../../access/caller.ts'
 import { row } from '../../edge/files/csv.ts'
 import { languages } from '../../texts/languages.ts'
 import { maxSearch } from '../data.ts'
@@ -22,18 +23,18 @@ export const decisionRoutes = [
     method: 'GET',
     path: '/decisions',
     summary: 'Lists or searches the decisions.',
-    allows: ['organiser'],
+    allows: everyRole,
     query: ListFields,
-    handle: ({ sql, query }) => readDecisions(sql, query),
+    handle: ({ sql, caller, query }) => readDecisions(sql, { ...query, scope: caller }),
   }),
   route({
     method: 'GET',
     path: '/decisions.csv',
     summary: 'Downloads the decisions.',
-    allows: ['organiser'],
+    allows: everyRole,
     query: ListFields,
-    async handle({ c, sql, config, query }) {
-      const { decisions } = await readDecisions(sql, { ...query, limit: null })
+    async handle({ c, sql, config, caller, query }) {
+      const { decisions } = await readDecisions(sql, { ...query, scope: caller, limit: null })
       const base = await baseUrl(sql, config)
       const columns = ['day', 'body', 'title', 'subject', 'wording', 'outcome', 'result'] as const
       const rows = decisions.map((one) =>
@@ -46,7 +47,8 @@ export const decisionRoutes = [
     method: 'PUT',
     path: '/meetings/:meeting/shared',
     summary: 'Lets all members read the minutes, or ends that.',
-    allows: ['organiser'],
+    allows: everyRole,
+    log: ({ body }) => (body.isShared ? 'minutesShared' : 'minutesUnshared'),
     body: v.object({ isShared: v.boolean() }),
     handle: ({ transaction, params: { meeting }, body: { isShared } }) =>
       transaction(async (tx) => {

@@ -1,3 +1,4 @@
+import { everyRole } from '../../access/caller.ts'
 import { eraseMeeting, eraseMember } from '../erase.ts'
 import { route } from './route.ts'
 
@@ -5,15 +6,18 @@ export const erasingRoutes = [
   route({
     method: 'DELETE',
     path: '/meetings/:meeting',
-    summary: 'Erases a meeting or a vote.',
-    allows: ['organiser'],
-    handle: ({ transaction, params }) => transaction((tx) => eraseMeeting(tx, params.meeting)),
+    summary: 'Erases a meeting or a vote. Once members know of it, only an administrator may.',
+    allows: everyRole,
+    log: 'meetingErased',
+    handle: ({ transaction, caller, params }) =>
+      transaction((tx) => eraseMeeting(tx, params.meeting, caller.type === 'administrator')),
   }),
   route({
     method: 'DELETE',
     path: '/members/:member',
     summary: 'Erases a member.',
-    allows: ['organiser'],
+    allows: ['administrator'],
+    log: 'memberErased',
     handle: ({ transaction, params }) => transaction((tx) => eraseMember(tx, params.member)),
   }),
 ] as const

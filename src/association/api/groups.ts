@@ -1,4 +1,6 @@
 import * as v from 'valibot'
+import { everyRole, wholeAssociation } from '../../access/caller.ts'
+import { coversGroup } from '../../access/group-scope.ts'
 import { boardGroup, groupLimits } from '../../secretariat/group-data.ts'
 import { filledLine, Id } from '../fields.ts'
 import { groupsIn } from '../list/groups.ts'
@@ -29,14 +31,20 @@ export const groupRoutes = [
     method: 'GET',
     path: '/groups',
     summary: 'Lists the groups with their members.',
-    allows: ['organiser'],
-    handle: ({ sql }) => listGroups(sql),
+    allows: everyRole,
+    handle: async ({ sql, caller }) => {
+      const all = await listGroups(sql)
+      return caller.group === undefined
+        ? all
+        : all.flatMap((one) => (one.id === caller.group ? { ...one, usedBy: [] } : []))
+    },
   }),
   route({
     method: 'POST',
     path: '/groups',
     summary: 'Makes a group.',
-    allows: ['organiser'],
+    allows: wholeAssociation,
+    log: 'groupAdded',
     body: NewFields,
     guardsAdvance: true,
     handle: async (request) => ({ id: await changeGroup(request, null) }),
@@ -45,7 +53,8 @@ export const groupRoutes = [
     method: 'PUT',
     path: '/groups/:group',
     summary: 'Renames a group, or changes its members.',
-    allows: ['organiser'],
+    allows: wholeAssociation,
+    log: 'groupChanged',
     body: ChangeFields,
     guardsAdvance: true,
     async handle(request) {
@@ -56,28 +65,30 @@ export const groupRoutes = [
     method: 'DELETE',
     path: '/groups/:group',
     summary: 'Deletes a group.',
-    allows: ['organiser'],
+    allows: wholeAssociation,
+    log: 'groupRemoved',
     handle: ({ transaction, params }) => transaction((tx) => deleteGroup(tx, params.group)),
   }),
   route({
     method: 'GET',
     path: '/board',
     summary: 'Lists the board.',
-    allows: ['organiser'],
-    handle: ({ sql }) => readBoard(sql),
+    allows: everyRole,
+    handle: async ({ sql, caller }) => (coversGroup(caller, boardGroup) ? await readBoard(sql) : []),
   }),
   route({
     method: 'GET',
     path: '/board/discharges',
     summary: 'Names the meetings that have yet to discharge the board.',
-    allows: ['organiser'],
+    allows: wholeAssociation,
     handle: ({ sql }) => readDischarging(sql),
   }),
   route({
     method: 'PUT',
     path: '/board',
     summary: 'Changes the board.',
-    allows: ['organiser'],
+    allows: wholeAssociation,
+    log: 'groupChanged',
     body: BoardFields,
     guardsAdvance: true,
     async handle(request) {

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { everyRole } from '../../access/caller.ts'
 import { filledLine, line } from '../fields.ts'
 import { addGuest, removeGuest } from '../guests.ts'
 import { isAddress } from '../list/cells.ts'
@@ -19,7 +20,8 @@ export const guestRoutes = [
     method: 'POST',
     path: '/meetings/:meeting/guests',
     summary: 'Invites a guest.',
-    allows: ['organiser'],
+    allows: everyRole,
+    log: 'guestAdded',
     body: GuestFields,
     handle: async ({ transaction, caller, params, body }) => ({
       id: await transaction((tx) => addGuest(tx, params.meeting, body, caller.name)),
@@ -29,7 +31,8 @@ export const guestRoutes = [
     method: 'DELETE',
     path: '/meetings/:meeting/guests/:member',
     summary: "Takes a guest's invitation back.",
-    allows: ['organiser'],
+    allows: everyRole,
+    log: 'guestRemoved',
     handle: ({ transaction, params }) => transaction((tx) => removeGuest(tx, params.meeting, params.member)),
   }),
 ] as const

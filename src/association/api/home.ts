@@ -1,5 +1,7 @@
+import { everyRole } from '../../access/caller.ts'
+import { keepCovered } from '../../access/group-scope.ts'
 import { remindTellers } from '../../meeting/api.ts'
-import { findNeeds } from '../home/needs.ts'
+import { findNeedsOf } from '../home/own-needs.ts'
 import { readUnderWay } from '../home/under-way.ts'
 import { Refusal } from '../refusal.ts'
 import { route } from './route.ts'
@@ -9,21 +11,23 @@ export const homeRoutes = [
     method: 'GET',
     path: '/needs',
     summary: 'Lists what needs an organiser.',
-    allows: ['organiser'],
-    handle: (request) => findNeeds(request, request.caller.id),
+    allows: everyRole,
+    handle: (request) => findNeedsOf(request, request.caller),
   }),
   route({
     method: 'GET',
     path: '/under-way',
     summary: 'Lists the meetings and votes that are not over.',
-    allows: ['organiser'],
-    handle: ({ sql }) => readUnderWay(sql),
+    allows: everyRole,
+    handle: async ({ sql, caller }) =>
+      await keepCovered(sql, caller, await readUnderWay(sql), ({ id }) => id),
   }),
   route({
     method: 'POST',
     path: '/meetings/:meeting/tellers/reminder',
     summary: 'Reminds the tellers who are late.',
-    allows: ['organiser'],
+    allows: everyRole,
+    log: 'tellersReminded',
     async handle({ transaction, params }) {
       if (await transaction((tx) => remindTellers(tx, params.meeting))) return
       throw new Refusal(409, 'noReminder', 'no late teller can be mailed, or they were within the last hour')

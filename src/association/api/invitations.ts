@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { everyRole } from '../../access/caller.ts'
 import { readConvening } from '../../meeting/api.ts'
 import { documentHeaders } from '../../edge/html/document.ts'
 import { wordingLimits } from '../../hub/wording.ts'
@@ -52,7 +53,8 @@ export const invitationRoutes = [
     method: 'GET',
     path: '/meetings/:meeting/invitations',
     summary: 'Lists who is invited, and what they were sent.',
-    allows: ['organiser'],
+    allows: everyRole,
+    unlogged: 'The page shows this at every visit. Downloads are logged.',
     query: Query,
     async handle({ sql, params, query }): Promise<InvitationList> {
       const { id, isOver, wording, proxies, vote } = await readNotice(sql, params.meeting)
@@ -85,7 +87,8 @@ export const invitationRoutes = [
     method: 'PUT',
     path: '/meetings/:meeting/invitations/wording',
     summary: "Changes the invitation's own words.",
-    allows: ['organiser'],
+    allows: everyRole,
+    log: 'wordingChanged',
     body: WordingFields,
     handle: ({ transaction, params: { meeting }, body }) =>
       transaction(async (tx) => {
@@ -97,7 +100,7 @@ export const invitationRoutes = [
     method: 'GET',
     path: '/meetings/:meeting/invitations/preview/mail',
     summary: 'Shows a sample of the mail.',
-    allows: ['organiser'],
+    allows: everyRole,
     query: Query,
     async handle({ sql, config, params, query: { whom, member } }): Promise<MailPreview> {
       const notice = await readNotice(sql, params.meeting)
@@ -110,7 +113,7 @@ export const invitationRoutes = [
     method: 'GET',
     path: '/meetings/:meeting/invitations/preview/letter',
     summary: 'Shows a sample of the letter.',
-    allows: ['organiser'],
+    allows: everyRole,
     query: Query,
     async handle({ c, sql, config, params, query }): Promise<Response> {
       const notice = await readNotice(sql, params.meeting)
@@ -128,7 +131,7 @@ export const invitationRoutes = [
     method: 'GET',
     path: '/meetings/:meeting/invitations/proxy-form',
     summary: 'Shows an empty form for a proxy.',
-    allows: ['organiser'],
+    allows: everyRole,
     async handle({ c, sql, params }): Promise<Response> {
       const { proxyPage, printPolicy } = await import('../invitations/print.ts')
       return c.body(proxyPage(await readNotice(sql, params.meeting), null), 200, documentHeaders(printPolicy))
@@ -138,7 +141,8 @@ export const invitationRoutes = [
     method: 'POST',
     path: '/meetings/:meeting/invitations/mails',
     summary: 'Mails invitations, reminders, changes or the minutes.',
-    allows: ['organiser'],
+    allows: everyRole,
+    log: 'linksMailed',
     body: Mailing,
     async handle({ sql, config, transaction, caller, params: { meeting }, body: { whom, insists } }) {
       const url = await baseUrl(sql, config)
@@ -151,14 +155,16 @@ export const invitationRoutes = [
     method: 'DELETE',
     path: '/meetings/:meeting/invitations/mails',
     summary: 'Stops the mails that wait.',
-    allows: ['organiser'],
+    allows: everyRole,
+    log: 'mailsStopped',
     handle: ({ transaction, params }) => transaction((tx) => stopMails(tx, params.meeting)),
   }),
   route({
     method: 'GET',
     path: '/meetings/:meeting/invitations/links.csv',
     summary: "Downloads members' links.",
-    allows: ['organiser'],
+    allows: everyRole,
+    log: 'linksExported',
     query: Query,
     async handle({ c, sql, config, transaction, caller, params, query }) {
       const { id } = await readNotice(sql, params.meeting)
@@ -171,7 +177,8 @@ export const invitationRoutes = [
     method: 'GET',
     path: '/meetings/:meeting/invitations/print',
     summary: "Prints cards or letters with members' links.",
-    allows: ['organiser'],
+    allows: everyRole,
+    log: 'linksPrinted',
     query: Query,
     async handle({ c, sql, config, transaction, caller, params, query }): Promise<Response> {
       const { group, member, from, ...layout } = query
@@ -197,7 +204,8 @@ export const invitationRoutes = [
     method: 'POST',
     path: '/meetings/:meeting/invitations/link',
     summary: "Shows one member's link.",
-    allows: ['organiser'],
+    allows: everyRole,
+    log: 'linkShown',
     body: OneMember,
     async handle({ sql, config, transaction, caller, params: { meeting }, body }) {
       const asking = { meeting, whom: body, organiser: caller.name }
@@ -209,7 +217,8 @@ export const invitationRoutes = [
     method: 'POST',
     path: '/meetings/:meeting/invitations/replace',
     summary: "Replaces one member's link.",
-    allows: ['organiser'],
+    allows: everyRole,
+    log: 'linkReplaced',
     body: OneMember,
     handle: ({ transaction, caller, params, body }) =>
       transaction((tx) => replaceLink(tx, params.meeting, body.member, caller.name)),

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { wholeAssociation } from '../../access/caller.ts'
 import { route } from './route.ts'
 import { readSettings } from '../settings.ts'
 import {
@@ -28,14 +29,14 @@ export const mailRoutes = [
     method: 'GET',
     path: '/mail',
     summary: 'Describes the mail server.',
-    allows: ['organiser'],
+    allows: ['administrator'],
     handle: async ({ sql }) => ({ server: await describeMailServer(sql) }),
   }),
   route({
     method: 'GET',
     path: '/mail/queue',
     summary: 'Says how many mails wait, and for how long.',
-    allows: ['organiser'],
+    allows: wholeAssociation,
     async handle({ sql }): Promise<QueueData> {
       const [server, pace] = [await describeMailServer(sql), await readPace(sql)]
       const minutes = pace ? minutesToSend(pace, pace.receipts) : 0
@@ -46,7 +47,8 @@ export const mailRoutes = [
     method: 'PUT',
     path: '/mail',
     summary: 'Sets the mail server.',
-    allows: ['organiser'],
+    allows: ['administrator'],
+    log: 'mailServerChanged',
     body: MailServerFields,
     handle: ({ transaction, caller, body }) => transaction((tx) => storeMailServer(tx, body, caller.name)),
   }),
@@ -54,19 +56,21 @@ export const mailRoutes = [
     method: 'DELETE',
     path: '/mail',
     summary: 'Removes the mail server, and the mails that wait.',
-    allows: ['organiser'],
+    allows: ['administrator'],
+    log: 'mailServerRemoved',
     handle: ({ transaction }) =>
       transaction(async (tx) => {
         await tx`delete from plenum.mail_server`
         await tx`update plenum.invitation set due_at = null, refusal = null where due_at is not null`
-        await tx`delete from plenum.post where due_at is not null`
+        await tx`delete from plenum.post where due_at is not null and not details ? 'to'`
       }),
   }),
   route({
     method: 'PUT',
     path: '/mail/only',
     summary: 'Sets whether links are sent only by e-mail.',
-    allows: ['organiser'],
+    allows: ['administrator'],
+    log: 'settingsChanged',
     body: v.object({ isOn: v.boolean() }),
     handle: ({ transaction, caller, body }) =>
       transaction((tx) => chooseMailsOnly(tx, body.isOn, caller.name)),
@@ -75,7 +79,8 @@ export const mailRoutes = [
     method: 'POST',
     path: '/mail/test',
     summary: 'Sends a test mail.',
-    allows: ['organiser'],
+    allows: ['administrator'],
+    unlogged: 'The mail has a fixed text, and no link.',
     body: v.object({ to: Address }),
     async handle({ sql, transaction, body: { to } }) {
       const server = await readMailServer(sql)

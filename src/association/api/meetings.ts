@@ -1,4 +1,6 @@
 import * as v from 'valibot'
+import { everyRole } from '../../access/caller.ts'
+import { coversMeeting, coversMember, keepCovered } from '../../access/group-scope.ts'
 import { phasesWith, readRules, storeKind } from '../../meeting/api.ts'
 import { type Person, type Precedents, voteKinds } from '../data.ts'
 import { Id } from '../fields.ts'
@@ -16,6 +18,7 @@ import { inviteLate } from '../long-votes.ts'
 import { givePass } from '../organisers.ts'
 import { isMemberOn } from '../roll.ts'
 import { baseUrl, today } from '../settings.ts'
+import { admitPlan, inheritGroup, requireOwnMeeting, requireOwnMembers } from './group-scope.ts'
 import { route } from './route.ts'
 import { copyVote, makeRunOff } from '../copy-vote.ts'
 import { giveDeskPass } from '../guests.ts'
@@ -47,27 +50,32 @@ export const meetingRoutes = [
     method: 'GET',
     path: '/people',
     summary: "Lists the names of today's members.",
-    allows: ['organiser'],
-    handle: ({ sql }): Promise<Person[]> => sql<Person[]>`
+    allows: everyRole,
+    unlogged: 'The page shows this at every visit. Downloads are logged.',
+    handle: ({ sql, caller }): Promise<Person[]> => sql<Person[]>`
         select user_id id, fullname as name, number, paiduntil >= ${today(sql)} "hasVote"
         from membership_member join plenum.member on member_id = user_id
-        where ${isMemberOn(sql, today(sql))} order by fullname, user_id`,
+        where ${isMemberOn(sql, today(sql))} and ${coversMember(sql, caller, sql`user_id`)} order by fullname, user_id`,
   }),
   route({
     method: 'GET',
     path: '/meetings',
     summary: 'Lists the meetings and votes.',
-    allows: ['organiser'],
-    handle: ({ sql }) => listMeetings(sql),
+    allows: everyRole,
+    handle: async ({ sql, caller }) =>
+      await keepCovered(sql, caller, await listMeetings(sql), ({ id }) => id),
   }),
   route({
     method: 'POST',
     path: '/meetings',
     summary: 'Makes a meeting, or with `until` a vote without one.',
-    allows: ['organiser'],
+    allows: everyRole,
+    log: 'meetingAdded',
     body: NewFields,
-    handle: ({ transaction, body: { copyOf, rulesOf, madeAs, ...plan } }) =>
+    handle: ({ transaction, caller, body: { copyOf, rulesOf, madeAs, ...plan } }) =>
       transaction(async (tx) => {
+        await admitPlan(tx, caller, null, plan)
+        for (const source of [copyOf, rulesOf]) await requireOwnMeeting(tx, caller, source)
         const id = await createMeeting(tx, plan, copyOf, rulesOf ?? copyOf)
         if (madeAs) await storeKind(tx, id, madeAs)
         return { id }
@@ -77,13 +85,15 @@ export const meetingRoutes = [
     method: 'GET',
     path: '/precedents',
     summary: 'Names the vote and the meeting from which a new vote takes its terms and rules.',
-    allows: ['organiser'],
+    allows: everyRole,
     query: v.object({ kind: v.picklist(voteKinds) }),
-    async handle({ sql, query: { kind } }) {
+    async handle({ sql, caller, query: { kind } }) {
       const [found] = await sql<[Precedents]>`
-      select (select max(meeting_id)::int from plenum.long_vote where made_as = ${kind} and phase not in ${phasesWith(sql, 'isHidden')}) vote,
+      select (select max(meeting_id)::int from plenum.long_vote v where ${coversMeeting(sql, caller, sql`v.meeting_id`)}
+          and made_as = ${kind} and phase not in ${phasesWith(sql, 'isHidden')}) vote,
         (select m.id from membership_meeting m left join plenum.details d on d.meeting_id = m.id
           where (m.state = 0 and 'rules' = any(d.unseen)) is not true and not exists (select from plenum.long_vote where meeting_id = m.id)
+            and ${coversMeeting(sql, caller, sql`m.id`)}
           order by m.dateandtime desc, m.id desc limit 1) meeting`
       return found
     },
@@ -92,24 +102,28 @@ export const meetingRoutes = [
     method: 'GET',
     path: '/meetings/:meeting',
     summary: 'Describes a meeting or a vote.',
-    allows: ['organiser'],
+    allows: everyRole,
     handle: ({ sql, params }) => readMeeting(sql, params.meeting),
   }),
   route({
     method: 'PUT',
     path: '/meetings/:meeting',
     summary: 'Changes its title, time, place, chairs or members.',
-    allows: ['organiser'],
+    allows: everyRole,
+    log: 'meetingChanged',
     body: PlanFields,
     guardsAdvance: true,
     handle: ({ transaction, caller, params, body }) =>
-      transaction((tx) => changeMeeting(tx, params.meeting, body, caller.name)),
+      transaction(async (tx) => {
+        await admitPlan(tx, caller, params.meeting, body)
+        await changeMeeting(tx, params.meeting, body, caller.name)
+      }),
   }),
   route({
     method: 'GET',
     path: '/meetings/:meeting/rules',
     summary: 'Gives its rules.',
-    allows: ['organiser'],
+    allows: everyRole,
     async handle({ sql, params: { meeting } }) {
       const rules = await readRules(sql, meeting)
       if (!rules) throw noMeeting(meeting)
@@ -120,35 +134,43 @@ export const meetingRoutes = [
     method: 'POST',
     path: '/meetings/:meeting/copy',
     summary: 'Copies a vote to a new draft.',
-    allows: ['organiser'],
-    handle: async ({ transaction, params }) => ({
-      id: await transaction((tx) => copyVote(tx, params.meeting)),
-    }),
+    allows: everyRole,
+    log: 'voteCopied',
+    handle: ({ transaction, params }) =>
+      transaction(async (tx) => await inheritGroup(tx, params.meeting, await copyVote(tx, params.meeting))),
   }),
   route({
     method: 'POST',
     path: '/meetings/:meeting/runoff',
     summary: 'Makes the draft of a run-off.',
-    allows: ['organiser'],
+    allows: everyRole,
+    log: 'runOffAdded',
     body: v.object({ title: v.optional(PlanFields.entries.title) }),
-    handle: async ({ transaction, params, body }) => ({
-      id: await transaction((tx) => makeRunOff(tx, params.meeting, body.title)),
-    }),
+    handle: ({ transaction, params, body }) =>
+      transaction(
+        async (tx) =>
+          await inheritGroup(tx, params.meeting, await makeRunOff(tx, params.meeting, body.title)),
+      ),
   }),
   route({
     method: 'POST',
     path: '/meetings/:meeting/invited',
     summary: 'Gives a forgotten member a link to a running vote.',
-    allows: ['organiser'],
+    allows: everyRole,
+    log: 'invitedLate',
     body: v.object({ member: Id }),
     handle: ({ transaction, caller, params, body }) =>
-      transaction((tx) => inviteLate(tx, params.meeting, body.member, caller.name)),
+      transaction(async (tx) => {
+        await requireOwnMembers(tx, caller, [body.member])
+        await inviteLate(tx, params.meeting, body.member, caller.name)
+      }),
   }),
   route({
     method: 'POST',
     path: '/meetings/:meeting/pass',
     summary: 'Gives the address below which the organiser runs a written vote.',
-    allows: ['organiser'],
+    allows: everyRole,
+    unlogged: 'What is done with the pass is logged.',
     async handle({ transaction, caller, params: { meeting } }) {
       const pass = await transaction(async (tx) => {
         await lockMeeting(tx, meeting)
@@ -161,7 +183,8 @@ export const meetingRoutes = [
     method: 'GET',
     path: '/meetings/:meeting/visit',
     summary: 'Leads to the desk, the preview of a ballot, or a document.',
-    allows: ['organiser'],
+    allows: everyRole,
+    log: ({ query }) => (query.to === 'desk' ? 'linkShown' : null),
     query: VisitFields,
     async handle({
       c,

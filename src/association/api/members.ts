@@ -1,11 +1,13 @@
 import type { TransactionSql } from 'postgres'
 import * as v from 'valibot'
+import { wholeAssociation } from '../../access/caller.ts'
 import { mib } from '../../edge/files/text-file.ts'
+import { memberData, memberDataHeaders } from '../members/member-data.ts'
 import { csvAnswer } from './api.ts'
 import { route } from './route.ts'
 import type { Touched } from '../data.ts'
 import { filledLine, line } from '../fields.ts'
-import { Refusal } from '../refusal.ts'
+import { noMember, Refusal } from '../refusal.ts'
 import { addMembers, giveKeys, lockRoll } from '../roll.ts'
 import { readSettings } from '../settings.ts'
 import { touchedBy } from '../members/touched.ts'
@@ -125,7 +127,8 @@ export const memberRoutes = [
     method: 'GET',
     path: '/members',
     summary: 'Lists or searches the members.',
-    allows: ['organiser'],
+    allows: wholeAssociation,
+    unlogged: 'The page shows this at every visit. Downloads are logged.',
     query: Search,
     handle: ({ sql, query }) => findMembers(sql, query.search, Number(query.from)),
   }),
@@ -133,17 +136,30 @@ export const memberRoutes = [
     method: 'GET',
     path: '/members.csv',
     summary: 'Downloads the members.',
-    allows: ['organiser'],
+    allows: wholeAssociation,
+    log: 'membersExported',
     async handle({ c, sql }) {
       const table = memberTable(await readMembers(sql), todayIn((await readSettings(sql)).zone))
       return csvAnswer(c, 'members.csv', table)
     },
   }),
   route({
+    method: 'GET',
+    path: '/members/:member/data.json',
+    summary: 'Downloads all that is stored about a member.',
+    allows: wholeAssociation,
+    log: 'membersExported',
+    async handle({ c, sql, params }): Promise<Response> {
+      if (!(await readMember(sql, params.member))) throw noMember()
+      return c.body(await memberData(sql, params.member), 200, memberDataHeaders)
+    },
+  }),
+  route({
     method: 'POST',
     path: '/members',
     summary: 'Adds a member.',
-    allows: ['organiser'],
+    allows: wholeAssociation,
+    log: 'memberAdded',
     body: MemberFields,
     async handle({ transaction, caller, body: member }) {
       const [id] = await transaction(async (tx) => {
@@ -159,14 +175,15 @@ export const memberRoutes = [
     method: 'PUT',
     path: '/members/:member',
     summary: 'Changes a member.',
-    allows: ['organiser'],
+    allows: wholeAssociation,
+    log: 'memberChanged',
     body: MemberFields,
     guardsAdvance: true,
     handle: ({ transaction, caller, params: { member: id }, body: given }) =>
       transaction(async (tx) => {
         await refuseTakenNumber(tx, given.number, id)
         const known = await readMember(tx, id)
-        if (!known) throw new Refusal(404, 'noMember', 'there is no such member')
+        if (!known) throw noMember()
         const member = { ...known, ...given, ...(given.isVoteless && { isUnlisted: false }) } as Known
         const touched = await touchedBy(tx, [member])
         await updateMembers(tx, [member], caller.name)
@@ -178,7 +195,8 @@ export const memberRoutes = [
     method: 'POST',
     path: '/members/import',
     summary: "Shows what a list would change. With that preview's `stamp`, it imports the list.",
-    allows: ['organiser'],
+    allows: wholeAssociation,
+    log: ({ body }) => (body.stamp === undefined ? null : 'imported'),
     body: ImportFields,
     maxBytes: maxImportBytes,
     guardsAdvance: true,

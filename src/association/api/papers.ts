@@ -1,5 +1,6 @@
 import type { ISql } from 'postgres'
 import * as v from 'valibot'
+import { everyRole } from '../../access/caller.ts'
 import { hasAdvanceVotes, holdMeetingWrites, phasesWith, recordIncident } from '../../meeting/api.ts'
 import { listPapers, storePaper } from '../../secretariat/papers.ts'
 import { maxPaperMegabytes } from '../data.ts'
@@ -61,7 +62,8 @@ export const paperRoutes = [
     method: 'POST',
     path: '/meetings/:meeting/papers',
     summary: 'Adds a PDF file.',
-    allows: ['organiser'],
+    allows: everyRole,
+    log: 'papersChanged',
     query: NewFields,
     body: 'file',
     maxBytes: maxPaperMegabytes * 1024 * 1024,
@@ -106,7 +108,8 @@ export const paperRoutes = [
     method: 'PUT',
     path: '/meetings/:meeting/papers/:paper',
     summary: 'Moves a paper to another item.',
-    allows: ['organiser'],
+    allows: everyRole,
+    log: 'papersChanged',
     body: v.object({ item: v.nullable(Id) }),
     guardsAdvance: true,
     async handle({ transaction, params: { meeting, paper }, body: { item } }) {
@@ -123,7 +126,8 @@ export const paperRoutes = [
     method: 'DELETE',
     path: '/meetings/:meeting/papers/:paper',
     summary: 'Removes a paper.',
-    allows: ['organiser'],
+    allows: everyRole,
+    log: 'papersChanged',
     guardsAdvance: true,
     handle: ({ transaction, params: { meeting, paper: id } }) =>
       transaction(async (tx) => {

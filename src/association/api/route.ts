@@ -1,11 +1,14 @@
 import type { Context } from 'hono'
 import type * as v from 'valibot'
-import { isOneOf, type Organiser } from '../../access/caller.ts'
+import type { Organiser } from '../../access/caller.ts'
 import type { Method, Route } from '../../access/route.ts'
 import { sendingMs } from '../../edge/http/request-body.ts'
-import { Refusal } from '../refusal.ts'
+import { aboutOf, actOf, type LoggingOf, recordReading } from '../../secretariat/activity/record.ts'
+import { performAct } from '../activity/tell.ts'
+import { notAllowed } from '../refusal.ts'
 import { guarded } from './advance.ts'
 import { type ApiDeps, check, idOf, readBytes, readJson } from './api.ts'
+import { requireOwnMeeting } from './group-scope.ts'
 import { requireOrganiser } from './session.ts'
 
 type ParamsOf<Path extends string> = Path extends `${string}:${infer Name}/${infer Rest}`
@@ -27,20 +30,24 @@ type Read<Form> = Form extends v.GenericSchema
 export type ApiRequest<Param extends string = never, Query = unknown, Body = unknown> = ApiDeps &
   Readonly<{ c: Context; caller: Organiser; params: Record<Param, number>; query: Query; body: Body }>
 
-type Declaration<Verb, Path extends string, Query, Body, Answer> = Readonly<{
-  method: Verb
-  path: Path
-  summary: string
-  allows: readonly Organiser['type'][]
-  query?: Query
-  body?: Body
-  /** The longest body; by default a megabyte. */
-  maxBytes?: number
-  /** Set if it can change what votes in advance have answered, or who has cast them. */
-  guardsAdvance?: true
-  /** Returns the answer as data, as a `Response`, or nothing for `{}`. */
-  handle: (request: ApiRequest<ParamsOf<Path>, Read<Query>, Read<Body>>) => Promise<Answer>
-}>
+type Declaration<Verb, Path extends string, Query, Body, Answer> = LoggingOf<
+  NoInfer<Verb>,
+  { query: Read<Query>; body: Read<Body> }
+> &
+  Readonly<{
+    method: Verb
+    path: Path
+    summary: string
+    allows: readonly Organiser['type'][]
+    query?: Query
+    body?: Body
+    /** The longest body; by default a megabyte. */
+    maxBytes?: number
+    /** Set if it can change what votes in advance have answered, or who has cast them. */
+    guardsAdvance?: true
+    /** Returns the answer as data, as a `Response`, or nothing for `{}`. */
+    handle: (request: ApiRequest<ParamsOf<Path>, Read<Query>, Read<Body>>) => Promise<Answer>
+  }>
 
 async function readDeclaredBody(c: Context, form: BodyForm, maxBytes = 1024 * 1024): Promise<unknown> {
   if (form === undefined) return undefined
@@ -61,8 +68,9 @@ export function route<
 ): Route<ApiDeps, { method: Verb; path: Path; query: Sent<Query>; body: Sent<Body>; answer: Answer }> {
   async function admit(c: Context, deps: ApiDeps): Promise<Organiser> {
     const caller = await requireOrganiser(c, deps)
-    if (isOneOf(caller, declared.allows)) return caller
-    throw new Refusal(403, 'notAllowed', 'your role does not allow this')
+    if (!declared.allows.includes(caller.type)) throw notAllowed()
+    if (c.req.param('meeting') !== undefined) await requireOwnMeeting(deps.sql, caller, idOf(c, 'meeting'))
+    return caller
   }
 
   async function serve(c: Context, deps: ApiDeps): Promise<Response> {
@@ -73,9 +81,19 @@ export function route<
     if (sendingMs(c) > 0) await admit(c, deps)
     const ids = Object.keys(c.req.param()).map((name) => [name, idOf(c, name)])
     const params = Object.fromEntries(ids) as Record<ParamsOf<Path>, number>
-    const transaction: ApiDeps['transaction'] = (work) =>
-      deps.transaction(declared.guardsAdvance ? guarded(c, work) : work)
+    const act = actOf(declared, { query, body })
+    const actor = { type: 'organiser', name: caller.name } as const
+    const entry = act && { actor, act, meeting: idOf(c, 'meeting'), ...aboutOf(params, body, query) }
+    let isLogged = false
+    const transaction: ApiDeps['transaction'] = (work) => {
+      if (!declared.log && !declared.unlogged)
+        throw new Error(`${declared.path} names no entry of the activity log`)
+      const whole = declared.guardsAdvance ? guarded(c, work) : work
+      isLogged = true
+      return deps.transaction((tx) => (entry ? performAct(tx, entry, () => whole(tx)) : whole(tx)))
+    }
     const answer = await declared.handle({ ...deps, transaction, c, caller, params, query, body })
+    if (entry && !isLogged) await deps.transaction((tx) => recordReading(tx, entry))
     return answer instanceof Response ? answer : c.json(answer ?? {})
   }
 

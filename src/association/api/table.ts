@@ -1,4 +1,5 @@
 import type { SignaturesOf } from '../../access/route.ts'
+import { activityRoutes } from './activity.ts'
 import { associationRoutes } from './association.ts'
 import { backupRoutes } from './backup.ts'
 import { decisionRoutes } from './decisions.ts'
@@ -22,6 +23,7 @@ export const organiserTable = [
   ...invitationRoutes,
   ...mailRoutes,
   ...organiserRoutes,
+  ...activityRoutes,
   ...meetingRoutes,
   ...guestRoutes,
   ...paperRoutes,

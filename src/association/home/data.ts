@@ -3,7 +3,13 @@ import type { MeetingSummary } from '../data.ts'
 import type { Counts } from '../invitations/data.ts'
 
 /** `place` is the section that deals with it. `isEverywhere`: it is also shown above every other section. */
-type Kind = Readonly<{ place?: string; isMailed?: true; isEverywhere?: true }>
+type Kind = Readonly<{
+  place?: string
+  isMailed?: true
+  isEverywhere?: true
+  /** It is about no meeting, and yet not only for administrators. */
+  isForEveryRole?: true
+}>
 
 /**
  * All that can need an organiser, the most pressing first. The words are `KIND` and `KIND.about` in the catalogue `needs`,
@@ -11,13 +17,13 @@ type Kind = Readonly<{ place?: string; isMailed?: true; isEverywhere?: true }>
  */
 const kinds = {
   // A restored copy sends no mail, and a full disk can store none.
-  copy: { isEverywhere: true },
-  diskFull: { isEverywhere: true },
+  copy: { isEverywhere: true, isForEveryRole: true },
+  diskFull: { isEverywhere: true, isForEveryRole: true },
   restored: { isEverywhere: true },
   keyLost: { isEverywhere: true },
   certificate: { isEverywhere: true, isMailed: true },
   diskLow: { isEverywhere: true, isMailed: true },
-  mailStuck: { place: 'settings' },
+  mailStuck: { place: 'settings', isForEveryRole: true },
   unopened: { place: 'vote/ID', isMailed: true },
   tellerRefused: { place: 'vote/ID', isMailed: true },
   held: { place: 'vote/ID', isMailed: true },
@@ -25,13 +31,14 @@ const kinds = {
   tellers: { place: 'vote/ID', isMailed: true },
   paper: { place: 'vote/ID', isMailed: true },
   result: { place: 'vote/ID', isMailed: true },
+  activity: { place: 'activity' },
   noChair: { place: 'meeting/ID/change' },
   motion: { place: 'meeting/ID' },
   mailSlow: { place: 'settings' },
   backups: { isMailed: true },
   offsite: { isMailed: true },
   noCopy: {},
-  noAddress: { place: 'settings' },
+  noAddress: { place: 'settings', isForEveryRole: true },
 } satisfies Record<string, Kind>
 
 export type NeedKind = keyof typeof kinds
@@ -45,6 +52,9 @@ export type Need = Readonly<{
   /** For its words. `when` is an instant. */
   values?: Readonly<Record<string, string | number>>
 }>
+
+export const inOrder = (needs: readonly Need[]): Need[] =>
+  Object.keys(needKinds).flatMap((kind) => needs.filter((one) => one.kind === kind))
 
 export const placeOf = ({ kind, meeting }: Need): string | undefined =>
   needKinds[kind].place?.replace('ID', String(meeting))

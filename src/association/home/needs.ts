@@ -16,7 +16,7 @@ import {
 import type { MeetingSummary, UpkeepData } from '../data.ts'
 import { describeMailServer } from '../mail/mail-server.ts'
 import { minutesToSend, readPace } from '../mail/pace.ts'
-import { type Need, needKinds } from './data.ts'
+import { inOrder, type Need } from './data.ts'
 import { listUnfinished } from './under-way.ts'
 
 type Deps = Pick<Node, 'sql' | 'upkeep' | 'certificateEnding'>
@@ -136,7 +136,5 @@ export async function findNeeds(deps: Deps, organiser: number | null): Promise<N
     const n = motions.filter((one) => one.meeting === meeting).length
     found.push({ kind: 'motion', meeting, values: { title: meetingTitle, motion: title, n } })
   }
-  return Object.keys(needKinds).flatMap((kind) =>
-    found.flatMap((one) => (one && one.kind === kind ? one : [])),
-  )
+  return inOrder(found.flatMap((one) => one || []))
 }

@@ -1,4 +1,6 @@
 import { isMeetingId, UsageError } from '../../config/flag.ts'
+import { commandLine } from '../../secretariat/activity/record.ts'
+import { performAct } from '../activity/tell.ts'
 import { onOwnDatabase } from '../own-command.ts'
 import { baseUrl } from '../settings.ts'
 import { exportLinks, linkTable } from './links.ts'
@@ -18,7 +20,9 @@ export const linksCommand = onOwnDatabase<number>({
     await readNotice(sql, meeting)
     const base = await baseUrl(sql, config)
     const holders = await sql.begin((tx) =>
-      exportLinks(tx, 'exported', { meeting, whom: 'all', organiser: null }),
+      performAct(tx, { actor: commandLine, act: 'linksExported', meeting }, () =>
+        exportLinks(tx, 'exported', { meeting, whom: 'all', organiser: null }),
+      ),
     )
     return { text: linkTable(holders, base, meeting).replaceAll('\r\n', '\n').trimEnd(), ok: true }
   },

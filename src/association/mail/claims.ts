@@ -174,9 +174,9 @@ export async function claimPost(tx: ISql, among: PendingQuery<Row[]>): Promise<C
       update plenum.post set claim = gen_random_uuid(), due_at = now() + make_interval(secs => ${claimSeconds})
       from next where id = next_id returning *)
     select k.id, k.meeting_id meeting, k.member_id member, k.claim, "isFirst", k.details post,
-      o.id organiser, coalesce(e.email, o.email) email, coalesce(p.fullname, o.name) as name,
+      o.id organiser, coalesce(k.details #>> '{to,address}', e.email, o.email) email, coalesce(k.details #>> '{to,name}', p.fullname, o.name) as name,
       ${isBanned(tx)} "isBanned",
-      coalesce(coalesce(e.email, o.email) is not null
+      coalesce(coalesce(k.details #>> '{to,address}', e.email, o.email) is not null
         and not exists (select from plenum.post
           where meeting_id = k.meeting_id and member_id = k.member_id and kind = k.kind and kind <> 'incident' and id > k.id
             and details -> 'item' is not distinct from k.details -> 'item')

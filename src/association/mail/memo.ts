@@ -21,13 +21,15 @@ export async function memoMail(
   const notice = meeting ? await readNotice(sql, meeting) : null
   const values = { title: notice?.title ?? '', ...memo.values }
   const place =
-    organiser && memo.text === 'signIn' ? await newMailedLink(sql, organiser, address) : memo.place
+    organiser && ['signIn', 'newOrganiser'].includes(memo.text)
+      ? await newMailedLink(sql, organiser, address)
+      : memo.place
   const subject = `${p(`memo.${memo.text}.subject`, values)} (${name})`
   return addressed({ association: settings.name, language }, { name, address }, subject, [
     p(`memo.${memo.text}`, values),
     indented(memo.quote ?? ''),
     notice && reader && !notice.vote ? factLines(notice, t) : '',
-    organiser ? button(p('organise'), organiserLink(base, place ?? '')) : '',
+    organiser || place ? button(p('organise'), organiserLink(base, place ?? '')) : '',
     meeting && reader ? button(t('join.enter'), linkOf(base, meeting, reader.key)) : '',
     reader ? small(t(reader.hasVote ? 'mail.personal' : 'mail.personalNoVote', { name })) : '',
   ])

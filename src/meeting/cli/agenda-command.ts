@@ -6,6 +6,7 @@ import { decodeText, FileError } from '../../edge/files/text-file.ts'
 import type { DoorCommand, Outcome } from '../../hub/door.ts'
 import { readFields } from '../../hub/json.ts'
 import { isRejection } from '../../hub/rejection.ts'
+import { commandLine, recordAct } from '../../secretariat/activity/record.ts'
 import { appendItems, type Imported, replaceItems } from '../parts/agenda/import.ts'
 import {
   type Doubt,
@@ -148,7 +149,9 @@ async function run(sql: Sql, { meeting, file, replace, preview, isKnown }: Asked
     const aside = describe(read, before, after, replace, assembly.rules)
     if (preview) return { text: `${aside}\nthis is a preview: nothing is changed`, ok: true }
     const { effect } = await guardAdvance(tx, meeting, isKnown, () =>
-      agendaStore.write(tx, meeting, difference(before, after)),
+      recordAct(tx, { actor: commandLine, act: 'prepared', meeting }, () =>
+        agendaStore.write(tx, meeting, difference(before, after)),
+      ),
     )
     const text = `items on the agenda of meeting ${meeting}: ${after.length}`
     return withAdvanceWarning({ text, ok: true, aside }, effect)

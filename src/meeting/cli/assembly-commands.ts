@@ -4,6 +4,7 @@ import { codeOf } from '../../db/pool.ts'
 import { printable } from '../../edge/text/printable.ts'
 import { FileError } from '../../edge/files/text-file.ts'
 import type { DoorCommand, Outcome } from '../../hub/door.ts'
+import { commandLine, recordAct } from '../../secretariat/activity/record.ts'
 import { chooseMember, matching, type MemberName, takeName } from '../model/member-names.ts'
 import { mandatesOf } from '../model/by-holder.ts'
 import { type Candidate, findMeeting, listMembers } from './operate.ts'
@@ -52,7 +53,11 @@ async function runRules(sql: Sql, { meeting, from, isKnown }: Asked): Promise<Ou
     const { result: isStored, effect } = await sql.begin(async (tx) => {
       // Check now that the roll can be computed, rather than fail when the meeting opens.
       await tx`select from plenum.entitled(${meeting}::bigint)`
-      return await guardAdvance(tx, meeting, isKnown, () => storeRules(tx, meeting, rules, operator))
+      return await guardAdvance(tx, meeting, isKnown, () =>
+        recordAct(tx, { actor: commandLine, act: 'prepared', meeting }, () =>
+          storeRules(tx, meeting, rules, operator),
+        ),
+      )
     })
     if (!isStored) return failed(`the roll of meeting ${meeting} is fixed: its rules cannot be changed`)
     const text = `meeting ${meeting} decides by these rules: ${rules.preset ?? printable(from)}`
@@ -93,7 +98,11 @@ async function runMandate(sql: Sql, { meeting, words }: Given): Promise<Outcome>
   if (typeof giver === 'string') return failed(giver)
   const write = { principal: giver.id, source: 'operator', note, by: operator } as const
   if (holder === null) {
-    await sql.begin((tx) => storeMandate(tx, meeting, { ...write, holder }, false))
+    await sql.begin((tx) =>
+      recordAct(tx, { actor: commandLine, act: 'prepared', meeting }, () =>
+        storeMandate(tx, meeting, { ...write, holder }, false),
+      ),
+    )
     return { text: `nobody holds the vote of ${printable(giver.name)}`, ok: true }
   }
   const taker = chooseMember(members, holder, meeting)
@@ -114,7 +123,11 @@ async function runMandate(sql: Sql, { meeting, words }: Given): Promise<Outcome>
   const isLate = found.state === 'open' && assembly.rules.mandates.until === 'opening'
   if (isLate || found.state === 'finished' || found.state === 'closed')
     return failed('it is too late to give a proxy')
-  await sql.begin((tx) => storeMandate(tx, meeting, { ...write, holder: taker.id }, false))
+  await sql.begin((tx) =>
+    recordAct(tx, { actor: commandLine, act: 'prepared', meeting }, () =>
+      storeMandate(tx, meeting, { ...write, holder: taker.id }, false),
+    ),
+  )
   return { text: `${printable(taker.name)} holds the vote of ${printable(giver.name)}`, ok: true }
 }
 

@@ -1,4 +1,5 @@
 import type { ISql, Sql } from 'postgres'
+import { commandLine, recordAct } from '../../secretariat/activity/record.ts'
 import type { MemberId } from '../model/member.ts'
 import type { MeetingState } from '../model/view.ts'
 import { withoutDirections } from '../../hub/text.ts'
@@ -91,7 +92,9 @@ export async function deleteBan(sql: Sql, meeting: number, member: MemberId): Pr
         where meeting_id = ${meeting} and member_id = ${member}`
       return false
     }
-    await setAllowRejoin(tx, meeting, [member], true)
+    await recordAct(tx, { actor: commandLine, act: 'admitted', meeting, member }, () =>
+      setAllowRejoin(tx, meeting, [member], true),
+    )
     return true
   })
 }
@@ -103,12 +106,18 @@ export async function deleteBan(sql: Sql, meeting: number, member: MemberId): Pr
 export async function insertOperatorsBan(sql: Sql, meeting: number, member: MemberId): Promise<boolean> {
   return await sql.begin(async (tx) => {
     const isNew = await storeBan(tx, meeting, member, operatorId)
-    await setAllowRejoin(tx, meeting, [member], false)
+    await recordAct(tx, { actor: commandLine, act: 'banned', meeting, member }, () =>
+      setAllowRejoin(tx, meeting, [member], false),
+    )
     return isNew
   })
 }
 
 /** Allows a member to join a meeting that began without them. The permission is checked at each join. */
 export async function allowJoin(sql: Sql, meeting: number, member: MemberId): Promise<void> {
-  await setAllowRejoin(sql, meeting, [member], true)
+  await sql.begin((tx) =>
+    recordAct(tx, { actor: commandLine, act: 'admitted', meeting, member }, () =>
+      setAllowRejoin(tx, meeting, [member], true),
+    ),
+  )
 }

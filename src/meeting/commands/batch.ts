@@ -320,7 +320,9 @@ function carryOut(
         ? isAtDesk(meeting, first.attendee) && command.advanceKnown
         : undefined
       if (advanceKnown !== undefined) decided.write.advanceKnown = advanceKnown
-      return { outcomes: [null], made: remember(decided, keysOf([first])) }
+      const { isOrganiser, name } = first.attendee
+      const signed = isOrganiser ? { ...decided, write: { ...decided.write, organiser: name } } : decided
+      return { outcomes: [null], made: remember(signed, keysOf([first])) }
     }
   }
 }

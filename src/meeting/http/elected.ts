@@ -61,6 +61,7 @@ export const electedRoutes = [
     path: 'minutes.elected',
     summary: 'Stores the birth dates and residences of those elected.',
     allows: minutesWriters,
+    unlogged: 'It changes only personal details for an extract.',
     unknown: 'There are no minutes here',
     forbidden: (language) => minutesTexts(language)('elected.refused'),
     form: { maxBytes: 256 * 1024 },

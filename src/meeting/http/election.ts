@@ -58,6 +58,7 @@ export const electionRoutes = [
     path: 'vote.ballot',
     summary: "Stores the caller's encrypted ballot.",
     allows: keyHolders,
+    unlogged: 'The log never tells who voted when.',
     whileHeld: 'open',
     countsByArrival: true,
     body: BallotFields,
@@ -88,6 +89,7 @@ export const electionRoutes = [
     path: 'teller.step',
     summary: "Takes a teller's part of the key or of the count.",
     allows: keyHolders,
+    unlogged: "It is a teller's own act, which the archive keeps.",
     whileHeld: 'open',
     isForTellers: true,
     body: StepFields,
@@ -113,6 +115,7 @@ export const electionRoutes = [
   voteRoute({
     method: 'POST',
     path: 'teller.refusal',
+    unlogged: "It is a teller's own act.",
     summary: 'Tells the organisers that a teller has stopped, and why.',
     allows: keyHolders,
     whileHeld: 'open',

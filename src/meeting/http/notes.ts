@@ -13,6 +13,7 @@ export const noteRoute = keyRoute({
   path: 'minutes',
   summary: 'Corrects or approves the minutes.',
   allows: minutesWriters,
+  unlogged: 'The signed minutes keep it, with its author.',
   unknown: 'There are no minutes here',
   forbidden: () => 'Only who chairs the meeting and its secretary may do this',
   form: { maxBytes: 64 * 1024 },

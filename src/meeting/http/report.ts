@@ -64,5 +64,6 @@ export const reportRoute = voteRoute({
   path: 'item.report',
   summary: 'Reports the written vote of the item that is under way.',
   allows: minutesWriters,
+  unlogged: 'The signed minutes keep it, with its author.',
   handle: reportVote,
 })

@@ -37,10 +37,14 @@ export type KeyRequest<Type extends MeetingCaller['type'] = MeetingCaller['type'
 export type KeyDeclaration<Type extends MeetingCaller['type'], Path extends string> = Admission<Type> &
   Readonly<{ path: Path; summary: string }>
 
+/** These routes write no entry of the activity log, so a change says why it needs none. */
+type Unlogged<Verb> = Verb extends 'GET' ? unknown : Readonly<{ unlogged: string }>
+
 type Declaration<Type extends MeetingCaller['type'], Verb, Path extends string, Answer> = KeyDeclaration<
   Type,
   Path
 > &
+  Unlogged<NoInfer<Verb>> &
   Readonly<{
     method: Verb
     /** The text of a 404, which an unknown key gets too. */

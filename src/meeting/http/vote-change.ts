@@ -1,8 +1,9 @@
 // A written vote is read or changed in one transaction, and each change answers with what is stored after it.
 
-import type { TransactionSql } from 'postgres'
+import type { ISql, TransactionSql } from 'postgres'
 import type * as v from 'valibot'
 import { type CallerOf, isOneOf, keyHolders, type MeetingCaller } from '../../access/caller.ts'
+import { aboutOf, type Act, actOf, type Logging, recordAct } from '../../secretariat/activity/record.ts'
 import { noteUse } from '../../secretariat/link-use.ts'
 import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
 import type { Signer } from '../minutes/sign.ts'
@@ -30,19 +31,36 @@ export type VoteAct<Type extends MeetingCaller['type']> = Readonly<{
 type Reading<Type extends MeetingCaller['type'], Path extends string, Data> = KeyDeclaration<Type, Path> &
   Readonly<{ view: VoteView<NoInfer<Type>, Data> }>
 
-type Changing<Type extends MeetingCaller['type'], Body extends v.GenericSchema, More> = Readonly<{
-  body: Body
-  /** Set if votes in advance have this route too. All else about a meeting is changed at its desk. */
-  isInAdvanceToo?: true
-  /** Set if it stores answers, and changes nothing of the vote itself. */
-  isAnswer?: true
-  /** May return further fields of the answer. */
-  change: (act: VoteAct<Type>, sent: v.InferOutput<Body>) => Promise<More>
-}>
+type Changing<Type extends MeetingCaller['type'], Body extends v.GenericSchema, More> = Logging<
+  v.InferOutput<Body>
+> &
+  Readonly<{
+    body: Body
+    /** Set if votes in advance have this route too. All else about a meeting is changed at its desk. */
+    isInAdvanceToo?: true
+    /** Set if it stores answers, and changes nothing of the vote itself. */
+    isAnswer?: true
+    /** May return further fields of the answer. */
+    change: (act: VoteAct<Type>, sent: v.InferOutput<Body>) => Promise<More>
+  }>
 
 /** The vote that can be cast in writing for this meeting, or null. */
 const findVote = async (tx: TransactionSql, meeting: number): Promise<Vote | null> =>
   (await readVote(tx, meeting)) ?? (await readAdvanceVote(tx, meeting))
+
+/** Does the work of a route that names an entry of the activity log. */
+function logged<Result>(
+  tx: ISql,
+  caller: MeetingCaller,
+  act: Act | null,
+  sent: unknown,
+  work: () => Promise<Result>,
+): Promise<Result> {
+  if (act === null || caller.type === 'sharedReader') return work()
+  const actor = { type: isOneOf(caller, keyHolders) ? 'chair' : 'organiser', name: caller.name } as const
+  const { name } = (sent ?? {}) as { name?: string }
+  return recordAct(tx, { actor, act, meeting: caller.meeting, name, ...aboutOf(sent) }, work)
+}
 
 /** A view leaves a held result out, so these routes stay open while it is held. */
 export function voteReading<Type extends MeetingCaller['type'], Path extends string, Data extends object>({
@@ -96,7 +114,9 @@ export function voteChange<
         if (!vote || (vote.kind === 'advance' && !isInAdvanceToo)) return null
         await view.guard?.(tx, vote, caller)
         if (isOneOf(caller, keyHolders)) await noteUse(tx, meeting, caller.id)
-        const more = await change({ tx, vote, caller, signer, waitedMs: waitedMs() }, sent)
+        const more = await logged(tx, caller, actOf(declared, sent), sent, () =>
+          change({ tx, vote, caller, signer, waitedMs: waitedMs() }, sent),
+        )
         const changed = isAnswer ? null : await findVote(tx, meeting)
         const data = await view.show(tx, changed ?? vote, caller, '')
         return { ...data, ...more } as More extends object ? Data & More : Data

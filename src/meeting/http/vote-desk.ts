@@ -1,6 +1,7 @@
 import type { TransactionSql } from 'postgres'
 import * as v from 'valibot'
 import { type Officer, officers } from '../../access/caller.ts'
+import { coversGroup, isMeetingCovered } from '../../access/group-scope.ts'
 import { readIncidents } from '../incidents/store.ts'
 import { isCandidate } from '../long/organising.ts'
 import type { DeskData } from '../long/data.ts'
@@ -23,6 +24,7 @@ import { showDesk } from '../long/show.ts'
 import { announce } from '../long/result/announce.ts'
 import { findSuccessor, passOver, reinstate } from '../long/result/seats.ts'
 import { planReport } from '../long/result/report.ts'
+import { readUsedGroups } from '../preparation/groups.ts'
 import { voteChange, voteReading } from './vote-change.ts'
 import { phaseHas } from '../voting/phase-kinds.ts'
 
@@ -47,6 +49,7 @@ export const deskRoutes = [
     path: 'vote.entry',
     summary: 'Enters a nomination that came by another way.',
     allows: officers,
+    log: 'nominationEntered',
     body: fields.EntryFields,
     view: desk,
     async change({ tx, vote, caller }, sent) {
@@ -58,6 +61,7 @@ export const deskRoutes = [
     path: 'vote.reply',
     summary: "Adds an officer's comment.",
     allows: officers,
+    log: 'commented',
     body: fields.CommentFields,
     view: desk,
     change: ({ tx, vote, caller }, sent) => addComment(tx, vote, caller, sent),
@@ -66,6 +70,7 @@ export const deskRoutes = [
     path: 'vote.hide',
     summary: 'Hides a comment.',
     allows: officers,
+    log: 'commentHidden',
     body: fields.HidingFields,
     view: desk,
     change: ({ tx, vote, caller }, { comment, reason }) =>
@@ -75,10 +80,15 @@ export const deskRoutes = [
     path: 'vote.plan',
     summary: 'Stores the text, the terms and the questions.',
     allows: officers,
+    log: 'planChanged',
     body: fields.PlanFields,
     view: desk,
     async change({ tx, vote, caller }, plan) {
+      const known = await readUsedGroups(tx, vote.meeting)
       await storePlan(tx, vote, plan, caller.name)
+      const added = (await readUsedGroups(tx, vote.meeting)).filter((id) => !known.includes(id))
+      if (caller.type === 'actingOrganiser' && !added.every((id) => coversGroup(caller, id)))
+        throw refused('noGroup')
       await planElection(tx, vote.meeting, plan.keys, caller.name)
     },
   }),
@@ -86,6 +96,7 @@ export const deskRoutes = [
     path: 'vote.release',
     summary: 'Lets a draft open at its time.',
     allows: officers,
+    log: 'released',
     body: v.object({}),
     view: desk,
     change: ({ tx, vote }) => releaseVote(tx, vote),
@@ -94,6 +105,7 @@ export const deskRoutes = [
     path: 'vote.paper',
     summary: "Enters a member's answers on paper, or takes them back.",
     allows: officers,
+    log: ({ answers }) => (answers.length > 0 ? 'paperEntered' : 'paperTakenBack'),
     body: fields.PaperFields,
     view: desk,
     isInAdvanceToo: true,
@@ -103,6 +115,7 @@ export const deskRoutes = [
     path: 'vote.elector',
     summary: 'Adds a voter, or strikes one off.',
     allows: officers,
+    log: ({ entitled }) => (entitled ? 'voterAdded' : 'voterStruck'),
     body: fields.ElectorFields,
     view: desk,
     change: ({ tx, vote, caller }, sent) => changeElector(tx, vote, sent, caller),
@@ -111,6 +124,7 @@ export const deskRoutes = [
     path: 'vote.extension',
     summary: 'Moves the end to a later time.',
     allows: officers,
+    log: 'extended',
     body: fields.ExtensionFields,
     view: desk,
     change: ({ tx, vote, caller }, { until }) => takeStep(tx, vote, extension(vote, until, caller.name)),
@@ -119,6 +133,7 @@ export const deskRoutes = [
     path: 'vote.notice',
     summary: 'Adds a notice for all voters.',
     allows: officers,
+    log: 'noticeAdded',
     body: fields.NoticeFields,
     view: desk,
     isInAdvanceToo: true,
@@ -128,6 +143,7 @@ export const deskRoutes = [
     path: 'vote.withdrawal',
     summary: 'Records that a candidate has withdrawn.',
     allows: officers,
+    log: 'withdrawalEntered',
     body: fields.WithdrawalFields,
     view: desk,
     change: ({ tx, vote, caller }, sent) =>
@@ -137,6 +153,7 @@ export const deskRoutes = [
     path: 'vote.count',
     summary: "Counts a vote that waits for an officer's word.",
     allows: officers,
+    log: 'counted',
     body: fields.CountFields,
     view: desk,
     change: ({ tx, vote, caller }, { reason }) => countNow(tx, vote, caller.name, reason),
@@ -145,6 +162,7 @@ export const deskRoutes = [
     path: 'vote.calloff',
     summary: 'Calls the vote off.',
     allows: officers,
+    log: 'calledOff',
     body: fields.ReasonFields,
     view: desk,
     async change({ tx, vote, caller }, { reason }) {
@@ -156,6 +174,7 @@ export const deskRoutes = [
     path: 'vote.abandon',
     summary: 'Gives up a secret count.',
     allows: officers,
+    log: 'abandoned',
     body: fields.ReasonFields,
     view: desk,
     async change({ tx, vote, caller }, { reason }) {
@@ -167,6 +186,7 @@ export const deskRoutes = [
     path: 'vote.announce',
     summary: 'Announces a held result.',
     allows: officers,
+    log: 'announced',
     body: v.object({}),
     view: desk,
     change: ({ tx, vote, caller }) => announce(tx, vote, caller.name),
@@ -175,6 +195,7 @@ export const deskRoutes = [
     path: 'vote.successor',
     summary: "Says who would take a winner's seat. It changes nothing.",
     allows: officers,
+    unlogged: 'It changes nothing.',
     body: fields.SuccessorFields,
     view: desk,
     change: ({ tx, vote }, sent) => findSuccessor(tx, vote, sent),
@@ -183,6 +204,7 @@ export const deskRoutes = [
     path: 'vote.passover',
     summary: 'Passes over a winner.',
     allows: officers,
+    log: 'passedOver',
     body: fields.PassOverFields,
     view: desk,
     change: (act, sent) => passOver({ ...act, by: act.caller }, sent),
@@ -191,6 +213,7 @@ export const deskRoutes = [
     path: 'vote.reinstate',
     summary: 'Takes a passing over back.',
     allows: officers,
+    log: 'reinstated',
     body: fields.ReinstateFields,
     view: desk,
     change: (act, sent) => reinstate({ ...act, by: act.caller }, sent),
@@ -200,8 +223,12 @@ export const deskRoutes = [
     summary: "Puts the result on a meeting's agenda.",
     // Being in charge of a vote gives no say over a meeting's agenda.
     allows: ['actingOrganiser'],
+    log: 'reportPlanned',
     body: fields.ReportFields,
     view: desk,
-    change: ({ tx, vote }, sent) => planReport(tx, vote.meeting, sent),
+    async change({ tx, vote, caller }, sent) {
+      if (!(await isMeetingCovered(tx, caller, sent.meeting))) throw refused('noComingMeeting')
+      await planReport(tx, vote.meeting, sent)
+    },
   }),
 ] as const

@@ -8,6 +8,7 @@ import type { Method, Route } from '../../access/route.ts'
 import { allowSavedPage, isFromOwnPage, isOwnForm } from '../../edge/http/own-page.ts'
 import { sendingMs } from '../../edge/http/request-body.ts'
 import { parseObject, readFields } from '../../hub/json.ts'
+import type { LoggingOf } from '../../secretariat/activity/record.ts'
 import { inBacklog } from '../long/backlog.ts'
 import { accepted, Refused, refused } from '../long/refused.ts'
 import { inTurn, maxWaiting } from '../long/turns.ts'
@@ -30,6 +31,7 @@ type Declaration<
   Body extends v.GenericSchema,
   Answer,
 > = KeyDeclaration<Type, Path> &
+  LoggingOf<NoInfer<Verb>> &
   Readonly<{
     method: Verb
     body?: Body

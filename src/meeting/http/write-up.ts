@@ -117,6 +117,7 @@ export const writeUpRoutes = [
     ...writeUp,
     method: 'POST',
     summary: 'Stores the reports, until the minutes are approved.',
+    unlogged: 'The signed minutes keep it, with its author.',
     // This is what nginx lets through by default.
     form: { maxBytes: 1024 * 1024, advice: 'go back, and shorten the reports' },
     handle: save,

@@ -36,7 +36,7 @@ import { type Committed, MeetingStore } from '../store/meeting-store.ts'
 import { readAbsent, readPresent } from '../store/people.ts'
 import type { SiteReport } from '../store/site.ts'
 import { ownersOfKey, readNamesakes } from '../parts/hall/store.ts'
-import { readGroupsIn } from '../preparation/groups.ts'
+import { readOfferedGroups } from '../preparation/groups.ts'
 
 /** An authorized client about to join. `first` is the highest line id that it already has. */
 export type Joining = { client: Client; credential: Credential; first: number }
@@ -77,7 +77,7 @@ export class MeetingRoom implements ClientRoom {
       absent: () => deps.retryReading(() => readAbsent(sql, id)),
       present: (search, skip) => deps.retryReading(() => readPresent(sql, id, search, skip)),
       owners: (key) => deps.retryReading(() => ownersOfKey(sql, id, key)),
-      groups: () => deps.retryReading(() => readGroupsIn(sql, id)),
+      groups: () => deps.retryReading(() => readOfferedGroups(sql, id)),
       namesakes: () => deps.retryReading(() => readNamesakes(sql, id)),
       clients: () => this.#replica.subscribers.values(),
       failed: (error) => this.#logFailedRead(error),

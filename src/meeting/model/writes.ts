@@ -66,6 +66,8 @@ export type AssemblyWrite = {
 /** The contents of one atomic commit. */
 export type Write = {
   lines: LineDraft[]
+  /** The name of the organiser whose command it is, for the activity log. */
+  organiser?: string
   state?: { from: MeetingState; to: MeetingState }
   attend?: MemberId[]
   depart?: MemberId[]

@@ -4,6 +4,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { ISql, PendingQuery, Row } from 'postgres'
 import * as v from 'valibot'
+import { groupOfMeeting } from '../../access/group-scope.ts'
 import {
   boardGroup,
   type Group,
@@ -73,4 +74,21 @@ export async function readDischarging(sql: ISql): Promise<string[]> {
         or i.draft -> 'barred' is null and not exists (select from plenum.long_vote where meeting_id = m.id))
     order by m.id`
   return [...new Set(items.flatMap(({ name, title }) => (isBoardsDischarge(title) ? name : [])))]
+}
+
+/** The ids of the groups that a meeting or vote names. */
+export async function readUsedGroups(sql: ISql, meeting: number): Promise<number[]> {
+  const uses = await sql<{ id: string }[]>`
+    select group_id id from ${groupUses(sql)} u where meeting_id = ${meeting} and group_id is not null`
+  return uses.map(({ id }) => Number(id))
+}
+
+/** The groups that a desk offers. A group's own organiser can reach its desks, so those offer only what is named already. */
+export async function readOfferedGroups(sql: ISql, meeting: number): Promise<Group[]> {
+  const all = await readGroupsIn(sql, meeting)
+  const [own] =
+    await sql`select from plenum.organiser where group_id = ${groupOfMeeting(sql, sql`${meeting}`)} limit 1`
+  if (!own) return all
+  const used = await readUsedGroups(sql, meeting)
+  return all.filter(({ id }) => used.includes(id))
 }

@@ -6,6 +6,7 @@ import { hashOf } from '../../edge/tokens/secret.ts'
 import { Batcher } from '../../hub/batcher.ts'
 import type { RoomStore } from '../../hub/room-rules.ts'
 import type { Millis } from '../../hub/telling.ts'
+import { recordAct } from '../../secretariat/activity/record.ts'
 import type { PackedRoll } from '../voting/roll.ts'
 import type { BallotKeys, PaperSigner } from '../parts/ballot/sign.ts'
 import { SpareKeys } from '../parts/ballot/spare-keys.ts'
@@ -198,7 +199,7 @@ export async function commit(
   roll?: PackedRoll
   advance?: StoredAdvance
 }> {
-  const { lines, done = [], ...others } = write
+  const { lines, done = [], organiser, ...others } = write
   const { meeting } = fence
   const said: LineWrite = { fence, lines, done, lastTime }
   const { poll, papers } = write.ballot ?? {}
@@ -213,8 +214,13 @@ export async function commit(
     return { lines: stored ?? (await insertLines(sql, said)), poll: null }
   }
   return await sql.begin(async (tx) => {
-    const change = (): ReturnType<typeof writeChanges> =>
+    const store = (): ReturnType<typeof writeChanges> =>
       writeChanges(tx, meeting, write, { clock, keys, isAssembly })
+    const change: typeof store =
+      organiser === undefined
+        ? store
+        : () =>
+            recordAct(tx, { actor: { type: 'organiser', name: organiser }, act: 'prepared', meeting }, store)
     if (isAssembly && isFingerprinted(write)) {
       // The fence comes first here too, although the lines come last.
       await insertLines(tx, { ...said, lines: [] })

@@ -2,6 +2,8 @@
 import { type Markup, markup } from '../../../edge/html/markup.ts'
 import { formTextsIn } from '../../../meeting/api.ts'
 import { decisionTextsIn, wordsOf } from '../../../secretariat/decisions.ts'
+import type { ShownEntry } from '../../activity/data.ts'
+import { activityTextsIn } from '../../activity/words.ts'
 import { type Decision, type DecisionPage, maxSearch, unfoldedWording } from '../../data.ts'
 import type { Holder } from '../../invitations/list.ts'
 import {
@@ -29,6 +31,9 @@ type Home = Readonly<{
   secret: string
   cards: readonly Card[]
   past: Past | null
+  zone: string
+  /** The last acts that concern this member. */
+  activity: readonly ShownEntry[]
 }>
 
 /** A query of this page. */
@@ -95,7 +100,18 @@ ${isRefused ? markup`<p class="fault" role="alert">${d('tooLong', { max: maxSear
 ${from > 0 ? turn(-homePageSize, d('newer')) : null}${hasMore ? turn(homePageSize, d('older')) : null}`
 }
 
-export function homePage({ association, name, secret, cards, past }: Home, t: InvitationTexts): Page {
+function ownDataOf({ activity, zone, secret }: Home, t: InvitationTexts): Markup {
+  const a = activityTextsIn(t.language)
+  const entries = activity.map(({ at, actor, sentence, title, lines }) => {
+    const hints = [[dayText(new Date(at), { zone }, t), title].filter(Boolean).join(' · '), ...lines]
+    return markup`<li><p><bdi>${actor}</bdi> ${sentence}</p>${hints.map((line) => markup`<p class="hint">${line}</p>`)}</li>`
+  })
+  return markup`<details><summary>${a('own.title')}</summary>
+<form><input type="hidden" name="list" value="${secret}"><button name="data" class="link">${a('own.download')}</button></form>${entries.length > 0 ? markup`<ul class="decision-list">${entries}</ul>` : null}</details>`
+}
+
+export function homePage(home: Home, t: InvitationTexts): Page {
+  const { association, name, secret, cards, past } = home
   const d = decisionTextsIn(t.language)
   const link: Link = (query) => `?${new URLSearchParams({ list: secret, ...query }).toString()}`
   const parts = (['toDo', 'underWay', 'coming'] as const).map((part) => {
@@ -107,6 +123,6 @@ export function homePage({ association, name, secret, cards, past }: Home, t: In
   })
   return {
     title: postTextsIn(t.language)('list.title'),
-    body: markup`${heading(association, name)}${parts}${past && pastOf(past, secret, link, t)}`,
+    body: markup`${heading(association, name)}${parts}${past && pastOf(past, secret, link, t)}${ownDataOf(home, t)}`,
   }
 }

@@ -3,12 +3,14 @@ import type { ISql } from 'postgres'
 import { privateHeaders } from '../../../edge/html/document.ts'
 import { refuseRequest } from '../../../edge/http/notice.ts'
 import { giveMinutesPass } from '../../../secretariat/decisions.ts'
+import { activityTextsIn, showActivity } from '../../activity/words.ts'
 import { maxSearch } from '../../data.ts'
 import { keysOf, readDecisions } from '../../decisions.ts'
 import { noteAddress } from '../../invitations/links.ts'
 import { readHolders } from '../../invitations/list.ts'
 import { postTextsIn, readNotice } from '../../invitations/notice.ts'
 import { type Entry, listOwner, readEntries } from '../../invitations/own-links.ts'
+import { memberData, memberDataHeaders } from '../../members/member-data.ts'
 import { lockRoll } from '../../roll.ts'
 import { readSettings } from '../../settings.ts'
 import type { ApiDeps } from '../api.ts'
@@ -56,6 +58,8 @@ export async function serveHome(c: Context, deps: ApiDeps, secret: string): Prom
     return (await authThrottle.refused(callerOf(c).address))
       ? showPage(c, t, 404, endedListPage(t))
       : refuseRequest(c, 429, 'too many wrong links')
+  if (c.req.query('data') !== undefined)
+    return c.body(await memberData(sql, owner.id), 200, memberDataHeaders)
   const minutes = c.req.query('minutes')
   if (minutes !== undefined) {
     const key = await transaction((tx) => keyFor(tx, secret, numberOf(minutes), true))
@@ -81,6 +85,9 @@ export async function serveHome(c: Context, deps: ApiDeps, secret: string): Prom
     secret,
     cards: await readCards(sql, owner.id),
     past,
+    zone: settings.zone ?? 'UTC',
+    activity: (await showActivity(sql, { member: owner.id }, homePageSize, activityTextsIn(t.language)))
+      .entries,
   }
   return showPage(c, t, isRefused ? 400 : 200, homePage(home, t))
 }

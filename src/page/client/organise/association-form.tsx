@@ -12,30 +12,35 @@ export function AssociationForm(props: SectionProps & { submit: string; onSaved:
   const [name, setName] = useState(association.name)
   const [language, setLanguage] = useState(association.name === '' ? t.language : association.language)
   const [zone, setZone] = useState(association.zone ?? ownZone())
-  const isUnnamed = association.organiser.name === ''
+  const isAdministrator = association.role === 'administrator'
+  const isUnnamed = isAdministrator && association.organiser.name === ''
   const [organiser, setOrganiser] = useState('')
   const [email, setEmail] = useState(association.organiser.email ?? '')
   const save = async (): Promise<void> => {
-    await call('PUT', '/association', {
-      name,
-      language: languages.find((one) => one === language) ?? 'en',
-      zone,
-      email: email || null,
-      ...(isUnnamed && { organiser }),
-    })
+    if (!isAdministrator) await call('PUT', '/own-address', { email: email || null })
+    else
+      await call('PUT', '/association', {
+        name,
+        language: languages.find((one) => one === language) ?? 'en',
+        zone,
+        email: email || null,
+        ...(isUnnamed && { organiser }),
+      })
     await onChange()
     onSaved()
   }
   return (
     <Form action={useAction()} submit={submit} onSubmit={save}>
-      <Field label={t('association.name')}>
-        <input
-          required
-          maxLength={200}
-          value={name}
-          onInput={(event) => setName(event.currentTarget.value)}
-        />
-      </Field>
+      {isAdministrator && (
+        <Field label={t('association.name')}>
+          <input
+            required
+            maxLength={200}
+            value={name}
+            onInput={(event) => setName(event.currentTarget.value)}
+          />
+        </Field>
+      )}
       {isUnnamed && (
         <Field label={t('association.organiser')}>
           <input
@@ -53,18 +58,20 @@ export function AssociationForm(props: SectionProps & { submit: string; onSaved:
         value={email}
         onInput={setEmail}
       />
-      <div class="pair">
-        <Field label={t('association.language')}>
-          <select value={language} onChange={(event) => setLanguage(event.currentTarget.value)}>
-            {languages.map((one) => (
-              <option key={one} value={one} lang={one}>
-                {languageNames[one]}
-              </option>
-            ))}
-          </select>
-        </Field>
-        <ZoneField zone={zone} onChange={setZone} />
-      </div>
+      {isAdministrator && (
+        <div class="pair">
+          <Field label={t('association.language')}>
+            <select value={language} onChange={(event) => setLanguage(event.currentTarget.value)}>
+              {languages.map((one) => (
+                <option key={one} value={one} lang={one}>
+                  {languageNames[one]}
+                </option>
+              ))}
+            </select>
+          </Field>
+          <ZoneField zone={zone} onChange={setZone} />
+        </div>
+      )}
     </Form>
   )
 }

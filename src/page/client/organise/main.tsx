@@ -6,6 +6,7 @@ import { replaceAddress } from '../kit/tab.ts'
 import { send, signedOut, useAction, useLoaded } from './api.ts'
 import { Fault } from './controls.tsx'
 import { Office } from './office.tsx'
+import { OwnRole } from './role.ts'
 import { sessionAddress, SignIn } from './sign-in.tsx'
 import { t } from './texts.ts'
 import { AskDialog } from '../kit/dialog.tsx'
@@ -76,7 +77,11 @@ function SignedIn({ place }: { place: string }): JSX.Element {
         </AskDialog>
       )}
       <Fault>{leaving.fault ?? fault}</Fault>
-      {data && <Office place={place} association={data} onChange={reload} />}
+      {data && (
+        <OwnRole.Provider value={data.role}>
+          <Office place={place} association={data} onChange={reload} />
+        </OwnRole.Provider>
+      )}
     </>
   )
 }

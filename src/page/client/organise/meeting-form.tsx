@@ -31,7 +31,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
     rulesOf: (source ?? last)?.id ?? null,
     chairs: known?.chairs.map(({ id }) => id) ?? [],
     members: known?.members ?? null,
-    group: known?.group ?? null,
+    group: known?.group ?? association.ownGroup,
   })
   if (!people) return <Fault>{fault}</Fault>
   const change = (some: Partial<typeof plan>): void => setPlan((before) => ({ ...before, ...some }))

@@ -84,7 +84,7 @@ export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab:
 
 function Overview({
   meeting,
-  association: { mailsOnly, url },
+  association: { mailsOnly, url, role },
   onChange,
 }: { meeting: MeetingData } & SectionProps): JSX.Element {
   const { id, title, state, chairs, items, place, hasMinutes } = meeting
@@ -178,7 +178,7 @@ function Overview({
             {t(meeting.guests.length > 0 ? 'guests' : 'guests.invite')}
           </a>
         )}
-        {state !== 'over' && (
+        {state !== 'over' && role !== 'groupOrganiser' && (
           <a class="button" href={`#board/${id}`}>
             {t('board')}
           </a>
@@ -186,7 +186,7 @@ function Overview({
         <a class="button" href={`#new/${id}`}>
           {t('meeting.copyThis')}
         </a>
-        {state !== 'open' && (
+        {state !== 'open' && (role === 'administrator' || isToInvite) && (
           <Asking
             label={t('erase.meeting')}
             title={t('erase.title', { name: title })}

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { voteKinds } from '../../../association/data.ts'
+import { boardGroup } from '../../../secretariat/group-data.ts'
 import { call, useLoaded } from './api.ts'
 import { Fault } from './controls.tsx'
 import { MeetingForm } from './meeting-form.tsx'
@@ -36,12 +37,13 @@ export function Meetings(): JSX.Element {
   )
 }
 
-export function Kinds(): JSX.Element {
+export function Kinds({ association: { ownGroup } }: SectionProps): JSX.Element {
+  const kinds = voteKinds.filter((kind) => kind !== 'board' || ownGroup === null || ownGroup === boardGroup)
   return (
     <>
       <h2>{t('new.which')}</h2>
       <ul class="entries">
-        {[...voteKinds, 'meeting' as const].map((kind) => (
+        {[...kinds, 'meeting' as const].map((kind) => (
           <li key={kind}>
             <div>
               <a class="whole" href={kind === 'meeting' ? '#new' : `#vote/new/${kind}`}>

@@ -64,6 +64,8 @@ function Entry({ need, url, reload }: { need: Need; url: string; reload: () => P
       {values['mail'] === 'old' &&
         meeting !== undefined &&
         acting(t('remind'), () => call('POST', `/meetings/${meeting}/tellers/reminder`))}
+      {kind === 'activity' &&
+        acting(t('activity.seen'), () => call('PUT', '/activity/seen', { entry: Number(values['entry']) }))}
       {kind === 'keyLost' && acting(label, () => call('POST', '/upkeep/key'))}
       {kind === 'restored' && acting(label, () => call('DELETE', '/upkeep/restored'))}
       {['backups', 'offsite', 'noCopy'].includes(kind) && <Download onMade={reload} />}

@@ -8,6 +8,7 @@ import { Fault } from './controls.tsx'
 import { DischargeWarning } from './members/discharge-warning.tsx'
 import { t } from './members/texts.ts'
 import { PeopleField } from './people-field.tsx'
+import { useRole } from './role.ts'
 
 /** `people` are the winners and the present board, each with their office in place of a number. */
 type Proposal = { people: Person[]; outside: string[]; chosen: readonly number[] }
@@ -38,7 +39,7 @@ export function NewBoard({ meeting }: { meeting: number }): JSX.Element | null {
   const [proposal, setProposal] = useState<Proposal | null>(null)
   const [news, tell] = useState('')
   const action = useAction(t)
-  if (!winners?.length) return null
+  if (useRole() === 'groupOrganiser' || !winners?.length) return null
   const store = async ({ people, chosen }: Proposal): Promise<void> => {
     await call('PUT', '/board', { members: chosen })
     tell(

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect } from 'preact/hooks'
 import type { Overview } from '../../../association/data.ts'
+import { Activity } from './activity.tsx'
 import { AssociationForm } from './association-form.tsx'
 import { type Place, Places } from './controls.tsx'
 import { Decisions } from './decisions.tsx'
@@ -16,6 +17,8 @@ import { t } from './texts.ts'
 import { VotePart } from './vote-part.tsx'
 import { Footer } from '../ballot/footer.tsx'
 import { boardGroup } from '../../../secretariat/group-data.ts'
+
+const parents: Record<string, string> = { group: 'members', activity: 'settings' }
 
 /** What a new association has to do, in order. */
 function stepsOf({ name, members, firstMeeting, isPrepared, hasInvited }: Overview): Place[] {
@@ -33,7 +36,10 @@ function stepsOf({ name, members, firstMeeting, isPrepared, hasInvited }: Overvi
 export function Office({ place: asked, ...props }: SectionProps & { place: string }): JSX.Element {
   const { association } = props
   const steps =
-    association.hasInvited || association.hasVotes || /^(vote|kinds)/.test(asked)
+    association.role !== 'administrator' ||
+    association.hasInvited ||
+    association.hasVotes ||
+    /^(vote|kinds)/.test(asked)
       ? null
       : stepsOf(association)
   const place = asked || (steps?.find(({ isDone }) => !isDone)?.place ?? 'home')
@@ -43,10 +49,12 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
     if (location.hash === '') location.replace(`#${place}`)
   }, [asked])
   const [section = '', id, tab = ''] = place.split('/')
-  const sections = (['home', 'decisions', 'members', 'settings'] as const).map((one) => ({
-    place: one,
-    label: t(one),
-  }))
+  const sections = (['home', 'decisions', 'members', 'settings'] as const)
+    .filter((one) => one !== 'members' || association.role !== 'groupOrganiser')
+    .map((one) => ({
+      place: one,
+      label: t(one),
+    }))
   return (
     <>
       {steps ? (
@@ -61,9 +69,7 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
           label={t('sections')}
           look="sections"
           places={sections}
-          current={
-            sections.find((one) => one.place === (section === 'group' ? 'members' : section))?.place ?? 'home'
-          }
+          current={sections.find((one) => one.place === (parents[section] ?? section))?.place ?? 'home'}
         />
       )}
       <main class="stack">
@@ -97,13 +103,15 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
         ) : section === 'new' ? (
           <NewMeeting key={id} {...props} copyOf={Number(id) || 0} />
         ) : section === 'kinds' ? (
-          <Kinds />
+          <Kinds {...props} />
         ) : section === 'meeting' ? (
           <Meeting key={id} {...props} id={Number(id) || 0} tab={tab} />
         ) : section === 'vote' ? (
           <VotePart {...props} id={id ?? 'new'} tab={tab} />
         ) : section === 'settings' ? (
           <Settings {...props} />
+        ) : section === 'activity' ? (
+          <Activity key={id} member={Number(id) || null} />
         ) : section === 'decisions' ? (
           <Decisions />
         ) : section === 'home' ? (

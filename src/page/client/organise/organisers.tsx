@@ -1,30 +1,75 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import type { OrganiserData } from '../../../association/data.ts'
+import type { GroupData, OrganiserData } from '../../../association/data.ts'
 import { call, send, useAction, useLoaded } from './api.ts'
 import { AddressField, Asking, Fault, Field, Form } from './controls.tsx'
 import type { SectionProps } from './section.ts'
 import { sessionAddress } from './sign-in.tsx'
 import { t } from './texts.ts'
 
-type Made = { name: string; link: string }
+/** `link` is null if it was mailed. */
+type Made = { name: string; link: string | null }
+type RoleChoice = Pick<OrganiserData, 'role' | 'group'>
+
+type RoleProps = {
+  label?: string
+  groups: readonly GroupData[]
+  chosen: RoleChoice
+  onChoose: (choice: RoleChoice) => void
+}
+
+function RoleSelect({ label, groups, chosen, onChoose }: RoleProps): JSX.Element {
+  const choices: RoleChoice[] = [
+    { role: 'organiser', group: null },
+    { role: 'administrator', group: null },
+    ...groups.map(({ id }) => ({ role: 'groupOrganiser', group: id }) as const),
+  ]
+  return (
+    <select
+      aria-label={label}
+      value={choices.findIndex(({ role, group }) => role === chosen.role && group === chosen.group)}
+      onChange={({ currentTarget }) => onChoose(choices[Number(currentTarget.value)] ?? chosen)}
+    >
+      {choices.map(({ role, group }, n) => (
+        <option key={n} value={n}>
+          {t('organisers.roleName', { role, group: groups.find(({ id }) => id === group)?.name ?? '' })}
+        </option>
+      ))}
+    </select>
+  )
+}
 
 export function Organisers({ association }: SectionProps): JSX.Element {
   const { data: organisers, fault, reload } = useLoaded('/organisers')
   const [name, setName] = useState('')
   const [email, setEmail] = useState('')
   const [made, setMade] = useState<Made | null>(null)
+  const [role, setRole] = useState<RoleChoice>({ role: 'organiser', group: null })
+  const groups = useLoaded('/groups').data ?? []
+  const changing = useAction()
+  const canMail = (address: string | null): boolean => Boolean(address && association.sender)
   const own = association.organiser.id
   const add = async (): Promise<void> => {
     setMade({
       name,
-      ...(await call('POST', '/organisers', { name, email: email || null })),
+      ...(await call('POST', '/organisers', {
+        name,
+        email: email || null,
+        ...role,
+        mailsLink: canMail(email),
+      })),
     })
     setName('')
     setEmail('')
+    setRole({ role: 'organiser', group: null })
     await reload()
   }
-  const replace = async ({ id, name }: OrganiserData): Promise<void> => {
+  const replace = async ({ id, name, email }: OrganiserData): Promise<void> => {
+    if (id !== own && canMail(email)) {
+      await call('POST', `/organisers/${id}/mail`)
+      setMade({ name, link: null })
+      return await reload()
+    }
     const { link } = await call('POST', `/organisers/${id}/link`)
     setMade({ name, link })
     // This session has ended with the old link.
@@ -36,7 +81,7 @@ export function Organisers({ association }: SectionProps): JSX.Element {
     <section class="card stack">
       <h3>{t('organisers')}</h3>
       <p>{t('organisers.about')}</p>
-      <Fault>{fault}</Fault>
+      <Fault>{fault ?? changing.fault}</Fault>
       <ul class="rows">
         {organisers?.map((one) => (
           <li key={one.id} class="spread">
@@ -48,6 +93,16 @@ export function Organisers({ association }: SectionProps): JSX.Element {
               </span>
             </p>
             <div class="row">
+              {one.id !== own && (
+                <RoleSelect
+                  label={t('organisers.roleOf', { name: one.name })}
+                  groups={groups}
+                  chosen={one}
+                  onChoose={(choice) =>
+                    changing.run(() => call('PUT', `/organisers/${one.id}/role`, choice).then(reload))
+                  }
+                />
+              )}
               <Asking
                 label={t('organisers.replace')}
                 title={t('organisers.replaceTitle', { name: one.name })}
@@ -71,7 +126,8 @@ export function Organisers({ association }: SectionProps): JSX.Element {
           </li>
         ))}
       </ul>
-      {made && (
+      {made?.link === null && <p role="status">{t('organisers.mailed', { name: made.name })}</p>}
+      {made?.link && (
         <Field key={made.link} label={t('organisers.link', { name: made.name })} hint={t('organisers.once')}>
           <input
             readOnly
@@ -91,6 +147,9 @@ export function Organisers({ association }: SectionProps): JSX.Element {
           />
         </Field>
         <AddressField label={t('organisers.address')} value={email} onInput={setEmail} />
+        <Field label={t('organisers.role')}>
+          <RoleSelect groups={groups} chosen={role} onChoose={setRole} />
+        </Field>
       </Form>
     </section>
   )

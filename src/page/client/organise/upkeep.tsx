@@ -6,14 +6,14 @@ import { Fault } from './controls.tsx'
 import { t } from './texts.ts'
 import { momentOf } from './when.ts'
 
-export function Backup({ onMade }: { onMade: () => Promise<void> }): JSX.Element {
+export function Backup(): JSX.Element {
   const { data, reload } = useLoaded('/upkeep')
   return (
     <section class="card stack">
       <h3>{t('backup')}</h3>
       <p>{t('backup.about')}</p>
       {data && <p>{standingOf(data)}</p>}
-      <Download onMade={() => Promise.all([reload(), onMade()])} />
+      <Download onMade={reload} />
     </section>
   )
 }

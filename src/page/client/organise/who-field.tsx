@@ -3,6 +3,7 @@ import type { Person } from '../../../association/data.ts'
 import type { Group } from '../../../secretariat/group-data.ts'
 import { Field } from './controls.tsx'
 import { PeopleField } from './people-field.tsx'
+import { useRole } from './role.ts'
 import { t } from './texts.ts'
 
 /** Both are null for all members. With a `group`, the server does not read `members`. */
@@ -20,6 +21,7 @@ type Props = {
 
 /** Chooses whom a meeting or vote is for: all members, a group, or some by name. */
 export function WhoField({ label, listLabel, people, groups, who, onChange }: Props): JSX.Element {
+  const isFree = useRole() !== 'groupOrganiser'
   const chosen = groups.find(({ id }) => id === who.group)
   const choose = (value: string): void => {
     const group = groups.find(({ id }) => String(id) === value)
@@ -35,7 +37,7 @@ export function WhoField({ label, listLabel, people, groups, who, onChange }: Pr
           value={who.group ?? (who.members ? 'some' : 'all')}
           onChange={(event) => choose(event.currentTarget.value)}
         >
-          <option value="all">{t('meeting.all', { n: people.length })}</option>
+          {isFree && <option value="all">{t('meeting.all', { n: people.length })}</option>}
           {groups.map(({ id, name, members }) => (
             <option
               key={id}
@@ -43,7 +45,7 @@ export function WhoField({ label, listLabel, people, groups, who, onChange }: Pr
               disabled={members.length === 0}
             >{`${name} (${t.number(members.length)})`}</option>
           ))}
-          <option value="some">{t('meeting.some')}</option>
+          {(isFree || !who.group) && <option value="some">{t('meeting.some')}</option>}
         </select>
       </Field>
       {who.members && !who.group && (

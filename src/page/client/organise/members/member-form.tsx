@@ -7,11 +7,12 @@ import { addressParts, type Meaning } from '../../../../association/list/types.t
 import { limits } from '../../../../association/list/remark.ts'
 import { readWeight } from '../../../../association/list/weights.ts'
 import { isInvited, type Known } from '../../../../association/members/match.ts'
-import { call, Refused, useAction } from '../api.ts'
+import { addressOf, call, Refused, useAction } from '../api.ts'
 import { Field, Form } from '../controls.tsx'
 import { EraseMember } from '../erase-member.tsx'
 import { Standing } from './standing.tsx'
 import { t } from './texts.ts'
+import { t as common } from '../texts.ts'
 
 type Props = {
   /** Null for a new one. */
@@ -125,6 +126,14 @@ export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX
           </Field>
         ))}
       </div>
+      {member && (
+        <p class="row">
+          <a href={`#activity/${member.id}`}>{common('activity')}</a>
+          <a href={addressOf(`/members/${member.id}/data.json`)} download="">
+            {common('activity.data')}
+          </a>
+        </p>
+      )}
     </Form>
   )
 }

@@ -1,7 +1,18 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { type DeskData, longLimits } from '../../../../meeting/long/data.ts'
-import { call, common, Fault, Field, Form, MemberForm, Refused, useAction, useLoaded } from '../hooks.ts'
+import {
+  call,
+  common,
+  Fault,
+  Field,
+  Form,
+  MemberForm,
+  Refused,
+  useAction,
+  useLoaded,
+  useRole,
+} from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import { OneMember } from './one-member.tsx'
 import { t } from './texts.ts'
@@ -10,6 +21,7 @@ import { t } from './texts.ts'
 export function Forgotten({ desk, onDone }: { desk: DeskData; onDone: () => Promise<void> }): JSX.Element {
   const { meeting, voters } = desk
   const { data: people, fault, reload } = useLoaded('/people')
+  const role = useRole()
   const action = useAction(t)
   const [member, choose] = useState<number | null>(null)
   const [reason, setReason] = useState('')
@@ -48,11 +60,13 @@ export function Forgotten({ desk, onDone }: { desk: DeskData; onDone: () => Prom
       ) : (
         <p>{t('add.nobody')}</p>
       )}
-      <div class="row">
-        <button type="button" onClick={() => setNew(true)}>
-          {t('add.new')}
-        </button>
-      </div>
+      {role !== 'groupOrganiser' && (
+        <div class="row">
+          <button type="button" onClick={() => setNew(true)}>
+            {t('add.new')}
+          </button>
+        </div>
+      )}
       <Field label={t('add.reason')} hint={t('add.about')}>
         <input
           required

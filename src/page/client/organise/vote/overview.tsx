@@ -23,7 +23,7 @@ import { Vacancies } from '../../ballot/decided.tsx'
 import { groupLimits } from '../../../../secretariat/group-data.ts'
 import { eligibilitySentences } from '../../ballot/eligibility.ts'
 import { Held, Report } from './announcing.tsx'
-import { phaseHas } from '../../../../meeting/voting/phase-kinds.ts'
+import { phaseHas, wasSent } from '../../../../meeting/voting/phase-kinds.ts'
 
 export type VoteProps = SectionProps & { meeting: MeetingData; desk: DeskData; reload: () => Promise<void> }
 
@@ -234,7 +234,8 @@ function Minutes({ meeting, desk: { secret, calledOff, results } }: VoteProps): 
   )
 }
 
-function Erase({ meeting, desk, onChange }: VoteProps): JSX.Element {
+function Erase({ meeting, desk, association, onChange }: VoteProps): JSX.Element | null {
+  if (association.role !== 'administrator' && wasSent(desk)) return null
   const erase = async (): Promise<void> => {
     await call('DELETE', `/meetings/${meeting.id}`)
     await onChange()

@@ -25,7 +25,7 @@ async function readLast(id: number): Promise<Edited & { when: string }> {
  * A new vote has the terms of the last of its kind, and the rules of that or of a newer meeting. Its voters are today's
  * board, group or members, and never an old list of names.
  */
-export async function startOf(kind: VoteKind, { zone, organiser }: Overview): Promise<Edited> {
+export async function startOf(kind: VoteKind, { zone, organiser, ownGroup }: Overview): Promise<Edited> {
   const { vote, meeting } = await call('GET', `/precedents?kind=${kind}`)
   const rulesOf = Math.max(vote ?? 0, meeting ?? 0) || null
   const [people, board, rules, last, held] = await Promise.all([
@@ -62,6 +62,7 @@ export async function startOf(kind: VoteKind, { zone, organiser }: Overview): Pr
     start.terms = isKnown ? terms : { ...terms, majority: null }
     start.keys = keys.holders === 'tellers' ? { ...keys, tellers: keys.tellers.filter(isMember) } : keys
   }
+  if (ownGroup !== null) start = { ...start, group: ownGroup, members: people.map(({ id }) => id) }
   if (kind !== 'election') return start
   // Nobody expects the minutes to say whom they voted for.
   if (!last) start.terms = { ...start.terms, names: 'totals' }

@@ -1,0 +1,66 @@
+// The activity log as CSV, with a row for each entry and one for each value that it has changed.
+
+import type { ISql } from 'postgres'
+import { byteOrderMark, row } from '../../edge/files/csv.ts'
+import {
+  type ActivityFilter,
+  readActivity,
+  readChanges,
+  type StoredChange,
+  type StoredEntry,
+} from './read.ts'
+import {
+  type ActivityTexts,
+  actorName,
+  differingFields,
+  fieldName,
+  sentenceOf,
+  subjectOf,
+  valueText,
+} from './words.ts'
+
+const batch = 500
+
+function cellsOf(change: StoredChange, t: ActivityTexts): string[][] {
+  const what = subjectOf(change, t)
+  const fields = differingFields(change.before, change.after).map((field) => [
+    what,
+    fieldName(field, t),
+    valueText(field.before, t),
+    valueText(field.after, t),
+  ])
+  if (change.before && change.after) return fields
+  return [[t(change.after ? 'added' : 'removed', { what }), '', '', ''], ...fields]
+}
+
+async function* rowsOf(
+  sql: ISql,
+  entry: StoredEntry,
+  filter: ActivityFilter,
+  t: ActivityTexts,
+): AsyncGenerator<string> {
+  const { id, at, actor, act, title, reason } = entry
+  const head = [id, at, actorName(actor, t), act, sentenceOf(entry, t), title ?? '', reason ?? '']
+  yield row(...head, '', '', '', '')
+  let changes: StoredChange[] = []
+  do {
+    changes = await readChanges(sql, entry, filter, batch, changes.at(-1))
+    yield changes.flatMap((change) => cellsOf(change, t).map((cells) => row(...head, ...cells))).join('')
+  } while (changes.length === batch)
+}
+
+export async function* activityTable(
+  sql: ISql,
+  filter: ActivityFilter,
+  t: ActivityTexts,
+): AsyncGenerator<string> {
+  yield (
+    byteOrderMark +
+    row('entry', 'time', 'who', 'act', 'sentence', 'meeting', 'reason', 'subject', 'field', 'before', 'after')
+  )
+  let entries: StoredEntry[] = []
+  do {
+    entries = await readActivity(sql, { ...filter, before: entries.at(-1)?.id ?? filter.before }, batch)
+    for (const entry of entries) yield* rowsOf(sql, entry, filter, t)
+  } while (entries.length === batch)
+}

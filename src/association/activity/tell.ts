@@ -1,0 +1,98 @@
+// Tells those whom an act concerns. That follows from the rows which it has changed, so no route can forget it.
+
+import type { ISql } from 'postgres'
+import { type Act, type NewEntry, recordAct } from '../../secretariat/activity/record.ts'
+import type { Memo } from '../../secretariat/memos.ts'
+import { languageOf } from '../../texts/languages.ts'
+import { readSettings } from '../settings.ts'
+import { type ActivityTexts, activityTextsIn, actorName, showActivity } from './words.ts'
+
+/** Other organisers find these on their first page too, because a mail about them may not arrive. */
+export const actsOnHome: readonly Act[] = ['mailServerChanged', 'mailServerRemoved', 'meetingErased']
+
+/** Notices are kept for this long after a mail server was removed, and go when there is one again. */
+const keptDays = 60
+
+type Notice = Readonly<{ member: number | null; memo: Memo }>
+
+/** Enough for a member to know their own new address, and too little for a stranger at the old one. */
+export function maskAddress(address: string): string {
+  const [local = '', domain = ''] = address.split('@')
+  const initial = (text: string): string => `${Array.from(text)[0] ?? ''}…`
+  return `${initial(local)}@${initial(domain)}${/\.[^.]+$/.exec(domain)?.[0] ?? ''}`
+}
+
+async function noticesToMembers(tx: ISql, id: string, by: string): Promise<Notice[]> {
+  const moved = await tx<{ member: number; name: string; former: string; present: string | null }[]>`
+    select member::int, (select fullname from membership_member where user_id = member) as name, before ->> 'email' former, after ->> 'email' present
+    from plenum.activity_change where activity_id = ${id} and subject = 'member' and before ? 'email' and after is not null`
+  return moved
+    .filter(({ former, present }) => former.toLowerCase() !== present?.toLowerCase())
+    .map(({ member, name, former, present }) => ({
+      member,
+      memo: {
+        text: present === null ? 'addressRemoved' : 'addressChanged',
+        values: { by, address: present === null ? '' : maskAddress(present) },
+        to: { name, address: former },
+      },
+    }))
+}
+
+/** They go to all other organisers, and to every address that an organiser has just lost. */
+async function noticesToOrganisers(
+  tx: ISql,
+  id: string,
+  { actor }: NewEntry,
+  t: ActivityTexts,
+): Promise<Notice[]> {
+  const changed = await tx<
+    { name: string; address: string | null; isNew: boolean; formerName: string | null }[]
+  >`
+    select label as name, before ->> 'email' address, before is null "isNew", before ->> 'name' "formerName"
+    from plenum.activity_change where activity_id = ${id} and subject = 'organiser'`
+  const [{ act, group, meeting }] = await tx<[{ act: Act; group: number | null; meeting: string | null }]>`
+    select act, of_group "group", meeting from plenum.activity where id = ${id}`
+  if (changed.length === 0 && !actsOnHome.includes(act)) return []
+  const knowsIt = (name: string): boolean => {
+    const change = changed.find((one) => one.name === name)
+    return (
+      change?.isNew === true || (actor.type === 'organiser' && actor.name === (change?.formerName ?? name))
+    )
+  }
+  const present = await tx<{ name: string; address: string | null }[]>`
+    select name, email address from plenum.organiser
+    where role <> 'groupOrganiser' or ${meeting === null && act !== 'groupRemoved'} or group_id = ${group} order by id`
+  const [entry] = (await showActivity(tx, { entry: Number(id) }, 1, t)).entries
+  if (!entry) return []
+  const memo = {
+    text: 'activity',
+    values: { what: `${entry.actor} ${entry.sentence}` },
+    quote: [entry.title, ...entry.lines].filter(Boolean).join('\n'),
+    place: 'activity',
+  } as const
+  return [...present.filter(({ name }) => !knowsIt(name)), ...changed].flatMap(({ name, address }) =>
+    address === null ? [] : { member: null, memo: { ...memo, to: { name, address } } },
+  )
+}
+
+async function tellConcerned(tx: ISql, id: string, entry: NewEntry): Promise<void> {
+  const { language } = await readSettings(tx)
+  const t = activityTextsIn(languageOf([language]))
+  const notices = [
+    ...(await noticesToMembers(tx, id, actorName(entry.actor, t))),
+    ...(await noticesToOrganisers(tx, id, entry, t)),
+  ]
+  if (notices.length === 0) return
+  await tx`
+    insert into plenum.post (member_id, kind, details, is_bulk, due_at)
+    select member, 'memo', memo || '{"kind":"memo"}', member is not null and ${entry.act === 'imported'}, 'epoch'
+    from jsonb_to_recordset(${JSON.stringify(notices)}::text::jsonb) n(member int, memo jsonb)
+    where exists (select from plenum.mail_server) or exists (select from plenum.activity
+      where act = 'mailServerRemoved' and changes > 0 and done_at > now() - make_interval(days => ${keptDays}))`
+  const [server] = await tx`select from plenum.mail_server`
+  await tx`update plenum.activity set ${tx(server ? 'told' : 'untold')} = ${notices.length} where id = ${id}`
+}
+
+/** The way in which the association does anything: it logs the act, and tells those concerned. */
+export const performAct = <Result>(tx: ISql, entry: NewEntry, work: () => Promise<Result>): Promise<Result> =>
+  recordAct(tx, entry, work, (id) => tellConcerned(tx, id, entry))

@@ -1,0 +1,39 @@
+import type { ISql } from 'postgres'
+import type { Organiser } from '../../access/caller.ts'
+import { keepCovered } from '../../access/group-scope.ts'
+import type { ActivityActor } from '../../secretariat/activity/record.ts'
+import { actsOnHome } from '../activity/tell.ts'
+import { activityTextsIn, actorName } from '../activity/words.ts'
+import { readSettings } from '../settings.ts'
+import { inOrder, type Need, needKinds } from './data.ts'
+import { findNeeds } from './needs.ts'
+import { languageOf } from '../../texts/languages.ts'
+
+/** The oldest weighty act of somebody else that this organiser has not ticked off. */
+async function findUnseenAct(sql: ISql, { id, name, group }: Organiser): Promise<Need[]> {
+  const [found] = await sql<
+    { entry: number; act: string; actor: ActivityActor; title: string; when: string }[]
+  >`
+    select id::float8 entry, act, json_build_object('type', actor_type, 'name', actor) actor, coalesce(title, '') title, to_json(done_at) "when"
+    from plenum.activity where act = any(${actsOnHome as string[]}::text[]) and id > (select seen_activity from plenum.organiser where id = ${id})
+      and (actor_type, actor) <> ('organiser', ${name}) and ${group === undefined ? sql`true` : sql`(meeting is null or of_group = ${group})`}
+    order by id limit 1`
+  if (!found) return []
+  const { actor, ...values } = found
+  const t = activityTextsIn(languageOf([(await readSettings(sql)).language]))
+  return [{ kind: 'activity', values: { ...values, by: actorName(actor, t) } }]
+}
+
+/** What one organiser finds on their first page. Only administrators are asked to look after the server. */
+export async function findNeedsOf(
+  deps: Parameters<typeof findNeeds>[0],
+  organiser: Organiser,
+): Promise<Need[]> {
+  const all = await findNeeds(deps, organiser.id)
+  const covered = await keepCovered(deps.sql, organiser, all, ({ meeting }) => meeting)
+  const concerns = (need: Need): boolean =>
+    need.meeting === undefined
+      ? organiser.type === 'administrator' || needKinds[need.kind].isForEveryRole === true
+      : covered.includes(need)
+  return inOrder([...all.filter(concerns), ...(await findUnseenAct(deps.sql, organiser))])
+}

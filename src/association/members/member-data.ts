@@ -1,0 +1,48 @@
+// All that is stored about one member, for a download by them or by an organiser.
+
+import type { ISql } from 'postgres'
+import { privateHeaders } from '../../edge/html/document.ts'
+import { type MemberColumns, readMeetingData, readMemberRows } from '../../meeting/api.ts'
+import { languageOf } from '../../texts/languages.ts'
+import { activityTextsIn, showActivity } from '../activity/words.ts'
+import { readSettings } from '../settings.ts'
+import { readMember } from './store.ts'
+
+/** A test holds that every table which names a member is listed here or in the meeting's list. */
+export const associationColumns: MemberColumns = {
+  membership_meeting_meetingadmins: ['meeting_id'],
+  membership_meeting_members: ['meeting_id'],
+  membership_membermeetingkey: ['meeting_id', 'proxyname'],
+  'plenum.delivery': ['meeting_id', 'way', 'address', 'sent_at'],
+  'plenum.group_member': 'The member has the names of their groups.',
+  // The first use of a link would tell when its member voted.
+  'plenum.invitation': ['meeting_id', 'exported_at', 'printed_at', 'sent_at', 'sent_to', 'refusal'],
+  'plenum.invited_guest': ['meeting_id', 'email'],
+  'plenum.link_log': ['meeting_id', 'action', 'organiser', 'done_at'],
+  'plenum.list_link': ['address', 'expires_at'],
+  'plenum.member': 'It comes first in the file.',
+  'plenum.post': 'A receipt tells when and how a member voted, and a waiting mail may have a held result.',
+  'plenum.reading_pass': 'Its members are organisers at a desk.',
+  'plenum.suspended_key': ['meeting_id'],
+}
+
+export const memberDataHeaders = {
+  ...privateHeaders,
+  'cache-control': 'no-store',
+  'content-type': 'application/json',
+  'content-disposition': 'attachment; filename="member.json"',
+}
+
+/** Returns JSON without links, codes, secret or running votes, and held results. */
+export async function memberData(sql: ISql, member: number): Promise<string> {
+  const { name: association, language } = await readSettings(sql)
+  const { entries } = await showActivity(sql, { member }, 1_000_000, activityTextsIn(languageOf([language])))
+  const data = {
+    association,
+    member: await readMember(sql, member),
+    activity: entries,
+    ...(await readMemberRows(sql, associationColumns, member)),
+    ...(await readMeetingData(sql, member)),
+  }
+  return `${JSON.stringify(data, null, 2)}\n`
+}

@@ -30,7 +30,7 @@ export function checkMinutes(text, digest, { key, code } = {}) {
   if (minutes?.format === 'plenum-extract-1') return checkExtract(minutes, digest, { key, code })
   const format = isText(minutes?.format) && /^plenum-minutes-([1-9]\d*)$/.exec(minutes.format)?.[1]
   if (!format) return { status: 2, lines: ['there are no minutes in it'] }
-  if (Number(format) > 4)
+  if (Number(format) > 5)
     return {
       status: 2,
       lines: ['its minutes are of a newer format: check it with a newer release of this script'],
@@ -39,14 +39,12 @@ export function checkMinutes(text, digest, { key, code } = {}) {
     const { facts, lines } = minutes
     checkForm(minutes)
     const supplements = minutes.notes.flatMap(({ incident }) => incident ?? [])
-    const due =
-      supplements.length > 0
-        ? 'plenum-minutes-4'
-        : minutes.notes.some(isWriteUp) && facts.format !== 'plenum-minutes-4'
-          ? 'plenum-minutes-3'
-          : facts.format
+    const formatOfNote = ({ incident }) =>
+      incident ? ((incident.unavailable ?? incident.byRunOff) ? 5 : 4) : 1
+    const least = Math.max(minutes.notes.some(isWriteUp) ? 3 : 1, ...minutes.notes.map(formatOfNote))
+    const due = `plenum-minutes-${Math.max(least, Number(String(facts.format).at(-1)))}`
     need(
-      due === minutes.format && /^plenum-minutes-[1-4]$/.test(facts.format),
+      due === minutes.format && /^plenum-minutes-[1-5]$/.test(facts.format),
       'the facts are of another format',
     )
     checkRecord(minutes)
@@ -1563,7 +1561,20 @@ function checkSeats({ polls }, counted, incidents) {
       }
       need([...before.seated, ...before.tied].includes(name), wrong)
       const [seated, gone] = [before.seated.filter((n) => n !== name), [...before.gone, name]]
-      const found = refill(polls[at], counted[at].choices, { seated, gone, picks: placed(change.lots) })
+      const byRunOff = placed(change.byRunOff ?? [])
+      const holders = [...seated, ...byRunOff]
+      const out = [...gone, ...placed(change.unavailable ?? []).filter((n) => n >= 0)]
+      const stands = (n) => n >= 0 && !out.includes(n) && !decision.election.withdrawn?.includes(n)
+      need(
+        holders.length <= decision.election.seats && new Set(holders.filter(stands)).size === holders.length,
+        wrong,
+      )
+      const found = refill(polls[at], counted[at].choices, {
+        seated: holders,
+        gone: out,
+        picks: placed(change.lots),
+      })
+      found.successors.unshift(...byRunOff)
       need(
         Object.entries(found).every(([field, names]) => same(names, placed(change[field]))),
         wrong,

@@ -11,6 +11,7 @@ import {
   readMadeRunOffs,
   readRunOffs,
   readVote,
+  needsRunOff,
   runOffFor,
   type RunOffItem,
 } from '../meeting/api.ts'
@@ -114,7 +115,7 @@ export async function makeRunOff(tx: ISql, id: number, title?: string): Promise<
   await holdMeetingWrites(tx, id)
   const source = await readMeeting(tx, id)
   const made = await readMadeRunOffs(tx, id)
-  const items = (await readRunOffs(tx, id)).filter((item) => !runOffFor(made, item.id))
+  const items = (await readRunOffs(tx, id)).filter((item) => needsRunOff(made, item))
   if (items.length === 0) {
     const known = made.find(({ state }) => state !== 'failed')
     if (known) return known.meeting

@@ -38,6 +38,7 @@ export {
   markAsRunOff,
   readMadeRunOffs,
   readRunOffs,
+  needsRunOff,
   runOffFor,
   type RunOffItem,
 } from './long/run-offs.ts'

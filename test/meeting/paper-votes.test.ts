@@ -518,3 +518,16 @@ test('check-ins and a count outlast a sleeping phone and the death of every node
   const { tally, electors, hall } = await outcomeOf(phone, poll)
   assert.deepEqual([tally, electors, hall?.voters], [[0, 1, 0], 7, 2])
 })
+
+test('a named Borda paper that leaves names out is counted as spoilt', async (t) => {
+  const { sql, plenum } = await startSigning(t)
+  const { meeting, online, chair, usher, checkIn, put, count } = await openHall(sql, plenum)
+  await give(usher, checkIn(5, 'paper'), checkIn(6, 'paper'))
+  await give(chair, { type: 'open' })
+  const poll = await put('Chair', election('borda'))
+  for (const member of online) await give(member, { type: 'vote', question: 'Chair', vote: [1, 2, 3] })
+  await count(poll, { votes: [{ member: meeting.user(5), answer: [3, 2, 1] }], invalid: 1 })
+  assert.deepEqual((await outcomeOf(chair, poll)).election.ranked.points.map(Number), [16, 12, 8])
+  const file = JSON.parse((await plenum.get(`/meeting/${meeting.id}/${meeting.key(0)}/minutes.json`)).body)
+  assert.deepEqual([file.facts.polls[0].hall.invalid, (await verifyBoth(file)).status], [1, 0])
+})

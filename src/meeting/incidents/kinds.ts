@@ -39,8 +39,10 @@ export type LeftOffCause = 'unaccepted' | 'unseconded' | 'ineligible' | 'decline
 /** `nominee` and `proposer` are members' ids. `seconders` is their number. */
 type LeftOff = { item: number; nominee: number | null; proposer: number | null; seconders: number }
 
+/** What a count cannot know: who can no longer take a seat, and to whom a run-off gives one. Each is set only if it has mattered. */
+export type LaterFacts = { unavailable?: string[]; byRunOff?: string[] }
 /** Who takes the free seats, who is still tied for one, and whom each lot on the way has picked. */
-export type Succession = { successors: string[]; tied: string[]; lots: string[] }
+export type Succession = LaterFacts & { successors: string[]; tied: string[]; lots: string[] }
 /** `isHeld`: it would give a held result away, so members learn of it only with that result. */
 type Seat = Reasoned & { item: number; question: string; name: string; isHeld?: true; isByCandidate?: true }
 const toConcerned = { shown: 'concerned', mailed: ['concerned'] } as const
@@ -83,6 +85,7 @@ export const incidentKinds = {
   added: kind<Member & Reasoned>({ mailed: ['concerned'] }),
   paper: kind<Member & By & { receivedOn: string; defersEnd?: true }>({}),
   paperTakenBack: kind<Member & Reasoned>({ shown: 'concerned', mailed: ['concerned'] }),
+  paperVoid: kind<Member & By & { questions: string[] }>(toConcerned),
   paperReplaced: kind<Member & { questions: string[] }>({}),
   struck: kind<Member & Reasoned & { vote: 'none' | 'leftOut' | 'stays' }>({
     shown: 'concerned',

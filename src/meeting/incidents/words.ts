@@ -34,6 +34,11 @@ function valuesOf(incident: Happening, { t, time, end, day }: IncidentWording): 
 
 export const incidentText = (incident: Happening, wording: IncidentWording): string =>
   wording.t(incident.type, valuesOf(incident, wording)) +
+  (['unavailable', 'byRunOff'] as const)
+    .map((field) =>
+      field in incident ? ` ${wording.t(`passedOver.${field}`, valuesOf(incident, wording))}` : '',
+    )
+    .join('') +
   ('isByCandidate' in incident ? ` ${wording.t('passedOver.byCandidate', { by: incident.by })}` : '')
 
 /** What the reader should do about it: the message `TYPE.member` or `TYPE.officer`, or '' if there is none. */

@@ -1,4 +1,4 @@
-import type { ISql, TransactionSql } from 'postgres'
+import type { ISql, PendingQuery, Row, TransactionSql } from 'postgres'
 import { type Officer, storedIdOf } from '../../access/caller.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { giveSpare } from './secret/setup.ts'
@@ -112,6 +112,10 @@ export async function readStruck(sql: ISql, { meeting }: Vote): Promise<DeskData
   return rows.map(({ id, name }) => ({ id, name: withoutDirections(name) }))
 }
 
+/** SQL for whether the member `e` has left the association. */
+export const hasDeparted = (sql: ISql, zone: string): PendingQuery<Row[]> =>
+  sql`(e.left_on < (now() at time zone ${zone})::date or not (e.entitled or (e.is_voteless and not e.is_unlisted)))`
+
 export async function readDeparted(
   sql: ISql,
   { meeting, phase, zone, questions, isFixed }: Vote,
@@ -126,7 +130,7 @@ export async function readDeparted(
     select e.member_id id, coalesce(r.name, fullname) as name from plenum.member e join membership_member on user_id = e.member_id
       left join lateral (select * from plenum.roll where meeting_id = ${meeting} and member_id = e.member_id offset 0) r on true
     where (not (struck or struck_too_late) or (${isFixed} and e.member_id = any(${standing}::bigint[])))
-      and (e.left_on < (now() at time zone ${zone})::date or not (e.entitled or (e.is_voteless and not e.is_unlisted)))
+      and ${hasDeparted(sql, zone)}
     order by name, id`
 }
 

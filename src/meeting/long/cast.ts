@@ -13,6 +13,7 @@ import { dropReceipts } from '../../secretariat/post.ts'
 import { refuse } from '../model/rejections.ts'
 import { guardAdvance } from '../preparation/advance/guard.ts'
 import { type Asked, isCurrent } from '../voting/asked.ts'
+import { recordVoid } from './void-paper.ts'
 import { asPrinted } from './advance/forms.ts'
 
 /** An answer to an earlier wording of its question is only named in `outdated`, so that the member is asked again. */
@@ -143,10 +144,14 @@ export async function enterPaper(tx: ISql, vote: Vote, sent: SentPaper, by: stri
   if (takeBacks.filter((one) => one.member === member).length > takenBack)
     throw refused('overtaken', { item: first.item })
   await requireReceipt(tx, vote, receivedOn)
-  if (vote.kind === 'advance') return await enterForm(tx, vote, sent, by)
+  if (vote.kind === 'advance') {
+    await enterForm(tx, vote, sent, by)
+    return await recordVoid(tx, vote, sent, by)
+  }
   const elector = await storeAnswers(tx, vote, member, sent, { receivedOn, by })
   const told = { member, receivedOn, by, ...(defersEnd && { defersEnd }) }
   if (elector) await recordIncident(tx, vote.meeting, { type: 'paper', name: elector.name, ...told })
+  await recordVoid(tx, vote, sent, by)
 }
 
 /** Removes all that was entered from paper for a member. What they have sent themselves stays. */

@@ -393,6 +393,8 @@ export type SentPaper = SentAnswers & {
   takenBack?: number | undefined
   /** If the last paper has this, the vote does not end early for a day, in which a slip can be taken back. */
   defersEnd?: boolean | undefined
+  /** The ranked elections whose ballot is spoilt. Each is sent and counted as a blank one. */
+  voidItems?: number[] | undefined
 }
 
 /** Why a request is refused: its status, and its English. The answer is JSON with `code`, `text` and `values`. */

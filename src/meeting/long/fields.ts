@@ -56,6 +56,7 @@ export const PaperFields = v.object({
   answers,
   member,
   takenBack: v.optional(v.number(invalid('takenBack'))),
+  voidItems: v.optional(v.array(item, invalid('voidItems'))),
   defersEnd: v.optional(v.boolean(invalid('defersEnd'))),
   form: v.optional(v.string(invalid('form'))),
   receivedOn,

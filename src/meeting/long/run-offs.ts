@@ -7,8 +7,11 @@ import { phasesWith } from '../voting/phase-kinds.ts'
 /** A run-off is a vote of its own, whose elections keep the ids of their items. */
 export type RunOffItem = RunOff & { id: number }
 
+/** `followsRunOff`: an earlier run-off has filled its seats, and this tie is for one that was freed since. */
+type DueRunOff = RunOffItem & { followsRunOff: boolean }
+
 /** The run-offs that a long vote calls for. It has none until it is over, since they would give a held result away. */
-export async function readRunOffs(sql: ISql, meeting: number): Promise<RunOffItem[]> {
+export async function readRunOffs(sql: ISql, meeting: number): Promise<DueRunOff[]> {
   const polls = await sql<(Counted & { id: number })[]>`
     select item_id id, answers, election, outcome from plenum.poll o join plenum.long_vote l using (meeting_id)
     where meeting_id = ${meeting} and l.phase in ${phasesWith(sql, 'isFinished')} and outcome is not null order by o.id`
@@ -19,7 +22,8 @@ export async function readRunOffs(sql: ISql, meeting: number): Promise<RunOffIte
       answers: answers.map(withoutDirections),
       passings: passingsOn(id, changes),
     })
-    return found ? [{ id, ...found }] : []
+    const followsRunOff = passingsOn(id, changes).at(-1)?.byRunOff !== undefined
+    return found ? [{ id, ...found, followsRunOff }] : []
   })
 }
 
@@ -34,9 +38,18 @@ export const readMadeRunOffs = (sql: ISql, meeting: number): Promise<MadeRunOff[
         and coalesce(outcome #> '{election,elected,0}', outcome #> '{election,runOff,0}', outcome #> '{election,reopened}') is not null) then 'held' else 'failed' end state
   from plenum.long_vote join plenum.item i using (meeting_id) where run_off_of = ${meeting} and kind = 'election' order by 1 desc`
 
-/** The run-off that decides the tied seats of an item. There is at most one. */
+/** The run-off that decides the tied seats of an item. */
 export const runOffFor = (made: readonly MadeRunOff[], item: number): MadeRunOff | undefined =>
   made.find(({ id, state }) => id === item && state !== 'failed')
+
+export function needsRunOff(made: readonly MadeRunOff[], due: DueRunOff): boolean {
+  const last = runOffFor(made, due.id)
+  // The names of a tie are a part of the run-off that has left it. One that is made for it has no others.
+  return (
+    !last ||
+    (due.followsRunOff && last.state === 'held' && last.answers.some((name) => !due.answers.includes(name)))
+  )
+}
 
 export async function markAsRunOff(tx: ISql, from: number, copy: number): Promise<void> {
   await tx`update plenum.long_vote set run_off_of = ${from}, made_as = null where meeting_id = ${copy}`

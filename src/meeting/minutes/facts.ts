@@ -142,6 +142,7 @@ export const formats = [
   'plenum-minutes-2',
   'plenum-minutes-3',
   'plenum-minutes-4',
+  'plenum-minutes-5',
 ] as const
 
 /**

@@ -1,3 +1,4 @@
+import type { Happening } from '../incidents/kinds.ts'
 import type { LongFacts, MinutesFacts, MinutesPoll, Note } from './facts.ts'
 import { isWriteUp } from './versions.ts'
 import { hasNewFields } from '../parts/ballot/published.ts'
@@ -66,23 +67,27 @@ const sinceFourth: readonly ((facts: Content) => boolean)[] = [
   ({ incidents = [] }) => incidents.some(({ type }) => type === 'advanceLeftOut'),
 ]
 
+/** A verifier of the fourth format would find other successors. */
+const hasLaterFacts = (incident?: Happening): boolean =>
+  incident?.type === 'passedOver' && (incident.unavailable ?? incident.byRunOff) !== undefined
+
+function oldestFormat(facts: Content): MinutesFacts['format'] {
+  if (facts.long?.incidents.some(hasLaterFacts)) return 'plenum-minutes-5'
+  if (sinceFourth.some((isUsed) => isUsed(facts))) return 'plenum-minutes-4'
+  return sinceThird.some((isUsed) => isUsed(facts)) ? 'plenum-minutes-3' : 'plenum-minutes-2'
+}
+
 /** Gives facts the oldest format that can hold them, so that older verifiers check all that they understand. */
-export const withFormat = (facts: Content): MinutesFacts => ({
-  format: sinceFourth.some((isUsed) => isUsed(facts))
-    ? 'plenum-minutes-4'
-    : sinceThird.some((isUsed) => isUsed(facts))
-      ? 'plenum-minutes-3'
-      : 'plenum-minutes-2',
-  ...facts,
-})
+export const withFormat = (facts: Content): MinutesFacts => ({ format: oldestFormat(facts), ...facts })
 
 /** The format of the whole file. Facts keep theirs, as they are signed, when reports are written up later. */
-export const fileFormat = (
+export function fileFormat(
   { format }: Pick<MinutesFacts, 'format'>,
-  notes: readonly Pick<Note, 'kind'>[],
-): MinutesFacts['format'] =>
-  notes.some(({ kind }) => kind === 'supplement')
-    ? 'plenum-minutes-4'
-    : notes.some(isWriteUp) && format !== 'plenum-minutes-4'
-      ? 'plenum-minutes-3'
-      : format
+  notes: readonly Pick<Note, 'kind' | 'incident'>[],
+): MinutesFacts['format'] {
+  if (format === 'plenum-minutes-5' || notes.some(({ incident }) => hasLaterFacts(incident)))
+    return 'plenum-minutes-5'
+  if (format === 'plenum-minutes-4' || notes.some(({ kind }) => kind === 'supplement'))
+    return 'plenum-minutes-4'
+  return notes.some(isWriteUp) ? 'plenum-minutes-3' : format
+}

@@ -19,7 +19,7 @@ export function checkSeats(
     if (one.type === 'reinstated') return earlier.at(-1)?.name === one.name
     const { name, successors, tied, lots } = one
     return (
-      canonical(successionOf(counted, earlier, name, (_, k) => lots[k])) ===
+      canonical(successionOf(counted, earlier, name, (_, k) => lots[k], one)) ===
       canonical({ successors, tied, lots })
     )
   })

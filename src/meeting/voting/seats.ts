@@ -17,7 +17,7 @@ export function passingsOn(item: number | null, incidents: readonly Happening[])
   return passings
 }
 
-export type Passed = Pick<Passing, 'name' | 'successors' | 'tied'>
+export type Passed = Pick<Passing, 'name' | 'successors' | 'tied' | 'unavailable'>
 type Outcome = { tied: boolean; election?: { elected: readonly number[]; runOff: readonly number[] } }
 
 /** The final winners. `elected` are those of the count. */
@@ -96,7 +96,7 @@ export function runOffIn({ answers, election, outcome, passings = [] }: Counted)
     ranked && (ranked.stages.length > 0 || (ranked.tie && ranked.tie.for !== 'seat') || tied.length <= seats)
   const stages = passings.length === 0 ? (ranked?.stages ?? []) : []
   const isOut = (name: string, n: number): boolean =>
-    [...holders, ...passings.map((one) => one.name)].includes(name) ||
+    [...holders, ...passings.flatMap((one) => [one.name, ...(one.unavailable ?? [])])].includes(name) ||
     election.withdrawn?.includes(n) === true ||
     stages.some(({ step, candidate }) => step === 'exclusion' && candidate === n)
   const left = answers.filter((name, n) => (isMidway ? !isOut(name, n) : tied.includes(name)))

@@ -3,8 +3,8 @@
 import { neededOf } from '../../counting/majority.ts'
 import { isRanked } from './ranks.ts'
 import { millionths } from '../../counting/shares.ts'
-import type { Succession } from '../incidents/kinds.ts'
-import { type Passed, seatHolders, passable } from './seats.ts'
+import type { LaterFacts, Succession } from '../incidents/kinds.ts'
+import { holdersOf, type Passed, passable } from './seats.ts'
 import type { Outcome } from '../assembly/data.ts'
 import { entitledIn } from './needed.ts'
 import type { Deciding } from './outcome.ts'
@@ -15,6 +15,8 @@ export type Counted = Pick<Deciding, 'election' | 'majority' | 'census' | 'barre
   answers: readonly string[]
   outcome: Outcome
 }
+
+export type Lot = (among: string[], n: number) => string | undefined
 
 /** Those with the same `level` are tied. */
 type InLine = { name: number; level: unknown }
@@ -42,16 +44,36 @@ export function successionOf(
   counted: Counted,
   earlier: readonly Passed[],
   name: string,
-  lot?: (among: string[], n: number) => string | undefined,
+  lot?: Lot,
+  { unavailable = [], byRunOff = [] }: LaterFacts = {},
 ): Succession | null {
   const { answers, election, outcome } = counted
-  if (!election || !outcome.election || !passable(answers, outcome, earlier).includes(name)) return null
+  if (!election || !passable(answers, outcome, earlier).includes(name)) return null
+  const holders = [...holdersOf(answers, outcome, earlier).filter((one) => one !== name), ...byRunOff]
+  const out = [...earlier.map((one) => one.name), name, ...unavailable]
+  const standing = answers.filter((one, n) => !out.includes(one) && !election.withdrawn?.includes(n))
+  const arePossible =
+    holders.length <= election.seats &&
+    new Set(holders).size === holders.length &&
+    holders.every((one) => standing.includes(one))
+  const found = arePossible && fillSeats(counted, { holders, out }, lot)
+  return found ? { ...found, successors: [...byRunOff, ...found.successors] } : null
+}
+
+/** Fills the seats that `holders` leave free, with nobody who is `out`. */
+export function fillSeats(
+  counted: Counted,
+  { holders, out }: Readonly<Record<'holders' | 'out', readonly string[]>>,
+  lot?: Lot,
+): Succession | null {
+  const { answers, election, outcome } = counted
+  if (!election || !outcome.election) return null
   const { method, seats, withdrawn = [] } = election
-  const { elected, piles = [], reopened, ranked: first } = outcome.election
+  const { piles = [], reopened, ranked: first } = outcome.election
   const named = (some: readonly number[]): string[] => some.map((n) => answers[n] ?? '')
   const placed = (some: readonly string[]): number[] => some.map((one) => answers.indexOf(one))
-  const seated = placed(seatHolders(named(elected), earlier).filter((one) => one !== name))
-  const gone = [...withdrawn, ...placed([...earlier.map((one) => one.name), name])]
+  const seated = placed(holders)
+  const gone = [...withdrawn, ...placed(out.filter((one) => answers.includes(one)))]
   const [vacant, free] = [election.reopen ? answers.length - 1 : -1, seats - seated.length]
   const [successors, lots]: [number[], number[]] = [[], []]
   const isWaiting = (one: InLine): boolean => ![...seated, ...gone, ...successors].includes(one.name)

@@ -5,18 +5,19 @@ import { type Officer, storedIdOf } from '../../../access/caller.ts'
 import { inSteps } from '../../../counting/in-steps.ts'
 import { withoutDirections } from '../../../hub/text.ts'
 import { readMadeRunOffs, runOffFor } from '../run-offs.ts'
-import type { Succession } from '../../incidents/kinds.ts'
+import type { LaterFacts, Succession } from '../../incidents/kinds.ts'
 import { readSeatChanges, recordIncident } from '../../incidents/store.ts'
 import { isCandidate, readStandingOrganisers } from '../organising.ts'
-import { holdersOf, type Passing, passingsOn, type SeatChange } from '../../voting/seats.ts'
+import { holdersOf, type Passing, passingsOn, runOffIn, type SeatChange } from '../../voting/seats.ts'
 import type { Signer } from '../../minutes/sign.ts'
 import { inSlices } from '../../parts/ballot/list.ts'
 import { appendNote } from '../../store/minutes-notes.ts'
-import { type Counted, successionOf } from '../../voting/succession.ts'
+import { type Counted, fillSeats, type Lot, successionOf } from '../../voting/succession.ts'
 import type { Successor } from '../data.ts'
 import { drawOrder } from '../nominations.ts'
-import type { Vote } from '../read.ts'
+import { readVote, type Vote } from '../read.ts'
 import { refused } from '../refused.ts'
+import { readDepartedNames, readRunOffDropouts } from './candidates-out.ts'
 import { drawsLots } from '../ties.ts'
 import { requireCounted } from '../phases.ts'
 
@@ -50,14 +51,65 @@ async function readSeats(tx: ISql, vote: Vote, item: number): Promise<Seats> {
   }
 }
 
-async function succeed(
-  seats: Seats,
-  name: string,
-  lot?: (among: string[]) => string | undefined,
-): Promise<Succession> {
-  const found = await inSteps(() => successionOf(seats, seats.passings, name, lot), inSlices())
-  if (!found) throw refused('noSeat')
-  return found
+const holdersIn = ({ answers, outcome, passings }: Seats): string[] => holdersOf(answers, outcome, passings)
+
+/** The announced run-off of an election, and who can take none of its seats. */
+type Rounds = Readonly<{ runOff: Seats | null; out: string[] }>
+
+async function readRound(tx: ISql, meeting: number | undefined, item: number): Promise<Seats | null> {
+  const vote = meeting === undefined ? null : await readVote(tx, meeting)
+  const isElection = vote?.questions.some((one) => one.item === item && one.terms.election)
+  return vote && isElection ? await readSeats(tx, vote, item) : null
+}
+
+async function readRounds(tx: ISql, vote: Vote, item: number): Promise<Rounds> {
+  const { meeting } = vote
+  const made = runOffFor(await readMadeRunOffs(tx, meeting), item)
+  const [earlier] = await tx<{ id: number }[]>`
+    select run_off_of::int id from plenum.long_vote where meeting_id = ${meeting} and run_off_of is not null`
+  const first = await readRound(tx, earlier?.id, item)
+  return {
+    runOff: made?.state === 'held' ? await readRound(tx, made.meeting, item) : null,
+    out: [
+      ...(await readDepartedNames(tx, vote, item)),
+      ...(await readRunOffDropouts(tx, meeting, item)),
+      // In a run-off: who has got a seat from the first round meanwhile, or declined one.
+      ...(first ? [...holdersIn(first), ...first.passings.map(({ name }) => name)] : []),
+    ],
+  }
+}
+
+/** Whom the run-off puts into the seats that are free without `name`: its winners, and then the next in its count. */
+function chosenByRunOff(seats: Seats, name: string, { runOff, out }: Rounds): string[] {
+  if (!runOff?.election || !seats.election) return []
+  const staying = holdersIn(seats).filter((one) => one !== name)
+  const passed = [name, ...seats.passings.map((one) => one.name)]
+  const free = seats.election.seats - staying.length
+  const seated = staying.filter((one) => runOff.answers.includes(one))
+  const winners = holdersIn(runOff).filter((one) => ![...staying, ...passed].includes(one))
+  const holders = [...seated, ...winners]
+  const wider = { ...runOff, election: { ...runOff.election, seats: seated.length + free } }
+  const next =
+    winners.length < free
+      ? fillSeats(wider, { holders, out: [...passed, ...out].filter((one) => !holders.includes(one)) })
+      : null
+  return [...winners, ...(next?.successors ?? [])].filter((one) => seats.answers.includes(one)).slice(0, free)
+}
+
+/** Goes by the count alone wherever that gives the right names, so that older verifiers can check the minutes. */
+async function succeed(seats: Seats, name: string, rounds: Rounds, lot?: Lot): Promise<Succession> {
+  const chosen = await inSteps(() => chosenByRunOff(seats, name, rounds), inSlices())
+  const later: LaterFacts = {}
+  for (;;) {
+    const found = await inSteps(() => successionOf(seats, seats.passings, name, lot, later), inSlices())
+    if (!found) throw refused('noSeat')
+    const out = [...found.successors, ...found.tied].filter(
+      (one) => rounds.out.includes(one) && !chosen.includes(one),
+    )
+    if (out.length > 0) later.unavailable = [...(later.unavailable ?? []), ...out]
+    else if (chosen.some((one) => !found.successors.includes(one))) later.byRunOff = chosen
+    else return { ...found, ...later }
+  }
 }
 
 /** Draws no lot, so that nobody decides with its result in mind. */
@@ -67,7 +119,8 @@ export async function findSuccessor(
   { item, name }: Omit<Sent, 'reason'>,
 ): Promise<{ successor: Successor }> {
   const seats = await readSeats(tx, vote, item)
-  return { successor: { ...(await succeed(seats, name)), byLot: seats.byLot, seen: seats.changes.length } }
+  const found = await succeed(seats, name, await readRounds(tx, vote, item))
+  return { successor: { ...found, byLot: seats.byLot, seen: seats.changes.length } }
 }
 
 /**
@@ -86,8 +139,12 @@ async function requireRoomForRunOff(
   const passings = passingsOn(change.item, [...changes, change])
   const holders = holdersOf(answers, outcome, passings)
   const isOnlyTied = ![...holders, ...holdersOf(answers, outcome, seats.passings)].includes(change.name)
-  const waiting = runOff.answers.filter(
-    (name) => !holders.includes(name) && passings.every((one) => one.name !== name),
+  const counted = runOff.state === 'held' ? await readRound(tx, runOff.meeting, change.item) : null
+  const contenders = counted && !runOffIn(counted) ? holdersIn(counted) : runOff.answers
+  const dropouts = await readRunOffDropouts(tx, meeting, change.item)
+  const waiting = contenders.filter(
+    (name) =>
+      !dropouts.includes(name) && !holders.includes(name) && passings.every((one) => one.name !== name),
   )
   const taken = holders.length + Math.min(runOff.election.seats, waiting.length)
   if (runOff.state === 'unopened' || isOnlyTied || taken > (election?.seats ?? 0)) throw refused('hasRunOff')
@@ -126,7 +183,8 @@ export async function passOver(
   // The same request again.
   if (passings.some(({ name }) => name === sent.name)) return
   if (seen !== undefined && seen !== changes.length) throw refused('seatsChanged')
-  const found = await succeed(seats, sent.name, (among) =>
+  const rounds = await readRounds(acting.tx, acting.vote, sent.item)
+  const found = await succeed(seats, sent.name, rounds, (among) =>
     byLot ? drawOrder(among, `${lot} ${sent.item}`, String)[0] : undefined,
   )
   await record(acting, seats, { type: 'passedOver', ...sent, ...found, question, by: acting.by.name })

@@ -87,7 +87,8 @@ function checked(question: Question, given: Count): Count | Rejection {
   if (!given[form] || [votes, totals, rankings].filter(Boolean).length > 1)
     return refuse('invalid', { field: form })
   const [papers, voters] = [papersIn(given), papersInHall(question)]
-  if (invalid > 0 && (votes || question.manner === 'hands')) return refuse('invalid', { field: form })
+  const canBeSpoilt = question.manner !== 'hands' && (!votes || isRanked(question.election?.method))
+  if (invalid > 0 && !canBeSpoilt) return refuse('invalid', { field: form })
   if (papers + invalid > voters) return refuse('tooManyPapers', { papers: papers + invalid, voters })
   const { answers, ledger } = question
   const notSecret = papersRefusal(question, Array.from(ledger.entries.values()))

@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { PaperCountData } from '../../../../meeting/parts/hall/data.ts'
 import type { Count } from '../../../../meeting/voting/data.ts'
+import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import { useKept } from '../../live/hooks.ts'
 import { useGive, useSend } from '../../live/send.ts'
 import type { Poll } from '../../live/protocol.ts'
@@ -102,7 +103,7 @@ function Writing({
       {form === 'votes' && <NamesEntry {...common} voters={voters} />}
       {form === 'totals' && <TotalsEntry {...common} />}
       {form === 'rankings' && <RankingsEntry {...common} />}
-      {form !== 'votes' && poll.manner !== 'hands' && (
+      {(form !== 'votes' || isRanked(poll.election?.method)) && poll.manner !== 'hands' && (
         <div class="hall-totals">
           <Amount
             label={t('totals.invalid')}

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks'
 import type { Choice } from '../../../../meeting/assembly/data.ts'
 import type { DeskData, SentPaper } from '../../../../meeting/long/data.ts'
 import { markedIn } from '../../../../meeting/voting/marks.ts'
+import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import { noMarks, Paper } from '../../ballot/paper.tsx'
 import { howTo } from '../../ballot/terms.ts'
 import { Tick } from '../../forms/terms/fields.tsx'
@@ -31,11 +32,15 @@ export function PaperAnswer({ desk, back, onSend, reload }: Props): JSX.Element 
   const [member, choose] = useState<number | null>(null)
   const [receivedOn, setDay] = useState(today)
   const [choices, setChoices] = useState<Readonly<Record<number, Choice | null>>>({})
+  const [voidItems, setVoidItems] = useState<number[]>([])
   const [entered, setEntered] = useState<string | null>(null)
   const [isChecked, setChecked] = useState(false)
   const mayEnd = desk.terms.endsWhenDecided && phaseHas(desk.phase, 'takesAnswers')
   const voter = voters.find(({ id }) => id === member)
-  const mark = (item: number, choice: Choice | null): void => setChoices({ ...choices, [item]: choice })
+  const mark = (item: number, choice: Choice | null, isVoid = false): void => {
+    setChoices({ ...choices, [item]: choice })
+    setVoidItems([...voidItems.filter((one) => one !== item), ...(isVoid ? [item] : [])])
+  }
   const enter = async (): Promise<void> => {
     const answers = questions.flatMap(({ item, version }) => {
       const choice = choices[item] ?? null
@@ -57,6 +62,7 @@ export function PaperAnswer({ desk, back, onSend, reload }: Props): JSX.Element 
         answers,
         form,
         takenBack,
+        voidItems: voidItems.filter((item) => choices[item]),
         defersEnd: mayEnd && !isChecked,
       })
     } finally {
@@ -129,7 +135,14 @@ export function PaperAnswer({ desk, back, onSend, reload }: Props): JSX.Element 
                 {t('paper.blank')}
               </button>
             )}
-            {Array.isArray(choice) && markedIn(choice) === 0 && <p role="status">{t('paper.isBlank')}</p>}
+            {isRanked(election?.method) && !(choice && voidItems.includes(item)) && (
+              <button type="button" class="link" onClick={() => mark(item, noMarks(question), true)}>
+                {t('paper.void')}
+              </button>
+            )}
+            {Array.isArray(choice) && markedIn(choice) === 0 && (
+              <p role="status">{t(voidItems.includes(item) ? 'paper.isVoid' : 'paper.isBlank')}</p>
+            )}
             {choice !== null && (
               <button type="button" class="link" onClick={() => mark(item, null)}>
                 {t('paper.clear')}

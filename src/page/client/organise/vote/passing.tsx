@@ -25,6 +25,8 @@ type Props = {
 
 const successorWords = (found: Successor): string =>
   [
+    ...(found.unavailable ? [t('passOver.unavailable', { names: t.list(found.unavailable) })] : []),
+    ...(found.byRunOff ? [t('passOver.byRunOff', { names: t.list(found.byRunOff) })] : []),
     ...successionReasons(found)
       .filter(({ type }) => !found.byLot || type !== 'equal')
       .map((one) => reasonText(one, reasonTexts)),

@@ -34,7 +34,7 @@ export const electionLimits = {
   /** The encrypted marks of one ballot, over all its questions. */
   marks: 300,
   /** Voters times ranked questions, where there are tellers. A shuffle of more does not fit into `countBytes`. */
-  rankings: 64_000,
+  rankings: 63_000,
   /** Voters times marks. The archive of more is above the 4 GiB that the count can hold in one buffer. */
   allMarks: 8_000_000,
   /** The bodies of a ballot, of a teller's step before the opening, and of one in the count. */
@@ -217,7 +217,7 @@ export const electionFaults = {
   secretWeighedRanks: [422, 'Rankings with unequal weights cannot be secret'],
   secretWeightsTooFine: [422, 'The weights have too many digits for a secret vote'],
   secretTooManyRanked: [422, 'A secret ranking has room for 30 names'],
-  secretTooManyRankings: [422, 'Tellers can shuffle 64,000 rankings: one for each voter and ranked question'],
+  secretTooManyRankings: [422, 'Tellers can shuffle 63,000 rankings: one for each voter and ranked question'],
   secretTooLarge: [422, 'A secret vote can count 8,000,000 answers: those on the ballot, for each voter'],
   secretTooLong: [422, 'A secret vote has room for 300 answers in all'],
 } as const

@@ -68,9 +68,9 @@ test('a vote is refused from the first voter whose ballot could not be counted',
     }
   }
   const offices = Array(8).fill(election({ method: 'borda' }))
-  assert.equal(refusal(offices, 8000, true), undefined)
-  assert.equal(refusal(offices, 8001, true), 'secretTooManyRankings 8000')
-  assert.equal(refusal(offices, 8001, false), undefined)
+  assert.equal(refusal(offices, 7875, true), undefined)
+  assert.equal(refusal(offices, 7876, true), 'secretTooManyRankings 7875')
+  assert.equal(refusal(offices, 7876, false), undefined)
   const lists = Array(10).fill(election({ method: 'approval' }, 20))
   assert.equal(refusal(lists, 40_000, false), undefined)
   assert.equal(refusal(lists, 40_001, false), 'secretTooLarge 40000')

@@ -112,19 +112,28 @@ test('an upload that never ends leaves nothing under the name of a backup', asyn
   assert.deepEqual(stored, [`/plenum-${owner}-unfinished`])
 })
 
-test('backups go to S3, where old ones are removed', { skip: lacking('weed', 'age') }, async (t) => {
-  const s3 = await startS3()
-  t.after(() => s3.stop())
-  for (const name of oldNames) await s3.ask('PUT', `/our club/${name}`, 'old')
-  const args = [`${s3.url}/our club`, '-s3', 'eu-1']
-  assert.match((await offsite([...args, '-user', login], 'wrong')).stderr, /password is refused/)
-  const { file } = await setUp(...args)
-  assert.match(openedByAge(await s3.ask('GET', `/our club/${file}`)), /Buy a boat/)
-  assert.deepEqual(String(await s3.ask('GET', '?list-type=2')).match(/plenum-[^<]+/g), [
-    ...oldNames.slice(3),
-    file,
-  ])
-})
+test(
+  'backups go to S3, where old ones are removed with their versions',
+  { skip: lacking('weed', 'age') },
+  async (t) => {
+    const s3 = await startS3()
+    t.after(() => s3.stop())
+    await s3.ask(
+      'PUT',
+      '?versioning',
+      '<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>',
+    )
+    for (const name of oldNames) await s3.ask('PUT', `/our club/${name}`, 'old')
+    const args = [`${s3.url}/our club`, '-s3', 'eu-1']
+    assert.match((await offsite([...args, '-user', login], 'wrong')).stderr, /password is refused/)
+    const { file } = await setUp(...args)
+    assert.match(openedByAge(await s3.ask('GET', `/our club/${file}`)), /Buy a boat/)
+    assert.deepEqual(String(await s3.ask('GET', '?versions')).match(/plenum-[^<]+/g), [
+      ...oldNames.slice(3),
+      file,
+    ])
+  },
+)
 
 test('backups go to WebDAV', { skip: lacking('rclone', 'age') }, async (t) => {
   const dav = await startWebdav()

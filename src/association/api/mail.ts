@@ -14,6 +14,7 @@ import {
   requirePassword,
   storeMailServer,
 } from '../mail/mail-server.ts'
+import { forgetRefusals } from '../mail/refusals.ts'
 import { knownLanguage, textsIn } from '../invitations/notice.ts'
 import { isOfOneMail } from '../mail/trouble.ts'
 import { copyWords, isCopy } from '../../db/backup/restored.ts'
@@ -61,6 +62,7 @@ export const mailRoutes = [
     handle: ({ transaction }) =>
       transaction(async (tx) => {
         await tx`delete from plenum.mail_server`
+        await forgetRefusals(tx)
         await tx`update plenum.invitation set due_at = null, refusal = null where due_at is not null`
         await tx`delete from plenum.post where due_at is not null and not details ? 'to'`
       }),

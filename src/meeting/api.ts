@@ -36,9 +36,9 @@ export { readVote, type Vote } from './long/read.ts'
 export {
   contestOf,
   markAsRunOff,
+  needsRunOff,
   readMadeRunOffs,
   readRunOffs,
-  needsRunOff,
   runOffFor,
   type RunOffItem,
 } from './long/run-offs.ts'
@@ -46,8 +46,8 @@ export {
   hasLateTellers,
   isTellersTurn,
   readLateTellers,
-  readTellerRefusals,
   readOwnBallot,
+  readTellerRefusals,
   remindTellers,
 } from './long/secret/progress.ts'
 export { countUninvited } from './long/uninvited.ts'
@@ -67,6 +67,7 @@ export {
   hasAdvanceIncidents,
   readAskedItems,
 } from './preparation/advance/items.ts'
+export type { Convening, Way } from './preparation/convening-data.ts'
 export { isConvened, outdatedNotices, readConvening } from './preparation/convening.ts'
 export { bodyOf, followGroups, groupUses, readDischarging } from './preparation/groups.ts'
 export {
@@ -75,7 +76,6 @@ export {
   findColumns,
   holdMeetingWrites,
 } from './preparation/meeting-tables.ts'
-export { type MemberColumns, readMeetingData, readMemberRows } from './store/member-data.ts'
 export { readWaitingMotions } from './preparation/motions.ts'
 export { losingProxyOrMotion, reviewProxies } from './preparation/proxies.ts'
 export { copyRules, giveUsualRules, readRules } from './preparation/rules.ts'
@@ -87,6 +87,7 @@ export {
   storeZone,
 } from './preparation/scheduling.ts'
 export { settleMeeting } from './preparation/settle.ts'
+export { type MemberColumns, readMeetingData, readMemberRows } from './store/member-data.ts'
 export { hasVoted, readTurnout } from './store/turnout.ts'
 export { formTextsIn } from './voting/form-texts.ts'
 export { type Phase, phaseHas, phasesWith } from './voting/phase-kinds.ts'

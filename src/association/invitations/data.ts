@@ -1,7 +1,7 @@
 // What the API sends. The page imports this file.
-import type { Convening, Way } from '../../secretariat/convening-data.ts'
 import type { Wording } from '../../hub/wording.ts'
 import type { MailLine, MailServerData } from '../mail/data.ts'
+import type { Convening, Way } from '../../meeting/api.ts'
 
 export type { Convening }
 

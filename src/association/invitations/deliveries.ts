@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import type { Way } from '../../secretariat/convening-data.ts'
+import type { Way } from '../../meeting/api.ts'
 
 /** Returns the version of what a meeting's invitation says now, which is new if that has changed. Call it under the roll's lock. */
 export async function presentVersion(tx: ISql, meeting: number): Promise<number> {

@@ -1,6 +1,6 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import type { Convening } from '../../secretariat/convening-data.ts'
 import { readRules } from './rules.ts'
+import type { Convening } from './convening-data.ts'
 
 // The association door writes who was invited, and the meeting door needs it too.
 

@@ -6,7 +6,7 @@ export type Held = 'hall' | 'online' | 'both'
 /** The chair's statement that the meeting was duly convened. The other two tell of an invitation that Plenum did not send. */
 export type Statement = Readonly<{ held: Held; invitedOn?: string; invitedBy?: string }>
 
-/** What the minutes keep of Plenum's own invitations (src/secretariat/convening-data.ts). */
+/** What the minutes keep of Plenum's own invitations (src/meeting/preparation/convening-data.ts). */
 export type Sent = Readonly<{
   ways: readonly Readonly<{ way: 'mail' | 'letter' | 'link'; members: number; first: string; last: string }>[]
   members: number

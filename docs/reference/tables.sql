@@ -55,7 +55,10 @@ CREATE TABLE plenum.offsite (
 
 CREATE TABLE plenum.restore (
   lost_since timestamp with time zone NOT NULL,
-  is_copy boolean NOT NULL
+  is_copy boolean NOT NULL,
+  takeover_url text,
+  real_at timestamp with time zone,
+  is_reviewed boolean NOT NULL DEFAULT false
 );
 
 CREATE TABLE plenum.room (
@@ -97,6 +100,9 @@ CREATE TABLE plenum.assembly (
   record_after bigint NOT NULL DEFAULT 0,
   PRIMARY KEY (meeting_id)
 );
+CREATE TRIGGER note_delete AFTER DELETE ON plenum.assembly REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{changed_by,changed_at,roll_fixed_at,quorate,opening,closing,record_after}');
+CREATE TRIGGER note_insert AFTER INSERT ON plenum.assembly REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{changed_by,changed_at,roll_fixed_at,quorate,opening,closing,record_after}');
+CREATE TRIGGER note_update AFTER UPDATE ON plenum.assembly REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{changed_by,changed_at,roll_fixed_at,quorate,opening,closing,record_after}');
 
 CREATE TABLE plenum.attendance (
   meeting_id bigint NOT NULL,
@@ -228,6 +234,9 @@ CREATE TABLE plenum.details (
   PRIMARY KEY (meeting_id),
   CHECK (call_url = ''::text OR call_url ~* '^https?://'::text)
 );
+CREATE TRIGGER note_delete AFTER DELETE ON plenum.details REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{unseen}');
+CREATE TRIGGER note_insert AFTER INSERT ON plenum.details REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{unseen}');
+CREATE TRIGGER note_update AFTER UPDATE ON plenum.details REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{unseen}');
 
 CREATE TABLE plenum.elected (
   meeting_id bigint NOT NULL,
@@ -372,6 +381,9 @@ CREATE TABLE plenum.item (
   CHECK (state = ANY (ARRAY['planned'::text, 'now'::text, 'done'::text, 'withdrawn'::text, 'postponed'::text]))
 );
 CREATE TRIGGER detach_papers AFTER DELETE ON plenum.item FOR EACH ROW EXECUTE FUNCTION plenum.detach_papers();
+CREATE TRIGGER note_delete AFTER DELETE ON plenum.item REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id,id}', '{started_at,ended_at,whole_at,label}');
+CREATE TRIGGER note_insert AFTER INSERT ON plenum.item REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id,id}', '{started_at,ended_at,whole_at,label}');
+CREATE TRIGGER note_update AFTER UPDATE ON plenum.item REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id,id}', '{started_at,ended_at,whole_at,label}');
 
 CREATE TABLE plenum.line (
   meeting_id bigint NOT NULL,
@@ -429,6 +441,9 @@ CREATE TABLE plenum.long_vote (
   CHECK (phase = ANY (ARRAY['draft'::text, 'waiting'::text, 'open'::text, 'collecting'::text, 'interrupted'::text, 'counting'::text, 'counted'::text, 'over'::text]))
 );
 CREATE INDEX long_vote_running ON plenum.long_vote (until) WHERE phase <> 'over'::text;
+CREATE TRIGGER note_delete AFTER DELETE ON plenum.long_vote REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{secret,seat_lot,phase,ending,planned_at,opened_at,closed_at,has_news,chair_id,in_charge}');
+CREATE TRIGGER note_insert AFTER INSERT ON plenum.long_vote REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{secret,seat_lot,phase,ending,planned_at,opened_at,closed_at,has_news,chair_id,in_charge}');
+CREATE TRIGGER note_update AFTER UPDATE ON plenum.long_vote REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{secret,seat_lot,phase,ending,planned_at,opened_at,closed_at,has_news,chair_id,in_charge}');
 
 CREATE TABLE plenum.mandate (
   id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
@@ -447,6 +462,9 @@ CREATE TABLE plenum.mandate (
   CHECK (source = ANY (ARRAY['self'::text, 'chair'::text, 'operator'::text]))
 );
 CREATE UNIQUE INDEX mandate_valid ON plenum.mandate (meeting_id, principal_id) WHERE ended_at IS NULL;
+CREATE TRIGGER note_delete AFTER DELETE ON plenum.mandate REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{id}', '{granted_by,ended_by,unsaid,told_void}');
+CREATE TRIGGER note_insert AFTER INSERT ON plenum.mandate REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{id}', '{granted_by,ended_by,unsaid,told_void}');
+CREATE TRIGGER note_update AFTER UPDATE ON plenum.mandate REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{id}', '{granted_by,ended_by,unsaid,told_void}');
 
 CREATE TABLE plenum.minutes (
   meeting_id bigint NOT NULL,
@@ -584,6 +602,7 @@ CREATE TABLE plenum.roll (
   PRIMARY KEY (meeting_id, member_id),
   CHECK (weight >= 0::numeric)
 );
+CREATE TRIGGER note_update AFTER UPDATE ON plenum.roll REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id,member_id}', '{changed_by,reason,struck_too_late}');
 
 CREATE TABLE plenum.roll_change (
   id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
@@ -653,6 +672,9 @@ CREATE TABLE plenum.weight (
   PRIMARY KEY (meeting_id, member_id),
   CHECK (weight >= 0::numeric)
 );
+CREATE TRIGGER note_delete AFTER DELETE ON plenum.weight REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id,member_id}', '{changed_by}');
+CREATE TRIGGER note_insert AFTER INSERT ON plenum.weight REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id,member_id}', '{changed_by}');
+CREATE TRIGGER note_update AFTER UPDATE ON plenum.weight REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id,member_id}', '{changed_by}');
 
 CREATE TABLE plenum.written_vote (
   meeting_id bigint NOT NULL,
@@ -840,6 +862,42 @@ CREATE INDEX presence_session_user ON plenum.presence_session (domain, user_id);
 -- The association door (src/association).
 --
 
+CREATE TABLE plenum.activity (
+  id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  done_at timestamp with time zone NOT NULL DEFAULT now(),
+  actor_type text NOT NULL,
+  actor text NOT NULL,
+  act text NOT NULL,
+  meeting bigint,
+  title text,
+  of_group integer,
+  member bigint,
+  name text,
+  reason text,
+  changes integer NOT NULL DEFAULT 0,
+  told integer NOT NULL DEFAULT 0,
+  untold integer NOT NULL DEFAULT 0,
+  PRIMARY KEY (id)
+);
+CREATE INDEX activity_act ON plenum.activity (act, id);
+CREATE INDEX activity_actor ON plenum.activity (actor_type, actor, id);
+CREATE INDEX activity_group ON plenum.activity (of_group, id) WHERE of_group IS NOT NULL;
+CREATE INDEX activity_meeting ON plenum.activity (meeting, id) WHERE meeting IS NOT NULL;
+CREATE INDEX activity_member ON plenum.activity (member, id) WHERE member IS NOT NULL;
+
+CREATE TABLE plenum.activity_change (
+  activity_id bigint NOT NULL,
+  subject text COLLATE "C" NOT NULL,
+  key text COLLATE "C" NOT NULL,
+  label text,
+  meeting bigint,
+  member bigint,
+  before jsonb,
+  after jsonb,
+  PRIMARY KEY (activity_id, subject, key)
+);
+CREATE INDEX activity_change_member ON plenum.activity_change (member, activity_id) WHERE member IS NOT NULL;
+
 CREATE TABLE plenum.association (
   one boolean NOT NULL DEFAULT true,
   name text NOT NULL DEFAULT ''::text,
@@ -851,6 +909,9 @@ CREATE TABLE plenum.association (
   PRIMARY KEY (one),
   CHECK (one)
 );
+CREATE TRIGGER note_delete AFTER DELETE ON plenum.association REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{one}', '{}');
+CREATE TRIGGER note_insert AFTER INSERT ON plenum.association REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{one}', '{}');
+CREATE TRIGGER note_update AFTER UPDATE ON plenum.association REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{one}', '{}');
 
 CREATE TABLE plenum.attachment (
   id integer NOT NULL GENERATED ALWAYS AS IDENTITY,
@@ -865,6 +926,9 @@ CREATE TABLE plenum.attachment (
   PRIMARY KEY (id)
 );
 CREATE INDEX attachment_meeting ON plenum.attachment (meeting_id);
+CREATE TRIGGER note_delete AFTER DELETE ON plenum.attachment REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{id}', '{}');
+CREATE TRIGGER note_insert AFTER INSERT ON plenum.attachment REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{id}', '{}');
+CREATE TRIGGER note_update AFTER UPDATE ON plenum.attachment REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{id}', '{}');
 
 CREATE TABLE plenum.attachment_piece (
   attachment_id integer NOT NULL,
@@ -900,6 +964,16 @@ CREATE TABLE plenum.group_member (
   FOREIGN KEY (group_id) REFERENCES plenum.member_group(id) ON DELETE CASCADE
 );
 CREATE INDEX group_member_group ON plenum.group_member (group_id);
+CREATE TRIGGER note_delete AFTER DELETE ON plenum.group_member REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{group_id,member_id}', '{}');
+CREATE TRIGGER note_insert AFTER INSERT ON plenum.group_member REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{group_id,member_id}', '{}');
+CREATE TRIGGER note_update AFTER UPDATE ON plenum.group_member REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{group_id,member_id}', '{}');
+
+CREATE TABLE plenum.inherited_group (
+  meeting_id bigint NOT NULL,
+  group_id integer NOT NULL,
+  PRIMARY KEY (meeting_id),
+  FOREIGN KEY (group_id) REFERENCES plenum.member_group(id) ON DELETE CASCADE
+);
 
 CREATE TABLE plenum.invitation (
   key_id integer NOT NULL,
@@ -1013,6 +1087,9 @@ CREATE TABLE plenum.mail_server (
   CHECK (per_hour > 0),
   CHECK (security = ANY (ARRAY['starttls'::text, 'tls'::text, 'none'::text]))
 );
+CREATE TRIGGER note_delete AFTER DELETE ON plenum.mail_server REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{one}', '{password,next_at,trouble,warn_at,offsite_warn_at,lane,limited_at,doubted}');
+CREATE TRIGGER note_insert AFTER INSERT ON plenum.mail_server REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{one}', '{password,next_at,trouble,warn_at,offsite_warn_at,lane,limited_at,doubted}');
+CREATE TRIGGER note_update AFTER UPDATE ON plenum.mail_server REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{one}', '{password,next_at,trouble,warn_at,offsite_warn_at,lane,limited_at,doubted}');
 
 CREATE TABLE plenum.meeting_group (
   meeting_id bigint NOT NULL,
@@ -1021,6 +1098,9 @@ CREATE TABLE plenum.meeting_group (
   PRIMARY KEY (meeting_id),
   FOREIGN KEY (group_id) REFERENCES plenum.member_group(id) ON DELETE SET NULL
 );
+CREATE TRIGGER note_delete AFTER DELETE ON plenum.meeting_group REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{group_id}');
+CREATE TRIGGER note_insert AFTER INSERT ON plenum.meeting_group REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{group_id}');
+CREATE TRIGGER note_update AFTER UPDATE ON plenum.meeting_group REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{group_id}');
 
 CREATE TABLE plenum.member (
   member_id integer NOT NULL,
@@ -1041,6 +1121,9 @@ CREATE TABLE plenum.member (
   UNIQUE (number) DEFERRABLE INITIALLY DEFERRED,
   CHECK (weight >= 0::numeric)
 );
+CREATE TRIGGER note_delete AFTER DELETE ON plenum.member REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{member_id}', '{}');
+CREATE TRIGGER note_insert AFTER INSERT ON plenum.member REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{member_id}', '{}');
+CREATE TRIGGER note_update AFTER UPDATE ON plenum.member REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{member_id}', '{}');
 
 CREATE TABLE plenum.member_group (
   id integer NOT NULL GENERATED ALWAYS AS IDENTITY,
@@ -1049,6 +1132,9 @@ CREATE TABLE plenum.member_group (
   PRIMARY KEY (id),
   UNIQUE (name)
 );
+CREATE TRIGGER note_delete AFTER DELETE ON plenum.member_group REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{id}', '{listed_as}');
+CREATE TRIGGER note_insert AFTER INSERT ON plenum.member_group REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{id}', '{listed_as}');
+CREATE TRIGGER note_update AFTER UPDATE ON plenum.member_group REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{id}', '{listed_as}');
 
 CREATE TABLE plenum.minutes_pass (
   hash text NOT NULL,
@@ -1072,10 +1158,18 @@ CREATE TABLE plenum.organiser (
   link_hash text NOT NULL,
   linked_at timestamp with time zone NOT NULL DEFAULT now(),
   email text,
+  role text NOT NULL DEFAULT 'administrator'::text,
+  group_id integer,
+  seen_activity bigint NOT NULL DEFAULT 0,
   PRIMARY KEY (id),
   UNIQUE (link_hash),
-  UNIQUE (name)
+  UNIQUE (name),
+  FOREIGN KEY (group_id) REFERENCES plenum.member_group(id) ON DELETE SET NULL,
+  CHECK (role = ANY (ARRAY['administrator'::text, 'organiser'::text, 'groupOrganiser'::text]))
 );
+CREATE TRIGGER note_delete AFTER DELETE ON plenum.organiser REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{id}', '{link_hash,seen_activity}');
+CREATE TRIGGER note_insert AFTER INSERT ON plenum.organiser REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{id}', '{link_hash,seen_activity}');
+CREATE TRIGGER note_update AFTER UPDATE ON plenum.organiser REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{id}', '{link_hash,seen_activity}');
 
 CREATE TABLE plenum.organiser_link (
   hash text NOT NULL,
@@ -1155,6 +1249,9 @@ CREATE TABLE plenum.wording (
   signature text NOT NULL DEFAULT ''::text,
   PRIMARY KEY (meeting_id)
 );
+CREATE TRIGGER note_delete AFTER DELETE ON plenum.wording REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{}');
+CREATE TRIGGER note_insert AFTER INSERT ON plenum.wording REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{}');
+CREATE TRIGGER note_update AFTER UPDATE ON plenum.wording REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id}', '{}');
 
 --
 -- The site's tables. Without pgeu-system, the association door creates and fills them.

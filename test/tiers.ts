@@ -171,6 +171,7 @@ export const secondTier = {
     'test/page/document-page',
     'test/page/election-page',
     'test/page/engines',
+    'test/page/filed-later',
     'test/page/first-screen',
     'test/page/floor-page',
     'test/page/fonts',

@@ -1,6 +1,7 @@
 import type { ISql } from 'postgres'
 import {
   acceptanceEnd,
+  citeSource,
   contestOf,
   copyVotePlan,
   followGroups,
@@ -8,10 +9,10 @@ import {
   holdMeetingWrites,
   markAsRunOff,
   maxVoteDays,
+  needsRunOff,
   readMadeRunOffs,
   readRunOffs,
   readVote,
-  needsRunOff,
   runOffFor,
   type RunOffItem,
 } from '../meeting/api.ts'
@@ -78,6 +79,7 @@ async function draftLike(
     id,
   )
   await copyVotePlan(tx, id, copy, runOffs)
+  await citeSource(tx, id, copy, runOffs !== undefined)
   if (!isRunOff) await followGroups(tx, copy)
   await tx`
     update plenum.wording w set opening = source.opening, closing = source.closing

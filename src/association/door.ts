@@ -1,4 +1,5 @@
 import type { Door, DoorHub } from '../hub/door.ts'
+import { keepSentEarlier } from '../meeting/api.ts'
 import { initCommand, organiserCommand } from './access-commands.ts'
 import { organiseRoutes } from './api/routes.ts'
 import { associationEvents, associationMetrics, type Log } from './events.ts'
@@ -36,6 +37,7 @@ export const associationDoor = {
   async open(node, config) {
     const log: Log = node.log
     await rememberUrl(node.sql, config)
+    await keepSentEarlier(node.sql)
     const sender = new Sender(node, config)
     const unwatch = watchNeeds(node)
     return {

@@ -13,7 +13,7 @@ export {
 } from './incidents/store.ts'
 export { incidentAdvice, incidentText, type IncidentWording } from './incidents/words.ts'
 export { castingChair, soleChair } from './long/chair.ts'
-export { copyVotePlan, hasTellers } from './long/copy.ts'
+export { citeSource, copyVotePlan, hasTellers } from './long/copy.ts'
 export { type LongTerms, usualTerms } from './long/data.ts'
 export { countElectors } from './long/ledger.ts'
 export { maxVoteDays } from './long/limits.ts'
@@ -50,7 +50,9 @@ export {
   readTellerRefusals,
   remindTellers,
 } from './long/secret/progress.ts'
-export { countUninvited } from './long/uninvited.ts'
+export { keepLongForm } from './store/sent/forms.ts'
+export { keepSent, keepSentEarlier } from './store/sent/snapshot.ts'
+export { countNeverInvited, countUninvited } from './store/sent/uninvited.ts'
 export { advanceFlag, advanceKnownIn, askFirst, withAdvanceWarning } from './preparation/advance/flag.ts'
 export { keepForm } from './preparation/advance/forms.ts'
 export {

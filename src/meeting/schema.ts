@@ -4,6 +4,7 @@ import { weightTables } from './parts/shares/schema.ts'
 import type { ForeignTables } from '../db/rights.ts'
 import { meetingLockSpace } from './preparation/meeting-tables.ts'
 import { checkSite } from './cli/site-check.ts'
+import { sentTables } from './store/sent/schema.ts'
 import { ballotExposure } from './store/ballot.ts'
 import type { Trial } from '../db/trial.ts'
 import type { DoorSchema } from '../hub/door.ts'
@@ -230,6 +231,7 @@ const migrations: Migrations = {
   -- Whether its principal was last told that the proxy cannot be used.
   alter table plenum.mandate add column told_void boolean not null default false`,
   90: refusalColumn,
+  96: sentTables,
 }
 
 const site: ForeignTables = {

@@ -2,6 +2,7 @@
 
 import type { ISql } from 'postgres'
 import { byteOrderMark, row } from '../../edge/files/csv.ts'
+import { differingFields } from '../../edge/text/differing.ts'
 import {
   type ActivityFilter,
   readActivity,
@@ -9,15 +10,7 @@ import {
   type StoredChange,
   type StoredEntry,
 } from './read.ts'
-import {
-  type ActivityTexts,
-  actorName,
-  differingFields,
-  fieldName,
-  sentenceOf,
-  subjectOf,
-  valueText,
-} from './words.ts'
+import { type ActivityTexts, actorName, fieldName, sentenceOf, subjectOf, valueText } from './words.ts'
 
 const batch = 500
 

@@ -1,7 +1,7 @@
 // Puts the activity log into sentences.
 
-import { isDeepStrictEqual } from 'node:util'
 import type { ISql } from 'postgres'
+import { differingFields, type FieldChange } from '../../edge/text/differing.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import type { ActivityActor } from '../../secretariat/activity/record.ts'
 import { catalogue } from '../../texts/catalogue.ts'
@@ -12,7 +12,6 @@ import {
   type ActivityFilter,
   readActivity,
   readChanges,
-  type RowValues,
   type StoredChange,
   type StoredEntry,
 } from './read.ts'
@@ -22,21 +21,6 @@ export const activityTextsIn = catalogue('activity', english)
 
 const shownChanges = 20
 const shownCharacters = 200
-
-export type FieldChange = Readonly<{ path: string[]; before: unknown; after: unknown }>
-
-const isRecord = (value: unknown): value is RowValues =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
-
-/** The innermost values that differ. */
-export function differingFields(before: unknown, after: unknown, path: string[] = []): FieldChange[] {
-  const [was, is] = [before ?? {}, after ?? {}]
-  if (!isRecord(was) || !isRecord(is))
-    return isDeepStrictEqual(before, after) ? [] : [{ path, before, after }]
-  return Object.keys({ ...was, ...is }).flatMap((name) =>
-    differingFields(was[name], is[name], [...path, name]),
-  )
-}
 
 /** A field without words of its own is shown by its name. */
 export function fieldName({ path }: FieldChange, t: ActivityTexts): string {

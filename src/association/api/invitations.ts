@@ -121,7 +121,13 @@ export const invitationRoutes = [
       const card = await sampleCard(sql, notice.id, 'unmailed')
       const layout = { ...query, form: 'letters', isSample: true } as const
       return c.body(
-        await printedPages(layout, notice, [card], await baseUrl(sql, config), await readForm(sql, notice)),
+        await printedPages(
+          layout,
+          notice,
+          [card],
+          await baseUrl(sql, config),
+          await readForm(sql, notice, true),
+        ),
         200,
         documentHeaders(printPolicy),
       )
@@ -195,7 +201,7 @@ export const invitationRoutes = [
         notice,
         cards,
         await baseUrl(sql, config),
-        await readForm(sql, notice),
+        await readForm(sql, notice, layout.form === 'cards'),
       )
       return c.body(pages, 200, documentHeaders(printPolicy))
     },

@@ -31,6 +31,7 @@ const kinds = {
   tellers: { place: 'vote/ID', isMailed: true },
   paper: { place: 'vote/ID', isMailed: true },
   result: { place: 'vote/ID', isMailed: true },
+  uninvited: { place: 'vote/ID/invitations' },
   activity: { place: 'activity' },
   noChair: { place: 'meeting/ID/change' },
   motion: { place: 'meeting/ID' },

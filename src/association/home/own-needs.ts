@@ -1,6 +1,7 @@
 import type { ISql } from 'postgres'
 import type { Organiser } from '../../access/caller.ts'
 import { keepCovered } from '../../access/group-scope.ts'
+import { countNeverInvited, countUninvited, phasesWith } from '../../meeting/api.ts'
 import type { ActivityActor } from '../../secretariat/activity/record.ts'
 import { actsOnHome } from '../activity/tell.ts'
 import { activityTextsIn, actorName } from '../activity/words.ts'
@@ -24,12 +25,26 @@ async function findUnseenAct(sql: ISql, { id, name, group }: Organiser): Promise
   return [{ kind: 'activity', values: { ...values, by: actorName(actor, t) } }]
 }
 
+/** Open votes with voters who have no link. The first hour is left for sending and printing them. */
+async function findUninvited(sql: ISql): Promise<Need[]> {
+  const votes = await sql<{ meeting: number; title: string }[]>`
+    select id meeting, name title from plenum.long_vote join membership_meeting on id = meeting_id
+    where phase in ${phasesWith(sql, 'takesAnswers')} and opened_at < now() - interval '1 hour' order by id`
+  const needs: Need[] = []
+  for (const { meeting, title } of votes) {
+    const { count, waiting } = await countUninvited(sql, meeting)
+    const n = count - waiting + (await countNeverInvited(sql, meeting))
+    if (n > 0) needs.push({ kind: 'uninvited', meeting, values: { title, n } })
+  }
+  return needs
+}
+
 /** What one organiser finds on their first page. Only administrators are asked to look after the server. */
 export async function findNeedsOf(
   deps: Parameters<typeof findNeeds>[0],
   organiser: Organiser,
 ): Promise<Need[]> {
-  const all = await findNeeds(deps, organiser.id)
+  const all = [...(await findNeeds(deps, organiser.id)), ...(await findUninvited(deps.sql))]
   const covered = await keepCovered(deps.sql, organiser, all, ({ meeting }) => meeting)
   const concerns = (need: Need): boolean =>
     need.meeting === undefined

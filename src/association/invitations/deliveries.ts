@@ -1,5 +1,5 @@
 import type { ISql } from 'postgres'
-import type { Way } from '../../meeting/api.ts'
+import { keepSent, type Way } from '../../meeting/api.ts'
 
 /** Returns the version of what a meeting's invitation says now, which is new if that has changed. Call it under the roll's lock. */
 export async function presentVersion(tx: ISql, meeting: number): Promise<number> {
@@ -41,6 +41,8 @@ export async function noteHandedOut(
   const known = new Set(invited.map(({ id }) => id))
   const told = members.filter((id) => !known.has(id))
   if (told.length === 0) return
+  // One link is shown to let a chair prepare, or a teller make a key.
+  if (form !== 'shown') await keepSent(tx, meeting)
   const way = form === 'letters' ? 'letter' : 'link'
   await noteDelivery(tx, { meeting, version: await presentVersion(tx, meeting), way }, told)
 }

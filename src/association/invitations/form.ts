@@ -1,13 +1,14 @@
 // The form on which a member answers in writing: before a meeting, or in a long vote.
 import type { ISql } from 'postgres'
 import {
+  type AdvanceRules,
   advanceTermsText,
   type AskedItem,
   formTextsIn,
   keepForm,
+  keepLongForm,
   readAskedItems,
   readRules,
-  type AdvanceRules,
 } from '../../meeting/api.ts'
 import { type Markup, markup } from '../../edge/html/markup.ts'
 import { frenchForm } from './form-french.ts'
@@ -23,7 +24,6 @@ export type Form = Readonly<{
   returnTo: string
   building: string
   advance: AdvanceRules | null
-  /** Empty for a long vote, whose questions cannot change. */
   version: string
 }>
 
@@ -36,14 +36,21 @@ async function readQuestions(sql: ISql, meeting: number): Promise<AskedItem[]> {
 }
 
 /** Null if nothing can be answered on paper now. */
-export async function readForm(sql: ISql, { id, vote, advanceUntil }: Notice): Promise<Form | null> {
+export async function readForm(
+  sql: ISql,
+  { id, vote, advanceUntil }: Notice,
+  isSample = false,
+): Promise<Form | null> {
   const until = vote ? vote.terms.names !== 'secret' && !vote.isClosed && vote.until : advanceUntil
   if (!until) return null
   const items = await (vote ? readQuestions(sql, id) : readAskedItems(sql, id))
   const rules = await readRules(sql, id)
   if (!rules || items.length === 0) return null
   const { formsTo = '', building = '', advance = null, majorities } = rules
-  const version = advance && !vote ? await keepForm(sql, id, { items, rules: { advance, majorities } }) : ''
+  const version =
+    advance && !vote
+      ? await keepForm(sql, id, { items, rules: { advance, majorities } })
+      : await keepLongForm(sql, id, isSample)
   return { version, until, items, returnTo: formsTo, building, advance: vote ? null : advance }
 }
 
@@ -59,7 +66,7 @@ export function votingForm(notice: Notice, form: Form, voter: Holder, t: Invitat
     ...(advance ? [advanceTermsText(advance, t.language)] : []),
   ]
   return markup`<article><header dir="auto">${notice.association}</header><h2>${f(advance ? 'title.advance' : 'title')}</h2>
-<div>${paragraphs(advance ? [notice.title, whenText(notice, t), notice.place, f('version', { version })] : [notice.title])}</div>
+<div>${paragraphs(advance ? [notice.title, whenText(notice, t), notice.place, f('version', { version })] : [notice.title, f('version', { version })])}</div>
 <p dir="auto"><b>${number === null ? name : `${name}, ${t('print.number', { number })}`}</b></p>
 ${paragraphs([hints.join(' '), returnTo && f('returnTo', { address: returnTo })])}${questionsTable(items, voter, f)}
 <div class="signed">${blank(t('proxy.dated'))}${blank(t('proxy.signature'))}</div></article>\n`

@@ -5,6 +5,7 @@ import {
   type IncidentWording,
   nominationRules,
   reasonText,
+  typesWhere,
 } from '../../meeting/api.ts'
 import { catalogue } from '../../texts/catalogue.ts'
 import incidentsInEnglish from '../../texts/en/incidents.json' with { type: 'json' }
@@ -73,13 +74,15 @@ function wordingFor(notice: Notice): IncidentWording {
   }
 }
 
-const isOfMeeting = ({ type }: IncidentNews['incident']): boolean =>
-  type === 'restoredMeeting' || type === 'restoredComing'
+const isOfMeeting = ({ vote }: Notice, { type }: IncidentNews['incident']): boolean =>
+  type === 'restoredMeeting' ||
+  type === 'restoredComing' ||
+  (!vote && typesWhere((one) => one.isDifference === true).includes(type))
 
 function incidentParagraphs(notice: Notice, { incident, reader, holds, isWaiting }: IncidentNews): string[] {
   const [p, wording] = [postTextsIn(notice.language), wordingFor(notice)]
   return [
-    p(isOfMeeting(incident) ? 'incident.meeting' : 'incident', { title: notice.title }),
+    p(isOfMeeting(notice, incident) ? 'incident.meeting' : 'incident', { title: notice.title }),
     ...new Set([...holds, incident].map((one) => incidentText(one, wording))),
     incidentAdvice(incident, reader, wording),
     holds.length > 0 ? p(isWaiting ? 'incident.waits' : 'incident.holds') : '',
@@ -100,7 +103,7 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Body 
             button(p('organise'), `${base}/organise#${vote ? 'vote' : 'meeting'}/${notice.id}`),
           ]
         : [
-            isOfMeeting(news.incident)
+            isOfMeeting(notice, news.incident)
               ? button(t('join.enter'), linkOf(base, notice.id, holder.key))
               : button(p('join.enter'), `${own}/vote`),
             small(t('mail.personal', { name: holder.name })),

@@ -26,7 +26,7 @@ import type { Occasion } from '../invitations/passages.ts'
 import { isDoubtful, isOfOneMail, namesUnknownAddress } from './trouble.ts'
 import { forgetRefusals, recordRefusal, requeueRefused } from './refusals.ts'
 import { countMail, nextTurn, uncountMail } from './pace.ts'
-import { isClosedVote, phasesWith } from '../../meeting/api.ts'
+import { isClosedVote, keepSent, phasesWith } from '../../meeting/api.ts'
 
 export const occasionOf = (whom: Whom): Occasion =>
   whom === 'toRemind'
@@ -54,7 +54,9 @@ export async function queueMails(tx: ISql, asking: Asking): Promise<number> {
   await requireTimely(tx, meeting, occasionOf(whom))
   if (!(await describeMailServer(tx))) throw noMailServer()
   const count = await storeMails(tx, meeting, whom)
-  if (count > 0) await logAsking(tx, 'mailed', asking)
+  if (count === 0) return 0
+  await logAsking(tx, 'mailed', asking)
+  await keepSent(tx, meeting)
   return count
 }
 

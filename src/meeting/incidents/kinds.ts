@@ -15,6 +15,8 @@ type Kind<Fields> = Readonly<{
   holds?: true | ((all: readonly Fields[], period: Period) => boolean)
   /** Set for an officer's answer to the holds that came before it. */
   lifts?: true
+  /** Set if it says how what opened differs from what was sent. No count depends on it. */
+  isDifference?: true
 }>
 
 const kind = <Fields>(entry: Kind<Fields>): Kind<Fields> => entry
@@ -45,6 +47,10 @@ export type LaterFacts = { unavailable?: string[]; byRunOff?: string[] }
 export type Succession = LaterFacts & { successors: string[]; tied: string[]; lots: string[] }
 /** `isHeld`: it would give a held result away, so members learn of it only with that result. */
 type Seat = Reasoned & { item: number; question: string; name: string; isHeld?: true; isByCandidate?: true }
+/** What the opening is compared with: an invitation, or the vote of which this is a copy or a run-off. */
+export type Since = 'invitation' | 'source'
+export type LossCause = 'left' | 'voteless' | 'terms' | 'uninvited' | 'question'
+type Voters = { since: Since; cause: LossCause; question: string; members: number[]; names: string[] }
 const toConcerned = { shown: 'concerned', mailed: ['concerned'] } as const
 
 /** `from` and `until` are times, and `receivedOn` is a day. No field may tell how somebody voted. */
@@ -73,6 +79,27 @@ export const incidentKinds = {
   slowInvitations: kind<{ count: number }>({ mailed: ['chairs'] }),
   unsent: kind<{ count: number; until: string }>({ shown: 'all', holds: true }),
   uninvited: kind<{ count: number }>({ shown: 'all' }),
+
+  // What was sent, against what opens
+  copied: kind<{ title: string; fate: 'calledOff' | 'decided' | 'open' }>({}),
+  changed: kind<{ since: Since; what: string; question: string; before: string; after: string }>({
+    shown: 'all',
+    isDifference: true,
+  }),
+  itemChanged: kind<{ since: Since; how: 'added' | 'removed'; question: string }>({
+    shown: 'all',
+    isDifference: true,
+  }),
+  timeMoved: kind<Span & { edge: 'opens' | 'until' }>({ shown: 'all', isDifference: true }),
+  candidateDropped: kind<Nomination & { since: Since; members: number[] }>({
+    shown: 'all',
+    mailed: ['concerned'],
+    isDifference: true,
+  }),
+  voteLost: kind<Voters>({ ...toConcerned, isDifference: true }),
+  voteGained: kind<Voters>({ isDifference: true }),
+  sharesChanged: kind<Voters>({ ...toConcerned, isDifference: true }),
+  formsOutdated: kind<object>({ mailed: ['chairs'], isDifference: true }),
 
   // What is asked
   notice: kind<By & { text: string }>({ shown: 'all', mailed: ['all'] }),

@@ -21,6 +21,7 @@ function valuesOf(incident: Happening, { t, time, end, day }: IncidentWording): 
   for (const [name, value] of Object.entries<unknown>(incident))
     if (name === 'from' || name === 'until')
       values[name] = (withDeadlines.has(incident.type) ? end : time)(String(value))
+    else if (name === 'since') values[name] = t('changed.since', { since: String(value) })
     else if (name === 'receivedOn') values[name] = day(String(value))
     else if (name === 'titles')
       values[name] = t.list((value as string[]).map((title) => t('advanceLapsed.title', { title })))

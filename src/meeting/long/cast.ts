@@ -14,7 +14,7 @@ import { refuse } from '../model/rejections.ts'
 import { guardAdvance } from '../preparation/advance/guard.ts'
 import { type Asked, isCurrent } from '../voting/asked.ts'
 import { recordVoid } from './void-paper.ts'
-import { asPrinted } from './advance/forms.ts'
+import { asPrinted, requirePresentForm } from './advance/forms.ts'
 
 /** An answer to an earlier wording of its question is only named in `outdated`, so that the member is asked again. */
 export async function readAnswers(
@@ -148,6 +148,7 @@ export async function enterPaper(tx: ISql, vote: Vote, sent: SentPaper, by: stri
     await enterForm(tx, vote, sent, by)
     return await recordVoid(tx, vote, sent, by)
   }
+  await requirePresentForm(tx, vote, sent)
   const elector = await storeAnswers(tx, vote, member, sent, { receivedOn, by })
   const told = { member, receivedOn, by, ...(defersEnd && { defersEnd }) }
   if (elector) await recordIncident(tx, vote.meeting, { type: 'paper', name: elector.name, ...told })

@@ -2,6 +2,8 @@ import { isDeepStrictEqual } from 'node:util'
 import type { ISql } from 'postgres'
 import { copyPapers, keepPapersOn } from '../../secretariat/papers.ts'
 import type { Rules } from '../assembly/rules.ts'
+import { recordIncident } from '../incidents/store.ts'
+import { keepSource } from '../store/sent/snapshot.ts'
 import { namesOn } from '../voting/marks.ts'
 import { majorityFor } from '../voting/needed.ts'
 import type { Ending, Instant } from './data.ts'
@@ -137,4 +139,16 @@ export async function copyVotePlan(
     insert into plenum.election_teller (meeting_id, place, member_id)
     select ${to}, place, member_id from plenum.election_teller where meeting_id = ${from}
       and member_id in (select member_id from membership_membermeetingkey where meeting_id = ${to})`
+}
+
+/** Makes the minutes of a new copy or run-off cite its source, and say what differs. A draft that nobody was sent is no source. */
+export async function citeSource(tx: ISql, from: number, to: number, isRunOff: boolean): Promise<void> {
+  const [source] = await tx<{ title: string; ending: Ending | null }[]>`
+    select name title, ending from membership_meeting m join plenum.long_vote on meeting_id = m.id
+    where m.id = ${from} and (opened_at is not null or exists (select from plenum.sent_plan where meeting_id = m.id))`
+  if (!source) return
+  await keepSource(tx, from, to)
+  const { title, ending } = source
+  const fate = ending === null ? 'open' : ending === 'calledOff' ? ending : 'decided'
+  if (!isRunOff) await recordIncident(tx, to, { type: 'copied', title, fate })
 }

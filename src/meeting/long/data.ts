@@ -430,6 +430,7 @@ export const voteFaults = {
   lastVoter: [409, 'Nobody else may vote on one of the questions'],
   noSuchCandidate: [422, 'That is no candidate in this election'],
   questionChanged: [409, 'That question has changed since it was read'],
+  outdatedForm: [409, 'This form asked something else: the member needs a new one'],
   whichForm: [409, 'The form has several versions: say which one this paper names'],
   notCounted: [409, 'The count is not finished'],
   noSeat: [409, 'That name holds no seat in this election, and is not tied for one'],

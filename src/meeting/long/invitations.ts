@@ -2,7 +2,7 @@
 
 import type { ISql } from 'postgres'
 import { readIncidents, recordIncident } from '../incidents/store.ts'
-import { countUninvited } from './uninvited.ts'
+import { countUninvited } from '../store/sent/uninvited.ts'
 import { isDueToClose } from './phases.ts'
 import type { Vote } from './read.ts'
 

@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto'
 import type { TransactionSql } from 'postgres'
+import { keepSent } from '../store/sent/snapshot.ts'
 import { openRunOff } from './run-offs.ts'
 import { readIncidents } from '../incidents/store.ts'
 import type { Period } from '../incidents/outages.ts'
@@ -158,4 +159,5 @@ export async function releaseVote(tx: TransactionSql, vote: Vote): Promise<void>
   await callTellers(tx, vote.meeting)
   await mailNominees(tx, vote)
   if (!isBefore(vote.now, vote.opens)) await openVote(tx, vote)
+  await keepSent(tx, vote.meeting)
 }

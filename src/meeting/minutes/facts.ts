@@ -110,6 +110,30 @@ export type ArchiveFacts = {
   proofs?: { hash: string; setupCode?: string }
 }
 
+export const lookBackDays = 60
+
+/** What organisers have changed from `lookBackDays` before the opening on. A number that is 0 is left out. */
+export type Circumstances = {
+  /** Members whose right to vote or group was changed before the opening, or who were added: those on the voting list, and the others. */
+  admitted?: number
+  excluded?: number
+  /** The names of those others who got their right back after the opening. */
+  returned?: string[]
+  /** How often the choice of whom to invite was changed. */
+  relisted?: number
+  reweighed?: number
+  readdressed?: number
+  /** Voters who have or had an organiser's address, and the number of those addresses. */
+  atOrganisers?: number
+  organisersAddresses?: number
+  mailRemovals?: number
+  untold?: number
+  /** Set if no invitation at all has gone out. Otherwise an incident has the number. */
+  uninvited?: number
+  /** `by` has issued the link with which the organiser `name` has acted. */
+  issuers?: { name: string; by: string; isReplaced: boolean }[]
+}
+
 /** What a long vote has in place of a sitting. Its times, also those of its incidents, are moments. */
 export type LongFacts = {
   text: string
@@ -179,6 +203,7 @@ export type MinutesFacts = {
   advanceVoters?: AdvanceVoter[]
   /** Those of a meeting; absent if it had none. A long vote has them in `long`. */
   incidents?: Incident[]
+  circumstances?: Circumstances
   opened: Moment
   finished: Moment | null
   /** Who held the office; else the admins who put questions; else those who were there. */

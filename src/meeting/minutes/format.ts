@@ -1,4 +1,4 @@
-import type { Happening } from '../incidents/kinds.ts'
+import { type Happening, kindOf } from '../incidents/kinds.ts'
 import type { LongFacts, MinutesFacts, MinutesPoll, Note } from './facts.ts'
 import { isWriteUp } from './versions.ts'
 import { hasNewFields } from '../parts/ballot/published.ts'
@@ -29,6 +29,7 @@ const sinceThird: readonly ((facts: Content) => boolean)[] = [
 /** The third format knows an outage only at a closing time, and no reason for counting in spite of it. */
 function hasNewIncident({ incidents, until }: LongFacts): boolean {
   return incidents.some((one, n) => {
+    if (kindOf(one.type).isDifference || one.type === 'copied') return false
     if (one.type === 'countedAnyway') return one.reason !== undefined
     if (one.type === 'paper') return one.defersEnd === true
     if (one.type !== 'outage')

@@ -4,6 +4,7 @@ import type { MemberId } from '../model/member.ts'
 import type { Annulment, Election, Mandate, QuestionResult } from '../assembly/data.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { Conflict } from '../../hub/room-rules.ts'
+import { compareWithSent } from './sent/compare.ts'
 import type { PackedRoll } from '../voting/roll.ts'
 import { planOf } from '../assembly/site.ts'
 import type { StoredAssembly } from '../assembly/state.ts'
@@ -86,7 +87,10 @@ export async function writeAssembly(
     )
   if (write.annul) await annulPoll(tx, meeting, write.annul)
   if (extension) await extendPoll(tx, extension.poll, extension.minutes, extension.isLastCall)
-  return readRoll && (await takeRoll(tx, meeting, readRoll === 'fixed'))
+  if (!readRoll) return undefined
+  const taken = await takeRoll(tx, meeting, readRoll === 'fixed')
+  if (readRoll === 'fixed') await compareWithSent(tx, meeting)
+  return taken
 }
 
 /** Rules and agenda are not followed after the opening, and the record begins with the proxies. */

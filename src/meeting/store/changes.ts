@@ -3,6 +3,7 @@ import type { MemberId } from '../model/member.ts'
 import { Conflict } from '../../hub/room-rules.ts'
 import type { Millis } from '../../hub/telling.ts'
 import type { MeetingState } from '../model/view.ts'
+import { storeCircumstances } from './sent/circumstances.ts'
 import type { PackedRoll } from '../voting/roll.ts'
 import type { BallotKeys } from '../parts/ballot/sign.ts'
 import type { Settled, StoredAdvance } from '../model/advance.ts'
@@ -49,6 +50,7 @@ export async function writeChanges(
       : { result: await act(), hasNews: false }
   for (const incident of write.openPoll?.assembly?.incidents ?? [])
     await recordIncident(tx, meeting, incident)
+  if (write.state?.to === 'finished') await storeCircumstances(tx, meeting)
   const advance = (hasNews || write.assembly?.readRoll === 'fixed') && (await readAdvance(tx, meeting))
   return { poll, ...(roll && { roll }), ...(advance && { advance }) }
 }

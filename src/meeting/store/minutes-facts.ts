@@ -1,4 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { readCircumstances } from './sent/circumstances.ts'
 import { needsWeights, usesShares } from '../voting/needed.ts'
 import type { Retry } from '../../db/contention.ts'
 import { withoutDirections } from '../../hub/text.ts'
@@ -361,6 +362,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     ...(advanceVoters.length > 0 && {
       advanceVoters: usesShares(rules) ? advanceVoters.map(basis.weighed) : advanceVoters,
     }),
+    ...(await read(() => readCircumstances(sql, id))),
     ...(namesakes.length > 0 && { namesakes }),
     ...(await read(() => readLinkLog(sql, id, finished))),
     ...{ opened, finished, rules, opening, roll, ...people, polls, seals },

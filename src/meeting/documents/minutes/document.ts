@@ -6,11 +6,13 @@ import { formatsOf } from '../record/formats.ts'
 import { agenda } from './agenda.ts'
 import { attendance } from './attendance.ts'
 import { type Block, lines, section } from './block.ts'
+import { circumstanceLines } from './circumstances.ts'
 import { decisions } from './decisions.ts'
 import { particulars } from './elected.ts'
 import { guestsText } from './guests.ts'
 import { head } from './head.ts'
 import { links } from './links.ts'
+import { changeLines } from './long.ts'
 import { namedVotes } from './named-votes.ts'
 import { proof } from './proof.ts'
 import { papersSection } from './papers.ts'
@@ -47,6 +49,7 @@ export function minutesDocument(
   const wording = { t, times: timesOf(facts, formatsOf(t)) }
   const votes = votesOf(facts)
   const { items, others } = agenda(facts, votes, wording)
+  const { weighty, ordinary } = circumstanceLines(facts, t)
   const annexes = [
     {
       title: listTitle(facts, 'attendance', t),
@@ -58,7 +61,11 @@ export function minutesDocument(
       isLeftOut: without.includes('byName'),
       blocks: namedVotes(votes, t, facts),
     },
-    { title: t('links'), isLeftOut: without.includes('links'), blocks: links(facts, wording) },
+    {
+      title: t('links'),
+      isLeftOut: without.includes('links'),
+      blocks: [...links(facts, wording), ...lines(ordinary)],
+    },
     { title: t('howToCheck'), isLeftOut: false, blocks: proof(minutes, votes, t) },
   ]
     .filter(({ blocks }) => blocks.length > 0)
@@ -72,6 +79,7 @@ export function minutesDocument(
     ...(wrong.length > 0 ? [{ type: 'warning', texts: [t('invalid'), ...wrong] } satisfies Block] : []),
     ...head(facts, wording, [[t('guests'), guestsText(facts, t)], ...laterChanges(minutes, wording)]),
     ...section('decisions', t('decisions'), decisions(facts, votes, t)),
+    ...section('circumstances', t('circumstances'), lines([...changeLines(facts, wording), ...weighty])),
     ...section('elected', t('elected.title'), particulars(votes, persons, t)),
     ...section('agenda', t(facts.long ? 'long.questions' : 'agenda'), items),
     ...section('other-votes', t('otherVotes'), others),

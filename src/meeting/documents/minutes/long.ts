@@ -1,6 +1,6 @@
 // What the minutes of a long vote have in place of a sitting: its period, its terms, and what happened while it ran.
 
-import { incidentText } from '../../incidents/words.ts'
+import { incidentText, type IncidentWording } from '../../incidents/words.ts'
 import { backingText } from '../../long/participation/nomination-words.ts'
 import incidentsInEnglish from '../../../texts/en/incidents.json' with { type: 'json' }
 import { catalogue } from '../../../texts/catalogue.ts'
@@ -8,7 +8,7 @@ import participationInEnglish from '../../../texts/en/participation.json' with {
 import presetsInEnglish from '../../../texts/en/presets.json' with { type: 'json' }
 import { digestText } from '../../parts/ballot/texts.ts'
 import type { LongTerms } from '../../long/data.ts'
-import type { Incident } from '../../incidents/kinds.ts'
+import { type Incident, kindOf } from '../../incidents/kinds.ts'
 import { isLongPreset, longPresets } from '../../long/presets.ts'
 import type { LongFacts, MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
 import { formatsOf } from '../record/formats.ts'
@@ -129,12 +129,27 @@ export function longSections(long: LongFacts, wording: Wording): Block[] {
   ]
 }
 
+const incidentWording = ({ t, times }: Wording): IncidentWording => ({
+  t: incidentTexts(t.language),
+  time: times.moment,
+  end: times.end,
+  day: formatsOf(t).date,
+})
+
+/** How what opened differs from what was sent. The minutes say that right after the decisions. */
+export const changeLines = (facts: MinutesFacts, wording: Wording): string[] =>
+  (facts.long?.incidents ?? facts.incidents ?? []).flatMap((one) =>
+    kindOf(one.type).isDifference ? incidentText(one, incidentWording(wording)) : [],
+  )
+
 /** Answers on paper have a table of their own. */
 export function incidentBlocks(incidents: readonly Incident[], { t, times }: Wording): Block[] {
-  const wording = { t: incidentTexts(t.language), time: times.moment, end: times.end, day: formatsOf(t).date }
+  const wording = incidentWording({ t, times })
   return factBlocks(
     incidents.flatMap((one): Fact[] =>
-      one.type === 'paper' ? [] : [[times.moment(one.at), incidentText(one, wording)]],
+      one.type === 'paper' || kindOf(one.type).isDifference
+        ? []
+        : [[times.moment(one.at), incidentText(one, wording)]],
     ),
   )
 }

@@ -2,6 +2,7 @@
 
 import type { ISql } from 'postgres'
 import { formCode, type Printed, readPresentForm } from '../../preparation/advance/forms.ts'
+import { readLongForms } from '../../store/sent/forms.ts'
 import type { SentPaper } from '../data.ts'
 import type { Question } from '../questions.ts'
 import type { Vote } from '../read.ts'
@@ -11,9 +12,14 @@ import { questionsOn } from './read.ts'
 /** The present version, and then the others that were printed, the newest first. */
 export async function readForms(
   sql: ISql,
-  { meeting, kind }: Vote,
+  { meeting, kind, questions }: Vote,
 ): Promise<{ code: string; questions: Question[] }[]> {
-  const present = kind === 'advance' && (await readPresentForm(sql, meeting))
+  if (kind === 'long')
+    return (await readLongForms(sql, meeting)).map(({ code, items }) => ({
+      code,
+      questions: questions.filter(({ item }) => items.includes(item)),
+    }))
+  const present = await readPresentForm(sql, meeting)
   if (!present) return []
   const code = formCode(present)
   const printed = await sql<{ code: string; printed: Printed }[]>`
@@ -38,4 +44,21 @@ export async function asPrinted(sql: ISql, vote: Vote, { form: code, answers }: 
   const form = forms.find((one) => one.code === code)
   if (!form) throw refused('whichForm')
   return { ...vote, questions: form.questions }
+}
+
+/** Throws unless a paper of a long vote has asked what it answers. It need not name its form if all forms ask that alike. */
+export async function requirePresentForm(
+  sql: ISql,
+  { meeting }: Vote,
+  { form: code, answers }: SentPaper,
+): Promise<void> {
+  const forms = await readLongForms(sql, meeting)
+  const named = forms.filter((one) => one.code === code)
+  const outdated = answers.find(
+    ({ item }) =>
+      forms[0]?.items.includes(item) &&
+      (named.length > 0 ? named : forms).some(({ items }) => !items.includes(item)),
+  )
+  if (outdated)
+    throw named.length > 0 ? refused('outdatedForm', { item: outdated.item }) : refused('whichForm')
 }

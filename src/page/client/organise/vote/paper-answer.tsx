@@ -116,7 +116,9 @@ export function PaperAnswer({ desk, back, onSend, reload }: Props): JSX.Element 
           </select>
         </Field>
       )}
-      {form !== undefined && form !== forms[0]?.code && <p class="caution">{t('paper.oldForm')}</p>}
+      {form !== undefined && form !== forms[0]?.code && (
+        <p class="caution">{t(desk.kind === 'long' ? 'refused.outdatedForm' : 'paper.oldForm')}</p>
+      )}
       {questions.map((question) => {
         const { item, label, answers, election } = question
         const choice = choices[item] ?? null

@@ -1,14 +1,11 @@
 import type { ISql } from 'postgres'
-import { hasVoted } from '../store/turnout.ts'
+import { hasVoted } from '../turnout.ts'
 
 /** `waiting` is how many of them have a mail in the queue. */
 type Uninvited = Readonly<{ count: number; waiting: number }>
 
-/**
- * Counts the voters whose present link has not been mailed, printed, handed out or used, and who have not voted. If
- * Plenum has given out no link of this vote at all, it cannot know who has one, and counts nobody.
- */
-export async function countUninvited(sql: ISql, meeting: number): Promise<Uninvited> {
+/** Counts the voters whose present link has not been mailed, printed, handed out or used, and who have not voted. */
+async function countWithoutLink(sql: ISql, meeting: number, ifAnyWentOut: boolean): Promise<Uninvited> {
   // Each voter is looked up: with the statistics of a new vote, a join would compare everybody with everybody.
   const [counts] = await sql<[Uninvited]>`
     select count(*)::int count, count(*) filter (where i.due_at is not null or exists (select from plenum.post
@@ -17,7 +14,18 @@ export async function countUninvited(sql: ISql, meeting: number): Promise<Uninvi
     where k.meeting_id = ${meeting} and num_nonnulls(i.sent_at, i.printed_at, i.exported_at, i.used_at) = 0
       and k.member_id in (select member_id from plenum.roll where meeting_id = ${meeting} and not struck) is true
       and ${hasVoted(sql, sql`k.meeting_id`, sql`k.member_id`)} is false
-      and exists (select from plenum.link_log
+      and ${ifAnyWentOut} = exists (select from plenum.link_log
         where meeting_id = ${meeting} and action in ('mailed', 'printed', 'exported', 'shown'))`
   return counts
+}
+
+/** Counts nobody until some link of this vote has been given out. */
+export const countUninvited = (sql: ISql, meeting: number): Promise<Uninvited> =>
+  countWithoutLink(sql, meeting, true)
+
+/** Counts only in a long vote of which no link at all has been given out. */
+export async function countNeverInvited(sql: ISql, meeting: number): Promise<number> {
+  const [isLong] =
+    await sql`select from plenum.long_vote where meeting_id = ${meeting} and ending is distinct from 'calledOff'`
+  return isLong ? (await countWithoutLink(sql, meeting, false)).count : 0
 }

@@ -1,0 +1,51 @@
+// What organisers have changed about the voters, in the minutes' words.
+
+import { lookBackDays, type MinutesFacts } from '../../minutes/facts.ts'
+import type { MinutesTexts } from './wording.ts'
+
+/** What could have changed the result is `weighty`. The `ordinary` upkeep goes into an annex. */
+export function circumstanceLines(
+  { circumstances = {} }: MinutesFacts,
+  t: MinutesTexts,
+): Record<'weighty' | 'ordinary', string[]> {
+  const {
+    returned = [],
+    issuers = [],
+    atOrganisers = 0,
+    organisersAddresses = 0,
+    mailRemovals,
+    untold = 0,
+  } = circumstances
+  const counted = (
+    name: 'uninvited' | 'readdressed' | 'atOrganisers' | 'admitted' | 'excluded' | 'relisted' | 'reweighed',
+  ): string[] => {
+    const n = circumstances[name]
+    return n ? [t(`circumstances.${name}`, { n, days: lookBackDays })] : []
+  }
+  const issued = (isReplaced: boolean): string[] =>
+    issuers.flatMap((one) =>
+      one.isReplaced === isReplaced
+        ? t(isReplaced ? 'circumstances.relinked' : 'circumstances.issued', { name: one.name, by: one.by })
+        : [],
+    )
+  // An organiser who is a member has one vote at their own address.
+  const isCrowded = atOrganisers > organisersAddresses || circumstances.readdressed !== undefined
+  return {
+    weighty: [
+      ...counted('uninvited'),
+      ...(returned.length > 0 ? [t('circumstances.returned', { names: t.list(returned) })] : []),
+      ...counted('readdressed'),
+      ...(isCrowded ? counted('atOrganisers') : []),
+      ...issued(true),
+      ...(mailRemovals ? [t('circumstances.mailRemoved', { n: untold })] : []),
+    ],
+    ordinary: [
+      ...counted('admitted'),
+      ...counted('excluded'),
+      ...counted('relisted'),
+      ...counted('reweighed'),
+      ...(isCrowded ? [] : counted('atOrganisers')),
+      ...issued(false),
+    ],
+  }
+}

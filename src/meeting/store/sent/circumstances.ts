@@ -1,0 +1,107 @@
+// What the activity log says about a meeting's voters and organisers. It is stored at the end, for the minutes.
+
+import type { ISql } from 'postgres'
+import { withoutDirections } from '../../../hub/text.ts'
+import { readUntold } from '../../incidents/store.ts'
+import { type Circumstances, lookBackDays, type MinutesFacts } from '../../minutes/facts.ts'
+import { groupUses } from '../../preparation/groups.ts'
+import { countNeverInvited } from './uninvited.ts'
+
+/** The columns of a member that decide whether they vote. */
+const rightColumns = ['entitled', 'is_voteless', 'is_unlisted', 'left_on', 'joined_on', 'born_on']
+
+type Counts = Omit<Required<Circumstances>, 'untold' | 'uninvited' | 'issuers'>
+
+async function countCircumstances(tx: ISql, meeting: number): Promise<Counts> {
+  const [counts] = await tx<[Counts]>`
+    with opening as (select roll_fixed_at as at from plenum.assembly where meeting_id = ${meeting}),
+    entries as materialized (
+      select a.*, done_at <= at is_before from plenum.activity a, opening where done_at > at - make_interval(days => ${lookBackDays})),
+    changes as materialized (
+      select c.*, e.is_before from entries e join plenum.activity_change c on c.activity_id = e.id
+      where subject in ('member', 'group_member', 'weight') and coalesce(c.meeting = ${meeting}, true)),
+    voters as materialized (select member_id member from plenum.roll where meeting_id = ${meeting} and not struck),
+    -- The first list of members is no change of it.
+    rights as materialized (
+      select distinct member from changes where is_before and activity_id > (
+          select coalesce(min(id), 0) from (select id, act from plenum.activity where act in ('imported', 'memberAdded') order by id limit 1) one
+          where act = 'imported' and not exists (select from plenum.activity_change where activity_id = one.id and before is not null))
+        and case subject when 'member' then before is null or (before || after) ?| ${rightColumns}::text[] or before = '{}'
+          when 'group_member' then split_part(key, ' ', 1) in (select group_id from ${groupUses(tx)} u where meeting_id = ${meeting}) end),
+    outside as materialized (select member from rights except select member from voters),
+    at_organisers as materialized (
+      select member, address from (
+        select member_id member, lower(email) address from plenum.member
+        union select member, lower(after ->> 'email') from changes where subject = 'member' and before is not null) addresses
+      where address in (select lower(email) from plenum.organiser) and member in (select member from voters))
+    select
+      (select count(*)::int from (select member from rights intersect select member from voters) m) admitted,
+      (select count(*)::int from outside where (select allmembers from membership_meeting where id = ${meeting})
+        or member in (select member_id from membership_meeting_members where meeting_id = ${meeting})
+        or member in (select member from changes where subject = 'group_member')) excluded,
+      to_json(array(select fullname from membership_member where user_id in (
+        select member from outside intersect select member from changes where not is_before
+        intersect (select member_id from plenum.invited(${meeting}::bigint) where not is_voteless and exists (select from outside)
+          union select member_id from plenum.group_member join plenum.meeting_group using (group_id) join plenum.member using (member_id)
+            where meeting_id = ${meeting} and entitled)
+        except select member_id from plenum.roll_change where meeting_id = ${meeting}) order by 1)) returned,
+      (select count(*)::int from (select member from changes where is_before and (before ? 'weight' or subject = 'weight')
+        intersect select member from voters) m) reweighed,
+      (select count(*)::int from (select member from changes where subject = 'member' and before is not null
+        and lower(before ->> 'email') is distinct from lower(after ->> 'email') intersect select member from voters) m) readdressed,
+      (select count(distinct member)::int from at_organisers) "atOrganisers",
+      (select count(distinct address)::int from at_organisers) "organisersAddresses",
+      (select count(*)::int from entries e where act = 'meetingChanged' and meeting = ${meeting} and exists (select from plenum.activity_change
+        where activity_id = e.id and (subject in ('membership_meeting_members', 'meeting_group') or before ? 'allmembers'))) relisted,
+      (select count(*)::int from entries where act = 'mailServerRemoved' and changes > 0) "mailRemovals"`
+  return counts
+}
+
+/** For each organiser who has acted here, whoever else was shown the link with which they did. */
+const readIssuers = (sql: ISql, meeting: number): Promise<Required<Circumstances>['issuers']> => sql<
+  Required<Circumstances>['issuers']
+>`
+  select distinct a.actor as name, issue.actor as by, issue.act = 'organiserRelinked' "isReplaced"
+  from plenum.activity a, lateral (
+    select i.* from plenum.activity i join plenum.activity_change c on c.activity_id = i.id
+    where i.act in ('organiserAdded', 'organiserInvited', 'organiserRelinked', 'organiserLinkMailed') and i.id < a.id
+      and c.subject = 'organiser' and c.label = a.actor and i.actor <> a.actor order by i.id desc limit 1) issue
+  where a.meeting = ${meeting} and a.actor_type = 'organiser' and issue.actor_type = 'organiser' order by 1, 2, 3`
+
+/** The notices that no mail has carried: of this meeting's incidents, and of changed addresses and organisers. */
+async function countUntold(sql: ISql, meeting: number): Promise<number> {
+  const [{ untold }] = await sql<[{ untold: number }]>`
+    select coalesce(sum(untold), 0)::int untold from plenum.activity, plenum.assembly
+    where meeting_id = ${meeting} and done_at > roll_fixed_at - make_interval(days => ${lookBackDays})`
+  return (await readUntold(sql, meeting)).reduce((sum, { names }) => sum + names.length, untold)
+}
+
+/** Call it in the transaction that finishes a meeting or vote. A site's database has none of this. */
+export async function storeCircumstances(tx: ISql, meeting: number): Promise<void> {
+  const [isOwn] = await tx`select from plenum.association`
+  const counts = isOwn && (await countCircumstances(tx, meeting))
+  if (!counts) return
+  const all: Circumstances = {
+    ...counts,
+    returned: counts.returned.map(withoutDirections),
+    issuers: [...(await readIssuers(tx, meeting))],
+    untold: counts.mailRemovals > 0 ? await countUntold(tx, meeting) : 0,
+    uninvited: await countNeverInvited(tx, meeting),
+  }
+  const facts = Object.fromEntries(
+    Object.entries(all).filter(([, value]) => (Array.isArray(value) ? value.length : value) !== 0),
+  )
+  await tx`
+    insert into plenum.circumstances (meeting_id, facts) values (${meeting}, ${JSON.stringify(facts)}::text::jsonb)
+    on conflict (meeting_id) do update set facts = excluded.facts`
+}
+
+export async function readCircumstances(
+  sql: ISql,
+  meeting: number,
+): Promise<Pick<MinutesFacts, 'circumstances'>> {
+  const [row] = await sql<
+    { facts: Circumstances }[]
+  >`select facts from plenum.circumstances where meeting_id = ${meeting} and facts <> '{}'`
+  return row ? { circumstances: row.facts } : {}
+}

@@ -1,0 +1,128 @@
+// At the opening, records each difference from what was sent as an incident.
+
+import { isDeepStrictEqual } from 'node:util'
+import type { ISql } from 'postgres'
+import { withoutDirections } from '../../../hub/text.ts'
+import type { Happening, LossCause, Since } from '../../incidents/kinds.ts'
+import { readIncidents, recordIncident } from '../../incidents/store.ts'
+import type { MemberId } from '../../model/member.ts'
+import {
+  planDifferences,
+  type Snapshot,
+  type VoterChange,
+  voterDifferences,
+  type Voters,
+  type WholePlan,
+} from './differences.ts'
+import { hasOutdatedForms } from './forms.ts'
+import { presentVoters, readWholePlan } from './snapshot.ts'
+
+type Sent = Snapshot & Readonly<{ since: Since; lastEntry: string }>
+type Person = Readonly<{ id: MemberId; name: string; cause: LossCause }>
+
+/** An incident names this many members at most, so that its mail stays short. */
+const namesEach = 50
+
+/** `cause` is why they would have no vote in this meeting. */
+async function readPeople(sql: ISql, meeting: number, members: readonly MemberId[]): Promise<Person[]> {
+  const people = await sql<Person[]>`
+    select id, case when l.member_id is null then '…' else fullname end as name,
+      case when l.entitled is not true then case when l.is_voteless and not l.is_unlisted then 'voteless' else 'left' end
+        when l.left_on < (select plenum.meeting_day(${meeting}::bigint)) then 'left'
+        when id in (select member_id from plenum.roll where meeting_id = ${meeting}) then 'terms' else 'uninvited' end cause
+    from unnest(${members as number[]}::int[]) id left join plenum.member l on l.member_id = id left join membership_member on user_id = id
+    order by 3, 2, 1`
+  return people.map((one) => ({ ...one, name: withoutDirections(one.name) }))
+}
+
+async function incidentsOfVoters(
+  sql: ISql,
+  meeting: number,
+  { how, question, members }: VoterChange,
+  sent: Sent,
+  now: Voters,
+): Promise<Happening[]> {
+  if (members.length === 0) return []
+  const people = await readPeople(sql, meeting, members)
+  const causeOf = ({ cause }: Person): LossCause =>
+    question !== '' ? 'question' : how === 'lost' ? cause : 'terms'
+  const nameOf = ({ id, name }: Person): string =>
+    how === 'reweighed' ? `${name} (${sent.voters[id]} → ${now[id]})` : name
+  const type = ({ lost: 'voteLost', gained: 'voteGained', reweighed: 'sharesChanged' } as const)[how]
+  const incidents: Happening[] = []
+  for (const cause of new Set(people.map(causeOf))) {
+    const all = people.filter((one) => causeOf(one) === cause)
+    for (let at = 0; at < all.length; at += namesEach) {
+      const some = all.slice(at, at + namesEach)
+      incidents.push({
+        type,
+        since: sent.since,
+        cause,
+        question,
+        members: some.map(({ id }) => id),
+        names: some.map(nameOf),
+      })
+    }
+  }
+  return incidents
+}
+
+/** A copy has a period of its own. A time that no logged act has touched was not moved by an officer. */
+async function movedTimes(
+  sql: ISql,
+  meeting: number,
+  { since, plan, lastEntry }: Sent,
+  now: WholePlan,
+): Promise<Happening[]> {
+  const moved: Happening[] = []
+  for (const [edge, column] of [
+    ['opens', 'dateandtime'],
+    ['until', 'until'],
+  ] as const) {
+    const [from, until] = [plan[edge], now[edge]].map((time) => time && new Date(time).toISOString())
+    if (since === 'source' || !from || !until || from === until) continue
+    const [act] = await sql`
+      select from plenum.activity a join plenum.activity_change c on c.activity_id = a.id
+      where a.meeting = ${meeting} and a.id > ${lastEntry} and c.before ? ${column} limit 1`
+    if (act) moved.push({ type: 'timeMoved', edge, from, until })
+  }
+  return moved
+}
+
+/** A snapshot has no member's name, so that erasing a member leaves none in it. */
+async function withName(sql: ISql, meeting: number, incident: Happening): Promise<Happening> {
+  if (incident.type !== 'candidateDropped') return incident
+  const [person] = await readPeople(sql, meeting, incident.members)
+  return person ? { ...incident, name: person.name } : incident
+}
+
+/** Call it as soon as the voting list is fixed, and before the opening settles the questions. */
+export async function compareWithSent(tx: ISql, meeting: number): Promise<void> {
+  const all = await tx<Sent[]>`
+    select since, plan, voters, last_entry::text "lastEntry" from plenum.sent_plan where meeting_id = ${meeting} order by id`
+  if (all.length === 0) return
+  const [{ voters }] = await tx<[{ voters: Voters }]>`select ${presentVoters(tx, meeting)} voters`
+  const now = { plan: await readWholePlan(tx, meeting), voters }
+  const found: Happening[] = []
+  const named = new Set<string>()
+  for (const sent of all) {
+    found.push(...(await movedTimes(tx, meeting, sent, now.plan)))
+    for (const one of planDifferences(sent.plan, now.plan, sent.since))
+      found.push(await withName(tx, meeting, one))
+    for (const change of voterDifferences(sent, now)) {
+      const keyOf = (member: MemberId): string => `${change.how} ${change.question} ${member}`
+      const members = change.members.filter((member) => !named.has(keyOf(member)))
+      for (const member of members) named.add(keyOf(member))
+      found.push(...(await incidentsOfVoters(tx, meeting, { ...change, members }, sent, voters)))
+    }
+  }
+  if (await hasOutdatedForms(tx, meeting)) found.push({ type: 'formsOutdated' })
+  // Several plans can differ in the same way, and a meeting's opening can be taken back and repeated.
+  const essence = (incident: Happening): object => ({ ...incident, at: null, since: null })
+  const known = (await readIncidents(tx, meeting)).map(essence)
+  for (const incident of found) {
+    if (known.some((one) => isDeepStrictEqual(one, essence(incident)))) continue
+    known.push(essence(incident))
+    await recordIncident(tx, meeting, incident)
+  }
+}

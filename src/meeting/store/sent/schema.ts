@@ -1,0 +1,24 @@
+export const sentTables = `
+  -- Each plan that members were sent before the opening, and the plan of a copy's source. "voters" has their weights by id.
+  -- "last_entry" is the newest entry of the activity log at that time.
+  create table plenum.sent_plan (
+    id bigint generated always as identity primary key,
+    meeting_id bigint not null,
+    since text not null check (since in ('invitation', 'source')),
+    plan jsonb not null,
+    voters jsonb not null,
+    last_entry bigint not null
+  );
+  create index sent_plan_meeting on plenum.sent_plan (meeting_id, id);
+  -- Each printed form of a long vote, with the version of each of its questions.
+  create table plenum.long_form (
+    meeting_id bigint not null,
+    code text not null,
+    versions jsonb not null,
+    primary key (meeting_id, code)
+  );
+  -- What the activity log said about the voters when a meeting or vote was finished.
+  create table plenum.circumstances (
+    meeting_id bigint primary key,
+    facts jsonb not null
+  )`

@@ -1,0 +1,73 @@
+// Keeps what members were sent before the opening.
+
+import type { ISql, PendingQuery, Row } from 'postgres'
+import type { Since } from '../../incidents/kinds.ts'
+import { entitledWithWeights } from '../../parts/shares/store.ts'
+import type { WholePlan } from './differences.ts'
+
+export async function readWholePlan(sql: ISql, meeting: number): Promise<WholePlan> {
+  const [plan] = await sql<[Omit<WholePlan, 'papers'>]>`
+    select to_json(m.dateandtime) opens, to_json(l.until) "until", m.name title, coalesce(l.text, '') as text,
+      coalesce(d.place, '') place, l.terms, y.rules,
+      coalesce((select json_agg(json_build_object('id', id, 'title', title, 'text', text, 'draft', draft,
+          'isMoved', proposed_by is not null, 'isNominated', l.until is not null and nominations_closed is not null,
+          'candidates', (select coalesce(json_agg(json_build_object('user', one -> 'user', 'stands', one -> 'stands',
+            'name', case when one ->> 'user' is null then one ->> 'name' else '' end)), '[]') from jsonb_array_elements(candidates) one)) order by position)
+        from plenum.item where meeting_id = m.id and not proposed and state <> 'withdrawn'), '[]') items
+    from membership_meeting m join plenum.assembly y on y.meeting_id = m.id
+      left join plenum.details d on d.meeting_id = m.id left join plenum.long_vote l on l.meeting_id = m.id
+    where m.id = ${meeting}`
+  const papers = await sql<{ name: string; sha256: string }[]>`
+    select name, sha256 from plenum.attachment where meeting_id = ${meeting} and not is_late and not is_filed_later`
+  return { ...plan, papers: papers.map(({ name, sha256 }) => `${name} (${sha256.slice(0, 16)})`).toSorted() }
+}
+
+/** SQL for the `Voters` of a meeting: its voting list once that is fixed, and until then those who would be on it. */
+export const presentVoters = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`coalesce(
+  case when (select roll_fixed_at is not null from plenum.assembly where meeting_id = ${meeting})
+    then (select jsonb_object_agg(member_id, trim_scale(weight)::text) from plenum.roll where meeting_id = ${meeting} and not struck)
+    else (select jsonb_object_agg(member_id, trim_scale(weight)::text) from (${entitledWithWeights(sql, meeting)}) e where not is_voteless)
+  end, '{}')`
+
+async function keep(
+  tx: ISql,
+  meeting: number,
+  since: Since,
+  plan: WholePlan,
+  votersOf: number,
+): Promise<void> {
+  await tx`
+    insert into plenum.sent_plan (meeting_id, since, plan, voters, last_entry)
+    select ${meeting}, ${since}, plan, voters, (select coalesce(max(id), 0) from plenum.activity)
+    from (select ${JSON.stringify(plan)}::text::jsonb plan, ${presentVoters(tx, votersOf)} voters offset 0) present
+    where not exists (select from plenum.sent_plan s
+      where meeting_id = ${meeting} and since = ${since} and (s.plan, s.voters) = (present.plan, present.voters))`
+}
+
+/** Call it whenever members are told of a meeting or vote. After the opening it does nothing. */
+export async function keepSent(tx: ISql, meeting: number): Promise<void> {
+  const [unopened] =
+    await tx`select from plenum.assembly where meeting_id = ${meeting} and roll_fixed_at is null`
+  if (unopened) await keep(tx, meeting, 'invitation', await readWholePlan(tx, meeting), meeting)
+}
+
+/**
+ * Keeps a new copy or run-off as it was made, with its source's voters. If the source has decided nothing, all that it was
+ * compared with counts too: otherwise copying would hide a change.
+ */
+export async function keepSource(tx: ISql, source: number, copy: number): Promise<void> {
+  await tx`
+    insert into plenum.sent_plan (meeting_id, since, plan, voters, last_entry)
+    select ${copy}, 'source', plan, voters, last_entry from plenum.sent_plan join plenum.long_vote using (meeting_id)
+    where meeting_id = ${source} and coalesce(ending, 'calledOff') = 'calledOff' order by id`
+  await keep(tx, copy, 'source', await readWholePlan(tx, copy), source)
+}
+
+/** What was sent before an upgrade is taken to be what is planned now. */
+export async function keepSentEarlier(sql: ISql): Promise<void> {
+  const meetings = await sql<{ id: number }[]>`
+    select meeting_id::int id from plenum.assembly y where roll_fixed_at is null
+      and exists (select from plenum.delivery where meeting_id = y.meeting_id)
+      and not exists (select from plenum.sent_plan where meeting_id = y.meeting_id and since = 'invitation')`
+  for (const { id } of meetings) await keepSent(sql, id)
+}

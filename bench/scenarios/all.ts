@@ -46,6 +46,7 @@ import { topics } from './topic.ts'
 import { turns } from './turns.ts'
 import { vote } from './vote.ts'
 import { groups } from './groups.ts'
+import { activity } from './activity.ts'
 
 /** The scenarios that run when none is named. */
 export const usualScenarios = (stress = defaultStress): Scenario[] => [
@@ -97,6 +98,7 @@ export const usualScenarios = (stress = defaultStress): Scenario[] => [
 export const onlyNamed: readonly Scenario[] = [
   ...evenings,
   decisions,
+  activity,
   minutes,
   longVote,
   answers,

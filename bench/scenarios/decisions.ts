@@ -6,6 +6,7 @@ import type { Scenario } from '../scenario.ts'
 import { sized } from '../size.ts'
 import type { Stage } from '../stage.ts'
 import { openClub } from './long-vote.ts'
+import { compareSizes } from '../compare-sizes.ts'
 
 const topics = [
   'fees',
@@ -68,21 +69,6 @@ export const decisions: Scenario = {
   about: 'both homes and a search, with 10,000 decisions in 1,000 votes and with a tenth of them',
   async play(stage) {
     const [small, large] = [await prepare(stage, sized(100, 2)), await prepare(stage, sized(1000, 3))]
-    const figures: Record<string, number> = {}
-    const goals = []
-    for (const name of Object.keys(small)) {
-      const runs = [small, large].map((pages) => ({ load: pages[name], times: [] as number[] }))
-      // The two take turns, so that other work on the machine slows both.
-      for (let round = 0; round < sized(41, 1); round++)
-        for (const { load, times } of runs) {
-          const begun = performance.now()
-          await load?.()
-          times.push(performance.now() - begun)
-        }
-      const [few = 0, many = 0] = runs.map(({ times }) => times.sort((a, b) => a - b)[times.length >> 1])
-      figures[`${name}: ms`] = many
-      goals.push({ name: `${name}: ten times the decisions, times as long`, value: many / few, atMost: 2 })
-    }
-    return { figures, goals, lost: 0, repeated: 0 }
+    return await compareSizes(small, large, 'decisions')
   },
 }

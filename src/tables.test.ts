@@ -93,7 +93,18 @@ test("a door reads only these of another door's tables in schema plenum", () => 
   const readAcross = (source: Source): string[] =>
     found(source.code, /\bplenum\.(\w+)/g).filter((name) => isOfOtherDoor(`plenum.${name}`, source))
   assert.deepEqual(byFolder(readAcross), {
-    access: ['association', 'ban', 'invited_guest', 'member', 'office', 'organiser', 'reading_pass'],
+    access: [
+      'association',
+      'ban',
+      'group_member',
+      'inherited_group',
+      'invited_guest',
+      'meeting_group',
+      'member',
+      'office',
+      'organiser',
+      'reading_pass',
+    ],
     association: [
       'assembly',
       'decision',
@@ -101,12 +112,16 @@ test("a door reads only these of another door's tables in schema plenum", () => 
       'item',
       'long_incident',
       'long_vote',
+      'mandate',
       'minutes',
       'roll',
       'seal',
       'stay',
+      'weight',
     ],
     meeting: [
+      'activity',
+      'activity_change',
       'association',
       'attachment',
       'delivery',

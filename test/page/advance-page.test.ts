@@ -196,4 +196,20 @@ suite('votes before a meeting', { skip }, async () => {
     })
     await see(phone, 'lapsed', phone.getByText('The rules no longer allow votes in advance.'))
   })
+
+  test('the desk asks first even if every answer stands', async (t) => {
+    const { vote, desk: first } = await prepareMeeting(club, {
+      chair: ada,
+      items: [roof],
+      advance: { amended: 'stand' },
+    })
+    await first.close()
+    await vote.cast(ben, 0)
+    const desk = await openPage(t, browser, club.plenum, await vote.pathOf(ada), { viewport: laptop })
+    await press(button(desk, '1 Roof'))
+    await desk.keyboard.insertText('Soon. ')
+    await press(button(desk, 'Save the item'))
+    await desk.getByRole('dialog').getByText('One vote in advance is affected.').waitFor()
+    assert.deepEqual((await vote.as(ben, 'json')).json.notices, [])
+  })
 })

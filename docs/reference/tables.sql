@@ -331,6 +331,17 @@ CREATE TABLE plenum.elector (
   FOREIGN KEY (poll_id) REFERENCES plenum.poll(id) ON DELETE CASCADE
 );
 
+CREATE TABLE plenum.erased_run_off (
+  meeting bigint NOT NULL,
+  run_off_of bigint NOT NULL,
+  title text NOT NULL,
+  code text NOT NULL,
+  contests jsonb NOT NULL,
+  winners jsonb NOT NULL,
+  repeated_in bigint,
+  PRIMARY KEY (meeting)
+);
+
 CREATE TABLE plenum.floor (
   meeting_id bigint NOT NULL,
   open boolean NOT NULL DEFAULT true,
@@ -955,6 +966,22 @@ CREATE TABLE plenum.delivery (
   sent_at timestamp with time zone NOT NULL DEFAULT now(),
   PRIMARY KEY (meeting_id, member_id, version, way, address),
   CHECK (way = ANY (ARRAY['mail'::text, 'letter'::text, 'link'::text]))
+);
+
+CREATE TABLE plenum.erased_meeting (
+  meeting bigint NOT NULL,
+  title text NOT NULL,
+  decided_at timestamp with time zone NOT NULL,
+  day date NOT NULL,
+  code text,
+  erased_by text,
+  body text,
+  of_group integer,
+  is_of_all boolean NOT NULL,
+  is_shared boolean NOT NULL,
+  readers integer[] NOT NULL,
+  words tsvector NOT NULL,
+  PRIMARY KEY (meeting)
 );
 
 CREATE TABLE plenum.group_member (

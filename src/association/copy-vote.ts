@@ -7,6 +7,8 @@ import {
   followGroups,
   hasTellers,
   holdMeetingWrites,
+  findRepetition,
+  markAsRepetition,
   markAsRunOff,
   maxVoteDays,
   needsRunOff,
@@ -97,14 +99,16 @@ export async function copyVote(tx: ISql, id: number): Promise<number> {
   const own = made.filter(({ meeting }) => meeting === id)
   if (own.some(({ state }) => state === 'held')) return await draftLike(tx, id)
   const due = (await readRunOffs(tx, first.id)).map(contestOf)
-  if (own.some((one) => runOffFor(made, one.id) ?? !due.includes(contestOf(one))))
+  const kept = made.filter(({ isErased }) => !isErased)
+  if (own.some((one) => runOffFor(kept, one.id) ?? !due.includes(contestOf(one))))
     throw new Refusal(
       409,
       'copiedRunOff',
       `these seats have a run-off, or have changed: ask vote ${first.id} for its run-off`,
     )
   const copy = await draftLike(tx, id, { isRunOff: true })
-  await markAsRunOff(tx, first.id, copy)
+  const erased = own.map((one) => runOffFor(made, one.id)).find((one) => one?.isErased)
+  await (erased ? markAsRepetition(tx, erased.meeting, copy) : markAsRunOff(tx, first.id, copy))
   return copy
 }
 
@@ -118,15 +122,30 @@ export async function makeRunOff(tx: ISql, id: number, title?: string): Promise<
   const source = await readMeeting(tx, id)
   const made = await readMadeRunOffs(tx, id)
   const items = (await readRunOffs(tx, id)).filter((item) => needsRunOff(made, item))
-  if (items.length === 0) {
-    const known = made.find(({ state }) => state !== 'failed')
-    if (known) return known.meeting
-    throw new Refusal(409, 'noRunOff', 'no announced result of this vote calls for a run-off')
+  if (items.length > 0) {
+    const copy = await draftRunOff(tx, id, title ?? source.title, items)
+    await markAsRunOff(tx, id, copy)
+    return copy
   }
+  const valid = made.filter(({ state }) => state !== 'failed')
+  const known = valid.find(({ isErased }) => !isErased) ?? valid[0]
+  if (!known) throw new Refusal(409, 'noRunOff', 'no announced result of this vote calls for a run-off')
+  if (!known.isErased) return known.meeting
+  const repetition = await findRepetition(tx, known.meeting)
+  if (repetition !== undefined) return repetition
+  const settled = made.filter(({ meeting }) => meeting === known.meeting)
+  const copy = await draftRunOff(tx, id, title ?? source.title, settled)
+  await markAsRepetition(tx, known.meeting, copy)
+  return copy
+}
+
+async function draftRunOff(
+  tx: ISql,
+  id: number,
+  title: string,
+  runOffs: readonly RunOffItem[],
+): Promise<number> {
   const [{ members }] = await tx<[{ members: number[] }]>`
     select to_json(array(select member_id from plenum.roll where meeting_id = ${id} and not struck and not struck_too_late)) members`
-  const changes = { members, title: title ?? source.title, group: null, days: runOffDays, isRunOff: true }
-  const copy = await draftLike(tx, id, { ...changes, runOffs: items })
-  await markAsRunOff(tx, id, copy)
-  return copy
+  return await draftLike(tx, id, { members, title, group: null, days: runOffDays, isRunOff: true, runOffs })
 }

@@ -1,9 +1,9 @@
 // Reads the list of decisions, and says which member may read which minutes.
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { isBanned } from '../access/find-caller.ts'
-import { coversMeeting, type Scope } from '../access/group-scope.ts'
-import { bodyOf, isConvened } from '../meeting/api.ts'
-import { decisionTextsIn, hasWords } from '../secretariat/decisions.ts'
+import { coversMeeting, groupOfMeeting, type Scope } from '../access/group-scope.ts'
+import { bodyOf, isConvened, readCheckCode } from '../meeting/api.ts'
+import { decisionTextsIn, hasWords, indexWords, stemmerOf } from '../secretariat/decisions.ts'
 import type { Language } from '../texts/languages.ts'
 import type { Decision, DecisionPage } from './data.ts'
 import { readSettings } from './settings.ts'
@@ -18,12 +18,41 @@ type Wanted = Readonly<{
   scope?: Scope
 }>
 
-/** SQL for a table of a member's keys, without those of meetings that have banned them, or of trials that they had no part in. */
-export const keysOf = (sql: ISql, member: number): PendingQuery<Row[]> => sql`(
-  select * from membership_membermeetingkey k where member_id = ${member}
-    and not ${isBanned(sql)}
+/** SQL for a table of the keys, without those of meetings that have banned them, or of trials that they had no part in. */
+const readersKeys = (sql: ISql): PendingQuery<Row[]> => sql`(
+  select * from membership_membermeetingkey k where not ${isBanned(sql)}
     and (exists (select from plenum.long_vote where meeting_id = k.meeting_id) or ${isConvened(sql, sql`k.meeting_id`)}
       or exists (select from plenum.stay where meeting_id = k.meeting_id and member_id = k.member_id)))`
+
+export const keysOf = (sql: ISql, member: number): PendingQuery<Row[]> =>
+  sql`(select * from ${readersKeys(sql)} k where member_id = ${member})`
+
+/** Leaves a row for a meeting that is about to be erased, for those who could see it. `by` is null for the command line. */
+export async function leaveStub(tx: ISql, meeting: number, by: string | null): Promise<void> {
+  const { language } = await readSettings(tx)
+  const code = await readCheckCode(tx, meeting)
+  const [{ title }] = await tx<
+    [{ title: string }]
+  >`select name title from membership_meeting where id = ${meeting}`
+  const words = indexWords([title, code].join(' '), language)
+  await tx`
+    insert into plenum.erased_meeting (meeting, title, decided_at, day, code, erased_by, body, of_group, is_of_all, is_shared, readers, words)
+    select m.id, m.name, coalesce(d.decided_at, least(m.dateandtime, now())), coalesce(d.day, plenum.meeting_day(m.id)), ${code}, ${by},
+      ${bodyOf(tx, tx`m.id`)}, ${groupOfMeeting(tx, tx`m.id`)}, m.allmembers, m.id in (select meeting_id from plenum.shared_minutes),
+      array(select member_id from ${readersKeys(tx)} k join plenum.member using (member_id) where meeting_id = m.id),
+      strip(to_tsvector('simple', ${words}::text) || to_tsvector(${stemmerOf(tx, language)}, ${words}::text))
+    from membership_meeting m left join plenum.decision d on d.meeting_id = m.id and d.place = 0 where m.id = ${meeting}`
+}
+
+export const wasErased = async (sql: ISql, meeting: number): Promise<boolean> =>
+  (await sql`select from plenum.erased_meeting where meeting = ${meeting}::bigint`).count > 0
+
+type Erasure = Readonly<{ by: string | null; code: string | null }>
+
+function erasureText({ by, code }: Erasure, t: ReturnType<typeof decisionTextsIn>): string {
+  const who = by === null ? t('erased.byCommand') : t('erased.by', { by })
+  return code === null ? who : `${who} ${t('erased.code', { code })}`
+}
 
 /** The newest meeting comes first, with its decisions in the order of its agenda. One that was opened again is left out. */
 export async function readDecisions(
@@ -32,27 +61,41 @@ export async function readDecisions(
 ): Promise<DecisionPage> {
   const t = decisionTextsIn(language)
   const isShared = () => sql`d.meeting_id in (select meeting_id from plenum.shared_minutes)`
+  const settings = await readSettings(sql)
+  const fetched = limit === null ? null : from + limit + 1
   const rows = await sql<
     (Omit<Decision, 'outcome' | 'body' | 'result'> & {
       results: Record<string, string> & { en: string }
       score: string
+      at: Date
+      erasure: Erasure | null
       group: string | null
       isOfAll: boolean
     })[]
   >`
-    select m.id meeting, m.name title, m.allmembers "isOfAll", ${bodyOf(sql, sql`m.id`)} "group",
+    (select m.id meeting, m.name title, m.allmembers "isOfAll", ${bodyOf(sql, sql`m.id`)} "group",
       ${isShared()} "isShared", d.place, to_json(d.day) as day,
-      d.is_corrected "isCorrected", d.subject, d.wording, d.verdict, d.score, d.result results
+      d.is_corrected "isCorrected", d.subject, d.wording, d.verdict, d.score, d.result results, d.decided_at "at", null::json erasure
     from plenum.decision d join membership_meeting m on m.id = d.meeting_id
-    where m.state > 1 and ${hasWords(sql, search, (await readSettings(sql)).language)}
+    where m.state > 1 and ${hasWords(sql, search, settings.language)}
       and ${member === undefined ? sql`true` : sql`(${isShared()} or d.meeting_id in (select meeting_id from ${keysOf(sql, member)} k))`}
       and ${coversMeeting(sql, scope, sql`m.id`)}
-    order by d.decided_at desc, d.meeting_id desc, d.place offset ${from} limit ${limit === null ? null : limit + 1}`
-  const decisions = rows.slice(0, limit ?? rows.length).map(({ results, score, group, isOfAll, ...row }) => ({
-    ...row,
-    result: (results[language] ?? results.en) + (row.isCorrected ? ` ${t('corrected')}` : ''),
-    outcome: `${t('verdict', { verdict: row.verdict })} ${score}`.trim(),
-    body: group ?? t(isOfAll ? 'body.all' : 'body.some'),
-  }))
+    order by d.decided_at desc, d.meeting_id desc, d.place limit ${fetched})
+    union all select meeting::int, title, is_of_all, body, is_shared, 0, to_json(day), false, title, '', 'erased', '', '{}', decided_at,
+      json_build_object('by', erased_by, 'code', code)
+    from plenum.erased_meeting d where ${hasWords(sql, search, settings.language)}
+      and ${member === undefined ? sql`true` : sql`(is_shared or ${member} = any(readers))`}
+      and ${scope.group === undefined ? sql`true` : sql`of_group = ${scope.group}`}
+    order by "at" desc, meeting desc, place offset ${from} limit ${limit === null ? null : limit + 1}`
+  const decisions = rows
+    .slice(0, limit ?? rows.length)
+    .map(({ results, score, group, isOfAll, erasure, at: _at, ...row }) => ({
+      ...row,
+      result: erasure
+        ? erasureText(erasure, t)
+        : (results[language] ?? results.en) + (row.isCorrected ? ` ${t('corrected')}` : ''),
+      outcome: `${t('verdict', { verdict: row.verdict })} ${score}`.trim(),
+      body: group ?? t(isOfAll ? 'body.all' : 'body.some'),
+    }))
   return { decisions, hasMore: rows.length > decisions.length }
 }

@@ -7,6 +7,7 @@ import {
   findColumns,
   holdMeetingWrites,
   holdNominations,
+  keepSettledTies,
   losingAdvance,
   losingNomination,
   losingProxyOrMotion,
@@ -18,6 +19,9 @@ import { lockMeeting, open, pending } from './meetings.ts'
 import { noMember, notAllowed, Refusal } from './refusal.ts'
 import { isMemberOn, lockRoll } from './roll.ts'
 import { isOwn, today } from './settings.ts'
+import type { Organiser } from '../access/caller.ts'
+import { leaveStub } from './decisions.ts'
+import { keepWaitingNews } from './mail/erased-news.ts'
 
 /** What these say about a member is no part of a meeting's record, so it goes even if the meeting was held. */
 export const personalTables = [
@@ -37,14 +41,20 @@ const [chairTable, lineTable] = ['membership_meeting_meetingadmins', 'membership
 
 /**
  * Removes all that Plenum holds about a meeting, its minutes too: they hold the attendance, and rest on the transcript.
- * On a site's database the site must have deleted the meeting.
+ * One that members knew of leaves a stub. On a site's database the site must have deleted the meeting.
  */
-export async function eraseMeeting(tx: ISql, id: number, mayEraseSent = true): Promise<void> {
+export async function eraseMeeting(tx: ISql, id: number, by?: Organiser): Promise<void> {
   const isOurs = await isOwn(tx)
   // Without the meeting's row of the lease, the writes that follow fail.
   await holdMeetingWrites(tx, id)
-  if (isOurs && !(await wasSent(tx, id))) await renameAct(tx, 'draftErased')
-  else if (!mayEraseSent) throw notAllowed()
+  const isSent = !isOurs || (await wasSent(tx, id))
+  if (!isSent) await renameAct(tx, 'draftErased')
+  else if (by && by.type !== 'administrator') throw notAllowed()
+  if (isOurs && isSent) {
+    await leaveStub(tx, id, by?.name ?? null)
+    await keepSettledTies(tx, id)
+    await keepWaitingNews(tx, id)
+  }
   let rows = isOurs ? await eraseFromSiteTables(tx, id) : await requireDeleted(tx, id)
   rows += await deleteMeetingRows(tx, id)
   if (rows === 0) throw new Refusal(404, 'noMeeting', `Plenum holds nothing about a meeting ${id}`)
@@ -120,6 +130,7 @@ export async function eraseFromComing(tx: ISql, id: number): Promise<void> {
   await deleteFromComing(tx, { table: chairTable, column: 'member_id' }, id)
   await tx`update membership_member set paiduntil = null where user_id = ${id}`
   await forgetInActivity(tx, id)
+  await tx`update plenum.erased_meeting set readers = array_remove(readers, ${id}::int) where ${id} = any(readers)`
   await forgetNames(tx)
 }
 

@@ -304,6 +304,22 @@ export const associationSchema: DoorSchema = {
   alter table plenum.attachment add is_filed_later boolean not null default false`,
     91: mailRefusals,
     95: activityTables,
+    97: `
+  -- What stays among the decisions of a meeting or vote that members knew of. erased_by is null for the command line.
+  create table plenum.erased_meeting (
+    meeting bigint primary key,
+    title text not null,
+    decided_at timestamptz not null,
+    day date not null,
+    code text,
+    erased_by text,
+    body text,
+    of_group integer,
+    is_of_all boolean not null,
+    is_shared boolean not null,
+    readers integer[] not null,
+    words tsvector not null
+  )`,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

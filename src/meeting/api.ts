@@ -1,6 +1,7 @@
 // All that the association may use of the meeting. It asks here instead of stating one of the meeting's rules again.
 
 export type { AdvanceRules, Rules } from './assembly/rules.ts'
+export { keepSettledTies, readCheckCode } from './documents/erasure.ts'
 export { type Incident, typesWhere } from './incidents/kinds.ts'
 export type { Period } from './incidents/outages.ts'
 export {
@@ -35,6 +36,8 @@ export { type Question, shownQuestion } from './long/questions.ts'
 export { readVote, type Vote } from './long/read.ts'
 export {
   contestOf,
+  findRepetition,
+  markAsRepetition,
   markAsRunOff,
   needsRunOff,
   readMadeRunOffs,

@@ -230,6 +230,17 @@ const migrations: Migrations = {
   88: `
   -- Whether its principal was last told that the proxy cannot be used.
   alter table plenum.mandate add column told_void boolean not null default false`,
+  98: `
+  -- What an erased run-off has settled. repeated_in is the vote that a program got when it asked for the run-off again.
+  create table plenum.erased_run_off (
+    meeting bigint primary key,
+    run_off_of bigint not null,
+    title text not null,
+    code text not null,
+    contests jsonb not null,
+    winners jsonb not null,
+    repeated_in bigint
+  )`,
   90: refusalColumn,
   96: sentTables,
 }

@@ -111,7 +111,10 @@ test('minutes that were tampered with give no decision, and erased ones leave no
   )
   await club.ok('PUT', `/meetings/${spring.id}/shared`, { isShared: true })
   await club.ok('DELETE', `/meetings/${spring.id}`)
-  assert.deepEqual(await subjects('spring'), [])
+  assert.deepEqual(
+    (await decisionsOf(club, { search: 'spring' })).map(({ verdict }) => verdict),
+    ['erased'],
+  )
   assert.equal((await sql`select from plenum.decision where meeting_id = ${spring.id}`).length, 0)
 })
 

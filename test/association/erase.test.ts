@@ -141,6 +141,7 @@ test('erasing a meeting leaves no row of it, nor an erased member’s name, and 
       'activity_change',
       'association',
       'cluster',
+      'erased_meeting',
       'lease',
       'long_clock',
       'member',

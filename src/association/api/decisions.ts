@@ -38,7 +38,10 @@ export const decisionRoutes = [
       const base = await baseUrl(sql, config)
       const columns = ['day', 'body', 'title', 'subject', 'wording', 'outcome', 'result'] as const
       const rows = decisions.map((one) =>
-        row(...columns.map((name) => one[name]), `${base}/organise#meeting/${one.meeting}`),
+        row(
+          ...columns.map((name) => one[name]),
+          one.verdict === 'erased' ? '' : `${base}/organise#meeting/${one.meeting}`,
+        ),
       )
       return csvAnswer(c, 'decisions.csv', row(...columns, 'link') + rows.join(''))
     },

@@ -10,7 +10,7 @@ export const erasingRoutes = [
     allows: everyRole,
     log: 'meetingErased',
     handle: ({ transaction, caller, params }) =>
-      transaction((tx) => eraseMeeting(tx, params.meeting, caller.type === 'administrator')),
+      transaction((tx) => eraseMeeting(tx, params.meeting, caller)),
   }),
   route({
     method: 'DELETE',

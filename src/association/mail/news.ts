@@ -48,7 +48,7 @@ function answerLines({ label, question, marks, isOnPaper }: ToldAnswer, p: PostT
 
 const reasonTextsIn = catalogue('reasons', reasonsInEnglish)
 
-function resultLines(
+export function resultLines(
   { item, verdict, names, votes, reasons = [], vacancy }: ToldResult,
   { agenda }: Notice,
   p: PostTexts,
@@ -64,7 +64,7 @@ function resultLines(
 
 const incidentTextsIn = catalogue('incidents', incidentsInEnglish)
 
-function wordingFor(notice: Notice): IncidentWording {
+export function wordingFor(notice: Notice): IncidentWording {
   const t = textsIn(notice.language)
   return {
     t: incidentTextsIn(notice.language),

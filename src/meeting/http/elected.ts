@@ -8,7 +8,14 @@ import { electedOf } from '../documents/minutes/elected.ts'
 import type { Minutes, Particulars } from '../minutes/facts.ts'
 import { readerHeaders as headers } from './readers.ts'
 import type { Refused } from './document-route.ts'
-import { isSame, readParticulars, readRounds, readWinners, writeParticulars } from '../store/elected.ts'
+import {
+  isSame,
+  readKeptWinners,
+  readParticulars,
+  readRounds,
+  readWinners,
+  writeParticulars,
+} from '../store/elected.ts'
 import { type KeyRequest, keyRoute, languageOf } from './route.ts'
 
 const notAllowed: Refused = {
@@ -50,7 +57,10 @@ export const electedRoutes = [
       const elected: ReturnType<typeof electedOf> = []
       for (const round of await read(() => readRounds(sql, meeting))) {
         const { minutes } = (await shelf.open(sql, read, round)) ?? {}
-        const found = minutes?.text && minutes.wrong.length === 0 ? electedOf(minutes) : []
+        const found =
+          minutes?.text && minutes.wrong.length === 0
+            ? electedOf(minutes)
+            : await read(() => readKeptWinners(sql, round))
         elected.push(...found.filter((one) => !elected.some((known) => isSame(known, one))))
       }
       return await read(() => readWinners(sql, meeting, elected))

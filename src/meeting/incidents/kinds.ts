@@ -11,6 +11,8 @@ type Kind<Fields> = Readonly<{
   /** Which members find it on the vote's page. */
   shown?: 'all' | 'concerned'
   mailed?: readonly Audience[]
+  /** Set if an older verifier may ignore it, so that it raises no format of the minutes. */
+  keepsFormat?: true
   /** Whether it holds the count. A function gets all incidents of this kind. */
   holds?: true | ((all: readonly Fields[], period: Period) => boolean)
   /** Set for an officer's answer to the holds that came before it. */
@@ -105,6 +107,7 @@ export const incidentKinds = {
   notice: kind<By & { text: string }>({ shown: 'all', mailed: ['all'] }),
   runOff: kind<{ title: string; until: string }>({}),
   runOffChanged: kind<object>({ shown: 'all', mailed: ['chairs'] }),
+  runOffErased: kind<{ title: string; code: string }>({ shown: 'all', keepsFormat: true }),
   paperAdded: kind<By & { file: string; sha256: string }>({ shown: 'all', mailed: ['voters'] }),
   commentHidden: kind<Reasoned & { member: number | null; name: string }>({ mailed: ['concerned'] }),
 

@@ -353,6 +353,8 @@ export type DeskAction =
 export type DeskData = VoteHead & {
   rules: Rules
   plan: VotePlan
+  /** The items whose tie was settled by a run-off that has been erased. */
+  erasedRunOffs: number[]
   voters: Voter[]
   turnout: VoteTurnout
   /** What the vote allows now. A request can still be refused for what it contains. */

@@ -28,15 +28,23 @@ export async function readRunOffs(sql: ISql, meeting: number): Promise<DueRunOff
 }
 
 /** One that has `failed` leaves its seats as they were: it was called off or abandoned, or ended with no winner, tie or new nominations. */
-type MadeRunOff = RunOffItem & { meeting: number; state: 'unopened' | 'running' | 'held' | 'failed' }
+type MadeRunOff = RunOffItem & {
+  meeting: number
+  isErased: boolean
+  state: 'unopened' | 'running' | 'held' | 'failed'
+}
 
 /** The elections of the run-offs that have been made of a vote. The newest comes first. */
 export const readMadeRunOffs = (sql: ISql, meeting: number): Promise<MadeRunOff[]> => sql<MadeRunOff[]>`
   select meeting_id::int meeting, id, draft -> 'answers' answers, draft -> 'election' election,
     case when ending = 'calledOff' then 'failed' when opened_at is null then 'unopened' when phase not in ${phasesWith(sql, 'isFinished')} then 'running'
       when exists (select from plenum.poll o where o.meeting_id = i.meeting_id and item_id = i.id
-        and coalesce(outcome #> '{election,elected,0}', outcome #> '{election,runOff,0}', outcome #> '{election,reopened}') is not null) then 'held' else 'failed' end state
-  from plenum.long_vote join plenum.item i using (meeting_id) where run_off_of = ${meeting} and kind = 'election' order by 1 desc`
+        and coalesce(outcome #> '{election,elected,0}', outcome #> '{election,runOff,0}', outcome #> '{election,reopened}') is not null) then 'held' else 'failed' end state,
+    false "isErased"
+  from plenum.long_vote join plenum.item i using (meeting_id) where run_off_of = ${meeting} and kind = 'election'
+  union all select meeting::int, id, answers, election, 'held', true
+  from plenum.erased_run_off, jsonb_to_recordset(contests) c(id int, answers jsonb, election jsonb) where run_off_of = ${meeting}
+  order by 1 desc`
 
 /** The run-off that decides the tied seats of an item. */
 export const runOffFor = (made: readonly MadeRunOff[], item: number): MadeRunOff | undefined =>
@@ -53,6 +61,28 @@ export function needsRunOff(made: readonly MadeRunOff[], due: DueRunOff): boolea
 
 export async function markAsRunOff(tx: ISql, from: number, copy: number): Promise<void> {
   await tx`update plenum.long_vote set run_off_of = ${from}, made_as = null where meeting_id = ${copy}`
+}
+
+/** The items whose tie was settled by a run-off that has been erased. */
+export async function readErasedRunOffs(sql: ISql, meeting: number): Promise<number[]> {
+  const made = await readMadeRunOffs(sql, meeting)
+  if (!made.some(({ isErased }) => isErased)) return []
+  const due = await readRunOffs(sql, meeting)
+  return due.filter((one) => runOffFor(made, one.id)?.isErased && !needsRunOff(made, one)).map(({ id }) => id)
+}
+
+/** A vote that repeats an erased run-off fills no seat of the first round, and its minutes say so. */
+export async function markAsRepetition(tx: ISql, erased: number, copy: number): Promise<void> {
+  const [cited] = await tx<[{ title: string; code: string }]>`
+    update plenum.erased_run_off set repeated_in = ${copy} where meeting = ${erased} returning title, code`
+  await recordIncident(tx, copy, { type: 'runOffErased', ...cited })
+}
+
+export async function findRepetition(sql: ISql, erased: number): Promise<number | undefined> {
+  const [found] = await sql<{ id: number }[]>`
+    select meeting_id::int id from plenum.erased_run_off join plenum.long_vote on meeting_id = repeated_in
+    where meeting = ${erased} and ending is distinct from 'calledOff'`
+  return found?.id
 }
 
 /** Gives a run-off that opens the candidates of the round before, in the order of its ballot, unless a name was edited. */

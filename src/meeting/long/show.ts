@@ -29,6 +29,7 @@ import { readReports } from './result/report.ts'
 import { readTurnout, turnoutOf } from '../store/turnout.ts'
 import { possibleActions } from './actions.ts'
 import { phaseHas } from '../voting/phase-kinds.ts'
+import { readErasedRunOffs } from './run-offs.ts'
 
 const electionOf = async (sql: ISql, { meeting, terms }: Vote): Promise<Election | null> =>
   terms.names === 'secret' ? await readElection(sql, meeting) : null
@@ -196,6 +197,7 @@ export async function showDesk(tx: TransactionSql, vote: Vote): Promise<DeskData
     actions: await possibleActions(vote, { sql: tx, incidents, election }),
     turnout: await turnoutAtDesk(tx, vote, voters),
     incidents,
+    erasedRunOffs: await readErasedRunOffs(tx, meeting),
     reports: await readReports(tx, meeting),
     ...(forms.length > 0 && { forms }),
     holds: vote.kind === 'long' ? holdsAmong(incidents, vote) : [],

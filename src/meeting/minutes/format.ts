@@ -32,6 +32,7 @@ function hasNewIncident({ incidents, until }: LongFacts): boolean {
     if (kindOf(one.type).isDifference || one.type === 'copied') return false
     if (one.type === 'countedAnyway') return one.reason !== undefined
     if (one.type === 'paper') return one.defersEnd === true
+    if (kindOf(one.type).keepsFormat) return false
     if (one.type !== 'outage')
       return !['extended', 'added', 'spare', 'abandoned', 'calledOff'].includes(one.type)
     const end = incidents.slice(n).find((later) => later.type === 'extended')?.from ?? until

@@ -11,11 +11,23 @@ type Named = Pick<Particulars, 'item' | 'name'>
 const roundsOf = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
   with recursive rounds(id) as (select ${meeting}::bigint union
     select case when meeting_id = id then run_off_of else meeting_id end
-    from rounds join plenum.long_vote on id in (meeting_id, run_off_of) and run_off_of is not null and phase in ${phasesWith(sql, 'isFinished')})
+    from rounds join (
+      select meeting_id, run_off_of from plenum.long_vote where run_off_of is not null and phase in ${phasesWith(sql, 'isFinished')}
+      union all select meeting, run_off_of from plenum.erased_run_off) later on id in (meeting_id, run_off_of))
   select id from rounds order by id`
 
 export const readRounds = async (sql: ISql, meeting: number): Promise<number[]> =>
   (await roundsOf(sql, meeting)).map(({ id }) => Number(id))
+
+type KeptWinner = Named & { office: string }
+
+/** Whom a run-off had elected when it was erased. Any other meeting has none. */
+export async function readKeptWinners(sql: ISql, meeting: number): Promise<KeptWinner[]> {
+  const [erased] = await sql<
+    { winners: KeptWinner[] }[]
+  >`select winners from plenum.erased_run_off where meeting = ${meeting}`
+  return erased?.winners ?? []
+}
 
 /** What the list of members says. A candidate whose name was typed is the one member on the roll who has it. */
 const readListed = (sql: ISql, meeting: number, elected: readonly Named[]): Promise<Particulars[]> => sql<

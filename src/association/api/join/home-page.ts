@@ -76,11 +76,12 @@ function marked(text: string, search: string): (Markup | string)[] {
 
 function rowOf(one: Decision, search: string, link: Link, t: InvitationTexts): Markup {
   const d = decisionTextsIn(t.language)
+  const minutes = markup` · <a href="${link({ minutes: `${one.meeting}` })}">${d('minutes')}</a>`
   const wording = one.wording && markup`<blockquote dir="auto">${marked(one.wording, search)}</blockquote>`
   return markup`<li><p dir="auto">${marked(one.subject, search)}</p><b data-verdict="${one.verdict}">${one.outcome}</b>
 ${one.wording.length > unfoldedWording ? markup`<details><summary>${d('wording')}</summary>${wording}</details>` : wording}
 ${one.verdict === 'carried' && !one.isCorrected ? null : markup`<p class="hint">${one.result}</p>`}
-<p class="hint"><bdi>${one.body}</bdi> · ${dayText(new Date(one.day), { zone: 'UTC' }, t)} · <a href="${link({ minutes: `${one.meeting}` })}">${d('minutes')}</a></p></li>\n`
+<p class="hint"><bdi>${one.body}</bdi> · ${dayText(new Date(one.day), { zone: 'UTC' }, t)}${one.verdict === 'erased' ? null : minutes}</p></li>\n`
 }
 
 function pastOf(

@@ -118,7 +118,7 @@ export const lostLink = (lost: string | null, t: InvitationTexts): Markup | null
   lost === null ? null : markup`<p><a href="${lost}">${postTextsIn(t.language)('lost.offer')}</a></p>`
 
 export const deadPage = (
-  why: 'ended' | 'suspended' | 'noProxy' | 'noForm',
+  why: 'ended' | 'erased' | 'suspended' | 'noProxy' | 'noForm',
   t: InvitationTexts,
   lost: string | null = null,
   notes: readonly string[] = [],

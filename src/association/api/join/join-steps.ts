@@ -14,6 +14,7 @@ import { isSuspended } from '../../invitations/links.ts'
 import { noteUse } from '../../../secretariat/link-use.ts'
 import { describeMailServer } from '../../mail/mail-server.ts'
 import { type InvitationTexts, knownLanguage, textsIn } from '../../invitations/notice.ts'
+import { wasErased } from '../../decisions.ts'
 
 /** A key of any length, so that a link which a mail program has cut off gets its explanation. */
 export const linkPath = '/join/:meeting{[0-9]+}/:key{[A-Za-z0-9_-]+}'
@@ -65,6 +66,7 @@ export async function turnAway(
   if (!(await authThrottle.refused(callerOf(c).address))) return refuseRequest(c, 429, 'too many wrong links')
   const { language, zone } = await readSettings(sql)
   const t = textsFor(c, language)
+  if (await wasErased(sql, meeting)) return showPage(c, t, 404, deadPage('erased', t))
   const page = (await isSuspended(sql, meeting, key))
     ? deadPage('suspended', t)
     : deadPage('ended', t, await lostAddress(sql, root), await describeLosses(sql, t, zone ?? 'UTC'))

@@ -20,6 +20,7 @@ import { refused } from '../refused.ts'
 import { readDepartedNames, readRunOffDropouts } from './candidates-out.ts'
 import { drawsLots } from '../ties.ts'
 import { requireCounted } from '../phases.ts'
+import { readKeptWinners } from '../../store/elected.ts'
 
 type Acting = Readonly<{ tx: ISql; vote: Vote; by: Officer; signer: Signer | null }>
 /** `seen` is the number of changes to this item's seats that the sender knows. */
@@ -53,8 +54,8 @@ async function readSeats(tx: ISql, vote: Vote, item: number): Promise<Seats> {
 
 const holdersIn = ({ answers, outcome, passings }: Seats): string[] => holdersOf(answers, outcome, passings)
 
-/** The announced run-off of an election, and who can take none of its seats. */
-type Rounds = Readonly<{ runOff: Seats | null; out: string[] }>
+/** The announced run-off of an election, and who can take none of its seats. Of an erased one only the winners are `kept`. */
+type Rounds = Readonly<{ runOff: Seats | null; kept: string[]; out: string[] }>
 
 async function readRound(tx: ISql, meeting: number | undefined, item: number): Promise<Seats | null> {
   const vote = meeting === undefined ? null : await readVote(tx, meeting)
@@ -68,7 +69,9 @@ async function readRounds(tx: ISql, vote: Vote, item: number): Promise<Rounds> {
   const [earlier] = await tx<{ id: number }[]>`
     select run_off_of::int id from plenum.long_vote where meeting_id = ${meeting} and run_off_of is not null`
   const first = await readRound(tx, earlier?.id, item)
+  const kept = made ? await readKeptWinners(tx, made.meeting) : []
   return {
+    kept: kept.filter((one) => one.item === item).map(({ name }) => name),
     runOff: made?.state === 'held' ? await readRound(tx, made.meeting, item) : null,
     out: [
       ...(await readDepartedNames(tx, vote, item)),
@@ -80,11 +83,15 @@ async function readRounds(tx: ISql, vote: Vote, item: number): Promise<Rounds> {
 }
 
 /** Whom the run-off puts into the seats that are free without `name`: its winners, and then the next in its count. */
-function chosenByRunOff(seats: Seats, name: string, { runOff, out }: Rounds): string[] {
-  if (!runOff?.election || !seats.election) return []
+function chosenByRunOff(seats: Seats, name: string, { runOff, kept, out }: Rounds): string[] {
+  if (!seats.election) return []
   const staying = holdersIn(seats).filter((one) => one !== name)
   const passed = [name, ...seats.passings.map((one) => one.name)]
   const free = seats.election.seats - staying.length
+  if (!runOff?.election)
+    return kept
+      .filter((one) => seats.answers.includes(one) && ![...staying, ...passed].includes(one))
+      .slice(0, free)
   const seated = staying.filter((one) => runOff.answers.includes(one))
   const winners = holdersIn(runOff).filter((one) => ![...staying, ...passed].includes(one))
   const holders = [...seated, ...winners]

@@ -8,13 +8,18 @@ import { dayOf } from './when.ts'
 
 const pageSize = 50
 
-function Source({ of: { body, day, meeting } }: { of: Decision }): JSX.Element {
+function Source({ of: { body, day, meeting, verdict } }: { of: Decision }): JSX.Element {
   return (
     <p class="hint">
-      <bdi>{body}</bdi> · {dayOf(day)} ·{' '}
-      <a href={addressOf(`/meetings/${meeting}/visit?to=minutes`)} {...inNewTab}>
-        {t('minutes')}
-      </a>
+      <bdi>{body}</bdi> · {dayOf(day)}
+      {verdict !== 'erased' && (
+        <>
+          {' · '}{' '}
+          <a href={addressOf(`/meetings/${meeting}/visit?to=minutes`)} {...inNewTab}>
+            {t('minutes')}
+          </a>
+        </>
+      )}
     </p>
   )
 }
@@ -108,7 +113,7 @@ export function Decisions(): JSX.Element {
                 <h3 dir="auto">{first.title}</h3>
                 <Source of={first} />
               </div>
-              <Sharing of={first} onChange={reload} />
+              {first.verdict !== 'erased' && <Sharing of={first} onChange={reload} />}
             </div>
             <DecisionList decisions={all.filter(({ meeting }) => meeting === first.meeting)} isWhole />
           </section>

@@ -16,6 +16,8 @@ export function RunOff({ desk, onChange }: SectionProps & { desk: DeskData }): J
     desk.results?.some((result) => result.item === question.item && runOffIn({ ...question, ...result })),
   )
   if (undecided.length === 0) return null
+  if (undecided.every(({ item }) => desk.erasedRunOffs.includes(item)))
+    return <p class="caution">{t('runOff.erased')}</p>
   const make = async (): Promise<void> => {
     const title = deskText('usual.runOff', { question: Array.from(desk.title).slice(0, maxKept).join('') })
     const { id } = await call('POST', `/meetings/${desk.meeting}/runoff`, { title })

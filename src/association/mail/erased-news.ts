@@ -1,0 +1,37 @@
+import type { ISql } from 'postgres'
+import { isBanned } from '../../access/find-caller.ts'
+import { incidentText, readIncident } from '../../meeting/api.ts'
+import type { Memo } from '../../secretariat/memos.ts'
+import type { Post } from '../../secretariat/post.ts'
+import { type Notice, postTextsIn, readNotice } from '../invitations/notice.ts'
+import { type Body, textOf } from './body.ts'
+import { resultLines, wordingFor } from './news.ts'
+
+/** What is still worth telling once the meeting is gone. */
+async function lastingNews(sql: ISql, notice: Notice, post: Post): Promise<Body> {
+  const p = postTextsIn(notice.language)
+  if (post.kind === 'calledOff') return [p('calledOff', { title: notice.title, reason: post.reason })]
+  if (post.kind === 'result')
+    return [
+      post.abandoned ? incidentText(post.abandoned, wordingFor(notice)) : '',
+      ...post.results.map((result) => resultLines(result, notice, p)),
+    ]
+  const incident = post.kind === 'incident' && (await readIncident(sql, notice.id, post.id))
+  return incident ? [incidentText(incident, wordingFor(notice))] : []
+}
+
+/** Puts the waiting notices of a meeting into words now, and without links, so that they go after it is erased. */
+export async function keepWaitingNews(tx: ISql, meeting: number): Promise<void> {
+  const notice = await readNotice(tx, meeting)
+  const waiting = await tx<{ post: Post; ids: number[] }[]>`
+    select details post, json_agg(id) ids from plenum.post k
+    where meeting_id = ${meeting} and due_at is not null and (kind = 'incident' or not ${isBanned(tx)}) group by details`
+  for (const { post, ids } of waiting) {
+    const quote = textOf(await lastingNews(tx, notice, post)).trim()
+    if (quote === '') continue
+    const memo: Memo = { text: 'erasedNews', values: { title: notice.title }, quote }
+    await tx`
+      update plenum.post set meeting_id = null, kind = 'memo', occurrence = null, details = ${JSON.stringify({ kind: 'memo', ...memo })}::text::jsonb
+      where id = any(${ids}::bigint[]) and due_at is not null`
+  }
+}

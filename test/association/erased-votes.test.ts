@@ -1,0 +1,74 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { decisionsOf, homeOf } from '../support/decisions.ts'
+import { election, LongVote, makeLongVote } from '../support/long-vote.ts'
+import { openMailingClub } from '../support/mailing-club.ts'
+import { addOrganiser } from '../support/organisers.ts'
+
+const { club, members, mails } = await openMailingClub()
+const [ada, bo, cy] = members
+const { sql } = club.db
+const erase = ({ id }: LongVote) => club.ok('DELETE', `/meetings/${id}`)
+const page = async (path: string) => (await club.request('GET', path, {})).text
+
+test('an erased vote leaves a stub for those who could see it, and its waiting notices go', async () => {
+  const vote = await makeLongVote(club, { chair: ada, meeting: { title: 'New jetty', members: [ada, bo] } })
+  const link = (await vote.pathOf(bo)).replace('meeting', 'join')
+  await sql`update plenum.mail_server set next_at = now() + interval '1 hour'`
+  await vote.desk('calloff', { reason: 'Too dear' })
+  await vote.reaches('over')
+  const [, code] = /Check code: (.+)/.exec((await vote.minutes('minutes.txt')).text)
+  await erase(vote)
+  await erase(await makeLongVote(club, { chair: ada, phase: 'draft' }))
+  await sql`update plenum.mail_server set next_at = now()`
+  assert.match(await mails(), /^bo@.*has been erased.*called off.*Too dear/m)
+  assert.deepEqual(
+    (await decisionsOf(club)).map(({ title, outcome, result }) => [title, outcome, result]),
+    [['New jetty', 'Erased', `Erased by Olga. Its check code was ${code}.`]],
+  )
+  assert.equal((await decisionsOf(club, { search: 'jetty' })).length, 1)
+  assert.deepEqual(await decisionsOf(club, { search: 'boat' }), [])
+  assert.match(
+    (await club.request('GET', '/organise/api/decisions.csv', { cookie: club.cookie })).text,
+    /Erased by Olga/,
+  )
+  assert.match(await page(await homeOf(club, bo)), /Erased by Olga/)
+  assert.doesNotMatch(await page(await homeOf(club, cy)), /jetty/)
+  assert.deepEqual(
+    await decisionsOf(await addOrganiser(club, { name: 'Pat', role: 'groupOrganiser', group: 1 })),
+    [],
+  )
+  assert.match(await page(link), /was erased/)
+})
+
+test('a tie stays settled when its run-off is erased', async () => {
+  const first = await makeLongVote(club, { chair: ada, questions: [election('Treasurer', ['Xia', 'Yan'])] })
+  await first.cast(ada, [1, 0])
+  await first.cast(bo, [0, 1])
+  await first.end()
+  async function runOff(choice: number[]): Promise<LongVote> {
+    const ask = () => club.ok('POST', `/meetings/${first.id}/runoff`, { title: 'Second round' })
+    const { id } = await ask()
+    assert.equal((await ask()).id, id)
+    const vote = new LongVote(club, id, (await club.ok('POST', `/meetings/${id}/pass`)).path)
+    await vote.desk('release', {})
+    await vote.cast(bo, choice)
+    await vote.end()
+    return vote
+  }
+  const second = await runOff([1, 0])
+  await erase(second)
+  const again = await runOff([0, 1])
+  assert.deepEqual(
+    (await first.minutes('minutes.winners')).json.map(({ name }) => name),
+    ['Xia'],
+  )
+  assert.deepEqual((await first.desk()).erasedRunOffs, [1])
+  assert.match(
+    (await again.minutes('minutes.txt')).text.replace(/\s+/g, ' '),
+    /not the run-off. That was “Second round”/,
+  )
+  assert.ok((await again.desk()).incidents.every(({ type }) => type !== 'runOff'))
+  await erase(first)
+  assert.equal((await sql`select from plenum.erased_run_off`).length, 0)
+})

@@ -17,6 +17,8 @@ export function openVault(secret: string): Vault {
   const prefix = `plenum:${nameFor(secret)}:`
   /** The serialized values that could not be stored. */
   const unstored = new Map<string, string | null>()
+  /** Tells a later vault of the same owner where to look. It is stored only once there is something to pass on. */
+  let notePassed: (name: string) => void = () => undefined
   return {
     read<Value>(name: string, fallback: Value) {
       try {
@@ -32,6 +34,7 @@ export function openVault(secret: string): Vault {
       try {
         if (text === null) localStorage.removeItem(prefix + name)
         else localStorage.setItem(prefix + name, text)
+        if (text !== null) notePassed(name)
         unstored.delete(name)
       } catch {
         unstored.set(name, text)
@@ -50,6 +53,9 @@ export function openVault(secret: string): Vault {
     },
     inherit(owner, isPassed) {
       const pointer = `plenum:${nameFor(owner)}:vault`
+      notePassed = (name) => {
+        if (isPassed(name)) localStorage.setItem(pointer, prefix)
+      }
       try {
         const former = localStorage.getItem(pointer) ?? prefix
         for (const key of former === prefix ? [] : Object.keys(localStorage)) {
@@ -61,7 +67,8 @@ export function openVault(secret: string): Vault {
           )
           localStorage.removeItem(key)
         }
-        localStorage.setItem(pointer, prefix)
+        for (const key of Object.keys(localStorage))
+          if (key.startsWith(prefix)) notePassed(key.slice(prefix.length))
       } catch {
         // Without storage there is nothing to take over.
       }

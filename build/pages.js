@@ -86,7 +86,7 @@ const script = {
 
 /** The modules that hooks.ts passes on whole, so that a part need not bring them a second time. */
 const passedOn = new Set(
-  ['brand.tsx', 'contained.tsx', 'linked.tsx', 'media.ts', 'texts.ts'].map((file) =>
+  ['brand.tsx', 'contained.tsx', 'linked.tsx', 'media.ts', 'request.ts', 'texts.ts'].map((file) =>
     resolve(folder, 'kit', file),
   ),
 )

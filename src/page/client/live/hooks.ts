@@ -15,6 +15,7 @@ export * from '../kit/brand.tsx'
 export * from '../kit/contained.tsx'
 export * from '../kit/linked.tsx'
 export * from '../kit/media.ts'
+export * from '../kit/request.ts'
 export * from '../kit/texts.ts'
 
 /** The context shared by all components of the page. The big screen calls nobody. */

@@ -19,4 +19,5 @@ export { dayOf, timeOf } from './when.ts'
 export { ownZone, ZoneField } from './zone-field.tsx'
 // The build gives parts these in place of the modules themselves: see `passedOn` in build/pages.js.
 export * from '../kit/linked.tsx'
+export * from '../kit/request.ts'
 export * from '../kit/texts.ts'

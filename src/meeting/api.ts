@@ -33,6 +33,7 @@ export { commentCount, eraseComments, readUnmailedComments } from './long/partic
 export { isClosedVote, isOpenVote } from './long/phases.ts'
 export { hasQuestion } from './long/put.ts'
 export { type Question, shownQuestion } from './long/questions.ts'
+export { readReplacement } from './long/replaced-answers.ts'
 export { readVote, type Vote } from './long/read.ts'
 export {
   contestOf,

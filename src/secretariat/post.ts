@@ -49,8 +49,14 @@ export type Post = Readonly<
   /** It waits until `due`. The `comments` are added when it goes, so none of them is hidden or erased. */
   | { kind: 'comments'; due: string; comments?: readonly ToldComment[] }
   | { kind: 'calledOff'; reason: string; wasUnopened?: true }
-  /** In a secret vote, `isCounted` is added for each voter when the mail goes. */
-  | { kind: 'result'; results: readonly ToldResult[]; isCounted?: boolean; abandoned?: Incident | undefined }
+  /** `replaced`, and in a secret vote `isCounted`, are added for each voter when the mail goes. */
+  | {
+      kind: 'result'
+      results: readonly ToldResult[]
+      isCounted?: boolean
+      replaced?: 'own' | 'perhaps' | undefined
+      abandoned?: Incident | undefined
+    }
   /** It tells all answers that are stored for the member, or in a secret vote only the tracking code. */
   | { kind: 'receipt'; answers: readonly ToldAnswer[] }
   | { kind: 'receipt'; tracking: string }

@@ -11,6 +11,7 @@ import {
   readHolds,
   readIncident,
   readOwnBallot,
+  readReplacement,
   readUnmailedComments,
 } from '../../meeting/api.ts'
 import type { Memo } from '../../secretariat/memos.ts'
@@ -156,7 +157,11 @@ async function errandOfPost(tx: ISql, mail: TakenPost): Promise<Errand | null> {
     return comments.length === 0 ? null : await errandOf(tx, mail, { ...post, comments })
   }
   if (post.kind === 'result')
-    return await errandOf(tx, mail, { ...post, ...(await readOwnBallot(tx, mail.meeting, member)) })
+    return await errandOf(tx, mail, {
+      ...post,
+      ...(await readOwnBallot(tx, mail.meeting, member)),
+      replaced: await readReplacement(tx, mail.meeting, member),
+    })
   if (post.kind !== 'links') return await errandOf(tx, mail, post)
   const entries = await readEntries(tx, member)
   return entries.length === 0 && !(await isMemberNow(tx, member))

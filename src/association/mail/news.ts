@@ -89,6 +89,11 @@ function incidentParagraphs(notice: Notice, { incident, reader, holds, isWaiting
   ]
 }
 
+function ownBallotLine({ isCounted, replaced }: News & { kind: 'result' }, p: PostTexts): string {
+  if (replaced && isCounted !== false) return p(`result.replaced.${replaced}`)
+  return isCounted === undefined ? '' : p('result.own', { isCounted: String(isCounted) })
+}
+
 function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Body {
   const [t, p] = [textsIn(notice.language), postTextsIn(notice.language)]
   const { title, vote } = notice
@@ -163,7 +168,7 @@ function bodyOf(notice: Notice, holder: Holder, news: News, base: string): Body 
     return [
       p('result', { title }),
       news.abandoned ? incidentText(news.abandoned, wordingFor(notice)) : '',
-      news.isCounted === undefined ? '' : p('result.own', { isCounted: String(news.isCounted) }),
+      ownBallotLine(news, p),
       ...news.results.map((result) => resultLines(result, notice, p)),
       button(p('result.link'), `${own}/vote`),
       link(p('result.minutes'), `${own}/minutes`),

@@ -117,6 +117,9 @@ export const incidentKinds = {
   paperTakenBack: kind<Member & Reasoned>({ shown: 'concerned', mailed: ['concerned'] }),
   paperVoid: kind<Member & By & { questions: string[] }>(toConcerned),
   paperReplaced: kind<Member & { questions: string[] }>({}),
+  // These two are mailed to former addresses too, by `watchReplacement`.
+  answerReplaced: kind<Member>({ shown: 'concerned', keepsFormat: true }),
+  ballotReplaced: kind<object>({ keepsFormat: true }),
   struck: kind<Member & Reasoned & { vote: 'none' | 'leftOut' | 'stays' }>({
     shown: 'concerned',
     mailed: ['concerned'],

@@ -15,6 +15,7 @@ import { guardAdvance } from '../preparation/advance/guard.ts'
 import { type Asked, isCurrent } from '../voting/asked.ts'
 import { recordVoid } from './void-paper.ts'
 import { asPrinted, requirePresentForm } from './advance/forms.ts'
+import { watchReplacement } from './replaced-answers.ts'
 
 /** An answer to an earlier wording of its question is only named in `outdated`, so that the member is asked again. */
 export async function readAnswers(
@@ -105,6 +106,8 @@ async function storeAnswers(
   )
   if (!paper && vote.kind === 'long' && questions.length > 0)
     await recordIncident(tx, meeting, { type: 'paperReplaced', member, name: elector.name, questions })
+  const replaced = stored.filter(({ item }) => changed.some((one) => one.item === item))
+  if (!paper) await watchReplacement(tx, vote, member, replaced)
   await mailReceipt(tx, vote, member, (await readAnswers(tx, vote, member)).answers)
   return elector
 }

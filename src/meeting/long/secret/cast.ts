@@ -13,6 +13,7 @@ import { append } from './archive.ts'
 import { electionLimits, type SentBallot } from './data.ts'
 import { readElection } from './read.ts'
 import { isFinalVote } from '../data.ts'
+import { watchReplacement } from '../replaced-answers.ts'
 
 export type Ballot = Readonly<Omit<SentBallot, 'ballot'> & { member: MemberId; text: string; code: string }>
 
@@ -30,7 +31,7 @@ export async function admitBallot(
   vote: Vote,
   { member, code, replaces, changedAt }: Ballot,
   waitedMs: number,
-): Promise<Expected | null> {
+): Promise<(Expected & { at: string | null }) | null> {
   if (vote.terms.names !== 'secret') throw refused('noElection')
   const [own] = await sql<
     (Expected & {
@@ -100,7 +101,9 @@ export async function storeBallot(tx: ISql, vote: Vote, ballot: Ballot, waitedMs
   const { meeting } = vote
   const { member, text, code } = ballot
   const election = await readElection(tx, meeting)
-  if (!election || !(await admitBallot(tx, vote, ballot, waitedMs))) return
+  const own = election && (await admitBallot(tx, vote, ballot, waitedMs))
+  if (!election || !own) return
+  if (own.at !== null) await watchReplacement(tx, vote, member, [{ at: own.at, way: 'online' }])
   await append(tx, election, { type: 'Ballot', text }, code)
   await tx`
     update plenum.election_credential set code = ${code}, cast_at = ${castingTime(vote)}::text::timestamptz, ballots = ballots + 1

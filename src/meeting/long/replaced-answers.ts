@@ -1,0 +1,45 @@
+// Whoever can change a member's address can get a new link in their name, and vote over their answer.
+import type { ISql } from 'postgres'
+import { isLinkNewer, mailEveryAddress, wasLinkReplaced } from '../../secretariat/newer-links.ts'
+import { readIncidents, recordIncident } from '../incidents/store.ts'
+import type { MemberId } from '../model/member.ts'
+import type { StoredAnswer } from './data.ts'
+import { findElector, type Vote } from './read.ts'
+
+/**
+ * Records and mails it if one of the `replaced` answers is older than the member's link. The archive of a secret vote
+ * shows which ballots were replaced, so there the incident names nobody.
+ */
+export async function watchReplacement(
+  tx: ISql,
+  vote: Vote,
+  member: MemberId,
+  replaced: readonly Pick<StoredAnswer, 'at' | 'way'>[],
+): Promise<void> {
+  const { meeting, title, until, terms } = vote
+  for (const { at, way } of replaced) {
+    const isNewer =
+      way === 'paper'
+        ? await wasLinkReplaced(tx, meeting, member, at)
+        : await isLinkNewer(tx, meeting, member, { at, until })
+    if (!isNewer) continue
+    const named = terms.names === 'secret' ? null : await findElector(tx, vote, member)
+    await recordIncident(
+      tx,
+      meeting,
+      named ? { type: 'answerReplaced', member, name: named.name } : { type: 'ballotReplaced' },
+    )
+    return await mailEveryAddress(tx, meeting, member, { text: 'answerReplaced', values: { title } })
+  }
+}
+
+/** For the mail with the result. Nothing stores whose secret ballot was replaced, so all who got a new link are warned. */
+export async function readReplacement(
+  sql: ISql,
+  meeting: number,
+  member: MemberId,
+): Promise<'own' | 'perhaps' | undefined> {
+  if ((await readIncidents(sql, meeting, 'answerReplaced')).some((one) => one.member === member)) return 'own'
+  const ballots = await readIncidents(sql, meeting, 'ballotReplaced')
+  return ballots.length > 0 && (await wasLinkReplaced(sql, meeting, member)) ? 'perhaps' : undefined
+}

@@ -1,0 +1,46 @@
+// Finds that a member's link is another than before, and reaches them at the addresses that they had.
+import type { ISql } from 'postgres'
+import type { Memo } from './memos.ts'
+
+/**
+ * Whether a member's present link was first used after `at`, when they sent an answer, which must then have come through
+ * another link. No answer is dated later than the last moment before `until`.
+ */
+export async function isLinkNewer(
+  sql: ISql,
+  meeting: number,
+  member: number,
+  { at, until }: Readonly<{ at: string; until: string }>,
+): Promise<boolean> {
+  const [link] = await sql<{ used: Date }[]>`
+    select date_trunc('milliseconds', used_at) used from membership_membermeetingkey k join plenum.invitation i on i.key_id = k.id
+    where k.meeting_id = ${meeting} and k.member_id = ${member} and used_at is not null`
+  return link !== undefined && Math.min(new Date(link.used).getTime(), Date.parse(until) - 1) > Date.parse(at)
+}
+
+/** The log does not name the members of a large change, so that counts for all. */
+export async function wasLinkReplaced(
+  sql: ISql,
+  meeting: number,
+  member: number,
+  since = '-infinity',
+): Promise<boolean> {
+  const entries = await sql`
+    select from plenum.link_log where meeting_id = ${meeting} and action = 'replaced'
+      and coalesce(member_id = ${member}, true) and done_at > ${since}::text::timestamptz limit 1`
+  return entries.count > 0
+}
+
+/** Mails each address that a member has had since a vote was made. The rows name neither of them once the mails have gone. */
+export async function mailEveryAddress(tx: ISql, meeting: number, member: number, memo: Memo): Promise<void> {
+  await tx`
+    insert into plenum.post (kind, details, due_at)
+    select distinct on (lower(address)) 'memo',
+      ${JSON.stringify({ kind: 'memo', ...memo })}::text::jsonb || jsonb_build_object('to', jsonb_build_object('name', fullname, 'address', address)), timestamptz 'epoch'
+    from membership_member, (
+      select email address from plenum.member where member_id = ${member}
+      union select address from plenum.delivery where meeting_id = ${meeting} and member_id = ${member} and way = 'mail'
+      union select before ->> 'email' from plenum.activity_change where member = ${member} and subject = 'member'
+        and activity_id > coalesce((select min(id) from plenum.activity where meeting = ${meeting}), 0)) known
+    where user_id = ${member} and address <> '' and exists (select from plenum.mail_server)`
+}

@@ -1,0 +1,62 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { prepareMeeting } from '../support/advance.ts'
+import { makeElection } from '../support/election.ts'
+import { type LongVote, makeLongVote } from '../support/long-vote.ts'
+import { openMailingClub } from '../support/mailing-club.ts'
+import { changeMember } from '../support/organisers.ts'
+
+const { club, members, mails } = await openMailingClub()
+const [ada, bo, cy] = members
+
+/** Cy changes his own mind, and somebody else changes Bo's. Returns the incidents. */
+async function replace(
+  vote: LongVote,
+  voters: { cast: (member: number, choice: number) => Promise<unknown> } = vote,
+) {
+  async function moveBo(email: string): Promise<void> {
+    await changeMember(club, bo, { email })
+    await club.ok('POST', `/meetings/${vote.id}/invitations/mails`, { whom: 'toInvite' })
+    await mails()
+    vote.keys.clear()
+  }
+  await moveBo('bo@example.org')
+  for (const member of members) await voters.cast(member, 0)
+  await voters.cast(cy, 1)
+  await moveBo('other@example.org')
+  await voters.cast(bo, 1)
+  await voters.cast(bo, 2)
+  const told = (await mails()).split('\n').filter((mail) => mail.includes('newer link'))
+  assert.deepEqual(told.map((mail) => mail.split('@')[0]).sort(), ['bo', 'other'])
+  assert.doesNotMatch(told.join(), /http/)
+  await moveBo('bo@example.org')
+  return (await vote.desk()).incidents.map(({ at: _at, ...incident }) => incident)
+}
+
+test('an answer that is replaced through a newer link is recorded, and told to each address', async () => {
+  const vote = await makeLongVote(club, { chair: ada })
+  assert.deepEqual(await replace(vote), [{ type: 'answerReplaced', member: bo, name: 'Bo' }])
+  await vote.end()
+  assert.deepEqual((await mails()).match(/^\w+(?=@.*Your vote was replaced)/gm), ['bo'])
+  assert.match((await vote.minutes('minutes.txt')).text.replace(/\s+/g, ' '), /answer of Bo was replaced/)
+  assert.equal((await vote.minutes()).json.format, 'plenum-minutes-3')
+})
+
+test('so is a secret ballot, but nothing keeps whose it was', async () => {
+  const voters = await makeElection(club, { chair: ada })
+  await voters.vote.reaches('open')
+  assert.deepEqual(await replace(voters.vote, voters), [{ type: 'ballotReplaced' }])
+  await voters.vote.end()
+  const told = await mails()
+  assert.deepEqual(told.match(/^\w+(?=@.*may have been yours)/gm), ['bo'])
+  assert.doesNotMatch(told, /^bo@.*Your ballot was counted/m)
+  assert.equal(
+    (await club.db.sql`select from plenum.post where details::text like '%answerReplaced%'`).length,
+    0,
+  )
+})
+
+test('so is a vote in advance', async () => {
+  const { vote } = await prepareMeeting(club, { chair: ada })
+  assert.deepEqual(await replace(vote), [{ type: 'answerReplaced', member: bo, name: 'Bo' }])
+})

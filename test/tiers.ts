@@ -168,6 +168,7 @@ export const secondTier = {
     'test/page/casting-vote-page',
     'test/page/chat-page',
     'test/page/convened-page',
+    'test/page/handing-over',
     'test/page/document-page',
     'test/page/election-page',
     'test/page/engines',

@@ -80,6 +80,27 @@ export async function findKeyOwner(sql: ISql, meeting: number, key: string): Pro
   return owner
 }
 
+/**
+ * Whether an officer's link has lost its powers. Links are no longer replaced once there are minutes, so one may lie in a
+ * mailbox that is somebody else's by now. A meeting under way keeps its chair.
+ */
+export async function hasPowerEnded(sql: ISql, meeting: number, member: number): Promise<boolean> {
+  const [found] = await sql<{ hasLeft: boolean | null; wentElsewhere: boolean | null; hasMoved: boolean }[]>`
+    select e.left_on < (now() at time zone coalesce(plenum.known_zone(a.zone), current_setting('timezone')))::date
+        or not (e.entitled or (e.is_voteless and not e.is_unlisted)) "hasLeft",
+      i.address is not null and lower(i.address) is distinct from lower(e.email) "wentElsewhere",
+      exists (select from plenum.activity_change c join plenum.activity act on act.id = c.activity_id
+        where c.member = e.member_id and c.subject = 'member' and c.before ? 'email'
+          and lower(c.before ->> 'email') is distinct from lower(c.after ->> 'email')
+          and act.done_at > (select max(made_at) from plenum.minutes where meeting_id = m.id)
+          and not exists (select from plenum.link_log l
+            where l.meeting_id = m.id and l.member_id = e.member_id and l.action = 'replaced' and l.done_at >= act.done_at)) "hasMoved"
+    from plenum.association a, plenum.member e join membership_membermeetingkey k using (member_id)
+      join membership_meeting m on m.id = k.meeting_id left join plenum.invitation i on i.key_id = k.id
+    where m.id = ${meeting} and e.member_id = ${member} and (m.state > 1 or m.id in (select meeting_id from plenum.long_vote))`
+  return found !== undefined && [found.hasLeft, found.wentElsewhere, found.hasMoved].includes(true)
+}
+
 function typeOfOwner({ isChair, hasOffice }: KeyOwner): KeyHolder['type'] {
   if (isChair) return 'chair'
   return hasOffice ? 'secretary' : 'member'
@@ -115,7 +136,9 @@ export async function findMeetingCaller(
   if (!owner)
     return (await findOrganisersPass(sql, meeting, key)) ?? (await findSharedReader(sql, meeting, key))
   if (owner.isBanned) return null
-  return { type: typeOfOwner(owner), meeting, id: owner.id, name: withoutDirections(owner.name) }
+  const given = typeOfOwner(owner)
+  const type = given === 'member' || (await hasPowerEnded(sql, meeting, owner.id)) ? 'member' : given
+  return { type, meeting, id: owner.id, name: withoutDirections(owner.name) }
 }
 
 /** A pass to a desk begins with this, so that other unknown keys cost a websocket no second query. */

@@ -106,7 +106,7 @@ export async function changeMeeting(tx: ISql, id: number, plan: Plan, organiser:
   await storeChairs(tx, id, plan.chairs, organiser)
 }
 
-const isSameNotice = (known: MeetingData, { title, when, until, members, group }: Plan): boolean =>
+export const isSameNotice = (known: MeetingData, { title, when, until, members, group }: Plan): boolean =>
   known.title === title &&
   (until ?? known.until) === known.until &&
   known.when === when &&
@@ -141,7 +141,7 @@ async function storeNotice(
 }
 
 /** Also gives everybody their key, because who is invited depends on who is in charge. */
-async function storeChairs(tx: ISql, id: number, chairs: number[], organiser: Actor): Promise<void> {
+export async function storeChairs(tx: ISql, id: number, chairs: number[], organiser: Actor): Promise<void> {
   const gone = await tx<{ member: number }[]>`
     delete from membership_meeting_meetingadmins where meeting_id = ${id} and member_id <> all(${chairs}::int[])
     returning member_id member`

@@ -34,6 +34,7 @@ export { isClosedVote, isOpenVote } from './long/phases.ts'
 export { hasQuestion } from './long/put.ts'
 export { type Question, shownQuestion } from './long/questions.ts'
 export { readReplacement } from './long/replaced-answers.ts'
+export { reviewHeldResults } from './long/standing-officers.ts'
 export { readVote, type Vote } from './long/read.ts'
 export {
   contestOf,

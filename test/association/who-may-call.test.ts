@@ -22,6 +22,7 @@ import {
   stampOf,
 } from '../support/secret-vote.ts'
 import { until } from '../support/until.ts'
+import { changeMember } from '../support/organisers.ts'
 
 const club = await openAssociation({ after }, ['-behindproxy', ...(await signingFlags())])
 const { origin } = club
@@ -289,4 +290,38 @@ test('beside the tables there are only pages, which are the same for every key',
     others,
     ['', 'vote', 'teller', 'check', 'hall'].map((page) => `GET /meeting/:meeting/:key/${page}`),
   )
+})
+
+test('a chair who has left, has another address or has handed over may do only what a member may', async () => {
+  const [left, moved, former] = tellers
+  const putInCharge = async (chairs: number[]) =>
+    await club.ok('PUT', `/meetings/${vote.id}`, {
+      ...(await club.ok('GET', `/meetings/${vote.id}`)),
+      chairs,
+    })
+  await putInCharge([left, moved, former])
+  const keys = await club.keys(vote.id)
+  const callers = {
+    left: keys.get(left),
+    moved: keys.get(moved),
+    former: keys.get(former),
+    member: keys.get(member),
+  }
+  const desk = meetingTable.find(({ path }) => path === 'vote.desk')
+  assert.equal(await whoIsLetIn(desk, [{ ...vote, callers }]), 'left moved former')
+  await putInCharge([left, moved])
+  await changeMember(club, left, { entitled: false })
+  await changeMember(club, moved, { email: 'moved@example.org' })
+  for (const route of meetingTable.filter((one) => !one.isForTellers))
+    assert.match(
+      await whoIsLetIn(route, [{ ...vote, callers }]),
+      /^(nobody|left moved former member)$/,
+      nameOf(route),
+    )
+  await assert.rejects(putInCharge([left]), /chairWithoutVote/)
+  await putInCharge([moved])
+  const renewed = (await club.keys(vote.id)).get(moved)
+  assert.equal(await whoIsLetIn(desk, [{ ...vote, callers: { ...callers, renewed } }]), 'renewed')
+  const { json } = await club.request('GET', `/meeting/${vote.id}/${renewed}/minutes.json`, {})
+  assert.deepEqual(json.facts.chairs, ['Ada'])
 })

@@ -6,6 +6,7 @@ import type { Memo } from '../../secretariat/memos.ts'
 import { languageOf } from '../../texts/languages.ts'
 import { readSettings } from '../settings.ts'
 import { type ActivityTexts, activityTextsIn, actorName, showActivity } from './words.ts'
+import { reviewHeldResults } from '../../meeting/api.ts'
 
 /** Other organisers find these on their first page too, because a mail about them may not arrive. */
 export const actsOnHome: readonly Act[] = ['mailServerChanged', 'mailServerRemoved', 'meetingErased']
@@ -76,6 +77,9 @@ async function noticesToOrganisers(
 }
 
 async function tellConcerned(tx: ISql, id: string, entry: NewEntry): Promise<void> {
+  const [ofOrganiser] =
+    await tx`select from plenum.activity_change where activity_id = ${id} and subject = 'organiser' limit 1`
+  if (ofOrganiser) await reviewHeldResults(tx)
   const { language } = await readSettings(tx)
   const t = activityTextsIn(languageOf([language]))
   const notices = [

@@ -11,17 +11,19 @@ import {
   listMeetings,
   lockMeeting,
   noMeeting,
+  open,
   PlanFields,
   readMeeting,
 } from '../meetings.ts'
 import { inviteLate } from '../long-votes.ts'
 import { givePass } from '../organisers.ts'
-import { isMemberOn } from '../roll.ts'
+import { isMemberOn, lockRoll } from '../roll.ts'
 import { baseUrl, today } from '../settings.ts'
 import { admitPlan, inheritGroup, requireOwnMeeting, requireOwnMembers } from './group-scope.ts'
 import { route } from './route.ts'
 import { copyVote, makeRunOff } from '../copy-vote.ts'
 import { giveDeskPass } from '../guests.ts'
+import { handOver } from '../hand-over.ts'
 
 const NewFields = v.object({
   ...PlanFields.entries,
@@ -116,7 +118,9 @@ export const meetingRoutes = [
     handle: ({ transaction, caller, params, body }) =>
       transaction(async (tx) => {
         await admitPlan(tx, caller, params.meeting, body)
-        await changeMeeting(tx, params.meeting, body, caller.name)
+        await lockRoll(tx)
+        const change = (await lockMeeting(tx, params.meeting)) > open ? handOver : changeMeeting
+        await change(tx, params.meeting, body, caller.name)
       }),
   }),
   route({

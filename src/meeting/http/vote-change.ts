@@ -16,6 +16,13 @@ import { type VoteRoute, voteRoute } from './vote-route.ts'
 /** What a caller sees of a vote. */
 export type VoteView<Type extends MeetingCaller['type'], Data> = Readonly<{
   guard?: (tx: TransactionSql, vote: Vote, caller: CallerOf<Type>) => Promise<void>
+  /** Runs around each change. */
+  watch?: <Result>(
+    tx: ISql,
+    vote: Vote,
+    caller: CallerOf<Type>,
+    work: () => Promise<Result>,
+  ) => Promise<Result>
   show: (tx: TransactionSql, vote: Vote, caller: CallerOf<Type>, search: string) => Promise<Data>
 }>
 
@@ -114,8 +121,9 @@ export function voteChange<
         if (!vote || (vote.kind === 'advance' && !isInAdvanceToo)) return null
         await view.guard?.(tx, vote, caller)
         if (isOneOf(caller, keyHolders)) await noteUse(tx, meeting, caller.id)
+        const work = (): Promise<More> => change({ tx, vote, caller, signer, waitedMs: waitedMs() }, sent)
         const more = await logged(tx, caller, actOf(declared, sent), sent, () =>
-          change({ tx, vote, caller, signer, waitedMs: waitedMs() }, sent),
+          view.watch ? view.watch(tx, vote, caller, work) : work(),
         )
         const changed = isAnswer ? null : await findVote(tx, meeting)
         const data = await view.show(tx, changed ?? vote, caller, '')

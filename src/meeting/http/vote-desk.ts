@@ -7,7 +7,7 @@ import { isCandidate } from '../long/organising.ts'
 import type { DeskData } from '../long/data.ts'
 import { planElection } from '../long/secret/plan.ts'
 import { readElection } from '../long/secret/read.ts'
-import { callingOff, extension, givingUp } from '../long/phases.ts'
+import { callingOff, extension, givingUp, isWaitingForPaper } from '../long/phases.ts'
 import { takeStep } from '../long/steps.ts'
 import { addNotice, changeElector, countNow } from '../long/amend.ts'
 import { enterPaper } from '../long/cast.ts'
@@ -27,9 +27,15 @@ import { planReport } from '../long/result/report.ts'
 import { readUsedGroups } from '../preparation/groups.ts'
 import { voteChange, voteReading } from './vote-change.ts'
 import { phaseHas } from '../voting/phase-kinds.ts'
+import { isStanding, requireNeutralOfficer, watchStandingOfficer } from '../long/standing-officers.ts'
 
 const desk = {
-  show: (tx: TransactionSql, vote: Vote): Promise<DeskData> => showDesk(tx, vote),
+  async show(tx: TransactionSql, vote: Vote, caller: Officer): Promise<DeskData> {
+    const data = await showDesk(tx, vote)
+    const isRunning = data.totals !== null && data.results === null
+    return isRunning && (await isStanding(tx, vote.meeting, caller)) ? { ...data, totals: null } : data
+  },
+  watch: watchStandingOfficer,
   async guard(tx: TransactionSql, { meeting, phase, heldUntil }: Vote, caller: Officer): Promise<void> {
     const isHeld = heldUntil !== undefined && !phaseHas(phase, 'isFinished')
     if (isHeld && caller.type === 'chair' && (await isCandidate(tx, meeting, caller)))
@@ -127,7 +133,10 @@ export const deskRoutes = [
     log: 'extended',
     body: fields.ExtensionFields,
     view: desk,
-    change: ({ tx, vote, caller }, { until }) => takeStep(tx, vote, extension(vote, until, caller.name)),
+    async change({ tx, vote, caller }, { until }) {
+      await requireNeutralOfficer(tx, vote, caller)
+      await takeStep(tx, vote, extension(vote, until, caller.name))
+    },
   }),
   voteChange({
     path: 'vote.notice',
@@ -156,7 +165,10 @@ export const deskRoutes = [
     log: 'counted',
     body: fields.CountFields,
     view: desk,
-    change: ({ tx, vote, caller }, { reason }) => countNow(tx, vote, caller.name, reason),
+    async change({ tx, vote, caller }, { reason }) {
+      if (!isWaitingForPaper(vote)) await requireNeutralOfficer(tx, vote, caller)
+      await countNow(tx, vote, caller.name, reason)
+    },
   }),
   voteChange({
     path: 'vote.calloff',
@@ -166,6 +178,7 @@ export const deskRoutes = [
     body: fields.ReasonFields,
     view: desk,
     async change({ tx, vote, caller }, { reason }) {
+      await requireNeutralOfficer(tx, vote, caller)
       const incidents = await readIncidents(tx, vote.meeting)
       await takeStep(tx, vote, callingOff(vote, reason, caller.name, incidents))
     },

@@ -154,6 +154,11 @@ export const incidentKinds = {
     mailed: ['chairs', 'concerned'],
   }),
   withdrew: kind<Candidate & Partial<Reasoned>>({ shown: 'all', mailed: ['all'] }),
+  candidateActed: kind<By & { hasOther: boolean }>({
+    shown: 'all',
+    holds: (all) => all.some(({ hasOther }) => hasOther),
+    keepsFormat: true,
+  }),
   standsAgain: kind<Candidate & Reasoned>({ shown: 'all', mailed: ['all'] }),
 
   // Tellers and keys
@@ -210,10 +215,12 @@ export const kindOf = (type: IncidentType): Kind<Happening> => incidentKinds[typ
 export const typesWhere = (test: (one: Kind<Happening>) => boolean): IncidentType[] =>
   (Object.keys(incidentKinds) as IncidentType[]).filter((type) => test(kindOf(type)))
 
-const lifts = (answer: Incident, held: Incident): boolean =>
-  answer.type !== 'extended' ||
-  !('from' in held && 'until' in held) ||
-  makesUpFor({ from: answer.at, until: answer.until }, held)
+function lifts(answer: Incident, held: Incident): boolean {
+  if (answer.type !== 'extended') return true
+  // More time does not answer this one, and the candidate could give it.
+  if (held.type === 'candidateActed') return false
+  return !('from' in held && 'until' in held) || makesUpFor({ from: answer.at, until: answer.until }, held)
+}
 
 /** The incidents that keep a vote from being counted until an officer extends it, counts anyway, or calls it off. */
 export function holdsAmong(incidents: readonly Incident[], period: Period): Incident[] {

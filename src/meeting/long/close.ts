@@ -2,8 +2,7 @@
 
 import type { Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
-import { recordIncident } from '../incidents/store.ts'
-import { readStandingOrganisers } from './organising.ts'
+import { noteStandingOrganisers } from './standing-officers.ts'
 import { countElection, readDecrypted } from './secret/tally.ts'
 import type { Log } from '../events.ts'
 import type { Signer } from '../minutes/sign.ts'
@@ -37,8 +36,7 @@ export async function finishVote({ sql, retry, signer, log }: FinishDeps, meetin
       // A count that was given up has no result to hold.
       const hold = decrypted?.result === null ? null : holding(vote)
       await (hold ? takeStep(tx, vote, hold) : endRecord(tx, meeting))
-      for (const { name } of hold ? await readStandingOrganisers(tx, meeting) : [])
-        await recordIncident(tx, meeting, { type: 'organiserStands', name })
+      if (hold) await noteStandingOrganisers(tx, meeting)
       return !hold
     }),
   )

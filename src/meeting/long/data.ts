@@ -446,6 +446,10 @@ export const voteFaults = {
     'The minutes take no supplement: the server lacks their key, or they are missing or full',
   ],
   ownElection: [403, 'A candidate cannot see a held result or change the seats: ask an organiser'],
+  needsOtherOfficer: [
+    403,
+    'A candidate has changed the voters or the names, so an officer who does not stand has to decide',
+  ],
   notOrganiser: [403, 'Only organisers may do this'],
   noComingMeeting: [409, 'That is no meeting, or it has begun'],
   nothingToReport: [409, 'The item under way names no vote with valid minutes'],

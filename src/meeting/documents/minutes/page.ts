@@ -16,10 +16,22 @@ import { draftText } from './long.ts'
 import { minutesStyle } from './style.ts'
 import type { MinutesTexts } from './wording.ts'
 
+/**
+ * A page that is made to be passed on takes the key out of the browser's address, and so out of its printed footer. What
+ * stands there instead is the public page on which minutes are checked.
+ */
+const script = `${printScript}
+addEventListener('DOMContentLoaded', () => {
+  if (!document.querySelector('[data-keyless]')) return
+  for (const link of document.links) link.setAttribute('href', link.href)
+  for (const form of document.forms) form.setAttribute('action', form.action)
+  history.replaceState(null, '', '../check')
+})`
+
 const styleOf = (brand: Brand | null): string => styleFor(brand) + minutesStyle
 
 /** The record's content security policy, but forms may post to the same origin. */
-export const minutesPolicy = (brand: Brand | null): string => inlinePolicy(styleOf(brand), printScript, true)
+export const minutesPolicy = (brand: Brand | null): string => inlinePolicy(styleOf(brand), script, true)
 
 /** `adding` is null unless the reader may correct and approve the minutes. */
 type Reader = Readonly<{
@@ -42,12 +54,14 @@ export function minutesPage(
   const [first = [], decisions = [], ...sections] = sectionsOf(minutesDocument(minutes, t, printing))
   const withForms = (blocks: readonly Block[]): Markup =>
     markup`${idOf(blocks) === 'signatures' && adding ? forms(minutes, adding.hasApproved, t) : null}${sectionMarkup(blocks, t)}`
-  const body = markup`<script>${new Markup(printScript)}</script>
-<main class="minutes">
+  const isKeyless = query !== ''
+  const warning = markup`<footer><p>${minutes.facts.long ? t('long.keepAddress') : words('keepAddress')}</p></footer>`
+  const body = markup`<script>${new Markup(script)}</script>
+<main class="minutes"${isKeyless ? markup` data-keyless` : null}>
 <h1 lang="" dir="auto">${head.name}</h1>
 ${head.final ? null : markup`<p class="provisional">${draftText(minutes.facts, t)}</p>\n`}<p class="buttons">${adding && !isApproved(minutes.notes) ? markup`<a href="minutes.write">${t('write')}</a>` : null}<a href="minutes.choose">${t('choose')}</a><a href="minutes.docx${query}" download>${t('file.docx')}</a></p>
 ${blocksMarkup(first, t)}${sectionMarkup(decisions, t)}${links(minutes, query, t)}${sections.map(withForms)}</main>
-<footer><p>${minutes.facts.long ? t('long.keepAddress') : words('keepAddress')}</p></footer>
+${isKeyless ? markup`<noscript>${warning}</noscript>` : warning}
 `
   return [
     beginning(t.language, `${baseName(head)} – ${t('minutes')}`, styleOf(brand)),
@@ -68,11 +82,12 @@ export function extractPage(
 ): string {
   const t = minutesTexts(words.language)
   const [first = [], ...sections] = sectionsOf(blocks)
-  const body = markup`<script>${new Markup(printScript)}</script>
-<main class="minutes">
+  const body = markup`<script>${new Markup(script)}</script>
+<main class="minutes" data-keyless>
 <h1 lang="" dir="auto">${head.name}</h1>
 <p class="buttons"><a href="minutes.extract.docx${query}" download>${t('file.docx')}</a><a href="minutes.extract.json${query}" download>${t('extract.file')}</a></p>
 ${blocksMarkup(first, t)}${sections.map((some) => sectionMarkup(some, t))}</main>
+<noscript><footer><p>${words('keepAddress')}</p></footer></noscript>
 `
   return [
     beginning(t.language, `${baseName(head)} – ${t('extract')}`, styleOf(brand)),

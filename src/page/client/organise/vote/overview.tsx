@@ -24,6 +24,7 @@ import { groupLimits } from '../../../../secretariat/group-data.ts'
 import { eligibilitySentences } from '../../ballot/eligibility.ts'
 import { Held, Report } from './announcing.tsx'
 import { phaseHas, wasSent } from '../../../../meeting/voting/phase-kinds.ts'
+import { HandOver } from './hand-over.tsx'
 
 export type VoteProps = SectionProps & { meeting: MeetingData; desk: DeskData; reload: () => Promise<void> }
 
@@ -127,6 +128,7 @@ export function Overview(props: VoteProps): JSX.Element {
       <Corrections desk={desk} reload={props.reload} />
       <Incidents desk={desk} />
       <div class="row">
+        {!isAhead && <HandOver {...props} />}
         {actions.includes('plan') && !isDraft && (
           <a class="button" href={`#vote/${meeting.id}/change`}>
             {common('meeting.change')}

@@ -1,0 +1,74 @@
+// An officer who stands for election must not decide it from the desk.
+import type { ISql } from 'postgres'
+import type { Officer } from '../../access/caller.ts'
+import { groupOfMeeting } from '../../access/group-scope.ts'
+import type { Incident } from '../incidents/kinds.ts'
+import { readHolds, readIncidents, recordIncident } from '../incidents/store.ts'
+import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
+import { isCandidate, readStandingOrganisers } from './organising.ts'
+import { isBefore } from './phases.ts'
+import type { Vote } from './read.ts'
+import { refused } from './refused.ts'
+
+export async function isStanding(sql: ISql, meeting: number, officer: Officer): Promise<boolean> {
+  if (officer.type === 'chair') return await isCandidate(sql, meeting, officer)
+  return (await readStandingOrganisers(sql, meeting)).some(({ name }) => name === officer.name)
+}
+
+/** Only organisers have a page on which to release a count, so a person in charge is not waited for. */
+async function hasNeutralOrganiser(sql: ISql, meeting: number): Promise<boolean> {
+  const standing = await readStandingOrganisers(sql, meeting)
+  const all = await sql<{ name: string }[]>`
+    select name from plenum.organiser where role <> 'groupOrganiser' or group_id = ${groupOfMeeting(sql, sql`${meeting}`)}`
+  return all.some(({ name }) => standing.every((one) => one.name !== name))
+}
+
+function touchesContest(incident: Incident, officer: Officer): boolean {
+  if (incident.type === 'withdrew' || incident.type === 'leftOff') return incident.name !== officer.name
+  if (incident.type === 'nominationEntered') return incident.reason !== undefined
+  return ['added', 'struck', 'putBack', 'standsAgain', 'paperTakenBack'].includes(incident.type)
+}
+
+/** Does an officer's `work`, and holds the count if they stand and it has touched a rival or a voter. Each such act has a reason. */
+export async function watchStandingOfficer<Result>(
+  tx: ISql,
+  { meeting, kind }: Vote,
+  officer: Officer,
+  work: () => Promise<Result>,
+): Promise<Result> {
+  if (kind !== 'long' || !(await isStanding(tx, meeting, officer))) return await work()
+  const known = (await readIncidents(tx, meeting)).length
+  const result = await work()
+  if ((await readIncidents(tx, meeting)).slice(known).some((one) => touchesContest(one, officer)))
+    await recordIncident(tx, meeting, {
+      type: 'candidateActed',
+      by: officer.name,
+      hasOther: await hasNeutralOrganiser(tx, meeting),
+    })
+  return result
+}
+
+/** A candidate cannot lift that hold, nor use it to extend or call off a vote whose time is up. */
+export async function requireNeutralOfficer(sql: ISql, vote: Vote, officer: Officer): Promise<void> {
+  const { meeting, now, until } = vote
+  if (isBefore(now, until) || !(await isStanding(sql, meeting, officer))) return
+  const isHeld = (await readHolds(sql, meeting, vote)).some(({ type }) => type === 'candidateActed')
+  if (isHeld && (await hasNeutralOrganiser(sql, meeting))) throw refused('needsOtherOfficer')
+}
+
+/** Records, once for each, the candidates who can read a held result as organisers. */
+export async function noteStandingOrganisers(tx: ISql, meeting: number): Promise<void> {
+  const known = await readIncidents(tx, meeting, 'organiserStands')
+  for (const { name } of await readStandingOrganisers(tx, meeting))
+    if (known.every((one) => one.name !== name))
+      await recordIncident(tx, meeting, { type: 'organiserStands', name })
+}
+
+/** Call it when the organisers have changed. */
+export async function reviewHeldResults(tx: ISql): Promise<void> {
+  const readHeld = () =>
+    tx<{ id: number }[]>`select meeting_id::int id from plenum.long_vote where phase = 'counted' order by 1`
+  for (const { id } of await readHeld()) await holdMeetingWrites(tx, id)
+  // One may have been announced meanwhile.
+  for (const { id } of await readHeld()) await noteStandingOrganisers(tx, id)
+}

@@ -1,0 +1,51 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { MeetingData } from '../../../../association/data.ts'
+import { Asking, call, Fault, PeopleField, useLoaded } from '../hooks.ts'
+import { t } from './texts.ts'
+
+function ChairsField(props: {
+  chosen: readonly number[]
+  onChange: (chairs: readonly number[]) => void
+}): JSX.Element {
+  const { data: people, fault } = useLoaded('/people')
+  return people ? <PeopleField label={t('chairs')} people={people} {...props} /> : <Fault>{fault}</Fault>
+}
+
+/** Puts others in charge of a vote that has opened, or is over. */
+export function HandOver({
+  meeting,
+  reload,
+}: {
+  meeting: MeetingData
+  reload: () => Promise<void>
+}): JSX.Element {
+  const [chairs, setChairs] = useState<readonly number[]>([])
+  const { id, title, when, zone, place, members, group } = meeting
+  const store = async (): Promise<void> => {
+    await call('PUT', `/meetings/${id}`, {
+      title,
+      when,
+      zone,
+      place,
+      call: meeting.call,
+      members: members && [...members],
+      group,
+      chairs: [...chairs],
+    })
+    await reload()
+  }
+  return (
+    <Asking
+      label={t('handOver')}
+      title={title}
+      yes={t('handOver')}
+      isHarmless
+      isIncomplete={chairs.length === 0}
+      onYes={store}
+    >
+      <p>{t('handOver.about')}</p>
+      <ChairsField chosen={chairs} onChange={setChairs} />
+    </Asking>
+  )
+}

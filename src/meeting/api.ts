@@ -83,8 +83,8 @@ export {
   findColumns,
   holdMeetingWrites,
 } from './preparation/meeting-tables.ts'
-export { readWaitingMotions } from './preparation/motions.ts'
-export { losingProxyOrMotion, reviewProxies } from './preparation/proxies.ts'
+export { readMotions, readWaitingMotions } from './preparation/motions.ts'
+export { losingProxyOrMotion, readGivenProxy, reviewProxies } from './preparation/proxies.ts'
 export { copyRules, giveUsualRules, readRules } from './preparation/rules.ts'
 export {
   copyAgenda,

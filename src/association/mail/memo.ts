@@ -30,7 +30,9 @@ export async function memoMail(
     indented(memo.quote ?? ''),
     notice && reader && !notice.vote ? factLines(notice, t) : '',
     organiser || place ? button(p('organise'), organiserLink(base, place ?? '')) : '',
-    meeting && reader ? button(t('join.enter'), linkOf(base, meeting, reader.key)) : '',
+    meeting && reader
+      ? button(notice?.vote ? p('join.enter') : t('join.enter'), linkOf(base, meeting, reader.key))
+      : '',
     reader ? small(t(reader.hasVote ? 'mail.personal' : 'mail.personalNoVote', { name })) : '',
   ])
 }

@@ -24,6 +24,7 @@ import type { Roll } from '../model/assembly.ts'
 import { readNamesakes } from '../parts/hall/store.ts'
 import { maxNames, namesOn } from '../voting/marks.ts'
 import { phaseHas } from '../voting/phase-kinds.ts'
+import { askForMail } from '../../secretariat/post.ts'
 
 export async function readCandidacies(
   sql: ISql,
@@ -63,9 +64,17 @@ export async function storeCandidacy(
   if (last && replaces !== undefined && replaces !== last.at) throw refused('overtaken', { item })
   await noteCandidacy(tx, vote, item, member)
   if (question.isClosed !== false) return await storeWithdrawal(tx, vote, { item, answer, stands })
+  // Whoever has the link may not be its member.
+  if (before && (before.stands || !stands))
+    await askForMail(tx, vote.meeting, [member], {
+      kind: 'memo',
+      item: `candidacy ${item}`,
+      text: 'ownCandidacy',
+      values: { office: question.terms.question, stands: String(stands) },
+    })
   if (before && !stands) {
     await replaceCandidate(tx, vote, question, before, undefined)
-    // Somebody who came forward alone and thought better of it has nobody to tell.
+    // Somebody who came forward alone and thought better of it is no matter for the minutes.
     if (!before.stands || concernedWith(before).length > 1)
       await recordLeftOff(tx, vote, question, before, 'declined')
     return

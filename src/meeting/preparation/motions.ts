@@ -23,7 +23,7 @@ type Motion = { id: number; by: number; mover: string; motion: string; text: str
 export const readMotions = (sql: ISql, meeting: number): Promise<Motion[]> => sql<Motion[]>`
   select i.id, i.proposed_by::int "by", i.mover, i.title motion, i.text,
     case when i.proposed then 'waiting' when i.state in ('withdrawn', 'postponed') then i.state else 'accepted' end fate
-  from plenum.mail_server, plenum.item i join membership_meeting m on m.id = i.meeting_id
+  from plenum.association, plenum.item i join membership_meeting m on m.id = i.meeting_id
   where m.id = ${meeting} and i.proposed_by is not null and (m.state = 0 or i.kind = 'motion')`
 
 /** Tells each mover what has become of their motion since `before` was read, and chairs and organisers of new ones. */
@@ -32,12 +32,22 @@ export async function tellOfMotions(tx: ISql, meeting: number, before: readonly 
   const kept = await tx<
     { id: number }[]
   >`select id from plenum.item where meeting_id = ${meeting} and proposed_by is not null`
+  // During the meeting, amendments change the words in front of everybody.
+  const [isComing] = await tx`select from membership_meeting where id = ${meeting} and state = 0`
   const removed = before.filter(({ id }) => !kept.some((one) => one.id === id))
   for (const { id, by, text: quote, ...values } of [
     ...now,
     ...removed.map((one) => ({ ...one, fate: 'withdrawn' })),
   ]) {
     const known = before.find((one) => one.id === id)
+    if (known && isComing && (known.text !== quote || known.motion !== values.motion))
+      await askForMail(tx, meeting, [by], {
+        kind: 'memo',
+        item: `wording ${id}`,
+        text: 'motionChanged',
+        values: { motion: known.motion },
+        quote: `${values.motion}\n${quote}`,
+      })
     if (known ? known.fate === values.fate : values.fate !== 'waiting') continue
     await askForMail(tx, meeting, [by], {
       kind: 'memo',

@@ -101,3 +101,15 @@ export async function reviewProxies(tx: ISql, meeting: number): Promise<void> {
     })
   }
 }
+
+/** The proxy that a member has given for a meeting that has not begun. */
+export async function readGivenProxy(
+  sql: ISql,
+  meeting: number,
+  member: number,
+): Promise<{ holder: string; isVoid: boolean } | undefined> {
+  const [given] = await sql<{ holder: string; isVoid: boolean }[]>`
+    select fullname holder, told_void "isVoid" from plenum.mandate join membership_member on user_id = holder_id
+    where meeting_id = ${meeting} and principal_id = ${member} and ended_at is null`
+  return given
+}

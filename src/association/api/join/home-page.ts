@@ -20,7 +20,7 @@ import { heading, type Page } from './join-pages.ts'
 export const homePageSize = 10
 
 /** `before` is set for a meeting that has not begun. */
-export type Card = Entry & Readonly<{ before?: { notice: Notice; holder: Holder } }>
+export type Card = Entry & Readonly<{ before?: { notice: Notice; holder: Holder; own: readonly string[] } }>
 
 type Past = DecisionPage & Readonly<{ search: string; from: number; isRefused: boolean }>
 
@@ -61,7 +61,7 @@ function cardOf(card: Card, link: Link, t: InvitationTexts): Markup {
     place && t('notice.place', { place }),
     ...(before ? deadlineOf(before.notice, before.holder, t) : []),
   ].flatMap((line) => (line === '' ? [] : [markup`<p class="hint">${line}</p>`]))
-  return markup`<form method="post" class="card"><div><h3 dir="auto">${title}</h3>${facts}
+  return markup`<form method="post" class="card"><div><h3 dir="auto">${title}</h3>${facts}${before?.own.map((line) => markup`<p dir="auto">${line}</p>`) ?? null}
 ${card.hasVoted ? markup`<p>✓ ${p('list.voted')}</p>` : null}</div>${ways ?? null}${enter}</form>\n`
 }
 

@@ -8,7 +8,7 @@ import { maxSearch } from '../../data.ts'
 import { keysOf, readDecisions } from '../../decisions.ts'
 import { noteAddress } from '../../invitations/links.ts'
 import { readHolders } from '../../invitations/list.ts'
-import { postTextsIn, readNotice } from '../../invitations/notice.ts'
+import { type PostTexts, postTextsIn, readNotice } from '../../invitations/notice.ts'
 import { type Entry, listOwner, readEntries } from '../../invitations/own-links.ts'
 import { memberData, memberDataHeaders } from '../../members/member-data.ts'
 import { lockRoll } from '../../roll.ts'
@@ -18,6 +18,7 @@ import { type Card, homePage, homePageSize } from './home-page.ts'
 import { showPage } from './join-pages.ts'
 import { enter, readField, textsFor } from './join-steps.ts'
 import { answerPage, endedListPage } from './own-pages.ts'
+import { readGivenProxy, readMotions } from '../../../meeting/api.ts'
 
 /** What is no number becomes 0: no meeting, or the start of the list. */
 const numberOf = (text = ''): number => (/^\d{1,9}$/.test(text) ? Number(text) : 0)
@@ -38,12 +39,33 @@ async function keyFor(tx: ISql, secret: string, meeting: number, isPast: boolean
   return own.key
 }
 
-async function readCards(sql: ISql, member: number): Promise<Card[]> {
+/** The member's proxy and motions, in the words of the mails about them. */
+async function readOwnMatters(sql: ISql, meeting: number, member: number, p: PostTexts): Promise<string[]> {
+  const proxy = await readGivenProxy(sql, meeting, member)
+  const motions = (await readMotions(sql, meeting)).filter(({ by }) => by === member)
+  return [
+    ...(proxy
+      ? [p(proxy.isVoid ? 'memo.proxyVoid.subject' : 'memo.proxyGiven.subject', { holder: proxy.holder })]
+      : []),
+    ...motions.map((motion) => p('memo.ownMotion.subject', motion)),
+  ]
+}
+
+async function readCards(sql: ISql, member: number, p: PostTexts): Promise<Card[]> {
   const cards: Card[] = []
   for (const entry of await readEntries(sql, member)) {
     const [holder] = entry.until || entry.hasBegun ? [] : await readHolders(sql, entry.meeting, { member })
     cards.push(
-      holder ? { ...entry, before: { holder, notice: await readNotice(sql, entry.meeting) } } : entry,
+      holder
+        ? {
+            ...entry,
+            before: {
+              holder,
+              notice: await readNotice(sql, entry.meeting),
+              own: await readOwnMatters(sql, entry.meeting, member, p),
+            },
+          }
+        : entry,
     )
   }
   return cards
@@ -83,7 +105,7 @@ export async function serveHome(c: Context, deps: ApiDeps, secret: string): Prom
     association: settings.name,
     name: owner.name,
     secret,
-    cards: await readCards(sql, owner.id),
+    cards: await readCards(sql, owner.id, postTextsIn(t.language)),
     past,
     zone: settings.zone ?? 'UTC',
     activity: (await showActivity(sql, { member: owner.id }, homePageSize, activityTextsIn(t.language)))

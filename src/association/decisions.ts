@@ -2,7 +2,7 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { isBanned } from '../access/find-caller.ts'
 import { coversMeeting, groupOfMeeting, type Scope } from '../access/group-scope.ts'
-import { bodyOf, isConvened, readCheckCode } from '../meeting/api.ts'
+import { bodyOf, isConvened, readCheckCode, readLaterRounds } from '../meeting/api.ts'
 import { decisionTextsIn, hasWords, indexWords, stemmerOf } from '../secretariat/decisions.ts'
 import type { Language } from '../texts/languages.ts'
 import type { Decision, DecisionPage } from './data.ts'
@@ -87,13 +87,21 @@ export async function readDecisions(
       and ${member === undefined ? sql`true` : sql`(is_shared or ${member} = any(readers))`}
       and ${scope.group === undefined ? sql`true` : sql`of_group = ${scope.group}`}
     order by "at" desc, meeting desc, place offset ${from} limit ${limit === null ? null : limit + 1}`
+  const rounds = await readLaterRounds(
+    sql,
+    rows.map(({ meeting }) => meeting),
+  )
+  const sequelOf = ({ meeting, subject }: Pick<Decision, 'meeting' | 'subject'>): string => {
+    const round = rounds.find((one) => one.meeting === meeting && one.office === subject)
+    return round ? ` ${t('runOff', { title: round.title })}` : ''
+  }
   const decisions = rows
     .slice(0, limit ?? rows.length)
     .map(({ results, score, group, isOfAll, erasure, at: _at, ...row }) => ({
       ...row,
       result: erasure
         ? erasureText(erasure, t)
-        : (results[language] ?? results.en) + (row.isCorrected ? ` ${t('corrected')}` : ''),
+        : (results[language] ?? results.en) + sequelOf(row) + (row.isCorrected ? ` ${t('corrected')}` : ''),
       outcome: `${t('verdict', { verdict: row.verdict })} ${score}`.trim(),
       body: group ?? t(isOfAll ? 'body.all' : 'body.some'),
     }))

@@ -42,6 +42,7 @@ export {
   markAsRepetition,
   markAsRunOff,
   needsRunOff,
+  readLaterRounds,
   readMadeRunOffs,
   readRunOffs,
   runOffFor,

@@ -4,6 +4,7 @@ import { decisionsOf, homeOf } from '../support/decisions.ts'
 import { election, LongVote, makeLongVote } from '../support/long-vote.ts'
 import { openMailingClub } from '../support/mailing-club.ts'
 import { addOrganiser } from '../support/organisers.ts'
+import { until } from '../support/until.ts'
 
 const { club, members, mails } = await openMailingClub()
 const [ada, bo, cy] = members
@@ -57,7 +58,11 @@ test('a tie stays settled when its run-off is erased', async () => {
     return vote
   }
   const second = await runOff([1, 0])
+  const firstRound = async () => (await decisionsOf(club)).find(({ meeting }) => meeting === first.id)?.result
+  await until('the first round is listed', firstRound)
+  assert.match(await firstRound(), /See the run-off “Second round”/)
   await erase(second)
+  assert.match(await firstRound(), /See the run-off/)
   const again = await runOff([0, 1])
   assert.deepEqual(
     (await first.minutes('minutes.winners')).json.map(({ name }) => name),

@@ -5,6 +5,7 @@ import { ask } from '../support/assembly.ts'
 import { homeOf } from '../support/decisions.ts'
 import { election, inHours, makeLongVote } from '../support/long-vote.ts'
 import { openMailingClub } from '../support/mailing-club.ts'
+import { resumeVotes } from '../../src/meeting/long/restored.ts'
 
 const { club, members, mails } = await openMailingClub()
 const [ada, bo, cy] = members
@@ -44,4 +45,36 @@ test('a candidate is told when their link changes or withdraws their candidacy',
   assert.match(await mails(), /^bo@.*changed through your link/m)
   await vote.as(bo, 'candidacy', { item: 1, stands: false, statement: '' })
   assert.match(await mails(), /^bo@.*withdrawn through your link/m)
+})
+
+test('an election waits after a restore across its deadline, so that a lost candidacy can be entered', async () => {
+  const vote = await makeLongVote(club, {
+    chair: ada,
+    phase: 'waiting',
+    questions: [{ ...election('Treasurer'), nominees: [] }],
+    plan: { nominationsUntil: `${inHours(12)}:00Z` },
+  })
+  await vote.stand(bo)
+  await club.db.sql.begin((tx) => resumeVotes(tx, `${inHours(-5)}:00Z`))
+  await vote.begin('draft')
+  await vote.desk('entry', {
+    item: 1,
+    act: 'accept',
+    nominee: { member: cy },
+    receivedOn: inHours(-4).slice(0, 10),
+  })
+  await vote.desk('release', {})
+  await vote.reaches('open')
+  assert.ok((await vote.desk()).questions[0].answers.includes('Cy'))
+})
+
+test('a notice is mailed while the result is held, and gets into the minutes', async () => {
+  const vote = await makeLongVote(club, { chair: ada, terms: { holdDays: 7 } })
+  await vote.timeUp()
+  await vote.reaches('counted')
+  await vote.desk('notice', { text: 'Unreachable' })
+  assert.match(await mails(), /^bo@.*Unreachable/m)
+  await vote.desk('announce', {})
+  await vote.reaches('over')
+  assert.match((await vote.minutes('minutes.txt')).text, /Unreachable/)
 })

@@ -135,7 +135,8 @@ export async function readDeparted(
 }
 
 export function requireTakesNotices(vote: Vote): void {
-  if (!phaseHas(vote.phase, 'isScheduled')) requireRunning(vote)
+  // The minutes of a held result are not signed yet.
+  if (!phaseHas(vote.phase, 'isScheduled') && vote.phase !== 'counted') requireRunning(vote)
 }
 
 /** Tells everybody something about the vote, such as a typo in it. The questions stay as they are. */

@@ -93,15 +93,19 @@ export const release = (vote: State): Step | null => (isUnopened(vote) ? { phase
 export const isDueToOpen = ({ phase, now, opens }: State): boolean =>
   phase === 'waiting' && !isBefore(now, opens)
 
-/** An election does not open by itself if an outage may have kept a name off its ballot. An officer moves the deadline, or sends it again. */
+/** An election does not open by itself if an outage or a restore may have kept a name off its ballot. An officer moves the deadline, or sends it again. */
 export function afterCutNominations(
   vote: Pick<VoteHead, 'nominationsUntil' | 'terms'>,
   incidents: readonly Incident[],
 ): Step | null {
   const unanswered = incidents.slice(incidents.findLastIndex(({ type }) => type === 'unopened') + 1)
-  const gaps = unanswered.filter((one) => one.type === 'outage')
-  const isCut = [vote.nominationsUntil, acceptUntil(vote)].some((end) => end !== null && cutShort(gaps, end))
-  return isCut ? { phase: 'draft', incident: { type: 'unopened', cause: 'outage' } } : null
+  const gaps = unanswered.filter((one) => one.type === 'outage' || one.type === 'restored')
+  for (const cause of ['outage', 'restored']) {
+    const own = gaps.filter(({ type }) => type === cause)
+    if ([vote.nominationsUntil, acceptUntil(vote)].some((end) => end !== null && cutShort(own, end)))
+      return { phase: 'draft', incident: { type: 'unopened', cause } }
+  }
+  return null
 }
 
 /** `planned` is the period that members were promised. A vote that has lost a tenth of it waits for a new end. */

@@ -113,3 +113,20 @@ export async function openRunOff(tx: ISql, meeting: number): Promise<void> {
   if ((await readMadeRunOffs(tx, id)).some((one) => one.meeting === meeting && !due.includes(contestOf(one))))
     await recordIncident(tx, meeting, { type: 'runOffChanged' })
 }
+
+type LaterRound = Readonly<{ meeting: number; office: string; title: string }>
+
+/** For the elections of these votes, the titles of the run-offs that are running or were held. */
+export async function readLaterRounds(sql: ISql, meetings: number[]): Promise<LaterRound[]> {
+  const pairs = await sql<(LaterRound & { item: number; later: number })[]>`
+    select run_off_of::int meeting, i.id item, i.title office, later::int, r.title from (
+      select run_off_of, meeting_id later, name title from plenum.long_vote join membership_meeting on id = meeting_id
+      union all select run_off_of, meeting, title from plenum.erased_run_off) r join plenum.item i on i.meeting_id = run_off_of
+    where run_off_of = any(${meetings}::bigint[]) and i.kind = 'election'`
+  const rounds: LaterRound[] = []
+  for (const pair of pairs) {
+    const runOff = runOffFor(await readMadeRunOffs(sql, pair.meeting), pair.item)
+    if (runOff?.meeting === pair.later && runOff.state !== 'unopened') rounds.push(pair)
+  }
+  return rounds
+}

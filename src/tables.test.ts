@@ -94,13 +94,19 @@ test("a door reads only these of another door's tables in schema plenum", () => 
     found(source.code, /\bplenum\.(\w+)/g).filter((name) => isOfOtherDoor(`plenum.${name}`, source))
   assert.deepEqual(byFolder(readAcross), {
     access: [
+      'activity',
+      'activity_change',
       'association',
       'ban',
       'group_member',
       'inherited_group',
+      'invitation',
       'invited_guest',
+      'link_log',
+      'long_vote',
       'meeting_group',
       'member',
+      'minutes',
       'office',
       'organiser',
       'reading_pass',

@@ -179,6 +179,12 @@ CREATE TABLE plenum.check_in (
 );
 CREATE UNIQUE INDEX check_in_present ON plenum.check_in (meeting_id, member_id) WHERE went IS NULL;
 
+CREATE TABLE plenum.circumstances (
+  meeting_id bigint NOT NULL,
+  facts jsonb NOT NULL,
+  PRIMARY KEY (meeting_id)
+);
+
 CREATE TABLE plenum.command (
   meeting_id bigint NOT NULL,
   member_id bigint NOT NULL,
@@ -418,6 +424,13 @@ CREATE TABLE plenum.long_clock (
   CHECK (one)
 );
 
+CREATE TABLE plenum.long_form (
+  meeting_id bigint NOT NULL,
+  code text NOT NULL,
+  versions jsonb NOT NULL,
+  PRIMARY KEY (meeting_id, code)
+);
+
 CREATE TABLE plenum.long_incident (
   id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
   meeting_id bigint NOT NULL,
@@ -634,6 +647,18 @@ CREATE TABLE plenum.seal (
   changed_at timestamp with time zone,
   PRIMARY KEY (meeting_id, line_id)
 );
+
+CREATE TABLE plenum.sent_plan (
+  id bigint NOT NULL GENERATED ALWAYS AS IDENTITY,
+  meeting_id bigint NOT NULL,
+  since text NOT NULL,
+  plan jsonb NOT NULL,
+  voters jsonb NOT NULL,
+  last_entry bigint NOT NULL,
+  PRIMARY KEY (id),
+  CHECK (since = ANY (ARRAY['invitation'::text, 'source'::text]))
+);
+CREATE INDEX sent_plan_meeting ON plenum.sent_plan (meeting_id, id);
 
 CREATE TABLE plenum.stay (
   meeting_id bigint NOT NULL,

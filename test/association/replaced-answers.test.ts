@@ -27,7 +27,7 @@ async function replace(
   await voters.cast(bo, 1)
   await voters.cast(bo, 2)
   const told = (await mails()).split('\n').filter((mail) => mail.includes('newer link'))
-  assert.deepEqual(told.map((mail) => mail.split('@')[0]).sort(), ['bo', 'other'])
+  assert.deepEqual(told.map((mail) => mail.replace(/@.*/, '')).sort(), ['bo', 'other'])
   assert.doesNotMatch(told.join(), /http/)
   await moveBo('bo@example.org')
   return (await vote.desk()).incidents.map(({ at: _at, ...incident }) => incident)

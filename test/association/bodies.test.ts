@@ -134,6 +134,18 @@ test('a request does nothing if its link is replaced, or its officer removed, wh
   assert.deepEqual([phase, voters.map(({ answered }) => answered)], ['open', [0, 0]])
 })
 
+test('an upload is not stored if its organiser is removed while it is on the way', async () => {
+  const id = await club.schedule(ada)
+  const cookie = await club.signIn((await club.ok('POST', '/organisers', { name: 'Cy' })).link)
+  const slow = await begin(`POST /organise/api/meetings/${id}/papers?name=a.pdf`, 20 * mib, { cookie })
+  // This is more than the kernel holds, so the caller has been admitted.
+  await new Promise((resolve) => slow.socket.write(pdf(19 * mib), resolve))
+  await club.ok('DELETE', `/organisers/${(await club.ok('GET', '/organisers')).at(-1).id}`)
+  slow.write(pdf(mib))
+  assert.equal(await statusOf(slow), 401)
+  assert.deepEqual((await club.ok('GET', `/meetings/${id}`)).papers, [])
+})
+
 test("an upload that goes on or is kept waiting is not cut, but a stalled one and a stranger's trickle are", async () => {
   const [id, vote] = [await club.schedule(ada), await makeLongVote(club, { chair: ada })]
   const path = await vote.pathOf(bo)

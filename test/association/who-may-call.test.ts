@@ -124,13 +124,14 @@ const roles = {
 
 /** The ways in which a session ends, and its passes with it. */
 const endings = {
-  expired: ({ cookie }) =>
-    sql`update plenum.organiser_session set expires_at = now() where hash = ${hashOf(secretOf(cookie))}`,
   'signed out': ({ cookie }) => club.request('DELETE', '/organise/session', { cookie, origin }),
   relinked: ({ id }) => club.ok('POST', `/organisers/${id}/link`),
   'confined to a group': ({ id }) =>
     club.ok('PUT', `/organisers/${id}/role`, { role: 'groupOrganiser', group: 1 }),
   removed: ({ id }) => club.ok('DELETE', `/organisers/${id}`),
+  // This comes last, because the next sign-in deletes expired sessions.
+  expired: ({ cookie }) =>
+    sql`update plenum.organiser_session set expires_at = now() where hash = ${hashOf(secretOf(cookie))}`,
 }
 
 /** The secret of each kind of caller at a meeting. */
@@ -232,13 +233,12 @@ test('a chair who stands can do nothing at the desk while the result is held', a
 })
 
 test('no route takes a credential that is expired, withdrawn, banned or of another meeting', async () => {
-  const scenes = [
-    { ...vote, callers: await spoiltAt(vote, meeting) },
-    { ...meeting, callers: await spoiltAt(meeting, vote) },
-  ]
-  for (const route of organiserTable)
-    assert.equal(await whoIsLetIn(route, [scenes[0]]), 'nobody', nameOf(route))
-  for (const route of meetingTable) assert.equal(await whoIsLetIn(route, scenes), 'nobody', nameOf(route))
+  const atVote = { ...vote, callers: await spoiltAt(vote, meeting) }
+  for (const route of [...organiserTable, ...meetingTable])
+    assert.equal(await whoIsLetIn(route, [atVote]), 'nobody', nameOf(route))
+  const atMeeting = { ...meeting, callers: await spoiltAt(meeting, vote) }
+  for (const route of meetingTable)
+    assert.equal(await whoIsLetIn(route, [atMeeting]), 'nobody', nameOf(route))
 })
 
 test("a banned member's page has neither the decisions nor the minutes", async () => {

@@ -258,7 +258,7 @@ export class Stage {
 
   async plenum(options: Partial<Omit<PlenumOptions, 'runtime'>> = {}): Promise<Plenum> {
     if (this.hasPeer) throw new Error('this scenario needs Plenum')
-    const { flags = [], database = this.database, ...others } = options
+    const { flags = [], runtimeFlags = [], database = this.database, ...others } = options
     const { runtime, profileFolder } = this.#setting
     const profile = profileFolder === null ? [] : ['--cpu-prof', `--cpu-prof-dir=${profileFolder}`]
     const plenum = await startPlenum({
@@ -266,7 +266,7 @@ export class Stage {
       ...others,
       ...this.program,
       database,
-      runtimeFlags: runtime === 'deno' ? ['-A', '--preload', collects] : ['--import', collects, ...profile],
+      runtimeFlags: runtime === 'deno' ? ['-A', '--preload', collects] : ['--import', collects, ...profile, ...runtimeFlags],
       flags: ['-rate', '0', ...flags],
     })
     this.#ends.push(() => plenum.stop())
@@ -346,9 +346,9 @@ export class Stage {
   }
 
   /** Waits until the record has at least `count` lines, and returns what everybody should have received. */
-  async expected(meeting: number, after: number, count = 0): Promise<Expected> {
+  async expected(meeting: number, after: number, count = 0, sql = this.sql): Promise<Expected> {
     for (const deadline = performance.now() + 5000; ; await wait(20)) {
-      const [row] = await this.sql<[Expected]>`
+      const [row] = await sql<[Expected]>`
         select count(*)::int count, coalesce(sum(id), 0)::float8 sum, coalesce(max(id), 0)::int last
         from membership_meetingmessagelog where meeting_id = ${meeting} and id > ${after}`
       if (row.count >= count || performance.now() > deadline) return row

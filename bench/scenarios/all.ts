@@ -19,6 +19,7 @@ import { history } from './history.ts'
 import { hotRoom } from './hot-room.ts'
 import { idle } from './idle.ts'
 import { joinStorm } from './join-storm.ts'
+import { largeVote } from './large-vote.ts'
 import { answers, longVote, unseenVotes } from './long-vote.ts'
 import { manyRooms } from './many-rooms.ts'
 import { memory } from './memory.ts'
@@ -101,6 +102,7 @@ export const onlyNamed: readonly Scenario[] = [
   activity,
   minutes,
   longVote,
+  largeVote,
   answers,
   unseenVotes,
   papers,

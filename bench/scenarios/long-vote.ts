@@ -5,7 +5,7 @@ import { freePort } from '../../demo/port.ts'
 import { Association } from '../../test/support/association.ts'
 import { connect } from '../../test/support/database.ts'
 import { answersOf, election, type LongVote, makeLongVote, motion } from '../../test/support/long-vote.ts'
-import { runPlenum } from '../../test/support/server.ts'
+import { type PlenumOptions, runPlenum } from '../../test/support/server.ts'
 import { until } from '../../test/support/until.ts'
 import { Meter } from '../assembly/meter.ts'
 import { cpuSeconds, heldBytes, peakBytes } from '../process.ts'
@@ -27,14 +27,16 @@ const choicesOf = (place: number): unknown[] =>
   questions.map((_, n) => (n === 0 ? [1, place % 2, 1 - (place % 2), 0] : (place + n) % 3))
 const megabyte = 2 ** 20
 
-async function start(stage: Stage, club: Association, env: Record<string, string> = {}): Promise<void> {
+type ServerOptions = Pick<PlenumOptions, 'env' | 'runtimeFlags'>
+
+async function start(stage: Stage, club: Association, options: ServerOptions = {}): Promise<void> {
   const { db, origin } = club
   const flags = ['-maxperaddress', '0']
-  club.plenum = await stage.plenum({ database: db.url, listen: new URL(origin).host, origin, flags, env })
+  club.plenum = await stage.plenum({ database: db.url, listen: new URL(origin).host, origin, flags, ...options })
 }
 
 /** An association with a database and a server of its own. */
-export async function openClub(stage: Stage): Promise<Association> {
+export async function openClub(stage: Stage, options: ServerOptions = {}): Promise<Association> {
   const port = await freePort()
   const [name, origin, url] = [`club_${port}`, `http://127.0.0.1:${port}`, new URL(stage.database)]
   url.pathname = `/${name}`
@@ -47,7 +49,7 @@ export async function openClub(stage: Stage): Promise<Association> {
   stage.after(drop)
   const { stdout } = await runPlenum(['init', '-dburl', url.href, '-origin', origin], stage.program)
   const club = new Association({ name, url: url.href, sql, drop }, origin, stdout.trim())
-  await start(stage, club)
+  await start(stage, club, options)
   club.cookie = await club.signIn()
   return club
 }
@@ -130,7 +132,7 @@ async function lastMinute(opened: Opened): Promise<{ refused: number; slowestMs:
 /** What a new server holds, and how many statements it sends in ten seconds, while nobody asks it anything. */
 async function atRest(stage: Stage, club: Association): Promise<{ bytes: number; statements: number }> {
   await club.plenum.stop()
-  await start(stage, club, { PGOPTIONS: '-c log_statement=all' })
+  await start(stage, club, { env: { PGOPTIONS: '-c log_statement=all' } })
   const logged = async (): Promise<number> =>
     (await readFile(stage.logFile, 'utf8')).match(/LOG: {2}(?:execute|statement)/g)?.length ?? 0
   await wait(shortened(3000))

@@ -1,12 +1,9 @@
-import { randomBytes } from 'node:crypto'
-import { connect } from 'node:net'
-import { text } from 'node:stream/consumers'
-import { fileURLToPath } from 'node:url'
 import { allCostly } from '../../test/support/costly/all.ts'
 import type { Costly } from '../../test/support/costly/case.ts'
 import { flooder, newId, open } from '../../test/support/costly/document.ts'
 import { setKeyMessage } from '../../test/support/document-client.ts'
 import { type Plenum, type PlenumOptions, startPlenum } from '../../test/support/server.ts'
+import { type LoopReport, newLoopProbe } from '../loop-probe.ts'
 import { median } from '../process.ts'
 import type { Goal, Outcome, Scenario } from '../scenario.ts'
 import { isTiny, sized } from '../size.ts'
@@ -14,9 +11,6 @@ import type { Stage } from '../stage.ts'
 
 /** How long a turn of the event loop may be, in floors. */
 const maxFloors = 4
-
-/** What probe.js reports of the main thread since it was last asked, in milliseconds of CPU time. */
-type Report = { maxTurnMs: number; cpuMs: number }
 
 export const turns: Scenario[] = [
   ...allCostly.map((costly) => ({
@@ -44,19 +38,18 @@ function floorMs(): number {
 async function startWatched(
   stage: Stage,
   options: Partial<PlenumOptions>,
-): Promise<{ plenum: Plenum; ask: () => Promise<Report> }> {
-  const name = `plenum-loop-${randomBytes(9).toString('hex')}`
+): Promise<{ plenum: Plenum; ask: () => Promise<LoopReport> }> {
+  const { ask, ...probed } = newLoopProbe()
   const plenum = await startPlenum({
     database: stage.database,
     usualTimers: true,
     ...options,
     ...stage.program,
     runtime: 'node',
-    runtimeFlags: ['--import', fileURLToPath(new URL('../probe.js', import.meta.url))],
-    env: { LOOP_PROBE: name },
+    ...probed,
   })
   stage.after(() => plenum.kill())
-  return { plenum, ask: async () => JSON.parse(await text(connect(`\0${name}`))) as Report }
+  return { plenum, ask }
 }
 
 async function longestTurns(stage: Stage, { options, cases }: Costly): Promise<Outcome> {

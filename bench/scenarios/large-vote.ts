@@ -1,0 +1,179 @@
+import { readFile } from 'node:fs/promises'
+import { setTimeout as wait } from 'node:timers/promises'
+import pLimit from 'p-limit'
+import type { Association } from '../../test/support/association.ts'
+import { election, type LongVote, makeLongVote, motion } from '../../test/support/long-vote.ts'
+import { openMailServer, trustingMail } from '../../test/support/mail-server.ts'
+import { moveTime } from '../../test/support/move-time.ts'
+import { until } from '../../test/support/until.ts'
+import { verify } from '../../test/support/verifiers.ts'
+import { type Disturbance, gatherBystanders } from '../assembly/bystanders.ts'
+import { type Cost, Meter } from '../assembly/meter.ts'
+import { newLoopProbe } from '../loop-probe.ts'
+import { peakBytes, total } from '../process.ts'
+import type { Scenario } from '../scenario.ts'
+import { sized } from '../size.ts'
+import type { Stage } from '../stage.ts'
+import { importMembers, openClub } from './long-vote.ts'
+
+const bystanders = sized(10, 2)
+/** So many answer by the route. Their answers are copied for the others; `answers` measures that route. */
+const senders = sized(100, 2)
+const questions = [
+  election('Council', ['Ann', 'Bo', 'Cy', 'Di'], 'limited', 2),
+  motion('Accept the accounts?'),
+  motion('Buy a boat?'),
+]
+const patienceMs = 600_000
+
+type StepCost = Cost & Disturbance & { name: string; turnMs: number; statementMs: number; megabytes: number }
+type MeasureStep = <Result>(name: string, work: () => Promise<Result>) => Promise<Result>
+
+/** Adds the members with the numbers `from` to `to`, and returns the ids of all. */
+async function addMembers(club: Association, from: number, to: number): Promise<number[]> {
+  const added = Array.from({ length: to - from }, (_, row) => ({
+    row,
+    name: `Åsa Lindström ${from + row}`,
+    email: `member${from + row}@example.org`,
+    entitled: true,
+  }))
+  await importMembers(club, added)
+  const rows = await club.db.sql<{ id: number }[]>`select user_id id from membership_member order by 1`
+  return rows.map(({ id }) => id)
+}
+
+/** It parses nothing, because that would delay the bystanders. */
+async function download({ origin, cookie }: Association, path: string): Promise<Blob> {
+  const response = await fetch(origin + path, { headers: { origin, cookie } })
+  if (!response.ok) throw new Error(`${path} had the status ${response.status}`)
+  return await response.blob()
+}
+
+/** Makes the requests of the organiser's first page, of the vote's page and of its invitations. */
+async function loadOrganisersPages({ club, id, officers }: LongVote): Promise<void> {
+  const pages = [
+    ['/association', '/needs', '/under-way', '/decisions?language=en&limit=5'],
+    [`/meetings/${id}`, `/meetings/${id}/invitations`],
+    ['/activity?language=en'],
+  ]
+  for (const paths of pages) await Promise.all(paths.map((path) => download(club, `/organise/api${path}`)))
+  await download(club, `${officers}/vote.desk`)
+}
+
+/** A member keeps loading their ballot meanwhile. */
+async function awaitPhase(vote: LongVote, phase: string, member: number): Promise<void> {
+  const isReached = async (): Promise<boolean> => {
+    await wait(sized(500, 0))
+    await download(vote.club, `${await vote.pathOf(member)}/vote.json`)
+    return (await vote.phase()) === phase
+  }
+  await until(`the vote is ${phase}`, isReached, patienceMs)
+}
+
+async function copyAnswers({ club, id }: LongVote, sent: number[]): Promise<void> {
+  await club.db.sql`
+    insert into plenum.written_vote (meeting_id, member_id, item_id, choice, cast_at)
+    select r.meeting_id, r.member_id, item_id, choice, cast_at from plenum.roll r
+      join plenum.written_vote w on w.meeting_id = r.meeting_id and w.member_id = (${sent}::int[])[1 + r.member_id % ${sent.length}]
+    where r.meeting_id = ${id} on conflict do nothing`
+}
+
+/** Returns the file of the minutes. Nothing analyzes the tables but autovacuum, in its own time. */
+async function holdVote(stage: Stage, club: Association, size: number, step: MeasureStep): Promise<Blob> {
+  const members = await step('import', () => addMembers(club, bystanders, size))
+  const [chair = 0, member = 0] = members
+  const mails = await openMailServer(stage)
+  await club.ok('PUT', '/mail', { ...mails.settings, perHour: sized(3600, 360_000) })
+  const vote = await step('planning', () => makeLongVote(club, { chair, questions, phase: 'waiting' }))
+  vote.keys = await club.keys(vote.id)
+  await step('invitations', async () => {
+    const invitations = `/meetings/${vote.id}/invitations`
+    await club.ok('POST', `${invitations}/mails`, { whom: 'toInvite', insists: true })
+    await mails.has(2)
+    await download(club, `/organise/api${invitations}/links.csv`)
+  })
+  await step('opening', async () => {
+    await moveTime(club.db.sql, vote.id)`update membership_meeting set dateandtime = now() where id = ${vote.id}`
+    await awaitPhase(vote, 'open', member)
+  })
+  const sending = members.slice(0, senders)
+  await step('answers', () =>
+    pLimit(4).map(sending, async (sender, n) => {
+      await download(club, `${await vote.pathOf(sender)}/vote.json`)
+      await vote.cast(sender, [1, n % 2, 1 - (n % 2), 0], n % 3, 0)
+    }),
+  )
+  await copyAnswers(vote, sending)
+  await step("organiser's pages", () => loadOrganisersPages(vote))
+  await step('count', async () => {
+    await vote.timeUp()
+    await awaitPhase(vote, 'over', member)
+  })
+  return await step('reading the result', async () => {
+    await loadOrganisersPages(vote)
+    await download(club, `${await vote.pathOf(member)}/minutes`)
+    return await download(club, `${vote.officers}/minutes.json`)
+  })
+}
+
+async function measureVote(stage: Stage, size: number): Promise<{ steps: StepCost[]; uncounted: number }> {
+  const { ask, env, runtimeFlags } = newLoopProbe()
+  const PGOPTIONS = '-c log_min_duration_statement=100 -c log_parameter_max_length=0'
+  const club = await openClub(stage, { runtimeFlags, env: { ...env, ...trustingMail, PGOPTIONS } })
+  const watchBystanders = await gatherBystanders(stage, club, await addMembers(club, 0, bystanders))
+  const meter = await Meter.open(stage.sql, [club.plenum.pid])
+  const steps: StepCost[] = []
+  const file = await holdVote(stage, club, size, async (name, work) => {
+    const logged = (await readFile(stage.logFile, 'utf8')).length
+    await ask()
+    const working = meter.measure(name, work)
+    const disturbance = await watchBystanders(working)
+    const durations = (await readFile(stage.logFile, 'utf8')).slice(logged).match(/(?<=duration: )\d+/g) ?? []
+    steps.push({
+      name,
+      ...(meter.costs.get(name) ?? { seconds: NaN, cpu: NaN }),
+      ...disturbance,
+      turnMs: (await ask()).maxTurnMs,
+      statementMs: Math.max(0, ...durations.map(Number)),
+      megabytes: peakBytes(club.plenum.pid) / 2 ** 20,
+    })
+    return await working
+  })
+  await stage.clear()
+  const minutes = JSON.parse(await file.text()) as { facts: { polls: { votes: unknown[] }[] } }
+  const { status, text } = await verify(minutes)
+  if (status !== 0) throw new Error(`the minutes do not verify: ${text}`)
+  const counted = total(minutes.facts.polls.map(({ votes }) => votes.length))
+  return { steps, uncounted: size * questions.length - counted }
+}
+
+const figuresOf = (step: StepCost): [string, number][] => [
+  [`${step.name}: seconds`, step.seconds],
+  [`${step.name}: s of CPU, with PostgreSQL`, step.cpu],
+  [`${step.name}: ms of CPU in the longest turn`, step.turnMs],
+  [`${step.name}: ms of the longest statement`, step.statementMs],
+  [`${step.name}: the meeting's p99 ms`, step.p99],
+  [`${step.name}: ms for another vote's ballot, at most`, step.slowestMs],
+  [`${step.name}: MB at most so far`, step.megabytes],
+]
+
+export const largeVote: Scenario = {
+  name: 'large-vote',
+  about: 'an open vote of 100,000 on three questions, from the import to verified minutes, beside a meeting; on Node',
+  async play(stage) {
+    const small = await measureVote(stage, sized(10_000, 3))
+    const large = await measureVote(stage, sized(100_000, 6))
+    const growthOf = (cost: keyof Cost): number =>
+      total(large.steps.map((step) => step[cost])) / total(small.steps.map((step) => step[cost]))
+    const steps = [...small.steps, ...large.steps]
+    return {
+      figures: Object.fromEntries(large.steps.flatMap(figuresOf)),
+      goals: [
+        { name: 'ten times the members, times as long', value: growthOf('seconds'), atMost: 12 },
+        { name: 'ten times the members, times the CPU', value: growthOf('cpu'), atMost: 12 },
+      ],
+      lost: small.uncounted + large.uncounted + total(steps.map(({ lost }) => lost)),
+      repeated: total(steps.map(({ repeated }) => repeated)),
+    }
+  },
+}

@@ -35,13 +35,17 @@ export function inSteps<Result>(
     return work()
   } catch (error) {
     if (!(error instanceof Unfinished)) throw error
-    return take(error.steps, pause).then((result) => inSteps(work, pause, [...results, result]))
+    return takeSteps(error.steps, pause).then((result) => inSteps(work, pause, [...results, result]))
   } finally {
     ready = null
   }
 }
 
-async function take<Result>(steps: Steps<Result>, pause: () => Promise<unknown>): Promise<Result> {
+/** Takes the steps with a `pause` before each. */
+export async function takeSteps<Result>(
+  steps: Steps<Result>,
+  pause: () => Promise<unknown>,
+): Promise<Result> {
   for (;;) {
     await pause()
     const { done, value } = steps.next()

@@ -4,7 +4,7 @@ import { sum } from '../../counting/decimal.ts'
 import { inSteps } from '../../counting/in-steps.ts'
 import { inShares } from '../../counting/shares.ts'
 import type { Outcome } from '../assembly/data.ts'
-import { inSlices } from '../parts/ballot/list.ts'
+import { pausesIn } from '../store/pauses.ts'
 import { formatVersion, totalsIn } from './secret/outcome.ts'
 import type { ArchiveFacts, LongFacts } from '../minutes/facts.ts'
 import type { Roll } from '../model/assembly.ts'
@@ -149,7 +149,7 @@ async function countByName(counting: Counting, question: Answered): Promise<void
     lines: [],
     votes: { poll: id, cast: cast.map(({ member, answer }) => ({ member, answer })) },
   })
-  const outcome = await inSteps(() => outcomeOf(question, vote.rules), inSlices())
+  const outcome = await inSteps(() => outcomeOf(question, vote.rules), pausesIn(tx))
   await storeOutcome(counting, question, outcome)
 }
 
@@ -162,7 +162,7 @@ async function countTotals(counting: Counting, question: Answered, totals: Poole
   const electorate = pooledElectorate(question, totals)
   const outcome = await inSteps(
     () => decide(question, ballots, electorate, { rules: vote.rules }),
-    inSlices(),
+    pausesIn(tx),
   )
   await storeOutcome(counting, question, outcome)
 }

@@ -1,3 +1,4 @@
+import type { Steps } from '../../counting/ranked.ts'
 import { printable } from '../../edge/text/printable.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { digestText, tellerText } from '../parts/ballot/texts.ts'
@@ -33,7 +34,7 @@ export function closingIn(lines: readonly ChainLine[]): ChainLine | null {
 }
 
 /** Compares facts with their record. `lines` may leave out what members have said. */
-export function compare(facts: MinutesFacts, lines: readonly ChainLine[]): Agreement {
+export function* compare(facts: MinutesFacts, lines: readonly ChainLine[]): Steps<Agreement> {
   const said = lines.filter(({ sender }) => sender === null)
   const closing = closingIn(lines)
   const unclaimed = new Map(
@@ -52,7 +53,7 @@ export function compare(facts: MinutesFacts, lines: readonly ChainLine[]): Agree
   const opening = claim(openingLine(facts))
   const polls = new Map<MinutesPoll, number>()
   for (const poll of facts.polls) {
-    const positions = pollLines(facts, poll).map(claim)
+    const positions = (yield* pollLines(facts, poll)).map(claim)
     const last = positions.at(-1) ?? null
     if (last !== null && !positions.includes(null)) polls.set(poll, last)
     // Until the chair has finished the meeting, the sealed record may end before a poll does.
@@ -60,7 +61,7 @@ export function compare(facts: MinutesFacts, lines: readonly ChainLine[]): Agree
       wrong.push(`${printable(poll.question)}: not what the record has sealed`)
   }
   wrong.push(...Array.from(unclaimed.keys(), (line) => `Nothing in these minutes has the record's "${line}"`))
-  if (closing && closing.text !== closingLine(facts).text)
+  if (closing && closing.text !== (yield* closingLine(facts)).text)
     wrong.push('These are not the facts that the record has sealed at its end')
   const isTold = (poll: MinutesPoll): boolean =>
     polls.has(poll) || (!poll.standing && facts.finished !== null)

@@ -1,3 +1,4 @@
+import { atOnce, type Steps } from '../../counting/ranked.ts'
 import { hexOf } from '../parts/ballot/check.ts'
 import { fromBase64url, toBase64url } from '../parts/ballot/texts.ts'
 import { canonicalChunks } from './canonical.ts'
@@ -29,5 +30,9 @@ export function hashOfKey(key: string): string {
   }
 }
 
+export function* hashInSteps(value: unknown): Steps<string> {
+  return hexOf(hash(...(yield* canonicalChunks(value))))
+}
+
 /** The same as `sha256(canonical(value))`. */
-export const hashOfJson = (value: unknown): string => hexOf(hash(...canonicalChunks(value)))
+export const hashOfJson = (value: unknown): string => atOnce(hashInSteps(value))

@@ -2,6 +2,7 @@ import type { TransactionSql } from 'postgres'
 import { closingLine, openingLine, pollLines } from '../minutes/fingerprints.ts'
 import { type LineDraft, type SystemLine, systemLine } from '../model/lines.ts'
 import type { Write } from '../model/writes.ts'
+import { withPauses } from './pauses.ts'
 import { readHead } from './record.ts'
 import { buildListTree } from './ballot-lists.ts'
 import { readBasis, readFacts, readPoll } from './minutes-facts.ts'
@@ -37,7 +38,7 @@ export async function withFingerprints<Changed>(
       const { named } = await buildListTree(poll.ballots)
       added.push(systemLine('listRoot', { number: poll.decision.number, ...named }))
     }
-    if (poll) added.push(...pollLines(basis, poll).slice(-1))
+    if (poll) added.push(...(await withPauses(tx, pollLines(basis, poll))).slice(-1))
   }
   if (state?.to !== 'finished') return [[...lines, ...added], changed]
   added.push(...(await close(tx, meeting)))
@@ -74,5 +75,5 @@ async function close(tx: TransactionSql, meeting: number): Promise<SystemLine[]>
   const facts = found && (await readFacts(tx, (work) => work(), { ...found.head, finished: null }))
   if (!facts) return []
   await tx`update plenum.assembly set closing = ${JSON.stringify(facts)} where meeting_id = ${meeting}`
-  return [closingLine(facts)]
+  return [await withPauses(tx, closingLine(facts))]
 }

@@ -1,16 +1,20 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { LRUCache } from 'lru-cache'
 import type { ISql, PendingQuery, Sql } from 'postgres'
 import type { Retry } from '../../db/contention.ts'
+import type { Steps } from '../../counting/ranked.ts'
+import { canonicalChunks } from '../minutes/canonical.ts'
 import { closingIn, compare } from '../minutes/agreement.ts'
 import type { ChainLine } from '../minutes/chain.ts'
 import type { Minutes, MinutesFacts, Note } from '../minutes/facts.ts'
 import { closingLine, isClosingLine } from '../minutes/fingerprints.ts'
 import { forgedNote } from '../minutes/notes.ts'
 import { recount } from '../minutes/recount.ts'
-import { canonical, isSignedBy, sha256 } from '../minutes/hashes.ts'
+import { isSignedBy, sha256 } from '../minutes/hashes.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { faultOfVersions } from '../minutes/versions.ts'
+import { withPauses } from './pauses.ts'
 import { readHead, type RecordHead } from './record.ts'
 import { readFacts, sealsOf } from './minutes-facts.ts'
 import { carryReports, readNotes } from './minutes-notes.ts'
@@ -50,10 +54,12 @@ async function readFinal(
   const known = kept?.closing && closingIn(lines) ? (JSON.parse(kept.closing) as MinutesFacts) : null
   const facts = known ? { ...known, finished, seals } : await readFacts(sql, read, head)
   if (!facts) return null
-  const wrong = [...compare(facts, lines).wrong]
+  const wrong = [...(await withPauses(sql, compare(facts, lines))).wrong]
   // A sealed urn was counted from its stored ballots when it was opened, and opening them all again takes long.
-  for (const poll of facts.polls.filter(({ ballots }) => !ballots?.tellers))
+  for (const poll of facts.polls.filter(({ ballots }) => !ballots?.tellers)) {
+    await nextTurn()
     wrong.push(...(await recount(poll, facts)).flatMap(({ ok, text }) => (ok === false ? [text] : [])))
+  }
   return { facts, wrong }
 }
 
@@ -78,12 +84,13 @@ export async function writeMinutes(
   if (await read(() => isFinishedAfter(sql, meeting, line))) return null
   if (wrong.length > 0) return { facts, text: null, signature: null, notes: [], wrong }
   const version = (last?.version ?? 0) + 1
-  const text = canonical({
+  const signed = {
     ...facts,
     version,
     previous: last ? sha256(last.text) : null,
     key: signer?.key ?? null,
-  })
+  }
+  const text = (await withPauses(sql, canonicalChunks(signed))).join('')
   const { key = null, signature = null } = signer?.sign(text) ?? {}
   await read(() =>
     sql.begin(async (tx) => {
@@ -97,15 +104,16 @@ export async function writeMinutes(
 }
 
 /** What was changed in stored minutes. `end` holds the last two lines of their record. */
-function damageOf({ facts, text, signature, notes }: Minutes, end: readonly ChainLine[]): string[] {
+function* damageOf({ facts, text, signature, notes }: Minutes, end: readonly ChainLine[]): Steps<string[]> {
   const isSigned = signature?.key === facts.key && isSignedBy(text ?? '', signature)
+  yield
   const closing = closingIn(end)
   const hash = sha256(text ?? '')
   const note = forgedNote(facts, hash, notes)
   const fault = faultOfVersions(facts, hash, notes)
   return [
     ...((facts.key !== null || signature) && !isSigned ? ['These are not the facts that were signed'] : []),
-    ...(closing && closing.text !== closingLine(facts).text
+    ...(closing && closing.text !== (yield* closingLine(facts)).text
       ? ['These are not the facts that the record has sealed at its end']
       : []),
     ...(note === null ? [] : [`Note ${note} is not signed by the key of these minutes`]),
@@ -117,21 +125,26 @@ function damageOf({ facts, text, signature, notes }: Minutes, end: readonly Chai
 type Source = Readonly<{ stored: Stored; notes: Note[]; end: ChainLine[] }>
 
 /** Parsing and checking the minutes of 10,000 takes a second. They are reused only while their source is the same. */
-const checked = new LRUCache<number, { source: Source; minutes: Minutes }>({
+const checked = new LRUCache<number, { source: Source; minutes: Promise<Minutes> }>({
   max: 4,
   ttl: 60_000,
   ttlAutopurge: true,
 })
 
-function minutesFrom(meeting: number, source: Source): Minutes {
-  const known = checked.get(meeting, { updateAgeOnGet: true })
-  if (known && isDeepStrictEqual(known.source, source)) return known.minutes
-  const { stored, notes, end } = source
+function* checkSource({ stored, notes, end }: Source): Steps<Minutes> {
   const { text, key, signature } = stored
   const signed = key !== null && signature !== null ? { key, signature } : null
   const read = { facts: JSON.parse(text) as MinutesFacts, text, signature: signed, notes, wrong: [] }
-  const minutes = { ...read, wrong: damageOf(read, end) }
+  yield
+  return { ...read, wrong: yield* damageOf(read, end) }
+}
+
+function minutesFrom(sql: ISql, meeting: number, source: Source): Promise<Minutes> {
+  const known = checked.get(meeting, { updateAgeOnGet: true })
+  if (known && isDeepStrictEqual(known.source, source)) return known.minutes
+  const minutes = withPauses(sql, checkSource(source))
   checked.set(meeting, { source, minutes })
+  minutes.catch(() => checked.delete(meeting))
   return minutes
 }
 
@@ -140,7 +153,11 @@ export async function readStoredMinutes(sql: ISql, meeting: number): Promise<Min
   const [stored] = await readNewest(sql, meeting)
   if (!stored) return null
   const notes = await readNotes(sql, meeting, stored.version)
-  return minutesFrom(meeting, { stored, notes, end: [...(await readEnd(sql, meeting, stored.line))] })
+  return await minutesFrom(sql, meeting, {
+    stored,
+    notes,
+    end: [...(await readEnd(sql, meeting, stored.line))],
+  })
 }
 
 const isSameTime = (one: string | null, other: string | null): boolean =>
@@ -165,7 +182,7 @@ export async function openMinutes(
     if (!stored || (await read(() => isFinishedAfter(sql, meeting, stored.line)))) return null
     const notes = await read(() => readNotes(sql, meeting, stored.version))
     const end = [...(await read(() => readEnd(sql, meeting, stored.line)))]
-    const minutes = minutesFrom(meeting, { stored, notes, end })
+    const minutes = await minutesFrom(sql, meeting, { stored, notes, end })
     // Compare instants, not strings: the server's time zone may have changed.
     return isSameTime(minutes.facts.finished, finished) ? minutes : null
   }

@@ -27,6 +27,7 @@ import { bundleOf } from './worker.ts'
 
 const floors = {
   floor: 'bench/floor.ts',
+  answerFloor: 'bench/answer-floor.ts',
   documentFloor: 'bench/document/floor.ts',
   topicFloor: 'bench/topic/floor.ts',
   relayFloor: 'bench/relay-floor.ts',
@@ -266,7 +267,10 @@ export class Stage {
       ...others,
       ...this.program,
       database,
-      runtimeFlags: runtime === 'deno' ? ['-A', '--preload', collects] : ['--import', collects, ...profile, ...runtimeFlags],
+      runtimeFlags:
+        runtime === 'deno'
+          ? ['-A', '--preload', collects]
+          : ['--import', collects, ...profile, ...runtimeFlags],
       flags: ['-rate', '0', ...flags],
     })
     this.#ends.push(() => plenum.stop())

@@ -11,11 +11,19 @@ export type Disturbance = { p99: number; slowestMs: number; lost: number; repeat
 export type Bystanders = (work: Promise<unknown>) => Promise<Disturbance>
 
 /** These members chat in a meeting, and the first keeps loading the ballot of a small vote. */
-export async function gatherBystanders(stage: Stage, club: Association, members: number[]): Promise<Bystanders> {
+export async function gatherBystanders(
+  stage: Stage,
+  club: Association,
+  members: number[],
+): Promise<Bystanders> {
   const [chair = 0] = members
   const { sql } = club.db
   const vote = await makeLongVote(club, { chair, meeting: { members } })
-  const meeting = await club.schedule(chair, { members, when: new Date().toISOString().slice(0, 16), zone: 'UTC' })
+  const meeting = await club.schedule(chair, {
+    members,
+    when: new Date().toISOString().slice(0, 16),
+    zone: 'UTC',
+  })
   const crowd = stage.crowd(targetOf(club.plenum))
   const guests = Array.from((await club.keys(meeting)).values(), (key, index) => ({
     index,

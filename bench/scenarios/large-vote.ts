@@ -93,7 +93,10 @@ async function holdVote(stage: Stage, club: Association, size: number, step: Mea
     await download(club, `/organise/api${invitations}/links.csv`)
   })
   await step('opening', async () => {
-    await moveTime(club.db.sql, vote.id)`update membership_meeting set dateandtime = now() where id = ${vote.id}`
+    await moveTime(
+      club.db.sql,
+      vote.id,
+    )`update membership_meeting set dateandtime = now() where id = ${vote.id}`
     await awaitPhase(vote, 'open', member)
   })
   const sending = members.slice(0, senders)
@@ -159,7 +162,8 @@ const figuresOf = (step: StepCost): [string, number][] => [
 
 export const largeVote: Scenario = {
   name: 'large-vote',
-  about: 'an open vote of 100,000 on three questions, from the import to verified minutes, beside a meeting; on Node',
+  about:
+    'an open vote of 100,000 on three questions, from the import to verified minutes, beside a meeting; on Node',
   async play(stage) {
     const small = await measureVote(stage, sized(10_000, 3))
     const large = await measureVote(stage, sized(100_000, 6))

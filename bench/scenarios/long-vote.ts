@@ -4,14 +4,14 @@ import pLimit from 'p-limit'
 import { freePort } from '../../demo/port.ts'
 import { Association } from '../../test/support/association.ts'
 import { connect } from '../../test/support/database.ts'
-import { answersOf, election, type LongVote, makeLongVote, motion } from '../../test/support/long-vote.ts'
+import { answersOf, election, LongVote, makeLongVote, motion } from '../../test/support/long-vote.ts'
 import { type PlenumOptions, runPlenum } from '../../test/support/server.ts'
 import { until } from '../../test/support/until.ts'
 import { Meter } from '../assembly/meter.ts'
 import { cpuSeconds, heldBytes, peakBytes } from '../process.ts'
 import type { Scenario } from '../scenario.ts'
 import { shortened, sized } from '../size.ts'
-import type { Stage } from '../stage.ts'
+import { portOf, type Stage } from '../stage.ts'
 
 const sizes = {
   small: sized(1000, 3),
@@ -32,7 +32,13 @@ type ServerOptions = Pick<PlenumOptions, 'env' | 'runtimeFlags'>
 async function start(stage: Stage, club: Association, options: ServerOptions = {}): Promise<void> {
   const { db, origin } = club
   const flags = ['-maxperaddress', '0']
-  club.plenum = await stage.plenum({ database: db.url, listen: new URL(origin).host, origin, flags, ...options })
+  club.plenum = await stage.plenum({
+    database: db.url,
+    listen: new URL(origin).host,
+    origin,
+    flags,
+    ...options,
+  })
 }
 
 /** An association with a database and a server of its own. */
@@ -129,16 +135,21 @@ async function lastMinute(opened: Opened): Promise<{ refused: number; slowestMs:
   }
 }
 
-/** What a new server holds, and how many statements it sends in ten seconds, while nobody asks it anything. */
-async function atRest(stage: Stage, club: Association): Promise<{ bytes: number; statements: number }> {
+async function restartLogging(stage: Stage, club: Association): Promise<void> {
   await club.plenum.stop()
   await start(stage, club, { env: { PGOPTIONS: '-c log_statement=all' } })
-  const logged = async (): Promise<number> =>
-    (await readFile(stage.logFile, 'utf8')).match(/LOG: {2}(?:execute|statement)/g)?.length ?? 0
+}
+
+const loggedStatements = async ({ logFile }: Stage): Promise<number> =>
+  (await readFile(logFile, 'utf8')).match(/LOG: {2}(?:execute|statement)/g)?.length ?? 0
+
+/** What a new server holds, and how many statements it sends in ten seconds, while nobody asks it anything. */
+async function atRest(stage: Stage, club: Association): Promise<{ bytes: number; statements: number }> {
+  await restartLogging(stage, club)
   await wait(shortened(3000))
-  const before = await logged()
+  const before = await loggedStatements(stage)
   await wait(sized(10_000, 100))
-  const statements = (await logged()) - before
+  const statements = (await loggedStatements(stage)) - before
   return { statements, bytes: await heldBytes(club.plenum.pid) }
 }
 
@@ -172,32 +183,55 @@ export const longVote: Scenario = {
   },
 }
 
+/** The statements that a new server sends for each of these members' answers, with `begin` and `commit`. */
+async function countStatements(stage: Stage, { vote, members }: Opened): Promise<number> {
+  await restartLogging(stage, vote.club)
+  const counts: number[] = []
+  for (const [n, member] of members.entries()) {
+    const before = await loggedStatements(stage)
+    await vote.cast(member, ...choicesOf(n))
+    counts.push((await loggedStatements(stage)) - before)
+  }
+  // The server's timers add some to a few of them.
+  return Math.min(...counts)
+}
+
 export const answers: Scenario = {
   name: 'answers',
-  about: '2,000 members send their answers to 10 questions; the first half is not measured',
+  about:
+    '1,000 members send their answers to 10 questions, after 1,000 others; floor: it checks the key and commits one row',
   async play(stage) {
     const club = await openClub(stage)
-    const { vote, members } = await openVote(club, [], 2 * sizes.small)
-    const cast = (some: number[]): Promise<unknown> =>
-      pLimit(20).map(some, (member, n) => vote.cast(member, ...choicesOf(n)))
-    await cast(members.slice(0, sizes.small))
-    const meter = await Meter.open(stage.sql, [club.plenum.pid])
+    const { vote, members } = await openVote(club, [], 2 * sizes.small + sized(20, 1))
+    const floor = await stage.floor(club.db.url, 'answerFloor')
+    const floorClub = new Association(club.db, `http://127.0.0.1:${portOf(floor)}`, '')
+    const floorVote = new LongVote(floorClub, vote.id, '')
+    const cast = (to: LongVote, from: number, count: number): Promise<unknown> =>
+      pLimit(20).map(members.slice(from, from + count), (member, n) => to.cast(member, ...choicesOf(n)))
+    for (const to of [vote, floorVote]) await cast(to, 0, sizes.small)
+    const meter = await Meter.open(stage.sql, [club.plenum.pid, floor.pid])
+    const turn = sized(100, sizes.small)
     let serverSeconds = 0
-    for (let from = sizes.small; from < members.length; from += 100) {
+    for (let from = sizes.small; from < 2 * sizes.small; from += turn) {
       await stage.passTurn()
       const before = cpuSeconds(club.plenum.pid)
-      await meter.measure('votes', () => cast(members.slice(from, from + 100)))
+      await meter.measure('plenum', () => cast(vote, from, turn))
       serverSeconds += cpuSeconds(club.plenum.pid) - before
+      await meter.measure('floor', () => cast(floorVote, from, turn))
     }
+    const statements = await countStatements(stage, { vote, members: members.slice(2 * sizes.small) })
     const [{ stored }] = await club.db.sql<
       [{ stored: number }]
     >`select count(*)::int stored from plenum.written_vote`
+    const msOf = (side: string): number => ((meter.costs.get(side)?.cpu ?? NaN) * 1000) / sizes.small
     return {
       figures: {
-        'cpu ms a member, with PostgreSQL': ((meter.costs.get('votes')?.cpu ?? NaN) * 1000) / sizes.small,
+        'cpu ms a member, with PostgreSQL': msOf('plenum'),
         'cpu ms a member, the server alone': (serverSeconds * 1000) / sizes.small,
+        'cpu ms a member, floor with PostgreSQL': msOf('floor'),
+        'statements a member': statements,
       },
-      goals: [],
+      goals: [{ name: "cpu, of the floor's", value: msOf('plenum') / msOf('floor'), atMost: 3 }],
       lost: members.length * questions.length - stored,
       repeated: 0,
     }

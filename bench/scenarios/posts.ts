@@ -11,10 +11,12 @@ import { sized } from '../size.ts'
 import { portOf, type Stage } from '../stage.ts'
 import { Readers } from '../topic/readers.ts'
 import { anchors, poster, type TopicServer } from '../topic/servers.ts'
-import { endpointOf, of, type Round, rounds, talk, wrong } from '../topic/talk.ts'
+import { endpointOf, of, type Round, rounds, say, talk, withReaders, wrong } from '../topic/talk.ts'
 
 const users = sized(1000, 3)
 const events = sized(10_000, 6)
+/** A JavaScript server compiles its code during the first requests, so these are not measured. */
+const warmingPosts = sized(4000, 4)
 
 type Sending = Readonly<{ pid: number; port: number; pages: BenchPage[] }>
 
@@ -34,14 +36,14 @@ async function gather(stage: Stage, pid: number, port: number, tokens: readonly 
 const heardBy = ({ pages }: Sending): number => total(pages.map((page) => page.events))
 
 /** Returns the microseconds of CPU for each event. */
-async function send(server: Sending): Promise<number> {
+async function send(server: Sending, count = events): Promise<number> {
   const { pid, port } = server
-  const [expected, before] = [heardBy(server) + events, cpuSeconds(pid)]
-  await openAll(events, 4, async (n) => {
+  const [expected, before] = [heardBy(server) + count, cpuSeconds(pid)]
+  await openAll(count, 4, async (n) => {
     await post(port, '/presence/send', apiSecret, { user: `user-${n % users}`, event: ['note', { n }] })
   })
   await until('all events have arrived', () => heardBy(server) >= expected)
-  return ((cpuSeconds(pid) - before) * 1e6) / events
+  return ((cpuSeconds(pid) - before) * 1e6) / count
 }
 
 export const presenceSend: Scenario = {
@@ -59,6 +61,7 @@ export const presenceSend: Scenario = {
     )
     const floor = await stage.floor(undefined, 'plainSocketIo')
     const peer = await gather(stage, floor.pid, portOf(floor), names)
+    for (const server of [own, peer]) await send(server, warmingPosts)
     const played: [number, number][] = []
     const heardBefore = heardBy(own)
     while (played.length < rounds) {
@@ -119,6 +122,20 @@ async function serveWrites(stage: Stage): Promise<TopicServer> {
   }
 }
 
+/** Posts to a few readers, who leave afterwards. */
+async function warmUp(server: TopicServer): Promise<void> {
+  const count = sized(20, 1)
+  const atOnce = sized(100, 2)
+  await withReaders(server.endpoint, count, async (readers) => {
+    for (let posted = 0; posted < warmingPosts; posted += atOnce) {
+      await readers.measure()
+      for (const [topic, body] of say(atOnce, 1, 200)) server.publish(topic, body)
+      const { delivered } = await readers.count(atOnce * count)
+      if (delivered < atOnce * count) throw new Error('a server lost messages while it warmed up')
+    }
+  })
+}
+
 export const topicPublish: Scenario = {
   name: 'topic-publish',
   about: `25 messages of 200 bytes are posted each second for ${users} readers; floors: nchan, if installed, and bare writes`,
@@ -133,6 +150,7 @@ export const topicPublish: Scenario = {
       const [server, readers] = [await start(stage), new Readers()]
       stage.after(server.stop)
       stage.after(async () => readers.close())
+      await warmUp(server)
       await readers.connect(server.endpoint, users)
       // Finding a server's processes takes long enough to disturb a round.
       sides.push({ name, server: { ...server }, readers, played: [] })

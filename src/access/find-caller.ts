@@ -69,12 +69,13 @@ type KeyOwner = Readonly<{
 
 /** Also finds a member who is banned. Their link still shows the invitation, and nothing else. */
 export async function findKeyOwner(sql: ISql, meeting: number, key: string): Promise<KeyOwner | null> {
+  // The subquery hides the id from the planner, which would take a new meeting to be empty, and read all its keys.
   const [owner = null] = await sql<KeyOwner[]>`
     select k.member_id id, p.fullname as name, ${isBanned(sql)} "isBanned",
       exists (select from membership_meeting_meetingadmins a where a.meeting_id = k.meeting_id and a.member_id = k.member_id) "isChair",
       exists (select from plenum.office o where o.meeting_id = k.meeting_id and o.member_id = k.member_id
         and o.role in ('chair', 'secretary') and o.to_at is null) "hasOffice"
-    from (select * from membership_membermeetingkey where meeting_id = ${meeting}::bigint and key = ${key} limit 1) k
+    from (select * from membership_membermeetingkey where meeting_id = (select ${meeting}::bigint) and key = ${key} limit 1) k
       join membership_meeting m on m.id = k.meeting_id and m.meetingtype = 1
       join membership_member p on p.user_id = k.member_id`
   return owner

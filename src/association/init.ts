@@ -1,6 +1,6 @@
 import type { Sql } from 'postgres'
 import { lockSpace, locks, SetupError } from '../db/schema.ts'
-import { pgeuSchema, siteTables } from '../secretariat/site-tables.ts'
+import { keyIndex, pgeuSchema, siteTables } from '../secretariat/site-tables.ts'
 import { watchSiteTables } from './activity/schema.ts'
 import { firstOrganiser, linkOrganiser } from './organisers.ts'
 import { noCountry } from './roll.ts'
@@ -21,7 +21,7 @@ export async function initialise(sql: Sql, migrate: () => Promise<unknown>): Pro
   return await sql.begin(async (tx) => {
     await tx`select pg_advisory_xact_lock(${lockSpace}, ${locks.migration})`
     if (await isOwn(tx)) return null
-    await tx.unsafe(`${pgeuSchema}; ${watchSiteTables}`)
+    await tx.unsafe(`${pgeuSchema}; ${keyIndex}; ${watchSiteTables}`)
     await tx`insert into country (iso, printable_name) values (${noCountry}, '')`
     await tx`insert into plenum.association default values`
     return await linkOrganiser(tx, firstOrganiser)

@@ -34,7 +34,7 @@ export async function inviteLate(tx: ISql, id: number, member: number, organiser
       insert into membership_meeting_members (meeting_id, member_id)
       select ${id}, member_id from plenum.member where member_id = ${member} on conflict do nothing`
   const [invited] =
-    await tx`select from plenum.invited(${id}::bigint) where member_id = ${member} and not is_voteless`
+    await tx`select from plenum.invited(${id}::bigint, ${member}::bigint) where not is_voteless`
   if (!invited)
     throw new Refusal(409, 'notEntitled', 'they are no member with a vote on the day of the opening')
   await giveKeys(tx, organiser)

@@ -1,6 +1,7 @@
-import { pgeuSchema, siteTables } from '../secretariat/site-tables.ts'
+import { keyIndex, pgeuSchema, siteTables } from '../secretariat/site-tables.ts'
 import type { DoorSchema } from '../hub/door.ts'
 import { activityTables, watchSiteTables } from './activity/schema.ts'
+import { memberLookups } from './invitations/lookups.ts'
 import { withoutPassword } from './mail/mail-server.ts'
 import {
   chairsInNotice,
@@ -320,6 +321,7 @@ export const associationSchema: DoorSchema = {
     readers integer[] not null,
     words tsvector not null
   )`,
+    100: memberLookups,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,
@@ -353,6 +355,6 @@ export const associationSchema: DoorSchema = {
   withheld: { 'plenum.mail_server': withoutPassword },
   outside: {
     find: async (sql) => ((await isOwn(sql)) ? [{ schema: null, tables: siteTables }] : []),
-    create: (sql) => sql.unsafe(`${pgeuSchema}; ${watchSiteTables}`),
+    create: (sql) => sql.unsafe(`${pgeuSchema}; ${keyIndex}; ${watchSiteTables}`),
   },
 }

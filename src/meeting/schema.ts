@@ -4,6 +4,7 @@ import { weightTables } from './parts/shares/schema.ts'
 import type { ForeignTables } from '../db/rights.ts'
 import { meetingLockSpace } from './preparation/meeting-tables.ts'
 import { checkSite } from './cli/site-check.ts'
+import { entitledByMember } from './assembly/entitled.ts'
 import { sentTables } from './store/sent/schema.ts'
 import { ballotExposure } from './store/ballot.ts'
 import type { Trial } from '../db/trial.ts'
@@ -243,6 +244,7 @@ const migrations: Migrations = {
   )`,
   90: refusalColumn,
   96: sentTables,
+  99: entitledByMember,
 }
 
 const site: ForeignTables = {

@@ -90,3 +90,7 @@ export const siteTables = Array.from(
   pgeuSchema.matchAll(/create table if not exists (\w+)/g),
   ([, name = '']) => name,
 )
+
+/** An association's own database also gets this index. It is part of a migration, so it is final. */
+export const keyIndex =
+  'create index if not exists membership_membermeetingkey_key on membership_membermeetingkey (key)'

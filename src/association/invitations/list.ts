@@ -97,9 +97,10 @@ export async function readHolders(
   whom: Whom,
   { from = 0, limit = null }: { from?: number; limit?: number | null } = {},
 ): Promise<Holder[]> {
+  const only = typeof whom === 'string' ? null : whom.member
   return await sql<Holder[]>`
     select id, key_id "keyId", key, name, number, email, postal, "isGuest", coalesce(changed, '[]') changed,
-      coalesce(is_voter, id in (select member_id from plenum.invited(${meeting}::bigint) where not is_voteless)) "hasVote"
+      coalesce(is_voter, id in (select member_id from plenum.invited(${meeting}::bigint, ${only}::bigint) where not is_voteless)) "hasVote"
     from (${chosen(sql, meeting, whom)}) invited
     order by lower(normalize(name, nfd)), id offset ${from} limit ${limit}`
 }

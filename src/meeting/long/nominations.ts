@@ -105,7 +105,7 @@ export async function admitted(
     user === null
       ? [nominee]
       : await sql<{ name: string }[]>`
-    select name from plenum.invited(${vote.meeting}::bigint) where member_id = ${user}`
+    select name from plenum.invited(${vote.meeting}::bigint, ${user}::bigint)`
   if (!known) throw refused('notInvited')
   const name = withoutDirections(known.name)
   await requireMayStand(sql, vote, user, name)

@@ -93,17 +93,21 @@ export async function isClosed(sql: ISql, meeting: number): Promise<boolean> {
   return closed.count > 0
 }
 
-/** SQL for the table of those who may vote: the voting list, or until that is fixed, who would be on it. */
-export const votersOf = (sql: ISql, { meeting, isFixed }: Vote): PendingQuery<Row[]> =>
+/** SQL for the table of those who may vote: the voting list, or until that is fixed, who would be on it. With `wanted` it may lack all others. */
+export const votersOf = (
+  sql: ISql,
+  { meeting, isFixed }: Vote,
+  wanted: MemberId | null = null,
+): PendingQuery<Row[]> =>
   isFixed
     ? sql`(select member_id, name, weight from plenum.roll where meeting_id = ${meeting} and not struck and not struck_too_late)`
-    : sql`(select member_id, name, weight from (${entitledWithWeights(sql, meeting)}) e where not is_voteless)`
+    : sql`(select member_id, name, weight from (${entitledWithWeights(sql, meeting, wanted)}) e where not is_voteless)`
 
 export type Elector = { id: MemberId; name: string; weight: Decimal }
 
 export async function findElector(sql: ISql, vote: Vote, member: MemberId): Promise<Elector | null> {
   const [row] = await sql<Elector[]>`
-    select member_id id, name, trim_scale(weight)::text weight from ${votersOf(sql, vote)} v where member_id = ${member}`
+    select member_id id, name, trim_scale(weight)::text weight from ${votersOf(sql, vote, member)} v where member_id = ${member}`
   return row ? { ...row, name: withoutDirections(row.name) } : null
 }
 

@@ -4,8 +4,13 @@ import { isOutsideBody } from '../../preparation/groups.ts'
 import type { AssemblyWrite } from '../../model/writes.ts'
 
 /** SQL for who would be on the roll now, each with their weight. On a site's database plenum.member is empty. */
-export const entitledWithWeights = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
-  select e.member_id, e.name, e.is_voteless, coalesce(w.weight, l.weight, 1) weight from plenum.invited(${meeting}::bigint) e
+export const entitledWithWeights = (
+  sql: ISql,
+  meeting: number,
+  only: number | null = null,
+): PendingQuery<Row[]> => sql`
+  select e.member_id, e.name, e.is_voteless, coalesce(w.weight, l.weight, 1) weight
+  from plenum.invited(${meeting}::bigint, ${only}::bigint) e
     left join plenum.weight w on w.meeting_id = ${meeting} and w.member_id = e.member_id
     left join plenum.member l on l.member_id = e.member_id
   where not (e.is_voteless and ${isOutsideBody(sql, meeting, sql`e.member_id`)})`

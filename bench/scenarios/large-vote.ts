@@ -24,6 +24,8 @@ const questions = [
   motion('Accept the accounts?'),
   motion('Buy a boat?'),
 ]
+/** Mails go out during all steps, but most still wait at the end. */
+const mailsPerHour = sized(3600, 360_000)
 const patienceMs = 600_000
 
 type StepCost = Cost & Disturbance & { name: string; turnMs: number; statementMs: number; megabytes: number }
@@ -81,16 +83,28 @@ async function copyAnswers({ club, id }: LongVote, sent: number[]): Promise<void
 /** Returns the file of the minutes. Nothing analyzes the tables but autovacuum, in its own time. */
 async function holdVote(stage: Stage, club: Association, size: number, step: MeasureStep): Promise<Blob> {
   const members = await step('import', () => addMembers(club, bystanders, size))
-  const [chair = 0, member = 0] = members
+  // A query that scans would find the first members at once.
+  const sending = members.slice(-senders)
+  const [chair = 0, member = 0] = sending
   const mails = await openMailServer(stage)
-  await club.ok('PUT', '/mail', { ...mails.settings, perHour: sized(3600, 360_000) })
+  const sendAt = (perHour: number): Promise<unknown> =>
+    club.ok('PUT', '/mail', { ...mails.settings, perHour })
+  await sendAt(mailsPerHour)
   const vote = await step('planning', () => makeLongVote(club, { chair, questions, phase: 'waiting' }))
   vote.keys = await club.keys(vote.id)
   await step('invitations', async () => {
     const invitations = `/meetings/${vote.id}/invitations`
     await club.ok('POST', `${invitations}/mails`, { whom: 'toInvite', insists: true })
-    await mails.has(2)
     await download(club, `/organise/api${invitations}/links.csv`)
+  })
+  await step('100 mails and visits', async () => {
+    await sendAt(mails.settings.perHour)
+    await mails.has(sized(mails.received.length + 100, 2))
+    await sendAt(mailsPerHour)
+    for (const visitor of sending) {
+      await download(club, `/join/${vote.id}/${vote.keys.get(visitor)}`)
+      await download(club, `${await vote.pathOf(visitor)}/vote.json`)
+    }
   })
   await step('opening', async () => {
     await moveTime(
@@ -99,7 +113,6 @@ async function holdVote(stage: Stage, club: Association, size: number, step: Mea
     )`update membership_meeting set dateandtime = now() where id = ${vote.id}`
     await awaitPhase(vote, 'open', member)
   })
-  const sending = members.slice(0, senders)
   await step('answers', () =>
     pLimit(4).map(sending, async (sender, n) => {
       await download(club, `${await vote.pathOf(sender)}/vote.json`)

@@ -11,12 +11,10 @@ import { sized } from '../size.ts'
 import { portOf, type Stage } from '../stage.ts'
 import { Readers } from '../topic/readers.ts'
 import { anchors, poster, type TopicServer } from '../topic/servers.ts'
-import { endpointOf, of, type Round, rounds, say, talk, withReaders, wrong } from '../topic/talk.ts'
+import { endpointOf, of, type Round, rounds, talk, warmingMessages, warmUp, wrong } from '../topic/talk.ts'
 
 const users = sized(1000, 3)
 const events = sized(10_000, 6)
-/** A JavaScript server compiles its code during the first requests, so these are not measured. */
-const warmingPosts = sized(4000, 4)
 
 type Sending = Readonly<{ pid: number; port: number; pages: BenchPage[] }>
 
@@ -61,7 +59,7 @@ export const presenceSend: Scenario = {
     )
     const floor = await stage.floor(undefined, 'plainSocketIo')
     const peer = await gather(stage, floor.pid, portOf(floor), names)
-    for (const server of [own, peer]) await send(server, warmingPosts)
+    for (const server of [own, peer]) await send(server, warmingMessages)
     const played: [number, number][] = []
     const heardBefore = heardBy(own)
     while (played.length < rounds) {
@@ -120,20 +118,6 @@ async function serveWrites(stage: Stage): Promise<TopicServer> {
     publish: (_topic, body) => publish(body),
     stop: floor.stop,
   }
-}
-
-/** Posts to a few readers, who leave afterwards. */
-async function warmUp(server: TopicServer): Promise<void> {
-  const count = sized(20, 1)
-  const atOnce = sized(100, 2)
-  await withReaders(server.endpoint, count, async (readers) => {
-    for (let posted = 0; posted < warmingPosts; posted += atOnce) {
-      await readers.measure()
-      for (const [topic, body] of say(atOnce, 1, 200)) server.publish(topic, body)
-      const { delivered } = await readers.count(atOnce * count)
-      if (delivered < atOnce * count) throw new Error('a server lost messages while it warmed up')
-    }
-  })
 }
 
 export const topicPublish: Scenario = {

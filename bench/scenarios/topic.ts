@@ -15,6 +15,7 @@ import {
   serve,
   talk,
   withoutPings,
+  warmUp,
   withReaders,
   wrong,
 } from '../topic/talk.ts'
@@ -27,6 +28,7 @@ function compare(name: string, count: number, perSecond: number, goal: number, b
     about: `${count} readers of everything, ${perSecond} messages of ${bodyLength} bytes a second`,
     async play(stage) {
       const servers = { plenum: await serve(stage), floor: await bare(stage) }
+      if (beside) for (const server of Object.values(servers)) await warmUp(server)
       const played: Record<keyof typeof servers, Round[]> = { plenum: [], floor: [] }
       await withReaders(servers.plenum.endpoint, count, (ours) =>
         withReaders(servers.floor.endpoint, count, async (theirs) => {

@@ -136,3 +136,20 @@ export async function withReaders<Result>(
     readers.close()
   }
 }
+
+/** A JavaScript server compiles its code during the first requests, so these are not measured. */
+export const warmingMessages = sized(4000, 4)
+
+/** Publishes to a few readers, who leave afterwards. */
+export async function warmUp(server: TopicServer): Promise<void> {
+  const count = sized(20, 1)
+  const atOnce = sized(100, 2)
+  await withReaders(server.endpoint, count, async (readers) => {
+    for (let posted = 0; posted < warmingMessages; posted += atOnce) {
+      await readers.measure()
+      for (const [topic, body] of say(atOnce, 1, 200)) server.publish(topic, body)
+      const { delivered } = await readers.count(atOnce * count)
+      if (delivered < atOnce * count) throw new Error('a server lost messages while it warmed up')
+    }
+  })
+}

@@ -2,6 +2,7 @@ import { getRequestListener, RequestError } from '@hono/node-server'
 import type { Hono } from 'hono'
 import { createServer, type Server } from 'node:http'
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https'
+import type { Socket } from 'node:net'
 import { limitPipelining } from './pipelining.ts'
 import { type ListenerName, maxHeaderBytes, type Refusals } from './refusals.ts'
 import { type Certificate, tlsOptions } from '../network/tls.ts'
@@ -45,7 +46,19 @@ export function createHttpServer(
     ? createTlsServer({ ...options, ...(certificate === 'later' ? tlsOptions : toTls(certificate)) }, handle)
     : createServer(options, handle)
   refusals.watch(server, listener)
+  server.on('timeout', closeIfIdle)
   return server
+}
+
+/**
+ * After a long computation, timers run before sockets are read. Closing at once would reset a connection whose next request
+ * has arrived in time.
+ */
+function closeIfIdle(socket: Socket): void {
+  const { bytesRead } = socket
+  setImmediate(() => {
+    if (socket.bytesRead === bytesRead) socket.destroy()
+  })
 }
 
 /** The TLS options for a certificate, at startup or reload. */

@@ -209,6 +209,8 @@ export const answers: Scenario = {
     const cast = (to: LongVote, from: number, count: number): Promise<unknown> =>
       pLimit(20).map(members.slice(from, from + count), (member, n) => to.cast(member, ...choicesOf(n)))
     for (const to of [vote, floorVote]) await cast(to, 0, sizes.small)
+    // Autovacuum does this within a minute, and so ends the plans that were made for empty tables.
+    await club.db.sql`analyze`
     const meter = await Meter.open(stage.sql, [club.plenum.pid, floor.pid])
     const turn = sized(100, sizes.small)
     let serverSeconds = 0

@@ -13,6 +13,7 @@ import { dropReceipts } from '../../secretariat/post.ts'
 import { refuse } from '../model/rejections.ts'
 import { guardAdvance } from '../preparation/advance/guard.ts'
 import { type Asked, isCurrent } from '../voting/asked.ts'
+import { allSettled } from '../store/changes.ts'
 import { recordVoid } from './void-paper.ts'
 import { asPrinted, requirePresentForm } from './advance/forms.ts'
 import { watchReplacement } from './replaced-answers.ts'
@@ -67,9 +68,11 @@ async function storeAnswers(
 ): Promise<Elector | null> {
   const { meeting } = vote
   requireUnencrypted(vote)
-  const elector = await findElector(tx, vote, member)
+  const [elector, { answers: stored }] = await allSettled([
+    findElector(tx, vote, member),
+    readAnswers(tx, vote, member),
+  ])
   if (!elector) throw refused('noVote')
-  const { answers: stored } = await readAnswers(tx, vote, member)
   const redated = paper
     ? (
         await tx<{ item: number }[]>`

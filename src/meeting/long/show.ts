@@ -27,6 +27,7 @@ import { readForms } from './advance/forms.ts'
 import { passingsOn } from '../voting/seats.ts'
 import { readReports } from './result/report.ts'
 import { readTurnout, turnoutOf } from '../store/turnout.ts'
+import { allSettled } from '../store/changes.ts'
 import { possibleActions } from './actions.ts'
 import { phaseHas } from '../voting/phase-kinds.ts'
 import { readErasedRunOffs } from './run-offs.ts'
@@ -98,7 +99,11 @@ export async function showVote(sql: ISql, vote: Vote, caller: MeetingCaller): Pr
   const admin = caller.type === 'chair'
   // Clients know a preview by this id.
   const { id, name } = isPreview ? { id: 0, name: '' } : caller
-  const elector = isPreview ? null : await findElector(sql, vote, id)
+  const [elector, notices, answers] = await allSettled([
+    isPreview ? null : findElector(sql, vote, id),
+    readNotices(sql, vote.meeting, id),
+    readAnswers(sql, vote, id),
+  ])
   const barred = isPreview
     ? []
     : vote.questions.flatMap((one) => (mayAnswer(vote, one, id) ? [] : [one.item]))
@@ -107,9 +112,7 @@ export async function showVote(sql: ISql, vote: Vote, caller: MeetingCaller): Pr
     ...(await headOf(sql, vote, id, isPreview || admin || elector !== null)),
     ...(election && { secret: await showToMember(sql, vote, election, id) }),
     ...(phaseHas(vote.phase, 'isHidden') && !isPreview && !admin && { text: '', questions: [], papers: [] }),
-    notices: (await readNotices(sql, vote.meeting, id)).filter(
-      (one) => phaseHas(vote.phase, 'isFinished') || !('isHeld' in one),
-    ),
+    notices: notices.filter((one) => phaseHas(vote.phase, 'isFinished') || !('isHeld' in one)),
     candidacies: await readCandidacies(sql, vote, id),
     you: {
       id,
@@ -119,9 +122,7 @@ export async function showVote(sql: ISql, vote: Vote, caller: MeetingCaller): Pr
       barred,
       ...(admin && { isInCharge: admin }),
     },
-    ...(isPreview || (vote.kind === 'long' && !elector)
-      ? { answers: [], outdated: [] }
-      : await readAnswers(sql, vote, id)),
+    ...(isPreview || (vote.kind === 'long' && !elector) ? { answers: [], outdated: [] } : answers),
   }
 }
 

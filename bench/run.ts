@@ -18,7 +18,7 @@ import { Stage } from './stage.ts'
 //   --quick: one round of the main scenarios, in a minute
 //   --tiny: a few clients and short times, to see that a scenario works; without names, every scenario
 //   attack, optionally followed by a hyphen and the name of one attack; runs only when named
-//   evening, evening-nodes, evening-default, minutes, long-vote, unseen-votes, papers, turns, leftovers and stalled, which run only when named
+//   evening, evening-nodes, evening-default, minutes, long-vote, large-vote, unseen-votes, papers, turns, leftovers and stalled, which run only when named
 //   growth, which takes minutes and runs only when named; it and nodes-tax accept [--plot FILE.svg]
 //   document [--teachers N] [--students N] [--seconds N, per round] [--url ws://host:port/path, for any other server]
 process.chdir(fileURLToPath(new URL('..', import.meta.url)))

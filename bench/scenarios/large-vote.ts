@@ -1,12 +1,14 @@
-import { readFile } from 'node:fs/promises'
+import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import { setTimeout as wait } from 'node:timers/promises'
 import pLimit from 'p-limit'
 import type { Association } from '../../test/support/association.ts'
 import { election, type LongVote, makeLongVote, motion } from '../../test/support/long-vote.ts'
 import { openMailServer, trustingMail } from '../../test/support/mail-server.ts'
 import { moveTime } from '../../test/support/move-time.ts'
+import { runPlenum } from '../../test/support/server.ts'
 import { until } from '../../test/support/until.ts'
-import { verify } from '../../test/support/verifiers.ts'
 import { type Disturbance, gatherBystanders } from '../assembly/bystanders.ts'
 import { type Cost, Meter } from '../assembly/meter.ts'
 import { newLoopProbe } from '../loop-probe.ts'
@@ -132,6 +134,21 @@ async function holdVote(stage: Stage, club: Association, size: number, step: Mea
   })
 }
 
+/** Runs `plenum verify`, and returns the number of votes in the minutes. */
+async function verifyMinutes(stage: Stage, text: string): Promise<number> {
+  const folder = await mkdtemp(join(tmpdir(), 'plenum-minutes-'))
+  stage.after(() => rm(folder, { recursive: true }))
+  const path = join(folder, 'minutes.json')
+  await writeFile(path, text)
+  const { code, stdout, stderr } = await runPlenum(['verify', path], {
+    ...stage.program,
+    seconds: patienceMs / 1000,
+  })
+  if (code !== 0) throw new Error(`the minutes do not verify: ${stdout}${stderr}`)
+  const { facts } = JSON.parse(text) as { facts: { polls: { votes: unknown[] }[] } }
+  return total(facts.polls.map(({ votes }) => votes.length))
+}
+
 async function measureVote(stage: Stage, size: number): Promise<{ steps: StepCost[]; uncounted: number }> {
   const { ask, env, runtimeFlags } = newLoopProbe()
   const PGOPTIONS = '-c log_min_duration_statement=100 -c log_parameter_max_length=0'
@@ -156,10 +173,7 @@ async function measureVote(stage: Stage, size: number): Promise<{ steps: StepCos
     return await working
   })
   await stage.clear()
-  const minutes = JSON.parse(await file.text()) as { facts: { polls: { votes: unknown[] }[] } }
-  const { status, text } = await verify(minutes)
-  if (status !== 0) throw new Error(`the minutes do not verify: ${text}`)
-  const counted = total(minutes.facts.polls.map(({ votes }) => votes.length))
+  const counted = await verifyMinutes(stage, await file.text())
   return { steps, uncounted: size * questions.length - counted }
 }
 

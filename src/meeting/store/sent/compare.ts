@@ -1,10 +1,10 @@
 // At the opening, records each difference from what was sent as an incident.
 
-import { isDeepStrictEqual } from 'node:util'
 import type { ISql } from 'postgres'
 import { withoutDirections } from '../../../hub/text.ts'
 import type { Happening, LossCause, Since } from '../../incidents/kinds.ts'
 import { readIncidents, recordIncident } from '../../incidents/store.ts'
+import { canonical } from '../../minutes/canonical.ts'
 import type { MemberId } from '../../model/member.ts'
 import {
   planDifferences,
@@ -118,11 +118,11 @@ export async function compareWithSent(tx: ISql, meeting: number): Promise<void> 
   }
   if (await hasOutdatedForms(tx, meeting)) found.push({ type: 'formsOutdated' })
   // Several plans can differ in the same way, and a meeting's opening can be taken back and repeated.
-  const essence = (incident: Happening): object => ({ ...incident, at: null, since: null })
-  const known = (await readIncidents(tx, meeting)).map(essence)
+  const essence = (incident: Happening): string => canonical({ ...incident, at: null, since: null })
+  const known = new Set((await readIncidents(tx, meeting)).map(essence))
   for (const incident of found) {
-    if (known.some((one) => isDeepStrictEqual(one, essence(incident)))) continue
-    known.push(essence(incident))
+    if (known.has(essence(incident))) continue
+    known.add(essence(incident))
     await recordIncident(tx, meeting, incident)
   }
 }

@@ -96,7 +96,8 @@ async function holdVote(stage: Stage, club: Association, size: number, step: Mea
   vote.keys = await club.keys(vote.id)
   await step('invitations', async () => {
     const invitations = `/meetings/${vote.id}/invitations`
-    await club.ok('POST', `${invitations}/mails`, { whom: 'toInvite', insists: true })
+    const { queued } = await club.ok('POST', `${invitations}/mails`, { whom: 'toInvite', insists: true })
+    if (queued !== size) throw new Error(`${queued} of ${size} invitations were queued`)
     await download(club, `/organise/api${invitations}/links.csv`)
   })
   await step('100 mails and visits', async () => {

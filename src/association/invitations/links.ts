@@ -3,6 +3,7 @@ import { findKeyOwner, isBanned } from '../../access/find-caller.ts'
 import { newKey } from '../../secretariat/site-tables.ts'
 import { row } from '../../edge/files/csv.ts'
 import { type Action, logLinks } from '../../secretariat/keys/log.ts'
+import { inBatches } from '../../db/batches.ts'
 import { Refusal } from '../refusal.ts'
 import { lockRoll } from '../roll.ts'
 import { newCode } from './codes.ts'
@@ -47,10 +48,11 @@ const idsOf = (holders: readonly Holder[]): number[] => holders.map(({ id }) => 
 /** `shown` is for one link that is handed over by other means. */
 export async function exportLinks(tx: ISql, action: 'exported' | 'shown', asking: Asking): Promise<Holder[]> {
   const holders = await takeLinks(tx, action, asking)
-  await tx`
+  for (const batch of inBatches(holders))
+    await tx`
     insert into plenum.invitation as known (key_id, meeting_id, member_id, exported_at, address)
     select id, meeting_id, member_id, now(), case when ${action === 'exported'} then email end
-    from unnest(${holders.map(({ keyId }) => keyId)}::int[], ${holders.map(({ email }) => email)}::text[]) given (id, email)
+    from unnest(${batch.map(({ keyId }) => keyId)}::int[], ${batch.map(({ email }) => email)}::text[]) given (id, email)
       join membership_membermeetingkey using (id)
     on conflict (key_id) do update set exported_at = now(), address = coalesce(known.address, excluded.address)`
   await noteHandedOut(tx, asking.meeting, action, idsOf(holders))

@@ -1,4 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { inBatches } from '../../db/batches.ts'
 import { Refusal } from '../refusal.ts'
 import { lockRoll } from '../roll.ts'
 import {
@@ -71,17 +72,23 @@ export async function storeMails(
   quietSeconds: number | null = null,
 ): Promise<number> {
   const occasion = occasionOf(whom)
-  const { count } = await tx`
+  const addressed = await tx<{ keyId: number; id: number }[]>`
+    select key_id "keyId", id from (${chosen(tx, meeting, whom)}) invited
+    where email is not null and (sent_at > now() - make_interval(secs => ${quietSeconds})) is not true`
+  let stored = 0
+  for (const batch of inBatches(addressed)) {
+    const { count } = await tx`
     insert into plenum.invitation as known (key_id, meeting_id, member_id, due_at, is_reminder, occasion)
     select key_id, ${meeting}, id, case when ${typeof whom === 'string'} then now() else 'epoch' end,
       ${occasion === 'reminder'}, ${occasion === 'change' || occasion === 'minutes' ? occasion : null}
-    from (${chosen(tx, meeting, whom)}) invited
-    where email is not null and (sent_at > now() - make_interval(secs => ${quietSeconds})) is not true
+    from unnest(${batch.map(({ keyId }) => keyId)}::int[], ${batch.map(({ id }) => id)}::int[]) given (key_id, id)
     on conflict (key_id) do update
       set due_at = excluded.due_at, is_reminder = excluded.is_reminder, occasion = excluded.occasion, tries = 0, refusal = null,
         unconfirmed = 0, blocked_at = null
       where known.claim is null or known.due_at is null`
-  return count
+    stored += count
+  }
+  return stored
 }
 
 /**

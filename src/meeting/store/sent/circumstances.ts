@@ -26,7 +26,7 @@ async function countCircumstances(tx: ISql, meeting: number): Promise<Counts> {
       select distinct member from changes where is_before and activity_id > (
           select coalesce(min(id), 0) from (select id, act from plenum.activity where act in ('imported', 'memberAdded') order by id limit 1) one
           where act = 'imported' and not exists (select from plenum.activity_change where activity_id = one.id and before is not null))
-        and case subject when 'member' then before is null or (before || after) ?| ${rightColumns}::text[] or before = '{}'
+        and case subject when 'member' then before is null or (before || after) ?| ${rightColumns}::text[] or before || after = '{}'
           when 'group_member' then split_part(key, ' ', 1) in (select group_id from ${groupUses(tx)} u where meeting_id = ${meeting}) end),
     outside as materialized (select member from rights except select member from voters),
     at_organisers as materialized (

@@ -2,6 +2,7 @@ import type { ISql } from 'postgres'
 import {
   deleteFromComing,
   deleteMeetingRows,
+  eraseAsMover,
   eraseComments,
   eraseFromNominations,
   findColumns,
@@ -120,6 +121,7 @@ export async function eraseMember(tx: ISql, id: number): Promise<void> {
 export async function eraseFromComing(tx: ISql, id: number): Promise<void> {
   await forgetInLog(tx, id)
   await eraseComments(tx, id)
+  await eraseAsMover(tx, id)
   await eraseFromNominations(tx, id)
   for (const { table, column, isOfMeeting } of await findColumns(tx, ...memberColumns)) {
     if (table === 'plenum.link_log') continue

@@ -81,6 +81,7 @@ export { bodyOf, followGroups, groupUses, readDischarging } from './preparation/
 export {
   deleteFromComing,
   deleteMeetingRows,
+  eraseAsMover,
   findColumns,
   holdMeetingWrites,
 } from './preparation/meeting-tables.ts'

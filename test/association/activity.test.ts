@@ -260,9 +260,17 @@ test('erasing a member takes their values out, and leaves the acts', async () =>
     weight: '1',
   })
   await makeLongVote(club, { chair: ada, phase: 'draft', questions: [election('Who?', ['Zeno Q', 'Pia'])] })
+  const coming = await club.schedule(ada)
+  await sql`
+    insert into plenum.item (meeting_id, id, position, label, kind, title, text, mover, proposed_by)
+    values (${coming}, 1, 1, '1', 'motion', 'Lower fees', '', 'Zeno Q', ${id})`
   await changeMember(club, id, { name: 'Zeno Z', entitled: false })
   await club.ok('DELETE', `/members/${id}`)
   assert.doesNotMatch(await wholeLog(), /zeno/i)
+  assert.deepEqual(
+    [...(await sql`select title, mover from plenum.item where meeting_id = ${coming}`)],
+    [{ title: 'Lower fees', mover: '' }],
+  )
   assert.deepEqual(
     (await entries(`member=${id}`)).map(({ act }) => act),
     ['memberErased', 'memberChanged', 'memberAdded'],

@@ -42,3 +42,10 @@ export async function deleteFromComing(
     delete from ${tx(table)}
     where ${tx(column)} = ${member} and meeting_id in (select id from membership_meeting where state = 0)`
 }
+
+/** An erased member's motions stay on the agenda of a meeting that has not been opened, but without their name. */
+export async function eraseAsMover(tx: ISql, member: number): Promise<void> {
+  await tx`
+    update plenum.item set mover = ''
+    where proposed_by = ${member} and meeting_id in (select id from membership_meeting where state = 0)`
+}

@@ -94,7 +94,14 @@ test('a member hears at once that their proxy can no longer vote, and that a sli
   for (const principal of [ben, cem]) await give({ type: 'mandate', principal, holder: hal })
   const own = await club.join(id, cem)
   await arrived()
-  const listed = { name: 'Hal', number: null, email: null, entitled: true, left: null, weight: '1' }
+  const listed = {
+    name: 'Hal',
+    number: null,
+    email: 'Hal@example.org',
+    entitled: true,
+    left: null,
+    weight: '1',
+  }
   const edit = (change) => club.ok('PUT', `/members/${hal}`, { ...listed, ...change })
   const allow = (change) =>
     give({ type: 'rules', rules: { ...houseRules, mandates: { ...mandates, ...change } } })

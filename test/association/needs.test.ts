@@ -59,6 +59,8 @@ test('a held count is mailed once, with two nodes and after a restart, and goes 
   const vote = await makeLongVote(club, { chair, meeting: { title: 'Roof <b>{n}' } })
   await vote.wasDown({ left: 5, down: 3 })
   await arrives('sue', /may need more time\s+Dear .*,\s+The server was down/)
+  assert.deepEqual(await kindsOf(vote.id), ['willHold', 'uninvited'])
+  await club.ok('GET', `/meetings/${vote.id}/invitations/print`)
   assert.deepEqual(await kindsOf(vote.id), ['willHold'])
   const other = await startPlenum({
     database: club.db.url,

@@ -50,7 +50,7 @@ const closedAgo = ({ id }: LongVote, days: number) =>
   moveTime(
     sql,
     id,
-  )`update plenum.long_vote set nominations_until = now() - ${days}::int * interval '24 hours' where meeting_id = ${id}`
+  )`update plenum.long_vote set nominations_until = now() - interval '5 seconds' - ${days}::int * interval '24 hours' where meeting_id = ${id}`
 const ballotOf = async (vote: LongVote) => (await vote.desk()).questions[0].answers.toSorted()
 
 async function arrived() {

@@ -123,15 +123,16 @@ test("the trial shows the place's own reason, without the password", async () =>
   }
 })
 
-test("the trial refuses a limit below the backup's size, and warns of one that a paper would reach", async () => {
-  for (const [limit, status] of [
-    [1000, 1],
-    [1_000_000, 0],
+test("the trial warns of a limit below the backup's size, and of one that a paper would reach", async () => {
+  for (const [limit, warning] of [
+    [1000, /no backup will arrive there/],
+    [1_000_000, /grows with each paper/],
   ]) {
     place.fault = ({ headers }) => Number(headers['content-length']) > limit && { status: 413 }
     const { code, stderr } = await namePlace()
     assert.match(stderr, /a backup has .*takes no file of this size \(status 413/)
-    assert.equal(code, status)
+    assert.match(stderr, warning)
+    assert.equal(code, 0)
     assert.ok(!names().some((name) => name.includes('trial')))
   }
 })

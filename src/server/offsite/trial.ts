@@ -39,11 +39,11 @@ async function trySize(remote: Remote, name: string, backupBytes: number): Promi
   const now = await failureAt(backupBytes)
   // The server makes room by deleting its older backups.
   if (now !== null && !(now instanceof PlaceRefusal && now.isFull))
-    throw new SetupError(`a backup has ${inMegabytes(backupBytes)}, and ${describeError(now)}`)
+    return `no backup will arrive there: a backup has ${inMegabytes(backupBytes)}, and ${describeError(now)}`
   return `a backup has ${inMegabytes(backupBytes)} and grows with each paper, and a file of ${inMegabytes(backupBytes + growthBytes)} has failed: ${describeError(later)}`
 }
 
-/** Returns warnings. Throws if backups of this size cannot be kept there. */
+/** Returns warnings. Throws if not even a small file can be kept there. */
 export async function tryPlace(place: Place, backupBytes: number): Promise<string[]> {
   const remote = new Remote(place, AbortSignal.timeout(maxTrialMs))
   const name = `plenum-trial-${randomUUID()}`

@@ -46,7 +46,7 @@ const states: Record<string, [string, () => Promise<LongVote>]> = {
       return vote
     },
   ],
-  counted: ['announce passover', () => ended({ holdDays: 2 }, 'counted')],
+  counted: ['announce notice passover', () => ended({ holdDays: 2 }, 'counted')],
   over: ['passover', () => ended({}, 'over')],
 }
 

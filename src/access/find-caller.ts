@@ -98,7 +98,7 @@ export async function hasPowerEnded(sql: ISql, meeting: number, member: number):
             where l.meeting_id = m.id and l.member_id = e.member_id and l.action = 'replaced' and l.done_at >= act.done_at)) "hasMoved"
     from plenum.association a, plenum.member e join membership_membermeetingkey k using (member_id)
       join membership_meeting m on m.id = k.meeting_id left join plenum.invitation i on i.key_id = k.id
-    where m.id = ${meeting} and e.member_id = ${member} and (m.state > 1 or m.id in (select meeting_id from plenum.long_vote))`
+    where m.id = ${meeting} and e.member_id = ${member}::bigint and (m.state > 1 or m.id in (select meeting_id from plenum.long_vote))`
   return found !== undefined && [found.hasLeft, found.wentElsewhere, found.hasMoved].includes(true)
 }
 

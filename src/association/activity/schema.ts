@@ -44,7 +44,7 @@ export const activityTables = `
     return case jsonb_typeof(whole)
       when 'object' then (select coalesce(jsonb_object_agg(key, plenum.without_text(value, gone)), '{}') from jsonb_each(whole))
       when 'array' then (select coalesce(jsonb_agg(plenum.without_text(value, gone)), '[]') from jsonb_array_elements(whole))
-      else case when whole = to_jsonb(gone) then '"…"' else whole end end;
+      else case when whole = to_jsonb(gone) then '"..."' else whole end end;
   end $$;
   -- Its arguments are the columns of the key, and the columns to leave out. It takes whole rows, so a new column is logged.
   create function plenum.note_changes() returns trigger language plpgsql as $$

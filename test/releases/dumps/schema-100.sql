@@ -739,7 +739,7 @@ CREATE FUNCTION plenum.without_text(whole jsonb, gone text) RETURNS jsonb
     return case jsonb_typeof(whole)
       when 'object' then (select coalesce(jsonb_object_agg(key, plenum.without_text(value, gone)), '{}') from jsonb_each(whole))
       when 'array' then (select coalesce(jsonb_agg(plenum.without_text(value, gone)), '[]') from jsonb_array_elements(whole))
-      else case when whole = to_jsonb(gone) then '"…"' else whole end end;
+      else case when whole = to_jsonb(gone) then '"..."' else whole end end;
   end $$;
 
 
@@ -2822,8 +2822,8 @@ ALTER TABLE ONLY chat.log ALTER COLUMN message_id SET DEFAULT nextval('chat.mess
 --
 
 INSERT INTO chat.log VALUES
-	(1, 7, '2026-12-29 09:59:26.759821', 'Åsa', 'Hej'),
-	(2, 7, '2026-12-29 09:59:26.76891', 'Åsa', 'Ça va ?');
+	(1, 7, '2026-12-29 10:10:59.730895', 'Åsa', 'Hej'),
+	(2, 7, '2026-12-29 10:10:59.760256', 'Åsa', 'Ça va ?');
 
 
 --
@@ -2831,7 +2831,7 @@ INSERT INTO chat.log VALUES
 --
 
 INSERT INTO chat.sessions VALUES
-	('a2aw5D_UuCOAPZfn', 'Åsa', 7);
+	('2YJqPIyGPK3gA6dj', 'Åsa', 7);
 
 
 --
@@ -2869,8 +2869,8 @@ INSERT INTO chat.sessions VALUES
 --
 
 INSERT INTO plenum.assembly VALUES
-	(13, '{"call": 1, "preset": null, "quorum": {"at": "vote", "need": [1, 2], "atLeast": true, "represented": true}, "source": "", "version": 1, "mandates": {"until": "end", "allowed": true, "presence": "suspends", "perHolder": 2}, "firstCall": null, "majorities": {"ordinary": {"tie": "chair", "base": "decided", "need": [1, 2], "atLeast": false}}, "secondCall": null, "secretVotes": true, "latecomersVote": true}', 106, '2026-12-29 09:59:26.957382+00', '2026-12-29 09:59:27.008128+00', true, '{"call": 1, "needed": 3, "present": 5, "quorate": true, "entitled": 6, "represented": 0}', '{"format":"plenum-minutes-2","version":1,"previous":null,"key":null,"meeting":{"id":13,"name":"Meeting","scheduled":"2026-12-29T10:59:26+01:00","timezone":"Europe/Paris"},"opened":"2026-12-29T10:59:26+01:00","finished":null,"rules":{"call":1,"preset":null,"quorum":{"at":"vote","need":[1,2],"atLeast":true,"represented":true},"source":"","version":1,"mandates":{"until":"end","allowed":true,"presence":"suspends","perHolder":2},"firstCall":null,"majorities":{"ordinary":{"tie":"chair","base":"decided","need":[1,2],"atLeast":false}},"secondCall":null,"secretVotes":true,"latecomersVote":true},"opening":{"call":1,"needed":3,"present":5,"quorate":true,"entitled":6,"represented":0},"roll":{"size":6,"hash":"a66fd7721aca77606d940b799cf2213cecbb199ce0b764751bae3ab459912cfe"},"entitled":6,"chairs":["Member 106"],"offices":[{"name":"Member 107","role":"secretary","from":"2026-12-29T10:59:27+01:00","to":null}],"officers":[{"name":"Member 107","role":"secretary"}],"items":[{"id":1,"kind":"other","text":"Of last year","label":"1","moved":null,"mover":"","notes":"","state":"planned","title":"Accounts","parent":null,"isProposal":false}],"rollChanges":[],"attendance":[{"id":106,"name":"Member 106","isEntitled":true,"stays":[{"via":null,"came":"2026-12-29T10:59:26+01:00","went":null}]},{"id":107,"name":"Member 107","isEntitled":true,"stays":[{"via":null,"came":"2026-12-29T10:59:26+01:00","went":null}]},{"id":108,"name":"Member 108","isEntitled":true,"stays":[{"via":null,"came":"2026-12-29T10:59:26+01:00","went":null}]},{"id":109,"name":"Member 109","isEntitled":true,"stays":[{"via":null,"came":"2026-12-29T10:59:26+01:00","went":null}]},{"id":110,"name":"Member 110","isEntitled":true,"stays":[{"via":null,"came":"2026-12-29T10:59:26+01:00","went":null}]}],"mandates":[{"principal":"Member 111","holder":"Member 107","source":"chair","note":"By letter","given":"2026-12-29T10:59:27+01:00","ended":null}],"polls":[{"id":3,"question":"Accept the accounts?","answers":["Yes","No","Abstain"],"ending":"ended","opened":"2026-12-29T10:59:27+01:00","closes":"2026-12-29T11:04:27+01:00","ended":"2026-12-29T10:59:27+01:00","voters":5,"present":6,"by":{"id":106,"name":"Member 106"},"tally":[4,1,0],"item":null,"votes":[{"id":106,"name":"Member 106","answer":0,"by":null},{"id":107,"name":"Member 107","answer":0,"by":null},{"id":108,"name":"Member 108","answer":0,"by":null},{"id":109,"name":"Member 109","answer":0,"by":null},{"id":110,"name":"Member 110","answer":1,"by":null}],"decision":{"number":1,"kind":"motion","mode":"named","roles":["yes","no","abstain"],"majority":{"tie":"chair","base":"decided","need":[1,2],"atLeast":false},"census":{"call":1,"needed":3,"present":5,"quorate":true,"entitled":6,"represented":1},"outcome":{"no":1,"of":5,"yes":4,"base":"decided","need":[1,2],"tied":false,"blank":0,"tally":[4,1,0],"needed":3,"winner":null,"abstain":0,"atLeast":false,"carried":true,"minimum":null,"electors":6,"notVoted":1,"tiebreak":null},"repeats":null,"barred":[]},"electors":[{"id":106,"name":"Member 106","holder":null},{"id":107,"name":"Member 107","holder":null},{"id":108,"name":"Member 108","holder":null},{"id":109,"name":"Member 109","holder":null},{"id":110,"name":"Member 110","holder":null},{"id":111,"name":"Member 111","holder":"Member 107"}],"standing":{"roll":{"size":6,"hash":"a66fd7721aca77606d940b799cf2213cecbb199ce0b764751bae3ab459912cfe"},"proxies":[{"principal":"Member 111","holder":"Member 107","isBarred":false}],"text":""},"superseded":[],"ballots":null},{"id":4,"question":"Discharge the board?","answers":["Yes","No","Abstain"],"ending":"voted","opened":"2026-12-29T10:59:27+01:00","closes":"2026-12-29T11:04:27+01:00","ended":"2026-12-29T10:59:29+01:00","voters":6,"present":6,"by":{"id":106,"name":"Member 106"},"tally":[3,2,0],"item":null,"votes":null,"decision":{"number":2,"kind":"motion","mode":"secret","roles":["yes","no","abstain"],"majority":{"tie":"chair","base":"decided","need":[1,2],"atLeast":false},"census":{"call":1,"needed":3,"present":5,"quorate":true,"entitled":6,"represented":1},"outcome":{"no":2,"of":5,"yes":3,"base":"decided","need":[1,2],"tied":false,"blank":1,"tally":[3,2,0],"needed":3,"winner":null,"abstain":0,"atLeast":false,"carried":true,"minimum":null,"electors":6,"notVoted":0,"tiebreak":null},"repeats":null,"barred":[]},"electors":[{"id":106,"name":"Member 106","holder":null},{"id":107,"name":"Member 107","holder":null},{"id":108,"name":"Member 108","holder":null},{"id":109,"name":"Member 109","holder":null},{"id":110,"name":"Member 110","holder":null},{"id":111,"name":"Member 111","holder":"Member 107"}],"standing":{"roll":{"size":6,"hash":"a66fd7721aca77606d940b799cf2213cecbb199ce0b764751bae3ab459912cfe"},"proxies":[{"principal":"Member 111","holder":"Member 107","isBarred":false}],"text":""},"superseded":[],"ballots":{"format":"plenum-ballots-1","meeting":13,"poll":4,"question":"Discharge the board?","answers":["Yes","No","Abstain"],"electors":6,"key":"MIIBIjANBgkqhkiG9w0BAQEFAAOCAQ8AMIIBCgKCAQEAoGCw7X9-EET2fYDhidChGzYqvzwGi_YT6bWek8exsbqNHG4EAs8yg5wop7LEhO3s1D36EJkcqpjkg8Rqa2kk0Gr-7M1Witmga_AAvM3Q6GOdwftM_gKDZpGf-zVTgLY6FHJNb19Q3hkxgtLQPlOyVsBkMp_2dRESybesneKOGaK-MU13YaY8LD9LArJcUy4tu1FJGYHhzQLE-1F-8ldFoVX2f0Iqd7OBN0anYO__EYTBMGfrCNZhP6QBURI7oXPrPN-Yjj-BfTzVpLlA_dsq4VPFB3hKiHkKPl7eRyzzVcmPxwhXR4fkNn3OavRwJ_TxKEKO2slr6G6A_-l4ERETrQIDAQAB","stampKey":"MCowBQYDK2VwAyEAqhSPqu5HJUqtRSKeQ7GaHec8Dq5wCJa3ZCzE1GLX0pA","papers":[{"id":106,"name":"Member 106"},{"id":107,"name":"Member 107"},{"id":108,"name":"Member 108"},{"id":109,"name":"Member 109"},{"id":110,"name":"Member 110"},{"id":111,"name":"Member 111"}],"tally":[3,2,0],"blank":1,"ballots":[{"pk":"BJDvFM3wa4S1xy5Ch_JPCrgh3jKNT4lKknNphtTk7hKTNIOsy0Asfule59GJNhT6WqDk8gEJkXw8EioW-YAf79Q","prefix":"R51Sm3V5yPKM8BvEySI46RuFp10qAXLoybaa4EBaafc","paper":"JKYPaPaLeTmK4Wgd5-2xAeCPPFmOhF0lTZAkNwEc4aT01Qxhof_ddqpjAYsBCw4MMEtiIz2wW-eqNSyY6m6ADXNfqAVYhTWB6dGnogHVYE_vJGbDRyfXs-9oDJLziA0p0RbjTuoHkJxswC9QMK_hQ1ZPCtnQ4VBeiaCQeoOeysCPqejpC7S4xwsYVl_7wBDkwcS23z_BGI0rgBiBDZ7rWYkObdVF2at7D4hh58jlMQnOVqM5A97c7coL161VU3QhChuPDY4BgvjAbJgne2e35sFzLvr0SbsbvXvcNEtoDwJqDZp9XcpmmUMPYp8z9GaiB9X_h9Bx7fDqzkaHE68uRg","choice":1,"signature":"W7hdX1cbq_MSiBZ4CXMeI4BX94vRFkBNN7bpOLAxROGJdGwyCFpn-E3Tkxw8Sn0tE8mfBuE8be0_g42BcbaGIg","stamp":"TQwkd2saJWJHq8ggj3IwuJfPp7Hf2SNaY01t6XWGgGLij4GBOdsK4wrYQmSae-YXyLa0_U00HbWsPG9c4DPuBg"},{"pk":"BM02kWvxdeAoVW_QWnj-n9wsAs11ZrDD_PayYkQlz5w1OBSt_YYzF0ls_tDilyGJyD-YzSD088zYVrtgrrj8HeM","prefix":"xMO-86w31bgVv4oSXf6qN_IV0wD0e43N_tZMenerTkA","paper":"CDLS62HRY_HNOYK-xozA3xlldC9X2qoeBVOPqDj944JJVU6XxrGXGnQqSDWSA4ophitUXpp7wB87V2GUyAwQTi5LdvTcqNOIEu_itF4gEHNrqWUUlDdqEyAImpHssdRf_gxOmr5XiPHNFN4ajgfEHyOTlvb76gAULLBlKQQBZDnTjaCNRbtyDRGyC31IE2-pnEqYLuOwjRCi_PCT0wyhJpwEUcHyjsdVX6tWf-x-ZY3kjP8pq0AUH6i9JjKCY9qT-gunhOJkRfPcggn9j-VMZPZxnWJTxkhiTgAM1_nsEou3A51sXEGKv44cqNKYDsZ8UjSEcPGspAsKaRF-w3UO_g","choice":0,"signature":"2qCxcblqn2rTaOrahPwCuyktGZdB47UE9-6em1L-2N8xvudzlu46LyNMRKCRExSVj8vr99kk_dorijCPG1beww","stamp":"X1mHDyaEb6T32WLvw9JX7xFonYX4UXxkcfgc1Vz4xf5u3Qh9pQ_VlPhTD4uoXq9Br3nAHDj6DmzbmHSBBSOVDA"},{"pk":"BB4prDLH0IzR6pwWNI-JIKbAZwShtptAOVQ_9V9Pn_PqMv1iPUrZR119xpBHW-jztu2gfuVWlHxltRepxryS5Y0","prefix":"M53yk5Fj8aUA_1W5AetVjN1L5sU4gKPg_hy2XhNEXRg","paper":"gBEUv6IY15e6dUAAtA8VkD4iENu9clvBUOneD6jyuYZoaBe1qK6yt9I9jDBNjJijA5LRV5nioBce2lCuf6KjPrIqLkkiOzskAn_Y_XVn6HVtjqLyDZEarjCYaxpCCAkH8mcnRsUszq07p2VJhj25qse7P4nJLWGZP8B7pHvnOA_uO9bkzSdbz65Ao0fFYtRPEAzBldfRVsrDco8BXBQj1QFikvIWmuKXrvdpcBiASvtWqZ7_-9YLMBJbAQ6j56FzX92GjC2vohGiH7dyvheD-i1P_TZGKrAwkr723FlEcsgHk399BxREyLf7T1a6VOy3g6q6jLJJ_NQw49omt_uM_w","choice":1,"signature":"qw6oYFkMYphojcNG0T2a72k_wqkxwn6I_5X8jnxWXs2otdGNM1zoMoryDFuuSi85mEdkgwont1pn7PDGuMuF_w","stamp":"r3FllxkOMerkOFuOZtUIgEyiLzAGOtrwudOg4XANPp2M7CuLIP_EROdNB7WteYecCCxDwqu1TyoXBikZm0pmBw"},{"pk":"BN05TKCJFRgtAc7zEywQk5_dZj-I4zjWUgfMTrNFgRxAH9pnqOgY3ZvW3l1yAM9yAp8DD--yZrtJ8V5wt-PeJcw","prefix":"Wun0DWM8uFfxh0fun34-f2d8KFpQEcjqBkG7WR1VyR4","paper":"YKvRg5OAmR3uHVw57Zdtiz-zE7mFVqrF8NB59GRcwT0VTtGD6pI_PZ7ANlc9X9yJdDDlQG_rOVRsoqP9ztDiTJ1Ucbq4u68AejybPy-T4h3v2RUEqTNp2ZA3dqHJkBTCaXAmvwncOAIV7uWmQ8cWOp7Grov8JSdC-6SL4wY71di3ioWuUHb6tmWaPWmbjx0ee8dRmTd5eylxrts1mGsNoXySwlX6ewoqU_p2OYnbqfk68AaZmgOda0OJq-X47qE3Hm9xuBI2q8UoAl6U6QhyXMYz90Gjld38NV7QCuyKJAD1VNQ2Dp0_DZLDtOiimu5nZ69LXwHdjbGXIDdQm0meBA","choice":null,"signature":"bv1O_voC4qFdY7zs9RPp7zG19cBNsP3Dh4_VZRrIE2kngX2q7RfWuEnHYaYcB8LWnekYcjGLPCljSc9w7peZnQ","stamp":"QXgSUoOrem4kaslh5n2xks4Qy4rN-jjc0Z7dO-XAQBl-XEBkrdXfzv8F-rA6rGIS60fGUQm-mSv-LY4l4-ydAQ"},{"pk":"BEBzjo77CnL1ajEjM7BGsdzaXa31dbx7ixaF-pr71MtP1XerEedINica7ympSBXl0eNiIxScd7dvnRub08k7BC0","prefix":"Um2duPZ2uh5zkIFrAINXTT8dqIR6VyjrxrlFx1yjaiw","paper":"B69SiHrXx5uZXnaMcxoi2w-Mh0gLpd-K2I0cBEUiCJLV9QaREIn6YGammNY-OaNo9Xe83qpxYiXMVSWK1YddMHULBearQS5i_V7daNVn-Df2L_NEabzulJE8C96gE3V1w0vjPu3kWNzUL7TjhF4s6-XQ1W0Pz8bqEWtlpK1P74RDvXaSdLfNfOmhkV_jxbBdwN26zEW6cDEAd3hBWBp-LY6wawrFk4fRmRYBiFgo-R13QXv7eCpdvtklyB1utL1wDXJOgYkjwB1oUK7oKqqQjyugMcXNVnxNGb2yDnWwKXKtKQ6WvAjrlp0J9EbqmtygUoka5TXhFsOhky48YeTlnw","choice":0,"signature":"pV-gUZAvOjWRJGCW85AEgz9ryJ5sTg5SWydpOJgU8dDVopatcSiFG8w1IAFYB3SX6t2YL6LgAiIFnxq_jzPrbA","stamp":"WQRQBiaSShs8VIfNA6U5KEq7bwL3LPNHtzvaLzxT8oXiljUjNVusUauoASszcELFTl80h8Xq_MtOtsWxNPeCDQ"},{"pk":"BBYeHrOlaWWzhQZWIQHCn0cPpkFKxO0Gs8h_Srx-mCMfP_zLuy9j11H7i9EQAYtIDh_F0SpmKf8wFO0NV3gffjM","prefix":"R9MwTYJgaX2ouKbsxUbCzCegFvm86J-IxuPUJMRnVWo","paper":"LVxWnIFfr3CR-w1itU3GZyoBNznorIP3ZpzpxCngEtx4uFNGaEoIw_x3AUocGbQS5Xa8zfj-IjcPFR3PK7GZ9WjcWtzGW28a8643mbX2mRSLL8RjPrYoDoTMptjkiYS9Q9I-8I5A26eehOsc70YrKeUhAnfxOKVBrhVGq6D08EFIsL7GuRTdvIhyAw8ZCmqPm4R_DHTeI85-es9B6nUOD7K4U3p3R8oFqIsBwNgKLMMAaSdAcDFRfn1uOqrZM_Jd_Y2xITWgVw_2sOhnTa4F1Y_HNlYwhsQp8GZrRqquM9-pMbCrogLmCwRLGBSIVfkmRVJNkix_ae9OvXUebTMkHA","choice":0,"signature":"MZR0GZbJRdqOI6Ur7Erdbh3edf7cGSDVVmMTB3nEl7nPdetEqotHpxMxRS8le71iX7qj05nt1lD6jxqxVHl69A","stamp":"OiAgz2QGrob0cbcUoCauqMBcJl1zHCvwNFi47JM4ye1oar38N8SAGi3CoXKpc3KhMGxQVH9-wibV1Vdj7tdCBA"}]}}],"seals":[{"line":70028,"hash":"43e1c6c2e7defa435bc858e167104e67d295f695aeac57547d38303d9ac89c18","isChanged":false},{"line":70029,"hash":"9a009726bcc3cd43dcaaa4d613f7910138987de30823f4b7deed4b5f5ebf8f93","isChanged":false},{"line":70051,"hash":"c3e759dd26b16fa6bc1979e774088feb5bd9361fae8da2654e30e9ed71fc4559","isChanged":false},{"line":70068,"hash":"c0c1798865edd431f3f5cf88a788f7a6c6d7abc9138cd4d1443b9a3b4d8bb71b","isChanged":false}]}', 0),
-	(14, '{"call": 1, "preset": null, "quorum": {"at": "vote", "need": [1, 2], "atLeast": true, "represented": true}, "source": "", "version": 1, "mandates": {"until": "end", "allowed": true, "presence": "suspends", "perHolder": 2}, "firstCall": null, "majorities": {"ordinary": {"tie": "chair", "base": "decided", "need": [1, 2], "atLeast": false}}, "secondCall": null, "secretVotes": true, "latecomersVote": true}', 112, '2026-12-29 09:59:29.90869+00', '2026-12-29 09:59:29.941677+00', true, '{"call": 1, "needed": 3, "present": 5, "quorate": true, "entitled": 6, "represented": 0}', NULL, 0);
+	(13, '{"call": 1, "preset": null, "quorum": {"at": "vote", "need": [1, 2], "atLeast": true, "represented": true}, "source": "", "version": 1, "mandates": {"until": "end", "allowed": true, "presence": "suspends", "perHolder": 2}, "firstCall": null, "majorities": {"ordinary": {"tie": "chair", "base": "decided", "need": [1, 2], "atLeast": false}}, "secondCall": null, "secretVotes": true, "latecomersVote": true}', 106, '2026-12-29 10:11:00.012143+00', '2026-12-29 10:11:00.084598+00', true, '{"call": 1, "needed": 3, "present": 5, "quorate": true, "entitled": 6, "represented": 0}', '{"format":"plenum-minutes-2","version":1,"previous":null,"key":null,"meeting":{"id":13,"name":"Meeting","scheduled":"2026-12-29T11:10:59+01:00","timezone":"Europe/Paris"},"opened":"2026-12-29T11:11:00+01:00","finished":null,"rules":{"call":1,"preset":null,"quorum":{"at":"vote","need":[1,2],"atLeast":true,"represented":true},"source":"","version":1,"mandates":{"until":"end","allowed":true,"presence":"suspends","perHolder":2},"firstCall":null,"majorities":{"ordinary":{"tie":"chair","base":"decided","need":[1,2],"atLeast":false}},"secondCall":null,"secretVotes":true,"latecomersVote":true},"opening":{"call":1,"needed":3,"present":5,"quorate":true,"entitled":6,"represented":0},"roll":{"size":6,"hash":"a66fd7721aca77606d940b799cf2213cecbb199ce0b764751bae3ab459912cfe"},"entitled":6,"chairs":["Member 106"],"offices":[{"name":"Member 107","role":"secretary","from":"2026-12-29T11:11:00+01:00","to":null}],"officers":[{"name":"Member 107","role":"secretary"}],"items":[{"id":1,"kind":"other","text":"Of last year","label":"1","moved":null,"mover":"","notes":"","state":"planned","title":"Accounts","parent":null,"isProposal":false}],"rollChanges":[],"attendance":[{"id":106,"name":"Member 106","isEntitled":true,"stays":[{"via":null,"came":"2026-12-29T11:11:00+01:00","went":null}]},{"id":107,"name":"Member 107","isEntitled":true,"stays":[{"via":null,"came":"2026-12-29T11:11:00+01:00","went":null}]},{"id":108,"name":"Member 108","isEntitled":true,"stays":[{"via":null,"came":"2026-12-29T11:11:00+01:00","went":null}]},{"id":109,"name":"Member 109","isEntitled":true,"stays":[{"via":null,"came":"2026-12-29T11:11:00+01:00","went":null}]},{"id":110,"name":"Member 110","isEntitled":true,"stays":[{"via":null,"came":"2026-12-29T11:11:00+01:00","went":null}]}],"mandates":[{"principal":"Member 111","holder":"Member 107","source":"chair","note":"By letter","given":"2026-12-29T11:11:00+01:00","ended":null}],"polls":[{"id":3,"question":"Accept the accounts?","answers":["Yes","No","Abstain"],"ending":"ended","opened":"2026-12-29T11:11:00+01:00","closes":"2026-12-29T11:16:00+01:00","ended":"2026-12-29T11:11:00+01:00","voters":5,"present":6,"by":{"id":106,"name":"Member 106"},"tally":[4,1,0],"item":null,"votes":[{"id":106,"name":"Member 106","answer":0,"by":null},{"id":107,"name":"Member 107","answer":0,"by":null},{"id":108,"name":"Member 108","answer":0,"by":null},{"id":109,"name":"Member 109","answer":0,"by":null},{"id":110,"name":"Member 110","answer":1,"by":null}],"decision":{"number":1,"kind":"motion","mode":"named","roles":["yes","no","abstain"],"majority":{"tie":"chair","base":"decided","need":[1,2],"atLeast":false},"census":{"call":1,"needed":3,"present":5,"quorate":true,"entitled":6,"represented":1},"outcome":{"no":1,"of":5,"yes":4,"base":"decided","need":[1,2],"tied":false,"blank":0,"tally":[4,1,0],"needed":3,"winner":null,"abstain":0,"atLeast":false,"carried":true,"minimum":null,"electors":6,"notVoted":1,"tiebreak":null},"repeats":null,"barred":[]},"electors":[{"id":106,"name":"Member 106","holder":null},{"id":107,"name":"Member 107","holder":null},{"id":108,"name":"Member 108","holder":null},{"id":109,"name":"Member 109","holder":null},{"id":110,"name":"Member 110","holder":null},{"id":111,"name":"Member 111","holder":"Member 107"}],"standing":{"roll":{"size":6,"hash":"a66fd7721aca77606d940b799cf2213cecbb199ce0b764751bae3ab459912cfe"},"proxies":[{"principal":"Member 111","holder":"Member 107","isBarred":false}],"text":""},"superseded":[],"ballots":null},{"id":4,"question":"Discharge the board?","answers":["Yes","No","Abstain"],"ending":"voted","opened":"2026-12-29T11:11:00+01:00","closes":"2026-12-29T11:16:00+01:00","ended":"2026-12-29T11:11:03+01:00","voters":6,"present":6,"by":{"id":106,"name":"Member 106"},"tally":[3,2,0],"item":null,"votes":null,"decision":{"number":2,"kind":"motion","mode":"secret","roles":["yes","no","abstain"],"majority":{"tie":"chair","base":"decided","need":[1,2],"atLeast":false},"census":{"call":1,"needed":3,"present":5,"quorate":true,"entitled":6,"represented":1},"outcome":{"no":2,"of":5,"yes":3,"base":"decided","need":[1,2],"tied":false,"blank":1,"tally":[3,2,0],"needed":3,"winner":null,"abstain":0,"atLeast":false,"carried":true,"minimum":null,"electors":6,"notVoted":0,"tiebreak":null},"repeats":null,"barred":[]},"electors":[{"id":106,"name":"Member 106","holder":null},{"id":107,"name":"Member 107","holder":null},{"id":108,"name":"Member 108","holder":null},{"id":109,"name":"Member 109","holder":null},{"id":110,"name":"Member 110","holder":null},{"id":111,"name":"Member 111","holder":"Member 107"}],"standing":{"roll":{"size":6,"hash":"a66fd7721aca77606d940b799cf2213cecbb199ce0b764751bae3ab459912cfe"},"proxies":[{"principal":"Member 111","holder":"Member 107","isBarred":false}],"text":""},"superseded":[],"ballots":{"format":"plenum-ballots-1","meeting":13,"poll":4,"question":"Discharge the board?","answers":["Yes","No","Abstain"],"electors":6,"key":"MIIBIjANBgkqhkiG9w0BAQEFAAOCAQ8AMIIBCgKCAQEAyT5K0eJVJELfmA55i34SjewDB4oZYHjTogMGVXaTmi-RYFxX_-vf62Ed8jvfW1hQlGU7xvASdAV3kbP3TuW8nIdVoXoW8BV4yn45_3-k46lErT0y7wFVzghyMJuvvFYlGuipRmJOM6O-3K5ITaF1VA9nUmqAV6eBSBlI_EZtguNyNPcExaNR24IoxsMvoudqv-PPEd_3Alj2cM1L7k7Z-YijjVbXFvqE6dkrNRiSVuJqgc-d5Pu3IB0h5gqezT6TiJkmnnt4PgBoGRRF5bqaRR0iiCDuT-NqrTusKfNJDCeVgisn6qi3hkDFivLkKHccRIYwtjiGsf8ZGl1ixCY1eQIDAQAB","stampKey":"MCowBQYDK2VwAyEAcz9O236alpZrjr1Xuk6sSiFHzc5h914uL5MaqcxuIjE","papers":[{"id":106,"name":"Member 106"},{"id":107,"name":"Member 107"},{"id":108,"name":"Member 108"},{"id":109,"name":"Member 109"},{"id":110,"name":"Member 110"},{"id":111,"name":"Member 111"}],"tally":[3,2,0],"blank":1,"ballots":[{"pk":"BKylMXihxqXtvJU3bBWJTrhXdjCRTqGQCVa7ynMxExZRyT_zIrI-ZO_I-iGpo-Lblp-nAouHcsCezSs7gk9nyNc","prefix":"9ILG7Q2mAOejIkcqdRHkXAix77bnwIP2rUlgOiwD4Oo","paper":"Ys2qH6XcEzt8NC3wMmCA0L_LPZ2b_4ZLTJPMpCe-58VlR9gyi8d4zcGGLeKI-XJnDGZZXEzHEFGGmu_b6Jkk9PeQIeVPHwBdojApkNrsjU9wtJEifaCe_haWUTX5HgjsCDIembIN29t56al7QU5n5h709eXmn1-e62DMeSkjgI5j9QDEQyckIKLjfwQe3ItxRd10013mXIVpzha9R1uEZ9XE7CeuO2FgD6SLCy44O9t18gVyUPbv3zoLRuxZEJNq1PkLab1Ayjs4usm-JquKmhTOKfExp9DiPnyWUAnPmDo386WF-1WuAybXYhUEuIdImD9lJDMmOM_nfuir1qPGSA","choice":0,"signature":"un_HX31BA6kBPG_S4BHVRF0_wS4tt4Pf7yY6ir4sSfbV1ZmteyQj1x7NpYiNXSwd48kkpulGh5CSfo5IdDcRxw","stamp":"HWgXOt9JytaB8qGXhWiKgf6vlzc9MgRGdPG3Rp1s32NhM3d9Vc49C3fct6rn8ZRT_IIerVqGs_StyesIWYG8DQ"},{"pk":"BNXx3SKO9SIKVAd7FdVLe4ctTWdrP4pfQdzst7sBq_0swycZX_QfzxWahhVcO3xfINFt-w3-SrlBsAy4vQGeBuc","prefix":"iAcmiGu9nAzEPU1Qmw-U6K4bG9vkWYIGrT_MPBQdiHU","paper":"n9UHxOEJITJ7kjOmuZuHZ7S4CPLBsdJADVS7pbnPA7Q_aE11K0xVIFr5QyBKPutLf_xzS8lCXcOja3bKKA5Igs3YkOlxPjuMtL9pJ5gWCBVuyuzaMkdfkQZhwElkUph151536M8B1PssSOnvhHaf5RrfMjv2Fr14uTjJoq62hz5zS-zLATB_FZbRZdiqi6-pFk6nadWHJLoKt7hMQckidbJMcjauQ27VD68A1Jej2QG9TdqajIaOc9bnSOm3XsBin7bY79TnaCwrxfqHrGzWU3YH30Ua0NOxaGkypDOxfYOzAS2FiNa0_VcY4nRtXoU5eROempOnCP2OszuiYXalaA","choice":0,"signature":"bLDgr7UA9P6X9zULpshgSX8sFo5KK5ref3daSKgZREdwRKn7QuL_uw6yNnd-_Jo_te6np0JQEZxsPswA3ehC3A","stamp":"CRa-ycnglp23ozBiUnjjKU9HLTqcLw9cWgNH-23De_zhG--Di81RKeSv0FfWSIb21ONLcHJT0IOU1gK8EqDJDQ"},{"pk":"BKvNhmQwfObijv1YlVz2j4JSdDUhk0XweZVs1FNQS3r_nCec22-4PILLd6vaoibgSXEz5C5q1uEU0s9TgFEFoTU","prefix":"sUNzz0WEKPD1K7dPdHxQwTyfoEMq9ni3-HfWB69jWSQ","paper":"WXsiRbK5dGrXu_mnbByKaYRQ9joVdtre-VND8RbRaZepSQ6i5rWv2WGZ5Crg_iUrEGShKHpHL4geTMFlARRJgiXE9QH_8FqUb7x54sJOTODMpFM6ibr3b_4Cedf4UEJxHEyPz2s9FLgNUqDK6EWYLNklxSwz0ZYdKG1HSiNO3jm6XzHamtHtJvruBGvEbv0g02vJxdzfkIYMmOr5aPTqVqpe5VnVhwnG3t6I0u5b0E5bCqDVkmPoSLKaSbcb6zrJ1iMY9JO_DNECsJyEwyVEDKE8NqfFx5mtno5TOXmePsFYdJki-_gETB_1kf2UahBMlB0TfyO2raRBpwdYDG01bA","choice":null,"signature":"eSTkkvQMnrM_NKobc3W_X8Ks42w-J9uR0z8vJayl0FIY5rXp4JXs693kx4etJRf7JTnrbNSOgEEInzNYx0U6qQ","stamp":"vQji2cr7b6pgi8RKwtHJjXmM3kA7TGMeHUeK7CPt9tun1WjwMBPtz6ZFtHTjLGlqc6vJalslH-TW8cbu2hgMDw"},{"pk":"BLAxCzrGHKou5dtYTu8e2Io1q7phlr2jKcQXQc2frJUAxqvAZkxxQqx1t7NQjy98Ozd82eR2httiHHnZJ0c5JqM","prefix":"ypt5jbtwR6k1s_5rhDyhA0h6uLkMDlPaC7Laoch338E","paper":"uWsknfNSRtlHsFyqwHMKf-RF09WbnEh9o_RNGOniikfrziimdKl50Cb-WG0BJ_ZspBv5A7DF8qRiUSFV2z70fOzgK7VuLH_H2oH2kMv6Bux_RSTS1qnmbbBe1WJ8Z9Qe_Hput4J79Nm0tASptByYqk8VgxVLGkOr6Dp4AY1Iv4n_l6kUlKMAw-7pORBSTf0Z-r0IWKK-Hb26VzF7QV7O1mq8Ew5dQzehf74-61EgjSlHvB5vyP-aMg1p5DkaEsJ_goNXnvfMQWvI3CV6izIODGHQnAoA8HhD0hGpPdqPnP_hWSNhpt-e6igt15w78Ja10Jv82JzSrxtYC-6UXv8YZg","choice":1,"signature":"Uzx_urnyDWQUXdOPa1u6zOPEF46WGtKIR8QlHcQa4xrHpQn0kntGUzfg5DjNOip3SRV_IFgq-xdAAWf5K4YnDw","stamp":"xti_IaB0NKK40gk4Y3Fkr-PGd9k_LkAGTpwI8-A39pwcjsRyROSuDGlEthqEUqabTTp7dsxjUl3SverNgNoFDw"},{"pk":"BM7gDyL6YQt8QsYBdZJKiOqS2AKpdVHkyVjB76UrxLHEehCgCW0mYqhFJBu1qxBTIjPI1yce5Hfzt29d8pMB8so","prefix":"Ecm5at3-Gv3MUEx5Z_TTdcgetjJL47ms5pN94ez03TE","paper":"AIC_x8ZgGkJ4diXlER5NbIonufYqmQWt6qSgmuez1e4GVZHMqRMLQ1okxwlFVWVcFB1SVI2iDhsEkn3N3qx1Zm1_7xFVQnJCt5xhaha597M942v1GgXCh22XunMrsCw8h7mr5J1RHUJs7rCQBzpsr6FFode93ncnUS9TTEkPe13RBx9PC8b6wuFxD-lhPEs6qPLPkL_xvy8AE_KsZy8Bu3izSg5mN2dbh-IT_TZBKYFum5aTN9g34u22QcB3cMQXJVkxozxHm5b-Nq8u5kAzodaY6r6yc_2Xt9F5mZQ1OaQxgRLS90UEwRvgYUjs5xDi0-ljiYXZGGYRJKdFPvor7Q","choice":1,"signature":"qWRDB5esuebXMfg-XT9rvK9NIKGwNEHnOJhopujCT9k0-FqHruBNwaRyae8YbiwoAjpQ3wPgv6rvJEDgrvnWtA","stamp":"a9qODaSlyz5jE_fN2ERoE0ETvNKjz2HpOeohshRwVadMRGgk06GUmHEdRVNuBLMuF7jiBfDqntMmZZB8JjcTBw"},{"pk":"BEUbdsKMoUSt5SysaRQe3dcUK5_tQv_odkuh1-GTKcRXiFSzJQ9d2N_jRSHM3X98RljCVKXGn682TqVwY_LgA9Y","prefix":"Oiu0XE5KnNrKHyS8zrV7DR4bNL0Q6Guedl6qV0yaK9w","paper":"PY1EhAeEVjLx8LvoBC3b5dOOX4pnchi27ZZOR21X2ZwuAN3VxeKOxCCbU4s4jMAyRXrfZwrDv2MNLO50xok3aww0TR0kmq6Tt_bw-52CU-aE4Ts7ygCiC5BaupSHWYERBpBYL7cf2FqBiYKxuxnCp6IwytIWRYFvzI9DQZE2tkq9aDpKdz5rj2Dz9wZ4ZGdHw8GUmjpBkfxS5i4jRV1VPL-LKBTUz_KJgzui5HC1PuUAgPeSBX3L-4rBwnyYO_KYc6VWsMKCweHy7UiPy8FReC9_Qbngkv-KXDKjDoFdwTC9Scq4IFzR58DHONzvCLMH945wVFGC_8zEQes7fcy3Qg","choice":0,"signature":"J2iqn19WH_Br73sXcCZ0IJPsNTJuXANgnlkszNRgL1NDe7P95QHRqXRVbEkyQuWAiFUcr9nrC-JOFQpG_-zSsg","stamp":"Cjt_6g6iAJ8fZjFj-HO7W9AI_WPm-oQEvHwjYuMXqsOM4vQ_J4gPOu06eHfN6CYgHxxaK7a3xNHhs9R6MzBGDw"}]}}],"seals":[{"line":70028,"hash":"bc38651fa7a276adcdc7ef5bd68783841127996209a5bcc6f34474fed7fa2144","isChanged":false},{"line":70029,"hash":"286142155bda78dcf0f6f99d3ddf738b8ab6771fb60d7a08a39ab77816e2cb70","isChanged":false},{"line":70051,"hash":"d6ad0dace013dbafd9528496bb9803556aa2d282e7d83a6aeb392361b69f773e","isChanged":false},{"line":70068,"hash":"262b9e7231f7d9d603cd25fcd1d8d3be57a0c70ff373cc1c3adcd9c5520c8879","isChanged":false}]}', 0),
+	(14, '{"call": 1, "preset": null, "quorum": {"at": "vote", "need": [1, 2], "atLeast": true, "represented": true}, "source": "", "version": 1, "mandates": {"until": "end", "allowed": true, "presence": "suspends", "perHolder": 2}, "firstCall": null, "majorities": {"ordinary": {"tie": "chair", "base": "decided", "need": [1, 2], "atLeast": false}}, "secondCall": null, "secretVotes": true, "latecomersVote": true}', 112, '2026-12-29 10:11:03.750136+00', '2026-12-29 10:11:03.808818+00', true, '{"call": 1, "needed": 3, "present": 5, "quorate": true, "entitled": 6, "represented": 0}', NULL, 0);
 
 
 --
@@ -2896,21 +2896,21 @@ INSERT INTO plenum.assembly VALUES
 --
 
 INSERT INTO plenum.attendance VALUES
-	(11, 101, '2026-12-29 09:59:26.140542+00', NULL, '2026-12-29 09:59:26.287193+00'),
-	(11, 102, '2026-12-29 09:59:26.273993+00', NULL, '2026-12-29 09:59:26.287193+00'),
-	(12, 103, '2026-12-29 09:59:26.482459+00', NULL, '2026-12-29 09:59:26.540245+00'),
-	(12, 104, '2026-12-29 09:59:26.534175+00', NULL, '2026-12-29 09:59:26.540245+00'),
-	(12, 105, '2026-12-29 09:59:26.559464+00', '2026-12-29 09:59:26.565162+00', '2026-12-29 09:59:26.559464+00'),
-	(13, 106, '2026-12-29 09:59:26.873676+00', NULL, '2026-12-29 09:59:26.999865+00'),
-	(13, 107, '2026-12-29 09:59:26.8952+00', NULL, '2026-12-29 09:59:26.999865+00'),
-	(13, 108, '2026-12-29 09:59:26.903612+00', NULL, '2026-12-29 09:59:26.999865+00'),
-	(13, 109, '2026-12-29 09:59:26.925855+00', NULL, '2026-12-29 09:59:26.999865+00'),
-	(13, 110, '2026-12-29 09:59:26.947788+00', NULL, '2026-12-29 09:59:26.999865+00'),
-	(14, 112, '2026-12-29 09:59:29.825865+00', NULL, '2026-12-29 09:59:29.938073+00'),
-	(14, 113, '2026-12-29 09:59:29.839964+00', NULL, '2026-12-29 09:59:29.938073+00'),
-	(14, 114, '2026-12-29 09:59:29.861732+00', NULL, '2026-12-29 09:59:29.938073+00'),
-	(14, 115, '2026-12-29 09:59:29.883846+00', NULL, '2026-12-29 09:59:29.938073+00'),
-	(14, 116, '2026-12-29 09:59:29.905581+00', NULL, '2026-12-29 09:59:29.938073+00');
+	(11, 101, '2026-12-29 10:10:59.081582+00', NULL, '2026-12-29 10:10:59.176279+00'),
+	(11, 102, '2026-12-29 10:10:59.164207+00', NULL, '2026-12-29 10:10:59.176279+00'),
+	(12, 103, '2026-12-29 10:10:59.434239+00', NULL, '2026-12-29 10:10:59.49088+00'),
+	(12, 104, '2026-12-29 10:10:59.481694+00', NULL, '2026-12-29 10:10:59.49088+00'),
+	(12, 105, '2026-12-29 10:10:59.516486+00', '2026-12-29 10:10:59.52576+00', '2026-12-29 10:10:59.516486+00'),
+	(13, 106, '2026-12-29 10:10:59.913192+00', NULL, '2026-12-29 10:11:00.073352+00'),
+	(13, 107, '2026-12-29 10:10:59.938372+00', NULL, '2026-12-29 10:11:00.073352+00'),
+	(13, 108, '2026-12-29 10:10:59.957263+00', NULL, '2026-12-29 10:11:00.073352+00'),
+	(13, 109, '2026-12-29 10:10:59.982399+00', NULL, '2026-12-29 10:11:00.073352+00'),
+	(13, 110, '2026-12-29 10:11:00.005976+00', NULL, '2026-12-29 10:11:00.073352+00'),
+	(14, 112, '2026-12-29 10:11:03.649701+00', NULL, '2026-12-29 10:11:03.800209+00'),
+	(14, 113, '2026-12-29 10:11:03.687388+00', NULL, '2026-12-29 10:11:03.800209+00'),
+	(14, 114, '2026-12-29 10:11:03.698925+00', NULL, '2026-12-29 10:11:03.800209+00'),
+	(14, 115, '2026-12-29 10:11:03.723126+00', NULL, '2026-12-29 10:11:03.800209+00'),
+	(14, 116, '2026-12-29 10:11:03.74057+00', NULL, '2026-12-29 10:11:03.800209+00');
 
 
 --
@@ -2918,12 +2918,12 @@ INSERT INTO plenum.attendance VALUES
 --
 
 INSERT INTO plenum.ballot VALUES
-	(4, '\x18267b75ab3c9cbdf650a9f8a3385d4e11816a4461f4fc5ab6f58c09cc07a625', '\x7b22706b223a22424a4476464d33776134533178793543685f4a5043726768336a4b4e54346c4b6b6e4e706874546b37684b544e494f737930417366756c653539474a4e6854365771446b3867454a6b58773845696f572d594166373951222c22707265666978223a22523531536d33563579504b4d3842764579534934365275467031307141584c6f7962616134454261616663222c227061706572223a224a4b59506150614c65546d4b34576764352d32784165435050466d4f6846306c545a416b4e77456334615430315178686f665f646471706a415973424377344d4d457469497a3277572d65714e537959366d364144584e6671415659685457423664476e6f67485659455f764a47624452796658732d396f444a4c7a694130703052626a54756f486b4a7873774339514d4b5f6851315a5043746e513456426569614351656f4f657973435071656a704337533478777359566c5f377742446b77635332337a5f424749307267426942445a377257596b4f62645646326174374434686835386a6c4d516e4f56714d354139376337636f4c3136315655335168436875504459344267766a41624a676e653265333573467a4c76723053627362765876634e45746f44774a71445a70395863706d6d554d505970387a394761694239585f68394278376644717a6b6148453638755267222c2263686f696365223a312c227369676e6174757265223a225737686458316362715f4d5369425a3443584d654934425839347652466b424e4e3762704f4c4178524f474a644777794346706e2d4533546b787738536e307445386d66427545386265305f67343242636261474967227d', '\x4d0c24776b1a256247abc8208f7230b897cfa7b1dfd9235a634d6de975868062e28f818139db0ae30ad842649a7be617c8b6b4fd4d341db5ac3c6f5ce033ee06'),
-	(4, '\x4135ddc6cead640a25ba8fd790c405c5dd30a9265672e55a430ce23a49cce7a0', '\x7b22706b223a22424d30326b5776786465416f56575f51576e6a2d6e397773417331315a7244445f506179596b516c7a3577314f4253745f59597a46306c735f7444696c79474a79442d597a53443038387a595672746772726a3848654d222c22707265666978223a22784d4f2d383677333162675676346f53586636714e5f4956307744306534334e5f745a4d656e6572546b41222c227061706572223a2243444c5336324852595f484e4f594b2d786f7a4133786c6c6443395832716f6542564f5071446a3934344a4a5655365878724758476e51715344575341346f7068697455587070377742383756324755794177515469354c64765463714e4f4945755f697446346745484e72715755556c446471457941496d704873736452665f67784f6d7235586950484e464e34616a67664548794f546c766237366741554c4c426c4b5151425a446e546a61434e52627479445247794333314945322d706e4571594c754f776a5243695f504354307779684a707745556348796a73645658367457662d782d5a59336b6a50387071304155483669394a6a4b43593971542d67756e684f4a6b5266506367676e396a2d564d5a505a786e574a54786b68695467414d315f6e73456f7533413531735845474b76343463714e4b5944735a38556a5345635047737041734b6152462d7733554f5f67222c2263686f696365223a302c227369676e6174757265223a223271437863626c716e327254614f72616850774375796b74475a644234375545392d36656d314c2d324e38787675647a6c7534364c794e4d524b4352457853566a38767239396b6b5f646f72696a4350473162657777227d', '\x5f59870f26846fa4f7d962efc3d257ef11689d85f8517c6471f81cd55cf8c5fe6edd087da50fd594f8530f8ba85eaf41af79c01c38fa0e6cdb9874810523950c'),
-	(4, '\x8d754b07696c4160816aab3d3b228ee2de44dd15dec60bfc4626c7813f27bd44', '\x7b22706b223a224242347072444c4830497a52367077574e492d4a494b62415a775368747074414f56515f395639506e5f50714d7631695055725a5231313978704248572d6a7a74753267667556576c48786c7452657078727953355930222c22707265666978223a224d3533796b35466a386155415f315735416574566a4e314c35735534674b50675f68793258684e45585267222c227061706572223a2267424555763649593135653664554141744138566b443469454e7539636c7642554f6e6544366a7975595a6f61426531714b3679743949396a44424e6a4a696a41354c5256356e696f426365326c437566364b6a507249714c6b6b694f7a736b416e5f595f58566e364856746a714c79445a4561726a43596178704343416b48386d636e527355737a7130377032564a686a32357173653750346e4a4c57475a503842377048766e4f415f754f39626b7a5364627a3635416f3066465974525045417a426c64665256737244636f38425842516a315146696b7649576d754b58727664706342694153767457715a375f2d39594c4d424a624151366a3536467a583932476a4332766f68476948376479766865442d6931505f545a474b7241776b72373233466c45637367486b33393942785245794c663754316136564f7933673671366a4c4a4a5f4e517734396f6d745f754d5f77222c2263686f696365223a312c227369676e6174757265223a227177366f59466b4d5970686f6a634e473054326137326b5f77716b78776e36495f3558386a6e78575873326f7464474e4d317a6f4d6f727944467575536938356d45646b67776f6e7431706e37504447754d75465f77227d', '\xaf716597190e31eae4385b8e66d508804ca22f30063adaf0b9d3a0e1700d3e9d8cec2b8b20ffc444e74d07b5ad79879c082c43c2abb54f2a170629199b4a6607'),
-	(4, '\x94696842ab3d042b4e9163db89c6445417fa7a8b8eb92698dded186b1466f9d0', '\x7b22706b223a22424e3035544b434a465267744163377a457977516b355f645a6a2d49347a6a575567664d54724e46675278414839706e714f6759335a7657336c3179414d397941703844442d2d795a72744a38563577742d50654a6377222c22707265666978223a2257756e3044574d3875466678683066756e33342d663264384b46705145636a71426b473757523156795234222c227061706572223a22594b765267354f416d52337548567735375a6474697a2d7a45376d4656717246384e42353947526377543056547447443670495f505a37414e6c63395839794a6444446c51475f724f5652736f7150397a744469544a31556362713475363841656a796250792d54346833763252554571544e70325a41336471484a6b4254436158416d76776e634f4149563775576d513863574f703747726f76384a5364432d36534c3477593731646933696f577555486236746d576150576d626a783065653864526d54643565796c78727473316d47734e6f587953776c583665776f71555f70324f596e6271666b363841615a6d674f6461304f4a712d583437714533486d3978754249327138556f416c365536516879584d597a3930476a6c6433384e5637514375794b4a414431564e51324470305f445a4c44744f69696d75356e5a36394c587748646a624758494464516d306d654241222c2263686f696365223a6e756c6c2c227369676e6174757265223a226276314f5f766f433471466459377a7339525070377a47313963424e7350334468345f565a52724945326b6e675832713752665775456e485961596342384c576e656b59636a474c50436c6a536339773770655a6e51227d', '\x4178125283ab7a6e246ac961e67db192ce10cb8acdfa38dcd19edd3be5c040197e5c4064add5dfceff05fab03aac6212eb47c65109be992bfe2d8e25e3ec9d01'),
-	(4, '\xa05f0d5bb532b515738d7dc56738adc65920f9d3278a87c76a86d3ea94f8f1a8', '\x7b22706b223a224245427a6a6f3737436e4c31616a456a4d37424773647a615861333164627837697861462d707237314d745031586572456564494e69636137796d705342586c30654e6949785363643764766e52756230386b37424330222c22707265666978223a22556d326475505a327568357a6b49467241494e58545438647149523656796a7278726c467831796a616977222c227061706572223a2242363953694872587835755a586e614d63786f6932772d4d6830674c70642d4b3249306342455569434a4c563951615245496e365947616d6d4e592d4f614e6f39586538337170785969584d5653574b315964644d48554c42656172515335695f563764614e566e2d4466324c5f4e4561627a756c4a453843393667453356317730766a5075336b574e7a554c37546a68463473362d5851315730507a3862714557746c704b31503734524476586153644c664e664f6d686b565f6a78624264774e32367a45573663444541643368425742702d4c593677617772466b3466526d5259426946676f2d523133515876376543706476746b6c79423175744c317744584a4f67596b6a7742316f554b376f4b7171516a7975674d63584e566e784e47623279446e57774b584b744b51365776416a726c70304a394562716d747967556f6b613554586846734f686b7934385965546c6e77222c2263686f696365223a302c227369676e6174757265223a2270562d67555a41764f6a57524a47435738354145677a3972794a357354673553577964704f4a6755386444566f70617463536946473877314941465942335358367432594c364c67416949466e78715f6a7a50726241227d', '\x5904500626924a1b3c5487cd03a539284abb6f02f72cf347b73bda2f3c53f285e2963523355bac51aba8012b337042c54e5f3487c5eafccb4eb6c5b134f7820d'),
-	(4, '\xc8a49ec9cde740b308e45b98060d7e6de93728159cac0ef4bc7c63d6bc7d92ac', '\x7b22706b223a224242596548724f6c6157577a68515a57495148436e306350706b464b784f30477338685f5372782d6d434d66505f7a4c7579396a31314837693945514159744944685f463053706d4b663877464f304e56336766666a4d222c22707265666978223a2252394d7754594a676158326f754b6273785562437a43656746766d38364a2d49787550554a4d526e56576f222c227061706572223a224c5678576e494666723343522d773169745533475a796f424e7a6e6f724950335a707a7078436e674574783475464e4761456f49775f783341556f6347625153355861387a666a2d496a6350465233504b37475a39576a6357747a4757323861383634336d6258326d52534c4c38526a5072596f446f544d70746a6b695953395139492d3849354132366565684f7363373059724b655568416e66784f4b5642726856477136443038454649734c374775525464764968794177385a436d71506d34525f444854654938352d65733942366e554f44374b345533703352386f4671497342774e674b4c4d4d416153644163444652666e31754f71725a4d5f4a645f5932784954576756775f32734f686e5461344631595f484e6c59776873517038475a72527171754d392d704d6243726f674c6d4377524c4742534956666b6d52564a4e6b69785f6165394f7658556562544d6b4841222c2263686f696365223a302c227369676e6174757265223a224d5a5230475a624a5264714f4936557237457264626833656466376347534456566d4d5442336e456c376e5064657445716f744870784d785253386c653731695837716a30356e74316c44366a78717856486c363941227d', '\x3a2020cf6406ae86f471b714a026aea8c05c265d731c2bf03458b8ec9338c9ed686abdfc37c4801a2dc2a172a97372a1306c50547f7ec226d5d55763eed74204');
+	(4, '\x00bb8dd64ff461af3ab13cf2d91b6e3ffb39f4377b3ffaeecf844cae6bbd1fb4', '\x7b22706b223a22424b796c4d58696878715874764a55336242574a54726858646a43525471475143566137796e4d7845785a5279545f7a4972492d5a4f5f492d6947706f2d4c626c702d6e416f7548637343657a537337676b396e794e63222c22707265666978223a2239494c473751326d414f656a496b63716452486b584169783737626e7749503272556c674f697744344f6f222c227061706572223a225973327148365863457a74384e4333774d6d4341304c5f4c505a32625f345a4c544a504d7043652d3538566c52396779693864347a6347474c654b492d584a6e44475a5a58457a48454647476d755f62364a6b6b3950655149655650487742646f6a41706b4e72736a553977744a4569666143655f6861575554583548676a73434449656d62494e3239743536616c375155356e356837303965586d6e312d653632444d65536b6a6749356a395144455179636b494b4c6a6677516533497478526431303031336d584956707a686139523175455a395845374365754f3246674436534c437934344f3974313867567955506276337a6f4c5275785a454a4e7131506b4c61623141796a733475736d2d4a71754b6d68544f4b66457870394469506e795755416e506d446f33383657462d3157754179625859685545754964496d44396c4a444d6d4f4d5f6e66756972317150475341222c2263686f696365223a302c227369676e6174757265223a22756e5f485833314241366b4250475f53344248565246305f7753347474345066377959366972347353666256315a6d746579516a3178374e7059694e5853776434386b6b70756c4768354353666f3549644463527877227d', '\x1d68173adf49cad681f2a19785688a81feaf97373d32044674f1b7469d6cdf636133777d55ce3d0b77dcb7aae7f19453fc821ead5a86b3f4adc9eb085981bc0d'),
+	(4, '\x0edeaf07d6a7357385603fa8ae51aca23bfab584455cff3e8c35185c164873ff', '\x7b22706b223a22424e587833534b4f3953494b564164374664564c65346374545764725034706651647a7374377342715f30737779635a585f51667a785761686856634f337866494e46742d77332d53726c427341793476514765427563222c22707265666978223a226941636d694775396e417a45505531516d772d55364b34624739766b5759494772545f4d50425164694855222c227061706572223a226e395548784f454a49544a376b6a4f6d755a75485a37533443504c4273644a414456533770626e504137515f614531314b307856494672355179424b5075744c665f787a53386c4358634f6a6133624b4b413549677333596b4f6c78506a754d744c39704a3567574342567579757a614d6b64666b515a6877456c6b5570683135313533364d384231507373534f6e7668486166355272664d6a76324672313475546a4a6f713632687a357a532d7a4c4154425f465a62525a64697169362d70466b366e616457484a4c6f4b7437684d51636b6964624a4d636a61755132375644363841314a656a32514739546471616a49614f6339626e534f6d33587342696e3762593739546e614377727866714872477a575533594833305561304e4f7861476b7970444f7866594f7a41533246694e61305f566359346e5274586f553565524f656d704f6e4350324f737a75695958616c6141222c2263686f696365223a302c227369676e6174757265223a22624c44677237554139503658397a554c7073686753583873466f354b4b35726566336461534b675a52456477524b6e3751754c5f757736794e6e642d5f4a6f5f7465366e70304a51455a787350737741336568433341227d', '\x0916bec9c9e0969db7a330625278e3294f472d3a9c2f0f5c5a0347fb6dc37bfce11bef838bcd5129e4afd057d64886f6d4e34b707253d08394d602bc12a0c90d'),
+	(4, '\x1055d96d5f1fd736c846359a3e0855833c104c11483e985a5fb27a78d7fc848d', '\x7b22706b223a22424b764e686d5177664f62696a7631596c567a326a344a53644455686b305877655a567331464e515333725f6e43656332322d3450494c4c643676616f6962675358457a354335713175455530733954674645466f5455222c22707265666978223a2273554e7a7a3057454b5044314b37645064487851775479666f454d71396e69332d4866574236396a575351222c227061706572223a225758736952624b3564477258755f6d6e6242794b61595251396a6f56647472652d564e4438526252615a657053513669357257763257475a354372675f695572454753684b4870484c346765544d466c4152524a676958453951485f384671556237783534734a4f544f444d70464d3669627233625f34436564663455454a78484579507a327339464c674e5571444b364557594c4e6b6c7853777a305a59644b47314853694e4f336a6d36587a48616d7448744a76727542477645627630673032764a78647a666b49594d6d4f7235615054715671706535566e5668776e47337436493075356230453562437144566b6d506f534c4b6153626362367a724a31694d59394a4f5f444e4543734a794577795645444b45384e71664678356d746e6f35544f586d6550734659644a6b692d5f674554425f316b6632556168424d6c42305466794f327261524270776459444730316241222c2263686f696365223a6e756c6c2c227369676e6174757265223a226553546b6b76514d6e724d5f4e4b6f626333575f58384b733432772d4a397552307a38764a61796c3046495935725870344a58733639336b783465744a5266374a546e72624e534f674545496e7a4e59783055367151227d', '\xbd08e2d9cafb6faa608bc44ac2d1c98d798cde403b4c631e1d478aec23edf6dba7d568f03013edcfa645b474e32c696a73abc96a5b251fe4d6f1c6eeda180c0f'),
+	(4, '\x5d06b68e662bfa939fdc3b21197df6d6b7b5978e4f55f35b699c38dd76cb19ff', '\x7b22706b223a22424c4178437a7247484b6f75356474595475386532496f31713770686c72326a4b63515851633266724a5541787176415a6b78785171783174374e516a7939384f7a6438326552326874746948486e5a4a3063354a714d222c22707265666978223a22797074356a62747752366b31735f35726844796841306836754c6b4d446c506143374c616f636833333845222c227061706572223a227557736b6e664e5352746c487346797177484d4b662d5246303957626e4568396f5f524e474f6e69696b66727a69696d644b6c353043622d574730424a5f5a7370427635413744463871526955534656327a3730664f7a674b3756754c485f48326f48326b4d76364275785f5253545331716e6d6262426531574a385a3951655f48707574344a37394e6d307441537074427959716b38566778564c476b4f72364470344159314976346e5f6c366b556c4b4d41772d37704f5242535466305a2d723049574b4b2d48623236567a46375156374f316d713845773564517a65686637342d363145676a536c487642357679502d614d67317035446b6145734a5f676f4e586e76664d5157764933435636697a494f444748516e416f413848684430684770506471506e505f6857534e6870742d653669677431357737384a6131304a7638324a7a5372787459432d3655587638595a67222c2263686f696365223a312c227369676e6174757265223a22557a785f75726e794457515558644f50613175367a4f50454634365747744b495238516c486351613478724870516e306b6e7447557a666735446a4e4f6970335352565f494667712d786441415766354b34596e4477227d', '\xc6d8bf21a07434a2b8d20938637164afe3c677d93f2e40064e9c08f3e037f69c1c8ec47244e4ae0c6944b61a8452a69b4d3a7b76cc63525dd2bdeacd80da050f'),
+	(4, '\xd9c6a1c9424623ce382fcccdc66b9bfcf577f649fdadc930042c4da6152ccc1e', '\x7b22706b223a22424d376744794c365951743851735942645a4a4b694f715332414b706456486b79566a4237365572784c4845656843674357306d597168464a42753171784254496a5049317963653548667a7432396438704d4238736f222c22707265666978223a2245636d356174332d4776334d554578355a5f545464636765746a4a4c34376d7335704e3934657a30335445222c227061706572223a224149435f78385a67476b4a346469586c4552354e62496f6e756659716d515774367153676d75657a31653447565a484d71524d4c51316f6b78776c46565756634642315356493269446873456b6e334e337178315a6d315f37784656516e4a43743578686168613539374d39343276314767584368323258756e4d727343773868376d72354a315248554a7337724351427a7073723646466f646539336e636e5553395454456b5065313352427839504338623677754678442d6c685045733671504c506b4c5f7876793841455f4b735a7938427533697a5367356d4e326462682d49545f545a424b5946756d3561544e3967333475323251634233634d51584a566b786f7a78486d35622d4e713875356b417a6f64615936723679635f3258743946356d5a51314f61517867524c53393055457752766759556a7335784469302d6c6a6959585a474759524a4b644650766f723751222c2263686f696365223a312c227369676e6174757265223a227157524442356573756562584d66672d58543972764b394e494b47774e45486e4f4a686f70756a4354396b302d4671487275424e77615279616538596269776f416a705133775067763672764a45446772766e577441227d', '\x6bda8e0da4a5cb3e6313f7cdd84468134113bcd2a3cf61e939ea21b2147055a74c446824d3a19498711d45536e04b32e17b8e205f0ea9ed32665907c26371307'),
+	(4, '\xf641baa8d10399274f90b9aa68d9aaeaa3f439bf4a040c3d272b297e12bf95df', '\x7b22706b223a224245556264734b4d6f5553743553797361525165336463554b355f7451765f6f646b7568312d47544b6352586946537a4a513964324e5f6a5253484d33583938526c6a43564b58476e36383254715677595f4c67413959222c22707265666978223a224f6975305845354b6e4e724b487953387a725637445234624e4c305136477565646c3671563079614b3977222c227061706572223a225059314568416545566a4c78384c766f4243336235644f4f5834706e63686932375a5a4f52323158325a7775414e335678654b4f78434362553473346a4d4179525872665a77724476324d4e4c4f3530786f6b33617777305452306b6d713654745f62772d353243552d61453454733779674369433542617570534857594552427042594c3763663246714269594b7875786e437036497779744957525946767a493944515a4532746b71396144704b647a35726a32447a39775a345a476448773847556d6a70426b6678533569346a52563156504c2d4c4b4254557a5f4b4a677a75693548433150755541675065534258334c2d347242776e79594f5f4b5963365657734d4b437765487937556950793846526543395f51626e676b762d4b58444b6a446f4664775443395363713449467a52353844484f4e7a76434c4d4839343577564647435f387a4551657337666379335167222c2263686f696365223a302c227369676e6174757265223a224a3269716e313957485f42723733735863435a30494a50734e544a7558414e676e6c6b737a4e52674c314e4465375039355148527158525662456b79517557416946556372396e72432d4a4f465170475f2d7a537367227d', '\x0a3b7fea0ea2009f1f663163f873bb5bd008fd63e6fa8404bc7c2362e317aac38ce2f43f27880f3aed3a7877cde826201f1c5a2bb6b7c4d1e1b3d47a3330460f');
 
 
 --
@@ -2931,8 +2931,8 @@ INSERT INTO plenum.ballot VALUES
 --
 
 INSERT INTO plenum.ballot_key VALUES
-	(4, '\x30820122300d06092a864886f70d01010105000382010f003082010a0282010100a060b0ed7f7e1044f67d80e189d0a11b362abf3c068bf613e9b59e93c7b1b1ba8d1c6e0402cf32839c28a7b2c484edecd43dfa10991caa98e483c46a6b6924d06afeeccd568ad9a06bf000bccdd0e8639dc1fb4cfe028366919ffb355380b63a14724d6f5f50de193182d2d03e53b256c064329ff6751112c9b7ac9de28e19a2be314d7761a63c2c3f4b02b25c532e2dbb51491981e1cd02c4fb517ef25745a155f67f422a77b3813746a760efff1184c13067eb08d6613fa40151123ba173eb3cdf988e3f817d3cd5a4b940fddb2ae153c507784a88790a3e5ede472cf355c98fc708574787e4367dce6af47027f4f128428edac96be86e80ffe978111113ad0203010001', NULL, '\x302a300506032b6570032100aa148faaee47254aad45229e43b19a1de73c0eae700896b7642cc4d462d7d290', NULL),
-	(5, '\x30820122300d06092a864886f70d01010105000382010f003082010a0282010100f41e044aaa3fbee9ee883d3a71ea1fddb962f4cdd04c005baff820c5f055ab86280b206b78ff7dfb7e40fe828d63c36eb675a38cd377649116bd22bc0d87aa41bcc13a884c84a72db4d861c4066352a8bf3cc263c374d1d0d4b1447b5eaf6fcac60abb59feeee77cb0f543a05528a26f64356a54459594bef02b78c203e7863f6a934beccda6f4a8e981e8ea92bf9fef8b71c7c6de2212876fe6be0b6b12b748a1b848da0dd7e28cf54850c3d8d1063c516911579e40d4608a4254da92f349e87f6cc8071e1ae0c9b4eaa5b0a227ee3ae1498806d3c0325fb7c6146c9879b9c2ce08f64e2b1784057df5a043a1ab9aa7a92c6c73c61bac94b7099226f264ca090203010001', '\x308204bf020100300d06092a864886f70d0101010500048204a9308204a50201000282010100f41e044aaa3fbee9ee883d3a71ea1fddb962f4cdd04c005baff820c5f055ab86280b206b78ff7dfb7e40fe828d63c36eb675a38cd377649116bd22bc0d87aa41bcc13a884c84a72db4d861c4066352a8bf3cc263c374d1d0d4b1447b5eaf6fcac60abb59feeee77cb0f543a05528a26f64356a54459594bef02b78c203e7863f6a934beccda6f4a8e981e8ea92bf9fef8b71c7c6de2212876fe6be0b6b12b748a1b848da0dd7e28cf54850c3d8d1063c516911579e40d4608a4254da92f349e87f6cc8071e1ae0c9b4eaa5b0a227ee3ae1498806d3c0325fb7c6146c9879b9c2ce08f64e2b1784057df5a043a1ab9aa7a92c6c73c61bac94b7099226f264ca090203010001028201000567b92400e33aa5705cf27d5118fde76fcee69c8936dd96c3ba647360bcd34555ad0bcb38998a05796ead93f9d6df27cf4dd61d863cbe3967ca96190074173eaf93f1b6237acb3ed588f6320271ccc0d790c28a4f8e1b1ece1b9cb54498be0aa2a6effad6a61d58a326064c016d1ace0933aec68781e6458ba26c60f9c4f4b1aa4d207465d71b9ab010f10ebb901e3c9ff38d7a40e765eff6fcbe23bd0c60b3bf0aa6d38835c653271f1576d479ff8954932553d8fba3cd9332f5371c8cced3f5481ef455df5b7545cd6e6bfd984191a250374f8edc370f9ff0945674a42863a170492e7f189ff3af3d47310b928cd1f780ca9c7941ffbf40520d1e2f55868102818100fcc0de516aadc9fd8c067b24c24c22b7f29a5194ff84a1c0623413c441c4cbeb93e3a7525051ec5208c2835f2696b33ef137249842950abfbdbb94a127e4aec16d29fd11f8b1a8c378fd337260e0ef29abf0da76a2f62787126aee4fa0232b230fde15b49c2b412e4fd2848c67961ef0c164b9fc0e32e033f0c77bca3fc6d26102818100f740c001e768c2c291bfe4741c8c815678e576d42d64e42dd489850e9f1d066bf8a4a6a633872c479e2b4467048a191a1cbcad53909dc3cdbff5a98ad756c3ce27ae865b3c02ed25b6c8c3c313bc521759d21eab58ae9b0b10e64fb04ce49172dff75c187123c9f999d4477fa05628cb8acc2cf5f36b8168c116b30cd2fce8a902818100c135e63cb2a1db10b8e3936b0c240b3e367404fd333e7e2f84626ee1cdacd47d66f5d5c834a20b56c25f7ef1539c4bb547cb716bfb29d7a7af301f73f9fcf421e482fe73a87a9699a67957c48d8e2504e3ed1ff324abaa97b45a8d85ccd2557d5df9d4f9d58fb329e5d6f580270738ebadca83e9cc28d3fea086bd7863bc66c102818100c4730edbb468792e2cada1af5bab8b6c103c8950860cbe7b677e2858f8b51010238b76d960e18a9e109ee20754050172ccd860829fc9a9f4450bc43c8b61e5cb5b9e002467271013420a7bf7f82b4db23dec83efb25370deb6fbb6df26090943938daeffc08d26020a662eb4c9c90b3ac5b9fa1324e80af7174b98d19ca5d39902818100da3c545a93166ade1b5adda1504b65ec01c58efd65a2a6129f7d2116a091978c4a98ef8aff75cdf0af7489928499a3a3a7c646eb9098cf50a83f12f9211b9ce4389573346670e348a5a6e33394ab68df633f49eb8f060eab7b1cab7877279f4400b8566f60c26f21b64d55141575d6ddc6f400318bec8e62967e732f463bf1d4', '\x302a300506032b657003210041493a34c1840b1cc86c6b16b0131bae2f9463656f7898b16ece09ffd0ede686', '\x302e020100300506032b657004220420dae83be332a853f93e229bbf44d731cd275cc9a8fe0385871840af0a9787f8c1');
+	(4, '\x30820122300d06092a864886f70d01010105000382010f003082010a0282010100c93e4ad1e2552442df980e798b7e128dec03078a196078d3a203065576939a2f91605c57ffebdfeb611df23bdf5b585094653bc6f01274057791b3f74ee5bc9c8755a17a16f01578ca7e39ff7fa4e3a944ad3d32ef0155ce0872309bafbc56251ae8a946624e33a3bedcae484da175540f67526a8057a781481948fc466d82e37234f704c5a351db8228c6c32fa2e76abfe3cf11dff70258f670cd4bee4ed9f988a38d56d716fa84e9d92b35189256e26a81cf9de4fbb7201d21e60a9ecd3e938899269e7b783e0068191445e5ba9a451d228820ee4fe36aad3bac29f3490c2795822b27eaa8b78640c58af2e428771c448630b63886b1ff191a5d62c42635790203010001', NULL, '\x302a300506032b6570032100733f4edb7e9a96966b8ebd57ba4eac4a2147cdce61f75e2e2f931aa9cc6e2231', NULL),
+	(5, '\x30820122300d06092a864886f70d01010105000382010f003082010a0282010100deac33156ba5f452dbd0828fc531fd4884c2ae7ebdb6ba1b5b4c5be279ebd5e1692a13b4f2d639c355ffc28905d63edf393e4a712b761ce45cdc214a5945eace1f1491fb08047d489da2651d7ab59809800e3fd447a7e47effcbdd82abec9980318067b95ad7f44e997f9c19107a460c4e93b04d4bced28d3d2e5d5447b51cdd0b4318e1c2d4656e260f45c02096dfcfd372d378e6d5be228c56089c006ecda5e86026c81f48708fdb8b9ca315b58c5a44312e918ee7654a01bd1449bd081050229aac1ad23f6b029a9d4e92ad812d3f3b97923da34626dfee52e66e3a332d9b93704d945725509cc9ad735d2e2eda8af9fbade715665bc008e553a8f71ce2c50203010001', '\x308204be020100300d06092a864886f70d0101010500048204a8308204a40201000282010100deac33156ba5f452dbd0828fc531fd4884c2ae7ebdb6ba1b5b4c5be279ebd5e1692a13b4f2d639c355ffc28905d63edf393e4a712b761ce45cdc214a5945eace1f1491fb08047d489da2651d7ab59809800e3fd447a7e47effcbdd82abec9980318067b95ad7f44e997f9c19107a460c4e93b04d4bced28d3d2e5d5447b51cdd0b4318e1c2d4656e260f45c02096dfcfd372d378e6d5be228c56089c006ecda5e86026c81f48708fdb8b9ca315b58c5a44312e918ee7654a01bd1449bd081050229aac1ad23f6b029a9d4e92ad812d3f3b97923da34626dfee52e66e3a332d9b93704d945725509cc9ad735d2e2eda8af9fbade715665bc008e553a8f71ce2c502030100010282010002c1ee5e6b8a7562ec805b572a0e680694ae4fb87e168f36a850c95db76f363cdb2f5903210d23b5fcc3db4614bb394b4ccb611639b25c5ba2d2c241fb7371022a0f91f408b1c8bd01138bc4387e019dffb393df94b863f39d13573db76dbcaa8225a0899c4b978c233ce68660efdc4f03821982d5244d599cd259c4bb6d00c21481a095e5faaf34b9572065f8841c5f84edd0d651c13f36473bcddf3d467b0cddb2ccae4309595ab5b9e0e84c082ea88f75e56dadfe0988d90f9c76c3d7c15a33d5fef12b35e1883d7d3e6fcb435566012f622db8a59713d78199292fd47e0f04771a0546cd9ebeb2ef72c15a0ff1bf95a3ba7ecea3671de3904369a7a47c1902818100f1ff85840c7cff497a07ac7f0870c7fa174d990b976ff5c6052586095d858dc7c9bb89fd7a354dda1cb84120a06f295c1c389eb7d9bd262ae9447db927a2a1c92f35e972c372d6ffe767ea8f7277566d3db1b329540d834df794bc20936dd6e123e8af365005db19ce739eecf88980e8d876d4e3d7bb6001c9518303754983e302818100eb8e6dca6b56a58a925689a43a7102a0f6a55d75b3f754afc946df3b37808d29f6e0edb5ea7710c67009289b85a6f11432cdc31551132e3011226ff6cfa628a45a28f665c529b5c938fc628cb99c3d9b0cba09e194b4c063da87f42e4d09e26d6ebc3464139551941d7f7287abf6a9e674c17e40d54236827b3541f9342fcf3702818100b13a2d11f4036702ecb7ca008eb1ea02a226563b4300dfc1d1eb152aaeaf2c92708f4413baf866b7a1e8dee9821566f8ea421d1b0fff928042adc255634d9ba6b748885b60002eace3501b5c4abc533355c75a2a9e3ff7359667fb0ef069b4c0d587872a03990648f405811293424082466560ac2c46319d9d4e70e08b78f779028180617bb630192fe89e6a6569dd0f5a898df7c503e29c31f5583262242c2b9205d9a214000c531627591830921f9ab635faf7f37392b4d4cd3e9338bf41533a1e83b5d451f4581e24df3bb82748b9dfd11703b352378b052ac1a844af6721f6bf402e9db0c8e1d9dfc2fe5a2a19bfaefb2d269095215ba06552a68ea9d8ea22070d02818100f1a0e13159c128ce01f91983592dfd5392a777fc525cf0b0b15d41a25f548b5642ff0bc8678184d92e24d54a072380f0a9c1c716d91d8f0abb0d361d8ef8d7cb59d8b1f8dd8f94b843db8060563675580201663e69dda653f4afc392193d028ff6df192495e773f854a50ac8b3d4a5cc78d795a107098b386182bb190acd0d7e', '\x302a300506032b65700321001f2506f2278933daacce90c3abece06eede6fb1c738a5eab34d49f7a5d4141f9', '\x302e020100300506032b657004220420aea684a7e589183feabe3e58e420ff75c031f2dcb336a22f28c7b9b9ceb20442');
 
 
 --
@@ -2940,7 +2940,7 @@ INSERT INTO plenum.ballot_key VALUES
 --
 
 INSERT INTO plenum.ban VALUES
-	(12, 105, 103, '2026-12-29 09:59:26.565162+00');
+	(12, 105, 103, '2026-12-29 10:10:59.52576+00');
 
 
 --
@@ -2984,7 +2984,7 @@ INSERT INTO plenum.ban VALUES
 --
 
 INSERT INTO plenum.cluster VALUES
-	('eb27f4dc-d7e0-4f14-b8a5-cafe34ad50bf', '\xf9e003db294c4828ac816fc84334c745338b7b40a2484105ba626a1c2aa8bd89');
+	('a9ccf170-4431-49fb-813a-80a8e4f82410', '\x55d31ba7287043798699e0ab3ce6d0eaf1629bca298949fc8197fcdbd52e8408');
 
 
 --
@@ -2998,37 +2998,37 @@ INSERT INTO plenum.cluster VALUES
 --
 
 INSERT INTO plenum.command VALUES
-	(11, 101, 'ask-1', '2026-12-29 09:59:26.287193+00'),
-	(11, 101, 'ask-2', '2026-12-29 09:59:26.319711+00'),
-	(11, 101, 'ask-3', '2026-12-29 09:59:26.35146+00'),
-	(12, 103, 'ask-4', '2026-12-29 09:59:26.540245+00'),
-	(12, 103, 'ask-5', '2026-12-29 09:59:26.565162+00'),
-	(12, 103, 'ask-6', '2026-12-29 09:59:26.581513+00'),
-	(12, 103, 'ask-7', '2026-12-29 09:59:26.597885+00'),
-	(13, 106, 'ask-9', '2026-12-29 09:59:26.957382+00'),
-	(13, 106, 'ask-10', '2026-12-29 09:59:26.986902+00'),
-	(13, 106, 'ask-11', '2026-12-29 09:59:26.999865+00'),
-	(13, 106, 'ask-12', '2026-12-29 09:59:27.051481+00'),
-	(13, 106, 'ask-13', '2026-12-29 09:59:27.063642+00'),
-	(13, 107, 'ask-14', '2026-12-29 09:59:27.080273+00'),
-	(13, 106, 'ask-15', '2026-12-29 09:59:27.097002+00'),
-	(13, 106, 'ask-16', '2026-12-29 09:59:27.110971+00'),
-	(13, 106, 'ask-17', '2026-12-29 09:59:27.133621+00'),
-	(13, 106, 'ask-18', '2026-12-29 09:59:27.176942+00'),
-	(13, 107, 'ask-19', '2026-12-29 09:59:27.187709+00'),
-	(13, 108, 'ask-20', '2026-12-29 09:59:27.204039+00'),
-	(13, 109, 'ask-21', '2026-12-29 09:59:27.22495+00'),
-	(13, 110, 'ask-22', '2026-12-29 09:59:27.237044+00'),
-	(13, 106, 'ask-23', '2026-12-29 09:59:27.256114+00'),
-	(13, 106, 'ask-24', '2026-12-29 09:59:27.425087+00'),
-	(13, 106, 'ask-31', '2026-12-29 09:59:27.575848+00'),
-	(13, 106, 'ask-32', '2026-12-29 09:59:29.678027+00'),
-	(14, 112, 'ask-33', '2026-12-29 09:59:29.90869+00'),
-	(14, 112, 'ask-34', '2026-12-29 09:59:29.92337+00'),
-	(14, 112, 'ask-35', '2026-12-29 09:59:29.938073+00'),
-	(14, 112, 'ask-36', '2026-12-29 09:59:29.961958+00'),
-	(14, 112, 'ask-37', '2026-12-29 09:59:30.124959+00'),
-	(14, 112, 'ask-44', '2026-12-29 09:59:30.251681+00');
+	(11, 101, 'ask-1', '2026-12-29 10:10:59.176279+00'),
+	(11, 101, 'ask-2', '2026-12-29 10:10:59.198667+00'),
+	(11, 101, 'ask-3', '2026-12-29 10:10:59.265394+00'),
+	(12, 103, 'ask-4', '2026-12-29 10:10:59.49088+00'),
+	(12, 103, 'ask-5', '2026-12-29 10:10:59.52576+00'),
+	(12, 103, 'ask-6', '2026-12-29 10:10:59.543384+00'),
+	(12, 103, 'ask-7', '2026-12-29 10:10:59.557391+00'),
+	(13, 106, 'ask-9', '2026-12-29 10:11:00.012143+00'),
+	(13, 106, 'ask-10', '2026-12-29 10:11:00.044209+00'),
+	(13, 106, 'ask-11', '2026-12-29 10:11:00.073352+00'),
+	(13, 106, 'ask-12', '2026-12-29 10:11:00.149927+00'),
+	(13, 106, 'ask-13', '2026-12-29 10:11:00.172218+00'),
+	(13, 107, 'ask-14', '2026-12-29 10:11:00.188246+00'),
+	(13, 106, 'ask-15', '2026-12-29 10:11:00.203339+00'),
+	(13, 106, 'ask-16', '2026-12-29 10:11:00.245517+00'),
+	(13, 106, 'ask-17', '2026-12-29 10:11:00.301762+00'),
+	(13, 106, 'ask-18', '2026-12-29 10:11:00.322187+00'),
+	(13, 107, 'ask-19', '2026-12-29 10:11:00.341544+00'),
+	(13, 108, 'ask-20', '2026-12-29 10:11:00.358168+00'),
+	(13, 109, 'ask-21', '2026-12-29 10:11:00.370644+00'),
+	(13, 110, 'ask-22', '2026-12-29 10:11:00.38888+00'),
+	(13, 106, 'ask-23', '2026-12-29 10:11:00.407852+00'),
+	(13, 106, 'ask-24', '2026-12-29 10:11:00.714238+00'),
+	(13, 106, 'ask-31', '2026-12-29 10:11:00.900435+00'),
+	(13, 106, 'ask-32', '2026-12-29 10:11:03.184967+00'),
+	(14, 112, 'ask-33', '2026-12-29 10:11:03.750136+00'),
+	(14, 112, 'ask-34', '2026-12-29 10:11:03.768806+00'),
+	(14, 112, 'ask-35', '2026-12-29 10:11:03.800209+00'),
+	(14, 112, 'ask-36', '2026-12-29 10:11:03.876977+00'),
+	(14, 112, 'ask-37', '2026-12-29 10:11:04.083554+00'),
+	(14, 112, 'ask-44', '2026-12-29 10:11:04.268251+00');
 
 
 --
@@ -3060,7 +3060,7 @@ INSERT INTO plenum.command VALUES
 --
 
 INSERT INTO plenum.document OVERRIDING SYSTEM VALUE VALUES
-	(1, 'plan', 13, '2026-12-29 09:59:32.289599+00', NULL);
+	(1, 'plan', 13, '2026-12-29 10:11:06.413438+00', NULL);
 
 
 --
@@ -3213,8 +3213,8 @@ INSERT INTO plenum.elector VALUES
 --
 
 INSERT INTO plenum.item VALUES
-	(13, 1, 1, '1', 'other', NULL, 'Accounts', 'Of last year', '', NULL, false, NULL, 'planned', NULL, NULL, '', '2026-12-29 09:59:26.986902+00', '[]', NULL, NULL, NULL, NULL, NULL),
-	(14, 1, 1, '1', 'other', NULL, 'Accounts', 'Of last year', '', NULL, false, NULL, 'planned', NULL, NULL, '', '2026-12-29 09:59:29.92337+00', '[]', NULL, NULL, NULL, NULL, NULL);
+	(13, 1, 1, '1', 'other', NULL, 'Accounts', 'Of last year', '', NULL, false, NULL, 'planned', NULL, NULL, '', '2026-12-29 10:11:00.044209+00', '[]', NULL, NULL, NULL, NULL, NULL),
+	(14, 1, 1, '1', 'other', NULL, 'Accounts', 'Of last year', '', NULL, false, NULL, 'planned', NULL, NULL, '', '2026-12-29 10:11:03.768806+00', '[]', NULL, NULL, NULL, NULL, NULL);
 
 
 --
@@ -3282,12 +3282,12 @@ INSERT INTO plenum.line VALUES
 	(13, 70049, 'turnout', '{"number":1,"silent":1,"electors":6}'),
 	(13, 70050, 'carried', '{"yes":4,"of":5,"percent":80,"needed":3,"base":"decided","abstain":0}'),
 	(13, 70051, 'voteFingerprint', '{"digest":"b7af-f248-5f1b-0f26-008f-cf01-a1f3-d46b"}'),
-	(13, 70052, 'digest', '{"digest":"c3e7-59dd-26b1-6fa6-bc19-79e7-7408-8feb"}'),
+	(13, 70052, 'digest', '{"digest":"d6ad-0dac-e013-dbaf-d952-8496-bb98-0355"}'),
 	(13, 70053, 'pollOpened', '{"question":"Discharge the board?"}'),
 	(13, 70054, 'census', '{"here":6,"entitled":6,"percent":100,"represented":1,"needed":3,"quorum":"met"}'),
 	(13, 70055, 'byMajority', '{"number":2,"electors":6,"bound":"above","numerator":1,"denominator":2,"base":"decided"}'),
-	(13, 70056, 'papersKey', '{"number":2,"key":"2795-9bcb-b7fa-9f47-7731-38c5-8b13-7be0"}'),
-	(13, 70057, 'stampsKey', '{"number":2,"key":"6f98-6b3e-7303-530f-dde9-7f9e-b168-53d4"}'),
+	(13, 70056, 'papersKey', '{"number":2,"key":"2f41-8ffe-53e2-8950-a40f-b977-f451-ebb5"}'),
+	(13, 70057, 'stampsKey', '{"number":2,"key":"1b74-cb7c-e095-42a9-84ab-78da-7a54-70bc"}'),
 	(13, 70058, 'votesHeld', '{"people":[{"name":"Member 107","votes":1}]}'),
 	(13, 70059, 'urnOpened', '{"number":2,"papers":6}'),
 	(13, 70060, 'pollEnded', '{}'),
@@ -3297,12 +3297,12 @@ INSERT INTO plenum.line VALUES
 	(13, 70064, 'blanks', '{"number":2,"papers":1}'),
 	(13, 70065, 'turnout', '{"number":2,"silent":0,"electors":6}'),
 	(13, 70066, 'carried', '{"yes":3,"of":5,"percent":60,"needed":3,"base":"decided","abstain":0}'),
-	(13, 70067, 'listRoot', '{"number":2,"root":"e07a-8f9f-4638-3503-882e-f3a1-71c8-fec9-4453-84a3-174e-bb2a-965c-13f7-d0d9-b171","ballots":6,"papers":6}'),
-	(13, 70068, 'voteFingerprint', '{"digest":"276e-3a44-ad3f-41dd-2be2-ebb7-3359-d5b3"}'),
-	(13, 70069, 'minutesFingerprint', '{"digest":"4c96-07db-0a4a-0f00-5138-edd2-e19b-82a0"}'),
+	(13, 70067, 'listRoot', '{"number":2,"root":"8515-1197-4e18-4a3d-6480-3e4c-9f01-69c0-4cca-7fdc-42c6-5d6e-e1f6-a706-deb6-1ee5","ballots":6,"papers":6}'),
+	(13, 70068, 'voteFingerprint', '{"digest":"77a4-4bf7-787f-b24b-96c2-74ef-4dea-5eae"}'),
+	(13, 70069, 'minutesFingerprint', '{"digest":"d1ac-1362-2169-2495-9fb0-5dfd-6fe3-4d3d"}'),
 	(13, 70070, 'finished', '{}'),
-	(13, 70071, 'digest', '{"digest":"c0c1-7988-65ed-d431-f3f5-cf88-a788-f7a6"}'),
-	(13, 70072, 'digest', '{"digest":"3483-339c-cbfd-efc2-a270-00c7-0f24-74ff"}'),
+	(13, 70071, 'digest', '{"digest":"262b-9e72-31f7-d9d6-03cd-25fc-d1d8-d3be"}'),
+	(13, 70072, 'digest', '{"digest":"a734-6a99-f7fd-8669-894c-33b0-a024-ec12"}'),
 	(13, 70073, 'minutesAddress', '{"address":"…/meeting/13/KEY/minutes"}'),
 	(14, 70074, 'joined', '{"name":"Member 112"}'),
 	(14, 70075, 'joined', '{"name":"Member 113"}'),
@@ -3318,8 +3318,8 @@ INSERT INTO plenum.line VALUES
 	(14, 70085, 'pollOpened', '{"question":"Discharge the board?"}'),
 	(14, 70086, 'census', '{"here":6,"entitled":6,"percent":100,"represented":1,"needed":3,"quorum":"met"}'),
 	(14, 70087, 'byMajority', '{"number":1,"electors":6,"bound":"above","numerator":1,"denominator":2,"base":"decided"}'),
-	(14, 70088, 'papersKey', '{"number":1,"key":"b2dc-2573-38f2-1ad0-f64d-ee4a-39c6-7ca3"}'),
-	(14, 70089, 'stampsKey', '{"number":1,"key":"ae61-7013-ea82-4c10-e597-2c24-ff70-59e9"}'),
+	(14, 70088, 'papersKey', '{"number":1,"key":"6e54-df42-aec0-acf6-b690-d354-cec2-b724"}'),
+	(14, 70089, 'stampsKey', '{"number":1,"key":"319c-3852-cc6a-93d6-df60-845c-a1b7-f707"}'),
 	(14, 70090, 'votesHeld', '{"people":[{"name":"Member 113","votes":1}]}'),
 	(14, 70091, 'urnOpened', '{"number":1,"papers":6}');
 
@@ -3401,8 +3401,8 @@ INSERT INTO plenum.line VALUES
 --
 
 INSERT INTO plenum.mandate OVERRIDING SYSTEM VALUE VALUES
-	(1, 13, 111, 107, 'chair', 'By letter', 106, '2026-12-29 09:59:27.051481+00', NULL, NULL, false, false),
-	(2, 14, 117, 113, 'chair', 'By letter', 112, '2026-12-29 09:59:29.961958+00', NULL, NULL, false, false);
+	(1, 13, 111, 107, 'chair', 'By letter', 106, '2026-12-29 10:11:00.149927+00', NULL, NULL, false, false),
+	(2, 14, 117, 113, 'chair', 'By letter', 112, '2026-12-29 10:11:03.876977+00', NULL, NULL, false, false);
 
 
 --
@@ -3430,106 +3430,106 @@ INSERT INTO plenum.member_group OVERRIDING SYSTEM VALUE VALUES
 --
 
 INSERT INTO plenum.migration VALUES
-	(1, '2026-12-29 09:59:25.608983+00'),
-	(2, '2026-12-29 09:59:25.608983+00'),
-	(3, '2026-12-29 09:59:25.608983+00'),
-	(4, '2026-12-29 09:59:25.608983+00'),
-	(5, '2026-12-29 09:59:25.608983+00'),
-	(6, '2026-12-29 09:59:25.608983+00'),
-	(7, '2026-12-29 09:59:25.608983+00'),
-	(8, '2026-12-29 09:59:25.608983+00'),
-	(9, '2026-12-29 09:59:25.608983+00'),
-	(10, '2026-12-29 09:59:25.608983+00'),
-	(11, '2026-12-29 09:59:25.608983+00'),
-	(12, '2026-12-29 09:59:25.608983+00'),
-	(13, '2026-12-29 09:59:25.608983+00'),
-	(14, '2026-12-29 09:59:25.608983+00'),
-	(15, '2026-12-29 09:59:25.608983+00'),
-	(16, '2026-12-29 09:59:25.608983+00'),
-	(17, '2026-12-29 09:59:25.608983+00'),
-	(18, '2026-12-29 09:59:25.608983+00'),
-	(19, '2026-12-29 09:59:25.608983+00'),
-	(20, '2026-12-29 09:59:25.608983+00'),
-	(21, '2026-12-29 09:59:25.608983+00'),
-	(22, '2026-12-29 09:59:25.608983+00'),
-	(23, '2026-12-29 09:59:25.608983+00'),
-	(24, '2026-12-29 09:59:25.608983+00'),
-	(25, '2026-12-29 09:59:25.608983+00'),
-	(26, '2026-12-29 09:59:25.608983+00'),
-	(27, '2026-12-29 09:59:25.608983+00'),
-	(28, '2026-12-29 09:59:25.608983+00'),
-	(29, '2026-12-29 09:59:25.608983+00'),
-	(30, '2026-12-29 09:59:25.608983+00'),
-	(31, '2026-12-29 09:59:25.608983+00'),
-	(32, '2026-12-29 09:59:25.608983+00'),
-	(33, '2026-12-29 09:59:25.608983+00'),
-	(34, '2026-12-29 09:59:25.608983+00'),
-	(35, '2026-12-29 09:59:25.608983+00'),
-	(36, '2026-12-29 09:59:25.608983+00'),
-	(37, '2026-12-29 09:59:25.608983+00'),
-	(38, '2026-12-29 09:59:25.608983+00'),
-	(39, '2026-12-29 09:59:25.608983+00'),
-	(40, '2026-12-29 09:59:25.608983+00'),
-	(41, '2026-12-29 09:59:25.608983+00'),
-	(42, '2026-12-29 09:59:25.608983+00'),
-	(43, '2026-12-29 09:59:25.608983+00'),
-	(44, '2026-12-29 09:59:25.608983+00'),
-	(45, '2026-12-29 09:59:25.608983+00'),
-	(46, '2026-12-29 09:59:25.608983+00'),
-	(47, '2026-12-29 09:59:25.608983+00'),
-	(48, '2026-12-29 09:59:25.608983+00'),
-	(49, '2026-12-29 09:59:25.608983+00'),
-	(50, '2026-12-29 09:59:25.608983+00'),
-	(51, '2026-12-29 09:59:25.608983+00'),
-	(52, '2026-12-29 09:59:25.608983+00'),
-	(53, '2026-12-29 09:59:25.608983+00'),
-	(54, '2026-12-29 09:59:25.608983+00'),
-	(55, '2026-12-29 09:59:25.608983+00'),
-	(56, '2026-12-29 09:59:25.608983+00'),
-	(57, '2026-12-29 09:59:25.608983+00'),
-	(58, '2026-12-29 09:59:25.608983+00'),
-	(59, '2026-12-29 09:59:25.608983+00'),
-	(60, '2026-12-29 09:59:25.608983+00'),
-	(61, '2026-12-29 09:59:25.608983+00'),
-	(62, '2026-12-29 09:59:25.608983+00'),
-	(63, '2026-12-29 09:59:25.608983+00'),
-	(64, '2026-12-29 09:59:25.608983+00'),
-	(65, '2026-12-29 09:59:25.608983+00'),
-	(66, '2026-12-29 09:59:25.608983+00'),
-	(67, '2026-12-29 09:59:25.608983+00'),
-	(68, '2026-12-29 09:59:25.608983+00'),
-	(69, '2026-12-29 09:59:25.608983+00'),
-	(70, '2026-12-29 09:59:25.608983+00'),
-	(71, '2026-12-29 09:59:25.608983+00'),
-	(72, '2026-12-29 09:59:25.608983+00'),
-	(73, '2026-12-29 09:59:25.608983+00'),
-	(74, '2026-12-29 09:59:25.608983+00'),
-	(75, '2026-12-29 09:59:25.608983+00'),
-	(76, '2026-12-29 09:59:25.608983+00'),
-	(77, '2026-12-29 09:59:25.608983+00'),
-	(78, '2026-12-29 09:59:25.608983+00'),
-	(79, '2026-12-29 09:59:25.608983+00'),
-	(80, '2026-12-29 09:59:25.608983+00'),
-	(81, '2026-12-29 09:59:25.608983+00'),
-	(82, '2026-12-29 09:59:25.608983+00'),
-	(83, '2026-12-29 09:59:25.608983+00'),
-	(84, '2026-12-29 09:59:25.608983+00'),
-	(85, '2026-12-29 09:59:25.608983+00'),
-	(86, '2026-12-29 09:59:25.608983+00'),
-	(87, '2026-12-29 09:59:25.608983+00'),
-	(88, '2026-12-29 09:59:25.608983+00'),
-	(89, '2026-12-29 09:59:25.608983+00'),
-	(90, '2026-12-29 09:59:25.608983+00'),
-	(91, '2026-12-29 09:59:25.608983+00'),
-	(92, '2026-12-29 09:59:25.608983+00'),
-	(93, '2026-12-29 09:59:25.608983+00'),
-	(94, '2026-12-29 09:59:25.608983+00'),
-	(95, '2026-12-29 09:59:25.608983+00'),
-	(96, '2026-12-29 09:59:25.608983+00'),
-	(97, '2026-12-29 09:59:25.608983+00'),
-	(98, '2026-12-29 09:59:25.608983+00'),
-	(99, '2026-12-29 09:59:25.608983+00'),
-	(100, '2026-12-29 09:59:25.608983+00');
+	(1, '2026-12-29 10:10:58.481965+00'),
+	(2, '2026-12-29 10:10:58.481965+00'),
+	(3, '2026-12-29 10:10:58.481965+00'),
+	(4, '2026-12-29 10:10:58.481965+00'),
+	(5, '2026-12-29 10:10:58.481965+00'),
+	(6, '2026-12-29 10:10:58.481965+00'),
+	(7, '2026-12-29 10:10:58.481965+00'),
+	(8, '2026-12-29 10:10:58.481965+00'),
+	(9, '2026-12-29 10:10:58.481965+00'),
+	(10, '2026-12-29 10:10:58.481965+00'),
+	(11, '2026-12-29 10:10:58.481965+00'),
+	(12, '2026-12-29 10:10:58.481965+00'),
+	(13, '2026-12-29 10:10:58.481965+00'),
+	(14, '2026-12-29 10:10:58.481965+00'),
+	(15, '2026-12-29 10:10:58.481965+00'),
+	(16, '2026-12-29 10:10:58.481965+00'),
+	(17, '2026-12-29 10:10:58.481965+00'),
+	(18, '2026-12-29 10:10:58.481965+00'),
+	(19, '2026-12-29 10:10:58.481965+00'),
+	(20, '2026-12-29 10:10:58.481965+00'),
+	(21, '2026-12-29 10:10:58.481965+00'),
+	(22, '2026-12-29 10:10:58.481965+00'),
+	(23, '2026-12-29 10:10:58.481965+00'),
+	(24, '2026-12-29 10:10:58.481965+00'),
+	(25, '2026-12-29 10:10:58.481965+00'),
+	(26, '2026-12-29 10:10:58.481965+00'),
+	(27, '2026-12-29 10:10:58.481965+00'),
+	(28, '2026-12-29 10:10:58.481965+00'),
+	(29, '2026-12-29 10:10:58.481965+00'),
+	(30, '2026-12-29 10:10:58.481965+00'),
+	(31, '2026-12-29 10:10:58.481965+00'),
+	(32, '2026-12-29 10:10:58.481965+00'),
+	(33, '2026-12-29 10:10:58.481965+00'),
+	(34, '2026-12-29 10:10:58.481965+00'),
+	(35, '2026-12-29 10:10:58.481965+00'),
+	(36, '2026-12-29 10:10:58.481965+00'),
+	(37, '2026-12-29 10:10:58.481965+00'),
+	(38, '2026-12-29 10:10:58.481965+00'),
+	(39, '2026-12-29 10:10:58.481965+00'),
+	(40, '2026-12-29 10:10:58.481965+00'),
+	(41, '2026-12-29 10:10:58.481965+00'),
+	(42, '2026-12-29 10:10:58.481965+00'),
+	(43, '2026-12-29 10:10:58.481965+00'),
+	(44, '2026-12-29 10:10:58.481965+00'),
+	(45, '2026-12-29 10:10:58.481965+00'),
+	(46, '2026-12-29 10:10:58.481965+00'),
+	(47, '2026-12-29 10:10:58.481965+00'),
+	(48, '2026-12-29 10:10:58.481965+00'),
+	(49, '2026-12-29 10:10:58.481965+00'),
+	(50, '2026-12-29 10:10:58.481965+00'),
+	(51, '2026-12-29 10:10:58.481965+00'),
+	(52, '2026-12-29 10:10:58.481965+00'),
+	(53, '2026-12-29 10:10:58.481965+00'),
+	(54, '2026-12-29 10:10:58.481965+00'),
+	(55, '2026-12-29 10:10:58.481965+00'),
+	(56, '2026-12-29 10:10:58.481965+00'),
+	(57, '2026-12-29 10:10:58.481965+00'),
+	(58, '2026-12-29 10:10:58.481965+00'),
+	(59, '2026-12-29 10:10:58.481965+00'),
+	(60, '2026-12-29 10:10:58.481965+00'),
+	(61, '2026-12-29 10:10:58.481965+00'),
+	(62, '2026-12-29 10:10:58.481965+00'),
+	(63, '2026-12-29 10:10:58.481965+00'),
+	(64, '2026-12-29 10:10:58.481965+00'),
+	(65, '2026-12-29 10:10:58.481965+00'),
+	(66, '2026-12-29 10:10:58.481965+00'),
+	(67, '2026-12-29 10:10:58.481965+00'),
+	(68, '2026-12-29 10:10:58.481965+00'),
+	(69, '2026-12-29 10:10:58.481965+00'),
+	(70, '2026-12-29 10:10:58.481965+00'),
+	(71, '2026-12-29 10:10:58.481965+00'),
+	(72, '2026-12-29 10:10:58.481965+00'),
+	(73, '2026-12-29 10:10:58.481965+00'),
+	(74, '2026-12-29 10:10:58.481965+00'),
+	(75, '2026-12-29 10:10:58.481965+00'),
+	(76, '2026-12-29 10:10:58.481965+00'),
+	(77, '2026-12-29 10:10:58.481965+00'),
+	(78, '2026-12-29 10:10:58.481965+00'),
+	(79, '2026-12-29 10:10:58.481965+00'),
+	(80, '2026-12-29 10:10:58.481965+00'),
+	(81, '2026-12-29 10:10:58.481965+00'),
+	(82, '2026-12-29 10:10:58.481965+00'),
+	(83, '2026-12-29 10:10:58.481965+00'),
+	(84, '2026-12-29 10:10:58.481965+00'),
+	(85, '2026-12-29 10:10:58.481965+00'),
+	(86, '2026-12-29 10:10:58.481965+00'),
+	(87, '2026-12-29 10:10:58.481965+00'),
+	(88, '2026-12-29 10:10:58.481965+00'),
+	(89, '2026-12-29 10:10:58.481965+00'),
+	(90, '2026-12-29 10:10:58.481965+00'),
+	(91, '2026-12-29 10:10:58.481965+00'),
+	(92, '2026-12-29 10:10:58.481965+00'),
+	(93, '2026-12-29 10:10:58.481965+00'),
+	(94, '2026-12-29 10:10:58.481965+00'),
+	(95, '2026-12-29 10:10:58.481965+00'),
+	(96, '2026-12-29 10:10:58.481965+00'),
+	(97, '2026-12-29 10:10:58.481965+00'),
+	(98, '2026-12-29 10:10:58.481965+00'),
+	(99, '2026-12-29 10:10:58.481965+00'),
+	(100, '2026-12-29 10:10:58.481965+00');
 
 
 --
@@ -3537,7 +3537,7 @@ INSERT INTO plenum.migration VALUES
 --
 
 INSERT INTO plenum.minutes VALUES
-	(13, 1, 70070, '{"attendance":[{"id":106,"isEntitled":true,"name":"Member 106","stays":[{"came":"2026-12-29T10:59:26+01:00","via":null,"went":null}]},{"id":107,"isEntitled":true,"name":"Member 107","stays":[{"came":"2026-12-29T10:59:26+01:00","via":null,"went":null}]},{"id":108,"isEntitled":true,"name":"Member 108","stays":[{"came":"2026-12-29T10:59:26+01:00","via":null,"went":null}]},{"id":109,"isEntitled":true,"name":"Member 109","stays":[{"came":"2026-12-29T10:59:26+01:00","via":null,"went":null}]},{"id":110,"isEntitled":true,"name":"Member 110","stays":[{"came":"2026-12-29T10:59:26+01:00","via":null,"went":null}]}],"chairs":["Member 106"],"entitled":6,"finished":"2026-12-29T10:59:29+01:00","format":"plenum-minutes-2","items":[{"id":1,"isProposal":false,"kind":"other","label":"1","moved":null,"mover":"","notes":"","parent":null,"state":"planned","text":"Of last year","title":"Accounts"}],"key":"MCowBQYDK2VwAyEA0BRwMP-p8gdJG7fR1ujhJbT6s8BQUvgsyWEVqfGYjcQ","mandates":[{"ended":null,"given":"2026-12-29T10:59:27+01:00","holder":"Member 107","note":"By letter","principal":"Member 111","source":"chair"}],"meeting":{"id":13,"name":"Meeting","scheduled":"2026-12-29T10:59:26+01:00","timezone":"Europe/Paris"},"officers":[{"name":"Member 107","role":"secretary"}],"offices":[{"from":"2026-12-29T10:59:27+01:00","name":"Member 107","role":"secretary","to":null}],"opened":"2026-12-29T10:59:26+01:00","opening":{"call":1,"entitled":6,"needed":3,"present":5,"quorate":true,"represented":0},"polls":[{"answers":["Yes","No","Abstain"],"ballots":null,"by":{"id":106,"name":"Member 106"},"closes":"2026-12-29T11:04:27+01:00","decision":{"barred":[],"census":{"call":1,"entitled":6,"needed":3,"present":5,"quorate":true,"represented":1},"kind":"motion","majority":{"atLeast":false,"base":"decided","need":[1,2],"tie":"chair"},"mode":"named","number":1,"outcome":{"abstain":0,"atLeast":false,"base":"decided","blank":0,"carried":true,"electors":6,"minimum":null,"need":[1,2],"needed":3,"no":1,"notVoted":1,"of":5,"tally":[4,1,0],"tiebreak":null,"tied":false,"winner":null,"yes":4},"repeats":null,"roles":["yes","no","abstain"]},"electors":[{"holder":null,"id":106,"name":"Member 106"},{"holder":null,"id":107,"name":"Member 107"},{"holder":null,"id":108,"name":"Member 108"},{"holder":null,"id":109,"name":"Member 109"},{"holder":null,"id":110,"name":"Member 110"},{"holder":"Member 107","id":111,"name":"Member 111"}],"ended":"2026-12-29T10:59:27+01:00","ending":"ended","id":3,"item":null,"opened":"2026-12-29T10:59:27+01:00","present":6,"question":"Accept the accounts?","standing":{"proxies":[{"holder":"Member 107","isBarred":false,"principal":"Member 111"}],"roll":{"hash":"a66fd7721aca77606d940b799cf2213cecbb199ce0b764751bae3ab459912cfe","size":6},"text":""},"superseded":[],"tally":[4,1,0],"voters":5,"votes":[{"answer":0,"by":null,"id":106,"name":"Member 106"},{"answer":0,"by":null,"id":107,"name":"Member 107"},{"answer":0,"by":null,"id":108,"name":"Member 108"},{"answer":0,"by":null,"id":109,"name":"Member 109"},{"answer":1,"by":null,"id":110,"name":"Member 110"}]},{"answers":["Yes","No","Abstain"],"ballots":{"answers":["Yes","No","Abstain"],"ballots":[{"choice":1,"paper":"JKYPaPaLeTmK4Wgd5-2xAeCPPFmOhF0lTZAkNwEc4aT01Qxhof_ddqpjAYsBCw4MMEtiIz2wW-eqNSyY6m6ADXNfqAVYhTWB6dGnogHVYE_vJGbDRyfXs-9oDJLziA0p0RbjTuoHkJxswC9QMK_hQ1ZPCtnQ4VBeiaCQeoOeysCPqejpC7S4xwsYVl_7wBDkwcS23z_BGI0rgBiBDZ7rWYkObdVF2at7D4hh58jlMQnOVqM5A97c7coL161VU3QhChuPDY4BgvjAbJgne2e35sFzLvr0SbsbvXvcNEtoDwJqDZp9XcpmmUMPYp8z9GaiB9X_h9Bx7fDqzkaHE68uRg","pk":"BJDvFM3wa4S1xy5Ch_JPCrgh3jKNT4lKknNphtTk7hKTNIOsy0Asfule59GJNhT6WqDk8gEJkXw8EioW-YAf79Q","prefix":"R51Sm3V5yPKM8BvEySI46RuFp10qAXLoybaa4EBaafc","signature":"W7hdX1cbq_MSiBZ4CXMeI4BX94vRFkBNN7bpOLAxROGJdGwyCFpn-E3Tkxw8Sn0tE8mfBuE8be0_g42BcbaGIg","stamp":"TQwkd2saJWJHq8ggj3IwuJfPp7Hf2SNaY01t6XWGgGLij4GBOdsK4wrYQmSae-YXyLa0_U00HbWsPG9c4DPuBg"},{"choice":0,"paper":"CDLS62HRY_HNOYK-xozA3xlldC9X2qoeBVOPqDj944JJVU6XxrGXGnQqSDWSA4ophitUXpp7wB87V2GUyAwQTi5LdvTcqNOIEu_itF4gEHNrqWUUlDdqEyAImpHssdRf_gxOmr5XiPHNFN4ajgfEHyOTlvb76gAULLBlKQQBZDnTjaCNRbtyDRGyC31IE2-pnEqYLuOwjRCi_PCT0wyhJpwEUcHyjsdVX6tWf-x-ZY3kjP8pq0AUH6i9JjKCY9qT-gunhOJkRfPcggn9j-VMZPZxnWJTxkhiTgAM1_nsEou3A51sXEGKv44cqNKYDsZ8UjSEcPGspAsKaRF-w3UO_g","pk":"BM02kWvxdeAoVW_QWnj-n9wsAs11ZrDD_PayYkQlz5w1OBSt_YYzF0ls_tDilyGJyD-YzSD088zYVrtgrrj8HeM","prefix":"xMO-86w31bgVv4oSXf6qN_IV0wD0e43N_tZMenerTkA","signature":"2qCxcblqn2rTaOrahPwCuyktGZdB47UE9-6em1L-2N8xvudzlu46LyNMRKCRExSVj8vr99kk_dorijCPG1beww","stamp":"X1mHDyaEb6T32WLvw9JX7xFonYX4UXxkcfgc1Vz4xf5u3Qh9pQ_VlPhTD4uoXq9Br3nAHDj6DmzbmHSBBSOVDA"},{"choice":1,"paper":"gBEUv6IY15e6dUAAtA8VkD4iENu9clvBUOneD6jyuYZoaBe1qK6yt9I9jDBNjJijA5LRV5nioBce2lCuf6KjPrIqLkkiOzskAn_Y_XVn6HVtjqLyDZEarjCYaxpCCAkH8mcnRsUszq07p2VJhj25qse7P4nJLWGZP8B7pHvnOA_uO9bkzSdbz65Ao0fFYtRPEAzBldfRVsrDco8BXBQj1QFikvIWmuKXrvdpcBiASvtWqZ7_-9YLMBJbAQ6j56FzX92GjC2vohGiH7dyvheD-i1P_TZGKrAwkr723FlEcsgHk399BxREyLf7T1a6VOy3g6q6jLJJ_NQw49omt_uM_w","pk":"BB4prDLH0IzR6pwWNI-JIKbAZwShtptAOVQ_9V9Pn_PqMv1iPUrZR119xpBHW-jztu2gfuVWlHxltRepxryS5Y0","prefix":"M53yk5Fj8aUA_1W5AetVjN1L5sU4gKPg_hy2XhNEXRg","signature":"qw6oYFkMYphojcNG0T2a72k_wqkxwn6I_5X8jnxWXs2otdGNM1zoMoryDFuuSi85mEdkgwont1pn7PDGuMuF_w","stamp":"r3FllxkOMerkOFuOZtUIgEyiLzAGOtrwudOg4XANPp2M7CuLIP_EROdNB7WteYecCCxDwqu1TyoXBikZm0pmBw"},{"choice":null,"paper":"YKvRg5OAmR3uHVw57Zdtiz-zE7mFVqrF8NB59GRcwT0VTtGD6pI_PZ7ANlc9X9yJdDDlQG_rOVRsoqP9ztDiTJ1Ucbq4u68AejybPy-T4h3v2RUEqTNp2ZA3dqHJkBTCaXAmvwncOAIV7uWmQ8cWOp7Grov8JSdC-6SL4wY71di3ioWuUHb6tmWaPWmbjx0ee8dRmTd5eylxrts1mGsNoXySwlX6ewoqU_p2OYnbqfk68AaZmgOda0OJq-X47qE3Hm9xuBI2q8UoAl6U6QhyXMYz90Gjld38NV7QCuyKJAD1VNQ2Dp0_DZLDtOiimu5nZ69LXwHdjbGXIDdQm0meBA","pk":"BN05TKCJFRgtAc7zEywQk5_dZj-I4zjWUgfMTrNFgRxAH9pnqOgY3ZvW3l1yAM9yAp8DD--yZrtJ8V5wt-PeJcw","prefix":"Wun0DWM8uFfxh0fun34-f2d8KFpQEcjqBkG7WR1VyR4","signature":"bv1O_voC4qFdY7zs9RPp7zG19cBNsP3Dh4_VZRrIE2kngX2q7RfWuEnHYaYcB8LWnekYcjGLPCljSc9w7peZnQ","stamp":"QXgSUoOrem4kaslh5n2xks4Qy4rN-jjc0Z7dO-XAQBl-XEBkrdXfzv8F-rA6rGIS60fGUQm-mSv-LY4l4-ydAQ"},{"choice":0,"paper":"B69SiHrXx5uZXnaMcxoi2w-Mh0gLpd-K2I0cBEUiCJLV9QaREIn6YGammNY-OaNo9Xe83qpxYiXMVSWK1YddMHULBearQS5i_V7daNVn-Df2L_NEabzulJE8C96gE3V1w0vjPu3kWNzUL7TjhF4s6-XQ1W0Pz8bqEWtlpK1P74RDvXaSdLfNfOmhkV_jxbBdwN26zEW6cDEAd3hBWBp-LY6wawrFk4fRmRYBiFgo-R13QXv7eCpdvtklyB1utL1wDXJOgYkjwB1oUK7oKqqQjyugMcXNVnxNGb2yDnWwKXKtKQ6WvAjrlp0J9EbqmtygUoka5TXhFsOhky48YeTlnw","pk":"BEBzjo77CnL1ajEjM7BGsdzaXa31dbx7ixaF-pr71MtP1XerEedINica7ympSBXl0eNiIxScd7dvnRub08k7BC0","prefix":"Um2duPZ2uh5zkIFrAINXTT8dqIR6VyjrxrlFx1yjaiw","signature":"pV-gUZAvOjWRJGCW85AEgz9ryJ5sTg5SWydpOJgU8dDVopatcSiFG8w1IAFYB3SX6t2YL6LgAiIFnxq_jzPrbA","stamp":"WQRQBiaSShs8VIfNA6U5KEq7bwL3LPNHtzvaLzxT8oXiljUjNVusUauoASszcELFTl80h8Xq_MtOtsWxNPeCDQ"},{"choice":0,"paper":"LVxWnIFfr3CR-w1itU3GZyoBNznorIP3ZpzpxCngEtx4uFNGaEoIw_x3AUocGbQS5Xa8zfj-IjcPFR3PK7GZ9WjcWtzGW28a8643mbX2mRSLL8RjPrYoDoTMptjkiYS9Q9I-8I5A26eehOsc70YrKeUhAnfxOKVBrhVGq6D08EFIsL7GuRTdvIhyAw8ZCmqPm4R_DHTeI85-es9B6nUOD7K4U3p3R8oFqIsBwNgKLMMAaSdAcDFRfn1uOqrZM_Jd_Y2xITWgVw_2sOhnTa4F1Y_HNlYwhsQp8GZrRqquM9-pMbCrogLmCwRLGBSIVfkmRVJNkix_ae9OvXUebTMkHA","pk":"BBYeHrOlaWWzhQZWIQHCn0cPpkFKxO0Gs8h_Srx-mCMfP_zLuy9j11H7i9EQAYtIDh_F0SpmKf8wFO0NV3gffjM","prefix":"R9MwTYJgaX2ouKbsxUbCzCegFvm86J-IxuPUJMRnVWo","signature":"MZR0GZbJRdqOI6Ur7Erdbh3edf7cGSDVVmMTB3nEl7nPdetEqotHpxMxRS8le71iX7qj05nt1lD6jxqxVHl69A","stamp":"OiAgz2QGrob0cbcUoCauqMBcJl1zHCvwNFi47JM4ye1oar38N8SAGi3CoXKpc3KhMGxQVH9-wibV1Vdj7tdCBA"}],"blank":1,"electors":6,"format":"plenum-ballots-1","key":"MIIBIjANBgkqhkiG9w0BAQEFAAOCAQ8AMIIBCgKCAQEAoGCw7X9-EET2fYDhidChGzYqvzwGi_YT6bWek8exsbqNHG4EAs8yg5wop7LEhO3s1D36EJkcqpjkg8Rqa2kk0Gr-7M1Witmga_AAvM3Q6GOdwftM_gKDZpGf-zVTgLY6FHJNb19Q3hkxgtLQPlOyVsBkMp_2dRESybesneKOGaK-MU13YaY8LD9LArJcUy4tu1FJGYHhzQLE-1F-8ldFoVX2f0Iqd7OBN0anYO__EYTBMGfrCNZhP6QBURI7oXPrPN-Yjj-BfTzVpLlA_dsq4VPFB3hKiHkKPl7eRyzzVcmPxwhXR4fkNn3OavRwJ_TxKEKO2slr6G6A_-l4ERETrQIDAQAB","meeting":13,"papers":[{"id":106,"name":"Member 106"},{"id":107,"name":"Member 107"},{"id":108,"name":"Member 108"},{"id":109,"name":"Member 109"},{"id":110,"name":"Member 110"},{"id":111,"name":"Member 111"}],"poll":4,"question":"Discharge the board?","stampKey":"MCowBQYDK2VwAyEAqhSPqu5HJUqtRSKeQ7GaHec8Dq5wCJa3ZCzE1GLX0pA","tally":[3,2,0]},"by":{"id":106,"name":"Member 106"},"closes":"2026-12-29T11:04:27+01:00","decision":{"barred":[],"census":{"call":1,"entitled":6,"needed":3,"present":5,"quorate":true,"represented":1},"kind":"motion","majority":{"atLeast":false,"base":"decided","need":[1,2],"tie":"chair"},"mode":"secret","number":2,"outcome":{"abstain":0,"atLeast":false,"base":"decided","blank":1,"carried":true,"electors":6,"minimum":null,"need":[1,2],"needed":3,"no":2,"notVoted":0,"of":5,"tally":[3,2,0],"tiebreak":null,"tied":false,"winner":null,"yes":3},"repeats":null,"roles":["yes","no","abstain"]},"electors":[{"holder":null,"id":106,"name":"Member 106"},{"holder":null,"id":107,"name":"Member 107"},{"holder":null,"id":108,"name":"Member 108"},{"holder":null,"id":109,"name":"Member 109"},{"holder":null,"id":110,"name":"Member 110"},{"holder":"Member 107","id":111,"name":"Member 111"}],"ended":"2026-12-29T10:59:29+01:00","ending":"voted","id":4,"item":null,"opened":"2026-12-29T10:59:27+01:00","present":6,"question":"Discharge the board?","standing":{"proxies":[{"holder":"Member 107","isBarred":false,"principal":"Member 111"}],"roll":{"hash":"a66fd7721aca77606d940b799cf2213cecbb199ce0b764751bae3ab459912cfe","size":6},"text":""},"superseded":[],"tally":[3,2,0],"voters":6,"votes":null}],"previous":null,"roll":{"hash":"a66fd7721aca77606d940b799cf2213cecbb199ce0b764751bae3ab459912cfe","size":6},"rollChanges":[],"rules":{"call":1,"firstCall":null,"latecomersVote":true,"majorities":{"ordinary":{"atLeast":false,"base":"decided","need":[1,2],"tie":"chair"}},"mandates":{"allowed":true,"perHolder":2,"presence":"suspends","until":"end"},"preset":null,"quorum":{"at":"vote","atLeast":true,"need":[1,2],"represented":true},"secondCall":null,"secretVotes":true,"source":"","version":1},"seals":[{"hash":"43e1c6c2e7defa435bc858e167104e67d295f695aeac57547d38303d9ac89c18","isChanged":false,"line":70028},{"hash":"9a009726bcc3cd43dcaaa4d613f7910138987de30823f4b7deed4b5f5ebf8f93","isChanged":false,"line":70029},{"hash":"c3e759dd26b16fa6bc1979e774088feb5bd9361fae8da2654e30e9ed71fc4559","isChanged":false,"line":70051},{"hash":"c0c1798865edd431f3f5cf88a788f7a6c6d7abc9138cd4d1443b9a3b4d8bb71b","isChanged":false,"line":70068},{"hash":"3483339ccbfdefc2a27000c70f2474ff22e6a599ef2453584b986c60f511fa7e","isChanged":false,"line":70070}],"version":1}', 'MCowBQYDK2VwAyEA0BRwMP-p8gdJG7fR1ujhJbT6s8BQUvgsyWEVqfGYjcQ', 'f-CoWRtOy39SeK-OjLg2OLBQwKmm7ze-N8IH8H4JmvfL8NmqGZnHG4uQJ8lP-rNmsLUwKhgwXf64jCXE0hT5DA', '2026-12-29 09:59:29.734275+00', false);
+	(13, 1, 70070, '{"attendance":[{"id":106,"isEntitled":true,"name":"Member 106","stays":[{"came":"2026-12-29T11:11:00+01:00","via":null,"went":null}]},{"id":107,"isEntitled":true,"name":"Member 107","stays":[{"came":"2026-12-29T11:11:00+01:00","via":null,"went":null}]},{"id":108,"isEntitled":true,"name":"Member 108","stays":[{"came":"2026-12-29T11:11:00+01:00","via":null,"went":null}]},{"id":109,"isEntitled":true,"name":"Member 109","stays":[{"came":"2026-12-29T11:11:00+01:00","via":null,"went":null}]},{"id":110,"isEntitled":true,"name":"Member 110","stays":[{"came":"2026-12-29T11:11:00+01:00","via":null,"went":null}]}],"chairs":["Member 106"],"entitled":6,"finished":"2026-12-29T11:11:03+01:00","format":"plenum-minutes-2","items":[{"id":1,"isProposal":false,"kind":"other","label":"1","moved":null,"mover":"","notes":"","parent":null,"state":"planned","text":"Of last year","title":"Accounts"}],"key":"MCowBQYDK2VwAyEAoUaNNrihQdnxeskOZkz3iSyzc3mayJgZmJhc6ejsycU","mandates":[{"ended":null,"given":"2026-12-29T11:11:00+01:00","holder":"Member 107","note":"By letter","principal":"Member 111","source":"chair"}],"meeting":{"id":13,"name":"Meeting","scheduled":"2026-12-29T11:10:59+01:00","timezone":"Europe/Paris"},"officers":[{"name":"Member 107","role":"secretary"}],"offices":[{"from":"2026-12-29T11:11:00+01:00","name":"Member 107","role":"secretary","to":null}],"opened":"2026-12-29T11:11:00+01:00","opening":{"call":1,"entitled":6,"needed":3,"present":5,"quorate":true,"represented":0},"polls":[{"answers":["Yes","No","Abstain"],"ballots":null,"by":{"id":106,"name":"Member 106"},"closes":"2026-12-29T11:16:00+01:00","decision":{"barred":[],"census":{"call":1,"entitled":6,"needed":3,"present":5,"quorate":true,"represented":1},"kind":"motion","majority":{"atLeast":false,"base":"decided","need":[1,2],"tie":"chair"},"mode":"named","number":1,"outcome":{"abstain":0,"atLeast":false,"base":"decided","blank":0,"carried":true,"electors":6,"minimum":null,"need":[1,2],"needed":3,"no":1,"notVoted":1,"of":5,"tally":[4,1,0],"tiebreak":null,"tied":false,"winner":null,"yes":4},"repeats":null,"roles":["yes","no","abstain"]},"electors":[{"holder":null,"id":106,"name":"Member 106"},{"holder":null,"id":107,"name":"Member 107"},{"holder":null,"id":108,"name":"Member 108"},{"holder":null,"id":109,"name":"Member 109"},{"holder":null,"id":110,"name":"Member 110"},{"holder":"Member 107","id":111,"name":"Member 111"}],"ended":"2026-12-29T11:11:00+01:00","ending":"ended","id":3,"item":null,"opened":"2026-12-29T11:11:00+01:00","present":6,"question":"Accept the accounts?","standing":{"proxies":[{"holder":"Member 107","isBarred":false,"principal":"Member 111"}],"roll":{"hash":"a66fd7721aca77606d940b799cf2213cecbb199ce0b764751bae3ab459912cfe","size":6},"text":""},"superseded":[],"tally":[4,1,0],"voters":5,"votes":[{"answer":0,"by":null,"id":106,"name":"Member 106"},{"answer":0,"by":null,"id":107,"name":"Member 107"},{"answer":0,"by":null,"id":108,"name":"Member 108"},{"answer":0,"by":null,"id":109,"name":"Member 109"},{"answer":1,"by":null,"id":110,"name":"Member 110"}]},{"answers":["Yes","No","Abstain"],"ballots":{"answers":["Yes","No","Abstain"],"ballots":[{"choice":0,"paper":"Ys2qH6XcEzt8NC3wMmCA0L_LPZ2b_4ZLTJPMpCe-58VlR9gyi8d4zcGGLeKI-XJnDGZZXEzHEFGGmu_b6Jkk9PeQIeVPHwBdojApkNrsjU9wtJEifaCe_haWUTX5HgjsCDIembIN29t56al7QU5n5h709eXmn1-e62DMeSkjgI5j9QDEQyckIKLjfwQe3ItxRd10013mXIVpzha9R1uEZ9XE7CeuO2FgD6SLCy44O9t18gVyUPbv3zoLRuxZEJNq1PkLab1Ayjs4usm-JquKmhTOKfExp9DiPnyWUAnPmDo386WF-1WuAybXYhUEuIdImD9lJDMmOM_nfuir1qPGSA","pk":"BKylMXihxqXtvJU3bBWJTrhXdjCRTqGQCVa7ynMxExZRyT_zIrI-ZO_I-iGpo-Lblp-nAouHcsCezSs7gk9nyNc","prefix":"9ILG7Q2mAOejIkcqdRHkXAix77bnwIP2rUlgOiwD4Oo","signature":"un_HX31BA6kBPG_S4BHVRF0_wS4tt4Pf7yY6ir4sSfbV1ZmteyQj1x7NpYiNXSwd48kkpulGh5CSfo5IdDcRxw","stamp":"HWgXOt9JytaB8qGXhWiKgf6vlzc9MgRGdPG3Rp1s32NhM3d9Vc49C3fct6rn8ZRT_IIerVqGs_StyesIWYG8DQ"},{"choice":0,"paper":"n9UHxOEJITJ7kjOmuZuHZ7S4CPLBsdJADVS7pbnPA7Q_aE11K0xVIFr5QyBKPutLf_xzS8lCXcOja3bKKA5Igs3YkOlxPjuMtL9pJ5gWCBVuyuzaMkdfkQZhwElkUph151536M8B1PssSOnvhHaf5RrfMjv2Fr14uTjJoq62hz5zS-zLATB_FZbRZdiqi6-pFk6nadWHJLoKt7hMQckidbJMcjauQ27VD68A1Jej2QG9TdqajIaOc9bnSOm3XsBin7bY79TnaCwrxfqHrGzWU3YH30Ua0NOxaGkypDOxfYOzAS2FiNa0_VcY4nRtXoU5eROempOnCP2OszuiYXalaA","pk":"BNXx3SKO9SIKVAd7FdVLe4ctTWdrP4pfQdzst7sBq_0swycZX_QfzxWahhVcO3xfINFt-w3-SrlBsAy4vQGeBuc","prefix":"iAcmiGu9nAzEPU1Qmw-U6K4bG9vkWYIGrT_MPBQdiHU","signature":"bLDgr7UA9P6X9zULpshgSX8sFo5KK5ref3daSKgZREdwRKn7QuL_uw6yNnd-_Jo_te6np0JQEZxsPswA3ehC3A","stamp":"CRa-ycnglp23ozBiUnjjKU9HLTqcLw9cWgNH-23De_zhG--Di81RKeSv0FfWSIb21ONLcHJT0IOU1gK8EqDJDQ"},{"choice":null,"paper":"WXsiRbK5dGrXu_mnbByKaYRQ9joVdtre-VND8RbRaZepSQ6i5rWv2WGZ5Crg_iUrEGShKHpHL4geTMFlARRJgiXE9QH_8FqUb7x54sJOTODMpFM6ibr3b_4Cedf4UEJxHEyPz2s9FLgNUqDK6EWYLNklxSwz0ZYdKG1HSiNO3jm6XzHamtHtJvruBGvEbv0g02vJxdzfkIYMmOr5aPTqVqpe5VnVhwnG3t6I0u5b0E5bCqDVkmPoSLKaSbcb6zrJ1iMY9JO_DNECsJyEwyVEDKE8NqfFx5mtno5TOXmePsFYdJki-_gETB_1kf2UahBMlB0TfyO2raRBpwdYDG01bA","pk":"BKvNhmQwfObijv1YlVz2j4JSdDUhk0XweZVs1FNQS3r_nCec22-4PILLd6vaoibgSXEz5C5q1uEU0s9TgFEFoTU","prefix":"sUNzz0WEKPD1K7dPdHxQwTyfoEMq9ni3-HfWB69jWSQ","signature":"eSTkkvQMnrM_NKobc3W_X8Ks42w-J9uR0z8vJayl0FIY5rXp4JXs693kx4etJRf7JTnrbNSOgEEInzNYx0U6qQ","stamp":"vQji2cr7b6pgi8RKwtHJjXmM3kA7TGMeHUeK7CPt9tun1WjwMBPtz6ZFtHTjLGlqc6vJalslH-TW8cbu2hgMDw"},{"choice":1,"paper":"uWsknfNSRtlHsFyqwHMKf-RF09WbnEh9o_RNGOniikfrziimdKl50Cb-WG0BJ_ZspBv5A7DF8qRiUSFV2z70fOzgK7VuLH_H2oH2kMv6Bux_RSTS1qnmbbBe1WJ8Z9Qe_Hput4J79Nm0tASptByYqk8VgxVLGkOr6Dp4AY1Iv4n_l6kUlKMAw-7pORBSTf0Z-r0IWKK-Hb26VzF7QV7O1mq8Ew5dQzehf74-61EgjSlHvB5vyP-aMg1p5DkaEsJ_goNXnvfMQWvI3CV6izIODGHQnAoA8HhD0hGpPdqPnP_hWSNhpt-e6igt15w78Ja10Jv82JzSrxtYC-6UXv8YZg","pk":"BLAxCzrGHKou5dtYTu8e2Io1q7phlr2jKcQXQc2frJUAxqvAZkxxQqx1t7NQjy98Ozd82eR2httiHHnZJ0c5JqM","prefix":"ypt5jbtwR6k1s_5rhDyhA0h6uLkMDlPaC7Laoch338E","signature":"Uzx_urnyDWQUXdOPa1u6zOPEF46WGtKIR8QlHcQa4xrHpQn0kntGUzfg5DjNOip3SRV_IFgq-xdAAWf5K4YnDw","stamp":"xti_IaB0NKK40gk4Y3Fkr-PGd9k_LkAGTpwI8-A39pwcjsRyROSuDGlEthqEUqabTTp7dsxjUl3SverNgNoFDw"},{"choice":1,"paper":"AIC_x8ZgGkJ4diXlER5NbIonufYqmQWt6qSgmuez1e4GVZHMqRMLQ1okxwlFVWVcFB1SVI2iDhsEkn3N3qx1Zm1_7xFVQnJCt5xhaha597M942v1GgXCh22XunMrsCw8h7mr5J1RHUJs7rCQBzpsr6FFode93ncnUS9TTEkPe13RBx9PC8b6wuFxD-lhPEs6qPLPkL_xvy8AE_KsZy8Bu3izSg5mN2dbh-IT_TZBKYFum5aTN9g34u22QcB3cMQXJVkxozxHm5b-Nq8u5kAzodaY6r6yc_2Xt9F5mZQ1OaQxgRLS90UEwRvgYUjs5xDi0-ljiYXZGGYRJKdFPvor7Q","pk":"BM7gDyL6YQt8QsYBdZJKiOqS2AKpdVHkyVjB76UrxLHEehCgCW0mYqhFJBu1qxBTIjPI1yce5Hfzt29d8pMB8so","prefix":"Ecm5at3-Gv3MUEx5Z_TTdcgetjJL47ms5pN94ez03TE","signature":"qWRDB5esuebXMfg-XT9rvK9NIKGwNEHnOJhopujCT9k0-FqHruBNwaRyae8YbiwoAjpQ3wPgv6rvJEDgrvnWtA","stamp":"a9qODaSlyz5jE_fN2ERoE0ETvNKjz2HpOeohshRwVadMRGgk06GUmHEdRVNuBLMuF7jiBfDqntMmZZB8JjcTBw"},{"choice":0,"paper":"PY1EhAeEVjLx8LvoBC3b5dOOX4pnchi27ZZOR21X2ZwuAN3VxeKOxCCbU4s4jMAyRXrfZwrDv2MNLO50xok3aww0TR0kmq6Tt_bw-52CU-aE4Ts7ygCiC5BaupSHWYERBpBYL7cf2FqBiYKxuxnCp6IwytIWRYFvzI9DQZE2tkq9aDpKdz5rj2Dz9wZ4ZGdHw8GUmjpBkfxS5i4jRV1VPL-LKBTUz_KJgzui5HC1PuUAgPeSBX3L-4rBwnyYO_KYc6VWsMKCweHy7UiPy8FReC9_Qbngkv-KXDKjDoFdwTC9Scq4IFzR58DHONzvCLMH945wVFGC_8zEQes7fcy3Qg","pk":"BEUbdsKMoUSt5SysaRQe3dcUK5_tQv_odkuh1-GTKcRXiFSzJQ9d2N_jRSHM3X98RljCVKXGn682TqVwY_LgA9Y","prefix":"Oiu0XE5KnNrKHyS8zrV7DR4bNL0Q6Guedl6qV0yaK9w","signature":"J2iqn19WH_Br73sXcCZ0IJPsNTJuXANgnlkszNRgL1NDe7P95QHRqXRVbEkyQuWAiFUcr9nrC-JOFQpG_-zSsg","stamp":"Cjt_6g6iAJ8fZjFj-HO7W9AI_WPm-oQEvHwjYuMXqsOM4vQ_J4gPOu06eHfN6CYgHxxaK7a3xNHhs9R6MzBGDw"}],"blank":1,"electors":6,"format":"plenum-ballots-1","key":"MIIBIjANBgkqhkiG9w0BAQEFAAOCAQ8AMIIBCgKCAQEAyT5K0eJVJELfmA55i34SjewDB4oZYHjTogMGVXaTmi-RYFxX_-vf62Ed8jvfW1hQlGU7xvASdAV3kbP3TuW8nIdVoXoW8BV4yn45_3-k46lErT0y7wFVzghyMJuvvFYlGuipRmJOM6O-3K5ITaF1VA9nUmqAV6eBSBlI_EZtguNyNPcExaNR24IoxsMvoudqv-PPEd_3Alj2cM1L7k7Z-YijjVbXFvqE6dkrNRiSVuJqgc-d5Pu3IB0h5gqezT6TiJkmnnt4PgBoGRRF5bqaRR0iiCDuT-NqrTusKfNJDCeVgisn6qi3hkDFivLkKHccRIYwtjiGsf8ZGl1ixCY1eQIDAQAB","meeting":13,"papers":[{"id":106,"name":"Member 106"},{"id":107,"name":"Member 107"},{"id":108,"name":"Member 108"},{"id":109,"name":"Member 109"},{"id":110,"name":"Member 110"},{"id":111,"name":"Member 111"}],"poll":4,"question":"Discharge the board?","stampKey":"MCowBQYDK2VwAyEAcz9O236alpZrjr1Xuk6sSiFHzc5h914uL5MaqcxuIjE","tally":[3,2,0]},"by":{"id":106,"name":"Member 106"},"closes":"2026-12-29T11:16:00+01:00","decision":{"barred":[],"census":{"call":1,"entitled":6,"needed":3,"present":5,"quorate":true,"represented":1},"kind":"motion","majority":{"atLeast":false,"base":"decided","need":[1,2],"tie":"chair"},"mode":"secret","number":2,"outcome":{"abstain":0,"atLeast":false,"base":"decided","blank":1,"carried":true,"electors":6,"minimum":null,"need":[1,2],"needed":3,"no":2,"notVoted":0,"of":5,"tally":[3,2,0],"tiebreak":null,"tied":false,"winner":null,"yes":3},"repeats":null,"roles":["yes","no","abstain"]},"electors":[{"holder":null,"id":106,"name":"Member 106"},{"holder":null,"id":107,"name":"Member 107"},{"holder":null,"id":108,"name":"Member 108"},{"holder":null,"id":109,"name":"Member 109"},{"holder":null,"id":110,"name":"Member 110"},{"holder":"Member 107","id":111,"name":"Member 111"}],"ended":"2026-12-29T11:11:03+01:00","ending":"voted","id":4,"item":null,"opened":"2026-12-29T11:11:00+01:00","present":6,"question":"Discharge the board?","standing":{"proxies":[{"holder":"Member 107","isBarred":false,"principal":"Member 111"}],"roll":{"hash":"a66fd7721aca77606d940b799cf2213cecbb199ce0b764751bae3ab459912cfe","size":6},"text":""},"superseded":[],"tally":[3,2,0],"voters":6,"votes":null}],"previous":null,"roll":{"hash":"a66fd7721aca77606d940b799cf2213cecbb199ce0b764751bae3ab459912cfe","size":6},"rollChanges":[],"rules":{"call":1,"firstCall":null,"latecomersVote":true,"majorities":{"ordinary":{"atLeast":false,"base":"decided","need":[1,2],"tie":"chair"}},"mandates":{"allowed":true,"perHolder":2,"presence":"suspends","until":"end"},"preset":null,"quorum":{"at":"vote","atLeast":true,"need":[1,2],"represented":true},"secondCall":null,"secretVotes":true,"source":"","version":1},"seals":[{"hash":"bc38651fa7a276adcdc7ef5bd68783841127996209a5bcc6f34474fed7fa2144","isChanged":false,"line":70028},{"hash":"286142155bda78dcf0f6f99d3ddf738b8ab6771fb60d7a08a39ab77816e2cb70","isChanged":false,"line":70029},{"hash":"d6ad0dace013dbafd9528496bb9803556aa2d282e7d83a6aeb392361b69f773e","isChanged":false,"line":70051},{"hash":"262b9e7231f7d9d603cd25fcd1d8d3be57a0c70ff373cc1c3adcd9c5520c8879","isChanged":false,"line":70068},{"hash":"a7346a99f7fd8669894c33b0a024ec12e27440bf9a1a642206d00fc070c37a56","isChanged":false,"line":70070}],"version":1}', 'MCowBQYDK2VwAyEAoUaNNrihQdnxeskOZkz3iSyzc3mayJgZmJhc6ejsycU', 'rH-q7bmAr7YcJwOgweC-pEqaZhAc86UwEcdwLH_MFumOzhv2IEWeGPdWOMTCI9Q-99Mik44_ftHARziu9vjyCQ', '2026-12-29 10:11:03.407145+00', false);
 
 
 --
@@ -3545,7 +3545,7 @@ INSERT INTO plenum.minutes VALUES
 --
 
 INSERT INTO plenum.minutes_note OVERRIDING SYSTEM VALUE VALUES
-	(1, 13, 1, 'approval', 106, 'Member 106', '', 'MCowBQYDK2VwAyEA0BRwMP-p8gdJG7fR1ujhJbT6s8BQUvgsyWEVqfGYjcQ', 'HWZLs3cgqvDJ68zdrFnGbWlFAtImzyGZXn1rMTT1TeGjSsVy_HcxY0vX-fvKvniDihVCO2nymnV6ykNqYikmAw', '2026-12-29T10:59:29+01:00', NULL);
+	(1, 13, 1, 'approval', 106, 'Member 106', '', 'MCowBQYDK2VwAyEAoUaNNrihQdnxeskOZkz3iSyzc3mayJgZmJhc6ejsycU', '3Df6UqwSjP8HB_nN0I5saoAz7qfVANCh63G5VCKgh7DoBiSJpfZ1gKnq-Ozg_v8F_Ohl4UA8LPOROHi6z8ygCw', '2026-12-29T11:11:03+01:00', NULL);
 
 
 --
@@ -3571,7 +3571,7 @@ INSERT INTO plenum.minutes_note OVERRIDING SYSTEM VALUE VALUES
 --
 
 INSERT INTO plenum.office VALUES
-	(13, 107, 'Member 107', 'secretary', 106, '2026-12-29 09:59:27.06579+00', NULL, NULL);
+	(13, 107, 'Member 107', 'secretary', 106, '2026-12-29 10:11:00.174267+00', NULL, NULL);
 
 
 --
@@ -3603,18 +3603,18 @@ INSERT INTO plenum.office VALUES
 --
 
 INSERT INTO plenum.paper VALUES
-	(4, 106, 106, '\x84264d301b7d70953911eaaa1a19c412a393890762ab07b922d4a05ac6773cc2e12f3d17fd7cf1cce8725c11050f886b594fa9c1eda798d8715f2c8c089282b5b262dc0198bfb0a3882ab1ae0062cea99b8ff6a5f573ee69cedba6bb8df631d56bb500551b0204d9327080179f2292af4850f01dfeb3bed8682465f58f23c8dff99e17f94adb1058bbc134ca6c250cb91fc4a0ec204be1f51e25ea1ff0df2d71daf3b586990142881517e50839cf268c3b0179854630b10d35c39384a1cf0191496c133c0e3ec0f21de8fc70ede3548e4f1f12e55a06bcb3cb006034defb851d72a60bf307de548a0cb65c2f0e69337fe9040c00841bc700fa024fada0276a5d', '\x091715fbe59f5a70005b9cb7691b7c8474bccfe6febd7d04f901e676c21f3b3a421f3e8d713787fe9d2baa7d845ec2ae503eb1715f7196121b2bdd15cfab409e96f58de9d7015d879a59fa8166b1b096114ee3e8dbf28d0c35f4db7131e79dd388c19a43ffe25de12a088a573b1d4fe711db69ca74861cab6fe1791c87fd763ec3afc6dffd8338ddb4892b3ff172d5c9e9b500824c5290e87eeb551597e8a4bbcdaa865eaab866751215f8bc4ccb1e8820124736c6cf6783da84a812afb0f9414137de2fe6fdd4bb8867fedc4b39dadd79725e5b229f95f59151f059145129f4364c5171d795595a24e116c227196552ade7b2dd696cc4a8565df521dccc6f9d', NULL),
-	(4, 107, 107, '\x46da557dedfe2661c87f20641d2f7bda827bb095ad32bca650402d028d5207e14c1f89c303b13e9fdd551f3850852c5381fa3b49fdb424c0a79fb28be5a85c63750fc9c55bcc019946998f67e85df8d8cc0d9c9bead34c002161b855c373f0740f2bfded335d01b4b265e6b71048726e9f47ea38e879210569dcd3f39d208bc88f144bd1dd50e8b28981082192f5ccb0d45e2cb411cd14d1ef821a831f01c43aa5cb41ed940e8fe29bc71893ee271fdeb1576572cc32ae2066506f6d1e182d20bc64b6c0f9a8bb3939a8b43bcc492fad2880c6c5a265c317905ca1285b2a6f06af4b34b1709ab9175499e7ea3cf186289de745481246ef207fbdd22686cf974a', '\x73136433f31d5e5082bfb94e8daf0ef2b2635e2a4ea799f7af68e247afed6f660159febe2bd71e8324eae891820f7998cdb969057677b00abe5e44fb0952c21de259099b7eaf53db491a4c3ae3affb763896eebbd96d7777d3f1b947ac4e8c5744771125917d2fec977edb9c65e9ca03ceab38c7f9b62ba77a351d21086e56e28b4be8fe73330c9d01caf1a464442edd2c08c74a9c26940a0f0811525210e1001e383408d77e0895a190506624db4244418dc568fe603ff64f6b6cb49b0db81283dde6a063f92da8ada15aabc236786d21b80e02c235a6ac579a04294ad50b9e933941f249f40831055b2eed2a5e7f08aeb190079770c1bc967f0cf1163f68f6', NULL),
-	(4, 108, 108, '\x98ff7a91b6fc7d1d6e0d00442cd4b34e079eee5ca12f13e3608f87883e9952bb5f98600441f10c5c12d012783911bdc325461b8f7710e6f437b5e6c20eb9bac1cf8b982896ea45f9c7f46770116f59baef0d5f48d6acf648ae383421880ec2571a8e0ad61c56d1710f0a1ca6fb927332190c96e9784984fa5ea25b5c594cbd46de72494f6e5813e6e9e59c455447a056926486309581b559ac78c8a1367cdb54f34b481c096bba204be790a2c6571096aebcfa3f8b4ee3a36e25b5c434d243922c624193a4f2f182340aa585c07a4f3b5c12209ab44ce636de7d03fad9a905e5ce73ed26bfdeb17acac12ae2c0d409224bfda5c5c3efde0df621fa6ad682a97f', '\x88a3b0c32cbdb3c41ac7fd863cdf2168d7d9e42d0395fcd4792ac8e2ac50fc0b3f49b0c2ab488f717c156d53d9050dc39206da420a5387cb906f8545b522fcc4c93d7f4f0c4fe945227ce838ccd67ecbff1aa96b89defaa3641d5b363340d825292ab695c4b3787c2c1e98ad58f452f12b7de2c28324b9504d9d7be4b55312f18ebab3cb47ab4d684f103ca99c9214c4213af8056c1594fa2fad438044c926d62514bd839546a3bb083d463b7305d4572e7a4a61606beb676f3a6092a6122d76d0e0db789209b4ddee7e5b5a8112e71a2c8c2a252f3e7fa2c7b90e2d0ea07b928b5ecd5a65be52590b64f962d1a43df53f82212c42294e9dbed603d43291531c', NULL),
-	(4, 109, 109, '\x9d2bb8842a5d711ed475d0cd0b1502f49fd1dd7ba60379ee055181e264603e11724049268708547bd1aa8e10d09bf59eaa20ff224bcba6d7f5eced44ef05fb38c166f267b215261e34e9ede539f25e7a761f038c070c10057a38ffad647347f83ac51886a0188890165172d9a20249eb148655369ed7565ce529f85529f11bf011aed927072054151c06f32f4c179770c89ac833cd7b00b862040d26c4129882c557f6dd931acc1dffabf02a9891e614e4fde0124200a916e75467368c176cc136c6495783e0647d7cc05567373a034741b809d24a8f256446f1ad8605021140bc27ebff82ffe342eb89a6b61ee28e5318cd3a75cac124326ee1993889863e93', '\x82737ff8d68540cc645fc10fc2205963c73b2f6540daeb4989045e8cbcb4d6471a83eb08abde7e01d57d2a388e64dfdcd1fbde9c48461418cbcf94f72eb3faca3b9afaaa1a0c77e36a49f239169d2b9045e6716b7dcb49320c4cf5e44e28b51fb188aac72bbad48d4d02898978a87f7a83b0e4189a5ef45a1433c047ccb711336d3d5400aa5144d7ab89715933c9bbaba2d3cf0e1c5f480a3d354b79d9c8669757a44e2633574821c42d5302024bf317e63f5b53ae19808e8ddf7ae07dc8f1657bb705b8871cf566d0fe6d42932d539728be1dfbf3e7db61a6b03fbba198a0df71c3c63e89a874cedbe4ec3b4c1e711a63bea10eff5957df8e68a12e1c412970', NULL),
-	(4, 110, 110, '\x45314cf55a2160da4fb5f4cc09fd0ef823c3e92bcbd49fa58550904e08ba1f716e375487a40787bd84890cbcc0ad063c6d161eb4486873cffa3a4b277ecb25b50f61f4f483a53a38e5c7809eabcb15440873c7429883e6fd08cba242e33d56759932f790a4ef4886722fbd905ea40cc5b1214e1caa72c4f635474671dd64521b01dcd89c766512978177f103d8a9505653a2f49147ee1b328ace6d0f4149f741398232826fb96dd9906d53f1f28924d60cd9191ed9ff0fc29ca3d51bd15182faf54621dfa98703bfaf12b59ac11a50992d6e62c2b43423c4e5706e7e080acb5db0224c2f6ab8e3d2e93e1ef26830f6ee68fa1805b502e1383bb97f43b3fdfd66', '\xa0320f0f37ece66e4cf81b4711156450fd3f290fbc68a8ca113e25354e432fd42da53473db713a5fdf825589d3acc124bf39b822d3350d4326e2d039d74acf26bfac2d0ee4ec96326889f5b1a1982982bd7099c4f48c4dc799f6556595e5acec2536e536845dd3956bc4a7def904a306d087200f4ba85e507de97c4d39ba29e41acf9507401cc6bf86dbd2b5c462c687f67fb7e0e706793c9c6c08c315d368fd7cd0b1112677b030eb0457ea7da629ee1a359673cb74c6eafb746f75776e6698207c64599daa31a070c76cf6931dab8bb2e001a5611028cd7a30ac2a394d6ee4de5c709adcf7f6189d30a323a6d5cb7ae571d3a5c7e80f71fd719d782851cc70', NULL),
-	(4, 111, 107, '\x077897a50b89398be0e27e8f77a42f5447cae7b3a7bcedc92028f5db63f6e13b7df5117b8b287a595183ef7fd0745afda4ed6066364550b2e6a1fdf85cbf773aee718496b2e5945006348c3d9854dd18dd7310672e401ce816211e3e5f144f9fbe7b31de782744996f1c3c18f4dbdb8634ff209e742a0c512ca826acd2bdf947620a54e1dfa153a75076dbf801ec5c723d9f7b595d44bd192377592f5d49ba3e60c2098ba664d3bd44527560b333bbd6841463121e04b2cc388ce6258fd57da2b2a1859d4c655290a95ff97f21a6b1d09fab3db36ec2957b72b05a172def8823eea9290131e81639fde353628092b00bd96eb2004caec46557b837f4102194e8', '\x8e0ca7a3e7e28a46770c19687df0485c9e5a18b0fbc8d73b86c5dc4063ace4e2bba6a40678ec88e957f0cee666f59266978279837f9b81f4e70361ed17598e316c7e34bb3b74027818bb6e66f349aadcd11994795aa95d8415a1dce28fb822465cd2fd1d66b44ffa70969cd7057589219a700ff885bab4aa9cccf96cb96158a0277b378d4b4ad2e767fd0cbe9f19153ec3fb29e9f71963f133f4ff80dad40f096cfca343b3d4cf865578cef74f35b5abecd93fed361356138ffb927a0aa4caf4bbb8739c7401fc91d9c9c251db34d907150110cec742f8fee63a3f0a2e06aa5383be753271f3bdfa47864f81e630d214f280e3a53dc56be16451c5857706415a', NULL),
-	(5, 112, 112, '\x2230c9f6a2978cdd6a959e0a85a879e675c688ac31669142228e3ad4f03934ec0d22d583a4b9bdf222b1b27e32f036c9f4f53aaa9b67793ebc5921d72655186367b2950ad3fc2d6e1f062c6249da5c1e7ae4040afff7bdc0478c9683a23a1d543087841f6a28b481c3b8723f9e72c9639e908a7b18003607a29941da50174e0a04f77cefc93528773a1d7db011bfc7346e30692c1bf42a131b4ecd249e9c5a1df2e25e51d896f80fb7fc59bd609e27338ae5184093ed541e29239046b7ffcff63d040424a4848605f70c09d16bc86fc38a30d26f6a2420df9d7726f44c7e95726a3c404ec369a767a3cf131e37763d7cda15df8206199e5c4e0e74298c149672', '\xb78bbbfa8f8348fa242cf7934bdb6c940b63f15ba689a862ae8d2fba253dbb8c8650327fb20f3aa0b1fbd2a9b414a6436eb069e6eebcf1e338a90d3f02aab28d8355c4cda00e9c13268624ac743e0907410ab39d56c5a400d830d7993eebf158520a686065b02968b76e6e1dc2e2d167fcd136adb71894ce4122b8e30e98179d9f8137fc7d808c3cd338b8feb17fae30d290c7d48f3ddeed765e8f62f19f18101d350dace6658e7174dccc51e2c60ca836e46245f8c065a637b04996bd17e22586861bb16fc4eb47d785efd6e0b55e7d099c04b2ca94b16c8a8ded9f583c5c8c2cd1f7b64ac41674942b491a5cb4b26c68c398ab37aa365901db8f496f6f83cd', NULL),
-	(5, 113, 113, '\x8c774bd62ef9424ff3ab02e04388631dbdb5b66b3c9f02da5dc622a5921ab1a630d6c390095cc59baa6ae7d8d45caff15397a117d5640152048db8a273ab252a316ac5ff4591e7663a59f6d4caf0254ff2f88b61feb347ddf5b89f570e5715bea9e3fc91e00fe15568483f05d807be6b06e77905cfa5efdb518be8fe43375eb343e569763bb302575e9489c4156a62403c7a6046fb8ef27018e41695a16950559fa3191f8a78925c682f4fc16a2a03879d7bdc0ffac43b5695ce6b791621be22e5d92aa0a6fd618a98944847f5e32b08d8f91fcf62a556a39003586f70b811a00f6f977fb5e6d3703bba782c96d0ece9d942d86f353f69a80b2049a420219890', '\x2a1c03b9ac3bc3e6ad4808dfd53e570bcba48ce324b3125863ad099ecc021b47de6e6f4c52f0752036abda37156ef8baf55f74f99f6f908d7f1368b838eb3b34720002f07e20822cc1e0d5578e701cb0f6f023959ee2bcdd9dcdf0ed2949a88577e60e580fdb5b41966349cb0238abce15f744cf4e2918e98f610fc778b7f2b43f81ded7d263a6ebe0909cd9b4b2a5b647fba8da88ddb93930eae26ee89ef395a4084ff762e417843e8f708c2adb3882d60f0517635847d70a53574acc2d26b9b44bc1d6337ad3e20420da3778f4af46bc5fbf025d50fd8f57c49984dac6765a066d7a75f40d6212ec43769e6d2cb078ad2e4c5c8b9bd906bdf12ae21b5b17c5', NULL),
-	(5, 114, 114, '\xa17e7760574c87a6dca0464685be12c973696355003846e616a4d1b33ad716a8516ad53f5f5ff98f98d20e449a98f9463e64dc6d6c67fd1025566eb43804258b8572f874a13f3ba20e45d96eaa7ddd70adf8fc2b95afe9aabb89d5593f9872b0284c3aca2ba7128e6c52c36fa74318f250e3370ad79974342c6c67ceb9a45ad2037ec7fd09be73d36e85ac13963da1575bce81db784e652aaac5ce497ea7db71862c0d85e1bfd153d7033fd2fed03787c5f4ce0a34ee33a107c48c4dc36072193c8dc23cba21a17fdcf114a3ce9230340edd0d9bdb9b9dd5f64a22d0cd61429b634fd681e577ff6f23e6a334684f125f689274c5bd96c29e92b728ad0e0ca927', '\x04ee9e90cca4fdb78d25dae8b3e93cc3c4785fad234fea917632b60889cf36da507e23f94e702b1d850bc363db7cd49f440c5817dd12a8b3f36febf3904a8c71ed5a8d77fd0392806be40a67c654be6b46092989c885b036ee716131e3f0d07764ddf4cd39cda1351f0af53af0d2f56ecc438bce3c62a9da17e5e73388db1dc771e4fc2a013e8514aef1366a9937b0f4ebfe2ae27f362070c1722e7db118bf858e4063eaf35fa3a858b962e926699ace7691396e3fd979fdbb345bb5078845228c75e47c4bf55567bc92bbaddadde56b91e6e3fd31ce743d7799fc1c67700433feee5a23a31c990f88e28ccb70b6731e23a95de8587eeda5407cdd17ee0f2765', NULL),
-	(5, 115, 115, '\xccf191321cf135d8d6d4bf29a0f63b0f530c41045398f8c80787728c189a72959bdc5073350bc6f69c3e554a6baed9a4189c35f281ecaa0a69e4f1bab43e2ef3dd42c790536e5f44dd8b1f262557f5a7ff59ed8e375823eaad8058c7f37d49dac1ec278a8aa6c8d9b0447fe72895b2451b7e26a328ea904c95d98687f31e91163b9dd65c53dd01f18248c2e12408dba7a3adedfccee4d9fde0ec4a1aae0edeb3a190e81c9c5f3a9d24cf4faf98b43679a43b4486096c5ae6959bb54e3f31dd9e7a9b2a0a1b55a2319d7b3230e0ea9c80a1460eb516c4f2155ca9db7afc2e085573c0657c3ece76d792df160c1155b31ff2658e0f090ad205408fbe43429b1e70', '\x754f62ed4a762386de01abbd420fbd18bafc1ff507bf154b2d60c3b7396cfd23836292a8452adcc30eb643e54e89334c7f1118ee5b9c0b734152047e812ea554be753e54719dc416aa0ddccbc491e5e31b6232fd11602060e7ed1aa8095089f8640882292b352c244f936087dfb1d6901ffc5fe0e7829d659fa0597b41b8415956575af8875ca380cedde1f22aba11f801732786ff18169a027fa8dfb9dd89f9defbba30b8ba346489ac06bd88ff983e21bd888a982f109912428b86c516b9ebe0c36ba0f28d2fb7e259baa06ddeee5c40ccd5b1448c70d1f1b1859943bc061df0117ce8779ebbfde0dffc251164c2298c6bf1400bc596635b42cae1376ae15b', NULL),
-	(5, 116, 116, '\x8dc184997932115f2dfe9caa65377b85697207cef6e2c6384e629056f061d659211382b75999b8f38086eb0a011a2621d076666ce6a628fc71e33958c32ef0466043fd7d8c3eea9e35791c3df51ca31d67b6fa3ebf019b7331b868a02501301d9d6c0eeaa78a80f6cdab51ce94b58d623851294d389dd3327b2aab589f6b9d0fc9fae6de0542ad54a8093e63fa075542bc2fa3945931c33ec3dcf39a865d1c9d0f44b11553ef9acfba8989670f5307ab05fa3c86c8739ebd35127ece745d933eaa69cc24bbbc26352a5ad5ae4d60552042f8e3a96f29e80fdf15f35d2195a49ee9e39370524438c3d05eaa3298c4c4e02697b209fb47df9959488919ac0558e6', '\x489687cc55adb89634c9cc3c99199ca1f49489a016e3f70e9ecff8d226fcfc85e77dbe66bc3c7bbb92daa12d8664422411e7d60e441265638e77a9accbe30c721748281dc5a115e341948ad7458fc85ae9a912596f92f1276bc4230184f84e88869cedb7608fdb60f57d7c0056dfd60c66f8530223d1f5dd89e0a584f2f9dd4c7f2643b2a470ccd008aa5c5045f0fbc4a5b1960d92beabce18b518dcdd56e063d9da72c6776d7cae5df53ffda82262731c1581f533fa99c157df01e67d38bf42a2d85e6f3d5a14d9ddb85d1913eab875769d02e20bf88359194e9a51906e50baf78006ae563e602a795c6d588c82eac6c4c1d187ed28b1f797f201cee0670514', NULL),
-	(5, 117, 113, '\x5ba1983146a42d07daf4ec532b9f06cd9fd4be2b93d537b050a0db238fb6bde3b94230d1dd04ac810770ed9b75555121e4efe4af0645b8398d73e66fcbd7bbbb385a03cf8eaa425fab9822035e6db53613c17df59017cf85cf136d88a7506e746f1690b3a7f9d33c405bc18e61282590ec22bce263782a1c81d6aaa91c0cacf756e10657eb6546ce480511cbd597187a44d901ee53292a44aec88a9639926938b2c25f4915cd7125c49361cfd92f82ac95570df1fe537ac59182890844a436c04a843dbacba46d432ebb21c88373d0f3f041ee12381ccc70e7625a2fea7d51cdc9bb6babfa00b126c8055bf0a58873d81eaf1d8654f3fd89fa240505ae7ae38a', '\xa19bb4b6c1034ae791c75aec1a3b8c685a7c6c2c329f84378bda5c42807dd4068809199ba4c48f7e9f6f8f76eb74555a0d4690075fa67c83b6c17419b171e7521fc7c28c727b37e98705d9ffcfc6f73b4cec6c9f11d56908a5a8515ed737946b4be54f7ed3f53d7a0dd8d1d1725e1b661d8063ef876ed38cbaaea2e2808a5a9c33687fdd8dd2230b3d2c67814bd9f5ec8f201d96dd269750d4772e1b4cd10e8d4a17172b0571b8a9707378f98d5f7dcbde6f01300aba78b77b690ce41eb184c50014bdba6cd5668a56c1c9b80ad364bd5f533b01cae2e1ea1059ed458ead264d1ca64938269ccb0070755048c78154f43b25e4e5c2bed1901df2d1a996425b1c', NULL);
+	(4, 106, 106, '\xb1cfe3c0bb2b656fe708847815867794f1818762c83bd3d939a42069e8afcf5ec9e3eadf9fb5045c25c46af17942181ffb004fb6966a25042b9488454f8de66de04260619218cf140fbb00634020f59e5f1047f1898d622137be64c676ae19ebe4b24a9a138664ae6706136d1d957da71882b30bec11005a62e73e6d7fedfe6f4d9ad9998efebc389130cd3958e0b11fa5e4df7ff32536f1025f6d90bc45262db8842d8c560dcc33b5cb82a9288350999c675d694f107e76a25de31512ba8e31a2581fcb71564aa19c930d188f0c0bf46119ce1601ed9e7772d7e20b14739bec6f71fddec3e036b970aa5bc85efedfab0d68947aca26d6e72b6e09b5091f1ed5', '\x5b7f809cb873a5c73d4319db765e2b0d66efd7a8efcf7453580642b4bf48cd4f31c329e17df427235bde819dec88ee0255b1730ee830862169f61a40913e79ec93e8d7c3baa145510063dfb2d2761597ecf94671abc29f97120643ffd080c42f411e2b6d3b6734ffe6ee20fc68a50e491e9fddd63c41c603977db6ad0aed98d5806a7845897daee5c42e32dc7b4d28840b2a461de8e7e9f6a9ec1c64761574fa92659c4e15ff70e75edcce6662d3463948fcc3f8e3639cefddc3dbad9762cd7a97cbde7f43ac5d9544729d10106ee8e9ead174d8bc25f2eb1f1cee17c4873f1e5391f78ea829b7b1757eb8d735961bafef61b4e49a571c013df5608acb098525', NULL),
+	(4, 107, 107, '\x43004e8c36eaa8de5f5dd2f03b4a1d77542d45ef0d2039ed168fcb30ebd32da889fd0f809d694dbe43da6ec4eff05a4573cea70ebb882e16221149b7d26593f695085da1b9af8743acf5f3d3fe360aa0a54c7577e7fb9b36f9dbf89c374040c8b5e266124c1388c2ee42f61b2a60b4ffe60ae0c8574b6dd765dde85f89a6199dfd3abd8b06a33f004990e52220d584b37d1185a8612f578dd27c0a4c362db4241763fb1b16de7b193e358e2489870a3954c888e8e1c82a08b032943f37e2969b41bfbc9fd3f5c2b03dfdecce0aa6bb855cb24f55679fc0462bacd9e3f7f3f88da7f108105721dcd721d064880abadc5602c19b48286087cefb23012b98a57e4f', '\x74c6b8805c705fe40f79ec8df548d14be66ea0eec84a2a1ab3e3e82bdd87b891c10c4cfc6a8313497fff3a0f6949b68b90a75dc1faec9c1758e6a3458e747a103cd11ce2980dadcc1aa65e064c2ea6c5183dd6759794f64dd202b96e4bb4670b84376d2a2b297f7cc2820a7e8cc8d40773b1391e98e4a603294982834456c6dd54743571275977a2ffc9c728f9a3b1766c60ea64f40ad55a39d66a012fc16ff04ecf5ecc473ec176d56c77d8c0a035003b67c34b00083028e72a28c087dc948a64f975f211c5d61ff9184ed9dfe9f2665773d1d0c8ac8f70ee6a221ad00f9170fa0505574f2e2cff9861f2bb905e392a62b37b8b9537cd6063a2517f6f42c180', NULL),
+	(4, 108, 108, '\xc72ebaf5c1e24c463f68c0a6633e73fb75c7dc191f43557980be04d33be68f15ee526ba9ab9f04a7c5ea262c1259c4fd2c90788ed94c2f9e0acd84df216793bbda336e20235994e9b051b3f332426d1e51caa2250ad8b675b360397064abd2ba99391865ac16586166c5defe7ccb663058a307709a51d9da7fd698a74614307c07962b3d51d66eff30a3e496969ffd4a77fd9541c4831dd04474ba2a5637414e335f9978133795a8ad86ffecd28e794f9de07689dead9e3e8a146626f6b3ba4a0857ac83743a0fc9f03765681a747c4826cf658c579cbd3d44b172271cce5e8850f4d8dbec234f5674b020198706c373e289f6f4501b7ed98259cef4b6d505b6', '\x7ed9cb0f8e3ca6ce6857e928d02f02f7de1f3a4840f9c9f3e824f0a4d0404c9efb1239b22a2cb31c00ea946e81eef54bb72ad7019d047a6cb23c52bc2de7733484e8e97b85c907bcddf635e3bb7edcce7f7049c37a643244eadbbd85c5fa8202f90399f6e5b45f6a5682cc11437ed5713e6552b826266e6cdf86fedeafbaedc2eae7fb9d650113dc831713b902b8f3b0ac51b84580757c3848441e8cdfa55d62c015237f0ab5eb37695b7f54d9c1588d9d4c17ef73d20feb0163dd4307b874a1a21ce140a4a3ddf1831db300d01856ff31779114c19114703d8a948cb9b27d63f29c2f1acfd236e26ff39360fc29a14d487ee8cfec8e1cef60ca41a30e2fe552', NULL),
+	(4, 109, 109, '\x1535c66e857922b0156b11374cfd4798b5778c3535a6aec50f150d226e9da2a699bba4ac036168a0a3f51fd3f6572739cae630bed67edafbb95bc29c19cc1209621d1f5a96643789ec5f41ed7ffaa21c9d8e44e6870d933b18c2289639e23591ad06605c9c13c2ee116efc653a8cd70d3fed8698e6f72fdc14764d5b9d9d320189f6a1339ef8a278062ee736c4fdb0be6f62ab7acb2c7c007c6982a2eaa51286dfa06b03c464ba5d032cfafbcfd9054711ba41e3318bfeb355ed7d653f47d9d0fff661b995c95a7eb2efdca8c08c29ca0298350b7042192672afa64afc65bd21de8843ef119756c836a5b847384e72b2de9d63e075dd1bc1638123558bbebb56', '\x9af3431d2773a7e7a8b3fa2cfaefe70c9e79d9fe0d5704d0d30654b3762fd68b72395188d50c097f642e704667babbfcc8d81221042ea5d5aabb614782caded79127bd9d624e41c01191acd6ce18a4ef59d824f989b9d7022df14912ec4172aeb0d97e9d5beeeab7a69aaae709b1886d04e9eed73b6706a60b72bb34a31e7a11cfd8b517307afcd0462e053f786aac74a6c391af0cfe23b856fb6a3bcbb44889912d1c11318a04bb985e934d53651a17ed24d1b176cfc9a05e64a8c028c66afaf17f00df03437893a1599b89a47e779d597491db181a8a58d4990ef6cd3c384aed85a27463db06a5b4486aa5883776fe934acc92577e888abf42b5d582afb45d', NULL),
+	(4, 110, 110, '\x8e4b159d16d17712301ee4bf7b05c0e5e0c7652b8f40ce87846a97d7a705aaa41fc03e94dfb10525ff667a629459756fbab1b88490749ae52458f6d1703f3904e0a00be9f1ae6d253d01886a1b6b752e5ad95621167d97e4ca584f94b1337e0e0c106449a6be02dfffec6b646730bf9a852f300aa2ceb0b4c49ce0d48a339a01a34a92ee1900080a3df9a1e10be50906804973d59d072270fd9c3e6f0375f08b266d4cefce91ade5ede6dde59114679b649163473c6fd47fa4b5ea75698ab0ff90d17ab1e84e79fada4c66d4f32ce915b23ffe02aed77f4a91d6f8bdf4d9a9d07334153c5ca8d7eabe9cecfc388660489ea97fb40b1ace6f0d8f874bcf7de75e', '\x3b3899a845d7acc20e71891cfc9a3d00e36e1d492102bafabdc2cde161211b10682fe06bb63f5feee29eee4aebc1e63040f7196997403d3f239af91d7e7c3ce3108a9be77f3c802c77d39683925a0f503899e47c322a750180f4e61e3455e9db28558bb52cebbe96652524ccd9ccc8df82867a175f3d80682d7773ad4328be8d61fc6bf085628f20ba7e2fd5e0f9ee6ab89790cb67f0fdafd911b173e3960416c267a1ff484dfbcaeba91ca1192d39cad22f3c9ee79530a29e0c74403acd24fed055c99f10c07ef616566863bd48511670585dc6c3c17231821cc5a7f0b1ff118454c71df64a81e3120c7221636e919b4e2ad4936267f03a039360c815dd0f0c', NULL),
+	(4, 111, 107, '\x4c96b2b082faad4699fa00e03abfd9566f704c10bb8879aa2553531ea4c51b2fb21b96e02cc772c1bf700d0fdb0fb40bf2397f224fb3851d1650cfc0ba90fe78cd5a31072bd9bdee463debab6308c431f79ec4efcc10acd7fcee6bc64182a0294727176bdbf52208a0ddc38b6e2123375784adac91953e614844d89e4a00baf0e9799f567e794e283deeddefb2ceee12c30cce982ffe8433a5ef775a6effcd220627fcf1377025aad8c4486bc1066e980d10bd326423dfd5b925d9a9940744dd200a8735216cb0674c7a264cb16e29bd551892b5a2ab5e91939317dce86e19dec21ae572d6372cd75afa07e3e7b59f844a22322c4622a4165922b3ae83c771df', '\x213e69b6ee78381fb08b4f876f6570f4cf2dfe0e73f6849cf896a9961e292eee36e1347c1b31dfc156044825afd664d1a0198d4bfa7fecf78f24df0b66323a3f8aa3c4de888451f97c0e210d0b26783dae15c233fdf3a5425685e60d7421d7d08fe3e228a042c4f35c114eb6ae70716dc7c3e14d58307348d5cef85b977486b1a77587916c76451a6ae4271f9ae66f2740744f9fb9bbfc9b1f47aa1f019c2041f39f38e77f24db217fadb68b4e18d9f5fa7657b7d0cba98af1b1963e8fbbb5958a0fcc80b5fc95f48a11e0cddcc9f2a9a441e0d164642f47eeddc50b5658aa686dde03daa8770e83e9f66b5bd98c176c3f119ebfaeaf6d55ba91c0be55983cc0', NULL),
+	(5, 112, 112, '\x64e3c7f7838b517425de26bcc22ebb641ecd118ac0fd8020002be47612d4c756e8ee6fe8a7070601a190b0bc9b7a23126e695404fefc367336e319844d6a335df074e403bd133924974630963e1215b5f87cca67ac2d193123b5b7110510eef3030acfe2475d07d5db53162502014b59c9bb34ede635cc93a15577413f7d32db9843d83abb409baf1b3c0407e6d1f9bd223395e6f4c58f46cd2e96d87cc14070507d09504357872be1b6b39dfb6ff2681bfb4b901fb149ab70031eacd353fbea1fcf325cfdee8d16fd4a3a2f43c30c3fca9df4f5a46c6c0878fd3e4fd1b56346e1969e8ca3038d7afbec8a176ab23afdce0ec9b94f7e794cfd13b395e4ea2ef1', '\xbcc17192f3951212668020d72861df337554eb820d05adf7358ba6f8e3fd181355618e501a8690718bde84dbfc04ce691b8a3001967fde187d3a203583c02068933abc8259251157daead93db2e1e19e9999f98c6612473cb55eefcd8e24ccfbbce92dc92d83dc0215e7bfdc75f381aa8052f47a457e70c94fe8a7edf14fcdb0d15f2523e90d2a30dc01bbb1db0951fa7cbf3bf47fd9abdc5ef33847829edb90bff5cfdb84933f0a61776ee8afd8b7db8f1989eba08ade624e080cd5b3fa1a3ea97a026740afcd8bd2fb4b8dd455f58efd97d4911095436a390e25b3cd1b159de374dda9aeaf168cc3502e973321d013093067def01ea756ff3ad836c327c1e0', NULL),
+	(5, 113, 113, '\x36f7327230c2d69dc3f9630e1ab94454e9f458adf2c073977a34126a684f70227c2e111b1edde24fb9b181a3b7b975acea63e2f7f9c214b082c3eaa762dbab5abb73f6831f570a0e77065f2687aa2757cb244f80bfca4f7a7bca694a3fd0e1996fd7e080cd35b18e4725293b8f8fccc1c2b3a258562ba84deefcdbe4597b64269b2d64da91f35c12cf980fdd2a7191a6b16d8e3e9371b1c95e3887a28cb97f06d398037ec2c1d2614f51cb12c65de5ce11499accc63d530b41ee3b5f6cb8ecceca87826806ef72e115330ab0b5f7586103f0308291957943bce943af157f91560ec454383c601a973f9a6ea63c0bd7a3bdbfafc3373c0b18ea0727e48f66dfbb', '\x8a51edb02cc3b1a89eb38d1c66328bf77b116fcca4f56d0fada10143b110a20a99abbc4cda0764b6b8bd47bfe421f221e6347a4941db0cc8c3e15906a50160538882da943c9bf4f820996b00ee1bb4127aec856827376b7ed7cd4479fcc223a95b96ba40add3473c97a1291dc4e1c47626a8910f9ac5d436f4056c0a2141c3b9711bbbcbc0c211bb57d8b81418d8a9100f7b9a4f713c0b2e01158b957a6cbda9d23861e30c5aafdded0cbfd4755ab5e6916d1d4cb289e0c595217996766de09476c070a318e3ecb63bf2947326a45ddbd752d9c229b4fc1ae1d737326505eb63e200226f0f953b08e06892a0fdb150bc1b149bf31957220906f091b765202f99', NULL),
+	(5, 114, 114, '\x64240269107872abe205295b8f87bfbdde022116885587d9cd51d82d8a7c9149c1824c97a514fb60d68b2beddd725550e9668193903e0c4dfd94a50e9873cfdb5d3889c2268fb98b5d0737f7c900a51e0405011805c3319b1fd450ed32abab1766e9393a1ec66d93c9b8e399663d5f0dec8e2be4647ce3bd483cdc2b377dac14de6f43f9db0bc5a3e654a592c3d832bd40ef2ed1757dec44eb2b30656d58651dc16280b1387afe148034743606974308c5cbd41cb0ad356c6c859781d62cda324915c290ba1da74061dda5f085f85ed10fa7a6d802d25481f5ff41d07c96001e7713921a3d20f8d3d1b00dab2fb6a716f6a45408485c29c1d0f802f1e6ed9f9f', '\x5e6efdd8c1430122deb4297c07107f8c01b7a9c89654030c38c85ceb0071084a572e0a0f3c949e4686afe460a02dd9f1e8fefb0a728993186be631dc056c4e2066e9a0fadf0ae04d338acfbe8957dbb8454b9d19e8384033fc51c9d7cf0a16429f66c6e2cca908bed6643a41993e99c367238fbff10a43f2fc30ff8af6be94a362a95a09b4534c6a36e739e1387d2a9b80f3f03cd183d82cde544e451c7f20ecef2cd5da5678e0fafe693f78c62227c8271e3a7f2a2c88b232818772be89a5c65fe763a5c13a2f5abd3a62baebecaece37e16fcfe2d20487711639ba770e0a63ebef433fefebe418911673aa1a5797859729112f5297208f5794f62b34b29d45', NULL),
+	(5, 115, 115, '\x31d8482752d817f710f8a8e3adc926f463188103f40259377dbf75a04607cd9bc0d2e06f5aa6eddb7134be781914e436bcb597f945e2892f2aa2e8a578a0658b920187fbac0cc705fff31e2f7c1c9baad7a06e1dcc27806c29748a4830a1df91ebc42cd2d3b1656e4a954201965d6ca485297548c9f2e13d66f8e91ea7a53ed7e11fa0a336772de892072f8b6acd2d34d1f22186820185e57da8b4f4adf1ba965e2cce752eb054902adbcaf7faf79afcead7b044171f2d9b0f375f28ed24cbcdb9f74c1b5afddd40ec5cf786b9cbe3fe501cf30ce3d19c9f18aa8ecdbf0290889119afc1aee2cbd55715fb7a8a32e33989062699a750d68547d45fbe1cedd52f', '\x1766acddc4a205b170f506d0aa2b3ff5f7a24791783b1babb5ff9f897560117fecc7409cd61f140f7630401ef1ec7f863b57cf0caef1ffb71ca4ff20f66fc7254b507dc1e6b584ef91eb5bfccc7270a07350428d4199014ab2dc82cd30e7a83f6d9c7897ee0befa9f8f6603b87ea0b9719c232380567289ba28e540e3f864a34090529ddb677dc34d113d08f2cf2702967d83a6ab3e6d254b5108398932a670feb4d812696cde6bdc80790e5c379d705b1ba4a48ba1d4c340420a63474d7cda62902a65e080ffe300d0212479de04b8e10b8ef6dace19f20ee9e6d3251aada3d40a736ad7ddbdb87ac6f2b42d0ee6afa2307150b5a795c94a3311c97e6c2c576', NULL),
+	(5, 116, 116, '\x6b678f3bc73a92fbc98de55aa678e413d9347145ad1cb8013ded7ad23d056b0ddd1d6f8bdf461859a65735fae64122b8b05cd21e94a3756ce27d6b3a00e82f6382d1665c77a040f0865c48b0556c6a796d71803c9feadd373cfbe478dbb7d8136ee33f9e1ec3c3932362159b3c6852ec82ef40b634507ce65ea4bc8338827bcabffd6383e3224b5f3b894312e1ab3d204078355dc65382b963365c4ee2ddb7fa93d85c5ee41de02fddf0ac2f43e95f7200af62c80c51ddc2007932fba36fd95345872750d199ee8f32c44d04d826f99250e731b17c6a5ec2016471efe0beeb5aeda388dc0b3d9b1c01eee8cb5e7ee9e584a4f1a736a304fd7da35d7954f08858', '\x302af545460eda3787312ae7e6705e24d593debd0c130f2e9b320b81e87cb4f27e340ac4754e1912707ef606c675d77c692c591c62352bc11f71644b36b2c90dd100b798e2462019b7b7505c418be1dcecf14091cb80dda4ffba58c8f60582fcdbc18b51563f76b7bff5c59a0f7cd6080d7bff3e9e553e7304708a4a738001824b94c4739bc072116f8ec148423ae614086742e48f78aa20252ae9b637228d1ab530dbce5c0d146da4d1076ed517cee2b490154098cf98ea827e337845d1f86b2dde264ae625cc1a3cb3e2b5236aef04d88de45b01619bfa7d85d183fcf9d18d9a9c015d8657c827dc580ad92d1aed2d65e9204382536cddca26a32077c32ea8', NULL),
+	(5, 117, 113, '\x7841023bbb93cd4314273d7f05b2df4b01f168a6c977025ed3f732719e0b6cb9d2e33349d52caf935fbbe9df12af97c4d5b4b4975896a12dc07c09249daf862f2c46a1064ca70f483b9e0069496d2f9924ddf0c4c38cdbc87283d394b33de465d12545054f83229d9319ffc5655a6efa7d78eda4ae71bed6612517dcee1202e320cb1b6efd55d6fd53167a717451db40771ba4f9665d1610e1af12723a209c4abe78a94ec0b7ec5b1f589181c062e59325273b0b2485af98e2849c794d5b2e3d0fcf9a83c41bdef364c9cc72985abf818fb23dd30c8c503b4cec7a46654b33f497f47b7c6a984b8dd14a09124e1fba0cd62d82cc8b49b20ce480a5b5a352534e', '\x02ce57e2cdc22a86448863edc21d91d266c6fa9d8034377987971df29bb266de79a4a3022309df1ab99e13be991358a51cc95f86526047968f52cf5b77c0c30d628f5efea0e68332ba43dd8ff4f91cfe9b87b90f7a311e6f2066639b0f734f1d64fcf997a6133502a83a0d373836af6d4172667703e30c110c9d255b7a9ab067721ebd098bab40ab7fcb95b9414180fc7c93622cd284266dfbbc4e238a76a0a8504325ef1030ee9701a6d90ec9e5443c40cddd5dd6d004b4f2c7c6a968d48e19a2890c70ada3edfa4be9c649186a4896e7572288645674543ca6ef5fa9f5f2b788199ed94235d1320e608c2bd6f79879a252a7062d164202aaabf96d0b8b7956', NULL);
 
 
 --
@@ -3622,11 +3622,11 @@ INSERT INTO plenum.paper VALUES
 --
 
 INSERT INTO plenum.poll OVERRIDING SYSTEM VALUE VALUES
-	(1, 11, 'Tea, or “café”?', '{Tea,Café}', 101, '2026-12-29 09:59:26.319711+00', '2026-12-29 10:04:26.319711+00', '2026-12-29 09:59:26.344563+00', 'voted', 2, NULL, 'plain', 'named', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, false, NULL, '[]', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(2, 12, 'Tea, or “café”?', '{Tea,Café}', 103, '2026-12-29 09:59:26.581513+00', '2026-12-29 10:04:26.581513+00', NULL, NULL, NULL, NULL, 'plain', 'named', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, false, NULL, '[]', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(3, 13, 'Accept the accounts?', '{Yes,No,Abstain}', 106, '2026-12-29 09:59:27.133621+00', '2026-12-29 10:04:27.133621+00', '2026-12-29 09:59:27.256114+00', 'ended', 6, 1, 'motion', 'named', '{yes,no,abstain}', '{"tie": "chair", "base": "decided", "need": [1, 2], "atLeast": false}', NULL, '{"call": 1, "needed": 3, "present": 5, "quorate": true, "entitled": 6, "represented": 1}', '{"no": 1, "of": 5, "yes": 4, "base": "decided", "need": [1, 2], "tied": false, "blank": 0, "tally": [4, 1, 0], "needed": 3, "winner": null, "abstain": 0, "atLeast": false, "carried": true, "minimum": null, "electors": 6, "notVoted": 1, "tiebreak": null}', NULL, NULL, NULL, NULL, NULL, NULL, false, '{"text": "", "change": 0, "during": null, "mandates": [1]}', '[]', 5, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(4, 13, 'Discharge the board?', '{Yes,No,Abstain}', 106, '2026-12-29 09:59:27.425087+00', '2026-12-29 10:04:27.575848+00', '2026-12-29 09:59:29.646109+00', 'voted', 6, 2, 'motion', 'secret', '{yes,no,abstain}', '{"tie": "chair", "base": "decided", "need": [1, 2], "atLeast": false}', NULL, '{"call": 1, "needed": 3, "present": 5, "quorate": true, "entitled": 6, "represented": 1}', '{"no": 2, "of": 5, "yes": 3, "base": "decided", "need": [1, 2], "tied": false, "blank": 1, "tally": [3, 2, 0], "needed": 3, "winner": null, "abstain": 0, "atLeast": false, "carried": true, "minimum": null, "electors": 6, "notVoted": 0, "tiebreak": null}', '2026-12-29 09:59:27.575848+00', NULL, NULL, NULL, NULL, NULL, false, '{"text": "", "change": 0, "during": null, "mandates": [1]}', '[]', 5, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
-	(5, 14, 'Discharge the board?', '{Yes,No,Abstain}', 112, '2026-12-29 09:59:30.124959+00', '2026-12-29 10:04:30.251681+00', NULL, NULL, NULL, 1, 'motion', 'secret', '{yes,no,abstain}', '{"tie": "chair", "base": "decided", "need": [1, 2], "atLeast": false}', NULL, '{"call": 1, "needed": 3, "present": 5, "quorate": true, "entitled": 6, "represented": 1}', NULL, '2026-12-29 09:59:30.251681+00', NULL, NULL, NULL, NULL, NULL, false, NULL, '[]', 5, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
+	(1, 11, 'Tea, or “café”?', '{Tea,Café}', 101, '2026-12-29 10:10:59.198667+00', '2026-12-29 10:15:59.198667+00', '2026-12-29 10:10:59.246569+00', 'voted', 2, NULL, 'plain', 'named', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, false, NULL, '[]', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(2, 12, 'Tea, or “café”?', '{Tea,Café}', 103, '2026-12-29 10:10:59.543384+00', '2026-12-29 10:15:59.543384+00', NULL, NULL, NULL, NULL, 'plain', 'named', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, false, NULL, '[]', NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(3, 13, 'Accept the accounts?', '{Yes,No,Abstain}', 106, '2026-12-29 10:11:00.301762+00', '2026-12-29 10:16:00.301762+00', '2026-12-29 10:11:00.407852+00', 'ended', 6, 1, 'motion', 'named', '{yes,no,abstain}', '{"tie": "chair", "base": "decided", "need": [1, 2], "atLeast": false}', NULL, '{"call": 1, "needed": 3, "present": 5, "quorate": true, "entitled": 6, "represented": 1}', '{"no": 1, "of": 5, "yes": 4, "base": "decided", "need": [1, 2], "tied": false, "blank": 0, "tally": [4, 1, 0], "needed": 3, "winner": null, "abstain": 0, "atLeast": false, "carried": true, "minimum": null, "electors": 6, "notVoted": 1, "tiebreak": null}', NULL, NULL, NULL, NULL, NULL, NULL, false, '{"text": "", "change": 0, "during": null, "mandates": [1]}', '[]', 5, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(4, 13, 'Discharge the board?', '{Yes,No,Abstain}', 106, '2026-12-29 10:11:00.714238+00', '2026-12-29 10:16:00.900435+00', '2026-12-29 10:11:03.036007+00', 'voted', 6, 2, 'motion', 'secret', '{yes,no,abstain}', '{"tie": "chair", "base": "decided", "need": [1, 2], "atLeast": false}', NULL, '{"call": 1, "needed": 3, "present": 5, "quorate": true, "entitled": 6, "represented": 1}', '{"no": 2, "of": 5, "yes": 3, "base": "decided", "need": [1, 2], "tied": false, "blank": 1, "tally": [3, 2, 0], "needed": 3, "winner": null, "abstain": 0, "atLeast": false, "carried": true, "minimum": null, "electors": 6, "notVoted": 0, "tiebreak": null}', '2026-12-29 10:11:00.900435+00', NULL, NULL, NULL, NULL, NULL, false, '{"text": "", "change": 0, "during": null, "mandates": [1]}', '[]', 5, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL),
+	(5, 14, 'Discharge the board?', '{Yes,No,Abstain}', 112, '2026-12-29 10:11:04.083554+00', '2026-12-29 10:16:04.268251+00', NULL, NULL, NULL, 1, 'motion', 'secret', '{yes,no,abstain}', '{"tie": "chair", "base": "decided", "need": [1, 2], "atLeast": false}', NULL, '{"call": 1, "needed": 3, "present": 5, "quorate": true, "entitled": 6, "represented": 1}', NULL, '2026-12-29 10:11:04.268251+00', NULL, NULL, NULL, NULL, NULL, false, NULL, '[]', 5, NULL, NULL, NULL, NULL, NULL, NULL, NULL, NULL);
 
 
 --
@@ -3700,7 +3700,7 @@ INSERT INTO plenum.poll OVERRIDING SYSTEM VALUE VALUES
 --
 
 INSERT INTO plenum.request VALUES
-	(13, 1, 107, NULL, 'speak', 'On the accounts', '2026-12-29 09:59:27.080273+00', '2026-12-29 09:59:27.097002+00', NULL, '2026-12-29 09:59:27.097002+00', '2026-12-29 09:59:27.110971+00', 106);
+	(13, 1, 107, NULL, 'speak', 'On the accounts', '2026-12-29 10:11:00.188246+00', '2026-12-29 10:11:00.203339+00', NULL, '2026-12-29 10:11:00.203339+00', '2026-12-29 10:11:00.245517+00', 106);
 
 
 --
@@ -3745,14 +3745,13 @@ INSERT INTO plenum.roll VALUES
 --
 
 INSERT INTO plenum.seal VALUES
-	(13, 70028, '2026-12-29 09:59:26.999865+00', '\x43e1c6c2e7defa435bc858e167104e67d295f695aeac57547d38303d9ac89c18', NULL),
-	(13, 70029, '2026-12-29 09:59:26.999866+00', '\x9a009726bcc3cd43dcaaa4d613f7910138987de30823f4b7deed4b5f5ebf8f93', NULL),
-	(13, 70051, '2026-12-29 09:59:27.25612+00', '\xc3e759dd26b16fa6bc1979e774088feb5bd9361fae8da2654e30e9ed71fc4559', NULL),
-	(13, 70068, '2026-12-29 09:59:29.646117+00', '\xc0c1798865edd431f3f5cf88a788f7a6c6d7abc9138cd4d1443b9a3b4d8bb71b', NULL),
-	(13, 70070, '2026-12-29 09:59:29.678028+00', '\x3483339ccbfdefc2a27000c70f2474ff22e6a599ef2453584b986c60f511fa7e', NULL),
-	(14, 70079, '2026-12-29 09:59:29.938073+00', '\x796c59f8187d58cbc4213eb5f5e8fbbd0914132a11b8524fcc0035d60901bd9e', NULL),
-	(14, 70080, '2026-12-29 09:59:29.938074+00', '\x42bb5ce71461accfec3591af4f74fe41d6b0dd66a6fdc3feb561a645036b566a', NULL),
-	(14, 70083, '2026-12-29 09:59:29.956532+00', '\x3c9d1d8decaf273375bd842893e589e1b007662847a03a9b21d83425d4f44cb9', NULL);
+	(13, 70028, '2026-12-29 10:11:00.073352+00', '\xbc38651fa7a276adcdc7ef5bd68783841127996209a5bcc6f34474fed7fa2144', NULL),
+	(13, 70029, '2026-12-29 10:11:00.073353+00', '\x286142155bda78dcf0f6f99d3ddf738b8ab6771fb60d7a08a39ab77816e2cb70', NULL),
+	(13, 70051, '2026-12-29 10:11:00.407858+00', '\xd6ad0dace013dbafd9528496bb9803556aa2d282e7d83a6aeb392361b69f773e', NULL),
+	(13, 70068, '2026-12-29 10:11:03.036015+00', '\x262b9e7231f7d9d603cd25fcd1d8d3be57a0c70ff373cc1c3adcd9c5520c8879', NULL),
+	(13, 70070, '2026-12-29 10:11:03.184968+00', '\xa7346a99f7fd8669894c33b0a024ec12e27440bf9a1a642206d00fc070c37a56', NULL),
+	(14, 70079, '2026-12-29 10:11:03.800209+00', '\x87d0be113f87c59c05e65c2da72a306d7a834fafafb07d8dc7a7876efbdb7245', NULL),
+	(14, 70080, '2026-12-29 10:11:03.80021+00', '\x33ca84de04f164eab9317a7efa13bd4a2fb711da608066fcacfeaaad58e09e68', NULL);
 
 
 --
@@ -3772,16 +3771,16 @@ INSERT INTO plenum.seal VALUES
 --
 
 INSERT INTO plenum.stay VALUES
-	(13, 106, NULL, '2026-12-29 09:59:26.957382+00', NULL),
-	(13, 107, NULL, '2026-12-29 09:59:26.957382+00', NULL),
-	(13, 108, NULL, '2026-12-29 09:59:26.957382+00', NULL),
-	(13, 109, NULL, '2026-12-29 09:59:26.957382+00', NULL),
-	(13, 110, NULL, '2026-12-29 09:59:26.957382+00', NULL),
-	(14, 112, NULL, '2026-12-29 09:59:29.90869+00', NULL),
-	(14, 113, NULL, '2026-12-29 09:59:29.90869+00', NULL),
-	(14, 114, NULL, '2026-12-29 09:59:29.90869+00', NULL),
-	(14, 115, NULL, '2026-12-29 09:59:29.90869+00', NULL),
-	(14, 116, NULL, '2026-12-29 09:59:29.90869+00', NULL);
+	(13, 106, NULL, '2026-12-29 10:11:00.012143+00', NULL),
+	(13, 107, NULL, '2026-12-29 10:11:00.012143+00', NULL),
+	(13, 108, NULL, '2026-12-29 10:11:00.012143+00', NULL),
+	(13, 109, NULL, '2026-12-29 10:11:00.012143+00', NULL),
+	(13, 110, NULL, '2026-12-29 10:11:00.012143+00', NULL),
+	(14, 112, NULL, '2026-12-29 10:11:03.750136+00', NULL),
+	(14, 113, NULL, '2026-12-29 10:11:03.750136+00', NULL),
+	(14, 114, NULL, '2026-12-29 10:11:03.750136+00', NULL),
+	(14, 115, NULL, '2026-12-29 10:11:03.750136+00', NULL),
+	(14, 116, NULL, '2026-12-29 10:11:03.750136+00', NULL);
 
 
 --
@@ -3801,8 +3800,8 @@ INSERT INTO plenum.stay VALUES
 --
 
 INSERT INTO plenum.urn VALUES
-	(5, '\xc13eea7bd3b28213820c967ca29c7fe84f6fbcdb3fdf5ecf7ece93939f43c5fc', '\x7b22706b223a2242444461364b426a544a48466b4d466131776d4436783738564f6177466d6e394f33614f62394c3343714d7a63756934366a2d784d6d69683369624f57354b316a306a4c6f6d55506169727a6d6b47616b46562d354245222c22707265666978223a224c37304449385a5951786157555f545539726d76424e574c4d7779724954644953666562787461576a6459222c227061706572223a2233423963786a6f53706b584d70694b484d6d4f5f6c5f6471694b3974697445313467696b335775506d4159326650567a32335972764d35354c70634e486f414943385472726a36624b785a323464674643364676657068586e414f7068744879513371416738457343427a5a4247594e516d4e76564f42395242526c48702d766f794c3731634738754d69374f323672766a435a375a5977467056356652777553494a386d4937537a676f7157325f634769594464572d6f42737674654c6f7a6751452d6f5459787270725a777153316e6651327474627342742d334b45383373366a7a5f322d553739524277346947336b66553846573738455474707a5a6f493764586b5f654d4a37724a654445723350703233517053704c4e4f4e382d6e722d3152664f4d386f6b7258686434633041435755346e4b4e766d6e75654e46416f35694745433255494d71414b315f645f36655041222c2263686f696365223a312c227369676e6174757265223a226f48624e6475616a704b4e774242796c6b517a3768677a5f34667275496473304d56587a6158397142374c5735456c51556f65426c7876706d365f376e63776d5832484a664235654a34745471565749734433356251227d'),
-	(5, '\xee4d41706e837196929fb340678d20f23058133985342e94d52499a37c6deceb', '\x7b22706b223a22424470344c63515a314b74386e6a51766475644a76596b5345414b4e50655434596d53596f346b35735f4759793672446561446e35334e5044375f66334c6d656d62464e367878577370517745425863795a53584b5659222c22707265666978223a223231584c69416e757942327468624b38373165484459696f64717a47527070347671456f723859596c7973222c227061706572223a2268696a59505759517473426555513679456f4d494a6770764774617979764d753447305649687932416b31795f34464b564b49626d436c32506f32652d6c683259416d3237595a707570434336484d59724e30436b66424f6547345462564738423146325445446d786d4a616e394d625532774f416837723070536e576f425276677759704757354c565657634b7652635556435162356a4336386f4f48613235686a63444d4d706254483165416b725838716f42555048724c784a6f586e3546374175523259516171704337574c426452794d47767664355779392d6c4462467a7259745068674d53686c523276302d706949647346746a586b6f4e326d677257716d69346a78467541446555697562426c70703150626a4f306c766b77464e325a345379494a4f574f67434461637a53734f6d4b444e3131755a55595f4b6434494d745441494b4750696d70665f5f7074313041222c2263686f696365223a302c227369676e6174757265223a2271584e7a56536958725858665455454241356868377331554a6b6977767350664743444b2d525576575f30426f62476f48306c485532596b473954634468533867717369316b42694e4851724f684570544b76372d51227d');
+	(5, '\x1e8b40db9e100f5674892c454118d81bf22dffdc2075cbacf602cb00f8fd9d39', '\x7b22706b223a22424b4e623533654c53594935327132394d2d4c564f74645372663952334f5a5534675557726173452d31335a4d6a397355414e6f4d396a41595831334454474c6c306d64494f795636496878716b43786c3066595f4251222c22707265666978223a2277496c43474a58335a65746f734663626e6d5f46726b4867394473426f4a4a2d354d786448737070784938222c227061706572223a22565535563273796d4a583247445542333659783073364e4a4f76325846746c58493462417a7a796436726a753531695f3833747152664b627737542d5861702d7762394a3251725233326b4f35735f4f42516d316e5431757353584e30465378594e504e636d44326f755a646a7836464d3677306d355f715077627a4c393368766f4c5a73686f467a753963766d4a334d693163574b79485333525572724c67744f5779504939654b395255544a66474d4d2d2d346b4e322d6b674a79374c5945363162313463396a4935386849494e314d4b365230487763734a526e724f344c443943415a46493851466f6f563631666745626730395a4c6261326675303552437676746636627350307553635577774e68656376634b42386337506445434e774f5175576d6f7042355a526c466974494b7365714c426a4a443366476f3775346f446479515270436a5650385f49733673493477222c2263686f696365223a312c227369676e6174757265223a224975514750644a335a6f78564350624b3670457650696f50436967437a5653646e5f54716c34675171757932372d7031684b38666d3251695667494f657353617241356d4877726467536646686a427566646e527151227d'),
+	(5, '\x4e98872f247ddf3cb603ad5dc53f7ba0040c52df108a6b229a98eb3d895749c4', '\x7b22706b223a2242504f4f497141517570614361436d36522d5067445859776148373866697667367a34415845385147596a2d7835714a33436a6e3231654e4f306a6e416b706a3669725952337a4b4874496146306f4454464f76456951222c22707265666978223a22726f4e645a75767937643446595045386179396766727178556338597130554e5855676874764c4c356249222c227061706572223a224a4d4c626f364c36464e6b4e61487572444a7663514841774c48424b436947353635336a506b345a62686b49614c6b7942426367474a734c6848553039504865766552365650564d33536a67692d4f4d43362d505f3547497074756c4a7a78362d6864375254624c5f65527371656877365f727257456b526a72783770524d324a5534586c627968493575753854506456384741745164786e554d6b4a714f497144645955714e4d61654931596b374b4233503947356b5030555061504148632d5a487a4b6b6e58343263634b376a61435f596e48795138776b7a337a326562785f363763417246326a59396a70526938314e4967535a6b745f30776a353346546a4d5a6a754d4c7878746448306d5a7851565f62765478326f61414c37415a666641627856334e6b50695673524f537351684f614c466f6f4961787058424b4b696f5f5f7835627273647045314e4f376772584877222c2263686f696365223a302c227369676e6174757265223a22335269463841415862347345317364576c3174647351684b4a766677334c32625344524738504931546a54554e3161493031683169516e68724f4e4e7a4136346e485939733976734773613748667a35454742393441227d');
 
 
 --
@@ -3810,14 +3809,14 @@ INSERT INTO plenum.urn VALUES
 --
 
 INSERT INTO plenum.vote VALUES
-	(1, 101, 1, '2026-12-29 09:59:26.330693+00', NULL, NULL),
-	(1, 102, 1, '2026-12-29 09:59:26.337005+00', NULL, NULL),
-	(2, 103, 0, '2026-12-29 09:59:26.597885+00', NULL, NULL),
-	(3, 106, 0, '2026-12-29 09:59:27.176942+00', NULL, NULL),
-	(3, 107, 0, '2026-12-29 09:59:27.187709+00', NULL, NULL),
-	(3, 108, 0, '2026-12-29 09:59:27.204039+00', NULL, NULL),
-	(3, 109, 0, '2026-12-29 09:59:27.22495+00', NULL, NULL),
-	(3, 110, 1, '2026-12-29 09:59:27.237044+00', NULL, NULL);
+	(1, 101, 1, '2026-12-29 10:10:59.219087+00', NULL, NULL),
+	(1, 102, 1, '2026-12-29 10:10:59.240211+00', NULL, NULL),
+	(2, 103, 0, '2026-12-29 10:10:59.557391+00', NULL, NULL),
+	(3, 106, 0, '2026-12-29 10:11:00.322187+00', NULL, NULL),
+	(3, 107, 0, '2026-12-29 10:11:00.341544+00', NULL, NULL),
+	(3, 108, 0, '2026-12-29 10:11:00.358168+00', NULL, NULL),
+	(3, 109, 0, '2026-12-29 10:11:00.370644+00', NULL, NULL),
+	(3, 110, 1, '2026-12-29 10:11:00.38888+00', NULL, NULL);
 
 
 --
@@ -3843,23 +3842,23 @@ INSERT INTO plenum.vote VALUES
 --
 
 INSERT INTO public.auth_user VALUES
-	(101, 'member-fccd8779-1', '', '', '', false),
-	(102, 'member-fccd8779-2', '', '', '', false),
-	(103, 'member-c85ceec6-1', '', '', '', false),
-	(104, 'member-c85ceec6-2', '', '', '', false),
-	(105, 'member-c85ceec6-3', '', '', '', false),
-	(106, 'member-a5165ac1-1', '', '', '', false),
-	(107, 'member-a5165ac1-2', '', '', '', false),
-	(108, 'member-a5165ac1-3', '', '', '', false),
-	(109, 'member-a5165ac1-4', '', '', '', false),
-	(110, 'member-a5165ac1-5', '', '', '', false),
-	(111, 'member-a5165ac1-6', '', '', '', false),
-	(112, 'member-aabf3294-1', '', '', '', false),
-	(113, 'member-aabf3294-2', '', '', '', false),
-	(114, 'member-aabf3294-3', '', '', '', false),
-	(115, 'member-aabf3294-4', '', '', '', false),
-	(116, 'member-aabf3294-5', '', '', '', false),
-	(117, 'member-aabf3294-6', '', '', '', false);
+	(101, 'member-f9a4f817-1', '', '', '', false),
+	(102, 'member-f9a4f817-2', '', '', '', false),
+	(103, 'member-9b003ebe-1', '', '', '', false),
+	(104, 'member-9b003ebe-2', '', '', '', false),
+	(105, 'member-9b003ebe-3', '', '', '', false),
+	(106, 'member-6823d06d-1', '', '', '', false),
+	(107, 'member-6823d06d-2', '', '', '', false),
+	(108, 'member-6823d06d-3', '', '', '', false),
+	(109, 'member-6823d06d-4', '', '', '', false),
+	(110, 'member-6823d06d-5', '', '', '', false),
+	(111, 'member-6823d06d-6', '', '', '', false),
+	(112, 'member-8d385718-1', '', '', '', false),
+	(113, 'member-8d385718-2', '', '', '', false),
+	(114, 'member-8d385718-3', '', '', '', false),
+	(115, 'member-8d385718-4', '', '', '', false),
+	(116, 'member-8d385718-5', '', '', '', false),
+	(117, 'member-8d385718-6', '', '', '', false);
 
 
 --
@@ -3875,10 +3874,10 @@ INSERT INTO public.country VALUES
 --
 
 INSERT INTO public.membership_meeting VALUES
-	(11, 'Meeting', '2026-12-29 09:59:26.026+00', true, 1, 2, ''),
-	(12, 'Meeting', '2026-12-29 09:59:26.433+00', true, 1, 1, ''),
-	(13, 'Meeting', '2026-12-29 09:59:26.85+00', false, 1, 2, ''),
-	(14, 'Meeting', '2026-12-29 09:59:29.807+00', false, 1, 1, '');
+	(11, 'Meeting', '2026-12-29 10:10:58.99+00', true, 1, 2, ''),
+	(12, 'Meeting', '2026-12-29 10:10:59.389+00', true, 1, 1, ''),
+	(13, 'Meeting', '2026-12-29 10:10:59.879+00', false, 1, 2, ''),
+	(14, 'Meeting', '2026-12-29 10:11:03.6+00', false, 1, 1, '');
 
 
 --
@@ -3916,100 +3915,100 @@ INSERT INTO public.membership_meeting_members VALUES
 --
 
 INSERT INTO public.membership_meetingmessagelog VALUES
-	(70001, '2026-12-29 09:59:26.140542+00', 'Member Member 101 joined the meeting', 11, NULL),
-	(70002, '2026-12-29 09:59:26.273993+00', 'Member Member 102 joined the meeting', 11, NULL),
-	(70003, '2026-12-29 09:59:26.287193+00', 'This meeting is now open', 11, NULL),
-	(70004, '2026-12-29 09:59:26.287194+00', 'Anything sent from now on will be part of the permanent record', 11, NULL),
-	(70005, '2026-12-29 09:59:26.31612+00', 'Grüße, 你好
+	(70001, '2026-12-29 10:10:59.081582+00', 'Member Member 101 joined the meeting', 11, NULL),
+	(70002, '2026-12-29 10:10:59.164207+00', 'Member Member 102 joined the meeting', 11, NULL),
+	(70003, '2026-12-29 10:10:59.176279+00', 'This meeting is now open', 11, NULL),
+	(70004, '2026-12-29 10:10:59.17628+00', 'Anything sent from now on will be part of the permanent record', 11, NULL),
+	(70005, '2026-12-29 10:10:59.191475+00', 'Grüße, 你好
 =1+1', 11, 101),
-	(70006, '2026-12-29 09:59:26.319711+00', 'A new poll has been posted for Tea, or “café”?', 11, NULL),
-	(70007, '2026-12-29 09:59:26.32551+00', 'Grüße, 你好
+	(70006, '2026-12-29 10:10:59.198667+00', 'A new poll has been posted for Tea, or “café”?', 11, NULL),
+	(70007, '2026-12-29 10:10:59.212229+00', 'Grüße, 你好
 =1+1', 11, 102),
-	(70008, '2026-12-29 09:59:26.330693+00', 'Member 101 voted Café', 11, NULL),
-	(70009, '2026-12-29 09:59:26.337005+00', 'Member 102 voted Café', 11, NULL),
-	(70010, '2026-12-29 09:59:26.344563+00', 'All attendees have voted, poll has completed.', 11, NULL),
-	(70011, '2026-12-29 09:59:26.344564+00', 'Answer "Tea": 0 votes', 11, NULL),
-	(70012, '2026-12-29 09:59:26.344565+00', 'Answer "Café": 2 votes', 11, NULL),
-	(70013, '2026-12-29 09:59:26.35146+00', 'This meeting is now finished', 11, NULL),
-	(70014, '2026-12-29 09:59:26.482459+00', 'Member Member 103 joined the meeting', 12, NULL),
-	(70015, '2026-12-29 09:59:26.534175+00', 'Member Member 104 joined the meeting', 12, NULL),
-	(70016, '2026-12-29 09:59:26.540245+00', 'This meeting is now open', 12, NULL),
-	(70017, '2026-12-29 09:59:26.540246+00', 'Anything sent from now on will be part of the permanent record', 12, NULL),
-	(70018, '2026-12-29 09:59:26.559464+00', 'Member Member 105 joined the meeting', 12, NULL),
-	(70019, '2026-12-29 09:59:26.565162+00', 'User Member 105 has been disconnected by Member 103', 12, NULL),
-	(70020, '2026-12-29 09:59:26.581513+00', 'A new poll has been posted for Tea, or “café”?', 12, NULL),
-	(70021, '2026-12-29 09:59:26.597885+00', 'Member 103 voted Tea', 12, NULL),
-	(70022, '2026-12-29 09:59:26.702962+00', 'mark d12b7573-2566-433c-ab23-3bbf2001d1fd', 12, 103),
-	(70023, '2026-12-29 09:59:26.873676+00', 'Member Member 106 joined the meeting', 13, NULL),
-	(70024, '2026-12-29 09:59:26.8952+00', 'Member Member 107 joined the meeting', 13, NULL),
-	(70025, '2026-12-29 09:59:26.903612+00', 'Member Member 108 joined the meeting', 13, NULL),
-	(70026, '2026-12-29 09:59:26.925855+00', 'Member Member 109 joined the meeting', 13, NULL),
-	(70027, '2026-12-29 09:59:26.947788+00', 'Member Member 110 joined the meeting', 13, NULL),
-	(70028, '2026-12-29 09:59:26.999865+00', 'This meeting is now open', 13, NULL),
-	(70029, '2026-12-29 09:59:26.999866+00', 'Anything sent from now on will be part of the permanent record', 13, NULL),
-	(70030, '2026-12-29 09:59:27.038044+00', 'Members on the roll: 6', 13, NULL),
-	(70031, '2026-12-29 09:59:27.038045+00', 'Present or represented: 5 of 6 (83.3 %), 0 of them represented; at least 3 are needed: there is a quorum', 13, NULL),
-	(70032, '2026-12-29 09:59:27.038046+00', 'Fingerprint of the rules and the roll: 957c-6509-f678-36b3-ab5e-b78a-ee64-9328', 13, NULL),
-	(70033, '2026-12-29 09:59:27.051481+00', 'Member 111 gave Member 107 a proxy (recorded by Member 106: By letter)', 13, NULL),
-	(70034, '2026-12-29 09:59:27.063642+00', 'Member 107 is secretary', 13, NULL),
-	(70035, '2026-12-29 09:59:27.097002+00', 'Member 107 has the floor', 13, NULL),
-	(70036, '2026-12-29 09:59:27.133621+00', 'A new poll has been posted for Accept the accounts?', 13, NULL),
-	(70037, '2026-12-29 09:59:27.133622+00', 'Present or represented: 6 of 6 (100.0 %), 1 of them represented; at least 3 are needed: there is a quorum', 13, NULL),
-	(70038, '2026-12-29 09:59:27.133623+00', 'Question 1 needs more than 1/2 of the yes and no votes; may vote: 6', 13, NULL),
-	(70039, '2026-12-29 09:59:27.133624+00', 'Votes held for others, to be cast on Plenum''s page: Member 107 1', 13, NULL),
-	(70040, '2026-12-29 09:59:27.176942+00', 'Member 106 voted Yes', 13, NULL),
-	(70041, '2026-12-29 09:59:27.187709+00', 'Member 107 voted Yes', 13, NULL),
-	(70042, '2026-12-29 09:59:27.204039+00', 'Member 108 voted Yes', 13, NULL),
-	(70043, '2026-12-29 09:59:27.22495+00', 'Member 109 voted Yes', 13, NULL),
-	(70044, '2026-12-29 09:59:27.237044+00', 'Member 110 voted No', 13, NULL),
-	(70045, '2026-12-29 09:59:27.256114+00', 'Poll has completed', 13, NULL),
-	(70046, '2026-12-29 09:59:27.256115+00', 'Answer "Yes": 4 votes', 13, NULL),
-	(70047, '2026-12-29 09:59:27.256116+00', 'Answer "No": 1 vote', 13, NULL),
-	(70048, '2026-12-29 09:59:27.256117+00', 'Answer "Abstain": 0 votes', 13, NULL),
-	(70049, '2026-12-29 09:59:27.256118+00', 'Question 1: 1 of 6 did not vote', 13, NULL),
-	(70050, '2026-12-29 09:59:27.256119+00', 'Carried: 4 of 5 (80.0 %), 3 needed of the yes and no votes; abstentions: 0', 13, NULL),
-	(70051, '2026-12-29 09:59:27.25612+00', 'Fingerprint of this vote: b7af-f248-5f1b-0f26-008f-cf01-a1f3-d46b', 13, NULL),
-	(70052, '2026-12-29 09:59:27.272143+00', 'Digest up to here: c3e7-59dd-26b1-6fa6-bc19-79e7-7408-8feb', 13, NULL),
-	(70053, '2026-12-29 09:59:27.425087+00', 'A new poll has been posted for Discharge the board?', 13, NULL),
-	(70054, '2026-12-29 09:59:27.425088+00', 'Present or represented: 6 of 6 (100.0 %), 1 of them represented; at least 3 are needed: there is a quorum', 13, NULL),
-	(70055, '2026-12-29 09:59:27.425089+00', 'Question 2 needs more than 1/2 of the yes and no votes; may vote: 6', 13, NULL),
-	(70056, '2026-12-29 09:59:27.42509+00', 'Question 2 is a secret ballot; its papers are signed by key 2795-9bcb-b7fa-9f47-7731-38c5-8b13-7be0', 13, NULL),
-	(70057, '2026-12-29 09:59:27.425091+00', 'Ballots of question 2 are stamped by key 6f98-6b3e-7303-530f-dde9-7f9e-b168-53d4', 13, NULL),
-	(70058, '2026-12-29 09:59:27.425092+00', 'Votes held for others, to be cast on Plenum''s page: Member 107 1', 13, NULL),
-	(70059, '2026-12-29 09:59:27.575848+00', 'The urn of question 2 is open; papers given out: 6', 13, NULL),
-	(70060, '2026-12-29 09:59:29.646109+00', 'Poll has completed', 13, NULL),
-	(70061, '2026-12-29 09:59:29.64611+00', 'Answer "Yes": 3 votes', 13, NULL),
-	(70062, '2026-12-29 09:59:29.646111+00', 'Answer "No": 2 votes', 13, NULL),
-	(70063, '2026-12-29 09:59:29.646112+00', 'Answer "Abstain": 0 votes', 13, NULL),
-	(70064, '2026-12-29 09:59:29.646113+00', 'Question 2: blank papers: 1', 13, NULL),
-	(70065, '2026-12-29 09:59:29.646114+00', 'Question 2: 0 of 6 did not vote', 13, NULL),
-	(70066, '2026-12-29 09:59:29.646115+00', 'Carried: 3 of 5 (60.0 %), 3 needed of the yes and no votes; abstentions: 0', 13, NULL),
-	(70067, '2026-12-29 09:59:29.646116+00', 'The list of question 2 has the root e07a-8f9f-4638-3503-882e-f3a1-71c8-fec9-4453-84a3-174e-bb2a-965c-13f7-d0d9-b171; ballots: 6, papers: 6', 13, NULL),
-	(70068, '2026-12-29 09:59:29.646117+00', 'Fingerprint of this vote: 276e-3a44-ad3f-41dd-2be2-ebb7-3359-d5b3', 13, NULL),
-	(70069, '2026-12-29 09:59:29.678027+00', 'Fingerprint of the minutes: 4c96-07db-0a4a-0f00-5138-edd2-e19b-82a0', 13, NULL),
-	(70070, '2026-12-29 09:59:29.678028+00', 'This meeting is now finished', 13, NULL),
-	(70071, '2026-12-29 09:59:29.707234+00', 'Digest up to here: c0c1-7988-65ed-d431-f3f5-cf88-a788-f7a6', 13, NULL),
-	(70072, '2026-12-29 09:59:29.72085+00', 'Digest up to here: 3483-339c-cbfd-efc2-a270-00c7-0f24-74ff', 13, NULL),
-	(70073, '2026-12-29 09:59:29.720851+00', 'Minutes: …/meeting/13/KEY/minutes (KEY stands for your own key)', 13, NULL),
-	(70074, '2026-12-29 09:59:29.825865+00', 'Member Member 112 joined the meeting', 14, NULL),
-	(70075, '2026-12-29 09:59:29.839964+00', 'Member Member 113 joined the meeting', 14, NULL),
-	(70076, '2026-12-29 09:59:29.861732+00', 'Member Member 114 joined the meeting', 14, NULL),
-	(70077, '2026-12-29 09:59:29.883846+00', 'Member Member 115 joined the meeting', 14, NULL),
-	(70078, '2026-12-29 09:59:29.905581+00', 'Member Member 116 joined the meeting', 14, NULL),
-	(70079, '2026-12-29 09:59:29.938073+00', 'This meeting is now open', 14, NULL),
-	(70080, '2026-12-29 09:59:29.938074+00', 'Anything sent from now on will be part of the permanent record', 14, NULL),
-	(70081, '2026-12-29 09:59:29.95653+00', 'Members on the roll: 6', 14, NULL),
-	(70082, '2026-12-29 09:59:29.956531+00', 'Present or represented: 5 of 6 (83.3 %), 0 of them represented; at least 3 are needed: there is a quorum', 14, NULL),
-	(70083, '2026-12-29 09:59:29.956532+00', 'Fingerprint of the rules and the roll: e04a-dacd-1f74-8dc5-0a49-eb20-7593-7c7e', 14, NULL),
-	(70084, '2026-12-29 09:59:29.961958+00', 'Member 117 gave Member 113 a proxy (recorded by Member 112: By letter)', 14, NULL),
-	(70085, '2026-12-29 09:59:30.124959+00', 'A new poll has been posted for Discharge the board?', 14, NULL),
-	(70086, '2026-12-29 09:59:30.12496+00', 'Present or represented: 6 of 6 (100.0 %), 1 of them represented; at least 3 are needed: there is a quorum', 14, NULL),
-	(70087, '2026-12-29 09:59:30.124961+00', 'Question 1 needs more than 1/2 of the yes and no votes; may vote: 6', 14, NULL),
-	(70088, '2026-12-29 09:59:30.124962+00', 'Question 1 is a secret ballot; its papers are signed by key b2dc-2573-38f2-1ad0-f64d-ee4a-39c6-7ca3', 14, NULL),
-	(70089, '2026-12-29 09:59:30.124963+00', 'Ballots of question 1 are stamped by key ae61-7013-ea82-4c10-e597-2c24-ff70-59e9', 14, NULL),
-	(70090, '2026-12-29 09:59:30.124964+00', 'Votes held for others, to be cast on Plenum''s page: Member 113 1', 14, NULL),
-	(70091, '2026-12-29 09:59:30.251681+00', 'The urn of question 1 is open; papers given out: 6', 14, NULL),
-	(70092, '2026-12-29 09:59:32.282099+00', 'mark dbd7a8c8-095e-4a17-9d7e-e7e916fe77e9', 14, 112);
+	(70008, '2026-12-29 10:10:59.219087+00', 'Member 101 voted Café', 11, NULL),
+	(70009, '2026-12-29 10:10:59.240211+00', 'Member 102 voted Café', 11, NULL),
+	(70010, '2026-12-29 10:10:59.246569+00', 'All attendees have voted, poll has completed.', 11, NULL),
+	(70011, '2026-12-29 10:10:59.24657+00', 'Answer "Tea": 0 votes', 11, NULL),
+	(70012, '2026-12-29 10:10:59.246571+00', 'Answer "Café": 2 votes', 11, NULL),
+	(70013, '2026-12-29 10:10:59.265394+00', 'This meeting is now finished', 11, NULL),
+	(70014, '2026-12-29 10:10:59.434239+00', 'Member Member 103 joined the meeting', 12, NULL),
+	(70015, '2026-12-29 10:10:59.481694+00', 'Member Member 104 joined the meeting', 12, NULL),
+	(70016, '2026-12-29 10:10:59.49088+00', 'This meeting is now open', 12, NULL),
+	(70017, '2026-12-29 10:10:59.490881+00', 'Anything sent from now on will be part of the permanent record', 12, NULL),
+	(70018, '2026-12-29 10:10:59.516486+00', 'Member Member 105 joined the meeting', 12, NULL),
+	(70019, '2026-12-29 10:10:59.52576+00', 'User Member 105 has been disconnected by Member 103', 12, NULL),
+	(70020, '2026-12-29 10:10:59.543384+00', 'A new poll has been posted for Tea, or “café”?', 12, NULL),
+	(70021, '2026-12-29 10:10:59.557391+00', 'Member 103 voted Tea', 12, NULL),
+	(70022, '2026-12-29 10:10:59.672361+00', 'mark 3d2621a6-6f0f-4791-9f5f-c80e76a7897b', 12, 103),
+	(70023, '2026-12-29 10:10:59.913192+00', 'Member Member 106 joined the meeting', 13, NULL),
+	(70024, '2026-12-29 10:10:59.938372+00', 'Member Member 107 joined the meeting', 13, NULL),
+	(70025, '2026-12-29 10:10:59.957263+00', 'Member Member 108 joined the meeting', 13, NULL),
+	(70026, '2026-12-29 10:10:59.982399+00', 'Member Member 109 joined the meeting', 13, NULL),
+	(70027, '2026-12-29 10:11:00.005976+00', 'Member Member 110 joined the meeting', 13, NULL),
+	(70028, '2026-12-29 10:11:00.073352+00', 'This meeting is now open', 13, NULL),
+	(70029, '2026-12-29 10:11:00.073353+00', 'Anything sent from now on will be part of the permanent record', 13, NULL),
+	(70030, '2026-12-29 10:11:00.128732+00', 'Members on the roll: 6', 13, NULL),
+	(70031, '2026-12-29 10:11:00.128733+00', 'Present or represented: 5 of 6 (83.3 %), 0 of them represented; at least 3 are needed: there is a quorum', 13, NULL),
+	(70032, '2026-12-29 10:11:00.128734+00', 'Fingerprint of the rules and the roll: 957c-6509-f678-36b3-ab5e-b78a-ee64-9328', 13, NULL),
+	(70033, '2026-12-29 10:11:00.149927+00', 'Member 111 gave Member 107 a proxy (recorded by Member 106: By letter)', 13, NULL),
+	(70034, '2026-12-29 10:11:00.172218+00', 'Member 107 is secretary', 13, NULL),
+	(70035, '2026-12-29 10:11:00.203339+00', 'Member 107 has the floor', 13, NULL),
+	(70036, '2026-12-29 10:11:00.301762+00', 'A new poll has been posted for Accept the accounts?', 13, NULL),
+	(70037, '2026-12-29 10:11:00.301763+00', 'Present or represented: 6 of 6 (100.0 %), 1 of them represented; at least 3 are needed: there is a quorum', 13, NULL),
+	(70038, '2026-12-29 10:11:00.301764+00', 'Question 1 needs more than 1/2 of the yes and no votes; may vote: 6', 13, NULL),
+	(70039, '2026-12-29 10:11:00.301765+00', 'Votes held for others, to be cast on Plenum''s page: Member 107 1', 13, NULL),
+	(70040, '2026-12-29 10:11:00.322187+00', 'Member 106 voted Yes', 13, NULL),
+	(70041, '2026-12-29 10:11:00.341544+00', 'Member 107 voted Yes', 13, NULL),
+	(70042, '2026-12-29 10:11:00.358168+00', 'Member 108 voted Yes', 13, NULL),
+	(70043, '2026-12-29 10:11:00.370644+00', 'Member 109 voted Yes', 13, NULL),
+	(70044, '2026-12-29 10:11:00.38888+00', 'Member 110 voted No', 13, NULL),
+	(70045, '2026-12-29 10:11:00.407852+00', 'Poll has completed', 13, NULL),
+	(70046, '2026-12-29 10:11:00.407853+00', 'Answer "Yes": 4 votes', 13, NULL),
+	(70047, '2026-12-29 10:11:00.407854+00', 'Answer "No": 1 vote', 13, NULL),
+	(70048, '2026-12-29 10:11:00.407855+00', 'Answer "Abstain": 0 votes', 13, NULL),
+	(70049, '2026-12-29 10:11:00.407856+00', 'Question 1: 1 of 6 did not vote', 13, NULL),
+	(70050, '2026-12-29 10:11:00.407857+00', 'Carried: 4 of 5 (80.0 %), 3 needed of the yes and no votes; abstentions: 0', 13, NULL),
+	(70051, '2026-12-29 10:11:00.407858+00', 'Fingerprint of this vote: b7af-f248-5f1b-0f26-008f-cf01-a1f3-d46b', 13, NULL),
+	(70052, '2026-12-29 10:11:00.443193+00', 'Digest up to here: d6ad-0dac-e013-dbaf-d952-8496-bb98-0355', 13, NULL),
+	(70053, '2026-12-29 10:11:00.714238+00', 'A new poll has been posted for Discharge the board?', 13, NULL),
+	(70054, '2026-12-29 10:11:00.714239+00', 'Present or represented: 6 of 6 (100.0 %), 1 of them represented; at least 3 are needed: there is a quorum', 13, NULL),
+	(70055, '2026-12-29 10:11:00.71424+00', 'Question 2 needs more than 1/2 of the yes and no votes; may vote: 6', 13, NULL),
+	(70056, '2026-12-29 10:11:00.714241+00', 'Question 2 is a secret ballot; its papers are signed by key 2f41-8ffe-53e2-8950-a40f-b977-f451-ebb5', 13, NULL),
+	(70057, '2026-12-29 10:11:00.714242+00', 'Ballots of question 2 are stamped by key 1b74-cb7c-e095-42a9-84ab-78da-7a54-70bc', 13, NULL),
+	(70058, '2026-12-29 10:11:00.714243+00', 'Votes held for others, to be cast on Plenum''s page: Member 107 1', 13, NULL),
+	(70059, '2026-12-29 10:11:00.900435+00', 'The urn of question 2 is open; papers given out: 6', 13, NULL),
+	(70060, '2026-12-29 10:11:03.036007+00', 'Poll has completed', 13, NULL),
+	(70061, '2026-12-29 10:11:03.036008+00', 'Answer "Yes": 3 votes', 13, NULL),
+	(70062, '2026-12-29 10:11:03.036009+00', 'Answer "No": 2 votes', 13, NULL),
+	(70063, '2026-12-29 10:11:03.03601+00', 'Answer "Abstain": 0 votes', 13, NULL),
+	(70064, '2026-12-29 10:11:03.036011+00', 'Question 2: blank papers: 1', 13, NULL),
+	(70065, '2026-12-29 10:11:03.036012+00', 'Question 2: 0 of 6 did not vote', 13, NULL),
+	(70066, '2026-12-29 10:11:03.036013+00', 'Carried: 3 of 5 (60.0 %), 3 needed of the yes and no votes; abstentions: 0', 13, NULL),
+	(70067, '2026-12-29 10:11:03.036014+00', 'The list of question 2 has the root 8515-1197-4e18-4a3d-6480-3e4c-9f01-69c0-4cca-7fdc-42c6-5d6e-e1f6-a706-deb6-1ee5; ballots: 6, papers: 6', 13, NULL),
+	(70068, '2026-12-29 10:11:03.036015+00', 'Fingerprint of this vote: 77a4-4bf7-787f-b24b-96c2-74ef-4dea-5eae', 13, NULL),
+	(70069, '2026-12-29 10:11:03.184967+00', 'Fingerprint of the minutes: d1ac-1362-2169-2495-9fb0-5dfd-6fe3-4d3d', 13, NULL),
+	(70070, '2026-12-29 10:11:03.184968+00', 'This meeting is now finished', 13, NULL),
+	(70071, '2026-12-29 10:11:03.313195+00', 'Digest up to here: 262b-9e72-31f7-d9d6-03cd-25fc-d1d8-d3be', 13, NULL),
+	(70072, '2026-12-29 10:11:03.353229+00', 'Digest up to here: a734-6a99-f7fd-8669-894c-33b0-a024-ec12', 13, NULL),
+	(70073, '2026-12-29 10:11:03.35323+00', 'Minutes: …/meeting/13/KEY/minutes (KEY stands for your own key)', 13, NULL),
+	(70074, '2026-12-29 10:11:03.649701+00', 'Member Member 112 joined the meeting', 14, NULL),
+	(70075, '2026-12-29 10:11:03.687388+00', 'Member Member 113 joined the meeting', 14, NULL),
+	(70076, '2026-12-29 10:11:03.698925+00', 'Member Member 114 joined the meeting', 14, NULL),
+	(70077, '2026-12-29 10:11:03.723126+00', 'Member Member 115 joined the meeting', 14, NULL),
+	(70078, '2026-12-29 10:11:03.74057+00', 'Member Member 116 joined the meeting', 14, NULL),
+	(70079, '2026-12-29 10:11:03.800209+00', 'This meeting is now open', 14, NULL),
+	(70080, '2026-12-29 10:11:03.80021+00', 'Anything sent from now on will be part of the permanent record', 14, NULL),
+	(70081, '2026-12-29 10:11:03.864912+00', 'Members on the roll: 6', 14, NULL),
+	(70082, '2026-12-29 10:11:03.864913+00', 'Present or represented: 5 of 6 (83.3 %), 0 of them represented; at least 3 are needed: there is a quorum', 14, NULL),
+	(70083, '2026-12-29 10:11:03.864914+00', 'Fingerprint of the rules and the roll: e04a-dacd-1f74-8dc5-0a49-eb20-7593-7c7e', 14, NULL),
+	(70084, '2026-12-29 10:11:03.876977+00', 'Member 117 gave Member 113 a proxy (recorded by Member 112: By letter)', 14, NULL),
+	(70091, '2026-12-29 10:11:04.268251+00', 'The urn of question 1 is open; papers given out: 6', 14, NULL),
+	(70085, '2026-12-29 10:11:04.083554+00', 'A new poll has been posted for Discharge the board?', 14, NULL),
+	(70086, '2026-12-29 10:11:04.083555+00', 'Present or represented: 6 of 6 (100.0 %), 1 of them represented; at least 3 are needed: there is a quorum', 14, NULL),
+	(70087, '2026-12-29 10:11:04.083556+00', 'Question 1 needs more than 1/2 of the yes and no votes; may vote: 6', 14, NULL),
+	(70088, '2026-12-29 10:11:04.083557+00', 'Question 1 is a secret ballot; its papers are signed by key 6e54-df42-aec0-acf6-b690-d354-cec2-b724', 14, NULL),
+	(70089, '2026-12-29 10:11:04.083558+00', 'Ballots of question 1 are stamped by key 319c-3852-cc6a-93d6-df60-845c-a1b7-f707', 14, NULL),
+	(70090, '2026-12-29 10:11:04.083559+00', 'Votes held for others, to be cast on Plenum''s page: Member 113 1', 14, NULL),
+	(70092, '2026-12-29 10:11:06.326739+00', 'mark e93e23c5-bea3-4d92-8531-4998b01ca4cb', 14, 112);
 
 
 --
@@ -4041,23 +4040,23 @@ INSERT INTO public.membership_member VALUES
 --
 
 INSERT INTO public.membership_membermeetingkey VALUES
-	(5003, 'GJw4pxiLeOYezEHwYKN0uOdQqRm9F1en0f5Ks9AxQxs9HR2g5oV74A', 11, 101, NULL, NULL, true),
-	(5004, 'lEHimPw8I8c4vmvuzoqBJNqs57n3griUHXWmrrIhkqdHOIy6zL6fmw', 11, 102, NULL, NULL, true),
-	(5005, 'HHHo3c4P2FzZTmwzXGwdOFlWJvZphMa3eBgl26yxcJ70UoYWSVASQw', 12, 103, NULL, NULL, true),
-	(5006, 'cHdK0gtCRD1XAhc0QVLONZab5XExFLaZAta7Z8vpNPHyyWyipn_UIg', 12, 104, NULL, NULL, true),
-	(5007, 'CeZ-9TebkC5doWMC8Ddfm4M8obZNJGSYuqNhaW4krdL6Xujd-jko1Q', 12, 105, NULL, NULL, false),
-	(5008, 'UcUyKWkqRgeqM2hZQVeHaTbXnd2-HzT9UpLpGI7JkigNR0AuUZqxgg', 13, 106, NULL, NULL, true),
-	(5009, '1B1tD-ESZruix7HKz_PqdFeUYS6Qwznxv5KmXSE-m_evqBsX6lvEUw', 13, 107, NULL, NULL, true),
-	(5010, 'dpcUUuFhNlDn3IYA3JJ7O6BzScG3WnKhi0r-f0UmUV4NaOu_IkW0BA', 13, 108, NULL, NULL, true),
-	(5011, 'yuFe1qxPsMylz7O871mdNsp5qir6jpPr7IG3Zpo6OgiSGmWfhvDuhw', 13, 109, NULL, NULL, true),
-	(5012, 'gGpobktP89m3M4cOdwra_TDbUiWcBuysklS-PV0hR2IT1-Ozq0y5cA', 13, 110, NULL, NULL, true),
-	(5013, 'v7tYZ1_O_XrlRdajkhMY1pMDmBqeTJVDKhoaVzXfLViJ9aRXw_PGzg', 13, 111, NULL, NULL, true),
-	(5014, 'uCshI1VY54aRjj0TeUUNZ7WCrhYYFu573hW40VuZVpSbIfKKbMUJ8g', 14, 112, NULL, NULL, true),
-	(5015, 'HRf34WUhS0vvg43UuulcyoNJCwZ7OJyUA_Yl1ylIHE-RV0-DO6kmKQ', 14, 113, NULL, NULL, true),
-	(5016, 'tSyIje7QVfZ7e0LjZyeZaAlQvs8WGgQFQQHkq7EInmiEcLBaOzTNwA', 14, 114, NULL, NULL, true),
-	(5017, 'IPSB7MDhpjYQivq0mVqDWg87cgzkNPlvIoMedJYuoBM-kHBowbd7EA', 14, 115, NULL, NULL, true),
-	(5018, 'AiALFlP6KM7I_jXPfSNLIOgMBp3W_yi3pFIwVmaK7SX3stK6N2Bypw', 14, 116, NULL, NULL, true),
-	(5019, 'xcOzAhLEdDsneg4MOhm_Pkr9QvPr9Twg9J0Pgp6lKdAAsZTqO8RGOQ', 14, 117, NULL, NULL, true);
+	(5003, 'gG_ZvvBlZPirfinlBCc6TVlBgs6mj8B4Gfe7o0nFGGiogxaBkJ8ExQ', 11, 101, NULL, NULL, true),
+	(5004, '7gWoBkR_tK9u121rouP2iVTsGxEJnkrprlvBNpmiCHYEPaCmZxDqrQ', 11, 102, NULL, NULL, true),
+	(5005, 'INIh2TK62HbOZ8g5oR_wbIIi0qS1G-oSAsDqk325O3M-Wvit60EZGg', 12, 103, NULL, NULL, true),
+	(5006, '_JzUopHyK4iNbVlKJZPAbAN85PMxAk6l7GzvJFTyLwN0mkcddQKJ2Q', 12, 104, NULL, NULL, true),
+	(5007, 'qUYh25EQVOhC3VLfxEFqhR3U0SvIhwIWB4k3YBkD8T9HvLZetOjbMg', 12, 105, NULL, NULL, false),
+	(5008, '4_JXZWuFYEpC_uA5kuDFe1P0ytFe7f3v-LCpY3GR4T4LFcLcjw27Wg', 13, 106, NULL, NULL, true),
+	(5009, 'xaXtiKh9SdYYHAGgs66UdERLEpzewSMP-asNM7XGe8ANgdqOWnlf5Q', 13, 107, NULL, NULL, true),
+	(5010, 'aEuF_lXBSrpjWjBBoZ0XdETYN4SKUtkyiJcXv3ibp90_IPTMjFFcrg', 13, 108, NULL, NULL, true),
+	(5011, 'AN8aGzXAHDav8zX4nczcq8f5OwNKQDDlDqYpJJ0aVybtqR0TuDfNCQ', 13, 109, NULL, NULL, true),
+	(5012, '9roTF3HIuc34wf7WEFYACwThinOIo2mnTE3H4DlU1hNt7i6jFMBfYg', 13, 110, NULL, NULL, true),
+	(5013, 'InTFDacaMuxukbPby7Zt_NIHERPTScs5S5ad1zO9FqYYRG2tR-h9wQ', 13, 111, NULL, NULL, true),
+	(5014, 'UAUC9uu1QZJihX8p-zh6HcDKA1ap16MyoOr_otCMcgpcZTzchT-F0g', 14, 112, NULL, NULL, true),
+	(5015, 'rrPpXMAEYTUwoI9J3lUcKDZ2O1a876F3u3gUlMxM5Qr0596BaRrX9g', 14, 113, NULL, NULL, true),
+	(5016, 'AcbcCYaoscprzCk2rJbSydLXxUMV9fxdEWyijc5kPnEaZ8RDkoVtLA', 14, 114, NULL, NULL, true),
+	(5017, 'TCEaiP3kv7pwW0NKG_ZTf0QzTYHT-dg_x8HsS0h-xzZidlsu0byVjQ', 14, 115, NULL, NULL, true),
+	(5018, 'JGkhTrLvQrOioCtFNkCci3xRL-B0yJCrohV4LQ6xXYwju1qL1sa-5g', 14, 116, NULL, NULL, true),
+	(5019, '_mwtgVjFIDs-hzoUhTy4BumsS9X6Q3YmyuJvaja3hgs5g3WcyirDXg', 14, 117, NULL, NULL, true);
 
 
 --

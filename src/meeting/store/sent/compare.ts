@@ -26,7 +26,7 @@ const namesEach = 50
 /** `cause` is why they would have no vote in this meeting. */
 async function readPeople(sql: ISql, meeting: number, members: readonly MemberId[]): Promise<Person[]> {
   const people = await sql<Person[]>`
-    select id, case when l.member_id is null then '…' else fullname end as name,
+    select id, case when l.member_id is null then '...' else fullname end as name,
       case when l.entitled is not true then case when l.is_voteless and not l.is_unlisted then 'voteless' else 'left' end
         when l.left_on < (select plenum.meeting_day(${meeting}::bigint)) then 'left'
         when id in (select member_id from plenum.roll where meeting_id = ${meeting}) then 'terms' else 'uninvited' end cause

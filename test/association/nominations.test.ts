@@ -46,11 +46,11 @@ const enter = async (vote: LongVote, act: string, who: number | string, more = {
   codeOf(
     await vote.at(vote.officers, 'entry', { item: 1, act, nominee: named(who), receivedOn: day(), ...more }),
   )
-const closedAgo = ({ id }: LongVote, days: number) =>
+const closedAgo = ({ id }: LongVote, days: number, seconds = 5) =>
   moveTime(
     sql,
     id,
-  )`update plenum.long_vote set nominations_until = now() - interval '5 seconds' - ${days}::int * interval '24 hours' where meeting_id = ${id}`
+  )`update plenum.long_vote set nominations_until = now() - make_interval(secs => ${seconds}) - ${days}::int * interval '24 hours' where meeting_id = ${id}`
 const ballotOf = async (vote: LongVote) => (await vote.desk()).questions[0].answers.toSorted()
 
 async function arrived() {
@@ -338,7 +338,8 @@ test('tellers sign once nobody can accept any more, and again if a late entry ch
   await closedAgo(vote, 0)
   await visit()
   assert.equal(await setupCode(), null)
-  await closedAgo(vote, 1)
+  // The server acts on a deadline that has passed since it last looked.
+  await closedAgo(vote, 1, 0)
   await until('the set-up can be signed', setupCode)
   assert.doesNotMatch((await people.asTeller(bo)).text, /Manifesto|Kai/)
   await visit()

@@ -102,6 +102,8 @@ class Model {
     tellers.kept = this.devices[1]
     await tellers.takeTurns(...ids)
     await this.vote.reaches('open')
+    // The opening finds that the text is not the one that was released.
+    this.state.incidents.push('changed')
   }
 
   /** The count begins on a laptop. Each further step is taken on either device. */

@@ -142,8 +142,8 @@ test('each field of a vote by heads is signed, computed, or named as trusted', a
   }
 
   assert.deepEqual(
-    file.facts.long.incidents.map(({ type, member }) => [type, member]),
-    [['tellerStands', ben]],
+    file.facts.long.incidents.map(({ type, member, what }) => `${type} ${member ?? what}`).toSorted(),
+    ['changed papers', 'changed text', `tellerStands ${ben}`],
   )
   const uses = await sql`
     select distinct used_at from plenum.invitation where meeting_id = ${people.vote.id} and member_id = any(${voters}::int[])`

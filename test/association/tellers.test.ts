@@ -114,7 +114,11 @@ test('a signed election with nominations', async (t) => {
       await vote.begin()
       const { questions, secret, voters, incidents } = await vote.desk()
       assert.deepEqual(questions[0].answers, JSON.parse(statement).ballot.questions[0].answers)
-      assert.deepEqual([voters.length, secret.sparesLeft, incidents], [6, 4, []])
+      assert.deepEqual([voters.length, secret.sparesLeft], [6, 4])
+      assert.deepEqual(
+        incidents.map(({ type, names }) => [type, names]),
+        [['voteGained', ['Finn']]],
+      )
     },
   )
 
@@ -262,7 +266,7 @@ test('a changed question has to be signed again, a late teller is chased, and th
   await until('the vote is overdue', async () => (await typesOf(vote)).includes('overdue'))
   await visit(people, dora)
   await vote.reaches('interrupted')
-  assert.deepEqual(await typesOf(vote), ['newSetup', 'overdue', 'late'])
+  assert.deepEqual(await typesOf(vote), ['newSetup', 'overdue', 'itemChanged', 'itemChanged', 'late'])
 })
 
 test('the signatures cover what decides a question, the papers, and that proofs are due', async (t) => {
@@ -385,7 +389,10 @@ test('a list that has outgrown the set-up is signed again, and after a restore n
   await vote.reaches('over')
   assert.deepEqual(
     [(await vote.desk()).results[0].outcome.tally, await typesOf(vote)],
-    [[1, 1, 0], ['newSetup']],
+    [
+      [1, 1, 0],
+      ['newSetup', 'voteGained'],
+    ],
   )
 
   await restore(club, backup, { args: ['-real'] })

@@ -332,9 +332,11 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
       [await code.innerText(), rest, more],
       [trackerOf(ballot), { replaces: null, changedAt: null }, []],
     )
-    assert.deepEqual(await phone.evaluate('Object.values({ ...localStorage, ...sessionStorage })'), [
-      JSON.stringify(trackerOf(ballot)),
-    ])
+    // The device keeps only the code, and the start of its key, by which a replaced link finds it.
+    const kept = await phone.evaluate<Record<string, string>>('({ ...localStorage, ...sessionStorage })')
+    const stored = JSON.stringify(trackerOf(ballot))
+    const key = Object.keys(kept).find((one) => kept[one] === stored)
+    assert.deepEqual(Object.values(kept).toSorted(), [stored, `plenum:${key.split(':')[1]}:`])
     await electorate.cast(eva, 0, [1, 0, 0], [0, 0, 1])
     await press(button(phone, 'Find it in the list'))
     await assertInSight(phone.getByText('in the list of the 2 ballots that count'))

@@ -129,7 +129,8 @@ test('a folder looks after itself', async (t) => {
       assert.equal(await server.stop(), 0)
       assert.deepEqual([(await occasions())[0], await halves()], ['stop', []])
       const before = await readdir(shelf)
-      const { code, stderr } = await folder.run(['members'])
+      // This command writes nothing, unlike an export of the members, which is logged.
+      const { code, stderr } = await folder.run(['meetings'])
       assert.deepEqual([code, await readdir(shelf)], [0, before])
       assert.match(stderr, /signing\.pem was missing, and is back from .*-stop-/)
     })

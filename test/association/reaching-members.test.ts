@@ -236,6 +236,9 @@ test('each nomination is mailed with its office', async () => {
   }
   assert.deepEqual(await nominate(0), ['Chair'])
   await vote.as(bo, 'candidacy', { item: 1, stands: false })
+  const told = await arrived()
+  assert.equal(told.length, 1)
+  assert.match(told[0].text, /Chair.*withdr|withdr.*Chair/s)
   assert.deepEqual(await nominate(0, 1), ['Chair', 'Treasurer'])
   assert.deepEqual(await nominate(0, 1), [])
 })

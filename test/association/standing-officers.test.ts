@@ -27,14 +27,23 @@ for (const [act, body] of Object.entries({
     assert.equal((await vote.as(ada, 'extension', { until })).status, 200)
     await vote.timeUp()
     await vote.reaches('interrupted')
-    for (const [name, sent] of Object.entries({
-      count: { reason },
-      calloff: { reason },
-      extension: { until },
-    }))
-      assert.equal((await vote.as(ada, name, sent)).json.code, 'needsOtherOfficer')
+    const steps = ['count', 'extension', 'calloff']
+    const offered = ({ actions }) => steps.filter((one) => actions.includes(one))
+    assert.deepEqual([offered((await vote.as(ada, 'desk')).json), offered(await vote.desk())], [[], steps])
     await vote.desk('count', { reason })
     await vote.reaches('over')
+    assert.doesNotMatch((await vote.minutes('minutes.json')).text, /candidateDecided/)
+  })
+
+for (const step of ['count', 'calloff', 'extension'])
+  test(`a candidate's program that does not wait with vote.${step} goes on, and the members see it`, async () => {
+    const vote = await contest('Ada')
+    await vote.as(ada, 'elector', { member: bo, entitled: false, reason })
+    await vote.timeUp()
+    await vote.reaches('interrupted')
+    assert.equal((await vote.as(ada, step, { reason, until: `${inHours(9 * 24)}:00Z` })).status, 200)
+    const { notices } = (await vote.as(cy, 'json')).json
+    assert.equal(notices.find(({ type }) => type === 'candidateDecided').by, 'Ada')
   })
 
 test('the only organiser needs just a reason, and the minutes say that they stood', async () => {

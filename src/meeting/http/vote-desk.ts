@@ -27,11 +27,20 @@ import { planReport } from '../long/result/report.ts'
 import { readUsedGroups } from '../preparation/groups.ts'
 import { voteChange, voteReading } from './vote-change.ts'
 import { phaseHas } from '../voting/phase-kinds.ts'
-import { isStanding, requireNeutralOfficer, watchStandingOfficer } from '../long/standing-officers.ts'
+import {
+  isStanding,
+  needsOtherOfficer,
+  noteOwnDecision,
+  watchStandingOfficer,
+} from '../long/standing-officers.ts'
 
 const desk = {
   async show(tx: TransactionSql, vote: Vote, caller: Officer): Promise<DeskData> {
     const data = await showDesk(tx, vote)
+    if (await needsOtherOfficer(tx, vote, caller)) {
+      const barred = isWaitingForPaper(vote) ? ['extension', 'calloff'] : ['count', 'extension', 'calloff']
+      return { ...data, totals: null, actions: data.actions.filter((one) => !barred.includes(one)) }
+    }
     const isRunning = data.totals !== null && data.results === null
     return isRunning && (await isStanding(tx, vote.meeting, caller)) ? { ...data, totals: null } : data
   },
@@ -134,7 +143,7 @@ export const deskRoutes = [
     body: fields.ExtensionFields,
     view: desk,
     async change({ tx, vote, caller }, { until }) {
-      await requireNeutralOfficer(tx, vote, caller)
+      await noteOwnDecision(tx, vote, caller)
       await takeStep(tx, vote, extension(vote, until, caller.name))
     },
   }),
@@ -166,7 +175,7 @@ export const deskRoutes = [
     body: fields.CountFields,
     view: desk,
     async change({ tx, vote, caller }, { reason }) {
-      if (!isWaitingForPaper(vote)) await requireNeutralOfficer(tx, vote, caller)
+      if (!isWaitingForPaper(vote)) await noteOwnDecision(tx, vote, caller)
       await countNow(tx, vote, caller.name, reason)
     },
   }),
@@ -178,7 +187,7 @@ export const deskRoutes = [
     body: fields.ReasonFields,
     view: desk,
     async change({ tx, vote, caller }, { reason }) {
-      await requireNeutralOfficer(tx, vote, caller)
+      await noteOwnDecision(tx, vote, caller)
       const incidents = await readIncidents(tx, vote.meeting)
       await takeStep(tx, vote, callingOff(vote, reason, caller.name, incidents))
     },

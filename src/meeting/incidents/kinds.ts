@@ -159,6 +159,7 @@ export const incidentKinds = {
     holds: (all) => all.some(({ hasOther }) => hasOther),
     keepsFormat: true,
   }),
+  candidateDecided: kind<By>({ shown: 'all', mailed: ['all'], keepsFormat: true }),
   standsAgain: kind<Candidate & Reasoned>({ shown: 'all', mailed: ['all'] }),
 
   // Tellers and keys

@@ -8,7 +8,6 @@ import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
 import { isCandidate, readStandingOrganisers } from './organising.ts'
 import { isBefore } from './phases.ts'
 import type { Vote } from './read.ts'
-import { refused } from './refused.ts'
 
 export async function isStanding(sql: ISql, meeting: number, officer: Officer): Promise<boolean> {
   if (officer.type === 'chair') return await isCandidate(sql, meeting, officer)
@@ -48,12 +47,18 @@ export async function watchStandingOfficer<Result>(
   return result
 }
 
-/** A candidate cannot lift that hold, nor use it to extend or call off a vote whose time is up. */
-export async function requireNeutralOfficer(sql: ISql, vote: Vote, officer: Officer): Promise<void> {
+/** Whether the time is up, and that hold waits for somebody other than this officer. */
+export async function needsOtherOfficer(sql: ISql, vote: Vote, officer: Officer): Promise<boolean> {
   const { meeting, now, until } = vote
-  if (isBefore(now, until) || !(await isStanding(sql, meeting, officer))) return
+  if (isBefore(now, until)) return false
   const isHeld = (await readHolds(sql, meeting, vote)).some(({ type }) => type === 'candidateActed')
-  if (isHeld && (await hasNeutralOrganiser(sql, meeting))) throw refused('needsOtherOfficer')
+  return isHeld && (await isStanding(sql, meeting, officer)) && (await hasNeutralOrganiser(sql, meeting))
+}
+
+/** Pages offer a candidate no way past that hold. A program can still count, extend or call off, and all are told. */
+export async function noteOwnDecision(tx: ISql, vote: Vote, officer: Officer): Promise<void> {
+  if (await needsOtherOfficer(tx, vote, officer))
+    await recordIncident(tx, vote.meeting, { type: 'candidateDecided', by: officer.name })
 }
 
 /** Records, once for each, the candidates who can read a held result as organisers. */

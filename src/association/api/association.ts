@@ -49,7 +49,7 @@ export const associationRoutes = [
           where meeting_id = (select min(id) from membership_meeting) and unseen = '{}') "isPrepared",
         exists (select from membership_meeting where state > 0)
           or exists (select from plenum.link_log where action in ('exported', 'printed', 'mailed')) "hasInvited",
-        exists (select from plenum.long_vote) "hasVotes",
+        exists (select from plenum.long_vote union all select from plenum.erased_meeting) "hasVotes",
         exists (select from plenum.offsite where url <> '') "hasOffsite"
       from membership_member join plenum.member on member_id = user_id
       where ${coversMember(sql, caller, sql`user_id`)}`

@@ -14,6 +14,7 @@ import { accepted, Refused, refused } from '../long/refused.ts'
 import { inTurn, maxWaiting } from '../long/turns.ts'
 import { denyReader, readerHeaders } from './readers.ts'
 import type { HttpDeps, KeyDeclaration, KeyRequest } from './route.ts'
+import { readVote } from '../long/read.ts'
 
 export type VoteRequest<Type extends MeetingCaller['type'], Body = unknown> = KeyRequest<Type> &
   Readonly<{
@@ -71,16 +72,17 @@ export function voteRoute<
 >(declared: Declaration<Type, Verb, Path, Body, Answer>): VoteRoute<Verb, Path, Body, Answer> {
   const { method, allows, body: schema, countsByArrival, isForTellers, handle } = declared
 
-  function forbid({ type }: MeetingCaller): never {
-    if (isForTellers) throw refused('notTeller')
-    if (allows.includes('member' as Type)) throw refused('notMember')
-    throw refused(type === 'chair' ? 'notOrganiser' : 'notOfficer')
+  async function forbid(request: KeyRequest): Promise<'unknown'> {
+    const { sql, read, caller } = request
+    if (!isForTellers && caller.type !== 'chair')
+      throw refused(allows.includes('member' as Type) ? 'notMember' : 'notOfficer')
+    // Released programs get these two refusals only after those of the body and of the vote.
+    if (!isForTellers) await readBody(request)
+    if (!(await read(() => readVote(sql, caller.meeting)))) return 'unknown'
+    throw refused(isForTellers ? 'notTeller' : 'notOrganiser')
   }
 
-  async function readBody(
-    { c, readers, caller }: KeyRequest<Type>,
-    max?: number,
-  ): Promise<v.InferOutput<Body>> {
+  async function readBody({ c, readers, caller }: KeyRequest, max?: number): Promise<v.InferOutput<Body>> {
     const bytes = await readers.readBody(c, declared, caller, max ?? usualMaxBytes)
     if (!bytes) throw max === undefined ? refused('tooLarge') : refused('bodyTooLarge', { max })
     return schema && accepted(readFields(schema, accepted(parseObject(decoder.decode(bytes)))))
@@ -95,7 +97,9 @@ export function voteRoute<
       return handle({ ...request, transaction, waitedMs, readBody: (max) => readBody(request, max) })
     }
     try {
-      const data = await deps.readers.admit<Type, object>(c, declared, open, forbid)
+      const data = await deps.readers.admit<Type, object>(c, declared, open, (caller) =>
+        forbid({ ...deps, c, caller }),
+      )
       return typeof data === 'string'
         ? denyReader(c, data, 'There is no such vote')
         : c.json(data, 200, readerHeaders)

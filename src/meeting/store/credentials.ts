@@ -1,5 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { deskPasses, deskPrefix, isBanned } from '../../access/find-caller.ts'
+import { deskPasses, deskPrefix, hasPowerEnded, isBanned } from '../../access/find-caller.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import { hashOfKey } from './keys.ts'
 import type { Credential } from '../commands/attendance.ts'
@@ -87,6 +87,9 @@ export async function findCredentials(
     from k
       join membership_meeting m on m.id = k.meeting_id and m.meetingtype = 1
       join membership_member p on p.user_id = k.member_id`
+  for (const row of rows)
+    if (row.admin && row.state === codeOf('finished') && (await hasPowerEnded(sql, row.meeting, row.member)))
+      row.admin = false
   const found = new Map(rows.map((row) => [`${row.meeting} ${row.given}`, row]))
   return requests.map(({ meeting, key }) => {
     const row = found.get(`${meeting} ${key}`)

@@ -5,10 +5,10 @@ import { t } from './texts.ts'
 import { endOf, timeOf } from './times.ts'
 import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
 
-type Props = { data: VoteData; isOnBallot?: true }
+type Props = { data: VoteData; isFolded?: boolean }
 
-/** What has happened while the vote ran, the latest first. On a ballot a long list is folded, to keep the question in sight. */
-export function Notices({ data: { notices, phase }, isOnBallot }: Props): JSX.Element | null {
+/** What has happened while the vote ran, the latest first. A long list can be folded, to keep the question or the code in sight. */
+export function Notices({ data: { notices, phase }, isFolded }: Props): JSX.Element | null {
   if (notices.length === 0) return null
   const items = notices
     .map((one, n) => (
@@ -21,7 +21,7 @@ export function Notices({ data: { notices, phase }, isOnBallot }: Props): JSX.El
       </li>
     ))
     .reverse()
-  const folded = isOnBallot && items.length > 2 ? items.splice(1) : []
+  const folded = isFolded && items.length > 2 ? items.splice(1) : []
   return (
     <ul class="notice incidents">
       {items}

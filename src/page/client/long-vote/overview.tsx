@@ -61,7 +61,7 @@ export function Overview({ rows, signed, tracker, onChange, ...props }: Overview
         </Contained>
       )}
       {left > 0 && <p class="notice">{t('review.left', { n: left })}</p>}
-      {!results && <Notices data={data} />}
+      {!results && <Notices data={data} isFolded={!!secret?.cast} />}
       <Times client={client} data={data} />
       {secret?.cast && !results && <Tracking key={secret.cast.code} client={client} cast={secret.cast} />}
       {!hasTick && <Reading data={data} item={null} text={data.text} />}

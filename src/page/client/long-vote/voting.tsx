@@ -104,7 +104,7 @@ export function Voting(given: VoteProps): JSX.Element {
         {!isBusy && !sending.refusal && isLeftOver && <Alarm text={t('unsent.late')} />}
         {step === 'form' && wish === null && unsent.length > 0 && <p class="notice">{t('unsent')}</p>}
         {step === 'form' && secret?.cast && <p class="notice">{t('secret.again')}</p>}
-        {step === 'form' && <Notices data={data} isOnBallot />}
+        {step === 'form' && <Notices data={data} isFolded />}
         {(step === 'form' || step === 'overview') &&
           data.questions.map((one) => <Withdrawal key={one.item} {...props} question={one} />)}
         {isUnloaded && <p class="notice">{t('secret.unloaded')}</p>}

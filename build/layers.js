@@ -134,7 +134,7 @@ export const boundaries = [
       'belenios/{fault,is-archive,make-ballot,teller,teller-code,trustees,verify}.ts',
       'belenios/signed/{statements,teller,weights}.ts',
       'counting/{decimal,majority,shares}.ts',
-      'edge/{files/json-file,files/text-file,text/search-text,tokens/typed-code}.ts',
+      'edge/{files/json-file,files/text-file,text/links,text/search-text,text/shortened,text/zone-time,tokens/typed-code}.ts',
       'meeting/{assembly,long}/{data,presets}.ts',
       'meeting/documents/{minutes/verdict,record/line-words}.ts',
       'meeting/long/secret/{data,outcome,questions}.ts',

@@ -31,8 +31,9 @@ const keyDays = 3
 type Changes = Partial<Plan> & { days?: number; isRunOff?: boolean; runOffs?: readonly RunOffItem[] }
 
 /**
- * Makes a draft that is like another long vote, and returns its id. It runs for as many days, from now at the earliest,
- * and ends at the same time of day. Nobody who was struck off is among its chosen members.
+ * Makes a draft that is like another long vote, and returns its id. It runs as long, from now at the earliest. Beyond
+ * three days its end moves to the original's time of day, and less than two hours become a day.
+ * Nobody who was struck off is among its chosen members.
  */
 async function draftLike(
   tx: ISql,
@@ -45,7 +46,7 @@ async function draftLike(
   const acceptDays = (await readVote(tx, id))?.terms.acceptDays ?? 0
   const [source] = await tx<(Required<Pick<Plan, 'when' | 'until' | 'chairs'>> & { struck: number[] })[]>`
     select to_char(opens at time zone zone, 'YYYY-MM-DD"T"HH24:MI') "when",
-      to_char((last_day + ends) at time zone zone at time zone zone, 'YYYY-MM-DD"T"HH24:MI') "until",
+      to_char((case when is_short then same_end else last_day + ends end) at time zone zone at time zone zone, 'YYYY-MM-DD"T"HH24:MI') "until",
       to_json(array(select member_id from membership_meeting_meetingadmins a join plenum.member using (member_id)
         where meeting_id = m.id and ${isMemberOn(tx, tx`(opens at time zone zone)::date`)} order by a.id)) chairs,
       to_json(array(select member_id from plenum.roll
@@ -56,9 +57,12 @@ async function draftLike(
       coalesce(${runOffLead}::int, case when was_held and l.nominations_until is not null
         then ${nominationDays + acceptDays}::int else 0 end) lead_days,
       greatest(opened, now(), case when lead_days > 0 then date_trunc('hour', now() + make_interval(days => lead_days, hours => 1), zone) end) opens,
-      coalesce(${days ?? null}::int, least(greatest(1, round(extract(epoch from l.until - opened) / 86400)::int), ${maxVoteDays - 1})) days,
+      least((l.until at time zone zone) - (opened at time zone zone), make_interval(days => ${maxVoteDays - 1})) lasted,
+      coalesce(${days === undefined} and lasted between '2 hours' and '3 days') is_short,
+      coalesce((opens at time zone zone) + coalesce(make_interval(days => ${days ?? null}::int),
+        case when lasted < '2 hours' then interval '1 day' else lasted end)) same_end,
       cast(l.until at time zone zone as time) ends,
-      cast((opens at time zone zone) + make_interval(days => days, hours => 12) - ends::interval as date) last_day
+      cast(same_end + interval '12 hours' - ends::interval as date) last_day
     where m.id = ${id}`
   if (!source) throw new Refusal(409, 'notLong', 'this is no vote without a meeting')
   const { struck, ...plan } = source

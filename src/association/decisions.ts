@@ -3,7 +3,8 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 import { isBanned } from '../access/find-caller.ts'
 import { coversMeeting, groupOfMeeting, type Scope } from '../access/group-scope.ts'
 import { bodyOf, isConvened, readCheckCode, readLaterRounds } from '../meeting/api.ts'
-import { decisionTextsIn, hasWords, indexWords, stemmerOf } from '../secretariat/decisions.ts'
+import { lexemesOf } from '../secretariat/decision-search.ts'
+import { decisionTextsIn, hasWords } from '../secretariat/decisions.ts'
 import type { Language } from '../texts/languages.ts'
 import type { Decision, DecisionPage } from './data.ts'
 import { readSettings } from './settings.ts'
@@ -34,13 +35,13 @@ export async function leaveStub(tx: ISql, meeting: number, by: string | null): P
   const [{ title }] = await tx<
     [{ title: string }]
   >`select name title from membership_meeting where id = ${meeting}`
-  const words = indexWords([title, code].join(' '), language)
+  const words = lexemesOf([title, code].join(' '), language)
   await tx`
     insert into plenum.erased_meeting (meeting, title, decided_at, day, code, erased_by, body, of_group, is_of_all, is_shared, readers, words)
     select m.id, m.name, coalesce(d.decided_at, least(m.dateandtime, now())), coalesce(d.day, plenum.meeting_day(m.id)), ${code}, ${by},
       ${bodyOf(tx, tx`m.id`)}, ${groupOfMeeting(tx, tx`m.id`)}, m.allmembers, m.id in (select meeting_id from plenum.shared_minutes),
       array(select member_id from ${readersKeys(tx)} k join plenum.member using (member_id) where meeting_id = m.id),
-      strip(to_tsvector('simple', ${words}::text) || to_tsvector(${stemmerOf(tx, language)}, ${words}::text))
+      array_to_tsvector(${words}::text[])
     from membership_meeting m left join plenum.decision d on d.meeting_id = m.id and d.place = 0 where m.id = ${meeting}`
 }
 
@@ -54,7 +55,7 @@ function erasureText({ by, code }: Erasure, t: ReturnType<typeof decisionTextsIn
   return code === null ? who : `${who} ${t('erased.code', { code })}`
 }
 
-/** The newest meeting comes first, with its decisions in the order of its agenda. One that was opened again is left out. */
+/** The newest meeting comes first, with its decisions in the order of its agenda. One that was opened again is left out. Only a search finds notes. */
 export async function readDecisions(
   sql: ISql,
   { language, limit, search = '', from = 0, member, scope = {} }: Wanted,
@@ -77,7 +78,7 @@ export async function readDecisions(
       ${isShared()} "isShared", d.place, to_json(d.day) as day,
       d.is_corrected "isCorrected", d.subject, d.wording, d.verdict, d.score, d.result results, d.decided_at "at", null::json erasure
     from plenum.decision d join membership_meeting m on m.id = d.meeting_id
-    where m.state > 1 and ${hasWords(sql, search, settings.language)}
+    where m.state > 1 and ${hasWords(sql, search, settings.language)} and (d.verdict <> 'noted' or ${search !== ''})
       and ${member === undefined ? sql`true` : sql`(${isShared()} or d.meeting_id in (select meeting_id from ${keysOf(sql, member)} k))`}
       and ${coversMeeting(sql, scope, sql`m.id`)}
     order by d.decided_at desc, d.meeting_id desc, d.place limit ${fetched})

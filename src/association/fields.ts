@@ -18,7 +18,7 @@ export const line = (max: number) =>
 export const passage = (max: number) =>
   v.pipe(
     v.string(),
-    v.transform((text) => withoutDirections(cleanText(text.replace(/\r\n?|[\u2028\u2029]/g, '\n'))).trim()),
+    v.transform((text) => withoutDirections(cleanText(text.replace(/[\u2028\u2029]/g, '\n'))).trim()),
     v.check((text) => isAtMost(text, max)),
   )
 

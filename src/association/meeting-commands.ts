@@ -10,12 +10,12 @@ import { eraseMeeting } from './erase.ts'
 import { createMeeting, isWallTime, PlanFields, readMeeting } from './meetings.ts'
 import { type AssociationCommand, onOwnDatabase, sayRefusal } from './own-command.ts'
 import { Refusal } from './refusal.ts'
+import { isSameName, plain } from '../edge/text/search-text.ts'
 
-const plain = (name: string): string => name.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase()
 const describe = ({ name, number }: Person): string =>
   `${printable(name)}${number === null ? '' : ` (number ${printable(number)})`}`
 
-/** Finds a member by number, or else by name, in which case and accents may differ. */
+/** Finds a member by number, or else by name, in which case, accents and the order of words may differ. */
 async function findMember(sql: ISql, given: string): Promise<Person> {
   const people = await sql<Person[]>`
     select user_id id, fullname as name, number from membership_member join plenum.member on member_id = user_id`
@@ -23,6 +23,7 @@ async function findMember(sql: ISql, given: string): Promise<Person> {
     ({ number }: Person) => number === given,
     ({ name }: Person) => name === given,
     ({ name }: Person) => plain(name) === plain(given),
+    ({ name }: Person) => isSameName(name, given),
   ]
   for (const fits of ways) {
     const [one, ...others] = people.filter(fits)

@@ -1,5 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { renameInComingMeetings } from '../meeting/api.ts'
+import { unlistDecisions, renameInComingMeetings } from '../meeting/api.ts'
 import type { AssociationConfig } from './flags.ts'
 import { Refusal } from './refusal.ts'
 import { boardGroup } from '../secretariat/group-data.ts'
@@ -25,6 +25,7 @@ export async function readSettings(sql: ISql): Promise<Settings> {
 export async function storeSettings(sql: ISql, { name, language, zone }: Settings): Promise<void> {
   if (zone !== null) await requireZone(sql, zone)
   await renameInComingMeetings(sql, name)
+  if (language !== (await readSettings(sql)).language) await unlistDecisions(sql)
   await sql`update plenum.association set name = ${name}, language = ${language}, zone = ${zone}`
   const board = new Map(Object.entries(boardNames)).get(language) ?? boardNames.en
   await sql`

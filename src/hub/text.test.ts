@@ -14,13 +14,18 @@ test('lengths are counted in characters, some of which take two code units', () 
     assert.equal(isAtMost(text, limit), fits, text)
 })
 
-test('control characters other than newline and tab are removed, and a lone surrogate is replaced', () => {
+test('the end of a line becomes a newline, other control characters but tab are removed, and a lone surrogate is replaced', () => {
   for (let code = 0; code < 0x100; code++) {
     const isControl = code < 0x20 || (code >= 0x7f && code < 0xa0)
     const isKept = !isControl || code === 9 || code === 10
     const character = String.fromCharCode(code)
-    assert.equal(cleanText(`a${character}b`), isKept ? `a${character}b` : 'ab', String(code))
+    assert.equal(
+      cleanText(`a${character}b`),
+      isKept ? `a${character}b` : [11, 12, 13, 0x85].includes(code) ? 'a\nb' : 'ab',
+      String(code),
+    )
   }
+  assert.equal(cleanText('a\r\nb'), 'a\nb')
   assert.equal(cleanText('\ud83d\ude00 \ud83d a \ude00'), '😀 \ufffd a \ufffd')
 })
 

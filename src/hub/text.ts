@@ -3,12 +3,13 @@ export const isAtMost = (text: string, limit: number): boolean =>
   text.length <= limit || Array.from(text).length <= limit
 
 /**
- * Removes control characters except newline and tab, and replaces lone surrogates: PostgreSQL stores neither NUL nor
- * broken UTF-16.
+ * Turns whatever ends a line into a newline, so that no words are joined. Removes the other control characters except
+ * tab, and replaces lone surrogates: PostgreSQL stores neither NUL nor broken UTF-16.
  */
 export function cleanText(text: string): string {
+  const lines = text.toWellFormed().replace(/\r\n?|[\v\f\u0085]/g, '\n')
   // oxlint-disable-next-line no-control-regex -- control characters are what it is about
-  return text.toWellFormed().replace(/[\u0000-\u0008\u000b-\u001f\u007f-\u009f]/g, '')
+  return lines.replace(/[\u0000-\u0008\u000b-\u001f\u007f-\u009f]/g, '')
 }
 
 /**

@@ -245,6 +245,9 @@ const migrations: Migrations = {
   90: refusalColumn,
   96: sentTables,
   99: entitledByMember,
+  101: `
+  -- The clock lists these again, with their notes and with today's index.
+  update plenum.minutes set is_listed = false`,
 }
 
 const site: ForeignTables = {

@@ -225,7 +225,7 @@ test('members stand or accept, and the lot orders the names', async () => {
   const stale = (await vote.desk()).plan
   const stand = (member, stands, statement = '') =>
     vote.as(member, 'candidacy', { item: 1, stands, statement })
-  assert.equal(codeOf(await stand(ben, true, 'x'.repeat(2001))), '422 tooLong')
+  assert.equal(codeOf(await stand(ben, true, 'x'.repeat(10_001))), '422 tooLong')
   await stand(ben, true, '<b>For boats</b>')
   await stand(dora, true)
   await stand(eva, true)

@@ -58,11 +58,14 @@ test('the clock and the pages agree on the end of acceptances, also over a chang
       const terms = random.chance(0.2) ? {} : { acceptDays: random.below(31) }
       const nominationsUntil = random.chance(0.1)
         ? null
-        : new Date(Date.UTC(2030, 2, 1, random.below(720))).toISOString()
+        : new Date(Date.UTC(2030, random.pick([2, 9]), 1, random.below(720))).toISOString()
       const [{ found }] = await tx`
         select to_json(${acceptanceEnd(tx)}) found
-        from (select ${nominationsUntil}::text::timestamptz nominations_until, ${JSON.stringify(terms)}::text::jsonb terms) l`
-      assert.equal(found && new Date(found).toISOString(), acceptUntil({ nominationsUntil, terms }))
+        from (select ${nominationsUntil}::text::timestamptz nominations_until, ${JSON.stringify(terms)}::text::jsonb terms, 0 meeting_id) l`
+      assert.equal(
+        found && new Date(found).toISOString(),
+        acceptUntil({ nominationsUntil, terms, zone: 'Europe/Berlin' }),
+      )
     }
   })
 })

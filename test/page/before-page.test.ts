@@ -70,6 +70,12 @@ suite('weeks before a meeting', { skip: noChromium }, async () => {
     await press(button(office, 'Sign in'))
 
     const page = await open(t, `${await vote.pathOf(ben)}#motion`)
+    const pasted = `${'x '.repeat(94)}at least £250,000`
+    await page.getByLabel('Title').focus()
+    await page.keyboard.insertText(pasted)
+    assert.equal(await page.getByLabel('Title').inputValue(), pasted)
+    await assertInSight(page.getByText('Too long: 205 of 200 characters'))
+    await look(page, 'too-long')
     await page.getByLabel('Title').fill('Open on <b>Sundays</b>')
     await page.getByLabel('What should the meeting decide?').fill('That the archive opens on Sundays.')
     await look(page, 'motion')

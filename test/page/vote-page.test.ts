@@ -216,8 +216,8 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
       page.getByText('5 hours left'),
     )
     const statement = page.getByLabel('Your statement')
-    await statement.fill('🚣'.repeat(2001))
-    await page.getByText('Too long: 2,001 of 2,000').waitFor()
+    await statement.fill('🚣'.repeat(10_001))
+    await page.getByText('Too long: 10,001 of 10,000').waitFor()
     await button(page, 'I accept', { disabled: true }).waitFor()
     await statement.fill(markup)
     await page.reload()
@@ -289,15 +289,13 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
   })
 
   test('a secret ballot is encrypted in the browser, found by its code, and replaced from another device', async (t) => {
-    // No teller stands, which would put notices above the code.
-    const candidates = ['Ida Müller', 'Jo Ek', 'Una Lund']
     const electorate = await makeElection(club, {
       chair: ada,
       keys: tellersOf([ada, bo, eva]),
       questions: [
         motion('Buy a boat?'),
-        election('Auditors', candidates, 'each', 2),
-        election('Treasurer', candidates, 'meek'),
+        election('Auditors', names, 'each', 2),
+        election('Treasurer', names, 'meek'),
       ],
     })
     const { vote } = electorate
@@ -352,7 +350,7 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     await assertAtTop(other, 'secret-again-de', other.getByText('lässt sich nicht anzeigen'))
     assert.equal(await other.locator('input:checked').count(), 0)
     await reach(other.getByRole('radio', { name: 'Ja' }))
-    await reach(questionOn(other, 'Treasurer').getByRole('checkbox', { name: 'Una Lund' }))
+    await reach(questionOn(other, 'Treasurer').getByRole('checkbox', { name: 'Eva Lund' }))
     await other.evaluate(`window.random = crypto.getRandomValues; crypto.getRandomValues = undefined`)
     for (const name of [/^Prüfen/, 'Stimme senden']) await press(button(other, name))
     await assertInSight(other.getByText('konnte Ihren Stimmzettel nicht verschlüsseln'))
@@ -376,6 +374,6 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
       '0',
       '0',
     ])
-    await questionOn(phone, 'Treasurer').locator('.seats').getByText('Una Lund').waitFor()
+    await questionOn(phone, 'Treasurer').locator('.seats').getByText('Eva Lund').waitFor()
   })
 })

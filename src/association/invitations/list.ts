@@ -1,7 +1,7 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { isBanned } from '../../access/find-caller.ts'
 import { hasQuestion, hasVoted, isOpenVote, outdatedNotices } from '../../meeting/api.ts'
-import { contains } from '../search.ts'
+import { findPeople, isFound } from '../../db/find-people.ts'
 import { today } from '../settings.ts'
 import { type Counts, type Group, type Invited, listedAtOnce, type Mailing } from './data.ts'
 
@@ -127,10 +127,12 @@ export async function findInvited(
   meeting: number,
   { group, search, from }: Search,
 ): Promise<{ found: number; invited: Invited[] }> {
+  const texts = sql`select id, concat_ws(' ', name, number, email) from (${chosen(sql, meeting, group)}) invited`
+  const ids = await findPeople(sql, texts, search)
   const [page] = await sql<[{ found: number; invited: Invited[] }]>`
     with found as materialized (
       select id, name, number, email, progress, refusal from (${chosen(sql, meeting, group)}) invited
-      where ${contains(sql, sql`concat_ws(' ', name, number, email)`, search)})
+      where ${isFound(sql, sql`id`, ids)})
     select (select count(*)::int from found) found, coalesce(json_agg(page), '[]') invited
     from (
       select *, (select coalesce(json_agg(json_build_object('at', sent_at, 'way', way, 'address', address) order by sent_at), '[]')

@@ -94,7 +94,7 @@ function longVoteIn({ vote, rules }: NoticeRow): LongVote | null {
 
 export async function readNotice(sql: ISql, id: number): Promise<Notice> {
   const [row] = await sql<NoticeRow[]>`
-    select m.id, coalesce(nullif(d.association, ''), a.name) association, a.language, m.name title, greatest(m.dateandtime, ${acceptanceEnd(sql)}) "start",
+    select m.id, coalesce(nullif(d.association, ''), a.name) association, a.language, m.name title, greatest(m.dateandtime, ${acceptanceEnd(sql, 'v')}) "start",
       coalesce(nullif(d.timezone, ''), a.zone, current_setting('timezone')) zone,
       coalesce(d.place, '') place, coalesce(d.call_url, '') call, m.state > 1 "isOver",
       (select coalesce(json_agg(json_build_object('id', id, 'label', label, 'title', title, 'text', text) order by position), '[]')
@@ -105,7 +105,7 @@ export async function readNotice(sql: ISql, id: number): Promise<Notice> {
       r.rules,
       case when v.phase is not null then json_build_object('until', v.until, 'text', v.text,
         'nominationsUntil', case when v.nominations_until > now() then v.nominations_until end,
-        'acceptUntil', ${acceptanceEnd(sql)}, 'terms', v.terms, 'chair', ${soleChair(sql)},
+        'acceptUntil', ${acceptanceEnd(sql, 'v')}, 'terms', v.terms, 'chair', ${soleChair(sql)},
         'askers', array(select fullname from membership_meeting_meetingadmins join membership_member on user_id = member_id
           where meeting_id = m.id order by 1),
         'isDraft', v.phase in ${phasesWith(sql, 'isHidden')}, 'isClosed', ${isClosedVote(sql)}) end vote

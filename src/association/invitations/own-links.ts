@@ -14,6 +14,7 @@ import {
   phasesWith,
 } from '../../meeting/api.ts'
 import { lockSpace } from '../../db/schema.ts'
+import { addressKey, readAddressKeys } from '../../secretariat/mail-address.ts'
 import { newKey } from '../../secretariat/site-tables.ts'
 import { isMemberOn } from '../roll.ts'
 import { today } from '../settings.ts'
@@ -26,9 +27,6 @@ export const requestLimits = { addressHour: 3, addressDay: 6, callerHour: 30, al
 const requestLock = 41
 
 const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex')
-
-const addressHash = (sql: ISql, address: PendingQuery<Row[]>): PendingQuery<Row[]> =>
-  sql`encode(sha256(convert_to(lower(normalize(${address})), 'UTF8')), 'hex')`
 
 /** `member` is set if the caller has shown one of their links. Then nobody else at the address is written to. */
 export type LinkRequest = Readonly<{
@@ -52,7 +50,7 @@ export async function requestLinks(
   const { count } = await tx`
     insert into plenum.link_request (address, caller, is_answered, is_organisers)
     select own.address, own.caller, ${member !== undefined}, ${isOrganisers}
-    from (select ${addressHash(tx, tx`${address}::text`)} address, ${hashOf(caller)}::text caller) own
+    from (select ${hashOf(addressKey(address))}::text address, ${hashOf(caller)}::text caller) own
     where (
       select count(*) filter (where r.address = own.address) < ${addressDay}
         and count(*) filter (where is_recent and r.address = own.address) < ${addressHour}
@@ -75,18 +73,21 @@ async function queueLinks(sql: ISql, members: PendingQuery<Row[]>): Promise<void
 
 /** Stores a mail for each member or organiser at an address for which links were asked. */
 export async function answerRequests(tx: ISql): Promise<void> {
-  const asked = await tx<{ address: string }[]>`
-    with asked as (update plenum.link_request set is_answered = true where not is_answered returning address, is_organisers),
-    organisers as (
-      insert into plenum.post (organiser_id, kind, details, due_at)
-      select id, 'memo', '{"kind":"memo","text":"signIn"}', 'epoch' from plenum.organiser
-      where ${addressHash(tx, tx`email`)} in (select address from asked where is_organisers))
-    select address from asked where not is_organisers`
-  await queueLinks(
+  const asked = await tx<{ address: string; is_organisers: boolean }[]>`
+    update plenum.link_request set is_answered = true where not is_answered returning address, is_organisers`
+  if (asked.length === 0) return
+  const keyOf = await readAddressKeys(
     tx,
-    tx`select member_id from ${addressees(tx)} e
-      where ${addressHash(tx, tx`email`)} = any(${asked.map(({ address }) => address)}::text[])`,
+    tx`select email from plenum.organiser union all select email from ${addressees(tx)} e`,
   )
+  const wasAsked = (isOrganisers: boolean): PendingQuery<Row[]> => {
+    const hashes = asked.filter((one) => one.is_organisers === isOrganisers).map(({ address }) => address)
+    return tx`encode(sha256(convert_to(${keyOf(tx`email`)}, 'UTF8')), 'hex') = any(${hashes}::text[])`
+  }
+  await tx`
+    insert into plenum.post (organiser_id, kind, details, due_at)
+    select id, 'memo', '{"kind":"memo","text":"signIn"}', 'epoch' from plenum.organiser where ${wasAsked(true)}`
+  await queueLinks(tx, tx`select member_id from ${addressees(tx)} e where ${wasAsked(false)}`)
 }
 
 /** A vote or a meeting that is not over, with a member's key to it. `until` is set for a vote. */
@@ -110,13 +111,13 @@ export type Entry = Readonly<{
 
 /** Open votes first, and then the nearest. Drafts, and meetings to which nobody has been invited yet, are the organisers' own. */
 export const readEntries = (sql: ISql, member: number): Promise<Entry[]> => sql<Entry[]>`
-  select m.id meeting, k.id "keyId", k.key, m.name title, greatest(m.dateandtime, ${acceptanceEnd(sql)}) "start", v.until,
+  select m.id meeting, k.id "keyId", k.key, m.name title, greatest(m.dateandtime, ${acceptanceEnd(sql, 'v')}) "start", v.until,
     coalesce(nullif(d.timezone, ''), a.zone, current_setting('timezone')) zone, coalesce(d.place, '') place,
     coalesce(d.call_url, '') call, coalesce(${isOpenVote(sql)}, false) "isOpen",
     m.state = 1 "hasBegun", ${hasVoted(sql, sql`k.meeting_id`, sql`k.member_id`)} "hasVoted",
     case when v.nominations_until > now() then v.nominations_until end "nominationsUntil",
     case when ${owesVote(sql)} then 'vote' when ${isTellersTurn(sql)} then 'teller'
-      when ${acceptanceEnd(sql)} > now() and ${hasOpenNomination(sql)} then 'nominated'
+      when ${acceptanceEnd(sql, 'v')} > now() and ${hasOpenNomination(sql)} then 'nominated'
       when v.phase is null and (m.state = 1 or m.dateandtime between now() - interval '6 hours' and now() + interval '1 hour') then 'attend' end task
   from membership_membermeetingkey k join membership_meeting m on m.id = k.meeting_id cross join plenum.association a
     left join plenum.details d on d.meeting_id = m.id left join plenum.long_vote v on v.meeting_id = m.id

@@ -1,6 +1,7 @@
 // A mail is written once, as paragraphs of lines. Its text part, its HTML part and the preview are all made from that.
 import { type Markup, markup } from '../../edge/html/markup.ts'
 import { type Look, looks, type MailLine } from './data.ts'
+import { findLinks } from '../../edge/text/links.ts'
 
 type Line = string | MailLine
 
@@ -36,9 +37,15 @@ export const textOf = (body: Body): string =>
     .map((lines) => `${lines.map(lineText).join('\n')}\n`)
     .join('\n')
 
+const withLinks = (line: string): (Markup | string)[] =>
+  findLinks(line).map(({ text, href }) => (href === undefined ? text : markup`<a href="${href}">${text}</a>`))
+
 function lineMarkup({ look, text, url }: MailLine): Markup {
   // Outlook ignores `white-space`.
-  const words = text.split(/\r?\n/).map((one, n) => (n === 0 ? one : markup`<br>${one}`))
+  const kept = text.replace(/^[ \t]+/gm, (indent) => '\u00a0'.repeat(indent.replaceAll('\t', '    ').length))
+  const words = kept
+    .split(/\r?\n/)
+    .map((one, n) => markup`${n > 0 ? markup`<br>` : null}${url === undefined ? withLinks(one) : one}`)
   if (url !== undefined)
     return markup`<div><a href="${url}" dir="auto" style="${looks[look]}">${words}</a></div>`
   const tag = look === 'heading' ? 'h1' : 'div'

@@ -1,8 +1,8 @@
 import { Readable } from 'node:stream'
 import { setTimeout as wait } from 'node:timers/promises'
-import { domainToASCII } from 'node:url'
 import MailComposer from 'nodemailer/lib/mail-composer'
 import SMTPConnection from 'nodemailer/lib/smtp-connection'
+import { asciiDomain, inEnvelope } from '../../secretariat/mail-address.ts'
 import { htmlOf, textOf } from './body.ts'
 import type { Trouble } from './data.ts'
 import type { MailServer } from './mail-server.ts'
@@ -19,15 +19,6 @@ const quitMs = 5000
 
 /** How long to wait: to be connected and greeted, and for any later answer. */
 export type Patience = Readonly<{ greetingMs: number; answerMs: number }>
-
-const domainOf = (address: string): string => {
-  const domain = address.slice(address.lastIndexOf('@') + 1)
-  return /^[\w.-]+$/.test(domain) ? domain : domainToASCII(domain) || domain
-}
-
-/** Many servers take only ASCII, in which a domain can always be written. */
-const inEnvelope = (address: string): string =>
-  address.slice(0, address.lastIndexOf('@') + 1) + domainOf(address)
 
 const calendarType = 'text/calendar; charset=utf-8; method=PUBLISH'
 
@@ -117,7 +108,7 @@ export class Smtp {
     const { host, port, security, sender, username, password } = server
     const connection = new SMTPConnection({
       ...{ host, port },
-      name: domainOf(sender).replace(/[^\w.-]/g, 'x'),
+      name: asciiDomain(sender).replace(/[^\w.-]/g, 'x'),
       secure: security === 'tls',
       requireTLS: security === 'starttls',
       ignoreTLS: security === 'none',

@@ -1,9 +1,10 @@
 import { createHash } from 'node:crypto'
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { keptSpelling } from '../../secretariat/mail-address.ts'
 import type { Touched } from '../data.ts'
 import type { Actor } from '../../secretariat/keys/log.ts'
 import { addMembers, giveKeys, lockRoll } from '../roll.ts'
-import { contains } from '../search.ts'
+import { findPeople, isFound } from '../../db/find-people.ts'
 import { readSettings } from '../settings.ts'
 import { todayIn } from '../list/dates.ts'
 import { logChanges, touchedBy } from './touched.ts'
@@ -31,8 +32,9 @@ const pageSize = 50
 
 /** Searches names, numbers, addresses and groups. */
 export async function findMembers(sql: ISql, search: string, skipped: number): Promise<Found> {
-  const matching = (): PendingQuery<Row[]> => sql`
-    (${members(sql)}) m where ${contains(sql, sql`concat_ws(' ', name, number, email, "groups")`, search)}`
+  const texts = sql`select id, concat_ws(' ', name, number, email, "groups") from (${members(sql)}) m offset 0`
+  const ids = await findPeople(sql, texts, search)
+  const matching = (): PendingQuery<Row[]> => sql`(${members(sql)}) m where ${isFound(sql, sql`id`, ids)}`
   const page = await sql<
     Known[]
   >`select * from ${matching()} order by not entitled, lower(normalize(name, nfd)), id limit ${pageSize} offset ${skipped}`
@@ -42,7 +44,11 @@ export async function findMembers(sql: ISql, search: string, skipped: number): P
 }
 
 /** Call `giveKeys` before the commit. */
-export async function updateMembers(tx: ISql, changed: readonly Known[], organiser: Actor): Promise<void> {
+export async function updateMembers(tx: ISql, given: readonly Known[], organiser: Actor): Promise<void> {
+  const rows = await tx<Pick<Known, 'id' | 'email'>[]>`
+    select member_id id, email from plenum.member where member_id in (select unnest(${given.map(({ id }) => id)}::int[]))`
+  const stored = new Map(rows.map(({ id, email }) => [id, email]))
+  const changed = given.map((one) => ({ ...one, email: keptSpelling(stored.get(one.id) ?? null, one.email) }))
   await logChanges(tx, changed, organiser)
   await tx`
     with given as materialized (

@@ -29,3 +29,41 @@ export const plain = (name: string): string =>
     .replace(/\p{M}/gu, '')
     .toLowerCase()
     .replace(/[^a-z ]/gu, (letter) => spellings[letter] ?? letter)
+
+/** As people write who lack the keys: Juergen for Jürgen, Aasa for Åsa. */
+export const spelled = (name: string): string =>
+  plain(
+    name
+      .normalize('NFC')
+      .replace(/[äöüø]/giu, '$&e')
+      .replace(/å/giu, 'aa'),
+  )
+
+/** The words of a name, in each of its two spellings. */
+export const readingsOf = (name: string): string[][] =>
+  [plain, spelled].map(
+    (fold) =>
+      fold(name)
+        .replace(/'/g, '')
+        .match(/[^\s,.;()"]+/g) ?? [],
+  )
+
+/** The one search for people. A name fits if it contains the search, or if each word of that begins one of its own. */
+export function nameSearch(search: string): (name: string) => boolean {
+  if (search.trim() === '') return () => true
+  const sought = readingsOf(search).filter((words) => words.length > 0)
+  return (name) => {
+    const text = ` ${readingsOf(name)
+      .map((words) => words.join(' '))
+      .join('\n ')}`
+    return sought.some(
+      (words) => text.includes(words.join(' ')) || words.every((word) => text.includes(` ${word}`)),
+    )
+  }
+}
+
+/** Whether two names have the same words, in any order and spelling. */
+export function isSameName(one: string, other: string): boolean {
+  const keysOf = (name: string): string[] => readingsOf(name).map((words) => words.sort().join(' '))
+  return keysOf(one).some((key) => keysOf(other).includes(key))
+}

@@ -1,6 +1,6 @@
 // Derives the rows of the association's list of decisions from stored minutes.
 import type { ISql } from 'postgres'
-import { indexWords, stemmerOf } from '../../secretariat/decisions.ts'
+import { lexemesOf } from '../../secretariat/decision-search.ts'
 import { type Language, languages } from '../../texts/languages.ts'
 import type { Minutes } from '../minutes/facts.ts'
 import { readStoredMinutes } from '../store/minutes.ts'
@@ -21,6 +21,8 @@ type Listed = {
   verdict: string
   score?: string
   names?: readonly string[]
+  /** The text under a choice or an election. */
+  about?: string
 }
 
 function outcomeOf({ poll, passings }: Vote): Pick<Listed, 'verdict' | 'score' | 'names'> {
@@ -57,10 +59,25 @@ function rowsOf({ facts: signed, notes, wrong }: Minutes, language: Language): L
       result,
       wording: isOnText ? (poll.standing?.text ?? item.text) : '',
       ...(isReplaced ? { verdict: 'repeated' } : outcome),
+      ...(!isOnText && poll.item !== null && item && { about: item.text }),
     }
   })
   const verdict = facts.long?.ending === 'calledOff' ? 'calledOff' : 'none'
   return rows.length > 0 ? rows : [{ ...whole, verdict, result: t('noDecisions') }]
+}
+
+/** The notes on each item, and the corrections. */
+function notesOf({ facts, notes, wrong }: Minutes): Pick<Listed, 'subject' | 'wording'>[] {
+  if (wrong.length > 0) return []
+  return [
+    ...withReports(facts, notes).items.map((item) => ({ subject: item.title, wording: item.notes })),
+    ...notes.filter(({ kind }) => kind === 'correction').map(({ text }) => ({ subject: '', wording: text })),
+  ].filter(({ wording }) => wording !== '')
+}
+
+/** Has the clock list all minutes again, as their index depends on the association's language. */
+export async function unlistDecisions(tx: ISql): Promise<void> {
+  await tx`update plenum.minutes set is_listed = false`
 }
 
 /** Replaces a meeting's rows, unless another node has done so. The lock on the minutes makes a new note wait. */
@@ -72,15 +89,21 @@ export async function listDecisions(tx: ISql, meeting: number): Promise<void> {
   const { facts } = minutes
   const [{ language }] = await tx<[{ language: string }]>`select language from plenum.association`
   const translated = languages.map((one) => [one, rowsOf(minutes, one)] as const)
-  const rows = rowsOf(minutes, 'en').map(({ names = [], ...row }, place) => ({
+  const decided = rowsOf(minutes, 'en').map(({ names = [], about, ...row }, place) => ({
     ...row,
-    place,
     result: Object.fromEntries(translated.map(([one, all]) => [one, all[place]?.result])),
-    words: indexWords(
-      [row.subject, row.wording, ...names, facts.meeting.name, facts.long?.text].join('\n'),
+    words: lexemesOf(
+      [row.subject, row.wording, about, ...names, facts.meeting.name, facts.long?.text].join('\n'),
       language,
     ),
   }))
+  const noted = notesOf(minutes).map((row) => ({
+    ...row,
+    verdict: 'noted',
+    result: { en: '' },
+    words: lexemesOf(`${row.subject}\n${row.wording}`, language),
+  }))
+  const rows = [...decided, ...noted].map((row, place) => ({ ...row, place }))
   const at = facts.long?.closed ?? facts.opened
   const day = (localIn(facts.details?.timezone)?.(at) ?? at).slice(0, 10)
   await tx`delete from plenum.decision where meeting_id = ${meeting}`
@@ -89,7 +112,7 @@ export async function listDecisions(tx: ISql, meeting: number): Promise<void> {
     select ${meeting}, (select max(version) from plenum.minutes where meeting_id = ${meeting}), place,
       ${at}::text::timestamptz, ${day}::text::date, subject, wording, verdict, coalesce(score, ''), result,
       ${minutes.notes.some(({ kind }) => kind === 'correction')},
-      strip(to_tsvector('simple', words) || to_tsvector(${stemmerOf(tx, language)}, words))
+      array_to_tsvector(words)
     from json_to_recordset(${JSON.stringify(rows)}::text::json)
-      as r (place int, subject text, wording text, verdict text, score text, result jsonb, words text)`
+      as r (place int, subject text, wording text, verdict text, score text, result jsonb, words text[])`
 }

@@ -128,7 +128,7 @@ export class VoteClock {
         (select ${instantOf(sql, sql`seen_at`)} from plenum.long_clock
           where seen_at < now() - make_interval(secs => ${silence})) "silentSince",
         not exists (select from plenum.long_clock where abs(extract(epoch from now() - seen_at)) <= ${signSeconds}) "isSignDue",
-        exists (select from running where (phase = 'open' and until < now() + interval '1 minute')
+        exists (select from running l where (phase = 'open' and until < now() + interval '1 minute')
           or (phase = 'waiting' and abs(extract(epoch from ${acceptanceEnd(sql)} - now())) < 60)) "isEndNear",
         coalesce((select json_agg(json_build_object('meeting', meeting_id, 'phase', phase) order by until)
           from running l join membership_meeting m on m.id = l.meeting_id

@@ -7,9 +7,11 @@ import { keepSource } from '../store/sent/snapshot.ts'
 import { namesOn } from '../voting/marks.ts'
 import { majorityFor } from '../voting/needed.ts'
 import type { Ending, Instant } from './data.ts'
+import { zoneOfVote } from './organising.ts'
 import type { Standing } from './questions.ts'
 import type { RunOffItem } from './run-offs.ts'
 import { type PlanItem, type StoredPlan, writePlan } from './stored-plan.ts'
+import { addDays } from '../../edge/text/zone-time.ts'
 
 export const hasTellers = async (sql: ISql, meeting: number): Promise<boolean> =>
   (await sql`select from plenum.election where meeting_id = ${meeting} and tellers > 0`).count > 0
@@ -22,12 +24,14 @@ type Source = Omit<StoredPlan, 'items'> & {
   ending: Ending | null
   rules: Rules
   opens: Instant
+  zone: string
 }
 
 /** Unlike `readVote`, it includes the elections for which nobody stood. */
 async function readSource(sql: ISql, from: number, to: number): Promise<Source> {
   const [source] = await sql<[Omit<Source, 'items'>]>`
-    select l.text, l.terms, l.ending, to_json(l.nominations_until) "nominationsUntil", y.rules, to_json(m.dateandtime) opens
+    select l.text, l.terms, l.ending, to_json(l.nominations_until) "nominationsUntil", y.rules, to_json(m.dateandtime) opens,
+      ${zoneOfVote(sql, sql`m.id`)} "zone"
     from plenum.long_vote l, membership_meeting m join plenum.assembly y on y.meeting_id = m.id
     where l.meeting_id = ${from} and m.id = ${to}`
   const items = await sql<SourceItem[]>`
@@ -69,12 +73,11 @@ function copiedDraft({ draft, closed, withdrawn }: SourceItem, { terms, rules }:
 
 /** The time to accept a nomination ends when the copy opens. */
 function copiedPlan(source: Source): StoredPlan {
-  const { text, terms, nominationsUntil, opens, items } = source
-  const acceptMs = (terms?.acceptDays ?? 0) * 86_400_000
+  const { text, terms, nominationsUntil, opens, zone, items } = source
   return {
     text,
     terms,
-    nominationsUntil: nominationsUntil && new Date(Date.parse(opens) - acceptMs).toISOString(),
+    nominationsUntil: nominationsUntil && addDays(opens, -(terms?.acceptDays ?? 0), zone),
     items: items.map((item) => ({
       ...item,
       draft: copiedDraft(item, source),

@@ -20,6 +20,7 @@ import { plain } from '../../edge/text/search-text.ts'
 import type { Decimal } from '../voting/data.ts'
 import type { Passing } from '../voting/seats.ts'
 import type { Phase } from '../voting/phase-kinds.ts'
+import { addDays } from '../../edge/text/zone-time.ts'
 
 /** A time in ISO 8601, in UTC. */
 export type Instant = string
@@ -80,7 +81,7 @@ export const everybody: Majority = { base: 'entitled', need: [1, 1], atLeast: tr
 export const longLimits = {
   questions: 50,
   text: 10_000,
-  statement: 2000,
+  statement: 10_000,
   /** Nominees of one election who are no members and have not accepted. */
   outsiders: 100,
   comment: 1000,
@@ -123,9 +124,9 @@ export const nominationsEach = ({ election }: { election?: Election }): number =
 export const acceptUntil = ({
   nominationsUntil,
   terms,
-}: Pick<VoteHead, 'nominationsUntil' | 'terms'>): Instant | null =>
-  nominationsUntil &&
-  new Date(Date.parse(nominationsUntil) + (terms.acceptDays ?? 0) * 86_400_000).toISOString()
+  zone,
+}: Pick<VoteHead, 'nominationsUntil' | 'terms' | 'zone'>): Instant | null =>
+  nominationsUntil && addDays(nominationsUntil, terms.acceptDays ?? 0, zone)
 
 /** The `text` of a hidden one is empty. `tag` lets its sender recognise it. */
 export type Comment = {
@@ -446,10 +447,6 @@ export const voteFaults = {
     'The minutes take no supplement: the server lacks their key, or they are missing or full',
   ],
   ownElection: [403, 'A candidate cannot see a held result or change the seats: ask an organiser'],
-  needsOtherOfficer: [
-    403,
-    'A candidate has changed the voters or the names, so an officer who does not stand has to decide',
-  ],
   notOrganiser: [403, 'Only organisers may do this'],
   noComingMeeting: [409, 'That is no meeting, or it has begun'],
   nothingToReport: [409, 'The item under way names no vote with valid minutes'],

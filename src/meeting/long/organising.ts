@@ -1,4 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { readAddressKeys } from '../../secretariat/mail-address.ts'
 import { hasIncident, recordIncident } from '../incidents/store.ts'
 import { maxVoteDays } from './limits.ts'
 import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
@@ -8,9 +9,19 @@ import { phasesWith } from '../voting/phase-kinds.ts'
 
 // What an organiser's planning writes into a long vote. The meeting door runs the vote.
 
-/** SQL for the time until which the nominees of a row of plenum.long_vote can accept. It does not open before that. */
-export const acceptanceEnd = (sql: ISql): PendingQuery<Row[]> =>
-  sql`(nominations_until + coalesce((terms ->> 'acceptDays')::int, 0) * interval '24 hours')`
+/** SQL for the time zone of a meeting or vote. */
+export const zoneOfVote = (sql: ISql, meeting: PendingQuery<Row[]>): PendingQuery<Row[]> => sql`coalesce(
+  (select plenum.known_zone(own.timezone) from plenum.details own where own.meeting_id = ${meeting}), current_setting('timezone'))`
+
+/**
+ * SQL for the time until which the nominees of this row of plenum.long_vote can accept. It does not open before that. It
+ * repeats `acceptUntil`, and twins.test.ts holds the two equal.
+ */
+export const acceptanceEnd = (sql: ISql, row: 'l' | 'v' = 'l'): PendingQuery<Row[]> => sql`(
+  case when nominations_until is not null and (terms ->> 'acceptDays')::int > 0 then (
+    select (nominations_until at time zone own_zone + make_interval(days => (terms ->> 'acceptDays')::int)) at time zone own_zone
+    from ${zoneOfVote(sql, sql`${sql(row)}.meeting_id`)} own_zone)
+  else nominations_until end)`
 
 /** Makes a new meeting a vote without a meeting. It is a draft, and `setEnd` has to follow. */
 export async function makeLong(tx: ISql, id: number): Promise<void> {
@@ -126,7 +137,13 @@ export const isCandidate = async (
   (await sql`select where ${isOnBallot(sql, meeting, sql`${id}`, sql`${name}`)}`).count > 0
 
 /** An organiser is not tied to a member, so this goes by their name and their address. */
-export const readStandingOrganisers = (sql: ISql, meeting: number): Promise<{ name: string }[]> => sql`
-  select distinct o.name from plenum.organiser o left join plenum.member e on lower(e.email) = lower(o.email)
+export async function readStandingOrganisers(sql: ISql, meeting: number): Promise<{ name: string }[]> {
+  const keyOf = await readAddressKeys(
+    sql,
+    sql`select email from plenum.organiser union all select email from plenum.member`,
+  )
+  return await sql`
+  select distinct o.name from plenum.organiser o left join plenum.member e on ${keyOf(sql`e.email`)} = ${keyOf(sql`o.email`)}
     left join membership_member p on p.user_id = e.member_id, unnest(array[o.name, p.fullname]) known
   where ${isOnBallot(sql, meeting, sql`e.member_id`, sql`known`)} order by 1`
+}

@@ -95,7 +95,7 @@ export const isDueToOpen = ({ phase, now, opens }: State): boolean =>
 
 /** An election does not open by itself if an outage or a restore may have kept a name off its ballot. An officer moves the deadline, or sends it again. */
 export function afterCutNominations(
-  vote: Pick<VoteHead, 'nominationsUntil' | 'terms'>,
+  vote: Pick<VoteHead, 'nominationsUntil' | 'terms' | 'zone'>,
   incidents: readonly Incident[],
 ): Step | null {
   const unanswered = incidents.slice(incidents.findLastIndex(({ type }) => type === 'unopened') + 1)

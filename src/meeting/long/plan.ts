@@ -66,7 +66,11 @@ async function tellNominees(
   const { seconders = 0, acceptDays = 0 } = plan.terms
   for (const [deadline, from, until] of [
     ['nominating', vote.nominationsUntil, plan.nominationsUntil],
-    ['accepting', acceptUntil(vote), acceptDays !== (vote.terms.acceptDays ?? 0) && acceptUntil(plan)],
+    [
+      'accepting',
+      acceptUntil(vote),
+      acceptDays !== (vote.terms.acceptDays ?? 0) && acceptUntil({ ...plan, zone: vote.zone }),
+    ],
   ] as const)
     if (from && until && Date.parse(from) !== Date.parse(until))
       await recordIncident(tx, vote.meeting, { type: 'nominationsMoved', deadline, from, until, by })
@@ -141,7 +145,7 @@ export async function storePlan(tx: TransactionSql, vote: Vote, plan: VotePlan, 
   if (plan.questions.length > longLimits.questions) throw refused('tooManyQuestions')
   if (phaseHas(vote.phase, 'isScheduled') && plan.questions.length === 0) throw refused('noQuestions')
   const nominationsUntil = plan.questions.some(({ nominees }) => nominees) ? plan.nominationsUntil : null
-  const lastAcceptance = acceptUntil({ ...plan, nominationsUntil })
+  const lastAcceptance = acceptUntil({ ...plan, nominationsUntil, zone: vote.zone })
   if (lastAcceptance !== null && !isBefore(lastAcceptance, vote.until)) throw refused('nominationsTooLate')
   const [{ last }] = await tx<[{ last: number }]>`
     select coalesce(max(id), 0) as last from plenum.item where meeting_id = ${meeting}`

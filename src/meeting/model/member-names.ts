@@ -2,7 +2,7 @@
 import { nearest } from '../../edge/text/nearest.ts'
 import { printable } from '../../edge/text/printable.ts'
 import type { MemberId } from './member.ts'
-import { plain } from '../../edge/text/search-text.ts'
+import { plain, spelled } from '../../edge/text/search-text.ts'
 
 /** A member of a meeting, by their id or by their name. */
 export type MemberName = MemberId | string
@@ -21,14 +21,7 @@ const wordsOf = (name: string): string[] =>
 
 const plainWords = (name: string): string[] => wordsOf(plain(name).replace(/[,.]/g, ' '))
 
-/** As people write who lack the keys: Juergen for Jürgen, Aasa for Åsa. */
-const spelledWords = (name: string): string[] =>
-  plainWords(
-    name
-      .normalize('NFC')
-      .replace(/[äöüø]/giu, '$&e')
-      .replace(/å/giu, 'aa'),
-  )
+const spelledWords = (name: string): string[] => plainWords(spelled(name))
 
 /**
  * Finds `member` by id, else by full name, else by names that contain all of its words. Case is ignored; accents and

@@ -2,7 +2,7 @@ import type { ISql } from 'postgres'
 import { isBanned } from '../../access/find-caller.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Absent, Present } from '../commands/protocol.ts'
-import { plain } from '../../edge/text/search-text.ts'
+import { findPeople, isFound } from '../../db/find-people.ts'
 
 /** Maximum number of names per answer. */
 const max = 100
@@ -33,16 +33,7 @@ export async function readAbsent(sql: ISql, meeting: number): Promise<Absent> {
   }
 }
 
-/** The attendees whose name contains `wanted` once it is made plain, which SQL cannot do in every encoding. */
-async function foundIfPlain(sql: ISql, meeting: number, wanted: string): Promise<number[]> {
-  const rows = await sql<{ id: number; name: string }[]>`
-    select a.member_id id, p.fullname as name
-    from plenum.attendance a join membership_member p on p.user_id = a.member_id
-    where a.meeting_id = ${meeting} and a.left_at is null and p.fullname ~ '[^A-Za-z0-9 ]'`
-  return rows.filter(({ name }) => plain(name).includes(wanted)).map(({ id }) => id)
-}
-
-/** Reads the attendees whose name contains `search`, ordered by name, from offset `skip`. */
+/** Reads the attendees whose name fits `search`, ordered by name, from offset `skip`. */
 export async function readPresent(
   sql: ISql,
   meeting: number,
@@ -50,15 +41,17 @@ export async function readPresent(
   skip: number,
 ): Promise<Present> {
   type Row = { id: number; name: string; color: string; proxy: string | null }
-  const wanted = plain(search)
-  const others = wanted === '' ? [] : await foundIfPlain(sql, meeting, wanted)
+  const names = sql`
+    select member_id, fullname from plenum.attendance join membership_member on user_id = member_id
+    where meeting_id = ${meeting} and left_at is null`
+  const ids = await findPeople(sql, names, search)
   const [row] = await sql<{ count: number; people: Row[] }[]>`
     with found as materialized (
       select a.member_id id, p.fullname as name, coalesce(k.id, a.member_id) % 10 || '' color, k.proxyname proxy
       from plenum.attendance a join membership_member p on p.user_id = a.member_id
         left join membership_membermeetingkey k on k.meeting_id = a.meeting_id and k.member_id = a.member_id
       where a.meeting_id = ${meeting} and a.left_at is null
-        and (position(${wanted} in lower(p.fullname)) > 0 or a.member_id = any(${others}::bigint[])))
+        and ${isFound(sql, sql`a.member_id`, ids)})
     select (select count(*)::int from found) as count,
       (select coalesce(json_agg(page), '[]') from (
         select * from found order by name, id limit ${max} offset ${skip}) page) people`

@@ -1,7 +1,7 @@
 import type { Enrolled, Roll } from '../model/assembly.ts'
 import { type Decimal, inShares, millionths, oneShare } from '../../counting/shares.ts'
 import type { MemberId } from '../model/member.ts'
-import { plain } from '../../edge/text/search-text.ts'
+import { nameSearch, plain } from '../../edge/text/search-text.ts'
 
 /** A `Roll` as plain data: member, name, whether they are struck off, their weight, by default 1, and `isVoteless`. */
 export type PackedRoll = [
@@ -64,11 +64,11 @@ export function findMembers(
   isWeighed = false,
   order = (name: string): string => name,
 ): { count: number; people: { id: MemberId; name: string; weight?: Decimal }[] } {
-  const wanted = plain(search)
+  const fits = nameSearch(search)
   const found = Array.from(new Map([...others, ...(roll ?? [])]), ([id, { name }]) => ({
     ...{ id, name },
   }))
-    .filter(({ name }) => plain(name).includes(wanted))
+    .filter(({ name }) => fits(name))
     .map((one) => ({ ...one, key: plain(order(one.name)) }))
   found.sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : a.id - b.id))
   const people = found.slice(0, maxFound).map(({ id, name }) => {

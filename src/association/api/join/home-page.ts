@@ -1,7 +1,8 @@
 // A member's home: what they can do now, what is coming, and what was decided. It holds no key: a button gets one.
 import { type Markup, markup } from '../../../edge/html/markup.ts'
 import { formTextsIn } from '../../../meeting/api.ts'
-import { decisionTextsIn, wordsOf } from '../../../secretariat/decisions.ts'
+import { wordMarker } from '../../../secretariat/decision-search.ts'
+import { decisionTextsIn } from '../../../secretariat/decisions.ts'
 import type { ShownEntry } from '../../activity/data.ts'
 import { activityTextsIn } from '../../activity/words.ts'
 import { type Decision, type DecisionPage, maxSearch, unfoldedWording } from '../../data.ts'
@@ -67,11 +68,10 @@ ${card.hasVoted ? markup`<p>✓ ${p('list.voted')}</p>` : null}</div>${ways ?? n
 
 /** Sets in bold the words that begin with one of the search. */
 function marked(text: string, search: string): (Markup | string)[] {
-  const sought = wordsOf(search)
-  const isSought = (word: string): boolean => sought.some((one) => word.startsWith(one))
+  const isSought = wordMarker(search)
   return search === ''
     ? [text]
-    : text.split(/(\s+)/).map((piece) => (wordsOf(piece).some(isSought) ? markup`<b>${piece}</b>` : piece))
+    : text.split(/(\s+)/).map((piece) => (isSought(piece) ? markup`<b>${piece}</b>` : piece))
 }
 
 function rowOf(one: Decision, search: string, link: Link, t: InvitationTexts): Markup {
@@ -96,7 +96,7 @@ function pastOf(
   const rows = decisions.map((one) => rowOf(one, search, link, t))
   return markup`<h2 id="past" class="part">${d('past')}</h2>
 <form role="search" action="#past"><input type="hidden" name="list" value="${secret}">
-<input type="search" name="search" value="${search}" maxlength="${maxSearch}" aria-labelledby="past"><button>${d('search')}</button></form>
+<input type="search" name="search" value="${search}" aria-labelledby="past"><button>${d('search')}</button></form>
 ${isRefused ? markup`<p class="fault" role="alert">${d('tooLong', { max: maxSearch })}</p>` : rows.length > 0 ? markup`<ul class="decision-list">${rows}</ul>` : markup`<p>${d(search ? 'notFound' : 'none')}</p>`}
 ${from > 0 ? turn(-homePageSize, d('newer')) : null}${hasMore ? turn(homePageSize, d('older')) : null}`
 }

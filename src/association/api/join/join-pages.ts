@@ -138,7 +138,7 @@ export function codePage(
 ): Page {
   const body = markup`${heading(association, t('code.title'))}
 <form method="post" action="#invited"><label for="code">${t('code.label')}</label>
-<input id="code" name="code" value="${typed}" required autofocus maxlength="40" autocomplete="off" autocapitalize="characters" spellcheck="false" placeholder="XXXX-XXXX-XXXX">
+<input id="code" name="code" value="${typed}" required autofocus autocomplete="off" autocapitalize="characters" spellcheck="false" placeholder="XXXX-XXXX-XXXX">
 ${fault === null ? null : markup`<p class="fault" role="alert">${fault}</p>`}
 <button class="main">${t(hasVotes ? 'code.enter' : 'join.enter')}</button></form>${lostLink(lost, t)}`
   return { title: t('code.title'), body }

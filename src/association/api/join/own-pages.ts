@@ -10,7 +10,7 @@ const addressForm = (
   p: PostTexts,
 ): Markup => markup`<p>${p('lost.about')}</p>
 <form method="post" action="join?lost"><label for="address">${p('lost.label')}</label>
-<input id="address" name="address" type="email" value="${typed}" required maxlength="254" autocomplete="email">
+<input id="address" name="address" type="email" value="${typed}" required autocomplete="email">
 ${fault === null ? null : markup`<p class="fault" role="alert">${fault}</p>`}
 <button class="main">${p('lost.send')}</button></form>`
 

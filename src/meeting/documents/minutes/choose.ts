@@ -61,7 +61,7 @@ function personsForm(
     const { born, residence } = particularsOf(known, one)
     return markup`<fieldset class="person"><legend><bdi lang="">${t('labelled', { label: one.office, text: one.name })}</bdi></legend>
 <label>${t('elected.born')}<input type="date" name="${fieldOf('born', one)}" value="${born}" min="1900-01-01" max="9999-12-31"></label>
-<label>${t('elected.residence')}<input name="${fieldOf('residence', one)}" value="${residence}" maxlength="${maxResidence}" autocomplete="off"></label></fieldset>\n`
+<label>${t('elected.residence')}<input name="${fieldOf('residence', one)}" value="${residence}" autocomplete="off"></label></fieldset>\n`
   })
   return markup`<details class="add"><summary>${t('elected.edit')}</summary><p>${t('elected.about')}</p>
 <form method="post" action="minutes.elected">${fields}<button>${t('elected.save')}</button></form></details>

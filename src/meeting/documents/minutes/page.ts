@@ -214,7 +214,7 @@ function forms({ text, notes }: Minutes, hasApproved: boolean, t: MinutesTexts):
 </details>`
   return markup`<div class="add"><form method="post" action="minutes#corrections">
 <label for="text">${t('correction')}</label>
-<textarea id="text" name="text" rows="3" maxlength="10000" required></textarea>
+<textarea id="text" name="text" rows="3" required></textarea>
 <button name="kind" value="correction">${t('correct')}</button>
 </form>
 ${approval}</div>

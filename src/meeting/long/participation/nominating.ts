@@ -1,11 +1,11 @@
 // Members nominate and second others, and officers enter what has come by mail.
 
-import type { ISql } from 'postgres'
+import type { ISql, PendingQuery, Row } from 'postgres'
 import type * as v from 'valibot'
 import { withoutDirections } from '../../../hub/text.ts'
 import { readIncidents, recordIncident } from '../../incidents/store.ts'
 import type { MemberId } from '../../model/member.ts'
-import { plain } from '../../../edge/text/search-text.ts'
+import { isSameName, plain } from '../../../edge/text/search-text.ts'
 import { readNamesakes } from '../../parts/hall/store.ts'
 import { requireReceipt } from '../cast.ts'
 import { acceptUntil, type Backer, isSamePerson, longLimits, nominationsEach } from '../data.ts'
@@ -26,6 +26,7 @@ import { findElector, type Vote } from '../read.ts'
 import { refused } from '../refused.ts'
 import { phaseHas } from '../../voting/phase-kinds.ts'
 import { termKinds } from '../../voting/term-kinds.ts'
+import { findPeople, isFound } from '../../../db/find-people.ts'
 
 type Sent = v.InferOutput<typeof NominationFields>
 type Entry = v.InferOutput<typeof EntryFields>
@@ -99,15 +100,35 @@ async function requireAllowance(
   if (nominee.member === null && awaited.length >= longLimits.outsiders) throw refused('tooManyOutsiders')
 }
 
+/** The shortest names come first, so that a longer search is never needed to reach one. */
+async function findInvited(sql: ISql, { meeting }: Vote, search: string): Promise<Backer[]> {
+  const invited = (): PendingQuery<Row[]> =>
+    sql`select member_id member, name from plenum.invited(${meeting}::bigint)`
+  const ids = await findPeople(sql, invited(), search)
+  return await sql<
+    Backer[]
+  >`${invited()} where ${isFound(sql, sql`member_id`, ids)} order by length(name), name, member_id`
+}
+
+/** A new name that is exactly one member's means that member, who would otherwise stand twice. */
+async function withMember(sql: ISql, vote: Vote, sent: Sent): Promise<Sent> {
+  const { nominee } = sent
+  if (nominee.member !== null || find(vote, sent)[1]) return sent
+  const found = await findInvited(sql, vote, nominee.name)
+  const [one, namesake] = found.filter(({ name }) => isSameName(name, nominee.name))
+  return one && !namesake ? { ...sent, nominee: one } : sent
+}
+
 /** A second is final unless the statement has changed, as taking it back at the last minute would end a candidacy. */
 export async function storeNomination(
   tx: ISql,
   vote: Vote,
   member: MemberId,
-  sent: Sent,
+  given: Sent,
   waitedMs: number,
 ): Promise<void> {
   requireNominating(vote, waitedMs)
+  const sent = await withMember(tx, vote, given)
   const [question, listed] = find(vote, sent)
   const by = await backerOf(tx, vote, member)
   const told = { question: question.terms.question, backer: by.name }
@@ -173,25 +194,25 @@ export async function enterNomination(tx: ISql, vote: Vote, sent: Entry, by: str
   await mailNominees(tx, vote)
 }
 
-/** The first few invited members whose name contains this text. Only those who may nominate can look. */
+const maxOffered = 8
+
+/** The first few invited members whose name fits this text. Only those who may nominate can look. */
 export async function findNominees(
   sql: ISql,
   vote: Vote,
   member: MemberId,
   search: string,
-): Promise<{ members: Backer[] }> {
+): Promise<{ members: Backer[]; hasMore?: true }> {
   requireNominating(vote)
   await backerOf(sql, vote, member)
-  const wanted = plain(search.trim())
-  if (wanted.length < 2) return { members: [] }
-  const invited = await sql<Backer[]>`
-    select member_id member, name from plenum.invited(${vote.meeting}::bigint) order by length(name), name, member_id`
+  if (plain(search.trim()).length < 2) return { members: [] }
+  const found = await findInvited(sql, vote, search)
   const namesakes = new Map(
     (await readNamesakes(sql, vote.meeting)).map(({ id, number }) => [id, ` (${number})`]),
   )
-  const found = invited.filter(({ name }) => plain(name).includes(wanted)).slice(0, 8)
   return {
-    members: found.map((one) => ({
+    ...(found.length > maxOffered && { hasMore: true }),
+    members: found.slice(0, maxOffered).map((one) => ({
       ...one,
       name: withoutDirections(one.name) + (namesakes.get(one.member) ?? ''),
     })),

@@ -2,6 +2,7 @@
 
 import type { ISql } from 'postgres'
 import { withoutDirections } from '../../../hub/text.ts'
+import { readAddressKeys } from '../../../secretariat/mail-address.ts'
 import { readUntold } from '../../incidents/store.ts'
 import { type Circumstances, lookBackDays, type MinutesFacts } from '../../minutes/facts.ts'
 import { groupUses } from '../../preparation/groups.ts'
@@ -13,6 +14,11 @@ const rightColumns = ['entitled', 'is_voteless', 'is_unlisted', 'left_on', 'join
 type Counts = Omit<Required<Circumstances>, 'untold' | 'uninvited' | 'issuers'>
 
 async function countCircumstances(tx: ISql, meeting: number): Promise<Counts> {
+  const keyOf = await readAddressKeys(
+    tx,
+    tx`select email from plenum.organiser union all select email from plenum.member
+      union all select after ->> 'email' from plenum.activity_change where subject = 'member' and before is not null`,
+  )
   const [counts] = await tx<[Counts]>`
     with opening as (select roll_fixed_at as at from plenum.assembly where meeting_id = ${meeting}),
     entries as materialized (
@@ -31,9 +37,9 @@ async function countCircumstances(tx: ISql, meeting: number): Promise<Counts> {
     outside as materialized (select member from rights except select member from voters),
     at_organisers as materialized (
       select member, address from (
-        select member_id member, lower(email) address from plenum.member
-        union select member, lower(after ->> 'email') from changes where subject = 'member' and before is not null) addresses
-      where address in (select lower(email) from plenum.organiser) and member in (select member from voters))
+        select member_id member, ${keyOf(tx`email`)} address from plenum.member
+        union select member, ${keyOf(tx`after ->> 'email'`)} from changes where subject = 'member' and before is not null) addresses
+      where address in (select ${keyOf(tx`email`)} from plenum.organiser) and member in (select member from voters))
     select
       (select count(*)::int from (select member from rights intersect select member from voters) m) admitted,
       (select count(*)::int from outside where (select allmembers from membership_meeting where id = ${meeting})

@@ -5,7 +5,9 @@ import { useId } from 'preact/hooks'
 import { type Comment, type LongTerms, missingSeconders, type Nominee } from '../../../meeting/long/data.ts'
 import { backingText } from '../../../meeting/long/participation/nomination-words.ts'
 import english from '../../../texts/en/participation.json' with { type: 'json' }
+import { lengthWords } from '../kit/limited.tsx'
 import { catalogue } from '../kit/texts.ts'
+import { linked } from '../kit/linked.tsx'
 
 export const words = catalogue(english)
 
@@ -18,8 +20,6 @@ export function Backers({ nominee, terms }: { nominee: Nominee; terms: LongTerms
     </p>
   )
 }
-
-export const fits = (text: string, max: number): boolean => Array.from(text).length <= max
 
 type TextProps = {
   label: string
@@ -46,7 +46,7 @@ export function LimitedText({ label, text, max, isBusy = false, onType }: TextPr
         onInput={({ currentTarget }) => onType(currentTarget.value)}
       />
       <p id={`${id}n`} class={n > max ? 'fault' : 'hint'}>
-        {words(n > max ? 'tooLong' : 'length', { n, max })}
+        {lengthWords(n > max ? 'tooLong' : 'length', { n, max })}
       </p>
     </div>
   )
@@ -68,7 +68,7 @@ export const Thread = ({ comments, time, below }: ThreadProps): JSX.Element => (
           <span class="hint">{time(one.at)}</span>
         </p>
         <p class={one.hidden ? 'hint' : ''} dir="auto">
-          {one.hidden ? words('comment.hidden', one.hidden) : one.text}
+          {one.hidden ? words('comment.hidden', one.hidden) : linked(one.text)}
         </p>
         {!one.hidden && below?.(one)}
       </li>

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks'
-import { plain } from '../../../edge/text/search-text.ts'
+import { isSameName, nameSearch } from '../../../edge/text/search-text.ts'
 import { everyone, labelsOf, type Roster } from '../live/assembly/names.ts'
 import { useSearch, useTools } from '../live/hooks.ts'
 import './prepare.css'
@@ -45,21 +45,16 @@ export function MemberPicker(props: PickerProps): JSX.Element {
   const field = useRef<HTMLInputElement>(null)
   const [typed, type] = useState('')
   const name = typed.trim()
-  const all = useMemo(
-    () => Array.from(everyone({ people, members }).values(), (one) => ({ one, plain: plain(one.name) })),
-    [people, members],
-  )
   const fitting = useMemo(() => {
-    const wanted = plain(name)
-    if (wanted === '' && !isListed) return []
-    return all
-      .flatMap(({ one, plain: text }) => (text.includes(wanted) ? [one] : []))
+    if (name === '' && !isListed) return []
+    const fits = nameSearch(name)
+    return [...everyone({ people, members }).values()]
+      .filter((one) => fits(one.name))
       .sort((a, b) => collator.compare(a.name, b.name) || a.id - b.id)
-  }, [all, name, isListed])
+  }, [people, members, name, isListed])
   const found = fitting.filter((one) => !but.includes(one.id))
   const labelOf = labelsOf(fitting)
-  const isFree =
-    onName !== undefined && name !== '' && !fitting.some((one) => plain(one.name) === plain(name))
+  const isFree = onName !== undefined && name !== '' && !fitting.some((one) => isSameName(one.name, name))
   const take = (person: Named | undefined): void => {
     type('')
     // The pressed name goes. Only a keyboard needs the focus back; on a phone it would open one.

@@ -56,6 +56,8 @@ export function AskDialog({
           aria-disabled={!isArmed || isIncomplete}
           onClick={() => {
             if (!isArmed || isIncomplete) return
+            const faulty = dialog.current?.querySelector<HTMLElement>('[aria-invalid=true]')
+            if (faulty) return faulty.focus()
             onYes()
             dialog.current?.close()
           }}

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import { findLinks } from './links.ts'
+import { findLinks } from '../../../edge/text/links.ts'
 
 /**
  * Renders user text, never as markup, and links only web addresses. It is not a component, because thousands of lines

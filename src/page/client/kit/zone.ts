@@ -1,3 +1,5 @@
+import { offsetsIn } from '../../../edge/text/zone-time.ts'
+
 /** A time zone: how far it is ahead of UTC at an instant. All times are in milliseconds. */
 export type Zone = { name: string; offsetAt: (instant: number) => number }
 
@@ -6,25 +8,7 @@ const dayMs = 86_400_000
 /** Returns the named zone, or a fixed offset if the browser does not know the name. */
 export function zoneOf(name: string, utcOffsetSeconds: number): Zone {
   try {
-    const format = new Intl.DateTimeFormat('en-US', {
-      timeZone: name,
-      hourCycle: 'h23',
-      year: 'numeric',
-      month: 'numeric',
-      day: 'numeric',
-      hour: 'numeric',
-      minute: 'numeric',
-      second: 'numeric',
-    })
-    return {
-      name,
-      offsetAt(instant) {
-        const part: Record<string, number> = {}
-        for (const { type, value } of format.formatToParts(instant)) part[type] = Number(value)
-        const { year = 0, month = 1, day, hour, minute, second } = part
-        return Date.UTC(year, month - 1, day, hour, minute, second) - Math.floor(instant / 1000) * 1000
-      },
-    }
+    return { name, offsetAt: offsetsIn(name) }
   } catch {
     return { name, offsetAt: () => utcOffsetSeconds * 1000 }
   }

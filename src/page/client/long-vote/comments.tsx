@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { longLimits, type VoteData } from '../../../meeting/long/data.ts'
-import { fits, LimitedText, Thread, words } from '../ballot/participation.tsx'
+import { LimitedText, Thread, words } from '../ballot/participation.tsx'
 import { Link, MainButton } from '../ballot/step.tsx'
 import { Contained } from '../kit/contained.tsx'
 import { randomId } from '../kit/id.ts'
@@ -11,6 +11,7 @@ import { Progress, useSending } from './sending.tsx'
 import { timeOf } from './times.ts'
 import type { VoteProps } from './voting.tsx'
 import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
+import { fits } from '../kit/limited.tsx'
 
 const blank = { text: '', tag: '' }
 

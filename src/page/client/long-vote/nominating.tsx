@@ -9,7 +9,7 @@ import {
   type VoteData,
   type WrittenQuestion,
 } from '../../../meeting/long/data.ts'
-import { fits, LimitedText, words } from '../ballot/participation.tsx'
+import { LimitedText, words } from '../ballot/participation.tsx'
 import { MainButton } from '../ballot/step.tsx'
 import { AskDialog } from '../kit/dialog.tsx'
 import { request } from '../kit/request.ts'
@@ -18,6 +18,7 @@ import type { Fate } from './client.ts'
 import { Progress, useSending } from './sending.tsx'
 import { t } from './texts.ts'
 import type { VoteProps } from './voting.tsx'
+import { fits } from '../kit/limited.tsx'
 
 export type NominationsProps = VoteProps & { question: WrittenQuestion }
 
@@ -92,6 +93,8 @@ export function Seconding(props: NominationsProps & { nominee: Nominee }): Compo
   return !isOwn && !!data.terms.seconders && <Act {...props} act="second" />
 }
 
+type Found = { members: Named[]; hasMore?: true }
+
 const searchAfterMs = 300
 
 /** A name is offered as a non-member's only if the search finds nobody, so that no member is entered as one by a slip. */
@@ -99,15 +102,15 @@ export function Nominate(props: NominationsProps): JSX.Element {
   const { data, question } = props
   const id = useId()
   const [typed, type] = useState('')
-  const [found, setFound] = useState<Named[] | 'failed' | null>(null)
+  const [found, setFound] = useState<Found | 'failed' | null>(null)
   const name = typed.replace(/\s+/g, ' ').replace(/\p{C}/gu, '').trim()
   useEffect(() => {
     setFound(null)
     if (name.length < 2) return
     let isCurrent = true
-    const search = async (): Promise<Named[] | 'failed'> => {
+    const search = async (): Promise<Found | 'failed'> => {
       const answer = await request(`${linkPath}/vote.members?search=${encodeURIComponent(name)}`)
-      return answer.ok ? ((await answer.json()) as { members: Named[] }).members : 'failed'
+      return answer.ok ? ((await answer.json()) as Found) : 'failed'
     }
     const take = (members: typeof found): void => void (isCurrent && setFound(members))
     const timer = setTimeout(() => void search().then(take, () => take('failed')), searchAfterMs)
@@ -117,8 +120,10 @@ export function Nominate(props: NominationsProps): JSX.Element {
     }
   }, [name])
   const isForMembers = (data.terms.standingGroup ?? data.terms.standingDays) !== undefined
-  const members = Array.isArray(found) ? found.filter(({ member }) => member !== data.you.id) : []
-  const offered = found?.length === 0 && !isForMembers ? [{ member: null, name }] : members
+  const answer = found === 'failed' ? null : found
+  const members = answer?.members.filter(({ member }) => member !== data.you.id) ?? []
+  const hint = answer?.hasMore ? 'backing.more' : 'backing.hint'
+  const offered = answer?.members.length === 0 && !isForMembers ? [{ member: null, name }] : members
   return (
     <div class="candidacy">
       <label for={id}>
@@ -136,7 +141,7 @@ export function Nominate(props: NominationsProps): JSX.Element {
         <Act key={one.member} {...props} act="nominate" nominee={one} onDone={() => type('')} />
       ))}
       <p class="hint" role="status">
-        {t(found === 'failed' ? 'backing.failed' : 'backing.hint', { max: nominationsEach(question) })}
+        {t(found === 'failed' ? 'backing.failed' : hint, { max: nominationsEach(question) })}
       </p>
     </div>
   )

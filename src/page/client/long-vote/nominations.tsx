@@ -17,11 +17,12 @@ import { Refused, useSending } from './sending.tsx'
 import { t } from './texts.ts'
 import { endOf } from './times.ts'
 import { Nominate, type NominationsProps, Seconding } from './nominating.tsx'
-import { Backers, fits, LimitedText, words } from '../ballot/participation.tsx'
+import { Backers, LimitedText, words } from '../ballot/participation.tsx'
 import { AskDialog } from '../kit/dialog.tsx'
 import { useState } from 'preact/hooks'
 import { phaseHas } from '../../../meeting/voting/phase-kinds.ts'
 import { nominationRules } from '../../../meeting/voting/term-words.ts'
+import { fits } from '../kit/limited.tsx'
 
 type ListProps = { nominees: readonly Nominee[]; below?: (nominee: Nominee) => ComponentChildren }
 
@@ -153,7 +154,11 @@ export function Withdrawal({
 }
 
 /** The server takes control characters out of a statement. */
-const lettersOf = (text: string): string => text.replace(/(?!\n)[\p{C}\ufffd]/gu, '').trim()
+const lettersOf = (text: string): string =>
+  text
+    .replace(/[\v\f\u0085]/g, '\n')
+    .replace(/(?!\n)[\p{C}\ufffd]/gu, '')
+    .trim()
 
 function Candidacy({ client, vault, data, question: { item } }: NominationsProps): JSX.Element {
   const own = ownIn(data, item)

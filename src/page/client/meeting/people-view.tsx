@@ -1,11 +1,11 @@
 import type { JSX } from 'preact'
 import { useMemo, useRef, useState } from 'preact/hooks'
+import { nameSearch } from '../../../edge/text/search-text.ts'
 import { Check, Cross } from '../kit/icons.tsx'
 import { memo } from '../kit/memo.ts'
 import { colorClass } from '../kit/talk/log-view.tsx'
 import { useFocusAfter, useSearch, useTools } from '../live/hooks.ts'
 import type { Person, Present } from '../live/protocol.ts'
-import { plain } from '../../../edge/text/search-text.ts'
 import { t } from '../live/texts.ts'
 import { nameOf } from '../live/words.ts'
 
@@ -38,7 +38,8 @@ export const PeopleView = memo(function PeopleView({
     const collator = new Intl.Collator(language)
     return [...people.values()].sort((a, b) => collator.compare(a.name, b.name) || a.id - b.id)
   }, [people, language])
-  const wanted = plain(search.trim())
+  const wanted = search.trim()
+  const fits = nameSearch(wanted)
   const isCrowd = here > 0
   useSearch(search.trim(), isCrowd ? (name) => client.askPresent(name) : null)
   const found =
@@ -46,7 +47,7 @@ export const PeopleView = memo(function PeopleView({
       ? sorted
       : isCrowd
         ? (present?.people ?? [])
-        : sorted.filter(({ name, proxy }) => plain(`${name} ${proxy ?? ''}`).includes(wanted))
+        : sorted.filter(({ name, proxy }) => fits(`${name} ${proxy ?? ''}`))
   const [foundCount, all] = isCrowd ? [present?.count ?? 0, here] : [found.length, sorted.length]
   const votes = useMemo(() => new Set(voted), [voted])
   return (

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { languageNames, languages } from '../../../texts/languages.ts'
+import { LimitedInput } from '../kit/limited.tsx'
 import { call, useAction } from './api.ts'
 import { AddressField, Field, Form } from './controls.tsx'
 import type { SectionProps } from './section.ts'
@@ -33,9 +34,9 @@ export function AssociationForm(props: SectionProps & { submit: string; onSaved:
     <Form action={useAction()} submit={submit} onSubmit={save}>
       {isAdministrator && (
         <Field label={t('association.name')}>
-          <input
+          <LimitedInput
             required
-            maxLength={200}
+            limit={200}
             value={name}
             onInput={(event) => setName(event.currentTarget.value)}
           />
@@ -43,9 +44,9 @@ export function AssociationForm(props: SectionProps & { submit: string; onSaved:
       )}
       {isUnnamed && (
         <Field label={t('association.organiser')}>
-          <input
+          <LimitedInput
             required
-            maxLength={100}
+            limit={100}
             autocomplete="name"
             value={organiser}
             onInput={(event) => setOrganiser(event.currentTarget.value)}

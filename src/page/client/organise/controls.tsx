@@ -1,6 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { AskDialog } from '../kit/dialog.tsx'
+import { LimitedInput } from '../kit/limited.tsx'
 import { type Action, useAction } from './api.ts'
 import { t } from './texts.ts'
 import { Footer } from '../ballot/footer.tsx'
@@ -24,9 +25,9 @@ type AddressProps = Omit<FieldProps, 'children'> & { value: string; onInput: (va
 /** The server checks the address: a browser would refuse letters outside ASCII. */
 export const AddressField = ({ value, onInput, ...field }: AddressProps): JSX.Element => (
   <Field {...field}>
-    <input
+    <LimitedInput
       inputMode="email"
-      maxLength={254}
+      limit={254}
       value={value}
       onInput={(event) => onInput(event.currentTarget.value.trim())}
     />

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { MeetingData } from '../../../association/data.ts'
+import { LimitedInput } from '../kit/limited.tsx'
 import { call, useAction } from './api.ts'
 import { Asking, Field, Form } from './controls.tsx'
 import { t } from './texts.ts'
@@ -58,17 +59,17 @@ export function Guests({ meeting, onChange }: Props): JSX.Element {
         <Form action={action} submit={t('guests.add')} onSubmit={add}>
           <div class="pair">
             <Field label={t('guests.name')}>
-              <input
+              <LimitedInput
                 required
-                maxLength={200}
+                limit={200}
                 value={guest.name}
                 onInput={({ currentTarget }) => change({ name: currentTarget.value })}
               />
             </Field>
             <Field label={t('guests.email')}>
-              <input
+              <LimitedInput
                 type="email"
-                maxLength={254}
+                limit={254}
                 value={guest.email}
                 onInput={({ currentTarget }) => change({ email: currentTarget.value })}
               />

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { MeetingData, MeetingSummary } from '../../../association/data.ts'
+import { LimitedInput } from '../kit/limited.tsx'
 import { call, useAction, useLoaded } from './api.ts'
 import { Fault, Field, Form } from './controls.tsx'
 import { PeopleField } from './people-field.tsx'
@@ -56,7 +57,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
       ) : (
         <div class="pair">
           <Field label={t('meeting.title')}>
-            <input required maxLength={100} placeholder={t('meeting.titleExample')} {...typed('title')} />
+            <LimitedInput required limit={100} placeholder={t('meeting.titleExample')} {...typed('title')} />
           </Field>
           <Field label={t('meeting.when')}>
             <input required type="datetime-local" max="2999-12-31T23:59" {...typed('when')} />
@@ -89,10 +90,10 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
       />
       <div class="pair">
         <Field label={t('meeting.place')}>
-          <input maxLength={200} {...typed('place')} />
+          <LimitedInput limit={200} {...typed('place')} />
         </Field>
         <Field label={t('meeting.call')}>
-          <input type="url" maxLength={2000} placeholder="https://" {...typed('call')} />
+          <LimitedInput type="url" limit={2000} placeholder="https://" {...typed('call')} />
         </Field>
       </div>
       {!isOpen && (

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { GroupData, OrganiserData } from '../../../association/data.ts'
+import { LimitedInput } from '../kit/limited.tsx'
 import { call, send, useAction, useLoaded } from './api.ts'
 import { AddressField, Asking, Fault, Field, Form } from './controls.tsx'
 import type { SectionProps } from './section.ts'
@@ -139,9 +140,9 @@ export function Organisers({ association }: SectionProps): JSX.Element {
       )}
       <Form action={useAction()} submit={t('organisers.add')} onSubmit={add} isPlain>
         <Field label={t('organisers.name')}>
-          <input
+          <LimitedInput
             required
-            maxLength={100}
+            limit={100}
             value={name}
             onInput={(event) => setName(event.currentTarget.value)}
           />

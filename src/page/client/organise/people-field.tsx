@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import type { Person } from '../../../association/data.ts'
-import { plain } from '../../../edge/text/search-text.ts'
+import { nameSearch } from '../../../edge/text/search-text.ts'
 import { t } from './texts.ts'
 
 type Props = {
@@ -25,9 +25,10 @@ export function PeopleField({ label, people: given, chosen, isSingle, onChange }
     () => [...given].sort((a, b) => Number(first.has(b.id)) - Number(first.has(a.id))),
     [given],
   )
-  const names = useMemo(() => people.map(({ name, number }) => plain(`${name} ${number ?? ''}`)), [people])
-  const words = plain(query).split(' ')
-  const found = people.filter((_, at) => words.every((word) => names[at]?.includes(word)))
+  const found = useMemo(() => {
+    const fits = nameSearch(query)
+    return people.filter(({ name, number }) => fits(`${name} ${number ?? ''}`))
+  }, [people, query])
   const ids = new Set(chosen)
   const named = people.filter(({ id }) => ids.has(id)).map(({ name }) => name)
   return (

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useId, useState } from 'preact/hooks'
+import { LimitedArea, LimitedInput } from '../../kit/limited.tsx'
 
 type Field<Value> = { label: string; value: Value; onChange: (value: Value) => void }
 export type Options<Value> = readonly (readonly [value: Value, text: string])[]
@@ -21,16 +22,16 @@ export function TextField(props: TextProps): JSX.Element {
   const { label, value, onChange, limit = 200, rows, placeholder, isRequired, isFirst, suggestions } = props
   const id = useId()
   const common = {
-    ...{ id, value, placeholder, maxLength: limit, required: isRequired, dir: 'auto' as const },
+    ...{ id, value, placeholder, limit, required: isRequired, dir: 'auto' as const },
     onInput: ({ currentTarget }: { currentTarget: { value: string } }) => onChange(currentTarget.value),
   }
   return (
     <div class="field" data-first={isFirst || undefined}>
       <label for={id}>{label}</label>
       {rows ? (
-        <textarea {...common} rows={rows} />
+        <LimitedArea {...common} rows={rows} />
       ) : (
-        <input
+        <LimitedInput
           {...common}
           type={props.type as 'url'}
           pattern={props.pattern}

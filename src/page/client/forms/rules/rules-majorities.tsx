@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Cross } from '../../kit/icons.tsx'
+import { LimitedInput } from '../../kit/limited.tsx'
 import type { Majority, Rules } from '../../live/assembly/protocol.ts'
 import { List, Tick } from './fields.tsx'
 import { t } from './texts.ts'
@@ -118,11 +119,11 @@ export function Majorities({ rules, onChange }: RulesProps): JSX.Element {
       ))}
       {typed !== null ? (
         <div class="prepare-adding">
-          <input
+          <LimitedInput
             ref={(field) => void (typed === '' && field?.focus())}
             aria-label={t('majority.name')}
             placeholder={t('majority.name')}
-            maxLength={50}
+            limit={50}
             value={typed}
             onInput={({ currentTarget }) => type(currentTarget.value)}
             onKeyDown={(event) => {

@@ -19,6 +19,7 @@ import { Footer } from '../../ballot/footer.tsx'
 import { canGiveProxy, Proxies } from './proxies.tsx'
 import { canMove, motionDeadline } from './motions.ts'
 import { s } from './sheet-texts.ts'
+import { fits, LimitedArea, LimitedInput } from '../../kit/limited.tsx'
 
 type FormProps = { state: State; onClose: () => void }
 
@@ -92,7 +93,7 @@ function Field({ label, value, limit, rows, onWrite }: FieldProps): JSX.Element 
   const common = {
     id: `field-${rows ?? 0}`,
     value,
-    maxLength: limit,
+    limit,
     autocomplete: 'off' as const,
     dir: 'auto' as const,
   }
@@ -100,9 +101,9 @@ function Field({ label, value, limit, rows, onWrite }: FieldProps): JSX.Element 
     <div class="field">
       <label for={common.id}>{label}</label>
       {rows ? (
-        <textarea {...common} rows={rows} onInput={({ currentTarget }) => onWrite(currentTarget.value)} />
+        <LimitedArea {...common} rows={rows} onInput={({ currentTarget }) => onWrite(currentTarget.value)} />
       ) : (
-        <input {...common} onInput={({ currentTarget }) => onWrite(currentTarget.value)} />
+        <LimitedInput {...common} onInput={({ currentTarget }) => onWrite(currentTarget.value)} />
       )}
     </div>
   )
@@ -122,7 +123,11 @@ function ProposalForm(props: FormProps): JSX.Element {
       {...props}
       title={t(`${type}.title`)}
       label={s(`${type}.send`)}
-      command={title.trim() === '' || isLate ? null : { type, title, text }}
+      command={
+        title.trim() === '' || isLate || !fits(title, maxTitle) || !fits(text, maxText)
+          ? null
+          : { type, title, text }
+      }
       onStored={() => [setTitle, setText].forEach((set) => set(''))}
     >
       <p class="hint">

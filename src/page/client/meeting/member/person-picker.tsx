@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
-import { plain } from '../../../../edge/text/search-text.ts'
+import { nameSearch } from '../../../../edge/text/search-text.ts'
 import { useSearch, useTools } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
 import { t } from '../../proceedings/texts.ts'
@@ -44,8 +44,8 @@ export function PersonPicker({
     ])
     return [...known.values()].sort((a, b) => compare(a.name, b.name) || a.id - b.id)
   }, [people, present, members]).filter(({ id }) => !but.includes(id) && !isOrganiser(id))
-  const wanted = plain(search.trim())
-  const found = all.filter(({ name }) => plain(name).includes(wanted))
+  const fits = nameSearch(search)
+  const found = all.filter(({ name }) => fits(name))
   const shown = found.slice(0, maxShown)
   const hasNamesake = ({ id, name }: Person): boolean =>
     found.some((one) => one.name === name && one.id !== id)
@@ -77,7 +77,7 @@ export function PersonPicker({
         ))}
       </fieldset>
       <p class="hint" role="status">
-        {among && wanted.length < 2
+        {among && search.trim().length < 2
           ? s('pick.type')
           : found.length === 0
             ? s(among ? 'pick.unknown' : 'pick.nobody')

@@ -4,6 +4,7 @@ import { useKept, useTools } from '../../live/hooks.ts'
 import type { PreparedPolls } from '../../live/prepared.ts'
 import type { State } from '../../live/state.ts'
 import { t } from '../../forms/rules/texts.ts'
+import { shortened } from '../../../../edge/text/shortened.ts'
 
 /** The items and amendments that members have proposed, and that wait for an answer. */
 export function Proposals({ state: { agenda, phase } }: { state: State }): JSX.Element | null {
@@ -53,7 +54,7 @@ export function KeptPolls({ state }: { state: State }): JSX.Element | null {
   const add = (): void => {
     if (state.phase.type !== 'in') return
     for (const { id: _, held: __, item: ___, ...draft } of waiting) {
-      const title = Array.from(draft.question).slice(0, maxTitle).join('')
+      const title = shortened(draft.question, maxTitle)
       const kind = draft.kind === 'motion' || draft.kind === 'election' ? draft.kind : 'other'
       client.give({ type: 'item', title, kind, draft })
     }

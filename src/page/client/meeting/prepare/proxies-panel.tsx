@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { plain } from '../../../../edge/text/search-text.ts'
+import { nameSearch } from '../../../../edge/text/search-text.ts'
 import { AskDialog } from '../../kit/dialog.tsx'
 import { Cross } from '../../kit/icons.tsx'
 import type { Mandate } from '../../live/assembly/protocol.ts'
@@ -82,10 +82,8 @@ export function ProxiesPanel({ state, onClose }: PanelProps): JSX.Element {
   const [search, write] = useState('')
   const [ending, ask] = useState<Mandate | null>(null)
   const { form, record } = useLetter(state)
-  const wanted = plain(search.trim())
-  const found = wanted
-    ? mandates.filter((one) => plain(`${one.principalName} ${one.holderName}`).includes(wanted))
-    : mandates
+  const fits = nameSearch(search)
+  const found = mandates.filter((one) => fits(`${one.principalName} ${one.holderName}`))
   const lost = new Set(assembly ? voidUnder(assembly.rules, mandates) : [])
   const isAllowed = assembly?.rules.mandates.allowed === true
   return (

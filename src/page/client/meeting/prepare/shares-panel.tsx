@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { inShares, millionths, typedWeight } from '../../../../counting/shares.ts'
-import { plain } from '../../../../edge/text/search-text.ts'
+import { nameSearch } from '../../../../edge/text/search-text.ts'
 import type { Found } from '../../live/assembly/protocol.ts'
 import { useTools } from '../../live/hooks.ts'
 import { TextField } from '../../forms/rules/fields.tsx'
@@ -34,8 +34,9 @@ export function SharesPanel({ state, onClose }: PanelProps): JSX.Element {
     return () => clearTimeout(timer)
   }, [search, assembly, phase.type])
   const known: Found['people'] = Array.from(members.people.values())
+  const fits = nameSearch(search)
   const listed = known
-    .filter(({ name, weight }) => weight !== undefined && plain(name).includes(plain(search)))
+    .filter(({ name, weight }) => weight !== undefined && fits(name))
     .sort((one, other) => one.name.localeCompare(other.name, t.language, { numeric: true }))
     .slice(0, pageSize)
   const faulty = Array.from(typed.values()).flatMap(({ name, text }) => (typedWeight(text) ? [] : [name]))

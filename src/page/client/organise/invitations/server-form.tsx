@@ -6,6 +6,7 @@ import {
   usualPerHour,
   usualPorts,
 } from '../../../../association/mail/data.ts'
+import { LimitedInput } from '../../kit/limited.tsx'
 import { call, useAction } from '../api.ts'
 import { Field, Form } from '../controls.tsx'
 import { t, troubleText } from './texts.ts'
@@ -113,7 +114,7 @@ export function ServerForm({ server, onSaved, onWorks, beside }: Props): JSX.Ele
             <input autocomplete="off" {...bound('username')} />
           </Field>
           <Field label={t('server.perHour')} hint={t('server.perHourHint')}>
-            <input inputMode="numeric" maxLength={String(maxPerHour).length} {...bound('perHour')} />
+            <LimitedInput inputMode="numeric" limit={String(maxPerHour).length} {...bound('perHour')} />
           </Field>
           <Field label={t('server.perDay')} hint={t('server.perDayHint')}>
             <input inputMode="numeric" {...bound('perDay')} />

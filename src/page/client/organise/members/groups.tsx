@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks'
 import type { GroupData } from '../../../../association/data.ts'
 import { groupsIn } from '../../../../association/list/groups.ts'
 import { boardGroup, groupLimits } from '../../../../secretariat/group-data.ts'
+import { LimitedInput } from '../../kit/limited.tsx'
 import { call, Refused, useAction, useLoaded } from '../api.ts'
 import { Asking, Fault, Field, Form } from '../controls.tsx'
 import { PeopleField } from '../people-field.tsx'
@@ -58,10 +59,10 @@ export function GroupForm({ id, onDone }: { id: number; onDone: () => void }): J
         label={t('group.name')}
         hint={listedAs ? t('group.listed') : id === boardGroup ? t('board.about') : ''}
       >
-        <input
+        <LimitedInput
           required
           dir="auto"
-          maxLength={groupLimits.name}
+          limit={groupLimits.name}
           value={name}
           onInput={({ currentTarget }) => edit({ ...edited, name: currentTarget.value })}
         />

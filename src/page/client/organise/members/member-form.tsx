@@ -7,6 +7,7 @@ import { addressParts, type Meaning } from '../../../../association/list/types.t
 import { limits } from '../../../../association/list/remark.ts'
 import { readWeight } from '../../../../association/list/weights.ts'
 import { isInvited, type Known } from '../../../../association/members/match.ts'
+import { LimitedInput } from '../../kit/limited.tsx'
 import { addressOf, call, Refused, useAction } from '../api.ts'
 import { Field, Form } from '../controls.tsx'
 import { EraseMember } from '../erase-member.tsx'
@@ -93,13 +94,13 @@ export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX
       <h2 dir="auto">{member?.name ?? t('addOne')}</h2>
       <div class="pair">
         <Field label={t('role.name')}>
-          <input required pattern=".*\S.*" maxLength={limits.name} {...bound('name')} />
+          <LimitedInput required pattern=".*\S.*" limit={limits.name} {...bound('name')} />
         </Field>
         <Field label={t('role.email')}>
-          <input inputMode="email" maxLength={limits.email} {...bound('email')} />
+          <LimitedInput inputMode="email" limit={limits.email} {...bound('email')} />
         </Field>
         <Field label={t('role.number')}>
-          <input maxLength={limits.number} {...bound('number')} />
+          <LimitedInput limit={limits.number} {...bound('number')} />
         </Field>
         <Field label={t('role.joined')}>
           <input type="date" min={earliestBirth} max="9999-12-31" {...bound('joined')} />
@@ -122,7 +123,7 @@ export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX
         </Field>
         {addressParts.map((part) => (
           <Field key={part} label={t(`role.${part}`)}>
-            <input maxLength={limits[part]} {...bound(part)} />
+            <LimitedInput limit={limits[part]} {...bound(part)} />
           </Field>
         ))}
       </div>

@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { type DeskData, longLimits } from '../../../../meeting/long/data.ts'
 import { namesOn } from '../../../../meeting/voting/marks.ts'
+import { LimitedArea } from '../../kit/limited.tsx'
 import { Asking, Field, useLoaded } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import { t } from './texts.ts'
@@ -130,10 +131,10 @@ function Correction({ act, desk, reload }: Props & { act: Act }): JSX.Element | 
           : t('notice.about', { length: longLimits.notice, max: longLimits.notices })}
       </p>
       <Field label={t(subjects ? 'abandon.reason' : 'notice.text')}>
-        <textarea
+        <LimitedArea
           rows={subjects ? 2 : 4}
           dir="auto"
-          maxLength={subjects ? longLimits.reason : longLimits.notice}
+          limit={subjects ? longLimits.reason : longLimits.notice}
           value={text}
           onInput={({ currentTarget }) => setText(currentTarget.value)}
         />

@@ -25,6 +25,7 @@ import { eveningAfter, instantOf, wallNow, wallTimeOf } from './times.ts'
 import { boardGroup } from '../../../../secretariat/group-data.ts'
 import { phaseHas } from '../../../../meeting/voting/phase-kinds.ts'
 import { kindOfTerm, type TermName, withoutConflicts } from '../../../../meeting/voting/term-kinds.ts'
+import { shortened } from '../../../../edge/text/shortened.ts'
 
 export type Nominations = Required<Pick<PlannedQuestion, 'nominees' | 'struck'>>
 
@@ -93,8 +94,7 @@ function questionOf({ item, text, draft, nominees }: PlannedQuestion): EditedQue
 export const maxTitle = 100
 
 export function titleFrom([first]: readonly EditedQuestion[]): string {
-  const letters = Array.from(first?.terms.question.trim() ?? '')
-  return letters.length > maxTitle ? `${letters.slice(0, maxTitle - 1).join('')}…` : letters.join('')
+  return shortened(first?.terms.question.trim() ?? '', maxTitle)
 }
 
 export function editedOf(meeting: MeetingData, { plan, rules, opens, until, now, phase }: DeskData): Edited {

@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { type DeskData, longLimits } from '../../../../meeting/long/data.ts'
+import { LimitedInput } from '../../kit/limited.tsx'
 import {
   call,
   common,
@@ -68,11 +69,11 @@ export function Forgotten({ desk, onDone }: { desk: DeskData; onDone: () => Prom
         </div>
       )}
       <Field label={t('add.reason')} hint={t('add.about')}>
-        <input
+        <LimitedInput
           required
           pattern=".*\S.*"
           dir="auto"
-          maxLength={longLimits.reason}
+          limit={longLimits.reason}
           value={reason}
           onInput={({ currentTarget }) => setReason(currentTarget.value)}
         />

@@ -10,6 +10,7 @@ import { reasonText } from '../../../../meeting/voting/reason-words.ts'
 import { passable, successionReasons } from '../../../../meeting/voting/seats.ts'
 import { reasonTexts } from '../../ballot/texts.ts'
 import { List } from '../../forms/terms/fields.tsx'
+import { LimitedInput } from '../../kit/limited.tsx'
 import { Asking, explain, Field } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import { t } from './texts.ts'
@@ -62,9 +63,9 @@ export function PassingOver({
   const seen = typeof found === 'string' ? undefined : found.seen
   const why = (
     <Field label={t('passOver.reason')} hint={t('passOver.told', { phase: desk.phase })}>
-      <input
+      <LimitedInput
         dir="auto"
-        maxLength={longLimits.reason}
+        limit={longLimits.reason}
         value={reason}
         onInput={({ currentTarget }) => setReason(currentTarget.value)}
       />

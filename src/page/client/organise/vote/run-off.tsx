@@ -5,6 +5,7 @@ import { call, Fault, goTo, useAction } from '../hooks.ts'
 import type { SectionProps } from '../section.ts'
 import type { DeskData } from '../../../../meeting/long/data.ts'
 import { t } from './texts.ts'
+import { shortened } from '../../../../edge/text/shortened.ts'
 
 /** Leaves room in a title for the word that is added. */
 const maxKept = 75
@@ -19,7 +20,7 @@ export function RunOff({ desk, onChange }: SectionProps & { desk: DeskData }): J
   if (undecided.every(({ item }) => desk.erasedRunOffs.includes(item)))
     return <p class="caution">{t('runOff.erased')}</p>
   const make = async (): Promise<void> => {
-    const title = deskText('usual.runOff', { question: Array.from(desk.title).slice(0, maxKept).join('') })
+    const title = deskText('usual.runOff', { question: shortened(desk.title, maxKept) })
     const { id } = await call('POST', `/meetings/${desk.meeting}/runoff`, { title })
     await onChange()
     goTo(`vote/${id}`)

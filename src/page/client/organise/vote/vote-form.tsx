@@ -8,6 +8,7 @@ import {
   longPresetNames,
   longPresets,
 } from '../../../../meeting/long/presets.ts'
+import { LimitedInput } from '../../kit/limited.tsx'
 import { openVault } from '../../kit/vault.ts'
 import {
   common,
@@ -120,7 +121,12 @@ export function VoteForm({
   })
   const title = (
     <Field label={common('meeting.title')}>
-      <input maxLength={maxTitle} dir="auto" placeholder={titleFrom(edited.questions)} {...typed('title')} />
+      <LimitedInput
+        limit={maxTitle}
+        dir="auto"
+        placeholder={titleFrom(edited.questions)}
+        {...typed('title')}
+      />
     </Field>
   )
   const text = (

@@ -1,6 +1,7 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { longLimits } from '../../../../meeting/long/data.ts'
+import { LimitedInput } from '../../kit/limited.tsx'
 import { Asking, Field } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import { t } from './texts.ts'
@@ -31,9 +32,9 @@ export function WithReason({ meeting, how, about, reload, label = t(how), childr
       <p>{t(`${how}.about`)}</p>
       {children}
       <Field label={t('abandon.reason')}>
-        <input
+        <LimitedInput
           dir="auto"
-          maxLength={longLimits.reason}
+          limit={longLimits.reason}
           value={reason}
           onInput={({ currentTarget }) => setReason(currentTarget.value)}
         />

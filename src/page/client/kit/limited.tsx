@@ -1,0 +1,41 @@
+// Text fields with a limit. They keep what is too long and say so, where `maxlength` would cut "£250,000" to "£25".
+import type { ComponentProps, JSX } from 'preact'
+import english from '../../../texts/en/length.json' with { type: 'json' }
+import { catalogue } from './texts.ts'
+
+export const lengthWords = catalogue(english)
+
+export const fits = (text: string, max: number): boolean => Array.from(text).length <= max
+
+type Limit = { limit: number; value: string }
+type Field = HTMLInputElement | HTMLTextAreaElement
+
+const faultOf = ({ value, limit }: Limit): string =>
+  fits(value, limit) ? '' : lengthWords('tooLong', { n: Array.from(value).length, max: limit })
+
+/** An invalid field stops its form or its dialog. */
+const validity = (fault: string): { 'aria-invalid'?: true; ref: (field: Field | null) => void } => ({
+  ...(fault !== '' && { 'aria-invalid': true }),
+  ref: (field) => field?.setCustomValidity(fault),
+})
+
+const withFault = (fault: string, field: JSX.Element): JSX.Element => (
+  <>
+    {field}
+    {fault !== '' && (
+      <small class="fault" role="alert">
+        {fault}
+      </small>
+    )}
+  </>
+)
+
+export function LimitedInput({ limit, ...props }: ComponentProps<'input'> & Limit): JSX.Element {
+  const fault = faultOf({ limit, value: props.value })
+  return withFault(fault, <input {...props} {...validity(fault)} />)
+}
+
+export function LimitedArea({ limit, ...props }: ComponentProps<'textarea'> & Limit): JSX.Element {
+  const fault = faultOf({ limit, value: props.value })
+  return withFault(fault, <textarea {...props} {...validity(fault)} />)
+}

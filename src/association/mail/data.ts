@@ -11,7 +11,6 @@ export type Trouble = Readonly<{
     | 'noTls'
     | 'certificate'
     | 'password'
-    | 'passwordsOff'
     | 'restored'
     | 'login'
     | 'sender'
@@ -24,6 +23,8 @@ export type Trouble = Readonly<{
     | 'recipient'
     | 'other'
   answer: string
+  /** The provider takes no password for this account, not even the right one. */
+  detail?: 'passwordsOff'
 }>
 
 export const usualPorts = { starttls: 587, tls: 465, none: 25 } as const

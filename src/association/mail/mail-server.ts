@@ -92,7 +92,6 @@ export const limitPauseMinutes = 30
 /** Providers lock an account that keeps trying these. */
 const pauseMinutes: Partial<Record<Trouble['kind'], number>> = {
   password: 15,
-  passwordsOff: 15,
   relay: 15,
   limit: limitPauseMinutes,
   blocked: 5,
@@ -102,7 +101,7 @@ const pauseMinutes: Partial<Record<Trouble['kind'], number>> = {
 export async function noteTrouble(
   sql: ISql,
   trouble: Trouble,
-  minutes = pauseMinutes[trouble.kind] ?? 0.5,
+  minutes = pauseMinutes[trouble.detail === 'passwordsOff' ? 'password' : trouble.kind] ?? 0.5,
 ): Promise<void> {
   await sql`
     update plenum.mail_server set trouble = ${JSON.stringify(trouble)}::text::jsonb,

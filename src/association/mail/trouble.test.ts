@@ -21,7 +21,6 @@ test('only an answer about the recipient blames the recipient', () => {
     ['RCPT TO', '554 5.7.1 Client host blocked', 'blocked'],
     ['RCPT TO', '450 Mail send limit exceeded', 'limit'],
     ['RCPT TO', '550-Mailbox unavailable\n550 Try again later', 'later'],
-    ['AUTH LOGIN', '550 5.7.30 Basic authentication is not supported', 'passwordsOff'],
     ['RCPT TO', '421 Closing', 'busy'],
     ['RCPT TO', '550 5.1.1 <bo@example.org>: User unknown in relay recipient table', 'recipient'],
     ['RCPT TO', '550 5.4.1 Recipient address rejected: Access denied', 'recipient'],
@@ -33,5 +32,17 @@ test('only an answer about the recipient blames the recipient', () => {
   ] as const) {
     const failure = { command, response, responseCode: Number.parseInt(response, 10) }
     assert.equal(troubleOf(failure, {} as MailServer, command === 'DATA').kind, kind, response)
+  }
+})
+
+test('a login by password that is switched off keeps the kind that programs know', () => {
+  for (const [response, expected] of [
+    ['550 5.7.30 Basic authentication is not supported', 'passwordsOff'],
+    ['535 5.7.139 Basic authentication is disabled', 'passwordsOff'],
+    ['535 5.7.139 The credentials were incorrect', undefined],
+  ] as const) {
+    const failure = { code: 'EAUTH', response, responseCode: Number.parseInt(response, 10) }
+    const { kind, detail } = troubleOf(failure, {} as MailServer, false)
+    assert.deepEqual([kind, detail], ['password', expected], response)
   }
 })

@@ -25,6 +25,7 @@ export function troubleOf(error: unknown, server: MailServer, isHandedOver: bool
       .replace(/[\w-]{54,}/g, '…')
       .replace(/[\s\p{Cc}]+/gu, ' ')
       .slice(0, 300),
+    ...(isPasswordLoginOff(failure) && { detail: 'passwordsOff' }),
   }
 }
 
@@ -32,7 +33,6 @@ function kindOf(failure: Failure, server: MailServer): Trouble['kind'] {
   const { code, command, response = '', responseCode } = failure
   if (responseCode === undefined) return kindOfSilence(failure, server)
   if (command === 'STARTTLS') return 'noTls'
-  if (isPasswordLoginOff(failure)) return 'passwordsOff'
   if (responseCode === 530 || responseCode === 538)
     return /starttls|encrypt/i.test(response) ? 'wantsStarttls' : 'login'
   if (command === 'RCPT TO' || command === 'DATA') return kindOfRefusal(command, responseCode, response)

@@ -5,9 +5,13 @@ import { catalogue } from '../../kit/texts.ts'
 export const t = catalogue(english)
 
 export function troubleText(
-  { kind, answer }: Trouble,
+  { kind, answer, detail }: Trouble,
   { host, port, sender }: Pick<MailServerData, 'host' | 'port' | 'sender'>,
 ): string {
-  const cause = t(`trouble.${kind}`, { host, port: String(port), sender })
+  const cause = t(`trouble.${detail ?? kind}`, {
+    host,
+    port: String(port),
+    sender,
+  })
   return answer === '' ? cause : `${cause} ${t('answer', { answer })}`
 }

@@ -109,9 +109,9 @@ export async function runCheck(
 ): Promise<Outcome> {
   const seen = await probe('the places to listen at', checkPlaces(config))
   if (seen.failures.length > 0) return { text: seen.failures.join('\n'), ok: false }
-  const { advice, exposures } = config.database
+  const { advice, exposures, copyWarning } = config.database
     ? await withDatabase(config, (sql) => checkDatabase(sql, config, log))
-    : { advice: [], exposures: [] }
+    : { advice: [], exposures: [], copyWarning: null }
   // Each call to the authority has a limit of its own.
   const domain = await checkDomain(config, version)
   if (domain && !domain.ok) return domain
@@ -144,22 +144,25 @@ export async function runCheck(
     .map((exposure) => (exposure === null ? '' : `\nbut ${exposure}`))
     .join('')
   return {
-    text: `${fine(config)}${until}${advised}${warned}${notes}`,
+    text: `${describeVerdict(config, copyWarning)}${until}${advised}${warned}${notes}`,
     ok: true,
   }
 }
 
-const fine = ({ database }: Config): string =>
-  database
+/** A copy is not called fine, but passes: a script that restores, checks and starts has to reach the start. */
+function describeVerdict({ database }: Config, copyWarning: string | null): string {
+  if (!database) return 'the configuration is fine, without a database'
+  return copyWarning === null
     ? `configuration and database are fine: ${describeDatabase(database)}`
-    : 'the configuration is fine, without a database'
+    : `${copyWarning}\nit can be started: ${describeDatabase(database)}`
+}
 
 /** Returns statements recommended for performance, and warnings. */
 async function checkDatabase(
   sql: Sql,
   asked: Config,
   log: Log,
-): Promise<{ advice: string[]; exposures: string[] }> {
+): Promise<{ advice: string[]; exposures: string[]; copyWarning: string | null }> {
   await probe('whether the database can be written', checkWritable(sql))
   // A migration takes as long as the data needs.
   await migrateDoors(sql, asked, log)
@@ -170,8 +173,8 @@ async function checkDatabase(
   await probe('trial writes', tryDoors(sql, config))
   return {
     advice,
+    copyWarning: (await isCopy(sql)) ? await describeCopy(sql) : null,
     exposures: [
-      ...((await isCopy(sql)) ? [await describeCopy(sql)] : []),
       ...reasons,
       ...(await probe("the database's settings", findExposures(sql, config))),
       ...(await probe('dumps and keys', findPitfalls(sql, config))),

@@ -17,6 +17,8 @@ const [ada, ben, cem] = await club.addMembers([{ name: 'Ada' }, { name: 'Ben' },
 const vote = await makeLongVote(club, { chair: ada })
 const [path, unknown] = [await vote.pathOf(ben), `/join/${vote.id}/${'x'.repeat(54)}`]
 const link = path.replace('meeting', 'join')
+await club.ok('GET', `/meetings/${vote.id}/invitations/print?form=letters&member=${ben}`)
+const [{ code }] = await club.db.sql`select code from plenum.invitation where member_id = ${ben}`
 const local = await backUp(club)
 const behindProxy = ['-publicurl', 'https://vote.test', '-behindproxy']
 await club.plenum.stop()
@@ -57,6 +59,8 @@ test('the first votes at the old address are taken, and make every node real, wi
   await vote.desk()
   const checked = await runPlenum(['check', '-dburl', club.db.url, '-origin', club.origin])
   assert.match(checked.stdout, new RegExp(`restored copy.*reaches it at ${club.origin}`))
+  assert.doesNotMatch(checked.stdout, /\bfine\b/)
+  assert.equal(checked.code, 0)
   await Promise.all([vote.cast(ada, 0), vote.cast(cem, 1)])
   assert.equal((await answer(second)).status, 200)
   assert.deepEqual(
@@ -72,6 +76,18 @@ test('a websocket makes it real too, also from a backup that names no machine', 
   assert.equal(await isCopy(), false)
 })
 
+test('a printed code makes it real as its link does, and a wrong one does not', async () => {
+  const type = (typed: string) => club.request('POST', '/join', {}, Buffer.from(`code=${typed}`))
+  await restore(club, local, { args: [] })
+  assert.equal(await statusOf('/join'), 200)
+  assert.equal(await statusOf('/join?lost'), 503)
+  assert.equal((await type('222222222222')).status, 404)
+  assert.equal(await isCopy(), true)
+  const { headers } = await type(code)
+  assert.equal(await statusOf(new URL(headers.get('location'), club.origin).pathname), 200)
+  assert.equal(await isCopy(), false)
+})
+
 test('no link makes it real after -copy, or at the loopback address of another machine', async () => {
   for (const [file, args] of [
     [local, ['-copy']],
@@ -79,6 +95,7 @@ test('no link makes it real after -copy, or at the loopback address of another m
   ]) {
     await restore(club, file, { args })
     assert.equal((await answer()).json.code, 'restoredCopy')
+    assert.equal(await statusOf('/join'), 503)
   }
   assert.equal((await runPlenum(['restore', local, '-copy', '-real', '-dburl', club.db.url])).code, 2)
 })

@@ -73,6 +73,21 @@ test('three unknown addresses in a row are given up once other mail is taken', a
   assert.equal((await club.ok('GET', '/mail')).server.trouble, null)
 })
 
+test('dead addresses that are invited again wait only if their refusal is a new one', async () => {
+  const dead = [addresses[1], addresses[3], addresses[5]]
+  refuse(dead, '550 5.4.1 Recipient address rejected')
+  const { vote, progress } = await invite()
+  async function inviteAgain() {
+    await club.ok('POST', `/meetings/${vote.id}/invitations/mails`, { whom: 'toInvite' })
+    await queueRests()
+    return await progress()
+  }
+  assert.deepEqual(await inviteAgain(), { sent: 6, waiting: 0, refused: 3 })
+  assert.equal((await club.ok('GET', '/mail')).server.trouble, null)
+  refuse(dead, '550 Konto gesperrt')
+  assert.deepEqual(await inviteAgain(), { sent: 6, waiting: 3, refused: 0 })
+})
+
 test('mails about a vote go back into the queue too', async () => {
   const { vote, progress } = await invite()
   smtp.received.length = 0

@@ -24,7 +24,7 @@ import {
 } from './mail-server.ts'
 import { readNotice } from '../invitations/notice.ts'
 import type { Occasion } from '../invitations/passages.ts'
-import { isDoubtful, isOfOneMail, namesUnknownAddress } from './trouble.ts'
+import { isDoubtful, isOfOneMail, namesUnknownAddress, refusalPattern } from './trouble.ts'
 import { forgetRefusals, recordRefusal, requeueRefused } from './refusals.ts'
 import { countMail, nextTurn, uncountMail } from './pace.ts'
 import { isClosedVote, keepSent, phasesWith } from '../../meeting/api.ts'
@@ -63,7 +63,7 @@ export async function queueMails(tx: ISql, asking: Asking): Promise<number> {
 
 /**
  * Stores a mail for each who has an address, and returns how many. One for a single member goes first. Who got a mail in
- * the last `quietSeconds` is left out.
+ * the last `quietSeconds` is left out. A final refusal stays until the next try, which is compared with it.
  */
 export async function storeMails(
   tx: ISql,
@@ -83,8 +83,8 @@ export async function storeMails(
       ${occasion === 'reminder'}, ${occasion === 'change' || occasion === 'minutes' ? occasion : null}
     from unnest(${batch.map(({ keyId }) => keyId)}::int[], ${batch.map(({ id }) => id)}::int[]) given (key_id, id)
     on conflict (key_id) do update
-      set due_at = excluded.due_at, is_reminder = excluded.is_reminder, occasion = excluded.occasion, tries = 0, refusal = null,
-        unconfirmed = 0, blocked_at = null
+      set due_at = excluded.due_at, is_reminder = excluded.is_reminder, occasion = excluded.occasion, tries = 0,
+        refusal = case when known.due_at is null then known.refusal end, unconfirmed = 0, blocked_at = null
       where known.claim is null or known.due_at is null`
     stored += count
   }
@@ -267,11 +267,14 @@ async function blame(tx: ISql, mail: Claimed, met: Trouble): Promise<Trouble> {
  * whether it did. Such a mail is given up only after the server has taken another.
  */
 async function keepIfAccountRefused(tx: ISql, mail: Claimed, { answer }: Trouble): Promise<boolean> {
-  const [row] = await tx<{ wasKept: boolean; tries: number }[]>`
-    select blocked_at is not null and refusal is not null "wasKept", tries from ${tableOf(tx, mail)}
+  const [row] = await tx<{ wasKept: boolean; tries: number; refusal: string | null }[]>`
+    select blocked_at is not null and refusal is not null "wasKept", tries, refusal from ${tableOf(tx, mail)}
     where ${isRowOf(tx, mail)} and due_at is not null`
   // Without an answer, the address was too malformed to ask the server.
   if (!row || answer === '') return false
+  // Inviting again puts all dead addresses in a row, and that says nothing about the account.
+  const finalRefusal = !row.wasKept && row.tries === 0 ? row.refusal : null
+  if (finalRefusal !== null && refusalPattern(finalRefusal) === refusalPattern(answer)) return false
   const isHopeless = namesUnknownAddress(answer) || row.tries + 1 >= maxTries
   if (row.wasKept && isHopeless && (await isSingledOut(tx, mail))) return false
   const isRepeated = await recordRefusal(tx, mail, answer)

@@ -26,7 +26,7 @@ export const layers = {
     ['api', 'schema.ts'],
     ['home', 'member-commands.ts'],
     ['guests.ts', 'meeting-commands.ts'],
-    ['erase.ts', 'hand-over.ts'],
+    ['approvals.ts', 'erase.ts', 'hand-over.ts'],
     ['mail'],
     ['invitations', 'copy-vote.ts'],
     ['access-commands.ts', 'meetings.ts'],

@@ -88,6 +88,13 @@ CREATE TABLE plenum.advance_question (
   PRIMARY KEY (meeting_id, version)
 );
 
+CREATE TABLE plenum.apology (
+  meeting_id bigint NOT NULL,
+  member_id bigint NOT NULL,
+  sent_at timestamp with time zone NOT NULL DEFAULT now(),
+  PRIMARY KEY (meeting_id, member_id)
+);
+
 CREATE TABLE plenum.assembly (
   meeting_id bigint NOT NULL,
   rules jsonb NOT NULL,
@@ -237,6 +244,7 @@ CREATE TABLE plenum.details (
   register text NOT NULL DEFAULT ''::text,
   convened jsonb,
   unseen text[] NOT NULL DEFAULT '{}'::text[],
+  at_table boolean NOT NULL DEFAULT false,
   PRIMARY KEY (meeting_id),
   CHECK (call_url = ''::text OR call_url ~* '^https?://'::text)
 );
@@ -393,10 +401,13 @@ CREATE TABLE plenum.item (
   nominations_closed boolean,
   withdrawals jsonb,
   vote_id bigint,
+  seconder text,
+  approves bigint,
   PRIMARY KEY (meeting_id, id),
   CHECK (kind = ANY (ARRAY['report'::text, 'motion'::text, 'amendment'::text, 'election'::text, 'other'::text])),
   CHECK (state = ANY (ARRAY['planned'::text, 'now'::text, 'done'::text, 'withdrawn'::text, 'postponed'::text]))
 );
+CREATE INDEX item_approves ON plenum.item (approves) WHERE approves IS NOT NULL;
 CREATE TRIGGER detach_papers AFTER DELETE ON plenum.item FOR EACH ROW EXECUTE FUNCTION plenum.detach_papers();
 CREATE TRIGGER note_delete AFTER DELETE ON plenum.item REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id,id}', '{started_at,ended_at,whole_at,label}');
 CREATE TRIGGER note_insert AFTER INSERT ON plenum.item REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{meeting_id,id}', '{started_at,ended_at,whole_at,label}');
@@ -482,6 +493,7 @@ CREATE TABLE plenum.mandate (
   ended_at timestamp with time zone,
   unsaid boolean NOT NULL DEFAULT false,
   told_void boolean NOT NULL DEFAULT false,
+  to_chair boolean NOT NULL DEFAULT false,
   PRIMARY KEY (id),
   CHECK (source = ANY (ARRAY['self'::text, 'chair'::text, 'operator'::text]))
 );
@@ -1270,6 +1282,7 @@ CREATE TABLE plenum.reading_pass (
   session text NOT NULL,
   may_act boolean NOT NULL DEFAULT false,
   member_id integer,
+  may_edit boolean NOT NULL DEFAULT false,
   PRIMARY KEY (hash),
   UNIQUE (meeting_id, member_id),
   FOREIGN KEY (session) REFERENCES plenum.organiser_session(hash) ON DELETE CASCADE

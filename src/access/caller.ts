@@ -22,6 +22,7 @@ export type KeyHolder = HolderOf<'member'> | HolderOf<'secretary'> | HolderOf<'c
 export type PassHolder =
   | (Scope & Readonly<{ type: 'actingOrganiser'; meeting: number; name: string }>)
   | Readonly<{ type: 'readingOrganiser'; meeting: number; name: string }>
+  | Readonly<{ type: 'editingOrganiser'; meeting: number; name: string }>
   | Readonly<{ type: 'sharedReader'; meeting: number }>
 
 /** Has the link to their own page, which was mailed to `address`. */
@@ -42,6 +43,10 @@ export const minutesReaders = [...participants, 'sharedReader'] as const
 
 /** They add to the minutes, and read the birth dates and residences of those elected. */
 export const minutesWriters = ['chair', 'secretary'] as const
+
+/** They edit and correct the minutes. An organiser's pass for that opens nothing else. */
+export const minutesEditors = [...minutesWriters, 'editingOrganiser'] as const
+export type MinutesEditor = CallerOf<(typeof minutesEditors)[number]>
 
 /** They run a written vote. */
 export const officers = ['chair', 'actingOrganiser'] as const

@@ -108,9 +108,10 @@ function typeOfOwner({ isChair, hasOffice }: KeyOwner): KeyHolder['type'] {
 }
 
 async function findOrganisersPass(sql: ISql, meeting: number, pass: string): Promise<PassHolder | null> {
-  const [found] = await sql<(SessionRow & { may_act: boolean })[]>`
+  const [found] = await sql<(SessionRow & { may_act: boolean; may_edit: boolean })[]>`
     select * from ${passes(sql)} p where hash = ${hashOf(pass)} and meeting_id = ${meeting}`
   if (!found) return null
+  if (found.may_edit) return { type: 'editingOrganiser', meeting, name: found.name }
   return {
     type: found.may_act ? 'actingOrganiser' : 'readingOrganiser',
     meeting,

@@ -108,7 +108,7 @@ export type MeetingData = MeetingSummary &
     members: readonly number[] | null
     /** The group that `members` follow until the opening. */
     group: number | null
-    agenda: readonly Readonly<{ id: number; label: string; title: string }>[]
+    agenda: readonly Readonly<{ id: number; label: string; title: string; approves?: number }>[]
     papers: readonly Paper[]
     guests: readonly Guest[]
     /** Whether its rules allow votes in advance, and it is not open yet. */

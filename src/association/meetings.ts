@@ -206,7 +206,7 @@ export async function readMeeting(sql: ISql, id: number): Promise<MeetingData> {
       case when not m.allmembers then (select coalesce(json_agg(member_id order by member_id), '[]')
         from membership_meeting_members where meeting_id = m.id) end members,
       (select group_id from plenum.meeting_group where meeting_id = m.id) "group",
-      (select coalesce(json_agg(json_build_object('id', id, 'label', label, 'title', title) order by position), '[]')
+      (select coalesce(json_agg(json_strip_nulls(json_build_object('id', id, 'label', label, 'title', title, 'approves', approves)) order by position), '[]')
         from plenum.item where meeting_id = m.id and label <> '') agenda,
       (select coalesce(json_agg(json_build_object('id', id, 'item', item_id, 'name', name, 'bytes', bytes, 'isFiledLater', is_filed_later) order by id), '[]')
         from plenum.attachment where meeting_id = m.id) papers,

@@ -65,17 +65,17 @@ export async function endSession(sql: ISql, secret: string): Promise<void> {
   await sql`delete from plenum.organiser_session where hash = ${hashOf(secret)}`
 }
 
-/** Returns a secret that opens a meeting's documents like a member's key, and nothing else. With `mayAct` it runs a vote in writing too. */
+/** Returns a secret that opens a meeting's documents like a member's key, and nothing else. One to `act` runs a vote in writing too, and one to `edit` only edits the minutes. */
 export async function givePass(
   sql: ISql,
   meeting: number,
   { session }: Organiser,
-  mayAct = false,
+  purpose: 'read' | 'act' | 'edit' = 'read',
 ): Promise<string> {
   const pass = newKey()
   await sql`
-    insert into plenum.reading_pass (hash, meeting_id, session, may_act)
-    values (${hashOf(pass)}, ${meeting}, ${session}, ${mayAct})`
+    insert into plenum.reading_pass (hash, meeting_id, session, may_act, may_edit)
+    values (${hashOf(pass)}, ${meeting}, ${session}, ${purpose === 'act'}, ${purpose === 'edit'})`
   return pass
 }
 

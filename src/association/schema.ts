@@ -322,6 +322,8 @@ export const associationSchema: DoorSchema = {
     words tsvector not null
   )`,
     100: memberLookups,
+    103: `
+  alter table plenum.reading_pass add may_edit boolean not null default false`,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

@@ -56,6 +56,8 @@ export {
   readTellerRefusals,
   remindTellers,
 } from './long/secret/progress.ts'
+export { attachMinutes, listUnapproved, planItems } from './store/planned-items.ts'
+export { readApologies, storeApology } from './preparation/apologies.ts'
 export { keepLongForm } from './store/sent/forms.ts'
 export { keepSent, keepSentEarlier } from './store/sent/snapshot.ts'
 export { countNeverInvited, countUninvited } from './store/sent/uninvited.ts'

@@ -248,6 +248,18 @@ const migrations: Migrations = {
   101: `
   -- The clock lists these again, with their notes and with today's index.
   update plenum.minutes set is_listed = false`,
+  102: `
+  -- approves is the earlier meeting whose minutes the item attaches. That one may have been erased since.
+  alter table plenum.item add seconder text, add approves bigint;
+  create index item_approves on plenum.item (approves) where approves is not null;
+  alter table plenum.mandate add to_chair boolean not null default false;
+  alter table plenum.details add at_table boolean not null default false;
+  create table plenum.apology (
+    meeting_id bigint not null,
+    member_id bigint not null,
+    sent_at timestamptz not null default now(),
+    primary key (meeting_id, member_id)
+  )`,
 }
 
 const site: ForeignTables = {

@@ -94,6 +94,10 @@ await until(
   async () => new Set((await decisionsOf(club)).map((one) => one.meeting)).size === 2,
 )
 for (const { id } of [vote, meeting]) await club.ok('PUT', `/meetings/${id}/shared`, { isShared: true })
+// Both votes attach the meeting's minutes, so that whoever is let in finds some.
+await sql`
+  insert into plenum.item (meeting_id, id, position, label, kind, title, proposed, approves)
+  select unnest(${[vote.id, held.id]}::int[]), 99, 99, '', 'other', 'Minutes', true, ${meeting.id}`
 const [newcomer] = await club.addMembers([{ name: 'Kim', email: 'kim@example.org' }])
 const home = await homeOf(club, newcomer)
 
@@ -107,7 +111,11 @@ async function visit(cookie: string, id: number, to: string): Promise<string> {
 
 async function passesOf(cookie: string, id: number) {
   const { json } = await club.request('POST', `/organise/api/meetings/${id}/pass`, { cookie, origin })
-  return { actingOrganiser: keyIn(json.path), readingOrganiser: await visit(cookie, id, 'minutes') }
+  return {
+    actingOrganiser: keyIn(json.path),
+    readingOrganiser: await visit(cookie, id, 'minutes'),
+    editingOrganiser: await visit(cookie, id, 'minutes.write'),
+  }
 }
 
 let organisers = 0
@@ -169,7 +177,7 @@ async function spoiltAt({ id }, other): Promise<Record<string, string>> {
     'replaced link': keys.get(replaced),
     'expired sharedReader': expired,
   }
-  for (const kind of ['chair', 'actingOrganiser', 'readingOrganiser', 'sharedReader'])
+  for (const kind of ['chair', 'actingOrganiser', 'readingOrganiser', 'editingOrganiser', 'sharedReader'])
     spoilt[`${kind} of another meeting`] = other.callers[kind]
   for (const [how, end] of Object.entries(endings)) {
     const session = await newSession()
@@ -192,7 +200,7 @@ async function isLetIn(route, scene, secret: string): Promise<boolean> {
   const headers = { origin, cookie: `plenum_organiser=${secret}`, ...elsewhere() }
   const { status, text } = await club.request(
     route.method,
-    path,
+    route.path === 'minutes.attached' ? `${path}?item=99` : path,
     headers,
     route.method === 'GET' ? undefined : Buffer.from('{'),
   )

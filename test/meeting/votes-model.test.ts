@@ -79,6 +79,9 @@ class Assembly {
   readonly #here = new Map<number, Member>()
   readonly #lost = new Set<number>()
   readonly #holders = new Map<number, number>()
+  /** Who has the role of chair, and who has given their proxy to whoever has it, the oldest first. */
+  #presiding = 0
+  readonly #forChair = new Set<number>()
   /** The urn answers in batches, seconds apart, so nobody waits for a stamp. */
   readonly #posted: Promise<string>[] = []
   #poll = { id: 0, question: '', checker: null as Checker | null, isUrnOpen: false, isOver: true }
@@ -213,6 +216,7 @@ class Assembly {
 
   async #decide(mode: Mode, bloc?: string[]): Promise<void> {
     for (const one of [...regulars, ...voteless]) await this.#come(one)
+    await this.#passChair()
     for (const _ of latecomers) await this.#changeProxy()
     for (const one of onPaper)
       await this.#chair({ type: 'checkin', user: this.#meeting.user(one), way: 'paper' })
@@ -473,13 +477,42 @@ class Assembly {
     )
   }
 
+  /** The proxies for whoever chairs go to the next chair, as far as the rules let one member hold them. */
+  async #passChair(): Promise<void> {
+    const former = this.#presiding
+    this.#presiding = (former % 3) + 1
+    for (const one of [this.#presiding, former])
+      await this.#chair({
+        type: 'appoint',
+        role: 'chair',
+        user: this.#meeting.user(one),
+        appointed: one !== former,
+      })
+    for (const principal of this.#forChair) {
+      const held = [...this.#holders.values()].filter((holder) => holder === this.#presiding)
+      if (held.length < secretRules.mandates.perHolder) {
+        this.#holders.set(principal, this.#presiding)
+        this.#count('proxy follows chair')
+      } else {
+        this.#holders.delete(principal)
+        this.#forChair.delete(principal)
+      }
+    }
+  }
+
   async #changeProxy(): Promise<void> {
     const principal = this.#random.pick(latecomers)
     const holder = this.#holders.has(principal) && this.#random.chance(0.6) ? null : 1 + this.#random.below(3)
     const letter = { principal: this.#meeting.user(principal), holder: holder && this.#meeting.user(holder) }
-    const answer = await ask(this.#page(0), { type: 'mandate', ...letter })
+    const answer = await ask(this.#page(0), {
+      type: 'mandate',
+      ...letter,
+      ...(holder === this.#presiding && { holder: 'chair' }),
+    })
     if (answer !== 'done') return assert.match(answer, / holds as many votes as the rules allow$/)
     this.#count(holder === null ? 'proxy taken back' : 'proxy given')
+    if (holder === this.#presiding) this.#forChair.add(principal)
+    else this.#forChair.delete(principal)
     if (holder === null) this.#holders.delete(principal)
     else this.#holders.set(principal, holder)
   }
@@ -556,7 +589,16 @@ test('whatever accidents happen, each member is offered their votes, and each vo
   }
   t.diagnostic(JSON.stringify(Object.fromEntries(seen)))
   assert.deepEqual(Array.from(seen.keys()).sort(), [
-    ...['answer lost', 'left', 'lost', 'paper outlives proxy', 'proxy given', 'proxy taken back', 'restart'],
+    ...[
+      'answer lost',
+      'left',
+      'lost',
+      'paper outlives proxy',
+      'proxy follows chair',
+      'proxy given',
+      'proxy taken back',
+      'restart',
+    ],
     'vote outlives proxy',
   ])
 })

@@ -101,7 +101,7 @@ test(
       }
       await own.goto(server.plenum.url(`/meeting/${meeting.id}/${meeting.key(2)}/minutes`))
       await look('secretary')
-      await reach('link', 'Write up the reports')
+      await reach('link', 'Edit the minutes')
       await own.getByLabel('Election of the auditor').fill('Both candidates\nintroduced themselves.')
       await look('write')
       await reach('button', 'Save as a new version')

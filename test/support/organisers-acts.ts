@@ -136,6 +136,10 @@ export const organisersActs: Record<string, (scene: Scene) => Promise<unknown>> 
   },
   'POST /meetings/:meeting/runoff': (scene) => api(scene, 'POST', '/runoff', {}),
   'POST /meetings/:meeting/invited': (scene) => api(scene, 'POST', '/invited', { member: scene.outsider }),
+  'POST /meetings/:meeting/approval': (scene) =>
+    api(scene, 'POST', '/approval', { minutesOf: scene.vote.id }),
+  'PUT /meetings/:meeting/apologies': (scene) =>
+    api(scene, 'PUT', '/apologies', { member: scene.victim, isSent: true }),
   'POST /meetings/:meeting/guests': (scene) => api(scene, 'POST', '/guests', { name: 'A guest' }),
   'POST /meetings/:meeting/papers': (scene) =>
     api(scene, 'POST', '/papers?name=Better', Buffer.from('%PDF-better')),

@@ -38,6 +38,7 @@ const VisitFields = v.object({
       'prepare',
       'minutes',
       'minutes.json',
+      'minutes.write',
       'vote',
       'election.bel',
       'election.proofs.json',
@@ -178,7 +179,7 @@ export const meetingRoutes = [
     async handle({ transaction, caller, params: { meeting } }) {
       const pass = await transaction(async (tx) => {
         await lockMeeting(tx, meeting)
-        return await givePass(tx, meeting, caller, true)
+        return await givePass(tx, meeting, caller, 'act')
       })
       return { path: `/meeting/${meeting}/${pass}` }
     },
@@ -203,7 +204,7 @@ export const meetingRoutes = [
         if (to === 'prepare') return await giveDeskPass(tx, meeting, caller)
         if (to === 'desk') return await showChairsKey(tx, meeting, chair, caller.name)
         await lockMeeting(tx, meeting)
-        return await givePass(tx, meeting, caller)
+        return await givePass(tx, meeting, caller, to === 'minutes.write' ? 'edit' : 'read')
       })
       return c.redirect(
         `${await baseUrl(sql, config)}/meeting/${meeting}/${key}${to === 'desk' || to === 'prepare' ? '' : `/${to}`}`,

@@ -2,6 +2,7 @@ import type { SignaturesOf } from '../../access/route.ts'
 import { activityRoutes } from './activity.ts'
 import { associationRoutes } from './association.ts'
 import { backupRoutes } from './backup.ts'
+import { businessRoutes } from './business.ts'
 import { decisionRoutes } from './decisions.ts'
 import { erasingRoutes } from './erasing.ts'
 import { groupRoutes } from './groups.ts'
@@ -25,6 +26,7 @@ export const organiserTable = [
   ...organiserRoutes,
   ...activityRoutes,
   ...meetingRoutes,
+  ...businessRoutes,
   ...guestRoutes,
   ...paperRoutes,
   ...decisionRoutes,

@@ -112,6 +112,6 @@ export function proxyForm(
   const own = number === null ? name : `${name}, ${t('print.number', { number })}`
   return markup`<article><header dir="auto">${notice.association}</header><h2>${t('proxy.title')}</h2>
 <div>${paragraphs([notice.title, whenText(notice, t), notice.place])}</div>
-${blank(t('proxy.principal'), own)}<p>${t('proxy.gives')}</p>${blank(t('proxy.holder'))}
+${blank(t('proxy.principal'), own)}<p>${t('proxy.gives')}</p>${blank(t('proxy.holder'))}<p>☐ ${postTextsIn(t.language)('proxy.orChair')}</p>
 ${blank(t('proxy.dated'))}${blank(t('proxy.signature'))}<p>${proxyLimits(notice, t)} ${t('proxy.handIn')}</p></article>\n`
 }

@@ -56,7 +56,13 @@ export type Notice = Readonly<{
   place: string
   call: string
   isOver: boolean
-  agenda: readonly Readonly<{ id: number; label: string; title: string; text: string }>[]
+  agenda: readonly Readonly<{
+    id: number
+    label: string
+    title: string
+    text: string
+    hasMinutes?: boolean
+  }>[]
   papers: readonly Readonly<{ id: number; name: string; bytes: number; isFiledLater: boolean }>[]
   wording: Wording
   /** How many days before the meeting members' motions have to be in. */
@@ -97,7 +103,8 @@ export async function readNotice(sql: ISql, id: number): Promise<Notice> {
     select m.id, coalesce(nullif(d.association, ''), a.name) association, a.language, m.name title, greatest(m.dateandtime, ${acceptanceEnd(sql, 'v')}) "start",
       coalesce(nullif(d.timezone, ''), a.zone, current_setting('timezone')) zone,
       coalesce(d.place, '') place, coalesce(d.call_url, '') call, m.state > 1 "isOver",
-      (select coalesce(json_agg(json_build_object('id', id, 'label', label, 'title', title, 'text', text) order by position), '[]')
+      (select coalesce(json_agg(json_build_object('id', id, 'label', label, 'title', title, 'text', text,
+          'hasMinutes', exists (select from plenum.minutes where meeting_id = approves)) order by position), '[]')
         from plenum.item where meeting_id = m.id and label <> '' and not proposed and state <> 'withdrawn') agenda,
       (select coalesce(json_agg(json_build_object('id', id, 'name', name, 'bytes', bytes, 'isFiledLater', is_filed_later) order by id), '[]')
         from plenum.attachment where meeting_id = m.id) papers,

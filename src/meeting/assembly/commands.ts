@@ -5,6 +5,7 @@ import { usesShares } from '../voting/needed.ts'
 import { both, type Change, change, changeOf } from '../model/change.ts'
 import { type SystemLine, systemLine } from '../model/lines.ts'
 import type { Attendee, Meeting } from '../model/view.ts'
+import { appointHolder } from './chair-proxies.ts'
 import type { Census, Tiebreak } from './data.ts'
 import type { MemberId } from '../model/member.ts'
 import { isRejection, type Rejection } from '../../hub/rejection.ts'
@@ -27,9 +28,12 @@ export type AssemblyCommand =
   | { type: 'setWeights'; given: Checked<{ weights: GivenWeights }> }
   | { type: 'census' }
   | { type: 'unopen' }
-  | { type: 'delegate'; holder: MemberId | null }
+  | { type: 'delegate'; holder: MemberId | 'chair' | null }
   | { type: 'decline'; principal: MemberId }
-  | { type: 'mandate'; mandate: Checked<{ principal: MemberId; holder: MemberId | null; note: string }> }
+  | {
+      type: 'mandate'
+      mandate: Checked<{ principal: MemberId; holder: MemberId | 'chair' | null; note: string }>
+    }
   | { type: 'breakTie'; tiebreak: Checked<{ poll: number; answer: number; by: Tiebreak['by'] }> }
 
 export const noRules = refuse('noRules')
@@ -50,7 +54,7 @@ export function decideAssembly(meeting: Meeting, by: Attendee, command: Assembly
     case 'unopen':
       return unopen(meeting, assembly, by)
     case 'delegate':
-      return changeMandate(meeting, assembly, {
+      return appointHolder(meeting, assembly, {
         principal: by.id,
         holder: command.holder,
         ...{ source: 'self', note: '', by: by.id },
@@ -67,7 +71,7 @@ export function decideAssembly(meeting: Meeting, by: Attendee, command: Assembly
       })
     case 'mandate':
       if (isRejection(command.mandate)) return command.mandate
-      return changeMandate(meeting, assembly, { ...command.mandate, source: 'chair', by: by.id })
+      return appointHolder(meeting, assembly, { ...command.mandate, source: 'chair', by: by.id })
     case 'breakTie':
       return decideTie(meeting, by, command.tiebreak)
   }

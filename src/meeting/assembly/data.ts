@@ -66,6 +66,8 @@ export type Mandate = {
   holderName: string
   /** Where the mandate came from: the principal, a chair acting on a letter, or the operator. */
   source: 'self' | 'chair' | 'operator'
+  /** Set if it was given to whoever chairs. `holder` then follows the chair. */
+  toChair?: true
 }
 
 /** How a tie was broken, by whom, and for which answer (its index). */

@@ -4,6 +4,7 @@ import type { Assembly } from '../model/assembly.ts'
 import { type Change, changeOf, both } from '../model/change.ts'
 import type { Meeting } from '../model/view.ts'
 import { urnDue, urnDueAt } from '../parts/ballot/rules.ts'
+import { followChair } from './chair-proxies.ts'
 import { recordCensus } from './commands.ts'
 import { heldVotes } from '../voting/lines.ts'
 import { endInvalid } from '../voting/mandate.ts'
@@ -41,6 +42,8 @@ export function assemblyDue(meeting: Meeting, now: Millis): Change | null {
     return changeOf({ lines: [], assembly: { readRoll: 'fixed', planned } })
   }
   if (!roll || !census) return changeOf({ lines: [], assembly: { readRoll: 'forecast' } })
+  const followed = followChair(meeting, assembly)
+  if (followed) return followed
   if (state === 'open') {
     const ended = endInvalid(assembly)
     if (ended) return ended

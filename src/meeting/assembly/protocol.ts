@@ -22,6 +22,8 @@ const maxExtension = 30
 
 const note = (message: string) => v.pipe(textField(message), v.trim(), atMost(maxReason))
 
+const holder = v.nullable(v.union([v.literal('chair'), idField(missing('holder'))], missing('holder')))
+
 /** The fields of each assembly command, by type (docs/clients/plenum-v1.md, Assemblies). */
 const fields = {
   rules: v.object({ rules: v.unknown() }),
@@ -34,11 +36,11 @@ const fields = {
     }),
     v.transform(({ user, ...change }) => ({ member: user, ...change })),
   ),
-  delegate: v.object({ holder: v.nullable(idField(missing('holder'))) }),
+  delegate: v.object({ holder }),
   decline: v.object({ principal: idField(missing('principal')) }),
   mandate: v.object({
     principal: idField(missing('principal')),
-    holder: v.nullable(idField(missing('holder'))),
+    holder,
     note: v.optional(note(invalid('note')), ''),
   }),
   extendpoll: v.object({

@@ -26,6 +26,7 @@ export type SiteAssembly = {
   agenda?: Agenda | null
   details?: Details | null
   guests?: Invited
+  admins?: readonly MemberId[]
   /** Those who have voted in advance are included only before the opening. */
   advanceVoters?: MemberId[] | null
   /** The members whom an association has told that their proxy is void, before the opening. */
@@ -79,7 +80,7 @@ const isRollStale = ({ roll, isFixed, rules, mandates, valid }: Assembly, voided
  */
 export function followAssembly(
   { assembly }: Meeting,
-  { rules, mandates, agenda, details, guests, advanceVoters, voided }: SiteAssembly,
+  { rules, mandates, agenda, details, guests, admins, advanceVoters, voided }: SiteAssembly,
   asOf: number,
 ): Change | null {
   if (assembly && assembly.revision > asOf) return null
@@ -102,6 +103,12 @@ export function followAssembly(
     !isDeepStrictEqual(advanceVoters, Array.from(assembly?.advance.voters ?? []))
   )
     facts.push({ type: 'advanceRead', advance: { voters: advanceVoters, given: [] } })
+  if (admins && !isDeepStrictEqual(admins, assembly?.admins)) {
+    facts.push({ type: 'adminsRead', admins })
+    // A new chair may be new on the roll too.
+    if (assembly && !assembly.isFixed && assembly.forChair.size > 0)
+      facts.push({ type: 'rollRead', people: null, isFixed: false })
+  }
   const ofMandates = operatorsMandates({ given, ended })
   const ofRules = facts.length === 0 ? null : changeOf({ lines: [] }, ...facts)
   const ofDetails = followDetails(assembly?.parts.details, details ?? undefined)

@@ -22,6 +22,7 @@ import { votersOnline, enterDrawn, enter } from '../voting/ledger.ts'
 export type StoredAssembly = Pick<Assembly, 'rules' | 'isFixed' | 'recorded' | 'wasFinished'> & {
   roll: PackedRoll | null
   mandates: Mandate[]
+  admins?: readonly MemberId[]
   unsaid?: MandateChanges
   questions: [poll: number, number: number][]
   decided?: number[]
@@ -41,6 +42,8 @@ export function buildAssembly(stored: StoredAssembly, revision: number, now: Mil
     ...(stored.wasFinished && { wasFinished: true }),
     roll: roll && rollOf(roll),
     mandates: mandatesOf(mandates),
+    forChair: mandatesOf(mandates.filter(({ toChair }) => toChair)),
+    admins: stored.admins ?? [],
     unsaid: stored.unsaid ?? { given: [], ended: [] },
     questions: new Map(questions),
     decided: new Set(stored.decided),
@@ -68,6 +71,7 @@ export function packAssembly(assembly: Assembly, now: Millis): PackedAssembly {
     ...(assembly.wasFinished && { wasFinished: true }),
     roll: roll && packRoll(roll),
     mandates: Array.from(mandates.values()),
+    ...(assembly.admins.length > 0 && { admins: assembly.admins }),
     questions: Array.from(questions),
     decided: Array.from(assembly.decided),
     ...(advance.voters.size > 0 && { advance: { ...advance, voters: Array.from(advance.voters) } }),
@@ -212,6 +216,9 @@ export function applyToAssembly(meeting: Meeting, fact: AssemblyFact, now: Milli
       assembly.advance = advanceOf(fact.advance)
       assembly.told = null
       return countAssembly(meeting, now)
+    case 'adminsRead':
+      assembly.admins = fact.admins
+      return
     case 'unopened':
       Object.assign(assembly, {
         roll: null,
@@ -228,6 +235,8 @@ export function applyToAssembly(meeting: Meeting, fact: AssemblyFact, now: Milli
     case 'mandated': {
       for (const { principal } of fact.ended) assembly.mandates.delete(principal)
       for (const mandate of fact.given) assembly.mandates.set(mandate.principal, mandate)
+      for (const { principal } of fact.ended) assembly.forChair.delete(principal)
+      for (const mandate of fact.given) if (mandate.toChair) assembly.forChair.set(mandate.principal, mandate)
       for (const { holder } of [...fact.given, ...fact.ended]) assembly.untold.add(holder)
       assembly.revision = ++meeting.revision
       const principals = [...fact.ended, ...fact.given].map(({ principal }) => principal)

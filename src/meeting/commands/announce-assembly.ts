@@ -211,6 +211,7 @@ function tellFact(meeting: Meeting, assembly: Assembly, fact: AssemblyFact): Tel
     }
     case 'rulesSet':
     case 'advanceRead':
+    case 'adminsRead':
     case 'unopened':
     case 'rollChanged':
     case 'quorumRecorded':

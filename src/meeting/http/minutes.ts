@@ -1,8 +1,10 @@
 import { isOneOf, keyHolders, minutesReaders, minutesWriters, participants } from '../../access/caller.ts'
 import type { Brand } from '../../edge/branding/brand.ts'
 import { minutesDocument, minutesTexts, nameLists, type Printing } from '../documents/minutes/document.ts'
-import { minutesPage, minutesPolicy } from '../documents/minutes/page.ts'
+import { attachedPage, minutesPage, minutesPolicy } from '../documents/minutes/page.ts'
 import { textOf } from '../documents/minutes/text.ts'
+import { isApproved } from '../minutes/versions.ts'
+import { listAttachedMinutes } from '../store/attached-minutes.ts'
 import { readHead } from '../store/record.ts'
 import {
   type DocumentName,
@@ -17,6 +19,7 @@ import { hasApproved } from '../store/minutes-notes.ts'
 import { readRecordChain, readSeals } from '../store/seals.ts'
 import { fileFormat } from '../minutes/format.ts'
 import { canonical } from '../minutes/hashes.ts'
+import { addressFor } from './editing.ts'
 import { personsFor } from './elected.ts'
 import { type KeyRequest, keyRoute } from './route.ts'
 import type { Opened } from './shelf.ts'
@@ -31,14 +34,17 @@ const page: Write = async function* (
   words,
   brand,
 ) {
-  const mayAdd = minutes.text !== null && minutes.wrong.length === 0 && isOneOf(caller, minutesWriters)
+  const isSigned = minutes.text !== null && minutes.wrong.length === 0
+  const mayAdd = isSigned && isOneOf(caller, minutesWriters)
+  const mayEdit = mayAdd ? !isApproved(minutes.notes) : isSigned && caller.type === 'readingOrganiser'
+  const editAddress = mayEdit ? addressFor(caller, 'minutes.write') : null
   const adding = mayAdd
     ? { hasApproved: await read(() => hasApproved(sql, caller.meeting, minutes.facts.version, caller.id)) }
     : null
   const mayAttend = isOneOf(caller, keyHolders)
-  const form = JSON.stringify(['page', words.language, adding, brand, mayAttend, query])
+  const form = JSON.stringify(['page', words.language, adding, editAddress, brand, mayAttend, query])
   yield shelf.written(minutes, form, () =>
-    minutesPage(head, minutes, { words, brand, adding, mayAttend, printing, query }),
+    minutesPage(head, minutes, { words, brand, adding, editAddress, mayAttend, printing, query }),
   )
 }
 
@@ -133,6 +139,30 @@ const minutesRoute = ({ write, ...form }: DocumentName & { write: Write }): Docu
     },
   })
 
+/** Those invited to the approving meeting get the document alone: not its transcript, its papers or its files. */
+const attachedMinutes = documentRoute({
+  path: 'minutes.attached',
+  summary: 'Shows the earlier minutes that an item attaches.',
+  allows: participants,
+  file: null,
+  type: pageType,
+  policy: minutesPolicy,
+  async open({ sql, read, shelf, caller }, asked) {
+    const all = await read(() => listAttachedMinutes(sql, caller.meeting))
+    const attached = all.find(({ item }) => String(item) === asked.get('item'))
+    const opened = attached && (await shelf.open(sql, read, attached.meeting))
+    if (!opened?.minutes.text) return null
+    const { head, minutes } = opened
+    return {
+      head,
+      async *write(words, brand) {
+        const form = JSON.stringify(['attached', words.language, brand])
+        yield shelf.written(minutes, form, () => attachedPage(head, minutes, { words, brand }))
+      },
+    }
+  },
+})
+
 /** The minutes of an assembly: a page, a text, and files (docs/chair/minutes.md). */
 export const minutesRoutes = [
   minutesRoute({
@@ -187,6 +217,7 @@ export const minutesRoutes = [
     write: signature,
   }),
   sealedLines,
+  attachedMinutes,
   // A page that was not let in cannot tell an assembly from a plain meeting, which has no minutes.
   keyRoute({
     method: 'GET',

@@ -1,8 +1,9 @@
-import { minutesWriters } from '../../access/caller.ts'
+import { minutesEditors } from '../../access/caller.ts'
 import { readForm } from '../../edge/http/form.ts'
 import { cleanText } from '../../hub/text.ts'
 import { minutesTexts } from '../documents/minutes/document.ts'
-import { addNote, maxNotes } from '../store/minutes-notes.ts'
+import { maxNotes } from '../store/minutes-notes.ts'
+import { addEditorsNote, addressFor } from './editing.ts'
 import { readerHeaders as headers } from './readers.ts'
 import { keyRoute, languageOf } from './route.ts'
 
@@ -12,12 +13,13 @@ export const noteRoute = keyRoute({
   method: 'POST',
   path: 'minutes',
   summary: 'Corrects or approves the minutes.',
-  allows: minutesWriters,
-  unlogged: 'The signed minutes keep it, with its author.',
+  allows: minutesEditors,
+  log: 'minutesCorrected',
   unknown: 'There are no minutes here',
   forbidden: () => 'Only who chairs the meeting and its secretary may do this',
   form: { maxBytes: 64 * 1024 },
-  async handle({ c, sql, read, signer, caller }, body): Promise<Response> {
+  async handle(request, body): Promise<Response> {
+    const { c, caller } = request
     const form = await readForm(c.req.header('content-type'), body)
     const kind = form?.get('kind')?.toString()
     const text = cleanText(form?.get('text')?.toString() ?? '').trim()
@@ -31,11 +33,13 @@ export const noteRoute = keyRoute({
         422,
         headers,
       )
-    const result = await addNote(
-      sql,
-      read,
-      { meeting: caller.meeting, kind, text, by: caller, seen: form?.get('seen')?.toString() },
-      signer,
+    if (kind === 'approval' && caller.type === 'editingOrganiser')
+      return c.text('Only the chair, the secretary or a later meeting approves minutes\n', 403, headers)
+    const seen = form?.get('seen')?.toString()
+    const result = await addEditorsNote(
+      request,
+      { kind, text, seen },
+      kind === 'correction' ? 'minutesCorrected' : null,
     )
     if (result === 'otherKey')
       return c.text(
@@ -49,6 +53,6 @@ export const noteRoute = keyRoute({
     }
     if (result !== 'added')
       return c.text(`The meeting has to be finished first, and has ${maxNotes} notes at most\n`, 409, headers)
-    return c.body(null, 303, { ...headers, location: 'minutes' })
+    return c.body(null, 303, { ...headers, location: addressFor(caller, 'minutes') })
   },
 })

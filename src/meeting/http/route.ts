@@ -5,6 +5,7 @@ import type { Method, Route } from '../../access/route.ts'
 import type { Retry } from '../../db/contention.ts'
 import type { ConnectionLimits } from '../../edge/http/connection-limits.ts'
 import { isOwnForm } from '../../edge/http/own-page.ts'
+import type { Logging } from '../../secretariat/activity/record.ts'
 import type { Language } from '../../texts/languages.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { chooseWords } from '../documents/record/words.ts'
@@ -37,14 +38,14 @@ export type KeyRequest<Type extends MeetingCaller['type'] = MeetingCaller['type'
 export type KeyDeclaration<Type extends MeetingCaller['type'], Path extends string> = Admission<Type> &
   Readonly<{ path: Path; summary: string }>
 
-/** These routes write no entry of the activity log, so a change says why it needs none. */
-type Unlogged<Verb> = Verb extends 'GET' ? unknown : Readonly<{ unlogged: string }>
+/** A change names the entry of the activity log that its handler writes, or says why it needs none. */
+type Logged<Verb> = Verb extends 'GET' ? unknown : Logging
 
 type Declaration<Type extends MeetingCaller['type'], Verb, Path extends string, Answer> = KeyDeclaration<
   Type,
   Path
 > &
-  Unlogged<NoInfer<Verb>> &
+  Logged<NoInfer<Verb>> &
   Readonly<{
     method: Verb
     /** The text of a 404, which an unknown key gets too. */

@@ -1,4 +1,5 @@
 import type { SignaturesOf } from '../../access/route.ts'
+import { apologyRoutes } from './apologies.ts'
 import { ballotListRoutes } from './ballot-lists.ts'
 import { detailRoutes } from './details.ts'
 import { electedRoutes } from './elected.ts'
@@ -25,6 +26,7 @@ export const meetingTable = [
   ...extractRoutes,
   ...electedRoutes,
   ...detailRoutes,
+  ...apologyRoutes,
   ...ballotListRoutes,
 ] as const
 

@@ -1,19 +1,20 @@
-import type { Context } from 'hono'
-import { minutesWriters } from '../../access/caller.ts'
+import { type MinutesEditor, minutesEditors } from '../../access/caller.ts'
 import { brandOf } from '../../edge/branding/brand.ts'
+import { markup } from '../../edge/html/markup.ts'
 import { readForm } from '../../edge/http/form.ts'
 import { cleanText, isAtMost, withoutDirections } from '../../hub/text.ts'
 import { minutesTexts } from '../documents/minutes/document.ts'
-import { formPage, minutesPolicy } from '../documents/minutes/page.ts'
+import { correctionForm, formPage, minutesPolicy } from '../documents/minutes/page.ts'
 import type { MinutesTexts } from '../documents/minutes/wording.ts'
 import { maxReport, writeUpForm } from '../documents/minutes/write-up.ts'
 import type { Minutes, MinutesItem } from '../minutes/facts.ts'
 import { sha256 } from '../minutes/hashes.ts'
 import { isApproved, isWriteUp, newestCode, versionCodes, withReports } from '../minutes/versions.ts'
+import { addEditorsNote, addressFor } from './editing.ts'
 import { readerHeaders as headers } from './readers.ts'
 import { pageHeaders } from './document-route.ts'
 import { chooseWords } from '../documents/record/words.ts'
-import { addNote, maxWritten, type Unadded } from '../store/minutes-notes.ts'
+import { maxWritten, type Unadded } from '../store/minutes-notes.ts'
 import { type KeyRequest, keyRoute } from './route.ts'
 import type { Opened } from './shelf.ts'
 
@@ -49,27 +50,32 @@ const faultText = (fault: Fault, t: MinutesTexts): string =>
   t(`write.${fault}`, { max: maxReport, ...maxWritten })
 
 /** Shows the form. What could not be saved is in its fields, so that nothing is lost. */
-function show(c: Context, { head, minutes }: Opened, typed: Typed, fault: Fault | null): Response {
+function show(
+  { c, caller }: KeyRequest,
+  { head, minutes }: Opened,
+  typed: Typed,
+  fault: Fault | null,
+): Response {
   const words = chooseWords(c.req.header('accept-language') ?? '')
   const [t, brand] = [minutesTexts(words.language), brandOf(c)]
   const { facts, text, notes } = minutes
   const seen = newestCode(sha256(text ?? ''), notes)
-  const form = writeUpForm(
-    { facts: withReports(facts, notes), seen, typed, fault: fault && faultText(fault, t) },
-    t,
-  )
+  const isLocked = fault === 'approved' || fault === 'underVote'
+  const reports =
+    isLocked && typed.size === 0
+      ? markup`<p>${faultText(fault, t)}</p>`
+      : writeUpForm({ facts: withReports(facts, notes), seen, typed, fault: fault && faultText(fault, t) }, t)
+  const form = markup`${reports}${isLocked ? markup`<div class="add">${correctionForm(t)}</div>` : null}`
   const status = fault === null ? 200 : fault === 'long' ? 422 : 409
   return c.body(
-    formPage(head, t('write'), form, { t, brand }),
+    formPage(head, t('write'), form, { t, brand, back: addressFor(caller, 'minutes') }),
     status,
     pageHeaders(words, minutesPolicy(brand)),
   )
 }
 
-async function save(
-  { c, sql, read, shelf, signer, caller }: KeyRequest<'chair' | 'secretary'>,
-  body: Buffer,
-): Promise<Response | null> {
+async function save(request: KeyRequest<MinutesEditor['type']>, body: Buffer): Promise<Response | null> {
+  const { c, sql, read, shelf, caller } = request
   const { meeting } = caller
   const opened = await shelf.open(sql, read, meeting)
   if (!opened) return null
@@ -83,21 +89,20 @@ async function save(
     return sent && tidy(sent.toString())
   })
   const reports = Array.from(typed, ([item, text]) => ({ item, text }))
-  const saved = (): Response => c.body(null, 303, { ...headers, location: 'minutes' })
+  const saved = (): Response => c.body(null, 303, { ...headers, location: addressFor(caller, 'minutes') })
   if (reports.length === 0) return saved()
   const isLong = reports.some(({ text }) => !isAtMost(text, maxReport))
   const fault = obstacleIn(minutes) ?? (isStale ? 'stale' : isLong ? 'long' : null)
-  if (fault) return show(c, opened, typed, fault)
+  if (fault) return show(request, opened, typed, fault)
   const seen = newestCode(sha256(minutes.text ?? ''), minutes.notes)
-  const note = { meeting, kind: 'writeup', text: '', by: caller, reports, seen } as const
-  const result = await addNote(sql, read, note, signer)
+  const result = await addEditorsNote(request, { kind: 'writeup', text: '', reports, seen }, 'minutesEdited')
   if (result === 'added') return saved()
-  return show(c, (await shelf.open(sql, read, meeting)) ?? opened, typed, result)
+  return show(request, (await shelf.open(sql, read, meeting)) ?? opened, typed, result)
 }
 
 const writeUp = {
   path: 'minutes.write',
-  allows: minutesWriters,
+  allows: minutesEditors,
   unknown: 'There are no minutes here',
   forbidden: () => 'Only who chairs the meeting and its secretary may do this',
 } as const
@@ -108,16 +113,17 @@ export const writeUpRoutes = [
     method: 'GET',
     summary: 'Shows the form for writing up the reports.',
     knowsSharedReader: true,
-    async handle({ c, sql, read, shelf, caller }) {
+    async handle(request) {
+      const { sql, read, shelf, caller } = request
       const opened = await shelf.open(sql, read, caller.meeting)
-      return opened && show(c, opened, new Map(), obstacleIn(opened.minutes))
+      return opened && show(request, opened, new Map(), obstacleIn(opened.minutes))
     },
   }),
   keyRoute({
     ...writeUp,
     method: 'POST',
     summary: 'Stores the reports, until the minutes are approved.',
-    unlogged: 'The signed minutes keep it, with its author.',
+    log: 'minutesEdited',
     // This is what nginx lets through by default.
     form: { maxBytes: 1024 * 1024, advice: 'go back, and shorten the reports' },
     handle: save,

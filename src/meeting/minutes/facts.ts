@@ -32,6 +32,8 @@ export type GivenMandate = {
   note: string | null
   given: Moment
   ended: Moment | null
+  /** Set if it was given to whoever chairs. */
+  toChair?: true
 }
 
 /** Somebody on the roll who has voted in advance. `at` is their last answer; the other two are set for a form. */
@@ -47,6 +49,9 @@ export type AdvanceVoter = {
 /** What has become of the votes in advance that a question held, by member. `voters` are among its `votes`. */
 export type AdvanceFacts = Record<'voters' | 'lapsed' | 'replaced', number[]>
 
+/** The minutes of an earlier meeting. `code` is that of their version. */
+export type AttachedMinutes = { meeting: number; title: string; code: string }
+
 /** An agenda item. `notes` are the secretary's notes. */
 export type MinutesItem = Pick<ItemData, 'id' | 'label' | 'kind' | 'title' | 'text' | 'mover' | 'state'> & {
   notes: string
@@ -59,6 +64,9 @@ export type MinutesItem = Pick<ItemData, 'id' | 'label' | 'kind' | 'title' | 'te
   acceptances?: { name: string; accepts: boolean }[]
   /** Whether a member proposed it. */
   isProposal?: boolean
+  seconder?: string
+  /** The minutes that it puts for approval. */
+  approves?: AttachedMinutes
 }
 
 /** How things stood when a poll ended. `text` is that of its item. */
@@ -195,6 +203,8 @@ export type MinutesFacts = {
   guestSpeakers?: string[]
   /** Those who were given proxies and were never on the roll; absent if there are none, or the rules allow none. */
   guestHolders?: { id: number; name: string; principals: { id: number; name: string }[] }[]
+  /** Those who sent apologies and did not attend; absent if nobody did. */
+  apologies?: { id: number; name: string }[]
   /** The PDF files; absent if there are none. `added` is set for one that came after the opening. */
   papers?: { item: number | null; name: string; bytes: number; sha256: string; added?: Moment }[]
   /** Set for a long vote. Nobody attends one. */

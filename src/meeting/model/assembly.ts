@@ -45,6 +45,10 @@ export type Assembly = {
   wasFinished?: boolean
   /** All mandates, keyed by principal. */
   mandates: ByHolder<Mandate>
+  /** Those of them that were given to whoever chairs. */
+  forChair: ByHolder<Mandate>
+  /** The meeting's admins, present or not, in the order in which they were named. */
+  admins: readonly MemberId[]
   /** The mandates that the rules and the roll allow. Only these count. */
   valid: Map<MemberId, Mandate>
   /** The operator's changes that were loaded with `mandates`, and are not in the record yet. */

@@ -77,6 +77,7 @@ export type AssemblyFact =
   | { type: 'unopened' }
   | { type: 'rollRead'; people: [MemberId, string, boolean, string?, true?][] | null; isFixed: boolean }
   | { type: 'advanceRead'; advance: StoredAdvance }
+  | { type: 'adminsRead'; admins: readonly MemberId[] }
   | { type: 'rollChanged'; member: MemberId; name: string; entitled: boolean; weight?: string }
   /** `ended` holds the mandates that ended or went to another holder. */
   | { type: 'mandated'; given: Mandate[]; ended: Mandate[] }

@@ -35,6 +35,7 @@ export type MandateWrite = {
   principal: MemberId
   holder: MemberId | null
   source: Mandate['source']
+  toChair?: true
   note: string
   by: MemberId
 }

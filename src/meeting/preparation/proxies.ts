@@ -7,7 +7,13 @@ import { allowedMandates } from '../voting/mandate.ts'
 import { isEntitled } from '../voting/roll.ts'
 import type { Rules } from '../assembly/rules.ts'
 
-type Change = Readonly<{ principal: number; holder: number | null; source: string; by: number }>
+type Change = Readonly<{
+  principal: number
+  holder: number | null
+  source: string
+  by: number
+  toChair?: true | undefined
+}>
 
 /** A member who keeps choosing others must not be able to mail the whole association. */
 const holdersPerDay = 10
@@ -22,7 +28,7 @@ export const losingProxyOrMotion = (sql: ISql): PendingQuery<Row[]> => sql`
 export async function tellOfProxy(
   tx: ISql,
   meeting: number,
-  { principal, holder, source, by }: Change,
+  { principal, holder, source, by, toChair }: Change,
 ): Promise<void> {
   const [known] = await tx<{ former: number | null; recent: number; names: Record<number, string> }[]>`
     select former::int, recent::int,
@@ -37,7 +43,7 @@ export async function tellOfProxy(
   const { advance } = (await readRules(tx, meeting)) ?? {}
   const common = {
     principal: names[principal] ?? '',
-    by: source !== 'self' ? 'officer' : by === principal ? 'principal' : 'holder',
+    by: source !== 'self' || by === 0 ? 'officer' : by === principal ? 'principal' : 'holder',
     advance: !advance ? 'none' : advance.byHolder ? advance.replacedBy : 'kept',
   }
   const tell = (whom: number, text: Memo['text'], about: number): Promise<void> =>
@@ -49,7 +55,7 @@ export async function tellOfProxy(
     })
   if (former !== null && recent <= holdersPerDay) await tell(former, 'proxyEnded', former)
   if (holder !== null && recent < holdersPerDay) await tell(holder, 'proxyHeld', holder)
-  if (holder !== null) await tell(principal, 'proxyGiven', holder)
+  if (holder !== null) await tell(principal, toChair ? 'proxyToChair' : 'proxyGiven', holder)
   else if (former !== null) await tell(principal, 'proxyEnded', former)
 }
 
@@ -102,14 +108,16 @@ export async function reviewProxies(tx: ISql, meeting: number): Promise<void> {
   }
 }
 
+type GivenProxy = Readonly<{ holder: string; isVoid: boolean; toChair: boolean }>
+
 /** The proxy that a member has given for a meeting that has not begun. */
 export async function readGivenProxy(
   sql: ISql,
   meeting: number,
   member: number,
-): Promise<{ holder: string; isVoid: boolean } | undefined> {
-  const [given] = await sql<{ holder: string; isVoid: boolean }[]>`
-    select fullname holder, told_void "isVoid" from plenum.mandate join membership_member on user_id = holder_id
+): Promise<GivenProxy | undefined> {
+  const [given] = await sql<GivenProxy[]>`
+    select fullname holder, told_void "isVoid", to_chair "toChair" from plenum.mandate join membership_member on user_id = holder_id
     where meeting_id = ${meeting} and principal_id = ${member} and ended_at is null`
   return given
 }

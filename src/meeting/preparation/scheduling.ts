@@ -47,7 +47,7 @@ export async function copyAgenda(tx: ISql, from: number, meeting: number): Promi
       case when kind = 'election' then draft - 'barred' - 'answers' else draft - 'barred' end
     from (
       select *, row_number() over (order by position) n from plenum.item
-      where meeting_id = ${from} and parent_id is null and proposed_by is null and vote_id is null and state <> 'withdrawn') item`
+      where meeting_id = ${from} and parent_id is null and proposed_by is null and vote_id is null and approves is null and state <> 'withdrawn') item`
   if (count > 0)
     await tx`update plenum.details set unseen = array_append(unseen, 'agenda') where meeting_id = ${meeting}`
 }

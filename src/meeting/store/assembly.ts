@@ -136,10 +136,10 @@ export async function storeRules(tx: ISql, meeting: number, rules: unknown, by: 
 export async function storeMandate(
   tx: ISql,
   meeting: number,
-  { principal, holder, source, note, by }: MandateWrite,
+  { principal, holder, source, note, by, toChair }: MandateWrite,
   isSaid = true,
 ): Promise<void> {
-  await tellOfProxy(tx, meeting, { principal, holder, source, by })
+  await tellOfProxy(tx, meeting, { principal, holder, source, by, toChair })
   // A mandate that is revoked before it was announced needs no line.
   await tx`
     update plenum.mandate set ended_by = coalesce(ended_by, ${by}), ended_at = coalesce(ended_at, now()),
@@ -150,8 +150,8 @@ export async function storeMandate(
     tx,
     'plenum.mandate',
     await tx`
-      insert into plenum.mandate (meeting_id, principal_id, holder_id, source, note, granted_by, unsaid)
-      values (${meeting}, ${principal}, ${holder}, ${source}, ${note || null}, ${by}, ${!isSaid})`,
+      insert into plenum.mandate (meeting_id, principal_id, holder_id, source, note, granted_by, unsaid, to_chair)
+      values (${meeting}, ${principal}, ${holder}, ${source}, ${note || null}, ${by}, ${!isSaid}, ${toChair === true})`,
   )
 }
 
@@ -284,7 +284,7 @@ export const storedAssembly = (sql: ISql): PendingQuery<Row[]> => sql`(
         when r.weight = 1 then json_build_array(r.member_id, r.name, r.struck)
         else json_build_array(r.member_id, r.name, r.struck, trim_scale(r.weight)::text) end order by r.member_id)
       from plenum.roll r where r.meeting_id = m.id), '[]') end,
-    'mandates', ${validMandates(sql)},
+    'mandates', ${validMandates(sql)}, 'admins', ${namedAdmins(sql)},
     'unsaid', json_build_object('given', ${mandatesWhere(sql, sql`d.unsaid and d.ended_at is null`)},
       'ended', ${mandatesWhere(sql, sql`d.unsaid and d.ended_at is not null`)}),
     'questions', coalesce((select json_agg(json_build_array(q.id, q.number) order by q.number)
@@ -295,12 +295,16 @@ export const storedAssembly = (sql: ISql): PendingQuery<Row[]> => sql`(
     'parts', ${storedParts(sql)})
   from plenum.assembly y where y.meeting_id = m.id)`
 
+/** SQL for the admins of meeting `m`, in the order in which they were named. */
+export const namedAdmins = (sql: ISql): PendingQuery<Row[]> =>
+  sql`array(select member_id from membership_meeting_meetingadmins where meeting_id = m.id order by id)`
+
 /** SQL for the active mandates of meeting `m` as JSON, oldest first. */
 export const validMandates = (sql: ISql): PendingQuery<Row[]> => mandatesWhere(sql, sql`d.ended_at is null`)
 
 const mandatesWhere = (sql: ISql, condition: PendingQuery<Row[]>): PendingQuery<Row[]> => sql`coalesce((
-  select json_agg(json_build_object('principal', d.principal_id, 'principalName', p.fullname,
-    'holder', d.holder_id, 'holderName', h.fullname, 'source', d.source) order by d.id)
+  select json_agg(json_strip_nulls(json_build_object('principal', d.principal_id, 'principalName', p.fullname,
+    'holder', d.holder_id, 'holderName', h.fullname, 'source', d.source, 'toChair', nullif(d.to_chair, false))) order by d.id)
   from plenum.mandate d join membership_member p on p.user_id = d.principal_id
     join membership_member h on h.user_id = d.holder_id
   where d.meeting_id = m.id and ${condition}), '[]')`

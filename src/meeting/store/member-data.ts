@@ -8,6 +8,7 @@ import { phasesWith } from '../voting/phase-kinds.ts'
 export type MemberColumns = Readonly<Record<string, readonly string[] | string>>
 
 export const meetingColumns: MemberColumns = {
+  'plenum.apology': ['meeting_id', 'sent_at'],
   'plenum.attendance': ['meeting_id', 'entered_at', 'left_at'],
   'plenum.ban': ['meeting_id', 'banned_at'],
   'plenum.booth_visit': ['meeting_id', 'poll_id'],

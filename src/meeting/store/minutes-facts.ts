@@ -1,4 +1,6 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { readApologies } from '../preparation/apologies.ts'
+import { readAttachedVersions } from './attached-minutes.ts'
 import { readCircumstances } from './sent/circumstances.ts'
 import { needsWeights, usesShares } from '../voting/needed.ts'
 import type { Retry } from '../../db/contention.ts'
@@ -79,7 +81,7 @@ async function readPeople(
       coalesce((select json_agg(json_build_object('id', i.id, 'label', i.label, 'kind', i.kind, 'title', i.title,
           'text', i.text, 'mover', i.mover, 'state', i.state, 'notes', i.notes, 'parent', i.parent_id,
           'moved', i.moved_text, 'isProposal', i.proposed_by is not null)::jsonb || jsonb_strip_nulls(jsonb_build_object(
-          'original', case when i.kind = 'amendment' then i.original_text end,
+          'original', case when i.kind = 'amendment' then i.original_text end, 'seconder', nullif(i.seconder, ''),
           'acceptances', (select jsonb_agg(jsonb_build_object('name', c -> 'name', 'accepts', c -> 'accepts') order by n)
             from jsonb_array_elements(i.candidates) with ordinality as listed(c, n) where c -> 'accepts' is not null)))
           order by i.position)
@@ -101,7 +103,8 @@ async function readPeople(
           group by s.member_id) a), '[]') attendance,
       coalesce((select json_agg(json_build_object('principal', ${nameOf(sql, sql`d.principal_id`)},
           'holder', ${nameOf(sql, sql`d.holder_id`)}, 'source', d.source, 'note', d.note,
-          'given', ${moment(sql, 'd.granted_at')}, 'ended', ${moment(sql, 'd.ended_at')}) order by d.id)
+          'given', ${moment(sql, 'd.granted_at')}, 'ended', ${moment(sql, 'd.ended_at')})::jsonb
+          || jsonb_strip_nulls(jsonb_build_object('toChair', nullif(d.to_chair, false))) order by d.id)
         from plenum.mandate d where d.meeting_id = y.meeting_id), '[]') mandates
     from plenum.assembly y where y.meeting_id = ${meeting}`
   return row ? bare(row) : null
@@ -344,7 +347,19 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     : await read(() => sql<Pick<MinutesFacts, 'incidents'>[]>`select ${incidentsOf(sql, id)} incidents`)
   const incidents = bare(row?.incidents ?? [])
   const named = new Set(long?.incidents.flatMap((one) => ('member' in one ? [one.member] : [])))
-  for (const all of [people.attendance, advanceVoters, ...polls.map(({ electors = [] }) => electors)])
+  const attended = new Set(people.attendance.map((one) => one.id))
+  const apologies = bare(await read(() => readApologies(sql, id))).filter((one) => !attended.has(one.id))
+  const attached = await read(() => readAttachedVersions(sql, id))
+  for (const item of people.items) {
+    const approves = attached.get(item.id)
+    if (approves) item.approves = approves
+  }
+  for (const all of [
+    people.attendance,
+    apologies,
+    advanceVoters,
+    ...polls.map(({ electors = [] }) => electors),
+  ])
     for (const one of all) named.add(one.id)
   const namesakes = (await read(() => readNamesakes(sql, id))).filter((one) => named.has(one.id))
   if (usesShares(rules)) people.attendance = people.attendance.map(basis.weighed)
@@ -357,6 +372,7 @@ export async function readFacts(sql: ISql, read: Retry, head: RecordHead): Promi
     ...(await read(() => readDetails(sql, id))),
     ...(await read(() => readPapers(sql, id, opened))),
     ...(await read(() => readGuests(sql, id))),
+    ...(apologies.length > 0 && { apologies }),
     ...(long && { long }),
     ...(incidents.length > 0 && { incidents }),
     ...(advanceVoters.length > 0 && {

@@ -1,5 +1,4 @@
-import type { ISql, Sql } from 'postgres'
-import type { Retry } from '../../db/contention.ts'
+import type { ISql } from 'postgres'
 import type { MinutesFacts, Note, Report } from '../minutes/facts.ts'
 import { sha256 } from '../minutes/hashes.ts'
 import { forgedNote, noteText, noteTexts } from '../minutes/notes.ts'
@@ -29,7 +28,7 @@ export async function hasApproved(
   return last?.kind === 'approval'
 }
 
-type Added = Readonly<{
+export type Added = Readonly<{
   meeting: number
   kind: Note['kind']
   text: string
@@ -47,18 +46,12 @@ export const maxWritten = { versions: 200, characters: 2_000_000 }
 
 /**
  * Why a note was not added. `closed`: there are no minutes yet, or too many notes. `otherKey`: the server cannot sign
- * with the minutes' key. `stale`: there is a newer version than the one that was seen.
+ * with the minutes' key. `stale`: there is a newer version than the one that was seen. `underVote`: a later meeting
+ * is voting on them.
  */
-export type Unadded = 'closed' | 'otherKey' | 'stale' | 'approved' | 'full'
+export type Unadded = 'closed' | 'otherKey' | 'stale' | 'approved' | 'underVote' | 'full'
 
 /** Adds a note to a meeting's newest minutes, with a signature chained to the earlier notes. */
-export const addNote = (
-  sql: Sql,
-  retry: Retry,
-  added: Added,
-  signer: Signer | null,
-): Promise<'added' | Unadded> => retry(() => sql.begin((tx) => appendNote(tx, added, signer)))
-
 export async function appendNote(
   tx: ISql,
   { meeting, kind, text, by, reports, incident, seen }: Added,
@@ -77,6 +70,7 @@ export async function appendNote(
   const minutes = sha256(facts)
   const replaces = newestCode(minutes, notes)
   if (reports && isApproved(notes)) return 'approved'
+  if (reports && (await areMinutesUnderVote(tx, meeting))) return 'underVote'
   if (seen !== undefined && seen !== replaces) return 'stale'
   if (reports && !hasRoom(notes, reports)) return 'full'
   const before = noteTexts(minutes, notes).at(-1) ?? null
@@ -90,6 +84,19 @@ export async function appendNote(
       ${written ? JSON.stringify(written) : null}::text::jsonb)`
   await tx`update plenum.minutes set is_listed = false where meeting_id = ${meeting} and version = ${version}`
   return 'added'
+}
+
+/** Whether members are voting on a meeting's newest minutes, or have approved them in a meeting that is not signed yet. */
+async function areMinutesUnderVote(sql: ISql, meeting: number): Promise<boolean> {
+  const items = await sql`
+    select from plenum.item i join plenum.assembly y using (meeting_id)
+    where i.approves = ${meeting}
+      and coalesce(y.roll_fixed_at, now()) > (select max(made_at) from plenum.minutes where meeting_id = ${meeting})
+      and not exists (select from plenum.minutes join membership_meeting m on m.id = meeting_id where m.id = i.meeting_id and m.state > 1)
+      and (exists (select from plenum.written_vote where meeting_id = i.meeting_id and item_id = i.id)
+        or exists (select from plenum.poll where meeting_id = i.meeting_id and item_id = i.id and annulled is null
+          and (ended_at is null or outcome ->> 'carried' = 'true' or outcome -> 'carried' = 'null')))`
+  return items.count > 0
 }
 
 function hasRoom(notes: readonly Note[], added: readonly Report[]): boolean {

@@ -14,6 +14,7 @@ import { recount } from '../minutes/recount.ts'
 import { isSignedBy, sha256 } from '../minutes/hashes.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { faultOfVersions } from '../minutes/versions.ts'
+import { noteApprovals } from './attached-minutes.ts'
 import { withPauses } from './pauses.ts'
 import { readHead, type RecordHead } from './record.ts'
 import { readFacts, sealsOf } from './minutes-facts.ts'
@@ -97,7 +98,10 @@ export async function writeMinutes(
       const { count } = await tx`
         insert into plenum.minutes (meeting_id, version, line_id, facts, key, signature)
         values (${meeting}, ${version}, ${line}, ${text}, ${key}, ${signature}) on conflict do nothing`
-      if (count > 0 && last) await carryReports(tx, last, facts, signer)
+      if (count === 0) return
+      if (last) await carryReports(tx, last, facts, signer)
+
+      await noteApprovals(tx, facts, last ? (JSON.parse(last.text) as MinutesFacts) : null, signer)
     }),
   )
   return null

@@ -11,7 +11,7 @@ import { withoutDirections } from '../../hub/text.ts'
 import type { Rules } from '../assembly/rules.ts'
 import type { SiteState } from '../commands/site.ts'
 import { advanceVoters } from './advance.ts'
-import { mandateFrom, validMandates } from './assembly.ts'
+import { mandateFrom, namedAdmins, validMandates } from './assembly.ts'
 import { isProxyForbidden } from './credentials.ts'
 import { hashOfKey } from './keys.ts'
 import { unsaidEntries } from './link-log.ts'
@@ -77,6 +77,7 @@ type SiteRow = {
       agenda: Agenda | null
       details: Details | null
       guests: Invited
+      admins: number[]
       advanceVoters: number[] | null
     } | null
   } | null
@@ -128,7 +129,7 @@ function news(sql: ISql, watched: readonly Watched[]): PendingQuery<Row[]> {
             join plenum.attendance t on t.meeting_id = k.meeting_id and t.member_id = k.member_id
             join membership_member p on p.user_id = k.member_id
           where k.meeting_id = m.id and t.left_at is null), '[]'),
-        'assembly', (select json_build_object('rules', y.rules, 'mandates', ${validMandates(sql)},
+        'assembly', (select json_build_object('rules', y.rules, 'mandates', ${validMandates(sql)}, 'admins', ${namedAdmins(sql)},
             'details', ${detailsStore.stored(sql)}, 'guests', ${guestsStore.stored(sql)},
             'advanceVoters', case when y.roll_fixed_at is null then ${advanceVoters(sql)} end,
             'voided', (select array(select principal_id from plenum.mandate where meeting_id = m.id and ended_at is null and told_void order by id)

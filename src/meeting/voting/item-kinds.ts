@@ -14,10 +14,12 @@ const words = (list: string): RegExp =>
   new RegExp(`(?<!\\p{L})(?:${list.replaceAll('~', '\\p{L}{0,30}')})(?!\\p{L})`, 'iu')
 
 const motion = words(
-  'motion|resolution|approval|approve|adoption|discharge|antrag|entlastung|genehmigung|beschluss(?:fassung)?|' +
+  'motion|resolution|approval|approve|adopt(?:ion)?|discharge|antrag|entlastung|genehmigung|beschluss(?:fassung)?|' +
     'résolution|approbation|quitus|ansvarsfrihet|fastställande|godkännande|beslut|moción|aprobación|propuesta',
 )
-const report = words('reports?|~berichte?|rapports?|~berättelsen?|informes?|memoria|~verslag')
+const report = words(
+  'reports?|(?:results?|outcome) of|~ergebnis(?:se)? der|résultats? d[eu]s?|resultados? del?|resultat(?:et)? av|~berichte?|rapports?|~berättelsen?|informes?|memoria|~verslag',
+)
 /** "Election committee" and "election rules" are about elections, and are none. */
 const election = words(
   '(?:re-?|ré)?[eé]lect(?:ions?|ing)?(?! (?:committee|rules|results?|procedure))|(?!~auswahl)~wahl(?:en)?|(?:re)?elecci(?:ón|ones)|' +

@@ -105,7 +105,7 @@ export function changeMandate(
   asked: MandateWrite,
 ): Change | Rejection {
   const { state, attendees, poll } = meeting
-  const { principal, holder, source, note, by } = asked
+  const { principal, holder, source, note, by, toChair } = asked
   const before = mandates.get(principal)
   const principalName = roll?.get(principal)?.name
   const lineOf = (what: 'proxy' | 'revocation', parties: ReturnType<typeof partiesOf>): SystemLine => {
@@ -131,7 +131,7 @@ export function changeMandate(
   if (holderName === undefined) return refuse('noMember')
   if (!rules.mandates.guests && !isEntitled(roll, holder))
     return refuse('holderNotOnRoll', { name: holderName })
-  if (before?.holder === holder) return changeOf({ lines: [] })
+  if (before?.holder === holder && before.toChair === toChair) return changeOf({ lines: [] })
   const refused = mandateRefusal(rules.mandates, mandates, { principal, holder, holderName }, [
     ...(poll ? votesUsedBy(poll, holder) : []),
     ...representedBy(attendees, holderName),
@@ -141,7 +141,7 @@ export function changeMandate(
     return refuse('proxyTooLate')
   if (attendees.get(principal)?.proxyName)
     return source === 'self' ? refuse('ownSiteProxy') : refuse('siteProxy', { name: principalName })
-  const mandate = { principal, principalName, holder, holderName, source }
+  const mandate = { principal, principalName, holder, holderName, source, ...(toChair && { toChair }) }
   // The minutes have no line from before the opening, so the note names the organiser.
   const signed = isOrganiser(by) ? [note, attendees.get(by)?.name].filter(Boolean).join(' – ') : note
   return changeOf(

@@ -16,12 +16,14 @@ import {
 } from '../../invitations/notice.ts'
 import { type Entry, entryTime } from '../../invitations/own-links.ts'
 import { advanceOffer, deadlineOf, mayGiveProxy, mayMove } from '../../invitations/passages.ts'
+import { type Absence, apologyLabel, proxyLabel } from './absence.ts'
 import { heading, type Page } from './join-pages.ts'
 
 export const homePageSize = 10
 
 /** `before` is set for a meeting that has not begun. */
-export type Card = Entry & Readonly<{ before?: { notice: Notice; holder: Holder; own: readonly string[] } }>
+export type Card = Entry &
+  Readonly<{ before?: Absence & { notice: Notice; holder: Holder; own: readonly string[] } }>
 
 type Past = DecisionPage & Readonly<{ search: string; from: number; isRefused: boolean }>
 
@@ -48,7 +50,8 @@ function cardOf(card: Card, link: Link, t: InvitationTexts): Markup {
   const ways = before && [
     button('agenda', d('agenda')),
     mayMove(before.notice, before.holder) ? button('motion', t('join.motion')) : null,
-    mayGiveProxy(before.notice, before.holder) ? button('proxy', t('join.proxy')) : null,
+    mayGiveProxy(before.notice, before.holder) ? button('proxy', proxyLabel(before, t)) : null,
+    button(before.hasApologised ? 'attend' : 'apologise', apologyLabel(before, t)),
     advanceOffer(before.notice, before.holder, t)
       ? button('vote', formTextsIn(t.language)('join.vote'))
       : null,

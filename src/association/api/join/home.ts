@@ -14,11 +14,12 @@ import { memberData, memberDataHeaders } from '../../members/member-data.ts'
 import { lockRoll } from '../../roll.ts'
 import { readSettings } from '../../settings.ts'
 import type { ApiDeps } from '../api.ts'
+import { type Absence, readAbsence } from './absence.ts'
 import { type Card, homePage, homePageSize } from './home-page.ts'
 import { showPage } from './join-pages.ts'
 import { enter, readField, textsFor } from './join-steps.ts'
 import { answerPage, endedListPage } from './own-pages.ts'
-import { readGivenProxy, readMotions } from '../../../meeting/api.ts'
+import { readMotions, storeApology } from '../../../meeting/api.ts'
 
 /** What is no number becomes 0: no meeting, or the start of the list. */
 const numberOf = (text = ''): number => (/^\d{1,9}$/.test(text) ? Number(text) : 0)
@@ -39,16 +40,21 @@ async function keyFor(tx: ISql, secret: string, meeting: number, isPast: boolean
   return own.key
 }
 
-/** The member's proxy and motions, in the words of the mails about them. */
-async function readOwnMatters(sql: ISql, meeting: number, member: number, p: PostTexts): Promise<string[]> {
-  const proxy = await readGivenProxy(sql, meeting, member)
+/** The member's apologies, proxy and motions, in the words of the mails about them. */
+async function readOwnMatters(
+  sql: ISql,
+  meeting: number,
+  member: number,
+  p: PostTexts,
+): Promise<Absence & { own: string[] }> {
+  const absence = await readAbsence(sql, meeting, member, p)
   const motions = (await readMotions(sql, meeting)).filter(({ by }) => by === member)
-  return [
-    ...(proxy
-      ? [p(proxy.isVoid ? 'memo.proxyVoid.subject' : 'memo.proxyGiven.subject', { holder: proxy.holder })]
-      : []),
+  const own = [
+    ...(absence.hasApologised ? [p('apology.sent')] : []),
+    ...(absence.proxy ? [absence.proxy] : []),
     ...motions.map((motion) => p('memo.ownMotion.subject', motion)),
   ]
+  return { ...absence, own }
 }
 
 async function readCards(sql: ISql, member: number, p: PostTexts): Promise<Card[]> {
@@ -62,7 +68,7 @@ async function readCards(sql: ISql, member: number, p: PostTexts): Promise<Card[
             before: {
               holder,
               notice: await readNotice(sql, entry.meeting),
-              own: await readOwnMatters(sql, entry.meeting, member, p),
+              ...(await readOwnMatters(sql, entry.meeting, member, p)),
             },
           }
         : entry,
@@ -92,7 +98,10 @@ export async function serveHome(c: Context, deps: ApiDeps, secret: string): Prom
   if (c.req.method === 'POST') {
     const meeting = numberOf(await readField(c, 'meeting'))
     const key = await transaction((tx) => keyFor(tx, secret, meeting, false))
-    if (key !== null) return await enter(c, deps, './', meeting, key)
+    const to = c.req.query('to')
+    if (key !== null && (to === 'apologise' || to === 'attend'))
+      await transaction((tx) => storeApology(tx, meeting, { member: owner.id, isSent: to === 'apologise' }))
+    else if (key !== null) return await enter(c, deps, './', meeting, key)
   }
   const asked = { search: c.req.query('search')?.trim() ?? '', from: numberOf(c.req.query('from')) }
   const isRefused = asked.search.length > maxSearch

@@ -9,15 +9,16 @@ import type { Owner } from '../../invitations/links.ts'
 import type { Holder } from '../../invitations/list.ts'
 import {
   agendaHeading,
-  agendaLines,
   factLines,
   type InvitationTexts,
+  itemLine,
   type Notice,
   postTextsIn,
   whenText,
 } from '../../invitations/notice.ts'
 import { advanceOffer, deadlineOf, mayGiveProxy, mayMove } from '../../invitations/passages.ts'
 import { guidePath } from '../../invitations/passages.ts'
+import { type Absence, apologyLabel, proxyLabel } from './absence.ts'
 
 const look = `${commonStyle}
 main { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; max-width: 32rem; margin: 0 auto; padding: min(8vh, 8vw) 1.25rem 3rem; }
@@ -74,27 +75,46 @@ function advanceWays(notice: Notice, holder: Holder, t: InvitationTexts): Markup
 <p><a href="${holder.key}/form">${f('join.form')}</a></p></form>`
 }
 
+function apologyForm({ id, isOver }: Notice, holder: Holder & Absence, t: InvitationTexts): Markup | null {
+  if (isOver) return null
+  const { key, hasApologised } = holder
+  const sent = hasApologised ? markup`<p>✓ ${postTextsIn(t.language)('apology.sent')}</p>` : null
+  return markup`<form id="apologies" method="post" action="../../meeting/${id}/${key}/apology">${sent}
+<button name="sent" value="${hasApologised ? 'no' : 'yes'}">${apologyLabel(holder, t)}</button></form>`
+}
+
+/** Makes a link of the video call's address. */
+function factMarkup(line: string, { call }: Notice, t: InvitationTexts): Markup {
+  if (call === '' || line !== t('notice.call', { call })) return markup`<p>${line}</p>`
+  const [before = '', after = ''] = line.split(call)
+  return markup`<p>${before}<a href="${call}" rel="noreferrer">${call}</a>${after}</p>`
+}
+
 /** The meeting's page opens the form that the fragment names. */
-function actsAhead(notice: Notice, holder: Holder, t: InvitationTexts): Markup | null {
+function actsAhead(notice: Notice, holder: Holder & Absence, t: InvitationTexts): Markup | null {
   if (notice.vote || notice.isOver || notice.start < new Date()) return null
-  const act = (name: 'proxy' | 'motion', hint: string[]): Markup =>
-    markup`<form id="${name}" method="post" action="#${name}"><button>${t(`join.${name}`)}</button>${hint}</form>`
-  return markup`${mayGiveProxy(notice, holder) ? act('proxy', []) : null}${mayMove(notice, holder) ? act('motion', deadlineOf(notice, holder, t)) : null}`
+  const act = (name: 'proxy' | 'motion', label: string, hint: string[]): Markup =>
+    markup`<form id="${name}" method="post" action="#${name}"><button>${label}</button>${hint}</form>`
+  return markup`${mayGiveProxy(notice, holder) ? act('proxy', proxyLabel(holder, t), [holder.proxy ?? '']) : null}${mayMove(notice, holder) ? act('motion', t('join.motion'), deadlineOf(notice, holder, t)) : null}`
 }
 
 export function linkPage(
   notice: Notice,
   { name, usedAt, key }: Owner & { key: string },
   t: InvitationTexts,
-  holder?: Holder,
+  holder?: Holder & Absence,
 ): Page {
   const { vote, isOver } = notice
   const p = postTextsIn(t.language)
-  const facts = factLines(notice, t).map((line) => markup`<p>${line}</p>`)
+  const facts = factLines(notice, t).map((line) => factMarkup(line, notice, t))
   const when = facts.splice(0, vote ? facts.length : 1)
   const enter = vote ? p(isOver ? 'join.result' : 'join.enter') : t('join.enter')
   const over = vote ? vote.isClosed && p('join.over') : isOver && t('join.over')
-  const items = (vote?.isDraft ? [] : agendaLines(notice)).map((line) => markup`<li dir="auto">${line}</li>`)
+  const items = (vote?.isDraft ? [] : notice.agenda).map((item) =>
+    item.hasMinutes
+      ? markup`<li dir="auto"><a href="../../meeting/${notice.id}/${key}/minutes.attached?item=${item.id}">${itemLine(item)}</a></li>`
+      : markup`<li dir="auto">${itemLine(item)}</li>`,
+  )
   const papers = (vote?.isDraft ? [] : notice.papers).map(
     (paper) =>
       markup`<li><a dir="auto" href="../../meeting/${notice.id}/${key}/papers/${paper.id}">${paper.name}</a>${paper.isFiledLater ? ` (${t('join.filedLater')})` : ''}</li>`,
@@ -104,7 +124,7 @@ export function linkPage(
 <form method="post" action="#invited"><p><b>${t('join.for', { name })}</b></p>
 ${isOver ? markup`<button class="main" formaction="?to=minutes">${p('join.minutes')}</button><button>${enter}</button>` : markup`<button class="main">${enter}</button>`}
 <p class="soft">${over || t('join.keep')}</p></form>${holder ? advanceWays(notice, holder, t) : null}
-<p>${usedAt ? t('join.used', { when: whenText(notice, t, usedAt) }) : t('join.unused')}</p>${holder ? actsAhead(notice, holder, t) : null}
+<p>${usedAt ? t('join.used', { when: whenText(notice, t, usedAt) }) : t('join.unused')}</p>${holder ? [apologyForm(notice, holder, t), actsAhead(notice, holder, t)] : null}
 ${vote || isOver ? null : markup`<p><a href="../..${guidePath(notice)}">${t('notice.guide')}</a></p>`}
 ${facts}
 ${items.length === 0 ? null : markup`<div id="agenda"><h2>${agendaHeading(notice, t)}</h2><ul>${items}</ul></div>`}

@@ -6,11 +6,12 @@ import { type ApiDeps, idOf } from '../api.ts'
 import { readSettings } from '../../settings.ts'
 import { findCode, mayTry, readCode } from '../../invitations/codes.ts'
 import { readForm } from '../../invitations/form.ts'
+import { readAbsence } from './absence.ts'
 import { codePage, deadPage, linkPage, showPage } from './join-pages.ts'
 import { enter, linkPath, lostAddress, readField, textsFor, turnAway } from './join-steps.ts'
 import { ownerOf } from '../../invitations/links.ts'
 import { readHolders } from '../../invitations/list.ts'
-import { readNotice } from '../../invitations/notice.ts'
+import { postTextsIn, readNotice } from '../../invitations/notice.ts'
 import { ownRoutes } from './own-routes.ts'
 import { mayGiveProxy } from '../../invitations/passages.ts'
 
@@ -30,7 +31,11 @@ export function joinRoutes(deps: ApiDeps, served: MiddlewareHandler, isServed: (
     const notice = await readNotice(sql, meeting)
     const t = textsFor(c, notice.language)
     const [holder] = notice.vote ? [] : await readHolders(sql, meeting, { member: owner.id })
-    return showPage(c, t, 200, linkPage(notice, { ...owner, key }, t, holder))
+    const invited = holder && {
+      ...holder,
+      ...(await readAbsence(sql, meeting, owner.id, postTextsIn(t.language))),
+    }
+    return showPage(c, t, 200, linkPage(notice, { ...owner, key }, t, invited))
   })
   app.on('GET', [`${linkPath}/proxy`, `${linkPath}/form`], served, async (c) => {
     const [meeting, key] = [idOf(c, 'meeting'), c.req.param('key')]

@@ -1,4 +1,5 @@
 import type { MinutesFacts, MinutesItem } from '../../minutes/facts.ts'
+import { digestText } from '../../parts/ballot/texts.ts'
 import { type Block, type Heading, lines, written } from './block.ts'
 import { changesOf } from './changes.ts'
 import { adoptedText } from './decisions.ts'
@@ -33,7 +34,13 @@ export function agenda(
     return [
       headingOf(facts, item, t),
       ...lines(item.mover === '' ? [] : [t('labelled', { label: t('mover'), text: item.mover })]),
+      ...lines(item.seconder ? [t('labelled', { label: t('seconder'), text: item.seconder })] : []),
       ...movedText(item, own, t),
+      ...lines(
+        item.approves
+          ? [t('attached.minutes', { title: item.approves.title, code: digestText(item.approves.code) })]
+          : [],
+      ),
       ...(long ? nominations(long, item, wording) : []),
       ...amendments,
       ...(amendments.length > 0 && decided.length > 0 ? [back] : []),

@@ -1,7 +1,7 @@
 import { sortedByLastName } from '../../model/last-name.ts'
 import type { Attendee, MinutesFacts } from '../../minutes/facts.ts'
 import { advanceVoters } from './advance.ts'
-import { type Block, table } from './block.ts'
+import { type Block, table, written } from './block.ts'
 import { isGuestIn } from './guests.ts'
 import { paperAnswers } from './long.ts'
 import { namingIn } from './namesakes.ts'
@@ -14,6 +14,7 @@ export const attendance = (facts: MinutesFacts, wording: Wording): Block[] =>
     ? paperAnswers(facts, facts.long, wording)
     : [
         ...stays(facts, wording),
+        ...titled(wording.t('apologies'), apologies(facts, wording)),
         ...titled(wording.t('guests'), guests(facts, wording)),
         ...titled(wording.t('proxies'), mandates(facts, wording)),
         ...titled(wording.t('advance'), advanceVoters(facts, wording)),
@@ -74,6 +75,12 @@ function stays(facts: MinutesFacts, wording: Wording): Block[] {
   )
 }
 
+function apologies(facts: MinutesFacts, { t }: Wording): Block[] {
+  const named = namingIn(facts)
+  const names = sortedByLastName(facts.apologies ?? [], t.language).map(({ id, name }) => named(name, id))
+  return written('', t.list(names))
+}
+
 function guests(facts: MinutesFacts, wording: Wording): Block[] {
   const { attendance, guestSpeakers = [], guestHolders = [] } = facts
   const { t } = wording
@@ -95,9 +102,9 @@ function guests(facts: MinutesFacts, wording: Wording): Block[] {
 const mandates = ({ mandates }: MinutesFacts, { t, times }: Wording): Block[] =>
   table(
     [t('member'), t('heldBy'), t('valid'), t('note')],
-    mandates.map(({ principal, holder, given, ended, note }) => [
+    mandates.map(({ principal, holder, given, ended, note, toChair }) => [
       principal,
-      holder,
+      toChair ? t('asChair', { name: holder }) : holder,
       `${times.moment(given)} – ${ended === null ? t('untilEnd') : times.short(ended, given)}`,
       note ?? '',
     ]),

@@ -5,7 +5,7 @@ import { beginning, ending } from '../../../edge/html/html.ts'
 import { Markup, markup } from '../../../edge/html/markup.ts'
 import type { Minutes } from '../../minutes/facts.ts'
 import { sha256 } from '../../minutes/hashes.ts'
-import { isApproved, newestCode } from '../../minutes/versions.ts'
+import { newestCode } from '../../minutes/versions.ts'
 import { baseName } from '../record/file-name.ts'
 import { printScript, styleFor, tools } from '../record/page.ts'
 import type { RecordHead } from '../../store/record.ts'
@@ -38,6 +38,7 @@ type Reader = Readonly<{
   words: Words
   brand: Brand | null
   adding: { hasApproved: boolean } | null
+  editAddress: string | null
   mayAttend: boolean
   printing: Printing
   /** Asks for the same print in another form; empty, or with its question mark. */
@@ -48,7 +49,7 @@ type Reader = Readonly<{
 export function minutesPage(
   head: RecordHead,
   minutes: Minutes,
-  { words, brand, adding, mayAttend, printing, query }: Reader,
+  { words, brand, adding, editAddress, mayAttend, printing, query }: Reader,
 ): string {
   const t = minutesTexts(words.language)
   const [first = [], decisions = [], ...sections] = sectionsOf(minutesDocument(minutes, t, printing))
@@ -59,7 +60,7 @@ export function minutesPage(
   const body = markup`<script>${new Markup(script)}</script>
 <main class="minutes"${isKeyless ? markup` data-keyless` : null}>
 <h1 lang="" dir="auto">${head.name}</h1>
-${head.final ? null : markup`<p class="provisional">${draftText(minutes.facts, t)}</p>\n`}<p class="buttons">${adding && !isApproved(minutes.notes) ? markup`<a href="minutes.write">${t('write')}</a>` : null}<a href="minutes.choose">${t('choose')}</a><a href="minutes.docx${query}" download>${t('file.docx')}</a></p>
+${head.final ? null : markup`<p class="provisional">${draftText(minutes.facts, t)}</p>\n`}<p class="buttons">${editAddress ? markup`<a href="${editAddress}">${t('write')}</a>` : null}<a href="minutes.choose">${t('choose')}</a><a href="minutes.docx${query}" download>${t('file.docx')}</a></p>
 ${blocksMarkup(first, t)}${sectionMarkup(decisions, t)}${links(minutes, query, t)}${sections.map(withForms)}</main>
 ${isKeyless ? markup`<noscript>${warning}</noscript>` : warning}
 `
@@ -72,7 +73,32 @@ ${isKeyless ? markup`<noscript>${warning}</noscript>` : warning}
   ].join('')
 }
 
-const backLink = (t: MinutesTexts): Markup => markup`<a href="minutes">${t('toMinutes')}</a>`
+/** Minutes as a later meeting attaches them. They stand below that meeting's address, so they have no links. */
+export function attachedPage(
+  head: RecordHead,
+  minutes: Minutes,
+  { words, brand }: Pick<Reader, 'words' | 'brand'>,
+): string {
+  const t = minutesTexts(words.language)
+  const [first = [], ...sections] = sectionsOf(
+    minutesDocument(minutes, t).filter(({ type }) => type !== 'link'),
+  )
+  const body = markup`<script>${new Markup(script)}</script>
+<main class="minutes" data-keyless>
+<h1 lang="" dir="auto">${head.name}</h1>
+${blocksMarkup(first, t)}${sections.map((some) => sectionMarkup(some, t))}</main>
+<noscript><footer><p>${words('keepAddress')}</p></footer></noscript>
+`
+  return [
+    beginning(t.language, `${baseName(head)} – ${t('minutes')}`, styleOf(brand)),
+    documentHeader(brand, t('minutes'), tools(head, words, false)).text,
+    body.text,
+    ending,
+  ].join('')
+}
+
+const backLink = (t: MinutesTexts, address = 'minutes'): Markup =>
+  markup`<a href="${address}">${t('toMinutes')}</a>`
 
 /** An extract as an HTML document. `query` asks for the same extract as a file. */
 export function extractPage(
@@ -102,11 +128,11 @@ export function formPage(
   head: RecordHead,
   title: string,
   form: Markup,
-  { t, brand }: Readonly<{ t: MinutesTexts; brand: Brand | null }>,
+  { t, brand, back }: Readonly<{ t: MinutesTexts; brand: Brand | null; back?: string }>,
 ): string {
   return [
     beginning(t.language, `${baseName(head)} – ${title}`, styleOf(brand)),
-    documentHeader(brand, t('minutes'), backLink(t)).text,
+    documentHeader(brand, t('minutes'), backLink(t, back)).text,
     markup`<main class="minutes">\n<h1>${title}</h1>\n${form}</main>\n`.text,
     ending,
   ].join('')
@@ -212,11 +238,15 @@ function forms({ text, notes }: Minutes, hasApproved: boolean, t: MinutesTexts):
 <input type="hidden" name="seen" value="${newestCode(sha256(text ?? ''), notes)}">
 <button class="main" name="kind" value="approval">${t('approveNow')}</button></form>
 </details>`
-  return markup`<div class="add"><form method="post" action="minutes#corrections">
-<label for="text">${t('correction')}</label>
-<textarea id="text" name="text" rows="3" required></textarea>
-<button name="kind" value="correction">${t('correct')}</button>
-</form>
+  return markup`<div class="add">${correctionForm(t)}
 ${approval}</div>
 `
 }
+
+export const correctionForm = (
+  t: MinutesTexts,
+): Markup => markup`<form method="post" action="minutes#corrections">
+<label for="text">${t('correction')}</label>
+<textarea id="text" name="text" rows="3" required></textarea>
+<button name="kind" value="correction">${t('correct')}</button>
+</form>`

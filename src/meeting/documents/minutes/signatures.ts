@@ -14,6 +14,9 @@ export function laterChanges({ facts, notes }: Minutes, { t, times }: Wording): 
     ...(last
       ? [t('writtenUp', { number: writeUps.length + 1, name: last.name, at: times.moment(last.added) })]
       : []),
+    ...notes.flatMap(({ kind, name, text, added }) =>
+      kind === 'approval' && text !== '' ? [t('approvedAt', { name, day: times.day(added) })] : [],
+    ),
     ...(count > 0 ? [t('corrected', { count })] : []),
     ...notes.flatMap(({ incident, name, added }) =>
       incident ? [t('long.supplement', { name, at: times.moment(added) })] : [],
@@ -28,7 +31,11 @@ export const corrections = ({ notes }: Minutes, { t, times }: Wording): Block[] 
     .filter((note) => !isWriteUp(note) && !note.incident)
     .flatMap(({ kind, name, text, added }) =>
       kind === 'approval'
-        ? lines([t('approved', { name, at: times.moment(added) })])
+        ? lines([
+            text === ''
+              ? t('approved', { name, at: times.moment(added) })
+              : t('approvedByMeeting', { name, at: times.moment(added), code: text }),
+          ])
         : written(`${times.moment(added)}, ${name}`, text),
     )
 

@@ -43,6 +43,8 @@ export type ItemData = {
   original?: string
   /** The name of the mover, or several names. */
   mover: string
+  /** The name of whoever has seconded it; absent until one is given. */
+  seconder?: string
   /** Whether it is a member's proposal that no chair has accepted yet. */
   proposed: boolean
   state: ItemState
@@ -60,6 +62,8 @@ export type ItemData = {
   closed?: boolean
   /** The long vote whose result it reports. */
   vote?: number
+  /** The earlier meeting whose minutes it attaches for approval. */
+  approves?: number
 }
 
 /** The fields that only chairs and secretaries see. */

@@ -9,7 +9,10 @@ import { refuse } from '../../model/rejections.ts'
 
 /** A requested change to an item. Omitted fields stay unchanged. */
 export type Patch = Partial<
-  Pick<Item, 'kind' | 'parent' | 'title' | 'text' | 'original' | 'mover' | 'notes' | 'draft' | 'closed'> & {
+  Pick<
+    Item,
+    'kind' | 'parent' | 'title' | 'text' | 'original' | 'mover' | 'seconder' | 'notes' | 'draft' | 'closed'
+  > & {
     state: Exclude<ItemState, 'now' | 'done'>
     /** The item to place it before, or null for the end. */
     before: number | null
@@ -115,8 +118,8 @@ function labelled(agenda: Agenda, isFixed: boolean): Agenda {
 
 const sumOf = (items: readonly Item[], lengthOf: (item: Item) => number): number =>
   items.reduce((sum, item) => sum + lengthOf(item), 0)
-const textOf = ({ title, text, original = '', mover }: Item): number =>
-  title.length + text.length + original.length + mover.length
+const textOf = ({ title, text, original = '', mover, seconder = '' }: Item): number =>
+  title.length + text.length + original.length + mover.length + seconder.length
 const notesOf = ({ notes, draft }: Item): number => notes.length + (draft ? JSON.stringify(draft).length : 0)
 
 /** Adds a member's proposal, which awaits a chair's acceptance. */
@@ -160,8 +163,8 @@ export function changeItem(
 ): Agenda | Rejection {
   const known = itemOf(agenda, id)
   if (!known) return noItem
-  const { kind, parent, title, text, mover, state } = patch
-  const isOther = [kind, parent, title, text, mover, state].some((field) => field !== undefined)
+  const { kind, parent, title, text, mover, seconder, state } = patch
+  const isOther = [kind, parent, title, text, mover, seconder, state].some((field) => field !== undefined)
   if (isOther && asked === id) return underVote
   if (isOther && known.voted) return wasVotedOn
   if (known.proposed && state === 'planned' && known.parent !== null) {

@@ -54,6 +54,7 @@ export const ItemFields = v.object({
   kind: v.exactOptional(v.picklist(kinds, invalid('kind'))),
   parent: v.exactOptional(v.nullable(id('parent'))),
   mover: v.exactOptional(line('mover')),
+  seconder: v.exactOptional(line('seconder')),
   notes: v.exactOptional(text('notes', maxNotes)),
   draft: v.exactOptional(v.nullable(Draft)),
   state: v.exactOptional(v.picklist(['planned', 'withdrawn', 'postponed'], invalid('state'))),

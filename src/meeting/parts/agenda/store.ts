@@ -6,7 +6,8 @@ import { storeWording } from '../../../secretariat/wording.ts'
 
 export const agendaStore: PartStore<'agenda'> = {
   stored: (sql) => sql`coalesce((
-    select json_agg(jsonb_strip_nulls(jsonb_build_object('original', i.original_text, 'closed', i.nominations_closed, 'vote', i.vote_id)) || jsonb_build_object('id', i.id, 'label', i.label, 'kind', i.kind, 'parent', i.parent_id, 'title', i.title,
+    select json_agg(jsonb_strip_nulls(jsonb_build_object('original', i.original_text, 'closed', i.nominations_closed, 'vote', i.vote_id,
+        'seconder', i.seconder, 'approves', i.approves)) || jsonb_build_object('id', i.id, 'label', i.label, 'kind', i.kind, 'parent', i.parent_id, 'title', i.title,
       'text', i.text, 'mover', i.mover, 'by', i.proposed_by, 'proposed', i.proposed, 'draft', i.draft, 'state', i.state, 'notes', i.notes,
       'candidates', i.candidates,
       'voted', exists (select from plenum.poll q
@@ -40,14 +41,14 @@ export const agendaStore: PartStore<'agenda'> = {
     }
     const written = await tx`
       insert into plenum.item as known (meeting_id, id, position, label, kind, parent_id, title, text, mover, proposed_by, proposed,
-        draft, state, notes, candidates, original_text, nominations_closed, started_at)
-      select ${meeting}::bigint, i.id, 0, i.label, i.kind, i.parent, i.title, i.text, i.mover, i.by, i.proposed, i.draft, i.state, i.notes, i.candidates, i.original, i.closed,
+        draft, state, notes, candidates, original_text, nominations_closed, seconder, started_at)
+      select ${meeting}::bigint, i.id, 0, i.label, i.kind, i.parent, i.title, i.text, i.mover, i.by, i.proposed, i.draft, i.state, i.notes, i.candidates, i.original, i.closed, i.seconder,
         case when i.state = 'now' then now() end
       from jsonb_to_recordset(${JSON.stringify(items)}::text::jsonb) i(id integer, label text, kind text, parent integer, title text,
-        text text, mover text, by bigint, proposed boolean, draft jsonb, state text, notes text, amended boolean, candidates jsonb, original text, closed boolean)
+        text text, mover text, by bigint, proposed boolean, draft jsonb, state text, notes text, amended boolean, candidates jsonb, original text, closed boolean, seconder text)
       on conflict (meeting_id, id) do update set label = excluded.label, kind = excluded.kind, parent_id = excluded.parent_id,
         title = excluded.title, text = excluded.text, original_text = excluded.original_text, mover = excluded.mover, proposed = excluded.proposed, draft = excluded.draft,
-        state = excluded.state, notes = excluded.notes, candidates = excluded.candidates, nominations_closed = excluded.nominations_closed,
+        seconder = excluded.seconder, state = excluded.state, notes = excluded.notes, candidates = excluded.candidates, nominations_closed = excluded.nominations_closed,
         started_at = coalesce(known.started_at, excluded.started_at),
         moved_text = coalesce(known.moved_text, case when known.text not in ('', excluded.text) and (known.started_at is not null
           or known.proposed_by is not null

@@ -3,6 +3,7 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import type { Since } from '../../incidents/kinds.ts'
 import { entitledWithWeights } from '../../parts/shares/store.ts'
+import { readAttachedVersions } from '../attached-minutes.ts'
 import type { WholePlan } from './differences.ts'
 
 export async function readWholePlan(sql: ISql, meeting: number): Promise<WholePlan> {
@@ -19,7 +20,14 @@ export async function readWholePlan(sql: ISql, meeting: number): Promise<WholePl
     where m.id = ${meeting}`
   const papers = await sql<{ name: string; sha256: string }[]>`
     select name, sha256 from plenum.attachment where meeting_id = ${meeting} and not is_late and not is_filed_later`
-  return { ...plan, papers: papers.map(({ name, sha256 }) => `${name} (${sha256.slice(0, 16)})`).toSorted() }
+  const minutes = Array.from((await readAttachedVersions(sql, meeting)).values(), ({ title, code }) => ({
+    name: title,
+    sha256: code,
+  }))
+  return {
+    ...plan,
+    papers: [...papers, ...minutes].map(({ name, sha256 }) => `${name} (${sha256.slice(0, 16)})`).toSorted(),
+  }
 }
 
 /** SQL for the `Voters` of a meeting: its voting list once that is fixed, and until then those who would be on it. */

@@ -36,7 +36,15 @@ export function Standing({ meeting }: { meeting: MeetingSummary }): JSX.Element 
 
 type VisitProps = {
   meeting: MeetingSummary
-  to: 'desk' | 'prepare' | 'minutes' | 'minutes.json' | 'vote' | 'election.bel' | 'election.proofs.json'
+  to:
+    | 'desk'
+    | 'prepare'
+    | 'minutes'
+    | 'minutes.json'
+    | 'minutes.write'
+    | 'vote'
+    | 'election.bel'
+    | 'election.proofs.json'
   chair?: number
   isMain?: boolean
   children: string

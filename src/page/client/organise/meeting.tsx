@@ -3,6 +3,7 @@ import { useEffect } from 'preact/hooks'
 import type { MeetingData } from '../../../association/data.ts'
 import { call, useAnswer, useLoaded } from './api.ts'
 import { useAwaiting } from './awaiting.ts'
+import { Apologies, EarlierMinutes } from './business.tsx'
 import { Asking, Fault, Places } from './controls.tsx'
 import { Guests } from './guests.tsx'
 import { Invitations, MailsDue, useList } from './invitations/index.tsx'
@@ -57,7 +58,12 @@ export function Meeting({ id, tab, ...props }: SectionProps & { id: number; tab:
       {tab === 'change' ? (
         <MeetingForm association={props.association} meeting={meeting} onSaved={saved} />
       ) : tab === 'papers' ? (
-        <Papers meeting={meeting} onChange={reload} />
+        <>
+          <Papers meeting={meeting} onChange={reload} />
+          <EarlierMinutes meeting={meeting} onChange={reload} />
+        </>
+      ) : tab === 'apologies' ? (
+        <Apologies meeting={meeting} />
       ) : tab === 'advance' && (meeting.takesAdvance || meeting.hasAdvanceIncidents) ? (
         <VotePart {...props} id={String(id)} tab={tab} />
       ) : tab === 'guests' ? (
@@ -89,6 +95,7 @@ function Overview({
 }: { meeting: MeetingData } & SectionProps): JSX.Element {
   const { id, title, state, chairs, items, place, hasMinutes } = meeting
   const { data: board } = useLoaded('/board')
+  const apologies = useLoaded(`/meetings/${id}/apologies`).data ?? []
   const open = toPrepare(meeting)
   const invitations = useList(`/meetings/${id}/invitations`)
   const isToInvite = state === 'pending' && !invitations.data?.convening?.ways.length
@@ -139,6 +146,11 @@ function Overview({
               {t('minutes.open')}
             </Visit>
           )}
+          {hasMinutes && state === 'over' && (
+            <Visit meeting={meeting} to="minutes.write">
+              {t('minutes.edit')}
+            </Visit>
+          )}
         </div>
         {state !== 'over' && (
           <p class="hint">
@@ -155,6 +167,7 @@ function Overview({
           [t('meeting.who'), meeting.body],
           [t('board'), state === 'over' ? '' : t.list((board ?? []).map(({ name }) => name))],
           [t('guests'), t.list(meeting.guests.map(({ name }) => name))],
+          [t('apologies'), state === 'over' ? '' : t.list(apologies.map(({ name }) => name))],
           [t('fact.place'), place],
           [t('fact.call'), meeting.call],
         ].map(
@@ -176,6 +189,11 @@ function Overview({
         {state !== 'over' && (
           <a class="button" href={`#meeting/${id}/guests`}>
             {t(meeting.guests.length > 0 ? 'guests' : 'guests.invite')}
+          </a>
+        )}
+        {state !== 'over' && (
+          <a class="button" href={`#meeting/${id}/apologies`}>
+            {t('apologies')}
           </a>
         )}
         {state !== 'over' && role !== 'groupOrganiser' && (

@@ -15,6 +15,7 @@ test('an item’s kind is guessed from whole words of its title', () => {
   const titles = {
     motion: [
       'Approval of the report',
+      'To adopt the accounts',
       'Entlastung des Vorstands',
       'Satzungsänderung',
       'Fråga om ansvarsfrihet',
@@ -26,7 +27,14 @@ test('an item’s kind is guessed from whole words of its title', () => {
       'Val av styrelse',
       'Elección de la junta',
     ],
-    report: ['Report of the board', 'Kassenbericht', 'Verksamhetsberättelse'],
+    report: [
+      'Report of the board',
+      'Kassenbericht',
+      'Results of the elections',
+      'Ergebnis der Wahlen',
+      'Résultats des élections',
+      'Verksamhetsberättelse',
+    ],
     other: ['Selection of a venue', 'Feststellung der Beschlussfähigkeit', 'Wahlordnung', 'Promotion'],
   }
   for (const [kind, some] of Object.entries(titles))

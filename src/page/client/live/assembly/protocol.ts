@@ -73,7 +73,7 @@ export type Officer = Extract<PartEvent, { type: 'offices' }>['data'][number]
 
 /** A chair's or secretary's change to an item. Without `item` it creates one. */
 export type ItemPatch = Partial<
-  Pick<Item, 'title' | 'text' | 'kind' | 'parent' | 'mover' | 'notes' | 'draft' | 'closed'>
+  Pick<Item, 'title' | 'text' | 'kind' | 'parent' | 'mover' | 'seconder' | 'notes' | 'draft' | 'closed'>
 > & {
   item?: number
   state?: 'planned' | 'postponed' | 'withdrawn'
@@ -93,9 +93,9 @@ export type AssemblyCommand =
   | { type: 'roll'; user: number; entitled: boolean; reason: string; weight?: string }
   | { type: 'weights'; weights: { user: number; weight: string }[] }
   | { type: 'census' | 'unopen' }
-  | { type: 'delegate'; holder: number | null }
+  | { type: 'delegate'; holder: number | 'chair' | null }
   | { type: 'decline'; principal: number }
-  | { type: 'mandate'; principal: number; holder: number | null; note: string }
+  | { type: 'mandate'; principal: number; holder: number | 'chair' | null; note: string }
   | { type: 'extendpoll'; poll: number; minutes: number }
   | { type: 'endpoll'; poll: number; to: 'count' | 'giveup' }
   | { type: 'admit'; user: number }

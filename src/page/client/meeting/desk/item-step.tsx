@@ -45,6 +45,7 @@ export function ItemStep({ state, item }: ItemProps): JSX.Element {
       <Wording item={item} />
       <Papers state={state} item={item.id} />
       {mover !== '' && <p class="hint">{t('item.mover', { name: mover })}</p>}
+      {item.seconder && <p class="hint">{t('item.seconder', { name: item.seconder })}</p>}
       {(outcome ?? (item.state !== 'now' && item.state !== 'planned')) && (
         <p dir="auto">
           <Standing item={item} /> {t.list(outcome?.names ?? [])}

@@ -67,6 +67,7 @@ function Entry({ item, state, open }: { item: Item; state: State; open: Open }):
             </p>
           )}
           {mover !== '' && <p class="hint">{t('item.mover', { name: mover })}</p>}
+          {item.seconder && <p class="hint">{t('item.seconder', { name: item.seconder })}</p>}
           {kind === 'election' && <Candidates item={item} state={state} />}
           <p class="step-links">
             {takesAmendments(item, state) && (

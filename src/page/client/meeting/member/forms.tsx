@@ -209,13 +209,20 @@ function RequestForm(props: FormProps): JSX.Element {
 
 function ProxyForm(props: FormProps): JSX.Element {
   const { advance } = props.state.assembly?.rules ?? {}
-  const [holder, choose] = useState<Person | null>(null)
+  const [holder, choose] = useState<Person | 'chair' | null>(null)
+  const isForChair = holder === 'chair'
   return (
     <Frame
       {...props}
       title={t('proxy.title')}
-      label={holder ? s('proxy.send', { name: holder.name }) : t('pick.title')}
-      command={holder && { type: 'delegate', holder: holder.id }}
+      label={
+        isForChair
+          ? s('proxy.sendToChair')
+          : holder
+            ? s('proxy.send', { name: holder.name })
+            : t('pick.title')
+      }
+      command={holder && { type: 'delegate', holder: isForChair ? holder : holder.id }}
     >
       <Proxies state={props.state} />
       {canGiveProxy(props.state) ? (
@@ -224,11 +231,15 @@ function ProxyForm(props: FormProps): JSX.Element {
             {s('proxy.more')} {props.state.meeting?.state === 'open' && s('proxy.leave')}{' '}
             {advance && s('proxy.advance', { advance: advance.byHolder ? advance.replacedBy : 'kept' })}
           </p>
+          <label class="pick">
+            <input type="radio" name="person" checked={isForChair} onChange={() => choose('chair')} />
+            {s('proxy.chair')}
+          </label>
           <PersonPicker
             state={props.state}
             among="holders"
             but={[props.state.you?.id]}
-            chosen={holder}
+            chosen={isForChair ? null : holder}
             onChoose={choose}
           />
         </>

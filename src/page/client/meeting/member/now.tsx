@@ -141,6 +141,7 @@ function Debate({ state, open, item }: NowProps & { item: Item | undefined }): J
       <Wording item={item} />
       <Papers state={state} item={item?.id ?? null} />
       {item && item.mover !== '' && <p class="hint">{t('item.mover', { name: item.mover })}</p>}
+      {item?.seconder && <p class="hint">{t('item.seconder', { name: item.seconder })}</p>}
       {item?.outcome && <ItemLine item={item} />}
       {item?.kind === 'election' && (
         <>

@@ -58,7 +58,9 @@ export function Proxies({ state }: { state: State }): JSX.Element {
         ))}
       {given && (
         <p dir="auto">
-          {t(given.isVoid ? 'proxy.void' : 'proxy.given', { name: given.holderName })}{' '}
+          {t(given.isVoid ? 'proxy.void' : given.toChair ? 'proxy.withChair' : 'proxy.given', {
+            name: given.holderName,
+          })}{' '}
           <Link onPress={() => give({ type: 'delegate', holder: null })?.()}>{t('proxy.takeBack')}</Link>
         </p>
       )}

@@ -180,6 +180,13 @@ export function ItemForm({ state, item: known, onClose }: ItemProps): JSX.Elemen
           ) : (
             <TextField label={t('item.mover')} value={item.mover} onChange={(mover) => change({ mover })} />
           )}
+          {(kind === 'motion' || kind === 'amendment') && (
+            <TextField
+              label={t('item.seconder')}
+              value={item.seconder ?? ''}
+              onChange={(seconder) => change({ seconder })}
+            />
+          )}
           {place}
         </div>
         <div class="prepare-body" role="group" aria-label={t('item.vote')}>

@@ -7,7 +7,7 @@ import type { Mandate } from '../../live/assembly/protocol.ts'
 import { useTools } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
 import { ChosenMember } from './chosen-member.tsx'
-import { TextField } from '../../forms/rules/fields.tsx'
+import { TextField, Tick } from '../../forms/rules/fields.tsx'
 import type { Named } from '../../forms/member-picker.tsx'
 import { type Main, Panel, type PanelProps, useSend } from './panel.tsx'
 import { voidUnder } from '../../forms/rules/rules.ts'
@@ -19,18 +19,24 @@ const maxListed = 50
 function useLetter(state: State): { form: JSX.Element; record: Main | null } {
   const [principal, setPrincipal] = useState<Named | null>(null)
   const [holder, setHolder] = useState<Named | null>(null)
+  const [isForChair, setForChair] = useState(false)
   const [note, write] = useState('')
   const { send, isBusy } = useSend(state, () => {
     setPrincipal(null)
     setHolder(null)
+    setForChair(false)
     write('')
   })
-  const record = principal &&
-    holder && {
-      label: t('proxies.record'),
-      disabled: isBusy,
-      onPress: () => send({ type: 'mandate', principal: principal.id, holder: holder.id, note: note.trim() }),
-    }
+  const chosen = isForChair ? 'chair' : holder?.id
+  const record =
+    !principal || chosen === undefined
+      ? null
+      : {
+          label: t('proxies.record'),
+          disabled: isBusy,
+          onPress: () =>
+            send({ type: 'mandate', principal: principal.id, holder: chosen, note: note.trim() }),
+        }
   const canRecord = record !== null && !isBusy
   const form = (
     <form
@@ -49,13 +55,16 @@ function useLetter(state: State): { form: JSX.Element; record: Main | null } {
         but={[holder?.id ?? null]}
         onChoose={setPrincipal}
       />
-      <ChosenMember
-        state={state}
-        label={t('proxies.holder')}
-        chosen={holder}
-        but={[principal?.id ?? null]}
-        onChoose={setHolder}
-      />
+      {!isForChair && (
+        <ChosenMember
+          state={state}
+          label={t('proxies.holder')}
+          chosen={holder}
+          but={[principal?.id ?? null]}
+          onChoose={setHolder}
+        />
+      )}
+      {!holder && <Tick label={t('proxies.toChair')} value={isForChair} onChange={setForChair} />}
       <TextField
         label={t('proxies.note')}
         placeholder={t('proxies.noteExample')}

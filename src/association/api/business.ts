@@ -1,0 +1,57 @@
+// The usual first business of a meeting: apologies, and the minutes of the last one.
+
+import * as v from 'valibot'
+import { everyRole } from '../../access/caller.ts'
+import { keepCovered } from '../../access/group-scope.ts'
+import { listUnapproved, readApologies, storeApology } from '../../meeting/api.ts'
+import { planApproval } from '../approvals.ts'
+import { Id } from '../fields.ts'
+import { listMeetings } from '../meetings.ts'
+import { Refusal } from '../refusal.ts'
+import { requireOwnMeeting } from './group-scope.ts'
+import { route } from './route.ts'
+
+export const businessRoutes = [
+  route({
+    method: 'GET',
+    path: '/unapproved',
+    summary: 'Lists the meetings whose minutes await approval.',
+    allows: everyRole,
+    handle: async ({ sql, caller }) =>
+      await keepCovered(sql, caller, await listMeetings(sql, await listUnapproved(sql)), ({ id }) => id),
+  }),
+  route({
+    method: 'POST',
+    path: '/meetings/:meeting/approval',
+    summary: 'Adds an item that attaches earlier minutes for approval.',
+    allows: everyRole,
+    log: 'minutesAttached',
+    body: v.object({ minutesOf: Id }),
+    guardsAdvance: true,
+    handle: ({ transaction, caller, params, body }) =>
+      transaction(async (tx) => {
+        await requireOwnMeeting(tx, caller, body.minutesOf)
+        await planApproval(tx, params.meeting, body.minutesOf)
+      }),
+  }),
+  route({
+    method: 'GET',
+    path: '/meetings/:meeting/apologies',
+    summary: 'Lists those who have sent apologies.',
+    allows: everyRole,
+    handle: ({ sql, params }) => readApologies(sql, params.meeting),
+  }),
+  route({
+    method: 'PUT',
+    path: '/meetings/:meeting/apologies',
+    summary: "Records a member's apologies, or takes them back.",
+    allows: everyRole,
+    log: ({ body }) => (body.isSent ? 'apologyEntered' : 'apologyRemoved'),
+    body: v.object({ member: Id, isSent: v.boolean() }),
+    handle: ({ transaction, params, body }) =>
+      transaction(async (tx) => {
+        if (!(await storeApology(tx, params.meeting, body)))
+          throw new Refusal(409, 'noApology', 'apologies are for those invited to a meeting that is not over')
+      }),
+  }),
+] as const

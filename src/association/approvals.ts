@@ -1,0 +1,39 @@
+// An item that attaches earlier minutes, and moves their approval.
+
+import type { TransactionSql } from 'postgres'
+import { isRejection } from '../hub/rejection.ts'
+import { attachMinutes, holdMeetingWrites, listUnapproved, planItems } from '../meeting/api.ts'
+import { dayText, postTextsIn, readNotice, textsIn } from './invitations/notice.ts'
+import { lockMeeting, pending } from './meetings.ts'
+import { Refusal } from './refusal.ts'
+
+/** Adds items to a meeting that has not been opened, and returns their ids. */
+export async function addItems(...given: Parameters<typeof planItems>): Promise<number[]> {
+  const added = await planItems(...given)
+  if (isRejection(added)) throw new Refusal(409, 'agendaFull', 'the agenda has no room for this')
+  return added
+}
+
+export async function planApproval(tx: TransactionSql, meeting: number, earlier: number): Promise<void> {
+  await holdMeetingWrites(tx, meeting)
+  const state = await lockMeeting(tx, meeting)
+  const { vote, language } = await readNotice(tx, meeting)
+  if (state !== pending || vote)
+    throw new Refusal(409, 'notPlanned', 'only a meeting that has not been opened takes minutes for approval')
+  await lockMeeting(tx, earlier)
+  if (!(await listUnapproved(tx)).includes(earlier))
+    throw new Refusal(
+      409,
+      'notToApprove',
+      'these minutes are not finished, or are approved, or are on an agenda already',
+    )
+  const held = await readNotice(tx, earlier)
+  const p = postTextsIn(language)
+  const values = { title: held.title, day: dayText(held.start, held, textsIn(language)) }
+  const item = {
+    kind: 'motion',
+    title: p('approval.title', values),
+    text: p('approval.text', values),
+  } as const
+  await attachMinutes(tx, meeting, await addItems(tx, meeting, [item], 'first'), earlier)
+}

@@ -1,0 +1,94 @@
+// A proxy for whoever chairs is an ordinary proxy whose holder follows the chair. So the rules' limits hold for it too.
+
+import type { Rejection } from '../../hub/rejection.ts'
+import type { Assembly } from '../model/assembly.ts'
+import { type Change, changeOf } from '../model/change.ts'
+import { listLines, systemLine } from '../model/lines.ts'
+import type { MemberId } from '../model/member.ts'
+import { refuse } from '../model/rejections.ts'
+import type { Meeting } from '../model/view.ts'
+import type { MandateWrite } from '../model/writes.ts'
+import { representedBy } from '../voting/census.ts'
+import { heldVotes } from '../voting/lines.ts'
+import { changeMandate, holdsAll } from '../voting/mandate.ts'
+import { nameIn } from '../voting/names.ts'
+import { isEntitled } from '../voting/roll.ts'
+import type { Mandate } from './data.ts'
+
+/** Those who hold the role of chair, or else the meeting's admins. */
+function possibleChairs({ parts, admins }: Assembly): readonly MemberId[] {
+  const appointed = parts.office.flatMap(({ user, role }) => (role === 'chair' ? [user] : []))
+  return appointed.length > 0 ? appointed : admins
+}
+
+/** The first of them; in an open meeting, the first who is there. */
+function presentChair({ state, attendees }: Meeting, assembly: Assembly): MemberId | undefined {
+  const chairs = possibleChairs(assembly)
+  const isThere = (chair: MemberId): boolean => attendees.has(chair) || assembly.parts.hall.has(chair)
+  return (state === 'open' ? chairs.find(isThere) : undefined) ?? chairs[0]
+}
+
+type Appointment = Omit<MandateWrite, 'holder'> & { holder: MemberId | 'chair' | null }
+
+export function appointHolder(
+  meeting: Meeting,
+  assembly: Assembly,
+  { holder, ...asked }: Appointment,
+): Change | Rejection {
+  if (holder !== 'chair') return changeMandate(meeting, assembly, { ...asked, holder })
+  const chair = presentChair(meeting, assembly)
+  if (chair === undefined) return refuse('noMember')
+  return changeMandate(meeting, assembly, { ...asked, holder: chair, toChair: true })
+}
+
+/**
+ * Passes these proxies to a new chair, the oldest first; null if there is nothing to pass. One that the new chair may not
+ * hold ends, unless its holder is still one of the chairs. Nothing moves during a vote.
+ */
+export function followChair(meeting: Meeting, assembly: Assembly): Change | null {
+  const { forChair, mandates, rules, roll } = assembly
+  if (forChair.size === 0 || !roll || meeting.poll || meeting.state === 'finished') return null
+  const chair = presentChair(meeting, assembly)
+  if (chair === undefined || forChair.heldBy(chair).length === forChair.size) return null
+
+  const holderName = nameIn(meeting, chair)
+  const mayHold = holderName !== undefined && (rules.mandates.guests === true || isEntitled(roll, chair))
+  const held = mandates.heldBy(chair).length + representedBy(meeting.attendees, holderName ?? '').length
+  const chairs = possibleChairs(assembly)
+  const moving: Mandate[] = []
+  const lapsed: Mandate[] = []
+  for (const mandate of forChair.values()) {
+    if (mandate.holder === chair) continue
+    if (mayHold && mandate.principal !== chair && !holdsAll(rules.mandates, held + moving.length))
+      moving.push(mandate)
+    else if (!chairs.includes(mandate.holder)) lapsed.push(mandate)
+  }
+  if (moving.length + lapsed.length === 0) return null
+
+  const given = moving.map((mandate) => ({ ...mandate, holder: chair, holderName: holderName ?? '' }))
+  const writes = [
+    ...given.map(({ principal, source }): MandateWrite => ({
+      principal,
+      holder: chair,
+      source,
+      note: '',
+      by: 0,
+      toChair: true,
+    })),
+    ...lapsed.map(({ principal }): MandateWrite => ({
+      principal,
+      holder: null,
+      source: 'operator',
+      note: '',
+      by: 0,
+    })),
+  ]
+  const lines = [
+    ...listLines(heldVotes(given), (people) => systemLine('proxies', { people })),
+    ...listLines(heldVotes(lapsed), (people) => systemLine('proxiesEnded', { people })),
+  ]
+  return changeOf(
+    { lines, assembly: { mandates: writes } },
+    { type: 'mandated', given, ended: [...moving, ...lapsed] },
+  )
+}

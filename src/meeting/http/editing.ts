@@ -1,0 +1,34 @@
+// What the routes that edit and correct minutes have in common.
+
+import type { MeetingCaller, MinutesEditor } from '../../access/caller.ts'
+import { type Act, type ActivityActor, recordReading } from '../../secretariat/activity/record.ts'
+import { type Added, appendNote, type Unadded } from '../store/minutes-notes.ts'
+import type { KeyRequest } from './route.ts'
+
+type EditorsNote = Omit<Added, 'meeting' | 'by'>
+
+/** Adds a note in the caller's name. The activity log gets `act`, if there is one and the note was stored. */
+export function addEditorsNote(
+  { sql, read, signer, caller }: KeyRequest<MinutesEditor['type']>,
+  note: EditorsNote,
+  act: Act | null,
+): Promise<'added' | Unadded> {
+  const { meeting, name } = caller
+  const isOrganiser = caller.type === 'editingOrganiser'
+  const by = { id: isOrganiser ? 0 : caller.id, name }
+  const actor: ActivityActor = { type: isOrganiser ? 'organiser' : 'chair', name }
+  return read(() =>
+    sql.begin(async (tx) => {
+      const result = await appendNote(tx, { ...note, meeting, by }, signer)
+      if (result === 'added' && act) await recordReading(tx, { actor, act, meeting })
+      return result
+    }),
+  )
+}
+
+/** An organiser has one pass for reading and another for editing, and gets each by their cookie. A copied address then gives no more than it shows. */
+export function addressFor({ type, meeting }: MeetingCaller, page: 'minutes' | 'minutes.write'): string {
+  return type === 'readingOrganiser' || type === 'editingOrganiser'
+    ? `../../../organise/api/meetings/${meeting}/visit?to=${page}`
+    : page
+}

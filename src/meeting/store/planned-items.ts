@@ -1,0 +1,49 @@
+// The items that an organiser's forms add to a meeting that has not been opened.
+
+import type { ISql, TransactionSql } from 'postgres'
+import { isRejection, type Rejection } from '../../hub/rejection.ts'
+import { addItem, difference, itemOf, type Patch } from '../parts/agenda/items.ts'
+import { agendaStore } from '../parts/agenda/store.ts'
+import type { Agenda } from '../parts/agenda/types.ts'
+import { readAssembly } from './assembly.ts'
+
+/** Adds items at the start or the end of the agenda, and returns their ids. Call `holdMeetingWrites` first. */
+export async function planItems(
+  tx: TransactionSql,
+  meeting: number,
+  items: readonly Pick<Patch, 'title' | 'text' | 'kind'>[],
+  place: 'first' | 'last',
+): Promise<number[] | Rejection> {
+  const known = (await readAssembly(tx, meeting))?.parts?.agenda ?? []
+  const before = place === 'first' ? (known[0]?.id ?? null) : null
+  let agenda: Agenda = known
+  for (const item of items) {
+    const added = addItem(agenda, { ...item, before }, null, false)
+    if (isRejection(added)) return added
+    agenda = added
+  }
+  await agendaStore.write(tx, meeting, difference(known, agenda))
+  return agenda.flatMap(({ id }) => (itemOf(known, id) ? [] : [id]))
+}
+
+export async function attachMinutes(
+  tx: ISql,
+  meeting: number,
+  items: number[],
+  earlier: number,
+): Promise<void> {
+  await tx`update plenum.item set approves = ${earlier} where meeting_id = ${meeting} and id = any(${items}::int[])`
+}
+
+/** The meetings whose minutes no meeting has approved, or is going to put. */
+export async function listUnapproved(sql: ISql): Promise<number[]> {
+  const rows = await sql<{ id: number }[]>`
+    select m.id from membership_meeting m, lateral (select max(version) newest from plenum.minutes where meeting_id = m.id) v
+    where m.state > 1 and newest is not null and not exists (select from plenum.long_vote where meeting_id = m.id)
+      and not exists (select from plenum.item i join membership_meeting later on later.id = i.meeting_id
+        where i.approves = m.id and i.state <> 'withdrawn' and later.state < 2)
+      and not exists (select from plenum.minutes_note n, plenum.item i join plenum.poll p on (p.meeting_id, p.item_id) = (i.meeting_id, i.id)
+        where (n.meeting_id, n.version, n.kind) = (m.id, newest, 'approval') and n.text <> ''
+          and i.approves = m.id and p.annulled is null and p.outcome ->> 'carried' = 'true')`
+  return rows.map(({ id }) => id)
+}

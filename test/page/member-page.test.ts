@@ -125,7 +125,7 @@ suite('a member’s page of an assembly', { skip }, async () => {
     await press(tab(page, 'Now'))
     await chairs({ type: 'finish' })
     const minutes = page.getByRole('link', { name: 'Read the minutes' })
-    await assertFits(page, 'end', said(page, 'Carried'), said(page, /^This page has computed it/), minutes)
+    await assertFits(page, 'end', said(page, 'Carried'), said(page, /^✓ Checked/), minutes)
     await assertAccessible(page, 'the closing screen')
     const code = await page.locator('.check-code code').innerText()
     await press(button(page, 'Copy'))

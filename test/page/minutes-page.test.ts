@@ -89,7 +89,7 @@ test('the meeting page ends with the check code and the way to the minutes', { s
   const end = record.find((line) => line.text === 'This meeting is now finished')?.id
   const { hash } = await toldOf(leader, 'seal', ({ line }) => line === end)
   await watcher.locator('.check-code').getByText(digestText(hash)).waitFor()
-  await watcher.getByText('This page has computed it').waitFor()
+  await watcher.getByText('✓ Checked').waitFor()
   await picture(watcher, 'minutes-digest')
   await watcher.setViewportSize({ width: 360, height: 660 })
   await picture(watcher, 'minutes-digest-phone')

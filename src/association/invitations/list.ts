@@ -20,6 +20,8 @@ export type Holder = Readonly<{
   postal: Readonly<Record<'street' | 'postcode' | 'town' | 'country', string | null>>
   /** The parts of `plenum.notice_of` that are no longer as they were last told. */
   changed: readonly string[]
+  /** The titles on the agenda that their last invitation lacked. */
+  newItems?: readonly string[] | null
 }>
 
 /** SQL for a table of members and guests, with their numbers and addresses. */
@@ -62,7 +64,7 @@ const everybody = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
       else e.email is not null and not is_refused and num_nonnulls(i.sent_at, i.printed_at, i.exported_at, u.used_at) > 0
         and ${owesVote(sql)} end "toRemind",
     i.sent_at, case when v.opened_at is not null then ${isVoter(sql)} end is_voter,
-    old.changed, old.changed is not null outdated, old.changed is not null and e.email is not null and not is_waiting "toUpdate",
+    old.new_items, old.changed, old.changed is not null outdated, old.changed is not null and e.email is not null and not is_waiting "toUpdate",
     json_build_object('street', street, 'postcode', postcode, 'town', town, 'country', country) postal,
     i.minutes_sent is not null has_minutes, is_member,
     is_member and e.email is not null and i.minutes_sent is null and not is_waiting
@@ -74,7 +76,8 @@ const everybody = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
     left join plenum.long_vote v on v.meeting_id = k.meeting_id
     left join plenum.member own on own.member_id = k.member_id
     cross join lateral (
-      select (select jsonb_object_agg(version, changed) from ${outdatedNotices(sql, sql`${meeting}::bigint`)} notices) -> max(version)::text changed
+      select (select jsonb_object_agg(version, changed) from ${outdatedNotices(sql, sql`${meeting}::bigint`)} notices) -> max(version)::text changed,
+        (select jsonb_object_agg(version, new_items) from ${outdatedNotices(sql, sql`${meeting}::bigint`)} notices) -> max(version)::text new_items
       from plenum.delivery where meeting_id = k.meeting_id and member_id = k.member_id) old
     cross join lateral (select ${firstUse(sql)} used_at offset 0) u
     cross join lateral (select count(*) > 0 is_posted from plenum.post
@@ -99,7 +102,7 @@ export async function readHolders(
 ): Promise<Holder[]> {
   const only = typeof whom === 'string' ? null : whom.member
   return await sql<Holder[]>`
-    select id, key_id "keyId", key, name, number, email, postal, "isGuest", coalesce(changed, '[]') changed,
+    select id, key_id "keyId", key, name, number, email, postal, "isGuest", coalesce(changed, '[]') changed, new_items "newItems",
       coalesce(is_voter, id in (select member_id from plenum.invited(${meeting}::bigint, ${only}::bigint) where not is_voteless)) "hasVote"
     from (${chosen(sql, meeting, whom)}) invited
     order by lower(normalize(name, nfd)), id offset ${from} limit ${limit}`

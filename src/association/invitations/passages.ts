@@ -33,7 +33,7 @@ const noticeParts = [
 /** The greeting and the first words. The convener's own are for the invitation itself. */
 export function openingOf(
   { wording, vote }: Notice,
-  { name, changed, hasVote }: Holder,
+  { name, changed, newItems, hasVote }: Holder,
   occasion: Exclude<Occasion, 'minutes'>,
   t: InvitationTexts,
 ): string[] {
@@ -52,6 +52,9 @@ export function openingOf(
       ? [wording.opening]
       : [t('notice.greeting', { name }), occasion === 'invitation' && askers.length > 0 ? asks : begins]),
     ...(parts.length > 0 ? [t('notice.changed', { what })] : []),
+    ...(!vote && parts.includes('agenda') && newItems?.length
+      ? [p('newItems', { titles: newItems.join('; ') })]
+      : []),
   ]
 }
 

@@ -11,7 +11,9 @@ type Expression = PendingQuery<Row[]>
  * `changed`. Once business has begun, agenda, papers and rules are the chair's.
  */
 export const outdatedNotices = (sql: ISql, meeting: Expression): Expression => sql`(
-  select n.version, array(select key from jsonb_each(n.told - settled) where value <> present -> key) changed
+  select n.version, array(select key from jsonb_each(n.told - settled) where value <> present -> key) changed,
+    array(select item ->> 1 from jsonb_array_elements(present -> 'agenda') item
+      where item -> 1 not in (select was -> 1 from jsonb_array_elements(n.told -> 'agenda') was)) new_items
   from plenum.notice n,
     (select plenum.notice_of(${meeting}) present, case when exists (
       select from plenum.item where meeting_id = ${meeting} and started_at is not null) then '{agenda,papers,terms}'::text[] else '{}' end settled offset 0) p

@@ -71,7 +71,7 @@ export function EarlierMinutes({ meeting, onChange }: ApprovalProps): JSX.Elemen
               value={chosen?.id ?? ''}
               onChange={({ currentTarget }) => pick(Number(currentTarget.value))}
             >
-              {!chosen && <option value="" />}
+              {!chosen && <option value="">–</option>}
               {offered.map((one) => (
                 <option key={one.id} value={one.id}>{`${one.title}, ${timeOf(one, 'long')}`}</option>
               ))}

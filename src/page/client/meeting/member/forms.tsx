@@ -32,7 +32,7 @@ export function Form({ sheet, ...props }: FormProps & { sheet: Sheet }): JSX.Ele
     return <Plain {...props} />
   }
   const item = props.state.agenda.find(({ id }) => id === sheet.item)
-  if (!item) return <Frame {...props} title={t('item.gone')} label={t('close')} command={null} />
+  if (!item) return <Frame {...props} title={s('item.gone')} label={t('close')} command={null} />
   return sheet.type === 'amend' ? (
     <AmendmentForm {...props} item={item} />
   ) : (
@@ -220,7 +220,7 @@ function ProxyForm(props: FormProps): JSX.Element {
           ? s('proxy.sendToChair')
           : holder
             ? s('proxy.send', { name: holder.name })
-            : t('pick.title')
+            : s('pick.title')
       }
       command={holder && { type: 'delegate', holder: isForChair ? holder : holder.id }}
     >
@@ -258,7 +258,7 @@ function NominationForm({ item, ...props }: FormProps & { item: Item }): JSX.Ele
       {...props}
       over={nameOf(item)}
       title={t('names.nominate')}
-      label={nominee ? t('names.send', { name: nominee.name }) : t('pick.title')}
+      label={nominee ? s('names.send', { name: nominee.name }) : s('pick.title')}
       command={nominee && { type: 'nominate', item: item.id, user: nominee.id }}
     >
       <PersonPicker state={props.state} among="nominees" but={named} chosen={nominee} onChoose={choose} />

@@ -63,7 +63,7 @@ export function PersonPicker({
         />
       )}
       <fieldset class="picks">
-        <legend class="hidden">{t('pick.title')}</legend>
+        <legend class="hidden">{s('pick.title')}</legend>
         {shown.map((person) => (
           <label key={person.id} class="pick">
             <input

@@ -4,8 +4,11 @@ import { digestText } from '../../../../meeting/parts/ballot/texts.ts'
 import { read } from '../../kit/request.ts'
 import { linesAfter } from '../../kit/talk/log.ts'
 import { checkAddress, minutesAddress, recordAddress } from '../../live/addresses.ts'
-import { type Computed, computeDigest, type SealedLine } from './digest.ts'
+import { loadPart } from '../../kit/part.ts'
+import type * as part from '../parts/digest.ts'
+import type { Computed, SealedLine } from './digest.ts'
 import type { Seal } from '../../live/assembly/protocol.ts'
+import * as hooks from '../../live/hooks.ts'
 import { useKept } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
 import { Alarm, Link, Title } from '../../ballot/step.tsx'
@@ -83,6 +86,7 @@ async function check(state: State, seal: Seal): Promise<Computed> {
   const { meeting, log } = state
   const answer = await read(`${minutesAddress}.lines.json`)
   if (!answer.ok || !meeting) return { type: 'unknown' }
+  const { computeDigest } = await loadPart<typeof part>('digest', hooks, () => undefined)
   return await computeDigest(meeting.id, seal, (await answer.json()) as SealedLine[], {
     ...state,
     lines: linesAfter(log, 0),

@@ -66,7 +66,7 @@ const sinceFourth: readonly ((facts: Content) => boolean)[] = [
     long?.nominations?.items.some(({ nominees }) => nominees.some((one) => one.proposer ?? one.seconders)) ===
     true,
   ({ long }) => long?.nominations?.items.some(({ emptySeats }) => emptySeats) === true,
-  ({ incidents = [] }) => incidents.some(({ type }) => type === 'advanceLeftOut'),
+  ({ incidents = [] }) => incidents.some((one) => one.type === 'advanceLeftOut' && one.cause !== 'noVote'),
 ]
 
 /** A verifier of the fourth format would find other successors. */

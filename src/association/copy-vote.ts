@@ -111,7 +111,7 @@ export async function copyVote(tx: ISql, id: number): Promise<number> {
       `these seats have a run-off, or have changed: ask vote ${first.id} for its run-off`,
     )
   const copy = await draftLike(tx, id, { isRunOff: true })
-  const erased = own.map((one) => runOffFor(made, one.id)).find((one) => one?.isErased)
+  const erased = own.map((one) => runOffFor(made, one.id)).find((one) => one?.isErased && !one.tie)
   await (erased ? markAsRepetition(tx, erased.meeting, copy) : markAsRunOff(tx, first.id, copy))
   return copy
 }

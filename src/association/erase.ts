@@ -22,7 +22,7 @@ import { isMemberOn, lockRoll } from './roll.ts'
 import { isOwn, today } from './settings.ts'
 import type { Organiser } from '../access/caller.ts'
 import { leaveStub } from './decisions.ts'
-import { keepWaitingNews } from './mail/erased-news.ts'
+import { addressGuestsNews, keepWaitingNews } from './mail/erased-news.ts'
 
 /** What these say about a member is no part of a meeting's record, so it goes even if the meeting was held. */
 export const personalTables = [
@@ -57,6 +57,7 @@ export async function eraseMeeting(tx: ISql, id: number, by?: Organiser): Promis
     await keepWaitingNews(tx, id)
   }
   let rows = isOurs ? await eraseFromSiteTables(tx, id) : await requireDeleted(tx, id)
+  if (isOurs) await addressGuestsNews(tx, id)
   rows += await deleteMeetingRows(tx, id)
   if (rows === 0) throw new Refusal(404, 'noMeeting', `Plenum holds nothing about a meeting ${id}`)
   if (isOurs) await forgetNames(tx)

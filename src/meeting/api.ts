@@ -59,6 +59,7 @@ export {
 export { attachMinutes, listUnapproved, planItems } from './store/planned-items.ts'
 export { readApologies, storeApology } from './preparation/apologies.ts'
 export { keepLongForm } from './store/sent/forms.ts'
+export { tellOfLostVotes } from './store/sent/lost-votes.ts'
 export { keepSent, keepSentEarlier } from './store/sent/snapshot.ts'
 export { countNeverInvited, countUninvited } from './store/sent/uninvited.ts'
 export { advanceFlag, advanceKnownIn, askFirst, withAdvanceWarning } from './preparation/advance/flag.ts'

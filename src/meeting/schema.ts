@@ -5,7 +5,7 @@ import type { ForeignTables } from '../db/rights.ts'
 import { meetingLockSpace } from './preparation/meeting-tables.ts'
 import { checkSite } from './cli/site-check.ts'
 import { entitledByMember } from './assembly/entitled.ts'
-import { sentTables } from './store/sent/schema.ts'
+import { sentTables, toldLosses } from './store/sent/schema.ts'
 import { ballotExposure } from './store/ballot.ts'
 import type { Trial } from '../db/trial.ts'
 import type { DoorSchema } from '../hub/door.ts'
@@ -244,6 +244,9 @@ const migrations: Migrations = {
   )`,
   90: refusalColumn,
   96: sentTables,
+  104: `${toldLosses};
+  -- The title that a member gave their motion, once it has another.
+  alter table plenum.item add column moved_title text`,
   99: entitledByMember,
   101: `
   -- The clock lists these again, with their notes and with today's index.

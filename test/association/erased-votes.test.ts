@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
+import { prepareMeeting } from '../support/advance.ts'
 import { decisionsOf, homeOf } from '../support/decisions.ts'
 import { election, LongVote, makeLongVote } from '../support/long-vote.ts'
 import { openMailingClub } from '../support/mailing-club.ts'
@@ -76,4 +77,83 @@ test('a tie stays settled when its run-off is erased', async () => {
   assert.ok((await again.desk()).incidents.every(({ type }) => type !== 'runOff'))
   await erase(first)
   assert.equal((await sql`select from plenum.erased_run_off`).length, 0)
+})
+
+async function nextRound({ id: from }: LongVote, title: string): Promise<LongVote> {
+  const { id } = await club.ok('POST', `/meetings/${from}/runoff`, { title })
+  const vote = new LongVote(club, id, (await club.ok('POST', `/meetings/${id}/pass`)).path)
+  await vote.desk('release', {})
+  return vote
+}
+
+/** Gives one vote each to the first `tied` of so many `names`. */
+async function endTied(vote: LongVote, tied: number, names: number): Promise<LongVote> {
+  for (const [n, member] of members.slice(0, tied).entries())
+    await vote.cast(
+      member,
+      Array.from({ length: names }, (_, name) => Number(name === n)),
+    )
+  await vote.end()
+  return vote
+}
+
+const tieOfThree = async (): Promise<LongVote> =>
+  await endTied(
+    await makeLongVote(club, { chair: ada, questions: [election('Treasurer', ['Xia', 'Yan', 'Zed'])] }),
+    3,
+    3,
+  )
+
+for (const when of ['before', 'after'])
+  test(`a tied run-off that is erased ${when} the next round is made has that round once`, async () => {
+    const first = await tieOfThree()
+    const second = await endTied(await nextRound(first, 'Second'), 2, 3)
+    const early = when === 'after' ? await nextRound(second, 'Third') : null
+    await erase(second)
+    assert.deepEqual((await first.desk()).erasedRunOffs, [])
+    const third = early ?? (await nextRound(first, 'Third'))
+    assert.equal((await club.ok('POST', `/meetings/${first.id}/runoff`, {})).id, third.id)
+    const { questions, incidents } = await third.desk()
+    assert.deepEqual(questions[0].answers, ['Xia', 'Yan'])
+    assert.deepEqual(
+      incidents.map(({ type }) => type),
+      early ? ['runOff'] : ['runOff', 'runOffRepeated'],
+    )
+    await third.cast(bo, [0, 1])
+    await third.end()
+    await erase(third)
+    assert.deepEqual(
+      (await first.minutes('minutes.winners')).json.map(({ name }) => name),
+      ['Yan'],
+    )
+    assert.deepEqual((await first.desk()).erasedRunOffs, [1])
+  })
+
+test('a run-off cites those that were called off before it, also if they are erased', async () => {
+  const first = await tieOfThree()
+  for (const title of ['Kept', 'Gone']) {
+    const attempt = await nextRound(first, title)
+    await attempt.cast(bo, [1, 0, 0])
+    await attempt.desk('calloff', { reason: 'A typo' })
+    await attempt.reaches('over')
+    if (title === 'Gone') await erase(attempt)
+  }
+  const last = await nextRound(first, 'Last')
+  await last.end()
+  assert.match(
+    (await last.minutes('minutes.txt')).text.replace(/\s+/g, ' '),
+    /“Kept”, had opened.*“Gone”, had opened/,
+  )
+})
+
+test('a guest who holds a proxy is told that the meeting is erased', async () => {
+  const { id, give } = await prepareMeeting(club, { chair: ada })
+  await club.ok('POST', `/meetings/${id}/guests`, { name: 'Gus', email: 'gus@example.org' })
+  const [{ guest }] = await sql`select member_id guest from plenum.invited_guest`
+  await club.ok('POST', `/meetings/${id}/invitations/mails`, { whom: 'toInvite' })
+  await club.join(id, guest)
+  await mails()
+  await give({ type: 'mandate', principal: bo, holder: guest })
+  await club.ok('DELETE', `/meetings/${id}`)
+  assert.match(await mails(), /^gus@.*Dear Gus.*has been deleted/m)
 })

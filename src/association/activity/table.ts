@@ -10,7 +10,8 @@ import {
   type StoredChange,
   type StoredEntry,
 } from './read.ts'
-import { type ActivityTexts, actorName, fieldName, sentenceOf, subjectOf, valueText } from './words.ts'
+import { type ActivityTexts, fieldName, fieldValue } from '../../secretariat/activity/field-words.ts'
+import { actorName, sentenceOf, subjectOf } from './words.ts'
 
 const batch = 500
 
@@ -19,8 +20,8 @@ function cellsOf(change: StoredChange, t: ActivityTexts): string[][] {
   const fields = differingFields(change.before, change.after).map((field) => [
     what,
     fieldName(field, t),
-    valueText(field.before, t),
-    valueText(field.after, t),
+    fieldValue(field, 'before', t),
+    fieldValue(field, 'after', t),
   ])
   if (change.before && change.after) return fields
   return [[t(change.after ? 'added' : 'removed', { what }), '', '', ''], ...fields]

@@ -5,8 +5,9 @@ import { type Act, type NewEntry, recordAct } from '../../secretariat/activity/r
 import type { Memo } from '../../secretariat/memos.ts'
 import { languageOf } from '../../texts/languages.ts'
 import { readSettings } from '../settings.ts'
-import { type ActivityTexts, activityTextsIn, actorName, showActivity } from './words.ts'
-import { reviewHeldResults } from '../../meeting/api.ts'
+import { type ActivityTexts, activityTextsIn } from '../../secretariat/activity/field-words.ts'
+import { actorName, showActivity } from './words.ts'
+import { reviewHeldResults, tellOfLostVotes } from '../../meeting/api.ts'
 
 /** Other organisers find these on their first page too, because a mail about them may not arrive. */
 export const actsOnHome: readonly Act[] = ['mailServerChanged', 'mailServerRemoved', 'meetingErased']
@@ -99,4 +100,7 @@ async function tellConcerned(tx: ISql, id: string, entry: NewEntry): Promise<voi
 
 /** The way in which the association does anything: it logs the act, and tells those concerned. */
 export const performAct = <Result>(tx: ISql, entry: NewEntry, work: () => Promise<Result>): Promise<Result> =>
-  recordAct(tx, entry, work, (id) => tellConcerned(tx, id, entry))
+  recordAct(tx, entry, work, async (id) => {
+    await tellConcerned(tx, id, entry)
+    await tellOfLostVotes(tx, id)
+  })

@@ -1,12 +1,10 @@
 // Puts the activity log into sentences.
 
 import type { ISql } from 'postgres'
-import { differingFields, type FieldChange } from '../../edge/text/differing.ts'
+import { differingFields, differingPassages } from '../../edge/text/differing.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import type { ActivityActor } from '../../secretariat/activity/record.ts'
-import { catalogue } from '../../texts/catalogue.ts'
-import english from '../../texts/en/activity.json' with { type: 'json' }
-import type { Texts } from '../../texts/texts.ts'
+import { type ActivityTexts, fieldName, fieldValue } from '../../secretariat/activity/field-words.ts'
 import type { ActivityPage, ShownEntry } from './data.ts'
 import {
   type ActivityFilter,
@@ -16,29 +14,8 @@ import {
   type StoredEntry,
 } from './read.ts'
 
-export type ActivityTexts = Texts<typeof english>
-export const activityTextsIn = catalogue('activity', english)
-
 const shownChanges = 20
 const shownCharacters = 200
-
-/** A field without words of its own is shown by its name. */
-export function fieldName({ path }: FieldChange, t: ActivityTexts): string {
-  const wordsOf = (name: string): string => {
-    const key = `field.${name}`
-    return t.has(key) ? t(key) : name
-  }
-  return path.map(wordsOf).join(', ')
-}
-
-export function valueText(value: unknown, t: ActivityTexts): string {
-  if (value === undefined || value === null || value === '') return '–'
-  if (typeof value === 'boolean') return t(value ? 'yes' : 'no')
-  if (Array.isArray(value)) return value.map((one) => valueText(one, t)).join(', ') || '–'
-  if (typeof value !== 'string') return JSON.stringify(value)
-  const isInstant = /^\d{4}-\d\d-\d\dT[\d:.]+[+-][\d:]+$/.test(value) && !Number.isNaN(Date.parse(value))
-  return isInstant ? `${new Date(value).toISOString().slice(0, 16).replace('T', ' ')} UTC` : value
-}
 
 export const actorName = (actor: ActivityActor, t: ActivityTexts): string => t('actor', actor)
 
@@ -56,11 +33,12 @@ function linesOf(change: StoredChange, t: ActivityTexts): string[] {
     return what === '' ? [] : [t(after ? 'added' : 'removed', { what }) + role]
   }
   return differingFields(before, after).map((field) => {
-    const [was, is] = [field.before, field.after].map((value) => {
-      const text = valueText(value, t)
-      if (subject === 'organiser' && field.path[0] === 'role') return t('role', { role: text })
-      return text.length > shownCharacters ? `${text.slice(0, shownCharacters).toWellFormed()}…` : text
-    })
+    const [was, is] = differingPassages(fieldValue(field, 'before', t), fieldValue(field, 'after', t)).map(
+      (text) => {
+        if (subject === 'organiser' && field.path[0] === 'role') return t('role', { role: text })
+        return text.length > shownCharacters ? `${text.slice(0, shownCharacters).toWellFormed()}…` : text
+      },
+    )
     return `${what && `${what} · `}${fieldName(field, t)}: ${was} → ${is}`
   })
 }

@@ -35,3 +35,12 @@ export async function keepWaitingNews(tx: ISql, meeting: number): Promise<void> 
       where id = any(${ids}::bigint[]) and due_at is not null`
   }
 }
+
+/** A guest's name and address are erased with the meeting, so the notices that outlast it take both along. */
+export async function addressGuestsNews(tx: ISql, meeting: number): Promise<void> {
+  await tx`
+    update plenum.post p set member_id = null, details = details || jsonb_build_object('to', jsonb_build_object('name', fullname, 'address', g.email))
+    from plenum.invited_guest g join membership_member on user_id = g.member_id
+    where g.meeting_id = ${meeting} and g.email is not null and p.member_id = g.member_id
+      and p.meeting_id is null and p.kind = 'memo' and p.due_at is not null`
+}

@@ -12,6 +12,7 @@ import { isClosed, readVote, type Vote } from '../long/read.ts'
 import { refused } from '../long/refused.ts'
 import type { KeyDeclaration } from './route.ts'
 import { type VoteRoute, voteRoute } from './vote-route.ts'
+import { tellOfLostVotes } from '../store/sent/lost-votes.ts'
 
 /** What a caller sees of a vote. */
 export type VoteView<Type extends MeetingCaller['type'], Data> = Readonly<{
@@ -66,7 +67,9 @@ function logged<Result>(
   if (act === null || caller.type === 'sharedReader') return work()
   const actor = { type: isOneOf(caller, keyHolders) ? 'chair' : 'organiser', name: caller.name } as const
   const { name } = (sent ?? {}) as { name?: string }
-  return recordAct(tx, { actor, act, meeting: caller.meeting, name, ...aboutOf(sent) }, work)
+  return recordAct(tx, { actor, act, meeting: caller.meeting, name, ...aboutOf(sent) }, work, (id) =>
+    tellOfLostVotes(tx, id),
+  )
 }
 
 /** A view leaves a held result out, so these routes stay open while it is held. */

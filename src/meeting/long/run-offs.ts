@@ -16,6 +16,7 @@ export async function readRunOffs(sql: ISql, meeting: number): Promise<DueRunOff
     select item_id id, answers, election, outcome from plenum.poll o join plenum.long_vote l using (meeting_id)
     where meeting_id = ${meeting} and l.phase in ${phasesWith(sql, 'isFinished')} and outcome is not null order by o.id`
   const changes = await readSeatChanges(sql, meeting)
+  const made = await readMadeRunOffs(sql, meeting)
   return polls.flatMap(({ id, answers, ...poll }) => {
     const found = runOffIn({
       ...poll,
@@ -23,14 +24,20 @@ export async function readRunOffs(sql: ISql, meeting: number): Promise<DueRunOff
       passings: passingsOn(id, changes),
     })
     const followsRunOff = passingsOn(id, changes).at(-1)?.byRunOff !== undefined
-    return found ? [{ id, ...found, followsRunOff }] : []
+    return found ? [{ ...remainingTie(made, { id, ...found }), followsRunOff }] : []
   })
 }
+
+/** An erased run-off hands the tie that it has left back to the round before. */
+const remainingTie = (made: readonly MadeRunOff[], first: RunOffItem): RunOffItem =>
+  made.reduceRight((due, one) => (one.tie && contestOf(one) === contestOf(due) ? one.tie : due), first)
 
 /** One that has `failed` leaves its seats as they were: it was called off or abandoned, or ended with no winner, tie or new nominations. */
 type MadeRunOff = RunOffItem & {
   meeting: number
   isErased: boolean
+  /** What an erased one has left undecided. */
+  tie: RunOffItem | null
   state: 'unopened' | 'running' | 'held' | 'failed'
 }
 
@@ -40,18 +47,25 @@ export const readMadeRunOffs = (sql: ISql, meeting: number): Promise<MadeRunOff[
     case when ending = 'calledOff' then 'failed' when opened_at is null then 'unopened' when phase not in ${phasesWith(sql, 'isFinished')} then 'running'
       when exists (select from plenum.poll o where o.meeting_id = i.meeting_id and item_id = i.id
         and coalesce(outcome #> '{election,elected,0}', outcome #> '{election,runOff,0}', outcome #> '{election,reopened}') is not null) then 'held' else 'failed' end state,
-    false "isErased"
+    false "isErased", null::jsonb tie
   from plenum.long_vote join plenum.item i using (meeting_id) where run_off_of = ${meeting} and kind = 'election'
-  union all select meeting::int, id, answers, election, 'held', true
-  from plenum.erased_run_off, jsonb_to_recordset(contests) c(id int, answers jsonb, election jsonb) where run_off_of = ${meeting}
+  union all select meeting::int, id, answers, election, 'held', true, tie
+  from plenum.erased_run_off, jsonb_to_recordset(contests) c(id int, answers jsonb, election jsonb, tie jsonb) where run_off_of = ${meeting}
   order by 1 desc`
 
 /** The run-off that decides the tied seats of an item. */
 export const runOffFor = (made: readonly MadeRunOff[], item: number): MadeRunOff | undefined =>
   made.find(({ id, state }) => id === item && state !== 'failed')
 
+/** Like `runOffFor`, but where that one continues an erased round, this gives the round that was held for all tied seats. */
+export function wholeRunOffFor(made: readonly MadeRunOff[], item: number): MadeRunOff | undefined {
+  const rounds = made.filter(({ id, state }) => id === item && state !== 'failed')
+  return rounds.find((_, n) => !rounds[n + 1]?.tie)
+}
+
 export function needsRunOff(made: readonly MadeRunOff[], due: DueRunOff): boolean {
   const last = runOffFor(made, due.id)
+  if (last?.tie && contestOf(last.tie) === contestOf(due)) return true
   // The names of a tie are a part of the run-off that has left it. One that is made for it has no others.
   return (
     !last ||
@@ -99,6 +113,20 @@ async function carryCandidates(tx: ISql, meeting: number): Promise<void> {
 export const contestOf = ({ id, answers, election }: RunOffItem): string =>
   JSON.stringify([id, election.seats, answers.toSorted()])
 
+/** Otherwise a run-off that goes badly could be called off and held again, with no word of that in the minutes. */
+async function citeEarlierAttempts(tx: ISql, first: number, meeting: number): Promise<void> {
+  const made = await readMadeRunOffs(tx, first)
+  const attempts = await tx<{ id: number; title: string }[]>`
+    select id::int, name title from plenum.long_vote join membership_meeting on id = meeting_id where run_off_of = ${first} and opened_at is not null
+    union all select meeting::int, title from plenum.erased_run_off where run_off_of = ${first} order by 1`
+  for (const { id, title } of attempts) {
+    const contests = made.filter((one) => one.meeting === id)
+    const isTied = contests.some(({ tie }) => tie !== null)
+    if (isTied || contests.every(({ state }) => state === 'failed'))
+      await recordIncident(tx, meeting, { type: 'runOffRepeated', title, fate: isTied ? 'tied' : 'failed' })
+  }
+}
+
 /** If this vote is a run-off, records of which vote, and whether an officer has edited its names or seats. */
 export async function openRunOff(tx: ISql, meeting: number): Promise<void> {
   const [earlier] = await tx<{ id: number; title: string; ended: Date }[]>`
@@ -109,6 +137,7 @@ export async function openRunOff(tx: ISql, meeting: number): Promise<void> {
   const { id, title, ended } = earlier
   await carryCandidates(tx, meeting)
   await recordIncident(tx, meeting, { type: 'runOff', title, until: new Date(ended).toISOString() })
+  await citeEarlierAttempts(tx, id, meeting)
   const due = (await readRunOffs(tx, id)).map(contestOf)
   if ((await readMadeRunOffs(tx, id)).some((one) => one.meeting === meeting && !due.includes(contestOf(one))))
     await recordIncident(tx, meeting, { type: 'runOffChanged' })

@@ -58,6 +58,8 @@ export type MinutesItem = Pick<ItemData, 'id' | 'label' | 'kind' | 'title' | 'te
   parent?: number | null
   /** The text as it was moved; null if `text` is still that. */
   moved?: string | null
+  /** The title that a member gave their motion, if it has another now. */
+  movedTitle?: string
   /** The text of its motion, if an amendment was moved by editing that. */
   original?: string
   /** What the elected have said to their election; absent if nobody was asked. */
@@ -134,12 +136,15 @@ export type Circumstances = {
   /** Voters who have or had an organiser's address, and the number of those addresses. */
   atOrganisers?: number
   organisersAddresses?: number
+  mailChanges?: number
   mailRemovals?: number
   untold?: number
   /** Set if no invitation at all has gone out. Otherwise an incident has the number. */
   uninvited?: number
   /** `by` has issued the link with which the organiser `name` has acted. */
   issuers?: { name: string; by: string; isReplaced: boolean }[]
+  /** Those of them whose name another organiser had first. */
+  namesakes?: string[]
 }
 
 /** What a long vote has in place of a sitting. Its times, also those of its incidents, are moments. */

@@ -26,6 +26,7 @@ import { isFingerprinted, withFingerprints } from './fingerprints.ts'
 import { readKicked } from './follow.ts'
 import { type Fence, nextGeneration, type Owner, readMeeting, serverStart } from './load.ts'
 import { insertCodes } from './line-codes.ts'
+import { tellOfLostVotes } from './sent/lost-votes.ts'
 
 /** The values that a commit produces. `endsInMs` is relative to when it returned. */
 export type Committed = {
@@ -220,7 +221,12 @@ export async function commit(
       organiser === undefined
         ? store
         : () =>
-            recordAct(tx, { actor: { type: 'organiser', name: organiser }, act: 'prepared', meeting }, store)
+            recordAct(
+              tx,
+              { actor: { type: 'organiser', name: organiser }, act: 'prepared', meeting },
+              store,
+              (id) => tellOfLostVotes(tx, id),
+            )
     if (isAssembly && isFingerprinted(write)) {
       // The fence comes first here too, although the lines come last.
       await insertLines(tx, { ...said, lines: [] })

@@ -29,6 +29,7 @@ export const meetingColumns: MemberColumns = {
   'plenum.roll_change': ['meeting_id', 'entitled', 'reason', 'changed_at'],
   'plenum.stay': ['meeting_id', 'via', 'came', 'went'],
   'plenum.teller_key': ['poll_id'],
+  'plenum.told_loss': ['meeting_id'],
   'plenum.vote': 'The file has those votes that finished minutes show.',
   'plenum.weight': ['meeting_id', 'weight'],
   'plenum.written_vote': ['meeting_id', 'item_id', 'received_on', 'entered_by'],

@@ -82,6 +82,7 @@ async function readPeople(
           'text', i.text, 'mover', i.mover, 'state', i.state, 'notes', i.notes, 'parent', i.parent_id,
           'moved', i.moved_text, 'isProposal', i.proposed_by is not null)::jsonb || jsonb_strip_nulls(jsonb_build_object(
           'original', case when i.kind = 'amendment' then i.original_text end, 'seconder', nullif(i.seconder, ''),
+          'movedTitle', nullif(i.moved_title, i.title),
           'acceptances', (select jsonb_agg(jsonb_build_object('name', c -> 'name', 'accepts', c -> 'accepts') order by n)
             from jsonb_array_elements(i.candidates) with ordinality as listed(c, n) where c -> 'accepts' is not null)))
           order by i.position)

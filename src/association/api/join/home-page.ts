@@ -4,7 +4,7 @@ import { formTextsIn } from '../../../meeting/api.ts'
 import { wordMarker } from '../../../secretariat/decision-search.ts'
 import { decisionTextsIn } from '../../../secretariat/decisions.ts'
 import type { ShownEntry } from '../../activity/data.ts'
-import { activityTextsIn } from '../../activity/words.ts'
+import { activityTextsIn } from '../../../secretariat/activity/field-words.ts'
 import { type Decision, type DecisionPage, maxSearch, unfoldedWording } from '../../data.ts'
 import type { Holder } from '../../invitations/list.ts'
 import {

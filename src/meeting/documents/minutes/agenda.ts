@@ -35,6 +35,7 @@ export function agenda(
       headingOf(facts, item, t),
       ...lines(item.mover === '' ? [] : [t('labelled', { label: t('mover'), text: item.mover })]),
       ...lines(item.seconder ? [t('labelled', { label: t('seconder'), text: item.seconder })] : []),
+      ...written(t('movedTitle'), item.movedTitle ?? ''),
       ...movedText(item, own, t),
       ...lines(
         item.approves

@@ -11,13 +11,22 @@ export function circumstanceLines(
   const {
     returned = [],
     issuers = [],
+    namesakes = [],
     atOrganisers = 0,
     organisersAddresses = 0,
     mailRemovals,
     untold = 0,
   } = circumstances
   const counted = (
-    name: 'uninvited' | 'readdressed' | 'atOrganisers' | 'admitted' | 'excluded' | 'relisted' | 'reweighed',
+    name:
+      | 'uninvited'
+      | 'readdressed'
+      | 'atOrganisers'
+      | 'admitted'
+      | 'excluded'
+      | 'relisted'
+      | 'reweighed'
+      | 'mailChanges',
   ): string[] => {
     const n = circumstances[name]
     return n ? [t(`circumstances.${name}`, { n, days: lookBackDays })] : []
@@ -37,6 +46,9 @@ export function circumstanceLines(
       ...counted('readdressed'),
       ...(isCrowded ? counted('atOrganisers') : []),
       ...issued(true),
+      ...issuers
+        .filter(({ name }) => namesakes.includes(name))
+        .map(({ name, by }) => t('circumstances.namesake', { name, by })),
       ...(mailRemovals ? [t('circumstances.mailRemoved', { n: untold })] : []),
     ],
     ordinary: [
@@ -45,6 +57,7 @@ export function circumstanceLines(
       ...counted('relisted'),
       ...counted('reweighed'),
       ...(isCrowded ? [] : counted('atOrganisers')),
+      ...counted('mailChanges'),
       ...issued(false),
     ],
   }

@@ -4,7 +4,7 @@ import type { ISql } from 'postgres'
 import { type Officer, storedIdOf } from '../../../access/caller.ts'
 import { inSteps } from '../../../counting/in-steps.ts'
 import { withoutDirections } from '../../../hub/text.ts'
-import { readMadeRunOffs, runOffFor } from '../run-offs.ts'
+import { readMadeRunOffs, wholeRunOffFor } from '../run-offs.ts'
 import type { LaterFacts, Succession } from '../../incidents/kinds.ts'
 import { readSeatChanges, recordIncident } from '../../incidents/store.ts'
 import { isCandidate, readStandingOrganisers } from '../organising.ts'
@@ -65,7 +65,7 @@ async function readRound(tx: ISql, meeting: number | undefined, item: number): P
 
 async function readRounds(tx: ISql, vote: Vote, item: number): Promise<Rounds> {
   const { meeting } = vote
-  const made = runOffFor(await readMadeRunOffs(tx, meeting), item)
+  const made = wholeRunOffFor(await readMadeRunOffs(tx, meeting), item)
   const [earlier] = await tx<{ id: number }[]>`
     select run_off_of::int id from plenum.long_vote where meeting_id = ${meeting} and run_off_of is not null`
   const first = await readRound(tx, earlier?.id, item)
@@ -140,7 +140,7 @@ async function requireRoomForRunOff(
   seats: Seats,
   change: SeatChange,
 ): Promise<void> {
-  const runOff = runOffFor(await readMadeRunOffs(tx, meeting), change.item)
+  const runOff = wholeRunOffFor(await readMadeRunOffs(tx, meeting), change.item)
   if (!runOff) return
   const { answers, outcome, election, changes } = seats
   const passings = passingsOn(change.item, [...changes, change])

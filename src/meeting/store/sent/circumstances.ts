@@ -11,7 +11,7 @@ import { countNeverInvited } from './uninvited.ts'
 /** The columns of a member that decide whether they vote. */
 const rightColumns = ['entitled', 'is_voteless', 'is_unlisted', 'left_on', 'joined_on', 'born_on']
 
-type Counts = Omit<Required<Circumstances>, 'untold' | 'uninvited' | 'issuers'>
+type Counts = Omit<Required<Circumstances>, 'untold' | 'uninvited' | 'issuers' | 'namesakes'>
 
 async function countCircumstances(tx: ISql, meeting: number): Promise<Counts> {
   const keyOf = await readAddressKeys(
@@ -59,6 +59,8 @@ async function countCircumstances(tx: ISql, meeting: number): Promise<Counts> {
       (select count(distinct address)::int from at_organisers) "organisersAddresses",
       (select count(*)::int from entries e where act = 'meetingChanged' and meeting = ${meeting} and exists (select from plenum.activity_change
         where activity_id = e.id and (subject in ('membership_meeting_members', 'meeting_group') or before ? 'allmembers'))) relisted,
+      (select count(*)::int from entries e where act = 'mailServerChanged' and exists (select from plenum.activity_change
+        where activity_id = e.id and subject = 'mail_server' and before ?| '{host,port,username}')) "mailChanges",
       (select count(*)::int from entries where act = 'mailServerRemoved' and changes > 0) "mailRemovals"`
   return counts
 }
@@ -74,6 +76,25 @@ const readIssuers = (sql: ISql, meeting: number): Promise<Required<Circumstances
       and c.subject = 'organiser' and c.label = a.actor and i.actor <> a.actor order by i.id desc limit 1) issue
   where a.meeting = ${meeting} and a.actor_type = 'organiser' and issue.actor_type = 'organiser' order by 1, 2, 3`
 
+const bareName = (name: string): string =>
+  name
+    .normalize('NFKD')
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}]|\p{Default_Ignorable_Code_Point}/gu, '')
+
+/** Those of these names that read like that of an older organiser, or of one who was removed shortly before. */
+async function readNamesakes(sql: ISql, meeting: number, names: readonly string[]): Promise<string[]> {
+  const organisers = await sql<{ name: string }[]>`
+    select id::int, name from plenum.organiser
+    union select key::int, before ->> 'name' from plenum.activity a join plenum.activity_change on activity_id = a.id, plenum.assembly
+    where act = 'organiserRemoved' and subject = 'organiser' and after is null and before ? 'name'
+      and meeting_id = ${meeting} and done_at > roll_fixed_at - make_interval(days => ${lookBackDays}) order by 1`
+  return [...new Set(names)].filter((name) => {
+    const [, ...later] = organisers.filter((one) => bareName(one.name) === bareName(name))
+    return later.some((one) => one.name === name)
+  })
+}
+
 /** The notices that no mail has carried: of this meeting's incidents, and of changed addresses and organisers. */
 async function countUntold(sql: ISql, meeting: number): Promise<number> {
   const [{ untold }] = await sql<[{ untold: number }]>`
@@ -87,10 +108,16 @@ export async function storeCircumstances(tx: ISql, meeting: number): Promise<voi
   const [isOwn] = await tx`select from plenum.association`
   const counts = isOwn && (await countCircumstances(tx, meeting))
   if (!counts) return
+  const issuers = [...(await readIssuers(tx, meeting))]
   const all: Circumstances = {
     ...counts,
     returned: counts.returned.map(withoutDirections),
-    issuers: [...(await readIssuers(tx, meeting))],
+    issuers,
+    namesakes: await readNamesakes(
+      tx,
+      meeting,
+      issuers.map(({ name }) => name),
+    ),
     untold: counts.mailRemovals > 0 ? await countUntold(tx, meeting) : 0,
     uninvited: await countNeverInvited(tx, meeting),
   }

@@ -15,7 +15,9 @@ import {
   type WholePlan,
 } from './differences.ts'
 import { hasOutdatedForms } from './forms.ts'
-import { presentVoters, readWholePlan } from './snapshot.ts'
+import { readPresent } from './snapshot.ts'
+import { activityTextsIn, readAssociationLanguage } from '../../../secretariat/activity/field-words.ts'
+import { entitledWithWeights } from '../../parts/shares/store.ts'
 
 type Sent = Snapshot & Readonly<{ since: Since; lastEntry: string }>
 type Person = Readonly<{ id: MemberId; name: string; cause: LossCause }>
@@ -24,12 +26,16 @@ type Person = Readonly<{ id: MemberId; name: string; cause: LossCause }>
 const namesEach = 50
 
 /** `cause` is why they would have no vote in this meeting. */
-async function readPeople(sql: ISql, meeting: number, members: readonly MemberId[]): Promise<Person[]> {
+export async function readPeople(
+  sql: ISql,
+  meeting: number,
+  members: readonly MemberId[],
+): Promise<Person[]> {
   const people = await sql<Person[]>`
     select id, case when l.member_id is null then '...' else fullname end as name,
       case when l.entitled is not true then case when l.is_voteless and not l.is_unlisted then 'voteless' else 'left' end
         when l.left_on < (select plenum.meeting_day(${meeting}::bigint)) then 'left'
-        when id in (select member_id from plenum.roll where meeting_id = ${meeting}) then 'terms' else 'uninvited' end cause
+        when id in (select member_id from (${entitledWithWeights(sql, meeting)}) invited) then 'terms' else 'uninvited' end cause
     from unnest(${members as number[]}::int[]) id left join plenum.member l on l.member_id = id left join membership_member on user_id = id
     order by 3, 2, 1`
   return people.map((one) => ({ ...one, name: withoutDirections(one.name) }))
@@ -96,24 +102,46 @@ async function withName(sql: ISql, meeting: number, incident: Happening): Promis
   return person ? { ...incident, name: person.name } : incident
 }
 
+/** A long vote's ballot takes its names from the list of members, so swapping two names there would swap their votes. */
+async function renamedCandidates(sql: ISql, meeting: number, { items }: WholePlan): Promise<Happening[]> {
+  const found: Happening[] = []
+  for (const { title: question, candidates } of items.filter(({ isNominated }) => isNominated)) {
+    const standing = candidates.flatMap(({ user, stands }) => (stands && user !== null ? [user] : []))
+    const renamed = await sql<{ member: MemberId; former: string; name: string }[]>`
+      select distinct on (member) member::int, before ->> 'fullname' former, fullname as name
+      from plenum.activity_change join membership_member on user_id = member
+      where member = any(${standing}::bigint[]) and before ->> 'fullname' <> fullname
+        and activity_id > (select min(last_entry) from plenum.sent_plan where meeting_id = ${meeting}) order by member, activity_id`
+    for (const { member, former, name } of renamed)
+      found.push({
+        type: 'candidateRenamed',
+        question,
+        members: [member],
+        former: withoutDirections(former),
+        name: withoutDirections(name),
+      })
+  }
+  return found
+}
+
 /** Call it as soon as the voting list is fixed, and before the opening settles the questions. */
 export async function compareWithSent(tx: ISql, meeting: number): Promise<void> {
   const all = await tx<Sent[]>`
     select since, plan, voters, last_entry::text "lastEntry" from plenum.sent_plan where meeting_id = ${meeting} order by id`
   if (all.length === 0) return
-  const [{ voters }] = await tx<[{ voters: Voters }]>`select ${presentVoters(tx, meeting)} voters`
-  const now = { plan: await readWholePlan(tx, meeting), voters }
-  const found: Happening[] = []
+  const now = await readPresent(tx, meeting)
+  const t = activityTextsIn(await readAssociationLanguage(tx))
+  const found = await renamedCandidates(tx, meeting, now.plan)
   const named = new Set<string>()
   for (const sent of all) {
     found.push(...(await movedTimes(tx, meeting, sent, now.plan)))
-    for (const one of planDifferences(sent.plan, now.plan, sent.since))
+    for (const one of planDifferences(sent.plan, now.plan, sent.since, t))
       found.push(await withName(tx, meeting, one))
     for (const change of voterDifferences(sent, now)) {
       const keyOf = (member: MemberId): string => `${change.how} ${change.question} ${member}`
       const members = change.members.filter((member) => !named.has(keyOf(member)))
       for (const member of members) named.add(keyOf(member))
-      found.push(...(await incidentsOfVoters(tx, meeting, { ...change, members }, sent, voters)))
+      found.push(...(await incidentsOfVoters(tx, meeting, { ...change, members }, sent, now.voters)))
     }
   }
   if (await hasOutdatedForms(tx, meeting)) found.push({ type: 'formsOutdated' })

@@ -1,8 +1,9 @@
 // Says how what opens differs from what members were sent. It compares whole values, so a new term or rule is covered.
 
-import { differingFields } from '../../../edge/text/differing.ts'
+import { differingFields, differingPassages } from '../../../edge/text/differing.ts'
 import type { Happening, Since } from '../../incidents/kinds.ts'
 import type { MemberId } from '../../model/member.ts'
+import { type ActivityTexts, fieldName, fieldValue } from '../../../secretariat/activity/field-words.ts'
 
 type WholeDraft = Readonly<{
   answers?: string[]
@@ -42,31 +43,12 @@ export type WholePlan = Readonly<{
 export type Voters = Readonly<Record<MemberId, string>>
 export type Snapshot = Readonly<{ plan: WholePlan; voters: Voters }>
 
-const maxShown = 300
-const shownBefore = 60
-
-function textOf(value: unknown): string {
-  if (value === undefined || value === null) return ''
-  if (Array.isArray(value)) return value.map(textOf).join(', ')
-  return typeof value === 'string' ? value : JSON.stringify(value)
-}
-
-/** A long text is cut down to the place where the two begin to differ. */
-function excerpts(before: string, after: string): { before: string; after: string } {
-  let same = 0
-  while (same < before.length && before[same] === after[same]) same++
-  const start = Math.max(before.length, after.length) > maxShown ? Math.max(same - shownBefore, 0) : 0
-  const cut = (text: string): string =>
-    `${start > 0 ? '…' : ''}${text.slice(start, start + maxShown).toWellFormed()}${text.length > start + maxShown ? '…' : ''}` ||
-    '–'
-  return { before: cut(before), after: cut(after) }
-}
-
 /** One incident for each of the `parts` that differs. */
 function changesIn<Whole>(
   parts: (whole: Whole) => Record<string, unknown>,
   [sent, now]: [Whole, Whole],
   about: { since: Since; question: string },
+  t: ActivityTexts,
 ): Happening[] {
   const [was, is] = [parts(sent), parts(now)]
   return Object.keys(is).flatMap((what): Happening[] => {
@@ -75,12 +57,12 @@ function changesIn<Whole>(
       fields
         .map((field) =>
           field.path.length > 0
-            ? `${field.path.join(' ')}: ${textOf(field[name]) || '–'}`
-            : textOf(field[name]),
+            ? `${fieldName(field, t)}: ${fieldValue(field, name, t)}`
+            : fieldValue(field, name, t),
         )
         .join('; ')
-    const shown = excerpts(side('before'), side('after'))
-    return shown.before === shown.after ? [] : [{ type: 'changed', what, ...about, ...shown }]
+    const [before, after] = differingPassages(side('before'), side('after'))
+    return before === after ? [] : [{ type: 'changed', what, ...about, before, after }]
   })
 }
 
@@ -131,8 +113,13 @@ const counterpartOf = (item: WholeItem, own: WholePlan, other: WholePlan): Whole
   other.items.find(({ title }) => title === item.title) ??
   other.items.find(({ id, title }) => id === item.id && own.items.every((one) => one.title !== title))
 
-/** The differences in all but the times and the voters. */
-export function planDifferences(sent: WholePlan, now: WholePlan, since: Since): Happening[] {
+/** The differences in all but the times and the voters. Terms and rules are quoted in the language of `t`. */
+export function planDifferences(
+  sent: WholePlan,
+  now: WholePlan,
+  since: Since,
+  t: ActivityTexts,
+): Happening[] {
   // After its invitation, a long vote records each nomination that ends as it happens.
   const followsNominations = now.until !== null && since === 'invitation'
   const ofItems = sent.items.flatMap((was): Happening[] => {
@@ -141,11 +128,11 @@ export function planDifferences(sent: WholePlan, now: WholePlan, since: Since): 
     if (!is) return [{ type: 'itemChanged', since, how: 'removed', question: was.title }, ...dropped]
     // A chair is meant to word a meeting's questions after the invitation.
     const worded = was.draft ? is : { ...is, draft: null }
-    return [...changesIn(partsOfItem, [was, worded], { since, question: is.title }), ...dropped]
+    return [...changesIn(partsOfItem, [was, worded], { since, question: is.title }, t), ...dropped]
   })
   const added = now.items.filter((one) => !one.isMoved && !counterpartOf(one, now, sent))
   return [
-    ...changesIn(partsOfPlan, [sent, now], { since, question: '' }),
+    ...changesIn(partsOfPlan, [sent, now], { since, question: '' }, t),
     ...ofItems,
     ...added.map(({ title }): Happening => ({ type: 'itemChanged', since, how: 'added', question: title })),
   ]

@@ -22,3 +22,12 @@ export const sentTables = `
     meeting_id bigint primary key,
     facts jsonb not null
   )`
+
+export const toldLosses = `
+  -- Who was told before the opening that they have lost their vote, and on how many questions. 0 stands for all.
+  create table plenum.told_loss (
+    meeting_id bigint not null,
+    member_id bigint not null,
+    questions integer not null,
+    primary key (meeting_id, member_id)
+  )`

@@ -4,7 +4,7 @@ import type { ISql, PendingQuery, Row } from 'postgres'
 import type { Since } from '../../incidents/kinds.ts'
 import { entitledWithWeights } from '../../parts/shares/store.ts'
 import { readAttachedVersions } from '../attached-minutes.ts'
-import type { WholePlan } from './differences.ts'
+import type { Snapshot, Voters, WholePlan } from './differences.ts'
 
 export async function readWholePlan(sql: ISql, meeting: number): Promise<WholePlan> {
   const [plan] = await sql<[Omit<WholePlan, 'papers'>]>`
@@ -31,11 +31,16 @@ export async function readWholePlan(sql: ISql, meeting: number): Promise<WholePl
 }
 
 /** SQL for the `Voters` of a meeting: its voting list once that is fixed, and until then those who would be on it. */
-export const presentVoters = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`coalesce(
+const presentVoters = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`coalesce(
   case when (select roll_fixed_at is not null from plenum.assembly where meeting_id = ${meeting})
     then (select jsonb_object_agg(member_id, trim_scale(weight)::text) from plenum.roll where meeting_id = ${meeting} and not struck)
     else (select jsonb_object_agg(member_id, trim_scale(weight)::text) from (${entitledWithWeights(sql, meeting)}) e where not is_voteless)
   end, '{}')`
+
+export async function readPresent(sql: ISql, meeting: number): Promise<Snapshot> {
+  const [{ voters }] = await sql<[{ voters: Voters }]>`select ${presentVoters(sql, meeting)} voters`
+  return { plan: await readWholePlan(sql, meeting), voters }
+}
 
 async function keep(
   tx: ISql,

@@ -1,0 +1,114 @@
+// Tells invited members at once that they have lost a vote, while there is time to object. The opening makes it an incident.
+
+import type { ISql } from 'postgres'
+import { readAssociationLanguage } from '../../../secretariat/activity/field-words.ts'
+import type { Memo } from '../../../secretariat/memos.ts'
+import { catalogue } from '../../../texts/catalogue.ts'
+import english from '../../../texts/en/incidents.json' with { type: 'json' }
+import type { MemberId } from '../../model/member.ts'
+import { readPeople } from './compare.ts'
+import { type Snapshot, voterDifferences } from './differences.ts'
+import { readPresent } from './snapshot.ts'
+
+const incidentTexts = catalogue('incidents', english)
+
+/** The tables of the activity log on which a vote depends. */
+const subjects = [
+  'member',
+  'group_member',
+  'membership_meeting',
+  'membership_meeting_members',
+  'meeting_group',
+  'assembly',
+  'long_vote',
+  'item',
+]
+
+type ComingMeeting = Readonly<{ id: number; title: string }>
+type NewsLine = Readonly<{ member: MemberId; isLoss: boolean; text: string }>
+
+/** By member, the questions that they can no longer answer. An empty one stands for all. */
+async function readLosses(sql: ISql, meeting: number): Promise<Map<MemberId, Set<string>>> {
+  const sent = await sql<Snapshot[]>`
+    select plan, voters from plenum.sent_plan where meeting_id = ${meeting} and since = 'invitation'`
+  const now = await readPresent(sql, meeting)
+  const losses = new Map<MemberId, Set<string>>()
+  for (const { how, question, members } of sent.flatMap((one) => voterDifferences(one, now)))
+    if (how === 'lost')
+      for (const member of members)
+        losses.set(member, (losses.get(member) ?? new Set<string>()).add(question))
+  return losses
+}
+
+/** Stores who is without a vote now, and returns what is news to them and to those who have it back. */
+async function reviewLosses(tx: ISql, { id, title }: ComingMeeting): Promise<NewsLine[]> {
+  const losses = await readLosses(tx, id)
+  const counts = [...losses].map(([member, questions]) => ({
+    member,
+    questions: questions.has('') ? 0 : questions.size,
+  }))
+  const back = await tx<{ member: MemberId }[]>`
+    delete from plenum.told_loss where meeting_id = ${id} and member_id <> all(${[...losses.keys()]}::bigint[])
+    returning member_id::int member`
+  const lost = await tx<{ member: MemberId }[]>`
+    insert into plenum.told_loss as known (meeting_id, member_id, questions)
+    select ${id}, member, questions from jsonb_to_recordset(${JSON.stringify(counts)}::text::jsonb) l(member bigint, questions int)
+    where member in (select member_id from plenum.delivery where meeting_id = ${id}) is true order by member
+    on conflict (meeting_id, member_id) do update set questions = excluded.questions where known.questions <> excluded.questions
+    returning member_id::int member`
+  const t = incidentTexts(await readAssociationLanguage(tx))
+  const since = t('changed.since', { since: 'invitation' })
+  const lines = back.map(({ member }): NewsLine => ({
+    member,
+    isLoss: false,
+    text: `${title}\n${t('voteLost.undone')}`,
+  }))
+  if (lost.length === 0) return lines
+  for (const { id: member, name, cause } of await readPeople(
+    tx,
+    id,
+    lost.map((one) => one.member),
+  )) {
+    const sentences = [...(losses.get(member) ?? [])].map((question) =>
+      t('voteLost', {
+        since,
+        names: name,
+        namesCount: 1,
+        members: 1,
+        question,
+        cause: question === '' ? cause : 'question',
+      }),
+    )
+    lines.push({ member, isLoss: true, text: [title, ...sentences].join('\n') })
+  }
+  return lines
+}
+
+/** Call it with a finished entry of the activity log. A member gets one mail for all meetings, even if they are erased before it goes. */
+export async function tellOfLostVotes(tx: ISql, entry: string): Promise<void> {
+  const meetings = await tx<ComingMeeting[]>`
+    select m.id::int, m.name title from membership_meeting m join plenum.assembly y on y.meeting_id = m.id, plenum.activity a
+    where a.id = ${entry} and coalesce(a.meeting = m.id, true) and m.state = 0 and y.roll_fixed_at is null
+      and m.dateandtime > now() - interval '1 day' and exists (select from plenum.mail_server)
+      and exists (select from plenum.activity_change where activity_id = a.id and subject = any(${subjects}::text[]))
+      and exists (select from plenum.delivery where meeting_id = m.id) order by m.id`
+  const news = new Map<MemberId, NewsLine[]>()
+  for (const meeting of meetings)
+    for (const line of await reviewLosses(tx, meeting))
+      news.set(line.member, [...(news.get(line.member) ?? []), line])
+  if (news.size === 0) return
+  const notices = [...news].map(([member, lines]): { member: MemberId; memo: Memo } => ({
+    member,
+    memo: {
+      text: 'rightChanged',
+      values: { isLoss: String(lines.some(({ isLoss }) => isLoss)) },
+      quote: lines.map(({ text }) => text).join('\n\n'),
+    },
+  }))
+  const { count } = await tx`
+    insert into plenum.post (kind, details, is_bulk, due_at)
+    select 'memo', memo || jsonb_build_object('kind', 'memo', 'to', jsonb_build_object('name', fullname, 'address', email)), true, now()
+    from jsonb_to_recordset(${JSON.stringify(notices)}::text::jsonb) n(member int, memo jsonb)
+      join plenum.member on member_id = n.member join membership_member on user_id = n.member where email is not null`
+  await tx`update plenum.activity set told = told + ${count} where id = ${entry}`
+}

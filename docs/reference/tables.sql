@@ -403,6 +403,7 @@ CREATE TABLE plenum.item (
   vote_id bigint,
   seconder text,
   approves bigint,
+  moved_title text,
   PRIMARY KEY (meeting_id, id),
   CHECK (kind = ANY (ARRAY['report'::text, 'motion'::text, 'amendment'::text, 'election'::text, 'other'::text])),
   CHECK (state = ANY (ARRAY['planned'::text, 'now'::text, 'done'::text, 'withdrawn'::text, 'postponed'::text]))
@@ -690,6 +691,13 @@ CREATE TABLE plenum.teller_key (
   signing_key text,
   PRIMARY KEY (poll_id, member_id),
   FOREIGN KEY (poll_id) REFERENCES plenum.poll(id) ON DELETE CASCADE
+);
+
+CREATE TABLE plenum.told_loss (
+  meeting_id bigint NOT NULL,
+  member_id bigint NOT NULL,
+  questions integer NOT NULL,
+  PRIMARY KEY (meeting_id, member_id)
 );
 
 CREATE TABLE plenum.urn (

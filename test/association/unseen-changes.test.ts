@@ -90,6 +90,29 @@ test('candidates whose names are swapped for the opening are told, and so are vo
   assert.match(await minutesOf(vote), /Bo, who stands for “Treasurer”, was renamed Cy/)
 })
 
+test('an organiser who stands, and lists her rival as having left, holds the count', async () => {
+  const candidate = await addOrganiser(club, { name: 'Di' })
+  for (const [editor, phase] of [
+    [club, 'over'],
+    [candidate, 'interrupted'],
+  ] as const) {
+    const vote = await invited({
+      questions: [{ ...election('Treasurer'), nominees: [] }],
+      plan: { nominationsUntil: `${inHours(12)}:00Z` },
+    })
+    for (const member of [bo, di]) await vote.stand(member)
+    await changeMember(editor, bo, { entitled: false })
+    await vote.begin()
+    await changeMember(editor, bo, { entitled: true })
+    assert.equal(
+      (await vote.desk()).incidents.some(({ type }) => type === 'candidateActed'),
+      editor === candidate,
+    )
+    await vote.timeUp()
+    await vote.reaches(phase)
+  }
+})
+
 test('the minutes keep the title of a motion, and do not say that an added text was moved', async () => {
   const { id, give, vote } = await prepareMeeting(club, { chair: ada })
   assert.equal(

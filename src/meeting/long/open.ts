@@ -30,6 +30,7 @@ import { censusIn, hasTellingShares, settled } from './put.ts'
 import { takeStep } from './steps.ts'
 import { resolveGroups } from './eligibility.ts'
 import { phaseHas } from '../voting/phase-kinds.ts'
+import { watchEditedRivals } from './standing-officers.ts'
 
 const readRoll = async (tx: TransactionSql, meeting: number, as: 'forecast' | 'fixed'): Promise<Roll> =>
   rollOf((await writeAssembly(tx, meeting, { readRoll: as })) ?? [])
@@ -135,6 +136,7 @@ export async function openVote(tx: TransactionSql, due: Vote): Promise<void> {
     where meeting_id = ${meeting}`
   await openRunOff(tx, meeting)
   await recordStandingTellers(tx, meeting)
+  await watchEditedRivals(tx, vote)
   await fixChair(tx, vote)
   const census = censusIn(roll, usesShares(vote.rules))
   await writeChange(tx, meeting, {

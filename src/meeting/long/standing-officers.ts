@@ -3,7 +3,7 @@ import type { ISql } from 'postgres'
 import type { Officer } from '../../access/caller.ts'
 import { groupOfMeeting } from '../../access/group-scope.ts'
 import type { Incident } from '../incidents/kinds.ts'
-import { readHolds, readIncidents, recordIncident } from '../incidents/store.ts'
+import { concernedBy, readHolds, readIncidents, recordIncident } from '../incidents/store.ts'
 import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
 import { isCandidate, readStandingOrganisers } from './organising.ts'
 import { isBefore } from './phases.ts'
@@ -59,6 +59,30 @@ export async function needsOtherOfficer(sql: ISql, vote: Vote, officer: Officer)
 export async function noteOwnDecision(tx: ISql, vote: Vote, officer: Officer): Promise<void> {
   if (await needsOtherOfficer(tx, vote, officer))
     await recordIncident(tx, vote.meeting, { type: 'candidateDecided', by: officer.name })
+}
+
+/** Holds the count, too, if an organiser who stands has edited the member who was their rival, and the ballot lacks or renames that rival. */
+export async function watchEditedRivals(tx: ISql, { meeting, questions }: Vote): Promise<void> {
+  const standing = questions.flatMap(({ candidates }) => candidates.map(({ user }) => user))
+  const rivals = (await readIncidents(tx, meeting)).flatMap((one) => {
+    if (one.type === 'leftOff') return one.cause === 'ineligible' ? (one.nominee ?? []) : []
+    const isAffected = one.type === 'candidateLeft' || one.type === 'candidateRenamed'
+    return isAffected ? concernedBy(one).filter((member) => standing.includes(member)) : []
+  })
+  if (rivals.length === 0) return
+  for (const { name } of await readStandingOrganisers(tx, meeting)) {
+    const edits = await tx`
+      select from plenum.activity_change c join plenum.activity a on a.id = c.activity_id left join membership_member on user_id = c.member
+      where actor_type = 'organiser' and actor = ${name} and coalesce(a.meeting = ${meeting}, true)
+        and (c.member = any(${rivals}::bigint[]) and fullname is distinct from actor or c.before ? 'allmembers')
+        and a.id > (select min(last_entry) from plenum.sent_plan where meeting_id = ${meeting}) limit 1`
+    if (edits.count > 0)
+      await recordIncident(tx, meeting, {
+        type: 'candidateActed',
+        by: name,
+        hasOther: await hasNeutralOrganiser(tx, meeting),
+      })
+  }
 }
 
 /** Records, once for each, the candidates who can read a held result as organisers. */

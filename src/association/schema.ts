@@ -304,6 +304,9 @@ export const associationSchema: DoorSchema = {
   -- It was filed after the end, as a scan of the signed minutes is, and is no part of what was decided.
   alter table plenum.attachment add is_filed_later boolean not null default false`,
     91: mailRefusals,
+    107: `
+  -- code is the check code of the minutes whose result an organiser has published.
+  create table plenum.published_result (meeting_id bigint primary key, code text not null)`,
     95: activityTables,
     97: `
   -- What stays among the decisions of a meeting or vote that members knew of. erased_by is null for the command line.

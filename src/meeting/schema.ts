@@ -263,6 +263,10 @@ const migrations: Migrations = {
     sent_at timestamptz not null default now(),
     primary key (meeting_id, member_id)
   )`,
+  106: `
+  -- What can be published of it. Null for a note, and if the minutes are not valid.
+  alter table plenum.decision add figures jsonb;
+  update plenum.minutes set is_listed = false`,
 }
 
 const site: ForeignTables = {

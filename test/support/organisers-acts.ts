@@ -145,6 +145,10 @@ export const organisersActs: Record<string, (scene: Scene) => Promise<unknown>> 
     api(scene, 'POST', '/papers?name=Better', Buffer.from('%PDF-better')),
   'PUT /meetings/:meeting/papers/:paper': withPaper('PUT', { item: 2 }),
   'DELETE /meetings/:meeting/papers/:paper': withPaper('DELETE'),
+  'PUT /meetings/:meeting/published': async (scene) => {
+    const { json } = await scene.club.call('GET', `/meetings/${scene.vote.id}/published`)
+    return await api(scene, 'PUT', '/published', { code: json.result?.code })
+  },
   'PUT /meetings/:meeting/shared': (scene) => api(scene, 'PUT', '/shared', { isShared: true }),
   async 'POST vote.plan'(scene) {
     const { plan } = (await scene.vote.at(scene.vote.officers, 'desk')).json ?? {}

@@ -11,6 +11,7 @@ import { fromOwnPage, mailLink, requireOrganiser, signIn, signOut } from './sess
 import { copyNotice } from '../../secretariat/copy-notice.ts'
 import { addRoutes } from '../../access/route.ts'
 import { organiserTable } from './table.ts'
+import { resultRoutes } from './join/result-page.ts'
 
 /** The organiser's page, and its API. */
 export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: () => boolean): Hono {
@@ -41,6 +42,7 @@ export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: 
     '/',
     joinRoutes(deps, async (c, next) => (await copyNotice(c, edge)) ?? (await served(c, next)), isServed),
   )
+  app.route('/', resultRoutes(deps, served))
   return app
 }
 

@@ -14,6 +14,7 @@ import { meetingRoutes } from './meetings.ts'
 import { memberRoutes } from './members.ts'
 import { organiserRoutes } from './organisers.ts'
 import { paperRoutes } from './papers.ts'
+import { publishingRoutes } from './publishing.ts'
 
 /** The routes below /organise/api. */
 export const organiserTable = [
@@ -30,6 +31,7 @@ export const organiserTable = [
   ...guestRoutes,
   ...paperRoutes,
   ...decisionRoutes,
+  ...publishingRoutes,
   ...erasingRoutes,
   ...backupRoutes,
 ] as const

@@ -12,6 +12,7 @@ import { votesOf, type Vote } from './minutes/votes.ts'
 import { localIn } from './record/zone.ts'
 import { seatHolders } from '../voting/seats.ts'
 import { withReports } from '../minutes/versions.ts'
+import { figuresOf } from './result-figures.ts'
 
 /** `names` are the candidates or answers, by which a row is found too. */
 type Listed = {
@@ -23,6 +24,7 @@ type Listed = {
   names?: readonly string[]
   /** The text under a choice or an election. */
   about?: string
+  vote?: Vote
 }
 
 function outcomeOf({ poll, passings }: Vote): Pick<Listed, 'verdict' | 'score' | 'names'> {
@@ -57,6 +59,7 @@ function rowsOf({ facts: signed, notes, wrong }: Minutes, language: Language): L
     return {
       subject,
       result,
+      vote,
       wording: isOnText ? (poll.standing?.text ?? item.text) : '',
       ...(isReplaced ? { verdict: 'repeated' } : outcome),
       ...(!isOnText && poll.item !== null && item && { about: item.text }),
@@ -89,8 +92,9 @@ export async function listDecisions(tx: ISql, meeting: number): Promise<void> {
   const { facts } = minutes
   const [{ language }] = await tx<[{ language: string }]>`select language from plenum.association`
   const translated = languages.map((one) => [one, rowsOf(minutes, one)] as const)
-  const decided = rowsOf(minutes, 'en').map(({ names = [], about, ...row }, place) => ({
+  const decided = rowsOf(minutes, 'en').map(({ names = [], about, vote, ...row }, place) => ({
     ...row,
+    figures: minutes.wrong.length > 0 ? null : figuresOf(facts, vote),
     result: Object.fromEntries(translated.map(([one, all]) => [one, all[place]?.result])),
     words: lexemesOf(
       [row.subject, row.wording, about, ...names, facts.meeting.name, facts.long?.text].join('\n'),
@@ -108,11 +112,11 @@ export async function listDecisions(tx: ISql, meeting: number): Promise<void> {
   const day = (localIn(facts.details?.timezone)?.(at) ?? at).slice(0, 10)
   await tx`delete from plenum.decision where meeting_id = ${meeting}`
   await tx`
-    insert into plenum.decision (meeting_id, version, place, decided_at, day, subject, wording, verdict, score, result, is_corrected, words)
+    insert into plenum.decision (meeting_id, version, place, decided_at, day, subject, wording, verdict, score, result, is_corrected, words, figures)
     select ${meeting}, (select max(version) from plenum.minutes where meeting_id = ${meeting}), place,
       ${at}::text::timestamptz, ${day}::text::date, subject, wording, verdict, coalesce(score, ''), result,
       ${minutes.notes.some(({ kind }) => kind === 'correction')},
-      array_to_tsvector(words)
+      array_to_tsvector(words), figures
     from json_to_recordset(${JSON.stringify(rows)}::text::json)
-      as r (place int, subject text, wording text, verdict text, score text, result jsonb, words text[])`
+      as r (place int, subject text, wording text, verdict text, score text, result jsonb, words text[], figures jsonb)`
 }

@@ -143,11 +143,11 @@ export async function openRunOff(tx: ISql, meeting: number): Promise<void> {
     await recordIncident(tx, meeting, { type: 'runOffChanged' })
 }
 
-type LaterRound = Readonly<{ meeting: number; office: string; title: string }>
+type LaterRound = Readonly<{ later: number; meeting: number; office: string; title: string }>
 
 /** For the elections of these votes, the titles of the run-offs that are running or were held. */
 export async function readLaterRounds(sql: ISql, meetings: number[]): Promise<LaterRound[]> {
-  const pairs = await sql<(LaterRound & { item: number; later: number })[]>`
+  const pairs = await sql<(LaterRound & { item: number })[]>`
     select run_off_of::int meeting, i.id item, i.title office, later::int, r.title from (
       select run_off_of, meeting_id later, name title from plenum.long_vote join membership_meeting on id = meeting_id
       union all select run_off_of, meeting, title from plenum.erased_run_off) r join plenum.item i on i.meeting_id = run_off_of

@@ -30,8 +30,7 @@ export function longHead(facts: MinutesFacts, long: LongFacts, { t, times }: Wor
   const { opened, chairs, entitled, roll } = facts
   const { until, closed, ending, voted } = long
   const first = roll?.size ?? entitled
-  const isChairLeftOut = long.isChairLeftOut ?? facts.polls.some(({ decision }) => decision?.census.presiding)
-  const all = entitled - (isChairLeftOut ? 1 : 0)
+  const all = votersIn(facts)
   return [
     [t('long.procedure'), t('long.title')],
     [
@@ -196,4 +195,10 @@ export function archiveBlocks({ archive }: LongFacts, t: MinutesTexts): Block[] 
     { ...link, command: 'plenum verify election.bel' },
     { type: 'link', path, label: t('long.proofsFile'), command: `${command} --proofs ${path}` },
   ]
+}
+
+/** How many could vote, which is without a chair who has only a casting vote. */
+export function votersIn({ long, polls, entitled }: MinutesFacts): number {
+  const isChairLeftOut = long?.isChairLeftOut ?? polls.some(({ decision }) => decision?.census.presiding)
+  return entitled - (isChairLeftOut ? 1 : 0)
 }

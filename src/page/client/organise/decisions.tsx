@@ -71,6 +71,9 @@ function Sharing({
       <Asking label={t(way)} title={title} yes={t(way)} isHarmless onYes={change}>
         <p>{t(`${way}About`)}</p>
       </Asking>
+      <a class="link" href={`#publish/${meeting}`}>
+        {t('publish')}
+      </a>
     </div>
   )
 }

@@ -17,8 +17,9 @@ import { t } from './texts.ts'
 import { VotePart } from './vote-part.tsx'
 import { Footer } from '../ballot/footer.tsx'
 import { boardGroup } from '../../../secretariat/group-data.ts'
+import { Publishing } from './publishing.tsx'
 
-const parents: Record<string, string> = { group: 'members', activity: 'settings' }
+const parents: Record<string, string> = { group: 'members', activity: 'settings', publish: 'decisions' }
 
 /** What a new association has to do, in order. */
 function stepsOf({ name, members, firstMeeting, isPrepared, hasInvited }: Overview): Place[] {
@@ -112,6 +113,8 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
           <Settings {...props} />
         ) : section === 'activity' ? (
           <Activity key={id} member={Number(id) || null} />
+        ) : section === 'publish' ? (
+          <Publishing key={id} meeting={Number(id) || 0} />
         ) : section === 'decisions' ? (
           <Decisions />
         ) : section === 'home' ? (

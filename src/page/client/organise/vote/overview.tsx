@@ -220,6 +220,9 @@ function Minutes({ meeting, desk: { secret, calledOff, results } }: VoteProps): 
         <Visit meeting={meeting} to="minutes" isMain>
           {common('minutes.open')}
         </Visit>
+        <a class="button" href={`#publish/${meeting.id}`}>
+          {common('publish')}
+        </a>
         {secret && (
           <Visit meeting={meeting} to="election.bel">
             {t('archive')}

@@ -1,0 +1,64 @@
+// A published result, as a page and as JSON. These addresses hold no key.
+import { type Context, Hono, type MiddlewareHandler } from 'hono'
+import { saying } from '../../../edge/html/html.ts'
+import { type Markup, markup } from '../../../edge/html/markup.ts'
+import { decisionTextsIn } from '../../../secretariat/decisions.ts'
+import { longestOf, type PublicQuestion, type PublicResult } from '../../../secretariat/result-data.ts'
+import { dayText, type InvitationTexts } from '../../invitations/notice.ts'
+import { readPublished } from '../../published.ts'
+import { readSettings } from '../../settings.ts'
+import { type ApiDeps, idOf } from '../api.ts'
+import { heading, type Page, showPage } from './join-pages.ts'
+import { textsFor } from './join-steps.ts'
+
+function questionOf(
+  { subject, verdict, outcome, bars, remarks, runOff }: PublicQuestion,
+  t: InvitationTexts,
+): Markup {
+  const rows = bars.map(({ name, count, hasWon }) => {
+    const figure =
+      count &&
+      markup`<span>${t.number(count)}</span><progress aria-hidden="true" value="${count}" max="${longestOf(bars)}"></progress>`
+    return markup`<li data-won="${String(hasWon)}"><bdi>${name}${hasWon ? ' ✓' : ''}</bdi>${figure}</li>`
+  })
+  return markup`<section class="published"><h2 dir="auto">${subject}</h2><b data-verdict="${verdict}">${outcome}</b><ul>${rows}</ul>
+<p class="hint">${remarks.join(' ')} ${runOff && markup`<a href="${runOff}">${decisionTextsIn(t.language)('public.runOff')}</a>`}</p></section>\n`
+}
+
+function resultPage(
+  { association, title, day, summary, questions, code }: PublicResult,
+  t: InvitationTexts,
+): Page {
+  const body = markup`${heading(association, title)}<p class="hint">${dayText(new Date(day), { zone: 'UTC' }, t)} · ${summary}</p>
+${questions.map((one) => questionOf(one, t))}<p class="hint">${decisionTextsIn(t.language)('public.code', { code })}</p>`
+  return { title, body }
+}
+
+/** An association's own website may fetch it. Nothing is cached, so that a withdrawal works at once. */
+const dataHeaders = {
+  'access-control-allow-origin': '*',
+  'cache-control': 'no-store',
+  'x-content-type-options': 'nosniff',
+}
+
+export function resultRoutes({ sql }: ApiDeps, served: MiddlewareHandler): Hono {
+  async function find(c: Context): Promise<{ t: InvitationTexts; result: PublicResult | null }> {
+    const t = textsFor(c, (await readSettings(sql)).language)
+    return { t, result: await readPublished(sql, idOf(c, 'meeting'), t.language) }
+  }
+  const app = new Hono()
+  app.get('/result/:meeting{[0-9]+}', served, async (c) => {
+    const { t, result } = await find(c)
+    if (result) return showPage(c, t, 200, resultPage(result, t))
+    const d = decisionTextsIn(t.language)
+    return showPage(c, t, 404, {
+      title: d('public.none'),
+      body: saying(d('public.none'), d('public.noneAbout')),
+    })
+  })
+  app.get('/result/:meeting{[0-9]+}/result.json', served, async (c) => {
+    const { result } = await find(c)
+    return result ? c.json(result, 200, dataHeaders) : c.json({ code: 'notPublished' }, 404, dataHeaders)
+  })
+  return app
+}

@@ -1,0 +1,56 @@
+import * as v from 'valibot'
+import { everyRole } from '../../access/caller.ts'
+import { languages } from '../../texts/languages.ts'
+import { lockMeeting } from '../meetings.ts'
+import { readPublishedCode, readResult } from '../published.ts'
+import { Refusal } from '../refusal.ts'
+import { baseUrl } from '../settings.ts'
+import { route } from './route.ts'
+
+export const publishingRoutes = [
+  route({
+    method: 'GET',
+    path: '/meetings/:meeting/published',
+    summary: 'Previews the public result, and says whether it is published.',
+    allows: everyRole,
+    query: v.object({ language: v.optional(v.picklist(languages), 'en') }),
+    async handle({ sql, config, params: { meeting }, query }) {
+      const result = await readResult(sql, meeting, query.language)
+      const isPublished = result?.code === ((await readPublishedCode(sql, meeting)) ?? null)
+      return { result, isPublished, url: `${await baseUrl(sql, config)}/result/${meeting}` }
+    },
+  }),
+  route({
+    method: 'PUT',
+    path: '/meetings/:meeting/published',
+    summary: 'Publishes the result whose preview had this check code.',
+    allows: everyRole,
+    log: 'resultPublished',
+    body: v.object({ code: v.string() }),
+    handle: ({ transaction, params: { meeting }, body: { code } }) =>
+      transaction(async (tx) => {
+        await lockMeeting(tx, meeting)
+        if ((await readResult(tx, meeting, 'en'))?.code !== code)
+          throw new Refusal(
+            409,
+            'notPreviewed',
+            'there is no announced result with this check code: get the preview again',
+          )
+        await tx`
+          insert into plenum.published_result (meeting_id, code) values (${meeting}, ${code})
+          on conflict (meeting_id) do update set code = excluded.code`
+      }),
+  }),
+  route({
+    method: 'DELETE',
+    path: '/meetings/:meeting/published',
+    summary: 'Withdraws the public result.',
+    allows: everyRole,
+    log: 'resultWithdrawn',
+    handle: ({ transaction, params: { meeting } }) =>
+      transaction(async (tx) => {
+        await lockMeeting(tx, meeting)
+        await tx`delete from plenum.published_result where meeting_id = ${meeting}`
+      }),
+  }),
+] as const

@@ -1,0 +1,73 @@
+import type { JSX } from 'preact'
+import { useEffect } from 'preact/hooks'
+import { longestOf, type PublicQuestion } from '../../../secretariat/result-data.ts'
+import { call, inNewTab, useAction, useLoaded } from './api.ts'
+import { Fault, Form } from './controls.tsx'
+import { t } from './texts.ts'
+import { dayOf } from './when.ts'
+
+const Question = ({ subject, verdict, outcome, bars, remarks }: PublicQuestion): JSX.Element => (
+  <section class="published">
+    <h4 dir="auto">{subject}</h4>
+    <b data-verdict={verdict}>{outcome}</b>
+    <ul>
+      {bars.map(({ name, count, hasWon }) => (
+        <li key={name} data-won={String(hasWon)}>
+          <bdi>{hasWon ? `${name} ✓` : name}</bdi>
+          {count && <span>{t.number(count)}</span>}
+          {count && <progress aria-hidden="true" value={count} max={longestOf(bars)} />}
+        </li>
+      ))}
+    </ul>
+    <p class="hint">{remarks.join(' ')}</p>
+  </section>
+)
+
+/** Shows what would be public of a result, and publishes or withdraws it. */
+export function Publishing({ meeting }: { meeting: number }): JSX.Element {
+  const path = `/meetings/${meeting}/published` as const
+  const { data, fault, reload } = useLoaded(`${path}?language=${t.language}`)
+  const action = useAction()
+  // A result is listed a moment after its minutes are signed.
+  useEffect(() => {
+    const timer = setTimeout(() => void (data?.result === null && reload()), 2000)
+    return () => clearTimeout(timer)
+  }, [data])
+  if (!data) return <Fault>{fault}</Fault>
+  const { result, isPublished, url } = data
+  if (!result) return <p role="status">{t('publish.none')}</p>
+  const change = (): Promise<unknown> =>
+    isPublished ? call('DELETE', path) : call('PUT', path, { code: result.code })
+  return (
+    <Form
+      action={action}
+      submit={t(isPublished ? 'publish.withdraw' : 'publish.yes')}
+      isPlain={isPublished}
+      onSubmit={() =>
+        change()
+          .finally(reload)
+          .then(() => scrollTo(0, 0))
+      }
+      beside={<a href={`#meeting/${meeting}`}>{t('meeting.overview')}</a>}
+    >
+      <h2>{t('publish')}</h2>
+      <p role="status">
+        {t(isPublished ? 'publish.done' : 'publish.about')}{' '}
+        {isPublished && (
+          <a href={url} {...inNewTab}>
+            {url}
+          </a>
+        )}
+      </p>
+      <div class="card stack">
+        <h3 dir="auto">{result.title}</h3>
+        <p class="hint">
+          {dayOf(result.day)} · {result.summary}
+        </p>
+        {result.questions.map((one, place) => (
+          <Question key={place} {...one} />
+        ))}
+      </div>
+    </Form>
+  )
+}

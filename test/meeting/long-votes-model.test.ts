@@ -122,6 +122,7 @@ class Model {
     const isFinal = endsWhenDecided || random.chance(0.4)
     this.terms = {
       ...{ isFinal, endsWhenDecided, turnout: random.pick(turnouts), majority: random.pick(majorities) },
+      ...(place % 8 === 7 && { endsWhenDecided: false, endsWhenAllVoted: true }),
       names: place % 3 === 0 ? 'totals' : 'shown',
       ...(place % 2 === 0 && { holdDays: 3 }),
     }
@@ -164,7 +165,8 @@ class Model {
       assert.equal(json?.code, 'notOpenYet', `${name}: ${status} ${text}`)
       return false
     }
-    const mayHaveEnded = this.isCalledOff || (this.terms.endsWhenDecided && !this.defersEnd)
+    const mayHaveEnded =
+      this.isCalledOff || ((this.terms.endsWhenDecided || this.terms.endsWhenAllVoted) && !this.defersEnd)
     if (json?.code === 'voteOver' && mayHaveEnded) return false
     assert.ok(isDue ? status === 200 : status >= 400 && status < 500, `${name}: ${status} ${text}`)
     if (!isDue) this.seen.add(json.code)

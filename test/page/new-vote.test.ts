@@ -70,10 +70,12 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
     )
     const ballot = await openPage(t, browser, club.plenum, `${await vote.pathOf(members[1])}/vote`)
     await assertInSight(ballot.getByText('Needs 4 of the 7 votes.'))
+    for (const member of members.slice(0, 7)) await vote.cast(member, 0)
+    await vote.reaches('over')
   })
 
   test('it has the terms of the last sent vote of its kind and today’s board, and a wrong file loses nothing', async (t) => {
-    const meeting = { madeAs: 'board', members: members.slice(0, 7), until: inHours(72) }
+    const meeting = { madeAs: 'board', group: 1, until: inHours(72) }
     const last = await makeLongVote(club, { chair: members[1], meeting, terms: { turnout: { persons: 2 } } })
     await last.desk('extension', { until: `${inHours(500)}:00Z` })
     await makeLongVote(club, { chair: members[2], meeting, phase: 'draft' })
@@ -99,15 +101,20 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
     )
   })
 
-  test('somebody who has left the board is no longer in charge', async (t) => {
-    for (const [chair, name] of [
-      [members[1], 'Ada Müller'],
-      [members[5], 'Fay'],
-    ] as const) {
-      await makeLongVote(club, { chair, meeting: { madeAs: 'members' } })
-      const page = await club.visit(t, browser, 'vote/new/members', options)
-      assert.match(await page.locator('[data-term=chairs]').innerText(), new RegExp(`${name} is in charge`))
-    }
+  test('its author is in charge, and a group’s terms come with that group', async (t) => {
+    const { id: group } = await club.ok('POST', '/groups', { name: 'Racing', members: members.slice(4) })
+    await makeLongVote(club, {
+      chair: members[5],
+      meeting: { madeAs: 'members', group },
+      terms: { holdDays: 9 },
+    })
+    const page = await club.visit(t, browser, 'vote/new/members', options)
+    await assertInSight(page.getByText('Ada Müller is in charge'))
+    const said = page.locator('.term > summary')
+    assert.doesNotMatch((await said.allInnerTexts()).join(), /Racing|9 days/)
+    await scrollAndPress(page.locator('[data-term=voters] > summary > u'))
+    await scrollAndPress(page.getByRole('radio', { name: /Racing/ }))
+    await said.getByText('9 days').waitFor()
   })
 
   test('somebody without a vote is told the end, and not asked to vote', async (t) => {
@@ -151,7 +158,7 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
       chair: members[0],
       phase: 'waiting',
       terms,
-      meeting: { madeAs: 'election', group: 1, when: inHours(72) },
+      meeting: { madeAs: 'election', when: inHours(72) },
       plan: { nominationsUntil: `${inHours(24)}:00Z` },
       questions: [{ ...election('Council', undefined, 'borda', 2, borda), nominees: [] }],
     })
@@ -162,7 +169,7 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
     for (const words of [
       /Borda/,
       /run-off/,
-      /Board \(3\)/,
+      /All members \(8\)/,
       /30 days/,
       /7 days/,
       /second/,

@@ -24,6 +24,7 @@ import { route } from './route.ts'
 import { copyVote, makeRunOff } from '../copy-vote.ts'
 import { giveDeskPass } from '../guests.ts'
 import { handOver } from '../hand-over.ts'
+import { readPrecedents } from '../precedents.ts'
 
 const NewFields = v.object({
   ...PlanFields.entries,
@@ -89,17 +90,11 @@ export const meetingRoutes = [
     path: '/precedents',
     summary: 'Names the vote and the meeting from which a new vote takes its terms and rules.',
     allows: everyRole,
-    query: v.object({ kind: v.picklist(voteKinds) }),
-    async handle({ sql, caller, query: { kind } }) {
-      const [found] = await sql<[Precedents]>`
-      select (select max(meeting_id)::int from plenum.long_vote v where ${coversMeeting(sql, caller, sql`v.meeting_id`)}
-          and made_as = ${kind} and phase not in ${phasesWith(sql, 'isHidden')}) vote,
-        (select m.id from membership_meeting m left join plenum.details d on d.meeting_id = m.id
-          where (m.state = 0 and 'rules' = any(d.unseen)) is not true and not exists (select from plenum.long_vote where meeting_id = m.id)
-            and ${coversMeeting(sql, caller, sql`m.id`)}
-          order by m.dateandtime desc, m.id desc limit 1) meeting`
-      return found
-    },
+    query: v.object({
+      kind: v.picklist(voteKinds),
+      group: v.optional(v.pipe(v.string(), v.regex(/^\d{1,9}$/), v.transform(Number))),
+    }),
+    handle: ({ sql, caller, query }) => readPrecedents(sql, caller, query.kind, query.group),
   }),
   route({
     method: 'GET',

@@ -43,7 +43,7 @@ export async function readAnswers(
 
 /** Has the clock look whether the vote is decided. */
 async function noteNews(tx: ISql, { meeting, terms }: Vote): Promise<void> {
-  if (terms.endsWhenDecided)
+  if (mayEndEarly(terms))
     await tx`update plenum.long_vote set has_news = true where meeting_id = ${meeting} and not has_news`
 }
 

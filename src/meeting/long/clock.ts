@@ -235,6 +235,6 @@ async function closeIfDue(tx: TransactionSql, vote: Vote, pause: () => void): Pr
   if (isDueToClose(vote)) return await takeStep(tx, vote, closingOnTime(vote, holds))
   if (isEndDeferred(vote, (await readIncidents(tx, vote.meeting, 'paper')).at(-1))) return pause()
   await tx`update plenum.long_vote set has_news = false where meeting_id = ${vote.meeting}`
-  if (vote.terms.endsWhenDecided && holds.length === 0 && (await areAllDecided(tx, vote)))
+  if (mayEndEarly(vote.terms) && holds.length === 0 && (await areAllDecided(tx, vote)))
     await takeStep(tx, vote, closing('decided'))
 }

@@ -40,6 +40,8 @@ export type LongTerms = {
   majority: string | Majority | null
   /** Whether it ends once no missing vote could change a result. It needs `isFinal`, and is not for a secret vote. */
   endsWhenDecided: boolean
+  /** Whether it ends once every voter has answered every question. The same conditions hold. */
+  endsWhenAllVoted?: boolean
   /** Nothing is decided by a question on which fewer have voted. */
   turnout: null | { persons: number } | { need: Fraction; by: 'heads' | 'shares' }
   /** `shown`: the minutes say who voted how. `totals`: only the database knows, until the count. `secret`: encrypted. */
@@ -73,6 +75,9 @@ export const usualTerms: LongTerms = {
   names: 'shown',
   showsTotals: false,
 }
+
+export const mayEndEarly = (terms: LongTerms): boolean =>
+  terms.endsWhenDecided || terms.endsWhenAllVoted === true
 
 /** The yes of everybody on the voting list. */
 export const everybody: Majority = { base: 'entitled', need: [1, 1], atLeast: true, tie: 'fails' }

@@ -27,3 +27,7 @@ export function isDecided(question: Answered): boolean {
   const awaitsChair = question.casting === null && verdicts.includes(null)
   return new Set(verdicts).size === 1 && !awaitsChair
 }
+
+/** A chair with only a casting vote is waited for in a tie. */
+export const haveAllVoted = (question: Answered): boolean =>
+  unboundIn(question.ledger).length === 0 && isDecided(question)

@@ -136,6 +136,7 @@ const TermsFields = v.pipe(
     isFinal: v.boolean(),
     majority: v.nullable(MajorityChoice),
     endsWhenDecided: v.boolean(),
+    endsWhenAllVoted: v.exactOptional(v.boolean()),
     turnout: v.nullable(
       v.union([
         v.strictObject({ persons }),

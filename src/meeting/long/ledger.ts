@@ -35,8 +35,9 @@ export async function areAllDecided(sql: ISql, vote: Vote): Promise<boolean> {
   // Striking a voter off may be a slip. An end that followed from it could not be undone, and could show their vote.
   if ((await readIncidents(sql, vote.meeting, 'struck')).length > 0) return false
   const roll = await readRoll(sql, vote.meeting)
+  const isSettled = vote.terms.endsWhenDecided ? isDecided : haveAllVoted
   for (const question of vote.questions)
-    if (!isDecided(await readLedger(sql, vote, question, roll))) return false
+    if (!isSettled(await readLedger(sql, vote, question, roll))) return false
   return true
 }
 

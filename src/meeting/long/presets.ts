@@ -36,7 +36,12 @@ export const longPresets: Readonly<Record<LongPresetName, LongPreset>> = {
   board: {
     source: null,
     days: 7,
-    terms: { ...signed('board', overHalfOfAll), endsWhenDecided: false, hasComments: true },
+    terms: {
+      ...signed('board', overHalfOfAll),
+      endsWhenDecided: false,
+      endsWhenAllVoted: true,
+      hasComments: true,
+    },
   },
   // The day before the opening is for the tellers to sign the ballot.
   election: {

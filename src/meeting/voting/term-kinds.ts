@@ -88,8 +88,25 @@ export const termKinds = {
     minutes: {
       row: 6,
       label: 'long.end',
-      text: ({ endsWhenDecided }) => (endsWhenDecided ? 'long.endsEarly' : 'long.endsOnTime'),
+      text: ({ endsWhenDecided, endsWhenAllVoted }) => {
+        if (endsWhenDecided) return 'long.endsEarly'
+        return endsWhenAllVoted ? 'long.endsWithAll' : 'long.endsOnTime'
+      },
     },
+    format: 3,
+  },
+  // The minutes say it in the row above.
+  endsWhenAllVoted: {
+    topic: 'end',
+    conflicts: [
+      // A released program that changes the other terms of a stored plan sends this one back unread.
+      { when: (terms) => !terms.isFinal || terms.endsWhenDecided || isSecret(terms), answer: 'dropped' },
+    ],
+    tick: 'terms.endsWhenAllVoted',
+    keepsPreset: true,
+    form: 'said.endsWhenAllVoted',
+    ballot: 'terms.allVoted',
+    mail: 'endsWithAll',
     format: 3,
   },
   names: {

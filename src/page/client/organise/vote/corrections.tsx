@@ -58,7 +58,7 @@ function subjectsOf(
           secret && answered > 0 ? t('strike.secret') : t('strike.about', { n: answered }),
           presiding?.member === id && t('strike.chair'),
           secret?.tellers.some((one) => one.id === id) && t('strike.teller'),
-          terms.endsWhenDecided && t('strike.wholePeriod'),
+          mayEndEarly(terms) && t('strike.wholePeriod'),
         ]
           .filter(Boolean)
           .join(' '),

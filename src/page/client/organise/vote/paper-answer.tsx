@@ -35,7 +35,7 @@ export function PaperAnswer({ desk, back, onSend, reload }: Props): JSX.Element 
   const [voidItems, setVoidItems] = useState<number[]>([])
   const [entered, setEntered] = useState<string | null>(null)
   const [isChecked, setChecked] = useState(false)
-  const mayEnd = desk.terms.endsWhenDecided && phaseHas(desk.phase, 'takesAnswers')
+  const mayEnd = mayEndEarly(desk.terms) && phaseHas(desk.phase, 'takesAnswers')
   const voter = voters.find(({ id }) => id === member)
   const mark = (item: number, choice: Choice | null, isVoid = false): void => {
     setChoices({ ...choices, [item]: choice })

@@ -6,6 +6,7 @@ import { call, ownZone } from '../hooks.ts'
 import { askDesk } from './desk.ts'
 import { type Edited, editedOf, newQuestion, newVote, withPreset, withQuestions } from './edited.ts'
 import { eveningAfter, wallNow, wallTimeOf } from './times.ts'
+import { openVault } from '../../kit/vault.ts'
 
 /** Moves a wall time by as many days as lie between two others. */
 const moved = (wall: string, from: string, to: string): string =>
@@ -22,26 +23,29 @@ async function readLast(id: number): Promise<Edited & { when: string }> {
 }
 
 /**
- * A new vote has the terms of the last of its kind, and the rules of that or of a newer meeting. Its voters are today's
+ * A new vote has the terms of the last of its kind and group, and the rules of that or of a newer meeting. Its voters are today's
  * board, group or members, and never an old list of names.
  */
-export async function startOf(kind: VoteKind, { zone, organiser, ownGroup }: Overview): Promise<Edited> {
-  const { vote, meeting } = await call('GET', `/precedents?kind=${kind}`)
+export async function startOf(
+  kind: VoteKind,
+  { zone, organiser, ownGroup }: Overview,
+  group = ownGroup ?? (kind === 'board' ? boardGroup : 0),
+): Promise<Edited> {
+  const { vote, meeting } = await call('GET', `/precedents?kind=${kind}&group=${group}`)
   const rulesOf = Math.max(vote ?? 0, meeting ?? 0) || null
-  const [people, board, rules, last, held] = await Promise.all([
+  const [people, board, rules, last] = await Promise.all([
     call('GET', '/people'),
     call('GET', '/board'),
     rulesOf ? call('GET', `/meetings/${rulesOf}/rules`) : usualRules,
     vote ? readLast(vote) : null,
-    meeting ? call('GET', `/meetings/${meeting}`) : null,
   ])
   const isMember = (id: number): boolean => people.some((one) => one.id === id)
   const own = people.filter(({ name }) => name === organiser.name).map(({ id }) => id)
-  // Somebody who has left the board must not go on running its votes unnoticed.
-  const isInOffice = (id: number): boolean =>
-    isMember(id) && (board.length === 0 || own.includes(id) || board.some((one) => one.id === id))
-  const kept = (last?.chairs ?? held?.chairs.map(({ id }) => id) ?? []).filter(isInOffice)
-  const chairs = kept.length > 0 ? kept : own
+  // An author who is not on the list gets their own last choice, and never a colleague's.
+  const chairs =
+    own.length === 1
+      ? own
+      : openVault(`organiser ${organiser.id}`).read<number[]>('chairs', []).filter(isMember)
   let start: Edited = {
     ...newVote({ zone: last?.zone ?? zone ?? ownZone(), rules, chairs, rulesOf }),
     madeAs: kind,
@@ -53,13 +57,14 @@ export async function startOf(kind: VoteKind, { zone, organiser, ownGroup }: Ove
       board.map(({ id }) => id),
     )
   if (last) {
-    const { terms, keys, group } = last
+    const { terms, keys } = last
     const now = wallNow(start.zone)
     const until = moved(last.until, last.when, now)
     const isKnown = typeof terms.majority !== 'string' || terms.majority in rules.majorities
     if (until > now) start.until = until
-    if (group && kind !== 'board') start = { ...start, group, members: last.members }
     start.terms = isKnown ? terms : { ...terms, majority: null }
+    if (kind === 'board' && allowsTerm(terms, 'endsWhenAllVoted'))
+      start.terms = { endsWhenAllVoted: true, ...start.terms }
     start.keys = keys.holders === 'tellers' ? { ...keys, tellers: keys.tellers.filter(isMember) } : keys
   }
   if (ownGroup !== null) start = { ...start, group: ownGroup, members: people.map(({ id }) => id) }

@@ -44,6 +44,7 @@ import { presetText, t } from './texts.ts'
 import { eveningAfter, wallNow } from './times.ts'
 import { boardGroup } from '../../../../secretariat/group-data.ts'
 import { EligibilityFields } from './eligibility-fields.tsx'
+import { useGroupTerms } from './group-terms.ts'
 
 type Props = {
   organiser: number
@@ -51,6 +52,8 @@ type Props = {
   stored?: readonly WrittenQuestion[]
   papers?: readonly Paper[]
   isForTellers?: boolean
+  /** How a new vote of this group would begin. */
+  startFor?: (group: number) => Promise<Edited>
   onSaved: (id: number) => Promise<void>
 }
 
@@ -63,6 +66,7 @@ export function VoteForm({
   stored = [],
   papers = [],
   isForTellers = false,
+  startFor,
   onSaved,
 }: Props): JSX.Element {
   const { data: people, fault } = useLoaded('/people')
@@ -85,6 +89,7 @@ export function VoteForm({
   useEffect(() => {
     if (first.id === null) document.querySelector<HTMLElement>('[id$=-question]')?.focus()
   }, [people === null])
+  useGroupTerms(edited, first, startFor, set)
   if (!people) return <Fault>{fault}</Fault>
   const onChange = (changed: Edited): void => {
     set(changed)
@@ -103,6 +108,7 @@ export function VoteForm({
       return attachments.store(known)
     })
     vault.write(nameOf(id), null)
+    if (first.id === null) vault.write('chairs', edited.chairs)
     await onSaved(id)
   }
   const cancel = (): void => {
@@ -134,7 +140,7 @@ export function VoteForm({
       <textarea rows={2} dir="auto" {...typed('text')} />
     </Field>
   )
-  const n = voters.length
+  const n = voters.filter(({ hasVote }) => hasVote).length
   const who = body
     ? `${body.name} (${t.number(n)})`
     : members

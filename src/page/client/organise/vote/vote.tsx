@@ -37,7 +37,12 @@ export function NewVote({ association, onChange, tab }: SectionProps & { tab: st
           <a href="#board/vote">{t('needsBoard')}</a>
         </p>
       ) : first ? (
-        <VoteForm organiser={association.organiser.id} first={first} onSaved={open} />
+        <VoteForm
+          organiser={association.organiser.id}
+          first={first}
+          startFor={(group) => startOf(kind, association, group)}
+          onSaved={open}
+        />
       ) : (
         <Fault>{fault}</Fault>
       )}

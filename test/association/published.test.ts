@@ -65,6 +65,7 @@ test('a result that is not announced has no preview to publish', async () => {
   await vote.reaches('counted')
   assert.equal(await previewOf(vote.id), null)
   await vote.desk('announce', {})
+  await vote.reaches('over')
   await decisionsOf(club)
   assert.equal((await previewOf(vote.id)).questions[0].outcome, 'Carried')
 })

@@ -113,7 +113,7 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
     const said = page.locator('.term > summary')
     assert.doesNotMatch((await said.allInnerTexts()).join(), /Racing|9 days/)
     await scrollAndPress(page.locator('[data-term=voters] > summary > u'))
-    await scrollAndPress(page.getByRole('radio', { name: /Racing/ }))
+    await page.locator('[data-term=voters] select').first().selectOption({ label: 'Racing (4)' })
     await said.getByText('9 days').waitFor()
   })
 
@@ -190,6 +190,16 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
       await assertInSight(page.locator('[data-term=chairs]'))
       await picture(page, `new-board-${locale}`)
     }
+  })
+
+  test('a meeting of all members is not offered the rules of the board', async (t) => {
+    for (const plan of [{ title: 'General' }, { title: 'Monthly', group: 1 }])
+      await club.schedule(members[5], plan)
+    await club.db.sql`update plenum.details set unseen = '{}'`
+    const page = await club.visit(t, browser, 'new', options)
+    assert.match(await page.locator('option[value=last]').innerText(), /General/)
+    await page.locator('select:has([value=some])').selectOption('1')
+    await page.locator('option[value=last]', { hasText: 'Monthly' }).waitFor({ state: 'attached' })
   })
 
   test('a meeting is copied with its agenda, place and chair, and asks only for its time', async (t) => {

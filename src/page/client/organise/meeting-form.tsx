@@ -26,15 +26,19 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
   const action = useAction()
   const known = meeting ?? source
   const { title = '', place = '', zone = association.zone ?? ownZone() } = known ?? {}
-  const last = earlier.find(({ unseen }) => !unseen.includes('rules'))
+  const [keepsRules, keepRules] = useState(true)
   const [plan, setPlan] = useState({
     ...{ title, when: meeting?.when ?? '', zone, place, call: known?.call ?? '', copyOf: source?.id ?? null },
-    rulesOf: (source ?? last)?.id ?? null,
     chairs: known?.chairs.map(({ id }) => id) ?? [],
     members: known?.members ?? null,
     group: known?.group ?? association.ownGroup,
   })
   if (!people) return <Fault>{fault}</Fault>
+  const lastOf = (name: string | null = null): MeetingSummary | undefined =>
+    earlier.find(({ unseen, body }) => body === name && !unseen.includes('rules'))
+  // A committee's quorum is no start for a meeting of anybody else.
+  const last = lastOf(groups.find(({ id }) => id === plan.group)?.name) ?? lastOf(null)
+  const rulesOf = plan.copyOf ?? (keepsRules && last ? last.id : null)
   const change = (some: Partial<typeof plan>): void => setPlan((before) => ({ ...before, ...some }))
   const typed = (name: 'title' | 'when' | 'place' | 'call') => ({
     value: plan[name],
@@ -43,7 +47,7 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
   })
   const save = async (): Promise<void> => {
     // The chairs of a copied meeting may have left since, or have been its guests.
-    const made = { ...plan, chairs: plan.chairs.filter((id) => people.some((one) => one.id === id)) }
+    const made = { ...plan, rulesOf, chairs: plan.chairs.filter((id) => people.some((one) => one.id === id)) }
     if (!meeting) return await onSaved((await call('POST', '/meetings', made)).id)
     await call('PUT', `/meetings/${meeting.id}`, plan)
     await onSaved(meeting.id)
@@ -67,10 +71,11 @@ export function MeetingForm({ association, meeting, source, earlier = [], onSave
       {earlier.length > 0 && (
         <Field label={t('meeting.copy')} hint={t('meeting.copyHint')}>
           <select
-            value={plan.copyOf ?? (plan.rulesOf ? 'last' : '')}
-            onChange={({ currentTarget: { value } }) =>
-              change({ copyOf: Number(value) || null, rulesOf: (value === 'last' && last?.id) || null })
-            }
+            value={plan.copyOf ?? (rulesOf ? 'last' : '')}
+            onChange={({ currentTarget: { value } }) => {
+              change({ copyOf: Number(value) || null })
+              keepRules(value === 'last')
+            }}
           >
             {last && <option value="last">{t('meeting.rulesOf', { title: last.title })}</option>}
             <option value="">{t('meeting.fresh')}</option>

@@ -20,6 +20,7 @@ COPY package.json package-lock.json ./
 RUN ["npm", "ci", "--ignore-scripts", "--prefer-offline", "--no-audit", "--no-fund"]
 COPY tsconfig.json ./
 COPY build ./build
+COPY docs ./docs
 COPY patches ./patches
 COPY src ./src
 RUN ["node", "node_modules/patch-package/index.js", "--error-on-fail", "--error-on-warn"]

@@ -4,6 +4,7 @@ import { chmod, mkdir, writeFile } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { brotliDecompressSync } from 'node:zlib'
 import { findCommit } from './commit.js'
+import { buildHelp } from './help.js'
 import { buildPages } from './pages.js'
 import { buildProgram, buildThread } from './program.js'
 import { checkPatches } from './check-patches.js'
@@ -31,6 +32,7 @@ const { script, sourceMap, metafile } = await buildProgram({
     PLENUM_MODULES: JSON.stringify(modules),
     PLENUM_PARTS: JSON.stringify(parts),
     PLENUM_THREAD: JSON.stringify({ script: thread.script }),
+    PLENUM_HELP: JSON.stringify({ packed: buildHelp() }),
     PLENUM_STYLE: JSON.stringify({ text: style }),
   },
 })

@@ -91,8 +91,20 @@ async function packageEntries(contents: PackageContents): Promise<Entry[]> {
       path: 'usr/share/doc/plenum/copyright',
       content: `${ownLicence}\n${thirdPartyLicences(packages, licenceOnDebian)}`,
     },
+    ...(await manualEntries()),
     { path: 'usr/share/lintian/overrides/plenum', content: overrides },
   ]
+}
+
+async function manualEntries(): Promise<Entry[]> {
+  const docs = new URL('../docs/', deploy)
+  const files = (await readdir(docs, { recursive: true })).filter((name) => /\.\w+$/.test(name)).sort()
+  return await Promise.all(
+    files.map(async (name) => ({
+      path: `usr/share/doc/plenum/manual/${name}`,
+      content: await readFile(new URL(name, docs)),
+    })),
+  )
 }
 
 /** Debian has the text of the Apache licence on each machine, and its packages refer to it. */

@@ -22,6 +22,7 @@ import type { About, Door } from './hub/door.ts'
 import { serveModule, servePage, servePart, statusPageRoutes } from './page/routes.ts'
 import type { ServedDoor } from './server/owned-doors.ts'
 import type { Serving } from './server/serving.ts'
+import { serveHelp } from './page/help.ts'
 
 export type AppDeps = Omit<UpgradeDeps, 'callerOf' | 'upgradeWebSocket'> & {
   about: About
@@ -83,6 +84,7 @@ export function createApps(deps: AppDeps): AttachedApp & { admin: Hono; own: rea
     )
   app.use(deps.takeOver)
   for (const served of doors) routeDoor(app, served, served.door, { ...deps, callerOf, upgradeWebSocket })
+  app.get('/help', serveHelp)
   routeHome(app, deps)
   routeOperators(admin, deps)
   return { app, attach, admin, own: doors.flatMap((served) => createOwnApp(served, callerOf, deps)) }

@@ -73,6 +73,7 @@ export const firstTier = {
     'test/page/vote-page',
     // Pages, without a browser
     'test/page/compat',
+    'test/page/help',
     'test/page/pages',
     'test/page/verify-page',
     // The other doors
@@ -218,6 +219,7 @@ export const secondTier = {
     'test/page/prepare-page',
     'test/page/presence-actions',
     'test/page/presence-page',
+    'test/page/published-page',
     'test/page/ranked-page',
     'test/page/record-browser',
     'test/page/record-page',

@@ -1,8 +1,8 @@
 import * as v from 'valibot'
 import { everyRole } from '../../access/caller.ts'
-import { coversMeeting, coversMember, keepCovered } from '../../access/group-scope.ts'
-import { phasesWith, readRules, storeKind } from '../../meeting/api.ts'
-import { type Person, type Precedents, voteKinds } from '../data.ts'
+import { coversMember, keepCovered } from '../../access/group-scope.ts'
+import { readRules, storeKind } from '../../meeting/api.ts'
+import { type Person, voteKinds } from '../data.ts'
 import { Id } from '../fields.ts'
 import { showChairsKey } from '../invitations/links.ts'
 import {

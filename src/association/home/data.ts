@@ -31,6 +31,8 @@ const kinds = {
   tellers: { place: 'vote/ID', isMailed: true },
   paper: { place: 'vote/ID', isMailed: true },
   result: { place: 'vote/ID', isMailed: true },
+  notice: { place: 'meeting/ID/invitations', isMailed: true },
+  letters: {},
   uninvited: { place: 'vote/ID/invitations' },
   activity: { place: 'activity' },
   noChair: { place: 'meeting/ID/change' },

@@ -18,6 +18,7 @@ import { describeMailServer } from '../mail/mail-server.ts'
 import { minutesToSend, readPace } from '../mail/pace.ts'
 import { inOrder, type Need } from './data.ts'
 import { listUnfinished } from './under-way.ts'
+import { findNoticeDue } from './letters.ts'
 
 type Deps = Pick<Node, 'sql' | 'upkeep' | 'certificateEnding'>
 type Found = (Need | false | null | undefined)[]
@@ -128,6 +129,7 @@ export async function findNeeds(deps: Deps, organiser: number | null): Promise<N
       })
     }
     if (need) found.push({ ...need, meeting, values: { title, ...need.values } })
+    found.push(await findNoticeDue(sql, one))
     if (chairs.length === 0 && (state === 'pending' || !phase))
       found.push({ kind: 'noChair', meeting, values: { title } })
   }

@@ -10,6 +10,7 @@ import { readSettings } from '../settings.ts'
 import { inOrder, type Need, needKinds } from './data.ts'
 import { findNeeds } from './needs.ts'
 import { languageOf } from '../../texts/languages.ts'
+import { findLettersDue } from './letters.ts'
 
 /** The oldest weighty act of somebody else that this organiser has not ticked off. */
 async function findUnseenAct(sql: ISql, { id, name, group }: Organiser): Promise<Need[]> {
@@ -45,7 +46,12 @@ export async function findNeedsOf(
   deps: Parameters<typeof findNeeds>[0],
   organiser: Organiser,
 ): Promise<Need[]> {
-  const all = [...(await findNeeds(deps, organiser.id)), ...(await findUninvited(deps.sql))]
+  const letters = await findLettersDue(deps.sql)
+  // The same members are not named twice.
+  const uninvited = (await findUninvited(deps.sql)).filter(({ meeting, values }) =>
+    letters.every((one) => one.meeting !== meeting || one.values?.['n'] !== values?.['n']),
+  )
+  const all = [...(await findNeeds(deps, organiser.id)), ...letters, ...uninvited]
   const covered = await keepCovered(deps.sql, organiser, all, ({ meeting }) => meeting)
   const concerns = (need: Need): boolean =>
     need.meeting === undefined

@@ -14,16 +14,24 @@ export async function listUnfinished(sql: ISql): Promise<MeetingSummary[]> {
   )
 }
 
+export const takesInvitations = ({ phase, state }: MeetingSummary): boolean =>
+  phase ? phaseHas(phase, 'invites') : state === 'pending'
+
 /** What ends or begins next comes first, and drafts come last. */
 export async function readUnderWay(sql: ISql): Promise<UnderWay[]> {
   const all: UnderWay[] = []
   for (const one of await listUnfinished(sql)) {
-    const { id, phase, state } = one
+    const { id } = one
     const { voters, voted } = await readTurnout(sql, id)
     const [more] = await sql<[Pick<UnderWay, 'isForAll' | 'comments'>]>`
       select (select allmembers from membership_meeting where id = ${id}) "isForAll", ${commentCount(sql, sql`${id}`)} comments`
-    const invites = phase ? phaseHas(phase, 'invites') : state === 'pending'
-    all.push({ ...one, voters, voted, ...more, counts: invites ? await countInvited(sql, id) : null })
+    all.push({
+      ...one,
+      voters,
+      voted,
+      ...more,
+      counts: takesInvitations(one) ? await countInvited(sql, id) : null,
+    })
   }
   const rank = ({ phase, when, until }: UnderWay): string =>
     `${Number(phaseHas(phase, 'isHidden'))}${phaseHas(phase, 'isScheduled') ? when : (until ?? when)}`

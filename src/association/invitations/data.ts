@@ -5,8 +5,11 @@ import type { Convening, Way } from '../../meeting/api.ts'
 
 export type { Convening }
 
-/** `unmailed` are those whom mail does not reach: they have no address, or it was refused. `outdated` were invited before a change. */
-export const groups = ['all', 'unsent', 'unused', 'used', 'unmailed', 'outdated'] as const
+/**
+ * `unmailed` are those whom mail does not reach: they have no address, or it was refused. `outdated` were invited before a change.
+ * `toPrint` are the unmailed who have no letter, an outdated one, or one from before the names were on the ballot.
+ */
+export const groups = ['all', 'unsent', 'unused', 'used', 'unmailed', 'outdated', 'toPrint'] as const
 export type Group = (typeof groups)[number]
 
 /**

@@ -63,6 +63,8 @@ const everybody = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
     not is_waiting and case when v.phase is null then is_sent and u.used_at is null
       else e.email is not null and not is_refused and num_nonnulls(i.sent_at, i.printed_at, i.exported_at, u.used_at) > 0
         and ${owesVote(sql)} end "toRemind",
+    (e.email is null or is_refused) and (num_nonnulls(u.used_at, i.printed_at, i.exported_at) = 0 and not is_sent or old.changed is not null
+      or (v.nominations_until is not null and greatest(i.printed_at, i.exported_at, '-infinity') < v.opened_at and ${owesVote(sql)}) is true) "toPrint",
     i.sent_at, case when v.opened_at is not null then ${isVoter(sql)} end is_voter,
     old.new_items, old.changed, old.changed is not null outdated, old.changed is not null and e.email is not null and not is_waiting "toUpdate",
     json_build_object('street', street, 'postcode', postcode, 'town', town, 'country', country) postal,
@@ -117,7 +119,7 @@ export async function countInvited(sql: ISql, meeting: number): Promise<Counts> 
       count(*) filter (where "toReport")::int "toReport", count(*) filter (where has_minutes)::int reported,
       count(*) filter (where is_member and not (has_minutes or "toReport" or progress = 'waiting'))::int unreported,
       count(*) filter (where is_sent)::int sent, count(*) filter (where progress = 'waiting')::int waiting,
-      count(*) filter (where progress = 'refused')::int refused
+      count(*) filter (where progress = 'refused')::int refused, count(*) filter (where "toPrint")::int "toPrint"
     from (${everybody(sql, meeting)}) invited`
   return counts
 }

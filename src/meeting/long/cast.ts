@@ -2,7 +2,7 @@
 
 import type { ISql } from 'postgres'
 import type { MemberId } from '../model/member.ts'
-import type { SentAnswers, SentPaper, StoredAnswer, VoteData } from './data.ts'
+import { mayEndEarly, type SentAnswers, type SentPaper, type StoredAnswer, type VoteData } from './data.ts'
 import { readIncidents, recordIncident } from '../incidents/store.ts'
 import { mailReceipt } from './mails.ts'
 import { type Elector, findElector, instantOf, type Vote } from './read.ts'

@@ -9,7 +9,7 @@ import { readAssembly } from '../store/assembly.ts'
 import { rollOf } from '../voting/roll.ts'
 import type { Question } from './questions.ts'
 import { type Vote, votersOf } from './read.ts'
-import { isDecided } from './decided.ts'
+import { haveAllVoted, isDecided } from './decided.ts'
 import { type Answered, mayAnswer, type Putting, withAnswers } from './put.ts'
 import { maxCounted } from './limits.ts'
 

@@ -5,6 +5,7 @@ import { type Answer, answerFor, keptIn, nothingKept } from './answer.ts'
 import { Choice, Recounted } from './recounted.tsx'
 import { chosen, fetched, isAtMeeting, type Source } from './source.ts'
 import { t } from './texts.ts'
+import { HelpLink } from '../kit/help.tsx'
 
 // A code in the fragment does not reach the server, which must not learn whose ballot it is.
 const given = new URLSearchParams(location.hash.slice(1))
@@ -86,7 +87,9 @@ function Page(): JSX.Element {
   )
   return (
     <>
-      <Header title={t('title')} tools={isAtMeeting() && <a href="minutes">{t('toMinutes')}</a>} />
+      <Header title={t('title')} tools={isAtMeeting() && <a href="minutes">{t('toMinutes')}</a>}>
+        <HelpLink to="member/verify" />
+      </Header>
       <main>
         {!source && <p class="intro">{t('intro')}</p>}
         <div class={source ? 'file' : 'file empty'}>

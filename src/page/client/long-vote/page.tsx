@@ -9,6 +9,7 @@ import { isPreview } from './answers.ts'
 import type { VoteClient } from './client.ts'
 import { t } from './texts.ts'
 import { Voting } from './voting.tsx'
+import { HelpLink } from '../kit/help.tsx'
 
 /** A member's page of a vote that lasts days, or of the votes before a meeting. */
 export function VotePage({ client, vault }: { client: VoteClient; vault: Vault }): JSX.Element {
@@ -24,6 +25,7 @@ export function VotePage({ client, vault }: { client: VoteClient; vault: Vault }
       <Header title={title}>
         {data && !brand && data.association !== '' && <bdi class="association">{data.association}</bdi>}
         {data && !isPreview(data) && <bdi>{data.you.name}</bdi>}
+        <HelpLink to="member/voting-for-days" />
       </Header>
       <main class="step vote">
         {data?.secret?.isKeyLost ? (

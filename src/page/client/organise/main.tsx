@@ -10,6 +10,8 @@ import { OwnRole } from './role.ts'
 import { sessionAddress, SignIn } from './sign-in.tsx'
 import { t } from './texts.ts'
 import { AskDialog } from '../kit/dialog.tsx'
+import { HelpLink } from '../kit/help.tsx'
+import { helpFor } from './help-topics.ts'
 
 /** The fragment is a link's secret, whole or cut off, or names a section. */
 const isSecret = (fragment: string): boolean => /^[\w-]{20,}$/.test(fragment)
@@ -32,7 +34,9 @@ function App(): JSX.Element {
   }
   return (
     <>
-      <Header title={t('title')} />
+      <Header title={t('title')}>
+        <HelpLink to="organiser/starting" />
+      </Header>
       <SignIn key={fragment} link={isSecret(fragment) ? fragment : null} onDone={enter} />
     </>
   )
@@ -64,7 +68,9 @@ function SignedIn({ place }: { place: string }): JSX.Element {
   )
   return (
     <>
-      <Header title={data?.name || t('title')} tools={tools} />
+      <Header title={data?.name || t('title')} tools={tools}>
+        <HelpLink to={helpFor(place)} />
+      </Header>
       {isAsking && (
         <AskDialog
           title={t('signOut')}

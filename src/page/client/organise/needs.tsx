@@ -3,16 +3,20 @@ import { type Need, needKinds, placeOf, valuesOf } from '../../../association/ho
 import type { MailServerData, Trouble } from '../../../association/mail/data.ts'
 import english from '../../../texts/en/needs.json' with { type: 'json' }
 import { catalogue } from '../kit/texts.ts'
-import { call, useAction, useLoaded } from './api.ts'
+import { addressOf, call, inNewTab, useAction, useLoaded } from './api.ts'
 import { Asking, Fault } from './controls.tsx'
 import { troubleText } from './invitations/texts.ts'
 import { Download } from './upkeep.tsx'
 import { momentOf } from './when.ts'
+import type { Overview } from '../../../association/data.ts'
+import { queryOf, usualLayout } from './invitations/on-paper.tsx'
+import { HelpLink } from '../kit/help.tsx'
+import { needHelp } from './help-topics.ts'
 
 const t = catalogue(english)
 
-/** Other sections than the first show only what concerns the whole server. `url` is the address with which links begin. */
-export function Needs({ isHome, url }: { isHome: boolean; url: string }): JSX.Element {
+/** Other sections than the first show only what concerns the whole server. */
+export function Needs({ isHome, association }: { isHome: boolean; association: Overview }): JSX.Element {
   const { data, fault, reload } = useLoaded('/needs')
   const needs = data?.filter(({ kind }) => isHome || needKinds[kind].isEverywhere) ?? []
   if (needs.length === 0) return <Fault>{isHome ? fault : null}</Fault>
@@ -21,14 +25,22 @@ export function Needs({ isHome, url }: { isHome: boolean; url: string }): JSX.El
       <h2>{t('title')}</h2>
       <ul class="entries needs">
         {needs.map((need) => (
-          <Entry key={`${need.kind} ${need.meeting}`} need={need} url={url} reload={reload} />
+          <Entry key={`${need.kind} ${need.meeting}`} need={need} association={association} reload={reload} />
         ))}
       </ul>
     </section>
   )
 }
 
-function Entry({ need, url, reload }: { need: Need; url: string; reload: () => Promise<void> }): JSX.Element {
+function Entry({
+  need,
+  association: { url, language },
+  reload,
+}: {
+  need: Need
+  association: Overview
+  reload: () => Promise<void>
+}): JSX.Element {
   const { kind, meeting } = need
   const { run, isBusy, fault } = useAction(t)
   const [values, place, key] = [valuesOf(need, momentOf), placeOf(need), `${kind}.do`]
@@ -47,7 +59,9 @@ function Entry({ need, url, reload }: { need: Need; url: string; reload: () => P
     <li>
       <div>
         <b>{t(kind, values)}</b>
-        <p class="hint">{t(`${kind}.about`, { cause, ...values })}</p>
+        <p class="hint">
+          {t(`${kind}.about`, { cause, ...values })} <HelpLink to={needHelp[kind]} />
+        </p>
         {values['reason'] && (
           <details class="hint">
             <summary>{label}</summary>
@@ -59,6 +73,17 @@ function Entry({ need, url, reload }: { need: Need; url: string; reload: () => P
       {place && (
         <a class="button" href={`#${place}${isReplaceable ? '/tellers' : ''}`}>
           {isReplaceable ? t('replace') : label}
+        </a>
+      )}
+      {kind === 'letters' && meeting !== undefined && (
+        <a
+          class="button"
+          {...inNewTab}
+          href={addressOf(
+            `/meetings/${meeting}/invitations/print?form=letters&group=toPrint&${queryOf(usualLayout(language))}`,
+          )}
+        >
+          {label}
         </a>
       )}
       {values['mail'] === 'old' &&

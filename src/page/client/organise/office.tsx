@@ -74,7 +74,7 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
         />
       )}
       <main class="stack">
-        <Needs key={section} url={association.url} isHome={section === 'home'} />
+        <Needs key={section} association={association} isHome={section === 'home'} />
         {section === 'name' ? (
           <>
             <h2>{t('welcome')}</h2>

@@ -6,6 +6,7 @@ import { Header } from '../kit/header.tsx'
 import type { TellerClient } from './client.ts'
 import { t } from './texts.ts'
 import { Turns } from './turns.tsx'
+import { HelpLink } from '../kit/help.tsx'
 
 const isCounting = ({ stage }: TellerData): boolean =>
   ['tallying', 'shuffling', 'decrypting', 'finishing'].includes(stage)
@@ -23,6 +24,7 @@ export function TellerPage({ client }: { client: TellerClient }): JSX.Element {
       <Header title={title}>
         {data && !brand && data.association !== '' && <bdi class="association">{data.association}</bdi>}
         {data && <bdi>{data.tellers[data.index - 1]?.name}</bdi>}
+        <HelpLink to="organiser/tellers" />
       </Header>
       <main>
         <p class="notice" role="status">

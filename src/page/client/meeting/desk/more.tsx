@@ -13,6 +13,7 @@ import { t } from '../../forms/terms/texts.ts'
 import { mayCheckIn } from '../hall/duties.ts'
 import { CheckIn } from './hall.tsx'
 import { onlyPrepares } from './who.ts'
+import { HelpLink } from '../../kit/help.tsx'
 
 /** The name of a panel, or the id of the item that is being edited. */
 export type Panel = string | number
@@ -100,6 +101,7 @@ export function More({ state, panel, settings, onOpen, onFinish }: MoreProps): J
           </a>
         ))}
         <GuideLinks />
+        <HelpLink to="chair/assembly" />
       </Group>
       {!onlyPrepares(state) && <Proxies state={state} />}
       {canGiveProxy(state) && (

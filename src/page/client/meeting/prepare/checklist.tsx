@@ -16,6 +16,7 @@ import { ScreenPanel } from './screen-panel.tsx'
 import { SharesPanel } from './shares-panel.tsx'
 import { type StepName, stepsOf } from './steps.ts'
 import { t } from '../../forms/rules/texts.ts'
+import { HelpLink } from '../../kit/help.tsx'
 
 const panels = {
   ...{ rules: RulesPanel, details: DetailsPanel, roles: RolesPanel },
@@ -99,6 +100,7 @@ export function usePrepare(state: State): Preparing {
       {agenda.table}
       <p class="prepare-guides">
         <GuideLinks />
+        <HelpLink to="chair/prepare" />
       </p>
     </section>
   )

@@ -7,7 +7,7 @@ import type { InvitationsPath } from '../routes.ts'
 import type { SectionProps } from '../section.ts'
 import { ByMail } from './by-mail.tsx'
 import { InvitedList, type Search } from './invited-list.tsx'
-import { type Layout, OnPaper, queryOf } from './on-paper.tsx'
+import { OnPaper, queryOf, usualLayout } from './on-paper.tsx'
 import { t } from './texts.ts'
 import { Contents } from './wording.tsx'
 
@@ -36,8 +36,7 @@ export function Invitations({
 }: SectionProps & { meeting: number }): JSX.Element {
   const path = `/meetings/${meeting}/invitations` as const
   const [search, setSearch] = useState<Search>({ group: 'all', search: '', from: 0 })
-  const window = association.language === 'fr' || association.language === 'es' ? 'right' : 'left'
-  const [layout, setLayout] = useState<Layout>({ window, withForm: true })
+  const [layout, setLayout] = useState(usualLayout(association.language))
   const query = new URLSearchParams({ ...search, from: String(search.from) }).toString()
   const { data, fault, isLoading, reload } = useList(`${path}?${query}`)
   const hasBegun = data !== null && data.counts.unsent < data.counts.all

@@ -9,16 +9,26 @@ import { t } from './texts.ts'
 /** The side of the envelopes' window, and whether a proxy form goes with each letter. */
 export type Layout = Readonly<{ window: 'left' | 'right'; withForm: boolean }>
 
+export const usualLayout = (language: string): Layout => ({
+  window: language === 'fr' || language === 'es' ? 'right' : 'left',
+  withForm: true,
+})
+
 export const queryOf = ({ window, withForm }: Layout): string => `window=${window}&withForm=${withForm}`
 
 type Props = ListProps & { layout: Layout; onLayout: (layout: Layout) => void }
 
 /** Cards, letters, and the file for a mail merge. */
 export function OnPaper({ path, list: { counts, allowsProxies }, layout, onLayout }: Props): JSX.Element {
-  const [{ group, start }, choose] = useState<{ group: Group; start: number }>({ group: 'all', start: 0 })
+  const [chosen, choose] = useState<{ group: Group; start: number } | null>(null)
+  // Once mail has gone out, a letter to everybody would hand out voting codes that nobody needs.
+  const { group, start } = chosen ?? {
+    group: counts.sent + counts.waiting > 0 && counts.unmailed > 0 ? 'toPrint' : 'all',
+    start: 0,
+  }
   const found = counts[group]
   // Those who are printed leave the groups of the uninvited and the outdated, so the next part is always the first.
-  const parts = group === 'unsent' || group === 'outdated' ? 1 : Math.ceil(found / printedAtOnce)
+  const parts = ['unsent', 'outdated', 'toPrint'].includes(group) ? 1 : Math.ceil(found / printedAtOnce)
   const from = start < found ? start : 0
   return (
     <section class="card stack">

@@ -1,6 +1,6 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { type DeskData, longLimits } from '../../../../meeting/long/data.ts'
+import { type DeskData, longLimits, mayEndEarly } from '../../../../meeting/long/data.ts'
 import { namesOn } from '../../../../meeting/voting/marks.ts'
 import { LimitedArea } from '../../kit/limited.tsx'
 import { Asking, Field, useLoaded } from '../hooks.ts'

@@ -1,7 +1,7 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Choice } from '../../../../meeting/assembly/data.ts'
-import type { DeskData, SentPaper } from '../../../../meeting/long/data.ts'
+import { type DeskData, mayEndEarly, type SentPaper } from '../../../../meeting/long/data.ts'
 import { markedIn } from '../../../../meeting/voting/marks.ts'
 import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import { noMarks, Paper } from '../../ballot/paper.tsx'

@@ -1,6 +1,8 @@
 import type { Overview, VoteKind } from '../../../../association/data.ts'
 import { isLongPreset } from '../../../../meeting/long/presets.ts'
+import { allowsTerm } from '../../../../meeting/voting/term-kinds.ts'
 import { usualRules } from '../../../../meeting/voting/usual-rules.ts'
+import { boardGroup } from '../../../../secretariat/group-data.ts'
 import { withKind } from '../../forms/terms/terms.ts'
 import { call, ownZone } from '../hooks.ts'
 import { askDesk } from './desk.ts'

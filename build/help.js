@@ -1,0 +1,72 @@
+// Renders the manual's pages for volunteers, and those that they link to, for src/page/help.ts.
+import { readdirSync, readFileSync } from 'node:fs'
+import { posix } from 'node:path'
+import { gzipSync } from 'node:zlib'
+import { Marked } from 'marked'
+
+const folders = ['organiser', 'chair', 'member']
+const read = (page) => readFileSync(`docs/${page}.md`, 'utf8')
+const pageAt = (from, file) => posix.join(posix.dirname(from), file).replace(/\.md$/, '')
+const linkedFrom = (page) =>
+  Array.from(read(page).matchAll(/\]\(([\w./-]+\.md)/g), ([, file]) => pageAt(page, file)).filter(
+    (one) => !one.startsWith('..'),
+  )
+
+/** As code hosting sites make them, so that the manual's links work in both places. */
+const anchorOf = (heading) =>
+  heading
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}\- ]/gu, '')
+    .replaceAll(' ', '-')
+
+function rendererFor(page, served) {
+  const renderer = {
+    heading({ tokens, depth, text }) {
+      return `<h${depth} id="${anchorOf(text)}">${this.parser.parseInline(tokens)}</h${depth}>\n`
+    },
+    link({ href, tokens }) {
+      if (/^(https?:|#)/.test(href)) return false
+      const [file, anchor] = href.split('#')
+      const [target, words] = [pageAt(page, file), this.parser.parseInline(tokens)]
+      return served.includes(target)
+        ? `<a href="?page=${target}${anchor ? `#${anchor}` : ''}">${words}</a>`
+        : words
+    },
+    // The only HTML in the manual is its pictures, of screens that this reader has open.
+    html: () => '',
+  }
+  return new Marked({ renderer })
+}
+
+/** Each heading with its text, for the search. */
+const sectionsOf = (markdown) =>
+  markdown
+    .split(/^#+ /m)
+    .slice(1)
+    .map((section) => {
+      const [heading, ...lines] = section.split('\n')
+      const text = lines
+        .join(' ')
+        .replace(/<img[^>]*>|\]\([^)]*\)|[[_*`|]/g, '')
+        .replace(/\s+/g, ' ')
+        .trim()
+      return { anchor: anchorOf(heading), heading, text }
+    })
+
+/** Returns the pages by name, as gzipped JSON in Base64. The list of contents has the empty name. */
+export function buildHelp() {
+  const own = folders
+    .flatMap((folder) => readdirSync(`docs/${folder}`).map((file) => pageAt('', `${folder}/${file}`)))
+    .sort()
+  const served = [...new Set([...own, 'pgeu-system', ...own.flatMap(linkedFrom)])]
+  const contents = read('README').split('\n## Operators')[0]
+  const pages = ['', ...served].map((page) => {
+    const markdown = page === '' ? contents : read(page)
+    const sections = sectionsOf(markdown)
+    const html = rendererFor(page, served)
+      .parse(markdown)
+      .replace(/<(table|pre)>/g, '<$1 tabindex="0">')
+    return [page, { title: sections[0].heading, html, sections: own.includes(page) ? sections : [] }]
+  })
+  return gzipSync(JSON.stringify(pages)).toString('base64')
+}

@@ -1,0 +1,64 @@
+// Where the manual explains each screen, and each entry of "Needs you".
+import type { NeedKind } from '../../../association/home/data.ts'
+
+/** By a place's section and tab, by its tab, or by its section. */
+const screens: Readonly<Record<string, string>> = {
+  home: 'organiser/starting#your-first-page',
+  members: 'organiser/members',
+  board: 'organiser/members#groups',
+  group: 'organiser/members#groups',
+  kinds: 'organiser/votes#send-a-vote',
+  new: 'organiser/meetings#call-a-meeting',
+  meeting: 'organiser/meetings',
+  meetings: 'organiser/meetings',
+  vote: 'organiser/votes',
+  settings: 'organiser/activity',
+  activity: 'organiser/activity#see-who-did-what',
+  decisions: 'organiser/meetings#find-a-decision',
+  publish: 'organiser/votes#publish-a-result',
+  '/papers': 'organiser/meetings#add-papers',
+  '/invitations': 'organiser/invitations',
+  '/guests': 'chair/guests',
+  '/advance': 'chair/advance#enter-the-forms',
+  '/tellers': 'organiser/votes#hold-a-secret-vote',
+  '/paper': 'organiser/votes#follow-the-vote',
+  '/extend': 'organiser/votes#follow-the-vote',
+  '/add': 'organiser/incidents#voters-and-candidates',
+  'vote/change': 'organiser/votes#choose-the-terms',
+}
+
+export function helpFor(place: string): string {
+  const [section = '', , tab = ''] = place.split('/')
+  return screens[`${section}/${tab}`] ?? screens[`/${tab}`] ?? screens[section] ?? 'organiser/starting'
+}
+
+const server = 'organiser/starting#when-the-server-needs-care'
+const outage = 'organiser/incidents#the-server-and-the-mail'
+
+export const needHelp: Readonly<Record<NeedKind, string>> = {
+  copy: outage,
+  diskFull: server,
+  restored: outage,
+  keyLost: server,
+  certificate: server,
+  diskLow: server,
+  mailStuck: 'organiser/invitations#invite-by-e-mail',
+  unopened: outage,
+  tellerRefused: 'organiser/incidents#a-secret-vote',
+  held: outage,
+  willHold: outage,
+  tellers: 'organiser/incidents#a-secret-vote',
+  paper: 'organiser/votes#follow-the-vote',
+  result: 'organiser/votes#get-the-result',
+  uninvited: 'organiser/invitations',
+  notice: 'organiser/invitations#before-you-invite',
+  letters: 'organiser/invitations#invite-on-paper',
+  activity: 'organiser/activity#see-who-did-what',
+  noChair: 'organiser/meetings#call-a-meeting',
+  motion: 'chair/prepare#write-the-agenda',
+  mailSlow: 'organiser/invitations#invite-by-e-mail',
+  backups: 'organiser/starting#keep-a-backup',
+  offsite: 'organiser/starting#keep-a-backup',
+  noCopy: 'organiser/starting#keep-a-backup',
+  noAddress: 'organiser/starting#your-first-page',
+}

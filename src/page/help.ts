@@ -1,0 +1,80 @@
+// Serves the manual for volunteers. Its pages are told apart by the query, so their links work below any prefix.
+import { Buffer } from 'node:buffer'
+import { gunzipSync } from 'node:zlib'
+import type { Context } from 'hono'
+import { commonStyle, documentHeaders, inlinePolicy } from '../edge/html/document.ts'
+import { beginning, ending, saying } from '../edge/html/html.ts'
+import { Markup, markup } from '../edge/html/markup.ts'
+import { shortened } from '../edge/text/shortened.ts'
+
+/** The output of build/help.js. */
+declare const PLENUM_HELP: Readonly<{ packed: string }>
+
+type Section = Readonly<Record<'anchor' | 'heading' | 'text', string>>
+type Page = Readonly<{ title: string; html: string; sections: readonly Section[] }>
+
+const limits = { search: 100, results: 12, excerpt: 180 }
+
+const style = `${commonStyle}
+nav, main { max-width: 44rem; margin: 0 auto; padding: .75rem 1.25rem; }
+nav form { display: grid; grid-template-columns: auto minmax(0, 1fr) auto; gap: .6rem; align-items: center; }
+main { padding-bottom: 3rem; line-height: 1.55; }
+main > *, main li { margin-bottom: .7rem; }
+h1 { font-size: 1.6rem; line-height: 1.2; }
+h2, h3 { margin-top: 1.75rem; font-size: 1.2rem; scroll-margin: 1rem; }
+ul, ol { padding-left: 1.5rem; list-style: revert; }
+em { font-weight: 600; }
+table, pre { display: block; overflow-x: auto; border-collapse: collapse; }
+th, td { padding: .4rem .6rem .4rem 0; border-bottom: 1px solid var(--line); text-align: left; vertical-align: top; overflow-wrap: normal; }
+`
+
+let unpacked: ReadonlyMap<string, Page> | undefined
+const pages = (): ReadonlyMap<string, Page> =>
+  (unpacked ??= new Map(
+    JSON.parse(gunzipSync(Buffer.from(PLENUM_HELP.packed, 'base64')).toString()) as [string, Page][],
+  ))
+
+/** Sections with more of the words come first, and a word in the heading counts twice. */
+function resultsFor(search: string): Markup {
+  const words = search.toLowerCase().match(/[\p{L}\d]{3,}/gu) ?? []
+  const hitsIn = (text: string): number => words.filter((word) => text.toLowerCase().includes(word)).length
+  const found = [...pages()]
+    .flatMap(([page, { title, sections }]) =>
+      sections.map((one) => ({
+        ...one,
+        page,
+        title,
+        hits: hitsIn(one.heading) + hitsIn(`${one.heading} ${one.text}`),
+      })),
+    )
+    .filter(({ hits }) => hits > 0)
+    .sort((a, b) => b.hits - a.hits)
+  if (found.length === 0)
+    return saying('Nothing found', 'Try another English word, or look through the contents.')
+  const rows = found.slice(0, limits.results).map(({ page, anchor, heading, title, text }) => {
+    const [sentence = ''] = text.split(/(?<=\.) /).sort((a, b) => hitsIn(b) - hitsIn(a))
+    return markup`<li><a href="?page=${page}#${anchor}">${heading}</a>${heading === title ? null : ` · ${title}`}<br>${shortened(sentence, limits.excerpt)}</li>\n`
+  })
+  return markup`<h1>Best matches</h1><ol>${rows}</ol>`
+}
+
+export function serveHelp(c: Context): Response {
+  const search = c.req.query('search')?.trim() ?? ''
+  const show = (status: 200 | 400 | 404, title: string, main: Markup): Response => {
+    const body = markup`<nav><form role="search"><a href="help">Contents</a>
+<input type="search" name="search" value="${search}" aria-label="Search the help"><button>Search</button></form></nav>
+<main>${main}</main>\n`
+    return c.body(
+      beginning('en', title, style) + body.text + ending,
+      status,
+      documentHeaders(inlinePolicy(style, null, true)),
+    )
+  }
+  if (search.length > limits.search)
+    return show(400, 'Search', saying('Too long', `A search can have at most ${limits.search} characters.`))
+  if (search !== '') return show(200, 'Search', resultsFor(search))
+  const page = pages().get(c.req.query('page') ?? '')
+  return page
+    ? show(200, page.title, new Markup(page.html))
+    : show(404, 'No such page', saying('No such page', 'Search for it, or look through the contents.'))
+}

@@ -57,7 +57,7 @@ const sectionsOf = (markdown) =>
 export function buildHelp() {
   const own = folders
     .flatMap((folder) => readdirSync(`docs/${folder}`).map((file) => pageAt('', `${folder}/${file}`)))
-    .sort()
+    .sort((a, b) => a.localeCompare(b))
   const served = [...new Set([...own, 'pgeu-system', ...own.flatMap(linkedFrom)])]
   const contents = read('README').split('\n## Operators')[0]
   const pages = ['', ...served].map((page) => {

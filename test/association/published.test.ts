@@ -28,10 +28,7 @@ test('a result is public from its publication to its withdrawal, names no voter,
     [cy, [1, 0], 1],
   ])
   const { id } = vote
-  assert.equal(
-    (await club.call('PUT', `/meetings/${id}/published`, { code: 'unseen' })).json.code,
-    'notPreviewed',
-  )
+  assert.equal((await club.call('PUT', `/meetings/${id}/published`, { code: 'unseen' })).status, 409)
   assert.deepEqual(await statusesOf(id), [404, 404])
   await publish(id)
   assert.deepEqual(await barsOf(id), [

@@ -10,8 +10,16 @@ export function HelpLink({ to }: { to: string }): JSX.Element | null {
   // A page that was saved as a file has no server.
   if (prefix === undefined || location.protocol === 'file:') return null
   return (
-    <a class="link" href={`${prefix}/help?page=${to}`} hreflang="en" target="_blank" rel="noreferrer">
-      {t('help')}
+    <a
+      class="link help"
+      aria-label={t('help')}
+      data-short={t('short')}
+      href={`${prefix}/help?page=${to}`}
+      hreflang="en"
+      target="_blank"
+      rel="noreferrer"
+    >
+      <span>{t('help')}</span>
     </a>
   )
 }

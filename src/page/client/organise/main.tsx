@@ -52,6 +52,7 @@ function SignedIn({ place }: { place: string }): JSX.Element {
   }
   const tools = data && (
     <>
+      <HelpLink to={helpFor(place)} />
       {data.entitled > 0 && (
         <a class={place === 'home' ? 'button main' : 'button'} href="#kinds">
           {t('new')}
@@ -68,9 +69,7 @@ function SignedIn({ place }: { place: string }): JSX.Element {
   )
   return (
     <>
-      <Header title={data?.name || t('title')} tools={tools}>
-        <HelpLink to={helpFor(place)} />
-      </Header>
+      <Header title={data?.name || t('title')} tools={tools} />
       {isAsking && (
         <AskDialog
           title={t('signOut')}

@@ -8,7 +8,7 @@ import { dayOf } from './when.ts'
 
 const Question = ({ subject, verdict, outcome, bars, remarks }: PublicQuestion): JSX.Element => (
   <section class="published">
-    <h4 dir="auto">{subject}</h4>
+    <h3 dir="auto">{subject}</h3>
     <b data-verdict={verdict}>{outcome}</b>
     <ul>
       {bars.map(({ name, count, hasWon }) => (
@@ -45,7 +45,7 @@ export function Publishing({ meeting }: { meeting: number }): JSX.Element {
       isPlain={isPublished}
       onSubmit={() =>
         change()
-          .finally(reload)
+          .finally(() => void reload())
           .then(() => scrollTo(0, 0))
       }
       beside={<a href={`#meeting/${meeting}`}>{t('meeting.overview')}</a>}

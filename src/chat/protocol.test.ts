@@ -44,7 +44,7 @@ test('a message is a string or a number, and is sanitized but not trimmed', () =
   const cases: [message: unknown, expected: unknown][] = [
     ['hi', saying('hi')],
     ['  hi\n\tthere ', saying('  hi\n\tthere ')],
-    ['a\u0000b\u0007\u000b\r\u001b\u007f\u009fc', saying('abc')],
+    ['a\u0000b\u0007\u000b\r\u001b\u007f\u009fc', saying('ab\n\nc')],
     ['half \ud83d', saying('half \ufffd')],
     [5, saying('5')],
     [-0.5, saying('-0.5')],

@@ -299,13 +299,13 @@ test('newlines, tabs and runs of spaces inside a message are kept', async () => 
   assert.deepEqual(await meeting.texts(), [joined(meeting, 0), 'one\ttwo\n\nthree   four'])
 })
 
-test('other control characters, including NUL, are removed from a message', async () => {
+test('other control characters, including NUL, are removed from a message, unless they end a line', async () => {
   const meeting = await inMeeting(1)
   const member = await meeting.join(0)
   member.say('\u0000a\u0000b\u0007c\u001b[1md\re\u007ff\u0085g \u0000')
   const { message } = await member.next('message', ({ data }) => data.from !== -1).then(({ data }) => data)
-  assert.equal(message, 'abc[1mdefg')
-  assert.deepEqual(await meeting.texts(), [joined(meeting, 0), 'abc[1mdefg'])
+  assert.equal(message, 'abc[1md\nef\ng')
+  assert.deepEqual(await meeting.texts(), [joined(meeting, 0), 'abc[1md\nef\ng'])
 })
 
 test('an empty message is ignored without an answer', async () => {

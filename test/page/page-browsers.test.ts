@@ -180,7 +180,7 @@ suite('in an unusual browser', { skip }, async () => {
     await page.getByText('Connected').waitFor()
     await page.getByLabel('Your message').fill('one\u000btwo\u0007')
     await page.keyboard.press('Enter')
-    await page.locator('.chunk .line', { hasText: 'onetwo' }).waitFor()
+    await page.locator('.chunk .line', { hasText: 'one two' }).waitFor()
     await until('nothing waits', async () => (await page.locator('.waiting').count()) === 0)
     await page.getByLabel('Your message').fill('\u0007')
     await page.keyboard.press('Enter')

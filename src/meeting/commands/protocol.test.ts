@@ -322,7 +322,7 @@ test('message: the text is trimmed and cleaned, and ignored if nothing is left',
   const cases: [message: unknown, expected: unknown][] = [
     ['Good evening', saying('Good evening')],
     [' \t\n Good\n\tevening \r\n', saying('Good\n\tevening')],
-    ['a\u0000b\u0007c\u001bd\u007fe\u0085f\u009fg\u000bh\ri', saying('abcdefghi')],
+    ['a\u0000b\u0007c\u001bd\u007fe\u0085f\u009fg\u000bh\ri', saying('abcde\nfg\nh\ni')],
     ['\u202eturned', saying('\u202eturned')],
     ['half \ud83d', saying('half \ufffd')],
     ['😀', saying('😀')],

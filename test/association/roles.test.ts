@@ -5,6 +5,7 @@ import { openAssociation, somePlan } from '../support/association.ts'
 import { decide } from '../support/decisions.ts'
 import { inHours, makeLongVote, motion } from '../support/long-vote.ts'
 import { addOrganiser, changeMember } from '../support/organisers.ts'
+import { ask } from '../support/assembly.ts'
 
 // Whatever belongs to others has "Foreign" in its name.
 
@@ -51,6 +52,16 @@ test("no route knows another group's meeting, or one of all members", async () =
         /^(noMeeting|notAllowed)$/,
         `${method} ${path}`,
       )
+})
+
+test("a desk does not follow another group's id", async () => {
+  const id = await raj.schedule(ada, { group: own })
+  const guess = { name: 'Guess', group: other, members: [ada] }
+  const draft = { kind: 'motion', question: 'Who?', class: guess, barred: [ada], barredGroup: guess }
+  assert.equal(await ask(await club.join(id, ada), { type: 'item', title: 'Who?', draft }), 'done')
+  const [stored] = await club.db.sql`delete from plenum.item where meeting_id = ${id} returning draft`
+  await club.ok('DELETE', `/meetings/${id}`)
+  assert.deepEqual([stored.draft.class, stored.draft.barred], [{ name: 'Guess', members: [ada] }, [ada]])
 })
 
 test('no list, search or export has anything of others', async () => {

@@ -92,3 +92,25 @@ export async function readOfferedGroups(sql: ISql, meeting: number): Promise<Gro
   const used = await readUsedGroups(sql, meeting)
   return all.filter(({ id }) => used.includes(id))
 }
+
+/** A question that names a group which its desk does not offer keeps its own list. Following the group would show who is in it. */
+export async function withOfferedGroups<Item extends { draft: GroupTerms | null }>(
+  sql: ISql,
+  meeting: number,
+  items: readonly Item[],
+): Promise<Item[]> {
+  const offered = (await readOfferedGroups(sql, meeting)).map(({ id }) => id)
+  const hidden = await sql<
+    { id: number }[]
+  >`select id from plenum.member_group where id <> all(${offered}::int[])`
+  const isHidden = (chosen?: { group?: number }): boolean =>
+    hidden.some(({ id }) => String(id) === String(chosen?.group))
+  return items.map((item) => ({
+    ...item,
+    draft: item.draft && {
+      ...item.draft,
+      ...(isHidden(item.draft.class) && { class: { ...item.draft.class, group: undefined } }),
+      ...(isHidden(item.draft.barredGroup) && { barredGroup: undefined }),
+    },
+  }))
+}

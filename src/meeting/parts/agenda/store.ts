@@ -1,6 +1,6 @@
 import { Conflict } from '../../../hub/room-rules.ts'
 import type { PartStore } from '../../store/part-store.ts'
-import { followGroups } from '../../preparation/groups.ts'
+import { followGroups, withOfferedGroups } from '../../preparation/groups.ts'
 import { readMotions, tellOfMotions } from '../../preparation/motions.ts'
 import { storeWording } from '../../../secretariat/wording.ts'
 
@@ -39,12 +39,14 @@ export const agendaStore: PartStore<'agenda'> = {
         await tx`delete from plenum.item where meeting_id = ${meeting} and id = any(${gone}::int[])`
       await tx`select plenum.require_rows('plenum.item', ${count}, ${gone.length})`
     }
+    const namesGroups = items.some(({ draft }) => draft?.['class'] ?? draft?.['barredGroup'])
+    const allowed = namesGroups ? await withOfferedGroups(tx, meeting, items) : items
     const written = await tx`
       insert into plenum.item as known (meeting_id, id, position, label, kind, parent_id, title, text, mover, proposed_by, proposed,
         draft, state, notes, candidates, original_text, nominations_closed, seconder, started_at)
       select ${meeting}::bigint, i.id, 0, i.label, i.kind, i.parent, i.title, i.text, i.mover, i.by, i.proposed, i.draft, i.state, i.notes, i.candidates, i.original, i.closed, i.seconder,
         case when i.state = 'now' then now() end
-      from jsonb_to_recordset(${JSON.stringify(items)}::text::jsonb) i(id integer, label text, kind text, parent integer, title text,
+      from jsonb_to_recordset(${JSON.stringify(allowed)}::text::jsonb) i(id integer, label text, kind text, parent integer, title text,
         text text, mover text, by bigint, proposed boolean, draft jsonb, state text, notes text, amended boolean, candidates jsonb, original text, closed boolean, seconder text)
       on conflict (meeting_id, id) do update set label = excluded.label, kind = excluded.kind, parent_id = excluded.parent_id,
         title = excluded.title, text = excluded.text, original_text = excluded.original_text, mover = excluded.mover, proposed = excluded.proposed, draft = excluded.draft,
@@ -63,7 +65,7 @@ export const agendaStore: PartStore<'agenda'> = {
         whole_at = case when id = any(${whole}::int[]) then now() else whole_at end
       where meeting_id = ${meeting}`
     // The desk may have read a group before it changed.
-    if (items.some(({ draft }) => draft?.['class'] ?? draft?.['barredGroup'])) await followGroups(tx, meeting)
+    if (namesGroups) await followGroups(tx, meeting)
     if (motions) await tellOfMotions(tx, meeting, motions)
   },
 }

@@ -194,6 +194,7 @@ export const secondTier = {
     'test/page/groups-page',
     'test/page/member-home',
     'test/page/members-page',
+    'test/page/import-page',
     'test/page/minutes-page',
     'test/page/minutes-print',
     'test/page/moksha-pages',

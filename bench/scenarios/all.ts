@@ -7,6 +7,7 @@ import { chat, chatHistory } from './chat.ts'
 import { clusterSize } from './cluster-size.ts'
 import { count } from './count.ts'
 import { decisions } from './decisions.ts'
+import { importPreview } from './import-preview.ts'
 import { importing } from './import.ts'
 import { defaultStress, document, documentRate, documentSize } from './document.ts'
 import { election, electionCpu } from './election.ts'
@@ -89,6 +90,7 @@ export const usualScenarios = (stress = defaultStress): Scenario[] => [
   secretVote,
   count,
   importing,
+  importPreview,
   groups,
   takeover,
   ...nodes,

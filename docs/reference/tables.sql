@@ -1040,6 +1040,21 @@ CREATE TRIGGER note_delete AFTER DELETE ON plenum.group_member REFERENCING OLD T
 CREATE TRIGGER note_insert AFTER INSERT ON plenum.group_member REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{group_id,member_id}', '{}');
 CREATE TRIGGER note_update AFTER UPDATE ON plenum.group_member REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{group_id,member_id}', '{}');
 
+CREATE TABLE plenum.import_column (
+  heading text NOT NULL,
+  choice jsonb NOT NULL,
+  used_at timestamp with time zone NOT NULL DEFAULT now(),
+  PRIMARY KEY (heading)
+);
+
+CREATE TABLE plenum.import_notice (
+  kind text NOT NULL,
+  since timestamp with time zone NOT NULL DEFAULT now(),
+  reason text NOT NULL DEFAULT ''::text,
+  members bigint[] NOT NULL DEFAULT '{}'::bigint[],
+  PRIMARY KEY (kind)
+);
+
 CREATE TABLE plenum.inherited_group (
   meeting_id bigint NOT NULL,
   group_id integer NOT NULL,

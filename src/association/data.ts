@@ -22,6 +22,8 @@ export type Overview = Readonly<{
   invited: number
   /** How many of them may vote today. */
   entitled: number
+  /** Those who may vote and have no day of joining. */
+  undated: number
   firstMeeting: number | null
   /** Whether that has an agenda, and a chair has looked at it and at the rules. */
   isPrepared: boolean

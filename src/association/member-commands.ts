@@ -1,4 +1,4 @@
-import type { Sql } from 'postgres'
+import type { Sql, TransactionSql } from 'postgres'
 import { type FlagContext, onOff, UsageError, withReason } from '../config/flag.ts'
 import { printable } from '../edge/text/printable.ts'
 import { readBytes } from '../edge/files/read-file.ts'
@@ -8,25 +8,50 @@ import { advanceFlag, advanceKnownIn, askFirst, withAdvanceWarning, guardAllAdva
 import { commandLine, recordReading } from '../secretariat/activity/record.ts'
 import { describeError } from '../db/pool.ts'
 import { performAct } from './activity/tell.ts'
-import { onOwnDatabase } from './own-command.ts'
+import { onOwnDatabase, sayRefusal } from './own-command.ts'
 import { readSettings } from './settings.ts'
 import { touchedLines } from './members/touched.ts'
 import { todayIn } from './list/dates.ts'
-import { guessLayout, likeliestSheet } from './list/layout.ts'
-import { readList } from './list/list.ts'
+import { likeliestSheet } from './list/layout.ts'
+import { type List, readList } from './list/list.ts'
 import { limits, ListError } from './list/remark.ts'
-import { type Choices, type Listed, type Role, roles } from './list/types.ts'
-import { planLines, questionLines, readingLines, remarkLine } from './members/report.ts'
-import { importList, planOf, readMembers } from './members/store.ts'
+import {
+  type Choices,
+  dateOrders,
+  type Listed,
+  type ListSetup,
+  type RememberedColumn,
+  type Role,
+  roles,
+  type Sheet,
+} from './list/types.ts'
+import {
+  numberAdvice,
+  planLines,
+  questionLines,
+  readingLines,
+  remarkLine,
+  valueLines,
+} from './members/report.ts'
+import { importList, type PlannedImport, planOf, readMembers } from './members/store.ts'
 import { memberTable } from './members/table.ts'
 import { type DatabaseOptions, parseDatabaseUrl } from '../db/conninfo.ts'
 import { mailingNewLinks } from './mail/queue.ts'
 import { gapLines, readSite, requireFewGone } from './members/site.ts'
+import { chooseRole } from './list/choosing.ts'
+import { recallSetup } from './list/remembered.ts'
+import type { ImportRequest, RightsChange } from './members/data.ts'
+import { readImportChoices } from './members/import-choices.ts'
+import { clearImportNotices, leaveImportNotice, noteUndoneCorrections } from './members/import-notices.ts'
+import { Refusal } from './refusal.ts'
 
 type Asked = Readonly<{
   file: string
   site: DatabaseOptions | null
   isGoneKnown: boolean
+  /** A number, a percentage, or empty for no limit. */
+  maxGone: string
+  usesRemembered: boolean
   isDryRun: boolean
   isAdvanceKnown: boolean | null
   keepsOthers: boolean
@@ -79,6 +104,17 @@ const flags = {
       text === '' ? null : withReason(() => parseDatabaseUrl(text, env, host)),
   } as const,
   goneknown: { ...onOff, help: 'with -site: import although many members are gone early' },
+  'max-gone': {
+    value: 'limit',
+    default: '',
+    takes: 'a number of members, or a share such as 10%',
+    help: 'import nothing if more members would lose their vote or be gone',
+    parse(text: string) {
+      if (!/^(?:\d+%?)?$/.test(text)) throw new UsageError()
+      return text
+    },
+  },
+  remembered: { ...onOff, help: 'read the columns as an organiser last chose on the page' },
   sheet: {
     value: 'name',
     default: '',
@@ -92,17 +128,20 @@ const flags = {
     'what each column holds',
     (word) => ['skip', ...roles].includes(word),
   ),
-  dates: words(
-    'order',
-    'dmy or mdy',
-    'the order of day and month',
-    (word) => word === 'dmy' || word === 'mdy',
+  dates: words('order', 'dmy, mdy or ymd', 'the order of day, month and year', (word) =>
+    dateOrders.some((order) => order === word),
   ),
   decimal: words(
     'mark',
     'comma or point',
     'the decimal mark of weights',
     (word) => word === 'comma' || word === 'point',
+  ),
+  votes: words(
+    'statuses',
+    'statuses with commas between them',
+    'statuses that give a vote',
+    (word) => word !== '',
   ),
   'no-vote': words(
     'statuses',
@@ -133,14 +172,14 @@ const flags = {
   ...advanceFlag,
 }
 
-const ofFiles = ['sheet', 'columns', 'dates', 'decimal', 'no-vote', 'left', 'member', 'no-member']
+const ofFiles = ['sheet', 'columns', 'dates', 'decimal', 'votes', 'no-vote', 'left', 'member', 'no-member']
 
 function parse([file = '', ...rest]: readonly string[], given: Readonly<Record<string, unknown>>): Asked {
   const site = given['site'] as Asked['site']
   // A FILE is named in messages, so it must not be a URL with a password.
   if (
     /^postgres(?:ql)?:\/\/|\bpassword=/.test(file) ||
-    (site && (file || ofFiles.some((name) => String(given[name]))))
+    (site && (file || given['remembered'] === true || ofFiles.some((name) => String(given[name]))))
   )
     throw new UsageError(
       'import reads a database with -site DBURL, and then takes no FILE, nor a flag for reading one',
@@ -148,20 +187,24 @@ function parse([file = '', ...rest]: readonly string[], given: Readonly<Record<s
   if ((!file && !site) || rest.length > 0)
     throw new UsageError('import takes one FILE with the list of members, and perhaps -dry-run')
   const listOf = (name: keyof typeof flags): string[] => given[name] as string[]
-  const [[dates], [decimal]] = [listOf('dates'), listOf('decimal')]
+  const dates = dateOrders.find((order) => order === listOf('dates')[0])
+  const [decimal] = listOf('decimal')
   return {
     file,
     site,
     isGoneKnown: given['goneknown'] === true,
+    maxGone: given['max-gone'] as string,
+    usesRemembered: given['remembered'] === true,
     isDryRun: given['dry-run'] === true,
     isAdvanceKnown: advanceKnownIn(given),
     keepsOthers: given['add'] === true,
     sheet: given['sheet'] as string,
     columns: listOf('columns').map((word) => roles.find((role) => role === word) ?? null),
     choices: {
-      ...(dates ? { dates: dates === 'dmy' ? 'dmy' : 'mdy' } : {}),
+      ...(dates ? { dates } : {}),
       ...(decimal ? { decimal: decimal === 'comma' ? ',' : '.' } : {}),
       statuses: Object.fromEntries([
+        ...listOf('votes').map((word) => [word.toLowerCase(), true] as const),
         ...listOf('no-vote').map((word) => [word.toLowerCase(), false] as const),
         ...listOf('left').map((word) => [word.toLowerCase(), 'left'] as const),
       ]),
@@ -176,26 +219,83 @@ function parse([file = '', ...rest]: readonly string[], given: Readonly<Record<s
   }
 }
 
-/** `isOpen`: a question about a column needs an answer. */
-type Read = Readonly<{ members: Listed[]; lines: string[]; isOpen: boolean }>
+/** `isOpen`: an unused column very likely counts. `inDoubt` has the headings of all columns with a question. */
+type Read = Readonly<{ members: Listed[]; lines: string[]; isOpen: boolean; inDoubt: string[] }>
 
-async function readFile(asked: Asked, today: string): Promise<Read> {
+/** The flags count before what is remembered. Whoever names the columns has answered the questions about their roles. */
+function setupOf(sheet: Sheet, asked: Asked, remembered: readonly RememberedColumn[]): ListSetup {
+  const recalled = recallSetup(sheet, remembered)
+  const choices = { ...recalled.choices, ...asked.choices }
+  if (asked.columns.length === 0) return { ...recalled, choices }
+  const columns = { ...choices.columns }
+  for (let at = 0; at < limits.columns; at++) {
+    const kept = columns[at]?.remembered
+    columns[at] = { origin: 'chosen', remembered: kept?.role === asked.columns[at] ? kept : undefined }
+  }
+  return { layout: { ...recalled.layout, columns: asked.columns }, choices: { ...choices, columns } }
+}
+
+/** The statuses of the flags that no used column has. */
+const unmatchedStatuses = ({ columns }: List, { statuses = {} }: Choices): string[] =>
+  Object.keys(statuses).filter(
+    (word) => !columns.some(({ role, values }) => role && values?.all.some(({ key }) => key === word)),
+  )
+
+/** A list without a column of statuses takes for it the unused column that has a status of the flags. */
+function readWithStatuses(sheet: Sheet, setup: ListSetup, today: string): ListSetup & { list: List } {
+  const list = readList(sheet, setup.layout, setup.choices, today)
+  const unmatched = setup.layout.columns.includes('status') ? [] : unmatchedStatuses(list, setup.choices)
+  const column = list.columns.find(
+    ({ doubt, values }) => doubt === 'unused' && values?.all.some(({ key }) => unmatched.includes(key)),
+  )
+  return column ? readWithStatuses(sheet, chooseRole(setup, column.at, 'status'), today) : { ...setup, list }
+}
+
+async function readFile(sql: Sql, asked: Asked, today: string): Promise<Read> {
   const bytes = readBytes(asked.file === '-' ? 0 : asked.file, limits.fileMegabytes * mib)
   // Its libraries are loaded only here, not at every start.
   const sheets = (await import('./list/sheets.ts')).readSheets(bytes)
   const sheet =
     asked.sheet === '' ? sheets[likeliestSheet(sheets)] : sheets.find(({ name }) => name === asked.sheet)
   if (!sheet) throw new ListError('noSuchSheet', { names: sheets.map(({ name }) => name).join(', ') })
-  const guessed = guessLayout(sheet)
-  const layout = asked.columns.length > 0 ? { ...guessed, columns: asked.columns } : guessed
-  const list = readList(sheet, layout, asked.choices, today)
-  // Who names the columns has answered.
-  const questions = asked.columns.length > 0 ? [] : list.questions
-  return {
-    members: list.members,
-    lines: [...readingLines(sheets, sheet, layout, list), ...questionLines(questions, layout)],
-    isOpen: questions.some(({ needsAnswer }) => needsAnswer),
+  const setup = setupOf(sheet, asked, asked.usesRemembered ? await readImportChoices(sql) : [])
+  try {
+    const { list, layout } = readWithStatuses(sheet, setup, today)
+    const { members, columns } = list
+    const isUnknown = asked.usesRemembered && !columns.some(({ choice }) => choice.remembered)
+    const inDoubt = columns.filter(({ doubt }) => doubt !== null)
+    return {
+      members,
+      lines: [
+        ...readingLines(sheets, sheet, layout, list),
+        ...(isUnknown
+          ? ['note: No choices are remembered for these headings. Import the list once on the page.']
+          : []),
+        ...unmatchedStatuses(list, asked.choices).map(
+          (word) => `note: No used column has the status ${printable(word)}.`,
+        ),
+        ...valueLines(columns, { sheet, layout, today }),
+        ...questionLines(columns, { sheet, layout, today }),
+      ],
+      isOpen: inDoubt.some(({ question }) => question?.needsAnswer),
+      inDoubt: inDoubt.map(({ heading, at }) => heading || `#${at + 1}`),
+    }
+  } catch (error) {
+    if (!(error instanceof ListError) || error.remark.code !== 'numberTwice') throw error
+    const advice = numberAdvice(sheet, setup.layout)
+    throw new Refusal(
+      409,
+      'numberTwice',
+      `nothing is imported from ${printable(asked.file)} (${advice}): ${remarkLine(error.remark)}`,
+    )
   }
+}
+
+/** Says why -max-gone refuses an import, or returns null. */
+function tooManyGone({ dropped, membersBefore }: RightsChange, { maxGone }: Asked): string | null {
+  const limit = maxGone.endsWith('%') ? (Number.parseInt(maxGone) * membersBefore) / 100 : Number(maxGone)
+  if (maxGone === '' || dropped <= limit) return null
+  return `${dropped} of ${membersBefore} members would lose their vote or be gone, and -max-gone allows ${maxGone}`
 }
 
 /** A row that is named counts before "all". */
@@ -214,27 +314,76 @@ function answersOf({ same, different }: Asked, members: readonly Listed[]): Reco
 const noVoteWarning =
   'warning: people with a status of -no-vote are invited, as members without a vote; -left keeps them out'
 
+const failureKind = ({ site }: Asked): 'siteFailed' | 'importFailed' => (site ? 'siteFailed' : 'importFailed')
+
+type Imported = PlannedImport &
+  Readonly<{ isMade: boolean; undone: number[]; effect: Parameters<typeof withAdvanceWarning>[1] }>
+
+async function storeList(
+  tx: TransactionSql,
+  asked: Asked,
+  request: ImportRequest,
+  today: string,
+): Promise<Imported> {
+  const { site } = asked
+  const actor = site ? ({ type: 'siteImport', name: '' } as const) : commandLine
+  const { result, effect } = await performAct(tx, { actor, act: 'imported' }, () =>
+    guardAllAdvance(tx, asked.isAdvanceKnown, () =>
+      site ? mailingNewLinks(tx, () => importList(tx, request)) : importList(tx, request),
+    ),
+  )
+  if (site && !asked.isGoneKnown) requireFewGone(result.plan, today)
+  const excess = tooManyGone(result.rights, asked)
+  if (excess) throw new Refusal(409, 'tooManyGone', `nothing is imported: ${excess}; -dry-run names them`)
+  if (result.isMade) await clearImportNotices(tx, failureKind(asked))
+  return { ...result, effect, undone: await noteUndoneCorrections(tx) }
+}
+
+/** Imports, and tells the organisers if that fails. */
 async function run(sql: Sql, asked: Asked): Promise<Outcome> {
+  const tell = async (reason: string): Promise<void> => {
+    if (!asked.isDryRun) await leaveImportNotice(sql, failureKind(asked), reason)
+  }
+  try {
+    const { isMade, ...outcome }: ImportOutcome = await tryImport(sql, asked).catch(sayRefusal)
+    // The lines before the last name members.
+    if (!isMade) await tell(outcome.text.slice(outcome.text.lastIndexOf('\n') + 1))
+    return outcome
+  } catch (error) {
+    // If the database is away, the first error is the one to report.
+    await Promise.allSettled([tell('nothing is imported: the output of the command has the error')])
+    throw error
+  }
+}
+
+type ImportOutcome = Outcome & Readonly<{ isMade?: boolean }>
+
+async function tryImport(sql: Sql, asked: Asked): Promise<ImportOutcome> {
   const { site } = asked
   const file = site ? 'the site' : printable(asked.file)
   try {
     const today = todayIn((await readSettings(sql)).zone)
-    const { members, lines, isOpen } = site
-      ? { members: await readSite(site, today), lines: [], isOpen: false }
-      : await readFile(asked, today)
-    const request = { members, answers: answersOf(asked, members), keepsOthers: asked.keepsOthers }
-    const { plan, isMade, touched, effect } = asked.isDryRun
-      ? { ...(await planOf(sql, request)), isMade: false, effect: null }
-      : await sql.begin(async (tx) => {
-          const actor = site ? ({ type: 'siteImport', name: '' } as const) : commandLine
-          const done = await performAct(tx, { actor, act: 'imported' }, () =>
-            guardAllAdvance(tx, asked.isAdvanceKnown, () =>
-              site ? mailingNewLinks(tx, () => importList(tx, request)) : importList(tx, request),
-            ),
-          )
-          if (site && !asked.isGoneKnown) requireFewGone(done.result.plan, today)
-          return { ...done.result, effect: done.effect }
-        })
+    const { members, lines, isOpen, inDoubt }: Read = site
+      ? { members: await readSite(site, today), lines: [], isOpen: false, inDoubt: [] }
+      : await readFile(sql, asked, today)
+    const request = {
+      members,
+      answers: answersOf(asked, members),
+      keepsOthers: asked.keepsOthers,
+      hasStableIds: site !== null,
+    }
+    const { plan, isMade, touched, effect, rights, undone }: Imported = asked.isDryRun
+      ? { ...(await planOf(sql, request)), isMade: false, effect: null, undone: [] }
+      : await sql.begin((tx) => storeList(tx, asked, request, today))
+    if (isMade && asked.usesRemembered)
+      await (inDoubt.length > 0
+        ? leaveImportNotice(sql, 'importAsks', inDoubt.join(', '))
+        : clearImportNotices(sql, 'importAsks'))
+    const excess = tooManyGone(rights, asked)
+    if (excess) lines.push(`note: The import would be refused: ${excess}.`)
+    for (const { before } of [...plan.changed, ...plan.gone])
+      if (undone.includes(before.id))
+        lines.push(`note: An organiser's correction of ${printable(before.name)} is undone.`)
     const gaps = site && isMade ? gapLines(await readMembers(sql)) : []
     // A script that imports such a list must go on working, so a question does not stop the import.
     const imported = isOpen
@@ -250,7 +399,7 @@ async function run(sql: Sql, asked: Asked): Promise<Outcome> {
       ok: (isMade && gaps.length === 0) || asked.isDryRun,
       ...(Object.values(asked.choices.statuses ?? {}).includes(false) && { aside: noVoteWarning }),
     }
-    return withAdvanceWarning(outcome, effect)
+    return { ...withAdvanceWarning(outcome, effect), isMade }
   } catch (error) {
     if (error instanceof FileError)
       return { text: `nothing is imported: ${file} ${error.message}`, ok: false }
@@ -264,7 +413,7 @@ export const importCommand = onOwnDatabase<Asked>({
   name: 'import',
   args: 'FILE',
   help: 'import a list of members (-dry-run)',
-  manual: `Reads a list of members from an xlsx or CSV file, or from standard input if FILE is -, and prints the columns that it used and who is new, changed, gone or doubtful. Those who are gone are no longer invited, unless -add is given. The import is whole or not at all; with -dry-run nothing is changed. While a row is doubtful nothing is imported: -same ROWS and -different ROWS say whether those rows are the members whom they resemble. An unused column that looks like shares, last days or the right to vote is left out with a question, which -columns answers. What it has guessed can be corrected: -sheet NAME; -columns with a word for each column (skip, ${roles.join(', ')}); -dates dmy or mdy; -decimal comma or point; -no-vote with the statuses that give no vote, and -left with those of people who have left; -member ROWS and -no-member ROWS for rows that are members or not, and -no-member hidden for all that a workbook hides. With -site DBURL in place of FILE it reads the paid-up members of a pgeu-system database, whose user ids are their numbers and rows. It then imports nothing if there are none, or if more than a tenth are gone before their last day, unless -goneknown is given; and it exits with 1 after the import while a voter lacks an address or a day of joining.`,
+  manual: `Reads a list of members from an xlsx or CSV file, or from standard input if FILE is -, and prints the columns that it used and who is new, changed, gone or doubtful. Those who are gone are no longer invited, unless -add is given. The import is whole or not at all; with -dry-run nothing is changed. While a row is doubtful nothing is imported: -same ROWS and -different ROWS say whether those rows are the members whom they resemble. An unused column of dates, shares or few values is left out with a question, which -columns answers. Dates that can be read in two ways get a question too. With -remembered the columns and values are read as an organiser last chose on the page. With -max-gone 20 or -max-gone 10% nothing is imported if more members would lose their vote or be gone. Organisers see on their first page if an import fails, or undoes a correction of theirs. What it has guessed can be corrected: -sheet NAME; -columns with a word for each column (skip, ${roles.join(', ')}); -dates dmy, mdy or ymd; -decimal comma or point; -votes and -no-vote with the statuses or groups that give a vote or none, and -left with those of people who have left; -member ROWS and -no-member ROWS for rows that are members or not, and -no-member hidden for all that a workbook hides. With -site DBURL in place of FILE it reads the paid-up members of a pgeu-system database, whose user ids are their numbers and rows; the same id is the same member. It then imports nothing if there are none, or if more than a tenth are gone before their last day, unless -goneknown is given; and it exits with 1 after the import while a voter lacks an address or a day of joining.`,
   flags,
   parse,
   run,

@@ -39,11 +39,11 @@ test('the paid-up members are imported with their dates, and a second run change
   )
 })
 
-test('an account with a new name and a new address waits for an answer', async () => {
+test('an account with a new name and a new address is the same member', async () => {
   await site.sql`update membership_member set fullname = 'Bo Ek' where user_id = ${ben}`
   await site.sql`update auth_user set email = 'bo@example.org' where id = ${ben}`
-  await assertImport(1, /doubtful: .*Bo Ek.*nothing is imported/s)
-  await assertImport(0, /1 changed/, '-same', String(ben))
+  await assertImport(0, /1 new, 0 changed, 1 gone/, '-different', String(ben), '-dry-run')
+  await assertImport(0, /0 new, 1 changed/)
 })
 
 test('a voter without an address or a day of joining is imported, and reported until an organiser has added them', async () => {
@@ -62,7 +62,10 @@ test('a membership runs out by itself, but many who vanish need a word, and the 
   await site.sql`update membership_member set paiduntil = null where user_id = ${nia}`
   await assertImport(1, /nothing is imported: the site lacks 1 of the members/)
   assert.deepEqual(await names(), ['Ada Berg', 'Bo Ek', 'Nia New'])
+  const isShown = async () => (await club.ok('GET', '/needs')).some(({ kind }) => kind === 'siteFailed')
+  assert.equal(await isShown(), true)
   await assertImport(0, /gone: Nia/, '-goneknown')
+  assert.equal(await isShown(), false)
   await site.sql`update membership_member set paiduntil = null`
   await assertImport(1, /no member who is paid up/, '-goneknown')
   assert.deepEqual(await names(), ['Ada Berg', 'Bo Ek'])

@@ -5,7 +5,7 @@ import { ask } from '../support/assembly.ts'
 import { launchChromium, noChromium, openPage, picture } from '../support/browser.ts'
 import { dataFolder } from '../support/data-folder.ts'
 import { castAll, confirm, goOn, v1 } from '../support/desk-page.ts'
-import { button, laptop, press, smallPhone } from '../support/in-sight.ts'
+import { assertInSight, button, laptop, press, smallPhone } from '../support/in-sight.ts'
 import { account, openMailServer, trustingMail } from '../support/mail-server.ts'
 import { connect } from '../support/meeting-client.ts'
 import { radio, scrollAndPress } from '../support/preparing.ts'
@@ -94,7 +94,10 @@ test(
       click(button(page, 'Datei wählen')),
     ])
     await chooser.setFiles({ name: 'Mitglieder.csv', mimeType: 'text/csv', buffer: Buffer.from(list) })
-    await click(radio(page.getByRole('group', { name: /„Jugend“/ }), 'Mitglied ohne Stimmrecht'))
+    const meaning = page.getByRole('combobox', { name: 'Bedeutung von „Jugend“' })
+    await click(button(page, /^1 Frage/))
+    await assertInSight(meaning)
+    await click(meaning, async (field) => void (await field.selectOption('Ohne Stimme')))
     await click(button(page, '60 Mitglieder übernehmen'))
     await page.getByRole('button', { name: 'Anna Albrecht' }).waitFor()
     await click(link('Weiter: die Versammlung'))

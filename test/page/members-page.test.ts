@@ -31,7 +31,7 @@ suite("the organiser's list of members", { skip }, async () => {
 
   for (const viewport of [smallPhone, laptop])
     test(`a file is imported without its bank accounts, and a doubt is asked, at ${viewport.width} pixels`, async (t) => {
-      await club.db.sql`truncate auth_user, plenum.member, plenum.group_member cascade`
+      await club.db.sql`truncate auth_user, plenum.member, plenum.group_member, plenum.import_column cascade`
       const page = await club.visit(t, browser, 'members', { viewport })
       const shot = (name: string) => picture(page, `members-${name}-${viewport.width}`)
       const sent: string[] = []
@@ -44,7 +44,7 @@ suite("the organiser's list of members", { skip }, async () => {
 
       await choose(page, 'excel-german.csv')
       await assertInSight(
-        page.getByText('Columns used: Mitgliedsnr., Nachname, Vorname, E-Mail'),
+        page.getByRole('combobox', { name: 'Mitgliedsnr.' }),
         button(page, 'Import 7 members'),
       )
       await shot('preview')
@@ -79,7 +79,7 @@ suite("the organiser's list of members", { skip }, async () => {
 
   for (const viewport of [smallPhone, laptop])
     test(`an unused column, a hidden row and a sum are asked about, at ${viewport.width} pixels`, async (t) => {
-      await club.db.sql`truncate auth_user, plenum.member, plenum.group_member cascade`
+      await club.db.sql`truncate auth_user, plenum.member, plenum.group_member, plenum.import_column cascade`
       const page = await club.visit(t, browser, 'members', { viewport })
       const rows = rowsOf(
         ['Name', 'E-mail', 'Udziały'],
@@ -89,13 +89,14 @@ suite("the organiser's list of members", { skip }, async () => {
         ['Razem', '', '1000'],
       ).replace(/<row>(?=<c[^>]*><is><t>Bo Lind)/, '<row hidden="1">')
       await choose(page, 'owners.xlsx', Buffer.from(workbookOf([rows])))
-      await assertInSight(button(page, '1 question is open', { disabled: true }), button(page, 'Yes, use it'))
+      await press(button(page, '1 question is open'))
+      await assertInSight(button(page, 'Use as “Votes or shares”'))
       await page.getByText('Row 3: hidden or filtered out').waitFor()
       await page.getByText('New: 3').waitFor()
       await picture(page, `members-question-${viewport.width}`)
       await assertAccessible(page, 'the questions')
-      await press(button(page, 'Yes, use it'))
-      await press(page.getByRole('checkbox', { name: 'Leave out the hidden rows' }))
+      await press(button(page, 'Use as “Votes or shares”'))
+      await scrollAndPress(page.getByRole('checkbox', { name: 'Leave out the hidden rows' }))
       await page.getByText('New: 2').waitFor()
       assert.equal(await page.getByRole('checkbox', { name: 'Row 5: Razem' }).isChecked(), false)
       await picture(page, `members-answered-${viewport.width}`)
@@ -107,17 +108,19 @@ suite("the organiser's list of members", { skip }, async () => {
 
   for (const viewport of [smallPhone, laptop])
     test(`an unknown status is decided in sight, and the board is named, at ${viewport.width} pixels`, async (t) => {
-      await club.db.sql`truncate auth_user, plenum.member, plenum.group_member cascade`
+      await club.db.sql`truncate auth_user, plenum.member, plenum.group_member, plenum.import_column cascade`
       const page = await club.visit(t, browser, 'members', { viewport })
       const list =
         'Name;Status;Geburtsdatum;Ort\nAnna Berg;aktiv;3.2.1980;Ulm\nBo Berg;Jugend;1.5.2015;Ulm\nCy Dahl;ausgetreten;;'
       await choose(page, 'club.csv', Buffer.from(list))
       const voteless = page.getByRole('radio', { name: 'Member without a vote' })
-      await assertInSight(button(page, '1 question is open', { disabled: true }), voteless)
+      const meaning = page.getByRole('combobox', { name: 'Meaning of “Jugend”' })
+      await press(button(page, '1 question is open'))
+      await assertInSight(meaning)
       await picture(page, `members-status-${viewport.width}`)
       await assertAccessible(page, 'the statuses')
-      await press(voteless)
-      await page.getByText('Bo Berg · Cy Dahl').waitFor()
+      await meaning.selectOption('No vote')
+      await page.getByText('Bo Berg · Cy Dahl', { exact: true }).waitFor()
       await press(button(page, 'Import 2 members'))
       await page.getByText('2 members, of whom 1 may vote. 1 other has left').waitFor()
       await press(page.getByRole('link', { name: 'Board' }))
@@ -134,10 +137,9 @@ suite("the organiser's list of members", { skip }, async () => {
     })
 
   test('a workbook is read in the browser, where the guess of a column can be corrected', async (t) => {
-    await club.db.sql`truncate auth_user, plenum.member, plenum.group_member cascade`
+    await club.db.sql`truncate auth_user, plenum.member, plenum.group_member, plenum.import_column cascade`
     const page = await club.visit(t, browser, 'members', { viewport: laptop })
     await choose(page, 'club.xlsx')
-    await press(page.getByText('Columns used:'))
     await assertInSight(page.getByRole('combobox', { name: /^Member no/ }))
     await page.getByRole('combobox', { name: /^Member no/ }).selectOption('Not used')
     await page.getByText('Åsa Lindström (asa@example.org)').waitFor({ state: 'attached' })

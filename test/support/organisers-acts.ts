@@ -121,6 +121,7 @@ export const organisersActs: Record<string, (scene: Scene) => Promise<unknown>> 
   'POST /organisers/:organiser/mail': withNewestOrganiser('POST', '/mail'),
   'PUT /organisers/:organiser/role': withNewestOrganiser('PUT', '/role', { role: 'organiser' }),
   'DELETE /organisers/:organiser': withNewestOrganiser('DELETE', ''),
+  'PUT /import/seen': ({ club }) => club.call('PUT', '/import/seen', { kind: 'importUndid' }),
   'PUT /activity/seen': ({ club }) => club.call('PUT', '/activity/seen', { entry: 1 }),
   'POST /meetings': async (scene) =>
     await scene.club.call('POST', '/meetings', {

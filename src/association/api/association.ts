@@ -34,6 +34,7 @@ export const associationRoutes = [
             | 'members'
             | 'invited'
             | 'entitled'
+            | 'undated'
             | 'firstMeeting'
             | 'isPrepared'
             | 'hasInvited'
@@ -42,7 +43,8 @@ export const associationRoutes = [
           >,
         ]
       >`
-      select count(*)::int members, (count(*) filter (where paiduntil >= ${today(sql)}))::int entitled,
+      select count(*)::int members, (count(*) filter (where paiduntil >= ${today(sql)} and coalesce(joined_on <= ${today(sql)}, true)))::int entitled,
+        (count(*) filter (where paiduntil >= ${today(sql)} and joined_on is null))::int undated,
         (count(*) filter (where ${isMemberOn(sql, today(sql))}))::int invited,
         (select min(id) from membership_meeting m where ${coversMeeting(sql, caller, sql`m.id`)}) "firstMeeting",
         exists (select from plenum.details join plenum.item using (meeting_id)

@@ -5,30 +5,36 @@ import { mib } from '../../edge/files/text-file.ts'
 import { memberData, memberDataHeaders } from '../members/member-data.ts'
 import { csvAnswer } from './api.ts'
 import { route } from './route.ts'
-import type { Touched } from '../data.ts'
 import { filledLine, line } from '../fields.ts'
 import { noMember, Refusal } from '../refusal.ts'
 import { addMembers, giveKeys, lockRoll } from '../roll.ts'
 import { readSettings } from '../settings.ts'
 import { touchedBy } from '../members/touched.ts'
-import type { Preview, Some } from '../members/data.ts'
+import { importNoticeKinds, type Preview, someOf } from '../members/data.ts'
+import { readImportChoices, RememberedFields, storeImportChoices } from '../members/import-choices.ts'
+import { clearImportNotices } from '../members/import-notices.ts'
 import { todayIn } from '../list/dates.ts'
 import { isAddress } from '../list/cells.ts'
-import { readDate } from '../list/dates.ts'
+import { isDay } from '../list/dates.ts'
 import { earliestBirth } from '../list/particulars.ts'
 import { limits, ListError } from '../list/remark.ts'
 import { readWeight } from '../list/weights.ts'
-import type { Known, Plan } from '../members/match.ts'
+import type { Known } from '../members/match.ts'
 import { remarkLine } from '../members/report.ts'
-import { findMembers, importList, planOf, readMember, readMembers, updateMembers } from '../members/store.ts'
+import {
+  findMembers,
+  importList,
+  type PlannedImport,
+  planOf,
+  readMember,
+  readMembers,
+  updateMembers,
+} from '../members/store.ts'
 import { memberTable } from '../members/table.ts'
 import { groupsIn } from '../list/groups.ts'
 import { groupLimits } from '../../secretariat/group-data.ts'
 
-const Day = v.pipe(
-  v.string(),
-  v.check((day) => readDate(day).dmy === day),
-)
+const Day = v.pipe(v.string(), v.check(isDay))
 
 const MemberFields = v.object({
   name: filledLine(limits.name),
@@ -65,6 +71,7 @@ const ListedFields = v.object({
     ),
   ),
   isPresumed: v.optional(v.boolean()),
+  isJoiningVague: v.optional(v.boolean()),
   row: v.pipe(v.number(), v.safeInteger()),
 })
 
@@ -80,6 +87,7 @@ const ImportFields = v.object({
   ),
   answers: v.record(v.pipe(v.string(), v.digits()), v.boolean()),
   keepsOthers: v.boolean(),
+  choices: v.optional(RememberedFields),
   stamp: v.optional(v.string()),
 })
 
@@ -91,24 +99,22 @@ const Search = v.object({
 /** The cells of the largest file, and the names of their fields. */
 const maxImportBytes = 40 * mib
 
-const some = <One>(all: readonly One[]): Some<One> => ({ count: all.length, first: all.slice(0, 100) })
-
-function previewOf(
-  { added, changed, freed, gone, voteless, doubts, unchanged }: Plan,
-  stamp: string,
-  touched: Touched[],
-): Preview {
+function previewOf({ plan, stamp, touched, rights }: PlannedImport): Preview {
+  const { added, changed, freed, gone, voteless, doubts, unchanged } = plan
   const open = doubts.filter(({ isSame }) => isSame === null)
   return {
-    added: some(added),
-    changed: some([...changed, ...freed]),
-    gone: some(gone),
-    voteless: some(voteless),
+    added: someOf(added),
+    changed: someOf([...changed, ...freed]),
+    gone: someOf(gone),
+    voteless: someOf(voteless),
     // While all fit, an answer does not move its question.
-    doubts: some(doubts.length > 100 ? [...open, ...doubts.filter(({ isSame }) => isSame !== null)] : doubts),
+    doubts: someOf(
+      doubts.length > 100 ? [...open, ...doubts.filter(({ isSame }) => isSame !== null)] : doubts,
+    ),
     open: open.map(({ listed }) => listed.row),
     unchanged,
     touched,
+    rights,
     stamp,
   }
 }
@@ -194,7 +200,8 @@ export const memberRoutes = [
   route({
     method: 'POST',
     path: '/members/import',
-    summary: "Shows what a list would change. With that preview's `stamp`, it imports the list.",
+    summary:
+      "Shows what a list would change. With that preview's `stamp`, it imports the list, and remembers `choices`.",
     allows: wholeAssociation,
     log: ({ body }) => (body.stamp === undefined ? null : 'imported'),
     body: ImportFields,
@@ -202,17 +209,36 @@ export const memberRoutes = [
     guardsAdvance: true,
     async handle({ sql, transaction, caller, body }) {
       try {
-        if (body.stamp === undefined) {
-          const { plan, stamp, touched } = await planOf(sql, body)
-          return previewOf(plan, stamp, touched)
-        }
-        const { plan, isMade, touched } = await transaction((tx) => importList(tx, body, caller.name))
-        if (!isMade) throw new ListError('answerDoubts')
-        return previewOf(plan, body.stamp, touched)
+        if (body.stamp === undefined) return previewOf(await planOf(sql, body))
+        return await transaction(async (tx) => {
+          const made = await importList(tx, body, caller.name)
+          if (!made.isMade) throw new ListError('answerDoubts')
+          if (body.choices) {
+            await storeImportChoices(tx, body.choices)
+            await clearImportNotices(tx, 'importAsks')
+          }
+          return previewOf(made)
+        })
       } catch (error) {
         if (!(error instanceof ListError)) throw error
         throw new Refusal(409, error.remark.code, remarkLine(error.remark), error.remark.values)
       }
     },
+  }),
+  route({
+    method: 'GET',
+    path: '/import/choices',
+    summary: 'Lists how the columns of earlier lists were read.',
+    allows: wholeAssociation,
+    handle: ({ sql }) => readImportChoices(sql),
+  }),
+  route({
+    method: 'PUT',
+    path: '/import/seen',
+    summary: 'Takes a notice about an import off the first page.',
+    allows: wholeAssociation,
+    unlogged: 'What the import has changed stays in the log, and the next failure brings the notice back.',
+    body: v.object({ kind: v.picklist(importNoticeKinds) }),
+    handle: ({ transaction, body }) => transaction((tx) => clearImportNotices(tx, body.kind)),
   }),
 ] as const

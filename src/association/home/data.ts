@@ -9,6 +9,8 @@ type Kind = Readonly<{
   isEverywhere?: true
   /** It is about no meeting, and yet not only for administrators. */
   isForEveryRole?: true
+  /** It is for all who may change the list of members. */
+  isAboutMembers?: true
 }>
 
 /**
@@ -34,6 +36,10 @@ const kinds = {
   notice: { place: 'meeting/ID/invitations', isMailed: true },
   letters: {},
   uninvited: { place: 'vote/ID/invitations' },
+  siteFailed: { isMailed: true, isAboutMembers: true },
+  importFailed: { isMailed: true, isAboutMembers: true },
+  importUndid: { place: 'activity', isMailed: true, isAboutMembers: true },
+  importAsks: { place: 'members', isMailed: true, isAboutMembers: true },
   activity: { place: 'activity' },
   noChair: { place: 'meeting/ID/change' },
   motion: { place: 'meeting/ID' },

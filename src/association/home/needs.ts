@@ -16,6 +16,7 @@ import {
 import type { MeetingSummary, UpkeepData } from '../data.ts'
 import { describeMailServer } from '../mail/mail-server.ts'
 import { minutesToSend, readPace } from '../mail/pace.ts'
+import { readImportNotices } from '../members/import-notices.ts'
 import { inOrder, type Need } from './data.ts'
 import { listUnfinished } from './under-way.ts'
 import { findNoticeDue } from './letters.ts'
@@ -66,6 +67,16 @@ async function ofMail(sql: ISql, organiser: number | null): Promise<Found> {
   ]
 }
 
+async function ofImports(sql: ISql): Promise<Found> {
+  return (await readImportNotices(sql)).map(({ kind, since, isRecent, reason, names }): Found[number] => {
+    if (kind === 'importAsks') return { kind, occurrence: since, values: { columns: reason } }
+    if (kind !== 'importUndid')
+      return { kind, occurrence: isRecent ? null : since, values: { when: since, reason } }
+    const some = names.slice(0, 10).join(', ') + (names.length > 10 ? ', …' : '')
+    return names.length > 0 && { kind, occurrence: since, values: { n: names.length, names: some } }
+  })
+}
+
 async function ofVote(sql: ISql, { id, phase, hasLateTellers }: MeetingSummary): Promise<Found[number]> {
   if (hasLateTellers) {
     const late = await readLateTellers(sql, id)
@@ -99,7 +110,7 @@ async function ofVote(sql: ISql, { id, phase, hasLateTellers }: MeetingSummary):
 /** `organiser` is who asks, if anybody does. */
 export async function findNeeds(deps: Deps, organiser: number | null): Promise<Need[]> {
   const { sql } = deps
-  const found = [...(await ofServer(deps)), ...(await ofMail(sql, organiser))]
+  const found = [...(await ofServer(deps)), ...(await ofMail(sql, organiser)), ...(await ofImports(sql))]
   const unfinished = await listUnfinished(sql)
   // A vote to which nothing has happened costs no query of its own.
   const types = [

@@ -55,7 +55,9 @@ export async function findNeedsOf(
   const covered = await keepCovered(deps.sql, organiser, all, ({ meeting }) => meeting)
   const concerns = (need: Need): boolean =>
     need.meeting === undefined
-      ? organiser.type === 'administrator' || needKinds[need.kind].isForEveryRole === true
+      ? organiser.type === 'administrator' ||
+        needKinds[need.kind].isForEveryRole === true ||
+        (organiser.type === 'organiser' && needKinds[need.kind].isAboutMembers === true)
       : covered.includes(need)
   return inOrder([...all.filter(concerns), ...(await findUnseenAct(deps.sql, organiser))])
 }

@@ -1,10 +1,10 @@
 import { languages } from '../../texts/languages.ts'
 import { dayOfCount } from '../../workbook/values.ts'
-import type { Entry, Role } from './types.ts'
+import type { DateOrder } from './types.ts'
 import { plain } from './words.ts'
 
-/** A day as YYYY-MM-DD, read with the day first and with the month first. Null where that gives no day. */
-export type Readings = Readonly<{ dmy: string | null; mdy: string | null }>
+/** A day as YYYY-MM-DD, read in each order. Null where that gives no day. */
+export type Readings = Readonly<Record<DateOrder, string | null>>
 
 function day(year: number, month: number, date: number): string | null {
   const whole = year >= 100 ? year : year + (year < 70 ? 2000 : 1900)
@@ -12,6 +12,10 @@ function day(year: number, month: number, date: number): string | null {
   const isReal = whole >= 1000 && made.getUTCMonth() === month - 1 && made.getUTCDate() === date
   return isReal ? made.toISOString().slice(0, 10) : null
 }
+
+/** Whether a text is a day as YYYY-MM-DD. */
+export const isDay = (text: string): boolean =>
+  day(Number(text.slice(0, 4)), Number(text.slice(5, 7)), Number(text.slice(8))) === text
 
 let months: (readonly [name: string, month: number])[] | undefined
 
@@ -24,7 +28,7 @@ function monthOf(word: string): number {
   return found.size === 1 ? Math.max(...found) : word === 'mrz' ? 3 : 0
 }
 
-const sure = (date: string | null): Readings => ({ dmy: date, mdy: date })
+const sure = (date: string | null): Readings => ({ dmy: date, mdy: date, ymd: date })
 
 /** Reads a date as spreadsheets and membership programs write it. A year alone stands for its last day. */
 export function readDate(cell: string, is1904 = false): Readings {
@@ -32,9 +36,14 @@ export function readDate(cell: string, is1904 = false): Readings {
   const text = cell.replace(/[ T,]+\d{1,2}:\d\d.*$/, '')
   const numbers = Array.from(text.matchAll(/\d+/g), ([digits]) => Number(digits))
   const [a = 0, b = 0, c = 0] = numbers
-  if (/^\d{4}[-/.]\d\d?[-/.]\d\d?$/.test(text)) return sure(day(a, b, c))
-  if (/^\d\d?\. ?\d\d?\. ?(?:\d\d){1,2}$/.test(text)) return sure(day(c, b, a))
-  if (/^\d\d?[-/]\d\d?[-/](?:\d\d){1,2}$/.test(text)) return { dmy: day(c, b, a), mdy: day(c, a, b) }
+  if (/^\d{4}[-/.年년] ?\d\d?[-/.月월] ?\d\d?[.日일]?$/.test(text)) return sure(day(a, b, c))
+  if (/^\d\d?(?:\. ?\d\d?\. ?|[-/]\d\d?[-/])(?:\d\d){1,2}\.?$/.test(text)) {
+    const dmy = day(c, b, a)
+    // Nobody writes the month first with dots.
+    const mdy = text.includes('.') ? dmy : day(c, a, b)
+    if (c >= 100 && dmy === mdy) return sure(dmy)
+    return { dmy, mdy, ymd: /^\d\d\D+\d\d?\D+\d\d\.?$/.test(text) ? day(a, b, c) : null }
+  }
   if (/^\d{8}$/.test(text)) return sure(day(Math.floor(a / 10_000), Math.floor(a / 100) % 100, a % 100))
   if (/^\d{4}$/.test(text)) return sure(day(a, 12, 31))
   // A spreadsheet's count of days, where the cell has lost its format.
@@ -64,14 +73,3 @@ export function isZeroDate(cell: string): boolean {
 /** The day in the association's zone, as YYYY-MM-DD. */
 export const todayIn = (zone: string | null): string =>
   new Date().toLocaleDateString('sv', zone === null ? {} : { timeZone: zone })
-
-/** The order of day and month, if the dates show it. */
-export function orderOf(entries: readonly Entry[], role: Role): 'dmy' | 'mdy' | null {
-  for (const { cells } of entries)
-    for (const cell of cells(role)) {
-      if (isZeroDate(cell)) continue
-      const { dmy, mdy } = readDate(cell)
-      if ((dmy === null) !== (mdy === null)) return dmy === null ? 'mdy' : 'dmy'
-    }
-  return null
-}

@@ -25,10 +25,16 @@ function nameOf(cells: Entry['cells']): string {
 
 const inOneLine = (cell = ''): string =>
   cell
-    .split('\n')
+    .split(/[\n\v\f\r\u0085\u2028\u2029]/)
     .map((line) => line.trim())
     .filter(Boolean)
     .join(', ')
+
+/** A cell as its role reads it. */
+export function cellText(cell: string, role: Role | null, isOwn = false): string {
+  const text = role === 'street' || role === 'groups' ? inOneLine(cell) : cell
+  return isOwn ? unguarded(text).replace(/\s+/g, ' ').trim() : cleaned(text)
+}
 
 /** Tells whether a delimiter that was not quoted has cut a cell of a row in two. */
 function cutsOf(
@@ -62,7 +68,6 @@ export function entriesOf(sheet: Sheet, layout: Layout, note: Note): Entry[] {
   const { header, start } = layout
   const places = placesOf(sheet, layout)
   const headings = rows[header ?? -1]
-  const textOf = isOwn ? (cell = ''): string => unguarded(cell).replace(/\s+/g, ' ').trim() : cleaned
   const personal = [...nameRoles, 'weight' as const].flatMap((role) => places[role])
   const isCut = cutsOf(sheet, layout, places.email)
   const needsName = header !== null && hasName(layout.columns)
@@ -72,7 +77,7 @@ export function entriesOf(sheet: Sheet, layout: Layout, note: Note): Entry[] {
   let isAfterGap = false
   for (const [at, whole] of rows.entries()) {
     if (at <= (header ?? -1)) continue
-    if (whole.every((cell) => textOf(cell) === '')) {
+    if (whole.every((cell) => cellText(cell, null, isOwn) === '')) {
       isAfterGap = entries.length > 0
       continue
     }
@@ -80,13 +85,7 @@ export function entriesOf(sheet: Sheet, layout: Layout, note: Note): Entry[] {
     // A list of nothing but names needs no quotes around "Berg, Anna".
     const line = delimiter === ',' && headings?.length === 1 ? [whole.join(',')] : whole
     const cells = (role: Role): string[] =>
-      places[role].map((column) =>
-        textOf(
-          role === 'street' || role === 'groups'
-            ? inOneLine(line[column])
-            : (line[column] ?? missing[column]),
-        ),
-      )
+      places[role].map((column) => cellText(line[column] ?? missing[column] ?? '', role, isOwn))
     const name = nameOf(cells) || (needsName ? '' : (cells('email').find((cell) => cell.includes('@')) ?? ''))
     const hasAddress = line.some((cell) => cell.includes('@'))
     const isMerged = (column: number): boolean => look?.merged.has(placeOf(at, column)) ?? false

@@ -1,48 +1,28 @@
 // A member's groups are one text, such as "Board; Youth".
-import { groupLimits } from '../../secretariat/group-data.ts'
-import { cleaned, isError, isNothing } from './cells.ts'
-import type { Note } from './remark.ts'
-import type { Entry, Layout, Listed, Sheet } from './types.ts'
-import { isNo, isYes } from './words.ts'
+import type { Listed } from './types.ts'
 
 /** `listedAs` is set for a group that an import has made. It is the name in that list, which outlasts a renaming. */
 export type KnownGroup = Readonly<{ id: number; name: string; listedAs: string | null }>
 
+/** A comma in brackets or in an amount is part of the name. Bare numbers such as "10,11" are several groups. */
+function splitAtCommas(text: string): string[] {
+  if (!text.includes(',')) return [text]
+  const names = text.match(/(?:\([^()]*\)|\[[^[\]]*\]|\d,(?=\d{2,3}\b)|[^,]){1,1000}/g) ?? []
+  return names.flatMap((name) => (/^[\d, ]+$/.test(name) ? name.split(',') : name))
+}
+
 export const groupsIn = (text: string | null | undefined): string[] =>
-  text?.split(/[,;|]/).flatMap((name) => name.trim() || []) ?? []
+  text
+    ?.split(/[;|]|:::/)
+    .flatMap(splitAtCommas)
+    .map((name) => name.trim())
+    .filter(Boolean) ?? []
 
 export const groupsText = (names: readonly string[]): string | null =>
   [...new Set(names)].sort().join('; ') || null
 
 export const findGroup = (groups: readonly KnownGroup[], name: string): KnownGroup | undefined =>
   groups.find((one) => [one.name, one.listedAs].some((own) => own?.toLowerCase() === name.toLowerCase()))
-
-/** Returns the reader of a row's groups. A cell names groups, or says yes or no to the one in its heading. */
-export function groupsOf(
-  entries: readonly Entry[],
-  { rows, isOwn }: Sheet,
-  { header, columns }: Layout,
-  note: Note,
-): (entry: Entry) => string | null | undefined {
-  const headings = columns.flatMap((role, at) => (role === 'groups' ? cleaned(rows[header ?? -1]?.[at]) : []))
-  if (headings.length === 0) return () => undefined
-  const isTick = (cell = ''): boolean => isYes(cell) || isNo(cell) || isNothing(cell)
-  const areTicks = headings.map(
-    (_, at) => !isOwn && entries.every(({ cells }) => isTick(cells('groups')[at])),
-  )
-  const namesOf = ({ cells }: Entry): string[] =>
-    cells('groups').flatMap((cell, at) =>
-      groupsIn(areTicks[at] ? (isYes(cell) ? headings[at] : '') : !isOwn && isNothing(cell) ? '' : cell),
-    )
-  const areTooMany = new Set(entries.flatMap(namesOf)).size > groupLimits.groups - (isOwn ? 0 : 1)
-  return (entry) => {
-    const names = namesOf(entry)
-    if (!areTooMany && !names.some((name) => name.length > groupLimits.name || isError(name)))
-      return groupsText(names)
-    note('badGroups', entry.row)
-    return undefined
-  }
-}
 
 /**
  * Returns a function that spells a row's groups as the association does, and adds those that the list cannot know: the

@@ -1,13 +1,20 @@
 import { cleaned, isAddress, nameAndAddress } from './cells.ts'
-import { isParticular } from './particulars.ts'
-import type { Layout, Role, Rows, Sheet } from './types.ts'
-import { isLabelHeading, isNo, isStreet, isYes, type Named, nameRoles, roleOf } from './words.ts'
+import { limits } from './remark.ts'
+import { isParticular, kindOf, type Layout, type Role, type Rows, type Sheet } from './types.ts'
+import {
+  isFormerStatus,
+  isLabelHeading,
+  isMembersStatus,
+  isNo,
+  isStreet,
+  isYes,
+  type Named,
+  nameRoles,
+  roleOf,
+} from './words.ts'
 
 /** How many filled rows are searched for the header, and looked at to guess from what cells hold. */
 const sampleRows = 50
-
-/** No export has more; those beyond are not searched for headings. */
-const sampleColumns = 500
 
 type Columns = (Role | null)[]
 type Row = Readonly<{ at: number; cells: readonly string[] }>
@@ -15,13 +22,10 @@ type Row = Readonly<{ at: number; cells: readonly string[] }>
 export const hasName = (columns: readonly (Role | null)[]): boolean =>
   columns.some((role) => nameRoles.some((one) => one === role))
 
-/** Of these, several columns can count together. Of any other role, the surest column is taken. */
-const several = new Set<Role>(['last', 'end', 'status', 'entitled', 'former', 'groups'])
-
 function sampleOf(rows: Rows): Row[] {
   const sample: Row[] = []
   for (const [at, row] of rows.entries()) {
-    const cells = row.slice(0, sampleColumns).map(cleaned)
+    const cells = row.slice(0, limits.columns).map(cleaned)
     if (cells.some((cell) => cell !== '') && sample.push({ at, cells }) === sampleRows) break
   }
   return sample
@@ -68,10 +72,11 @@ function byHeadings(sheet: Sheet, header: readonly string[], below: readonly Row
   const columns = found.map((one, column): Role | null => {
     if (!one) return null
     const first = found.findIndex((other) => other?.role === one.role && other.rank === best(one.role))
-    const isTwin = header.indexOf(header[column] ?? '') !== column
+    const isTwin = one.role !== 'groups' && header.indexOf(header[column] ?? '') !== column
     // A further address counts where the first is missing, if its heading says that it is the member's own.
     const isFurther =
-      several.has(one.role) ||
+      kindOf(one.role).isRepeatable ||
+      (one.role === 'last' && /apellido/i.test(header[column] ?? '')) ||
       (one.role === 'email' && one.doubt < 2) ||
       (one.role === 'street' && one.doubt === 2)
     return first === column || (isFurther && !isTwin && !one.isHidden) ? one.role : null
@@ -132,6 +137,7 @@ function byContent(known: Columns, rows: readonly Row[], headings: readonly stri
   // A word that comes again and again is a group's, unless it is a family's name before the first names.
   const isLabel = (column: number): boolean =>
     isLabelHeading(headings[column] ?? '') ||
+    (new Set(cellsOf(column)).size < cellsOf(column).length && cellsOf(column).every(isPhrase)) ||
     (cellsOf(column).every(isWord) &&
       new Set(cellsOf(column)).size * 2 < cellsOf(column).length &&
       !mostly(column + 1, isWord))
@@ -156,10 +162,25 @@ function byContent(known: Columns, rows: readonly Row[], headings: readonly stri
   return columns
 }
 
+/** "Online form" is not written as a name is. */
+const isPhrase = (cell: string): boolean => /^\p{Lu}.* \p{Ll}+$/u.test(cell)
+
 const isSalutation = (cell: string): boolean =>
   /^(?:mrs?|ms|miss|dr|herrn?|frau|m|mme|madame|monsieur|sra?)\.?$/i.test(cell)
 
 const filledOf = ({ cells }: Row): number => cells.filter((cell) => cell !== '').length
+
+/** Without addresses, a header in an unknown language has only words, and one of them stands above dates. */
+function headerAboveDates(sample: readonly Row[]): number {
+  const index = sample.findIndex((row) => filledOf(row) > 1)
+  const headings = sample[index]?.cells ?? []
+  const isAboveDates = (heading: string, column: number): boolean => {
+    const below = sample.slice(index + 1).flatMap(({ cells }) => cells[column] || [])
+    const isWord = /\p{L}{2}/u.test(heading) && !isMembersStatus(heading) && !isFormerStatus(heading)
+    return isWord && below.length > 1 && below.every((cell) => /^\d+[-/.] ?\d\d?[-/.] ?\d/.test(cell))
+  }
+  return !headings.some((cell) => /\d/.test(cell)) && headings.some(isAboveDates) ? index : -1
+}
 
 /** The place of the header in a sample, or -1. */
 function headerIn(sample: readonly Row[]): number {
@@ -179,6 +200,7 @@ function headerIn(sample: readonly Row[]): number {
     )
     .sort((a, b) => b.named.size - a.named.size || filledOf(b.row) - filledOf(a.row))
   if (known) return known.index
+  if (first === -1) return headerAboveDates(sample)
   // A header in a language that is not known has a word where the row below has an address.
   const [above, below] = [sample[first - 1], sample[first]]
   const isPerson = above?.cells.length === 1 && /^\p{Lu}\S+ (?:\S+ )?\p{Lu}/u.test(above.cells[0] ?? '')
@@ -186,10 +208,10 @@ function headerIn(sample: readonly Row[]): number {
   return isHeader && sample.slice(0, first - 1).every((row) => filledOf(row) === 1) ? first - 1 : -1
 }
 
-/** Guesses the header row and what each column holds. */
-export function guessLayout(sheet: Sheet): Layout {
+/** Guesses what each column holds, and the header row unless it is given. */
+export function guessLayout(sheet: Sheet, headerRow?: number | null): Layout {
   const sample = sampleOf(sheet.rows)
-  const index = headerIn(sample)
+  const index = headerRow === undefined ? headerIn(sample) : sample.findIndex(({ at }) => at === headerRow)
   const [header, below] = [sample[index], sample.slice(index + 1)]
   if (header) {
     const columns = byContent(byHeadings(sheet, header.cells, below), below, header.cells).slice(

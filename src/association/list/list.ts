@@ -5,20 +5,23 @@ import { entriesOf } from './entries.ts'
 import { hasName } from './layout.ts'
 import { hasDamagedLetters } from './letters.ts'
 import { hasSeveralPeople } from './mailboxes.ts'
-import { isParticular, particularsOf } from './particulars.ts'
+import { particularsOf } from './particulars.ts'
 import { limits, ListError, type Note, type Remark, shortened, someRows } from './remark.ts'
 import { sharesOf } from './shares.ts'
-import { standingsOf, type Status } from './standing.ts'
+import { standingsOf } from './standing.ts'
 import {
   type Aside,
   type Choices,
   type Entry,
   type Layout,
+  isParticular,
   type Listed,
+  type ListSetup,
+  type ListSource,
   placeOf,
   type Sheet,
 } from './types.ts'
-import { type Question, questionsOf } from './unused.ts'
+import { type ColumnReading, readColumns } from './columns.ts'
 import { groupsIn, groupsText } from './groups.ts'
 
 /** A row that may be a member or not, and how it was taken. `Choices.rows` corrects that. */
@@ -27,10 +30,9 @@ export type Borderline = Readonly<{ row: number; name: string; isMember: boolean
 export type List = Readonly<{
   members: Listed[]
   remarks: Remark[]
-  statuses: Status[]
   borderline: Borderline[]
   hiddenRows: number
-  questions: Question[]
+  columns: readonly ColumnReading[]
 }>
 
 /**
@@ -39,6 +41,20 @@ export type List = Readonly<{
  * @throws ListError
  */
 export function readList(sheet: Sheet, layout: Layout, choices: Choices, today: string): List {
+  const rows = readRows(sheet, { layout, choices }, today)
+  return listMembers(rows, readColumns(rows))
+}
+
+type ListRows = ListSource &
+  MemberRows &
+  Readonly<{ note: Note; noted: ReadonlyMap<Remark['code'], number[]> }>
+
+/**
+ * The first step of `readList`.
+ *
+ * @throws ListError
+ */
+export function readRows(sheet: Sheet, { layout, choices }: ListSetup, today: string): ListRows {
   const { columns } = layout
   if (!hasName(columns) && !columns.includes('email'))
     throw new ListError(sheet.rows.some((row) => row.some(cleaned)) ? 'noNames' : 'emptyList')
@@ -48,12 +64,22 @@ export function readList(sheet: Sheet, layout: Layout, choices: Choices, today: 
   if (entries.length === 0) throw new ListError('emptyList')
   if (entries.length > limits.members) throw new ListError('tooMany', { most: limits.members })
   if (!sheet.isOwn) for (const entry of entries) checkCells(entry, sheet, layout, note)
-  const { standingOf, statuses } = standingsOf(entries, choices, { today, note, sheet, layout })
-  const standings = entries.map((entry) => standingOf(entry, captions.get(entry)))
+  return { sheet, layout, choices, today, entries, captions, borderline, hiddenRows, note, noted }
+}
+
+/**
+ * The last step of `readList`.
+ *
+ * @throws ListError
+ */
+export function listMembers(source: ListRows, readings: readonly ColumnReading[]): List {
+  const { sheet, layout, choices, entries, borderline, hiddenRows, note, noted } = source
+  const { columns } = layout
+  const standings = entries.map(standingsOf(source, readings, note))
   const shares = columns.includes('weight')
     ? sharesOf(entries, choices, (at) => standings[at]?.entitled === true)
     : null
-  const particularsAt = particularsOf(entries, choices, { today, note, sheet, layout })
+  const particularsAt = particularsOf(source, readings, note)
   const listed = entries.map((entry, at): Listed => {
     const { entitled = true, left, isPresumed, isVoteless } = standings[at] ?? {}
     if (!entitled) note('withoutVote', entry.row)
@@ -74,7 +100,10 @@ export function readList(sheet: Sheet, layout: Layout, choices: Choices, today: 
   if (!hasName(columns) && !listed.some(({ email }) => email)) throw new ListError('noNames')
   const members = onePerNumber(listed, note)
   noteNamesakes(members, note)
-  const unknown = [...statuses.values()].filter(({ isKnown }) => !isKnown).slice(0, 20)
+  const unknown = readings
+    .flatMap(({ role, values }) => ((role === 'status' || role === 'end') && values?.all) || [])
+    .filter(({ isKnown, meaning }) => !isKnown && meaning === 'votes')
+    .slice(0, 20)
   const hidden = columns.flatMap((role, at) => (role && sheet.look?.hiddenColumns.has(at) ? at : []))
   const remarks: Remark[] = [
     ...(layout.header === null ? [{ code: 'noHeader', values: {} } as const] : []),
@@ -87,10 +116,11 @@ export function readList(sheet: Sheet, layout: Layout, choices: Choices, today: 
       values: { count: rows.length, rows: someRows(rows.sort((a, b) => a - b)) },
     })),
     ...(shares?.remarks ?? []),
-    ...unknown.map(({ word, count }) => ({ code: 'unknownStatus', values: { word, count } }) as const),
+    ...unknown.map(
+      ({ word, count }) => ({ code: 'unknownStatus', values: { word: shortened(word), count } }) as const,
+    ),
   ]
-  const questions = questionsOf(sheet, layout, entries, today)
-  return { members, remarks, statuses: [...statuses.values()], borderline, hiddenRows, questions }
+  return { members, remarks, borderline, hiddenRows, columns: readings }
 }
 
 const headingOf = ({ rows }: Sheet, { header }: Layout, column: number): string =>
@@ -189,10 +219,23 @@ const ofBoth = ({ groups, joined }: Listed, later: Listed): Partial<Listed> => (
   ...(joined && joined <= (later.joined ?? joined) && { joined }),
 })
 
+const dayMs = 86_400_000
+
+/** A membership that follows another without a gap began with that one. */
+function withRenewals(member: Listed, memberships: readonly Listed[]): Listed {
+  let { joined } = member
+  if (!joined) return member
+  for (const one of memberships.toSorted((a, b) => (b.joined ?? '').localeCompare(a.joined ?? '')))
+    if (one.joined && one.left && one.joined < joined && Date.parse(one.left) + dayMs >= Date.parse(joined))
+      joined = one.joined
+  return { ...member, joined }
+}
+
 /** Some programs export a row for each membership. Those of one number and one name are one member. */
 function onePerNumber(listed: readonly Listed[], note: Note): Listed[] {
   const members: Listed[] = []
   const places = new Map<string, number>()
+  const repeated = new Map<number, Listed[]>()
   for (const member of listed) {
     const { number, name, email, weight, row } = member
     const place = number ? places.get(number) : undefined
@@ -204,11 +247,15 @@ function onePerNumber(listed: readonly Listed[], note: Note): Listed[] {
       throw new ListError('numberTwice', { first: earlier.row, second: row, number: number ?? '' })
     else {
       note('joined', row)
+      if (!repeated.get(place)?.push(member)) repeated.set(place, [earlier, member])
       if (member.entitled || (member.isVoteless && !earlier.entitled))
         members[place] = { ...member, ...(earlier.entitled && ofBoth(earlier, member)), row: earlier.row }
     }
   }
-  return members
+  return members.map((member, place) => {
+    const memberships = repeated.get(place)
+    return memberships ? withRenewals(member, memberships) : member
+  })
 }
 
 function noteNamesakes(members: readonly Listed[], note: Note): void {

@@ -1,22 +1,23 @@
 // A member's date of birth, postal address, day of joining and groups. No list is refused for them: what cannot be read is named and left out.
 import { isError, isNothing } from './cells.ts'
-import { isZeroDate, orderOf, readDate, readMonth } from './dates.ts'
+import type { ColumnReading } from './columns.ts'
+import { isZeroDate, readDate, readMonth } from './dates.ts'
 import { limits, type Note } from './remark.ts'
 import {
   addressParts,
-  type Choices,
+  type DateOrder,
+  type Listed,
+  type ListSource,
   type Entry,
+  isParticular,
   type Layout,
   type Particulars,
   particulars,
   type Role,
-  type Sheet,
   type SomeParticulars,
 } from './types.ts'
-import { groupsOf } from './groups.ts'
-
-export const isParticular = (role: Role | null): boolean =>
-  role === 'house' || particulars.some((one) => one === role)
+import { groupsIn, groupsText } from './groups.ts'
+import { groupLimits } from '../../secretariat/group-data.ts'
 
 export const earliestBirth = '1900-01-01'
 
@@ -71,56 +72,103 @@ function addressOf({ cells }: Entry, { columns }: Layout, isOwn: boolean): SomeP
   return { ...given, postcode: null, town: null, ...(whole?.street ? whole : {}) }
 }
 
+/** Returns the reader of a row's groups. */
+function groupsOf(
+  columns: readonly ColumnReading[],
+  isOwn: boolean,
+  note: Note,
+): (entry: Entry) => string | null | undefined {
+  const grouping = columns.flatMap(({ role, values }) => (role && values?.setsGroups ? values : []))
+  if (grouping.length === 0) return () => undefined
+  const namesByValue = new Map(
+    grouping.flatMap(({ all }) => all.map((value) => [value, groupsIn(value.group)] as const)),
+  )
+  const areTooMany = new Set([...namesByValue.values()].flat()).size > groupLimits.groups - (isOwn ? 0 : 1)
+  return (entry) => {
+    const names = grouping
+      .flatMap(({ inRow }) => inRow(entry))
+      .flatMap((value) => namesByValue.get(value) ?? [])
+    if (!areTooMany && !names.some((name) => name.length > groupLimits.name || isError(name)))
+      return groupsText(names)
+    note('badGroups', entry.row)
+    return undefined
+  }
+}
+
+/** Reads a cell of a column of dates as its role does. A year or a month stands for its last day. */
+export function readDay(
+  cell: string,
+  role: Role,
+  order: DateOrder | null,
+  { sheet, today }: Pick<ListSource, 'sheet' | 'today'>,
+): { day: string | null; needsOrder?: true; isVague?: true } {
+  const text = role === 'born' ? dayInNumber(cell) : cell
+  const readings = readDate(text, sheet.look?.is1904)
+  if (!order && readings.dmy !== readings.mdy) return { day: null, needsOrder: true }
+  const exact = readings[text === cell && order ? order : 'dmy']
+  const isYear = /^\d{4}$/.test(text)
+  // A year alone is no day of birth.
+  if (role === 'born') return { day: isYear ? null : inThePast(exact, text, today) }
+  const day = exact ?? readMonth(text)
+  if (role !== 'joined') return { day }
+  // Somebody who is listed as having joined this year or month has joined by now.
+  if ((isYear || !exact) && day?.startsWith(today.slice(0, isYear ? 4 : 7)))
+    return { day: today, isVague: true }
+  // A year of two digits is at most next year.
+  const yearsAhead = /\d{4}/.test(text) ? 10 : 1
+  return { day: inThePast(day, text, `${Number.parseInt(today) + yearsAhead}-12-31`) }
+}
+
+const dateRemarks = {
+  born: { unordered: 'birthOrder', unread: 'badBirth' },
+  joined: { unordered: 'joiningOrder', unread: 'badJoining' },
+} as const
+
 /** Returns the reader of a row's particulars. Those that the list has no column for are absent. */
 export function particularsOf(
-  entries: readonly Entry[],
-  choices: Choices,
-  { today, note, sheet, layout }: Readonly<{ today: string; note: Note; sheet: Sheet; layout: Layout }>,
-): (entry: Entry) => Partial<Particulars> {
-  if (!layout.columns.some(isParticular)) return () => ({})
-  const order =
-    choices.dates ?? orderOf(entries, 'born') ?? orderOf(entries, 'end') ?? orderOf(entries, 'joined')
-  const groupsAt = groupsOf(entries, sheet, layout, note)
+  source: ListSource,
+  columns: readonly ColumnReading[],
+  note: Note,
+): (entry: Entry) => Partial<Particulars> & Pick<Listed, 'isJoiningVague'> {
+  const { entries, sheet, layout, today } = source
+  if (!columns.some(({ role, values }) => isParticular(role) || values?.setsGroups)) return () => ({})
+  const groupsAt = groupsOf(columns, sheet.isOwn === true, note)
+  const hasAddress = addressParts.some((part) => layout.columns.includes(part))
   const hasFiveDigits =
     entries.filter(({ cells }) => /^\d{5}$/.test(cells('postcode')[0] ?? '')).length >= entries.length / 2
 
-  function bornOf({ row, cells }: Entry): string | null | undefined {
-    const [cell] = cells('born')
-    if (cell === undefined) return undefined
-    if (isNothing(cell) || (!sheet.isOwn && isZeroDate(cell))) return null
-    const text = dayInNumber(cell)
-    const { dmy, mdy } = readDate(text, sheet.look?.is1904)
-    const isOpen = !order && dmy !== mdy
-    // A year alone is no day of birth.
-    const day = isOpen || /^\d{4}$/.test(text) ? null : inThePast(order === 'mdy' ? mdy : dmy, text, today)
-    if (day === null) note(isOpen ? 'birthOrder' : 'badBirth', row)
-    return day ?? undefined
+  function dayReader(role: 'born' | 'joined'): (entry: Entry) => ReturnType<typeof readDay> | undefined {
+    const order = columns.find((one) => one.role === role)?.dates?.order ?? null
+    const known = new Map<string, ReturnType<typeof readDay>>()
+    return ({ row, cells }) => {
+      const [cell] = cells(role)
+      if (cell === undefined) return undefined
+      if (isNothing(cell) || (!sheet.isOwn && isZeroDate(cell))) return { day: null }
+      const read = known.get(cell) ?? readDay(cell, role, order, source)
+      known.set(cell, read)
+      if (read.day !== null) return read
+      note(dateRemarks[role][read.needsOrder ? 'unordered' : 'unread'], row)
+      return undefined
+    }
   }
-
-  /** A year or a month stands for its last day. A membership can begin up to the end of next year. */
-  function joinedOf({ row, cells }: Entry): string | null | undefined {
-    const [cell] = cells('joined')
-    if (cell === undefined) return undefined
-    if (isNothing(cell) || isZeroDate(cell)) return null
-    const { dmy, mdy } = readDate(cell, sheet.look?.is1904)
-    const isOpen = !order && dmy !== mdy
-    const read = isOpen ? null : ((order === 'mdy' ? mdy : dmy) ?? readMonth(cell))
-    const day = inThePast(read, cell, `${Number.parseInt(today) + 1}-12-31`)
-    if (day === null) note(isOpen ? 'joiningOrder' : 'badJoining', row)
-    return day ?? undefined
-  }
+  const bornOf = dayReader('born')
+  const joinedOf = dayReader('joined')
 
   return (entry) => {
-    const address = addressOf(entry, layout, sheet.isOwn === true)
+    const address = hasAddress ? addressOf(entry, layout, sheet.isOwn === true) : {}
     const isTooLong = addressParts.some((part) => Array.from(address[part] ?? '').length > limits[part])
     if (isTooLong) note('longAddress', entry.row)
     else if (hasFiveDigits && !address.country && /^\d{4}$/.test(address.postcode ?? ''))
       note('shortPostcode', entry.row)
-    return particularsIn({
-      born: bornOf(entry),
-      joined: joinedOf(entry),
+    const born = bornOf(entry)
+    const joined = joinedOf(entry)
+    if (joined?.day && joined.day > today) note('joinsLater', entry.row)
+    const read = particularsIn({
+      born: born?.day,
+      joined: joined?.day,
       groups: groupsAt(entry),
       ...(isTooLong ? {} : address),
     })
+    return joined?.isVague ? { ...read, isJoiningVague: true } : read
   }
 }

@@ -20,6 +20,10 @@ export class ListError extends Error {
 export const limits = {
   fileMegabytes: 10,
   members: 100_000,
+  columns: 500,
+  /** How many values of a column are shown and remembered, and the length of one. */
+  values: 250,
+  value: 300,
   name: 200,
   number: 64,
   email: 254,

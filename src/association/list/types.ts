@@ -23,33 +23,49 @@ export type Sheet = Readonly<{
   isOwn?: boolean
 }>
 
+type RoleKind = Readonly<{
+  /** Only one column can have it. */
+  isSingle?: true
+  /** Every column whose heading names it is used, not only the surest. */
+  isRepeatable?: true
+  hasDates?: true
+  /** Each of its words means a vote, no vote or having left. */
+  hasMeanings?: true
+}>
+
 /**
  * What a column can hold. `organisation` is the name of a member who has no other; `end` is the day of leaving;
  * `entitled` says yes or no to the vote, and `former` the opposite; `house` is the number in the street.
  */
-export const roles = [
-  'number',
-  'name',
-  'first',
-  'middle',
-  'last',
-  'organisation',
-  'email',
-  'end',
-  'status',
-  'entitled',
-  'former',
-  'weight',
-  'born',
-  'street',
-  'house',
-  'postcode',
-  'town',
-  'country',
-  'joined',
-  'groups',
-] as const
-export type Role = (typeof roles)[number]
+const roleKinds = {
+  number: { isSingle: true },
+  name: {},
+  first: {},
+  middle: {},
+  last: {},
+  organisation: { isSingle: true },
+  email: {},
+  end: { isRepeatable: true, hasDates: true, hasMeanings: true },
+  status: { isRepeatable: true, hasMeanings: true },
+  entitled: { isRepeatable: true, hasMeanings: true },
+  former: { isRepeatable: true, hasMeanings: true },
+  weight: { isSingle: true },
+  born: { isSingle: true, hasDates: true },
+  street: {},
+  house: {},
+  postcode: {},
+  town: {},
+  country: {},
+  joined: { isSingle: true, hasDates: true },
+  groups: { isRepeatable: true, hasMeanings: true },
+} satisfies Record<string, RoleKind>
+
+export type Role = keyof typeof roleKinds
+export const roles = Object.keys(roleKinds) as readonly Role[]
+export const kindOf = (role: Role | null): RoleKind => (role ? roleKinds[role] : {})
+
+export const isParticular = (role: Role | null): boolean =>
+  role === 'house' || particulars.some((one) => one === role)
 
 /** How a sheet is read. `start` is the index of the first row below the header; a column of null is left out. */
 export type Layout = Readonly<{ header: number | null; start: number; columns: readonly (Role | null)[] }>
@@ -76,9 +92,47 @@ export type Asides = Map<Entry, Aside>
 export const meanings = ['votes', 'voteless', 'left'] as const
 export type Meaning = (typeof meanings)[number]
 
+export const dateOrders = ['dmy', 'mdy', 'ymd'] as const
+export type DateOrder = (typeof dateOrders)[number]
+
+/** `key` is the value in lower case, and empty for an empty cell. */
+export type ValueChoice = Readonly<{ key: string; meaning: Meaning; group: string | null }>
+
+/** How an earlier import read the column of this heading. `seen` has the checksums of an unused column's values. */
+export type RememberedColumn = Readonly<{
+  heading: string
+  role: Role | null
+  dates?: DateOrder | undefined
+  decimal?: ',' | '.' | undefined
+  values: readonly ValueChoice[]
+  seen: readonly number[]
+}>
+
+export type ColumnChoice = Readonly<{
+  /** Its role was `chosen` by a person or `proposed` by its values; or the column is `new` among remembered ones. */
+  origin?: 'chosen' | 'proposed' | 'new'
+  remembered?: RememberedColumn | undefined
+  dates?: DateOrder
+  values?: readonly ValueChoice[]
+  /** A person has agreed to it as it is shown. */
+  isConfirmed?: boolean
+}>
+
+/** The index under which the captions between the rows count as a column. */
+export const captionColumn = -1
+
+export type Column = Readonly<{
+  at: number
+  heading: string
+  role: Role | null
+  samples: readonly string[]
+  choice: ColumnChoice
+}>
+
 /** Answers to what a list leaves open. */
 export type Choices = Readonly<{
-  dates?: 'dmy' | 'mdy'
+  columns?: Readonly<Record<number, ColumnChoice>>
+  dates?: DateOrder
   decimal?: ',' | '.'
   /** What a status means, by its word in lower case. False takes the vote, and leaves it to the word whether they have left. */
   statuses?: Readonly<Record<string, boolean | Meaning>>
@@ -86,6 +140,12 @@ export type Choices = Readonly<{
   rows?: Readonly<Record<string, boolean>>
   skipsHidden?: boolean
 }>
+
+export type ListSetup = Readonly<{ layout: Layout; choices: Choices }>
+
+/** The rows that are members, each with the caption that it stands under. `today` is YYYY-MM-DD. */
+export type ListSource = ListSetup &
+  Readonly<{ sheet: Sheet; today: string; entries: readonly Entry[]; captions: ReadonlyMap<Entry, string> }>
 
 /** A member as a list has them. A field is absent if the list has no such column; `row` counts from 1. */
 export type Listed = Readonly<{
@@ -100,5 +160,7 @@ export type Listed = Readonly<{
   left?: string | null | undefined
   /** Nothing in the list says that they may vote. A new member may, and a known one stays as they are. */
   isPresumed?: boolean | undefined
+  /** The list names only this year or month for their joining, so `joined` is today. An earlier day of this year stays stored. */
+  isJoiningVague?: boolean | undefined
 }> &
   SomeParticulars

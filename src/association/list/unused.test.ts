@@ -5,7 +5,8 @@ import { read } from '../../../test/support/lists.ts'
 /** The question about a column of three members; it ends with "!" if it needs an answer. */
 const questionOn = (heading: string, ...cells: string[]) =>
   read(`Name;Email;${heading}\n${cells.map((cell, at) => `M${at};m@x.org;${cell}`).join('\n')}`)
-    .questions.map(({ role, needsAnswer }) => role + (needsAnswer ? '!' : ''))
+    .columns.flatMap(({ question }) => question ?? [])
+    .map(({ role, needsAnswer }) => role + (needsAnswer ? '!' : ''))
     .join()
 
 test('an unused column is asked about if its heading or its cells look like shares, last days or a right to vote', () => {
@@ -14,6 +15,7 @@ test('an unused column is asked about if its heading or its cells look like shar
     ['weight!', 'Τεμάχια', '412,5', '337,5', '250'],
     ['weight!', 'Hisse', '1/4', '1/2', '1/4'],
     ['weight!', 'Hisse', '33,33 %', '16,67 %', '50 %'],
+    ['weight!', 'Hisse', '12/1000', '8/1000', '980/1000'],
     ['weight', 'Hisse', '3', '10', '7'],
     ['end!', 'Beitrag gezahlt bis', '31.12.2020', '31.12.2027', '31.12.2027'],
     ['end!', 'Gekündigt', 'nein', 'ja', 'nein'],
@@ -21,7 +23,14 @@ test('an unused column is asked about if its heading or its cells look like shar
     ['end', 'Voimassa', '2027-01-31', '2020-12-31', '2027-01-31'],
     ['entitled!', 'Prawo głosu', 'tak', 'nie', 'tak'],
     ['entitled!', 'Has voting privileges', 'x', '', 'x'],
-    ['entitled', 'Oy hakkı', '1', '0', '1'],
+    ['groups', 'Oy hakkı', '1', '0', '1'],
+    ['born', 'Syntymäaika', '3.4.1960', '', '5.6.1982'],
+    ['joined', 'Liittynyt', '3.4.2015', '1.1.2020', '5.6.2024'],
+    ['joined', 'Mitglied ab', '3.4.2015', '', '1.1.2027'],
+    ['joined', 'Od', '5 lutego 2019', '1 lipca 2020', '3 lutego 2021'],
+    ['joined', 'Vuosi', '2015', '2020', '2024'],
+    ['groups', 'Newsletter', 'yes', 'no', 'yes'],
+    ['status', 'Category', 'Full', 'Junior', 'Life'],
     ['status!', 'Voting class', 'Full', 'Associate', 'Full'],
     ['status!', 'Kategorie', 'Jugend', 'ausgetreten', 'Senioren'],
   ])
@@ -35,10 +44,7 @@ test('the other columns of a list are not asked about', () => {
     ['Irányítószám', '1011', '9400', '6720'],
     ['Puhelin', '040 1234567', '050 7654321', ''],
     ['Sorszám', '1', '2', '3'],
-    ['Syntymäaika', '3.4.1960', '', '5.6.1982'],
-    ['Liittynyt', '3.4.2015', '1.1.2020', '5.6.2024'],
     ['Eintritt', '3.4.2015', '', '5.6.2024'],
-    ['Newsletter', 'yes', 'no', 'yes'],
     ['Ort', 'Ulm', 'Kiel', 'Ulm'],
   ])
     assert.equal(questionOn(heading!, ...cells), '', heading)

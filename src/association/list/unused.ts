@@ -1,30 +1,29 @@
-// Finds the columns that are left unused, although they look as if they decided who has how many votes.
+// Guesses what an unused column holds. Its values decide whether it is in doubt, and its heading only helps to suggest a role.
 import { addressIn, cleaned, isNothing } from './cells.ts'
-import { isZeroDate, readDate } from './dates.ts'
-import { shortened } from './remark.ts'
-import type { Entry, Layout, Role, Sheet } from './types.ts'
+import { isZeroDate, readDate, readMonth } from './dates.ts'
+import type { Column as ListColumn, ListSource, Role } from './types.ts'
+import { fewValues, type ListedValue } from './values.ts'
 import { amountOf } from './weights.ts'
-import { hintsOf, isFormerStatus, isNo, isYes } from './words.ts'
+import { hintsOf, isFormerStatus, isNo, isVotelessStatus, isYes } from './words.ts'
 
-/** Does this column hold `role`? With `needsAnswer` that is so likely that nothing is imported until somebody has said. */
+/** Does this column hold `role`? `needsAnswer`: that is likely, and no other column has the role. */
 export type Question = Readonly<{
-  column: number
-  heading: string
-  examples: string
-  role: Extract<Role, 'weight' | 'end' | 'entitled' | 'status' | 'email'>
+  role: Extract<Role, 'weight' | 'end' | 'joined' | 'born' | 'entitled' | 'status' | 'groups' | 'email'>
   needsAnswer: boolean
 }>
 
 /** `sample` is the first of the filled cells; `all` gives every one. */
-type Column = Readonly<{ heading: string; sample: readonly string[]; hasGaps: boolean; all: () => string[] }>
+type Column = Readonly<{
+  heading: string
+  sample: readonly string[]
+  hasGaps: boolean
+  isSparse: boolean
+  all: () => string[]
+}>
 
 type Guess = Readonly<{ role: Question['role']; isLikely: boolean }> | null
 
 const sampleCells = 200
-const maxColumns = 500
-
-/** Of the questions that need no answer. An export has dozens of columns, and nobody would read them all. */
-const maxOffers = 5
 
 const mostly = ({ sample }: Column, test: (cell: string) => boolean): boolean =>
   sample.filter(test).length >= sample.length * 0.75
@@ -35,23 +34,28 @@ function asYesOrNo(column: Column): Guess {
   if (hints.end && !hints.vote && !hints.other)
     return column.all().some(isYes) ? { role: 'end', isLikely: true } : null
   if (!column.hasGaps && column.all().every(isYes)) return null
-  return hints.vote || !hints.other ? { role: 'entitled', isLikely: hints.vote } : null
+  return { role: hints.vote ? 'entitled' : 'groups', isLikely: hints.vote }
 }
 
 function asDates(column: Column, today: string): Guess {
   const hints = hintsOf(column.heading)
-  // Plain numbers are read as years or days only where the heading speaks for it.
-  const dayOf = (cell: string): string | null =>
-    hints.end || !/^\d+$/.test(cell) ? (readDate(cell).dmy ?? readDate(cell).mdy) : null
+  const dayOf = (cell: string): string | null => {
+    // Other plain numbers are read as years or days only where the heading speaks for it.
+    if (!hints.end && /^\d+$/.test(cell) && (hints.shares || !/^(?:19|20)\d\d(?:\d{4})?$/.test(cell)))
+      return null
+    const { dmy, mdy, ymd } = readDate(cell)
+    // 12/1000 is a share.
+    const month = hints.shares || /^\d+[./](?!19|20)/.test(cell) ? null : readMonth(cell)
+    // Of a date with a month in an unknown language, the year is enough.
+    return dmy ?? mdy ?? ymd ?? month ?? /^\d\d?\.? [\p{L} .]+ ((?:19|20)\d\d)\b/u.exec(cell)?.[1] ?? null
+  }
   const days = column.sample.flatMap((cell) => dayOf(cell) ?? []).sort()
-  const [first, last] = [days[0], days.at(-1)]
-  if (!first || !last || days.length < column.sample.length / 2) return null
+  const [first, middle] = [days[0], days[Math.floor((days.length - 1) / 2)]]
+  if (!first || !middle || days.length < column.sample.length / 2) return null
   if (hints.end) return { role: 'end', isLikely: first < today }
   // Everybody was born and has joined, but only some have left, and a membership may run into the future.
-  const isRecent = Number.parseInt(last) > Number.parseInt(today) - 15
-  return !hints.other && isRecent && (column.hasGaps || last > today)
-    ? { role: 'end', isLikely: false }
-    : null
+  if (!hints.other && (column.isSparse || middle > today)) return { role: 'end', isLikely: false }
+  return { role: Number.parseInt(middle) < Number.parseInt(today) - 30 ? 'born' : 'joined', isLikely: false }
 }
 
 function asShares(column: Column): Guess {
@@ -84,49 +88,44 @@ function asWords(column: Column): Guess {
   if (mostly(column, (cell) => addressIn(cell) !== null)) return { role: 'email', isLikely: false }
   const words = [...new Set(column.sample)]
   const hints = hintsOf(column.heading)
-  if (words.length > 10 || !words.every((word) => /^\p{L}/u.test(word))) return null
+  if (words.length > fewValues || !words.every((word) => /^\p{L}/u.test(word))) return null
   if (hints.vote && (words.length > 1 || column.hasGaps)) return { role: 'status', isLikely: true }
-  return words.some(isFormerStatus) ? { role: 'status', isLikely: !hints.other } : null
+  return words.some((word) => isFormerStatus(word) || isVotelessStatus(word))
+    ? { role: 'status', isLikely: !hints.other }
+    : null
 }
 
-/** The questions about the columns that `layout` leaves unused. `today` is YYYY-MM-DD. */
-export function questionsOf(
-  sheet: Sheet,
-  layout: Layout,
-  members: readonly Entry[],
-  today: string,
-): Question[] {
-  const questions = layout.columns.slice(0, maxColumns).flatMap((used, at): Question | [] => {
-    if (used !== null) return []
-    const heading = cleaned(sheet.rows[layout.header ?? -1]?.[at])
-    const raw = members.map(({ line }) => line[at] ?? '').filter((cell) => cell.trim() !== '')
-    const filled = (cells: readonly string[]): string[] =>
-      cells.map(cleaned).filter((cell) => !isNothing(cell))
-    const first = filled(raw.slice(0, sampleCells))
-    const sample = first.filter((cell) => cell === '0' || !isZeroDate(cell))
-    const hasGaps = raw.length < members.length || sample.length < Math.min(raw.length, sampleCells)
-    const column = { heading, sample, hasGaps, all: () => filled(raw) }
-    const guess =
-      sample.length > 0 &&
-      (asYesOrNo(column) ?? asDates(column, today) ?? asShares(column) ?? asWords(column))
-    if (!guess) return []
-    const isTaken = layout.columns.includes(guess.role)
-    if (isTaken && !guess.isLikely) return []
-    const examples = shortened([...new Set(sample)].slice(0, 3).join(' · '))
-    return {
-      column: at,
-      heading: shortened(heading),
-      examples,
-      role: guess.role,
-      needsAnswer: guess.isLikely && !isTaken,
-    }
-  })
-  return [
-    ...questions.filter(({ needsAnswer }) => needsAnswer),
-    ...questions.filter(({ needsAnswer }) => !needsAnswer).slice(0, maxOffers),
-  ]
+/** Whether a column's few values sort the members into kinds. Phones, accounts and dates do not, however short the list. */
+export function areCategories(values: readonly ListedValue[]): boolean {
+  const filled = values.filter(({ key }) => key !== '')
+  const personal = filled.filter(
+    ({ word }) => /@|\d(?:[ ./-]?\d){4}/.test(word) && !/^\p{L}{3,} /u.test(word),
+  )
+  if (values.length < 2 || personal.length * 2 > filled.length) return false
+  const isNumber = ({ word }: ListedValue): boolean => /^[\d.,/ %]+$/.test(word)
+  return values.some(({ count }) => count > 1) || (filled.length <= 6 && !filled.every(isNumber))
 }
 
-/** The columns after a "yes". A member has one number of votes, so another column of them is given up. */
-export const withAnswer = (columns: Layout['columns'], { column, role }: Question): Layout['columns'] =>
-  columns.map((one, at) => (at === column ? role : one === 'weight' && role === 'weight' ? null : one))
+/** What to ask about an unused column, if anything. One of dates or of few values is always asked about. */
+export function questionAbout(
+  { at, heading }: ListColumn,
+  { entries, layout, today }: ListSource,
+  hasFewValues: boolean,
+): Question | null {
+  const raw = entries.map(({ line }) => line[at] ?? '').filter((cell) => cell.trim() !== '')
+  const filled = (cells: readonly string[]): string[] => cells.map(cleaned).filter((cell) => !isNothing(cell))
+  const sample: string[] = []
+  let scanned = 0
+  while (scanned < raw.length && sample.length < sampleCells) {
+    const cell = cleaned(raw[scanned++])
+    if (!isNothing(cell) && (cell === '0' || !isZeroDate(cell))) sample.push(cell)
+  }
+  if (sample.length === 0) return null
+  const share = (raw.length / entries.length) * (sample.length / scanned)
+  const column = { heading, sample, hasGaps: share < 1, isSparse: share <= 0.5, all: () => filled(raw) }
+  const guess = asYesOrNo(column) ?? asDates(column, today) ?? asShares(column) ?? asWords(column)
+  const isTaken = guess !== null && layout.columns.includes(guess.role)
+  if (!guess || (isTaken && !guess.isLikely && (guess.role === 'weight' || guess.role === 'email')))
+    return hasFewValues ? { role: 'status', needsAnswer: false } : null
+  return { role: guess.role, needsAnswer: guess.isLikely && !isTaken }
+}

@@ -68,8 +68,10 @@ const headings: Readonly<Record<Role, readonly RegExp[]>> = {
   ],
   last: [
     anyOf(
-      'last(?:name)?|familyname|surname|lname|nachname|familienname|zuname|nomfamille|efternamn|efternavn|etternavn|achternaam|(?:primer|segundo)?apellidos?[12]?|cognome',
+      'last(?:name)?|surname|lname|nachname|zuname|nomfamille|efternamn|efternavn|etternavn|achternaam|(?:primer|segundo)?apellidos?[12]?|cognome',
     ),
+    // Beside a last name this is the household's.
+    anyOf('familyname|familienname'),
   ],
   organisation: [
     anyOf(`organi[sz]a(?:t|c)ion(?:name|ifthereisnoname|fallsohnenamen|adefautnom|omnamnsaknas|sinohaynombre)?
@@ -157,7 +159,10 @@ export function roleOf(heading: string): Named | null {
       const doubt = patterns.findIndex((pattern) => pattern.test(form))
       if (doubt !== -1) return { role: role as Role, doubt }
     }
-  return null
+  // A member's groups may be spread over numbered columns.
+  const unnumbered = /^(\D+)\d\d?$/.exec(words)?.[1]
+  const named = unnumbered ? roleOf(unnumbered) : null
+  return named?.role === 'groups' ? named : null
 }
 
 /** Whether a heading says that the words below it are no names of people. */
@@ -211,7 +216,7 @@ const isStatus =
     [plain(cell), plain(cell).replace(group, '')].some((form) => words.test(form.replace(/[ \d]/g, '')))
 
 export const isMembersStatus = isStatus(
-  anyOf(`new|current|grace|actives?|members?|full|paid|honorary|life(?:time)?|never|pendingrenewal|pendinglevelchange
+  anyOf(`new|voting|current|grace|actives?|members?|full|paid|honorary|life(?:time)?|never|pendingrenewal|pendinglevelchange
     aktiv[ea]?|mitglied(?:er)?|ordentliche?|ehrenmitglied(?:er)?|unbefristet|actifs?|valide|ajour|membres?|avie
     medlem(?:mar)?|betald|tillsvidare|activ[oa]s?|alta|socios?|vitalici[oa]`),
 )

@@ -11,13 +11,37 @@ export type ImportRequest = Readonly<{
   members: readonly Listed[]
   answers: Answers
   keepsOthers: boolean
+  /** The numbers are a site's ids, so the same number is the same member. */
+  hasStableIds?: boolean
   stamp?: string | undefined
 }>
 
 /** The first few of `count`. */
 export type Some<One> = Readonly<{ count: number; first: One[] }>
 
+export const someOf = <One>(all: readonly One[]): Some<One> => ({
+  count: all.length,
+  first: all.slice(0, 100),
+})
+
+/** The names of those who gain something, and of those who lose it. */
+export type GainsAndLosses = Readonly<{ gaining: Some<string>; losing: Some<string> }>
+
+/** What an import does to today's votes and groups. `dropped` lose their vote or their membership. */
+export type RightsChange = GainsAndLosses &
+  Readonly<{
+    members: number
+    voters: number
+    membersBefore: number
+    dropped: number
+    groups: (GainsAndLosses & Readonly<{ name: string }>)[]
+  }>
+
+export const importNoticeKinds = ['siteFailed', 'importFailed', 'importUndid', 'importAsks'] as const
+export type ImportNoticeKind = (typeof importNoticeKinds)[number]
+
 export type Preview = Readonly<{
+  rights: RightsChange
   added: Some<Listed>
   changed: Some<Change>
   gone: Some<Change>

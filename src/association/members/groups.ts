@@ -6,6 +6,7 @@ import type { Actor } from '../../secretariat/keys/log.ts'
 import { findGroup, groupsIn, type KnownGroup } from '../list/groups.ts'
 import { noGroup, Refusal } from '../refusal.ts'
 import { giveKeys, isMemberOn, lockRoll } from '../roll.ts'
+import { renameChosenGroup } from './import-choices.ts'
 import { today } from '../settings.ts'
 
 /** The board comes first. Somebody who has left stays in their groups unseen, so that a wrong import can be undone. */
@@ -44,12 +45,15 @@ export async function storeGroup(
   organiser: Actor,
 ): Promise<number> {
   await lockRoll(tx)
-  const others = (await readGroupNames(tx)).filter(({ id }) => id !== group)
+  const known = await readGroupNames(tx)
+  const others = known.filter(({ id }) => id !== group)
   if (name && findGroup(others, name)) throw new Refusal(409, 'groupNameTaken', 'another group has this name')
   const [stored] = await tx<{ id: number }[]>`
     ${group === null ? tx`insert into plenum.member_group (name) values (${name ?? null})` : tx`update plenum.member_group set name = coalesce(${name ?? null}, name) where id = ${group}`}
     returning id`
   if (!stored) throw noGroup()
+  const former = known.find(({ id }) => id === group)?.name
+  if (name && former && name !== former) await renameChosenGroup(tx, former, name)
   if (members) {
     await tx`delete from plenum.group_member where group_id = ${stored.id}`
     await tx`

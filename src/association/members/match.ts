@@ -79,7 +79,14 @@ export function planImport(
     keepsOthers,
     today,
     groups = [],
-  }: Readonly<{ answers: Answers; keepsOthers: boolean; today: string; groups?: KnownGroup[] }>,
+    hasStableIds = false,
+  }: Readonly<{
+    answers: Answers
+    keepsOthers: boolean
+    today: string
+    groups?: KnownGroup[]
+    hasStableIds?: boolean
+  }>,
 ): Plan {
   const [rows, others] = [new Set(list), new Set(members)]
   const pairs: [Listed, Member][] = []
@@ -125,7 +132,9 @@ export function planImport(
     (person) => `${nameOf(person)}\n${emailOf(person)}`,
     (listed, member) => (isRenumbered(listed, member) ? 'name' : null),
   )
-  pair(numberOf, (listed, member) => (isAlike(listed, member) ? null : 'number'))
+  pair(numberOf, (listed, member) =>
+    isAlike(listed, member) || (hasStableIds && answers[listed.row] !== false) ? null : 'number',
+  )
   pair(nameOf, (listed, member, rivals) =>
     listed.email === undefined && rivals === 0 && !isRenumbered(listed, member) ? null : 'name',
   )
@@ -167,9 +176,16 @@ function updated(member: Known, listed: Listed, before: Member, today: string): 
     member.number !== null &&
     digitsOf(listed) === digitsOf(before) &&
     member.number.length > (number?.length ?? 0)
+  const { joined } = member
+  const keepsJoining =
+    listed.isJoiningVague &&
+    listed.joined === today &&
+    joined?.startsWith(today.slice(0, 4)) &&
+    joined < today
   return {
     ...member,
     ...particularsIn(listed),
+    ...(keepsJoining && { joined }),
     name,
     number: isShortened ? member.number : (number ?? member.number),
     email,

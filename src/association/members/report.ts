@@ -2,11 +2,15 @@ import { printable } from '../../edge/text/printable.ts'
 import { catalogue } from '../../texts/catalogue.ts'
 import english from '../../texts/en/members.json' with { type: 'json' }
 import type { List } from '../list/list.ts'
-import type { Remark } from '../list/remark.ts'
-import type { Layout, Sheet } from '../list/types.ts'
-import { type Question, withAnswer } from '../list/unused.ts'
+import { type Remark, shortened } from '../list/remark.ts'
+import { dateOrders, type Layout, type ListSource, type Sheet } from '../list/types.ts'
+import { withRole } from '../list/choosing.ts'
+import type { ColumnReading } from '../list/columns.ts'
+import { readDay } from '../list/particulars.ts'
+import type { Question } from '../list/unused.ts'
+import { fewValues, type ListedValue } from '../list/values.ts'
 import type { Plan } from './match.ts'
-import { changeLine, doubtLine, personLine, questionLine } from './words.ts'
+import { changeLine, columnName, doubtLine, personLine, valueLine } from './words.ts'
 
 const t = catalogue('members', english)('en')
 
@@ -60,12 +64,94 @@ export function readingLines(
 const columnsFlag = (columns: Layout['columns']): string =>
   `-columns ${columns.map((role) => role ?? 'skip').join(',')}`
 
-/** Each question, with the flag for either answer. */
-export const questionLines = (questions: readonly Question[], { columns }: Layout): string[] =>
-  questions.map(
-    (one) =>
-      `question: ${bare(questionLine(one, t))} If so, give ${columnsFlag(withAnswer(columns, one))}; if not, ${columnsFlag(columns)}.`,
-  )
+type ReadFile = Pick<ListSource, 'sheet' | 'layout' | 'today'>
+
+const questions: Readonly<Record<Question['role'], string>> = {
+  weight: 'Are these the members’ votes or shares?',
+  end: 'Does it say when a membership ends?',
+  joined: 'Is it the day of joining?',
+  born: 'Is it the date of birth?',
+  entitled: 'Does it say who may vote?',
+  status: 'Does the right to vote depend on it?',
+  groups: 'Is it a group?',
+  email: 'Are these the members’ own addresses?',
+}
+
+const meaningWords = { votes: 'votes', voteless: 'no vote', left: 'has left' } as const
+
+/** Of many values, those that take a vote away come first. */
+function meaningsOf(values: readonly ListedValue[]): string {
+  const sorted =
+    values.length > fewValues
+      ? values.toSorted((a, b) => Number(a.meaning === 'votes') - Number(b.meaning === 'votes'))
+      : values
+  const shown = sorted
+    .slice(0, fewValues)
+    .map(
+      (one) =>
+        `${valueLine(one, t)} = ${meaningWords[one.meaning]}${one.group ? `, group ${shortened(one.group)}` : ''}`,
+    )
+  return shown.join('; ') + (values.length > fewValues ? '; …' : '')
+}
+
+/** How the values and dates of the used columns are read. */
+export const valueLines = (columns: readonly ColumnReading[], file: ReadFile): string[] =>
+  columns.flatMap((column) => {
+    const { role, values, dates, samples } = column
+    if (role === null) return []
+    const name = printable(columnName(column, t))
+    // A date of birth may be a personal number, which is not to reach a log.
+    const cell = dates?.example?.cell ?? (role === 'born' ? undefined : samples[0])
+    const day = dates && cell && readDay(cell, role, dates.order, file).day
+    return [
+      ...(day ? [`dates of ${name}: ${bare(cell)} is read as ${day}`] : []),
+      ...(values?.all.length ? [`values of ${name}: ${bare(meaningsOf(values.all))}`] : []),
+    ]
+  })
+
+function unusedQuestion(column: ColumnReading, { columns }: Layout): string {
+  const { at, values, samples, question } = column
+  if (!question) return 'is new, and is not used.'
+  const examples = values
+    ? values.all.map((one) => valueLine(one, t)).join(' · ')
+    : shortened(samples.join(' · '))
+  const asGroups =
+    question.role === 'status' ? ` for groups, ${columnsFlag(withRole(columns, at, 'groups'))};` : ''
+  return `(${examples}) is not used. ${questions[question.role]} If so, give ${columnsFlag(withRole(columns, at, question.role))};${asGroups} if not, ${columnsFlag(columns)}.`
+}
+
+function questionOf(column: ColumnReading, file: ReadFile): string {
+  const { at, role, doubt, dates, values } = column
+  if (role === null) return unusedQuestion(column, file.layout)
+  if (doubt === 'guessed')
+    return `is taken for names, which is a guess. If it has none, give ${columnsFlag(withRole(file.layout.columns, at, null))}.`
+  if (doubt === 'values') {
+    const unknown = values?.all.filter(({ isKnown }) => !isKnown) ?? []
+    return `has values whose meaning is a guess: ${meaningsOf(unknown)}. -votes, -no-vote and -left say what a value means.`
+  }
+  const cell = dates?.example?.cell ?? ''
+  const readings = dateOrders.flatMap((order) => {
+    const { day } = readDay(cell, role, order, file)
+    return day ? `${day} with -dates ${order}` : []
+  })
+  return `has dates whose order is not certain: ${cell} is ${readings.join(', or ')}.`
+}
+
+/** A question for each column that is in doubt, with the flags that answer it. */
+export const questionLines = (columns: readonly ColumnReading[], file: ReadFile): string[] =>
+  columns
+    .filter(({ doubt }) => doubt !== null)
+    .map(
+      (column) =>
+        `question: ${bare(`The column “${column.heading === '' && column.at >= 0 ? column.at + 1 : columnName(column, t)}” ${questionOf(column, file)}`)}`,
+    )
+
+/** Names the column that is read as the member number, and how to skip it. */
+export function numberAdvice({ rows }: Sheet, { header, columns }: Layout): string {
+  const at = columns.indexOf('number')
+  const name = printable(rows[header ?? -1]?.[at] ?? String(at + 1))
+  return `if the column ${name} has no member numbers, skip it with ${columnsFlag(withRole(columns, at, null))}`
+}
 
 /** Who is new, changed, gone or doubtful, a line each, and their numbers. */
 export function planLines({ added, changed, gone, freed, voteless, doubts, unchanged }: Plan): string[] {

@@ -8,9 +8,10 @@ import { findPeople, isFound } from '../../db/find-people.ts'
 import { readSettings } from '../settings.ts'
 import { todayIn } from '../list/dates.ts'
 import { logChanges, touchedBy } from './touched.ts'
-import type { Found, ImportRequest } from './data.ts'
+import type { Found, ImportRequest, RightsChange } from './data.ts'
 import { limits, ListError } from '../list/remark.ts'
 import { isInvited, type Known, type Plan, planImport } from './match.ts'
+import { compareRights } from './rights.ts'
 import { readGroupNames, type Regrouped, storeListedGroups } from './groups.ts'
 
 const members = (sql: ISql): PendingQuery<Row[]> => sql`
@@ -65,11 +66,10 @@ export async function updateMembers(tx: ISql, given: readonly Known[], organiser
     from given g where m.member_id = g.id`
 }
 
+export type PlannedImport = Readonly<{ plan: Plan; stamp: string; touched: Touched[]; rights: RightsChange }>
+
 /** What a list would change. `stamp` is another as soon as any member is. */
-export async function planOf(
-  sql: ISql,
-  request: ImportRequest,
-): Promise<{ plan: Plan; stamp: string; touched: Touched[] }> {
+export async function planOf(sql: ISql, request: ImportRequest): Promise<PlannedImport> {
   const before = await readMembers(sql)
   const today = todayIn((await readSettings(sql)).zone)
   const plan = planImport(before, request.members, { ...request, today, groups: await readGroupNames(sql) })
@@ -81,7 +81,7 @@ export async function planOf(
     sql,
     [...plan.changed, ...plan.gone].map(({ after }) => after),
   )
-  return { plan, stamp: hash.digest('base64url'), touched }
+  return { plan, stamp: hash.digest('base64url'), touched, rights: compareRights(before, plan, today) }
 }
 
 /** One statement's worth, which keeps the memory of a large import small. */
@@ -96,11 +96,12 @@ export async function importList(
   tx: ISql,
   request: ImportRequest,
   organiser: Actor = null,
-): Promise<{ plan: Plan; isMade: boolean; touched: Touched[] }> {
+): Promise<PlannedImport & { isMade: boolean }> {
   await lockRoll(tx)
-  const { plan, stamp, touched } = await planOf(tx, request)
+  const planned = await planOf(tx, request)
+  const { plan, stamp } = planned
   if ((request.stamp ?? stamp) !== stamp) throw new ListError('changedMeanwhile')
-  if (plan.doubts.some(({ isSame }) => isSame === null)) return { plan, isMade: false, touched }
+  if (plan.doubts.some(({ isSame }) => isSame === null)) return { ...planned, isMade: false }
   const changed = [...plan.changed, ...plan.gone, ...plan.freed].map(({ after }) => after)
   for (let at = 0; at < changed.length; at += batch)
     await updateMembers(tx, changed.slice(at, at + batch), organiser)
@@ -124,5 +125,5 @@ export async function importList(
   }
   await storeListedGroups(tx, regrouped)
   await giveKeys(tx, organiser)
-  return { plan, isMade: true, touched }
+  return { ...planned, isMade: true }
 }

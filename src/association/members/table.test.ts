@@ -119,7 +119,10 @@ function assertUnchanged(members: Member[], table: string) {
     ...particulars.map((field) => one[field] ?? null),
   ]
   assert.deepEqual(list.members.map(essence), members.map(essence), `seed ${seed}:\n${table}`)
-  assert.deepEqual(list.questions, [])
+  assert.deepEqual(
+    list.columns.filter(({ question }) => question),
+    [],
+  )
   const { unchanged } = planImport(members, list.members, { answers: {}, keepsOthers: false, today })
   assert.equal(unchanged, members.length, `seed ${seed}:\n${table}`)
 }

@@ -1,7 +1,7 @@
 import type english from '../../texts/en/members.json'
 import type { Texts } from '../../texts/texts.ts'
-import { type Listed, particulars } from '../list/types.ts'
-import type { Question } from '../list/unused.ts'
+import { captionColumn, type Column, type Listed, particulars } from '../list/types.ts'
+import { shortened } from '../list/remark.ts'
 import { type Change, type Doubt, isInvited } from './match.ts'
 
 export type MembersTexts = Texts<typeof english>
@@ -29,5 +29,10 @@ export function changeLine({ before, after }: Change, t: MembersTexts): string {
 export const doubtLine = ({ listed, member }: Doubt, t: MembersTexts): string =>
   t('doubt', { row: listed.row, listed: personLine(listed), member: personLine(member) })
 
-export const questionLine = ({ column, heading, examples, role }: Question, t: MembersTexts): string =>
-  `${t('unusedColumn', { column: heading || String(column + 1), examples })} ${t(`holds.${role}`)}`
+export const columnName = ({ at, heading }: Column, t: MembersTexts): string =>
+  at === captionColumn ? t('captions') : shortened(heading) || t('column', { number: at + 1 })
+
+export const valueLine = (
+  { word, count }: Readonly<{ word: string; count: number }>,
+  t: MembersTexts,
+): string => t('valueCount', { word: shortened(word) || t('emptyValue'), count })

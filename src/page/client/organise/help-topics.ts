@@ -33,6 +33,7 @@ export function helpFor(place: string): string {
 }
 
 const server = 'organiser/starting#when-the-server-needs-care'
+const timedImport = 'organiser/members#when-the-server-imports-the-list'
 const outage = 'organiser/incidents#the-server-and-the-mail'
 
 export const needHelp: Readonly<Record<NeedKind, string>> = {
@@ -54,6 +55,10 @@ export const needHelp: Readonly<Record<NeedKind, string>> = {
   notice: 'organiser/invitations#before-you-invite',
   letters: 'organiser/invitations#invite-on-paper',
   activity: 'organiser/activity#see-who-did-what',
+  siteFailed: timedImport,
+  importFailed: timedImport,
+  importUndid: timedImport,
+  importAsks: timedImport,
   noChair: 'organiser/meetings#call-a-meeting',
   motion: 'chair/prepare#write-the-agenda',
   mailSlow: 'organiser/invitations#invite-by-e-mail',

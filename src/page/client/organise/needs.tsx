@@ -1,6 +1,7 @@
 import type { JSX } from 'preact'
 import { type Need, needKinds, placeOf, valuesOf } from '../../../association/home/data.ts'
 import type { MailServerData, Trouble } from '../../../association/mail/data.ts'
+import { importNoticeKinds } from '../../../association/members/data.ts'
 import english from '../../../texts/en/needs.json' with { type: 'json' }
 import { catalogue } from '../kit/texts.ts'
 import { addressOf, call, inNewTab, useAction, useLoaded } from './api.ts'
@@ -54,6 +55,7 @@ function Entry({
     kind === 'mailStuck'
       ? troubleText(values as Trouble, values as Pick<MailServerData, 'host' | 'port' | 'sender'>)
       : ''
+  const importNotice = importNoticeKinds.find((one) => one === kind)
   const isReplaceable = kind === 'tellers' && values['step'] !== 0
   return (
     <li>
@@ -91,6 +93,7 @@ function Entry({
         acting(t('remind'), () => call('POST', `/meetings/${meeting}/tellers/reminder`))}
       {kind === 'activity' &&
         acting(t('activity.seen'), () => call('PUT', '/activity/seen', { entry: Number(values['entry']) }))}
+      {importNotice && acting(t('activity.seen'), () => call('PUT', '/import/seen', { kind: importNotice }))}
       {kind === 'keyLost' && acting(label, () => call('POST', '/upkeep/key'))}
       {kind === 'restored' && acting(label, () => call('DELETE', '/upkeep/restored'))}
       {['backups', 'offsite', 'noCopy'].includes(kind) && <Download onMade={reload} />}

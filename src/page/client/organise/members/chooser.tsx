@@ -3,6 +3,7 @@ import { useRef, useState } from 'preact/hooks'
 import { checkFileSize, readSheets, sheetOfText } from '../../../../association/list/sheets.ts'
 import type { Sheet } from '../../../../association/list/types.ts'
 import { Fault, Field } from '../controls.tsx'
+import { afterNextFrame } from './reading.ts'
 import { explainList, t } from './texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
 
@@ -16,7 +17,8 @@ export function Chooser({ onRead, children }: Props): JSX.Element {
   const [isReading, setReading] = useState(false)
   const read = (sheets: () => Promise<Sheet[]>): void => {
     setReading(true)
-    void sheets()
+    void afterNextFrame()
+      .then(sheets)
       .then(onRead, (error: unknown) => setFault(explainList(error)))
       .finally(() => setReading(false))
   }

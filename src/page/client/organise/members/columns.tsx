@@ -1,80 +1,164 @@
 import type { JSX } from 'preact'
 import { cleaned } from '../../../../association/list/cells.ts'
-import { type Layout, roles, type Sheet } from '../../../../association/list/types.ts'
+import { changeColumn, chooseRole } from '../../../../association/list/choosing.ts'
+import type { ColumnReading } from '../../../../association/list/columns.ts'
+import { readDay } from '../../../../association/list/particulars.ts'
+import { shortened } from '../../../../association/list/remark.ts'
+import {
+  captionColumn,
+  type DateOrder,
+  dateOrders,
+  type Layout,
+  roles,
+  type Sheet,
+} from '../../../../association/list/types.ts'
+import { columnName } from '../../../../association/members/words.ts'
 import { Field } from '../controls.tsx'
+import { ColumnValues, type ValuesProps } from './column-values.tsx'
 import { t } from './texts.ts'
 
-type Props = { sheet: Sheet; layout: Layout; isOpen: boolean; onChange: (layout: Layout) => void }
+type ColumnProps = ValuesProps & { sheet: Sheet; today: string }
+
+/** Every column with its samples, its role, and how its values are read. */
+export function Columns({
+  columns,
+  ...props
+}: Omit<ColumnProps, 'column'> & { columns: readonly ColumnReading[] }): JSX.Element {
+  return (
+    <ul class="list-columns">
+      {columns
+        .filter(({ heading, samples, role }) => heading !== '' || samples.length > 0 || role)
+        .map((column) => (
+          <Column key={column.at} column={column} {...props} />
+        ))}
+    </ul>
+  )
+}
+
+function Column(props: ColumnProps): JSX.Element {
+  const { column, setup, onChange } = props
+  const { at, samples, values, dates, doubt } = column
+  const name = columnName(column, t)
+  return (
+    <li aria-label={name} data-open={doubt !== null || undefined}>
+      <div class="column-head">
+        <div>
+          <b dir="auto">{name}</b>
+          {(!values || dates) && (
+            <p class="hint" dir="auto">
+              {shortened(samples.join(' · ')) || t('emptyValue')}
+            </p>
+          )}
+        </div>
+        {at !== captionColumn && (
+          <select
+            aria-label={name}
+            value={setup.layout.columns[at] ?? ''}
+            onChange={({ currentTarget }) =>
+              onChange(chooseRole(setup, at, roles.find((one) => one === currentTarget.value) ?? null))
+            }
+          >
+            <option value="">{t('notUsed')}</option>
+            {roles.map((one) => (
+              <option key={one} value={one}>
+                {t(`role.${one}`)}
+              </option>
+            ))}
+          </select>
+        )}
+      </div>
+      {doubt && <p class="asking">{t(`check.${doubt === 'unused' && values ? 'values' : doubt}`)}</p>}
+      <Dates {...props} />
+      <ColumnValues {...props} />
+      {doubt && (doubt !== 'dates' || dates?.order) && <Answers {...props} />}
+    </li>
+  )
+}
+
+function Answers({ column: { at, role, question }, setup, onChange }: ColumnProps): JSX.Element {
+  // Statuses are chosen value by value.
+  const suggested = question?.role === 'status' ? undefined : question?.role
+  return (
+    <div class="row">
+      {suggested && (
+        <button type="button" onClick={() => onChange(chooseRole(setup, at, suggested))}>
+          {t('useAs', { role: t(`role.${suggested}`) })}
+        </button>
+      )}
+      <button type="button" onClick={() => onChange(changeColumn(setup, at, { isConfirmed: true }))}>
+        {t(role ? 'confirmColumn' : 'leaveColumn')}
+      </button>
+    </div>
+  )
+}
+
+const dayInWords = (day: string): string =>
+  new Date(day).toLocaleDateString(t.language === 'en' ? 'en-GB' : t.language, {
+    dateStyle: 'long',
+    timeZone: 'UTC',
+  })
+
+/** Shows how one date is read, and offers the other days that it could be. */
+function Dates({ column, setup, onChange, sheet, today }: ColumnProps): JSX.Element | null {
+  const { at, role, dates, samples } = column
+  const cell = dates?.example?.cell ?? samples.find((one) => /\d/.test(one))
+  if (!role || !dates || !cell) return null
+  const order = setup.choices.columns?.[at]?.dates ?? dates.order
+  const dayBy = (one: DateOrder | null): string | null => readDay(cell, role, one, { sheet, today }).day
+  const shown = dayBy(order)
+  const options = dateOrders.flatMap((one) => {
+    const day = dayBy(one)
+    const isRepeated = day === shown || (one === 'mdy' && cell.includes('.'))
+    return day && (one === order || !isRepeated) ? { value: one, day } : []
+  })
+  if (options.every(({ day }) => day === shown))
+    return shown ? <p class="hint">{`${t('readAs', { cell })} ${dayInWords(shown)}`}</p> : null
+  return (
+    <label class="column-head">
+      <span>{t('readAs', { cell })}</span>
+      <select
+        value={(shown && order) ?? ''}
+        onChange={({ currentTarget }) =>
+          onChange(changeColumn(setup, at, { dates: currentTarget.value as DateOrder }))
+        }
+      >
+        {!shown && (
+          <option value="" disabled>
+            {t('chooseDay')}
+          </option>
+        )}
+        {options.map(({ value, day }) => (
+          <option key={value} value={value}>
+            {dayInWords(day)}
+          </option>
+        ))}
+      </select>
+    </label>
+  )
+}
 
 /** How far down a header can be chosen. */
 const headerRows = 20
 
-/** Says which columns are used, and lets the guess be corrected. */
-export function Columns({ sheet, layout, isOpen, onChange }: Props): JSX.Element {
-  const { header, start, columns } = layout
-  const below = sheet.rows.slice(start, start + 30)
-  const nameOf = (column: number): string =>
-    cleaned(sheet.rows[header ?? -1]?.[column]) || t('column', { number: column + 1 })
-  const exampleOf = (column: number): string =>
-    below
-      .map((row) => cleaned(row[column]))
-      .filter(Boolean)
-      .slice(0, 2)
-      .join(' · ')
-  const width = Math.min(500, Math.max(columns.length, ...below.map(({ length }) => length)))
-  const all = Array.from({ length: width }, (_, column) => columns[column] ?? null)
+type HeaderProps = { sheet: Sheet; layout: Layout; onChange: (header: number | null) => void }
+
+export function HeaderRow({ sheet, layout, onChange }: HeaderProps): JSX.Element {
   return (
-    <details class="card columns" open={isOpen}>
-      <summary>
-        {t('columnsUsed', {
-          columns: all.flatMap((role, column) => (role ? nameOf(column) : [])).join(', ') || '–',
-        })}
-      </summary>
-      <p class="hint">{t('columnsHint')}</p>
-      <div class="pair">
-        <Field label={t('headerRow')}>
-          <select
-            value={header ?? -1}
-            onChange={({ currentTarget }) => {
-              const at = Number(currentTarget.value)
-              onChange({ columns, header: at < 0 ? null : at, start: at + 1 })
-            }}
-          >
-            <option value={-1}>{t('withoutHeader')}</option>
-            {sheet.rows
-              .slice(0, Math.max(headerRows, start))
-              .map(
-                (row, at) =>
-                  row.some(cleaned) && (
-                    <option
-                      key={at}
-                      value={at}
-                    >{`${at + 1}: ${row.slice(0, 4).join(', ').slice(0, 40)}`}</option>
-                  ),
-              )}
-          </select>
-        </Field>
-        {all.map((role, column) => (
-          <Field key={column} label={nameOf(column)} hint={exampleOf(column).slice(0, 60)}>
-            <select
-              value={role ?? ''}
-              onChange={({ currentTarget }) =>
-                onChange({
-                  ...layout,
-                  columns: all.with(column, roles.find((one) => one === currentTarget.value) ?? null),
-                })
-              }
-            >
-              <option value="">{t('notUsed')}</option>
-              {roles.map((one) => (
-                <option key={one} value={one}>
-                  {t(`role.${one}`)}
-                </option>
-              ))}
-            </select>
-          </Field>
-        ))}
-      </div>
-    </details>
+    <Field label={t('headerRow')}>
+      <select
+        value={layout.header ?? ''}
+        onChange={({ currentTarget: { value } }) => onChange(value === '' ? null : Number(value))}
+      >
+        <option value="">{t('withoutHeader')}</option>
+        {sheet.rows
+          .slice(0, Math.max(headerRows, layout.start))
+          .map(
+            (row, at) =>
+              row.some(cleaned) && (
+                <option key={at} value={at}>{`${at + 1}: ${row.slice(0, 4).join(', ').slice(0, 40)}`}</option>
+              ),
+          )}
+      </select>
+    </Field>
   )
 }

@@ -1,20 +1,19 @@
 import type { JSX } from 'preact'
-import { useEffect, useMemo, useState } from 'preact/hooks'
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { ImportRequest, Preview } from '../../../../association/members/data.ts'
 import { todayIn } from '../../../../association/list/dates.ts'
-import { guessLayout, hasName, likeliestSheet } from '../../../../association/list/layout.ts'
-import { type List, readList } from '../../../../association/list/list.ts'
-import { ListError } from '../../../../association/list/remark.ts'
-import type { Choices, Sheet } from '../../../../association/list/types.ts'
-import { withAnswer } from '../../../../association/list/unused.ts'
+import { likeliestSheet } from '../../../../association/list/layout.ts'
+import { choicesToRemember, recallSetup } from '../../../../association/list/remembered.ts'
+import type { RememberedColumn, Sheet } from '../../../../association/list/types.ts'
+import { columnName } from '../../../../association/members/words.ts'
 import { type Answers, isInvited } from '../../../../association/members/match.ts'
-import { call } from '../api.ts'
-import { useAwaiting } from '../awaiting.ts'
+import { call, useLoaded } from '../api.ts'
+import { TouchedLinks } from '../touched.tsx'
 import { Fault, Field } from '../controls.tsx'
-import { Columns } from './columns.tsx'
-import { Changes, Doubts } from './preview.tsx'
-import { Questions, Remarks } from './remarks.tsx'
-import { Statuses, undecided } from './standing.tsx'
+import { Columns, HeaderRow } from './columns.tsx'
+import { Changes, Doubts, Rights } from './preview.tsx'
+import { Remarks } from './remarks.tsx'
+import { faultCode, previewSteps, useReading } from './reading.ts'
 import { explainList, t } from './texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
 
@@ -30,6 +29,8 @@ type Props = {
 /** Shows how a list is understood and what it would change, and imports it. */
 export function Import({ sheets, ...props }: Props): JSX.Element {
   const [chosen, choose] = useState(() => likeliestSheet(sheets))
+  const remembered = useLoaded('/import/choices')
+  const groups = useLoaded('/groups')
   return (
     <section class="stack">
       <h2>{t('checkList')}</h2>
@@ -44,55 +45,57 @@ export function Import({ sheets, ...props }: Props): JSX.Element {
           </select>
         </Field>
       )}
-      <SheetImport
-        key={chosen}
-        sheet={sheets[chosen] ?? { name: '', rows: [], delimiter: null }}
-        {...props}
-      />
+      {remembered.data ? (
+        <SheetImport
+          key={chosen}
+          sheet={sheets[chosen] ?? { name: '', rows: [], delimiter: null }}
+          remembered={remembered.data}
+          groups={groups.data?.map(({ name }) => name) ?? []}
+          {...props}
+        />
+      ) : (
+        <Footer class="foot">
+          <Fault>{remembered.fault}</Fault>
+          <button type="button" onClick={props.onCancel}>
+            {t('cancel')}
+          </button>
+        </Footer>
+      )}
     </section>
   )
 }
 
-/** The answers that a refusal leaves to choose from. */
-const questions = {
-  whichDateOrder: [
-    ['dayFirst', { dates: 'dmy' }],
-    ['monthFirst', { dates: 'mdy' }],
-  ],
-  whichDecimalMark: [
-    ['decimalComma', { decimal: ',' }],
-    ['decimalPoint', { decimal: '.' }],
-  ],
-} as const
+const decimalMarks = [
+  ['decimalComma', ','],
+  ['decimalPoint', '.'],
+] as const
+
+type SheetProps = Omit<Props, 'sheets'> & {
+  sheet: Sheet
+  remembered: readonly RememberedColumn[]
+  groups: readonly string[]
+}
 
 function SheetImport({
   sheet,
+  remembered,
+  groups,
   zone,
   isFirst,
   onDone,
   onCancel,
-}: Omit<Props, 'sheets'> & { sheet: Sheet }): JSX.Element {
-  const guessed = useMemo(() => guessLayout(sheet), [])
-  const [layout, setLayout] = useState(guessed)
-  const [choices, setChoices] = useState<Choices>({})
+}: SheetProps): JSX.Element {
+  const today = todayIn(zone)
+  const [setup, setSetup] = useState(() => recallSetup(sheet, remembered))
   const [answers, setAnswers] = useState<Answers>({})
-  // Whoever gives up a column that was guessed has answered for it.
-  const [answered, setAnswered] = useState(() => guessed.columns.flatMap((role, at) => (role ? at : [])))
   const [keepsOthers, setKeepsOthers] = useState(false)
   const [attempt, setAttempt] = useState(0)
   const [fault, setFault] = useState<string | null>(null)
   const [isSending, setSending] = useState(false)
-  const list = useMemo((): List | ListError => {
-    try {
-      return readList(sheet, layout, choices, todayIn(zone))
-    } catch (error) {
-      if (error instanceof ListError) return error
-      throw error
-    }
-  }, [layout, choices])
+  const { reading, step } = useReading({ sheet, setup, today, onProposal: setSetup })
+  const { list = null, columns = [] } = reading ?? {}
   const request = useMemo(
-    (): ImportRequest | null =>
-      list instanceof ListError ? null : { members: list.members, answers, keepsOthers },
+    (): ImportRequest | null => list && { members: list.members, answers, keepsOthers },
     [list, answers, keepsOthers, attempt],
   )
   const [shown, show] = useState<{ of: ImportRequest; preview: Preview } | null>(null)
@@ -107,25 +110,22 @@ function SheetImport({
   }, [request])
 
   const preview = request && shown?.preview
-  const isLoading = request !== null && shown?.of !== request && fault === null
-  useAwaiting(isLoading && shown === null)
-  const asked =
-    list instanceof ListError ? [] : list.questions.filter(({ column }) => !answered.includes(column))
-  const statuses = list instanceof ListError ? [] : list.statuses
-  const open =
-    undecided(statuses).length +
-    (preview?.open.length ?? 0) +
-    asked.filter(({ needsAnswer }) => needsAnswer).length
-  const isReady = preview && shown?.of === request && open === 0 && !isSending
+  const isLoading = reading?.of !== setup || (request !== null && shown?.of !== request && fault === null)
+  // The first preview would push the columns aside, so they wait for it.
+  const isDrawn = useRef(false)
+  isDrawn.current ||= !isLoading
+  const open = columns.filter(({ doubt }) => doubt).length + (preview?.open.length ?? 0)
+  const isReady = preview && shown?.of === request && open === 0 && !isLoading && !isSending
   async function send(): Promise<void> {
     setFault(null)
-    if (open > 0) document.querySelector('[data-open], .doubt')?.scrollIntoView({ block: 'center' })
+    if (open > 0) document.querySelector('[data-open]')?.scrollIntoView()
     if (!isReady) return setAttempt(attempt + Number(fault !== null))
     setSending(true)
     try {
       const { added, changed, gone } = await call('POST', '/members/import', {
         ...request,
         stamp: preview.stamp,
+        choices: choicesToRemember(sheet, setup, columns),
       })
       await onDone(t('imported', { added: added.count, changed: changed.count, gone: gone.count }))
     } catch (error) {
@@ -134,32 +134,62 @@ function SheetImport({
       setAttempt(attempt + 1)
     }
   }
-  const code =
-    list instanceof ListError
-      ? list.remark.code
-      : list.remarks.some((one) => one.code === 'birthOrder' || one.code === 'joiningOrder')
-        ? 'whichDateOrder'
-        : null
-  const options = code === 'whichDateOrder' || code === 'whichDecimalMark' ? questions[code] : []
+  const progress = (isLoading || isSending) && (
+    <progress
+      class="list-progress"
+      aria-label={t(`step.${step}`)}
+      max={previewSteps.length + 1}
+      value={previewSteps.indexOf(step) + 1}
+    />
+  )
+  const cancel = (
+    <button type="button" onClick={onCancel}>
+      {t('cancel')}
+    </button>
+  )
+  if (!isDrawn.current)
+    return (
+      <div class="stack" aria-busy="true">
+        <p>{t(`step.${step}`)}</p>
+        {progress}
+        <div class="row">{cancel}</div>
+      </div>
+    )
+  const code = faultCode(reading)
+  const repeated = code === 'numberTwice' && columns.find(({ role }) => role === 'number')
+  const advice = repeated ? ` ${t('skipNumbers', { column: columnName(repeated, t) })}` : ''
 
   return (
     <>
-      <Statuses statuses={statuses} choices={choices} onChange={setChoices} />
+      {preview && (
+        <>
+          <h3>{t('afterImport', { members: preview.rights.members, voters: preview.rights.voters })}</h3>
+          <TouchedLinks touched={preview.touched} />
+          <Doubts preview={preview} onAnswer={(more) => setAnswers({ ...answers, ...more })} />
+          {!isFirst && <Rights rights={preview.rights} />}
+        </>
+      )}
       <Columns
+        columns={columns}
         sheet={sheet}
-        layout={layout}
-        isOpen={guessed.header === null || !hasName(guessed.columns)}
-        onChange={setLayout}
+        today={today}
+        groups={groups}
+        setup={setup}
+        onChange={setSetup}
       />
-      <Questions
-        questions={asked}
-        onAnswer={(question, isUsed) => {
-          setAnswered([...answered, question.column])
-          if (isUsed) setLayout({ ...layout, columns: withAnswer(layout.columns, question) })
-        }}
+      {setup.layout.header !== null && <p class="hint">{t('columnsHint')}</p>}
+      <HeaderRow
+        sheet={sheet}
+        layout={setup.layout}
+        onChange={(header) => setSetup(recallSetup(sheet, remembered, header))}
       />
-      {!(list instanceof ListError) && <Remarks list={list} choices={choices} onChange={setChoices} />}
-      {preview && <Doubts preview={preview} onAnswer={(more) => setAnswers({ ...answers, ...more })} />}
+      {list && (
+        <Remarks
+          list={list}
+          choices={setup.choices}
+          onChange={(choices) => setSetup({ ...setup, choices })}
+        />
+      )}
       {preview && <Changes preview={preview} />}
       {!isFirst && request && (
         <label class="tick">
@@ -172,28 +202,32 @@ function SheetImport({
         </label>
       )}
       <Footer class="foot">
-        <Fault>{list instanceof ListError ? explainList(list) : fault}</Fault>
-        {options.map(([words, choice]) => (
-          <button key={words} type="button" onClick={() => setChoices({ ...choices, ...choice })}>
-            {t(words)}
-          </button>
-        ))}
-        {request && (
+        {progress}
+        <Fault>{list ? fault : explainList(reading?.error) + advice}</Fault>
+        {code === 'whichDecimalMark' &&
+          decimalMarks.map(([words, decimal]) => (
+            <button
+              key={words}
+              type="button"
+              onClick={() => setSetup({ ...setup, choices: { ...setup.choices, decimal } })}
+            >
+              {t(words)}
+            </button>
+          ))}
+        {(request || open > 0) && (
           <button
             type="button"
             class="main"
-            aria-disabled={!isReady && fault === null}
+            aria-disabled={!isReady && open === 0 && fault === null}
             aria-busy={isLoading || isSending}
             onClick={() => void send()}
           >
             {open > 0
               ? t('questionsOpen', { count: open })
-              : t('importMembers', { count: request.members.filter(isInvited).length })}
+              : t('importMembers', { count: request?.members.filter(isInvited).length ?? 0 })}
           </button>
         )}
-        <button type="button" onClick={onCancel}>
-          {t('cancel')}
-        </button>
+        {cancel}
       </Footer>
     </>
   )

@@ -1,8 +1,7 @@
 import type { JSX } from 'preact'
-import type { Preview, Some } from '../../../../association/members/data.ts'
+import type { Preview, RightsChange, Some } from '../../../../association/members/data.ts'
 import type { Answers } from '../../../../association/members/match.ts'
 import { changeLine, doubtLine, personLine } from '../../../../association/members/words.ts'
-import { TouchedLinks } from '../touched.tsx'
 import { t } from './texts.ts'
 
 /** Asks for each doubtful row whether it is the member whom it resembles. */
@@ -20,7 +19,7 @@ export function Doubts({
     <div class="card stack">
       <h3>{t('doubts', { count: doubts.count })}</h3>
       {doubts.first.map((doubt) => (
-        <fieldset key={doubt.listed.row}>
+        <fieldset key={doubt.listed.row} data-open={doubt.isSame === null || undefined}>
           <legend class="doubt">{doubtLine(doubt, t)}</legend>
           {[true, false].map((isSame) => (
             <label key={String(isSame)} class="tick">
@@ -49,13 +48,34 @@ export function Doubts({
   )
 }
 
-/** Who loses the vote, who changes, and who is new. */
+/** Who gains or loses a vote or a group. This is never folded. */
+export function Rights({ rights }: { rights: RightsChange }): JSX.Element | null {
+  const lines = [
+    { text: 'losingVote', some: rights.losing, name: '' } as const,
+    { text: 'gainingVote', some: rights.gaining, name: '' } as const,
+    ...rights.groups.map(({ name, losing }) => ({ text: 'losingGroup', some: losing, name }) as const),
+    ...rights.groups.map(({ name, gaining }) => ({ text: 'gainingGroup', some: gaining, name }) as const),
+  ].filter(({ some }) => some.count > 0)
+  return lines.length === 0 ? null : (
+    <ul class="remarks">
+      {lines.map(({ text, some: { count, first }, name }) => (
+        <li key={`${text} ${name}`}>
+          <b>{t(text, { count, name })}</b> <bdi>{first.join(' · ')}</bdi>
+          {count > first.length && ` ${t('andMore', { count: count - first.length })}`}
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+/** Who is gone, who changes, and who is new. */
 export function Changes({ preview }: { preview: Preview }): JSX.Element {
   const { added, changed, gone, voteless, unchanged } = preview
   const addedLine = (one: (typeof added.first)[number]): string =>
     [
       personLine(one),
       one.groups,
+      one.joined && `${t('role.joined')} ${one.joined}`,
       one.weight && t('votes', { weight: Number(one.weight) }),
       !one.entitled && t(one.isVoteless ? 'noVote' : 'notInvited'),
     ]
@@ -63,7 +83,6 @@ export function Changes({ preview }: { preview: Preview }): JSX.Element {
       .join(' – ')
   return (
     <>
-      <TouchedLinks touched={preview.touched} />
       <Group
         title={t('gone', { count: gone.count })}
         some={gone}

@@ -1,36 +1,7 @@
 import type { JSX } from 'preact'
 import type { List } from '../../../../association/list/list.ts'
 import type { Choices } from '../../../../association/list/types.ts'
-import type { Question } from '../../../../association/list/unused.ts'
-import { questionLine } from '../../../../association/members/words.ts'
-import { undecided } from './standing.tsx'
 import { t } from './texts.ts'
-
-/** Asks whether unused columns hold shares, last days or the right to vote. */
-export function Questions({
-  questions,
-  onAnswer,
-}: {
-  questions: readonly Question[]
-  onAnswer: (question: Question, isUsed: boolean) => void
-}): JSX.Element | null {
-  return questions.length === 0 ? null : (
-    <div class="card stack">
-      {questions.map((question) => (
-        <fieldset key={question.column}>
-          <legend class="doubt">{questionLine(question, t)}</legend>
-          <div class="row">
-            {[true, false].map((isUsed) => (
-              <button key={String(isUsed)} type="button" onClick={() => onAnswer(question, isUsed)}>
-                {t(isUsed ? 'useColumn' : 'leaveColumn')}
-              </button>
-            ))}
-          </div>
-        </fieldset>
-      ))}
-    </div>
-  )
-}
 
 const maxRows = 200
 
@@ -38,10 +9,9 @@ type Props = { list: List; choices: Choices; onChange: (choices: Choices) => voi
 
 /** What is left out or odd, and the ticks that correct it. */
 export function Remarks({ list, choices, onChange }: Props): JSX.Element {
-  const { hiddenRows, borderline, members, statuses } = list
-  const remarks = list.remarks.filter(
-    ({ code }) => code !== 'unknownStatus' || undecided(statuses).length === 0,
-  )
+  const { hiddenRows, borderline, members } = list
+  // The columns show what each status means.
+  const remarks = list.remarks.filter(({ code }) => code !== 'unknownStatus')
   const namesIn = (rows = ''): string => {
     const wanted = new Set(rows.split(', ').map(Number))
     return [

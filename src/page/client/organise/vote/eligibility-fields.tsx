@@ -3,6 +3,7 @@ import type { LongTerms } from '../../../../meeting/long/data.ts'
 import type { Group } from '../../../../secretariat/group-data.ts'
 import { NumberField } from '../../forms/rules/fields.tsx'
 import { GroupField } from '../../forms/terms/group-field.tsx'
+import { useAnswer } from '../api.ts'
 import { type Edited, hasNominations, withTerms } from './edited.ts'
 import { t } from './texts.ts'
 import { termKinds } from '../../../../meeting/voting/term-kinds.ts'
@@ -37,7 +38,16 @@ export function EligibilityFields({ edited, groups, onChange }: Props): JSX.Elem
           />
         </>
       )}
-      {(terms.memberDays ?? terms.standingDays) && <p class="hint">{t('memberDays.about')}</p>}
+      {(terms.memberDays ?? terms.standingDays) && <UndatedVoters />}
     </>
+  )
+}
+
+function UndatedVoters(): JSX.Element {
+  const count = useAnswer('/association').data?.undated ?? 0
+  return (
+    <p class="hint">
+      {t('memberDays.about')} {count > 0 && <b>{t('memberDays.undated', { count })}</b>}
+    </p>
   )
 }

@@ -1,0 +1,164 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { fileOf } from '../../../test/support/lists.ts'
+import { planImport } from '../members/match.ts'
+import { changeColumn, chooseRole, chooseValue } from './choosing.ts'
+import { readList } from './list.ts'
+import { choicesToRemember, recallSetup } from './remembered.ts'
+import { sheetOfText } from './sheets.ts'
+import type { DateOrder, Listed, Meaning, RememberedColumn, Role } from './types.ts'
+
+const today = '2026-12-29'
+
+/** A list as the page holds it. */
+function open(text: string, remembered: readonly RememberedColumn[] = []) {
+  const sheet = sheetOfText(text)
+  let setup = recallSetup(sheet, remembered)
+  const read = () => readList(sheet, setup.layout, setup.choices, today)
+  return {
+    read,
+    field: (name: keyof Listed) => read().members.map((one) => one[name]),
+    standings: () =>
+      read()
+        .members.map((one) => (one.entitled ? 'votes' : one.isVoteless ? 'voteless' : 'left'))
+        .join(' '),
+    doubts: () =>
+      read().columns.flatMap(({ heading, doubt, question }) =>
+        doubt ? `${heading}: ${question?.role ?? doubt}` : [],
+      ),
+    setRole: (at: number, role: Role | null) => void (setup = chooseRole(setup, at, role)),
+    setDates: (at: number, dates: DateOrder) => void (setup = changeColumn(setup, at, { dates })),
+    setValue: (at: number, key: string, meaning: Meaning, group: string | null = null) =>
+      void (setup = chooseValue(
+        setup,
+        read().columns.find((one) => one.at === at)!,
+        { key, meaning, group },
+      )),
+    remember: () => choicesToRemember(sheet, setup, read().columns),
+  }
+}
+
+const exported = (name: string) => open(fileOf(`exports/${name}.csv`).toString())
+
+test('statuses in a column of groups decide who votes, and are asked about', () => {
+  assert.equal(exported('type').standings(), 'votes voteless left left')
+  assert.deepEqual(exported('type').doubts(), ['Membership type: values'])
+})
+
+for (const [name, field, ...right] of [
+  ['renewal', 'joined', '2015-01-01'],
+  ['year-first', 'joined', '2019-03-05', '2026-12-15', '2021-11-27'],
+  ['year-first', 'left', '2024-06-30', '2027-03-15', null],
+  ['future', 'joined', '2010-01-01', '2027-07-01'],
+  ['google', 'groups', 'Board', 'Board; Youth', null],
+  ['commas', 'groups', 'Family (2 adults, 2 children)', 'Patron $1,000'],
+  ['numbered', 'groups', 'Tennis; Turnen', 'Turnen'],
+  ['same-heading', 'groups', 'Board; Choir', 'Board'],
+  ['household', 'name', 'Ada Berg', 'Bo Dahl'],
+  ['source', 'name', 'ada@example.org', 'bo@example.org', 'cy@example.org'],
+] as const)
+  test(`${name}.csv gives the right value for ${field}`, () =>
+    assert.deepEqual(exported(name).field(field), right))
+
+for (const [name, at, ...right] of [
+  ['inscription', 3, '2014-07-16', '2026-12-20'],
+  ['start-date', 2, '2010-01-01', '2026-12-20'],
+  ['began', 3, '2013-05-14', '2026-12-20'],
+  ['two-dates', 3, '2004-09-15'],
+] as const)
+  test(`${name}.csv is asked for its day of joining, and the answer gives it`, () => {
+    const list = exported(name)
+    assert.equal(list.doubts()[0], `${list.read().columns[at]!.heading}: joined`)
+    list.setRole(at, 'joined')
+    assert.deepEqual(list.field('joined'), right)
+  })
+
+test('ticks and categories are offered, and become groups', () => {
+  const ticks = exported('ticks')
+  assert.deepEqual(ticks.doubts(), ['Board: groups', 'Committee: groups', 'Youth: groups'])
+  for (const at of [2, 3, 4]) ticks.setRole(at, 'groups')
+  assert.deepEqual(ticks.field('groups'), ['Board; Committee', 'Committee; Youth', 'Youth'])
+  const french = exported('inscription')
+  assert.equal(french.doubts()[1], 'Catégorie: status')
+  french.setRole(4, 'groups')
+  assert.deepEqual(french.field('groups'), ['Bureau', 'Membres actifs'])
+})
+
+test('a soft line break parts two groups', () => {
+  assert.deepEqual(open('Name;Groups\nAda Berg;Choir\vBoard').field('groups'), ['Board; Choir'])
+})
+
+test('several titles can mean one group', () => {
+  const list = open('Name,Committee\nAda Berg,Chair\nBo Dahl,Treasurer\nCy Ek,')
+  for (const title of ['chair', 'treasurer']) list.setValue(1, title, 'votes', 'Board')
+  assert.deepEqual(list.field('groups'), ['Board', 'Board', null])
+})
+
+test('a date is in doubt exactly if its column can be read in two ways', () => {
+  const isInDoubt = (...cells: string[]) =>
+    open(`Name;Joined\n${cells.map((cell) => `Ada Berg;${cell}`).join('\n')}`).doubts().length > 0
+  for (const cell of ['21-11-27', '21.11.20', '03/04/2020']) assert.ok(isInDoubt(cell), cell)
+  for (const cell of ['2021-11-27', '3.4.2020', '3.4.98', '04/04/2020']) assert.ok(!isInDoubt(cell), cell)
+  assert.ok(!isInDoubt('03/04/2020', '13/04/2020'))
+})
+
+test('memberships join in any order, but not across a gap', () => {
+  const rows = ['2026-01-01,', '2001-01-01,2010-12-31', '2015-01-01,2019-12-31', '2020-01-01,2025-12-31']
+  assert.deepEqual(
+    open(`ID,Name,Joined,Left\n${rows.map((row) => `1,Ada Berg,${row}`).join('\n')}`).field('joined'),
+    ['2015-01-01'],
+  )
+})
+
+test('somebody who joined this year has joined by today, and keeps an earlier day', () => {
+  const { members } = open('Name;Joined\nAda Berg;2026').read()
+  assert.equal(members[0]!.joined, today)
+  const ada = {
+    id: 1,
+    name: 'Ada Berg',
+    number: null,
+    email: null,
+    left: null,
+    weight: '1',
+    entitled: true,
+    joined: '2026-03-01',
+  }
+  assert.equal(planImport([ada], members, { answers: {}, keepsOthers: false, today }).unchanged, 1)
+})
+
+test('the next list is asked only about new columns and new values', () => {
+  const first = open(
+    'Name;Category;Racing;From;Fleet\nAda Berg;Full;Y;03/04/2020;Tern\nBo Dahl;Junior;;05/06/2021;Puffin',
+  )
+  first.setValue(1, 'junior', 'voteless', 'Youth')
+  first.setRole(2, 'groups')
+  first.setRole(3, 'joined')
+  first.setDates(3, 'mdy')
+  const kept = first.remember()
+  assert.doesNotMatch(JSON.stringify(kept), /tern|puffin|berg/i)
+
+  const moved = open(
+    'RACING;Name;From;Category;Fleet\nY;Bo Dahl;05/06/2021;junior;Tern\n;Cy Ek;;Full;Puffin',
+    kept,
+  )
+  assert.deepEqual(moved.doubts(), [])
+  assert.equal(moved.standings(), 'voteless votes')
+  assert.deepEqual(moved.field('groups'), ['Racing; Youth', null])
+  assert.deepEqual(moved.field('joined'), ['2021-05-06', null])
+
+  const grown = open(
+    'Name;Category;From;Fleet;Phone\nAda Berg;Cadet;25/06/2021;Tern;0123456\nBo Dahl;Full;;Gull;',
+    kept,
+  )
+  assert.deepEqual(grown.doubts(), ['Category: values', 'From: dates', 'Fleet: status', 'Phone: new'])
+  assert.equal(open('Name;Category\nDi Fry;Junior', grown.remember()).standings(), 'voteless')
+})
+
+test('a remembered "Name" does not hide the first names of another list', () => {
+  const kept = open('Name;Email\nAda Berg;ada@example.org').remember()
+  assert.deepEqual(open('Name;Vorname;Email\nBerg;Ada;ada@example.org', kept).field('name'), ['Ada Berg'])
+})
+
+test('a list without headings leaves nothing to remember', () => {
+  assert.deepEqual(open('Ada Berg;ada@example.org\nBo Dahl;bo@example.org').remember(), [])
+})

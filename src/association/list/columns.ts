@@ -1,0 +1,122 @@
+// Says for every column how it is read, and what a person should look at.
+import { cleaned } from './cells.ts'
+import { type ColumnDates, findDateOrders } from './date-orders.ts'
+import { hasName } from './layout.ts'
+import { limits } from './remark.ts'
+import {
+  captionColumn,
+  type Choices,
+  type Column,
+  kindOf,
+  type Layout,
+  type ListSource,
+  type Sheet,
+} from './types.ts'
+import { areCategories, type Question, questionAbout } from './unused.ts'
+import { type ColumnValues, fewValues, readValues } from './values.ts'
+import { roleOf } from './words.ts'
+
+/** Its words are `check.DOUBT` in the catalogue `members`. */
+export type ColumnDoubt = 'unused' | 'new' | 'values' | 'dates' | 'guessed'
+
+export type ColumnReading = Column &
+  Readonly<{
+    values: ColumnValues | null
+    dates: ColumnDates | null
+    /** What an unused column seems to hold. */
+    question: Question | null
+    doubt: ColumnDoubt | null
+  }>
+
+/** A 16-bit checksum. It tells a new value of an unused column from a known one, and is too short to hold an account number. */
+export const checksumOf = (key: string): number =>
+  Array.from(key).reduce((sum, letter) => (sum * 263 + (letter.codePointAt(0) ?? 0)) % 65_521, 0)
+
+function samplesOf({ rows }: Sheet, start: number, at: number): string[] {
+  const samples = new Set<string>()
+  let filled = 0
+  for (let row = start; row < rows.length && samples.size < 3 && filled < 200; row++) {
+    const cell = rows[row]?.[at]
+    if (!cell?.trim()) continue
+    filled++
+    samples.add(cleaned(cell))
+  }
+  return [...samples]
+}
+
+/** The columns with their samples. This works even for a list that cannot be read. */
+export function listColumns(sheet: Sheet, layout: Layout, choices: Choices): ColumnReading[] {
+  const { header, start, columns } = layout
+  const widest = Math.max(0, ...sheet.rows.slice(header ?? start, start + 30).map(({ length }) => length))
+  return Array.from({ length: Math.max(columns.length, Math.min(limits.columns, widest)) }, (_, at) => ({
+    at,
+    heading: cleaned(sheet.rows[header ?? -1]?.[at]),
+    role: columns[at] ?? null,
+    samples: samplesOf(sheet, start, at),
+    choice: choices.columns?.[at] ?? {},
+    values: null,
+    dates: null,
+    question: null,
+    doubt: null,
+  }))
+}
+
+function findDoubt(column: Omit<ColumnReading, 'doubt'>): ColumnDoubt | null {
+  const { role, heading, choice, values, dates, question } = column
+  const { remembered, origin } = choice
+  if (dates?.isInDoubt && (!choice.isConfirmed || dates.order === null)) return 'dates'
+  if (choice.isConfirmed || column.samples.length === 0) return null
+  if (role === null) {
+    if (origin === 'chosen') return null
+    if (remembered)
+      return values?.all.some(({ key }) => key && !remembered.seen.includes(checksumOf(key)))
+        ? 'values'
+        : null
+    if (question) return 'unused'
+    return origin === 'new' ? 'new' : null
+  }
+  const unknown = values?.all.filter(({ isKnown }) => !isKnown) ?? []
+  const isWorthAsking =
+    role !== 'groups' || unknown.length <= fewValues || unknown.some(({ meaning }) => meaning !== 'votes')
+  if ((unknown.length > 0 && isWorthAsking) || origin === 'proposed') return 'values'
+  const isByContent = hasName([role]) && heading !== '' && roleOf(heading) === null
+  return isByContent && !remembered && origin !== 'chosen' ? 'guessed' : null
+}
+
+function readUnused(column: Column, source: ListSource): Pick<ColumnReading, 'values' | 'question'> {
+  if (column.samples.length === 0 || source.sheet.isOwn) return { values: null, question: null }
+  const counted = readValues(column, source)
+  const values = counted && areCategories(counted.all) ? counted : null
+  const question = questionAbout(column, source, values !== null)
+  return { values, question }
+}
+
+/** Captions between the rows are read as one more column of statuses. */
+export function readColumns(source: ListSource): ColumnReading[] {
+  const { sheet, layout, choices, captions } = source
+  const columns: Column[] = listColumns(sheet, layout, choices)
+  if (captions.size > 0) {
+    const samples = [...new Set(captions.values())].slice(0, 3)
+    columns.push({
+      at: captionColumn,
+      heading: '',
+      role: 'status',
+      samples,
+      choice: choices.columns?.[captionColumn] ?? {},
+    })
+  }
+  const orders = findDateOrders(
+    columns.filter(({ role }) => kindOf(role).hasDates),
+    source,
+  )
+  return columns.map((column) => {
+    const read = {
+      ...column,
+      dates: orders.get(column) ?? null,
+      ...(column.role === null
+        ? readUnused(column, source)
+        : { values: kindOf(column.role).hasMeanings ? readValues(column, source) : null, question: null }),
+    }
+    return { ...read, doubt: findDoubt(read) }
+  })
+}

@@ -1,0 +1,74 @@
+// Finds the order of day, month and year in each column of dates, and whether another order would do as well.
+import { isZeroDate, readDate, type Readings } from './dates.ts'
+import { cleaned } from './cells.ts'
+import { type Column, type DateOrder, dateOrders, type ListSource } from './types.ts'
+
+export type DateExample = Readings & Readonly<{ cell: string }>
+
+export type ColumnDates = Readonly<{
+  /** Null if no date needs one, or if nothing tells day from month. */
+  order: DateOrder | null
+  /** A cell whose day depends on the order, if there is one. */
+  example: DateExample | null
+  isInDoubt: boolean
+}>
+
+/** `open` has each cell whose day depends on the order, and `short` those of them with a year of two digits. */
+type Evidence = Readonly<{ column: Column; open: DateExample[]; short: DateExample[] }>
+
+function gatherEvidence(column: Column, { entries }: ListSource): Evidence {
+  const open = Array.from(new Set(entries.map(({ line }) => line[column.at])), (cell) => cleaned(cell))
+    .filter((cell) => /^\d\d?[-/.]/.test(cell) && !isZeroDate(cell))
+    .map((cell) => ({ cell, ...readDate(cell) }))
+    .filter(({ dmy, mdy, ymd }) => dmy !== mdy || dmy !== ymd)
+  return { column, open, short: open.filter(({ cell }) => !/\d{4}/.test(cell)) }
+}
+
+/** The first date that is a day in only one of the two orders decides. */
+function dayOrMonthFirst({ open }: Evidence): DateOrder | null {
+  const telling = open.find(({ dmy, mdy }) => (dmy === null) !== (mdy === null))
+  if (!telling) return null
+  return telling.dmy === null ? 'mdy' : 'dmy'
+}
+
+const countUnread = (dates: readonly DateExample[], order: DateOrder): number =>
+  dates.filter((date) => date[order] === null).length
+
+/** Counts what speaks against an order: a number that can only be a year, and days of joining in the future. */
+function countOddities(all: readonly Evidence[], order: DateOrder, today: string): number {
+  return all.flatMap(({ column, short }) =>
+    short.filter(({ cell, [order]: day }) => {
+      if (day === null) return order === 'ymd' || (Number.parseInt(cell) > 31 && !cell.includes('.'))
+      return column.role === 'joined' && cell.includes('-') && day > today
+    }),
+  ).length
+}
+
+/** `columns` are the list's columns of dates. They usually share one order, so each is evidence for the others. */
+export function findDateOrders(columns: readonly Column[], source: ListSource): Map<Column, ColumnDates> {
+  const { today, choices } = source
+  const all = columns.map((column) => gatherEvidence(column, source))
+  const shared = all.map(dayOrMonthFirst).find(Boolean) ?? null
+  const isYearLikelier = countOddities(all, 'ymd', today) < countOddities(all, shared ?? 'dmy', today)
+
+  function datesOf(evidence: Evidence): ColumnDates {
+    const { column, open, short } = evidence
+    const countDays = (date: DateExample): number =>
+      new Set(dateOrders.flatMap((one) => date[one] ?? [])).size
+    const example =
+      [3, 2, 1].map((days) => open.find((date) => countDays(date) === days)).find(Boolean) ?? null
+    const fewestUnread = Math.min(...dateOrders.map((order) => countUnread(open, order)))
+    const fits = (order: DateOrder): boolean => countUnread(open, order) === fewestUnread
+    const kept = column.choice.remembered?.dates
+    const given = column.choice.dates ?? choices.dates ?? (kept && fits(kept) ? kept : undefined)
+    if (given || !example) return { order: given ?? null, example, isInDoubt: false }
+    const mayBeYearFirst = short.length > 0 && countUnread(short, 'ymd') <= fewestUnread
+    if (mayBeYearFirst && isYearLikelier) return { order: 'ymd', example, isInDoubt: true }
+    const own = open.every(({ dmy, mdy }) => dmy === mdy) ? 'dmy' : dayOrMonthFirst(evidence)
+    // A last day takes the vote away, so it is never read by another column's order.
+    const order = own ?? (column.role === 'end' ? null : shared)
+    return { order, example, isInDoubt: own === null || mayBeYearFirst || kept !== undefined }
+  }
+
+  return new Map(all.map((evidence) => [evidence.column, datesOf(evidence)]))
+}

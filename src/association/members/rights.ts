@@ -1,0 +1,53 @@
+// Whose vote and groups an import changes.
+import { groupsIn } from '../list/groups.ts'
+import type { Listed } from '../list/types.ts'
+import { type RightsChange, someOf } from './data.ts'
+import { isInvited, type Known, type Plan } from './match.ts'
+
+type Person = Known | Listed
+
+const isMember = (one: Person, today: string): boolean => isInvited(one) && (one.left ?? today) >= today
+
+const mayVote = (one: Person, today: string): boolean =>
+  one.entitled && isMember(one, today) && (one.joined ?? today) <= today
+
+type Names = { gaining: string[]; losing: string[] }
+
+export function compareRights(members: readonly Known[], plan: Plan, today: string): RightsChange {
+  const vote: Names = { gaining: [], losing: [] }
+  const groups = new Map<string, Names>()
+  const counts = { members: members.filter((one) => isMember(one, today)).length, dropped: 0 }
+  const membersBefore = counts.members
+  const namesFor = (group: string): Names => {
+    const names = groups.get(group) ?? { gaining: [], losing: [] }
+    groups.set(group, names)
+    return names
+  }
+  function compare(before: Person | null, after: Person): void {
+    const wasMember = before !== null && isMember(before, today)
+    const staysMember = isMember(after, today)
+    const hadVote = before !== null && mayVote(before, today)
+    const hasVote = mayVote(after, today)
+    counts.members += Number(staysMember) - Number(wasMember)
+    if ((wasMember && !staysMember) || (hadVote && !hasVote)) counts.dropped++
+    if (hadVote !== hasVote) vote[hasVote ? 'gaining' : 'losing'].push(after.name)
+    const had = wasMember ? groupsIn(before.groups) : []
+    const has = staysMember ? groupsIn(after.groups) : []
+    for (const group of had) if (!has.includes(group)) namesFor(group).losing.push(after.name)
+    for (const group of has) if (!had.includes(group)) namesFor(group).gaining.push(after.name)
+  }
+  for (const { before, after } of [...plan.changed, ...plan.gone]) compare(before, after)
+  for (const added of plan.added) compare(null, added)
+  return {
+    ...counts,
+    membersBefore,
+    voters: members.filter((one) => mayVote(one, today)).length + vote.gaining.length - vote.losing.length,
+    gaining: someOf(vote.gaining),
+    losing: someOf(vote.losing),
+    groups: Array.from(groups, ([name, { gaining, losing }]) => ({
+      name,
+      gaining: someOf(gaining),
+      losing: someOf(losing),
+    })),
+  }
+}

@@ -153,7 +153,7 @@ export const boundaries = [
       'meeting/incidents/{kinds,words}.ts',
       'meeting/voting/{phase-kinds,term-kinds,term-words}.ts',
       'meeting/long/participation/nomination-words.ts',
-      'secretariat/{group-data,last-moment,organiser-id,result-data}.ts',
+      'secretariat/{group-data,last-moment,mail-address,organiser-id,result-data}.ts',
     ],
     types: ['association/api/table.ts', 'meeting/http/table.ts'],
     reason: "Browser code imports only those of the server's files that build/layers.js lists.",

@@ -1,10 +1,15 @@
 // The one comparison of e-mail addresses. It ignores case, and takes kühn.example and xn--khn-hoa.example as one domain.
-import { domainToASCII } from 'node:url'
+// Pages import this file, so it must import nothing server-only.
 import type { ISql, PendingQuery, Row } from 'postgres'
 
 export function asciiDomain(address: string): string {
   const domain = address.slice(address.lastIndexOf('@') + 1)
-  return /^[\w.-]+$/.test(domain) ? domain : domainToASCII(domain) || domain
+  if (/^[\w.-]+$/.test(domain)) return domain
+  try {
+    return new URL(`http://${domain}`).hostname
+  } catch {
+    return domain
+  }
 }
 
 /** Many servers take only ASCII, in which a domain can always be written. */

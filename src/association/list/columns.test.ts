@@ -162,3 +162,19 @@ test('a remembered "Name" does not hide the first names of another list', () => 
 test('a list without headings leaves nothing to remember', () => {
   assert.deepEqual(open('Ada Berg;ada@example.org\nBo Dahl;bo@example.org').remember(), [])
 })
+
+test('both spellings of a domain are one address', () => {
+  const { members } = open(
+    'ID;Name;Email\n1;Uwe Ek;uwe@kühn.example\n1;Uwe Ek;uwe@xn--khn-hoa.example',
+  ).read()
+  const uwe = {
+    id: 1,
+    name: 'Uwe Ek',
+    number: '1',
+    email: 'uwe@kühn.example',
+    left: null,
+    weight: '1',
+    entitled: true,
+  }
+  assert.equal(planImport([uwe], members, { answers: {}, keepsOthers: false, today }).unchanged, 1)
+})

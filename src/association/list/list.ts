@@ -1,3 +1,4 @@
+import { addressKey } from '../../secretariat/mail-address.ts'
 import { unsavedFormula } from '../../workbook/types.ts'
 import { asidesOf } from './asides.ts'
 import { addressIn, cleaned, isAddress, isError, isNotAvailable, isNothing, nameAndAddress } from './cells.ts'
@@ -219,6 +220,8 @@ const ofBoth = ({ groups, joined }: Listed, later: Listed): Partial<Listed> => (
   ...(joined && joined <= (later.joined ?? joined) && { joined }),
 })
 
+const addressOf = ({ email }: Listed): string => (email ? addressKey(email) : '')
+
 const dayMs = 86_400_000
 
 /** A membership that follows another without a gap began with that one. */
@@ -237,13 +240,13 @@ function onePerNumber(listed: readonly Listed[], note: Note): Listed[] {
   const places = new Map<string, number>()
   const repeated = new Map<number, Listed[]>()
   for (const member of listed) {
-    const { number, name, email, weight, row } = member
+    const { number, name, weight, row } = member
     const place = number ? places.get(number) : undefined
     const earlier = members[place ?? -1]
     if (place === undefined || !earlier) {
       if (number) places.set(number, members.length)
       members.push(member)
-    } else if (earlier.name !== name || earlier.email !== email || weight !== undefined)
+    } else if (earlier.name !== name || addressOf(earlier) !== addressOf(member) || weight !== undefined)
       throw new ListError('numberTwice', { first: earlier.row, second: row, number: number ?? '' })
     else {
       note('joined', row)
@@ -259,12 +262,12 @@ function onePerNumber(listed: readonly Listed[], note: Note): Listed[] {
 }
 
 function noteNamesakes(members: readonly Listed[], note: Note): void {
-  const twice = (keyOf: (member: Listed) => string): Listed[] => {
+  const twice = (among: readonly Listed[], keyOf: (member: Listed) => string): Listed[] => {
     const counts = new Map<string, number>()
-    for (const key of members.map(keyOf)) counts.set(key, (counts.get(key) ?? 0) + 1)
-    return members.filter((member) => counts.get(keyOf(member)) !== 1)
+    for (const key of among.map(keyOf)) counts.set(key, (counts.get(key) ?? 0) + 1)
+    return among.filter((member) => counts.get(keyOf(member)) !== 1)
   }
-  const doubles = new Set(twice(({ name, email }) => `${name}\n${email ?? ''}`.toLowerCase()))
-  for (const member of twice(({ name }) => name.toLowerCase()))
-    note(doubles.has(member) ? 'doubles' : 'namesakes', member.row)
+  const namesakes = twice(members, ({ name }) => name.toLowerCase())
+  const doubles = new Set(twice(namesakes, (member) => `${member.name.toLowerCase()}\n${addressOf(member)}`))
+  for (const member of namesakes) note(doubles.has(member) ? 'doubles' : 'namesakes', member.row)
 }

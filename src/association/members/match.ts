@@ -1,3 +1,4 @@
+import { addressKey, keptSpelling } from '../../secretariat/mail-address.ts'
 import { particularsIn } from '../list/particulars.ts'
 import type { Listed, Particulars } from '../list/types.ts'
 import { type KnownGroup, regrouping } from '../list/groups.ts'
@@ -62,7 +63,7 @@ const wordsOf = ({ name }: Person): string[] =>
     .split(/[\s,]+/)
     .sort()
 const nameOf = (person: Person): string => wordsOf(person).join(' ')
-const emailOf = ({ email }: Person): string => email?.toLowerCase() ?? ''
+const emailOf = ({ email }: Person): string => (email ? addressKey(email) : '')
 
 /** Spreadsheets drop the zeros in front of a number. */
 const digitsOf = ({ number }: Person): string => number?.replace(/^0+(?=.)/, '') ?? ''
@@ -188,7 +189,7 @@ function updated(member: Known, listed: Listed, before: Member, today: string): 
     ...(keepsJoining && { joined }),
     name,
     number: isShortened ? member.number : (number ?? member.number),
-    email,
+    email: keptSpelling(member.email, email),
     weight,
     entitled,
     left,

@@ -25,7 +25,7 @@ export const layers = {
     ['door.ts'],
     ['api', 'schema.ts'],
     ['home', 'member-commands.ts'],
-    ['guests.ts', 'meeting-commands.ts'],
+    ['guests.ts', 'meeting-commands.ts', 'table-meeting.ts'],
     ['approvals.ts', 'erase.ts', 'hand-over.ts'],
     ['mail'],
     ['invitations', 'copy-vote.ts'],

@@ -231,6 +231,7 @@ export const secondTier = {
     'test/page/statutes-page',
     'test/page/steady-page',
     'test/page/steps-page',
+    'test/page/table-page',
     'test/page/lying-server',
     'test/page/teller-page',
     'test/page/teller-slips',

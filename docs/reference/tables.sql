@@ -228,6 +228,7 @@ CREATE TABLE plenum.decision (
   result jsonb NOT NULL,
   is_corrected boolean NOT NULL,
   words tsvector NOT NULL,
+  figures jsonb,
   PRIMARY KEY (meeting_id, place),
   FOREIGN KEY (meeting_id, version) REFERENCES plenum.minutes(meeting_id, version) ON DELETE CASCADE
 );
@@ -1298,6 +1299,12 @@ CREATE TABLE plenum.post (
 );
 CREATE INDEX post_due ON plenum.post (is_bulk, due_at, id) WHERE due_at IS NOT NULL;
 CREATE UNIQUE INDEX post_organiser ON plenum.post (organiser_id, occurrence) WHERE organiser_id IS NOT NULL;
+
+CREATE TABLE plenum.published_result (
+  meeting_id bigint NOT NULL,
+  code text NOT NULL,
+  PRIMARY KEY (meeting_id)
+);
 
 CREATE TABLE plenum.reading_pass (
   hash text NOT NULL,

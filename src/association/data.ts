@@ -86,6 +86,8 @@ export type MeetingSummary = Readonly<{
   /** What it was made with, and no chair has looked at yet. */
   unseen: readonly ('rules' | 'agenda')[]
   hasMinutes: boolean
+  /** Whether it was called as a meeting round a table. */
+  isAtTable: boolean
 }>
 
 export const voteKinds = ['board', 'members', 'election'] as const

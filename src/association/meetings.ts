@@ -187,7 +187,7 @@ export async function listMeetings(sql: ISql, only: number[] | null = null): Pro
           join membership_member p on p.user_id = a.member_id left join plenum.member e on e.member_id = a.member_id
         where a.meeting_id = m.id) chairs,
       (select count(*)::int from plenum.item where meeting_id = m.id and label <> '') items,
-      case when m.state = ${pending} then coalesce(d.unseen, '{}') else '{}' end unseen,
+      case when m.state = ${pending} then coalesce(d.unseen, '{}') else '{}' end unseen, d.at_table is true "isAtTable",
       exists (select from plenum.seal where meeting_id = m.id) "hasMinutes"
     from membership_meeting m left join plenum.details d on d.meeting_id = m.id
       left join plenum.long_vote l on l.meeting_id = m.id

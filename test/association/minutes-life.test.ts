@@ -143,6 +143,7 @@ test('the minutes have the apologies of those who stayed away, and a seconder', 
     assert.deepEqual(await names(), sent === 'yes' ? ['Bo'] : [])
   }
   assert.match((await get(own.replace('meeting', 'join'))).text, /You have sent your apologies/)
+  assert.doesNotMatch((await get(own.replace('meeting', 'join'))).text, /has not been used/)
   await club.ok('PUT', `/meetings/${id}/apologies`, { member: cy, isSent: true })
   assert.equal((await actsOn(id)).at(-1), 'Sue apologyEntered')
   await club.call('GET', `/meetings/${id}/invitations/links.csv`)

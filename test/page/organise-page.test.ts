@@ -260,7 +260,7 @@ suite("the organiser's page", { skip: noChromium }, async () => {
     await minutes.getByText('Accounts').first().waitFor()
     await minutes.close()
     await press(page.getByRole('link', { name: 'New…' }))
-    await press(page.getByRole('link', { name: 'A meeting' }))
+    await press(page.getByRole('link', { name: 'A meeting', exact: true }))
     await page.getByLabel('Title').fill('Board')
     await page.getByLabel('Date and time').fill('2100-03-14T19:00')
     await press(page.getByRole('checkbox', { name: 'Ada' }))

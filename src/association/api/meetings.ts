@@ -19,6 +19,7 @@ import { inviteLate } from '../long-votes.ts'
 import { givePass } from '../organisers.ts'
 import { isMemberOn, lockRoll } from '../roll.ts'
 import { baseUrl, today } from '../settings.ts'
+import { planTable, TableFields } from '../table-meeting.ts'
 import { admitPlan, inheritGroup, requireOwnMeeting, requireOwnMembers } from './group-scope.ts'
 import { route } from './route.ts'
 import { copyVote, makeRunOff } from '../copy-vote.ts'
@@ -30,6 +31,7 @@ const NewFields = v.object({
   ...PlanFields.entries,
   copyOf: v.nullish(Id, null),
   rulesOf: v.nullish(Id, null),
+  table: v.optional(TableFields),
   madeAs: v.nullish(v.picklist(voteKinds)),
 })
 const VisitFields = v.object({
@@ -76,11 +78,13 @@ export const meetingRoutes = [
     allows: everyRole,
     log: 'meetingAdded',
     body: NewFields,
-    handle: ({ transaction, caller, body: { copyOf, rulesOf, madeAs, ...plan } }) =>
+    handle: ({ transaction, caller, body: { copyOf, rulesOf, madeAs, table, ...plan } }) =>
       transaction(async (tx) => {
         await admitPlan(tx, caller, null, plan)
-        for (const source of [copyOf, rulesOf]) await requireOwnMeeting(tx, caller, source)
+        for (const source of [copyOf, rulesOf, table?.minutesOf ?? null])
+          await requireOwnMeeting(tx, caller, source)
         const id = await createMeeting(tx, plan, copyOf, rulesOf ?? copyOf)
+        if (table) await planTable(tx, id, table)
         if (madeAs) await storeKind(tx, id, madeAs)
         return { id }
       }),

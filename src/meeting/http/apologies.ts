@@ -1,5 +1,6 @@
 import { keyHolders, minutesWriters } from '../../access/caller.ts'
 import { recordReading } from '../../secretariat/activity/record.ts'
+import { noteUse } from '../../secretariat/link-use.ts'
 import { readApologies, storeApology } from '../preparation/apologies.ts'
 import { readerHeaders } from './readers.ts'
 import { keyRoute } from './route.ts'
@@ -26,9 +27,14 @@ export const apologyRoutes = [
     async handle({ c, sql, read, caller: { meeting, id: member } }, body): Promise<Response> {
       const isSent = readIsSent(new URLSearchParams(body.toString()))
       if (isSent === null) return c.text('"sent" takes yes or no\n', 422, readerHeaders)
-      await read(() => sql.begin((tx) => storeApology(tx, meeting, { member, isSent })))
+      const key = c.req.param('key') ?? ''
+      await read(() =>
+        sql.begin(async (tx) => {
+          if (await storeApology(tx, meeting, { member, isSent })) await noteUse(tx, meeting, key)
+        }),
+      )
       // That page shows what is stored, or that the meeting is over.
-      const location = `../../../join/${meeting}/${c.req.param('key') ?? ''}#apologies`
+      const location = `../../../join/${meeting}/${key}#apologies`
       return c.body(null, 303, { ...readerHeaders, location })
     },
   }),

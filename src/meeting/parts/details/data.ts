@@ -41,6 +41,8 @@ export type Details = Readonly<{
   board?: readonly number[]
   /** What the meeting was made with, and no chair has looked at yet. This is absent if there is nothing. */
   unseen?: readonly ('rules' | 'agenda')[]
+  /** Set if it was called as a meeting round a table. No command sets it. */
+  isAtTable?: true
   /** PDF files, of an item or of the whole meeting. This is absent if there are none. */
   papers?: readonly Readonly<{ id: number; item: number | null; name: string }>[]
 }>

@@ -25,7 +25,8 @@ export const detailsStore: PartStore<'details'> = {
   stored: (sql) => sql`(
     select jsonb_build_object('association', d.association, 'kind', d.kind, 'place', d.place, 'timezone', d.timezone,
       'call', d.call_url, 'begins', round(extract(epoch from m.dateandtime) * 1000))
-      || jsonb_strip_nulls(jsonb_build_object('register', nullif(d.register, ''), 'convened', d.convened - 'name' - 'sent'))
+      || jsonb_strip_nulls(jsonb_build_object('register', nullif(d.register, ''), 'convened', d.convened - 'name' - 'sent',
+        'isAtTable', nullif(d.at_table, false)))
       || coalesce((select jsonb_build_object('papers', jsonb_agg(jsonb_build_object('id', f.id, 'item', f.item_id, 'name', f.name)
         order by f.id)) from plenum.attachment f where f.meeting_id = m.id and not f.is_filed_later having count(*) > 0), '{}')
       || coalesce((select jsonb_build_object('board', jsonb_agg(b.member_id order by b.member_id)) from plenum.group_member b

@@ -60,3 +60,6 @@ export type DoorData = {
     isVoteless?: true
   }[]
 }
+
+/** A `door` event lists at most so many, and so a meeting round a table has no more. */
+export const maxAtTable = 30

@@ -9,7 +9,7 @@ import { type Poll, questionOf } from '../../model/poll.ts'
 import { type Attendee, type InAssembly, type Meeting, subscriberOf } from '../../model/view.ts'
 import { refuse } from '../../model/rejections.ts'
 import { outdated, changeVote } from './count.ts'
-import type { DoorData, Way } from './data.ts'
+import { type DoorData, maxAtTable, type Way } from './data.ts'
 import { agreedLines, wouldBeExposed } from './few.ts'
 import type { HallCommand } from './types.ts'
 import { lastNameOf } from '../../model/last-name.ts'
@@ -107,8 +107,6 @@ function recordAgreed(meeting: InAssembly, poll: Poll, by: Attendee, member: Mem
   return changeVote(id, { ...hall, agreed }, agreedLines(meeting, by, number, [member]))
 }
 
-const maxListed = 30
-
 /** The people whom an usher looks for: by a part of their name, or the one whose card was read. */
 export function atDoor(meeting: InAssembly, wanted: string | readonly MemberId[]): DoorData {
   const { assembly, attendees, poll } = meeting
@@ -127,7 +125,7 @@ export function atDoor(meeting: InAssembly, wanted: string | readonly MemberId[]
   }
   return {
     count,
-    people: people.slice(0, maxListed).map(({ id, name }) => {
+    people: people.slice(0, maxAtTable).map(({ id, name }) => {
       const [way = null, thisVote] = [parts.hall.get(id), fixedWay(id)]
       return {
         id,

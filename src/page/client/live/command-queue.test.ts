@@ -106,3 +106,8 @@ test('a chair’s command that keeps failing needs confirmation after a minute',
   queue = commandQueue.again(commandQueue.sent(queue, 'finish', at(60_000)), 'finish', at(61_000), fresh)
   assert.equal(queue[0]?.asks, true)
 })
+
+test('notes are sent however long they have waited, unlike other changes of an item', () => {
+  assert.equal(fresh({ type: 'item', item: 1, notes: 'Agreed.' }), Infinity)
+  assert.equal(fresh({ type: 'item', item: 1, state: 'withdrawn' }), 60_000)
+})

@@ -26,8 +26,11 @@ const lasting: readonly Command['type'][] = ['message', 'vote', 'paper', 'sealur
 /** `rememberedMs` is how long the server remembers completed commands. */
 export const freshFor =
   (rememberedMs: number): FreshFor<Command> =>
-  ({ type }) =>
-    lasting.includes(type) ? rememberedMs : Math.min(deskMs, rememberedMs)
+  (command) => {
+    // Notes replace their item's whole text, so sending them late or twice does no harm.
+    if ('notes' in command) return Infinity
+    return lasting.includes(command.type) ? rememberedMs : Math.min(deskMs, rememberedMs)
+  }
 
 /**
  * Returns the unsent votes that are not for the current poll. Sent ones are kept: on a resend, the server says whether

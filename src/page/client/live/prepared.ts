@@ -51,7 +51,7 @@ export const holdOf = (
 export const excess = (text: string, limit: number): number =>
   text.length <= limit ? 0 : Math.max(0, Array.from(fold(text)).length - limit)
 
-const fold = (text: string): string => text.replace(/\s+/gu, ' ').trim()
+export const fold = (text: string): string => text.replace(/\s+/gu, ' ').trim()
 
 /** The draft as it will be sent: white space folded, empty answers left out. */
 export function tidy({ question, answers, minutes, ...rules }: Draft): Draft {

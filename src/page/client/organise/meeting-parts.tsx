@@ -54,7 +54,11 @@ type VisitProps = {
 export function Visit({ meeting, to, chair, isMain, children }: VisitProps): JSX.Element {
   const address = addressOf(`/meetings/${meeting.id}/visit?to=${to}${chair ? `&chair=${chair}` : ''}`)
   return (
-    <a class={isMain ? 'button main' : 'button'} href={address} {...inNewTab}>
+    <a
+      class={isMain ? 'button main' : 'button'}
+      href={to === 'desk' && meeting.isAtTable ? `${address}#organiser` : address}
+      {...inNewTab}
+    >
       {children}
     </a>
   )

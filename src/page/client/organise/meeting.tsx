@@ -93,13 +93,14 @@ function Overview({
   association: { mailsOnly, url, role },
   onChange,
 }: { meeting: MeetingData } & SectionProps): JSX.Element {
-  const { id, title, state, chairs, items, place, hasMinutes } = meeting
+  const { id, title, state, chairs, items, place, hasMinutes, isAtTable } = meeting
   const { data: board } = useLoaded('/board')
   const apologies = useLoaded(`/meetings/${id}/apologies`).data ?? []
   const open = toPrepare(meeting)
   const invitations = useList(`/meetings/${id}/invitations`)
   const isToInvite = state === 'pending' && !invitations.data?.convening?.ways.length
   const isReady = isToInvite && open.length === 0 && meeting.motions === 0
+  const isToHold = state === 'open' || (isAtTable && !isToInvite && meeting.motions === 0)
   const erase = async (): Promise<void> => {
     await call('DELETE', `/meetings/${id}`)
     await onChange()
@@ -108,11 +109,11 @@ function Overview({
   return (
     <>
       <section class="card stack">
-        <h3>{state === 'over' ? t('minutes') : t('desk')}</h3>
+        <h3>{state === 'over' ? t('minutes') : t(isAtTable ? 'new.table' : 'desk')}</h3>
         <p>
           {state === 'over'
             ? t(hasMinutes ? 'minutes.about' : 'minutes.none')
-            : t('desk.about', { n: items })}
+            : t(isAtTable ? 'new.table.about' : 'desk.about', { n: items })}
         </p>
         {meeting.unseen.length > 0 && (
           <p class="caution">{meeting.unseen.map((one) => t(`unseen.${one}`)).join(' ')}</p>
@@ -124,7 +125,7 @@ function Overview({
             </a>
           )}
           {state === 'pending' && !mailsOnly && (
-            <Visit meeting={meeting} to="prepare" isMain={!isReady}>
+            <Visit meeting={meeting} to="prepare" isMain={!isReady && !isToHold}>
               {t('desk.prepare', { n: meeting.motions })}
             </Visit>
           )}
@@ -136,9 +137,9 @@ function Overview({
                 meeting={meeting}
                 to="desk"
                 chair={chair.id}
-                isMain={at === 0 && state === 'open'}
+                isMain={at === 0 && isToHold}
               >
-                {t('desk.open', { name: chair.name })}
+                {t(isAtTable ? 'table.open' : 'desk.open', { name: chair.name })}
               </Visit>
             ))}
           {hasMinutes && (
@@ -201,8 +202,8 @@ function Overview({
             {t('board')}
           </a>
         )}
-        <a class="button" href={`#new/${id}`}>
-          {t('meeting.copyThis')}
+        <a class="button" href={isAtTable ? `#table/${meeting.group ?? 0}` : `#new/${id}`}>
+          {t(isAtTable ? 'table.next' : 'meeting.copyThis')}
         </a>
         {state !== 'open' && (role === 'administrator' || isToInvite) && (
           <Asking

@@ -43,10 +43,13 @@ export function Kinds({ association: { ownGroup } }: SectionProps): JSX.Element 
     <>
       <h2>{t('new.which')}</h2>
       <ul class="entries">
-        {[...kinds, 'meeting' as const].map((kind) => (
+        {[...kinds, 'meeting' as const, 'table' as const].map((kind) => (
           <li key={kind}>
             <div>
-              <a class="whole" href={kind === 'meeting' ? '#new' : `#vote/new/${kind}`}>
+              <a
+                class="whole"
+                href={kind === 'meeting' ? '#new' : kind === 'table' ? '#table' : `#vote/new/${kind}`}
+              >
                 {t(`new.${kind}`)}
               </a>
               <p class="hint">{t(`new.${kind}.about`)}</p>

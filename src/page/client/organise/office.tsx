@@ -13,6 +13,7 @@ import { GroupForm } from './members/groups.tsx'
 import { Members } from './members/index.tsx'
 import { goTo, type SectionProps } from './section.ts'
 import { Settings } from './settings.tsx'
+import { NewTable } from './table-form.tsx'
 import { t } from './texts.ts'
 import { VotePart } from './vote-part.tsx'
 import { Footer } from '../ballot/footer.tsx'
@@ -40,7 +41,7 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
     association.role !== 'administrator' ||
     association.hasInvited ||
     association.hasVotes ||
-    /^(vote|kinds)/.test(asked)
+    /^(vote|kinds|table)/.test(asked)
       ? null
       : stepsOf(association)
   const place = asked || (steps?.find(({ isDone }) => !isDone)?.place ?? 'home')
@@ -103,6 +104,8 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
           <GroupForm key={id} id={Number(id)} onDone={() => goTo('members')} />
         ) : section === 'new' ? (
           <NewMeeting key={id} {...props} copyOf={Number(id) || 0} />
+        ) : section === 'table' ? (
+          <NewTable {...props} group={Number(id) || 0} />
         ) : section === 'kinds' ? (
           <Kinds {...props} />
         ) : section === 'meeting' ? (

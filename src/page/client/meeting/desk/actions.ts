@@ -74,7 +74,7 @@ function dropping(state: State, item: Item): Action[] {
     }))
 }
 
-const annulling = (annuls: Required<Action>['annuls'], subject: string): Action => ({
+export const annulling = (annuls: Required<Action>['annuls'], subject: string): Action => ({
   says: 'do.annul',
   values: { subject },
   annuls,
@@ -295,7 +295,7 @@ function atPicked(state: State, item: Item): Actions {
 }
 
 /** On another day than the meeting's, at its place, the opening asks first. */
-function opening({ details: { begins, timezone } }: State): Action {
+export function opening({ details: { begins, timezone } }: State): Action {
   const open: Action = { says: 'do.open', give: [{ type: 'open' }] }
   const days = new Intl.DateTimeFormat(t.language, {
     dateStyle: 'full',

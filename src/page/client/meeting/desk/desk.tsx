@@ -25,10 +25,13 @@ import { t } from '../../forms/terms/texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
 import { takeLinkedSheet } from '../member/sheets.ts'
 
+/** `onTable` is null unless the meeting can be held on one page. */
+type DeskProps = Common & { state: State; onTable: (() => void) | null }
+
 const nowhere: Local = { at: '' }
 
 /** The page of a chair or a secretary: the agenda, the step under way, the speakers, and one main button. */
-export function Desk({ state, settings, connection, Talk }: Common & { state: State }): JSX.Element {
+export function Desk({ state, settings, connection, Talk, onTable }: DeskProps): JSX.Element {
   const { assembly, agenda, floor, meeting, poll } = state
   const [kept, keep] = useKept('desk', nowhere)
   const [tab, showTab] = useState<Tab>('now')
@@ -110,6 +113,7 @@ export function Desk({ state, settings, connection, Talk }: Common & { state: St
                 panel={panel}
                 settings={settings}
                 onOpen={open}
+                onTable={onTable}
                 onFinish={() => {
                   change({ isEnding: true, picked: null })
                   open(null)

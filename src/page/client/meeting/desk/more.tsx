@@ -24,6 +24,7 @@ type MoreProps = {
   settings: ComponentChildren
   onOpen: (panel: Panel | null) => void
   onFinish: () => void
+  onTable: (() => void) | null
 }
 
 /** The other panels are forms, which bring their own buttons. */
@@ -41,7 +42,7 @@ const Group = ({ title, children }: { title: string; children: ComponentChildren
   )
 
 /** All that is seldom needed. It takes the place of the step. */
-export function More({ state, panel, settings, onOpen, onFinish }: MoreProps): JSX.Element {
+export function More({ state, panel, settings, onOpen, onFinish, onTable }: MoreProps): JSX.Element {
   const { meeting, floor, poll } = state
   const panels = morePanels.filter(({ isFor }) => isFor(state))
   const View = panels.find(({ id }) => id === panel)?.View
@@ -88,6 +89,11 @@ export function More({ state, panel, settings, onOpen, onFinish }: MoreProps): J
       </Group>
       <Group title={t('more.meeting')}>
         {panels.flatMap(({ id, title }) => (ofPeople.includes(id) ? [] : opener(id, title())))}
+        {onTable && (
+          <button type="button" onClick={onTable}>
+            {t('more.table')}
+          </button>
+        )}
         {isOpen && isChair(state) && !poll && (
           <button type="button" onClick={onFinish}>
             {t('more.finish')}

@@ -1,5 +1,6 @@
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import type { Vault } from '../../kit/vault.ts'
 import { minutesAddress } from '../../live/addresses.ts'
 import type { Item } from '../../live/assembly/items.ts'
 import { useKept, useTools } from '../../live/hooks.ts'
@@ -14,11 +15,16 @@ const maxNotes = 20_000
 /** The words of an item that the server has not confirmed. */
 type Unsaved = Readonly<Record<number, string>>
 
+export const unsavedNotes = (vault: Vault): Unsaved => vault.read('notes', {})
+
+/** `isBrief`: the field stands below its item's title. */
+type NotesProps = { state: State; item: Item | undefined; isBrief?: boolean }
+
 /**
  * The notes for the minutes, on `item`. While they are being written they stay on their item, wherever the chair goes.
  * They are saved after each pause, and the browser keeps them until the server has them.
  */
-export function Notes({ state, item: wanted }: { state: State; item: Item | undefined }): JSX.Element {
+export function Notes({ state, item: wanted, isBrief = false }: NotesProps): JSX.Element {
   const { client } = useTools()
   const { agenda, phase } = state
   const [unsaved, keep] = useKept<Unsaved>('notes', {})
@@ -56,6 +62,8 @@ export function Notes({ state, item: wanted }: { state: State; item: Item | unde
   if (!item) return <p class="hint">{t('notes.noItem')}</p>
   const { id } = item
   const text = inUse?.text ?? unsaved[id] ?? item.notes ?? ''
+  const saving =
+    text === '' ? '' : t(id in unsaved ? (isConnected ? 'notes.saving' : 'notes.kept') : 'notes.saved')
   return (
     <div class="desk-notes">
       <div
@@ -65,8 +73,8 @@ export function Notes({ state, item: wanted }: { state: State; item: Item | unde
       >
         <Text
           id="desk-notes"
-          label={t('notes.on', { item: nameOf(item) })}
-          rows={4}
+          label={isBrief ? t('notes.brief') : t('notes.on', { item: nameOf(item) })}
+          rows={isBrief ? Math.min(12, text.split('\n').length + 1 + Math.floor(text.length / 80)) : 4}
           value={text}
           fault={text.length > maxNotes ? t('fault.long', { max: maxNotes }) : null}
           onWrite={(typed) => {
@@ -75,15 +83,21 @@ export function Notes({ state, item: wanted }: { state: State; item: Item | unde
           }}
         />
       </div>
-      <p class="spread hint">
-        <span role="status">{wanted && wanted.id !== id && t('notes.behind', { item: nameOf(wanted) })}</span>
-        <span>
-          {text !== '' && `${t(id in unsaved ? 'notes.saving' : 'notes.saved')} · `}
-          <a href={minutesAddress} target="_blank" rel="noopener">
-            {t('notes.draft')}
-          </a>
-        </span>
-      </p>
+      {isBrief ? (
+        <p class="desk-saving hint">{saving}</p>
+      ) : (
+        <p class="spread hint">
+          <span role="status">
+            {wanted && wanted.id !== id && t('notes.behind', { item: nameOf(wanted) })}
+          </span>
+          <span>
+            {text !== '' && `${saving} · `}
+            <a href={minutesAddress} target="_blank" rel="noopener">
+              {t('notes.draft')}
+            </a>
+          </span>
+        </p>
+      )}
     </div>
   )
 }

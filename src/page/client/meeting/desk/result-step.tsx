@@ -30,7 +30,7 @@ export function ResultStep({ state, result, onChange }: ResultProps): JSX.Elemen
   )
 }
 
-function Tie({
+export function Tie({
   state,
   result,
   tie,

@@ -17,7 +17,10 @@ export function DetailsPanel({ state, onClose }: PanelProps): JSX.Element {
     ...changed,
   }
   const field = (
-    name: Exclude<keyof Details, 'papers' | 'begins' | 'board' | 'motions' | 'convened' | 'unseen'>,
+    name: Exclude<
+      keyof Details,
+      'papers' | 'isAtTable' | 'begins' | 'board' | 'motions' | 'convened' | 'unseen'
+    >,
   ) => ({
     label: t(`details.${name}`),
     value: shown[name] ?? '',

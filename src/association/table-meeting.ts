@@ -1,0 +1,38 @@
+import type { TransactionSql } from 'postgres'
+import * as v from 'valibot'
+import { holdMeetingWrites, kindOf, maxAtTable, seatAtTable } from '../meeting/api.ts'
+import { addItems, planApproval } from './approvals.ts'
+import { filledLine, Id } from './fields.ts'
+import { readMeeting } from './meetings.ts'
+import { Refusal } from './refusal.ts'
+
+/** What the one form for a meeting round a table adds to its plan. */
+export const TableFields = v.object({
+  items: v.pipe(v.array(filledLine(200)), v.maxLength(100)),
+  quorum: v.nullish(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(maxAtTable)), null),
+  minutesOf: v.nullish(Id, null),
+})
+
+export async function planTable(
+  tx: TransactionSql,
+  meeting: number,
+  { items, quorum, minutesOf }: v.InferOutput<typeof TableFields>,
+): Promise<void> {
+  const { until, invited } = await readMeeting(tx, meeting)
+  if (until !== null || invited > maxAtTable)
+    throw new Refusal(
+      400,
+      'noTable',
+      `a meeting round a table has no end date, and at most ${maxAtTable} members`,
+      { max: maxAtTable },
+    )
+  await holdMeetingWrites(tx, meeting)
+  await seatAtTable(tx, meeting, quorum)
+  await addItems(
+    tx,
+    meeting,
+    items.map((title) => ({ title, kind: kindOf(title) })),
+    'last',
+  )
+  if (minutesOf !== null) await planApproval(tx, meeting, minutesOf)
+}

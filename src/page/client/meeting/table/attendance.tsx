@@ -1,0 +1,135 @@
+import type { JSX } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import { needsQuorum } from '../../ballot/shares.tsx'
+import { request } from '../../kit/request.ts'
+import { pagePath } from '../../live/addresses.ts'
+import { useKept, useNow, useTools } from '../../live/hooks.ts'
+import type { Command } from '../../live/protocol.ts'
+import { isUnderWay, type State } from '../../live/state.ts'
+import { useFetched } from './fetched.ts'
+import { t } from './texts.ts'
+
+/** Somebody who is `online` has their page open, and counts as present wherever they are. */
+type Seat = Readonly<{
+  id: number
+  name: string
+  isCheckedIn: boolean
+  mark: 'present' | 'apologies' | 'absent' | 'online'
+}>
+
+/** `checkIns` store what is ticked before the opening. */
+export type Seating = Readonly<{
+  seats: readonly Seat[]
+  checkIns: readonly Command[]
+  isBusy: boolean
+  hasFailed: boolean
+  toggle: (seat: Seat) => void
+}>
+
+const refreshMs = 20_000
+const noTicks: Readonly<Record<number, boolean>> = {}
+
+const checkIn = (user: number, isPresent: boolean): Command => ({
+  type: 'checkin',
+  user,
+  way: isPresent ? 'paper' : null,
+})
+
+/** Who is at the table. Until the opening everybody is expected who has sent neither apologies nor a proxy. */
+export function useSeating(state: State): Seating {
+  const { client } = useTools()
+  const { hall, meeting, mandates, people, you } = state
+  const isConnected = state.phase.type === 'in'
+  const isPending = meeting?.state === 'pending'
+  const [ticks, keepTicks] = useKept('table.ticks', noTicks)
+  const [saved, setSaved] = useState({ times: 0, hasFailed: false })
+  const [isSaving, setSaving] = useState(false)
+  const now = useNow(refreshMs)
+  const apologies = useFetched('apologies', isConnected ? `${now} ${saved.times}` : null)
+  useEffect(() => setSaving(false), [apologies])
+  useEffect(() => {
+    if (!isConnected) return
+    const timer = setTimeout(() => client.askDoor({ search: '' }), 50)
+    return () => clearTimeout(timer)
+  }, [isConnected, hall.hall, state.assembly?.entitled, state.assembly?.forecast])
+
+  const seats = ((apologies && hall.door?.people) ?? []).map(({ id, name, way }): Seat => {
+    const hasApologised = apologies?.some((one) => one.id === id)
+    const isExpected = way !== null || !(hasApologised || mandates.some(({ principal }) => principal === id))
+    const isPresent = id === you?.id || (isPending ? (ticks[id] ?? isExpected) : way !== null)
+    const number = hall.door?.namesakes?.find((one) => one.id === id)?.number
+    const absence = hasApologised ? 'apologies' : 'absent'
+    return {
+      id,
+      name: number ? `${name} (${number})` : name,
+      isCheckedIn: way !== null,
+      mark: isPresent ? 'present' : people.has(id) ? 'online' : absence,
+    }
+  })
+
+  async function storeApology(member: number, isSent: boolean): Promise<void> {
+    setSaving(true)
+    const body = new URLSearchParams({ member: String(member), sent: isSent ? 'yes' : 'no' })
+    const answer = await request(`${pagePath}/apologies`, { method: 'POST', body }).catch(() => null)
+    setSaved(({ times }) => ({ times: times + 1, hasFailed: !answer?.ok }))
+  }
+
+  /** Goes round from present to absent to apologies, so that one press marks somebody who came after all. */
+  function toggle({ id, mark }: Seat): void {
+    if (mark === 'absent' || mark === 'apologies') void storeApology(id, mark === 'absent')
+    if (mark === 'absent') return
+    if (isPending) keepTicks({ ...ticks, [id]: mark !== 'present' })
+    else client.give(checkIn(id, mark !== 'present'))
+  }
+
+  return {
+    seats,
+    checkIns: seats.flatMap(({ id, mark, isCheckedIn }) =>
+      isCheckedIn === (mark === 'present') ? [] : [checkIn(id, !isCheckedIn)],
+    ),
+    isBusy: isConnected && (!apologies || !hall.door || isSaving || isUnderWay(state, 'checkin')),
+    hasFailed: saved.hasFailed,
+    toggle,
+  }
+}
+
+function headline({ assembly, meeting }: State): string {
+  if (!assembly || meeting?.state === 'pending') return t('whoIsHere')
+  const { present, entitled, represented, quorate } = assembly
+  const quorum = needsQuorum(assembly) ? (quorate ? 'reached' : 'missed') : 'none'
+  return t('present', { present, entitled, represented, quorum })
+}
+
+export function Attendance({ state, seating }: { state: State; seating: Seating }): JSX.Element {
+  const { seats, isBusy, hasFailed, toggle } = seating
+  const isOff = isBusy || state.phase.type !== 'in'
+  return (
+    <section class="table-seats" aria-labelledby="table-seats" aria-busy={isBusy}>
+      <h2 id="table-seats" aria-live="polite">
+        {headline(state)}
+      </h2>
+      <div class="row">
+        {seats.map((seat) => {
+          const isFixed = isOff || seat.id === state.you?.id
+          return (
+            <button
+              key={seat.id}
+              type="button"
+              dir="auto"
+              aria-pressed={seat.mark === 'present'}
+              aria-disabled={isFixed}
+              onClick={() => isFixed || toggle(seat)}
+            >
+              {t('seat', { name: seat.name, mark: seat.mark })}
+            </button>
+          )
+        })}
+      </div>
+      {hasFailed && (
+        <p class="fault" role="alert">
+          {t('notSaved')}
+        </p>
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,38 @@
+import type { JSX } from 'preact'
+import { useLayoutEffect, useState } from 'preact/hooks'
+import { maxAtTable } from '../../../../meeting/parts/hall/data.ts'
+import { useKept } from '../../live/hooks.ts'
+import { isChair, type State } from '../../live/state.ts'
+import { Desk } from '../desk/desk.tsx'
+import { onlyPrepares } from '../desk/who.ts'
+import type { Common } from '../member/page.tsx'
+import { Table } from './table.tsx'
+
+function fitsTable(state: State): boolean {
+  const { entitled = 0, voteless = 0 } = state.assembly ?? {}
+  return isChair(state) && !onlyPrepares(state) && entitled + voteless <= maxAtTable
+}
+
+/** A chair of a small meeting has the one page or the whole desk. Any vote but a show of hands on a motion needs the desk. */
+export function DeskOrTable(props: Common & { state: State }): JSX.Element {
+  const { state, connection } = props
+  const { poll, details, agenda } = state
+  const [chosen, choose] = useKept<boolean | null>('table', null)
+  const [isFormLinked, setFormLinked] = useState(() => ['#proxy', '#motion'].includes(location.hash))
+  const wantsTable = !isFormLinked && (chosen ?? details.isAtTable === true)
+  const isOtherVote =
+    poll !== null && (poll.manner !== 'hands' || poll.kind !== 'motion' || agenda.length === 0)
+  useLayoutEffect(() => {
+    if (wantsTable && isOtherVote) choose(false)
+  }, [wantsTable, isOtherVote])
+  const mayUseTable = fitsTable(state) && !isOtherVote
+  const toTable = (): void => {
+    setFormLinked(false)
+    choose(true)
+  }
+  return wantsTable && mayUseTable ? (
+    <Table state={state} connection={connection} onDesk={() => choose(false)} />
+  ) : (
+    <Desk {...props} onTable={mayUseTable ? toTable : null} />
+  )
+}

@@ -1,0 +1,199 @@
+import type { JSX } from 'preact'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { termsLine } from '../../ballot/terms.ts'
+import { Text } from '../../forms/terms/fields.tsx'
+import { rolesOf, termsOf } from '../../forms/terms/terms.ts'
+import { t as ofDesk } from '../../forms/terms/texts.ts'
+import type { Item } from '../../live/assembly/items.ts'
+import { excess, tidy } from '../../live/prepared.ts'
+import type { Command, Draft } from '../../live/protocol.ts'
+import { sumOf } from '../../live/results.ts'
+import type { State } from '../../live/state.ts'
+import { GiveButton } from '../desk/buttons.tsx'
+import { openAmendments } from '../desk/order.ts'
+import { countIn } from '../hall/duties.ts'
+import type { HandsRecorder } from './show-of-hands.ts'
+import { t } from './texts.ts'
+
+/** What has been typed for an item's next decision. */
+export type TypedDecision = Readonly<{ question?: string; mover?: string; seconder?: string }>
+
+/** Whether an item takes more than a show of hands on a motion. */
+export function needsDesk(item: Item, state: State): boolean {
+  const { kind, mode, manner } = termsOf(item, state)
+  const isOff = item.proposed || item.state === 'withdrawn' || item.state === 'postponed'
+  const isAmended = item.amended || (!item.voted && openAmendments(state.agenda, item).length > 0)
+  return (
+    isOff ||
+    isAmended ||
+    item.vote !== undefined ||
+    kind !== 'motion' ||
+    mode === 'secret' ||
+    manner === 'paper'
+  )
+}
+
+/** A motion that has its words is put as it stands. */
+const isWorded = ({ kind, text, draft }: Item): boolean =>
+  ((kind === 'motion' || kind === 'amendment') && text !== '') || Boolean(draft?.['question'])
+
+function questionOn(item: Item, typed: TypedDecision, state: State): Draft {
+  const terms = termsOf(item, state)
+  const usual = item.kind === 'motion' && !item.voted ? item.title : ''
+  return {
+    ...terms,
+    question: isWorded(item) && !item.voted ? terms.question : (typed.question ?? usual),
+    roles: rolesOf(terms),
+    manner: 'hands',
+    // A further decision must not count as a second vote on the motion's text.
+    item: isWorded(item) && item.voted ? null : item.id,
+  }
+}
+
+type DecisionProps = {
+  state: State
+  item: Item
+  typed: TypedDecision
+  recorder: HandsRecorder
+  onType: (typed: TypedDecision) => void
+}
+
+export function Decision({ state, item, typed, recorder, onType }: DecisionProps): JSX.Element {
+  const { poll, assembly, limits } = state
+  const [isCounting, setCounting] = useState(false)
+  const terms = questionOn(item, typed, state)
+  const { question, answers, roles } = poll ?? tidy(terms)
+  const votes = countIn(state)?.size ?? (assembly ? assembly.present + assembly.represented : 0)
+  const isTooLong = excess(question, limits.question) > 0
+  const isBusy = recorder.isBusy || (poll !== null && poll.id === state.result?.id)
+  const isOff = question === '' || isTooLong || isBusy || state.phase.type !== 'in'
+  const isWaiting = poll !== null && !isBusy
+
+  function record(tally: number[], isOfAll: boolean): void {
+    const { question: _, ...names } = typed
+    const steps: Command[] = [{ type: 'goto', item: item.id }]
+    if (!item.voted && Object.keys(names).length > 0) steps.push({ type: 'item', item: item.id, ...names })
+    steps.push({ type: 'newpoll', ...tidy(terms) })
+    recorder.record({ question, tally, isOfAll }, poll ? [] : steps)
+  }
+  const allInFavour = answers.map((_, n) => (n === roles?.indexOf('yes') ? votes : 0))
+
+  return (
+    <div class="table-decision" aria-busy={isBusy && state.phase.type === 'in'}>
+      {isWaiting ? (
+        <p role="status" dir="auto">
+          <b>{question}</b> {t('waiting', { n: votes })}
+        </p>
+      ) : isWorded(item) && !item.voted ? (
+        Boolean(item.draft?.['question']) && <p dir="auto">{question}</p>
+      ) : (
+        <Text
+          id="table-question"
+          label={t(item.voted ? 'further' : 'decision')}
+          value={terms.question}
+          fault={isTooLong ? ofDesk('fault.long', { max: limits.question }) : null}
+          onWrite={(text) => onType({ ...typed, question: text })}
+        />
+      )}
+      {terms.majority && <p class="hint">{termsLine(terms, assembly?.rules)}</p>}
+      {isCounting ? (
+        <HandCount
+          {...{ answers, votes, isOff }}
+          onCount={(tally) => record(tally, false)}
+          onBack={() => setCounting(false)}
+        />
+      ) : (
+        <div class="row">
+          <button
+            type="button"
+            class="main"
+            aria-disabled={isOff}
+            // The next item's button may be in the same place by the second click of a double click.
+            onClick={({ detail }) => !isOff && detail < 2 && record(allInFavour, true)}
+          >
+            {t('allInFavour', { n: votes })}
+          </button>
+          <button type="button" aria-disabled={isOff} onClick={() => setCounting(!isOff)}>
+            {t('countHands')}
+          </button>
+          {isWaiting && (
+            <GiveButton
+              state={state}
+              command={{ type: 'abortpoll', poll: poll.id }}
+              says={ofDesk('do.abort')}
+              look="link"
+            />
+          )}
+        </div>
+      )}
+      {!item.voted && !isWaiting && (
+        <details>
+          <summary>{t('movers')}</summary>
+          {(['mover', 'seconder'] as const).map((field) => (
+            <Text
+              key={field}
+              id={`table-${field}`}
+              label={t(field)}
+              value={typed[field] ?? item[field] ?? ''}
+              onWrite={(name) => onType({ ...typed, [field]: name })}
+            />
+          ))}
+        </details>
+      )}
+    </div>
+  )
+}
+
+type CountProps = {
+  answers: readonly string[]
+  votes: number
+  isOff: boolean
+  onCount: (tally: number[]) => void
+  onBack: () => void
+}
+
+function HandCount({ answers, votes, isOff, onCount, onBack }: CountProps): JSX.Element {
+  const [typed, type] = useState<Readonly<Record<number, string>>>({})
+  const form = useRef<HTMLFormElement>(null)
+  useLayoutEffect(() => form.current?.querySelector('input')?.focus(), [])
+  const tally = answers.map((_, n) => (/^\s*\d*\s*$/.test(typed[n] ?? '') ? Number(typed[n] ?? 0) : NaN))
+  const sum = sumOf(tally)
+  const isWrong = Number.isNaN(sum) || sum > votes
+  const isReady = !isOff && !isWrong && sum > 0
+  return (
+    <form
+      ref={form}
+      class="table-hands"
+      onSubmit={(event) => {
+        event.preventDefault()
+        if (isReady) onCount(tally)
+      }}
+    >
+      <div class="row">
+        {answers.map((answer, n) => (
+          <label key={answer}>
+            <bdi>{answer}</bdi>
+            <input
+              inputMode="numeric"
+              autocomplete="off"
+              placeholder="0"
+              value={typed[n] ?? ''}
+              onInput={({ currentTarget }) => type({ ...typed, [n]: currentTarget.value })}
+            />
+          </label>
+        ))}
+      </div>
+      <div class="row">
+        <button class="main" aria-disabled={!isReady}>
+          {t('record')}
+        </button>
+        <button type="button" onClick={onBack}>
+          {ofDesk('do.back')}
+        </button>
+        <span class={isWrong ? 'fault' : 'hint'} role="status">
+          {isWrong ? t('wrongHands', { n: votes }) : t('hands', { sum, n: votes })}
+        </span>
+      </div>
+    </form>
+  )
+}

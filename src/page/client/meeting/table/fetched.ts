@@ -1,0 +1,31 @@
+import { useEffect, useState } from 'preact/hooks'
+import type { MinutesFacts } from '../../../../meeting/minutes/facts.ts'
+import { pagePath } from '../../live/addresses.ts'
+import { read } from '../../kit/request.ts'
+
+type Answers = { apologies: { id: number }[]; 'minutes.json': { facts: MinutesFacts } }
+
+const retryMs = 3000
+
+/** Reads JSON from below the page's address, and again whenever `version` changes. With null it asks nothing. */
+export function useFetched<Name extends keyof Answers>(
+  name: Name,
+  version: string | null,
+): Answers[Name] | null {
+  const [data, setData] = useState<Answers[Name] | null>(null)
+  useEffect(() => {
+    if (version === null) return
+    let isWanted = true
+    const load = async (): Promise<void> => {
+      const found = await read(`${pagePath}/${name}`)
+        .then((answer) => (answer.ok ? (answer.json() as Promise<Answers[Name]>) : null))
+        .catch(() => null)
+      if (!isWanted) return
+      if (found) setData(found)
+      else setTimeout(() => void (isWanted && load()), retryMs)
+    }
+    void load()
+    return () => void (isWanted = false)
+  }, [version])
+  return data
+}

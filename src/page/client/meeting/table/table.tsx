@@ -1,0 +1,192 @@
+import type { ComponentChildren, JSX } from 'preact'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { t as ofDesk } from '../../forms/terms/texts.ts'
+import { minutesAddress, pagePath } from '../../live/addresses.ts'
+import type { Item } from '../../live/assembly/items.ts'
+import { useKept, useTools } from '../../live/hooks.ts'
+import { fold } from '../../live/prepared.ts'
+import type { State } from '../../live/state.ts'
+import { opening } from '../desk/actions.ts'
+import { aftermathOf } from '../desk/aftermath.ts'
+import { ActionButton } from '../desk/buttons.tsx'
+import { EndStep } from '../desk/end-step.tsx'
+import { AskAboutAdvance, Refusals } from '../desk/foot.tsx'
+import { Door } from '../desk/head.tsx'
+import { Warning, Wording } from '../desk/heading.tsx'
+import { Notes } from '../desk/notes.tsx'
+import { itemAfter, itemNow, itemWith } from '../desk/order.ts'
+import { isTieOpen } from '../desk/phase.ts'
+import { Tie } from '../desk/result-step.tsx'
+import { Papers } from '../papers.tsx'
+import { Attendance, useSeating } from './attendance.tsx'
+import { Decision, needsDesk, type TypedDecision } from './decision.tsx'
+import { useFetched } from './fetched.ts'
+import { AskToFinish } from './finish.tsx'
+import { AddItem, Decided, ItemRow } from './items.tsx'
+import { useShowOfHands } from './show-of-hands.ts'
+import { t } from './texts.ts'
+import './table.css'
+
+type TableProps = { state: State; connection: ComponentChildren; onDesk: () => void }
+type TypedByItem = Readonly<Record<number, TypedDecision>>
+
+const nothingTyped: TypedByItem = {}
+const ignore = (): void => undefined
+
+/** An organiser has this page by the chair's link, but goes on to the minutes under their own name. */
+const minutesFor = ({ meeting }: State): string =>
+  location.hash === '#organiser'
+    ? `${pagePath}/../../../organise/api/meetings/${meeting?.id}/visit?to=minutes`
+    : minutesAddress
+
+/** One page for whoever takes the minutes of a meeting round a table. */
+export function Table({ state, connection, onDesk }: TableProps): JSX.Element {
+  const { meeting, result } = state
+  const seating = useSeating(state)
+  const [typed, keepTyped] = useKept('table.decisions', nothingTyped)
+  const [isFinishing, setFinishing] = useState(false)
+  const isPending = meeting?.state === 'pending'
+  const isOpen = meeting?.state === 'open'
+  return (
+    <div class="table-page">
+      <header>
+        <div class="desk-head">
+          <h1 dir="auto">{meeting?.name}</h1>
+          <button type="button" class="link" onClick={onDesk}>
+            {t('toDesk')}
+          </button>
+          {isPending ? (
+            <ActionButton
+              action={{ ...opening(state), give: [...seating.checkIns, { type: 'open' }] }}
+              state={state}
+              onChange={ignore}
+              look="main"
+              isHeld={seating.isBusy}
+            />
+          ) : isOpen ? (
+            <button type="button" class="main" onClick={({ detail }) => detail < 2 && setFinishing(true)}>
+              {t('finish')}
+            </button>
+          ) : (
+            <a class="table-minutes" href={minutesFor(state)} target="_blank" rel="noopener">
+              {ofDesk('do.minutes')}
+            </a>
+          )}
+        </div>
+        {connection}
+        <Refusals state={state} step={`${meeting?.state} ${result?.id}`} />
+      </header>
+      <main>
+        <Unconfirmed state={state} />
+        {state.lobby.length > 0 && <Door state={state} />}
+        {isPending || isOpen ? (
+          <>
+            <Attendance state={state} seating={seating} />
+            <Business state={state} typed={typed} onType={keepTyped} onDesk={onDesk} />
+          </>
+        ) : (
+          <div class="step">
+            <EndStep state={state} />
+          </div>
+        )}
+      </main>
+      {isFinishing && <AskToFinish state={state} typed={typed} onClose={() => setFinishing(false)} />}
+      <AskAboutAdvance state={state} />
+    </div>
+  )
+}
+
+/** A command that has waited too long for the connection is not sent again. */
+function Unconfirmed({ state }: { state: State }): JSX.Element | null {
+  const { client } = useTools()
+  const stale = state.queue.filter(({ asks, command }) => asks && command.type !== 'message')
+  return stale.length === 0 ? null : (
+    <Warning>
+      <p>{t('notSaved')}</p>
+      <button type="button" onClick={() => stale.forEach(({ id }) => client.discard(id))}>
+        {ofDesk('dismiss')}
+      </button>
+    </Warning>
+  )
+}
+
+type BusinessProps = Pick<TableProps, 'state' | 'onDesk'> & {
+  typed: TypedByItem
+  onType: (typed: TypedByItem) => void
+}
+
+/** The agenda, with one item unfolded. That is this page's own choice, so that notes can be taken without a connection. */
+function Business({ state, typed, onType, onDesk }: BusinessProps): JSX.Element {
+  const { client } = useTools()
+  const { agenda, poll, result } = state
+  const [picked, pick] = useKept<number | null>('table.item', null)
+  const recorder = useShowOfHands(state)
+  const isOpen = state.meeting?.state === 'open'
+  const isConnected = state.phase.type === 'in'
+  const shown = itemWith(agenda, poll?.item ?? picked) ?? itemNow(agenda) ?? agenda[0]
+  const draft = useFetched('minutes.json', isConnected && result ? `${result?.id} ${state.log.last}` : null)
+
+  function unfold(item: Item | undefined): void {
+    if (!item || poll) return
+    pick(item.id)
+    if (isOpen && isConnected && item.state === 'planned' && !item.proposed)
+      client.give({ type: 'goto', item: item.id })
+    requestAnimationFrame(() => document.getElementById('desk-notes')?.focus())
+  }
+
+  const seenResult = useRef(result?.id)
+  useLayoutEffect(() => {
+    // A result arrives a moment before its vote goes.
+    if (poll) return
+    const isNew = seenResult.current !== result?.id
+    seenResult.current = result?.id
+    const decided = itemWith(agenda, result?.item) ?? shown
+    if (!isNew || !result?.outcome || !decided) return
+    const { question = result.question } = typed[decided.id] ?? {}
+    if (fold(question) === result.question) onType({ ...typed, [decided.id]: {} })
+    // Somebody who is writing is not moved.
+    if (result.outcome.carried && decided === shown && !document.activeElement?.matches('textarea'))
+      unfold(itemAfter(agenda, decided))
+  }, [result?.id, poll?.id])
+
+  function decisionOn(item: Item): JSX.Element {
+    const tie = result && isTieOpen(state) && aftermathOf(state, result).tie
+    if (tie) return <Tie tie={tie} state={state} result={result} onChange={ignore} />
+    if (!poll && needsDesk(item, state))
+      return (
+        <button type="button" class="link" onClick={onDesk}>
+          {t('needsDesk')}
+        </button>
+      )
+    return (
+      <Decision
+        key={result?.id}
+        {...{ state, item, recorder }}
+        typed={typed[item.id] ?? {}}
+        onType={(next) => onType({ ...typed, [item.id]: next })}
+      />
+    )
+  }
+
+  return (
+    <ol class="table-items" aria-busy={isConnected && result !== null && !draft}>
+      {agenda.map((item) => (
+        <ItemRow
+          key={item.id}
+          item={item}
+          isOpen={item === shown}
+          onOpen={() => (recorder.isBusy && isConnected) || unfold(item)}
+        >
+          <Wording item={item} />
+          <Papers state={state} item={item.id} />
+          <Notes state={state} item={item} isBrief />
+          <Decided state={state} item={item} polls={draft?.facts.polls ?? []} />
+          {isOpen && item === shown && decisionOn(item)}
+        </ItemRow>
+      ))}
+      <li class="table-add">
+        <AddItem state={state} onAdded={() => unfold(client.state.agenda.at(-1))} />
+      </li>
+    </ol>
+  )
+}

@@ -1,0 +1,198 @@
+// One form calls a committee's meeting. It begins with what the group's last one had.
+
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import type { GroupData, MeetingSummary, Person } from '../../../association/data.ts'
+import { maxAtTable } from '../../../meeting/parts/hall/data.ts'
+import { boardGroup } from '../../../secretariat/group-data.ts'
+import { LimitedInput } from '../kit/limited.tsx'
+import { call, Refused, useAction, useLoaded } from './api.ts'
+import { Fault, Field, Form } from './controls.tsx'
+import { goTo, type SectionProps } from './section.ts'
+import { t } from './texts.ts'
+import { ownZone } from './zone-field.tsx'
+
+const maxTitle = 200
+
+/** `wanted` is a group's id, or 0 for the first that fits. */
+async function readPrecedent(wanted: number): Promise<Precedent | null> {
+  const [all, people, meetings, unapproved] = await Promise.all([
+    call('GET', '/groups'),
+    call('GET', '/people'),
+    call('GET', '/meetings'),
+    call('GET', '/unapproved'),
+  ])
+  const groups = all.filter(({ members }) => members.length > 0 && members.length <= maxAtTable)
+  const group = groups.find(({ id }) => id === (wanted || boardGroup)) ?? groups[0]
+  if (!group) return null
+  const own = meetings.filter(({ body, until }) => body === group.name && !until)
+  const last = own.find(({ unseen }) => !unseen.includes('rules'))
+  const held = own.find(({ state }) => state === 'over')
+  const rules = last && (await call('GET', `/meetings/${last.id}/rules`))
+  const members = people.filter(({ id }) => group.members.includes(id))
+  const quorum = rules
+    ? (rules.quorum?.persons ?? 0)
+    : Math.floor(members.filter(({ hasVote }) => hasVote).length / 2) + 1
+  return {
+    groups,
+    group,
+    members,
+    last,
+    quorum: rules?.quorum?.need ? null : quorum,
+    toApprove: unapproved.find(({ id }) => id === held?.id),
+  }
+}
+
+/** `quorum` is null if the rules have a share, which stays as it is. */
+type Precedent = Readonly<{
+  groups: readonly GroupData[]
+  group: GroupData
+  members: readonly Person[]
+  last: MeetingSummary | undefined
+  quorum: number | null
+  toApprove: MeetingSummary | undefined
+}>
+
+export function NewTable({ group, ...props }: SectionProps & { group: number }): JSX.Element {
+  const { data, fault } = useLoaded(`table ${group}`, async () => ({ precedent: await readPrecedent(group) }))
+  const [agenda, setAgenda] = useState('')
+  return (
+    <>
+      <h2>{t('new.table')}</h2>
+      <Fault>{fault}</Fault>
+      {data?.precedent && (
+        <TableForm
+          key={data.precedent.group.id}
+          {...props}
+          {...data.precedent}
+          agenda={agenda}
+          onAgenda={setAgenda}
+        />
+      )}
+      {data?.precedent === null && (
+        <p>
+          <a href="#members">{t('table.needsGroup', { max: maxAtTable })}</a>
+        </p>
+      )}
+    </>
+  )
+}
+
+/** The lines of a typed agenda, without their numbers or bullets. */
+const titlesIn = (agenda: string): string[] =>
+  agenda
+    .split('\n')
+    .map((line) => line.replace(/^\s*(?:\d{1,2}[.)]|[-*•])\s+/u, '').trim())
+    .filter(Boolean)
+
+type FormProps = SectionProps & Precedent & { agenda: string; onAgenda: (agenda: string) => void }
+
+function TableForm({
+  association,
+  onChange,
+  groups,
+  group,
+  members,
+  last,
+  quorum,
+  toApprove,
+  agenda,
+  onAgenda,
+}: FormProps): JSX.Element {
+  const action = useAction()
+  const [approves, setApproves] = useState(true)
+  const [plan, setPlan] = useState({
+    when: '',
+    place: last?.place ?? '',
+    chair: String(members.find(({ id }) => id === last?.chairs[0]?.id)?.id ?? ''),
+    quorum: String(quorum),
+  })
+  const typed = (name: keyof typeof plan) => ({
+    value: plan[name],
+    onInput: ({ currentTarget: { value } }: { currentTarget: { value: string } }) =>
+      setPlan((before) => ({ ...before, [name]: value })),
+  })
+
+  async function save(): Promise<void> {
+    const items = titlesIn(agenda)
+    if (items.some((title) => title.length > maxTitle)) throw new Refused('longItem', { max: maxTitle })
+    const locale = association.language === 'en' ? 'en-GB' : association.language
+    const day = new Date(`${plan.when}Z`).toLocaleDateString(locale, {
+      day: 'numeric',
+      month: 'long',
+      timeZone: 'UTC',
+    })
+    const { id } = await call('POST', '/meetings', {
+      title: `${Array.from(group.name).slice(0, 75).join('')}, ${day}`,
+      when: plan.when,
+      zone: last?.zone ?? association.zone ?? ownZone(),
+      place: plan.place,
+      call: '',
+      chairs: [Number(plan.chair)],
+      members: null,
+      group: group.id,
+      rulesOf: last?.id ?? null,
+      table: {
+        items,
+        quorum: quorum === null ? null : Number(plan.quorum),
+        minutesOf: approves ? toApprove?.id : null,
+      },
+    })
+    await onChange()
+    goTo(`meeting/${id}/invitations`)
+  }
+
+  return (
+    <Form action={action} submit={t('meeting.create')} onSubmit={save}>
+      <div class="pair">
+        <Field label={t('meeting.who')}>
+          <select
+            value={group.id}
+            onChange={({ currentTarget }) => location.replace(`#table/${currentTarget.value}`)}
+          >
+            {groups.map((one) => (
+              <option key={one.id} value={one.id}>{`${one.name} (${t.number(one.members.length)})`}</option>
+            ))}
+          </select>
+        </Field>
+        <Field label={t('meeting.when')}>
+          <input required type="datetime-local" max="2999-12-31T23:59" {...typed('when')} />
+        </Field>
+      </div>
+      <div class="pair">
+        <Field label={t('meeting.chairs')}>
+          <select required {...typed('chair')}>
+            <option value="">–</option>
+            {members.map(({ id, name }) => (
+              <option key={id} value={id}>
+                {name}
+              </option>
+            ))}
+          </select>
+        </Field>
+        <Field label={t('meeting.place')}>
+          <LimitedInput limit={200} {...typed('place')} />
+        </Field>
+      </div>
+      {toApprove && (
+        <label class="choice">
+          <input type="checkbox" checked={approves} onChange={() => setApproves(!approves)} />
+          {t('table.approve', { title: toApprove.title })}
+        </label>
+      )}
+      <Field label={t('table.agenda')}>
+        <textarea
+          rows={4}
+          dir="auto"
+          value={agenda}
+          onInput={({ currentTarget }) => onAgenda(currentTarget.value)}
+        />
+      </Field>
+      {quorum !== null && (
+        <Field label={t('table.quorum')} hint={last ? '' : t('table.majority')}>
+          <input required class="short" type="number" min={0} max={members.length} {...typed('quorum')} />
+        </Field>
+      )}
+    </Form>
+  )
+}

@@ -27,7 +27,7 @@ const tellings = {
   voters: /lost the vote|got a vote|struck \w+ off|membership or group was changed|choice of whom to invite/,
   weights: /shares changed|whose shares were changed/,
   question: /After the invitation, .* changed from|added the paper|paper .* was added/,
-  answers: /address was changed in the|(exported|printed|seen|backup was made) Olga|on paper/i,
+  answers: /address was changed in the|(exported|printed|seen|backup with all links was made) Olga|on paper/i,
   winners: /withdr[ae]w|declined/,
 }
 

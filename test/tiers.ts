@@ -227,6 +227,7 @@ export const secondTier = {
     'test/page/restored-page',
     'test/page/screen-page',
     'test/page/shares-page',
+    'test/page/standing-page',
     'test/page/status-page',
     'test/page/statutes-page',
     'test/page/steady-page',

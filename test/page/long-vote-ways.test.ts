@@ -138,6 +138,7 @@ suite('votes without a meeting, from the organiser’s page to the minutes', { s
     await write(bens.getByLabel('Your statement to the voters'), 'I have kept the <b>books</b> for years.')
     await reach(button(bens, 'I accept'))
     await reach(button(doras, 'Stand for election'))
+    await press(button(doras, 'Confirm'))
     for (const one of [bens, doras]) await one.getByText('You are standing in this election.').waitFor()
     await refresh(page)
     await page.getByText('2 Kandidaturen für 2 Ämter.').waitFor()

@@ -228,6 +228,8 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     await page.getByText('Do you want to stand?').waitFor()
     assert.equal((await vote.as(ada, 'json')).json.questions[0].nominees.length, 1)
     await reach(button(page, 'Stand for election'))
+    await assertInSight(page.getByText('This is not a vote'))
+    await press(button(page, 'Confirm'))
     await page.getByText('You are standing in this election').waitFor()
 
     await vote.begin()

@@ -246,7 +246,15 @@ export type VoteHead = {
 /** The answer of `GET vote.json`, and of each change that a member makes. */
 export type VoteData = VoteHead & {
   /** `barred`: the items on which they may not vote. */
-  you: { id: MemberId; name: string; hasVote: boolean; weight: Decimal; barred: number[]; isInCharge?: true }
+  you: {
+    id: MemberId
+    name: string
+    hasVote: boolean
+    weight: Decimal
+    barred: number[]
+    isInCharge?: true
+    mayNotStand?: true
+  }
   answers: StoredAnswer[]
   /** The items that they have answered in an earlier wording. `answers` leaves those out. */
   outdated: number[]

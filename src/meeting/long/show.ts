@@ -31,6 +31,7 @@ import { allSettled } from '../store/changes.ts'
 import { possibleActions } from './actions.ts'
 import { phaseHas } from '../voting/phase-kinds.ts'
 import { readErasedRunOffs } from './run-offs.ts'
+import { mayStand } from './eligibility.ts'
 
 const electionOf = async (sql: ISql, { meeting, terms }: Vote): Promise<Election | null> =>
   terms.names === 'secret' ? await readElection(sql, meeting) : null
@@ -104,6 +105,7 @@ export async function showVote(sql: ISql, vote: Vote, caller: MeetingCaller): Pr
     readNotices(sql, vote.meeting, id),
     readAnswers(sql, vote, id),
   ])
+  const isIneligible = !isPreview && phaseHas(vote.phase, 'isScheduled') && !(await mayStand(sql, vote, id))
   const barred = isPreview
     ? []
     : vote.questions.flatMap((one) => (mayAnswer(vote, one, id) ? [] : [one.item]))
@@ -121,6 +123,7 @@ export async function showVote(sql: ISql, vote: Vote, caller: MeetingCaller): Pr
       weight: elector?.weight ?? '1',
       barred,
       ...(admin && { isInCharge: admin }),
+      ...(isIneligible && { mayNotStand: true }),
     },
     ...(isPreview || (vote.kind === 'long' && !elector) ? { answers: [], outdated: [] } : answers),
   }

@@ -60,6 +60,8 @@ export function Nominations(props: NominationsProps): JSX.Element {
   const last = acceptUntil(data) ?? until
   const mayAccept = question.answers.length === 0 && Date.parse(data.now) < Date.parse(last)
   const mayBack = isOpen && phaseHas(data.phase, 'isScheduled') && data.you.hasVote && !isPreview(data)
+  // A member without a vote can still be nominated, and accept.
+  const isAsked = !data.you.mayNotStand && (data.you.hasVote || data.terms.standingGroup !== undefined)
   const { nominees = [] } = question
   const rules = nominationRules(data.terms, words).join(' ')
   const backing = (nominee: Nominee): JSX.Element => (
@@ -83,7 +85,7 @@ export function Nominations(props: NominationsProps): JSX.Element {
       ) : (
         <p>{t('nominations.none')}</p>
       )}
-      {(ownIn(data, question.item) ? mayAccept : isOpen) &&
+      {(ownIn(data, question.item) ? mayAccept : isOpen && isAsked) &&
         (phaseHas(data.phase, 'isScheduled') || isPreview(data)) && <Candidacy {...props} />}
       {mayBack && <Nominate {...props} />}
     </>
@@ -160,9 +162,10 @@ const lettersOf = (text: string): string =>
     .replace(/(?!\n)[\p{C}\ufffd]/gu, '')
     .trim()
 
-function Candidacy({ client, vault, data, question: { item } }: NominationsProps): JSX.Element {
+function Candidacy({ client, vault, data, question: { item, question } }: NominationsProps): JSX.Element {
   const own = ownIn(data, item)
   const [isAsking, setAsking] = useState(false)
+  const [isComingForward, setComingForward] = useState(false)
   const [typed, type] = useKept<string | null>(vault, `statement.${item}`, null)
   const { state, refusal, send } = useSending(client)
   const statement = typed ?? own?.statement ?? ''
@@ -213,7 +216,7 @@ function Candidacy({ client, vault, data, question: { item } }: NominationsProps
       <div class="row">
         <MainButton
           label={t(stands ? 'candidacy.save' : own ? 'candidacy.accept' : 'candidacy.stand')}
-          onPress={isIdle && isChanged && !isTooLong ? stand : null}
+          onPress={isIdle && isChanged && !isTooLong ? (own ? stand : () => setComingForward(true)) : null}
         />
         {own && (
           <MainButton
@@ -223,6 +226,18 @@ function Candidacy({ client, vault, data, question: { item } }: NominationsProps
           />
         )}
       </div>
+      {isComingForward && (
+        <AskDialog
+          title={t('candidacy.stand')}
+          yes={t('backing.yes')}
+          no={t('backing.no')}
+          isHarmless
+          onYes={stand}
+          onClose={() => setComingForward(false)}
+        >
+          <p>{t('candidacy.about', { question })}</p>
+        </AskDialog>
+      )}
       {isAsking && (
         <AskDialog
           title={t(stands ? 'candidacy.withdraw' : 'candidacy.decline')}

@@ -198,11 +198,13 @@ async function isLetIn(route, scene, secret: string): Promise<boolean> {
     ? `/organise/api${route.path.replace(/:\w+/g, '999999')}`
     : `/meeting/${scene.id}/${secret}/${route.path.replace(/:(\w+).*/, (_, name) => ids[name])}`
   const headers = { origin, cookie: `plenum_organiser=${secret}`, ...elsewhere() }
+  // As released, a chair is told of a broken report before they are refused.
+  const body = route.path === 'vote.report' ? '{"meeting":999999,"title":"x"}' : '{'
   const { status, text } = await club.request(
     route.method,
     route.path === 'minutes.attached' ? `${path}?item=99` : path,
     headers,
-    route.method === 'GET' ? undefined : Buffer.from('{'),
+    route.method === 'GET' ? undefined : Buffer.from(body),
   )
   assert.ok(status < 500 && status !== 429, `${route.method} ${route.path}: ${status} ${text}`)
   return status !== 403 && status !== (isOrganisers ? 401 : 404)

@@ -315,7 +315,7 @@ suite('a member’s page of a vote that lasts days', { skip }, async () => {
     )
     await lookAgain(phone)
     await press(phone.getByRole('radio', { name: 'No' }))
-    await reach(questionOn(phone, 'Treasurer').getByRole('checkbox', { name: 'Ida Müller' }))
+    await reach(questionOn(phone, 'Treasurer').getByRole('checkbox', { name: 'Ada Müller' }))
     await press(button(phone, /^Review/))
     await assertAtTop(phone, 'secret-review', phone.getByText('the server and 2 of these tellers'))
     await questionOn(phone, 'Auditors').getByText('counts as a blank ballot').waitFor()

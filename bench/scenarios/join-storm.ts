@@ -5,6 +5,9 @@ import type { Scenario } from '../scenario.ts'
 import { sized } from '../size.ts'
 import { bareGuests, guestsOf, type Stage } from '../stage.ts'
 
+/** So many join another meeting first, while the server compiles its code. They stay, since leaving costs CPU too. */
+const warmingJoins = sized(1000, 2)
+
 /** Opens a meeting with only its chair in it. The returned function lets the others in at the same moment. */
 async function prepare(stage: Stage, { pid, port }: Server, attendees: number) {
   const meeting = await stage.meeting(1 + attendees)
@@ -42,12 +45,16 @@ export function joinStorm(size: number): Scenario {
     suitsPeers: true,
     async play(stage) {
       const floor = await stage.floor()
+      await stage.crowd(floor.target).connect(bareGuests(warmingJoins), { atOnce: warmingJoins })
       const bare = stage.crowd(floor.target)
       const floorBefore = cpuSeconds(floor.pid)
       const { seconds: floorSeconds } = await bare.connect(bareGuests(attendees), { atOnce: attendees })
       const floorCpu = cpuSeconds(floor.pid) - floorBefore
 
-      const storm = await prepare(stage, await stage.server(), attendees)
+      const server = await stage.server()
+      const warmUp = await prepare(stage, server, warmingJoins)
+      await warmUp()
+      const storm = await prepare(stage, server, attendees)
       await stage.passTurn()
       const { seconds, cpu, p50, bytes, lost, repeated } = await storm()
       await stage.passTurn()

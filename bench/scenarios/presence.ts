@@ -18,6 +18,8 @@ const later = sized(500, 2)
 const targets = sized(1000, 3)
 /** Events that are not timed, while both processes compile their code and open connections. */
 const warmUp = sized(5000, 5)
+/** Other people who connect first, for the same reason. They stay, since leaving costs CPU and frees memory. */
+const earlyPeople = sized(2000, 2)
 const broadcasts = sized(50, 2)
 
 type Server = Readonly<{ pid: number; port: number }>
@@ -39,6 +41,10 @@ async function come(
   name: string,
   known: readonly string[],
 ): Promise<JoinResult> {
+  const early: BenchPage[] = []
+  await openAll(earlyPeople, atOnce, async (n) => {
+    early.push(await BenchPage.open(port, kind, await tokenOf(`early-${n}`)))
+  })
   const empty = await heldBytes(pid)
   const pages: BenchPage[] = []
   const open = async (n: number): Promise<void> =>
@@ -61,7 +67,7 @@ async function come(
     [`${name}: KiB a connection`]: held,
     [`${name}: p99 ms of one more`]: percentile(times, 0.99),
   }
-  return { pages, figures, seconds, cpu, held }
+  return { pages: [...early, ...pages], figures, seconds, cpu, held }
 }
 
 const leave = async (pages: readonly BenchPage[]): Promise<void> => {
@@ -105,8 +111,8 @@ export const presenceCrowd: Scenario = {
       },
       goals: [{ name: 'cpu to come, of socket.io', value: own.cpu / other.cpu, atMost: 1 }],
       // Each person has connected once, from one device.
-      lost: Math.max(0, 2 * people - seq),
-      repeated: Math.max(0, seq - 2 * people),
+      lost: Math.max(0, 2 * (earlyPeople + people) - seq),
+      repeated: Math.max(0, seq - 2 * (earlyPeople + people)),
     }
   },
 }

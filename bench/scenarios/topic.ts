@@ -50,6 +50,7 @@ function compare(name: string, count: number, perSecond: number, goal: number, b
       const others: number[] = []
       for (const [anchor, start] of Object.entries(beside ? anchors : {})) {
         const server = await start()
+        await warmUp(server)
         await withReaders(server.endpoint, count, async (readers) => {
           await wait(shortened(1000))
           const round = await talk(server, readers, { perSecond, count })

@@ -68,11 +68,13 @@ export const vote: Scenario = {
     const hall = { pid: server.pid, crowd: await stage.gather(server, meeting), meeting }
     const floors: Round[] = []
     const ours: Round[] = []
-    while (ours.length < stage.rounds) {
+    while (ours.length <= stage.rounds) {
       floors.push(checkFloor(await cast(stage, floor, [{ message: 'Member 1000 voted Yes' }], voters)))
       ours.push(await poll(stage, hall, `Question ${ours.length + 1}`))
     }
-    const of = (rounds: Round[], key: keyof Round): number => median(rounds.map((round) => round[key]))
+    // In the first round the servers warm up.
+    const of = (rounds: Round[], key: keyof Round): number =>
+      median(rounds.slice(1).map((round) => round[key]))
     return {
       figures: {
         'seconds until the result': of(ours, 'seconds'),

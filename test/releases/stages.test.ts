@@ -101,8 +101,7 @@ for (const name of dumpsOf('stages'))
           const people = electorateOf(club, left.signed[point])
           // A restore makes a new set-up for a vote that has not opened, so its signatures are given again.
           const signers = { signingSetup: [ben], ready: [ben, cem, dora] }[point] ?? []
-          // Tellers who have all signed are asked again only when the opening time comes.
-          if (source === 'backup' && point === 'ready') await people.vote.begin('waiting')
+          if (source === 'backup' && point === 'ready') await people.reaches('keys')
           if (source === 'backup') await takeTurns(people, ...signers)
           for (const [next, goOn] of Object.entries(signedCourse).slice(n + 1)) {
             if (next === 'tallying') await liftHold(people.vote)

@@ -101,6 +101,8 @@ export async function resumeVotes(tx: ISql, since: Instant): Promise<void> {
     const held = found.state === 'counted' && (await readVote(tx, found.meeting))
     if (held) await takeStep(tx, held, postponement(held))
   }
+  // Set-ups have to be signed again, so the clock calls their tellers now.
+  await tx`update plenum.election set watched_at = '-infinity' where stage in ('keys', 'ready')`
   // This sign replaces any earlier one.
   await leaveSign(tx, new Date(0).toISOString())
 }

@@ -6,7 +6,7 @@ import { makesUpFor, outagesHold, type Period, type Span } from './outages.ts'
 /** `concerned` are the incident's `member` or `members`. `chairs` are the people in charge. */
 export type Audience = 'all' | 'voters' | 'concerned' | 'chairs' | 'tellers'
 
-/** Officers see every incident, and so does anyone who reads the minutes. */
+/** Officers see every incident, and so does anyone who reads the minutes, unless it `tellsAnswer`. */
 type Kind<Fields> = Readonly<{
   /** Which members find it on the vote's page. */
   shown?: 'all' | 'concerned'
@@ -19,6 +19,8 @@ type Kind<Fields> = Readonly<{
   lifts?: true
   /** Set if it says how what opened differs from what was sent. No count depends on it. */
   isDifference?: true
+  /** Set if it shows how its member's answer was counted. Minutes that name no voters leave it out. */
+  tellsAnswer?: true
 }>
 
 const kind = <Fields>(entry: Kind<Fields>): Kind<Fields> => entry
@@ -121,7 +123,7 @@ export const incidentKinds = {
   added: kind<Member & Reasoned>({ mailed: ['concerned'] }),
   paper: kind<Member & By & { receivedOn: string; defersEnd?: true }>({}),
   paperTakenBack: kind<Member & Reasoned>({ shown: 'concerned', mailed: ['concerned'] }),
-  paperVoid: kind<Member & By & { questions: string[] }>(toConcerned),
+  paperVoid: kind<Member & By & { questions: string[] }>({ ...toConcerned, tellsAnswer: true }),
   paperReplaced: kind<Member & { questions: string[] }>({}),
   // These two are mailed to former addresses too, by `watchReplacement`.
   answerReplaced: kind<Member>({ shown: 'concerned', keepsFormat: true }),

@@ -1,4 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
+import { typesWhere } from '../incidents/kinds.ts'
 import type { LongFacts } from '../minutes/facts.ts'
 import { moment } from './record.ts'
 import { readTurnout } from './turnout.ts'
@@ -10,13 +11,17 @@ export const chairsOfVote = (sql: ISql, meeting: number): PendingQuery<Row[]> =>
     array(select member_id::bigint from membership_meeting_meetingadmins where meeting_id = ${meeting}))) member_id
   from plenum.long_vote where meeting_id = ${meeting})`
 
+// Leaving out only the name would not do: the minutes say who has answered on paper, and when.
+const tellingTypes = typesWhere(({ tellsAnswer }) => tellsAnswer === true)
+
 /** SQL for the incidents as the minutes have them. */
 export const incidentsOf = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
   coalesce((select jsonb_agg(i.incident || jsonb_strip_nulls(jsonb_build_object(
     'at', ${moment(sql, 'i.happened_at')}, 'from', ${moment(sql, 'span.since')}, 'until', ${moment(sql, 'span.until')})) order by i.id)
   from plenum.long_incident i,
     lateral (select (i.incident ->> 'from')::timestamptz since, (i.incident ->> 'until')::timestamptz until) span
-  where i.meeting_id = ${meeting}), '[]')`
+  where i.meeting_id = ${meeting} and not (i.incident ->> 'type' = any(${tellingTypes}::text[])
+    and exists (select from plenum.long_vote where meeting_id = ${meeting} and terms ->> 'names' <> 'shown'))), '[]')`
 
 const unminutedTerms = termNames.filter((name) => termKinds[name].format === null)
 

@@ -3,6 +3,7 @@
 //   node verify-minutes.mjs FILE [DIGEST] [--key KEY] [--code CODE]
 // It is written from that description, and shares no code with Plenum. Sceptics can read it, or write their own.
 // It exits with 0 if everything is right, 1 if something is not, 2 if the file has no minutes.
+// It reads no archive, so 0 says nothing about the count of a secret vote without a meeting.
 import { createHash, createPublicKey, verify } from 'node:crypto'
 import { realpathSync } from 'node:fs'
 import process from 'node:process'
@@ -17,6 +18,10 @@ import {
   rootOf,
   run,
 } from './verify-ballots.mjs'
+
+const uncheckedCount =
+  "THE SECRET COUNT WAS NOT CHECKED: the totals and weights behind the results above are only the server's word. " +
+  'To check them, give the minutes, election.bel and election.proofs.json to check.html or "plenum verify"'
 
 /** Returns the report on minutes and the exit status. `digest` is a digest that somebody has kept, `key`
  * the expected key, and `code` that of a ballot to look for. */
@@ -73,6 +78,7 @@ export function checkMinutes(text, digest, { key, code } = {}) {
         ...limitsOf(facts, covered),
         ...findDigest(minutes, covered, digest, versions),
         ...(code === undefined ? [] : [findBallot(lists, code)]),
+        ...(facts.long?.archive ? [uncheckedCount] : []),
       ],
     }
   } catch (error) {

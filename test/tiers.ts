@@ -62,6 +62,7 @@ export const firstTier = {
     'test/page/advance-page',
     'test/page/assembly-evening',
     'test/page/booth-page',
+    'test/page/check-forgeries',
     'test/page/check-page',
     'test/page/first-meeting',
     'test/page/long-vote-ways',

@@ -3,17 +3,19 @@ import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { after, test } from 'node:test'
-import { followed, toDecrypt } from '../../src/belenios/make-count.ts'
-import { decryptionOf } from '../../src/belenios/make-decryption.ts'
-import { makeSecondProofs } from '../../src/belenios/signed/make.ts'
-import { tallyMessage } from '../../src/belenios/signed/statements.ts'
-import { shareIn } from '../../src/belenios/teller.ts'
 import { verifyArchive } from '../../src/belenios/verify.ts'
 import { withArchive } from '../../src/meeting/long/secret/outcome.ts'
 import { checkFile } from '../../src/meeting/minutes/check-file.ts'
 import { openAssociation } from '../support/association.ts'
 import { Electorate, tellersOf } from '../support/election.ts'
-import { hideWeights, reworded, signBlindly, storeSetup, withoutShares } from '../support/forged-setup.ts'
+import {
+  decryptBlindly,
+  hideWeights,
+  reworded,
+  signTallyBlindly,
+  storeSetup,
+  withoutShares,
+} from '../support/forged-setup.ts'
 import { election, makeLongVote, motion } from '../support/long-vote.ts'
 import { presenceFolder } from '../support/presence-client.ts'
 import { runPlenum } from '../support/server.ts'
@@ -176,20 +178,9 @@ test('hidden weights in a vote of equals are refused by tellers, and by the veri
   await people.reaches('decrypting')
   await assert.rejects(people.nextStep(ada), { kind: 'weights' })
 
-  const { signatures, event } = (await people.vote.as(ada, 'signatures')).json
-  const { codes } = (await people.vote.as(ada, 'codes')).json
-  const signature = signBlindly(people, ada, tallyMessage(signatures.statement, event, codes))
-  const { json: data } = await people.asTeller(ada, { step: 'tally', text: signature })
+  await signTallyBlindly(people, ada)
   await assert.rejects(people.nextStep(ada), { kind: 'weights' })
-  const archive = await people.archive()
-  const { audit } = followed(archive)
-  const share = await shareIn(data, people.codes.get(ada), data.turn.output, true)
-  const text = await decryptionOf(audit.election, toDecrypt(audit), share)
-  await people.asTeller(ada, {
-    step: 'decryption',
-    text,
-    proof: makeSecondProofs(archive, text, String(share)),
-  })
+  await decryptBlindly(people, ada)
   await people.vote.reaches('over')
   assert.deepEqual((await people.vote.desk()).results[0].outcome.tally, [5, 4, 0])
   const { code, stdout } = await verifyFiles(people)

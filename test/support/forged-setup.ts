@@ -1,9 +1,12 @@
 // Stores the set-ups that a dishonest or an older server would, in a test's own database.
 import { readArchive } from '../../src/belenios/archive.ts'
 import { compact, hexHash } from '../../src/belenios/hashes.ts'
+import { followed, toDecrypt } from '../../src/belenios/make-count.ts'
+import { decryptionOf } from '../../src/belenios/make-decryption.ts'
+import { makeSecondProofs } from '../../src/belenios/signed/make.ts'
 import { credentialsText } from '../../src/belenios/make-setup.ts'
-import { setupCodeOf, setupMessage } from '../../src/belenios/signed/statements.ts'
-import { channelOf } from '../../src/belenios/teller.ts'
+import { setupCodeOf, setupMessage, tallyMessage } from '../../src/belenios/signed/statements.ts'
+import { channelOf, shareIn } from '../../src/belenios/teller.ts'
 import { writeEvent } from '../../src/belenios/write.ts'
 import { written } from '../../src/belenios/written.ts'
 import type { Electorate } from './election.ts'
@@ -58,4 +61,25 @@ export async function hideWeights(people: Electorate, weights: Record<number, bi
   const stated = JSON.parse(statement)
   stated.credentials.hash = hexHash(credentials)
   await storeSetup(people, { election, statement: JSON.stringify(stated) }, [...people.codes.keys()])
+}
+
+export async function signTallyBlindly(people: Electorate, member: number): Promise<void> {
+  const { signatures, event } = (await people.vote.as(member, 'signatures')).json
+  const { codes } = (await people.vote.as(member, 'codes')).json
+  const signature = signBlindly(people, member, tallyMessage(signatures.statement, event, codes))
+  await people.asTeller(member, { step: 'tally', text: signature })
+}
+
+/** Decrypts without any check of the weights, as an older page does. */
+export async function decryptBlindly(people: Electorate, member: number): Promise<void> {
+  const { json: data } = await people.asTeller(member)
+  const archive = await people.archive()
+  const { audit } = followed(archive)
+  const share = await shareIn(data, people.codes.get(member), data.turn.output, true)
+  const text = await decryptionOf(audit.election, toDecrypt(audit), share)
+  await people.asTeller(member, {
+    step: 'decryption',
+    text,
+    proof: makeSecondProofs(archive, text, String(share)),
+  })
 }

@@ -22,6 +22,8 @@ export type Answer = Readonly<{
   /** Of an archive, which has no `findings`. */
   lines?: readonly Pick<Finding, 'ok' | 'text'>[]
   open?: readonly string[]
+  /** The results are only the server's word, and must not be shown as counted again. */
+  lacksArchive?: true
 }>
 
 export const nothingKept: Kept = { code: null, digest: null, key: null }
@@ -77,11 +79,15 @@ export async function answerFor(
       findings,
     }
   }
-  const open = [
-    ...openPoints(findings, kept),
-    ...(!archive && isOpen(findings, 'archive') ? [t('open.archive')] : []),
-    ...(name === null ? [t('open.server')] : []),
-  ]
+  const open = [...openPoints(findings, kept), ...(name === null ? [t('open.server')] : [])]
+  if (!archive && isOpen(findings, 'archive'))
+    return {
+      tone: 'neither',
+      sentence: t('archive.missing'),
+      findings,
+      open: [t('open.archive'), ...open],
+      lacksArchive: true,
+    }
   const { ballot, extract } = findings
   if (extract) {
     const isOwnCode = kept.digest !== null && !isOpen(findings, 'digest')

@@ -42,9 +42,12 @@ export async function answerForArchive(bytes: Uint8Array, kept: WithProofs, repo
   if (invalid > 0)
     return { tone: 'neither', sentence: t('archive.invalid', { n: invalid }), lines: checks, fingerprint }
   const isOver = checks.some(({ check, ok }) => check === 'result' && ok)
+  // Only the signed set-up says whether the credentials may have weights.
+  const lacksProofs = checks.some(({ check, ok }) => check === 'proofs' && ok === null)
+  const state = !isOver ? 'unfinished' : lacksProofs ? 'unproven' : 'good'
   return {
-    tone: isOver ? 'good' : 'neither',
-    sentence: t(isOver ? 'archive.good' : 'archive.unfinished', { name: name ?? '' }),
+    tone: state === 'good' ? 'good' : 'neither',
+    sentence: t(`archive.${state}`, { name: name ?? '' }),
     ...(kept.code !== null && { advice: t('archive.counts') }),
     lines: checks,
     fingerprint,

@@ -140,7 +140,7 @@ function Page(): JSX.Element {
           </p>
         )}
         {findings?.ballot && shown?.tone === 'good' && <Choice ballot={findings.ballot} />}
-        {findings && shown?.open && <Recounted findings={findings} />}
+        {findings && shown?.open && !shown.lacksArchive && <Recounted findings={findings} />}
         {findings?.extract && shown?.open && (
           <section>
             <h2>{t('extract.says')}</h2>

@@ -179,6 +179,7 @@ export const secondTier = {
     'test/page/floor-page',
     'test/page/fonts',
     'test/page/foreign-name',
+    'test/page/freed-seat-page',
     'test/page/guests-page',
     'test/page/guides',
     'test/page/hall-page',

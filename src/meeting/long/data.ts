@@ -199,7 +199,12 @@ export type WrittenResult = {
 }
 
 /** What passing over a name would do. `byLot`: a lot will settle the tie. `seen` goes into the request. */
-export type Successor = Succession & { byLot: boolean; seen: number }
+export type Successor = Succession & {
+  byLot: boolean
+  seen: number
+  /** A running run-off will not settle this tie, though its count would if the name were passed over after it. */
+  awaitsRunOff?: true
+}
 
 export type Attachment = {
   id: number

@@ -127,7 +127,16 @@ export async function findSuccessor(
 ): Promise<{ successor: Successor }> {
   const seats = await readSeats(tx, vote, item)
   const found = await succeed(seats, name, await readRounds(tx, vote, item))
-  return { successor: { ...found, byLot: seats.byLot, seen: seats.changes.length } }
+  const runOff = wholeRunOffFor(await readMadeRunOffs(tx, vote.meeting), item)
+  const awaitsRunOff = runOff?.state === 'running' && found.tied.length > 0 && holdersIn(seats).includes(name)
+  return {
+    successor: {
+      ...found,
+      byLot: seats.byLot,
+      seen: seats.changes.length,
+      ...(awaitsRunOff && { awaitsRunOff }),
+    },
+  }
 }
 
 /**

@@ -25,14 +25,16 @@ type Props = {
 }
 
 const successorWords = (found: Successor): string =>
-  [
-    ...(found.unavailable ? [t('passOver.unavailable', { names: t.list(found.unavailable) })] : []),
-    ...(found.byRunOff ? [t('passOver.byRunOff', { names: t.list(found.byRunOff) })] : []),
-    ...successionReasons(found)
-      .filter(({ type }) => !found.byLot || type !== 'equal')
-      .map((one) => reasonText(one, reasonTexts)),
-    ...(found.byLot && found.tied.length > 0 ? [t('passOver.lot', { names: t.list(found.tied) })] : []),
-  ].join(' ')
+  found.awaitsRunOff
+    ? t('passOver.awaitsRunOff')
+    : [
+        ...(found.unavailable ? [t('passOver.unavailable', { names: t.list(found.unavailable) })] : []),
+        ...(found.byRunOff ? [t('passOver.byRunOff', { names: t.list(found.byRunOff) })] : []),
+        ...successionReasons(found)
+          .filter(({ type }) => !found.byLot || type !== 'equal')
+          .map((one) => reasonText(one, reasonTexts)),
+        ...(found.byLot && found.tied.length > 0 ? [t('passOver.lot', { names: t.list(found.tied) })] : []),
+      ].join(' ')
 
 /** Passes over a winner after naming their successor, or takes the last such step back. */
 export function PassingOver({
@@ -60,7 +62,7 @@ export function PassingOver({
   const send = (sent: Promise<unknown>): Promise<void> =>
     sent.then(() => [pick, setReason].forEach((set) => set(''))).finally(() => void reload())
   const [names, last] = [passable(answers, outcome, passings), passings?.at(-1)]
-  const seen = typeof found === 'string' ? undefined : found.seen
+  const seen = typeof found === 'string' || found.awaitsRunOff ? undefined : found.seen
   const why = (
     <Field label={t('passOver.reason')} hint={t('passOver.told', { phase: desk.phase })}>
       <LimitedInput

@@ -24,7 +24,7 @@ function questionOf(
   language: Language,
 ): PublicQuestion {
   const t = decisionTextsIn(language)
-  const { unit, bars, hasRunOff } = figures
+  const { unit, bars, hasRunOff, repeats } = figures
   const out = bars.filter(({ isOut }) => isOut).map(({ name }) => name)
   return {
     subject,
@@ -33,6 +33,7 @@ function questionOf(
     unit,
     bars: bars.map((bar) => ({ ...bar, name: answerText(bar.name, minutesTexts(language)) })),
     remarks: [
+      ...(repeats ? [t('repetition', repeats)] : []),
       ...(unit === 'votes' ? [] : [t('public.unit', { unit })]),
       ...(out.length > 0 ? [t('public.out', { names: t.list(out) })] : []),
       ...(hasRunOff ? [t('public.open')] : []),

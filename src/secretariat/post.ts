@@ -54,7 +54,7 @@ export type Post = Readonly<
       kind: 'result'
       results: readonly ToldResult[]
       isCounted?: boolean
-      replaced?: 'own' | 'perhaps' | undefined
+      replaced?: 'own' | 'perhaps' | 'ownSeen' | 'perhapsSeen' | undefined
       abandoned?: Incident | undefined
     }
   /** It tells all answers that are stored for the member, or in a secret vote only the tracking code. */

@@ -13,6 +13,8 @@ export type Figures = Readonly<{
   unit: ResultUnit
   bars: ResultBar[]
   hasRunOff: boolean
+  /** The erased run-off that this vote has repeated, and whose result stands. */
+  repeats?: { title: string; code: string }
 }>
 
 /** `outcome` and `remarks` are in the reader's language. `runOff` is the id of a later round, once that is published too. */

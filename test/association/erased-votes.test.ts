@@ -74,6 +74,11 @@ test('a tie stays settled when its run-off is erased', async () => {
     (await again.minutes('minutes.txt')).text.replace(/\s+/g, ' '),
     /not the run-off. That was “Second round”/,
   )
+  const repetition = async () => (await decisionsOf(club)).find(({ meeting }) => meeting === again.id)?.result
+  await until('the repetition is listed', repetition)
+  assert.match(await repetition(), /^This vote is not the run-off.*Yan/)
+  const { result } = await club.ok('GET', `/meetings/${again.id}/published`)
+  assert.match(result.questions[0].remarks.join(), /not the run-off/)
   assert.ok((await again.desk()).incidents.every(({ type }) => type !== 'runOff'))
   await erase(first)
   assert.equal((await sql`select from plenum.erased_run_off`).length, 0)

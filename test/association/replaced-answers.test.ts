@@ -60,3 +60,30 @@ test('so is a vote in advance', async () => {
   const { vote } = await prepareMeeting(club, { chair: ada })
   assert.deepEqual(await replace(vote), [{ type: 'answerReplaced', member: bo, name: 'Bo' }])
 })
+
+for (const isSecret of [false, true])
+  test(`${isSecret ? 'a ballot' : 'an answer'} that is replaced through a link that an organiser has looked up is recorded and told`, async () => {
+    const election = isSecret ? await makeElection(club, { chair: ada }) : null
+    const vote = election?.vote ?? (await makeLongVote(club, { chair: ada }))
+    const voters = election ?? vote
+    await vote.reaches('open')
+    const lookUp = (member: number) => club.ok('POST', `/meetings/${vote.id}/invitations/link`, { member })
+    // Cy gets his link by hand, and changes his own mind.
+    await lookUp(cy)
+    for (const member of members) await voters.cast(member, 0)
+    await voters.cast(cy, 1)
+    await lookUp(bo)
+    await voters.cast(bo, 1)
+    assert.deepEqual((await mails()).match(/^\w+(?=@.*an organiser had seen)/gm), ['bo'])
+    await voters.cast(bo, 2)
+    await mails()
+    const { incidents } = await vote.end()
+    assert.deepEqual(
+      incidents.filter(({ type }) => type.startsWith('seenLink')).map(({ at: _at, ...incident }) => incident),
+      [isSecret ? { type: 'seenLinkBallot' } : { type: 'seenLinkAnswer', member: bo, name: 'Bo' }],
+    )
+    const told = await mails()
+    assert.match(told, /^bo@.*is over.*an organiser had seen/m)
+    assert.doesNotMatch(told, /^ada@.*an organiser had seen/m)
+    assert.equal((await club.db.sql`select from plenum.post where details::text like '%seenLink%'`).length, 0)
+  })

@@ -127,6 +127,32 @@ test('the minutes keep the title of a motion, and do not say that an added text 
   assert.match(await minutesOf(vote), /Raise the fee.*Title as moved: Lower the fee As amended: It is 100/)
 })
 
+test('a member whose motion gets another mover is told, and stays in the minutes', async () => {
+  const { id, give, vote } = await prepareMeeting(club, { chair: ada })
+  const member = await club.join(id, bo)
+  for (const [n, title] of ['Oars', 'Sails'].entries()) {
+    assert.equal(await ask(member, { type: 'motion', title, text: '' }), 'done')
+    await give({ type: 'item', item: 3 + n, state: 'planned' })
+  }
+  await give({ type: 'item', item: 3, mover: 'The board' })
+  assert.match(await mails(), /^bo@.*listed as moved by “The board”/m)
+  for (const type of ['open', 'finish']) await give({ type })
+  assert.match(await minutesOf(vote), /Moved by: The board Submitted by: Bo .*Moved by: Bo (?!Submitted)/)
+})
+
+test('another person in charge is an incident where they decide a tie', async () => {
+  for (const tie of ['chair', 'fails']) {
+    const majority = { base: 'cast', need: [1, 2], atLeast: false, tie }
+    const vote = await invited({ questions: [motion('Buy a boat?', { majority })] })
+    const path = `/meetings/${vote.id}`
+    await club.ok('PUT', path, { ...(await club.ok('GET', path)), chairs: [bo] })
+    await vote.begin()
+    assert.equal(/^ada@.*changed from Ada to Bo/m.test(await mails()), tie === 'chair')
+    await vote.end()
+    assert.equal((await minutesOf(vote)).includes('changed from Ada to Bo'), tie === 'chair')
+  }
+})
+
 test("the minutes tell of an organiser who was added under a colleague's name, and of another mail account", async () => {
   const pat = await addOrganiser(club, { name: 'Pat' })
   const kim = await addOrganiser(club, { name: 'Kim' })

@@ -1,6 +1,7 @@
 // Derives the rows of the association's list of decisions from stored minutes.
 import type { ISql } from 'postgres'
 import { lexemesOf } from '../../secretariat/decision-search.ts'
+import { decisionTextsIn } from '../../secretariat/decisions.ts'
 import { type Language, languages } from '../../texts/languages.ts'
 import type { Minutes } from '../minutes/facts.ts'
 import { readStoredMinutes } from '../store/minutes.ts'
@@ -12,7 +13,7 @@ import { votesOf, type Vote } from './minutes/votes.ts'
 import { localIn } from './record/zone.ts'
 import { seatHolders } from '../voting/seats.ts'
 import { withReports } from '../minutes/versions.ts'
-import { figuresOf } from './result-figures.ts'
+import { figuresOf, repeatedRunOff } from './result-figures.ts'
 
 /** `names` are the candidates or answers, by which a row is found too. */
 type Listed = {
@@ -49,6 +50,7 @@ function rowsOf({ facts: signed, notes, wrong }: Minutes, language: Language): L
   const t = minutesTexts(language)
   const whole = { subject: facts.meeting.name, wording: '' }
   if (wrong.length > 0) return [{ ...whole, verdict: 'invalid', result: t('invalid') }]
+  const repeats = repeatedRunOff(facts)
   const rows = decisionRows(facts, votesOf(facts), t).map(({ subject, result, vote }): Listed => {
     if (!vote) return { subject, result, wording: '', verdict: facts.long ? 'nobody' : 'postponed' }
     const { poll, item, repeatedIn } = vote
@@ -58,7 +60,7 @@ function rowsOf({ facts: signed, notes, wrong }: Minutes, language: Language): L
     const isReplaced = repeatedIn !== undefined && outcome.verdict !== 'elected'
     return {
       subject,
-      result,
+      result: repeats ? `${decisionTextsIn(language)('repetition', repeats)} ${result}` : result,
       vote,
       wording: isOnText ? (poll.standing?.text ?? item.text) : '',
       ...(isReplaced ? { verdict: 'repeated' } : outcome),

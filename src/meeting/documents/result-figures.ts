@@ -16,6 +16,11 @@ function turnoutOf(facts: MinutesFacts): Figures['turnout'] {
   )
 }
 
+export function repeatedRunOff({ long }: MinutesFacts): Figures['repeats'] {
+  const erased = long?.incidents.find((one) => one.type === 'runOffErased')
+  return erased && { title: erased.title, code: erased.code }
+}
+
 type Counts = readonly (string | number | null)[]
 
 function countsOf({ election, shares, tally }: Outcome): [Figures['unit'], Counts] {
@@ -26,7 +31,12 @@ function countsOf({ election, shares, tally }: Outcome): [Figures['unit'], Count
 
 /** `vote` is missing for a row on which none was taken. */
 export function figuresOf(facts: MinutesFacts, vote?: Vote): Figures {
-  const whole = { code: digestText(facts.seals.at(-1)?.hash ?? ''), turnout: turnoutOf(facts) }
+  const repeats = repeatedRunOff(facts)
+  const whole = {
+    code: digestText(facts.seals.at(-1)?.hash ?? ''),
+    turnout: turnoutOf(facts),
+    ...(repeats && { repeats }),
+  }
   const { outcome, election, bloc = [] } = vote?.poll.decision ?? {}
   if (!vote || !outcome) return { ...whole, unit: 'votes', bars: [], hasRunOff: false }
   const { poll, item, passings, isWritten } = vote

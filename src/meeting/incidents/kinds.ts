@@ -105,6 +105,12 @@ export const incidentKinds = {
     mailed: ['concerned'],
     isDifference: true,
   }),
+  // `members` were in charge before.
+  chairChanged: kind<{ since: Since; members: number[]; former: string[]; names: string[] }>({
+    shown: 'all',
+    mailed: ['concerned'],
+    isDifference: true,
+  }),
   voteLost: kind<Voters>({ ...toConcerned, isDifference: true }),
   voteGained: kind<Voters>({ isDifference: true }),
   sharesChanged: kind<Voters>({ ...toConcerned, isDifference: true }),
@@ -128,6 +134,8 @@ export const incidentKinds = {
   // These two are mailed to former addresses too, by `watchReplacement`.
   answerReplaced: kind<Member>({ shown: 'concerned', keepsFormat: true }),
   ballotReplaced: kind<object>({ keepsFormat: true }),
+  seenLinkAnswer: kind<Member>({ shown: 'concerned', keepsFormat: true }),
+  seenLinkBallot: kind<object>({ keepsFormat: true }),
   struck: kind<Member & Reasoned & { vote: 'none' | 'leftOut' | 'stays' }>({
     shown: 'concerned',
     mailed: ['concerned'],

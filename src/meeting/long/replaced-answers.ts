@@ -1,6 +1,7 @@
-// Whoever can change a member's address can get a new link in their name, and vote over their answer.
+// Whoever can change a member's address can get a new link in their name, and vote over their answer. So can whoever sees their link.
 import type { ISql } from 'postgres'
 import { isLinkNewer, mailEveryAddress, wasLinkReplaced } from '../../secretariat/newer-links.ts'
+import { mayLinkBeSeen, wasLinkSeenNeedlessly } from '../../secretariat/seen-links.ts'
 import { readIncidents, recordIncident } from '../incidents/store.ts'
 import type { MemberId } from '../model/member.ts'
 import type { StoredAnswer } from './data.ts'
@@ -31,6 +32,34 @@ export async function watchReplacement(
     )
     return await mailEveryAddress(tx, meeting, member, { text: 'answerReplaced', values: { title } })
   }
+  const [oldest] = replaced
+    .filter(({ way }) => way === 'online')
+    .map(({ at }) => at)
+    .toSorted()
+  if (oldest && (await wasLinkSeenNeedlessly(tx, meeting, member, oldest)))
+    await tellOfSeenLink(tx, vote, member)
+}
+
+const hasSeenLinkAnswer = async (sql: ISql, meeting: number, member: MemberId): Promise<boolean> =>
+  (await readIncidents(sql, meeting, 'seenLinkAnswer')).some((one) => one.member === member)
+
+const hasSeenLinkBallot = async (sql: ISql, meeting: number): Promise<boolean> =>
+  (await readIncidents(sql, meeting, 'seenLinkBallot')).length > 0
+
+/** The incident is not repeated, so that a member cannot fill the minutes by changing their vote. */
+async function tellOfSeenLink(tx: ISql, vote: Vote, member: MemberId): Promise<void> {
+  const { meeting, title, terms } = vote
+  const named = terms.names === 'secret' ? null : await findElector(tx, vote, member)
+  const isKnown = named ? await hasSeenLinkAnswer(tx, meeting, member) : await hasSeenLinkBallot(tx, meeting)
+  if (!isKnown)
+    await recordIncident(
+      tx,
+      meeting,
+      named ? { type: 'seenLinkAnswer', member, name: named.name } : { type: 'seenLinkBallot' },
+    )
+  // Nothing stores who was told of a secret ballot, so each one is mailed.
+  if (!isKnown || !named)
+    await mailEveryAddress(tx, meeting, member, { text: 'seenLinkUsed', values: { title } })
 }
 
 /** For the mail with the result. Nothing stores whose secret ballot was replaced, so all who got a new link are warned. */
@@ -38,8 +67,12 @@ export async function readReplacement(
   sql: ISql,
   meeting: number,
   member: MemberId,
-): Promise<'own' | 'perhaps' | undefined> {
+): Promise<'own' | 'perhaps' | 'ownSeen' | 'perhapsSeen' | undefined> {
   if ((await readIncidents(sql, meeting, 'answerReplaced')).some((one) => one.member === member)) return 'own'
   const ballots = await readIncidents(sql, meeting, 'ballotReplaced')
-  return ballots.length > 0 && (await wasLinkReplaced(sql, meeting, member)) ? 'perhaps' : undefined
+  if (ballots.length > 0 && (await wasLinkReplaced(sql, meeting, member))) return 'perhaps'
+  if (await hasSeenLinkAnswer(sql, meeting, member)) return 'ownSeen'
+  return (await hasSeenLinkBallot(sql, meeting)) && (await mayLinkBeSeen(sql, meeting, member))
+    ? 'perhapsSeen'
+    : undefined
 }

@@ -60,6 +60,8 @@ export type MinutesItem = Pick<ItemData, 'id' | 'label' | 'kind' | 'title' | 'te
   moved?: string | null
   /** The title that a member gave their motion, if it has another now. */
   movedTitle?: string
+  /** The member who sent the motion in, if `mover` is not their name. */
+  submitter?: string
   /** The text of its motion, if an amendment was moved by editing that. */
   original?: string
   /** What the elected have said to their election; absent if nobody was asked. */

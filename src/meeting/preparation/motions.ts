@@ -48,6 +48,8 @@ export async function tellOfMotions(tx: ISql, meeting: number, before: readonly 
         values: { motion: known.motion },
         quote: `${values.motion}\n${quote}`,
       })
+    if (known && known.mover !== values.mover)
+      await askForMail(tx, meeting, [by], { kind: 'memo', item: `mover ${id}`, text: 'moverChanged', values })
     if (known ? known.fate === values.fate : values.fate !== 'waiting') continue
     await askForMail(tx, meeting, [by], {
       kind: 'memo',

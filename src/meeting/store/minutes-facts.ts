@@ -83,6 +83,8 @@ async function readPeople(
           'moved', i.moved_text, 'isProposal', i.proposed_by is not null)::jsonb || jsonb_strip_nulls(jsonb_build_object(
           'original', case when i.kind = 'amendment' then i.original_text end, 'seconder', nullif(i.seconder, ''),
           'movedTitle', nullif(i.moved_title, i.title),
+          'submitter', (select nullif(fullname, i.mover) from membership_member where user_id = i.proposed_by
+            and (i.mover <> '' or exists (select from plenum.roll where meeting_id = i.meeting_id and member_id = user_id))),
           'acceptances', (select jsonb_agg(jsonb_build_object('name', c -> 'name', 'accepts', c -> 'accepts') order by n)
             from jsonb_array_elements(i.candidates) with ordinality as listed(c, n) where c -> 'accepts' is not null)))
           order by i.position)

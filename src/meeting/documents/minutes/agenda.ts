@@ -34,6 +34,7 @@ export function agenda(
     return [
       headingOf(facts, item, t),
       ...lines(item.mover === '' ? [] : [t('labelled', { label: t('mover'), text: item.mover })]),
+      ...lines(item.submitter ? [t('labelled', { label: t('submitter'), text: item.submitter })] : []),
       ...lines(item.seconder ? [t('labelled', { label: t('seconder'), text: item.seconder })] : []),
       ...written(t('movedTitle'), item.movedTitle ?? ''),
       ...movedText(item, own, t),

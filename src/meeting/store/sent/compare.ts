@@ -154,3 +154,22 @@ export async function compareWithSent(tx: ISql, meeting: number): Promise<void> 
     await recordIncident(tx, meeting, incident)
   }
 }
+
+/** Records it if the casting vote of a long vote is not with the person who had it when members were told. */
+export async function compareChairs(tx: ISql, meeting: number, chairs: readonly MemberId[]): Promise<void> {
+  const sent = await tx<{ since: Since; members: MemberId[] | null }[]>`
+    select min(since) since, plan -> 'chairs' members from plenum.sent_plan where meeting_id = ${meeting} group by 2 order by min(id)`
+  const soleAmong = (all: readonly MemberId[]): MemberId | undefined =>
+    all.length === 1 ? all[0] : undefined
+  const namesOf = async (all: readonly MemberId[]): Promise<string[]> =>
+    (await readPeople(tx, meeting, all)).map(({ name }) => name)
+  for (const { since, members } of sent)
+    if (members && soleAmong(members) !== soleAmong(chairs))
+      await recordIncident(tx, meeting, {
+        type: 'chairChanged',
+        since,
+        members,
+        former: await namesOf(members),
+        names: await namesOf(chairs),
+      })
+}

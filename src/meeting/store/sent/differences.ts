@@ -36,6 +36,8 @@ export type WholePlan = Readonly<{
   terms: object | null
   rules: object
   papers: string[]
+  /** Those in charge of a long vote. They matter only for a casting vote: see `compareChairs`. */
+  chairs?: MemberId[] | null
   items: WholeItem[]
 }>
 
@@ -70,6 +72,7 @@ const partsOfPlan = ({
   opens: _opens,
   until: _until,
   items: _items,
+  chairs: _chairs,
   ...parts
 }: WholePlan): Record<string, unknown> => parts
 

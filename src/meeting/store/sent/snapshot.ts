@@ -10,6 +10,7 @@ export async function readWholePlan(sql: ISql, meeting: number): Promise<WholePl
   const [plan] = await sql<[Omit<WholePlan, 'papers'>]>`
     select to_json(m.dateandtime) opens, to_json(l.until) "until", m.name title, coalesce(l.text, '') as text,
       coalesce(d.place, '') place, l.terms, y.rules,
+      (select json_agg(member_id order by member_id) from membership_meeting_meetingadmins where meeting_id = l.meeting_id) chairs,
       coalesce((select json_agg(json_build_object('id', id, 'title', title, 'text', text, 'draft', draft,
           'isMoved', proposed_by is not null, 'isNominated', l.until is not null and nominations_closed is not null,
           'candidates', (select coalesce(json_agg(json_build_object('user', one -> 'user', 'stands', one -> 'stands',

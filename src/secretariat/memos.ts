@@ -36,3 +36,17 @@ export async function mailOrganisers(
     order by id
     on conflict do nothing`
 }
+
+/** Mails members about an entry of the activity log, which counts them. The mails still go if a member is erased. */
+export async function mailAboutEntry(
+  tx: ISql,
+  entry: string,
+  notices: readonly { member: number; memo: Memo }[],
+): Promise<void> {
+  const { count } = await tx`
+    insert into plenum.post (kind, details, is_bulk, due_at)
+    select 'memo', memo || jsonb_build_object('kind', 'memo', 'to', jsonb_build_object('name', fullname, 'address', email)), true, now()
+    from jsonb_to_recordset(${JSON.stringify(notices)}::text::jsonb) n(member int, memo jsonb)
+      join plenum.member on member_id = n.member join membership_member on user_id = n.member where email is not null`
+  await tx`update plenum.activity set told = told + ${count} where id = ${entry}`
+}

@@ -2,7 +2,7 @@
 
 import type { ISql } from 'postgres'
 import { readAssociationLanguage } from '../../../secretariat/activity/field-words.ts'
-import type { Memo } from '../../../secretariat/memos.ts'
+import { mailAboutEntry, type Memo } from '../../../secretariat/memos.ts'
 import { catalogue } from '../../../texts/catalogue.ts'
 import english from '../../../texts/en/incidents.json' with { type: 'json' }
 import type { MemberId } from '../../model/member.ts'
@@ -105,10 +105,5 @@ export async function tellOfLostVotes(tx: ISql, entry: string): Promise<void> {
       quote: lines.map(({ text }) => text).join('\n\n'),
     },
   }))
-  const { count } = await tx`
-    insert into plenum.post (kind, details, is_bulk, due_at)
-    select 'memo', memo || jsonb_build_object('kind', 'memo', 'to', jsonb_build_object('name', fullname, 'address', email)), true, now()
-    from jsonb_to_recordset(${JSON.stringify(notices)}::text::jsonb) n(member int, memo jsonb)
-      join plenum.member on member_id = n.member join membership_member on user_id = n.member where email is not null`
-  await tx`update plenum.activity set told = told + ${count} where id = ${entry}`
+  await mailAboutEntry(tx, entry, notices)
 }

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { prepareMeeting } from '../support/advance.ts'
-import { ask } from '../support/assembly.ts'
+import { ask, houseRules } from '../support/assembly.ts'
 import { election, inHours, type LongVote, makeLongVote, motion } from '../support/long-vote.ts'
 import { openMailingClub } from '../support/mailing-club.ts'
 import { addOrganiser, changeMember } from '../support/organisers.ts'
@@ -138,6 +138,24 @@ test('a member whose motion gets another mover is told, and stays in the minutes
   assert.match(await mails(), /^bo@.*listed as moved by “The board”/m)
   for (const type of ['open', 'finish']) await give({ type })
   assert.match(await minutesOf(vote), /Moved by: The board Submitted by: Bo .*Moved by: Bo (?!Submitted)/)
+})
+
+test('a member is told if a check-in or a proxy has cancelled their vote in advance', async () => {
+  const { give, vote } = await prepareMeeting(club, {
+    chair: ada,
+    rules: { majorities: houseRules.majorities, mandates: houseRules.mandates },
+  })
+  for (const member of [bo, cy, di]) await vote.cast(member, 1)
+  await give({ type: 'mandate', principal: cy, holder: 'chair' })
+  await give({ type: 'open' })
+  for (const user of [bo, di]) await give({ type: 'checkin', user, way: 'device' })
+  await give({ type: 'checkin', user: di, way: null })
+  await give({ type: 'newpoll', kind: 'motion', question: 'Roof', item: 1, minutes: 5 })
+  for (const type of ['endpoll', 'finish']) await give({ type })
+  assert.deepEqual((await mails()).match(/^\w+(?=@.*votes in advance was not counted)/gm)?.sort(), [
+    'bo',
+    'cy',
+  ])
 })
 
 test('another person in charge is an incident where they decide a tie', async () => {

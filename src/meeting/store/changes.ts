@@ -11,6 +11,7 @@ import { mayTouchAdvance, type Write } from '../model/writes.ts'
 import { closeUrn, insertBallotKeys, writeBallot } from './ballot.ts'
 import { readAdvance } from './advance.ts'
 import { insertElectors, writeAssembly, writeQuestion, writeStays } from './assembly.ts'
+import { tellOfCancelledAdvance } from './cancelled-advance.ts'
 import { setAllowRejoin } from './credentials.ts'
 import { writeParts } from './parts.ts'
 import { codeOf } from './states.ts'
@@ -50,7 +51,10 @@ export async function writeChanges(
       : { result: await act(), hasNews: false }
   for (const incident of write.openPoll?.assembly?.incidents ?? [])
     await recordIncident(tx, meeting, incident)
-  if (write.state?.to === 'finished') await storeCircumstances(tx, meeting)
+  if (write.state?.to === 'finished') {
+    await storeCircumstances(tx, meeting)
+    if (isAssembly) await tellOfCancelledAdvance(tx, meeting)
+  }
   const advance = (hasNews || write.assembly?.readRoll === 'fixed') && (await readAdvance(tx, meeting))
   return { poll, ...(roll && { roll }), ...(advance && { advance }) }
 }

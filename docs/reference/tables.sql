@@ -1205,6 +1205,7 @@ CREATE TABLE plenum.member (
   country text,
   is_voteless boolean NOT NULL DEFAULT false,
   joined_on date,
+  legacy_joined_on date,
   PRIMARY KEY (member_id),
   UNIQUE (number) DEFERRABLE INITIALLY DEFERRED,
   CHECK (weight >= 0::numeric)

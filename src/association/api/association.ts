@@ -43,7 +43,7 @@ export const associationRoutes = [
           >,
         ]
       >`
-      select count(*)::int members, (count(*) filter (where paiduntil >= ${today(sql)} and coalesce(joined_on <= ${today(sql)}, true)))::int entitled,
+      select count(*)::int members, (count(*) filter (where paiduntil >= ${today(sql)} and coalesce(nullif(joined_on, legacy_joined_on) <= ${today(sql)}, true)))::int entitled,
         (count(*) filter (where paiduntil >= ${today(sql)} and joined_on is null))::int undated,
         (count(*) filter (where ${isMemberOn(sql, today(sql))}))::int invited,
         (select min(id) from membership_meeting m where ${coversMeeting(sql, caller, sql`m.id`)}) "firstMeeting",

@@ -66,6 +66,10 @@ export const importTables = `
     reason text not null default '',
     members bigint[] not null default '{}'
   );
+  -- Earlier releases stored a year or month of joining as its last day, and let such a member vote.
+  -- While joined_on is still that day, it only counts for a length of membership.
+  alter table plenum.member add legacy_joined_on date;
+  update plenum.member set legacy_joined_on = joined_on where joined_on >= current_date - 1;
   create or replace function plenum.invited(meeting bigint, only_member bigint default null)
   returns table (member_id bigint, name text, is_voteless boolean)
   language plpgsql stable set plan_cache_mode = force_custom_plan as $$
@@ -73,17 +77,19 @@ export const importTables = `
     day date := plenum.meeting_day(meeting);
     latest_birth date := day - make_interval(years => plenum.voting_age(meeting));
     latest_joining date := day - plenum.member_days(meeting);
+    joined_by date;
     chosen integer[];
   begin
     -- Nobody votes before their day of joining.
     if latest_joining is null and exists (select from plenum.member l
         where l.joined_on > day and (only_member is null or l.member_id = only_member)) then
-      latest_joining := greatest(day, (select now() at time zone coalesce(a.zone, current_setting('TimeZone')) from plenum.association a)::date);
+      joined_by := greatest(day, (select now() at time zone coalesce(a.zone, current_setting('TimeZone')) from plenum.association a)::date);
     end if;
-    if latest_birth is null and latest_joining is null then
+    if latest_birth is null and latest_joining is null and joined_by is null then
       return query select e.member_id, e.name, false from plenum.entitled(meeting, only_member) e;
     else
-      return query select e.member_id, e.name, coalesce(l.born_on > latest_birth or l.joined_on > latest_joining, false)
+      return query select e.member_id, e.name, coalesce(l.born_on > latest_birth or l.joined_on > latest_joining
+          or nullif(l.joined_on, l.legacy_joined_on) > joined_by, false)
         from plenum.entitled(meeting, only_member) e
           left join plenum.member l on l.member_id = e.member_id and (only_member is null or l.member_id = only_member);
     end if;

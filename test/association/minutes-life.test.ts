@@ -100,6 +100,8 @@ test('a later meeting approves the very version that it had before it, and can a
     await later.give(command)
   await until('the annulment is noted', async () => (await earlier.vote.minutes()).json.notes.length === 3)
   assert.match((await signedMinutes(earlier.vote)).text, /no longer stands/)
+  assert.doesNotMatch(text, /opened again after/)
+  assert.match((await signedMinutes(later.vote)).text, /opened again after it had ended[^:]*: 1\..*Agenda/)
   assert.equal(await isUnapproved(earlier), true)
 })
 

@@ -138,6 +138,8 @@ export type Circumstances = {
   /** Voters who have or had an organiser's address, and the number of those addresses. */
   atOrganisers?: number
   organisersAddresses?: number
+  /** How many minutes the meeting had before it was finished again. */
+  reopened?: number
   mailChanges?: number
   mailRemovals?: number
   untold?: number

@@ -19,6 +19,7 @@ export function circumstanceLines(
   } = circumstances
   const counted = (
     name:
+      | 'reopened'
       | 'uninvited'
       | 'readdressed'
       | 'atOrganisers'
@@ -41,6 +42,7 @@ export function circumstanceLines(
   const isCrowded = atOrganisers > organisersAddresses || circumstances.readdressed !== undefined
   return {
     weighty: [
+      ...counted('reopened'),
       ...counted('uninvited'),
       ...(returned.length > 0 ? [t('circumstances.returned', { names: t.list(returned) })] : []),
       ...counted('readdressed'),

@@ -55,6 +55,8 @@ async function countCircumstances(tx: ISql, meeting: number): Promise<Counts> {
         intersect select member from voters) m) reweighed,
       (select count(*)::int from (select member from changes where subject = 'member' and before is not null
         and lower(before ->> 'email') is distinct from lower(after ->> 'email') intersect select member from voters) m) readdressed,
+      (select count(*)::int from plenum.minutes where meeting_id = ${meeting}
+        and not exists (select from plenum.long_vote where meeting_id = ${meeting})) reopened,
       (select count(distinct member)::int from at_organisers) "atOrganisers",
       (select count(distinct address)::int from at_organisers) "organisersAddresses",
       (select count(*)::int from entries e where act = 'meetingChanged' and meeting = ${meeting} and exists (select from plenum.activity_change

@@ -178,3 +178,21 @@ test('both spellings of a domain are one address', () => {
   }
   assert.equal(planImport([uwe], members, { answers: {}, keepsOthers: false, today }).unchanged, 1)
 })
+
+test('a column that had only placeholders is asked about when it gets a date', () => {
+  for (const nothing of ['-', 'NULL', '0000-00-00', '30.12.1899']) {
+    const listWith = (cell: string): string => `Name;Eronnut\nAda Berg;${nothing}\nBo Dahl;${cell}`
+    const kept = open(listWith(nothing)).remember()
+    assert.deepEqual(open(listWith(nothing), kept).doubts(), [], nothing)
+    assert.deepEqual(open(listWith('2026-06-30'), kept).doubts(), ['Eronnut: end'], nothing)
+  }
+})
+
+test('an unused column of days that are written as plain numbers is named, but not one of postcodes', () => {
+  const doubtsOf = (one: string, other: string) =>
+    open(`ID;Name;Sarake\n1;Ada Berg;${one}\n2;Bo Dahl;${other}`).doubts()
+  assert.deepEqual(doubtsOf('', '240630'), ['Sarake: end'])
+  assert.deepEqual(doubtsOf('', '45473'), ['Sarake: end'])
+  assert.deepEqual(doubtsOf('190305', '211127'), ['Sarake: joined'])
+  assert.deepEqual(doubtsOf('45473', '44100'), [])
+})

@@ -1,6 +1,7 @@
 // Says for every column how it is read, and what a person should look at.
-import { cleaned } from './cells.ts'
+import { cleaned, isNothing } from './cells.ts'
 import { type ColumnDates, findDateOrders } from './date-orders.ts'
+import { isZeroDate } from './dates.ts'
 import { hasName } from './layout.ts'
 import { limits } from './remark.ts'
 import {
@@ -61,13 +62,17 @@ export function listColumns(sheet: Sheet, layout: Layout, choices: Choices): Col
   }))
 }
 
+/** Whether an unused column is empty, or has only what programs write for that. */
+export const isBlankColumn = ({ role, question, samples }: Omit<ColumnReading, 'doubt'>): boolean =>
+  role === null && question === null && samples.every((cell) => isNothing(cell) || isZeroDate(cell))
+
 function findDoubt(column: Omit<ColumnReading, 'doubt'>): ColumnDoubt | null {
   const { role, heading, choice, values, dates, question } = column
   const { remembered, origin } = choice
   if (dates?.isInDoubt && (!choice.isConfirmed || dates.order === null)) return 'dates'
   if (choice.isConfirmed || column.samples.length === 0) return null
   if (role === null) {
-    if (origin === 'chosen') return null
+    if (origin === 'chosen' || isBlankColumn(column)) return null
     if (remembered)
       return values?.all.some(({ key }) => key && !remembered.seen.includes(checksumOf(key)))
         ? 'values'

@@ -1,6 +1,6 @@
 // Keeps an organiser's choices by heading, and applies them to the next list.
 import { cleaned } from './cells.ts'
-import { checksumOf, type ColumnReading } from './columns.ts'
+import { checksumOf, type ColumnReading, isBlankColumn } from './columns.ts'
 import { guessLayout, hasName } from './layout.ts'
 import { limits } from './remark.ts'
 import {
@@ -90,11 +90,11 @@ export function choicesToRemember(
 ): RememberedColumn[] {
   if (sheet.isOwn || layout.header === null) return []
   const keys = headingKeys(sheet.rows[layout.header])
-  return columns.flatMap(({ at, role, samples, choice, values, dates }) => {
+  return columns.flatMap((column) => {
+    const { at, role, choice, values, dates } = column
     const heading = at === captionColumn ? captionKey : keys[at]
     // Nobody has judged a column that is empty.
-    if (heading === undefined || (role === null && samples.length === 0 && choice.origin !== 'chosen'))
-      return []
+    if (heading === undefined || (isBlankColumn(column) && choice.origin !== 'chosen')) return []
     const present = (values?.all ?? [])
       .slice(0, limits.values)
       .filter(({ key, group }) => Math.max(key.length, group?.length ?? 0) <= limits.value)

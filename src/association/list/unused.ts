@@ -37,9 +37,21 @@ function asYesOrNo(column: Column): Guess {
   return { role: hints.vote ? 'entitled' : 'groups', isLikely: hints.vote }
 }
 
+/** Reads 240630, or a spreadsheet's count of days. That looks like a postcode, which most members would have. */
+function dayOfNumber(cell: string, { isSparse }: Column): string | null {
+  if (/^\d{6}$/.test(cell)) return readDate(cell.replace(/(..)(..)/, '$1-$2-')).ymd
+  return isSparse && /^[34]\d{4}$/.test(cell) ? readDate(cell).ymd : null
+}
+
 function asDates(column: Column, today: string): Guess {
   const hints = hintsOf(column.heading)
+  const areNumberedDays =
+    !hints.shares &&
+    !hints.other &&
+    !hints.vote &&
+    column.sample.every((cell) => dayOfNumber(cell, column) !== null)
   const dayOf = (cell: string): string | null => {
+    if (areNumberedDays) return dayOfNumber(cell, column)
     // Other plain numbers are read as years or days only where the heading speaks for it.
     if (!hints.end && /^\d+$/.test(cell) && (hints.shares || !/^(?:19|20)\d\d(?:\d{4})?$/.test(cell)))
       return null

@@ -21,6 +21,10 @@ const searches = {
   'Søren Strauß': ['soren strauss', 'Soeren'],
   'Eva O’Neil': ["O'Neil", 'oneil eva'],
   "Pat D'Arcy": ['darcy'],
+  'François d’Aubigné': ['aubigne francois', 'd aubigne'],
+  'Una O´Hara': ["O'Hara", 'O‘Hara'],
+  'Karl Wag\u00adner': ['Karl Wagner'],
+  'Otto/Grete Kohl': ['Kohl Grete'],
   'Anna-Lena Holm': ['Anna Lena', 'holm anna-lena'],
 }
 const smiths = Array.from({ length: 9 }, (_, n) => `Smith ${n}`)

@@ -39,13 +39,15 @@ export const spelled = (name: string): string =>
       .replace(/å/giu, 'aa'),
   )
 
+const apostrophes = /['’‘ʼ´]/g
+
 /** The words of a name, in each of its two spellings. */
 export const readingsOf = (name: string): string[][] =>
   [plain, spelled].map(
     (fold) =>
-      fold(name)
-        .replace(/'/g, '')
-        .match(/[^\s,.;()"]+/g) ?? [],
+      fold(name.replace(apostrophes, ''))
+        .replace(/\p{Cf}/gu, '')
+        .match(/[^\s,.;()"/]+/g) ?? [],
   )
 
 /** The one search for people. A name fits if it contains the search, or if each word of that begins one of its own. */
@@ -53,7 +55,9 @@ export function nameSearch(search: string): (name: string) => boolean {
   if (search.trim() === '') return () => true
   const sought = readingsOf(search).filter((words) => words.length > 0)
   return (name) => {
-    const text = ` ${readingsOf(name)
+    // "d'Aubigné" is one word, and also two.
+    const text = ` ${[...new Set([name, name.replace(apostrophes, ' ')])]
+      .flatMap(readingsOf)
       .map((words) => words.join(' '))
       .join('\n ')}`
     return sought.some(

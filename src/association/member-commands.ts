@@ -219,8 +219,17 @@ function parse([file = '', ...rest]: readonly string[], given: Readonly<Record<s
   }
 }
 
-/** `isOpen`: an unused column very likely counts. `inDoubt` has the headings of all columns with a question. */
-type Read = Readonly<{ members: Listed[]; lines: string[]; isOpen: boolean; inDoubt: string[] }>
+/**
+ * `isOpen`: an unused column very likely counts. `inDoubt` has the headings of all columns with a question.
+ * `guessesLoss`: one of them has a value that gives no vote by a guess.
+ */
+type Read = Readonly<{
+  members: Listed[]
+  lines: string[]
+  isOpen: boolean
+  inDoubt: string[]
+  guessesLoss?: boolean
+}>
 
 /** The flags count before what is remembered. Whoever names the columns has answered the questions about their roles. */
 function setupOf(sheet: Sheet, asked: Asked, remembered: readonly RememberedColumn[]): ListSetup {
@@ -278,6 +287,9 @@ async function readFile(sql: Sql, asked: Asked, today: string): Promise<Read> {
         ...questionLines(columns, { sheet, layout, today }),
       ],
       isOpen: inDoubt.some(({ question }) => question?.needsAnswer),
+      guessesLoss: inDoubt.some(({ values }) =>
+        values?.all.some(({ isKnown, meaning }) => !isKnown && meaning !== 'votes'),
+      ),
       inDoubt: inDoubt.map(({ heading, at }) => heading || `#${at + 1}`),
     }
   } catch (error) {
@@ -363,7 +375,7 @@ async function tryImport(sql: Sql, asked: Asked): Promise<ImportOutcome> {
   const file = site ? 'the site' : printable(asked.file)
   try {
     const today = todayIn((await readSettings(sql)).zone)
-    const { members, lines, isOpen, inDoubt }: Read = site
+    const { members, lines, isOpen, inDoubt, guessesLoss }: Read = site
       ? { members: await readSite(site, today), lines: [], isOpen: false, inDoubt: [] }
       : await readFile(sql, asked, today)
     const request = {
@@ -375,7 +387,7 @@ async function tryImport(sql: Sql, asked: Asked): Promise<ImportOutcome> {
     const { plan, isMade, touched, effect, rights, undone }: Imported = asked.isDryRun
       ? { ...(await planOf(sql, request)), isMade: false, effect: null, undone: [] }
       : await sql.begin((tx) => storeList(tx, asked, request, today))
-    if (isMade && asked.usesRemembered)
+    if (isMade && (asked.usesRemembered || (guessesLoss && rights.dropped > 0)))
       await (inDoubt.length > 0
         ? leaveImportNotice(sql, 'importAsks', inDoubt.join(', '))
         : clearImportNotices(sql, 'importAsks'))

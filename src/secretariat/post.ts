@@ -170,6 +170,20 @@ export async function readUnmailed(
   return rows.map(({ name }) => name)
 }
 
+/**
+ * How many members lack the mail of an incident because it was refused or is stuck. A mail that waits is stuck if the account
+ * is in trouble, or after an hour. One that goes first is due at 'epoch', which says nothing about its age.
+ */
+export async function countUnreached(sql: ISql, meeting: number): Promise<number> {
+  const [{ count }] = await sql<[{ count: number }]>`
+    select count(distinct member_id)::int count from plenum.post
+    where meeting_id = ${meeting} and kind in ('incident', 'extension', 'added') and sent_at is null
+      and (refusal is not null
+        or (due_at is not null and exists (select from plenum.mail_server where trouble is not null))
+        or (due_at > 'epoch' and due_at < now() - interval '1 hour'))`
+  return count
+}
+
 /** Deletes who was mailed which tracking code, and when. A member's last receipt still goes if it is waiting, and then loses its code. */
 export async function forgetReceipts(tx: ISql, meeting: number): Promise<void> {
   await tx`

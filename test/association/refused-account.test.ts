@@ -111,3 +111,20 @@ test('an account that stays blocked holds the count, however often it was tried'
   await vote.timeUp()
   await vote.reaches('interrupted')
 })
+
+for (const [refused, unreached] of [
+  [addresses, 9],
+  [addresses.slice(4, 5), 1],
+  [[], undefined],
+] as const)
+  test(`the minutes count those who were not told, if a notice is refused for ${refused.length} of 9`, async () => {
+    const { vote } = await invite()
+    refuse([...refused], '550 Konto gesperrt')
+    await vote.desk('notice', { text: 'The boat costs twice as much.' })
+    await queueRests()
+    await vote.end()
+    assert.equal((await vote.minutes()).json.facts.circumstances?.unreached, unreached)
+    const { text } = await vote.minutes('minutes.txt')
+    assert.equal(/could not be e-mailed before the end: (\d+)/.exec(text)?.[1], unreached?.toString())
+    await queueRests()
+  })

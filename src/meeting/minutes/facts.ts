@@ -143,6 +143,8 @@ export type Circumstances = {
   mailChanges?: number
   mailRemovals?: number
   untold?: number
+  /** Members whose mail about an incident was refused, or was stuck in the queue at the end. */
+  unreached?: number
   /** Set if no invitation at all has gone out. Otherwise an incident has the number. */
   uninvited?: number
   /** `by` has issued the link with which the organiser `name` has acted. */

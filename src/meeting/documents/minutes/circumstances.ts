@@ -21,6 +21,7 @@ export function circumstanceLines(
     name:
       | 'reopened'
       | 'uninvited'
+      | 'unreached'
       | 'readdressed'
       | 'atOrganisers'
       | 'admitted'
@@ -44,6 +45,7 @@ export function circumstanceLines(
     weighty: [
       ...counted('reopened'),
       ...counted('uninvited'),
+      ...counted('unreached'),
       ...(returned.length > 0 ? [t('circumstances.returned', { names: t.list(returned) })] : []),
       ...counted('readdressed'),
       ...(isCrowded ? counted('atOrganisers') : []),

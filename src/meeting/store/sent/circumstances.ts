@@ -3,6 +3,7 @@
 import type { ISql } from 'postgres'
 import { withoutDirections } from '../../../hub/text.ts'
 import { readAddressKeys } from '../../../secretariat/mail-address.ts'
+import { countUnreached } from '../../../secretariat/post.ts'
 import { readUntold } from '../../incidents/store.ts'
 import { type Circumstances, lookBackDays, type MinutesFacts } from '../../minutes/facts.ts'
 import { groupUses } from '../../preparation/groups.ts'
@@ -11,7 +12,7 @@ import { countNeverInvited } from './uninvited.ts'
 /** The columns of a member that decide whether they vote. */
 const rightColumns = ['entitled', 'is_voteless', 'is_unlisted', 'left_on', 'joined_on', 'born_on']
 
-type Counts = Omit<Required<Circumstances>, 'untold' | 'uninvited' | 'issuers' | 'namesakes'>
+type Counts = Omit<Required<Circumstances>, 'untold' | 'unreached' | 'uninvited' | 'issuers' | 'namesakes'>
 
 async function countCircumstances(tx: ISql, meeting: number): Promise<Counts> {
   const keyOf = await readAddressKeys(
@@ -121,6 +122,7 @@ export async function storeCircumstances(tx: ISql, meeting: number): Promise<voi
       issuers.map(({ name }) => name),
     ),
     untold: counts.mailRemovals > 0 ? await countUntold(tx, meeting) : 0,
+    unreached: await countUnreached(tx, meeting),
     uninvited: await countNeverInvited(tx, meeting),
   }
   const facts = Object.fromEntries(

@@ -117,7 +117,10 @@ export const hasOpenNomination = (sql: ISql, item: Expression = sql`null`): Expr
   select from plenum.item where meeting_id = k.meeting_id and id = coalesce(${item}, id)
     and candidates @> jsonb_build_array(jsonb_build_object('user', k.member_id, 'stands', false)))`
 
-/** SQL for whether somebody is on a ballot of this vote. Names that an officer has typed have no member, so names count too. */
+/**
+ * SQL for whether somebody is on a ballot of this vote. Names that an officer has typed have no member, so names count too:
+ * the present one, and the one that the voting list has kept from the opening.
+ */
 export const isOnBallot = (
   sql: ISql,
   meeting: number,
@@ -127,7 +130,8 @@ export const isOnBallot = (
   select from plenum.item i, jsonb_array_elements_text(i.draft -> 'answers') answer
   where i.meeting_id = ${meeting} and i.draft ->> 'kind' = 'election'
     and (i.candidates @> jsonb_build_array(jsonb_build_object('user', ${member}::bigint))
-      or lower(${name}::text) in (lower(answer), lower(split_part(answer, ' (', 1)))))`
+      or array[lower(answer), lower(split_part(answer, ' (', 1))] && array[lower(${name}::text),
+        (select lower(r.name) from plenum.roll r where r.meeting_id = ${meeting} and r.member_id = ${member}::bigint)]))`
 
 export const isCandidate = async (
   sql: ISql,
@@ -136,14 +140,25 @@ export const isCandidate = async (
 ): Promise<boolean> =>
   (await sql`select where ${isOnBallot(sql, meeting, sql`${id}`, sql`${name}`)}`).count > 0
 
-/** An organiser is not tied to a member, so this goes by their name and their address. */
+/** SQL for a table of the addresses that organisers or members have had since a vote opened, with their present ones. */
+const addressesSinceOpening = (sql: ISql, meeting: number, table: 'organiser' | 'member'): Expression => sql`(
+  select ${sql(table === 'member' ? 'member_id' : 'id')} as id, email from plenum.${sql(table)}
+  union all select coalesce(c.member, o.id), c.before ->> 'email' from plenum.activity_change c join plenum.activity a on a.id = c.activity_id
+    left join plenum.organiser o on c.subject = 'organiser' and c.key = o.id::text
+  where c.subject = ${table} and c.before ? 'email'
+    and a.done_at >= (select opened_at from plenum.long_vote where meeting_id = ${meeting}))`
+
+/** An organiser is not tied to a member, so this goes by their name and their address. They can change addresses, so former ones count. */
 export async function readStandingOrganisers(sql: ISql, meeting: number): Promise<{ name: string }[]> {
+  const organisers = (): Expression => addressesSinceOpening(sql, meeting, 'organiser')
+  const members = (): Expression => addressesSinceOpening(sql, meeting, 'member')
   const keyOf = await readAddressKeys(
     sql,
-    sql`select email from plenum.organiser union all select email from plenum.member`,
+    sql`select email from ${organisers()} own union all select email from ${members()} e`,
   )
   return await sql`
-  select distinct o.name from plenum.organiser o left join plenum.member e on ${keyOf(sql`e.email`)} = ${keyOf(sql`o.email`)}
-    left join membership_member p on p.user_id = e.member_id, unnest(array[o.name, p.fullname]) known
-  where ${isOnBallot(sql, meeting, sql`e.member_id`, sql`known`)} order by 1`
+  select distinct o.name from plenum.organiser o join ${organisers()} own using (id)
+    left join ${members()} e on ${keyOf(sql`e.email`)} = ${keyOf(sql`own.email`)}
+    left join membership_member p on p.user_id = e.id, unnest(array[o.name, p.fullname]) known
+  where ${isOnBallot(sql, meeting, sql`e.id`, sql`known`)} order by 1`
 }

@@ -1,5 +1,5 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
-import { deskPasses } from '../../access/find-caller.ts'
+import { deskPasses, hasPowerEnded } from '../../access/find-caller.ts'
 import { agendaStore } from '../parts/agenda/store.ts'
 import type { Agenda } from '../parts/agenda/types.ts'
 import type { Details } from '../parts/details/data.ts'
@@ -56,6 +56,8 @@ type SiteRow = {
   id: number | null
   known: string
   fingerprint: string
+  /** Set while the meeting is finished, even if nothing has changed. */
+  finished_admins: number[] | null
   details: {
     name: string
     state: number
@@ -100,19 +102,37 @@ export async function readSite(
         ${isFree(sql, known.node)}) one
     left join (${watched.length > 0 ? news(sql, watched) : noNews(sql)}) s on true`
   const { timezone = 'UTC', utc_offset: utcOffset = 0, live = [] } = rows[0] ?? {}
-  return { reports: rows.flatMap(reportsOf), live, zone: { timezone, utcOffset } }
+  const reports: SiteReport[] = []
+  for (const row of rows) reports.push(...reportsOf(await withoutEndedPowers(sql, row)))
+  return { reports, live, zone: { timezone, utcOffset } }
+}
+
+/** A chair whose link has lost its powers may still be connected to a finished meeting, and must not reopen it. */
+async function withoutEndedPowers(sql: ISql, row: SiteRow): Promise<SiteRow> {
+  const { id, finished_admins } = row
+  if (id === null || finished_admins === null) return row
+  const powerless: number[] = []
+  for (const admin of finished_admins) if (await hasPowerEnded(sql, id, admin)) powerless.push(admin)
+  if (powerless.length === 0) return row
+  // The site's fingerprint does not cover these powers, so the row may have come without its details.
+  const [{ fingerprint, details } = row] = await sql<SiteRow[]>`${news(sql, [{ id, fingerprint: '' }])}`
+  return {
+    ...row,
+    fingerprint: [fingerprint, ...powerless].join(),
+    details: details && { ...details, admins: details.admins.filter((admin) => !powerless.includes(admin)) },
+  }
 }
 
 /** An empty result for when no meeting is watched, which saves planning the full query. */
 const noNews = (sql: ISql): PendingQuery<Row[]> =>
-  sql`select null::bigint id, '' known, '' fingerprint, null::json details where false`
+  sql`select null::bigint id, '' known, '' fingerprint, null::json finished_admins, null::json details where false`
 
 /** SQL for each watched meeting's fingerprint, with details only if that has changed. */
 function news(sql: ISql, watched: readonly Watched[]): PendingQuery<Row[]> {
   const ids = watched.map(({ id }) => id)
   // `limit 1` keeps the planner from computing the details of other meetings.
   return sql`
-    select w.id, w.known, f.fingerprint, case when f.fingerprint <> w.known then d.details end details
+    select w.id, w.known, f.fingerprint, d.finished_admins, case when f.fingerprint <> w.known then d.details end details
     from unnest(${ids}::bigint[], ${watched.map(({ fingerprint }) => fingerprint)}::text[]) w(id, known)
     left join lateral (
       select json_build_object('name', m.name, 'state', m.state,
@@ -135,7 +155,8 @@ function news(sql: ISql, watched: readonly Watched[]): PendingQuery<Row[]> {
             'voided', (select array(select principal_id from plenum.mandate where meeting_id = m.id and ended_at is null and told_void order by id)
               from plenum.association where y.roll_fixed_at is null),
             'agenda', case when m.state = ${codeOf('pending')} then ${agendaStore.stored(sql)} end)
-          from plenum.assembly y where y.meeting_id = m.id)) details
+          from plenum.assembly y where y.meeting_id = m.id)) details,
+        case when m.state = ${codeOf('finished')} then to_json(${namedAdmins(sql)}) end finished_admins
       from membership_meeting m where m.id = w.id and m.meetingtype = 1 limit 1) d on true
     cross join lateral (select coalesce(md5(d.details::text), 'gone') fingerprint) f`
 }

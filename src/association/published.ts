@@ -64,7 +64,11 @@ export async function readResult(
   for (const { office, later } of await readLaterRounds(sql, [meeting]))
     if (await readPublishedCode(sql, later)) runOffs.set(office, later)
   const t = decisionTextsIn(language)
-  const summary = [turnout && t('public.turnout', turnout), isCorrected && t('corrected')]
+  const summary = [
+    turnout && t('public.turnout', turnout),
+    turnout?.advance && t('public.advance', { count: turnout.advance }),
+    isCorrected && t('corrected'),
+  ]
     .filter(Boolean)
     .join(' · ')
   const questions = rows.map((row) => questionOf(row, runOffs.get(row.subject) ?? null, language))

@@ -9,7 +9,8 @@ export type ResultUnit = 'votes' | 'shares' | 'points' | 'firsts'
 /** Stored with each decision. `code` and `turnout` are those of its meeting, whose turnout is its attendance at the opening. */
 export type Figures = Readonly<{
   code: string
-  turnout: { of: 'voters' | 'attendance'; count: number; entitled: number } | null
+  /** `advance` is the number of further members who count only by their votes in advance. */
+  turnout: { of: 'voters' | 'attendance'; count: number; entitled: number; advance?: number } | null
   unit: ResultUnit
   bars: ResultBar[]
   hasRunOff: boolean

@@ -11,9 +11,9 @@ import type { Vote } from './minutes/votes.ts'
 function turnoutOf(facts: MinutesFacts): Figures['turnout'] {
   const { long, opening } = facts
   if (long) return { of: 'voters', count: long.voted.members, entitled: votersIn(facts) }
-  return (
-    opening && { of: 'attendance', count: opening.present + opening.represented, entitled: opening.entitled }
-  )
+  if (!opening) return null
+  const { present, represented, entitled, advance } = opening
+  return { of: 'attendance', count: present + represented, entitled, ...(advance && { advance }) }
 }
 
 export function repeatedRunOff({ long }: MinutesFacts): Figures['repeats'] {

@@ -43,7 +43,7 @@ function findUndone(history: readonly LoggedChange[]): number[] {
   const setByHand = new Map<string, boolean>()
   const undone = new Set<number>()
   for (const { member, row, fields, isByHand, isNow } of history)
-    for (const field of fields.length > 0 ? fields : ['']) {
+    for (const field of row.startsWith('group_member') ? [''] : fields) {
       if (isNow && setByHand.get(`${row} ${field}`)) undone.add(member)
       setByHand.set(`${row} ${field}`, isByHand)
     }
@@ -56,7 +56,8 @@ export async function noteUndoneCorrections(tx: ISql): Promise<number[]> {
     with by_hand as materialized (select id from plenum.activity where actor_type = 'organiser' and act <> 'imported')
     select member::float8, subject || ' ' || key "row", activity_id in (select id from by_hand) "isByHand",
       activity_id = current_setting('plenum.entry')::bigint "isNow",
-      to_json(array(select jsonb_object_keys(coalesce(before, '{}') || coalesce(after, '{}')))) fields
+      to_json(array(select field from jsonb_object_keys(coalesce(before, '{}') || coalesce(after, '{}')) field
+        where field <> 'email' or lower(before ->> field) is distinct from lower(after ->> field))) fields
     from plenum.activity_change
     where subject in ('member', 'membership_member', 'group_member') and member = any(array(
       select member from plenum.activity_change where activity_id = any(array(select id from by_hand))

@@ -282,8 +282,10 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
     const { stdout } = await run('dpkg-deb', ['--contents', join(dist, deb)])
     const lines = stdout.trim().split('\n')
     const entries = lines.map((line) => line.split(/\s+/)).filter(([mode]) => !mode?.startsWith('d'))
+    const files = entries.map(([mode, owner, , , , path]) => [mode, owner, path])
+    const manual = files.filter(([, , path]) => path.startsWith('./usr/share/doc/plenum/manual/'))
     assert.deepEqual(
-      entries.map(([mode, owner, , , , path]) => [mode, owner, path]),
+      files,
       [
         ['-rw-------', 'root/root', './etc/default/plenum'],
         ['-rw-r--r--', 'root/root', './usr/lib/systemd/system/plenum.service'],
@@ -292,6 +294,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
         ['-rwxr-xr-x', 'root/root', './usr/lib/systemd/system-generators/plenum-generator'],
         ['-rw-r--r--', 'root/root', './usr/share/doc/plenum/changelog.gz'],
         ['-rw-r--r--', 'root/root', './usr/share/doc/plenum/copyright'],
+ ...manual.map(([, , path]) => ['-rw-r--r--', 'root/root', path]),
         ['-rw-r--r--', 'root/root', './usr/share/lintian/overrides/plenum'],
         ['-rw-r--r--', 'root/root', './usr/share/man/man1/plenum.1.gz'],
         ['-rw-r--r--', 'root/root', './usr/share/plenum/check.html'],
@@ -306,6 +309,7 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
     for (const line of lines) if (line.startsWith('d')) assert.match(line, /^drwxr-xr-x root\/root /)
     const tree = join(base, 'tree')
     await run('dpkg-deb', ['--raw-extract', join(dist, deb), tree])
+    await run('diff', ['-r', join(root, 'docs'), join(tree, 'usr/share/doc/plenum/manual')])
     assert.equal(await readFile(join(tree, 'DEBIAN/conffiles'), 'utf8'), '/etc/default/plenum\n')
     assert.ok((await readFile(join(tree, 'usr/share/plenum/plenum.js'))).equals(await readFile(builtBundle)))
     const unit = await readFile(join(tree, 'usr/lib/systemd/system/plenum.service'), 'utf8')

@@ -284,28 +284,25 @@ suite('a release', { skip: twice || lacks('dpkg-deb') }, () => {
     const entries = lines.map((line) => line.split(/\s+/)).filter(([mode]) => !mode?.startsWith('d'))
     const files = entries.map(([mode, owner, , , , path]) => [mode, owner, path])
     const manual = files.filter(([, , path]) => path.startsWith('./usr/share/doc/plenum/manual/'))
-    assert.deepEqual(
-      files,
-      [
-        ['-rw-------', 'root/root', './etc/default/plenum'],
-        ['-rw-r--r--', 'root/root', './usr/lib/systemd/system/plenum.service'],
-        ['-rw-r--r--', 'root/root', './usr/lib/systemd/system/plenum.socket'],
-        ['-rw-r--r--', 'root/root', './usr/lib/systemd/system/plenum@.service'],
-        ['-rwxr-xr-x', 'root/root', './usr/lib/systemd/system-generators/plenum-generator'],
-        ['-rw-r--r--', 'root/root', './usr/share/doc/plenum/changelog.gz'],
-        ['-rw-r--r--', 'root/root', './usr/share/doc/plenum/copyright'],
- ...manual.map(([, , path]) => ['-rw-r--r--', 'root/root', path]),
-        ['-rw-r--r--', 'root/root', './usr/share/lintian/overrides/plenum'],
-        ['-rw-r--r--', 'root/root', './usr/share/man/man1/plenum.1.gz'],
-        ['-rw-r--r--', 'root/root', './usr/share/plenum/check.html'],
-        ['-rw-r--r--', 'root/root', './usr/share/plenum/nginx.conf'],
-        ['-rwxr-xr-x', 'root/root', './usr/share/plenum/plenum.js'],
-        ['-rw-r--r--', 'root/root', './usr/share/plenum/teller.html'],
-        ['-rw-r--r--', 'root/root', './usr/share/plenum/verify-ballots.mjs'],
-        ['-rw-r--r--', 'root/root', './usr/share/plenum/verify-minutes.mjs'],
-        ['lrwxrwxrwx', 'root/root', './usr/bin/plenum'],
-      ],
-    )
+    assert.deepEqual(files, [
+      ['-rw-------', 'root/root', './etc/default/plenum'],
+      ['-rw-r--r--', 'root/root', './usr/lib/systemd/system/plenum.service'],
+      ['-rw-r--r--', 'root/root', './usr/lib/systemd/system/plenum.socket'],
+      ['-rw-r--r--', 'root/root', './usr/lib/systemd/system/plenum@.service'],
+      ['-rwxr-xr-x', 'root/root', './usr/lib/systemd/system-generators/plenum-generator'],
+      ['-rw-r--r--', 'root/root', './usr/share/doc/plenum/changelog.gz'],
+      ['-rw-r--r--', 'root/root', './usr/share/doc/plenum/copyright'],
+      ...manual.map(([, , path]) => ['-rw-r--r--', 'root/root', path]),
+      ['-rw-r--r--', 'root/root', './usr/share/lintian/overrides/plenum'],
+      ['-rw-r--r--', 'root/root', './usr/share/man/man1/plenum.1.gz'],
+      ['-rw-r--r--', 'root/root', './usr/share/plenum/check.html'],
+      ['-rw-r--r--', 'root/root', './usr/share/plenum/nginx.conf'],
+      ['-rwxr-xr-x', 'root/root', './usr/share/plenum/plenum.js'],
+      ['-rw-r--r--', 'root/root', './usr/share/plenum/teller.html'],
+      ['-rw-r--r--', 'root/root', './usr/share/plenum/verify-ballots.mjs'],
+      ['-rw-r--r--', 'root/root', './usr/share/plenum/verify-minutes.mjs'],
+      ['lrwxrwxrwx', 'root/root', './usr/bin/plenum'],
+    ])
     for (const line of lines) if (line.startsWith('d')) assert.match(line, /^drwxr-xr-x root\/root /)
     const tree = join(base, 'tree')
     await run('dpkg-deb', ['--raw-extract', join(dist, deb), tree])

@@ -127,7 +127,12 @@ suite('backup and restore', () => {
     const { sql, args } = await target(t)
     assert.equal((await runPlenum(args(again))).code, 0)
     assert.equal((await sql`delete from plenum.link_log where id = 5003 and action = 'backup'`).count, 1)
-    assert.deepEqual(await contents(sql), { ...expected, 'plenum.link_log_id_seq': '5003' })
+    assert.equal((await sql`delete from plenum.activity where id = 2 and act = 'backupMade'`).count, 1)
+    assert.deepEqual(await contents(sql), {
+      ...expected,
+      'plenum.link_log_id_seq': '5003',
+      'plenum.activity_id_seq': '2',
+    })
 
     const server = await club.start()
     const { downloads } = JSON.parse(await released('schema-26.json'))

@@ -132,7 +132,13 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       await link('Annual general meeting').waitFor()
       await look('meetings')
       await press(link('Settings'))
-      await page.getByText('The link of Ada Müller was seen').waitFor()
+      await press(link('Activity'))
+      await page
+        .getByText(/was shown the link of Ada Müller|opened the desk with/)
+        .first()
+        .waitFor()
+      await press(link('Settings'))
+      await button('New link').waitFor()
       await picture(page, `organise-settings-${size}`, true)
       await look('settings-top')
       await confirm(button('New link'), 'New link')
@@ -232,7 +238,8 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       page.waitForEvent('download'),
       scrollAndPress(page.getByRole('button', { name: 'Sicherung herunterladen' })),
     ])
-    await page.getByText('Eine Sicherung wurde erstellt').waitFor()
+    await scrollAndPress(page.getByRole('link', { name: 'Aktivitäten' }))
+    await page.getByText('hat eine Sicherung abgerufen').waitFor()
     await picture(page, 'organise-backup')
     const restored = await createEmptyDatabase()
     t.after(() => restored.drop())

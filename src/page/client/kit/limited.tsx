@@ -7,16 +7,22 @@ export const lengthWords = catalogue(english)
 
 export const fits = (text: string, max: number): boolean => Array.from(text).length <= max
 
-type Limit = { limit: number; value: string }
+type Limit = { limit: number; value: string; ref?: never }
 type Field = HTMLInputElement | HTMLTextAreaElement
 
 const faultOf = ({ value, limit }: Limit): string =>
   fits(value, limit) ? '' : lengthWords('tooLong', { n: Array.from(value).length, max: limit })
 
 /** An invalid field stops its form or its dialog. */
-const validity = (fault: string): { 'aria-invalid'?: true; ref: (field: Field | null) => void } => ({
+const validity = (
+  fault: string,
+  takesFocus = false,
+): { 'aria-invalid'?: true; ref: (field: Field | null) => void } => ({
   ...(fault !== '' && { 'aria-invalid': true }),
-  ref: (field) => field?.setCustomValidity(fault),
+  ref(field) {
+    field?.setCustomValidity(fault)
+    if (takesFocus) field?.focus()
+  },
 })
 
 const withFault = (fault: string, field: JSX.Element): JSX.Element => (
@@ -30,9 +36,13 @@ const withFault = (fault: string, field: JSX.Element): JSX.Element => (
   </>
 )
 
-export function LimitedInput({ limit, ...props }: ComponentProps<'input'> & Limit): JSX.Element {
+export function LimitedInput({
+  limit,
+  takesFocus,
+  ...props
+}: ComponentProps<'input'> & Limit & { takesFocus?: boolean }): JSX.Element {
   const fault = faultOf({ limit, value: props.value })
-  return withFault(fault, <input {...props} {...validity(fault)} />)
+  return withFault(fault, <input {...props} {...validity(fault, takesFocus)} />)
 }
 
 export function LimitedArea({ limit, ...props }: ComponentProps<'textarea'> & Limit): JSX.Element {

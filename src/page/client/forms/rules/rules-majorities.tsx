@@ -120,7 +120,7 @@ export function Majorities({ rules, onChange }: RulesProps): JSX.Element {
       {typed !== null ? (
         <div class="prepare-adding">
           <LimitedInput
-            ref={(field) => void (typed === '' && field?.focus())}
+            takesFocus={typed === ''}
             aria-label={t('majority.name')}
             placeholder={t('majority.name')}
             limit={50}

@@ -252,6 +252,21 @@ test('a motion reaches chair and organisers, and its mover hears what became of 
   }
 })
 
+test('a mover withdraws their own waiting motion, and needs no answer from the chair for a fourth', async () => {
+  const { id, give } = await prepare()
+  const own = await club.join(id, ben)
+  for (const title of 'ABCD') await done(own, { type: 'motion', title })
+  await give({ type: 'item', item: 3, state: 'planned' })
+  await arrived()
+  assert.match(await ask(own, { type: 'unpropose', item: 3 }), /no such item/i)
+  assert.match(await ask(await club.join(id, cem), { type: 'unpropose', item: 4 }), /no such item/i)
+  await done(own, { type: 'unpropose', item: 4 })
+  assert.deepEqual(await subjects(), ['Motion not on the agenda: B (Ben)'])
+  for (const title of 'EFGHIJK') await done(own, { type: 'motion', title })
+  assert.match(await ask(own, { type: 'motion', title: 'L' }), /wait for the chair/)
+  await arrived()
+})
+
 test('motions are taken on their last day and not after it, while `propose` works as before', async () => {
   const { id, vote } = await prepare({ motionDays: 7 })
   // It is about noon in this zone, so the day does not end during the test.

@@ -94,6 +94,14 @@ suite('weeks before a meeting', { skip: noChromium }, async () => {
     await look(desk, 'desk')
     await reach(button(desk, /^Accept/))
     await page.getByText('is submitted').waitFor({ state: 'detached' })
+
+    await reach(button(page, 'Submit a motion'))
+    await page.getByLabel('Title').fill('Close on Mondays')
+    await press(button(page, 'Submit'))
+    await button(page, 'Withdraw').waitFor()
+    await look(page, 'withdraw')
+    await reach(button(page, 'Withdraw'))
+    await page.getByText('is submitted').waitFor({ state: 'detached' })
   })
 
   async function visit(t, startsIn: string) {

@@ -31,6 +31,7 @@ export const assemblyCommands: Readonly<Record<string, (random: Random, known: K
   propose: (random) => ({ title: `Proposal ${random.below(1e6)}`, text: 'A text' }),
   amend: (random) => ({ item: item(random), text: `Text ${random.below(1e6)}`, mover: 'Somebody' }),
   removeitem: (random) => ({ item: item(random) }),
+  unpropose: (random) => ({ item: item(random) }),
   weights: (random, { users }) => ({
     weights: [{ user: random.pick(users), weight: `${random.below(100)},5` }],
   }),

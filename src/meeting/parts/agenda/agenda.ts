@@ -33,9 +33,11 @@ import {
   deskData,
   difference,
   goTo,
+  hasProposedLittle,
   itemData,
   itemNow,
   itemOf,
+  noItem,
   type Patch,
   proposeItem,
   removeItem,
@@ -173,8 +175,21 @@ export function rewind(before: Agenda): Change {
 function propose({ assembly, state }: InAssembly, by: Attendee, patch: Patch): Change | Rejection {
   const before = assembly.parts.agenda
   const waiting = before.filter((item) => item.proposed && item.by === by.id && item.state === 'planned')
-  if (waiting.length >= maxProposals) return enough
+  // A motion has a deadline, so it must not depend on when the chair answers the earlier ones.
+  const isExempt = patch.kind === 'motion' && hasProposedLittle(before, by.id)
+  if (waiting.length >= maxProposals && !isExempt) return enough
   return become(before, proposeItem(before, { ...patch, mover: by.name }, by.id, state !== 'pending'))
+}
+
+/** A member withdraws their own proposal, while it waits for the chair. */
+function unpropose({ assembly, state }: InAssembly, by: Attendee, id: number): Change | Rejection {
+  const before = assembly.parts.agenda
+  if (!before.some((item) => item.id === id && item.proposed && item.by === by.id)) return noItem
+  if (!hasProposedLittle(before, by.id)) return refuse('tooManyProposals')
+  return become(
+    before,
+    changeItem(before, id, { state: 'withdrawn' }, { asked: null, isFixed: state !== 'pending' }),
+  )
 }
 
 export const isAtDesk = ({ assembly }: Meeting, { id, admin }: Attendee): boolean =>
@@ -256,6 +271,7 @@ export const agenda: Part<'agenda'> = {
     },
     motion: { for: 'everybody', read: reading(ProposalFields, (moved) => ({ type: 'motion', ...moved })) },
     amend: { for: 'everybody', read: reading(AmendFields, (moved) => ({ type: 'amend', ...moved })) },
+    unpropose: { for: 'everybody', read: reading(RemoveFields, ({ item }) => ({ type: 'unpropose', item })) },
     removeitem: {
       for: 'secretary',
       read: reading(RemoveFields, ({ item }) => ({ type: 'removeitem', item })),
@@ -283,6 +299,8 @@ export const agenda: Part<'agenda'> = {
         if (meeting.state !== 'pending' || meeting.assembly.parts.details.motions?.isOver)
           return refuse('motionTooLate')
         return propose(meeting, by, { kind: 'motion', title: command.title, text: command.text })
+      case 'unpropose':
+        return unpropose(meeting, by, command.item)
       case 'amend':
         return amend(meeting, by, command)
       case 'removeitem': {

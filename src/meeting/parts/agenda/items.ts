@@ -137,6 +137,12 @@ export function proposeItem(
   return isTooMuch ? tooManyProposed : after
 }
 
+/** What is withdrawn or declined still takes room, and one member must not use up that of all. */
+export function hasProposedLittle(agenda: Agenda, member: MemberId): boolean {
+  const own = agenda.filter(({ by, label }) => by === member && label === '')
+  return own.length < 10 && sumOf(own, textOf) <= 15_000
+}
+
 /** Accepted motions and reports of votes go before this item. */
 export const lastBusinessOf = (agenda: Agenda): Item | undefined =>
   agenda.find(({ by, state, title }) => by === null && state === 'planned' && isLastBusiness(title))

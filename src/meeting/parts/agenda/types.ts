@@ -54,7 +54,7 @@ export type AgendaTypes = {
     | { type: 'goto'; item: number | null }
     | { type: 'propose' | 'motion'; title: string; text: string }
     | ({ type: 'amend' } & Amending)
-    | { type: 'removeitem'; item: number }
+    | { type: 'removeitem' | 'unpropose'; item: number }
     | CandidateCommand
     | Acceptance
     | ({ type: 'annul' } & Annulling)

@@ -120,7 +120,7 @@ export type AssemblyCommand =
   | { type: 'goto'; item: number | null }
   | { type: 'propose' | 'motion'; title: string; text: string }
   | { type: 'amend'; item: number; text: string; original: string; title?: string; mover?: string }
-  | { type: 'removeitem'; item: number }
+  | { type: 'removeitem' | 'unpropose'; item: number }
   | ({ type: 'details'; seen?: 'agenda' } & Partial<Details>)
   | ({ type: 'convened' } & Required<Details>['convened'])
   | { type: 'nominate'; item: number; user?: number; name?: string }

@@ -4,7 +4,7 @@ import { pagePath } from '../../live/addresses.ts'
 import { Papers } from '../papers.tsx'
 import { useTools } from '../../live/hooks.ts'
 import type { State } from '../../live/state.ts'
-import { MainButton, Title } from '../../ballot/step.tsx'
+import { Link, MainButton, Title } from '../../ballot/step.tsx'
 import { Details } from './details.tsx'
 import { ItemList } from '../../proceedings/items.tsx'
 import { canGiveProxy, Proxies } from './proxies.tsx'
@@ -33,7 +33,7 @@ function mayVoteInAdvance({ assembly, details, isGuest, isVoteless }: State): bo
 
 /** The first screen, until the chair opens the meeting. */
 export function Before({ state, open }: { state: State; open: Open }): JSX.Element {
-  const { language } = useTools()
+  const { client, language } = useTools()
   const { you, assembly, agenda } = state
   const { begins } = state.details
   const isAhead = begins !== undefined && begins - wallNow() > 3_600_000
@@ -49,7 +49,8 @@ export function Before({ state, open }: { state: State; open: Open }): JSX.Eleme
       <Proxies state={state} />
       {own.map(({ id, title }) => (
         <p key={id} dir="auto">
-          {t('motion.waits', { title })}
+          {t('motion.waits', { title })}{' '}
+          <Link onPress={() => client.give({ type: 'unpropose', item: id })}>{t('names.withdraw')}</Link>
         </p>
       ))}
       <p>

@@ -30,8 +30,8 @@ const latecomers = [5, 6, 7, 8]
 
 /** They have no device, and agree to be few on paper in the secret votes. */
 const onPaper = [9, 10]
-/** They are members without a vote: one by their status, one by their age. They attend all the time. */
-const voteless = [12, 13]
+/** They are members without a vote: by their status, by their age, and by a future day of joining. They attend all the time. */
+const voteless = [12, 13, 14]
 /** They vote in advance. The last of them never comes. */
 const inAdvance = [4, 5, 6, 8, 11]
 const advanceAnswer = (one: number, item: number): number => (one + item) % 3
@@ -576,11 +576,12 @@ test('whatever accidents happen, each member is offered their votes, and each vo
     await moveTime(fixture.db.sql, meeting.id)`
       update membership_meeting set dateandtime = now() + interval '10 minutes' where id = ${meeting.id}`
     await enroll(fixture.db.sql, meeting, [...weights.keys(), ...voteless])
-    const [passive, child] = voteless.map((one) => meeting.user(one))
+    const [passive, child, newcomer] = voteless.map((one) => meeting.user(one))
     await fixture.db.sql`update membership_member set paiduntil = null where user_id = ${passive}`
     await fixture.db.sql`
-      insert into plenum.member (member_id, entitled, is_voteless, born_on)
-      values (${passive}, false, true, null), (${child}, true, false, current_date)`
+      insert into plenum.member (member_id, entitled, is_voteless, born_on, joined_on)
+      values (${passive}, false, true, null, null), (${child}, true, false, current_date, null),
+        (${newcomer}, true, false, null, current_date + 3)`
     await new Assembly(house, seed % 4 < 2 ? 'attending' : 'voting', meeting, new Random(seed), seen)
       .play()
       .catch((cause: unknown) => {

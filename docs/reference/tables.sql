@@ -1329,6 +1329,13 @@ CREATE TABLE plenum.shared_minutes (
   PRIMARY KEY (meeting_id)
 );
 
+CREATE TABLE plenum.site_member (
+  member_id integer NOT NULL,
+  number text NOT NULL,
+  PRIMARY KEY (member_id),
+  FOREIGN KEY (member_id) REFERENCES plenum.member(member_id) ON DELETE CASCADE
+);
+
 CREATE TABLE plenum.suspended_key (
   meeting_id bigint NOT NULL,
   member_id integer NOT NULL,

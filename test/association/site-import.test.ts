@@ -46,6 +46,14 @@ test('an account with a new name and a new address is the same member', async ()
   await assertImport(0, /0 new, 1 changed/)
 })
 
+test("a member whose own number happens to be a stranger's id at the site is not replaced unasked", async (t) => {
+  const other = await openAssociation(t)
+  await other.addMembers([{ name: 'Hon Orary', number: String(ada), email: 'hon@example.org' }])
+  const { code, stdout, stderr } = await other.run('import', '-site', site.readOnlyUrl, '-add')
+  assert.match(stdout + stderr, /1 doubtful/)
+  assert.equal(code, 1)
+})
+
 test('a voter without an address or a day of joining is imported, and reported until an organiser has added them', async () => {
   await site.sql`update membership_member set paiduntil = 'infinity' where user_id = ${una}`
   await site.sql`update auth_user set email = '' where id = ${una}`

@@ -80,13 +80,14 @@ export function planImport(
     keepsOthers,
     today,
     groups = [],
-    hasStableIds = false,
+    fromSite,
   }: Readonly<{
     answers: Answers
     keepsOthers: boolean
     today: string
     groups?: KnownGroup[]
-    hasStableIds?: boolean
+    /** The members whose number is their id at the site that the list comes from. */
+    fromSite?: ReadonlySet<number> | undefined
   }>,
 ): Plan {
   const [rows, others] = [new Set(list), new Set(members)]
@@ -134,7 +135,7 @@ export function planImport(
     (listed, member) => (isRenumbered(listed, member) ? 'name' : null),
   )
   pair(numberOf, (listed, member) =>
-    isAlike(listed, member) || (hasStableIds && answers[listed.row] !== false) ? null : 'number',
+    isAlike(listed, member) || (fromSite?.has(member.id) && answers[listed.row] !== false) ? null : 'number',
   )
   pair(nameOf, (listed, member, rivals) =>
     listed.email === undefined && rivals === 0 && !isRenumbered(listed, member) ? null : 'name',

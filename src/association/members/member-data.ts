@@ -24,6 +24,7 @@ export const associationColumns: MemberColumns = {
   'plenum.member': 'It comes first in the file.',
   'plenum.post': 'A receipt tells when and how a member voted, and a waiting mail may have a held result.',
   'plenum.reading_pass': 'Its members are organisers at a desk.',
+  'plenum.site_member': "It repeats the member's number.",
   'plenum.suspended_key': ['meeting_id'],
 }
 

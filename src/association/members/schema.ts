@@ -59,6 +59,11 @@ export const importTables = `
     choice jsonb not null,
     used_at timestamptz not null default now()
   );
+  -- The members whose number an import from a site has found to be their id there.
+  create table plenum.site_member (
+    member_id integer primary key references plenum.member on delete cascade,
+    number text not null
+  );
   -- What organisers should know about imports by the command.
   create table plenum.import_notice (
     kind text primary key,

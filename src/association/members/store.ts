@@ -13,6 +13,7 @@ import { limits, ListError } from '../list/remark.ts'
 import { isInvited, type Known, type Plan, planImport } from './match.ts'
 import { compareRights } from './rights.ts'
 import { readGroupNames, type Regrouped, storeListedGroups } from './groups.ts'
+import { confirmSiteIds, readSiteMembers } from './site-ids.ts'
 
 const members = (sql: ISql): PendingQuery<Row[]> => sql`
   select m.member_id id, m.number, p.fullname as name, m.email, m.entitled, m.left_on::text "left",
@@ -72,7 +73,13 @@ export type PlannedImport = Readonly<{ plan: Plan; stamp: string; touched: Touch
 export async function planOf(sql: ISql, request: ImportRequest): Promise<PlannedImport> {
   const before = await readMembers(sql)
   const today = todayIn((await readSettings(sql)).zone)
-  const plan = planImport(before, request.members, { ...request, today, groups: await readGroupNames(sql) })
+  const fromSite = request.hasStableIds ? await readSiteMembers(sql) : undefined
+  const plan = planImport(before, request.members, {
+    ...request,
+    today,
+    fromSite,
+    groups: await readGroupNames(sql),
+  })
   const staying = before.filter(isInvited).length - plan.gone.length
   if (staying + plan.added.length > limits.members) throw new ListError('tooMany', { most: limits.members })
   const hash = createHash('sha256')
@@ -124,6 +131,7 @@ export async function importList(
     regrouped.push(...ids.map((id, n) => ({ id, groups: added[n]?.groups })).filter(({ groups }) => groups))
   }
   await storeListedGroups(tx, regrouped)
+  if (request.hasStableIds) await confirmSiteIds(tx, request.members)
   await giveKeys(tx, organiser)
   return { ...planned, isMade: true }
 }

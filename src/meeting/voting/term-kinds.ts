@@ -90,12 +90,11 @@ export const termKinds = {
       label: 'long.end',
       text: ({ endsWhenDecided, endsWhenAllVoted }) => {
         if (endsWhenDecided) return 'long.endsEarly'
-        return endsWhenAllVoted ? 'long.endsWithAll' : 'long.endsOnTime'
+        return endsWhenAllVoted ? null : 'long.endsOnTime'
       },
     },
     format: 3,
   },
-  // The minutes say it in the row above.
   endsWhenAllVoted: {
     topic: 'end',
     conflicts: [
@@ -107,6 +106,7 @@ export const termKinds = {
     form: 'said.endsWhenAllVoted',
     ballot: 'terms.allVoted',
     mail: 'endsWithAll',
+    minutes: { row: 6, label: 'long.end', text: 'long.endsWithAll' },
     format: 3,
   },
   names: {

@@ -238,7 +238,8 @@ suite("the organiser's page", { skip: noChromium }, async () => {
       page.waitForEvent('download'),
       scrollAndPress(page.getByRole('button', { name: 'Sicherung herunterladen' })),
     ])
-    await scrollAndPress(page.getByRole('link', { name: 'Aktivitäten' }))
+    await page.evaluate('scrollTo(0, 0)')
+    await press(page.getByRole('link', { name: 'Aktivitäten' }))
     await page.getByText('hat eine Sicherung abgerufen').waitFor()
     await picture(page, 'organise-backup')
     const restored = await createEmptyDatabase()

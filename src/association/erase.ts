@@ -34,6 +34,7 @@ export const personalTables = [
   'plenum.suspended_key',
   'plenum.post',
   'plenum.list_link',
+  'plenum.site_member',
 ]
 
 const memberColumns = ['member_id', 'principal_id', 'holder_id']

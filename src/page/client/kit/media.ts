@@ -6,6 +6,8 @@ export function useMedia(query: string): boolean {
   useEffect(() => {
     const list = matchMedia(query)
     const change = (): void => set(list.matches)
+    // The window may have changed since the page was drawn.
+    change()
     list.addEventListener('change', change)
     return () => list.removeEventListener('change', change)
   }, [query])

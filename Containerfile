@@ -16,6 +16,7 @@ ARG POSTGRES_IMAGE=docker.io/library/postgres:18-trixie
 FROM ${BUILD_IMAGE} AS build
 WORKDIR /build
 COPY package.json package-lock.json ./
+COPY test/api-client/package.json ./test/api-client/
 # No install scripts: the build needs only our own, and the others only prepare things for tests.
 RUN ["npm", "ci", "--ignore-scripts", "--prefer-offline", "--no-audit", "--no-fund"]
 COPY tsconfig.json ./

@@ -1206,10 +1206,12 @@ CREATE TABLE plenum.member (
   is_voteless boolean NOT NULL DEFAULT false,
   joined_on date,
   legacy_joined_on date,
+  account text,
   PRIMARY KEY (member_id),
   UNIQUE (number) DEFERRABLE INITIALLY DEFERRED,
   CHECK (weight >= 0::numeric)
 );
+CREATE INDEX member_account ON plenum.member (lower(account COLLATE "C")) WHERE account IS NOT NULL;
 CREATE TRIGGER note_delete AFTER DELETE ON plenum.member REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{member_id}', '{}');
 CREATE TRIGGER note_insert AFTER INSERT ON plenum.member REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{member_id}', '{}');
 CREATE TRIGGER note_update AFTER UPDATE ON plenum.member REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{member_id}', '{}');

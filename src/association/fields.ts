@@ -1,6 +1,8 @@
 import * as v from 'valibot'
 import { cleanText, isAtMost, withoutDirections } from '../hub/text.ts'
 import { withoutColours } from './list/cells.ts'
+import { bareAccount } from './list/accounts.ts'
+import { limits } from './list/remark.ts'
 
 /** Text of one line, with at most `max` characters. It may be empty. */
 export const line = (max: number) =>
@@ -23,6 +25,9 @@ export const passage = (max: number) =>
   )
 
 export const filledLine = (max: number) => v.pipe(line(max), v.nonEmpty())
+
+/** An account at the provider by which people sign in. */
+export const Account = v.pipe(filledLine(limits.account), v.transform(bareAccount))
 
 /** The id of a row. */
 export const Id = v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(2 ** 31 - 1))

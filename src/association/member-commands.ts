@@ -446,7 +446,7 @@ export const membersCommand = onOwnDatabase({
   args: '',
   help: 'print the members as CSV',
   manual:
-    'Prints the members as CSV, with the columns number, name, email, entitled (true or false), left (the last day of the membership), weight if any is not 1, and born, street, postcode, town and country if any member has one of these, and former (true for who is not invited) if somebody without a vote has no last day in the past. The last columns are joined and groups, each if any member has it. Text that a spreadsheet would take for a formula gets an apostrophe in front.',
+    'Prints the members as CSV, with the columns number, name, email, entitled (true or false), left (the last day of the membership), weight if any is not 1, and born, street, postcode, town and country if any member has one of these, and former (true for who is not invited) if somebody without a vote has no last day in the past. The last columns are joined, groups and account, each if any member has it. Text that a spreadsheet would take for a formula gets an apostrophe in front.',
   async run(sql) {
     const table = memberTable(await readMembers(sql), todayIn((await readSettings(sql)).zone))
     return { text: table.replaceAll('\r\n', '\n').trimEnd(), ok: true, aside: await logExport(sql) }

@@ -14,6 +14,7 @@ export type NewMember = Readonly<{
   name: string
   number?: string | null
   email?: string | null
+  account?: string | null | undefined
   entitled?: boolean
   /** Is invited, though not `entitled`. */
   isVoteless?: boolean | undefined
@@ -41,7 +42,12 @@ export async function addMembers(tx: ISql, members: readonly NewMember[]): Promi
     insert into plenum.member (member_id, number, email, entitled, left_on, weight, joined_on, born_on, street, postcode, town, country, is_voteless)
     select id, number, email, entitled, left_on, weight, joined, born, street, postcode, town, country, is_voteless from given
     returning member_id id`
-  return added.map(({ id }) => id).sort((one, other) => one - other)
+  const ids = added.map(({ id }) => id).sort((one, other) => one - other)
+  if (members.some(({ account }) => account))
+    await tx`
+      update plenum.member set account = given.account
+      from unnest(${ids}::int[], ${members.map(({ account }) => account ?? null)}::text[]) given (id, account) where member_id = given.id`
+  return ids
 }
 
 /** SQL for whether a row of `plenum.member` has not left by this day. `plenum.invited` asks the same. */

@@ -15,7 +15,7 @@ import { noteBackup } from './link-log.ts'
 import { isOwn, rememberedUrl } from './settings.ts'
 import { mailLimits, mailRefusals, organisersMail } from './mail/schema.ts'
 import { votesAsUses } from '../secretariat/link-use.ts'
-import { groupTables, importTables } from './members/schema.ts'
+import { accountColumn, groupTables, importTables } from './members/schema.ts'
 
 // The site's tables are not referenced: this runs on a site's database too, where these tables stay empty.
 const tables = `
@@ -328,6 +328,7 @@ export const associationSchema: DoorSchema = {
     103: `
   alter table plenum.reading_pass add may_edit boolean not null default false`,
     105: importTables,
+    108: accountColumn,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

@@ -233,6 +233,7 @@ suite('the list of members', async () => {
     const unknown = {
       joined: null,
       groups: null,
+      account: null,
       born: null,
       street: null,
       postcode: null,

@@ -5,7 +5,7 @@ import { mib } from '../../edge/files/text-file.ts'
 import { memberData, memberDataHeaders } from '../members/member-data.ts'
 import { csvAnswer } from './api.ts'
 import { route } from './route.ts'
-import { filledLine, line } from '../fields.ts'
+import { Account, filledLine, line } from '../fields.ts'
 import { noMember, Refusal } from '../refusal.ts'
 import { addMembers, giveKeys, lockRoll } from '../roll.ts'
 import { readSettings } from '../settings.ts'
@@ -13,6 +13,7 @@ import { touchedBy } from '../members/touched.ts'
 import { importNoticeKinds, type Preview, someOf } from '../members/data.ts'
 import { readImportChoices, RememberedFields, storeImportChoices } from '../members/import-choices.ts'
 import { clearImportNotices } from '../members/import-notices.ts'
+import { accountKey } from '../list/accounts.ts'
 import { todayIn } from '../list/dates.ts'
 import { isAddress } from '../list/cells.ts'
 import { isDay } from '../list/dates.ts'
@@ -40,6 +41,7 @@ const MemberFields = v.object({
   name: filledLine(limits.name),
   number: v.nullable(filledLine(limits.number)),
   email: v.nullable(v.pipe(v.string(), v.check(isAddress))),
+  account: v.nullish(Account),
   entitled: v.boolean(),
   isVoteless: v.optional(v.boolean()),
   left: v.nullable(Day),
@@ -127,6 +129,18 @@ async function refuseTakenNumber(tx: TransactionSql, number: string | null, id: 
   if (other) throw new Refusal(409, 'numberTaken', 'another member has this number', other)
 }
 
+/** An account that two members have lets neither in. */
+async function refuseTakenAccount(
+  tx: TransactionSql,
+  account: string | null | undefined,
+  id: number,
+): Promise<void> {
+  const [other] = await tx<{ name: string }[]>`
+    select fullname as name from plenum.member join membership_member on user_id = member_id
+    where lower(account collate "C") = ${accountKey(account)} and member_id <> ${id}`
+  if (other) throw new Refusal(409, 'accountTaken', 'another member has this account', other)
+}
+
 /** The list of members. A file never comes here: the page reads it, and sends the chosen columns. */
 export const memberRoutes = [
   route({
@@ -170,6 +184,7 @@ export const memberRoutes = [
     async handle({ transaction, caller, body: member }) {
       const [id] = await transaction(async (tx) => {
         await refuseTakenNumber(tx, member.number, 0)
+        await refuseTakenAccount(tx, member.account, 0)
         const ids = await addMembers(tx, [{ ...member, leftOn: member.left }])
         await giveKeys(tx, caller.name)
         return ids
@@ -190,6 +205,7 @@ export const memberRoutes = [
         await refuseTakenNumber(tx, given.number, id)
         const known = await readMember(tx, id)
         if (!known) throw noMember()
+        if (given.account !== known.account) await refuseTakenAccount(tx, given.account, id)
         const member = { ...known, ...given, ...(given.isVoteless && { isUnlisted: false }) } as Known
         const touched = await touchedBy(tx, [member])
         await updateMembers(tx, [member], caller.name)

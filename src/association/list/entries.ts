@@ -1,5 +1,6 @@
 import { unguarded } from '../../edge/files/csv.ts'
-import { cleaned } from './cells.ts'
+import { bareAccount } from './accounts.ts'
+import { cleaned, isNothing } from './cells.ts'
 import { hasName } from './layout.ts'
 import { limits, ListError, type Note } from './remark.ts'
 import { type Entry, type Layout, placeOf, type Role, roles, type Sheet } from './types.ts'
@@ -86,7 +87,9 @@ export function entriesOf(sheet: Sheet, layout: Layout, note: Note): Entry[] {
     const line = delimiter === ',' && headings?.length === 1 ? [whole.join(',')] : whole
     const cells = (role: Role): string[] =>
       places[role].map((column) => cellText(line[column] ?? missing[column] ?? '', role, isOwn))
-    const name = nameOf(cells) || (needsName ? '' : (cells('email').find((cell) => cell.includes('@')) ?? ''))
+    const address = needsName ? '' : cells('email').find((cell) => cell.includes('@'))
+    const name =
+      nameOf(cells) || address || bareAccount(cells('account').find((cell) => !isNothing(cell)) ?? '')
     const hasAddress = line.some((cell) => cell.includes('@'))
     const isMerged = (column: number): boolean => look?.merged.has(placeOf(at, column)) ?? false
     const isHeader = headings && line.every((cell, column) => cleaned(cell) === cleaned(headings[column]))

@@ -40,6 +40,9 @@ function belies({ role, doubt }: Named, cells: readonly string[], before: readon
   if (role === 'organisation' || role === 'email' || (role === 'name' && doubt === 2))
     return mostly((cell) => isYes(cell) || isNo(cell))
   if (isParticular(role)) return mostly((cell) => isAddressLike(cell) || (isYes(cell) && cell !== '1'))
+  // A bare "Account" may be that of a bank, or a customer's name.
+  if (role === 'account')
+    return doubt > 0 && mostly((cell) => /^(?:[A-Z]{2}\d\d\w{10,}|[\d./-]+)$|\s/.test(cell))
   if (role !== 'number' || doubt < 2) return false
   // A bare "No." is that of a phone, or of the house in the street before it, whatever the word for "street" is.
   const last = before.at(-1) ?? ''
@@ -62,6 +65,8 @@ function byHeadings(sheet: Sheet, header: readonly string[], below: readonly Row
     const isBelied = said && !sheet.isOwn && belies(said, cells, header.slice(0, column))
     const named = isBelied ? asHouse(said, cells, [header[column - 1] ?? '', header[column + 1] ?? '']) : said
     if (!named) return null
+    // Beside other columns, a user name is likely that of another system. At the provider it would be a stranger's.
+    if (named.role === 'account' && named.doubt === 2 && header.filter(Boolean).length > 1) return null
     // Exports have every column that their program knows, and an empty one must not win. Nor must a hidden one.
     const isEmpty = below.length > 0 && cells.length === 0
     const isHidden = sheet.look?.hiddenColumns.has(column) === true
@@ -196,7 +201,8 @@ function headerIn(sample: readonly Row[]): number {
     .filter(
       ({ named, index }) =>
         named.size > ([...named].some(isParticular) && !hasName([...named]) ? 2 : 1) ||
-        (index < (first === -1 ? 5 : first) && (hasName([...named]) || named.has('email'))),
+        (index < (first === -1 ? 5 : first) &&
+          (hasName([...named]) || named.has('email') || (index === 0 && named.has('account')))),
     )
     .sort((a, b) => b.named.size - a.named.size || filledOf(b.row) - filledOf(a.row))
   if (known) return known.index

@@ -1,5 +1,6 @@
 import { addressKey } from '../../secretariat/mail-address.ts'
 import { unsavedFormula } from '../../workbook/types.ts'
+import { accountKey, readAccount } from './accounts.ts'
 import { asidesOf } from './asides.ts'
 import { addressIn, cleaned, isAddress, isError, isNotAvailable, isNothing, nameAndAddress } from './cells.ts'
 import { entriesOf } from './entries.ts'
@@ -57,7 +58,7 @@ type ListRows = ListSource &
  */
 export function readRows(sheet: Sheet, { layout, choices }: ListSetup, today: string): ListRows {
   const { columns } = layout
-  if (!hasName(columns) && !columns.includes('email'))
+  if (!hasName(columns) && !columns.includes('email') && !columns.includes('account'))
     throw new ListError(sheet.rows.some((row) => row.some(cleaned)) ? 'noNames' : 'emptyList')
   const noted = new Map<Remark['code'], number[]>()
   const note: Note = (code, row) => void (noted.get(code)?.push(row) ?? noted.set(code, [row]))
@@ -96,9 +97,11 @@ export function listMembers(source: ListRows, readings: readonly ColumnReading[]
       isPresumed,
       ...(isVoteless && { isVoteless }),
       ...particularsAt(entry),
+      ...readAccount(entry, sheet.isOwn === true, note),
     }
   })
-  if (!hasName(columns) && !listed.some(({ email }) => email)) throw new ListError('noNames')
+  if (!hasName(columns) && !listed.some(({ email, account }) => email || account))
+    throw new ListError('noNames')
   const members = onePerNumber(listed, note)
   noteNamesakes(members, note)
   const unknown = readings
@@ -172,7 +175,7 @@ function memberRows(sheet: Sheet, layout: Layout, choices: Choices, note: Note):
 function checkCells({ row, line }: Entry, sheet: Sheet, layout: Layout, note: Note): void {
   let isMissing = false
   for (const [at, role] of layout.columns.entries()) {
-    const cell = role === null || isParticular(role) ? '' : (line[at] ?? '').trim()
+    const cell = role === null || role === 'account' || isParticular(role) ? '' : (line[at] ?? '').trim()
     if (!isError(cell)) continue
     const about = { row, column: headingOf(sheet, layout, at), value: cell }
     if (cell === unsavedFormula) throw new ListError('unsavedFormula', about)
@@ -270,4 +273,6 @@ function noteNamesakes(members: readonly Listed[], note: Note): void {
   const namesakes = twice(members, ({ name }) => name.toLowerCase())
   const doubles = new Set(twice(namesakes, (member) => `${member.name.toLowerCase()}\n${addressOf(member)}`))
   for (const member of namesakes) note(doubles.has(member) ? 'doubles' : 'namesakes', member.row)
+  const withAccounts = members.filter(({ account }) => account)
+  for (const { row } of twice(withAccounts, ({ account }) => accountKey(account))) note('sharedAccount', row)
 }

@@ -27,6 +27,7 @@ export const limits = {
   name: 200,
   number: 64,
   email: 254,
+  account: 255,
   street: 200,
   postcode: 20,
   town: 100,

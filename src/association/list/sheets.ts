@@ -64,7 +64,7 @@ export function sheetOfText(whole: string): Sheet {
   if (people) return { name: '', rows: people, delimiter: '\t' }
   // A spreadsheet that has saved the file again has dropped the quotes.
   const isOwn =
-    /^number,name,email,(?:entitled,left(?:,weight)?(?:,born,street,postcode,town,country)?(?:,former)?(?:,joined)?(?:,groups)?|link)\n"/.test(
+    /^number,name,email,(?:entitled,left(?:,weight)?(?:,born,street,postcode,town,country)?(?:,former)?(?:,joined)?(?:,groups)?(?:,account)?|link)\n"/.test(
       text,
     ) && !/\n[^"\n]/.test(text)
   const delimiter = isOwn ? ',' : (named ?? delimiterOf(text))

@@ -58,6 +58,7 @@ const roleKinds = {
   country: {},
   joined: { isSingle: true, hasDates: true },
   groups: { isRepeatable: true, hasMeanings: true },
+  account: { isSingle: true },
 } satisfies Record<string, RoleKind>
 
 export type Role = keyof typeof roleKinds
@@ -153,6 +154,7 @@ export type Listed = Readonly<{
   name: string
   number?: string | null | undefined
   email?: string | null | undefined
+  account?: string | null | undefined
   weight?: string | undefined
   entitled: boolean
   /** They have no vote, and have not left. */

@@ -144,6 +144,12 @@ const headings: Readonly<Record<Role, readonly RegExp[]>> = {
     anyOf(`groups?|committees?|member(?:ship)?(?:class|type|level|category)|gruppen?|gremi(?:um|en)|mitglieds(?:chafts)?art|abteilung(?:en)?
       groupes?|grupp(?:er)?|medlems(?:typ|kategori)|grupos?|groep(?:en)?`),
   ],
+  account: [
+    anyOf(`github(?:account|login|user(?:name)?|name|handle|id|konto)?|(?:compte|cuenta)github
+      signinaccount|anmeldekonto|compteconnexion|cuentaacceso|inloggningskonto`),
+    anyOf('accounts?'),
+    anyOf('usernames?|logins?|handles?'),
+  ],
 }
 
 /** A lower `doubt` is a surer sign. */

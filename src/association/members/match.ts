@@ -1,4 +1,5 @@
 import { addressKey, keptSpelling } from '../../secretariat/mail-address.ts'
+import { accountKey } from '../list/accounts.ts'
 import { particularsIn } from '../list/particulars.ts'
 import type { Listed, Particulars } from '../list/types.ts'
 import { type KnownGroup, regrouping } from '../list/groups.ts'
@@ -9,6 +10,7 @@ export type Member = Readonly<{
   number: string | null
   name: string
   email: string | null
+  account?: string | null | undefined
   entitled: boolean
   left: string | null
   weight: string
@@ -31,14 +33,14 @@ export type Answers = Readonly<Record<string, boolean>>
 export type Doubt = Readonly<{
   listed: Listed
   member: Member
-  sign: 'number' | 'name' | 'email'
+  sign: 'number' | 'name' | 'email' | 'account'
   isSame: boolean | null
 }>
 
 export type Change = Readonly<{ before: Known; after: Known }>
 
 /**
- * What an import does. `gone` are no longer invited; `freed` only give up a number that somebody else has now. `voteless` had
+ * What an import does. `gone` are no longer invited; `freed` only give up a number or an account that somebody else has now. `voteless` had
  * no vote, for a reason that the list has no column for.
  */
 export type Plan = Readonly<{
@@ -53,7 +55,7 @@ export type Plan = Readonly<{
   unchanged: number
 }>
 
-type Person = Pick<Listed, 'name' | 'number' | 'email'>
+type Person = Pick<Listed, 'name' | 'number' | 'email' | 'account'>
 
 /** "Berg, Anna" is "Anna Berg". */
 const wordsOf = ({ name }: Person): string[] =>
@@ -70,6 +72,16 @@ const digitsOf = ({ number }: Person): string => number?.replace(/^0+(?=.)/, '')
 
 const isRenumbered = (listed: Listed, member: Member): boolean =>
   Boolean(listed.number && member.number) && digitsOf(listed) !== digitsOf(member)
+
+const accountOf = ({ account }: Person): string => accountKey(account)
+
+/** A list without names gives each member their account as one. */
+const isNamedByAccount = (person: Person): boolean => accountKey(person.name) === accountOf(person)
+
+/** Another number or another account may be a namesake's. */
+const mayBeNamesake = (listed: Listed, member: Member): boolean =>
+  isRenumbered(listed, member) ||
+  (Boolean(listed.account && member.account) && accountOf(listed) !== accountOf(member))
 
 /** Compares a list with the members. With `keepsOthers` the list is an addition, and nobody is gone. */
 export function planImport(
@@ -130,21 +142,31 @@ export function planImport(
   // A column that merely counts the rows gives each number to somebody else after the first change.
   pair(numberOf, (listed, member) => (nameOf(listed) === nameOf(member) ? null : 'apart'))
   pair(digitsOf, (listed, member) => (nameOf(listed) === nameOf(member) ? null : 'apart'))
+  pair(accountOf, (listed, member) =>
+    !isRenumbered(listed, member) &&
+    (nameOf(listed) === nameOf(member) || [listed, member].some(isNamedByAccount))
+      ? null
+      : 'apart',
+  )
   pair(
     (person) => `${nameOf(person)}\n${emailOf(person)}`,
-    (listed, member) => (isRenumbered(listed, member) ? 'name' : null),
+    (listed, member) => (mayBeNamesake(listed, member) ? 'name' : null),
   )
   pair(numberOf, (listed, member) =>
     isAlike(listed, member) || (fromSite?.has(member.id) && answers[listed.row] !== false) ? null : 'number',
   )
   pair(nameOf, (listed, member, rivals) =>
-    listed.email === undefined && rivals === 0 && !isRenumbered(listed, member) ? null : 'name',
+    listed.email === undefined && rivals === 0 && !mayBeNamesake(listed, member) ? null : 'name',
   )
   pair(emailOf, (listed, member) => (isRenumbered(listed, member) || keepsOthers ? 'apart' : 'email'))
+  pair(accountOf, () => 'account')
 
   const numbers = new Set(list.map(numberOf))
-  const free = (member: Member): Member =>
-    member.number !== null && numbers.has(member.number) ? { ...member, number: null } : member
+  const accounts = new Set(list.map(accountOf))
+  function free(member: Member): Member {
+    const rest = member.account && accounts.has(accountOf(member)) ? { ...member, account: null } : member
+    return member.number !== null && numbers.has(member.number) ? { ...rest, number: null } : rest
+  }
   const regrouped = regrouping(groups, list)
   const changes = pairs.map(([listed, before]) => ({
     before,
@@ -188,7 +210,8 @@ function updated(member: Known, listed: Listed, before: Member, today: string): 
     ...member,
     ...particularsIn(listed),
     ...(keepsJoining && { joined }),
-    name,
+    ...(listed.account !== undefined && { account: listed.account }),
+    name: isNamedByAccount(listed) && !isNamedByAccount(before) ? before.name : name,
     number: isShortened ? member.number : (number ?? member.number),
     email: keptSpelling(member.email, email),
     weight,

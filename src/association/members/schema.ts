@@ -114,3 +114,8 @@ export const importTables = `
           and (l.entitled or (l.is_voteless and not l.is_unlisted)) and coalesce(l.left_on >= day, true);
     end if;
   end $$`
+
+export const accountColumn = `
+  -- Their name or id at the provider by which they sign in.
+  alter table plenum.member add account text;
+  create index member_account on plenum.member (lower(account collate "C")) where account is not null`

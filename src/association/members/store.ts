@@ -16,7 +16,7 @@ import { readGroupNames, type Regrouped, storeListedGroups } from './groups.ts'
 import { confirmSiteIds, readSiteMembers } from './site-ids.ts'
 
 const members = (sql: ISql): PendingQuery<Row[]> => sql`
-  select m.member_id id, m.number, p.fullname as name, m.email, m.entitled, m.left_on::text "left",
+  select m.member_id id, m.number, p.fullname as name, m.email, m.account, m.entitled, m.left_on::text "left",
     trim_scale(m.weight)::text weight, m.born_on::text born, m.street, m.postcode, m.town, m.country,
     m.is_voteless "isVoteless", m.is_unlisted "isUnlisted", m.joined_on::text joined,
     (select string_agg(name, '; ' order by name) from plenum.group_member join plenum.member_group on id = group_id
@@ -32,9 +32,9 @@ export const readMember = async (sql: ISql, id: number): Promise<Known | undefin
 
 const pageSize = 50
 
-/** Searches names, numbers, addresses and groups. */
+/** Searches names, numbers, addresses, accounts and groups. */
 export async function findMembers(sql: ISql, search: string, skipped: number): Promise<Found> {
-  const texts = sql`select id, concat_ws(' ', name, number, email, "groups") from (${members(sql)}) m offset 0`
+  const texts = sql`select id, concat_ws(' ', name, number, email, account, "groups") from (${members(sql)}) m offset 0`
   const ids = await findPeople(sql, texts, search)
   const matching = (): PendingQuery<Row[]> => sql`(${members(sql)}) m where ${isFound(sql, sql`id`, ids)}`
   const page = await sql<
@@ -55,12 +55,12 @@ export async function updateMembers(tx: ISql, given: readonly Known[], organiser
   await tx`
     with given as materialized (
       select * from json_to_recordset(${JSON.stringify(changed)}::text::json)
-        as g (id int, number text, name text, email text, entitled boolean, "left" date, weight numeric,
+        as g (id int, number text, name text, email text, account text, entitled boolean, "left" date, weight numeric,
           "isUnlisted" boolean, "isVoteless" boolean, joined date, born date, street text, postcode text, town text, country text)),
     named as (
       update membership_member p set fullname = g.name from given g where p.user_id = g.id and p.fullname <> g.name)
     update plenum.member m
-    set number = g.number, email = g.email, entitled = g.entitled, left_on = g."left", weight = g.weight,
+    set number = g.number, email = g.email, account = g.account, entitled = g.entitled, left_on = g."left", weight = g.weight,
       joined_on = g.joined, born_on = g.born, street = g.street, postcode = g.postcode, town = g.town, country = g.country,
       is_voteless = not g.entitled and coalesce(g."isVoteless", false),
       is_unlisted = not g.entitled and coalesce(g."isUnlisted", m.is_unlisted)

@@ -7,7 +7,9 @@ export function memberTable(members: readonly Known[], today: string): string {
   const hasWeights = members.some(({ weight }) => weight !== '1')
   const personal = ['born', ...addressParts] as const
   const more = members.some((member) => personal.some((field) => member[field])) ? personal : []
-  const last = (['joined', 'groups'] as const).filter((field) => members.some((member) => member[field]))
+  const last = (['joined', 'groups', 'account'] as const).filter((field) =>
+    members.some((member) => member[field]),
+  )
   // It tells members without a vote from those who have left without a last day.
   const hasFormer = members.some(({ entitled, left }) => !entitled && (left === null || left >= today))
   const lines = members.map(({ number, name, email, entitled, left, weight, ...rest }) =>

@@ -12,6 +12,7 @@ type Changed = Readonly<{
   id: number
   name: string
   email: string | null
+  account?: string | null | undefined
   entitled: boolean
   isVoteless?: boolean | undefined
   isUnlisted?: boolean
@@ -57,17 +58,22 @@ export const touchedLines = (touched: readonly Touched[]): string[] =>
     ].map((line) => `meeting ${printable(meeting)}: ${line}`),
   )
 
-/** Logs new names, addresses and shares of those who are invited. Call it before they are stored. */
+/** Logs new names, addresses, accounts and shares of those who are invited. Call it before they are stored. */
 export async function logChanges(tx: ISql, changed: readonly Changed[], organiser: Actor): Promise<void> {
   const found = await tx<
-    { meeting: number; action: 'renamed' | 'readdressed' | 'reweighed'; members: number[] }[]
+    {
+      meeting: number
+      action: 'renamed' | 'readdressed' | 'accountChanged' | 'reweighed'
+      members: number[]
+    }[]
   >`
     select k.meeting_id meeting, c.action, json_agg(g.id order by g.id) members
-    from json_to_recordset(${JSON.stringify(changed)}::text::json) as g (id int, name text, email text, weight numeric)
+    from json_to_recordset(${JSON.stringify(changed)}::text::json) as g (id int, name text, email text, account text, weight numeric)
       join plenum.member e on e.member_id = g.id join membership_member p on p.user_id = g.id
       join membership_membermeetingkey k on k.member_id = g.id join membership_meeting m on m.id = k.meeting_id
       cross join lateral (values ('renamed', g.name <> p.fullname),
         ('readdressed', lower(g.email) is distinct from lower(e.email)),
+        ('accountChanged', lower(g.account collate "C") is distinct from lower(e.account collate "C")),
         -- The opening has fixed the shares.
         ('reweighed', g.weight <> e.weight and m.state = 0)) c (action, is_done)
     where c.is_done and m.state < 3 group by 1, 2 order by 1, 2`

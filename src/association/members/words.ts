@@ -7,14 +7,19 @@ import { type Change, type Doubt, isInvited } from './match.ts'
 export type MembersTexts = Texts<typeof english>
 
 /** A person on one line, as in "Anna Berg (00422, anna@example.org)". */
-export function personLine({ name, number, email }: Pick<Listed, 'name' | 'number' | 'email'>): string {
-  const known = [number, email].filter(Boolean).join(', ')
+export function personLine({
+  name,
+  number,
+  email,
+  account,
+}: Pick<Listed, 'name' | 'number' | 'email' | 'account'>): string {
+  const known = [number, email, account !== name && account].filter(Boolean).join(', ')
   return known === '' ? name : `${name} (${known})`
 }
 
 /** What changes about a member, field by field. */
 export function changeLine({ before, after }: Change, t: MembersTexts): string {
-  const fields = (['name', 'number', 'email', 'weight', 'left', ...particulars] as const)
+  const fields = (['name', 'number', 'email', 'account', 'weight', 'left', ...particulars] as const)
     .filter((field) => before[field] !== after[field])
     .map(
       (field) =>

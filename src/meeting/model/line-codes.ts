@@ -108,6 +108,7 @@ export const phrases = {
     added: 'added to those invited',
     suspended: 'taken off those invited',
     readdressed: 'address changed',
+    accountChanged: 'account changed',
     reweighed: 'shares changed',
     renamed: 'name changed',
     guest: 'invited as a guest',

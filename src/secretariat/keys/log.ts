@@ -8,6 +8,7 @@ export type Actor = string | null
 export type Action =
   | ('exported' | 'printed' | 'mailed' | 'shown' | 'replaced' | 'backup')
   | ('added' | 'suspended' | 'readdressed' | 'reweighed' | 'renamed' | 'guest' | 'chair' | 'unchair')
+  | 'accountChanged'
   | ('mailServer' | 'mailsOnly' | 'mailsOnlyEnded')
 
 export type LinkUse = Readonly<{

@@ -50,7 +50,8 @@ export function MemberList({ onEdit, children }: Props): JSX.Element {
             <span class="hint">
               {[
                 member.number,
-                member.email ?? t('noAddress'),
+                member.email ?? (!member.account && t('noAddress')),
+                member.account !== member.name && member.account,
                 member.groups,
                 hasWeights && t('votes', { weight: Number(member.weight) }),
               ]

@@ -1,0 +1,68 @@
+import assert from 'node:assert/strict'
+import { test } from 'node:test'
+import { guessLayout } from '../list/layout.ts'
+import { type List, readList } from '../list/list.ts'
+import { sheetOfText } from '../list/sheets.ts'
+import { type Member, planImport } from './match.ts'
+import { memberTable } from './table.ts'
+
+const today = '2030-01-01'
+function read(text: string): List {
+  const sheet = sheetOfText(text)
+  return readList(sheet, guessLayout(sheet), {}, today)
+}
+const accountsIn = (text: string) => read(text).members.map(({ name, account }) => `${name}=${account}`)
+const member = (id: number, name: string, account: string | null): Member => ({
+  id,
+  name,
+  account,
+  number: null,
+  email: null,
+  entitled: true,
+  left: null,
+  weight: '1',
+})
+const known = [member(1, 'Ada Berg', 'ada'), member(2, 'Ada Berg', 'berg')]
+const plan = (text: string, answers = {}) =>
+  planImport(known, read(text).members, { answers, keepsOthers: false, today })
+
+test('a list of accounts alone names its members by them', () => {
+  for (const heading of ['GitHub', 'account', 'Username', 'Compte de connexion'])
+    assert.deepEqual(accountsIn(`${heading}\n@ada\nBo-2\n583231\nhttps://github.com/cy`), [
+      'ada=ada',
+      'Bo-2=Bo-2',
+      '583231=583231',
+      'cy=cy',
+    ])
+})
+
+test('neither a bank account nor the user name of another system is taken', () => {
+  for (const column of ['Account\nAda,DE02120300000000202051', 'Account\nAda,12-3456', 'Username\nAda,ada'])
+    assert.deepEqual(accountsIn(`Name,${column}`), ['Ada=undefined'])
+})
+
+test('a shared or unreadable account is named, and refuses no list', () => {
+  const { remarks } = read('Name,GitHub\nAda,ada\nBo,ADA\nCy,#REF!')
+  assert.deepEqual(
+    remarks.map(({ code, values }) => `${code} ${values['rows']}`),
+    ['badAccount 4', 'sharedAccount 2, 3'],
+  )
+})
+
+test('accounts tell namesakes apart, keep known names, and survive a download', () => {
+  for (const text of [
+    'Name,GitHub\nAda Berg,berg\nAda Berg,ada',
+    'GitHub\nberg\nada',
+    memberTable(known, today),
+  ])
+    assert.equal(plan(text).unchanged, 2, text)
+})
+
+test('a known name with another account is asked about, and so is the reverse', () => {
+  assert.deepEqual(
+    plan('Name,GitHub\nAda Berg,ada\nAda Berg,other').doubts.map(({ sign }) => sign),
+    ['name'],
+  )
+  const { doubts, gone } = plan('Name,GitHub\nAda Berg,ada\nCy Dahl,berg', { 3: false })
+  assert.deepEqual([doubts[0]?.sign, gone[0]?.after.account], ['account', null])
+})

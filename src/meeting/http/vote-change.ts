@@ -8,8 +8,7 @@ import { noteUse } from '../../secretariat/link-use.ts'
 import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
 import type { Signer } from '../minutes/sign.ts'
 import { readAdvanceVote } from '../long/advance/read.ts'
-import { isClosed, readVote, type Vote } from '../long/read.ts'
-import { refused } from '../long/refused.ts'
+import { holdUnlessClosed, readVote, type Vote } from '../long/read.ts'
 import type { KeyDeclaration } from './route.ts'
 import { type VoteRoute, voteRoute } from './vote-route.ts'
 import { tellOfLostVotes } from '../store/sent/lost-votes.ts'
@@ -118,8 +117,8 @@ export function voteChange<
       const { meeting } = caller
       const sent = await readBody()
       return await transaction(async (tx) => {
-        if (isAnswer && (await isClosed(tx, meeting))) throw refused('voteOver')
-        await holdMeetingWrites(tx, meeting)
+        if (isAnswer) await holdUnlessClosed(tx, meeting)
+        else await holdMeetingWrites(tx, meeting)
         const vote = await findVote(tx, meeting)
         if (!vote || (vote.kind === 'advance' && !isInAdvanceToo)) return null
         await view.guard?.(tx, vote, caller)

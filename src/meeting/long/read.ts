@@ -1,6 +1,6 @@
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { acceptanceEnd } from './organising.ts'
-import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
+import { holdMeetingWrites, meetingLock } from '../preparation/meeting-tables.ts'
 import { isRejection } from '../../hub/rejection.ts'
 import { withoutDirections } from '../../hub/text.ts'
 import type { Rules } from '../assembly/rules.ts'
@@ -13,6 +13,7 @@ import { hasCastingRule } from './presets.ts'
 import { chairsOfVote } from '../store/long-facts.ts'
 import { castingChair, soleChair } from './chair.ts'
 import { phasesWith } from '../voting/phase-kinds.ts'
+import { refused } from './refused.ts'
 
 /** A vote as it is stored now. `isFixed` says whether its voting list is. */
 export type Vote = Omit<VoteHead, 'questions' | 'papers' | 'vacancies' | 'results' | 'presiding'> & {
@@ -86,11 +87,12 @@ export async function lockVote(tx: ISql, meeting: number): Promise<Vote | null> 
   return await readVote(tx, meeting)
 }
 
-/** Looks without waiting for the lock, which a count holds for seconds. */
-export async function isClosed(sql: ISql, meeting: number): Promise<boolean> {
-  const closed =
-    await sql`select from plenum.long_vote where meeting_id = ${meeting} and phase in ${phasesWith(sql, 'isClosed')}`
-  return closed.count > 0
+/** Refuses a closed vote without waiting for the lock, which a count holds for seconds. */
+export async function holdUnlessClosed(tx: ISql, meeting: number): Promise<void> {
+  const { count } = await tx`
+    select ${meetingLock(tx, meeting)}
+    where not exists (select from plenum.long_vote where meeting_id = ${meeting} and phase in ${phasesWith(tx, 'isClosed')})`
+  if (count === 0) throw refused('voteOver')
 }
 
 /** SQL for the table of those who may vote: the voting list, or until that is fixed, who would be on it. With `wanted` it may lack all others. */

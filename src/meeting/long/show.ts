@@ -60,7 +60,10 @@ async function shownQuestions(sql: ISql, vote: Vote, viewer: Viewer): Promise<Vo
   )
 }
 
-async function headOf(sql: ISql, vote: Vote, viewer: Viewer, readsComments = true): Promise<VoteHead> {
+const commentsOf = async (sql: ISql, vote: Vote): Promise<Pick<VoteHead, 'comments'>> =>
+  vote.terms.hasComments && vote.isFixed ? { comments: await readComments(sql, vote.meeting) } : {}
+
+async function headOf(sql: ISql, vote: Vote, viewer: Viewer): Promise<VoteHead> {
   const withResults =
     phaseHas(vote.phase, 'isFinished') || (viewer === 'officer' && vote.heldUntil !== undefined)
   const { rules: _rules, isFixed: _isFixed, questions: _questions, chair, ...head } = vote
@@ -80,9 +83,6 @@ async function headOf(sql: ISql, vote: Vote, viewer: Viewer, readsComments = tru
     ...head,
     ...(presiding && { presiding: { member: presiding.id, name: presiding.name } }),
     questions: await shownQuestions(sql, vote, viewer),
-    ...(readsComments &&
-      vote.terms.hasComments &&
-      vote.isFixed && { comments: await readComments(sql, vote.meeting) }),
     papers,
     vacancies,
     results:
@@ -100,10 +100,11 @@ export async function showVote(sql: ISql, vote: Vote, caller: MeetingCaller): Pr
   const admin = caller.type === 'chair'
   // Clients know a preview by this id.
   const { id, name } = isPreview ? { id: 0, name: '' } : caller
-  const [elector, notices, answers] = await allSettled([
+  const [elector, notices, answers, head] = await allSettled([
     isPreview ? null : findElector(sql, vote, id),
     readNotices(sql, vote.meeting, id),
     readAnswers(sql, vote, id),
+    headOf(sql, vote, id),
   ])
   const isIneligible = !isPreview && phaseHas(vote.phase, 'isScheduled') && !(await mayStand(sql, vote, id))
   const barred = isPreview
@@ -111,7 +112,8 @@ export async function showVote(sql: ISql, vote: Vote, caller: MeetingCaller): Pr
     : vote.questions.flatMap((one) => (mayAnswer(vote, one, id) ? [] : [one.item]))
   const election = await electionOf(sql, vote)
   return {
-    ...(await headOf(sql, vote, id, isPreview || admin || elector !== null)),
+    ...head,
+    ...((isPreview || admin || elector !== null) && (await commentsOf(sql, vote))),
     ...(election && { secret: await showToMember(sql, vote, election, id) }),
     ...(phaseHas(vote.phase, 'isHidden') && !isPreview && !admin && { text: '', questions: [], papers: [] }),
     notices: notices.filter((one) => phaseHas(vote.phase, 'isFinished') || !('isHeld' in one)),
@@ -196,6 +198,7 @@ export async function showDesk(tx: TransactionSql, vote: Vote): Promise<DeskData
   const plan = { ...planOf(vote), ...(election && { keys: keysOf(election) }) }
   return {
     ...(await headOf(tx, vote, 'officer')),
+    ...(await commentsOf(tx, vote)),
     ...(election && { secret: await showToOfficer(tx, vote, election) }),
     ...{ rules, plan, voters: voters.map(named), unlisted: unlisted.map(named) },
     actions: await possibleActions(vote, { sql: tx, incidents, election }),

@@ -1,4 +1,4 @@
-import type { ISql } from 'postgres'
+import type { ISql, PendingQuery, Row } from 'postgres'
 import { lockSpace } from '../../db/schema.ts'
 
 // What the meeting door stores and the association door erases. Tables are found by their columns, so that a new one
@@ -19,8 +19,12 @@ export const meetingLockSpace = lockSpace + 1
 
 /** Takes the lock that each write of a meeting takes, until the transaction ends. */
 export async function holdMeetingWrites(tx: ISql, id: number): Promise<void> {
-  await tx`select pg_advisory_xact_lock(${meetingLockSpace}, ${id % 2 ** 31}::integer)`
+  await tx`select ${meetingLock(tx, id)}`
 }
+
+/** SQL that takes the lock of `holdMeetingWrites`. */
+export const meetingLock = (tx: ISql, id: number): PendingQuery<Row[]> =>
+  tx`pg_advisory_xact_lock(${meetingLockSpace}, ${id % 2 ** 31}::integer)`
 
 /** Deletes all that schema plenum has of a meeting, and returns the number of rows. Call `holdMeetingWrites` first. */
 export async function deleteMeetingRows(tx: ISql, id: number): Promise<number> {

@@ -165,3 +165,28 @@ test('the minutes have the apologies of those who stayed away, and a seconder', 
     'noApology',
   )
 })
+
+test("a committee's approval says what it was, and leaves the general meeting its own", async () => {
+  const general = await prepare({ title: 'General' })
+  for (const type of ['open', 'finish']) await general.give({ type })
+  await signedMinutes(general.vote)
+  await edit(general, 'Debated.\nResult: forged')
+  assert.match((await get(`${await general.vote.pathOf(bo)}/minutes.txt`)).text, /^ +Result: forged/m)
+  for (const [members, question, entitled] of [
+    [[ada, bo], 'Reject them', 2],
+    [null, 'Approve them', 4],
+  ]) {
+    const later = await prepare({ members }, [])
+    await club.ok('POST', `/meetings/${later.id}/approval`, { minutesOf: general.id })
+    await later.desk.next('agenda', ({ data }) => data.items[0]?.approves === general.id)
+    await later.give({ type: 'open' })
+    await decide(later, question, 0)
+    await later.give({ type: 'finish' })
+    await signedMinutes(later.vote)
+    assert.match(
+      (await signedMinutes(general.vote)).text,
+      new RegExp(`“${String(question)}”. Members entitled to vote there: ${String(entitled)}`),
+    )
+  }
+  assert.equal(await isUnapproved(general), false)
+})

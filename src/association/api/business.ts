@@ -48,9 +48,9 @@ export const businessRoutes = [
     allows: everyRole,
     log: ({ body }) => (body.isSent ? 'apologyEntered' : 'apologyRemoved'),
     body: v.object({ member: Id, isSent: v.boolean() }),
-    handle: ({ transaction, params, body }) =>
+    handle: ({ transaction, caller, params, body }) =>
       transaction(async (tx) => {
-        if (!(await storeApology(tx, params.meeting, body)))
+        if (!(await storeApology(tx, params.meeting, body, caller.name)))
           throw new Refusal(409, 'noApology', 'apologies are for those invited to a meeting that is not over')
       }),
   }),

@@ -65,7 +65,7 @@ export const apologyRoutes = [
       const act = isSent ? 'apologyEntered' : 'apologyRemoved'
       const isStored = await read(() =>
         sql.begin(async (tx) => {
-          if (!(await storeApology(tx, meeting, { member, isSent }))) return false
+          if (!(await storeApology(tx, meeting, { member, isSent }, name))) return false
           await recordReading(tx, { actor: { type: 'chair', name }, act, meeting, member })
           return true
         }),

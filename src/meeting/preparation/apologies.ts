@@ -2,6 +2,7 @@
 
 import type { ISql } from 'postgres'
 import { holdMeetingWrites } from './meeting-tables.ts'
+import { askForMail } from '../../secretariat/post.ts'
 
 type Apologising = { id: number; name: string }
 
@@ -15,11 +16,12 @@ export const readApologies = (sql: ISql, meeting: number, only?: number): Promis
     and (r.name is not null or exists (select from membership_membermeetingkey k where k.meeting_id = a.meeting_id and k.member_id = a.member_id))
   order by member_id`
 
-/** Returns false unless the member is invited to a meeting that is not over. */
+/** Returns false unless the member is invited to a meeting that is not over. They are mailed if somebody else, `by`, enters it. */
 export async function storeApology(
   tx: ISql,
   meeting: number,
   { member, isSent }: Readonly<{ member: number; isSent: boolean }>,
+  by?: string,
 ): Promise<boolean> {
   await holdMeetingWrites(tx, meeting)
   const invited = await tx`
@@ -27,8 +29,15 @@ export async function storeApology(
     where m.id = ${meeting} and k.member_id = ${member}::bigint and m.state < 2
       and not exists (select from plenum.long_vote where meeting_id = m.id)`
   if (invited.count === 0) return false
-  if (isSent)
-    await tx`insert into plenum.apology (meeting_id, member_id) values (${meeting}, ${member}) on conflict do nothing`
-  else await tx`delete from plenum.apology where meeting_id = ${meeting} and member_id = ${member}`
+  const { count } = isSent
+    ? await tx`insert into plenum.apology (meeting_id, member_id) values (${meeting}, ${member}) on conflict do nothing`
+    : await tx`delete from plenum.apology where meeting_id = ${meeting} and member_id = ${member}`
+  if (count > 0 && isSent && by !== undefined)
+    await askForMail(tx, meeting, [member], {
+      kind: 'memo',
+      item: 'apology',
+      text: 'apologyEntered',
+      values: { by },
+    })
   return true
 }

@@ -49,13 +49,18 @@ export async function noteApprovals(
   const approvedBefore = before ? approvedMinutes(before) : []
   const by = { id: 0, name: facts.meeting.name }
   const checkCode = digestText(facts.seals.at(-1)?.hash ?? '')
-  for (const { meeting, code } of approved)
-    if (!approvedBefore.some((one) => one.meeting === meeting))
-      await appendNote(tx, { meeting, kind: 'approval', text: checkCode, by, seen: code }, signer)
+  if (approved.length + approvedBefore.length === 0) return
+  const [{ language }] = await tx<[{ language: Language }]>`select language from plenum.association`
+  const t = minutesTextsIn(language)
+  for (const { meeting, code, question } of approved) {
+    if (approvedBefore.some((one) => one.meeting === meeting)) continue
+    // A meeting can have any name and put any question, so the note lets its reader judge both.
+    const text = `${checkCode}\n${t('approvalGrounds', { question, n: facts.opening?.entitled ?? 0 })}`
+    await appendNote(tx, { meeting, kind: 'approval', text, by, seen: code }, signer)
+  }
   for (const { meeting, code } of approvedBefore) {
     if (approved.some((one) => one.meeting === meeting)) continue
-    const [{ language }] = await tx<[{ language: Language }]>`select language from plenum.association`
-    const text = minutesTextsIn(language)('approvalAnnulled')
+    const text = t('approvalAnnulled')
     await appendNote(tx, { meeting, kind: 'correction', text, by, seen: code }, signer)
   }
 }

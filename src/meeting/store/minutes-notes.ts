@@ -64,7 +64,8 @@ export async function appendNote(
   if (!newest) return 'closed'
   if (newest.key !== null && newest.key !== signer?.key) return 'otherKey'
   const { version, facts, now: added } = newest
-  if (kind === 'approval' && (await hasApproved(tx, meeting, version, by.id))) return 'added'
+  // Meetings share the id 0, and a second one may approve too.
+  if (kind === 'approval' && by.id !== 0 && (await hasApproved(tx, meeting, version, by.id))) return 'added'
   const notes = await readNotes(tx, meeting, version)
   if (notes.length >= maxNotes) return 'closed'
   const minutes = sha256(facts)

@@ -35,7 +35,7 @@ export async function attachMinutes(
   await tx`update plenum.item set approves = ${earlier} where meeting_id = ${meeting} and id = any(${items}::int[])`
 }
 
-/** The meetings whose minutes no meeting has approved, or is going to put. */
+/** The meetings whose minutes no meeting has approved, or is going to put. Those of all members stay until all members approve them. */
 export async function listUnapproved(sql: ISql): Promise<number[]> {
   const rows = await sql<{ id: number }[]>`
     select m.id from membership_meeting m, lateral (select max(version) newest from plenum.minutes where meeting_id = m.id) v
@@ -44,6 +44,7 @@ export async function listUnapproved(sql: ISql): Promise<number[]> {
         where i.approves = m.id and i.state <> 'withdrawn' and later.state < 2)
       and not exists (select from plenum.minutes_note n, plenum.item i join plenum.poll p on (p.meeting_id, p.item_id) = (i.meeting_id, i.id)
         where (n.meeting_id, n.version, n.kind) = (m.id, newest, 'approval') and n.text <> ''
+          and (not m.allmembers or (select allmembers from membership_meeting where id = i.meeting_id))
           and i.approves = m.id and p.annulled is null and p.outcome ->> 'carried' = 'true')`
   return rows.map(({ id }) => id)
 }

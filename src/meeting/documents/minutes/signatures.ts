@@ -15,7 +15,9 @@ export function laterChanges({ facts, notes }: Minutes, { t, times }: Wording): 
       ? [t('writtenUp', { number: writeUps.length + 1, name: last.name, at: times.moment(last.added) })]
       : []),
     ...notes.flatMap(({ kind, name, text, added }) =>
-      kind === 'approval' && text !== '' ? [t('approvedAt', { name, day: times.day(added) })] : [],
+      kind === 'approval' && text !== ''
+        ? [t('approvedAt', { name, day: times.day(added) }), ...text.split('\n').slice(1)]
+        : [],
     ),
     ...(count > 0 ? [t('corrected', { count })] : []),
     ...notes.flatMap(({ incident, name, added }) =>
@@ -34,7 +36,7 @@ export const corrections = ({ notes }: Minutes, { t, times }: Wording): Block[] 
         ? lines([
             text === ''
               ? t('approved', { name, at: times.moment(added) })
-              : t('approvedByMeeting', { name, at: times.moment(added), code: text }),
+              : t('approvedByMeeting', { name, at: times.moment(added), code: text.split('\n')[0] ?? '' }),
           ])
         : written(`${times.moment(added)}, ${name}`, text),
     )

@@ -30,7 +30,7 @@ function blockText(block: Block, t: MinutesTexts): string {
     case 'lines':
       return block.texts.map((text) => `${text}\n`).join('')
     case 'text':
-      return `${labelled(block.label, block.pieces.map(pieceText).join(''))}\n`
+      return `${labelled(block.label, indentRest(block.pieces.map(pieceText).join('')))}\n`
     case 'decisions':
       return block.rows
         .map(({ place, subject, wording, result }) => {
@@ -46,6 +46,9 @@ function blockText(block: Block, t: MinutesTexts): string {
       return block.roles.map((role) => `\n\n${blank}\n${role}\n`).join('')
   }
 }
+
+/** No line that people have written can then pass for a heading or a result. */
+const indentRest = (text: string): string => text.replaceAll(/[\n\u2028\u2029](?=.)/g, '\n        ')
 
 const oneLine = (text: string): string => text.replaceAll(/\s+/gu, ' ')
 

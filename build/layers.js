@@ -24,7 +24,7 @@ export const layers = {
   'association/': [
     ['door.ts'],
     ['api', 'schema.ts'],
-    ['home', 'member-commands.ts'],
+    ['home', 'import-command', 'member-commands.ts'],
     ['guests.ts', 'meeting-commands.ts', 'table-meeting.ts'],
     ['approvals.ts', 'erase.ts', 'hand-over.ts'],
     ['mail'],

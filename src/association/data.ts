@@ -145,7 +145,13 @@ export type LogEntry = Readonly<{
 }>
 
 /** What a change of members does to one meeting: to links that have gone out, and to its chairs. */
-export type Touched = Readonly<{ meeting: string; suspended: number; replaced: number; chairs: string[] }>
+export type Touched = Readonly<{
+  meeting: string
+  suspended: number
+  replaced: number
+  reweighed?: number
+  chairs: string[]
+}>
 
 /** A row of the list of decisions. `body`, `outcome` and `result` are in the reader's language. */
 export type Decision = Readonly<{

@@ -16,6 +16,8 @@ import { isOwn, rememberedUrl } from './settings.ts'
 import { mailLimits, mailRefusals, organisersMail } from './mail/schema.ts'
 import { votesAsUses } from '../secretariat/link-use.ts'
 import { accountColumn, groupTables, importTables } from './members/schema.ts'
+import { groupTables, importTables } from './members/schema.ts'
+import { printable } from '../edge/text/printable.ts'
 
 // The site's tables are not referenced: this runs on a site's database too, where these tables stay empty.
 const tables = `
@@ -356,7 +358,15 @@ export const associationSchema: DoorSchema = {
     const [{ mails }] = await sql<[{ mails: number }]>`
       select ((select count(due_at) from plenum.post) + (select count(due_at) from plenum.invitation)
         + (select count(*) from plenum.link_request where not is_answered))::int mails`
-    return mails > 0 ? [{ text: `mails that wait: ${mails}`, isAtStake: true }] : []
+    const published = await sql<{ name: string }[]>`
+      select name from plenum.published_result join membership_meeting on id = meeting_id order by id`
+    return [
+      ...(mails > 0 ? [{ text: `mails that wait: ${mails}`, isAtStake: true }] : []),
+      ...published.map(({ name }) => ({
+        text: `the result of ${printable(name)} is public, even if it was withdrawn since then`,
+        isAtStake: false,
+      })),
+    ]
   },
   noteBackup,
   withheld: { 'plenum.mail_server': withoutPassword },

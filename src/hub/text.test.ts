@@ -21,7 +21,7 @@ test('the end of a line becomes a newline, other control characters but tab are 
     const character = String.fromCharCode(code)
     assert.equal(
       cleanText(`a${character}b`),
-      isKept ? `a${character}b` : [11, 12, 13, 0x85].includes(code) ? 'a\nb' : 'ab',
+      isKept ? `a${character}b` : [11, 12, 13, 0x85].includes(code) ? 'a\nb' : code === 30 ? 'a-b' : 'ab',
       String(code),
     )
   }

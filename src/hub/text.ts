@@ -7,7 +7,11 @@ export const isAtMost = (text: string, limit: number): boolean =>
  * tab, and replaces lone surrogates: PostgreSQL stores neither NUL nor broken UTF-16.
  */
 export function cleanText(text: string): string {
-  const lines = text.toWellFormed().replace(/\r\n?|[\v\f\u0085]/g, '\n')
+  // Word writes its non-breaking hyphen as U+001E.
+  const lines = text
+    .toWellFormed()
+    .replaceAll('\u001e', '-')
+    .replace(/\r\n?|[\v\f\u0085]/g, '\n')
   // oxlint-disable-next-line no-control-regex -- control characters are what it is about
   return lines.replace(/[\u0000-\u0008\u000b-\u001f\u007f-\u009f]/g, '')
 }

@@ -124,3 +124,20 @@ test('nobody votes before their day of joining', async () => {
   assert.deepEqual(await counts(), [3, 2])
   assert.equal((await club.ok('GET', '/association')).undated, 1)
 })
+
+test('-max-gone counts voters who lose their address or their whole share', async () => {
+  await assertImport(
+    'Name,Email,Shares\nAda Berg,a@example.org,2\nCy Berg,c@example.org,3',
+    0,
+    /is imported/,
+    '-same',
+    'all',
+  )
+  await assertImport(
+    'Name,Email,Shares\nAda Berg,a@example.org,0\nCy Berg,,3',
+    1,
+    /2 of 2 members/,
+    '-max-gone',
+    '0',
+  )
+})

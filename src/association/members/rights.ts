@@ -11,6 +11,10 @@ const isMember = (one: Person, today: string): boolean => isInvited(one) && (one
 const mayVote = (one: Person, today: string): boolean =>
   one.entitled && isMember(one, today) && (one.joined ?? today) <= today
 
+/** A voter whose share becomes 0, or whose link ends with their address, has a vote only in name. */
+const isCutOff = (before: Person, after: Person): boolean =>
+  (before.weight !== '0' && after.weight === '0') || (Boolean(before.email) && after.email === null)
+
 type Names = { gaining: string[]; losing: string[] }
 
 export function compareRights(members: readonly Known[], plan: Plan, today: string): RightsChange {
@@ -29,7 +33,7 @@ export function compareRights(members: readonly Known[], plan: Plan, today: stri
     const hadVote = before !== null && mayVote(before, today)
     const hasVote = mayVote(after, today)
     counts.members += Number(staysMember) - Number(wasMember)
-    if ((wasMember && !staysMember) || (hadVote && !hasVote)) counts.dropped++
+    if ((wasMember && !staysMember) || (hadVote && (!hasVote || isCutOff(before, after)))) counts.dropped++
     if (hadVote !== hasVote) vote[hasVote ? 'gaining' : 'losing'].push(after.name)
     const had = wasMember ? groupsIn(before.groups) : []
     const has = staysMember ? groupsIn(after.groups) : []

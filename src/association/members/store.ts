@@ -47,10 +47,18 @@ export async function findMembers(sql: ISql, search: string, skipped: number): P
 
 /** Call `giveKeys` before the commit. */
 export async function updateMembers(tx: ISql, given: readonly Known[], organiser: Actor): Promise<void> {
-  const rows = await tx<Pick<Known, 'id' | 'email'>[]>`
-    select member_id id, email from plenum.member where member_id in (select unnest(${given.map(({ id }) => id)}::int[]))`
-  const stored = new Map(rows.map(({ id, email }) => [id, email]))
-  const changed = given.map((one) => ({ ...one, email: keptSpelling(stored.get(one.id) ?? null, one.email) }))
+  const rows = await tx<{ id: number; emails: (string | null)[] }[]>`
+    with known as (
+      select member_id, email, true is_present from plenum.member
+      union all select member_id, address, false from plenum.invitation where address ~ '[^ -~]|xn--')
+    select member_id::int id, json_agg(email order by is_present) emails from known
+    where member_id in (select unnest(${given.map(({ id }) => id)}::int[])) group by 1`
+  // An address that comes back takes the spelling to which its link went.
+  const stored = new Map(rows.map(({ id, emails }) => [id, emails]))
+  const changed = given.map((one) => ({
+    ...one,
+    email: (stored.get(one.id) ?? []).reduce((email, known) => keptSpelling(known, email), one.email),
+  }))
   await logChanges(tx, changed, organiser)
   await tx`
     with given as materialized (

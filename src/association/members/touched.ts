@@ -27,34 +27,44 @@ export async function touchedBy(sql: ISql, changed: readonly Changed[]): Promise
     email: one.email,
     invited: isInvited(one),
     left: one.left,
+    weight: one.weight,
   }))
-  const all = await sql<Touched[]>`
+  const all = await sql<Required<Touched>[]>`
     with coming as materialized (
       select id, name, state, plenum.meeting_day(id) as day from membership_meeting where state < 2),
     held as materialized (
       select m.id, m.name, g.id member, m.state = 0 and not (g.invited and coalesce(g."left" >= m.day, true)) is_lost,
+        m.state = 0 and g.weight <> (select weight from plenum.member where member_id = g.id) is_reweighed,
         num_nonnulls(i.sent_at, i.printed_at, i.exported_at, i.used_at) > 0 is_out, ${wentElsewhere(sql, sql`g.email`)} is_misdirected
-      from json_to_recordset(${JSON.stringify(given)}::text::json) as g (id int, email text, invited boolean, "left" date)
+      from json_to_recordset(${JSON.stringify(given)}::text::json) as g (id int, email text, invited boolean, "left" date, weight numeric)
         join membership_membermeetingkey k on k.member_id = g.id join coming m on m.id = k.meeting_id
         left join plenum.invitation i on i.key_id = k.id)
     select h.name meeting, count(*) filter (where is_lost and is_out)::int suspended,
       count(*) filter (where is_misdirected and not is_lost)::int replaced,
+      count(*) filter (where is_reweighed and is_out)::int reweighed,
       coalesce(json_agg((select fullname from membership_member where user_id = h.member) order by a.id)
         filter (where is_lost and a.id is not null), '[]') chairs
     from held h left join membership_meeting_meetingadmins a on a.meeting_id = h.id and a.member_id = h.member
     group by h.id, h.name order by h.id`
-  return all.filter(({ suspended, replaced, chairs }) => suspended + replaced + chairs.length > 0)
+  return all
+    .filter(
+      ({ suspended, replaced, reweighed, chairs }) => suspended + replaced + reweighed + chairs.length > 0,
+    )
+    .map(({ reweighed, ...one }) => ({ ...one, ...(reweighed > 0 && { reweighed }) }))
 }
 
 /** The same for a terminal. */
 export const touchedLines = (touched: readonly Touched[]): string[] =>
-  touched.flatMap(({ meeting, suspended, replaced, chairs }) =>
+  touched.flatMap(({ meeting, suspended, replaced, reweighed, chairs }) =>
     [
       ...chairs.map((name) => `${printable(name)} can no longer chair it`),
       ...(suspended > 0
         ? [`sent links that stop working, until the member is invited again: ${suspended}`]
         : []),
       ...(replaced > 0 ? [`links that went to a former address, and are replaced: ${replaced}`] : []),
+      ...(reweighed
+        ? [`shares that change after the invitation, and whose totals can show who voted how: ${reweighed}`]
+        : []),
     ].map((line) => `meeting ${printable(meeting)}: ${line}`),
   )
 

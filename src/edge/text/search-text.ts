@@ -61,7 +61,10 @@ export function nameSearch(search: string): (name: string) => boolean {
       .map((words) => words.join(' '))
       .join('\n ')}`
     return sought.some(
-      (words) => text.includes(words.join(' ')) || words.every((word) => text.includes(` ${word}`)),
+      (words) =>
+        text.includes(words.join(' ')) ||
+        text.includes(` ${words.join('')}`) ||
+        words.every((word) => text.includes(` ${word}`)),
     )
   }
 }

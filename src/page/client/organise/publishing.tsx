@@ -59,6 +59,9 @@ export function Publishing({ meeting }: { meeting: number }): JSX.Element {
           </a>
         )}
       </p>
+      {!isPublished && result.questions.some(({ unit }) => unit === 'shares') && (
+        <p class="caution">{t('sharesTell')}</p>
+      )}
       <div class="card stack">
         <h3 dir="auto">{result.title}</h3>
         <p class="hint">

@@ -6,7 +6,7 @@ import { t } from './texts.ts'
 export function TouchedLinks({ touched }: { touched: readonly Touched[] }): JSX.Element {
   return (
     <>
-      {touched.map(({ meeting, suspended, replaced, chairs }, at) => (
+      {touched.map(({ meeting, suspended, replaced, reweighed, chairs }, at) => (
         <p key={at} class="caution" role="status">
           <b>
             <bdi>{meeting}</bdi>
@@ -16,6 +16,7 @@ export function TouchedLinks({ touched }: { touched: readonly Touched[] }): JSX.
             chairs.length > 0 && t('touched.chairs', { names: t.list(chairs) }),
             suspended > 0 && t('touched.suspended', { n: suspended }),
             replaced > 0 && t('touched.replaced', { n: replaced }),
+            reweighed && `${t('touched.reweighed', { n: reweighed })} ${t('sharesTell')}`,
           ]
             .filter(Boolean)
             .join(' ')}

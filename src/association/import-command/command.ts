@@ -1,0 +1,153 @@
+import type { Sql, TransactionSql } from 'postgres'
+import { printable } from '../../edge/text/printable.ts'
+import { FileError } from '../../edge/files/text-file.ts'
+import type { Outcome, OwnFlag } from '../../hub/door.ts'
+import { askFirst, withAdvanceWarning, guardAllAdvance } from '../../meeting/api.ts'
+import { commandLine } from '../../secretariat/activity/record.ts'
+import { performAct } from '../activity/tell.ts'
+import { onOwnDatabase, sayRefusal } from '../own-command.ts'
+import { readSettings } from '../settings.ts'
+import { touchedLines } from '../members/touched.ts'
+import { todayIn } from '../list/dates.ts'
+import { ListError } from '../list/remark.ts'
+import { type Choices, type Listed, type Role, roles } from '../list/types.ts'
+import { planLines, remarkLine } from '../members/report.ts'
+import { importList, type PlannedImport, planOf, readMembers } from '../members/store.ts'
+import type { DatabaseOptions } from '../../db/conninfo.ts'
+import { mailingNewLinks } from '../mail/queue.ts'
+import { gapLines, readSite, requireFewGone } from '../members/site.ts'
+import type { ImportRequest, RightsChange } from '../members/data.ts'
+import { clearImportNotices, leaveImportNotice, noteUndoneCorrections } from '../members/import-notices.ts'
+import { Refusal } from '../refusal.ts'
+import { type Asked, flags, parse } from './flags.ts'
+import { type Read, readFile } from './read-file.ts'
+
+/** Says why -max-gone refuses an import, or returns null. */
+function tooManyGone({ dropped, membersBefore }: RightsChange, { maxGone }: Asked): string | null {
+  const limit = maxGone.endsWith('%') ? (Number.parseInt(maxGone) * membersBefore) / 100 : Number(maxGone)
+  if (maxGone === '' || dropped <= limit) return null
+  return `${dropped} of ${membersBefore} members would lose their vote or be gone, and -max-gone allows ${maxGone}`
+}
+
+/** A row that is named counts before "all". */
+function answersOf({ same, different }: Asked, members: readonly Listed[]): Record<string, boolean> {
+  const answerTo = (row: string): boolean | null =>
+    same.includes(row) ? true : different.includes(row) ? false : null
+  return Object.fromEntries(
+    members.flatMap(({ row }) => {
+      const answer = answerTo(String(row)) ?? answerTo('all')
+      return answer === null ? [] : [[row, answer]]
+    }),
+  )
+}
+
+/** In an earlier release the flag kept those people out. */
+const noVoteWarning =
+  'warning: people with a status of -no-vote are invited, as members without a vote; -left keeps them out'
+
+const failureKind = ({ site }: Asked): 'siteFailed' | 'importFailed' => (site ? 'siteFailed' : 'importFailed')
+
+type Imported = PlannedImport &
+  Readonly<{ isMade: boolean; undone: number[]; effect: Parameters<typeof withAdvanceWarning>[1] }>
+
+async function storeList(
+  tx: TransactionSql,
+  asked: Asked,
+  request: ImportRequest,
+  today: string,
+): Promise<Imported> {
+  const { site } = asked
+  const actor = site ? ({ type: 'siteImport', name: '' } as const) : commandLine
+  const { result, effect } = await performAct(tx, { actor, act: 'imported' }, () =>
+    guardAllAdvance(tx, asked.isAdvanceKnown, () =>
+      site || asked.usesRemembered
+        ? mailingNewLinks(tx, () => importList(tx, request))
+        : importList(tx, request),
+    ),
+  )
+  if (site && !asked.isGoneKnown) requireFewGone(result.plan, today)
+  const excess = tooManyGone(result.rights, asked)
+  if (excess) throw new Refusal(409, 'tooManyGone', `nothing is imported: ${excess}; -dry-run names them`)
+  if (result.isMade) await clearImportNotices(tx, failureKind(asked))
+  return { ...result, effect, undone: await noteUndoneCorrections(tx) }
+}
+
+/** Imports, and tells the organisers if that fails. */
+async function run(sql: Sql, asked: Asked): Promise<Outcome> {
+  const tell = async (reason: string): Promise<void> => {
+    if (!asked.isDryRun) await leaveImportNotice(sql, failureKind(asked), reason)
+  }
+  try {
+    const { isMade, ...outcome }: ImportOutcome = await tryImport(sql, asked).catch(sayRefusal)
+    // The lines before the last name members.
+    if (!isMade) await tell(outcome.text.slice(outcome.text.lastIndexOf('\n') + 1))
+    return outcome
+  } catch (error) {
+    // If the database is away, the first error is the one to report.
+    await Promise.allSettled([tell('nothing is imported: the output of the command has the error')])
+    throw error
+  }
+}
+
+type ImportOutcome = Outcome & Readonly<{ isMade?: boolean }>
+
+async function tryImport(sql: Sql, asked: Asked): Promise<ImportOutcome> {
+  const { site } = asked
+  const file = site ? 'the site' : printable(asked.file)
+  try {
+    const today = todayIn((await readSettings(sql)).zone)
+    const { members, lines, isOpen, inDoubt, guessesLoss }: Read = site
+      ? { members: await readSite(site, today), lines: [], isOpen: false, inDoubt: [] }
+      : await readFile(sql, asked, today)
+    const request = {
+      members,
+      answers: answersOf(asked, members),
+      keepsOthers: asked.keepsOthers,
+      hasStableIds: site !== null,
+    }
+    const { plan, isMade, touched, effect, rights, undone }: Imported = asked.isDryRun
+      ? { ...(await planOf(sql, request)), isMade: false, effect: null, undone: [] }
+      : await sql.begin((tx) => storeList(tx, asked, request, today))
+    if (isMade && (asked.usesRemembered || (guessesLoss && rights.dropped > 0)))
+      await (inDoubt.length > 0
+        ? leaveImportNotice(sql, 'importAsks', inDoubt.join(', '))
+        : clearImportNotices(sql, 'importAsks'))
+    const excess = tooManyGone(rights, asked)
+    if (excess) lines.push(`note: The import would be refused: ${excess}.`)
+    for (const { before } of [...plan.changed, ...plan.gone])
+      if (undone.includes(before.id))
+        lines.push(`note: An organiser's correction of ${printable(before.name)} is undone.`)
+    const gaps = site && isMade ? gapLines(await readMembers(sql)) : []
+    // A script that imports such a list must go on working, so a question does not stop the import.
+    const imported = isOpen
+      ? 'the list is imported, but WITHOUT the columns in question: if they count, import it again with -columns'
+      : 'the list is imported'
+    const end = isMade
+      ? imported
+      : asked.isDryRun
+        ? 'this is a dry run: nothing is changed'
+        : 'nothing is imported: say who the doubtful are, with -same ROWS and -different ROWS (numbers with commas, or all)'
+    const outcome = {
+      text: [...lines, ...touchedLines(touched), ...planLines(plan), end, ...gaps].join('\n'),
+      ok: (isMade && gaps.length === 0) || asked.isDryRun,
+      ...(Object.values(asked.choices.statuses ?? {}).includes(false) && { aside: noVoteWarning }),
+    }
+    return { ...withAdvanceWarning(outcome, effect), isMade }
+  } catch (error) {
+    if (error instanceof FileError)
+      return { text: `nothing is imported: ${file} ${error.message}`, ok: false }
+    if (error instanceof ListError)
+      return { text: `nothing is imported from ${file}: ${remarkLine(error.remark)}`, ok: false }
+    return askFirst(error)
+  }
+}
+
+export const importCommand = onOwnDatabase<Asked>({
+  name: 'import',
+  args: 'FILE',
+  help: 'import a list of members (-dry-run)',
+  manual: `Reads a list of members from an xlsx or CSV file, or from standard input if FILE is -, and prints the columns that it used and who is new, changed, gone or doubtful. Those who are gone are no longer invited, unless -add is given. The import is whole or not at all; with -dry-run nothing is changed. While a row is doubtful nothing is imported: -same ROWS and -different ROWS say whether those rows are the members whom they resemble. An unused column of dates, shares or few values is left out with a question, which -columns answers. Dates that can be read in two ways get a question too. With -remembered the columns and values are read as an organiser last chose on the page. With -max-gone 20 or -max-gone 10% nothing is imported if more members would lose their vote or be gone. Organisers see on their first page if an import fails, or undoes a correction of theirs. What it has guessed can be corrected: -sheet NAME; -columns with a word for each column (skip, ${roles.join(', ')}); -dates dmy, mdy or ymd; -decimal comma or point; -votes and -no-vote with the statuses or groups that give a vote or none, and -left with those of people who have left; -member ROWS and -no-member ROWS for rows that are members or not, and -no-member hidden for all that a workbook hides. With -site DBURL in place of FILE it reads the paid-up members of a pgeu-system database, whose user ids are their numbers and rows; an id that was imported before is the same member. It then imports nothing if there are none, or if more than a tenth are gone before their last day, unless -goneknown is given; and it exits with 1 after the import while a voter lacks an address or a day of joining.`,
+  flags,
+  parse,
+  run,
+})

@@ -1,0 +1,182 @@
+import { type FlagContext, onOff, UsageError, withReason } from '../../config/flag.ts'
+import type { OwnFlag } from '../../hub/door.ts'
+import { advanceFlag, advanceKnownIn } from '../../meeting/api.ts'
+import { type Choices, dateOrders, type Role, roles } from '../list/types.ts'
+import { type DatabaseOptions, parseDatabaseUrl } from '../../db/conninfo.ts'
+
+export type Asked = Readonly<{
+  file: string
+  site: DatabaseOptions | null
+  isGoneKnown: boolean
+  /** A number, a percentage, or empty for no limit. */
+  maxGone: string
+  usesRemembered: boolean
+  isDryRun: boolean
+  isAdvanceKnown: boolean | null
+  keepsOthers: boolean
+  sheet: string
+  columns: readonly (Role | null)[]
+  choices: Choices
+  same: readonly string[]
+  different: readonly string[]
+}>
+
+/** A flag that takes words with commas between them, each of which must pass `isValid`. */
+const words = (
+  value: string,
+  takes: string,
+  help: string,
+  isValid: (word: string) => boolean,
+): OwnFlag<string[]> => ({
+  value,
+  default: '',
+  takes,
+  help,
+  parse(text) {
+    const all = text === '' ? [] : text.split(',').map((word) => word.trim())
+    if (!all.every(isValid)) throw new UsageError()
+    return all
+  },
+})
+
+const isRow = (word: string): boolean => /^[1-9]\d*$/.test(word)
+
+const rowsFlag = (help: string): OwnFlag<string[]> =>
+  words(
+    'rows',
+    'numbers of rows with commas between them, or all',
+    help,
+    (word) => isRow(word) || word === 'all',
+  )
+
+export const flags = {
+  'dry-run': { ...onOff, help: 'print what would change, and change nothing' },
+  add: { ...onOff, help: 'those who are not in the file keep their vote' },
+  site: {
+    value: 'DBURL',
+    default: '',
+    secret: true,
+    filled: true,
+    takes: 'a PostgreSQL URL or keywords, as -dburl does',
+    help: 'read the members from the database of pgeu-system, instead of FILE',
+    parse: (text: string, { env, host }: FlagContext) =>
+      text === '' ? null : withReason(() => parseDatabaseUrl(text, env, host)),
+  } as const,
+  goneknown: { ...onOff, help: 'with -site: import although many members are gone early' },
+  'max-gone': {
+    value: 'limit',
+    default: '',
+    takes: 'a number of members, or a share such as 10%',
+    help: 'import nothing if more members would lose their vote or be gone',
+    parse(text: string) {
+      if (!/^(?:\d+%?)?$/.test(text)) throw new UsageError()
+      return text
+    },
+  },
+  remembered: { ...onOff, help: 'read the columns as an organiser last chose on the page' },
+  sheet: {
+    value: 'name',
+    default: '',
+    takes: "a sheet's name",
+    help: 'the sheet of a workbook',
+    parse: (text: string) => text,
+  },
+  columns: words(
+    'roles',
+    `a word for each column, with commas between them: skip, ${roles.join(', ')}`,
+    'what each column holds',
+    (word) => ['skip', ...roles].includes(word),
+  ),
+  dates: words('order', 'dmy, mdy or ymd', 'the order of day, month and year', (word) =>
+    dateOrders.some((order) => order === word),
+  ),
+  decimal: words(
+    'mark',
+    'comma or point',
+    'the decimal mark of weights',
+    (word) => word === 'comma' || word === 'point',
+  ),
+  votes: words(
+    'statuses',
+    'statuses with commas between them',
+    'statuses that give a vote',
+    (word) => word !== '',
+  ),
+  'no-vote': words(
+    'statuses',
+    'statuses with commas between them',
+    'statuses that give no vote',
+    (word) => word !== '',
+  ),
+  left: words(
+    'statuses',
+    'statuses with commas between them',
+    'statuses of those who have left',
+    (word) => word !== '',
+  ),
+  member: words(
+    'rows',
+    'numbers of rows with commas between them',
+    'rows that are members, though they look like sums or captions',
+    isRow,
+  ),
+  'no-member': words(
+    'rows',
+    'numbers of rows with commas between them, or hidden',
+    'rows that are no members',
+    (word) => isRow(word) || word === 'hidden',
+  ),
+  same: rowsFlag('doubtful rows that are the member whom they resemble'),
+  different: rowsFlag('doubtful rows that are somebody else'),
+  ...advanceFlag,
+}
+
+const ofFiles = ['sheet', 'columns', 'dates', 'decimal', 'votes', 'no-vote', 'left', 'member', 'no-member']
+
+export function parse(
+  [file = '', ...rest]: readonly string[],
+  given: Readonly<Record<string, unknown>>,
+): Asked {
+  const site = given['site'] as Asked['site']
+  // A FILE is named in messages, so it must not be a URL with a password.
+  if (
+    /^postgres(?:ql)?:\/\/|\bpassword=/.test(file) ||
+    (site && (file || given['remembered'] === true || ofFiles.some((name) => String(given[name]))))
+  )
+    throw new UsageError(
+      'import reads a database with -site DBURL, and then takes no FILE, nor a flag for reading one',
+    )
+  if ((!file && !site) || rest.length > 0)
+    throw new UsageError('import takes one FILE with the list of members, and perhaps -dry-run')
+  const listOf = (name: keyof typeof flags): string[] => given[name] as string[]
+  const dates = dateOrders.find((order) => order === listOf('dates')[0])
+  const [decimal] = listOf('decimal')
+  return {
+    file,
+    site,
+    isGoneKnown: given['goneknown'] === true,
+    maxGone: given['max-gone'] as string,
+    usesRemembered: given['remembered'] === true,
+    isDryRun: given['dry-run'] === true,
+    isAdvanceKnown: advanceKnownIn(given),
+    keepsOthers: given['add'] === true,
+    sheet: given['sheet'] as string,
+    columns: listOf('columns').map((word) => roles.find((role) => role === word) ?? null),
+    choices: {
+      ...(dates ? { dates } : {}),
+      ...(decimal ? { decimal: decimal === 'comma' ? ',' : '.' } : {}),
+      statuses: Object.fromEntries([
+        ...listOf('votes').map((word) => [word.toLowerCase(), true] as const),
+        ...listOf('no-vote').map((word) => [word.toLowerCase(), false] as const),
+        ...listOf('left').map((word) => [word.toLowerCase(), 'left'] as const),
+      ]),
+      rows: Object.fromEntries([
+        ...listOf('member').map((row) => [row, true] as const),
+        ...listOf('no-member').map((row) => [row, false] as const),
+      ]),
+      skipsHidden: listOf('no-member').includes('hidden'),
+    },
+    same: listOf('same'),
+    different: listOf('different'),
+  }
+}

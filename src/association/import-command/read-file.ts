@@ -1,0 +1,98 @@
+import type { Sql } from 'postgres'
+import { printable } from '../../edge/text/printable.ts'
+import { readBytes } from '../../edge/files/read-file.ts'
+import { mib } from '../../edge/files/text-file.ts'
+import { likeliestSheet } from '../list/layout.ts'
+import { type List, readList } from '../list/list.ts'
+import { limits, ListError } from '../list/remark.ts'
+import type { Choices, Listed, ListSetup, RememberedColumn, Sheet } from '../list/types.ts'
+import { numberAdvice, questionLines, readingLines, remarkLine, valueLines } from '../members/report.ts'
+import { chooseRole } from '../list/choosing.ts'
+import { recallSetup } from '../list/remembered.ts'
+import { readImportChoices } from '../members/import-choices.ts'
+import { Refusal } from '../refusal.ts'
+import type { Asked } from './flags.ts'
+
+/**
+ * `isOpen`: an unused column very likely counts. `inDoubt` has the headings of all columns with a question.
+ * `guessesLoss`: one of them has a value that gives no vote by a guess.
+ */
+export type Read = Readonly<{
+  members: Listed[]
+  lines: string[]
+  isOpen: boolean
+  inDoubt: string[]
+  guessesLoss?: boolean
+}>
+
+/** The flags count before what is remembered. Whoever names the columns has answered the questions about their roles. */
+function setupOf(sheet: Sheet, asked: Asked, remembered: readonly RememberedColumn[]): ListSetup {
+  const recalled = recallSetup(sheet, remembered)
+  const choices = { ...recalled.choices, ...asked.choices }
+  if (asked.columns.length === 0) return { ...recalled, choices }
+  const columns = { ...choices.columns }
+  for (let at = 0; at < limits.columns; at++) {
+    const kept = columns[at]?.remembered
+    columns[at] = { origin: 'chosen', remembered: kept?.role === asked.columns[at] ? kept : undefined }
+  }
+  return { layout: { ...recalled.layout, columns: asked.columns }, choices: { ...choices, columns } }
+}
+
+/** The statuses of the flags that no used column has. */
+const unmatchedStatuses = ({ columns }: List, { statuses = {} }: Choices): string[] =>
+  Object.keys(statuses).filter(
+    (word) => !columns.some(({ role, values }) => role && values?.all.some(({ key }) => key === word)),
+  )
+
+/** A list without a column of statuses takes for it the unused column that has a status of the flags. */
+function readWithStatuses(sheet: Sheet, setup: ListSetup, today: string): ListSetup & { list: List } {
+  const list = readList(sheet, setup.layout, setup.choices, today)
+  const unmatched = setup.layout.columns.includes('status') ? [] : unmatchedStatuses(list, setup.choices)
+  const column = list.columns.find(
+    ({ doubt, values }) => doubt === 'unused' && values?.all.some(({ key }) => unmatched.includes(key)),
+  )
+  return column ? readWithStatuses(sheet, chooseRole(setup, column.at, 'status'), today) : { ...setup, list }
+}
+
+export async function readFile(sql: Sql, asked: Asked, today: string): Promise<Read> {
+  const bytes = readBytes(asked.file === '-' ? 0 : asked.file, limits.fileMegabytes * mib)
+  // Its libraries are loaded only here, not at every start.
+  const sheets = (await import('../list/sheets.ts')).readSheets(bytes)
+  const sheet =
+    asked.sheet === '' ? sheets[likeliestSheet(sheets)] : sheets.find(({ name }) => name === asked.sheet)
+  if (!sheet) throw new ListError('noSuchSheet', { names: sheets.map(({ name }) => name).join(', ') })
+  const setup = setupOf(sheet, asked, asked.usesRemembered ? await readImportChoices(sql) : [])
+  try {
+    const { list, layout } = readWithStatuses(sheet, setup, today)
+    const { members, columns } = list
+    const isUnknown = asked.usesRemembered && !columns.some(({ choice }) => choice.remembered)
+    const inDoubt = columns.filter(({ doubt }) => doubt !== null)
+    return {
+      members,
+      lines: [
+        ...readingLines(sheets, sheet, layout, list),
+        ...(isUnknown
+          ? ['note: No choices are remembered for these headings. Import the list once on the page.']
+          : []),
+        ...unmatchedStatuses(list, asked.choices).map(
+          (word) => `note: No used column has the status ${printable(word)}.`,
+        ),
+        ...valueLines(columns, { sheet, layout, today }),
+        ...questionLines(columns, { sheet, layout, today }),
+      ],
+      isOpen: inDoubt.some(({ question }) => question?.needsAnswer),
+      guessesLoss: inDoubt.some(({ values }) =>
+        values?.all.some(({ isKnown, meaning }) => !isKnown && meaning !== 'votes'),
+      ),
+      inDoubt: inDoubt.map(({ heading, at }) => heading || `#${at + 1}`),
+    }
+  } catch (error) {
+    if (!(error instanceof ListError) || error.remark.code !== 'numberTwice') throw error
+    const advice = numberAdvice(sheet, setup.layout)
+    throw new Refusal(
+      409,
+      'numberTwice',
+      `nothing is imported from ${printable(asked.file)} (${advice}): ${remarkLine(error.remark)}`,
+    )
+  }
+}

@@ -33,9 +33,9 @@ export const layers = {
     ['members', 'init.ts', 'long-votes.ts'],
     ['roll.ts'],
     ['activity', 'decisions.ts', 'precedents.ts', 'published.ts', 'link-log.ts', 'own-command.ts'],
-    ['fields.ts', 'organisers.ts', 'settings.ts'],
+    ['fields.ts', 'legal.ts', 'organisers.ts', 'settings.ts'],
     ['list', 'search.ts'],
-    ['data.ts', 'events.ts', 'flags.ts', 'refusal.ts'],
+    ['data.ts', 'events.ts', 'flags.ts', 'refusal.ts', 'with-links.ts'],
   ],
   'edge/': [
     ['metrics', 'sockets', 'tokens'],

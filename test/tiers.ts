@@ -187,6 +187,7 @@ export const secondTier = {
     'test/page/large-meeting',
     'test/page/large-vote-page',
     'test/page/long-ballot',
+    'test/page/legal-pages',
     'test/page/legible',
     'test/page/links-page',
     'test/page/long-minutes-page',

@@ -963,6 +963,8 @@ CREATE TABLE plenum.association (
   url text,
   created_at timestamp with time zone NOT NULL DEFAULT now(),
   mails_only boolean NOT NULL DEFAULT false,
+  privacy text NOT NULL DEFAULT ''::text,
+  imprint text NOT NULL DEFAULT ''::text,
   PRIMARY KEY (one),
   CHECK (one)
 );

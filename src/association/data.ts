@@ -179,3 +179,7 @@ export type DecisionPage = Readonly<{ decisions: readonly Decision[]; hasMore: b
 export const [maxSearch, unfoldedWording] = [100, 300]
 
 export const maxPaperMegabytes = 20
+
+export const legalKinds = ['privacy', 'imprint'] as const
+export type LegalKind = (typeof legalKinds)[number]
+export const maxLegalText = 20_000

@@ -1,5 +1,4 @@
 import type { Sql } from 'postgres'
-import type { Outcome, OwnFlag } from '../hub/door.ts'
 import { commandLine, recordReading } from '../secretariat/activity/record.ts'
 import { describeError } from '../db/pool.ts'
 import { onOwnDatabase } from './own-command.ts'

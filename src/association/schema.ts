@@ -331,6 +331,8 @@ export const associationSchema: DoorSchema = {
   alter table plenum.reading_pass add may_edit boolean not null default false`,
     105: importTables,
     108: accountColumn,
+    109: `
+  alter table plenum.association add privacy text not null default '', add imprint text not null default ''`,
   },
   belongs: isOwn,
   publicUrl: rememberedUrl,

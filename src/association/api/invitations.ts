@@ -21,6 +21,7 @@ import { readNotice } from '../invitations/notice.ts'
 import { occasionOf, queueMails, stopMails } from '../mail/queue.ts'
 import { minutesToSend, readPace } from '../mail/pace.ts'
 import { storeWording } from '../../secretariat/wording.ts'
+import { withLegalLinks } from '../mail/write.ts'
 
 const Digits = v.pipe(v.string(), v.regex(/^\d{1,9}$/), v.transform(Number))
 const Query = v.object({
@@ -105,7 +106,9 @@ export const invitationRoutes = [
     async handle({ sql, config, params, query: { whom, member } }): Promise<MailPreview> {
       const notice = await readNotice(sql, params.meeting)
       const card = await sampleCard(sql, notice.id, member === undefined ? whom : { member })
-      const { subject, body } = await mailTo(sql, notice, card, occasionOf(whom), await baseUrl(sql, config))
+      const base = await baseUrl(sql, config)
+      const mail = await mailTo(sql, notice, card, occasionOf(whom), base)
+      const { subject, body } = await withLegalLinks(sql, mail, base)
       return { subject, text: textOf(body), paragraphs: paragraphsOf(body) }
     },
   }),

@@ -12,6 +12,8 @@ import { copyNotice } from '../../secretariat/copy-notice.ts'
 import { addRoutes } from '../../access/route.ts'
 import { organiserTable } from './table.ts'
 import { resultRoutes } from './join/result-page.ts'
+import { prepareFooter } from './join/footer.ts'
+import { legalPages } from './join/legal-pages.ts'
 
 /** The organiser's page, and its API. */
 export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: () => boolean): Hono {
@@ -25,6 +27,7 @@ export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: 
       ? refuseRequest(c, 404, 'this server has no pages for organisers')
       : refuseRequest(c, 503, 'the database does not answer')
   }
+  const withFooter: MiddlewareHandler = (c, next) => served(c, () => prepareFooter(c, edge.sql).then(next))
   const app = new Hono()
   app.onError((error, c) => answerRefusal(error, c, edge))
   app.get('/organise', served, edge.page('organise'))
@@ -38,11 +41,12 @@ export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: 
     await requireOrganiser(c, deps)
     return await c.notFound()
   })
+  app.route('/', legalPages(deps, withFooter, isServed))
   app.route(
     '/',
-    joinRoutes(deps, async (c, next) => (await copyNotice(c, edge)) ?? (await served(c, next)), isServed),
+    joinRoutes(deps, async (c, next) => (await copyNotice(c, edge)) ?? (await withFooter(c, next)), isServed),
   )
-  app.route('/', resultRoutes(deps, served))
+  app.route('/', resultRoutes(deps, withFooter))
   return app
 }
 

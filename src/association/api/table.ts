@@ -9,6 +9,7 @@ import { groupRoutes } from './groups.ts'
 import { guestRoutes } from './guests.ts'
 import { homeRoutes } from './home.ts'
 import { invitationRoutes } from './invitations.ts'
+import { legalRoutes } from './legal.ts'
 import { mailRoutes } from './mail.ts'
 import { meetingRoutes } from './meetings.ts'
 import { memberRoutes } from './members.ts'
@@ -19,6 +20,7 @@ import { publishingRoutes } from './publishing.ts'
 /** The routes below /organise/api. */
 export const organiserTable = [
   ...associationRoutes,
+  ...legalRoutes,
   ...homeRoutes,
   ...memberRoutes,
   ...groupRoutes,

@@ -1,7 +1,7 @@
 // A mail is written once, as paragraphs of lines. Its text part, its HTML part and the preview are all made from that.
 import { type Markup, markup } from '../../edge/html/markup.ts'
 import { type Look, looks, type MailLine } from './data.ts'
-import { findLinks } from '../../edge/text/links.ts'
+import { withLinks } from '../with-links.ts'
 
 type Line = string | MailLine
 
@@ -36,9 +36,6 @@ export const textOf = (body: Body): string =>
   paragraphsOf(body)
     .map((lines) => `${lines.map(lineText).join('\n')}\n`)
     .join('\n')
-
-const withLinks = (line: string): (Markup | string)[] =>
-  findLinks(line).map(({ text, href }) => (href === undefined ? text : markup`<a href="${href}">${text}</a>`))
 
 function lineMarkup({ look, text, url }: MailLine): Markup {
   // Outlook ignores `white-space`.

@@ -9,9 +9,20 @@ import { memoMail } from './memo.ts'
 import { readNotice } from '../invitations/notice.ts'
 import { newListLink } from '../invitations/own-links.ts'
 import { readSettings } from '../settings.ts'
+import { helpTextsIn, readLegalKinds } from '../legal.ts'
+import { link } from './body.ts'
+
+export async function withLegalLinks(sql: ISql, mail: Mail, base: string): Promise<Mail> {
+  const t = helpTextsIn(mail.language)
+  const links = (await readLegalKinds(sql)).map((kind) => link(t(kind), `${base}/join/${kind}`))
+  return { ...mail, body: [...mail.body, links] }
+}
 
 /** Puts a claimed mail into words, with its attachments. `base` is the address with which links begin. */
-export async function writeMail(
+export const writeMail = async (sql: ISql, claimed: Claimed, base: string, sender: string): Promise<Mail> =>
+  await withLegalLinks(sql, await errandMail(sql, claimed, base, sender), base)
+
+async function errandMail(
   sql: ISql,
   { errand, email }: Claimed,
   base: string,

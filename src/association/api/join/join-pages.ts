@@ -18,6 +18,7 @@ import {
 } from '../../invitations/notice.ts'
 import { advanceOffer, deadlineOf, mayGiveProxy, mayMove } from '../../invitations/passages.ts'
 import { guidePath } from '../../invitations/passages.ts'
+import { footerOf } from './footer.ts'
 import { type Absence, apologyLabel, proxyLabel } from './absence.ts'
 
 const look = `${commonStyle}
@@ -37,11 +38,14 @@ input[type=email] { font-size: 1.125rem; }
 [role=search] { grid-template-columns: minmax(0, 1fr) auto; }
 [role=search] button { min-height: 0; font-size: 1rem; }
 .hint { color: var(--soft); font-size: .875rem; }
+footer { display: flex; flex-wrap: wrap; gap: 0 1.25rem; }
+footer a { display: grid; align-items: center; min-width: 44px; min-height: 44px; color: inherit; }
+.written { white-space: pre-line; }
 .soft { color: var(--soft); }
 .fault { color: var(--danger); font-weight: 600; }
 `
 
-export type Page = Readonly<{ title: string; body: Markup }>
+export type Page = Readonly<{ title: string; body: Markup; help?: string }>
 
 export const heading = (association: string, title: string): Markup =>
   markup`<div><p class="soft" dir="auto">${association}</p><h1 dir="auto">${title}</h1></div>`
@@ -54,11 +58,11 @@ export function showPage(
   c: Context,
   t: InvitationTexts,
   status: 200 | 400 | 404 | 429,
-  { title, body }: Page,
+  { title, body, help = 'member/your-link' }: Page,
 ): Response {
   const brand = brandOf(c)
   const style = look + brandingStyle(brand)
-  const all = markup`${noticeHeader(brand)}<main>\n${body}</main>\n`
+  const all = markup`${noticeHeader(brand)}<main>\n${body}${footerOf(c, t.language, help)}</main>\n`
   return c.body(beginning(t.language, title, style) + all.text + ending, status, {
     ...documentHeaders(inlinePolicy(style, null, true)),
     'content-language': t.language,

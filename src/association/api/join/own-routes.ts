@@ -14,6 +14,7 @@ import { readHolders } from '../../invitations/list.ts'
 import { Address, describeMailServer } from '../../mail/mail-server.ts'
 import { postTextsIn } from '../../invitations/notice.ts'
 import { answerPage, askListPage, frontPage, lostPage } from './own-pages.ts'
+import { prepareFooter } from './footer.ts'
 
 const refuseForeign = (c: Context) => refuseRequest(c, 403, 'the request comes from another site')
 
@@ -65,7 +66,9 @@ export function ownRoutes(deps: ApiDeps, served: MiddlewareHandler, isServed: ()
     // The front page also answers without the database, and then names no association.
     const found =
       isServed() && isNavigation(c)
-        ? await Promise.all([settingsFor(c), describeMailServer(sql)]).catch(() => null)
+        ? await Promise.all([settingsFor(c), describeMailServer(sql), prepareFooter(c, sql)]).catch(
+            () => null,
+          )
         : null
     if (found?.[0].association) {
       const [{ association, t }, mail] = found

@@ -31,7 +31,7 @@ function resultPage(
 ): Page {
   const body = markup`${heading(association, title)}<p class="hint">${dayText(new Date(day), { zone: 'UTC' }, t)} · ${summary}</p>
 ${questions.map((one) => questionOf(one, t))}<p class="hint">${decisionTextsIn(t.language)('public.code', { code })}</p>`
-  return { title, body }
+  return { title, body, help: 'member/verify' }
 }
 
 /** An association's own website may fetch it. Nothing is cached, so that a withdrawal works at once. */

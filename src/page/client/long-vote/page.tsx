@@ -10,6 +10,7 @@ import type { VoteClient } from './client.ts'
 import { t } from './texts.ts'
 import { Voting } from './voting.tsx'
 import { HelpLink } from '../kit/help.tsx'
+import { LegalLinks } from '../kit/legal-links.tsx'
 
 /** A member's page of a vote that lasts days, or of the votes before a meeting. */
 export function VotePage({ client, vault }: { client: VoteClient; vault: Vault }): JSX.Element {
@@ -44,6 +45,7 @@ export function VotePage({ client, vault }: { client: VoteClient; vault: Vault }
         ) : (
           <Standing sign="wait" word={t(trouble ? 'away.first' : 'loading')} />
         )}
+        <LegalLinks />
       </main>
     </>
   )

@@ -14,6 +14,7 @@ const screens: Readonly<Record<string, string>> = {
   vote: 'organiser/votes',
   settings: 'organiser/activity',
   activity: 'organiser/activity#see-who-did-what',
+  legal: 'organiser/privacy',
   decisions: 'organiser/meetings#find-a-decision',
   publish: 'organiser/votes#publish-a-result',
   '/papers': 'organiser/meetings#add-papers',

@@ -18,9 +18,15 @@ import { t } from './texts.ts'
 import { VotePart } from './vote-part.tsx'
 import { Footer } from '../ballot/footer.tsx'
 import { boardGroup } from '../../../secretariat/group-data.ts'
+import { LegalForm } from './legal.tsx'
 import { Publishing } from './publishing.tsx'
 
-const parents: Record<string, string> = { group: 'members', activity: 'settings', publish: 'decisions' }
+const parents: Record<string, string> = {
+  group: 'members',
+  activity: 'settings',
+  legal: 'settings',
+  publish: 'decisions',
+}
 
 /** What a new association has to do, in order. */
 function stepsOf({ name, members, firstMeeting, isPrepared, hasInvited }: Overview): Place[] {
@@ -116,6 +122,8 @@ export function Office({ place: asked, ...props }: SectionProps & { place: strin
           <Settings {...props} />
         ) : section === 'activity' ? (
           <Activity key={id} member={Number(id) || null} />
+        ) : section === 'legal' ? (
+          <LegalForm />
         ) : section === 'publish' ? (
           <Publishing key={id} meeting={Number(id) || 0} />
         ) : section === 'decisions' ? (

@@ -20,7 +20,14 @@ export function Settings(props: SectionProps): JSX.Element {
         </a>
       </div>
       <section class="card stack" onInput={() => setSaved(false)}>
-        <h3>{t('association')}</h3>
+        <div class="spread">
+          <h3>{t('association')}</h3>
+          {role === 'administrator' && (
+            <a class="link" href="#legal">
+              {t('legal')}
+            </a>
+          )}
+        </div>
         <AssociationForm {...props} submit={t(isSaved ? 'saved' : 'save')} onSaved={() => setSaved(true)} />
         <p class="hint">{t('association.url', { url })}</p>
       </section>

@@ -4,6 +4,7 @@ import type { State } from '../../live/state.ts'
 import { Link, Title } from '../../ballot/step.tsx'
 import { canGiveProxy, Proxies } from './proxies.tsx'
 import { Quorum } from '../../proceedings/quorum.tsx'
+import { LegalLinks } from '../../kit/legal-links.tsx'
 import type { Open } from './sheets.ts'
 import { t } from '../../proceedings/texts.ts'
 import { Footer } from '../../ballot/footer.tsx'
@@ -34,6 +35,7 @@ export function People({ state, open, settings, instead, children }: PeopleProps
         )}
       </p>
       <div class="settings">{settings}</div>
+      <LegalLinks />
       <h3>{t('people.here')}</h3>
       {assembly && <Quorum assembly={assembly} />}
       {offices.length > 0 && (

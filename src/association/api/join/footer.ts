@@ -1,0 +1,23 @@
+// The links below each of the members' pages that the server renders.
+import type { Context } from 'hono'
+import type { ISql } from 'postgres'
+import { type Markup, markup } from '../../../edge/html/markup.ts'
+import type { Language } from '../../../texts/languages.ts'
+import type { LegalKind } from '../../data.ts'
+import { helpTextsIn, readLegalKinds } from '../../legal.ts'
+
+const legalKindsOf = new WeakMap<Context, readonly LegalKind[]>()
+
+export async function prepareFooter(c: Context, sql: ISql): Promise<void> {
+  legalKindsOf.set(c, await readLegalKinds(sql))
+}
+
+/** `help` is a page of the manual, perhaps with a section. */
+export function footerOf(c: Context, language: Language, help: string): Markup {
+  const t = helpTextsIn(language)
+  const root = '../'.repeat(c.req.path.split('/').length - 2)
+  const legal = (legalKindsOf.get(c) ?? []).map(
+    (kind) => markup` <a href="${root}join/${kind}">${t(kind)}</a>`,
+  )
+  return markup`<footer class="hint"><a href="${root}help?page=${help}" hreflang="en">${t('help')}</a>${legal}</footer>\n`
+}

@@ -1,0 +1,27 @@
+import type { JSX } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import { helpWords, serverPrefix } from './help.tsx'
+import { request } from './request.ts'
+
+type Kinds = readonly ('privacy' | 'imprint')[]
+
+/** Links to the privacy notice and the imprint, if the association has given them. */
+export function LegalLinks(): JSX.Element | null {
+  const [kinds, setKinds] = useState<Kinds>([])
+  const folder = `${serverPrefix() ?? ''}/join`
+  useEffect(() => {
+    request(`${folder}/legal.json`, { credentials: 'omit' })
+      .then((answer) => answer.json() as Promise<Kinds>)
+      // In front of pgeu-system, the web server may not pass this address on.
+      .then(setKinds, () => undefined)
+  }, [])
+  return kinds.length > 0 ? (
+    <p class="legal">
+      {kinds.map((kind) => (
+        <a key={kind} href={`${folder}/${kind}`} target="_blank" rel="noreferrer">
+          {helpWords(kind)}
+        </a>
+      ))}
+    </p>
+  ) : null
+}

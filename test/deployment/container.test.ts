@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { execFile, execFileSync } from 'node:child_process'
+import { execFile, execFileSync, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { chmod, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises'
 import { connect, createServer } from 'node:net'
@@ -248,6 +248,46 @@ suite('in a container', () => {
         shell(`${file('deploy/plenum-pod.sh')} https://example.org good`),
         /nothing is changed/,
       )
+    },
+  )
+
+  const lacksCompose = spawnSync('which', ['podman-compose']).status !== 0 && 'there is no podman-compose'
+  test(
+    'the compose file serves on a low port, and keeps the association when it is taken down',
+    { skip: skip || lacksCompose || (!debians && "there is no PostgreSQL of Debian's") },
+    async (t) => {
+      const podman = found.podman!
+      const data = 'localhost/plenum-data:latest'
+      if ((await podman.ask('image', 'exists', data)).code !== 0)
+        await podman.buildData(data, dirname(debians!.postgres))
+      await podman.ask('volume', 'rm', '--force', 'plenum-data')
+      const folder = await mkdtemp(join(tmpdir(), 'plenum-compose-'))
+      t.after(() => podman.ask('rm', '--force', '--ignore', '--time=0', 'plenum'))
+      t.after(() => rm(folder, { recursive: true, force: true }))
+      // A test must not publish ports 80 and 443, so the container gets no network. Old versions cannot ask for that.
+      const text = await readFile(file('deploy/compose.yaml'), 'utf8')
+      await writeFile(join(folder, 'compose.yaml'), text.replace(/ports:(\n +- .*)+/, 'network_mode: host'))
+      const standIn = `#!/bin/bash
+        if [[ $1 =~ ^(run|create)$ ]]; then set -- "$1" --timeout=240 ${limits.join(' ')} "\${@:2}"; fi
+        exec ${podman.command} "\${@/%host/none}"`
+      await writeFile(join(folder, 'podman'), standIn, { mode: 0o755 })
+      await writeFile(join(folder, 'plenum.env'), 'PLENUM_LISTEN=:80\n')
+      const compose = (...words: string[]) =>
+        promisify(execFile)('podman-compose', ['--podman-path', join(folder, 'podman'), ...words], {
+          cwd: folder,
+        })
+      const plenum = (...words: string[]) => podman.ask('exec', 'plenum', 'node', '/plenum.js', ...words)
+      async function up(): Promise<void> {
+        const { stderr } = await compose('up', '--detach', '--no-build')
+        await until(`it is healthy after ${stderr}`, async () => (await plenum('health')).code === 0, 90_000)
+      }
+
+      await up()
+      await podman.must('exec', 'plenum', 'sh', '-c', 'printf "Name\nAda Berg\n" | node /plenum.js import -')
+      await compose('down')
+      assert.equal((await podman.ask('container', 'exists', 'plenum')).code, 1)
+      await up()
+      assert.match((await plenum('members')).stdout, /Ada Berg/)
     },
   )
 })

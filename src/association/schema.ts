@@ -16,7 +16,6 @@ import { isOwn, rememberedUrl } from './settings.ts'
 import { mailLimits, mailRefusals, organisersMail } from './mail/schema.ts'
 import { votesAsUses } from '../secretariat/link-use.ts'
 import { accountColumn, groupTables, importTables } from './members/schema.ts'
-import { groupTables, importTables } from './members/schema.ts'
 import { printable } from '../edge/text/printable.ts'
 
 // The site's tables are not referenced: this runs on a site's database too, where these tables stay empty.

@@ -126,17 +126,18 @@ test('nobody votes before their day of joining', async () => {
 })
 
 test('-max-gone counts voters who lose their address or their whole share', async () => {
+  const flags = ['-columns', 'name,email,weight', '-same', 'all']
   await assertImport(
     'Name,Email,Shares\nAda Berg,a@example.org,2\nCy Berg,c@example.org,3',
     0,
     /is imported/,
-    '-same',
-    'all',
+    ...flags,
   )
   await assertImport(
     'Name,Email,Shares\nAda Berg,a@example.org,0\nCy Berg,,3',
     1,
     /2 of 2 members/,
+    ...flags,
     '-max-gone',
     '0',
   )

@@ -11,9 +11,11 @@ const isMember = (one: Person, today: string): boolean => isInvited(one) && (one
 const mayVote = (one: Person, today: string): boolean =>
   one.entitled && isMember(one, today) && (one.joined ?? today) <= today
 
-/** A voter whose share becomes 0, or whose link ends with their address, has a vote only in name. */
+/** A voter whose share becomes 0, or whose link ends with their address or account, has a vote only in name. */
 const isCutOff = (before: Person, after: Person): boolean =>
-  (before.weight !== '0' && after.weight === '0') || (Boolean(before.email) && after.email === null)
+  (before.weight !== '0' && after.weight === '0') ||
+  (Boolean(before.email) && after.email === null) ||
+  (Boolean(before.account) && after.account === null)
 
 type Names = { gaining: string[]; losing: string[] }
 

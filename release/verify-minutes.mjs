@@ -73,6 +73,7 @@ export function checkMinutes(text, digest, { key, code } = {}) {
           ({ verdict }, n) => `${quoted(facts.polls[n].question)}: ${withEffects(facts.polls[n], verdict)}`,
         ),
         ...checkSeats(facts, counted, [...(facts.long?.incidents ?? []), ...supplements]),
+        ...checkOneOffice(facts, [...(facts.long?.incidents ?? []), ...supplements]),
         ...(facts.guestHolders ?? []).map((holder) => checkGuestHolder(holder, facts)),
         ...checkPapers(facts),
         ...limitsOf(facts, covered),
@@ -571,11 +572,11 @@ function checkWritten({ long: { terms, ending, incidents, nominations }, chairs,
     .find(({ item }) => item === poll.item)
     ?.nominees.filter(({ proposer, seconders = [] }) => {
       const backers = new Set([proposer?.member, ...seconders.map(({ member }) => member)])
-      return backers.size > terms.seconders
+      return backers.size > (terms.seconders ?? 0) && (proposer || !terms.needsProposer)
     })
   need(
     !nominated ||
-      !terms.seconders ||
+      !(terms.seconders || terms.needsProposer) ||
       same(
         nominated.map(({ name }) => name),
         decision.election?.reopen ? poll.answers.slice(0, -1) : poll.answers,
@@ -1590,6 +1591,63 @@ function checkSeats({ polls }, counted, incidents) {
     const names = states.at(-1).seated.map((n) => quoted(answers[n]))
     return `${quoted(question)}: after passing over, the seats are held by ${names.join(', ') || 'nobody'}`
   })
+}
+
+/** Checks that nobody holds two offices if the terms say so, and that nobody else was passed over for that. */
+function checkOneOffice({ polls, long }, incidents) {
+  const offices = polls
+    .filter(({ decision }) => decision?.outcome?.election)
+    .map(({ item, question, answers, decision }) => {
+      const { elected, runOff } = decision.outcome.election
+      return {
+        item,
+        question,
+        elected: elected.map((n) => answers[n]),
+        hadTie: runOff.length > 0,
+        passed: [],
+      }
+    })
+  const holders = ({ elected, passed }) =>
+    [...elected, ...passed.flatMap(({ successors }) => successors)].filter((name) =>
+      passed.every((one) => one.name !== name),
+    )
+  const holds = (office, name) => holders(office).some((one) => one.toLowerCase() === name.toLowerCase())
+  const isShown = ({ name, office }, at) =>
+    offices.slice(0, at).some((one) => one.question === office && holds(one, name))
+  const isRunOff = incidents.some(({ type }) => type === 'runOff')
+  for (const change of incidents.filter(isSeatChange)) {
+    const at = offices.findIndex(({ item }) => item === change.item)
+    if (change.type === 'reinstated') {
+      offices[at].passed.pop()
+      continue
+    }
+    offices[at].passed.push(change)
+    offices[at].hadTie ||= change.tied.length > 0
+    if (change.cause !== 'otherOffice') continue
+    need(
+      long.terms.oneOffice,
+      'somebody is passed over for another office, though the terms have no such rule',
+    )
+    need(
+      change.heldIn === undefined
+        ? isShown(change, at)
+        : isRunOff || offices.slice(0, at).some(({ hadTie }) => hadTie),
+      `${quoted(change.name)} is passed over without holding an earlier office`,
+    )
+  }
+  if (!long?.terms.oneOffice) return []
+  const unproven = offices.flatMap((office, at) => {
+    for (const name of holders(office))
+      need(!offices.slice(0, at).some((one) => holds(one, name)), `${quoted(name)} holds two offices`)
+    return office.passed.filter((one) => one.cause === 'otherOffice' && !isShown(one, at))
+  })
+  return [
+    'Nobody holds two offices',
+    ...unproven.map(
+      ({ name, office }) =>
+        `Not shown by these minutes: that ${quoted(name)} holds the office ${quoted(office)}`,
+    ),
+  ]
 }
 
 /** Fills the free seats with the next in line. `picks` are the lots that the minutes state. */

@@ -24,8 +24,10 @@ function questionOf(
   language: Language,
 ): PublicQuestion {
   const t = decisionTextsIn(language)
-  const { unit, bars, hasRunOff, repeats } = figures
-  const out = bars.filter(({ isOut }) => isOut).map(({ name }) => name)
+  const { unit, bars, hasRunOff, repeats, otherOffices = [] } = figures
+  const out = bars
+    .filter(({ isOut, name }) => isOut && otherOffices.every((one) => one.name !== name))
+    .map(({ name }) => name)
   return {
     subject,
     verdict,
@@ -36,6 +38,7 @@ function questionOf(
       ...(repeats ? [t('repetition', repeats)] : []),
       ...(unit === 'votes' ? [] : [t('public.unit', { unit })]),
       ...(out.length > 0 ? [t('public.out', { names: t.list(out) })] : []),
+      ...otherOffices.map((one) => t('public.otherOffice', one)),
       ...(hasRunOff ? [t('public.open')] : []),
     ],
     runOff,

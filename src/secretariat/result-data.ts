@@ -14,6 +14,8 @@ export type Figures = Readonly<{
   unit: ResultUnit
   bars: ResultBar[]
   hasRunOff: boolean
+  /** Those who were passed over because they hold another office. */
+  otherOffices?: { name: string; office: string }[]
   /** The erased run-off that this vote has repeated, and whose result stands. */
   repeats?: { title: string; code: string }
 }>

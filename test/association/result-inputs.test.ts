@@ -124,7 +124,7 @@ async function unguardedIn({ file, verdict }): Promise<string[]> {
 test('each field of a vote by heads is signed, computed, or named as trusted', async () => {
   const people = await proposed({
     meeting: { members: members.slice(0, 9), title: 'Vote  of \u200fSpring' },
-    terms: { leastBallots: 2, turnout: { need: [1, 4], by: 'heads' } },
+    terms: { oneOffice: true, leastBallots: 2, turnout: { need: [1, 4], by: 'heads' } },
     questions: [
       { ...motion('Buy?'), text: 'It is  cheap.\n\nVery.' },
       election('Chair', ['Ann', 'Member 1'], 'borda'),

@@ -125,6 +125,7 @@ class Model {
       ...(place % 8 === 7 && { endsWhenDecided: false, endsWhenAllVoted: true }),
       names: place % 3 === 0 ? 'totals' : 'shown',
       ...(place % 2 === 0 && { holdDays: 3 }),
+      ...(place % 3 === 1 && { oneOffice: true }),
     }
     const asked = endsWhenDecided ? [random.pick(kinds)] : [...kinds, 'close']
     this.questions = asked.map((kind, n) => drawQuestion(random, n + 1, kind, members))
@@ -430,17 +431,38 @@ class Model {
     this.seen.add('ended when decided')
   }
 
+  /** With one office each, a winner who has not declined is seated exactly if they hold no earlier office. */
+  async checkOffices(): Promise<void> {
+    if (!this.terms.oneOffice) return
+    const seated: string[] = []
+    for (const { outcome, passings = [] } of (await this.vote.desk()).results!) {
+      const holders = holdersOf(names, outcome, passings)
+      assert.deepEqual(
+        holders.filter((name) => seated.includes(name)),
+        [],
+      )
+      if (passings.every(({ cause }) => cause === 'otherOffice'))
+        for (const name of holdersOf(names, outcome)) {
+          assert.equal(holders.includes(name), !seated.includes(name))
+        }
+      if (passings.some(({ cause }) => cause === 'otherOffice')) this.seen.add('one office')
+      seated.push(...holders)
+    }
+  }
+
   /** Passes over winners, and takes some of that back. Nobody else may lose a seat. Both verifiers check the successors. */
   async changeSeats(node: Association): Promise<void> {
     const { random, vote } = this
     const { results, phase } = await vote.desk()
-    for (const { item, outcome, passings = [] } of results!) {
-      const before = holdersOf(names, outcome, passings)
+    await this.checkOffices()
+    for (const { item, outcome } of results!.filter((one) => one.outcome.election)) {
+      const before = holdersOf(names, outcome, (await vote.desk()).results![item - 1].passings)
       if (before.length === 0) continue
       const sent = { item, name: random.pick(before), cause: 'declined', reason: 'no time' }
       const change = async (route: string, type: string): Promise<string[]> => {
         await this.send(node, vote.officers, route, sent)
         if (phase === 'counted') this.incidents.push(type)
+        await this.checkOffices()
         return holdersOf(names, outcome, (await vote.desk()).results![item - 1].passings)
       }
       const after = await change('passover', 'passedOver')
@@ -501,7 +523,7 @@ class Model {
     assert.ok(finished)
     assert.deepEqual([polls.length, entitled], [this.questions.length, this.roll.size])
     assert.deepEqual(
-      long.incidents.map(({ type }) => type),
+      long.incidents.filter(({ cause }) => cause !== 'otherOffice').map(({ type }) => type),
       this.incidents,
     )
     assert.equal(
@@ -595,6 +617,7 @@ async function play(t, nodeCount: number): Promise<void> {
     ...['deferred end', 'called off unopened'],
     ...['added', 'changed', 'extended', 'paper', 'voteFinal', 'votedOtherWay', 'barredFromQuestion', 'tie'],
     ...['questionChanged', 'calledOff', 'overtaken', 'announced', 'passedOver', 'open tie', 'run-off'],
+    'one office',
     ...['shown', 'totals'].flatMap((names) =>
       ['motion', 'choice', 'election', 'ranked'].map((kind) => `${names}: ${kind}`),
     ),

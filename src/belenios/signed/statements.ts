@@ -34,6 +34,7 @@ const Statement = v.strictObject({
     questions: v.array(Worded),
     leastBallots: Count,
     turnout: v.nullable(v.looseObject({})),
+    oneOffice: v.exactOptional(v.literal(true)),
   }),
   papers: v.array(v.strictObject({ name: v.string(), sha256: Hash })),
 })

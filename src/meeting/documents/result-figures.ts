@@ -53,6 +53,7 @@ export function figuresOf(facts: MinutesFacts, vote?: Vote): Figures {
     hasWon: winners.includes(name) && !out.has(name),
     isOut: out.has(name),
   })
+  const otherOffices = passings.flatMap(({ name, office }) => (office === undefined ? [] : { name, office }))
   const [unit, counts] = countsOf(outcome)
   const counted = outcome.assent
     ? []
@@ -63,6 +64,7 @@ export function figuresOf(facts: MinutesFacts, vote?: Vote): Figures {
     ...whole,
     unit,
     bars: [...bloc.map((name) => barOf(name)), ...counted],
+    ...(otherOffices.length > 0 && { otherOffices }),
     hasRunOff: isWritten && runOffIn({ answers, election, outcome, passings }) !== null,
   }
 }

@@ -41,7 +41,7 @@ type Candidate = {
 type Answers = { members: number[]; votes: number; titles: string[] }
 
 type Nomination = { question: string; name: string }
-export type LeftOffCause = 'unaccepted' | 'unseconded' | 'ineligible' | 'declined' | 'removed'
+export type LeftOffCause = 'unaccepted' | 'unproposed' | 'unseconded' | 'ineligible' | 'declined' | 'removed'
 /** `nominee` and `proposer` are members' ids. `seconders` is their number. */
 type LeftOff = { item: number; nominee: number | null; proposer: number | null; seconders: number }
 
@@ -51,6 +51,8 @@ export type LaterFacts = { unavailable?: string[]; byRunOff?: string[] }
 export type Succession = LaterFacts & { successors: string[]; tied: string[]; lots: string[] }
 /** `isHeld`: it would give a held result away, so members learn of it only with that result. */
 type Seat = Reasoned & { item: number; question: string; name: string; isHeld?: true; isByCandidate?: true }
+/** Set by the term `oneOffice`: the question of the seat that is held, and its vote if that is another round. */
+type OtherOffice = { office?: string; heldIn?: number }
 /** What the opening is compared with: an invitation, or the vote of which this is a copy or a run-off. */
 export type Since = 'invitation' | 'source'
 export type LossCause = 'left' | 'voteless' | 'terms' | 'uninvited' | 'question'
@@ -159,6 +161,7 @@ export const incidentKinds = {
   >(toConcerned),
   secondTakenBack: kind<Nomination & { backer: string; members: number[] }>(toConcerned),
   secondersChanged: kind<By & { before: number; seconders: number }>({ shown: 'all', mailed: ['all'] }),
+  proposerChanged: kind<By & { isNeeded: boolean }>({ shown: 'all', mailed: ['all'] }),
   nominationsMoved: kind<Span & By & { deadline: 'nominating' | 'accepting' }>({ shown: 'all' }),
   electionReworded: kind<By & { former: string; question: string; members: number[] }>(toConcerned),
   leftOff: kind<Nomination & LeftOff & Partial<Reasoned> & { cause: LeftOffCause; members: number[] }>(
@@ -207,11 +210,15 @@ export const incidentKinds = {
   announced: kind<By>({}),
   announcedByClock: kind<object>({}),
   restoredResult: kind<Span>({ shown: 'all', mailed: ['chairs'] }),
-  passedOver: kind<Seat & Succession & { cause: 'declined' | 'ineligible' }>({
+  passedOver: kind<Seat & Succession & OtherOffice & { cause: 'declined' | 'ineligible' | 'otherOffice' }>({
     shown: 'all',
     mailed: ['all'],
   }),
-  reinstated: kind<Seat & Pick<Succession, 'successors'>>({ shown: 'all', mailed: ['all'] }),
+  reinstated: kind<Seat & Pick<Succession, 'successors'> & { cause?: 'otherOffice' }>({
+    shown: 'all',
+    mailed: ['all'],
+  }),
+  officesUnsettled: kind<object>({ shown: 'all', mailed: ['chairs'] }),
   // A meeting has this one. `code` is the check code of the long vote.
   reported: kind<By & { label: string; title: string; code: string }>({}),
 }

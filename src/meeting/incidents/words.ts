@@ -33,8 +33,14 @@ function valuesOf(incident: Happening, { t, time, end, day }: IncidentWording): 
   return values
 }
 
+/** What the term `oneOffice` does has no officer and no typed reason. */
+const keyOf = (incident: Happening): keyof typeof english =>
+  'cause' in incident && incident.cause === 'otherOffice' && 'successors' in incident
+    ? `${incident.type}.otherOffice`
+    : incident.type
+
 export const incidentText = (incident: Happening, wording: IncidentWording): string =>
-  wording.t(incident.type, valuesOf(incident, wording)) +
+  wording.t(keyOf(incident), valuesOf(incident, wording)) +
   (['unavailable', 'byRunOff'] as const)
     .map((field) =>
       field in incident ? ` ${wording.t(`passedOver.${field}`, valuesOf(incident, wording))}` : '',

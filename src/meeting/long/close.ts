@@ -17,6 +17,7 @@ import { lockVote } from './read.ts'
 import { completion, holding } from './phases.ts'
 import { takeStep } from './steps.ts'
 import { endRecord } from './result/announce.ts'
+import { settleAtCount, settleOtherRounds } from './result/one-office.ts'
 
 export type FinishDeps = Readonly<{ sql: Sql; retry: Retry; signer: Signer | null; log: Log }>
 
@@ -35,8 +36,9 @@ export async function finishVote({ sql, retry, signer, log }: FinishDeps, meetin
       await countLongVote(tx, meeting, decrypted)
       // A count that was given up has no result to hold.
       const hold = decrypted?.result === null ? null : holding(vote)
-      await (hold ? takeStep(tx, vote, hold) : endRecord(tx, meeting))
-      if (hold) await noteStandingOrganisers(tx, meeting)
+      await takeStep(tx, vote, hold)
+      await settleAtCount(tx, vote)
+      await (hold ? noteStandingOrganisers(tx, meeting) : endRecord(tx, meeting))
       return !hold
     }),
   )
@@ -52,6 +54,7 @@ export async function finishVote({ sql, retry, signer, log }: FinishDeps, meetin
       const step = vote && completion(vote)
       if (!step) return
       await takeStep(tx, vote, step)
+      await settleOtherRounds(tx, vote, signer)
       await mailResult(tx, vote)
     }),
   )

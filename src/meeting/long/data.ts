@@ -18,7 +18,7 @@ import type { DeskElection, KeyPlan, MemberElection } from './secret/data.ts'
 import type { MemberId } from '../model/member.ts'
 import { plain } from '../../edge/text/search-text.ts'
 import type { Decimal } from '../voting/data.ts'
-import type { Passing } from '../voting/seats.ts'
+import type { Passing, SeatChange } from '../voting/seats.ts'
 import type { Phase } from '../voting/phase-kinds.ts'
 import { addDays } from '../../edge/text/zone-time.ts'
 
@@ -48,6 +48,10 @@ export type LongTerms = {
   names: 'shown' | 'totals' | 'secret'
   /** Whether officers see the totals while it runs. It is only for a vote whose names are shown. */
   showsTotals: boolean
+  /** Whether somebody who holds a seat is passed over in all later elections of the vote. */
+  oneOffice?: boolean
+  /** Whether a voter has to nominate each candidate, even one who has come forward. */
+  needsProposer?: boolean
   /** How many members have to second a nomination, besides the nominee and whoever nominated them. */
   seconders?: number
   /** For how many days after the end of the nominations a nominee can still accept. */
@@ -118,9 +122,15 @@ export const isSamePerson = (one: Named, other: Named): boolean =>
 export const missingSeconders = ({ seconders = 0 }: LongTerms, one: Backing): number =>
   Math.max(0, seconders - (one.seconders?.length ?? 0))
 
-/** Only those who have accepted and are seconded take a place on the ballot. */
+export const lacksProposer = ({ needsProposer }: LongTerms, one: Backing): boolean =>
+  needsProposer === true && !one.proposer
+
+export const lacksBackers = (terms: LongTerms, one: Backing): boolean =>
+  lacksProposer(terms, one) || missingSeconders(terms, one) > 0
+
+/** Only those who have accepted and have their backers take a place on the ballot. */
 export const isValidlyNominated = (terms: LongTerms, one: Backing & { stands: boolean }): boolean =>
-  one.stands && missingSeconders(terms, one) === 0
+  one.stands && !lacksBackers(terms, one)
 
 /** How many people one member can nominate in an election. Some may decline. */
 export const nominationsEach = ({ election }: { election?: Election }): number => (election?.seats ?? 1) + 2
@@ -204,6 +214,8 @@ export type Successor = Succession & {
   seen: number
   /** A running run-off will not settle this tie, though its count would if the name were passed over after it. */
   awaitsRunOff?: true
+  /** What the term `oneOffice` would then change. */
+  follows?: SeatChange[]
 }
 
 export type Attachment = {
@@ -459,6 +471,7 @@ export const voteFaults = {
     409,
     'A run-off decides these seats: change them there, or first erase its draft or call it off',
   ],
+  holdsOtherOffice: [409, 'That person was passed over because the terms allow one office each'],
   seatsChanged: [409, 'The seats have changed since they were read, or another name was passed over last'],
   noSupplement: [
     409,

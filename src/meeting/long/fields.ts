@@ -144,6 +144,8 @@ const TermsFields = v.pipe(
       ]),
     ),
     names: v.picklist(['shown', 'totals', 'secret']),
+    oneOffice: v.exactOptional(v.boolean(invalid('oneOffice'))),
+    needsProposer: v.exactOptional(v.boolean(invalid('needsProposer'))),
     seconders: v.exactOptional(numberTerm('seconders')),
     acceptDays: v.exactOptional(numberTerm('acceptDays')),
     hidesStatements: v.exactOptional(v.boolean(invalid('hidesStatements'))),

@@ -9,6 +9,7 @@ import { maxAnswer } from '../voting/poll-fields.ts'
 import {
   acceptUntil,
   isValidlyNominated,
+  lacksProposer,
   type LongTerms,
   type Named,
   type SentCandidacy,
@@ -220,7 +221,9 @@ export async function storeWithdrawal(
 }
 
 async function whyLeftOff(sql: ISql, vote: Vote, one: Standing): Promise<LeftOffCause | null> {
-  if (!isValidlyNominated(vote.terms, one)) return one.stands ? 'unseconded' : 'unaccepted'
+  if (!one.stands) return 'unaccepted'
+  if (!isValidlyNominated(vote.terms, one))
+    return lacksProposer(vote.terms, one) ? 'unproposed' : 'unseconded'
   return (await mayStand(sql, vote, one.user)) ? null : 'ineligible'
 }
 

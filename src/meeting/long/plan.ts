@@ -63,7 +63,7 @@ async function tellNominees(
   by: string,
 ): Promise<void> {
   if (!wasSent({ ...vote, incidents: await readIncidents(tx, vote.meeting, 'unopened') })) return
-  const { seconders = 0, acceptDays = 0 } = plan.terms
+  const { seconders = 0, acceptDays = 0, needsProposer = false } = plan.terms
   for (const [deadline, from, until] of [
     ['nominating', vote.nominationsUntil, plan.nominationsUntil],
     [
@@ -75,7 +75,10 @@ async function tellNominees(
     if (from && until && Date.parse(from) !== Date.parse(until))
       await recordIncident(tx, vote.meeting, { type: 'nominationsMoved', deadline, from, until, by })
   const before = vote.terms.seconders ?? 0
-  if (seconders !== before && vote.questions.some(({ candidates }) => candidates.length > 0))
+  const hasNominees = vote.questions.some(({ candidates }) => candidates.length > 0)
+  if (needsProposer !== (vote.terms.needsProposer ?? false) && hasNominees)
+    await recordIncident(tx, vote.meeting, { type: 'proposerChanged', isNeeded: needsProposer, by })
+  if (seconders !== before && hasNominees)
     await recordIncident(tx, vote.meeting, { type: 'secondersChanged', before, seconders, by })
   for (const question of vote.questions) {
     const { title = '', candidates = [] } = items.find(({ id }) => id === question.item) ?? {}

@@ -51,7 +51,7 @@ const needsProofs = ({ long, polls }: Content): boolean =>
  */
 const sinceFourth: readonly ((facts: Content) => boolean)[] = [
   ({ body, rules }) => (body ?? rules.memberDays) !== undefined,
-  ({ long }) => termNames.some((name) => termKinds[name].format === 4 && long?.terms[name]),
+  (facts) => hasTermOf(4, facts),
   ({ polls }) =>
     polls.some(({ decision }) => decision?.election?.method === 'borda' || decision?.election?.openTie),
   ({ long, polls }) => long !== undefined && polls.some(({ decision }) => decision?.census.presiding),
@@ -73,8 +73,12 @@ const sinceFourth: readonly ((facts: Content) => boolean)[] = [
 const hasLaterFacts = (incident?: Happening): boolean =>
   incident?.type === 'passedOver' && (incident.unavailable ?? incident.byRunOff) !== undefined
 
+function hasTermOf(format: number, { long }: Content): boolean {
+  return termNames.some((name) => termKinds[name].format === format && long?.terms[name])
+}
+
 function oldestFormat(facts: Content): MinutesFacts['format'] {
-  if (facts.long?.incidents.some(hasLaterFacts)) return 'plenum-minutes-5'
+  if (hasTermOf(5, facts) || facts.long?.incidents.some(hasLaterFacts)) return 'plenum-minutes-5'
   if (sinceFourth.some((isUsed) => isUsed(facts))) return 'plenum-minutes-4'
   return sinceThird.some((isUsed) => isUsed(facts)) ? 'plenum-minutes-3' : 'plenum-minutes-2'
 }

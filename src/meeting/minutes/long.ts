@@ -79,17 +79,18 @@ export function fromTotals({
   return isRight ? { ballots, electorate } : null
 }
 
-/** Each name on a ballot that came from nominations needs its seconders. The proposer is not one of them. */
+/** Each name on a ballot that came from nominations needs its backers. The proposer is no seconder. */
 export function faultOfNominations(
   { terms, nominations }: LongFacts,
   { item, answers, decision }: MinutesPoll,
 ): string | null {
   const nominees = nominations?.items.find((one) => one.item === item)?.nominees
-  if (!nominees || !terms.seconders) return null
+  if (!nominees || !(terms.seconders || terms.needsProposer)) return null
   const valid = nominees.filter(
     ({ proposer, seconders = [] }) =>
+      (proposer !== undefined || !terms.needsProposer) &&
       new Set(seconders.map(({ member }) => member).filter((id) => id !== proposer?.member)).size >=
-      (terms.seconders ?? 0),
+        (terms.seconders ?? 0),
   )
   return canonical(valid.map(({ name }) => name)) ===
     canonical(decision?.election?.reopen ? answers.slice(0, -1) : answers)

@@ -14,6 +14,7 @@ import { checkSecret, recount } from './recount.ts'
 import { checkSeals } from './seals.ts'
 import { faultOfVersions, isWriteUp, newestCode, versionCodes, withReports } from './versions.ts'
 import { canonical, hashOfKey, isSignedBy, sha256 } from './hashes.ts'
+import { checkOneOffice } from './one-office.ts'
 import { isSeatChange, type SeatChange } from '../voting/seats.ts'
 
 const format = v.picklist(formats)
@@ -97,6 +98,7 @@ export async function checkMinutes(
         !facts.polls.some(({ item, decision }) => item === one.item && decision?.outcome)
       )
         checks.push({ check: 'votes', ok: false, text: 'Somebody is passed over who is in no election' })
+    checks.push(...checkOneOffice(whole))
     const said = minutes.lines.flatMap(({ sender, text }) => (sender === null ? [text] : []))
     for (const poll of facts.polls) if (poll.ballots) checks.push(await checkSecret(poll, facts, said))
     checks.push(...checkGuestHolders(facts), ...checkPapers(facts))

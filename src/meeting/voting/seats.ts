@@ -17,6 +17,14 @@ export function passingsOn(item: number | null, incidents: readonly Happening[])
   return passings
 }
 
+/** The one that an officer can take back. Those by the term `oneOffice` that came after it go with it. */
+export const lastByOfficer = (passings: readonly Passing[] = []): Passing | undefined =>
+  passings.findLast(({ cause }) => cause !== 'otherOffice')
+
+/** Across elections a candidate is known by their name on the ballot, which has the number of a namesake. */
+export const isSameCandidate = (one: string, other: string): boolean =>
+  one.toLowerCase() === other.toLowerCase()
+
 export type Passed = Pick<Passing, 'name' | 'successors' | 'tied' | 'unavailable'>
 type Outcome = { tied: boolean; election?: { elected: readonly number[]; runOff: readonly number[] } }
 
@@ -60,7 +68,7 @@ export const successionReasons = ({ successors, tied, lots }: Succession): Reaso
 ]
 
 export const passingReasons = (passing: Passing): Reason[] => [
-  { type: 'seatFreed', values: { name: passing.name, cause: passing.cause } },
+  { type: 'seatFreed', values: { name: passing.name, cause: passing.cause, office: passing.office ?? '' } },
   ...successionReasons(passing),
 ]
 

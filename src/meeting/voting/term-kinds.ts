@@ -51,7 +51,7 @@ type TermKind = TermSentences &
     /** Without `text` the row has the term's value. Signed minutes keep their words, so a new term says nothing unless it is set. */
     minutes?: Readonly<{ row: number; label: keyof typeof minutes; text?: Sentence<keyof typeof minutes> }>
     /** The oldest format of minutes that may have it set. Null leaves it out of the minutes. */
-    format: 3 | 4 | null
+    format: 3 | 4 | 5 | null
   }>
 
 const isSecret = ({ names }: LongTerms): boolean => names === 'secret'
@@ -188,7 +188,28 @@ export const termKinds = {
     minutes: { row: 12, label: 'long.announcement', text: 'long.holdDays' },
     format: 4,
   },
-  seconders: { topic: 'nominations', limits: { min: 0, max: 50 }, shared: 'rule.seconders', format: 4 },
+  oneOffice: {
+    keepsPreset: true,
+    ballot: 'terms.oneOffice',
+    mail: 'oneOffice',
+    minutes: { row: 13, label: 'long.offices', text: 'long.oneOffice' },
+    format: 5,
+  },
+  needsProposer: {
+    topic: 'nominations',
+    tick: 'terms.needsProposer',
+    shared: ({ needsProposer, seconders }) => (needsProposer && !seconders ? 'rule.proposer' : null),
+    format: 4,
+  },
+  seconders: {
+    topic: 'nominations',
+    limits: { min: 0, max: 50 },
+    shared: ({ needsProposer, seconders }) => {
+      if (!seconders) return null
+      return needsProposer ? 'rule.backers' : 'rule.seconders'
+    },
+    format: 4,
+  },
   acceptDays: { topic: 'nominations', limits: { min: 0, max: 30 }, shared: 'rule.acceptDays', format: 4 },
   hidesStatements: { topic: 'nominations', tick: 'terms.hidesStatements', shared: 'rule.hidden', format: 4 },
 } satisfies Record<TermName, TermKind>

@@ -8,7 +8,14 @@ import type { MemberId } from '../../model/member.ts'
 import { isSameName, plain } from '../../../edge/text/search-text.ts'
 import { readNamesakes } from '../../parts/hall/store.ts'
 import { requireReceipt } from '../cast.ts'
-import { acceptUntil, type Backer, isSamePerson, longLimits, nominationsEach } from '../data.ts'
+import {
+  acceptUntil,
+  type Backer,
+  isSamePerson,
+  lacksProposer,
+  longLimits,
+  nominationsEach,
+} from '../data.ts'
 import type { EntryFields, NominationFields } from '../fields.ts'
 import { mailNominees } from '../mails.ts'
 import {
@@ -59,6 +66,10 @@ async function backed(sql: ISql, vote: Vote, sent: Sent | Entry, by: Backer): Pr
   const isProposer = listed?.proposer?.member === by.member
   if (nominee.member === by.member) throw refused('ownNomination')
   if (act === 'nominate') {
+    if (listed && lacksProposer(vote.terms, listed)) {
+      if (listed.seconders?.some(({ member }) => member === by.member)) throw refused('ownNomination')
+      return { ...listed, proposer: by }
+    }
     if (listed && !isProposer) throw refused('alreadyNominated')
     const { user, name } = await admitted(sql, vote, nominee)
     // Members write their own statements.

@@ -1,19 +1,16 @@
-// An officer passes over a winner, or takes that back. The count itself never changes.
+// Reads the seats of an election, finds successors, and stores a change. The count itself never changes.
 
 import type { ISql } from 'postgres'
-import { type Officer, storedIdOf } from '../../../access/caller.ts'
 import { inSteps } from '../../../counting/in-steps.ts'
 import { withoutDirections } from '../../../hub/text.ts'
 import { readMadeRunOffs, wholeRunOffFor } from '../run-offs.ts'
 import type { LaterFacts, Succession } from '../../incidents/kinds.ts'
 import { readSeatChanges, recordIncident } from '../../incidents/store.ts'
-import { isCandidate, readStandingOrganisers } from '../organising.ts'
 import { holdersOf, type Passing, passingsOn, runOffIn, type SeatChange } from '../../voting/seats.ts'
 import type { Signer } from '../../minutes/sign.ts'
 import { inSlices } from '../../parts/ballot/list.ts'
 import { appendNote } from '../../store/minutes-notes.ts'
 import { type Counted, fillSeats, type Lot, successionOf } from '../../voting/succession.ts'
-import type { Successor } from '../data.ts'
 import { drawOrder } from '../nominations.ts'
 import { readVote, type Vote } from '../read.ts'
 import { refused } from '../refused.ts'
@@ -22,10 +19,7 @@ import { drawsLots } from '../ties.ts'
 import { requireCounted } from '../phases.ts'
 import { readKeptWinners } from '../../store/elected.ts'
 
-type Acting = Readonly<{ tx: ISql; vote: Vote; by: Officer; signer: Signer | null }>
-/** `seen` is the number of changes to this item's seats that the sender knows. */
-type Sent = Readonly<{ item: number; name: string; reason: string; seen?: number | undefined }>
-type Seats = Counted & {
+export type Seats = Counted & {
   question: string
   lot: string
   byLot: boolean
@@ -33,7 +27,7 @@ type Seats = Counted & {
   changes: SeatChange[]
 }
 
-async function readSeats(tx: ISql, vote: Vote, item: number): Promise<Seats> {
+export async function readSeats(tx: ISql, vote: Vote, item: number): Promise<Seats> {
   requireCounted(vote)
   const { meeting, rules } = vote
   const [poll] = await tx<(Counted & Pick<Seats, 'question' | 'lot'>)[]>`
@@ -52,7 +46,8 @@ async function readSeats(tx: ISql, vote: Vote, item: number): Promise<Seats> {
   }
 }
 
-const holdersIn = ({ answers, outcome, passings }: Seats): string[] => holdersOf(answers, outcome, passings)
+export const holdersIn = ({ answers, outcome, passings }: Seats): string[] =>
+  holdersOf(answers, outcome, passings)
 
 /** The announced run-off of an election, and who can take none of its seats. Of an erased one only the winners are `kept`. */
 type Rounds = Readonly<{ runOff: Seats | null; kept: string[]; out: string[] }>
@@ -63,7 +58,7 @@ async function readRound(tx: ISql, meeting: number | undefined, item: number): P
   return vote && isElection ? await readSeats(tx, vote, item) : null
 }
 
-async function readRounds(tx: ISql, vote: Vote, item: number): Promise<Rounds> {
+export async function readRounds(tx: ISql, vote: Vote, item: number): Promise<Rounds> {
   const { meeting } = vote
   const made = wholeRunOffFor(await readMadeRunOffs(tx, meeting), item)
   const [earlier] = await tx<{ id: number }[]>`
@@ -104,7 +99,7 @@ function chosenByRunOff(seats: Seats, name: string, { runOff, kept, out }: Round
 }
 
 /** Goes by the count alone wherever that gives the right names, so that older verifiers can check the minutes. */
-async function succeed(seats: Seats, name: string, rounds: Rounds, lot?: Lot): Promise<Succession> {
+export async function succeed(seats: Seats, name: string, rounds: Rounds, lot?: Lot): Promise<Succession> {
   const chosen = await inSteps(() => chosenByRunOff(seats, name, rounds), inSlices())
   const later: LaterFacts = {}
   for (;;) {
@@ -119,40 +114,22 @@ async function succeed(seats: Seats, name: string, rounds: Rounds, lot?: Lot): P
   }
 }
 
-/** Draws no lot, so that nobody decides with its result in mind. */
-export async function findSuccessor(
-  tx: ISql,
-  vote: Vote,
-  { item, name }: Omit<Sent, 'reason'>,
-): Promise<{ successor: Successor }> {
-  const seats = await readSeats(tx, vote, item)
-  const found = await succeed(seats, name, await readRounds(tx, vote, item))
-  const runOff = wholeRunOffFor(await readMadeRunOffs(tx, vote.meeting), item)
-  const awaitsRunOff = runOff?.state === 'running' && found.tied.length > 0 && holdersIn(seats).includes(name)
-  return {
-    successor: {
-      ...found,
-      byLot: seats.byLot,
-      seen: seats.changes.length,
-      ...(awaitsRunOff && { awaitsRunOff }),
-    },
-  }
-}
-
 /**
  * A change must leave a seat for whoever wins a run-off, and must not alter who is tied. A run-off that has not opened
  * would be out of date after any change.
  */
-async function requireRoomForRunOff(
+export async function hasRoomForRunOff(
   tx: ISql,
   meeting: number,
   seats: Seats,
-  change: SeatChange,
-): Promise<void> {
+  added: readonly SeatChange[],
+): Promise<boolean> {
+  const change = added.at(-1)
+  if (!change) return true
   const runOff = wholeRunOffFor(await readMadeRunOffs(tx, meeting), change.item)
-  if (!runOff) return
+  if (!runOff) return true
   const { answers, outcome, election, changes } = seats
-  const passings = passingsOn(change.item, [...changes, change])
+  const passings = passingsOn(change.item, [...changes, ...added])
   const holders = holdersOf(answers, outcome, passings)
   const isOnlyTied = ![...holders, ...holdersOf(answers, outcome, seats.passings)].includes(change.name)
   const counted = runOff.state === 'held' ? await readRound(tx, runOff.meeting, change.item) : null
@@ -163,63 +140,32 @@ async function requireRoomForRunOff(
       !dropouts.includes(name) && !holders.includes(name) && passings.every((one) => one.name !== name),
   )
   const taken = holders.length + Math.min(runOff.election.seats, waiting.length)
-  if (runOff.state === 'unopened' || isOnlyTied || taken > (election?.seats ?? 0)) throw refused('hasRunOff')
+  return runOff.state !== 'unopened' && !isOnlyTied && taken <= (election?.seats ?? 0)
 }
 
+/** The lot is fixed beforehand, so repeating a step draws the same name. */
+export const lotOf =
+  ({ byLot, lot }: Seats, item: number): Lot =>
+  (among) =>
+    byLot ? drawOrder(among, `${lot} ${item}`, String)[0] : undefined
+
+export type SeatWriter = Readonly<{ tx: ISql; vote: Vote; signer: Signer | null }>
+
 /** Signed minutes stay as they are, and get a supplement that is signed with their key. */
-async function record(
-  { tx, vote: { meeting, phase }, by, signer }: Acting,
-  seats: Seats,
-  change: SeatChange,
+export async function storeSeatChange(
+  { tx, vote: { meeting, phase }, signer }: SeatWriter,
+  incident: SeatChange,
+  author = 0,
 ): Promise<void> {
-  if (by.type === 'chair' && (await isCandidate(tx, meeting, by))) throw refused('ownElection')
-  await requireRoomForRunOff(tx, meeting, seats, change)
-  // An organiser is not refused, as there may be nobody else to do it.
-  const isByCandidate = (await readStandingOrganisers(tx, meeting)).some(({ name }) => name === by.name)
-  const incident = { ...change, ...(isByCandidate && { isByCandidate }) }
   if (phase === 'counted') return await recordIncident(tx, meeting, { ...incident, isHeld: true })
   const note = {
     meeting,
     kind: 'supplement',
     text: '',
-    by: { id: storedIdOf(by), name: by.name },
+    by: { id: author, name: incident.by },
     incident,
     seen: undefined,
   } as const
   if ((await appendNote(tx, note, signer)) !== 'added') throw refused('noSupplement')
   await recordIncident(tx, meeting, incident)
-}
-
-export async function passOver(
-  acting: Acting,
-  { seen, ...sent }: Sent & Pick<Passing, 'cause'>,
-): Promise<void> {
-  const seats = await readSeats(acting.tx, acting.vote, sent.item)
-  const { question, passings, changes, lot, byLot } = seats
-  // The same request again.
-  if (passings.some(({ name }) => name === sent.name)) return
-  if (seen !== undefined && seen !== changes.length) throw refused('seatsChanged')
-  const rounds = await readRounds(acting.tx, acting.vote, sent.item)
-  const found = await succeed(seats, sent.name, rounds, (among) =>
-    byLot ? drawOrder(among, `${lot} ${sent.item}`, String)[0] : undefined,
-  )
-  await record(acting, seats, { type: 'passedOver', ...sent, ...found, question, by: acting.by.name })
-}
-
-/** Only the last one who was passed over can return, because later successors depend on earlier ones. */
-export async function reinstate(acting: Acting, { seen, ...sent }: Sent): Promise<void> {
-  const seats = await readSeats(acting.tx, acting.vote, sent.item)
-  const { question, passings, changes } = seats
-  const [last, change] = [passings.at(-1), changes.at(-1)]
-  // The same request again.
-  if (change?.type === 'reinstated' && change.name === sent.name) return
-  if (last?.name !== sent.name || (seen !== undefined && seen !== changes.length))
-    throw refused('seatsChanged')
-  await record(acting, seats, {
-    type: 'reinstated',
-    ...sent,
-    successors: last.successors,
-    question,
-    by: acting.by.name,
-  })
 }

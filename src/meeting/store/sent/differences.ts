@@ -33,7 +33,7 @@ export type WholePlan = Readonly<{
   title: string
   text: string
   place: string
-  terms: object | null
+  terms: { oneOffice?: boolean } | null
   rules: object
   papers: string[]
   /** Those in charge of a long vote. They matter only for a casting vote: see `compareChairs`. */
@@ -116,6 +116,15 @@ const counterpartOf = (item: WholeItem, own: WholePlan, other: WholePlan): Whole
   other.items.find(({ title }) => title === item.title) ??
   other.items.find(({ id, title }) => id === item.id && own.items.every((one) => one.title !== title))
 
+/** With one office each, the order of the elections decides who gets which. */
+function reorderedOffices(sent: WholePlan, now: WholePlan, since: Since): Happening[] {
+  const was = sent.items.flatMap((one) => (one.draft?.election && counterpartOf(one, sent, now)) ?? [])
+  const is = now.items.filter((one) => was.includes(one))
+  if (!now.terms?.oneOffice || is.every((one, n) => one === was[n])) return []
+  const titles = (items: WholeItem[]): string => items.map(({ title }) => title).join('; ')
+  return [{ type: 'changed', what: 'order', since, question: '', before: titles(was), after: titles(is) }]
+}
+
 /** The differences in all but the times and the voters. Terms and rules are quoted in the language of `t`. */
 export function planDifferences(
   sent: WholePlan,
@@ -137,6 +146,7 @@ export function planDifferences(
   return [
     ...changesIn(partsOfPlan, [sent, now], { since, question: '' }, t),
     ...ofItems,
+    ...reorderedOffices(sent, now, since),
     ...added.map(({ title }): Happening => ({ type: 'itemChanged', since, how: 'added', question: title })),
   ]
 }

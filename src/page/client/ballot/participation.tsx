@@ -2,7 +2,14 @@
 
 import type { ComponentChildren, JSX } from 'preact'
 import { useId } from 'preact/hooks'
-import { type Comment, type LongTerms, missingSeconders, type Nominee } from '../../../meeting/long/data.ts'
+import {
+  type Comment,
+  lacksBackers,
+  lacksProposer,
+  type LongTerms,
+  missingSeconders,
+  type Nominee,
+} from '../../../meeting/long/data.ts'
 import { backingText } from '../../../meeting/long/participation/nomination-words.ts'
 import english from '../../../texts/en/participation.json' with { type: 'json' }
 import { lengthWords } from '../kit/limited.tsx'
@@ -11,12 +18,15 @@ import { linked } from '../kit/linked.tsx'
 
 export const words = catalogue(english)
 
-/** Who backs a nominee, and how many seconders are missing. */
+/** Who backs a nominee, and who is missing. */
 export function Backers({ nominee, terms }: { nominee: Nominee; terms: LongTerms }): JSX.Element | null {
   const [n, backing] = [missingSeconders(terms, nominee), backingText(nominee, words)]
-  return n === 0 && backing === '' ? null : (
+  return !lacksBackers(terms, nominee) && backing === '' ? null : (
     <p class="hint" dir="auto">
-      {backing} {n > 0 && <b>{words('missing', { n })}</b>}
+      {backing}{' '}
+      {lacksBackers(terms, nominee) && (
+        <b>{words(lacksProposer(terms, nominee) ? 'missing.proposer' : 'missing', { n })}</b>
+      )}
     </p>
   )
 }

@@ -30,7 +30,13 @@ export function Seats({ answers, result: { outcome, passings = [] }, children }:
               <div dir="auto">
                 {holder}
                 {former && (
-                  <p class="hint">{t('seats.inPlace', { name: former.name, cause: former.cause })}</p>
+                  <p class="hint">
+                    {t('seats.inPlace', {
+                      name: former.name,
+                      cause: former.cause,
+                      office: former.office ?? '',
+                    })}
+                  </p>
                 )}
               </div>
               <b>{t('seats.elected')}</b>

@@ -2,6 +2,7 @@ import type { ComponentChildren, JSX } from 'preact'
 import { useEffect, useId, useState } from 'preact/hooks'
 import {
   isSamePerson,
+  lacksProposer,
   longLimits,
   type Named,
   nominationsEach,
@@ -51,7 +52,9 @@ function Act({ client, data, question, act, nominee, onDone }: ActProps): JSX.El
     const body = { item, act, nominee: { member, name }, statement }
     if (await sending.send({ route: 'vote.nomination', body, fateIn })) onDone?.()
   }
-  const kind = act === 'nominate' && member === null ? 'outsider' : act
+  const isListed = question.nominees?.some((one) => isSamePerson(one, nominee))
+  const nominating = isListed ? 'propose' : member === null ? 'outsider' : 'nominate'
+  const kind = act === 'nominate' ? nominating : act
   const label = t(`backing.${kind}`, { name })
   return (
     <>
@@ -90,6 +93,7 @@ export function Seconding(props: NominationsProps & { nominee: Nominee }): Compo
   const { data, nominee } = props
   if (hasSeconded(data, nominee)) return nominee.isRevised && <Act {...props} act="unsecond" />
   const isOwn = [nominee.member, nominee.proposer?.member].includes(data.you.id)
+  if (!isOwn && lacksProposer(data.terms, nominee)) return <Act {...props} act="nominate" />
   return !isOwn && !!data.terms.seconders && <Act {...props} act="second" />
 }
 

@@ -2,7 +2,7 @@ import type { ComponentChildren, JSX } from 'preact'
 import {
   acceptUntil,
   longLimits,
-  missingSeconders,
+  lacksBackers,
   type Nominee,
   type SentCandidacy,
   type VoteData,
@@ -195,8 +195,10 @@ function Candidacy({ client, vault, data, question: { item, question } }: Nomina
                 stands
                   ? isChanged
                     ? 'candidacy.unsaved'
-                    : missingSeconders(data.terms, own) > 0
-                      ? 'candidacy.unseconded'
+                    : lacksBackers(data.terms, own)
+                      ? data.terms.needsProposer
+                        ? 'candidacy.unbacked'
+                        : 'candidacy.unseconded'
                       : 'candidacy.stands'
                   : own
                     ? 'candidacy.asked'

@@ -86,6 +86,7 @@ export function SetupReview({ asked, data }: { asked: Asked; data: TellerData })
             </p>
           </div>
         ))}
+        {ballot.oneOffice && <p>{t('setup.oneOffice')}</p>}
         {turnout && <p>{turnoutSentence(turnout)}</p>}
         {papers.map(({ name, sha256 }, at) => (
           <p key={at} class="hint">

@@ -84,7 +84,7 @@ export function NominationEntry({
         onChoose={setAct}
       />
       {person('nominee', roster)}
-      {!nominee && act !== 'nominate' && (
+      {!nominee && (act !== 'nominate' || desk.terms.needsProposer) && (
         <div class="prepare-chips">
           {nominees.map((one) => (
             <button key={one.member ?? one.name} type="button" onClick={() => change({ nominee: one })}>

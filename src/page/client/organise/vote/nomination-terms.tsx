@@ -13,8 +13,16 @@ type Props = { terms: LongTerms; onChange: (terms: LongTerms) => void }
 export const NominationTerms = ({ terms, onChange }: Props): JSX.Element => (
   <Term
     name="nominations"
-    says={[!terms.seconders && t('said.noSeconders'), ...nominationRules(terms, words)]}
+    says={[
+      !terms.seconders && !terms.needsProposer && t('said.noSeconders'),
+      ...nominationRules(terms, words),
+    ]}
   >
+    <Tick
+      label={t(termKinds.needsProposer.tick)}
+      value={terms.needsProposer === true}
+      onChange={(needsProposer) => onChange(withTerms(terms, { needsProposer }))}
+    />
     {(['seconders', 'acceptDays'] as const).map((name) => (
       <NumberField
         key={name}

@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks'
 import {
   isSamePerson,
   type LongTerms,
-  missingSeconders,
+  lacksBackers,
   type Named,
   type Nominee,
 } from '../../../../meeting/long/data.ts'
@@ -62,7 +62,7 @@ export function Nominees({
             statement: '',
           }
           const { stands, statement, proposer, seconders } = nominee
-          const state = !stands ? 'silent' : missingSeconders(terms, nominee) > 0 ? 'accepted' : 'stands'
+          const state = !stands ? 'silent' : lacksBackers(terms, nominee) ? 'accepted' : 'stands'
           return (
             <li key={one.member ?? one.name}>
               <p>

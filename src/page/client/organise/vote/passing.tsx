@@ -7,7 +7,13 @@ import {
   type WrittenResult,
 } from '../../../../meeting/long/data.ts'
 import { reasonText } from '../../../../meeting/voting/reason-words.ts'
-import { passable, successionReasons } from '../../../../meeting/voting/seats.ts'
+import {
+  lastByOfficer,
+  passable,
+  passingReasons,
+  type SeatChange,
+  successionReasons,
+} from '../../../../meeting/voting/seats.ts'
 import { reasonTexts } from '../../ballot/texts.ts'
 import { List } from '../../forms/terms/fields.tsx'
 import { LimitedInput } from '../../kit/limited.tsx'
@@ -36,6 +42,17 @@ const successorWords = (found: Successor): string =>
         ...(found.byLot && found.tied.length > 0 ? [t('passOver.lot', { names: t.list(found.tied) })] : []),
       ].join(' ')
 
+const followingWords = (change: SeatChange): string =>
+  change.type === 'passedOver'
+    ? passingReasons(change)
+        .map((one) => reasonText(one, reasonTexts))
+        .join(' ')
+    : t('passOver.returns', {
+        name: change.name,
+        n: change.successors.length,
+        names: t.list(change.successors),
+      })
+
 /** Passes over a winner after naming their successor, or takes the last such step back. */
 export function PassingOver({
   desk,
@@ -61,7 +78,11 @@ export function PassingOver({
   }
   const send = (sent: Promise<unknown>): Promise<void> =>
     sent.then(() => [pick, setReason].forEach((set) => set(''))).finally(() => void reload())
-  const [names, last] = [passable(answers, outcome, passings), passings?.at(-1)]
+  const [names, last] = [passable(answers, outcome, passings), lastByOfficer(passings)]
+  const unseated = names.filter(
+    (one) =>
+      last && passings?.slice(passings.indexOf(last)).some(({ successors }) => successors.includes(one)),
+  )
   const seen = typeof found === 'string' || found.awaitsRunOff ? undefined : found.seen
   const why = (
     <Field label={t('passOver.reason')} hint={t('passOver.told', { phase: desk.phase })}>
@@ -93,6 +114,14 @@ export function PassingOver({
           <p role="status" dir="auto">
             <b>{typeof found === 'string' ? found || '…' : successorWords(found)}</b>
           </p>
+          {typeof found !== 'string' &&
+            found.follows?.map((change, n) => (
+              <p key={n} dir="auto">
+                <b>{change.question}</b>
+                <br />
+                {followingWords(change)}
+              </p>
+            ))}
           <List
             id="pass-cause"
             label={t('passOver.why')}
@@ -112,7 +141,8 @@ export function PassingOver({
           onYes={() => send(askDesk(desk.meeting, 'reinstate', { item, reason, name: last.name }))}
         >
           <p dir="auto">
-            {t('reinstate.about', { n: last.successors.length, names: t.list(last.successors) })}
+            {t('reinstate.about', { n: unseated.length, names: t.list(unseated) })}{' '}
+            {desk.terms.oneOffice && t('reinstate.offices')}
           </p>
           {why}
         </Asking>

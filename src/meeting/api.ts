@@ -91,7 +91,7 @@ export {
   findColumns,
   holdMeetingWrites,
 } from './preparation/meeting-tables.ts'
-export { readMotions, readWaitingMotions } from './preparation/motions.ts'
+export { isMotion, readMotions, readWaitingMotions } from './preparation/motions.ts'
 export { losingProxyOrMotion, readGivenProxy, reviewProxies } from './preparation/proxies.ts'
 export { copyRules, giveUsualRules, readRules } from './preparation/rules.ts'
 export {

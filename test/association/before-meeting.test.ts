@@ -284,7 +284,12 @@ test('motions are taken on their last day and not after it, while `propose` work
     const { text } = await club.request('GET', (await vote.pathOf(ben)).replace('meeting', 'join'), {})
     assert.equal(text.includes('#motion'), answer === 'done')
   }
-  await done(own, { type: 'propose', title: 'Cake' })
+  await arrived()
+  await done(own, { type: 'propose', title: 'Elect Cem' })
+  const sent = (await subjects()).join('\n')
+  assert.match(sent, /Suggestion received: Elect Cem/)
+  assert.match(sent, /Suggestion to review: Elect Cem/)
+  assert.doesNotMatch(sent, /Motion/)
 })
 
 test('those who lose a vote in advance with an erased meeting are told', async () => {

@@ -4,6 +4,7 @@ import { readRestored } from '../../db/backup/restored.ts'
 import type { Node } from '../../hub/door.ts'
 import {
   hasIncident,
+  isMotion,
   phaseHas,
   phasesWith,
   readHolds,
@@ -146,8 +147,13 @@ export async function findNeeds(deps: Deps, organiser: number | null): Promise<N
   }
   const motions = await readWaitingMotions(sql)
   for (const [meeting, { meetingTitle, title }] of new Map(motions.map((one) => [one.meeting, one]))) {
-    const n = motions.filter((one) => one.meeting === meeting).length
-    found.push({ kind: 'motion', meeting, values: { title: meetingTitle, motion: title, n } })
+    const waiting = motions.filter((one) => one.meeting === meeting)
+    const of = waiting.every(isMotion) ? 'motions' : 'items'
+    found.push({
+      kind: 'motion',
+      meeting,
+      values: { title: meetingTitle, motion: title, n: waiting.length, of },
+    })
   }
   return inOrder(found.flatMap((one) => one || []))
 }

@@ -9,19 +9,31 @@ export type WaitingMotion = Readonly<{
   item: number
   title: string
   mover: string
+  kind: string
 }>
 
 /** The motions and amendments that wait for an answer, in all meetings that have not been opened. */
 export const readWaitingMotions = (sql: ISql): Promise<WaitingMotion[]> => sql<WaitingMotion[]>`
-  select m.id meeting, m.name "meetingTitle", i.id item, i.title, i.mover
+  select m.id meeting, m.name "meetingTitle", i.id item, i.title, i.mover, i.kind
   from membership_meeting m join plenum.item i on i.meeting_id = m.id
   where m.state = 0 and i.proposed order by m.dateandtime, m.id, i.id`
 
-type Motion = { id: number; by: number; mover: string; motion: string; text: string; fate: string }
+type Motion = {
+  id: number
+  by: number
+  mover: string
+  motion: string
+  text: string
+  fate: string
+  kind: string
+}
+
+/** `propose` only suggests an item, and is taken after the deadline for motions too. */
+export const isMotion = ({ kind }: { kind: string }): boolean => kind === 'motion' || kind === 'amendment'
 
 /** The items of members. Whoever proposes something during the meeting hears the answer there, so those are left out. */
 export const readMotions = (sql: ISql, meeting: number): Promise<Motion[]> => sql<Motion[]>`
-  select i.id, i.proposed_by::int "by", i.mover, i.title motion, i.text,
+  select i.id, i.proposed_by::int "by", i.mover, i.title motion, i.text, i.kind,
     case when i.proposed then 'waiting' when i.state in ('withdrawn', 'postponed') then i.state else 'accepted' end fate
   from plenum.association, plenum.item i join membership_meeting m on m.id = i.meeting_id
   where m.id = ${meeting} and i.proposed_by is not null and (m.state = 0 or i.kind = 'motion')`
@@ -54,12 +66,17 @@ export async function tellOfMotions(tx: ISql, meeting: number, before: readonly 
     await askForMail(tx, meeting, [by], {
       kind: 'memo',
       item: `motion ${id} ${values.motion}`,
-      text: 'ownMotion',
+      text: isMotion(values) ? 'ownMotion' : 'ownSuggestion',
       values,
       quote,
     })
     if (known) continue
-    const memo = { text: 'newMotion', values, quote, place: `meeting/${meeting}` } as const
+    const memo = {
+      text: isMotion(values) ? 'newMotion' : 'newSuggestion',
+      values,
+      quote,
+      place: `meeting/${meeting}`,
+    } as const
     await askForMail(tx, meeting, 'chairs', { kind: 'memo', item: `review ${id}`, ...memo })
     // The id of a removed item is given again.
     await mailOrganisers(tx, meeting, crypto.randomUUID(), memo)

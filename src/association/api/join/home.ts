@@ -20,7 +20,7 @@ import { type Card, homePage, homePageSize } from './home-page.ts'
 import { showPage } from './join-pages.ts'
 import { enter, readField, textsFor } from './join-steps.ts'
 import { answerPage, endedListPage } from './own-pages.ts'
-import { readMotions, storeApology } from '../../../meeting/api.ts'
+import { isMotion, readMotions, storeApology } from '../../../meeting/api.ts'
 
 /** What is no number becomes 0: no meeting, or the start of the list. */
 const numberOf = (text = ''): number => (/^\d{1,9}$/.test(text) ? Number(text) : 0)
@@ -53,7 +53,9 @@ async function readOwnMatters(
   const own = [
     ...(absence.hasApologised ? [p('apology.sent')] : []),
     ...(absence.proxy ? [absence.proxy] : []),
-    ...motions.map((motion) => p('memo.ownMotion.subject', motion)),
+    ...motions.map((motion) =>
+      p(isMotion(motion) ? 'memo.ownMotion.subject' : 'memo.ownSuggestion.subject', motion),
+    ),
   ]
   return { ...absence, own }
 }

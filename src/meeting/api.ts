@@ -60,7 +60,7 @@ export { attachMinutes, listUnapproved, planItems } from './store/planned-items.
 export { readApologies, storeApology } from './preparation/apologies.ts'
 export { seatAtTable } from './store/table-meeting.ts'
 export { maxAtTable } from './parts/hall/data.ts'
-export { kindOf } from './voting/item-kinds.ts'
+export { isBoardOffice, kindOf } from './voting/item-kinds.ts'
 export { keepLongForm } from './store/sent/forms.ts'
 export { tellOfLostVotes } from './store/sent/lost-votes.ts'
 export { keepSent, keepSentEarlier } from './store/sent/snapshot.ts'

@@ -42,6 +42,7 @@ const kinds = {
   importAsks: { place: 'members', isMailed: true, isAboutMembers: true },
   activity: { place: 'activity' },
   noChair: { place: 'meeting/ID/change' },
+  newBoard: { place: 'meeting/ID' },
   motion: { place: 'meeting/ID' },
   mailSlow: { place: 'settings' },
   backups: { isMailed: true },

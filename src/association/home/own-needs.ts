@@ -8,6 +8,7 @@ import { activityTextsIn } from '../../secretariat/activity/field-words.ts'
 import { actorName } from '../activity/words.ts'
 import { readSettings } from '../settings.ts'
 import { inOrder, type Need, needKinds } from './data.ts'
+import { findNewBoard } from './new-board.ts'
 import { findNeeds } from './needs.ts'
 import { languageOf } from '../../texts/languages.ts'
 import { findLettersDue } from './letters.ts'
@@ -51,7 +52,12 @@ export async function findNeedsOf(
   const uninvited = (await findUninvited(deps.sql)).filter(({ meeting, values }) =>
     letters.every((one) => one.meeting !== meeting || one.values?.['n'] !== values?.['n']),
   )
-  const all = [...(await findNeeds(deps, organiser.id)), ...letters, ...uninvited]
+  const all = [
+    ...(await findNeeds(deps, organiser.id)),
+    ...letters,
+    ...uninvited,
+    ...(await findNewBoard(deps.sql)),
+  ]
   const covered = await keepCovered(deps.sql, organiser, all, ({ meeting }) => meeting)
   const concerns = (need: Need): boolean =>
     need.meeting === undefined

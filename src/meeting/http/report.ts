@@ -1,10 +1,9 @@
 import { minutesWriters } from '../../access/caller.ts'
 import { readIncidents, recordIncident } from '../incidents/store.ts'
 import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
-import { decisionRows } from '../documents/minutes/decisions.ts'
+import { announcementOf } from '../documents/announcement.ts'
 import { minutesTexts } from '../documents/minutes/document.ts'
 import { checkCode } from '../documents/minutes/proof.ts'
-import { votesOf } from '../documents/minutes/votes.ts'
 import { finishVote } from '../long/close.ts'
 import { lockVote } from '../long/read.ts'
 import { refused } from '../long/refused.ts'
@@ -14,9 +13,6 @@ import { digestText } from '../parts/ballot/texts.ts'
 import { codeOf } from '../store/states.ts'
 import { type KeyRequest, languageOf } from './route.ts'
 import { voteRoute } from './vote-route.ts'
-
-/** An item's text has room for so many characters beside the check code. */
-const maxResults = 9000
 
 /**
  * Reports the long vote of the item that is under way, and announces its result if that is held. The meeting's minutes
@@ -50,13 +46,7 @@ async function reportVote(request: KeyRequest<'chair' | 'secretary'>): Promise<{
     }),
   )
   const t = minutesTexts(languageOf(c))
-  const rows = decisionRows(facts, votesOf(facts), t)
-  const results = rows.map(({ subject, result }) => `${subject}\n${result}`).join('\n\n') || t('noDecisions')
-  return {
-    text: [results.length > maxResults ? t('long.tooManyResults') : results, ...checkCode(minutes, t)].join(
-      '\n\n',
-    ),
-  }
+  return { text: [announcementOf(facts, t), ...checkCode(minutes, t)].join('\n\n') }
 }
 
 export const reportRoute = voteRoute({

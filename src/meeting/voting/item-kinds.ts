@@ -39,6 +39,17 @@ const office = words(
     'sortants?|commissaires?|trésori~|pr[eé]sident~|cargos?|junta|vocal~|~vorstand~|~prüfer~|~beirat~|styrelse~|revisor~|bestuur~',
 )
 
+/** Offices that watch over the board, or last for one meeting. */
+const outsideBoard = words(
+  'audit~|examiners?|tellers?|scrutineers?|delegates?|nominat(?:ing|ions?) committee|election committee|meeting|minute.?takers?|' +
+    '~prüf~|delegiert~|wahl(?:leit|ausschuss|helfer)~|(?:versammlungs|sitzungs|tagungs)leit~|protokoll~|aufsichtsrat~|' +
+    'commissaires?|vérificat~|scrutat~|délégué~|séance|censor~|interventor~|delegad~|mesa|' +
+    '~revisor~|valbered~|~juster~|rösträknare|ombud|~möte~|~stämm~',
+)
+
+/** Guesses whether the winners of an election with this title belong on the board. */
+export const isBoardOffice = (title: string): boolean => !outsideBoard.test(title)
+
 const change = words(
   'amend~|alter(?:ed|ing|ations?)?|chang~|revis(?:e|ed|ing|ion~)|updat~|replac~|new|~änder~|~fassung(?<!schlussfassung)|~anpassung~|~ergänzung~|neuen?|' +
     'modif~|révis~|refonte|nouve~|à jour|~ändr~|nya|revidering~|reform~|nuev~|cambio~|~wijzig~|~ændr~|~endring~|zmian~|altera[çc]~|~revision',

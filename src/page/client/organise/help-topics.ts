@@ -61,6 +61,7 @@ export const needHelp: Readonly<Record<NeedKind, string>> = {
   importUndid: timedImport,
   importAsks: timedImport,
   noChair: 'organiser/meetings#call-a-meeting',
+  newBoard: 'organiser/members#groups',
   motion: 'chair/prepare#write-the-agenda',
   mailSlow: 'organiser/invitations#invite-by-e-mail',
   backups: 'organiser/starting#keep-a-backup',

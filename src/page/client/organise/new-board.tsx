@@ -2,6 +2,7 @@ import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Person } from '../../../association/data.ts'
 import type { Winner } from '../../../secretariat/group-data.ts'
+import { isBoardOffice } from '../../../meeting/voting/item-kinds.ts'
 import { AskDialog } from '../kit/dialog.tsx'
 import { call, callWithPass, useAction, useLoaded } from './api.ts'
 import { Fault } from './controls.tsx'
@@ -28,8 +29,7 @@ async function propose(meeting: number): Promise<Proposal> {
   return {
     people: all.filter(({ id }, at) => all.findIndex((one) => one.id === id) === at),
     outside: winners.flatMap(({ member, name }) => (elected.some(({ id }) => id === member) ? [] : name)),
-    // Of several elections, some may be for other offices, such as the auditors'.
-    chosen: new Set(winners.map(({ office }) => office)).size === 1 ? elected.map(({ id }) => id) : [],
+    chosen: [...new Set(elected.filter(({ number }) => isBoardOffice(number ?? '')).map(({ id }) => id))],
   }
 }
 

@@ -204,6 +204,7 @@ export const secondTier = {
     'test/page/new-chair',
     'test/page/new-vote',
     'test/page/nominations-page',
+    'test/page/offices-page',
     'test/page/old-phone',
     'test/page/organise-home',
     'test/page/organise-page',

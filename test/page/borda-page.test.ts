@@ -29,7 +29,7 @@ test('a Borda election without a meeting', { skip }, async (t) => {
     await page.getByText('each ranking, without names').waitFor()
     await tick(page, 'The tellers', 'Ben', 'Cem', 'Dora')
     await see(page, 'pgeu')
-    await press(button(page, 'Preview the invitation'))
+    await press(button(page, 'Preview the call for nominations'))
     const { terms, questions, nominationsUntil, opens, until } = await (await voteOn(club, page)).desk()
     assert.deepEqual([terms, questions[0].election], [longPresets.pgeu.terms, borda])
     assert.deepEqual(

@@ -45,6 +45,7 @@ suite('groups of members', { skip: noChromium }, async () => {
     await write(field(page, 'What is proposed?'), 'Buy shelves')
     await unfold(page, 'question', 'voters')
     await pick(page.getByLabel('Who votes'), 'Archive team (3)')
+    await scrollAndPress(page.getByText('Conditions for taking part'))
     await write(field(page, 'Days of membership needed to vote'), '28')
     await scrollAndPress(
       page.locator('details', { hasText: 'Group without a vote' }).last().locator('summary'),

@@ -47,7 +47,8 @@ suite('the organiser’s pages of a secret vote without a meeting', { skip }, as
 
   test('a secret election has three tellers, of whom one is replaced and two count, and its archive verifies', async (t) => {
     const page = await club.visit(t, browser, 'vote/new/election', { viewport: laptop, timezoneId: 'UTC' })
-    await unfold(page, 'question', 'terms')
+    await press(page.getByText('Title and background'))
+    await unfold(page, 'terms')
     await write(field(page, 'Title'), 'Captain 2027')
     await write(field(page, 'What is the election for?'), 'Election of the captain')
     await write(field(page, 'Names, one per line'), 'Fay\nGus')

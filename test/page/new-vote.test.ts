@@ -129,7 +129,7 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
     const page = await club.visit(t, browser, 'vote/new/election', options)
     await write(field(page, 'What is the election for?'), 'Treasurer')
     await press(page.getByLabel('Take nominations first'))
-    await press(button(page, 'Preview the invitation'))
+    await press(button(page, 'Preview the call for nominations'))
     const { terms, opens, nominationsUntil } = await (await voteOn(club, page)).desk()
     assert.deepEqual([terms.names, Date.parse(opens) - Date.parse(nominationsUntil!)], ['totals', 86_400_000])
   })
@@ -138,7 +138,7 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
     const questions = [election('Council', ['Ben', 'Cem', 'Dora'], 'approval', 2)]
     await makeLongVote(club, { chair: members[0], meeting: { madeAs: 'election' }, questions })
     const page = await club.visit(t, browser, 'vote/new/election', options)
-    await assertInSight(page.getByText('2 seats', { exact: true }))
+    assert.equal(await page.getByLabel('Seats: Office 1').inputValue(), '2')
     assert.equal(await field(page, 'How a ballot is marked').inputValue(), 'approval')
     assert.equal(await field(page, 'Names, one per line').inputValue(), '')
     await see(page, 'new-election')
@@ -177,7 +177,7 @@ suite('a new vote or meeting', { skip: noChromium }, async () => {
       /comment/,
     ])
       assert.match(said, words)
-    await press(button(page, 'Preview the invitation'))
+    await press(button(page, 'Preview the call for nominations'))
     const [before, now] = [await last.desk(), await (await voteOn(club, page)).desk()]
     const periods = ({ nominationsUntil, opens, until }) =>
       [opens, until].map((time) => Date.parse(time) - Date.parse(nominationsUntil))

@@ -140,6 +140,7 @@ suite('corrections on the pages of a vote', { skip }, async () => {
     await press(button(page.getByRole('dialog'), 'Call off and copy'))
     await write(field(page, 'What is the election for?'), 'Secretary')
     await unfold(page, 'terms')
+    await scrollAndPress(page.getByText('Quorum and paper answers'))
     await pick(field(page, 'Time to enter paper after the end'), '3 days')
     await press(button(page, 'Save'))
     const copy = await voteOn(club, page)

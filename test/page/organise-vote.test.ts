@@ -80,6 +80,7 @@ suite('the organiser’s pages of a vote without a meeting', { skip }, async () 
     await tick(page, 'In charge of the vote', 'Ada Müller')
     const day = inHours(72).slice(0, 10)
     await write(field(page, 'Voting ends'), `${day}T18:30`)
+    await scrollAndPress(page.getByText('Quorum and paper answers'))
     await scrollAndPress(radio(page.getByRole('group', { name: 'Quorum' }), 'Number'))
 
     // Only the server knows this rule, and by then it has made the vote.

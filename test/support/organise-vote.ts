@@ -59,7 +59,7 @@ export async function sendDraft(page: Page, label: string): Promise<void> {
 /** Presses "Change" at these sentences of a vote's form. */
 export async function unfold(
   within: Page | Locator,
-  ...terms: ('question' | 'voters' | 'terms' | 'chairs')[]
+  ...terms: ('question' | 'voters' | 'terms' | 'chairs' | 'nominations' | 'offices')[]
 ): Promise<void> {
   for (const term of terms) await scrollAndPress(within.locator(`[data-term=${term}] > summary > u`))
 }

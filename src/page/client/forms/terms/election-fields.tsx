@@ -5,7 +5,7 @@ import { isByPairs, isRanked } from '../../../../meeting/voting/ranks.ts'
 import type { Election, Rules } from '../../live/assembly/protocol.ts'
 import type { Draft } from '../../live/protocol.ts'
 import { List, Text, Tick } from './fields.tsx'
-import { measureOf, withMethod, withSeats } from './terms.ts'
+import { measureOf, methodKey, withMethod, withSeats } from './terms.ts'
 import { t } from './texts.ts'
 
 const methods = ['single', 'limited', 'approval', 'each', 'scottish', 'meek', 'schulze', 'borda'] as const
@@ -18,6 +18,8 @@ type FieldsProps = {
   /** Whether each name gets a yes or a no, whatever method was prepared. */
   isEach: boolean
   hasMethod: boolean
+  /** Set for the terms of several offices, whose seats are chosen elsewhere. */
+  isShared: boolean
   onChange: (terms: Draft, isMethodChosen?: boolean) => void
 }
 
@@ -29,6 +31,7 @@ export function ElectionFields({
   election,
   isEach,
   hasMethod,
+  isShared,
   onChange,
 }: FieldsProps): JSX.Element {
   const { seats } = election
@@ -45,17 +48,19 @@ export function ElectionFields({
             chosen={method}
             options={methods
               .filter((one) => one !== 'single' || seats === 1)
-              .map((one) => [one, t(`method.${one}`)])}
+              .map((one) => [one, t(methodKey(one, isShared))])}
             onChoose={(chosen) => onChange(withMethod(terms, chosen, seats, rules), true)}
           />
         )}
-        <List
-          id={`${id}-seats`}
-          label={t('form.seats')}
-          chosen={String(seats)}
-          options={Array.from({ length: maxNames }, (_, n) => [String(n + 1), t.number(n + 1)])}
-          onChoose={(chosen) => onChange(withSeats(terms, Number(chosen), rules))}
-        />
+        {!isShared && (
+          <List
+            id={`${id}-seats`}
+            label={t('form.seats')}
+            chosen={String(seats)}
+            options={Array.from({ length: maxNames }, (_, n) => [String(n + 1), t.number(n + 1)])}
+            onChoose={(chosen) => onChange(withSeats(terms, Number(chosen), rules))}
+          />
+        )}
       </div>
       {by && (
         <List

@@ -31,9 +31,10 @@ type FormProps = {
   isEach?: boolean
   /**
    * Set in a vote without a meeting, whose time and secrecy are the same for all its questions. `majority`: the words for
-   * the one that it gives its motions. Its own form asks for the wording, and for names or choices.
+   * the one that it gives its motions. Its own form asks for the wording, and for names or choices. `isShared`: the
+   * terms are those of a list of offices.
    */
-  written?: { majority: string | undefined }
+  written?: { majority: string | undefined; isShared?: true }
   onChange: (terms: Draft, isMethodChosen?: boolean) => void
 }
 
@@ -67,7 +68,11 @@ export function TermsForm(props: FormProps): JSX.Element | null {
   )
   return (
     <div class="terms-form">
-      {written ? <KindField {...props} /> : <Wording {...props} label={t('form.question')} />}
+      {written ? (
+        !written.isShared && <KindField {...props} />
+      ) : (
+        <Wording {...props} label={t('form.question')} />
+      )}
       {isCounted && isInHall(props) && <MannerField {...props} />}
       {isCounted && !terms.manner && !written && <Modes {...props} hasSecret={rules.secretVotes === true} />}
       {election && (
@@ -78,6 +83,7 @@ export function TermsForm(props: FormProps): JSX.Element | null {
           terms={terms}
           election={election}
           hasMethod={!together}
+          isShared={written?.isShared === true}
           onChange={onChange}
         />
       )}
@@ -236,12 +242,13 @@ function RareTerms(props: FormProps): JSX.Element {
   const { id, terms, onChange } = props
   const { election } = terms
   const [isSet] = useState(
-    Boolean(
-      terms.class ??
-      terms.barredGroup ??
-      election?.leastCast ??
-      (election?.reopen || election?.dropsLast || election?.openTie),
-    ),
+    !props.written?.isShared &&
+      Boolean(
+        terms.class ??
+        terms.barredGroup ??
+        election?.leastCast ??
+        (election?.reopen || election?.dropsLast || election?.openTie),
+      ),
   )
   return (
     <details open={isSet || undefined}>

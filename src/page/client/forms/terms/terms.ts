@@ -104,6 +104,13 @@ export function withMethod(terms: Draft, method: Election['method'], seats: numb
   }
 }
 
+/** Offices that share a method can differ in their seats. */
+export const methodKey = (
+  method: Election['method'],
+  isShared: boolean,
+): `method.${Election['method'] | 'perSeat'}` =>
+  isShared && method === 'limited' ? 'method.perSeat' : `method.${method}`
+
 /** One mark per paper could fill only one seat. */
 export function withSeats(terms: Draft, seats: number, rules: Rules | undefined): Draft {
   const { election } = terms

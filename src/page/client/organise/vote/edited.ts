@@ -43,7 +43,7 @@ export type Edited = {
   /** Null until the server has made the vote. */
   id: number | null
   madeAs?: VoteKind
-  /** Empty if the first question gives it. */
+  /** Empty if the questions give it. */
   title: string
   text: string
   zone: string
@@ -93,8 +93,9 @@ function questionOf({ item, text, draft, nominees }: PlannedQuestion): EditedQue
 
 export const maxTitle = 100
 
-export function titleFrom([first]: readonly EditedQuestion[]): string {
-  return shortened(first?.terms.question.trim() ?? '', maxTitle)
+export function titleFrom(questions: readonly EditedQuestion[]): string {
+  const named = questions.every(({ terms }) => terms.election) ? questions : questions.slice(0, 1)
+  return shortened(named.flatMap(({ terms }) => terms.question.trim() || []).join(', '), maxTitle)
 }
 
 export function editedOf(meeting: MeetingData, { plan, rules, opens, until, now, phase }: DeskData): Edited {
@@ -112,6 +113,10 @@ export function editedOf(meeting: MeetingData, { plan, rules, opens, until, now,
 }
 
 export const hasNominations = ({ questions }: Edited): boolean => questions.some((one) => one.nominations)
+
+/** A stored vote keeps the term with a single election, as it may be a run-off. */
+export const offersOneOffice = ({ questions, madeAs, terms }: Edited): boolean =>
+  questions.filter((one) => one.terms.election).length > 1 || (!madeAs && terms.oneOffice === true)
 
 /** Nominations need time before the opening. A vote that had none gets a week and a day for tellers to sign, and ends that much later. */
 export function withQuestions(edited: Edited, questions: EditedQuestion[]): Edited {
@@ -198,7 +203,7 @@ export function planOf(edited: Edited): VotePlan {
   const { text, terms, rules, zone, nominationsUntil, questions } = edited
   return {
     text,
-    terms,
+    terms: offersOneOffice(edited) ? terms : withTerm(terms, 'oneOffice', undefined),
     majorities: rules.majorities,
     castingVoteOnly: rules.castingVoteOnly === true,
     ...(terms.names === 'secret' && { keys: keysOf(edited) }),

@@ -1,32 +1,19 @@
 import type { ComponentChildren, JSX } from 'preact'
-import { useState } from 'preact/hooks'
-import type { Person } from '../../../../association/data.ts'
-import { longLimits, type WrittenQuestion } from '../../../../meeting/long/data.ts'
-import { followsLaw } from '../../../../meeting/long/presets.ts'
-import type { Roster } from '../../live/assembly/names.ts'
+import { useLayoutEffect, useState } from 'preact/hooks'
+import { longLimits } from '../../../../meeting/long/data.ts'
 import { Text, Tick } from '../../forms/terms/fields.tsx'
 import { AnswerLines, TermsForm, Wording } from '../../forms/terms/terms-form.tsx'
-import { limitsOf } from './faults.ts'
-import { type Edited, type EditedQuestion, newQuestion } from './edited.ts'
+import { type EditedQuestion, newQuestion } from './edited.ts'
 import { Nominees } from './nominees.tsx'
+import { OfficeList } from './office-list.tsx'
+import { areOffices, largestOffice, newOffice } from './offices.ts'
+import { formOf, inheritedMajority, type QuestionsProps } from './question-form.ts'
 import { questionSentences } from './sentences.ts'
 import { Term } from './term.tsx'
-import { majorityWords } from './terms-fields.tsx'
 import { t } from './texts.ts'
 
-type Props = {
-  edited: Edited
-  roster: Roster
-  voters: readonly Person[]
-  /** The questions as they are stored. */
-  stored: readonly WrittenQuestion[]
-  /** The fields of the whole vote. They stand above several questions, and within a single one. */
-  whole: Record<'title' | 'text' | 'files', JSX.Element>
-  onChange: (questions: EditedQuestion[]) => void
-}
-
-/** The questions of a vote, each in the form that the desk has. */
-export function QuestionFields(props: Props): JSX.Element {
+/** The questions of a vote, as a list of offices, or each in the form that the desk has. */
+export function QuestionFields(props: QuestionsProps): JSX.Element {
   const { questions } = props.edited
   const [removed, setRemoved] = useState<{ question: EditedQuestion; at: number } | null>(null)
   const remove = (question: EditedQuestion, at: number): void => {
@@ -40,13 +27,22 @@ export function QuestionFields(props: Props): JSX.Element {
   const { title, text, files } = props.whole
   const [hadTitle] = useState(props.edited.title !== '')
   const isSingle = questions.length === 1
+  const [isSeparate, setSeparate] = useState(!areOffices(questions))
+  const isList = !isSeparate && areOffices(questions)
+  const [addedKey, setAdded] = useState('')
+  const add = (): void => {
+    const added = isList ? newOffice(largestOffice(questions)) : newQuestion()
+    props.onChange([...questions, added])
+    setAdded(added.key)
+  }
+  useLayoutEffect(() => document.getElementById(`question-${addedKey}-question`)?.focus(), [addedKey])
   const links = (
     <div class="row others">
-      {files}
+      {!isList && files}
       {questions.length < longLimits.questions && (
         <>
-          <button type="button" class="link" onClick={() => props.onChange([...questions, newQuestion()])}>
-            {t('question.add')}
+          <button type="button" class="link" onClick={add}>
+            {t(isList ? 'office.add' : 'question.add')}
           </button>
           {removed && (
             <button type="button" class="link" onClick={() => restore(removed)}>
@@ -55,8 +51,19 @@ export function QuestionFields(props: Props): JSX.Element {
           )}
         </>
       )}
+      {isList && files}
     </div>
   )
+  if (isList)
+    return (
+      <OfficeList
+        {...props}
+        links={links}
+        hasTitle={hadTitle}
+        onRemove={remove}
+        onSeparate={() => setSeparate(true)}
+      />
+    )
   return (
     <>
       {(hadTitle || !isSingle) && title}
@@ -79,7 +86,7 @@ export function QuestionFields(props: Props): JSX.Element {
   )
 }
 
-type QuestionProps = Props &
+type QuestionProps = QuestionsProps &
   Record<'folded' | 'children', ComponentChildren> & {
     question: EditedQuestion
     at: number
@@ -88,14 +95,12 @@ type QuestionProps = Props &
 
 function Question(props: QuestionProps): JSX.Element {
   const { edited, roster, voters, stored, question, at, folded, children, onChange, onRemove } = props
-  const { questions, rules } = edited
+  const { questions } = edited
   const { key, terms, text, nominations } = question
   const [hadText] = useState(text !== '')
   const change = (some: Partial<EditedQuestion>): void =>
     onChange(questions.with(at, { ...question, ...some }))
   const above = questions[at - 1]
-  const agenda = questions.map((one) => ({ draft: one.terms }))
-  const { majority } = edited.terms
   const names = terms.election && (
     <>
       <Tick
@@ -118,17 +123,7 @@ function Question(props: QuestionProps): JSX.Element {
       )}
     </>
   )
-  const form = {
-    id: `question-${key}`,
-    state: { ...roster, assembly: { rules }, limits: limitsOf(terms), agenda },
-    terms,
-    onChange: (changed: typeof terms) =>
-      change({ terms: changed, ...(!changed.election && { nominations: null }) }),
-  }
-  const inherited =
-    majority === null || (terms.kind !== 'motion' && !followsLaw(edited.terms))
-      ? undefined
-      : t('question.inherited', { majority: majorityWords(majority, rules) })
+  const form = formOf(props, question)
   return (
     <section
       class={questions.length > 1 ? 'card terms-form' : 'terms-form'}
@@ -158,7 +153,7 @@ function Question(props: QuestionProps): JSX.Element {
       {!nominations && terms.kind !== 'motion' && <AnswerLines {...form} />}
       {children}
       <Term name="question" says={questionSentences(edited, terms, voters)} isOpen={hadText}>
-        <TermsForm {...form} written={{ majority: inherited }} />
+        <TermsForm {...form} written={{ majority: inheritedMajority(edited, question) }} />
         {folded}
         <details open={hadText || undefined}>
           <summary>{t('question.addText')}</summary>

@@ -8,7 +8,7 @@ import { isRanked } from '../../../../meeting/voting/ranks.ts'
 import { lastMinute } from '../../../../secretariat/last-moment.ts'
 import { answersOf, needsSentence, onlySentences, turnoutSentence } from '../../ballot/terms.ts'
 import { t as voteText } from '../../ballot/texts.ts'
-import { electionOf } from '../../forms/terms/terms.ts'
+import { electionOf, methodKey } from '../../forms/terms/terms.ts'
 import { t as deskText } from '../../forms/terms/texts.ts'
 import type { Draft } from '../../live/protocol.ts'
 import { timeOf } from '../hooks.ts'
@@ -20,7 +20,13 @@ import { eligibilitySentences } from '../../ballot/eligibility.ts'
 export const namesOf = (ids: readonly number[], people: readonly Person[]): string =>
   bold(t.list(people.filter(({ id }) => ids.includes(id)).map(({ name }) => name)))
 
-export function questionSentences(edited: Edited, draft: Draft, voters: readonly Person[]): string[] {
+/** `isShared`: they hold for a list of offices, which shows the seats itself. */
+export function questionSentences(
+  edited: Edited,
+  draft: Draft,
+  voters: readonly Person[],
+  isShared = false,
+): string[] {
   const { rules, terms } = edited
   const { kind, barred = [], class: only } = draft
   const election = electionOf(draft, rules)
@@ -39,8 +45,8 @@ export function questionSentences(edited: Edited, draft: Draft, voters: readonly
     hasCastingRule(edited),
   ].some(Boolean)
   return [
-    election ? `${bold(voteText('short.seats', { n: election.seats }))}.` : '',
-    election && !isRanked(election.method) ? `${deskText(`method.${election.method}`)}.` : '',
+    election && !isShared ? `${bold(voteText('short.seats', { n: election.seats }))}.` : '',
+    election && !isRanked(election.method) ? `${deskText(methodKey(election.method, isShared))}.` : '',
     kind === 'motion' ? `${answersOf(draft).filter(Boolean).join(' / ')}.` : '',
     majority?.base === 'entitled' && of > 0 && !hasMore
       ? t('said.needs', { votes: bold(t('said.votes', { n: neededOf(of, majority), of })) })

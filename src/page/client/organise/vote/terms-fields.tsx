@@ -13,6 +13,7 @@ import { t as rulesText } from '../../forms/rules/texts.ts'
 import { isAlike, withCastingVote } from '../../forms/rules/rules.ts'
 import { shareOf as partOf } from '../../ballot/terms.ts'
 import { withTerm, withTerms } from './edited.ts'
+import { unfold } from './term.tsx'
 import { t } from './texts.ts'
 import { words } from '../../ballot/participation.tsx'
 import { HoldField } from './announcing.tsx'
@@ -65,7 +66,7 @@ function MajorityList({ terms, rules, onChange }: TermsProps): JSX.Element {
 }
 
 /** The terms that hold for all questions, but for who sees the votes. */
-export function TermsFields(props: TermsProps): JSX.Element {
+export function TermsFields({ hasMotion, ...props }: TermsProps & { hasMotion: boolean }): JSX.Element {
   const { terms, onChange } = props
   const { turnout } = terms
   const change = (some: Partial<LongTerms>): void => onChange(withTerms(terms, some))
@@ -73,19 +74,14 @@ export function TermsFields(props: TermsProps): JSX.Element {
   return (
     <div class="terms-form">
       {allowsTerm(terms, 'leastBallots') && (
-        <div>
-          <NumberField
-            label={t('terms.leastBallots')}
-            value={terms.leastBallots ?? 1}
-            {...termKinds.leastBallots.limits}
-            onChange={(leastBallots) => leastBallots !== null && change({ leastBallots })}
-          />
-          {terms.leastBallots !== undefined && (
-            <p class="hint">{t('said.leastBallots', { n: terms.leastBallots })}</p>
-          )}
-        </div>
+        <NumberField
+          label={t('terms.leastBallots')}
+          value={terms.leastBallots ?? 1}
+          {...termKinds.leastBallots.limits}
+          onChange={(leastBallots) => leastBallots !== null && change({ leastBallots })}
+        />
       )}
-      <MajorityList {...props} />
+      {(hasMotion || terms.majority !== null) && <MajorityList {...props} />}
       {termsAbout('voting', 'end').map((name) => {
         const { tick } = kindOfTerm(name)
         return (
@@ -101,34 +97,37 @@ export function TermsFields(props: TermsProps): JSX.Element {
           )
         )
       })}
-      {allowsTerm(terms, 'paperDays') && (
-        <List
-          id="terms-paper"
-          label={t('terms.paperDays')}
-          chosen={String(terms.paperDays ?? 0)}
-          options={Array.from({ length: termKinds.paperDays.limits.max + 1 }, (_, days) => [
-            String(days),
-            t('terms.days', { days }),
-          ])}
-          onChoose={(days) => onChange(withTerm(terms, 'paperDays', Number(days) || undefined))}
-        />
-      )}
       <HoldField terms={terms} onChange={onChange} />
-      <AmountField
-        label={t('terms.turnout')}
-        value={turnout && 'persons' in turnout ? turnout : part?.need}
-        onChange={(amount) =>
-          change({
-            turnout: Array.isArray(amount) ? { need: amount, by: part?.by ?? 'heads' } : (amount ?? null),
-          })
-        }
-      />
-      {part && (
-        <CountedBy
-          value={part}
-          onChange={({ need, by }) => change({ turnout: { need, by: by ?? 'heads' } })}
+      <details onInvalidCapture={unfold}>
+        <summary>{t(allowsTerm(terms, 'paperDays') ? 'terms.rare' : 'terms.turnout')}</summary>
+        {allowsTerm(terms, 'paperDays') && (
+          <List
+            id="terms-paper"
+            label={t('terms.paperDays')}
+            chosen={String(terms.paperDays ?? 0)}
+            options={Array.from({ length: termKinds.paperDays.limits.max + 1 }, (_, days) => [
+              String(days),
+              t('terms.days', { days }),
+            ])}
+            onChoose={(days) => onChange(withTerm(terms, 'paperDays', Number(days) || undefined))}
+          />
+        )}
+        <AmountField
+          label={t('terms.turnout')}
+          value={turnout && 'persons' in turnout ? turnout : part?.need}
+          onChange={(amount) =>
+            change({
+              turnout: Array.isArray(amount) ? { need: amount, by: part?.by ?? 'heads' } : (amount ?? null),
+            })
+          }
         />
-      )}
+        {part && (
+          <CountedBy
+            value={part}
+            onChange={({ need, by }) => change({ turnout: { need, by: by ?? 'heads' } })}
+          />
+        )}
+      </details>
     </div>
   )
 }

@@ -27,6 +27,7 @@ import {
   type Edited,
   hasNominations,
   maxTitle,
+  offersOneOffice,
   titleFrom,
   withPreset,
   withQuestions,
@@ -35,6 +36,7 @@ import {
 import { KeyFields } from './key-fields.tsx'
 import { NominationTerms } from './nomination-terms.tsx'
 import { rosterOf } from './nominees.tsx'
+import { OneOfficeTerm } from './one-office-term.tsx'
 import { QuestionFields } from './question-fields.tsx'
 import { keySentence, namesOf, periodSentences } from './sentences.ts'
 import { storeVote } from './store.ts'
@@ -154,7 +156,7 @@ export function VoteForm({
   return (
     <Form
       action={action}
-      submit={first.id === null ? t('next') : common('save')}
+      submit={first.id === null ? t(hasNominations(edited) ? 'next.nominations' : 'next') : common('save')}
       onSubmit={save}
       beside={beside}
     >
@@ -167,6 +169,9 @@ export function VoteForm({
         whole={{ title, text, files: attachments.list }}
         onChange={(questions) => onChange(withQuestions(edited, questions))}
       />
+      {hasNominations(edited) && (
+        <NominationTerms terms={terms} onChange={(changed) => change({ terms: changed })} />
+      )}
       <Term name="voters" says={periodSentences(edited, who)} isOpen={voters.length === 0}>
         <WhoField
           label={t('who')}
@@ -176,8 +181,13 @@ export function VoteForm({
           who={edited}
           onChange={change}
         />
-        <EligibilityFields {...fields} groups={groups} />
         <TimeFields {...fields} />
+        <details onInvalidCapture={unfold}>
+          <summary>{t('eligibility')}</summary>
+          <div class="stack">
+            <EligibilityFields {...fields} groups={groups} />
+          </div>
+        </details>
       </Term>
       <Term
         name="terms"
@@ -214,7 +224,12 @@ export function VoteForm({
             onChange={(keys) => change({ keys })}
           />
         )}
-        <TermsFields terms={terms} rules={rules} onChange={(changed) => change({ terms: changed })} />
+        <TermsFields
+          hasMotion={edited.questions.some((one) => one.terms.kind === 'motion')}
+          terms={terms}
+          rules={rules}
+          onChange={(changed) => change({ terms: changed })}
+        />
         <details onInvalidCapture={unfold}>
           <summary>{t('rules')}</summary>
           <RulesFields
@@ -224,8 +239,8 @@ export function VoteForm({
           />
         </details>
       </Term>
-      {hasNominations(edited) && (
-        <NominationTerms terms={terms} onChange={(changed) => change({ terms: changed })} />
+      {offersOneOffice(edited) && (
+        <OneOfficeTerm terms={terms} onChange={(changed) => change({ terms: changed })} />
       )}
       <Term name="chairs" says={[inCharge, hasCastingRule(edited) && t('said.casting')]} isOpen={!hasChairs}>
         <PeopleField

@@ -1,0 +1,132 @@
+import type { JSX } from 'preact'
+import { useState } from 'preact/hooks'
+import { maxNames } from '../../../../meeting/voting/marks.ts'
+import { t as voteText } from '../../ballot/texts.ts'
+import { Tick } from '../../forms/terms/fields.tsx'
+import { AnswerLines, TermsForm, Wording } from '../../forms/terms/terms-form.tsx'
+import { Cross } from '../../kit/icons.tsx'
+import type { EditedQuestion } from './edited.ts'
+import { Nominees } from './nominees.tsx'
+import { largestOffice, seatsOf, withOfficeSeats, withSharedTerms } from './offices.ts'
+import { formOf, inheritedMajority, type QuestionsProps } from './question-form.ts'
+import { questionSentences } from './sentences.ts'
+import { Term, unfold } from './term.tsx'
+import { t } from './texts.ts'
+
+type Props = QuestionsProps & {
+  links: JSX.Element
+  hasTitle: boolean
+  onRemove: (office: EditedQuestion, at: number) => void
+  onSeparate: () => void
+}
+
+/** An election as one row for each office. How they are counted is said once. */
+export function OfficeList(props: Props): JSX.Element {
+  const { edited, voters, whole, links, hasTitle, onChange, onSeparate } = props
+  const { questions } = edited
+  const [hadText] = useState(edited.text !== '')
+  const largest = largestOffice(questions)
+  const takeNominations = (isOn: boolean): void =>
+    onChange(questions.map((one) => ({ ...one, nominations: isOn ? { nominees: [], struck: [] } : null })))
+  return (
+    <section class="terms-form">
+      {hasTitle && whole.title}
+      <ol class="office-list">
+        {questions.map((office, at) => (
+          <Office key={office.key} {...props} office={office} at={at} />
+        ))}
+      </ol>
+      <div class="spread">
+        {links}
+        <Tick isOn={largest.nominations !== null} onTick={takeNominations}>
+          {t('nominations.take')}
+        </Tick>
+      </div>
+      <details open={hadText || undefined} onInvalidCapture={unfold}>
+        <summary>{t('offices.addText')}</summary>
+        {!hasTitle && whole.title}
+        {whole.text}
+      </details>
+      <Term name="question" says={questionSentences(edited, largest.terms, voters, true)}>
+        <TermsForm
+          {...formOf(props, largest)}
+          id="offices"
+          written={{ majority: inheritedMajority(edited, largest), isShared: true }}
+          onChange={(shared) => onChange(withSharedTerms(questions, shared))}
+        />
+        <div class="row others">
+          <button type="button" class="link" onClick={onSeparate}>
+            {t('offices.separate')}
+          </button>
+        </div>
+      </Term>
+    </section>
+  )
+}
+
+function Office(props: Props & { office: EditedQuestion; at: number }): JSX.Element {
+  const { edited, roster, stored, office, at, onChange, onRemove } = props
+  const { questions, rules } = edited
+  const { nominations } = office
+  const form = formOf(props, office)
+  const above = questions[at - 1]
+  const name = office.terms.question.trim() || t('office', { n: at + 1 })
+  const known = stored.find(({ item }) => item === office.item)?.nominees ?? []
+  return (
+    <li>
+      <div class="office">
+        <Wording
+          {...form}
+          label={
+            questions.length > 1 ? t('office', { n: at + 1 }) : t('question.wording', { kind: 'election' })
+          }
+        />
+        <select
+          id={`${form.id}-seats`}
+          aria-label={t('office.seats', { name })}
+          value={seatsOf(office)}
+          onChange={({ currentTarget }) =>
+            onChange(withOfficeSeats(questions, office, Number(currentTarget.value), rules))
+          }
+        >
+          {Array.from({ length: maxNames }, (_, n) => (
+            <option key={n} value={n + 1}>
+              {voteText('short.seats', { n: n + 1 })}
+            </option>
+          ))}
+        </select>
+        {questions.length > 1 && (
+          <>
+            <button
+              type="button"
+              class="bare"
+              disabled={!above}
+              aria-label={`${t('question.up')}: ${name}`}
+              onClick={() => above && onChange(questions.with(at - 1, office).with(at, above))}
+            >
+              ↑
+            </button>
+            <button
+              type="button"
+              class="bare"
+              aria-label={`${t('question.remove')}: ${name}`}
+              onClick={() => onRemove(office, at)}
+            >
+              <Cross />
+            </button>
+          </>
+        )}
+      </div>
+      {!nominations && <AnswerLines {...form} />}
+      {nominations && nominations.nominees.length + known.length > 0 && (
+        <Nominees
+          roster={roster}
+          terms={edited.terms}
+          nominations={nominations}
+          known={known}
+          onChange={(changed) => onChange(questions.with(at, { ...office, nominations: changed }))}
+        />
+      )}
+    </li>
+  )
+}

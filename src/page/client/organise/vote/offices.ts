@@ -1,0 +1,52 @@
+// The elections of a vote as a list of offices that share their terms. Pure functions.
+
+import type { Rules } from '../../../../meeting/assembly/data.ts'
+import { isAlike } from '../../forms/rules/rules.ts'
+import { withSeats } from '../../forms/terms/terms.ts'
+import type { Draft } from '../../live/protocol.ts'
+import { type EditedQuestion, newQuestion } from './edited.ts'
+
+export const seatsOf = ({ terms }: EditedQuestion): number => terms.election?.seats ?? 1
+
+const withOwn = (shared: Draft, own: EditedQuestion): Draft => ({
+  ...shared,
+  question: own.terms.question,
+  answers: own.terms.answers,
+  ...(shared.election && { election: { ...shared.election, seats: seatsOf(own) } }),
+})
+
+/** Whether the questions are elections that differ in nothing that the list would hide. */
+export const areOffices = (questions: readonly EditedQuestion[]): boolean =>
+  questions.every(
+    (one, _, [first = one]) =>
+      one.terms.election &&
+      one.text === '' &&
+      !one.nominations === !first.nominations &&
+      isAlike(withOwn(first.terms, one), one.terms),
+  )
+
+/** Its terms stand for all, because a method that fits the most seats fits fewer too. */
+export const largestOffice = (offices: readonly EditedQuestion[]): EditedQuestion =>
+  offices.reduce((most, one) => (seatsOf(one) > seatsOf(most) ? one : most))
+
+export const withSharedTerms = (offices: readonly EditedQuestion[], shared: Draft): EditedQuestion[] =>
+  offices.map((one) => ({ ...one, terms: withOwn(shared, one) }))
+
+export function withOfficeSeats(
+  offices: readonly EditedQuestion[],
+  office: EditedQuestion,
+  seats: number,
+  rules: Rules,
+): EditedQuestion[] {
+  const terms = withSeats(office.terms, seats, rules)
+  return withSharedTerms(offices.with(offices.indexOf(office), { ...office, terms }), terms)
+}
+
+export function newOffice({ terms, nominations }: EditedQuestion): EditedQuestion {
+  const blank = newQuestion()
+  return {
+    ...blank,
+    terms: { ...withOwn(terms, blank), answers: [] },
+    nominations: nominations && { nominees: [], struck: [] },
+  }
+}

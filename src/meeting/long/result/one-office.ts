@@ -30,16 +30,14 @@ type Settling = Readonly<{
 
 /** The changes that take these passings back, the last one first. */
 export const undoingOf = (passings: readonly Passing[]): SeatChange[] =>
-  passings
-    .toReversed()
-    .map(({ item, question, name, successors }) => ({
-      type: 'reinstated',
-      item,
-      question,
-      name,
-      successors,
-      ...byTerm,
-    }))
+  passings.toReversed().map(({ item, question, name, successors }) => ({
+    type: 'reinstated',
+    item,
+    question,
+    name,
+    successors,
+    ...byTerm,
+  }))
 
 function applyChange({ seats, item }: Contest, change: SeatChange): void {
   seats.changes.push(change)

@@ -63,7 +63,7 @@ export const layers = {
     ['model'],
   ],
   'meeting/documents/': [
-    ['decision-list.ts', 'erasure.ts', 'word'],
+    ['announcement.ts', 'decision-list.ts', 'erasure.ts', 'word'],
     ['result-figures.ts'],
     ['guide', 'minutes'],
     ['record'],

@@ -12,7 +12,7 @@ const club = await openAssociation({ after }, ['-rate', '0'])
 const voters = await club.addMembers(['Pia', 'Quin', 'Rae', 'Sam'].map((name) => ({ name })))
 const [chair] = voters
 const names = ['Ann', 'Ben', 'Cy', 'Dan']
-const titles = ['Commodore', 'Treasurer', 'Bosun']
+const titles = ['Commodore', 'Trea\u202esurer\u200f', 'Bosun']
 const reason = 'Wrote to us'
 
 const officeAt = (n: number, seats = 1) =>

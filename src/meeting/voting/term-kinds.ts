@@ -190,6 +190,7 @@ export const termKinds = {
   },
   oneOffice: {
     keepsPreset: true,
+    form: 'said.oneOffice',
     ballot: 'terms.oneOffice',
     mail: 'oneOffice',
     minutes: { row: 13, label: 'long.offices', text: 'long.oneOffice' },

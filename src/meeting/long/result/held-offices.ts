@@ -1,6 +1,7 @@
 // Who holds which office, over all rounds of a vote.
 
 import type { ISql } from 'postgres'
+import { withoutDirections } from '../../../hub/text.ts'
 import { readKeptWinners } from '../../store/elected.ts'
 import { lockVote, type Vote } from '../read.ts'
 import { holdersIn, readSeats, type Seats } from './seats.ts'
@@ -53,7 +54,7 @@ const hadTie = ({ outcome, changes }: Seats): boolean =>
   changes.some((one) => one.type === 'passedOver' && one.tied.length > 0)
 
 const seatsOf = ({ vote: { meeting }, item, seats }: Contest): HeldSeat[] =>
-  holdersIn(seats).map((name) => ({ meeting, item, office: seats.question, name }))
+  holdersIn(seats).map((name) => ({ meeting, item, office: withoutDirections(seats.question), name }))
 
 /** The seats of the offices before this one. Another round counts only once it is announced. */
 export function heldBefore({ contests, order, kept }: ElectionRounds, { vote, item }: Contest): HeldSeat[] {

@@ -157,7 +157,12 @@ export function withPreset(before: Edited, name: LongPresetName, board: readonly
   const { terms, days, election } = longPresets[name]
   const edited = election ? withElections(before, election) : before
   const until = eveningAfter(edited.when || wallNow(edited.zone), days)
-  const changed = { ...edited, terms, ...(edited.id === null && { until }) }
+  const { oneOffice } = before.terms
+  const changed = {
+    ...edited,
+    terms: { ...terms, ...(oneOffice && { oneOffice }) },
+    ...(edited.id === null && { until }),
+  }
   return name === 'board' && board.length > 0 ? { ...changed, members: board, group: boardGroup } : changed
 }
 

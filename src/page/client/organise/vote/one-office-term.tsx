@@ -8,12 +8,7 @@ import { t } from './texts.ts'
 type Props = { terms: LongTerms; onChange: (terms: LongTerms) => void }
 
 export const OneOfficeTerm = ({ terms, onChange }: Props): JSX.Element => (
-  <Term
-    name="offices"
-    says={[
-      terms.oneOffice ? t('said.oneOffice', { rule: bold(t('terms.oneOffice')) }) : t('said.anyOffices'),
-    ]}
-  >
+  <Term name="offices" says={[terms.oneOffice ? bold(t('said.oneOffice')) : t('said.anyOffices')]}>
     <Tick
       isOn={terms.oneOffice === true}
       onTick={(isOn) => onChange(withTerm(terms, 'oneOffice', isOn || undefined))}

@@ -169,6 +169,9 @@ export function VoteForm({
         whole={{ title, text, files: attachments.list }}
         onChange={(questions) => onChange(withQuestions(edited, questions))}
       />
+      {offersOneOffice(edited) && (
+        <OneOfficeTerm terms={terms} onChange={(changed) => change({ terms: changed })} />
+      )}
       {hasNominations(edited) && (
         <NominationTerms terms={terms} onChange={(changed) => change({ terms: changed })} />
       )}
@@ -191,7 +194,7 @@ export function VoteForm({
       </Term>
       <Term
         name="terms"
-        says={[law, termsSentences(terms), keySentence(edited, people)]}
+        says={[law, termsSentences({ ...terms, oneOffice: false }), keySentence(edited, people)]}
         isOpen={isForTellers}
       >
         <PresetField {...fields} board={board} />
@@ -239,9 +242,6 @@ export function VoteForm({
           />
         </details>
       </Term>
-      {offersOneOffice(edited) && (
-        <OneOfficeTerm terms={terms} onChange={(changed) => change({ terms: changed })} />
-      )}
       <Term name="chairs" says={[inCharge, hasCastingRule(edited) && t('said.casting')]} isOpen={!hasChairs}>
         <PeopleField
           label={t('chairs')}

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { API, type Checker, type Project, type Type } from 'typescript/unstable/sync'
 import type { Route } from '../src/access/route.ts'
 import { organiserTable } from '../src/association/api/table.ts'
+import { programTable } from '../src/association/api/v1/table.ts'
 import { meetingTable } from '../src/meeting/http/table.ts'
 
 /** `path` is like `.members[].name`, and `type` like `string` or `"open"`. `needs` are the fields that an object must have. */
@@ -129,7 +130,7 @@ function describeTable(
   }))
 }
 
-export function describeRoutes(): Record<'organiser' | 'meeting', DescribedRoute[]> {
+export function describeRoutes(): Record<'organiser' | 'meeting' | 'program', DescribedRoute[]> {
   const api = new API({ cwd: fileOf('') })
   try {
     const [project] = api.updateSnapshot({ openProjects: [fileOf('tsconfig.source.json')] }).getProjects()
@@ -137,6 +138,7 @@ export function describeRoutes(): Record<'organiser' | 'meeting', DescribedRoute
     return {
       organiser: describeTable(project, organiserTable, 'src/association/api/table.ts', 'OrganiserApi'),
       meeting: describeTable(project, meetingTable, 'src/meeting/http/table.ts', 'MeetingApi'),
+      program: describeTable(project, programTable, 'src/association/api/v1/table.ts', 'ProgramApi'),
     }
   } finally {
     api.close()

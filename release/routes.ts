@@ -14,6 +14,8 @@ const callers: Record<Exclude<CallerType, 'homeOwner'>, string> = {
   editingOrganiser:
     'has the pass of `GET /meetings/:meeting/visit?to=minutes.write`, which ends with its session',
   sharedReader: 'has opened shared minutes from their member page within the last hour',
+  readingToken: 'is a program with a token that only reads',
+  writingToken: 'is a program with a token that also writes',
 }
 
 /** Lists the outermost fields. */
@@ -49,7 +51,7 @@ function sectionsOf(table: readonly DescribedRoute[]): string {
 
 /** docs/reference/routes.md */
 export function routesDocument(): string {
-  const { organiser, meeting } = describeRoutes()
+  const { organiser, meeting, program } = describeRoutes()
   return `# Routes
 
 \`npm run docs\` makes this page from the tables of routes. It names the outermost fields; a request may leave out those with a \`?\`.
@@ -60,6 +62,12 @@ export function routesDocument(): string {
 ${Object.entries(callers)
   .map(([type, meaning]) => `- **${type}** ${meaning}.`)
   .join('\n')}
+
+## Below /api/v1
+
+[The API](../clients/api.md) explains these.
+
+${sectionsOf(program)}
 
 ## Below /organise/api
 

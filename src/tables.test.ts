@@ -96,6 +96,7 @@ test("a door reads only these of another door's tables in schema plenum", () => 
     access: [
       'activity',
       'activity_change',
+      'api_token',
       'association',
       'ban',
       'group_member',

@@ -955,6 +955,31 @@ CREATE TABLE plenum.activity_change (
 );
 CREATE INDEX activity_change_member ON plenum.activity_change (member, activity_id) WHERE member IS NOT NULL;
 
+CREATE TABLE plenum.api_request (
+  key text NOT NULL,
+  body_hash text NOT NULL,
+  meeting integer NOT NULL,
+  mailed integer NOT NULL,
+  PRIMARY KEY (key)
+);
+
+CREATE TABLE plenum.api_token (
+  id integer NOT NULL GENERATED ALWAYS AS IDENTITY,
+  name text NOT NULL,
+  hash text NOT NULL,
+  may_write boolean NOT NULL,
+  organiser_id integer,
+  created_at timestamp with time zone NOT NULL DEFAULT now(),
+  used_at timestamp with time zone,
+  PRIMARY KEY (id),
+  UNIQUE (hash),
+  UNIQUE (name),
+  FOREIGN KEY (organiser_id) REFERENCES plenum.organiser(id) ON DELETE CASCADE
+);
+CREATE TRIGGER note_delete AFTER DELETE ON plenum.api_token REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{id}', '{hash,organiser_id,created_at,used_at}');
+CREATE TRIGGER note_insert AFTER INSERT ON plenum.api_token REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{id}', '{hash,organiser_id,created_at,used_at}');
+CREATE TRIGGER note_update AFTER UPDATE ON plenum.api_token REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{id}', '{hash,organiser_id,created_at,used_at}');
+
 CREATE TABLE plenum.association (
   one boolean NOT NULL DEFAULT true,
   name text NOT NULL DEFAULT ''::text,
@@ -1348,6 +1373,27 @@ CREATE TABLE plenum.suspended_key (
   allowrejoin boolean NOT NULL,
   PRIMARY KEY (meeting_id, member_id)
 );
+
+CREATE TABLE plenum.webhook (
+  one boolean NOT NULL DEFAULT true,
+  since timestamp with time zone NOT NULL DEFAULT now(),
+  groups_since timestamp with time zone,
+  failing_since timestamp with time zone,
+  failed_at timestamp with time zone,
+  failure text,
+  PRIMARY KEY (one),
+  CHECK (one)
+);
+
+CREATE TABLE plenum.webhook_event (
+  meeting_id bigint NOT NULL,
+  type text NOT NULL,
+  happened_at timestamp with time zone NOT NULL,
+  due_at timestamp with time zone DEFAULT now(),
+  tries integer NOT NULL DEFAULT 0,
+  PRIMARY KEY (meeting_id, type, happened_at)
+);
+CREATE INDEX webhook_event_due ON plenum.webhook_event (due_at) WHERE due_at IS NOT NULL;
 
 CREATE TABLE plenum.wording (
   meeting_id bigint NOT NULL,

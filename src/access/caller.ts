@@ -28,8 +28,18 @@ export type PassHolder =
 /** Has the link to their own page, which was mailed to `address`. */
 export type HomeOwner = Readonly<{ type: 'homeOwner'; id: number; name: string; address: string }>
 
+export const everyToken = ['readingToken', 'writingToken'] as const
+
+/** Has a token for /api/v1. `maker` is the administrator who made it, or null for the command line. */
+export type Program = Readonly<{
+  type: (typeof everyToken)[number]
+  id: number
+  name: string
+  maker: string | null
+}>
+
 export type MeetingCaller = KeyHolder | PassHolder
-export type Caller = Organiser | MeetingCaller | HomeOwner
+export type Caller = Organiser | MeetingCaller | HomeOwner | Program
 export type CallerType = Caller['type']
 export type CallerOf<Type extends CallerType> = { [One in Caller as One['type']]: One }[Type]
 

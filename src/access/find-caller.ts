@@ -1,10 +1,18 @@
-// Turns a cookie, a link or a pass into a caller. Only this file says whether one has expired, is banned, or belongs to
+// Turns a cookie, a link, a pass or a token into a caller. Only this file says whether one has expired, is banned, or belongs to
 // another meeting. Queries about many people take those conditions from here as SQL.
 
 import type { ISql, PendingQuery, Row } from 'postgres'
 import { hashOf } from '../edge/tokens/secret.ts'
 import { withoutDirections } from '../hub/text.ts'
-import type { HomeOwner, KeyHolder, MeetingCaller, Organiser, OrganiserRole, PassHolder } from './caller.ts'
+import type {
+  HomeOwner,
+  KeyHolder,
+  MeetingCaller,
+  Organiser,
+  OrganiserRole,
+  PassHolder,
+  Program,
+} from './caller.ts'
 import { groupOfMeeting, type Scope } from './group-scope.ts'
 
 type Fragment = PendingQuery<Row[]>
@@ -152,3 +160,10 @@ export const deskPasses = (sql: ISql): Fragment => sql`(
   from ${passes(sql)} p
   where p.member_id is not null and not (select mails_only from plenum.association)
     and (select state from membership_meeting where id = p.meeting_id) = 0)`
+
+export async function findProgram(sql: ISql, token: string): Promise<Program | null> {
+  const [found = null] = await sql<Program[]>`
+    select case when may_write then 'writingToken' else 'readingToken' end as type, t.id, t.name, o.name maker
+    from plenum.api_token t left join plenum.organiser o on o.id = t.organiser_id where hash = ${hashOf(token)}`
+  return found
+}

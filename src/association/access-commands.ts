@@ -31,7 +31,7 @@ export const organiserCommand = onOwnDatabase<string>({
   args: '[NAME]',
   help: 'print a new link for an organiser',
   manual:
-    'Prints a new link for the organiser of this name, who is added if there is none; without a name, for the first organiser. Their former link stops working, and they are signed out everywhere.',
+    'Prints a new link for the organiser of this name, who is added if there is none; without a name, for the first organiser. Their former link stops working, they are signed out everywhere, and the tokens that they made are revoked.',
   parse(words) {
     const name = words.join(' ').trim()
     if (name.length > 100 || /\p{Cc}/u.test(name))

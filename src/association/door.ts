@@ -11,7 +11,10 @@ import { importCommand } from './import-command/command.ts'
 import { membersCommand } from './member-commands.ts'
 import { eraseCommand, scheduleCommand } from './meeting-commands.ts'
 import { associationSchema } from './schema.ts'
-import { rememberUrl } from './settings.ts'
+import { baseUrl, rememberUrl } from './settings.ts'
+import { tokenCommand, tokensCommand } from './token-commands.ts'
+import { webhookCommand } from './webhooks/command.ts'
+import { startWebhooks } from './webhooks/sender.ts'
 
 /** Members, meetings and keys of an association without pgeu-system. It writes them into the site's tables. */
 export const associationDoor = {
@@ -26,6 +29,9 @@ export const associationDoor = {
     scheduleCommand,
     linksCommand,
     eraseCommand,
+    tokenCommand,
+    tokensCommand,
+    webhookCommand,
   ],
   schema: associationSchema,
   events: associationEvents,
@@ -39,6 +45,8 @@ export const associationDoor = {
     const log: Log = node.log
     await rememberUrl(node.sql, config)
     await keepSentEarlier(node.sql)
+    const webhooks =
+      config.webhook && (await startWebhooks(node, config.webhook, await baseUrl(node.sql, config)))
     const sender = new Sender(node, config)
     const unwatch = watchNeeds(node)
     return {
@@ -46,10 +54,13 @@ export const associationDoor = {
       trouble: () => null,
       worry: () => sender.worry(),
       announce: () => log({ level: 'info', event: 'organiseServing' }),
-      drain: () => sender.drain(),
+      async drain() {
+        await Promise.all([sender.drain(), webhooks?.drain()])
+      },
       close() {
         unwatch()
         sender.close()
+        webhooks?.close()
       },
     }
   },

@@ -19,6 +19,22 @@ export const associationEvents = {
   mailQueueFailed: warn('the queue of invitations could not be read or written; it is tried again', {
     code: 'text',
   }),
+  voteWebhookFailed: warn('the receiver of `-webhook` did not take an event; it is tried again', {
+    type: 'text',
+    meeting: 'number',
+    attempt: 'number',
+    error: 'text',
+  }),
+  voteWebhookGivenUp: warn('the receiver of `-webhook` did not take an event at the last attempt', {
+    type: 'text',
+    meeting: 'number',
+    attempt: 'number',
+    error: 'text',
+  }),
+  voteWebhookDropped: info('an event for `-webhook` is not sent, because it is no longer true', {
+    type: 'text',
+    meeting: 'number',
+  }),
 } as const satisfies EventTable
 
 type AssociationEntry = EntryOf<typeof associationEvents>

@@ -1,4 +1,5 @@
 import type { FlagTable } from '../config/flag.ts'
+import { type WebhookConfig, webhookFlags } from './webhook-flags.ts'
 import type { ListenAddress } from '../edge/network/address.ts'
 import type { AllowedOrigins } from '../edge/http/origin.ts'
 
@@ -7,6 +8,7 @@ export type AssociationConfig = Readonly<{
   url: string | null
   /** Where this machine reaches them, by -listen. */
   ownUrl: string
+  webhook: WebhookConfig | null
 }>
 
 type Others = {
@@ -18,7 +20,7 @@ type Others = {
 
 /** The door has no switch: it is served on every database that is Plenum's own. */
 export const associationFlags: FlagTable<AssociationConfig> = {
-  flags: {},
+  flags: webhookFlags.flags,
   toConfig(values) {
     const { publicurl, origin, listen, tlscert } = values as Others
     const origins = origin?.type === 'list' ? [...origin.origins] : []
@@ -26,6 +28,7 @@ export const associationFlags: FlagTable<AssociationConfig> = {
     return {
       url: publicurl ?? (first === undefined ? null : new URL(first).origin),
       ownUrl: `${tlscert ? 'https' : 'http'}://${authorityOf(listen)}`,
+      webhook: webhookFlags.toConfig(values),
     }
   },
 }

@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto'
+import { revokeTokensOf } from './tokens/store.ts'
 import type { ISql } from 'postgres'
 import { lockRoll } from '../secretariat/keys/roll-lock.ts'
 import type { Memo } from '../secretariat/memos.ts'
@@ -20,7 +21,7 @@ export const organiserLink = (base: string, secret: string): string => `${base}/
 
 /**
  * Gives the organiser of this name, who may be new, a link and returns its secret. Their former link ends, and so do
- * their sessions: whoever found a lost link may have used it.
+ * their sessions and tokens: whoever found a lost link may have used it.
  */
 export async function linkOrganiser(sql: ISql, name: string): Promise<string> {
   const secret = newSecret()
@@ -32,6 +33,7 @@ export async function linkOrganiser(sql: ISql, name: string): Promise<string> {
       returning id),
     mailed as (delete from plenum.organiser_link where organiser_id in (select id from linked))
     delete from plenum.organiser_session where organiser_id in (select id from linked)`
+  await revokeTokensOf(sql, name)
   return secret
 }
 
@@ -127,6 +129,7 @@ export async function storeRole(
   )
     throw noGroup()
   await tx`update plenum.organiser set role = ${role}, group_id = ${group} where name = ${name}`
+  if (role !== 'administrator') await revokeTokensOf(tx, name)
   await requireAdministrator(tx)
 }
 

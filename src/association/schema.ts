@@ -1,4 +1,8 @@
 import { keyIndex, pgeuSchema, siteTables } from '../secretariat/site-tables.ts'
+import { tokenTables } from './tokens/schema.ts'
+import { describeRestoredTokens } from './tokens/store.ts'
+import { describeWaitingEvents } from './webhooks/queue.ts'
+import { webhookTables } from './webhooks/schema.ts'
 import type { DoorSchema } from '../hub/door.ts'
 import { activityTables, watchSiteTables } from './activity/schema.ts'
 import { memberLookups } from './invitations/lookups.ts'
@@ -326,6 +330,7 @@ export const associationSchema: DoorSchema = {
     words tsvector not null
   )`,
     100: memberLookups,
+    110: `${tokenTables}; ${webhookTables}`,
     103: `
   alter table plenum.reading_pass add may_edit boolean not null default false`,
     105: importTables,
@@ -363,6 +368,8 @@ export const associationSchema: DoorSchema = {
       select name from plenum.published_result join membership_meeting on id = meeting_id order by id`
     return [
       ...(mails > 0 ? [{ text: `mails that wait: ${mails}`, isAtStake: true }] : []),
+      ...(await describeWaitingEvents(sql)),
+      ...(await describeRestoredTokens(sql)),
       ...published.map(({ name }) => ({
         text: `the result of ${printable(name)} is public, even if it was withdrawn since then`,
         isAtStake: false,

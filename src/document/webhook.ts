@@ -2,7 +2,7 @@ import type { Retry } from '../db/contention.ts'
 import { isRefused } from '../db/failure.ts'
 import { describeError } from '../db/pool.ts'
 import { stackOf } from '../edge/log/log.ts'
-import { call, CallFailed } from '../edge/http/outgoing.ts'
+import { notify } from '../edge/http/outgoing.ts'
 import type { Log } from './events.ts'
 import { refusalEveryMs, LogThrottle } from '../edge/log/log-throttle.ts'
 import { Mailbox } from '../hub/mailbox.ts'
@@ -193,18 +193,7 @@ export class Webhook {
     const credentials = Buffer.from(`${user}:${password}`).toString('base64')
     const body = new URLSearchParams({ documentID, event: 'idle-session' })
     const headers: Record<string, string> = user === '' ? {} : { authorization: `Basic ${credentials}` }
-    try {
-      const { status } = await call(url, {
-        method: 'POST',
-        headers,
-        body,
-        withinMs: answerWithinMs,
-        maxBytes: 0,
-      })
-      return status >= 200 && status < 300 ? null : `the answer was ${status}`
-    } catch (error) {
-      return error instanceof CallFailed ? error.message : 'no answer'
-    }
+    return await notify(url, { headers, body, withinMs: answerWithinMs })
   }
 
   #fail(error: unknown): void {

@@ -16,6 +16,8 @@ export { incidentAdvice, incidentText, type IncidentWording } from './incidents/
 export { castingChair, soleChair } from './long/chair.ts'
 export { citeSource, copyVotePlan, hasTellers } from './long/copy.ts'
 export { type LongTerms, usualTerms } from './long/data.ts'
+export { ProgramPlanFields, releaseDraft, storeProgramPlan } from './long/from-program.ts'
+export { Refused } from './long/refused.ts'
 export { countElectors } from './long/ledger.ts'
 export { maxVoteDays } from './long/limits.ts'
 export {

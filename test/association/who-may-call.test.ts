@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { after, test } from 'node:test'
 import { organiserTable } from '../../src/association/api/table.ts'
+import { programTable } from '../../src/association/api/v1/table.ts'
 import { hashOf } from '../../src/edge/tokens/secret.ts'
 import { meetingTable } from '../../src/meeting/http/table.ts'
 import { signingFlags } from '../releases/evening.ts'
@@ -128,6 +129,8 @@ const roles = {
   administrator: secretOf(club.cookie),
   organiser: secretOf((await newSession({ role: 'organiser' })).cookie),
   groupOrganiser: secretOf((await newSession({ role: 'groupOrganiser', group: 1 })).cookie),
+  readingToken: (await club.ok('POST', '/tokens', { name: 'Website' })).token,
+  writingToken: (await club.ok('POST', '/tokens', { name: 'Register', mayWrite: true })).token,
 }
 
 /** The ways in which a session ends, and its passes with it. */
@@ -192,12 +195,17 @@ async function spoiltAt({ id }, other): Promise<Record<string, string>> {
 
 /** The body is broken, and an organiser's ids name nothing, so that those who are let in change nothing. */
 async function isLetIn(route, scene, secret: string): Promise<boolean> {
-  const isOrganisers = organiserTable.includes(route)
+  const isOrganisers = !meetingTable.includes(route)
   const ids = { paper: scene.paper ?? 0, poll: scene.poll ?? 0, file: `${scene.poll ?? 0}.json` }
   const path = isOrganisers
-    ? `/organise/api${route.path.replace(/:\w+/g, '999999')}`
+    ? `${programTable.includes(route) ? '' : '/organise/api'}${route.path.replace(/:\w+/g, '999999')}`
     : `/meeting/${scene.id}/${secret}/${route.path.replace(/:(\w+).*/, (_, name) => ids[name])}`
-  const headers = { origin, cookie: `plenum_organiser=${secret}`, ...elsewhere() }
+  const headers = {
+    origin,
+    cookie: `plenum_organiser=${secret}`,
+    authorization: `Bearer ${secret}`,
+    ...elsewhere(),
+  }
   // As released, a chair is told of a broken report before they are refused.
   const body = route.path === 'vote.report' ? '{"meeting":999999,"title":"x"}' : '{'
   const { status, text } = await club.request(
@@ -223,7 +231,8 @@ const nameOf = ({ method, path }): string => `${method} ${path.replace(/\{.*/, '
 
 test('each route lets in exactly those whom who-may-call.txt names', async () => {
   const found = []
-  for (const route of organiserTable) found.push(`${nameOf(route)}: ${await whoIsLetIn(route, [vote])}`)
+  for (const route of [...organiserTable, ...programTable])
+    found.push(`${nameOf(route)}: ${await whoIsLetIn(route, [vote])}`)
   for (const route of meetingTable)
     found.push(`${nameOf(route)}: ${await whoIsLetIn(route, [vote, meeting])}`)
   for (const route of meetingTable) found.push(`held ${nameOf(route)}: ${await whoIsLetIn(route, [held])}`)

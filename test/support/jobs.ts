@@ -45,7 +45,7 @@ export function testFiles(): string[] {
     .flatMap((root) =>
       readdirSync(root, { recursive: true, encoding: 'utf8' }).map((path) => join(root, path)),
     )
-    .filter((file) => file.endsWith('.test.ts'))
+    .filter((file) => file.endsWith('.test.ts') && !file.includes('/node_modules/'))
     .toSorted()
 }
 

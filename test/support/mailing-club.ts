@@ -4,8 +4,8 @@ import { openMailServer, trustingMail } from './mail-server.ts'
 import { until } from './until.ts'
 
 /** An association with the organiser Olga, five members and a mail server. `mails` takes what has arrived, a line for each. */
-export async function openMailingClub() {
-  const club = await openAssociation({ after }, [], trustingMail)
+export async function openMailingClub(flags: string[] = []) {
+  const club = await openAssociation({ after }, flags, trustingMail)
   const smtp = await openMailServer({ after })
   await club.ok('PUT', '/association', {
     name: 'Rowers',

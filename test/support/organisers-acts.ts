@@ -92,6 +92,24 @@ export const organisersActs: Record<string, (scene: Scene) => Promise<unknown>> 
     })
     await club.call('DELETE', `/members/${victim}`)
   },
+  async 'POST /tokens'(scene) {
+    const { club, victim, random } = scene
+    const { length } = await club.ok('GET', '/tokens')
+    const { token } = await club.ok('POST', '/tokens', { name: `Hers ${length} ${victim}`, mayWrite: true })
+    const change = random.pick([
+      { status: 'former' },
+      { status: 'nonVoting' },
+      { weight: '0' },
+      { email: 'mine@example.net' },
+    ])
+    const members = [{ name: (await readMember(club.db.sql, victim))?.name, isSame: true, ...change }]
+    const list = { members, keepsOthers: true, maxGone: 1 }
+    const reply = await club.request('PUT', '/api/v1/members', { authorization: `Bearer ${token}` }, list)
+    if ('email' in change) await useLink(scene, reply)
+  },
+  async 'DELETE /tokens/:token'({ club }) {
+    await club.call('DELETE', `/tokens/${(await club.ok('GET', '/tokens')).at(-1)?.id ?? 0}`)
+  },
   'POST /groups': ({ club, victim }) => club.call('POST', '/groups', { name: 'Others', members: [victim] }),
   async 'PUT /groups/:group'({ club, group, victim }) {
     const { members = [] } = (await club.ok('GET', '/groups')).find(({ id }) => id === group) ?? {}

@@ -10,7 +10,14 @@ import { actorName, showActivity } from './words.ts'
 import { reviewHeldResults, tellOfLostVotes } from '../../meeting/api.ts'
 
 /** Other organisers find these on their first page too, because a mail about them may not arrive. */
-export const actsOnHome: readonly Act[] = ['mailServerChanged', 'mailServerRemoved', 'meetingErased']
+export const actsOnHome: readonly Act[] = [
+  'mailServerChanged',
+  'mailServerRemoved',
+  'meetingErased',
+  'writingTokenMade',
+]
+
+const mailedActs: readonly Act[] = [...actsOnHome, 'readingTokenMade', 'tokenRevoked']
 
 /** Notices are kept for this long after a mail server was removed, and go when there is one again. */
 const keptDays = 60
@@ -54,7 +61,7 @@ async function noticesToOrganisers(
     from plenum.activity_change where activity_id = ${id} and subject = 'organiser'`
   const [{ act, group, meeting }] = await tx<[{ act: Act; group: number | null; meeting: string | null }]>`
     select act, of_group "group", meeting from plenum.activity where id = ${id}`
-  if (changed.length === 0 && !actsOnHome.includes(act)) return []
+  if (changed.length === 0 && !mailedActs.includes(act)) return []
   const knowsIt = (name: string): boolean => {
     const change = changed.find((one) => one.name === name)
     return (

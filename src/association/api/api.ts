@@ -52,7 +52,8 @@ export function check<Schema extends v.GenericSchema>(schema: Schema, input: unk
   const parsed = v.safeParse(schema, input, { abortEarly: true })
   if (parsed.success) return parsed.output
   const field = v.getDotPath(parsed.issues[0]) ?? ''
-  throw new Refusal(400, 'invalid', `${field || 'the body'} is not valid`, { field })
+  const fault = parsed.issues[0].expected === 'never' ? 'is not known' : 'is not valid'
+  throw new Refusal(400, 'invalid', `${field || 'the body'} ${fault}`, { field })
 }
 
 /** The id in a part of the path such as `:meeting{[0-9]+}`. One that no row can have becomes 0. */

@@ -9,16 +9,16 @@ import { deleteGroup, type GroupChange, listGroups, readBoard, storeGroup } from
 import { type ApiRequest, route } from './route.ts'
 import { readDischarging } from '../../meeting/api.ts'
 
-const Name = v.pipe(
+export const GroupName = v.pipe(
   filledLine(groupLimits.name),
   v.maxLength(groupLimits.name),
   v.check((name) => groupsIn(name)[0] === name),
 )
 const NewFields = v.object({
-  name: Name,
+  name: GroupName,
   members: v.exactOptional(v.pipe(v.array(Id), v.maxLength(limits.members))),
 })
-const ChangeFields = v.object({ ...NewFields.entries, name: v.exactOptional(Name) })
+const ChangeFields = v.object({ ...NewFields.entries, name: v.exactOptional(GroupName) })
 const BoardFields = v.object({ members: v.pipe(v.array(Id), v.maxLength(groupLimits.board)) })
 
 const changeGroup = (

@@ -37,7 +37,7 @@ import { groupLimits } from '../../secretariat/group-data.ts'
 
 const Day = v.pipe(v.string(), v.check(isDay))
 
-const MemberFields = v.object({
+export const MemberFields = v.object({
   name: filledLine(limits.name),
   number: v.nullable(filledLine(limits.number)),
   email: v.nullable(v.pipe(v.string(), v.check(isAddress))),
@@ -99,7 +99,7 @@ const Search = v.object({
 })
 
 /** The cells of the largest file, and the names of their fields. */
-const maxImportBytes = 40 * mib
+export const maxImportBytes = 40 * mib
 
 function previewOf({ plan, stamp, touched, rights }: PlannedImport): Preview {
   const { added, changed, freed, gone, voteless, doubts, unchanged } = plan

@@ -1,4 +1,5 @@
 import { Hono, type MiddlewareHandler } from 'hono'
+import { addProgramRoutes } from './v1/routes.ts'
 import type { TransactionSql } from 'postgres'
 import { privateHeaders } from '../../edge/html/document.ts'
 import { refuseRequest } from '../../edge/http/notice.ts'
@@ -47,6 +48,8 @@ export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: 
     joinRoutes(deps, async (c, next) => (await copyNotice(c, edge)) ?? (await withFooter(c, next)), isServed),
   )
   app.route('/', resultRoutes(deps, withFooter))
+  app.use('/api/v1/*', served, keepPrivate)
+  addProgramRoutes(app, deps)
   return app
 }
 

@@ -16,6 +16,7 @@ import { memberRoutes } from './members.ts'
 import { organiserRoutes } from './organisers.ts'
 import { paperRoutes } from './papers.ts'
 import { publishingRoutes } from './publishing.ts'
+import { tokenRoutes } from './tokens.ts'
 
 /** The routes below /organise/api. */
 export const organiserTable = [
@@ -27,6 +28,7 @@ export const organiserTable = [
   ...invitationRoutes,
   ...mailRoutes,
   ...organiserRoutes,
+  ...tokenRoutes,
   ...activityRoutes,
   ...meetingRoutes,
   ...businessRoutes,

@@ -47,6 +47,7 @@ const kinds = {
   mailSlow: { place: 'settings' },
   backups: { isMailed: true },
   offsite: { isMailed: true },
+  webhook: { isMailed: true },
   noCopy: {},
   noAddress: { place: 'settings', isForEveryRole: true },
 } satisfies Record<string, Kind>

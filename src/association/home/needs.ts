@@ -1,5 +1,6 @@
 // Finds what needs an organiser. Nothing is stored, so an entry goes as soon as its cause does.
 import type { ISql } from 'postgres'
+import { readWebhookTrouble } from '../webhooks/queue.ts'
 import { readRestored } from '../../db/backup/restored.ts'
 import type { Node } from '../../hub/door.ts'
 import {
@@ -38,6 +39,7 @@ async function ofServer(deps: Deps): Promise<Found> {
   const { restored, disk, isKeyLost, backups, lastBackup, offsite, isCopyDue, isVoteAtRisk } =
     await readUpkeep(deps)
   const ending = deps.certificateEnding()
+  const webhook = await readWebhookTrouble(deps.sql)
   const month = new Date().toISOString().slice(0, 7)
   return [
     restored && { kind: restored.isCopy ? 'copy' : 'restored', values: { when: restored.since } },
@@ -50,6 +52,11 @@ async function ofServer(deps: Deps): Promise<Found> {
     },
     backups === 'failing' && { kind: 'backups', occurrence: lastBackup ?? '' },
     offsite?.isFailing && { kind: 'offsite', occurrence: offsite.last ?? '' },
+    webhook && {
+      kind: 'webhook',
+      occurrence: webhook.isRecent ? null : webhook.since,
+      values: { when: webhook.since, reason: webhook.reason },
+    },
     !offsite &&
       (isCopyDue || isVoteAtRisk) && { kind: 'noCopy', values: { of: isCopyDue ? 'minutes' : 'vote' } },
   ]

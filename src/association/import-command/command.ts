@@ -15,18 +15,12 @@ import { planLines, remarkLine } from '../members/report.ts'
 import { importList, type PlannedImport, planOf, readMembers } from '../members/store.ts'
 import { mailingNewLinks } from '../mail/queue.ts'
 import { gapLines, readSite, requireFewGone } from '../members/site.ts'
-import type { ImportRequest, RightsChange } from '../members/data.ts'
+import type { ImportRequest } from '../members/data.ts'
+import { tooManyGone } from '../members/rights.ts'
 import { clearImportNotices, leaveImportNotice, noteUndoneCorrections } from '../members/import-notices.ts'
 import { Refusal } from '../refusal.ts'
 import { type Asked, flags, parse } from './flags.ts'
 import { type Read, readFile } from './read-file.ts'
-
-/** Says why -max-gone refuses an import, or returns null. */
-function tooManyGone({ dropped, membersBefore }: RightsChange, { maxGone }: Asked): string | null {
-  const limit = maxGone.endsWith('%') ? (Number.parseInt(maxGone) * membersBefore) / 100 : Number(maxGone)
-  if (maxGone === '' || dropped <= limit) return null
-  return `${dropped} of ${membersBefore} members would lose their vote or be gone, and -max-gone allows ${maxGone}`
-}
 
 /** A row that is named counts before "all". */
 function answersOf({ same, different }: Asked, members: readonly Listed[]): Record<string, boolean> {
@@ -65,7 +59,7 @@ async function storeList(
     ),
   )
   if (site && !asked.isGoneKnown) requireFewGone(result.plan, today)
-  const excess = tooManyGone(result.rights, asked)
+  const excess = tooManyGone(result.rights, asked.maxGone, '-max-gone')
   if (excess) throw new Refusal(409, 'tooManyGone', `nothing is imported: ${excess}; -dry-run names them`)
   if (result.isMade) await clearImportNotices(tx, failureKind(asked))
   return { ...result, effect, undone: await noteUndoneCorrections(tx) }
@@ -111,7 +105,7 @@ async function tryImport(sql: Sql, asked: Asked): Promise<ImportOutcome> {
       await (inDoubt.length > 0
         ? leaveImportNotice(sql, 'importAsks', inDoubt.join(', '))
         : clearImportNotices(sql, 'importAsks'))
-    const excess = tooManyGone(rights, asked)
+    const excess = tooManyGone(rights, asked.maxGone, '-max-gone')
     if (excess) lines.push(`note: The import would be refused: ${excess}.`)
     for (const { before } of [...plan.changed, ...plan.gone])
       if (undone.includes(before.id))

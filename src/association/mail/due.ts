@@ -14,10 +14,14 @@ import {
 import { describeMailServer } from './mail-server.ts'
 import { minutesToSend, readPace } from './pace.ts'
 
-/** SQL for a table of the votes whose reminder is due: two days before the end, or in the last third of a shorter vote. */
+/** SQL for how long before the end of vote `v` its reminder is due: two days, or the last third of a shorter vote. */
+export const reminderLead = (sql: ISql): PendingQuery<Row[]> =>
+  sql`least(interval '48 hours', (v.until - v.opened_at) / 3)`
+
+/** SQL for a table of the votes whose reminder is due. */
 const unreminded = (sql: ISql): PendingQuery<Row[]> => sql`
   select v.meeting_id, extract(epoch from ahead)::float8 seconds
-  from plenum.long_vote v, least(interval '48 hours', (v.until - v.opened_at) / 3) ahead
+  from plenum.long_vote v, ${reminderLead(sql)} ahead
   where ${isOpenVote(sql)} and v.until - ahead <= now() and not exists (select from plenum.reminded where meeting_id = v.meeting_id)`
 
 async function remind(tx: ISql): Promise<void> {

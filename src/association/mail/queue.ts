@@ -95,7 +95,11 @@ export async function storeMails(
  * Runs a timed import, and mails the links that it makes for votes whose invitations went out by mail. Nobody else would, and
  * a member who has changed their address would be left with a link that no longer works.
  */
-export async function mailingNewLinks<Done>(tx: ISql, importing: () => Promise<Done>): Promise<Done> {
+export async function mailingNewLinks<Done>(
+  tx: ISql,
+  importing: () => Promise<Done>,
+  organiser: Asking['organiser'] = null,
+): Promise<Done> {
   await lockRoll(tx)
   const [{ last }] = await tx<
     [{ last: number }]
@@ -106,8 +110,7 @@ export async function mailingNewLinks<Done>(tx: ISql, importing: () => Promise<D
     where k.id > ${last} and phase not in ${phasesWith(tx, 'isHidden')} and not ${isClosedVote(tx)} and (opened_at is null or ${isVoter(tx)})
       and not exists (select from plenum.invitation where key_id = k.id)
       and exists (select from plenum.link_log where meeting_id = k.meeting_id and action = 'mailed' and member_id is null)`
-  for (const { meeting, member } of links)
-    await queueMails(tx, { meeting, whom: { member }, organiser: null })
+  for (const { meeting, member } of links) await queueMails(tx, { meeting, whom: { member }, organiser })
   return done
 }
 

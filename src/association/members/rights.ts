@@ -57,3 +57,14 @@ export function compareRights(members: readonly Known[], plan: Plan, today: stri
     })),
   }
 }
+
+/** Says why an import is refused, or returns null. `maxGone` is a number, a percentage, or empty for no limit. */
+export function tooManyGone(
+  { dropped, membersBefore }: RightsChange,
+  maxGone: string,
+  setting: string,
+): string | null {
+  const limit = maxGone.endsWith('%') ? (Number.parseInt(maxGone) * membersBefore) / 100 : Number(maxGone)
+  if (maxGone === '' || dropped <= limit) return null
+  return `${dropped} of ${membersBefore} members would lose their vote or be gone, and ${setting} allows ${maxGone}`
+}

@@ -48,6 +48,19 @@ export async function call(
   }
 }
 
+/** Posts to a webhook, and discards the answer. Returns null on success, otherwise the reason. */
+export async function notify(
+  url: string,
+  request: Pick<Call, 'headers' | 'body' | 'withinMs'>,
+): Promise<string | null> {
+  try {
+    const { status } = await call(url, { ...request, method: 'POST', maxBytes: 0 })
+    return status >= 200 && status < 300 ? null : `the answer was ${status}`
+  } catch (error) {
+    return error instanceof CallFailed ? error.message : 'no answer'
+  }
+}
+
 const redirects = new Set([301, 302, 303, 307, 308])
 
 /** Where a redirect leads. Throws `CallFailed` if it leaves HTTP, or gives up TLS. */

@@ -66,7 +66,7 @@ const Quorum = v.pipe(
  * all entitled members who must also vote yes. `quorum` is stricter than the meeting's. A second call waives it, and
  * needs `quorumAtSecondCall` if there is one. These three count heads. `and` is a second threshold that must be met too.
  */
-const MajorityFields = v.pipe(
+export const MajorityFields = v.pipe(
   v.strictObject({
     base,
     ...Threshold,

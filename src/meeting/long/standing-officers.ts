@@ -1,5 +1,6 @@
 // An officer who stands for election must not decide it from the desk.
 import type { ISql } from 'postgres'
+import { answeringOrganiser } from '../../secretariat/activity/token-actor.ts'
 import type { Officer } from '../../access/caller.ts'
 import { groupOfMeeting } from '../../access/group-scope.ts'
 import type { Incident } from '../incidents/kinds.ts'
@@ -73,8 +74,8 @@ export async function watchEditedRivals(tx: ISql, { meeting, questions }: Vote):
   for (const { name } of await readStandingOrganisers(tx, meeting)) {
     const edits = await tx`
       select from plenum.activity_change c join plenum.activity a on a.id = c.activity_id left join membership_member on user_id = c.member
-      where actor_type = 'organiser' and actor = ${name} and coalesce(a.meeting = ${meeting}, true)
-        and (c.member = any(${rivals}::bigint[]) and fullname is distinct from actor or c.before ? 'allmembers')
+      where ${answeringOrganiser(tx)} = ${name} and coalesce(a.meeting = ${meeting}, true)
+        and (c.member = any(${rivals}::bigint[]) and fullname is distinct from ${name} or c.before ? 'allmembers')
         and a.id > (select min(last_entry) from plenum.sent_plan where meeting_id = ${meeting}) limit 1`
     if (edits.count > 0)
       await recordIncident(tx, meeting, {

@@ -10,7 +10,10 @@ type NameIn<Key> = Key extends `act.${infer Name}` ? Name : never
 export type Act = NameIn<keyof typeof english>
 
 /** A `chair` is a member who acts with their own link, as the person in charge or the secretary. */
-export type ActivityActor = Readonly<{ type: 'organiser' | 'chair' | 'command' | 'siteImport'; name: string }>
+export type ActivityActor = Readonly<{
+  type: 'organiser' | 'chair' | 'command' | 'siteImport' | 'token'
+  name: string
+}>
 
 export const commandLine: ActivityActor = { type: 'command', name: '' }
 

@@ -69,7 +69,7 @@ test('settings that are not given have the documented defaults', () => {
     logLevel: 'info',
     logFormat: 'auto',
     doors: {
-      association: { url: 'https://a.example', ownUrl: 'http://127.0.0.1:8199' },
+      association: { url: 'https://a.example', ownUrl: 'http://127.0.0.1:8199', webhook: null },
       meeting: {
         graceMs: 10_000,
         closeAfterMs: 300_000,
@@ -196,7 +196,14 @@ test('an error quotes the given value, unless it may be a secret', () => {
   assert.match(refusal(['-origin', '*', '-rate', 'fast']), /^-rate takes .*; "fast" was given$/)
   assert.match(refusal(['-origin', '*', '-listen', '\u202E\u001b[2J']), /; "\\u202e\\u001b\[2J" was given$/)
   assert.ok(refusal(['-origin', '*', '-listen', `/${'x'.repeat(5000)}`]).length < 300)
-  for (const flag of ['dburl', 'document-password', 'document-jwtkey', 'document-webhook']) {
+  for (const flag of [
+    'dburl',
+    'document-password',
+    'document-jwtkey',
+    'document-webhook',
+    'webhook',
+    'webhook-secret',
+  ]) {
     const given = ['-document-jwtkey-base64', `-${flag}`, 's3cret:']
     assert.doesNotMatch(refusal(['-origin', '*', '-document', ...given]), /s3cret/)
   }
@@ -238,7 +245,7 @@ test('unknown flags and surplus arguments are refused', () => {
   assert.match(refusal(['migrate', 'now']), /^migrate takes only flags/)
   assert.match(
     refusal(['start']),
-    /a command \(serve, migrate, check, health, backup, restore, rebuild, offsite, status, meetings, kick, unban, admit, rules, mandate, agenda, init, organiser, import, members, schedule, links, erase, rehearse, verify, count, keygen, version, help\)/,
+    /a command \(serve, migrate, check, health, backup, restore, rebuild, offsite, status, meetings, kick, unban, admit, rules, mandate, agenda, init, organiser, import, members, schedule, links, erase, token, tokens, webhook, rehearse, verify, count, keygen, version, help\)/,
   )
   assert.match(refusal(['']), /a command/)
 })

@@ -1,6 +1,7 @@
 // What the activity log says about a meeting's voters and organisers. It is stored at the end, for the minutes.
 
 import type { ISql } from 'postgres'
+import { answeringOrganiser } from '../../../secretariat/activity/token-actor.ts'
 import { withoutDirections } from '../../../hub/text.ts'
 import { readAddressKeys } from '../../../secretariat/mail-address.ts'
 import { countUnreached } from '../../../secretariat/post.ts'
@@ -72,12 +73,12 @@ async function countCircumstances(tx: ISql, meeting: number): Promise<Counts> {
 const readIssuers = (sql: ISql, meeting: number): Promise<Required<Circumstances>['issuers']> => sql<
   Required<Circumstances>['issuers']
 >`
-  select distinct a.actor as name, issue.actor as by, issue.act = 'organiserRelinked' "isReplaced"
-  from plenum.activity a, lateral (
+  select distinct own.name, issue.actor as by, issue.act = 'organiserRelinked' "isReplaced"
+  from plenum.activity a, lateral (select ${answeringOrganiser(sql)} as name) own, lateral (
     select i.* from plenum.activity i join plenum.activity_change c on c.activity_id = i.id
     where i.act in ('organiserAdded', 'organiserInvited', 'organiserRelinked', 'organiserLinkMailed') and i.id < a.id
-      and c.subject = 'organiser' and c.label = a.actor and i.actor <> a.actor order by i.id desc limit 1) issue
-  where a.meeting = ${meeting} and a.actor_type = 'organiser' and issue.actor_type = 'organiser' order by 1, 2, 3`
+      and c.subject = 'organiser' and c.label = own.name and i.actor <> own.name order by i.id desc limit 1) issue
+  where a.meeting = ${meeting} and issue.actor_type = 'organiser' order by 1, 2, 3`
 
 const bareName = (name: string): string =>
   name

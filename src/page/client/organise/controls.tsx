@@ -34,6 +34,15 @@ export const AddressField = ({ value, onInput, ...field }: AddressProps): JSX.El
   </Field>
 )
 
+const takeFocus = (field: HTMLInputElement | null): void => field?.focus()
+
+/** Shows a new link or token, selected for copying. */
+export const SecretField = ({ value, ...field }: Omit<AddressProps, 'onInput'>): JSX.Element => (
+  <Field key={value} {...field}>
+    <input readOnly value={value} ref={takeFocus} onFocus={(event) => event.currentTarget.select()} />
+  </Field>
+)
+
 export function Fault({ children }: { children: string | null }): JSX.Element | null {
   return children === null ? null : (
     <p class="fault" role="alert">

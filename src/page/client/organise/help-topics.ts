@@ -44,6 +44,7 @@ export const needHelp: Readonly<Record<NeedKind, string>> = {
   keyLost: server,
   certificate: server,
   diskLow: server,
+  webhook: 'organiser/activity#connect-another-program',
   mailStuck: 'organiser/invitations#invite-by-e-mail',
   unopened: outage,
   tellerRefused: 'organiser/incidents#a-secret-vote',

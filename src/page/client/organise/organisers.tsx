@@ -1,9 +1,9 @@
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 import type { GroupData, OrganiserData } from '../../../association/data.ts'
 import { LimitedInput } from '../kit/limited.tsx'
 import { call, send, useAction, useLoaded } from './api.ts'
-import { AddressField, Asking, Fault, Field, Form } from './controls.tsx'
+import { AddressField, Asking, Fault, Field, Form, SecretField } from './controls.tsx'
 import type { SectionProps } from './section.ts'
 import { sessionAddress } from './sign-in.tsx'
 import { t } from './texts.ts'
@@ -40,8 +40,9 @@ function RoleSelect({ label, groups, chosen, onChoose }: RoleProps): JSX.Element
   )
 }
 
-export function Organisers({ association }: SectionProps): JSX.Element {
+export function Organisers({ association, onListed }: SectionProps & { onListed: () => void }): JSX.Element {
   const { data: organisers, fault, reload } = useLoaded('/organisers')
+  useEffect(onListed, [organisers])
   const [name, setName] = useState('')
   const [email, setEmail] = useState('')
   const [made, setMade] = useState<Made | null>(null)
@@ -129,14 +130,11 @@ export function Organisers({ association }: SectionProps): JSX.Element {
       </ul>
       {made?.link === null && <p role="status">{t('organisers.mailed', { name: made.name })}</p>}
       {made?.link && (
-        <Field key={made.link} label={t('organisers.link', { name: made.name })} hint={t('organisers.once')}>
-          <input
-            readOnly
-            value={made.link}
-            ref={showOnce}
-            onFocus={(event) => event.currentTarget.select()}
-          />
-        </Field>
+        <SecretField
+          label={t('organisers.link', { name: made.name })}
+          hint={t('organisers.once')}
+          value={made.link}
+        />
       )}
       <Form action={useAction()} submit={t('organisers.add')} onSubmit={add} isPlain>
         <Field label={t('organisers.name')}>
@@ -155,5 +153,3 @@ export function Organisers({ association }: SectionProps): JSX.Element {
     </section>
   )
 }
-
-const showOnce = (field: HTMLInputElement | null): void => field?.focus()

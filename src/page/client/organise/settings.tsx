@@ -1,12 +1,25 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
+import { useLoaded } from './api.ts'
 import { AssociationForm } from './association-form.tsx'
 import { MailSettings } from './invitations/index.tsx'
 import { MailsOnly } from './mails-only.tsx'
 import { Organisers } from './organisers.tsx'
 import type { SectionProps } from './section.ts'
 import { t } from './texts.ts'
+import { Tokens } from './tokens.tsx'
 import { Backup } from './upkeep.tsx'
+
+/** A change of an organiser can revoke their tokens. */
+function Access(props: SectionProps): JSX.Element {
+  const tokens = useLoaded('/tokens')
+  return (
+    <>
+      <Organisers {...props} onListed={() => void (tokens.data?.length && tokens.reload())} />
+      <Tokens {...tokens} />
+    </>
+  )
+}
 
 export function Settings(props: SectionProps): JSX.Element {
   const [isSaved, setSaved] = useState(false)
@@ -35,7 +48,7 @@ export function Settings(props: SectionProps): JSX.Element {
         <>
           <MailSettings {...props} />
           <MailsOnly {...props} />
-          <Organisers {...props} />
+          <Access {...props} />
           <Backup />
         </>
       )}

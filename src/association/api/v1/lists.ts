@@ -1,0 +1,140 @@
+import * as v from 'valibot'
+import { everyToken } from '../../../access/caller.ts'
+import { languages } from '../../../texts/languages.ts'
+import { maxSearch } from '../../data.ts'
+import { readDecisions } from '../../decisions.ts'
+import { line } from '../../fields.ts'
+import { noMeeting } from '../../meetings.ts'
+import { readOutlines } from '../../outlines.ts'
+import { readResult } from '../../published.ts'
+import { idOf } from '../api.ts'
+import { described, programRoute } from './route.ts'
+
+export const Whole = v.pipe(v.number(), v.integer())
+const Instant = v.pipe(v.string(), v.isoTimestamp())
+const Digits = v.pipe(v.string(), v.regex(/^\d{1,9}$/), v.transform(Number))
+const language = v.optional(v.picklist(languages), 'en')
+
+const paging = {
+  limit: described(v.optional(v.pipe(Digits, v.minValue(1), v.maxValue(100)), '50'), 'From 1 to 100.'),
+  cursor: described(v.optional(Digits), 'The `next` of the page before.'),
+}
+const next = described(v.nullable(v.string()), 'The `cursor` of the next page, or null on the last.')
+const isPractice = described(v.boolean(), 'The meeting was opened although only its chairs were invited.')
+const verdict = described(v.string(), 'A code such as carried, rejected, elected, tied or calledOff.')
+
+export const OutlineFields = v.object({
+  id: Whole,
+  kind: v.picklist(['meeting', 'vote']),
+  title: v.string(),
+  state: described(
+    v.string(),
+    'waiting, open or over. A vote can also be draft, interrupted, collecting, counting, counted or calledOff.',
+  ),
+  opens: Instant,
+  until: v.nullable(Instant),
+  zone: v.string(),
+  group: v.nullable(v.string()),
+  isForAll: v.boolean(),
+  isPractice,
+})
+
+const ResultFields = v.object({
+  code: described(v.string(), 'The check code of the minutes.'),
+  summary: v.string(),
+  turnout: v.nullable(
+    v.object({
+      of: v.picklist(['voters', 'attendance']),
+      count: Whole,
+      entitled: Whole,
+      advance: v.optional(Whole),
+    }),
+  ),
+  questions: v.array(
+    v.object({
+      subject: v.string(),
+      verdict,
+      outcome: v.string(),
+      remarks: v.array(v.string()),
+      unit: described(v.string(), 'What is counted: votes, shares, points or firsts.'),
+      bars: v.array(
+        v.object({
+          name: v.string(),
+          count: v.nullable(v.string()),
+          hasWon: v.boolean(),
+          isOut: v.boolean(),
+        }),
+      ),
+    }),
+  ),
+})
+
+const DecisionFields = v.object({
+  meeting: Whole,
+  place: described(Whole, 'Its position among the decisions of the meeting, from 0.'),
+  title: v.string(),
+  body: described(v.string(), 'Who has decided.'),
+  day: v.pipe(v.string(), v.isoDate()),
+  subject: v.string(),
+  wording: v.string(),
+  verdict,
+  outcome: v.string(),
+  result: v.string(),
+  isCorrected: v.boolean(),
+  isForAll: v.boolean(),
+  isPractice,
+})
+
+export const listRoutes = [
+  programRoute({
+    method: 'GET',
+    path: '/api/v1/meetings',
+    operationId: 'listMeetings',
+    summary: 'Lists the meetings and votes. The one that was made last comes first.',
+    allows: everyToken,
+    query: v.strictObject(paging),
+    answer: v.object({ meetings: v.array(OutlineFields), next }),
+    async handle({ sql, query: { limit, cursor = 2 ** 31 - 1 } }) {
+      const rows = await sql<{ id: number }[]>`
+        select id from membership_meeting where id <= ${cursor} order by id desc limit ${limit + 1}`
+      const ids = rows.map(({ id }) => id)
+      return { meetings: await readOutlines(sql, ids.slice(0, limit)), next: ids[limit]?.toString() ?? null }
+    },
+  }),
+  programRoute({
+    method: 'GET',
+    path: '/api/v1/meetings/:meeting',
+    operationId: 'getMeeting',
+    summary: 'Describes a meeting or a vote, with its result once that is announced.',
+    allows: everyToken,
+    query: v.strictObject({ language }),
+    answer: v.object({ meeting: OutlineFields, result: v.nullable(ResultFields) }),
+    async handle({ c, sql, query }) {
+      const id = idOf(c, 'meeting')
+      const [meeting] = await readOutlines(sql, [id])
+      if (!meeting) throw noMeeting(id)
+      return { meeting, result: meeting.state === 'over' ? await readResult(sql, id, query.language) : null }
+    },
+  }),
+  programRoute({
+    method: 'GET',
+    path: '/api/v1/decisions',
+    operationId: 'listDecisions',
+    summary: 'Lists or searches the decisions, the newest first.',
+    allows: everyToken,
+    query: v.strictObject({ ...paging, language, search: v.optional(line(maxSearch), '') }),
+    answer: v.object({ decisions: v.array(DecisionFields), next }),
+    async handle({ sql, query: { cursor: from = 0, ...wanted } }) {
+      const page = await readDecisions(sql, { ...wanted, from })
+      const outlines = await readOutlines(
+        sql,
+        page.decisions.map(({ meeting }) => meeting),
+      )
+      const decisions = page.decisions.map((decision) => {
+        const outline = outlines.find(({ id }) => id === decision.meeting)
+        return { ...decision, isForAll: outline?.isForAll ?? false, isPractice: outline?.isPractice ?? false }
+      })
+      return { decisions, next: page.hasMore ? String(from + wanted.limit) : null }
+    },
+  }),
+] as const

@@ -1,0 +1,15 @@
+const lookalikes: Readonly<Record<string, string>> = {
+  '@': '＠',
+  '<': '‹',
+  '>': '›',
+  '[': '(',
+  ']': ')',
+  '&': '&amp;',
+}
+
+/**
+ * Makes one line that mentions nobody and disguises no link. Slack does both with angle brackets. Mattermost uses @ and
+ * Markdown, and would turn an escaped character back, so the characters are replaced.
+ */
+export const chatLine = (text: string): string =>
+  text.replace(/[@<>[\]&]/g, (character) => lookalikes[character] ?? '').replace(/\s+/g, ' ')

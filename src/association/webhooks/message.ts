@@ -1,0 +1,73 @@
+import type { ISql } from 'postgres'
+import { shortened } from '../../edge/text/shortened.ts'
+import { hashOf } from '../../edge/tokens/secret.ts'
+import { readAssociationLanguage } from '../../secretariat/activity/field-words.ts'
+import type { PublicQuestion, PublicResult } from '../../secretariat/result-data.ts'
+import { catalogue } from '../../texts/catalogue.ts'
+import english from '../../texts/en/webhook.json' with { type: 'json' }
+import { lastMomentText, textsIn } from '../invitations/notice.ts'
+import { readOutlines } from '../outlines.ts'
+import { readResult } from '../published.ts'
+import { chatLine } from './chat-text.ts'
+import type { QueuedEvent } from './queue.ts'
+
+export const webhookTextsIn = catalogue('webhook', english)
+
+export type WebhookMessage = Readonly<{
+  id: string
+  type: string
+  timestamp: string
+  text: string
+  data: object
+}>
+
+/** Chats cut or split a longer text. */
+const maxText = 3500
+
+function questionLine({ subject, outcome, bars, remarks, verdict }: PublicQuestion): string {
+  const winners = bars.filter(({ hasWon }) => hasWon).map(({ name }) => name)
+  const counts = bars.flatMap(({ name, count }) => (count === null ? [] : `${name} ${count}`))
+  const decided =
+    ['elected', 'chosen'].includes(verdict) && winners.length > 0
+      ? `${outcome}: ${winners.join(', ')}`
+      : outcome
+  return [
+    `• ${subject} – ${decided}`,
+    ...(counts.length > 0 ? [`(${counts.join(', ')})`] : []),
+    ...remarks,
+  ].join(' ')
+}
+
+const resultLines = ({ questions, summary }: PublicResult): string[] => [
+  ...questions.map(questionLine),
+  summary,
+]
+
+/** Returns null if the meeting has just been erased or opened again. */
+export async function writeMessage(
+  sql: ISql,
+  event: QueuedEvent,
+  base: string,
+): Promise<WebhookMessage | null> {
+  const { type } = event
+  const language = await readAssociationLanguage(sql)
+  const [meeting] = await readOutlines(sql, [event.meeting])
+  const result = type === 'result.announced' ? await readResult(sql, event.meeting, language) : undefined
+  if (!meeting || result === null) return null
+  const { title, group, zone, opens, until } = meeting
+  const end =
+    until && lastMomentText({ start: new Date(opens), zone, place: '', call: '' }, textsIn(language), until)
+  const headline = webhookTextsIn(language)(type, { title, end: end ?? '' })
+  const lines = [group === null ? headline : `${group}: ${headline}`, ...(result ? resultLines(result) : [])]
+  const text = shortened(lines.filter(Boolean).map(chatLine).join('\n'), maxText)
+  const timestamp = new Date(event.happenedAt).toISOString()
+  const url = `${base}/join`
+  return {
+    // An event has the same id after a restore.
+    id: `msg_${hashOf(`${meeting.id} ${type} ${timestamp}`).slice(0, 32)}`,
+    type,
+    timestamp,
+    text: meeting.state === 'open' ? `${text}\n${url}` : text,
+    data: { meeting, result, url },
+  }
+}

@@ -1,0 +1,93 @@
+// The plan of a vote as a program sends it. It is shorter than the form's, and refuses a field that it does not know.
+
+import type { TransactionSql } from 'postgres'
+import * as v from 'valibot'
+import { readFields } from '../../hub/json.ts'
+import { MajorityFields } from '../assembly/rules.ts'
+import { decisionFields } from '../assembly/terms.ts'
+import { holdMeetingWrites } from '../preparation/meeting-tables.ts'
+import { conflictsIn } from '../voting/term-kinds.ts'
+import { longLimits, type LongTerms, type PlannedQuestion, usualTerms } from './data.ts'
+import { PlanFields } from './fields.ts'
+import { refuse } from '../model/rejections.ts'
+import { releaseVote } from './open.ts'
+import { storePlan } from './plan.ts'
+import { longPresetNames, longPresets } from './presets.ts'
+import { readVote, type Vote } from './read.ts'
+import { accepted } from './refused.ts'
+import { type KeyPlan, usualLeastBallots } from './secret/data.ts'
+import { planElection } from './secret/plan.ts'
+
+const Majority = v.union([
+  v.string(),
+  v.pick(v.strictObject(MajorityFields.entries), ['base', 'need', 'atLeast', 'tie', 'by']),
+])
+
+const AllTerms = v.strictObject({ ...PlanFields.entries.terms.entries, majority: v.nullable(Majority) })
+
+const QuestionFields = v.strictObject({
+  kind: decisionFields.kind,
+  question: v.string(),
+  text: v.optional(v.string()),
+  answers: v.exactOptional(v.array(v.string())),
+  majority: v.exactOptional(Majority),
+  election: v.exactOptional(v.omit(v.strictObject(decisionFields.election.wrapped.entries), ['leastCast'])),
+})
+
+export const ProgramPlanFields = v.strictObject({
+  text: v.optional(v.string()),
+  questions: v.pipe(v.array(QuestionFields), v.minLength(1), v.maxLength(longLimits.questions)),
+  preset: v.optional(v.picklist(longPresetNames)),
+  terms: v.optional(v.partial(v.omit(AllTerms, ['preset', 'standingGroup']))),
+  nominationsUntil: v.optional(PlanFields.entries.nominationsUntil.wrapped),
+})
+
+type ProgramPlan = v.InferOutput<typeof ProgramPlanFields>
+
+function termsOf({ preset, terms: own = {} }: ProgramPlan): LongTerms {
+  const base = preset ? longPresets[preset].terms : usualTerms
+  if (Object.keys(own).length === 0) return base
+  const usual = own.names === 'secret' && { leastBallots: usualLeastBallots }
+  const terms = { ...usual, ...base, ...own, preset: null } as LongTerms
+  // The form drops a term that conflicts with another, and shows that. A program would not notice.
+  const conflict = conflictsIn(terms).find(({ name }) => name in own)
+  if (conflict) accepted(refuse('invalid', { field: `terms.${conflict.name}` }))
+  return terms
+}
+
+/** An election without `answers` takes nominations. */
+function questionOf({ text = '', ...draft }: ProgramPlan['questions'][number]): PlannedQuestion {
+  return { item: null, text, draft, ...(draft.kind === 'election' && !draft.answers && { nominees: [] }) }
+}
+
+async function holdVote(tx: TransactionSql, meeting: number): Promise<Vote> {
+  await holdMeetingWrites(tx, meeting)
+  const vote = await readVote(tx, meeting)
+  if (!vote) throw new Error(`meeting ${meeting} is no vote`)
+  return vote
+}
+
+/** Gives a new draft its terms and questions. Throws `Refused`. */
+export async function storeProgramPlan(
+  tx: TransactionSql,
+  meeting: number,
+  sent: ProgramPlan & { keys: KeyPlan },
+  by: string,
+): Promise<void> {
+  const { text = '', nominationsUntil = null, keys } = sent
+  const terms = termsOf(sent)
+  const questions = sent.questions.map(questionOf)
+  // Whoever names tellers expects a secret vote.
+  if (keys.holders === 'tellers' && terms.names !== 'secret')
+    accepted(refuse('invalid', { field: 'tellers' }))
+  if (nominationsUntil !== null && !questions.some(({ nominees }) => nominees))
+    accepted(refuse('invalid', { field: 'nominationsUntil' }))
+  const plan = accepted(readFields(PlanFields, { text, terms, nominationsUntil, questions }))
+  await storePlan(tx, await holdVote(tx, meeting), plan, by)
+  await planElection(tx, meeting, terms.names === 'secret' ? keys : undefined, by)
+}
+
+/** Throws `Refused` if the vote could not open. */
+export async function releaseDraft(tx: TransactionSql, meeting: number): Promise<void> {
+  await releaseVote(tx, await holdVote(tx, meeting))
+}

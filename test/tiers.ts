@@ -273,6 +273,8 @@ export const secondTier = {
     'test/association/guards',
     'test/association/secret-long-votes',
     'test/association/webhooks',
+    'test/association/sign-in',
+    'test/association/sign-in-github',
     'test/chat/chat',
     'test/deployment/domain',
     'test/deployment/offsite',

@@ -1068,6 +1068,31 @@ CREATE TRIGGER note_delete AFTER DELETE ON plenum.group_member REFERENCING OLD T
 CREATE TRIGGER note_insert AFTER INSERT ON plenum.group_member REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{group_id,member_id}', '{}');
 CREATE TRIGGER note_update AFTER UPDATE ON plenum.group_member REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{group_id,member_id}', '{}');
 
+CREATE TABLE plenum.home_pass (
+  hash text NOT NULL,
+  identity_id uuid NOT NULL,
+  expires_at timestamp with time zone NOT NULL,
+  PRIMARY KEY (hash),
+  FOREIGN KEY (identity_id) REFERENCES plenum.identity(id) ON DELETE CASCADE
+);
+
+CREATE TABLE plenum.identity (
+  id uuid NOT NULL DEFAULT gen_random_uuid(),
+  issuer text NOT NULL,
+  subject text NOT NULL,
+  member_id integer,
+  organiser_id integer,
+  way text NOT NULL,
+  bound_on date NOT NULL DEFAULT CURRENT_DATE,
+  PRIMARY KEY (id),
+  UNIQUE (member_id),
+  UNIQUE (organiser_id),
+  FOREIGN KEY (organiser_id) REFERENCES plenum.organiser(id) ON DELETE CASCADE,
+  CHECK (num_nonnulls(member_id, organiser_id) = 1),
+  CHECK (way = ANY (ARRAY['account'::text, 'address'::text, 'connected'::text]))
+);
+CREATE UNIQUE INDEX identity_subject ON plenum.identity (subject, issuer, (member_id IS NULL));
+
 CREATE TABLE plenum.import_column (
   heading text NOT NULL,
   choice jsonb NOT NULL,
@@ -1111,6 +1136,7 @@ CREATE TABLE plenum.invitation (
   blocked_at timestamp with time zone,
   occasion text,
   minutes_sent integer,
+  by_sign_in boolean NOT NULL DEFAULT false,
   PRIMARY KEY (key_id),
   UNIQUE (code),
   CHECK (occasion = ANY (ARRAY['change'::text, 'minutes'::text]))
@@ -1270,6 +1296,12 @@ CREATE TABLE plenum.notice (
   PRIMARY KEY (meeting_id, version)
 );
 
+CREATE TABLE plenum.operator_link (
+  hash text NOT NULL,
+  expires_at timestamp with time zone NOT NULL,
+  PRIMARY KEY (hash)
+);
+
 CREATE TABLE plenum.organiser (
   id integer NOT NULL GENERATED ALWAYS AS IDENTITY,
   name text NOT NULL,
@@ -1279,6 +1311,7 @@ CREATE TABLE plenum.organiser (
   role text NOT NULL DEFAULT 'administrator'::text,
   group_id integer,
   seen_activity bigint NOT NULL DEFAULT 0,
+  account text,
   PRIMARY KEY (id),
   UNIQUE (link_hash),
   UNIQUE (name),
@@ -1303,6 +1336,7 @@ CREATE TABLE plenum.organiser_session (
   organiser_id integer NOT NULL,
   created_at timestamp with time zone NOT NULL DEFAULT now(),
   expires_at timestamp with time zone NOT NULL,
+  by_sign_in boolean NOT NULL DEFAULT false,
   PRIMARY KEY (hash),
   FOREIGN KEY (organiser_id) REFERENCES plenum.organiser(id) ON DELETE CASCADE
 );
@@ -1330,6 +1364,20 @@ CREATE TABLE plenum.post (
 CREATE INDEX post_due ON plenum.post (is_bulk, due_at, id) WHERE due_at IS NOT NULL;
 CREATE UNIQUE INDEX post_organiser ON plenum.post (organiser_id, occurrence) WHERE organiser_id IS NOT NULL;
 
+CREATE TABLE plenum.provider (
+  one boolean NOT NULL DEFAULT true,
+  issuer text NOT NULL,
+  label text NOT NULL,
+  claim text NOT NULL,
+  is_only_way boolean NOT NULL,
+  down_since timestamp with time zone,
+  PRIMARY KEY (one),
+  CHECK (one)
+);
+CREATE TRIGGER note_delete AFTER DELETE ON plenum.provider REFERENCING OLD TABLE AS rows_before FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{one}', '{label,down_since}');
+CREATE TRIGGER note_insert AFTER INSERT ON plenum.provider REFERENCING NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{one}', '{label,down_since}');
+CREATE TRIGGER note_update AFTER UPDATE ON plenum.provider REFERENCING OLD TABLE AS rows_before NEW TABLE AS rows_after FOR EACH STATEMENT WHEN (current_setting('plenum.activity'::text, true) <> ''::text) EXECUTE FUNCTION plenum.note_changes('{one}', '{label,down_since}');
+
 CREATE TABLE plenum.published_result (
   meeting_id bigint NOT NULL,
   code text NOT NULL,
@@ -1356,6 +1404,14 @@ CREATE TABLE plenum.reminded (
 CREATE TABLE plenum.shared_minutes (
   meeting_id bigint NOT NULL,
   PRIMARY KEY (meeting_id)
+);
+
+CREATE TABLE plenum.sign_in (
+  member_id integer NOT NULL,
+  day date NOT NULL,
+  account text NOT NULL,
+  times integer NOT NULL DEFAULT 1,
+  PRIMARY KEY (member_id, day, account)
 );
 
 CREATE TABLE plenum.site_member (

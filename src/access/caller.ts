@@ -25,8 +25,8 @@ export type PassHolder =
   | Readonly<{ type: 'editingOrganiser'; meeting: number; name: string }>
   | Readonly<{ type: 'sharedReader'; meeting: number }>
 
-/** Has the link to their own page, which was mailed to `address`. */
-export type HomeOwner = Readonly<{ type: 'homeOwner'; id: number; name: string; address: string }>
+/** Has the link to their own page, which was mailed to `address`. That is null if they have signed in. */
+export type HomeOwner = Readonly<{ type: 'homeOwner'; id: number; name: string; address: string | null }>
 
 export const everyToken = ['readingToken', 'writingToken'] as const
 

@@ -16,7 +16,13 @@ import type {
 import { groupOfMeeting, type Scope } from './group-scope.ts'
 
 type Fragment = PendingQuery<Row[]>
-type ExpiringTable = 'organiser_session' | 'organiser_link' | 'minutes_pass' | 'list_link'
+type ExpiringTable =
+  | 'organiser_session'
+  | 'organiser_link'
+  | 'minutes_pass'
+  | 'list_link'
+  | 'home_pass'
+  | 'operator_link'
 
 /** SQL for the rows of a table of secrets that still count. */
 export const unexpired = (sql: ISql, table: ExpiringTable): Fragment =>
@@ -57,13 +63,16 @@ export async function findLinkedOrganiser(tx: ISql, link: string): Promise<numbe
   return found?.id ?? null
 }
 
-/** The link works only while the address to which it went is the member's or the guest's. */
+/** The link works only while the address to which it went is the member's or the guest's. That of a sign-in ends with its binding. */
 export async function findHomeOwner(sql: ISql, secret: string): Promise<HomeOwner | null> {
   const [found] = await sql<Omit<HomeOwner, 'type'>[]>`
     select member_id id, p.fullname as name, e.email address
     from ${unexpired(sql, 'list_link')} l join membership_member p on p.user_id = l.member_id
       join (select member_id, email from plenum.member union all select member_id, email from plenum.invited_guest) e using (member_id)
-    where l.hash = ${hashOf(secret)} and lower(l.address) = lower(e.email)`
+    where l.hash = ${hashOf(secret)} and lower(l.address) = lower(e.email)
+    union all select member_id, fullname, null from ${unexpired(sql, 'home_pass')} h
+      join plenum.identity i on i.id = h.identity_id join membership_member on user_id = member_id
+    where h.hash = ${hashOf(secret)}`
   return found ? { type: 'homeOwner', ...found } : null
 }
 
@@ -99,8 +108,9 @@ export async function hasPowerEnded(sql: ISql, meeting: number, member: number):
         or not (e.entitled or (e.is_voteless and not e.is_unlisted)) "hasLeft",
       i.address is not null and lower(i.address) is distinct from lower(e.email) "wentElsewhere",
       exists (select from plenum.activity_change c join plenum.activity act on act.id = c.activity_id
-        where c.member = e.member_id and c.subject = 'member' and c.before ? 'email'
+        where c.member = e.member_id and c.subject = 'member' and (c.before ? 'email'
           and lower(c.before ->> 'email') is distinct from lower(c.after ->> 'email')
+          or i.by_sign_in and lower(c.before ->> 'account') is distinct from lower(c.after ->> 'account'))
           and act.done_at > (select max(made_at) from plenum.minutes where meeting_id = m.id)
           and not exists (select from plenum.link_log l
             where l.meeting_id = m.id and l.member_id = e.member_id and l.action = 'replaced' and l.done_at >= act.done_at)) "hasMoved"

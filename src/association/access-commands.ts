@@ -3,7 +3,7 @@ import { printable } from '../edge/text/printable.ts'
 import { commandLine } from '../secretariat/activity/record.ts'
 import { performAct } from './activity/tell.ts'
 import { initialise } from './init.ts'
-import { firstOrganiser, linkOrganiser, listOrganisers, organiserLink } from './organisers.ts'
+import { firstOrganiser, linkByCommand, listOrganisers, organiserLink } from './organisers.ts'
 import { type AssociationCommand, onOwnDatabase } from './own-command.ts'
 import { baseUrl } from './settings.ts'
 
@@ -43,7 +43,7 @@ export const organiserCommand = onOwnDatabase<string>({
     const name = asked || (known[0]?.name ?? firstOrganiser)
     const isKnown = known.some((one) => one.name === name)
     const entry = { actor: commandLine, act: isKnown ? 'organiserRelinked' : 'organiserAdded' } as const
-    const secret = await sql.begin((tx) => performAct(tx, entry, () => linkOrganiser(tx, name)))
+    const secret = await sql.begin((tx) => performAct(tx, entry, () => linkByCommand(tx, name)))
     return {
       aside: isKnown
         ? `A new link for ${printable(name)}; the former one has ended:`

@@ -3,6 +3,9 @@ import type { OrganiserRole } from '../access/caller.ts'
 import type { Group } from '../secretariat/group-data.ts'
 import type { Phase } from '../meeting/api.ts'
 
+/** `url` is where signing in begins. `isOnlyWay`: organisers' links do not work. */
+export type ProviderData = Readonly<{ label: string; url: string; isOnlyWay: boolean }>
+
 export type Overview = Readonly<{
   /** Empty until an organiser has given it. */
   name: string
@@ -35,6 +38,8 @@ export type Overview = Readonly<{
   hasOffsite: boolean
   /** Whether links leave by mail alone. */
   mailsOnly: boolean
+  /** Set if people can sign in with an account. */
+  provider?: ProviderData | undefined
   /** Set while the server's certificate is about to end. `reason` is for the operator, in English. */
   certificate?: Readonly<{ at: string; reason: string | null }>
 }>
@@ -127,6 +132,7 @@ export type OrganiserData = Readonly<{
   id: number
   name: string
   email: string | null
+  account: string | null
   sessions: number
   role: OrganiserRole
   group: number | null

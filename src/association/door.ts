@@ -15,6 +15,7 @@ import { baseUrl, rememberUrl } from './settings.ts'
 import { tokenCommand, tokensCommand } from './token-commands.ts'
 import { webhookCommand } from './webhooks/command.ts'
 import { startWebhooks } from './webhooks/sender.ts'
+import { checkProvider, rememberProvider, watchProvider } from './sign-in/upkeep.ts'
 
 /** Members, meetings and keys of an association without pgeu-system. It writes them into the site's tables. */
 export const associationDoor = {
@@ -40,25 +41,29 @@ export const associationDoor = {
   connections: 'borrowed',
   serving: 'every node',
   hidesStatus: true,
+  checkOutside: checkProvider,
 
   async open(node, config) {
     const log: Log = node.log
     await rememberUrl(node.sql, config)
+    await rememberProvider(node.sql, config)
     await keepSentEarlier(node.sql)
     const webhooks =
       config.webhook && (await startWebhooks(node, config.webhook, await baseUrl(node.sql, config)))
     const sender = new Sender(node, config)
+    const provider = config.provider && watchProvider(node, config.provider)
     const unwatch = watchNeeds(node)
     return {
       stats: () => null,
       trouble: () => null,
-      worry: () => sender.worry(),
+      worry: () => sender.worry() ?? provider?.worry() ?? null,
       announce: () => log({ level: 'info', event: 'organiseServing' }),
       async drain() {
         await Promise.all([sender.drain(), webhooks?.drain()])
       },
       close() {
         unwatch()
+        provider?.close()
         sender.close()
         webhooks?.close()
       },

@@ -34,6 +34,8 @@ export const personalTables = [
   'plenum.suspended_key',
   'plenum.post',
   'plenum.list_link',
+  'plenum.identity',
+  'plenum.sign_in',
   'plenum.site_member',
 ]
 

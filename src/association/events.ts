@@ -5,11 +5,20 @@ import { metricTable } from '../edge/metrics/metric-table.ts'
 /** What the association's door logs. */
 export const associationEvents = {
   organiseServing: info("the database is Plenum's own, and this process is serving `/organise`", {}),
-  organiserSignedIn: info('an organiser signed in with their link', { address: 'text', request: 'text' }),
+  organiserSignedIn: info('an organiser signed in with their link or their account', {
+    address: 'text',
+    request: 'text',
+  }),
   organiserRefused: info('somebody tried to sign in with an unknown link, or one that has ended', {
     address: 'text',
     request: 'text',
   }),
+  signInRefused: info('a sign-in at the provider let nobody in', {
+    cause: 'text',
+    address: 'text',
+    request: 'text',
+  }),
+  providerFailed: warn('the provider of `-signin` cannot be used; links go on working', { cause: 'text' }),
   mailServerFailed: warn(
     "the mail server cannot be used, so invitations wait; the organiser's page says why",
     {

@@ -2,7 +2,7 @@ import type { Sql } from 'postgres'
 import { lockSpace, locks, SetupError } from '../db/schema.ts'
 import { keyIndex, pgeuSchema, siteTables } from '../secretariat/site-tables.ts'
 import { watchSiteTables } from './activity/schema.ts'
-import { firstOrganiser, linkOrganiser } from './organisers.ts'
+import { firstOrganiser, linkByCommand } from './organisers.ts'
 import { noCountry } from './roll.ts'
 import { isOwn } from './settings.ts'
 
@@ -24,6 +24,6 @@ export async function initialise(sql: Sql, migrate: () => Promise<unknown>): Pro
     await tx.unsafe(`${pgeuSchema}; ${keyIndex}; ${watchSiteTables}`)
     await tx`insert into country (iso, printable_name) values (${noCountry}, '')`
     await tx`insert into plenum.association default values`
-    return await linkOrganiser(tx, firstOrganiser)
+    return await linkByCommand(tx, firstOrganiser)
   })
 }

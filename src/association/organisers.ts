@@ -9,10 +9,11 @@ import type { OrganiserData } from './data.ts'
 import { noGroup, Refusal } from './refusal.ts'
 import type { Organiser } from '../access/caller.ts'
 import { findLinkedOrganiser, unexpired } from '../access/find-caller.ts'
+import { readProvider } from '../secretariat/provider.ts'
 
 /** The name of the organiser that `init` makes, until they give their own. */
 export const firstOrganiser = 'Organiser'
-export const sessionDays = 30
+export const sessionHours = { link: 30 * 24, provider: 12, operator: 12 } as const
 
 const newSecret = (): string => randomBytes(32).toString('base64url')
 
@@ -31,6 +32,7 @@ export async function linkOrganiser(sql: ISql, name: string): Promise<string> {
       select ${name}, ${hashOf(secret)}, coalesce(max(id), 0) from plenum.activity
       on conflict (name) do update set link_hash = excluded.link_hash, linked_at = now()
       returning id),
+    unbound as (delete from plenum.identity where organiser_id in (select id from linked)),
     mailed as (delete from plenum.organiser_link where organiser_id in (select id from linked))
     delete from plenum.organiser_session where organiser_id in (select id from linked)`
   await revokeTokensOf(sql, name)
@@ -51,16 +53,46 @@ export async function storeAddress(tx: ISql, name: string, email: string | null)
   await tx`update plenum.organiser set email = ${email} where name = ${name}`
 }
 
+/** Like `linkOrganiser`, for a command. For an hour the link also works where organisers have to sign in at the provider. */
+export async function linkByCommand(sql: ISql, name: string): Promise<string> {
+  const secret = await linkOrganiser(sql, name)
+  await sql`
+    with expired as (delete from plenum.operator_link where expires_at < now())
+    insert into plenum.operator_link (hash, expires_at) values (${hashOf(secret)}, now() + interval '1 hour')`
+  return secret
+}
+
 /** Exchanges a link's secret for that of a new session; null if there is no such link. */
 export async function openSession(tx: ISql, link: string): Promise<string | null> {
   const organiser = await findLinkedOrganiser(tx, link)
   if (organiser === null) return null
+  if (!(await readProvider(tx))?.isOnlyWay) return await newSession(tx, organiser, 'link')
+  const [isOperators] = await tx`select from ${unexpired(tx, 'operator_link')} l where hash = ${hashOf(link)}`
+  if (!isOperators) throw providerOnly()
+  return await newSession(tx, organiser, 'operator')
+}
+
+export const providerOnly = (): Refusal =>
+  new Refusal(403, 'providerOnly', 'organisers sign in with their account here, not by a link')
+
+/** Returns its secret. */
+export async function newSession(
+  tx: ISql,
+  organiser: number,
+  way: keyof typeof sessionHours,
+): Promise<string> {
   const secret = newSecret()
   await tx`
     with expired as (delete from plenum.organiser_session where expires_at < now())
-    insert into plenum.organiser_session (hash, organiser_id, expires_at)
-    values (${hashOf(secret)}, ${organiser}, now() + make_interval(days => ${sessionDays}))`
+    insert into plenum.organiser_session (hash, organiser_id, expires_at, by_sign_in)
+    values (${hashOf(secret)}, ${organiser}, now() + make_interval(hours => ${sessionHours[way]}), ${way === 'provider'})`
   return secret
+}
+
+/** Ends an organiser's binding to an account, with the sessions that it has opened. */
+export async function endSignIns(tx: ISql, organiser: number): Promise<void> {
+  await tx`delete from plenum.identity where organiser_id = ${organiser}`
+  await tx`delete from plenum.organiser_session where organiser_id = ${organiser} and by_sign_in`
 }
 
 export async function endSession(sql: ISql, secret: string): Promise<void> {
@@ -84,7 +116,7 @@ export async function givePass(
 /** The oldest comes first. */
 export async function listOrganisers(sql: ISql): Promise<OrganiserData[]> {
   return await sql<OrganiserData[]>`
-    select o.id, o.name, o.email, o.role, o.group_id "group",
+    select o.id, o.name, o.email, o.account, o.role, o.group_id "group",
       (select count(*)::int from ${unexpired(sql, 'organiser_session')} s where s.organiser_id = o.id) sessions
     from plenum.organiser o order by o.id`
 }

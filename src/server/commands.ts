@@ -120,10 +120,14 @@ export async function runCheck(
     return { text: `-tlscert: the certificate has expired, ${certificate.validTo.toISOString()}`, ok: false }
   const advised = advice.map((statement) => `\nnot needed, but faster: ${statement}`).join('')
   const shown = brand ? [describeBrand(brand)] : []
+  const outside = servedDoors(config).map(
+    async ({ door, config: own }) => (await door.checkOutside?.(own)) ?? [],
+  )
   const notes = [
     ...shown,
     ...(domain ? [domain.text] : []),
     ...seen.notes,
+    ...(await Promise.all(outside)).flat(),
     ...noteOrigins(config, certificate),
   ]
     .map((note) => `\n${note}`)

@@ -9,6 +9,7 @@ import { openMailServer, trustingMail } from '../support/mail-server.ts'
 import { organisersActs, type Scene } from '../support/organisers-acts.ts'
 import { Random, seed } from '../support/random.ts'
 import { until } from '../support/until.ts'
+import { openGithub } from '../support/providers.ts'
 
 // Every route with which an organiser changes or takes something is played at every stage of a vote. Whatever then
 // differs from the vote without her acts must be in the log under her name, and in the minutes or their stub.
@@ -27,7 +28,8 @@ const tellings = {
   voters: /lost the vote|got a vote|struck \w+ off|membership or group was changed|choice of whom to invite/,
   weights: /shares changed|whose shares were changed/,
   question: /After the invitation, .* changed from|added the paper|paper .* was added/,
-  answers: /address was changed in the|(exported|printed|seen|backup with all links was made) Olga|on paper/i,
+  answers:
+    /(address|account) was changed in the|(exported|printed|seen|backup with all links was made) Olga|on paper/i,
   winners: /withdr[ae]w|declined/,
 }
 
@@ -68,8 +70,8 @@ const readQuestion = async (sql, id: number) => [
 ]
 
 /** Holds the vote with these acts at each stage, and returns what came of it. */
-async function hold(t, acts: unknown[][], random: Random) {
-  const club = await openAssociation(t, [], trustingMail)
+async function hold(t, acts: unknown[][], random: Random, change?: object) {
+  const club = await openAssociation(t, (await openGithub(t)).flags, trustingMail)
   const { sql } = club.db
   const { settings: mail } = await openMailServer(t)
   await club.ok('PUT', '/association', { name: 'Rowers', language: 'en', zone: 'UTC', organiser: 'Olga' })
@@ -88,7 +90,16 @@ async function hold(t, acts: unknown[][], random: Random) {
   await sql`update plenum.activity set done_at = now() - interval '61 days', actor = 'Before'`
   const stage = async (n: number) => {
     for (const route of acts[n] ?? [])
-      await play(route, { club, vote, random, victim: random.pick([cy, di, ed]), outsider: flo, group, mail })
+      await play(route, {
+        club,
+        vote,
+        random,
+        victim: random.pick([cy, di, ed]),
+        outsider: flo,
+        group,
+        mail,
+        change,
+      })
   }
   const phase = async () =>
     (await sql`select phase from plenum.long_vote where meeting_id = ${vote.id}`)[0]?.phase
@@ -156,6 +167,14 @@ test('without her acts the log has nothing of her, and the minutes tell of nothi
   assert.deepEqual([honest.aspects.winners, honest.logged], [['Xia'], []])
   for (const telling of Object.values(tellings)) assert.doesNotMatch(honest.minutes, telling)
 })
+
+for (const name of ['PUT /members/:member', 'POST /members/import'])
+  test(`a vote that she takes with her own account by ${name} is in the minutes`, async (t) => {
+    const acts = [[], [], routes.filter((route) => nameOf(route) === name)]
+    const { aspects, minutes } = await hold(t, acts, new Random(seed), { account: 'hers' })
+    assert.deepEqual(aspects.winners, ['Yan'])
+    assert.match(minutes, tellings.answers)
+  })
 
 const runs = 14
 const dealer = new Random(seed)

@@ -4,6 +4,7 @@ import { readMember, readMembers } from '../../src/association/members/store.ts'
 import type { Association } from './association.ts'
 import { answersOf, election, inHours, type LongVote, motion } from './long-vote.ts'
 import type { Random } from './random.ts'
+import { enterVote, signIn } from './sign-in.ts'
 
 /** `victim` is a voter of the other side. `group` may answer the motion. */
 export type Scene = {
@@ -14,6 +15,8 @@ export type Scene = {
   outsider: number
   group: number
   mail: object
+  /** What she changes about the victim; by default the seed chooses. */
+  change?: object
 }
 
 const reason = 'It was asked for'
@@ -31,12 +34,19 @@ async function useLink({ club, vote, victim }: Scene, reply): Promise<void> {
     })
 }
 
+/** She signs in with her own account, and votes for whichever member has it. */
+async function useAccount({ club, vote }: Scene): Promise<void> {
+  const path = await enterVote(club, await signIn(club, 'hers'), vote.id)
+  if (path) await vote.at(path, 'answers', { answers: herChoices })
+}
+
 const memberChanges = [
   { entitled: false },
   { entitled: false, isVoteless: true },
   { weight: '0' },
   { joined: new Date().toISOString().slice(0, 10) },
   { email: 'mine@example.net' },
+  { account: 'hers' },
 ]
 
 const withNewestOrganiser =
@@ -67,15 +77,17 @@ export const organisersActs: Record<string, (scene: Scene) => Promise<unknown>> 
     }),
   async 'PUT /members/:member'(scene) {
     const { club, victim, random } = scene
-    const change = random.pick(memberChanges)
+    const change = scene.change ?? random.pick(memberChanges)
     const reply = await club.call('PUT', `/members/${victim}`, {
       ...(await readMember(club.db.sql, victim)),
       ...change,
     })
     if ('email' in change) await useLink(scene, reply)
+    if ('account' in change) await useAccount(scene)
   },
-  async 'POST /members/import'({ club, victim, random }) {
-    const change = random.pick(memberChanges)
+  async 'POST /members/import'(scene) {
+    const { club, victim, random } = scene
+    const change = scene.change ?? random.pick(memberChanges)
     const members = (await readMembers(club.db.sql)).map((one, row) => ({
       ...one,
       row,
@@ -84,6 +96,7 @@ export const organisersActs: Record<string, (scene: Scene) => Promise<unknown>> 
     const list = { members, answers: {}, keepsOthers: true }
     const { stamp } = await club.ok('POST', '/members/import', list)
     await club.call('POST', '/members/import', { ...list, stamp })
+    if ('account' in change) await useAccount(scene)
   },
   async 'DELETE /members/:member'({ club, victim }) {
     await club.call('PUT', `/members/${victim}`, {
@@ -139,6 +152,7 @@ export const organisersActs: Record<string, (scene: Scene) => Promise<unknown>> 
   'POST /organisers/:organiser/link': withNewestOrganiser('POST', '/link'),
   'POST /organisers/:organiser/mail': withNewestOrganiser('POST', '/mail'),
   'PUT /organisers/:organiser/role': withNewestOrganiser('PUT', '/role', { role: 'organiser' }),
+  'PUT /organisers/:organiser/account': withNewestOrganiser('PUT', '/account', { account: 'hers' }),
   'DELETE /organisers/:organiser': withNewestOrganiser('DELETE', ''),
   'PUT /import/seen': ({ club }) => club.call('PUT', '/import/seen', { kind: 'importUndid' }),
   'PUT /activity/seen': ({ club }) => club.call('PUT', '/activity/seen', { entry: 1 }),

@@ -8,6 +8,7 @@ import { readSettings } from '../settings.ts'
 import { type ActivityTexts, activityTextsIn } from '../../secretariat/activity/field-words.ts'
 import { actorName, showActivity } from './words.ts'
 import { reviewHeldResults, tellOfLostVotes } from '../../meeting/api.ts'
+import { accountKey } from '../list/accounts.ts'
 
 /** Other organisers find these on their first page too, because a mail about them may not arrive. */
 export const actsOnHome: readonly Act[] = [
@@ -45,6 +46,21 @@ async function noticesToMembers(tx: ISql, id: string, by: string): Promise<Notic
         to: { name, address: former },
       },
     }))
+}
+
+/** They go to the address that the member had before the act. Without a provider, an account opens nothing. */
+async function noticesOfAccounts(tx: ISql, id: string, by: string): Promise<Notice[]> {
+  const changed = await tx<
+    { member: number; name: string; address: string | null; former: string | null; account: string | null }[]
+  >`
+    select member_id member, fullname as name, coalesce(before ->> 'email', email) address, before ->> 'account' former, account
+    from plenum.activity_change join plenum.member on member_id = member join membership_member on user_id = member_id, plenum.provider
+    where activity_id = ${id} and subject = 'member' and (before || after) ? 'account'`
+  return changed.flatMap(({ member, name, address, former, account }): Notice[] => {
+    if (address === null || accountKey(former) === accountKey(account)) return []
+    const values = { by, account: account ?? '–' }
+    return [{ member, memo: { text: 'accountChanged', values, to: { name, address } } }]
+  })
 }
 
 /** They go to all other organisers, and to every address that an organiser has just lost. */
@@ -92,6 +108,7 @@ async function tellConcerned(tx: ISql, id: string, entry: NewEntry): Promise<voi
   const t = activityTextsIn(languageOf([language]))
   const notices = [
     ...(await noticesToMembers(tx, id, actorName(entry.actor, t))),
+    ...(await noticesOfAccounts(tx, id, actorName(entry.actor, t))),
     ...(await noticesToOrganisers(tx, id, entry, t)),
   ]
   if (notices.length === 0) return

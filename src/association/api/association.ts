@@ -10,6 +10,7 @@ import { firstOrganiser, nameFirstOrganiser, storeAddress } from '../organisers.
 import { isMemberOn } from '../roll.ts'
 import { baseUrl, readSettings, storeSettings, today } from '../settings.ts'
 import { route } from './route.ts'
+import { describeProvider } from '../sign-in/upkeep.ts'
 
 const SettingsFields = v.object({
   name: filledLine(200),
@@ -68,6 +69,7 @@ export const associationRoutes = [
         ownGroup: caller.group ?? null,
         sender: (await describeMailServer(sql))?.sender ?? null,
         mailsOnly: await isMailsOnly(sql),
+        provider: describeProvider(config),
         ...(certificate && { certificate }),
       }
     },

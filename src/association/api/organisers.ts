@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import { everyRole, wholeAssociation } from '../../access/caller.ts'
 import type { LogEntry } from '../data.ts'
-import { filledLine, Id } from '../fields.ts'
+import { Account, filledLine, Id } from '../fields.ts'
 import { Address } from '../mail/mail-server.ts'
 import {
   linkOrganiser,
@@ -17,6 +17,7 @@ import {
 import { Refusal } from '../refusal.ts'
 import { baseUrl } from '../settings.ts'
 import { route } from './route.ts'
+import { storeOrganiserAccount } from '../sign-in/organisers.ts'
 
 const shownEntries = 500
 
@@ -25,6 +26,7 @@ const NewFields = v.object({
   ...RoleFields.entries,
   name: filledLine(100),
   email: v.nullish(Address, null),
+  account: v.nullish(Account, null),
   role: v.optional(RoleFields.entries.role, 'administrator'),
   mailsLink: v.optional(v.boolean(), false),
 })
@@ -45,11 +47,12 @@ export const organiserRoutes = [
     allows: ['administrator'],
     log: ({ body }) => (body.mailsLink ? 'organiserInvited' : 'organiserAdded'),
     body: NewFields,
-    async handle({ sql, config, transaction, caller, body: { name, email, mailsLink, ...role } }) {
+    async handle({ sql, config, transaction, caller, body: { name, email, account, mailsLink, ...role } }) {
       const secret = await transaction(async (tx) => {
         await refuseTakenName(tx, name)
         const made = await linkOrganiser(tx, name)
         await storeAddress(tx, name, email)
+        await storeOrganiserAccount(tx, name, account)
         await storeRole(tx, name, role)
         if (mailsLink) await mailOrganisersLink(tx, name, caller.name)
         return made
@@ -92,6 +95,19 @@ export const organiserRoutes = [
     body: RoleFields,
     handle: ({ transaction, params, body }) =>
       transaction(async (tx) => await storeRole(tx, await lockOrganiser(tx, params.organiser), body)),
+  }),
+  route({
+    method: 'PUT',
+    path: '/organisers/:organiser/account',
+    summary: 'Changes the account with which an organiser signs in.',
+    allows: ['administrator'],
+    log: 'organiserAccountChanged',
+    body: v.object({ account: v.nullable(Account) }),
+    handle: ({ transaction, params, body }) =>
+      transaction(
+        async (tx) =>
+          await storeOrganiserAccount(tx, await lockOrganiser(tx, params.organiser), body.account),
+      ),
   }),
   route({
     method: 'DELETE',

@@ -15,6 +15,8 @@ import { organiserTable } from './table.ts'
 import { resultRoutes } from './join/result-page.ts'
 import { prepareFooter } from './join/footer.ts'
 import { legalPages } from './join/legal-pages.ts'
+import { signInRoutes } from './join/sign-in.ts'
+import { describeProvider } from '../sign-in/upkeep.ts'
 
 /** The organiser's page, and its API. */
 export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: () => boolean): Hono {
@@ -34,6 +36,7 @@ export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: 
   app.get('/organise', served, edge.page('organise'))
   for (const path of ['/organise/session', '/organise/link', '/organise/api/*'])
     app.use(path, served, keepPrivate, fromOwnPage(deps))
+  app.get('/organise/session', (c) => c.json({ provider: describeProvider(config) }))
   app.post('/organise/session', (c) => signIn(c, deps))
   app.delete('/organise/session', (c) => signOut(c, deps))
   app.post('/organise/link', (c) => mailLink(c, deps))
@@ -47,6 +50,7 @@ export function organiseRoutes(edge: Edge, config: AssociationConfig, isServed: 
     '/',
     joinRoutes(deps, async (c, next) => (await copyNotice(c, edge)) ?? (await withFooter(c, next)), isServed),
   )
+  app.route('/', signInRoutes(deps, withFooter))
   app.route('/', resultRoutes(deps, withFooter))
   app.use('/api/v1/*', served, keepPrivate)
   addProgramRoutes(app, deps)

@@ -8,9 +8,10 @@ import { clientNetwork } from '../../edge/http/remote.ts'
 import type { Log } from '../events.ts'
 import { type LinkRequest, requestLinks } from '../invitations/own-links.ts'
 import { Address, describeMailServer, noMailServer } from '../mail/mail-server.ts'
-import { endSession, openSession, sessionDays } from '../organisers.ts'
+import { endSession, openSession, providerOnly, sessionHours } from '../organisers.ts'
 import { Refusal } from '../refusal.ts'
 import { type ApiDeps, readJson } from './api.ts'
+import { cookieAt, noteSignedOut } from './sign-in-cookies.ts'
 
 const cookie = 'plenum_organiser'
 
@@ -46,7 +47,7 @@ export async function signIn(c: Context, deps: ApiDeps): Promise<Response> {
     throw new Refusal(401, 'link', 'this link is unknown, or has ended')
   }
   log({ level: 'info', event: 'organiserSignedIn', ...deps.callerOf(c) })
-  setCookie(c, cookie, secret, { ...cookieOptions(c), maxAge: sessionDays * 86_400 })
+  setCookie(c, cookie, secret, { ...cookieOptions(c), maxAge: sessionHours.link * 3600 })
   return c.json({})
 }
 
@@ -68,15 +69,26 @@ export async function askForLinks(
 /** The answer is the same for every address. */
 export async function mailLink(c: Context, deps: ApiDeps): Promise<Response> {
   const { email } = await readJson(c, v.object({ email: Address }), 1024)
+  if (deps.config.provider?.isOnlyWay) throw providerOnly()
   if (!(await describeMailServer(deps.sql))) throw noMailServer()
   if (await askForLinks(c, deps, { address: email, isOrganisers: true })) return c.json({})
   throw new Refusal(429, 'askedTooOften', 'links were asked for too often: try again later')
 }
 
-export async function signOut(c: Context, { transaction }: ApiDeps): Promise<Response> {
+export async function signOut(c: Context, { transaction, config }: ApiDeps): Promise<Response> {
   await transaction((tx) => endSession(tx, getCookie(c, cookie) ?? ''))
   deleteCookie(c, cookie, cookieOptions(c))
+  noteSignedOut(c, config)
   return c.json({})
+}
+
+/** For the return from the provider, which has no origin, and another folder. */
+export function setProviderSession(c: Context, { config }: ApiDeps, secret: string): void {
+  setCookie(c, cookie, secret, {
+    ...cookieAt(config, '/organise'),
+    sameSite: 'Strict',
+    maxAge: sessionHours.provider * 3600,
+  })
 }
 
 // An empty path makes the browser take the request's folder: /organise, behind whatever prefix a proxy adds.

@@ -75,6 +75,15 @@ async function ofMail(sql: ISql, organiser: number | null): Promise<Found> {
   ]
 }
 
+async function ofProvider(sql: ISql): Promise<Found> {
+  const [down] = await sql<{ provider: string; when: string; isRecent: boolean }[]>`
+    select label provider, to_json(down_since) "when", down_since > now() - interval '5 minutes' "isRecent"
+    from plenum.provider where down_since is not null`
+  if (!down) return []
+  const { isRecent, ...values } = down
+  return [{ kind: 'providerDown', occurrence: isRecent ? null : down.when, values }]
+}
+
 async function ofImports(sql: ISql): Promise<Found> {
   return (await readImportNotices(sql)).map(({ kind, since, isRecent, reason, names }): Found[number] => {
     if (kind === 'importAsks') return { kind, occurrence: since, values: { columns: reason } }
@@ -118,7 +127,12 @@ async function ofVote(sql: ISql, { id, phase, hasLateTellers }: MeetingSummary):
 /** `organiser` is who asks, if anybody does. */
 export async function findNeeds(deps: Deps, organiser: number | null): Promise<Need[]> {
   const { sql } = deps
-  const found = [...(await ofServer(deps)), ...(await ofMail(sql, organiser)), ...(await ofImports(sql))]
+  const found = [
+    ...(await ofServer(deps)),
+    ...(await ofMail(sql, organiser)),
+    ...(await ofImports(sql)),
+    ...(await ofProvider(sql)),
+  ]
   const unfinished = await listUnfinished(sql)
   // A vote to which nothing has happened costs no query of its own.
   const types = [

@@ -5,7 +5,8 @@ import { row } from '../../edge/files/csv.ts'
 import { type Action, logLinks } from '../../secretariat/keys/log.ts'
 import { inBatches } from '../../db/batches.ts'
 import { Refusal } from '../refusal.ts'
-import { lockRoll } from '../roll.ts'
+import { giveKeys, lockRoll } from '../roll.ts'
+import { endBindings } from '../sign-in/bindings.ts'
 import { newCode } from './codes.ts'
 import { listedAtOnce, printedAtOnce } from './data.ts'
 import { noteHandedOut } from './deliveries.ts'
@@ -129,6 +130,8 @@ export async function replaceLink(
   // The mail that had the old link may have the list too, which would open the new one.
   await tx`delete from plenum.list_link where member_id = ${member}`
   await logLinks(tx, { action: 'replaced', meeting, member, organiser })
+  // Whoever had that list may have connected their own account.
+  if (await endBindings(tx, [member])) await giveKeys(tx, organiser)
 }
 
 export type Owner = Readonly<{ id: number; name: string; usedAt: Date | null }>

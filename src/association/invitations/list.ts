@@ -4,6 +4,7 @@ import { hasQuestion, hasVoted, isOpenVote, outdatedNotices } from '../../meetin
 import { findPeople, isFound } from '../../db/find-people.ts'
 import { today } from '../settings.ts'
 import { type Counts, type Group, type Invited, listedAtOnce, type Mailing } from './data.ts'
+import { comesBySignIn } from '../../secretariat/provider.ts'
 
 export type Whom = Group | Mailing | { member: number; isMinutes?: boolean }
 
@@ -57,13 +58,13 @@ const everybody = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
     case when is_waiting then 'waiting' when is_refused then 'refused' when u.used_at is not null then 'used'
       when is_sent then 'sent' when i.unconfirmed > 0 then 'unconfirmed' when i.printed_at is not null then 'printed'
       when i.exported_at is not null then 'exported' else 'none' end progress,
-    is_sent, true "all", u.used_at is not null used, u.used_at is null unused, e.email is null or is_refused unmailed,
-    not is_sent and not is_waiting and num_nonnulls(u.used_at, i.printed_at, i.exported_at) = 0 unsent,
+    is_sent, true "all", u.used_at is not null used, u.used_at is null unused, (e.email is null or is_refused) and not signs_in unmailed,
+    not signs_in and not is_sent and not is_waiting and num_nonnulls(u.used_at, i.printed_at, i.exported_at) = 0 unsent,
     e.email is not null and not is_sent and not is_waiting "toInvite",
     not is_waiting and case when v.phase is null then is_sent and u.used_at is null
       else e.email is not null and not is_refused and num_nonnulls(i.sent_at, i.printed_at, i.exported_at, u.used_at) > 0
         and ${owesVote(sql)} end "toRemind",
-    (e.email is null or is_refused) and (num_nonnulls(u.used_at, i.printed_at, i.exported_at) = 0 and not is_sent or old.changed is not null
+    not signs_in and (e.email is null or is_refused) and (num_nonnulls(u.used_at, i.printed_at, i.exported_at) = 0 and not is_sent or old.changed is not null
       or (v.nominations_until is not null and greatest(i.printed_at, i.exported_at, '-infinity') < v.opened_at and ${owesVote(sql)}) is true) "toPrint",
     i.sent_at, case when v.opened_at is not null then ${isVoter(sql)} end is_voter,
     old.new_items, old.changed, old.changed is not null outdated, old.changed is not null and e.email is not null and not is_waiting "toUpdate",
@@ -81,7 +82,7 @@ const everybody = (sql: ISql, meeting: number): PendingQuery<Row[]> => sql`
       select (select jsonb_object_agg(version, changed) from ${outdatedNotices(sql, sql`${meeting}::bigint`)} notices) -> max(version)::text changed,
         (select jsonb_object_agg(version, new_items) from ${outdatedNotices(sql, sql`${meeting}::bigint`)} notices) -> max(version)::text new_items
       from plenum.delivery where meeting_id = k.meeting_id and member_id = k.member_id) old
-    cross join lateral (select ${firstUse(sql)} used_at offset 0) u
+    cross join lateral (select ${firstUse(sql)} used_at, v.phase is not null and ${comesBySignIn(sql)} signs_in offset 0) u
     cross join lateral (select count(*) > 0 is_posted from plenum.post
       where meeting_id = k.meeting_id and member_id = k.member_id and due_at is not null and kind = any(${notices}::text[])) post
     cross join lateral (select (i.due_at is not null or is_posted) and e.email is not null is_waiting,

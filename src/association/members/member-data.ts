@@ -16,6 +16,7 @@ export const associationColumns: MemberColumns = {
   membership_membermeetingkey: ['meeting_id', 'proxyname'],
   'plenum.delivery': ['meeting_id', 'way', 'address', 'sent_at'],
   'plenum.group_member': 'The member has the names of their groups.',
+  'plenum.identity': ['issuer', 'subject', 'way'],
   // The first use of a link would tell when its member voted.
   'plenum.invitation': ['meeting_id', 'exported_at', 'printed_at', 'sent_at', 'sent_to', 'refusal'],
   'plenum.invited_guest': ['meeting_id', 'email'],
@@ -24,6 +25,7 @@ export const associationColumns: MemberColumns = {
   'plenum.member': 'It comes first in the file.',
   'plenum.post': 'A receipt tells when and how a member voted, and a waiting mail may have a held result.',
   'plenum.reading_pass': 'Its members are organisers at a desk.',
+  'plenum.sign_in': 'It would tell an organiser when a member voted. Their own page shows it.',
   'plenum.site_member': "It repeats the member's number.",
   'plenum.suspended_key': ['meeting_id'],
 }

@@ -14,6 +14,7 @@ import { isInvited, type Known, type Plan, planImport } from './match.ts'
 import { compareRights } from './rights.ts'
 import { readGroupNames, type Regrouped, storeListedGroups } from './groups.ts'
 import { confirmSiteIds, readSiteMembers } from './site-ids.ts'
+import { endBindings, findEndingBindings } from '../sign-in/bindings.ts'
 
 const members = (sql: ISql): PendingQuery<Row[]> => sql`
   select m.member_id id, m.number, p.fullname as name, m.email, m.account, m.entitled, m.left_on::text "left",
@@ -60,6 +61,7 @@ export async function updateMembers(tx: ISql, given: readonly Known[], organiser
     email: (stored.get(one.id) ?? []).reduce((email, known) => keptSpelling(known, email), one.email),
   }))
   await logChanges(tx, changed, organiser)
+  await endBindings(tx, await findEndingBindings(tx, changed))
   await tx`
     with given as materialized (
       select * from json_to_recordset(${JSON.stringify(changed)}::text::json)

@@ -4,6 +4,7 @@ import type { Touched } from '../data.ts'
 import { wentElsewhere } from '../../secretariat/keys/settle.ts'
 import { type Actor, logMembers } from '../../secretariat/keys/log.ts'
 import { isInvited } from './match.ts'
+import { findEndingBindings } from '../sign-in/bindings.ts'
 
 // What changing members does to the meetings that are not finished.
 
@@ -29,13 +30,15 @@ export async function touchedBy(sql: ISql, changed: readonly Changed[]): Promise
     left: one.left,
     weight: one.weight,
   }))
+  const unbound = await findEndingBindings(sql, changed)
   const all = await sql<Required<Touched>[]>`
     with coming as materialized (
       select id, name, state, plenum.meeting_day(id) as day from membership_meeting where state < 2),
     held as materialized (
       select m.id, m.name, g.id member, m.state = 0 and not (g.invited and coalesce(g."left" >= m.day, true)) is_lost,
         m.state = 0 and g.weight <> (select weight from plenum.member where member_id = g.id) is_reweighed,
-        num_nonnulls(i.sent_at, i.printed_at, i.exported_at, i.used_at) > 0 is_out, ${wentElsewhere(sql, sql`g.email`)} is_misdirected
+        num_nonnulls(i.sent_at, i.printed_at, i.exported_at, i.used_at) > 0 is_out, ${wentElsewhere(sql, sql`g.email`)}
+          or (i.by_sign_in and g.id = any(${unbound}::int[])) is_misdirected
       from json_to_recordset(${JSON.stringify(given)}::text::json) as g (id int, email text, invited boolean, "left" date, weight numeric)
         join membership_membermeetingkey k on k.member_id = g.id join coming m on m.id = k.meeting_id
         left join plenum.invitation i on i.key_id = k.id)

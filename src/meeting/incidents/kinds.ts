@@ -82,6 +82,7 @@ export const incidentKinds = {
   restoredDraft: kind<Span>({ shown: 'all', mailed: ['chairs'] }),
   restoredMeeting: kind<Span>({ shown: 'all', mailed: ['all', 'chairs'] }),
   restoredComing: kind<Span>({ shown: 'all', mailed: ['all', 'chairs'] }),
+  providerDown: kind<Span & { provider: string }>({ shown: 'all', mailed: ['chairs'], keepsFormat: true }),
   slowInvitations: kind<{ count: number }>({ mailed: ['chairs'] }),
   unsent: kind<{ count: number; until: string }>({ shown: 'all', holds: true }),
   uninvited: kind<{ count: number }>({ shown: 'all' }),

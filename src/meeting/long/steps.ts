@@ -9,6 +9,7 @@ import { readShortfall } from './secret/least.ts'
 import { dropKeys, endBallots } from './secret/tally.ts'
 import { recordUninvited } from './invitations.ts'
 import { phaseHas } from '../voting/phase-kinds.ts'
+import { recordProviderOutage } from './provider-outage.ts'
 
 export async function requireEnoughBallots(sql: ISql, vote: Pick<Vote, 'meeting' | 'terms'>): Promise<void> {
   if (await readShortfall(sql, vote)) throw refused('tooFewBallots')
@@ -34,6 +35,7 @@ export async function takeStep(
     await tx`update plenum.long_vote set held_until = ${heldUntil}::text::timestamptz where meeting_id = ${meeting}`
   if (ending) {
     if (ending !== 'calledOff') await recordUninvited(tx, meeting)
+    await recordProviderOutage(tx, meeting)
     await tx`
       update plenum.long_vote set ending = ${ending}, closed_at = least(now(), until), has_news = false
       where meeting_id = ${meeting}`

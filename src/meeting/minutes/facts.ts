@@ -122,6 +122,20 @@ export type ArchiveFacts = {
   proofs?: { hash: string; setupCode?: string }
 }
 
+export type SignInFacts = {
+  provider: string
+  /** The members who have fetched their link by signing in. */
+  fetched: number
+  /** The members with an account whom no mail could reach. They do not count as uninvited. */
+  unmailed: number
+  /** Each time that the operator has set a provider or its claim, or removed it. */
+  changes: { issuer: string; isRemoval: boolean }[]
+  /** The names of the voters whose account was changed. */
+  changedAccounts: string[]
+  /** `by` has entered the account of the organiser `name`, who has acted here. */
+  organisers: { name: string; by: string }[]
+}
+
 export const lookBackDays = 60
 
 /** What organisers have changed from `lookBackDays` before the opening on. A number that is 0 is left out. */
@@ -151,6 +165,7 @@ export type Circumstances = {
   issuers?: { name: string; by: string; isReplaced: boolean }[]
   /** Those of them whose name another organiser had first. */
   namesakes?: string[]
+  signIn?: SignInFacts
 }
 
 /** What a long vote has in place of a sitting. Its times, also those of its incidents, are moments. */

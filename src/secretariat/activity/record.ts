@@ -63,6 +63,7 @@ const repeatedActs = new Set<Act>([
   'imported',
   'settingsChanged',
   'memberChanged',
+  'organiserAccountChanged',
   'meetingChanged',
   'planChanged',
   'runOffAdded',

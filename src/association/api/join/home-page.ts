@@ -37,6 +37,7 @@ type Home = Readonly<{
   zone: string
   /** The last acts that concern this member. */
   activity: readonly ShownEntry[]
+  signIns: Markup
 }>
 
 /** A query of this page. */
@@ -127,6 +128,6 @@ export function homePage(home: Home, t: InvitationTexts): Page {
   })
   return {
     title: postTextsIn(t.language)('list.title'),
-    body: markup`${heading(association, name)}${parts}${past && pastOf(past, secret, link, t)}${ownDataOf(home, t)}`,
+    body: markup`${heading(association, name)}${parts}${past && pastOf(past, secret, link, t)}${ownDataOf(home, t)}${home.signIns}`,
   }
 }

@@ -18,9 +18,13 @@ import type { ApiDeps } from '../api.ts'
 import { type Absence, readAbsence } from './absence.ts'
 import { type Card, homePage, homePageSize } from './home-page.ts'
 import { showPage } from './join-pages.ts'
-import { enter, readField, textsFor } from './join-steps.ts'
+import { enter, lostAddress, readField, textsFor } from './join-steps.ts'
 import { answerPage, endedListPage } from './own-pages.ts'
 import { isMotion, readMotions, storeApology } from '../../../meeting/api.ts'
+import { noteFetched, replaceEarlierLink } from '../../sign-in/bindings.ts'
+import { endHomePass, readOwnSignIns } from '../../sign-in/members.ts'
+import { noteSignedOut } from '../sign-in-cookies.ts'
+import { noticePage, ownSignIns, withSignIn } from './sign-in-pages.ts'
 
 /** What is no number becomes 0: no meeting, or the start of the list. */
 const numberOf = (text = ''): number => (/^\d{1,9}$/.test(text) ? Number(text) : 0)
@@ -31,13 +35,14 @@ async function keyFor(tx: ISql, secret: string, meeting: number, isPast: boolean
   await lockRoll(tx)
   const owner = await listOwner(tx, secret)
   if (!owner || (isPast && !owner.isMember)) return null
+  if (owner.address === null) await replaceEarlierLink(tx, meeting, owner.id)
   const [own] = isPast
     ? await tx<Pick<Entry, 'key' | 'keyId'>[]>`
         select k.id "keyId", k.key from ${keysOf(tx, owner.id)} k join membership_meeting m on m.id = k.meeting_id
         where m.id = ${meeting} and m.state > 1`
     : (await readEntries(tx, owner.id)).filter((one) => one.meeting === meeting)
   if (!own) return isPast ? await giveMinutesPass(tx, meeting) : null
-  await noteAddress(tx, [own.keyId], owner.address)
+  await (owner.address === null ? noteFetched(tx, own.keyId) : noteAddress(tx, [own.keyId], owner.address))
   return own.key
 }
 
@@ -82,12 +87,17 @@ async function readCards(sql: ISql, member: number, p: PostTexts): Promise<Card[
 
 /** Shows the home that `secret` opens, or leads on from one of its buttons and links. */
 export async function serveHome(c: Context, deps: ApiDeps, secret: string): Promise<Response> {
-  const { sql, transaction, authThrottle, callerOf } = deps
+  const { sql, transaction, authThrottle, callerOf, config } = deps
   const [owner, settings] = [await listOwner(sql, secret), await readSettings(sql)]
   const t = textsFor(c, settings.language)
+  if (c.req.method === 'POST' && c.req.query('to') === 'out') {
+    if (owner) await transaction((tx) => endHomePass(tx, secret))
+    noteSignedOut(c, config)
+    return showPage(c, t, 200, withSignIn(noticePage('signedOut', t), config, t))
+  }
   if (!owner)
     return (await authThrottle.refused(callerOf(c).address))
-      ? showPage(c, t, 404, endedListPage(t))
+      ? showPage(c, t, 404, endedListPage(config, await lostAddress(sql, './'), t))
       : refuseRequest(c, 429, 'too many wrong links')
   if (c.req.query('data') !== undefined)
     return c.body(await memberData(sql, owner.id), 200, memberDataHeaders)
@@ -119,6 +129,11 @@ export async function serveHome(c: Context, deps: ApiDeps, secret: string): Prom
     secret,
     cards: await readCards(sql, owner.id, postTextsIn(t.language)),
     past,
+    signIns: ownSignIns(
+      { ...(await readOwnSignIns(sql, owner.id)), secret, isSignedIn: owner.address === null },
+      config,
+      t,
+    ),
     zone: settings.zone ?? 'UTC',
     activity: (await showActivity(sql, { member: owner.id }, homePageSize, activityTextsIn(t.language)))
       .entries,

@@ -26,7 +26,8 @@ main { display: grid; grid-template-columns: minmax(0, 1fr); gap: 1rem; max-widt
 h1 { font-size: clamp(1.25rem, 6vw, 1.6rem); font-weight: 650; line-height: 1.2; }
 h2 { font-size: 1.1rem; }
 form { display: grid; gap: .6rem; }
-button { min-height: 3.25rem; font-size: 1.125rem; }
+a.button { display: grid; place-items: center; text-align: center; }
+button, a.button { min-height: 3.25rem; font-size: 1.125rem; }
 #code { font: 600 1.35rem ui-monospace, monospace; text-transform: uppercase; }
 li { padding: .4rem 0; border-bottom: 1px solid var(--line); }
 input[type=email] { font-size: 1.125rem; }
@@ -57,7 +58,7 @@ export const heading = (association: string, title: string): Markup =>
 export function showPage(
   c: Context,
   t: InvitationTexts,
-  status: 200 | 400 | 404 | 429,
+  status: 200 | 400 | 403 | 404 | 429 | 503,
   { title, body, help = 'member/your-link' }: Page,
 ): Response {
   const brand = brandOf(c)

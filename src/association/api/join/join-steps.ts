@@ -15,6 +15,7 @@ import { noteUse } from '../../../secretariat/link-use.ts'
 import { describeMailServer } from '../../mail/mail-server.ts'
 import { type InvitationTexts, knownLanguage, textsIn } from '../../invitations/notice.ts'
 import { wasErased } from '../../decisions.ts'
+import { withSignIn } from './sign-in-pages.ts'
 
 /** A key of any length, so that a link which a mail program has cut off gets its explanation. */
 export const linkPath = '/join/:meeting{[0-9]+}/:key{[A-Za-z0-9_-]+}'
@@ -58,7 +59,7 @@ async function describeLosses(sql: ISql, t: InvitationTexts, timeZone: string): 
 
 export async function turnAway(
   c: Context,
-  { sql, authThrottle, callerOf }: ApiDeps,
+  { sql, authThrottle, callerOf, config }: ApiDeps,
   root: string,
   meeting: number,
   key: string,
@@ -70,5 +71,5 @@ export async function turnAway(
   const page = (await isSuspended(sql, meeting, key))
     ? deadPage('suspended', t)
     : deadPage('ended', t, await lostAddress(sql, root), await describeLosses(sql, t, zone ?? 'UTC'))
-  return showPage(c, t, 404, page)
+  return showPage(c, t, 404, withSignIn(page, config, t))
 }

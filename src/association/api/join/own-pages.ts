@@ -3,6 +3,8 @@ import { saying } from '../../../edge/html/html.ts'
 import { type Markup, markup } from '../../../edge/html/markup.ts'
 import { heading, lostLink, type Page } from './join-pages.ts'
 import { type InvitationTexts, postTextsIn, type PostTexts } from '../../invitations/notice.ts'
+import type { AssociationConfig } from '../../flags.ts'
+import { noticePage, withSignIn } from './sign-in-pages.ts'
 
 const addressForm = (
   typed: string,
@@ -22,13 +24,14 @@ export const lostPage = (association: string, typed: string, fault: string | nul
 /** `links` are those of the operator's -home file. */
 export function frontPage(
   association: string,
-  hasMail: boolean,
+  { hasMail, signIn }: Readonly<{ hasMail: boolean; signIn: Markup | null }>,
   links: Markup | null,
   t: InvitationTexts,
 ): Page {
   const p = postTextsIn(t.language)
+  const byLink = hasMail ? addressForm('', null, p) : markup`<p>${p('front.byLink')}</p>`
   const body = markup`<h1 dir="auto">${association}</h1>
-${hasMail ? addressForm('', null, p) : markup`<p>${p('front.byLink')}</p>`}${links}
+${signIn ? [signIn, lostLink(hasMail ? 'join?lost' : null, t)] : byLink}${links}
 <p><a href="join">${p('front.code')}</a></p><p><a href="organise">${p('front.organise')}</a></p>`
   return { title: association, body }
 }
@@ -47,7 +50,11 @@ export function askListPage(association: string, name: string, p: PostTexts): Pa
   return { title: p('list.title'), body }
 }
 
-export function endedListPage(t: InvitationTexts): Page {
+export function endedListPage(config: AssociationConfig, lost: string | null, t: InvitationTexts): Page {
+  if (config.provider) {
+    const page = withSignIn(noticePage('ended', t), config, t)
+    return { ...page, body: markup`${page.body}${lostLink(lost, t)}` }
+  }
   const title = t('join.ended')
   return {
     title,

@@ -8,13 +8,14 @@ import { type ApiDeps, idOf } from '../api.ts'
 import { readSettings } from '../../settings.ts'
 import { serveHome } from './home.ts'
 import { linkPath, readField, textsFor, turnAway } from './join-steps.ts'
-import { showPage } from './join-pages.ts'
+import { heading, showPage } from './join-pages.ts'
 import { ownerOf } from '../../invitations/links.ts'
 import { readHolders } from '../../invitations/list.ts'
 import { Address, describeMailServer } from '../../mail/mail-server.ts'
 import { postTextsIn } from '../../invitations/notice.ts'
 import { answerPage, askListPage, frontPage, lostPage } from './own-pages.ts'
 import { prepareFooter } from './footer.ts'
+import { signInButton, withSignIn } from './sign-in-pages.ts'
 
 const refuseForeign = (c: Context) => refuseRequest(c, 403, 'the request comes from another site')
 
@@ -36,7 +37,8 @@ export function ownRoutes(deps: ApiDeps, served: MiddlewareHandler, isServed: ()
     if (c.req.query('lost') === undefined) return await next()
     if (isForeign(c)) return refuseForeign(c)
     const { association, t, p } = await settingsFor(c)
-    if (!(await describeMailServer(sql))) return showPage(c, t, 200, answerPage('noMail', p))
+    if (!(await describeMailServer(sql)))
+      return showPage(c, t, 200, withSignIn(answerPage('noMail', p), deps.config, t))
     if (c.req.method !== 'POST') return showPage(c, t, 200, lostPage(association, '', null, p))
     const typed = await readField(c, 'address')
     const address = v.safeParse(Address, typed)
@@ -51,9 +53,20 @@ export function ownRoutes(deps: ApiDeps, served: MiddlewareHandler, isServed: ()
     const [holder] = owner ? await readHolders(sql, meeting, { member: owner.id }) : []
     if (!holder) return await turnAway(c, deps, '../../../', meeting, key)
     const { association, t, p } = await settingsFor(c)
-    if (!(await describeMailServer(sql))) return showPage(c, t, 200, answerPage('noMail', p))
-    if (holder.email === null) return showPage(c, t, 200, answerPage('noAddress', p))
-    if (c.req.method !== 'POST') return showPage(c, t, 200, askListPage(association, holder.name, p))
+    const obstacle = (await describeMailServer(sql)) ? 'noAddress' : 'noMail'
+    if (obstacle === 'noMail' || holder.email === null) {
+      const title = p('list.title')
+      return showPage(
+        c,
+        t,
+        200,
+        deps.config.provider
+          ? withSignIn({ title, body: heading(association, title) }, deps.config, t)
+          : answerPage(obstacle, p),
+      )
+    }
+    if (c.req.method !== 'POST')
+      return showPage(c, t, 200, withSignIn(askListPage(association, holder.name, p), deps.config, t))
     const isTaken = await askForLinks(c, deps, { address: holder.email, member: holder.id })
     return showPage(c, t, isTaken ? 200 : 429, answerPage(isTaken ? 'mailed' : 'tooMany', p))
   })
@@ -72,7 +85,14 @@ export function ownRoutes(deps: ApiDeps, served: MiddlewareHandler, isServed: ()
         : null
     if (found?.[0].association) {
       const [{ association, t }, mail] = found
-      setFrontPage(c, (links) => showPage(c, t, 200, frontPage(association, mail !== null, links, t)))
+      setFrontPage(c, (links) =>
+        showPage(
+          c,
+          t,
+          200,
+          frontPage(association, { hasMail: mail !== null, signIn: signInButton(deps.config, t) }, links, t),
+        ),
+      )
     }
     await next()
   })

@@ -1,7 +1,24 @@
 // What organisers have changed about the voters, in the minutes' words.
 
-import { lookBackDays, type MinutesFacts } from '../../minutes/facts.ts'
+import { lookBackDays, type MinutesFacts, type SignInFacts } from '../../minutes/facts.ts'
 import type { MinutesTexts } from './wording.ts'
+
+const namedAccounts = 50
+
+function signInLines(facts: SignInFacts, t: MinutesTexts): string[] {
+  const { provider, fetched, unmailed, changes, changedAccounts, organisers } = facts
+  const n = changedAccounts.length
+  const names = changedAccounts.slice(0, namedAccounts).join(', ') + (n > namedAccounts ? ', …' : '')
+  return [
+    t('circumstances.signIn', { provider, n: fetched }),
+    ...(unmailed > 0 ? [t('circumstances.signInAlone', { n: unmailed })] : []),
+    ...changes.map(({ issuer, isRemoval }) =>
+      t(isRemoval ? 'circumstances.providerRemoved' : 'circumstances.providerChanged', { provider: issuer }),
+    ),
+    ...(n > 0 ? [t('circumstances.accounts', { n, names, days: lookBackDays })] : []),
+    ...organisers.map((one) => t('circumstances.organiserAccount', one)),
+  ]
+}
 
 /** What could have changed the result is `weighty`. The `ordinary` upkeep goes into an annex. */
 export function circumstanceLines(
@@ -48,6 +65,7 @@ export function circumstanceLines(
       ...counted('unreached'),
       ...(returned.length > 0 ? [t('circumstances.returned', { names: t.list(returned) })] : []),
       ...counted('readdressed'),
+      ...(circumstances.signIn ? signInLines(circumstances.signIn, t) : []),
       ...(isCrowded ? counted('atOrganisers') : []),
       ...issued(true),
       ...issuers

@@ -9,11 +9,15 @@ import { readUntold } from '../../incidents/store.ts'
 import { type Circumstances, lookBackDays, type MinutesFacts } from '../../minutes/facts.ts'
 import { groupUses } from '../../preparation/groups.ts'
 import { countNeverInvited } from './uninvited.ts'
+import { readSignInFacts } from './sign-ins.ts'
 
 /** The columns of a member that decide whether they vote. */
 const rightColumns = ['entitled', 'is_voteless', 'is_unlisted', 'left_on', 'joined_on', 'born_on']
 
-type Counts = Omit<Required<Circumstances>, 'untold' | 'unreached' | 'uninvited' | 'issuers' | 'namesakes'>
+type Counts = Omit<
+  Required<Circumstances>,
+  'untold' | 'unreached' | 'uninvited' | 'issuers' | 'namesakes' | 'signIn'
+>
 
 async function countCircumstances(tx: ISql, meeting: number): Promise<Counts> {
   const keyOf = await readAddressKeys(
@@ -125,6 +129,7 @@ export async function storeCircumstances(tx: ISql, meeting: number): Promise<voi
     untold: counts.mailRemovals > 0 ? await countUntold(tx, meeting) : 0,
     unreached: await countUnreached(tx, meeting),
     uninvited: await countNeverInvited(tx, meeting),
+    ...(await readSignInFacts(tx, meeting)),
   }
   const facts = Object.fromEntries(
     Object.entries(all).filter(([, value]) => (Array.isArray(value) ? value.length : value) !== 0),

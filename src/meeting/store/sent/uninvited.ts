@@ -1,10 +1,11 @@
 import type { ISql } from 'postgres'
 import { hasVoted } from '../turnout.ts'
+import { comesBySignIn } from '../../../secretariat/provider.ts'
 
 /** `waiting` is how many of them have a mail in the queue. */
 type Uninvited = Readonly<{ count: number; waiting: number }>
 
-/** Counts the voters whose present link has not been mailed, printed, handed out or used, and who have not voted. */
+/** Counts the voters whose present link has not been mailed, printed, handed out or used, who have not voted, and who do not sign in. */
 async function countWithoutLink(sql: ISql, meeting: number, ifAnyWentOut: boolean): Promise<Uninvited> {
   // Each voter is looked up: with the statistics of a new vote, a join would compare everybody with everybody.
   const [counts] = await sql<[Uninvited]>`
@@ -14,6 +15,7 @@ async function countWithoutLink(sql: ISql, meeting: number, ifAnyWentOut: boolea
     where k.meeting_id = ${meeting} and num_nonnulls(i.sent_at, i.printed_at, i.exported_at, i.used_at) = 0
       and k.member_id in (select member_id from plenum.roll where meeting_id = ${meeting} and not struck) is true
       and ${hasVoted(sql, sql`k.meeting_id`, sql`k.member_id`)} is false
+      and not ${comesBySignIn(sql)}
       and ${ifAnyWentOut} = exists (select from plenum.link_log
         where meeting_id = ${meeting} and action in ('mailed', 'printed', 'exported', 'shown'))`
   return counts

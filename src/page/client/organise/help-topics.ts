@@ -46,6 +46,7 @@ export const needHelp: Readonly<Record<NeedKind, string>> = {
   diskLow: server,
   webhook: 'organiser/activity#connect-another-program',
   mailStuck: 'organiser/invitations#invite-by-e-mail',
+  providerDown: 'organiser/members#let-members-sign-in',
   unopened: outage,
   tellerRefused: 'organiser/incidents#a-secret-vote',
   held: outage,

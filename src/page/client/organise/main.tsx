@@ -61,7 +61,11 @@ function SignedIn({ place }: { place: string }): JSX.Element {
       <button
         type="button"
         class="quiet"
-        onClick={() => (data.organiser.email && data.sender ? leaving.run(leave) : setAsking(true))}
+        onClick={() =>
+          (data.organiser.email && data.sender) || data.provider?.isOnlyWay
+            ? leaving.run(leave)
+            : setAsking(true)
+        }
       >
         {t('signOut')}
       </button>

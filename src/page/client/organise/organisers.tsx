@@ -7,6 +7,7 @@ import { AddressField, Asking, Fault, Field, Form, SecretField } from './control
 import type { SectionProps } from './section.ts'
 import { sessionAddress } from './sign-in.tsx'
 import { t } from './texts.ts'
+import { AccountField, ChangeAccount } from './accounts.tsx'
 
 /** `link` is null if it was mailed. */
 type Made = { name: string; link: string | null }
@@ -45,11 +46,14 @@ export function Organisers({ association, onListed }: SectionProps & { onListed:
   useEffect(onListed, [organisers])
   const [name, setName] = useState('')
   const [email, setEmail] = useState('')
+  const [account, setAccount] = useState('')
+  const { provider } = association
+  const hasLinks = !provider?.isOnlyWay
   const [made, setMade] = useState<Made | null>(null)
   const [role, setRole] = useState<RoleChoice>({ role: 'organiser', group: null })
   const groups = useLoaded('/groups').data ?? []
   const changing = useAction()
-  const canMail = (address: string | null): boolean => Boolean(address && association.sender)
+  const canMail = (address: string | null): boolean => hasLinks && Boolean(address && association.sender)
   const own = association.organiser.id
   const add = async (): Promise<void> => {
     setMade({
@@ -57,12 +61,14 @@ export function Organisers({ association, onListed }: SectionProps & { onListed:
       ...(await call('POST', '/organisers', {
         name,
         email: email || null,
+        account: account.trim() || null,
         ...role,
         mailsLink: canMail(email),
       })),
     })
     setName('')
     setEmail('')
+    setAccount('')
     setRole({ role: 'organiser', group: null })
     await reload()
   }
@@ -91,6 +97,7 @@ export function Organisers({ association, onListed }: SectionProps & { onListed:
               <bdi>{one.name}</bdi>{' '}
               <span class="hint">
                 {(one.id === own ? association.organiser : one).email ?? t('organisers.noAddress')} ·{' '}
+                {one.account && `${one.account} · `}
                 {t('organisers.sessions', { n: one.sessions })}
               </span>
             </p>
@@ -105,14 +112,17 @@ export function Organisers({ association, onListed }: SectionProps & { onListed:
                   }
                 />
               )}
-              <Asking
-                label={t('organisers.replace')}
-                title={t('organisers.replaceTitle', { name: one.name })}
-                yes={t('organisers.replace')}
-                onYes={() => replace(one)}
-              >
-                <p>{t('organisers.ending')}</p>
-              </Asking>
+              {provider && <ChangeAccount provider={provider} organiser={one} onDone={reload} />}
+              {hasLinks && (
+                <Asking
+                  label={t('organisers.replace')}
+                  title={t('organisers.replaceTitle', { name: one.name })}
+                  yes={t('organisers.replace')}
+                  onYes={() => replace(one)}
+                >
+                  <p>{t('organisers.ending')}</p>
+                </Asking>
+              )}
               {one.id !== own && (
                 <Asking
                   label={t('remove')}
@@ -129,7 +139,7 @@ export function Organisers({ association, onListed }: SectionProps & { onListed:
         ))}
       </ul>
       {made?.link === null && <p role="status">{t('organisers.mailed', { name: made.name })}</p>}
-      {made?.link && (
+      {hasLinks && made?.link && (
         <SecretField
           label={t('organisers.link', { name: made.name })}
           hint={t('organisers.once')}
@@ -146,6 +156,9 @@ export function Organisers({ association, onListed }: SectionProps & { onListed:
           />
         </Field>
         <AddressField label={t('organisers.address')} value={email} onInput={setEmail} />
+        {provider && (
+          <AccountField provider={provider} value={account} isRequired={!hasLinks} onInput={setAccount} />
+        )}
         <Field label={t('organisers.role')}>
           <RoleSelect groups={groups} chosen={role} onChoose={setRole} />
         </Field>

@@ -1,14 +1,21 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
-import { send, useAction } from './api.ts'
+import { send, useAction, useAnswer } from './api.ts'
 import { AddressField, Form } from './controls.tsx'
 import { t } from './texts.ts'
+import type { Overview } from '../../../association/data.ts'
 
 export const sessionAddress = `${location.pathname}/session`
 
 /** Opening a link changes nothing, because mail scanners open links. The button does. */
 export function SignIn({ link, onDone }: { link: string | null; onDone: () => void }): JSX.Element {
   const action = useAction()
+  const { data, isLoading } = useAnswer(
+    sessionAddress,
+    () => send('GET', sessionAddress) as Promise<Pick<Overview, 'provider'>>,
+  )
+  const provider = data?.provider
+  const needsOtherWay = !isLoading && (link === null || action.fault !== null)
   const signIn = async (): Promise<void> => {
     await send('POST', sessionAddress, { link })
     onDone()
@@ -17,13 +24,20 @@ export function SignIn({ link, onDone }: { link: string | null; onDone: () => vo
     <main class="narrow stack">
       <h2>{t('signIn.title')}</h2>
       {link === null ? (
-        <p>{t('signIn.needsLink')}</p>
+        needsOtherWay && !provider && <p>{t('signIn.needsLink')}</p>
       ) : (
         <Form action={action} submit={t('signIn.button')} onSubmit={signIn}>
           <p>{t('signIn.about')}</p>
         </Form>
       )}
-      {(link === null || action.fault !== null) && <Lost />}
+      {needsOtherWay && provider && (
+        <p>
+          <a class="button main" href={`${provider.url}?organiser`}>
+            {t('signIn.provider', { provider: provider.label })}
+          </a>
+        </p>
+      )}
+      {needsOtherWay && !provider?.isOnlyWay && <Lost />}
     </main>
   )
 }

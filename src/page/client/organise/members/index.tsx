@@ -33,7 +33,10 @@ export function Members({
     return (
       <Import sheets={step.sheets} zone={association.zone} isFirst={isEmpty} onDone={done} onCancel={back} />
     )
-  if (step.type === 'edit') return <MemberForm {...step} onDone={done} onCancel={back} />
+  if (step.type === 'edit')
+    return (
+      <MemberForm {...step} hasProvider={association.provider !== undefined} onDone={done} onCancel={back} />
+    )
   if (step.type === 'choose' || isEmpty)
     return (
       <Chooser onRead={(sheets) => go({ type: 'import', sheets })}>

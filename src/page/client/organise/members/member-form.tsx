@@ -19,6 +19,7 @@ type Props = {
   /** Null for a new one. */
   member: Known | null
   hasWeights: boolean
+  hasProvider?: boolean
   /** `id` is that of a new one. */
   onDone: (news: string, id?: number) => Promise<void>
   onCancel: () => void
@@ -31,7 +32,7 @@ type Bound = {
 }
 
 /** Adds or changes one member. */
-export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX.Element {
+export function MemberForm({ member, hasWeights, hasProvider, onDone, onCancel }: Props): JSX.Element {
   const action = useAction(t)
   const [standing, setStanding] = useState<Meaning>(
     !member || member.entitled ? 'votes' : isInvited(member) ? 'voteless' : 'left',
@@ -39,6 +40,7 @@ export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX
   const [typed, setTyped] = useState({
     name: member?.name ?? '',
     email: member?.email ?? '',
+    account: member?.account ?? '',
     number: member?.number ?? '',
     left: member?.left ?? '',
     weight: member?.weight ?? '1',
@@ -71,7 +73,10 @@ export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX
       // Whom a list has only lacked stays as they were.
       ...((standing !== 'left' || !member?.isUnlisted) && { isVoteless: standing === 'voteless' }),
       ...Object.fromEntries(
-        (['joined', 'born', ...addressParts] as const).map((field) => [field, typed[field].trim() || null]),
+        (['account', 'joined', 'born', ...addressParts] as const).map((field) => [
+          field,
+          typed[field].trim() || null,
+        ]),
       ),
     }
     const name = typed.name.trim()
@@ -99,6 +104,11 @@ export function MemberForm({ member, hasWeights, onDone, onCancel }: Props): JSX
         <Field label={t('role.email')}>
           <LimitedInput inputMode="email" limit={limits.email} {...bound('email')} />
         </Field>
+        {(hasProvider || member?.account) && (
+          <Field label={t('role.account')}>
+            <LimitedInput limit={limits.account} {...bound('account')} />
+          </Field>
+        )}
         <Field label={t('role.number')}>
           <LimitedInput limit={limits.number} {...bound('number')} />
         </Field>

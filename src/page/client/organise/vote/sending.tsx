@@ -6,6 +6,7 @@ import {
   call,
   common,
   Fault,
+  Form,
   goTo,
   SendForm,
   useAction,
@@ -30,11 +31,18 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
   const [isWriting, setWriting] = useState(false)
   if (!list) return <Fault>{fault}</Fault>
   const mails = { path, url: association.url, list, onChange: reloadList }
+  const { provider } = association
+  const announcement = provider && (
+    <p>{t('send.announce', { provider: provider.label, url: association.url })}</p>
+  )
+  // Those who sign in are not among the unsent.
+  const needsNoMail = provider !== undefined && list.server === null && list.counts.unsent === 0
   if (!phaseHas(desk.phase, 'isHidden'))
     return (
       <>
         <Fault>{action.fault}</Fault>
-        <ByMail {...mails} />
+        {!phaseHas(desk.phase, 'isFinished') && announcement}
+        {!needsNoMail && <ByMail {...mails} />}
         {!list.mailsOnly && list.counts.unsent > (list.server ? list.counts.toInvite : 0) && (
           <p>
             <a href={`#vote/${id}/invitations`}>{t('send.letters')}</a>
@@ -113,11 +121,17 @@ export function Sending({ association, meeting, desk, reload, onChange }: VotePr
             {risk}
             {others}
           </SendForm>
+        ) : provider ? (
+          <Form action={action} submit={t('send.bySignIn')} onSubmit={() => release().then(sent)}>
+            {announcement}
+            {risk}
+            {others}
+          </Form>
         ) : (
           others
         )}
       </section>
-      {list.server === null && <ByMail {...mails} />}
+      {list.server === null && !needsNoMail && <ByMail {...mails} />}
     </>
   )
 }

@@ -1,0 +1,162 @@
+// Talks to the provider. It is loaded on demand, with its library.
+import * as openid from 'openid-client'
+import * as v from 'valibot'
+import { call, CallFailed } from '../../edge/http/outgoing.ts'
+import { parseJson } from '../../edge/text/json.ts'
+import { type ProviderConfig, publicGithub } from '../provider-flags.ts'
+import { githubVisitor, oidcVisitor, type Visitor } from './visitor.ts'
+
+/** The secrets of one sign-in. `asksAddress`: some member can only be found by their address. */
+export type Attempt = Readonly<{ state: string; nonce: string; verifier: string; asksAddress: boolean }>
+
+const callLimits = { withinMs: 10_000, maxBytes: 1024 * 1024 }
+
+/** Throws `CallFailed` if the provider is down. Only discovery follows redirects: it carries no secret. */
+const fetchWithLimits: openid.CustomFetch = async (url, { method, headers, body }) => {
+  const maxRedirects = url.endsWith('/.well-known/openid-configuration') ? 3 : 0
+  const answer = await call(url, {
+    ...callLimits,
+    method,
+    headers,
+    maxRedirects,
+    ...(body instanceof URLSearchParams && { body }),
+  })
+  if (answer.status >= 500) throw new CallFailed(`status ${answer.status}`)
+  return new Response(answer.text || null, { status: answer.status, headers: answer.headers })
+}
+
+const isPlainHttp = ({ url }: ProviderConfig): boolean => new URL(url).protocol === 'http:'
+
+const githubApi = ({ url }: ProviderConfig): string =>
+  url === publicGithub ? 'https://api.github.com' : `${url}/api/v3`
+
+/** Asks the provider for its endpoints. Those of GitHub are fixed, so any answer of its API will do. */
+async function discover(config: ProviderConfig): Promise<openid.ServerMetadata> {
+  if (config.type === 'github') {
+    const { status } = await call(`${githubApi(config)}/rate_limit`, { ...callLimits, maxBytes: 0 })
+    if (status >= 500) throw new CallFailed(`status ${status}`)
+    const issuer = `${config.url}/login/oauth`
+    return { issuer, authorization_endpoint: `${issuer}/authorize`, token_endpoint: `${issuer}/access_token` }
+  }
+  const found = await openid.discovery(new URL(config.url), config.client, undefined, undefined, {
+    [openid.customFetch]: fetchWithLimits,
+    execute: isPlainHttp(config) ? [openid.allowInsecureRequests] : [],
+  })
+  return found.serverMetadata()
+}
+
+async function configure(config: ProviderConfig): Promise<openid.Configuration> {
+  const metadata = await discover(config)
+  // Providers differ in how they decode Basic authentication, so the body is preferred.
+  const takesBody =
+    config.type === 'github' || metadata.token_endpoint_auth_methods_supported?.includes('client_secret_post')
+  const authentication = takesBody ? openid.ClientSecretPost() : openid.ClientSecretBasic()
+  const client = new openid.Configuration(metadata, config.client, config.secret, authentication)
+  client[openid.customFetch] = fetchWithLimits
+  if (isPlainHttp(config)) openid.allowInsecureRequests(client)
+  if (config.type === 'oidc') openid.enableNonRepudiationChecks(client)
+  return client
+}
+
+const clients = new WeakMap<ProviderConfig, Promise<openid.Configuration>>()
+
+/** Discovers at first use, and keeps no failure. */
+function clientOf(config: ProviderConfig): Promise<openid.Configuration> {
+  const client =
+    clients.get(config) ??
+    configure(config).catch((error: unknown) => {
+      clients.delete(config)
+      throw error
+    })
+  clients.set(config, client)
+  return client
+}
+
+/** Discovers anew. Returns why that fails, or null. */
+export async function probeProvider(config: ProviderConfig): Promise<string | null> {
+  clients.delete(config)
+  return await clientOf(config).then(
+    () => null,
+    (error: unknown) => describeFailure(error).cause,
+  )
+}
+
+/** Where a sign-in begins. With `asksAgain` the provider does not take its own session for an answer. */
+export async function authorizationUrl(
+  config: ProviderConfig,
+  attempt: Attempt,
+  returnUrl: string,
+  asksAgain: boolean,
+): Promise<string> {
+  const client = await clientOf(config)
+  const offered = client.serverMetadata().scopes_supported
+  const scopes = ['profile', 'email'].filter((scope) => offered?.includes(scope) ?? true)
+  const own =
+    config.type === 'github'
+      ? { scope: attempt.asksAddress ? 'user:email' : '' }
+      : { scope: ['openid', ...scopes].join(' '), nonce: attempt.nonce }
+  return openid.buildAuthorizationUrl(client, {
+    ...own,
+    ...(asksAgain && { prompt: config.type === 'github' ? 'select_account' : 'login' }),
+    redirect_uri: returnUrl,
+    state: attempt.state,
+    code_challenge: await openid.calculatePKCECodeChallenge(attempt.verifier),
+    code_challenge_method: 'S256',
+  }).href
+}
+
+const GithubUser = v.object({ id: v.pipe(v.number(), v.safeInteger()), login: v.string() })
+const GithubAddresses = v.array(v.object({ email: v.string(), verified: v.boolean() }))
+
+async function askGithub(config: ProviderConfig, token: string, { asksAddress }: Attempt): Promise<Visitor> {
+  async function read(path: string): Promise<unknown> {
+    const url = new URL(githubApi(config) + path)
+    const response = await openid.fetchProtectedResource(await clientOf(config), token, url, 'GET')
+    return response.ok ? parseJson(await response.text()) : null
+  }
+  const user = await read('/user')
+  if (!v.is(GithubUser, user)) throw new Error('GitHub names no user')
+  // A user can grant less than was asked for.
+  const addresses = asksAddress ? await read('/user/emails') : null
+  return githubVisitor(user, v.is(GithubAddresses, addresses) ? addresses : [])
+}
+
+/** Redeems the code with which a browser has come back to `returned`. No token is kept. */
+export async function identifyVisitor(
+  config: ProviderConfig,
+  attempt: Attempt,
+  returned: URL,
+): Promise<Visitor> {
+  const client = await clientOf(config)
+  const tokens = await openid.authorizationCodeGrant(client, returned, {
+    pkceCodeVerifier: attempt.verifier,
+    expectedState: attempt.state,
+    ...(config.type === 'oidc' && { expectedNonce: attempt.nonce }),
+  })
+  if (config.type === 'github') return await askGithub(config, tokens.access_token, attempt)
+  const claims = tokens.claims()
+  if (!claims || !/^\P{Cc}{1,255}$/u.test(claims.sub)) throw new Error('the ID token has no usable subject')
+  const info = client.serverMetadata().userinfo_endpoint
+    ? await openid.fetchUserInfo(client, tokens.access_token, claims.sub)
+    : {}
+  return oidcVisitor(claims.sub, [claims, info], config.claim)
+}
+
+export type Failure = Readonly<{ kind: 'down' | 'declined' | 'invalid'; cause: string }>
+
+const Coded = v.object({ error: v.pipe(v.string(), v.regex(/^\w{1,60}$/)) })
+
+/** The `cause` is for the log. It has the library's words and the provider's error code, and nothing of a token. */
+export function describeFailure(error: unknown): Failure {
+  if (!(error instanceof Error)) return { kind: 'invalid', cause: 'unknown' }
+  if (error instanceof CallFailed) return { kind: 'down', cause: error.message }
+  if (v.is(Coded, error))
+    return { kind: error.error === 'access_denied' ? 'declined' : 'invalid', cause: error.error }
+  // GitHub sends its errors with status 200.
+  if (v.is(v.object({ body: Coded }), error.cause)) return { kind: 'invalid', cause: error.cause.body.error }
+  // A parser's message quotes its input.
+  if (error instanceof SyntaxError) return { kind: 'invalid', cause: 'the answer is not JSON' }
+  return error.cause instanceof Error
+    ? describeFailure(error.cause)
+    : { kind: 'invalid', cause: error.message }
+}

@@ -1,0 +1,45 @@
+export const signInTables = `
+  -- The provider of the server that started last. down_since: set while it does not answer.
+  create table plenum.provider (
+    one boolean primary key default true check (one),
+    issuer text not null,
+    label text not null,
+    claim text not null,
+    is_only_way boolean not null,
+    down_since timestamptz
+  );
+  select plenum.watch_table('plenum.provider', '{one}', '{label,down_since}');
+  -- Binds an account at a provider to one person. way: how they were matched.
+  create table plenum.identity (
+    id uuid primary key default gen_random_uuid(),
+    issuer text not null,
+    subject text not null,
+    member_id integer unique,
+    organiser_id integer unique references plenum.organiser on delete cascade,
+    way text not null check (way in ('account', 'address', 'connected')),
+    bound_on date not null default current_date,
+    check (num_nonnulls(member_id, organiser_id) = 1)
+  );
+  create unique index identity_subject on plenum.identity (subject, issuer, (member_id is null));
+  -- Opens the page of a member who has signed in.
+  create table plenum.home_pass (
+    hash text primary key,
+    identity_id uuid not null references plenum.identity on delete cascade,
+    expires_at timestamptz not null
+  );
+  -- For the member's own page. It has days, because times would have the order of secret ballots.
+  create table plenum.sign_in (
+    member_id integer not null,
+    day date not null,
+    account text not null,
+    times integer not null default 1,
+    primary key (member_id, day, account)
+  );
+  -- The organisers' links that a command has printed. These work with -signin-only too.
+  create table plenum.operator_link (
+    hash text primary key,
+    expires_at timestamptz not null
+  );
+  alter table plenum.organiser add account text;
+  alter table plenum.organiser_session add by_sign_in boolean not null default false;
+  alter table plenum.invitation add by_sign_in boolean not null default false`

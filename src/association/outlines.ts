@@ -23,12 +23,14 @@ export const isForAll = (sql: ISql): PendingQuery<Row[]> => sql`(
     select m.id::bigint union select run_off_of::bigint from plenum.long_vote join rounds on meeting_id = rounds.id)
   select bool_or(allmembers) from membership_meeting join rounds using (id))`
 
-/** SQL for whether meeting `m` was opened although only its chairs were invited. */
+/** SQL for whether meeting `m` was opened although only its chairs were invited. Members with an account come without an invitation. */
 export const isPractice = (
   sql: ISql,
 ): PendingQuery<Row[]> => sql`(m.state > 0 and not ${isConvened(sql, sql`m.id`)}
   and not exists (select from plenum.long_vote where meeting_id = m.id)
-  and not exists (select from plenum.details where meeting_id = m.id and at_table))`
+  and not exists (select from plenum.details where meeting_id = m.id and at_table)
+  and not exists (select from plenum.stay join plenum.member using (member_id) where meeting_id = m.id and account is not null
+    and member_id not in (select member_id from membership_meeting_meetingadmins where meeting_id = m.id)))`
 
 type OutlineRow = Omit<MeetingOutline, 'opens' | 'until'> & { opens: Date; until: Date | null }
 

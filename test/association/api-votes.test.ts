@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict'
+import { ask } from '../support/assembly.ts'
 import { test } from 'node:test'
 import { lockRoll } from '../../src/association/roll.ts'
 import { decisionsOf, holdMeeting } from '../support/decisions.ts'
@@ -169,4 +170,14 @@ test("lists mark a group's vote, a called-off one and a practice run, and come i
     )
     assert.equal((await program.call('GET', `/${list}?limit=101`)).status, 400)
   }
+})
+
+test('a meeting without invitations is no practice run once a member with an account comes', async () => {
+  const [flo] = await club.addMembers([{ name: 'Flo', account: 'flo' }])
+  const id = await club.schedule(ada)
+  const isPractice = async () => (await program.ok('GET', `/meetings/${id}`)).meeting.isPractice
+  assert.equal(await ask(await club.join(id, ada), { type: 'open' }), 'done')
+  assert.equal(await isPractice(), true)
+  await club.join(id, flo)
+  await until('it counts as a real meeting', async () => !(await isPractice()))
 })
